@@ -84,7 +84,7 @@ pub enum Command {
         /// Microseconds; negative is back.
         by_us: i64,
     },
-    /// Let a node's own clock run fast or slow from now on.
+    /// Let a node's own clock drift from now on. Timers that run keep their time; see [`Command::ClockSpeed`].
     ClockDrift {
         /// The node that it is about.
         node: NodeId,
@@ -128,7 +128,17 @@ pub enum Command {
         /// How long, in microseconds.
         by_us: u64,
     },
+    /// Set the speed of a node's own clock. Timers that run go by it at once, and at 0 none fires.
+    ClockSpeed {
+        /// The node that it is about.
+        node: NodeId,
+        /// Per cent of the true time, up to [`CLOCK_SPEED_MAX_PERCENT`].
+        percent: u8,
+    },
 }
+
+/// The speed of the fastest clock, in per cent of the true time.
+pub const CLOCK_SPEED_MAX_PERCENT: u8 = 200;
 
 /// A command to a disk. Append only: it is part of the link format.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]

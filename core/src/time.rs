@@ -17,6 +17,9 @@ pub struct Time(pub u64);
 pub struct LocalTime(pub u64);
 
 impl Time {
+    /// No run comes so far: timers of a clock that stands still are due then or later.
+    pub const NEVER: Self = Self(1 << 62);
+
     /// Microseconds since the start.
     pub const fn us(self) -> u64 {
         self.0

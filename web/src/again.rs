@@ -160,6 +160,7 @@ fn nodes_of(command: &mut Command) -> Vec<&mut NodeId> {
         | Command::Fire { node, .. }
         | Command::ClockJump { node, .. }
         | Command::ClockDrift { node, .. }
+        | Command::ClockSpeed { node, .. }
         | Command::Byzantine { node, .. }
         | Command::Operate { node, .. }
         | Command::Disk { node, .. }

@@ -1,5 +1,6 @@
 //! A node's own clock: an offset, a drift, jumps, and what a protocol corrects of them. Whole numbers only.
 
+use crate::action::CLOCK_SPEED_MAX_PERCENT;
 use crate::time::{LocalTime, Time};
 use std::hash::{Hash, Hasher};
 
@@ -48,7 +49,7 @@ impl Clock {
         if self.slew_us == 0 {
             return 0;
         }
-        let done = scaled(now.since(self.base), self.slew_ppm, MILLION).min(self.slew_us.unsigned_abs());
+        let done = scaled(now.since(self.base), self.slewing_ppm(), MILLION).min(self.slew_us.unsigned_abs());
         self.slew_us - done.cast_signed() * self.slew_us.signum()
     }
 
@@ -59,15 +60,38 @@ impl Clock {
         LocalTime(now.us().saturating_add_signed(self.error_us(now)))
     }
 
-    /// True microseconds in which this clock advances by `local_us` from now on.
-    pub(super) fn true_us(&self, now: Time, local_us: u64) -> u64 {
+    /// By how much a slew changes its speed: a slow clock is slewed more gently, so that it never runs backwards.
+    fn slewing_ppm(&self) -> u32 {
+        self.slew_ppm.min(MILLION.saturating_add_signed(self.ppm) / 5 * 4)
+    }
+
+    pub(super) fn stands_still(&self) -> bool {
+        self.ppm == -MILLION.cast_signed()
+    }
+
+    /// When this clock will have advanced by `local_us`. While it stands still that lies so far after [`Time::NEVER`].
+    pub(super) fn due(&self, now: Time, local_us: u64) -> Time {
+        if self.stands_still() { Time::NEVER.after(local_us) } else { now.after(self.true_us(now, local_us)) }
+    }
+
+    /// By how much this clock has to advance until a time that [`Self::due`] gave.
+    pub(super) fn left_us(&self, now: Time, due: Time) -> u64 {
+        if self.stands_still() {
+            due.since(Time::NEVER)
+        } else {
+            due.since(now).saturating_add_signed(self.error_us(due.max(now)) - self.error_us(now))
+        }
+    }
+
+    /// True microseconds in which this clock, which runs, advances by `local_us` from now on.
+    fn true_us(&self, now: Time, local_us: u64) -> u64 {
         let left_us = self.slew_left_us(now);
         if left_us == 0 {
             return self.unslewed_us(local_us);
         }
-        let slew_ppm = self.slew_ppm.cast_signed() * left_us.signum() as i32;
+        let slew_ppm = self.slewing_ppm().cast_signed() * left_us.signum() as i32;
         let rate = MILLION.saturating_add_signed(self.ppm + slew_ppm);
-        let slewing_us = scaled(left_us.unsigned_abs(), MILLION, self.slew_ppm);
+        let slewing_us = scaled(left_us.unsigned_abs(), MILLION, self.slewing_ppm());
         match local_us.checked_sub(scaled(slewing_us, rate, MILLION)) {
             Some(after_us) => slewing_us.saturating_add(self.unslewed_us(after_us)),
             None => scaled(local_us, MILLION, rate),
@@ -89,6 +113,11 @@ impl Clock {
     pub(super) fn set_drift(&mut self, now: Time, ppm: i32) {
         self.rebase(now);
         self.ppm = ppm.clamp(-DRIFT_MAX_PPM, DRIFT_MAX_PPM);
+    }
+
+    pub(super) fn set_speed(&mut self, now: Time, percent: u8) {
+        self.rebase(now);
+        self.ppm = (i32::from(percent.min(CLOCK_SPEED_MAX_PERCENT)) - 100) * 10_000;
     }
 
     /// Lets this clock run faster or slower until it has gained `by_us`, or lost it if that is negative. What an earlier slew
@@ -158,6 +187,15 @@ mod tests {
         let before = clock.read(Time(100_000));
         clock.slew(Time(100_000), 0, 100_000);
         assert_eq!((clock.read(Time(100_000)), clock.error_us(Time(200_000))), (before, 20_000));
+    }
+
+    #[test]
+    fn a_very_slow_clock_that_is_slewed_back_still_runs_forth() {
+        let mut clock = Clock::default();
+        clock.slew(Time(0), -1_000_000, SLEW_MAX_PPM);
+        clock.set_speed(Time(0), 10);
+        assert_eq!(clock.read(Time(1_000_000)), LocalTime(20_000));
+        assert_eq!(clock.due(Time(0), 20_000), Time(1_000_000));
     }
 
     #[test]

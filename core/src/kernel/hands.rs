@@ -55,6 +55,9 @@ impl Kernel {
     }
 
     pub(crate) fn set_drift(&mut self, node: NodeId, ppm: i32) {
+        if self.nodes[node.index()].clock.stands_still() {
+            self.set_clock_speed(node, 100);
+        }
         let now = self.now;
         self.nodes[node.index()].clock.set_drift(now, ppm);
     }

@@ -37,7 +37,7 @@ impl Kernel {
                     self.queue.replace_first(later);
                     continue;
                 }
-                Event::Timer(timer) if self.nodes[timer.node.index()].status == Status::Paused => {
+                Event::Timer(timer) if timer.due >= Time::NEVER || self.nodes[timer.node.index()].status == Status::Paused => {
                     timer.waits = true
                 }
                 Event::Message(flight) => {
@@ -124,7 +124,23 @@ impl Kernel {
     fn timer_due(&mut self, node: NodeId, min_us: u64, max_us: u64) -> Time {
         let node = &mut self.nodes[node.index()];
         let local_us = node.choices.between(min_us, max_us);
-        self.now.after(node.clock.true_us(self.now, local_us))
+        node.clock.due(self.now, local_us)
+    }
+
+    /// Sets the speed of a node's clock. Each of its timers keeps the time that it has left by that clock.
+    pub(crate) fn set_clock_speed(&mut self, node: NodeId, percent: u8) {
+        let (now, before) = (self.now, self.nodes[node.index()].clock);
+        self.nodes[node.index()].clock.set_speed(now, percent);
+        let after = self.nodes[node.index()].clock;
+        for slot in 0..self.slots.len() as u32 {
+            if let Event::Timer(timer) = &mut self.slots[slot as usize].event
+                && timer.node == node
+            {
+                let due = after.due(now, before.left_us(now, timer.due));
+                (timer.due, timer.order, timer.waits) = (due, self.sequence_next, false);
+                self.enqueue(slot, due);
+            }
+        }
     }
 
     pub(crate) fn timer(&self, slot: u32) -> Option<&Timer> {

@@ -106,6 +106,12 @@ impl Parser {
             NodeVerb::Jump { by_us: if is_back { -by_us } else { by_us } }
         } else if words.takes("runs right") {
             NodeVerb::Drift { ppm: 0 }
+        } else if words.takes("runs at") {
+            let percent = words.number("per cent", 0, crate::action::CLOCK_SPEED_MAX_PERCENT.into())? as u8;
+            if !words.takes("%") {
+                return Err(words.wanted("“%”"));
+            }
+            NodeVerb::Speed { percent }
         } else if words.takes("runs") {
             let ppm = words.number("parts per million", 0, i32::MAX as u64)? as i32;
             let is_slow = words.takes("ppm slow");
@@ -114,7 +120,7 @@ impl Parser {
             }
             NodeVerb::Drift { ppm: if is_slow { -ppm } else { ppm } }
         } else {
-            return Err(words.wanted("jumps and a time, or runs and parts per million"));
+            return Err(words.wanted("jumps and a time, runs at and per cent, or runs and parts per million"));
         };
         Ok(Statement::Node { verb, who })
     }

@@ -346,6 +346,7 @@ fn node_command(verb: &NodeVerb, node: NodeId) -> Command {
         NodeVerb::Pause => Command::Pause(node),
         NodeVerb::Resume => Command::Resume(node),
         NodeVerb::Jump { by_us } => Command::ClockJump { node, by_us: *by_us },
+        NodeVerb::Speed { percent } => Command::ClockSpeed { node, percent: *percent },
         NodeVerb::Drift { ppm } => Command::ClockDrift { node, ppm: *ppm },
         NodeVerb::Behave(behaviour) => Command::Byzantine { node, behaviour: *behaviour },
         NodeVerb::Disk(deed) => Command::Disk { node, deed: *deed },

@@ -100,6 +100,9 @@ pub(super) enum NodeVerb {
     Jump {
         by_us: i64,
     },
+    Speed {
+        percent: u8,
+    },
     Drift {
         ppm: i32,
     },

@@ -179,6 +179,7 @@ impl Writer {
                 let back = if *by_us < 0 { "back " } else { "" };
                 format!("clock of {} jumps {back}{}", name(node), time_text(by_us.unsigned_abs()))
             }
+            Command::ClockSpeed { node, percent } => format!("clock of {} runs at {percent} %", name(node)),
             Command::ClockDrift { node, ppm: 0 } => format!("clock of {} runs right", name(node)),
             Command::ClockDrift { node, ppm } => {
                 let how = if *ppm < 0 { "slow" } else { "fast" };

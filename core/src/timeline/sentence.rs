@@ -93,6 +93,7 @@ pub(super) fn command_title(
             ["let ", &between(from, to, roster), " take ", &latency(&profile.latency)].concat()
         }
         Command::ClockJump { node, by_us } => ["set ", &clock_jump(&n(node), *by_us)].concat(),
+        Command::ClockSpeed { node, percent } => ["let ", &clock_speed(&n(node), "", *percent)].concat(),
         Command::ClockDrift { node, ppm } => ["let ", &clock_drift(&n(node), "run", *ppm)].concat(),
         Command::Byzantine { node, behaviour: 0 } => format!("make {} honest", n(node)),
         Command::Byzantine { node, .. } => format!("make {} Byzantine", n(node)),
@@ -137,6 +138,9 @@ pub(super) fn command_told(command: &Command, roster: &[Member], operations: &[O
         Command::ClockJump { node, by_us } => {
             plain(&["Somebody sets ", &clock_jump(&name(roster, *node), *by_us)])
         }
+        Command::ClockSpeed { node, percent } => {
+ plain(&["From now on ", &clock_speed(&name(roster, *node), "s", *percent)])
+}
         Command::ClockDrift { node, ppm } => {
             plain(&["From now on ", &clock_drift(&name(roster, *node), "runs", *ppm)])
         }
@@ -240,6 +244,14 @@ fn clock_drift(node: &str, runs: &str, ppm: i32) -> String {
         _ => [&share, " slow"].concat(),
     };
     ["the clock of ", node, " ", runs, " ", &how].concat()
+}
+
+/// `the clock of n2 runs at 70 % of the true speed`, with the ending of its verb.
+fn clock_speed(node: &str, ending: &str, percent: u8) -> String {
+    match percent.min(crate::action::CLOCK_SPEED_MAX_PERCENT) {
+        0 => format!("the clock of {node} stand{ending} still"),
+        percent => format!("the clock of {node} run{ending} at {} % of the true speed", u32::from(percent)),
+    }
 }
 
 /// An operation with its arguments: `put x 3`.

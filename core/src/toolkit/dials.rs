@@ -1,6 +1,6 @@
 //! Sliders that several protocols offer: the speed of a clock, and how regularly and how evenly messages travel.
 
-use crate::action::Command;
+use crate::action::{CLOCK_SPEED_MAX_PERCENT, Command};
 use crate::id::NodeId;
 use crate::kernel::{Latency, LinkProfile, Shape};
 use crate::protocol::Dial;
@@ -11,12 +11,12 @@ use crate::time::MS;
 pub const CLOCK_SPEED: Dial = Dial {
     id: "clock-speed",
     title: "Speed of its clock",
-    help: "At 50 % its clock takes two seconds for one.",
+    help: "At 50 % its clock takes two seconds for one. At 0 it stands still.",
     unit: "%",
-    range: (50, 150),
+    range: (0, CLOCK_SPEED_MAX_PERCENT as u64),
     step: 5,
     value: |_, node| u64::try_from(node.clock_drift_ppm / PPM + 100).ok(),
-    command: |_, node, percent| Command::ClockDrift { node: node.id, ppm: (percent as i32 - 100) * PPM },
+    command: |_, node, percent| Command::ClockSpeed { node: node.id, percent: percent as u8 },
 };
 
 /// Parts per million in one per cent.

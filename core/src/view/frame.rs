@@ -176,7 +176,7 @@ pub struct TimerFrame {
     pub label: &'static str,
     /// When it was set.
     pub set_at: Time,
-    /// When it fires.
+    /// When it fires: [`Time::NEVER`] or later while its clock stands still.
     pub due: Time,
 }
 

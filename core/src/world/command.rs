@@ -104,6 +104,7 @@ impl<P: Protocol> World<P> {
             }
             Command::ClockJump { node, by_us } => kernel.jump_clock(*node, *by_us),
             Command::ClockDrift { node, ppm } => kernel.set_drift(*node, *ppm),
+            Command::ClockSpeed { node, percent } => kernel.set_clock_speed(*node, *percent),
             Command::Byzantine { node, behaviour } => {
                 kernel.set_behaviour(*node, *behaviour);
                 if *behaviour > 0 && self.nodes.is_correct(*node) {
@@ -155,6 +156,7 @@ fn command_node(command: &Command) -> Option<NodeId> {
         | Command::Resume(node)
         | Command::ClockJump { node, .. }
         | Command::ClockDrift { node, .. }
+        | Command::ClockSpeed { node, .. }
         | Command::Byzantine { node, .. }
         | Command::Answer { node, .. }
         | Command::Disk { node, .. }

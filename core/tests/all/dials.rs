@@ -88,7 +88,7 @@ fn leaders_at_most(percent: u64, is_cut_off: bool, seed: u64) -> usize {
 #[test]
 fn below_the_drift_bound_there_are_two_leaders_and_above_it_never() {
     for seed in 1..=10 {
-        for percent in (50..=100).step_by(5) {
+        for percent in (0..=200).step_by(5) {
             let expected = |bound| if percent < bound { 2 } else { 1 };
             assert_eq!(leaders_at_most(percent, false, seed), expected(70), "{percent} %, seed {seed}");
         }

@@ -244,6 +244,21 @@ fn a_fast_clock_rings_early_and_a_jump_moves_no_alarm() {
     assert_eq!(run.seen(N2).rang, [5_100 * MS]);
 }
 
+#[test]
+fn an_alarm_that_runs_goes_by_the_speed_of_its_clock_and_waits_while_that_stands_still() {
+    let mut run = Run::new();
+    run.go(Command::Operate { node: N1, operation: ALARM, args: vec![100] });
+    for (percent, for_ms) in [(50, 40), (0, 1_000)] {
+        run.go(Command::ClockSpeed { node: N1, percent });
+        run.go(Command::Wait { by_us: for_ms * MS });
+    }
+    assert_eq!(run.0.frame(&Lens::BARE).next_at, None);
+    run.go(Command::ClockSpeed { node: N1, percent: 200 });
+    assert_eq!(run.0.frame(&Lens::BARE).next_at.map(|at| at.us()), Some(1_080 * MS));
+    run.to(1_080);
+    assert_eq!(run.seen(N1).rang, [100 * MS]);
+}
+
 /// So leases, last-writer-wins and failure detectors go by what was corrected, and a hand sets no other clock either.
 #[test]
 fn the_clock_that_a_protocol_corrects_is_the_one_its_time_stamps_and_timers_go_by() {

@@ -4,6 +4,7 @@ use super::{Inspected, fact, headed, panel, verbs};
 use crate::panels;
 use crate::scene::Scene;
 use crate::tag::{div, words};
+use playground_core::time::Time;
 use playground_core::view::{DiskState, Kept, NodeFrame, Panel, Status};
 use yew::prelude::*;
 
@@ -99,8 +100,9 @@ fn state(props: &Inspected, node: &NodeFrame, before: Option<&NodeFrame>, wanted
 fn timers(scene: &Scene, node: &NodeFrame) -> Option<Html> {
     let now = scene.frame.now;
     let rows = node.timers.iter().map(|timer| {
-        let left = playground_core::time::Time(timer.due.since(now));
-        fact(timer.label, format!("in {left}").into())
+        let left = Time(timer.due.since(now));
+        let told = if timer.due < Time::NEVER { format!("in {left}") } else { "stands still".into() };
+        fact(timer.label, told.into())
     });
     (!node.timers.is_empty()).then(|| panel("Timers", vec![div("dl", "facts").all(rows).done()]))
 }

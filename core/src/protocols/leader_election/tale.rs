@@ -26,7 +26,6 @@ const SLOW: usize = 7;
 
 /// A leader that has so much time left has just been given it: then a slow clock shows soon. Microseconds.
 const FRESH_US: u64 = 300 * MS;
-const HALF_PPM: i32 = -500_000;
 
 beats! { list BEATS;
     |_| Some(NodeId(0)) =>
@@ -48,7 +47,7 @@ beats! { list BEATS;
     fresh_leader =>
         "{who} goes by its own clock. What if that is slow? Your turn: let it run at half its speed.",
         turn "Slow the clock of {who}" then "The clock of {who} takes two seconds for one now. {who} can’t see that.",
-        |seen| vec![Command::ClockDrift { node: seen.who(SLOW), ppm: HALF_PPM }], dial CLOCK_SPEED;
+        |seen| vec![Command::ClockSpeed { node: seen.who(SLOW), percent: 50 }], dial CLOCK_SPEED;
     |seen| seen.leader().filter(|id| *id != seen.who(SLOW) && leads(seen, seen.who(SLOW))) =>
         "By the clock of s1 the time of {old} was over, so {who} leads. But so does {old}: two send bills.";
     |_| Some(STORE) =>
