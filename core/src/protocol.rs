@@ -10,6 +10,7 @@
 mod cast;
 mod dial;
 mod message;
+mod meta;
 mod operation;
 mod parts;
 mod property;
@@ -17,20 +18,19 @@ mod property;
 pub use crate::ctx::Ctx;
 use crate::id::{NodeId, OperationId};
 pub use crate::lie::{Lie, Told};
-use crate::linearizability::ModelKind;
-use crate::measure::{Measure, Milli};
+use crate::measure::Milli;
 pub use crate::nodes::{Cell, Nodes};
-use crate::param::{Advice, ParamSpec, Params};
+use crate::param::Params;
 pub use crate::renaming::{Part, Renaming};
-use crate::rule::Wording;
 use crate::scenario::Scenario;
 use crate::tale::Tale;
 use crate::time::Time;
-use crate::trace::{Mark, MarkKind};
+use crate::trace::Mark;
 use crate::view::{Fact, Lens, MemberKind, NodeView, Panel, PhaseTrack};
 pub use cast::{Cast, ROLES_MAX, Role};
 pub use dial::Dial;
 pub use message::{Message, Payload, kind_named, placed, spaced};
+pub use meta::{Activity, Behaviour, MarkWords, MessageKind, Meta, Objects, Source, Tone, Twin};
 pub use operation::{AT, ArgSpec, OperationKind, OperationSpec, TO, operation_named};
 pub use parts::{Playing, Plays};
 pub use property::{Check, Gauge, Goal, Property, Verdict, verdict};
@@ -192,179 +192,6 @@ pub trait Protocol: Clone + Send + Sync + 'static {
         let _ = state;
         0
     }
-}
-
-/// A protocol's description: what a catalogue, a form and a legend are made of.
-#[derive(Debug)]
-pub struct Meta {
-    /// Stable name, in links and on command lines.
-    pub slug: &'static str,
-    /// For a reader.
-    pub title: &'static str,
-    /// Where a catalogue puts it: `Consensus`.
-    pub group: &'static str,
-    /// The question that it answers, as somebody asks it who does not know its name: `Who leads?`
-    pub question: &'static str,
-    /// The harm that it prevents, in one short sentence for somebody who has never heard of it.
-    pub without: &'static str,
-    /// One sentence: what it is for.
-    pub summary: &'static str,
-    /// The papers it follows.
-    pub sources: &'static [Source],
-    /// The parameters. By convention the first is `n`.
-    pub params: &'static [ParamSpec],
-    /// Sentences about parameters that are allowed and make little sense.
-    pub advice: &'static [Advice],
-    /// Sliders that stand beside each node, to be turned while time goes on.
-    pub dials: &'static [Dial],
-    /// The operations that a viewer can ask nodes for. Only ever appended to, since links store positions.
-    pub operations: &'static [OperationSpec],
-    /// Message kinds. Only ever appended to.
-    pub messages: &'static [MessageKind],
-    /// The rules it can give as reasons, in lists as [`crate::rules!`] makes them.
-    pub rules: &'static [&'static [&'static Wording]],
-    /// Byzantine behaviours, counted from 1: a word or two, and a sentence of what the node then does. Only ever appended to.
-    pub behaviours: &'static [Behaviour],
-    /// The objects that its operations are on, if they are to be judged by what clients saw.
-    pub objects: Option<Objects>,
-    /// Broken twins.
-    pub twins: &'static [Twin],
-    /// Numbers of its own, beside [`crate::measure::common()`]. An entry has them: [`crate::registry::Entry::measure`].
-    pub measures: &'static [Measure],
-    /// Roles that stand out where so many nodes are drawn that nobody reads what stands beside them. All others rest.
-    pub activities: &'static [(&'static str, Activity)],
-    /// Whether its clients make requests without being told to, and its own measures count these. Then it has none of
-    /// [`crate::measure::common()`], which know only of what somebody asked for.
-    pub counts_requests: bool,
-    /// The names of its marks, where they are not those of [`MarkKind::words`].
-    pub marks: &'static [(MarkKind, MarkWords)],
-    /// Kinds of marks that several nodes make for one and the same thing. They are counted by their numbers.
-    pub shared_marks: &'static [MarkKind],
-    /// Whether the lanes are its main picture: then they are drawn large, and the stage has what is left.
-    pub has_large_lanes: bool,
-}
-
-/// The names of a kind of mark: on a label (`chosen`), and counted, one of them and several (`slot chosen`, `slots
-/// chosen`).
-pub type MarkWords = [&'static str; 3];
-
-impl Meta {
-    /// A description with nothing but a name and a title, to be filled in: `Meta { params: PARAMS, ..Meta::new("x", "X") }`.
-    pub const fn new(slug: &'static str, title: &'static str) -> Self {
-        Self {
-            slug,
-            title,
-            group: "",
-            question: "",
-            without: "",
-            summary: "",
-            sources: &[],
-            params: &[],
-            advice: &[],
-            dials: &[],
-            operations: &[],
-            messages: &[],
-            rules: &[],
-            behaviours: &[],
-            objects: None,
-            twins: &[],
-            measures: &[],
-            activities: &[],
-            counts_requests: false,
-            marks: &[],
-            shared_marks: &[],
-            has_large_lanes: false,
-        }
-    }
-
-    /// The description of a protocol without its measures, which not every program that runs it carries.
-    pub(crate) const fn of<P: Protocol>() -> &'static Self {
-        const { &Self { measures: &[], ..P::META } }
-    }
-
-    /// The names of a kind of mark here.
-    pub fn mark_words(&self, kind: MarkKind) -> MarkWords {
-        self.marks.iter().find(|(own, _)| *own == kind).map_or(kind.words(), |(_, words)| *words)
-    }
-}
-
-/// The objects that a protocol's operations are on.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Objects {
-    /// Which model judges its histories.
-    pub model: ModelKind,
-    /// The value of an object at first.
-    pub initial: i64,
-}
-
-/// A paper.
-#[derive(Debug)]
-pub struct Source {
-    /// Authors, title, year.
-    pub title: &'static str,
-    /// Where to read it.
-    pub url: &'static str,
-}
-
-/// A kind of message: how a legend and a capsule name it.
-#[derive(Debug, Clone, Copy)]
-pub struct MessageKind {
-    /// The paper's name: `AppendEntries`.
-    pub name: &'static str,
-    /// One to four letters: `AE`.
-    pub code: &'static str,
-    /// Which of the five hues. A request and its reply share one.
-    pub tone: Tone,
-    /// A reply is drawn hollow, a request filled.
-    pub reply: bool,
-}
-
-/// Which of the five hues of message kinds. The front end decides what they look like.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Tone {
-    /// The first.
-    A,
-    /// The second.
-    B,
-    /// The third.
-    C,
-    /// The fourth.
-    D,
-    /// The fifth: background traffic, heartbeats.
-    E,
-}
-
-/// The activity of whoever is in a role. The front end decides what it looks like.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Activity {
-    /// It waits for an answer.
-    Waits,
-    /// It asks nobody for a while, and will ask again.
-    BacksOff,
-    /// It has given up.
-    GaveUp,
-}
-
-/// A Byzantine behaviour: what it is called after “lies:”, and what the node then does, in a sentence.
-#[derive(Debug)]
-pub struct Behaviour {
-    /// `equivocates`.
-    pub name: &'static str,
-    /// `It tells each half of the replicas another order.`
-    pub text: &'static str,
-}
-
-/// A broken twin: one rule switched off by a parameter, and the property that breaks.
-#[derive(Debug, Clone, Copy)]
-pub struct Twin {
-    /// Stable name; by convention the id of the flag that switches it on.
-    pub id: &'static str,
-    /// For a reader: `Forget the vote on restart`.
-    pub title: &'static str,
-    /// The parameters that make it, over the defaults.
-    pub params: &'static [(&'static str, u64)],
-    /// Id of the property it breaks.
-    pub breaks: &'static str,
 }
 
 /// A member of the cluster.

@@ -13,8 +13,12 @@ pub fn common(meta: &Meta) -> impl Iterator<Item = &'static Measure> {
         (true, true) => [COST, WRITES, READS, SERVICE],
         _ => [COST, ALL, &[], SERVICE],
     };
-    lists.into_iter().flatten()
+    let has_leader = meta.has_role("leader") || meta.has_role("primary");
+    lists.into_iter().flatten().filter(move |measure| has_leader || measure.id != RECOVERY)
 }
+
+/// The measure that only protocols with a leader have.
+const RECOVERY: &str = "recovery";
 
 const COST: &[Measure] = &[Measure {
     id: "messages-per-operation",
@@ -58,7 +62,7 @@ const SERVICE: &[Measure] = &[
         theory: None,
     },
     Measure {
-        id: "recovery",
+        id: RECOVERY,
         title: "Time to recover",
         unit: Unit::Micros,
         text: "From the last time that the leader failed (it crashed, paused, lied, or was cut off from a majority of the \

@@ -73,9 +73,9 @@ fn condition(cast: &Cast, meta: &Meta, words: &mut Words<'_>) -> Result<Conditio
         return Ok(Condition::Quiet);
     }
     if words.takes("there is") {
-        words.takes_any(&ARTICLES);
-        let (who, state) = (cast.who(&mut Words::new("everybody", 1)?)?, words.take_until(&["and"]));
-        return Ok(Condition::State { who, count: Count::One, is: true, states: vec![state] });
+        let is = !words.takes("no");
+        let (who, count) = (cast.who(&mut Words::new("everybody", 1)?)?, if is { Count::One } else { Count::All });
+        return Ok(Condition::State { who, count, is, states: states(cast, words)? });
     }
     if words.takes("committed everywhere") {
         return Ok(Condition::Settled);
@@ -104,16 +104,23 @@ fn condition(cast: &Cast, meta: &Meta, words: &mut Words<'_>) -> Result<Conditio
         return Err(words.wanted("“is” and what to wait for, such as “is leader” or “is answered”"));
     }
     let is = !words.takes("not");
+    Ok(Condition::State { who, count, is, states: states(cast, words)? })
+}
+
+/// `a candidate or crashed`.
+fn states(cast: &Cast, words: &mut Words<'_>) -> Result<Vec<String>, ScriptError> {
     let mut states = vec![];
     loop {
         words.takes_any(&ARTICLES);
+        let place = words.place();
         let state = words.take_until(&["and", "or"]);
         if state.is_empty() {
             return Err(words.wanted("what to wait for, such as leader, crashed or answered"));
         }
+        cast.role(place, &state, &["up", "paused", "crashed", "down", "answered"])?;
         states.push(state);
         if !words.takes("or") {
-            return Ok(Condition::State { who, count, is, states });
+            return Ok(states);
         }
     }
 }

@@ -98,7 +98,7 @@ impl Script {
         let mut header = Header::read(entries, &mut lines)?;
         let recipe = begins.unwrap_or_else(|| header.recipe());
         let session = header.entry.open(&recipe).map_err(|error| header.place.error(error.to_string()))?;
-        let cast = Cast::new(&bare(&*session));
+        let cast = Cast::new(&*session);
         let lines = read(session.meta(), cast, header.next.take().into_iter().chain(lines))?;
         Ok(Self { entry: header.entry, begins: recipe, lines })
     }
@@ -172,7 +172,7 @@ pub fn tell(text: &str) -> Result<String, ScriptError> {
 /// # Errors
 /// As of [`Script::parse`] and [`Script::play`].
 pub fn play_on(session: &mut dyn Session, text: &str) -> Result<Option<u64>, ScriptError> {
-    let lines = read(session.meta(), Cast::new(&bare(session)), lines_of(text)?)?;
+    let lines = read(session.meta(), Cast::new(session), lines_of(text)?)?;
     let mut player = Player::new(session);
     lines.iter().try_for_each(|line| player.play(line))?;
     Ok(player.opens_at)
@@ -184,7 +184,7 @@ pub fn play_on(session: &mut dyn Session, text: &str) -> Result<Option<u64>, Scr
 /// # Errors
 /// The run takes more than [`STEPS_MAX`] steps.
 pub fn play_what_fits(session: &mut dyn Session, text: &str) -> Result<u64, ScriptError> {
-    let mut parser = Parser::new(session.meta(), Cast::new(&bare(session)));
+    let mut parser = Parser::new(session.meta(), Cast::new(session));
     let mut player = Player::new(session);
     let mut left_out = 0;
     for words in lines_of(text)? {
@@ -209,7 +209,7 @@ pub fn play_what_fits(session: &mut dyn Session, text: &str) -> Result<u64, Scri
 /// # Errors
 /// It is no condition.
 pub fn first_at_which(session: &mut dyn Session, condition: &str) -> Result<Option<u64>, ScriptError> {
-    let cast = Cast::new(&bare(session));
+    let cast = Cast::new(session);
     let mut words = Words::new(condition, 1)?;
     let until = condition::Until::read(&cast, session.meta(), &mut words)?;
     words.end()?;

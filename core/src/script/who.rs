@@ -3,13 +3,14 @@
 use super::ScriptError;
 use super::words::{Place, Words, quoted};
 use crate::id::NodeId;
+use crate::protocol::Meta;
 use crate::session::Session;
 use crate::trace::MarkKind;
 use crate::view::{Frame, Lens, MemberKind, NodeFrame, Rank, Status};
 
 /// The members of a run, and the names that its script has given so far.
-#[derive(Default)]
 pub(super) struct Cast {
+    meta: &'static Meta,
     /// Names and kinds in the order of the roster.
     members: Vec<(String, MemberKind)>,
     called: Vec<String>,
@@ -50,9 +51,19 @@ const KINDS: [(&str, MemberKind); 2] = [("servers", MemberKind::Server), ("clien
 const EVERYBODY: [&str; 4] = ["everybody", "everyone", "anybody", "somebody"];
 
 impl Cast {
-    pub(super) fn new(frame: &Frame) -> Self {
-        let members = frame.nodes.iter().map(|node| (node.name.clone(), node.kind)).collect();
-        Self { members, called: vec![] }
+    pub(super) fn new(session: &dyn Session) -> Self {
+        let members = session.timeline().any_world().roster().iter().map(|node| (node.name.clone(), node.kind)).collect();
+        Self { meta: session.meta(), members, called: vec![] }
+    }
+
+    /// Checks that a word names a role, or several nodes in one, or is one of `others`.
+    pub(super) fn role(&self, place: Place, word: &str, others: &[&str]) -> Result<(), ScriptError> {
+        let is_role = |word: &str| self.meta.has_role(word) || word.eq_ignore_ascii_case("leader");
+        if is_role(word) || word.strip_suffix('s').is_some_and(is_role) || others.contains(&word) {
+            return Ok(());
+        }
+        let known = [self.meta.roles, others].concat().join(", ");
+        Err(place.error(format!("there is no role {}: wanted one of {known}", quoted(word))))
     }
 
     /// The node of a name.
@@ -160,7 +171,12 @@ impl Cast {
         if !is_word {
             return Err(words.wanted(&format!("somebody: {}, or a role such as leader", self.names())));
         }
-        Ok(Whom::Role(words.take().into(), pick))
+        let place = words.place();
+        // A role may have several words: `lock service`.
+        let known = words.take_longest(self.meta.roles.iter().copied());
+        let role = known.map_or_else(|| words.take(), |at| self.meta.roles[at]);
+        self.role(place, role, &[])?;
+        Ok(Whom::Role(role.into(), pick))
     }
 }
 

@@ -104,7 +104,7 @@ struct Wait {
 
 impl Writer {
     fn new(session: &dyn Session) -> Self {
-        Self { cast: Cast::new(&bare(session)), text: String::new(), pending: None }
+        Self { cast: Cast::new(session), text: String::new(), pending: None }
     }
 
     fn line(&mut self, line: &str) {

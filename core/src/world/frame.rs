@@ -23,6 +23,7 @@ impl<P: Protocol> World<P> {
         let member = &self.roster[id.index()];
         let mut view = self.protocol.view(&self.nodes, id, lens);
         self.protocol.witness(&self.ghost, &mut view);
+        debug_assert!(P::META.has_role(view.role), "{} lacks the role {}", P::META.slug, view.role);
         if !lens.panels {
             view.panels.retain(|panel| matches!(panel, Panel::Log(_)));
         }

@@ -45,6 +45,7 @@ pub(super) const META: Meta = Meta {
         (MarkKind::Decided, ["equal again", "comparison ended", "comparisons ended"]),
         (MarkKind::Lost, ["replaced", "older value replaced", "older values replaced"]),
     ],
+    roles: &["replica", "comparing"],
     ..Meta::new("anti-entropy", "Anti-entropy")
 };
 

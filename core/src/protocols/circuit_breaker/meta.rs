@@ -56,6 +56,7 @@ pub(super) const META: Meta = Meta {
         (MarkKind::Lost, ["breaker opens", "breaker opened", "breakers opened"]),
         (MarkKind::Decided, ["breaker closes", "breaker closed", "breakers closed"]),
     ],
+    roles: &["server", "slow server", "broken server", "client", "closed", "open", "half-open", "no breaker"],
     ..Meta::new("circuit-breaker", "Circuit breaker")
 };
 

@@ -61,6 +61,7 @@ pub(super) const META: Meta = Meta {
         (MarkKind::Decided, ["clock set", "clock set", "clocks set"]),
         (MarkKind::Lost, ["no majority", "round without a majority", "rounds without a majority"]),
     ],
+    roles: &["time server", "client", "master", "slave"],
     ..Meta::new("clock-sync", "Clock synchronisation")
 };
 

@@ -47,6 +47,7 @@ pub(super) const META: Meta = Meta {
         (MarkKind::Lost, ["kept back", "post kept back", "posts kept back"]),
     ],
     has_large_lanes: true,
+    roles: &["process"],
     ..Meta::new("clocks", "Logical clocks")
 };
 

@@ -57,6 +57,7 @@ pub(super) const META: Meta = Meta {
         (MarkKind::NewTerm, ["was wrong", "mistake", "mistakes"]),
         (MarkKind::Decided, ["taken back", "node taken back", "nodes taken back"]),
     ],
+    roles: &["node"],
     ..Meta::new("failure-detector", "Failure detection")
 };
 

@@ -46,6 +46,7 @@ pub(super) const META: Meta = Meta {
         (MarkKind::NewTerm, ["nobody leads", "search for a leader", "searches for a leader"]),
         (MarkKind::Lost, ["stops leading", "leader stopped", "leaders stopped"]),
     ],
+    roles: &["leader", "candidate", "follower", "node", "store"],
     ..Meta::new("leader-election", "Leader election")
 };
 

@@ -44,6 +44,7 @@ pub(super) const META: Meta = Meta {
         (MarkKind::Decided, ["chosen", "slot seen chosen", "slots seen chosen"]),
         (MarkKind::NewTerm, ["new ballot", "new ballot", "new ballots"]),
     ],
+    roles: &["leader", "candidate", "follower", "client"],
     ..Meta::new("multi-paxos", "Multi-Paxos")
 };
 

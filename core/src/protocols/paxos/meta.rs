@@ -35,6 +35,7 @@ pub(super) const META: Meta = Meta {
         (MarkKind::Decided, ["chosen", "time a value was seen chosen", "times a value was seen chosen"]),
         (MarkKind::NewTerm, ["new ballot", "new ballot", "new ballots"]),
     ],
+    roles: &["proposer", "acceptor", "learner"],
     ..Meta::new("paxos", "Paxos")
 };
 

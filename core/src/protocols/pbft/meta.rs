@@ -42,6 +42,7 @@ pub(super) const META: Meta = Meta {
         (MarkKind::Decided, ["executed", "execution by a replica", "executions by replicas"]),
         (MarkKind::NewTerm, ["view change", "view change", "view changes"]),
     ],
+    roles: &["primary", "backup", "view change", "client"],
     ..Meta::new("pbft", "PBFT")
 };
 

@@ -90,6 +90,7 @@ impl Protocol for PingPong {
         messages: MESSAGES,
         rules: &[RULES],
         twins: PingPong::TWINS,
+        roles: &["server", "receiver"],
         ..Meta::new("ping-pong", "Ping-pong")
     };
 

@@ -36,6 +36,7 @@ pub(super) const META: Meta = Meta {
     objects: Some(Objects { model: ModelKind::Kv, initial: 0 }),
     twins: Raft::TWINS,
     measures: MEASURES,
+    roles: &["leader", "candidate", "pre-candidate", "follower", "learner", "no member", "client"],
     ..Meta::new("raft", "Raft")
 };
 

@@ -38,6 +38,7 @@ pub(super) const META: Meta = Meta {
         (MarkKind::NewTerm, ["begun", "transaction begun", "transactions begun"]),
         (MarkKind::Lost, ["aborted", "transaction aborted", "transactions aborted"]),
     ],
+    roles: &["coordinator", "manager", "in doubt", "all ready", "committed", "aborted"],
     ..Meta::new("two-phase-commit", "Two-phase commit")
 };
 

@@ -52,7 +52,7 @@ pub(crate) fn random_command(chance: &mut Chance, meta: &Meta, frame: &Frame) ->
         (0..nodes as u16).filter(|at| bits >> (at % 64) & 1 == 1).map(NodeId).collect::<Vec<_>>()
     };
     let ways = if chance.below(2) == 0 { Ways::Both } else { Ways::Forth };
-    match chance.below(21) {
+    match chance.below(22) {
         0 | 1 => Command::Deliver(message(chance)),
         2 => Command::Drop(message(chance)),
         3 => Command::Duplicate(message(chance)),
@@ -78,6 +78,7 @@ pub(crate) fn random_command(chance: &mut Chance, meta: &Meta, frame: &Frame) ->
         17 => Command::Byzantine { node: node(chance), behaviour: chance.below(4) as u8 },
         18 => Command::Manual(chance.below(3) == 0),
         19 => Command::Disk { node: node(chance), deed: DISK_DEEDS[chance.below(6) as usize] },
+        20 => Command::ClockSpeed { node: node(chance), percent: [0, 1, 70, 200][chance.below(4) as usize] },
         _ => random_operation(chance, meta, nodes),
     }
 }

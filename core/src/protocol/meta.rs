@@ -1,0 +1,190 @@
+//! The description of a protocol: its words, parameters, operations, messages and twins.
+
+use super::{Dial, OperationSpec, Protocol};
+use crate::linearizability::ModelKind;
+use crate::measure::Measure;
+use crate::param::{Advice, ParamSpec};
+use crate::rule::Wording;
+use crate::trace::MarkKind;
+
+/// A protocol's description: what a catalogue, a form and a legend are made of.
+#[derive(Debug)]
+pub struct Meta {
+    /// Stable name, in links and on command lines.
+    pub slug: &'static str,
+    /// For a reader.
+    pub title: &'static str,
+    /// Where a catalogue puts it: `Consensus`.
+    pub group: &'static str,
+    /// The question that it answers, as somebody asks it who does not know its name: `Who leads?`
+    pub question: &'static str,
+    /// The harm that it prevents, in one short sentence for somebody who has never heard of it.
+    pub without: &'static str,
+    /// One sentence: what it is for.
+    pub summary: &'static str,
+    /// The papers it follows.
+    pub sources: &'static [Source],
+    /// The parameters. By convention the first is `n`.
+    pub params: &'static [ParamSpec],
+    /// Sentences about parameters that are allowed and make little sense.
+    pub advice: &'static [Advice],
+    /// Sliders that stand beside each node, to be turned while time goes on.
+    pub dials: &'static [Dial],
+    /// The operations that a viewer can ask nodes for. Only ever appended to, since links store positions.
+    pub operations: &'static [OperationSpec],
+    /// Message kinds. Only ever appended to.
+    pub messages: &'static [MessageKind],
+    /// The rules it can give as reasons, in lists as [`crate::rules!`] makes them.
+    pub rules: &'static [&'static [&'static Wording]],
+    /// Byzantine behaviours, counted from 1: a word or two, and a sentence of what the node then does. Only ever appended to.
+    pub behaviours: &'static [Behaviour],
+    /// The objects that its operations are on, if they are to be judged by what clients saw.
+    pub objects: Option<Objects>,
+    /// Broken twins.
+    pub twins: &'static [Twin],
+    /// Numbers of its own, beside [`crate::measure::common()`]. An entry has them: [`crate::registry::Entry::measure`].
+    pub measures: &'static [Measure],
+    /// Every role that a view can show ([`crate::view::NodeView::role`]) but `crashed`: a run in text that names another is refused as it is read.
+    /// Builds with debug assertions check the list at every picture. If it is empty, any word may be a role.
+    pub roles: &'static [&'static str],
+    /// Roles that stand out where so many nodes are drawn that nobody reads what stands beside them. All others rest.
+    pub activities: &'static [(&'static str, Activity)],
+    /// Whether its clients make requests without being told to, and its own measures count these. Then it has none of
+    /// [`crate::measure::common()`], which know only of what somebody asked for.
+    pub counts_requests: bool,
+    /// The names of its marks, where they are not those of [`MarkKind::words`].
+    pub marks: &'static [(MarkKind, MarkWords)],
+    /// Kinds of marks that several nodes make for one and the same thing. They are counted by their numbers.
+    pub shared_marks: &'static [MarkKind],
+    /// Whether the lanes are its main picture: then they are drawn large, and the stage has what is left.
+    pub has_large_lanes: bool,
+}
+
+/// The names of a kind of mark: on a label (`chosen`), and counted, one of them and several (`slot chosen`, `slots
+/// chosen`).
+pub type MarkWords = [&'static str; 3];
+
+impl Meta {
+    /// A description with nothing but a name and a title, to be filled in: `Meta { params: PARAMS, ..Meta::new("x", "X") }`.
+    pub const fn new(slug: &'static str, title: &'static str) -> Self {
+        Self {
+            slug,
+            title,
+            group: "",
+            question: "",
+            without: "",
+            summary: "",
+            sources: &[],
+            params: &[],
+            advice: &[],
+            dials: &[],
+            operations: &[],
+            messages: &[],
+            rules: &[],
+            behaviours: &[],
+            objects: None,
+            twins: &[],
+            measures: &[],
+            roles: &[],
+            activities: &[],
+            counts_requests: false,
+            marks: &[],
+            shared_marks: &[],
+            has_large_lanes: false,
+        }
+    }
+
+    /// The description of a protocol without its measures, which not every program that runs it carries.
+    pub(crate) const fn of<P: Protocol>() -> &'static Self {
+        const { &Self { measures: &[], ..P::META } }
+    }
+
+    /// Whether a node can have this role.
+    pub fn has_role(&self, role: &str) -> bool {
+        self.roles.is_empty() || role == "crashed" || self.roles.iter().any(|own| own.eq_ignore_ascii_case(role))
+    }
+
+    /// The names of a kind of mark here.
+    pub fn mark_words(&self, kind: MarkKind) -> MarkWords {
+        self.marks.iter().find(|(own, _)| *own == kind).map_or(kind.words(), |(_, words)| *words)
+    }
+}
+
+/// The objects that a protocol's operations are on.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Objects {
+    /// Which model judges its histories.
+    pub model: ModelKind,
+    /// The value of an object at first.
+    pub initial: i64,
+}
+
+/// A paper.
+#[derive(Debug)]
+pub struct Source {
+    /// Authors, title, year.
+    pub title: &'static str,
+    /// Where to read it.
+    pub url: &'static str,
+}
+
+/// A kind of message: how a legend and a capsule name it.
+#[derive(Debug, Clone, Copy)]
+pub struct MessageKind {
+    /// The paper's name: `AppendEntries`.
+    pub name: &'static str,
+    /// One to four letters: `AE`.
+    pub code: &'static str,
+    /// Which of the five hues. A request and its reply share one.
+    pub tone: Tone,
+    /// A reply is drawn hollow, a request filled.
+    pub reply: bool,
+}
+
+/// Which of the five hues of message kinds. The front end decides what they look like.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub enum Tone {
+    /// The first.
+    A,
+    /// The second.
+    B,
+    /// The third.
+    C,
+    /// The fourth.
+    D,
+    /// The fifth: background traffic, heartbeats.
+    E,
+}
+
+/// The activity of whoever is in a role. The front end decides what it looks like.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub enum Activity {
+    /// It waits for an answer.
+    Waits,
+    /// It asks nobody for a while, and will ask again.
+    BacksOff,
+    /// It has given up.
+    GaveUp,
+}
+
+/// A Byzantine behaviour: what it is called after “lies:”, and what the node then does, in a sentence.
+#[derive(Debug)]
+pub struct Behaviour {
+    /// `equivocates`.
+    pub name: &'static str,
+    /// `It tells each half of the replicas another order.`
+    pub text: &'static str,
+}
+
+/// A broken twin: one rule switched off by a parameter, and the property that breaks.
+#[derive(Debug, Clone, Copy)]
+pub struct Twin {
+    /// Stable name; by convention the id of the flag that switches it on.
+    pub id: &'static str,
+    /// For a reader: `Forget the vote on restart`.
+    pub title: &'static str,
+    /// The parameters that make it, over the defaults.
+    pub params: &'static [(&'static str, u64)],
+    /// Id of the property it breaks.
+    pub breaks: &'static str,
+}
