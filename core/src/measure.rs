@@ -232,6 +232,12 @@ impl Evidence<'_> {
         self.outage_of(|_, _| true)
     }
 
+    /// How many things were marked so, where several nodes mark one and the same: they are told apart by their numbers.
+    pub fn marked_once(&self, kind: MarkKind) -> u64 {
+        let numbers = self.marks.iter().filter(|mark| mark.kind == kind).map(|mark| mark.number);
+        numbers.collect::<std::collections::BTreeSet<_>>().len() as u64
+    }
+
     /// The times that the node that led failed, by time.
     pub fn outages(&self) -> Vec<Outage> {
         outage::outages(self)

@@ -80,6 +80,7 @@ impl Plays<Manager> for TwoPhaseCommit {
             }
             Standing::AllReady => {
                 ctx.why(&rules::COMMITS_ALONE, [!ctx.is_early()], number);
+                ctx.mark_of(MarkKind::Decided, number.into());
                 self.settle(ctx, m, Standing::Committed);
             }
             Standing::Prepared => self.ask(ctx, m),
@@ -112,6 +113,10 @@ impl TwoPhaseCommit {
 
     fn settle(&self, ctx: &mut Ctx<'_, Self>, m: &mut Manager, standing: Standing) {
         m.record.standing = standing;
+        if standing == Standing::Aborted {
+            // A coordinator that has crashed never marks the abort that it presumes.
+            ctx.mark_of(MarkKind::Lost, m.record.transaction.into());
+        }
         ctx.cancel_timer(Timer::Doubt);
     }
 }

@@ -38,6 +38,7 @@ pub(super) const META: Meta = Meta {
         (MarkKind::NewTerm, ["begun", "transaction begun", "transactions begun"]),
         (MarkKind::Lost, ["aborted", "transaction aborted", "transactions aborted"]),
     ],
+    shared_marks: &[MarkKind::Decided, MarkKind::Lost],
     roles: &["coordinator", "manager", "in doubt", "all ready", "committed", "aborted"],
     ..Meta::new("two-phase-commit", "Two-phase commit")
 };
@@ -67,7 +68,7 @@ params! {
 measures! { list MEASURES;
     "messages-per-commit" = "Messages for each commit", Count,
         "All messages so far by transactions committed. Theory: no faults, nobody votes no.",
-        |run| Milli::ratio(run.sent_all(), run.marked(MarkKind::Decided)),
+        |run| Milli::ratio(run.sent_all(), run.marked_once(MarkKind::Decided)),
         expects "4n, with a third phase 6n" =
             |setting| Some(Milli::whole(setting.get("n") * (4 + 2 * setting.get("three-phase"))));
 }
