@@ -7,7 +7,7 @@ pub use crate::measure::{Evidence, Measure, Milli, Theory, Unit};
 pub use crate::param::{Choice as _, Params};
 pub use crate::protocol::{
     ArgSpec, Cast, Cell, Ctx, Gauge, Goal, Member, Meta, Nodes, Operation, OperationKind, Outcome, Plays,
-    Property, Protocol, Role, Source, Verdict, kind_named,
+    Property, Protocol, Role, SoFar, Source, Verdict, kind_named,
 };
 pub use crate::scenario::Scenario;
 pub use crate::tale::{Seen, Tale, ask};

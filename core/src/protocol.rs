@@ -14,6 +14,7 @@ mod meta;
 mod operation;
 mod parts;
 mod property;
+mod so_far;
 
 pub use crate::ctx::Ctx;
 use crate::id::{NodeId, OperationId};
@@ -24,8 +25,6 @@ use crate::param::Params;
 pub use crate::renaming::{Part, Renaming};
 use crate::scenario::Scenario;
 use crate::tale::Tale;
-use crate::time::Time;
-use crate::trace::Mark;
 use crate::view::{Fact, Lens, MemberKind, NodeView, Panel, PhaseTrack};
 pub use cast::{Cast, ROLES_MAX, Role};
 pub use dial::Dial;
@@ -34,6 +33,8 @@ pub use meta::{Activity, Behaviour, MarkWords, MessageKind, Meta, Objects, Sourc
 pub use operation::{AT, ArgSpec, OperationKind, OperationSpec, TO, operation_named};
 pub use parts::{Playing, Plays};
 pub use property::{Check, Gauge, Goal, Property, Verdict, verdict};
+pub(crate) use so_far::Level;
+pub use so_far::SoFar;
 use std::fmt::Debug;
 use std::hash::Hash;
 
@@ -132,10 +133,16 @@ pub trait Protocol: Clone + Send + Sync + 'static {
     }
 
     /// Panels of the whole run that belong to its picture, where nodes and messages alone don't show what it is about: facts stand over the
-    /// stage, charts beside it. The marks are those of the run up to now; of a very long run some are left out.
-    fn overview(&self, nodes: &Nodes<Self>, marks: &[Mark], now: Time) -> Vec<Panel> {
-        let _ = (nodes, marks, now);
+    /// stage, charts beside it.
+    fn overview(&self, nodes: &Nodes<Self>, so_far: SoFar<'_>) -> Vec<Panel> {
+        let _ = (nodes, so_far);
         Vec::new()
+    }
+
+    /// One number of the run whose curve belongs to its picture: [`SoFar::curve`]. Asked after every new step, so keep it cheap.
+    fn level(&self, nodes: &Nodes<Self>) -> u64 {
+        let _ = nodes;
+        0
     }
 
     /// The operation that means here what an operation means under other parameters: its position and its arguments. `None` if there is

@@ -2,7 +2,7 @@
 
 use crate::action::Command;
 use crate::id::{NodeId, OperationId};
-use crate::protocol::{Operation, Outcome};
+use crate::protocol::{Level, Operation, Outcome, SoFar};
 use crate::time::Time;
 use crate::trace::{Mark, MarkKind, Milestone};
 use crate::view::Status;
@@ -31,6 +31,8 @@ pub(super) struct Branch {
     /// Of each kind of marks the first in every so many steps is kept; with 1 all are.
     mark_every: [u64; MarkKind::ALL.len()],
     pub(super) milestones: Vec<Milestone>,
+    /// The last changes of the protocol's level, by step.
+    levels: Vec<Level>,
     pub(super) operations: Vec<OperationEntry>,
     pub(super) spans: Vec<StatusSpan>,
     /// For each property, the first step that broke it.
@@ -85,6 +87,7 @@ impl Branch {
             marks: vec![],
             mark_every: [1; MarkKind::ALL.len()],
             milestones: vec![],
+            levels: vec![Level { value: world.level(), ..Level::default() }],
             operations: vec![],
             spans: vec![],
             broken: vec![None; properties],
@@ -110,6 +113,7 @@ impl Branch {
             marks: self.marks.iter().filter(|mark| mark.step <= step).copied().collect(),
             mark_every: self.mark_every,
             milestones: self.milestones.iter().filter(|passed| passed.step <= step).copied().collect(),
+            levels: self.so_far(world).levels.to_vec(),
             operations: (self.operations.iter().filter(|entry| entry.step <= step))
                 .map(|entry| OperationEntry { returned: returned(entry), ..entry.clone() })
                 .collect(),
@@ -131,6 +135,27 @@ impl Branch {
         let (parent, forked_at, title) = (self.parent, self.forked_at, std::mem::take(&mut self.title));
         let fork = self.fork(0, world, String::new());
         *self = Self { parent, forked_at, title, commands: std::mem::take(&mut self.commands), ..fork };
+    }
+
+    /// This branch up to the step of a world.
+    pub(super) fn so_far(&self, world: &dyn AnyWorld) -> SoFar<'_> {
+        let step = world.step();
+        SoFar {
+            marks: &self.marks[..self.marks.partition_point(|mark| mark.step <= step)],
+            now: world.now(),
+            levels: &self.levels[..self.levels.partition_point(|level| level.step <= step)],
+        }
+    }
+
+    /// Remembers the level of a new step, if it has changed. When there are too many, the older half goes.
+    pub(super) fn note_level(&mut self, world: &dyn AnyWorld) {
+        let value = world.level();
+        if self.levels.last().is_none_or(|last| last.value != value) {
+            if self.levels.len() >= MARKS_MAX {
+                self.levels = self.levels[MARKS_MAX / 2..].to_vec();
+            }
+            self.levels.push(Level { step: world.step(), at: world.now(), value });
+        }
     }
 
     /// The command done after a step, and its position.

@@ -6,12 +6,6 @@ use crate::trace::{Mark, MarkKind, MarkSet};
 use crate::world::AnyWorld;
 
 impl Timeline {
-    /// The marks up to the present step.
-    pub(super) fn marks_until_now(&self) -> &[Mark] {
-        let (marks, now) = (&self.now_branch().marks, self.world.step());
-        &marks[..marks.partition_point(|mark| mark.step <= now)]
-    }
-
     /// The first mark of some kinds after a step.
     pub(crate) fn mark_after(&self, kinds: MarkSet, step: u64) -> Option<Mark> {
         let marks = &self.now_branch().marks;

@@ -213,6 +213,7 @@ impl Timeline {
         branch.head = step;
         branch.head_time = self.world.now();
         note_marks(branch, &*self.world);
+        branch.note_level(&*self.world);
         note_operations(branch, &*self.world);
         if let Action::Command(command) = action {
             note_spans(branch, &*self.world, command);

@@ -7,10 +7,9 @@ use super::{Next, World};
 use crate::action::{Action, Command};
 use crate::id::{MessageId, NodeId};
 use crate::kernel::{Flight, Kernel, StepLog};
-use crate::protocol::{Member, Meta, Protocol};
+use crate::protocol::{SoFar, Member, Meta, Protocol};
 use crate::refusal::Refusal;
 use crate::time::Time;
-use crate::trace::Mark;
 use crate::view::{CutLink, Fact, FlightFrame, GoalView, Idle, Lens, NodeFrame, Panel, PhaseTrack};
 use std::any::Any;
 use std::sync::Arc;
@@ -38,8 +37,9 @@ pub(crate) trait AnyWorld: Send + Sync {
     fn node_frame(&self, id: NodeId, lens: &Lens) -> NodeFrame;
     fn flight_frames(&self) -> Vec<FlightFrame>;
     fn phases(&self) -> Vec<PhaseTrack>;
-    /// Panels of the whole run, made of its marks so far.
-    fn overview(&self, marks: &[Mark]) -> Vec<Panel>;
+    /// Panels of the whole run.
+    fn overview(&self, so_far: SoFar<'_>) -> Vec<Panel>;
+    fn level(&self) -> u64;
     /// The operation that means here what one means under other parameters.
     fn translate(&self, operation: u8, args: &[u64]) -> Option<(u8, Vec<u64>)>;
     /// A message in flight, with its fields.
@@ -169,8 +169,12 @@ impl<P: Protocol> AnyWorld for World<P> {
         self.protocol.phases(&self.nodes)
     }
 
-    fn overview(&self, marks: &[Mark]) -> Vec<Panel> {
-        self.protocol.overview(&self.nodes, marks, self.kernel.now())
+    fn overview(&self, so_far: SoFar<'_>) -> Vec<Panel> {
+        self.protocol.overview(&self.nodes, so_far)
+    }
+
+    fn level(&self) -> u64 {
+        self.protocol.level(&self.nodes)
     }
 
     fn translate(&self, operation: u8, args: &[u64]) -> Option<(u8, Vec<u64>)> {

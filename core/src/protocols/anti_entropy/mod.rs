@@ -34,11 +34,9 @@ mod view;
 
 use crate::id::NodeId;
 use crate::param::Params;
-use crate::protocol::{Cast, Ctx, Goal, Meta, Nodes, Operation, Property, Protocol, Role};
+use crate::protocol::{SoFar, Cast, Ctx, Goal, Meta, Nodes, Operation, Property, Protocol, Role};
 use crate::scenario::Scenario;
 use crate::tale::Tale;
-use crate::time::Time;
-use crate::trace::Mark;
 use crate::view::{Lens, NodeView, Panel};
 use message::Msg;
 pub use meta::AntiEntropy;
@@ -93,7 +91,7 @@ impl Protocol for AntiEntropy {
         view::view(nodes, id, lens)
     }
 
-    fn overview(&self, nodes: &Nodes<Self>, _: &[Mark], _: Time) -> Vec<Panel> {
+    fn overview(&self, nodes: &Nodes<Self>, _: SoFar<'_>) -> Vec<Panel> {
         view::trees(nodes)
     }
 

@@ -38,11 +38,9 @@ mod tale;
 use crate::id::NodeId;
 use crate::measure::Milli;
 use crate::param::Params;
-use crate::protocol::{Cast, Cell, Ctx, Gauge, Goal, Meta, Nodes, Operation, Property, Protocol, Role};
+use crate::protocol::{SoFar, Cast, Cell, Ctx, Gauge, Goal, Meta, Nodes, Operation, Property, Protocol, Role};
 use crate::scenario::Scenario;
 use crate::tale::Tale;
-use crate::time::Time;
-use crate::trace::Mark;
 use crate::value::or;
 use crate::view::{Kept, Lens, NodeView, Panel, Rank};
 use message::Msg;
@@ -128,8 +126,8 @@ impl Protocol for Gossip {
         view.with(Panel::table("What it knows", Kept::Durable, ["about", "news", "version", "does"], rows))
     }
 
-    fn overview(&self, nodes: &Nodes<Self>, marks: &[Mark], now: Time) -> Vec<Panel> {
-        self.spread(nodes, marks, now)
+    fn overview(&self, nodes: &Nodes<Self>, so_far: SoFar<'_>) -> Vec<Panel> {
+        self.spread(nodes, so_far.marks, so_far.now)
     }
 
     fn timer_label(&self, (): ()) -> &'static str {

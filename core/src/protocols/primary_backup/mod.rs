@@ -55,13 +55,11 @@ use crate::id::NodeId;
 use crate::measure::{Milli, Unit};
 use crate::param::Params;
 use crate::parts;
-use crate::protocol::{Cast, Cell, Gauge, Goal, Meta, Nodes, Property, Protocol, Role};
+use crate::protocol::{SoFar, Cast, Cell, Gauge, Goal, Meta, Nodes, Property, Protocol, Role};
 use crate::scenario::Scenario;
 use crate::tale::Tale;
-use crate::time::Time;
 use crate::toolkit::client::{Client, ClientReply, ClientRequest, ClientTimer, Clients, Hires, Serves};
 use crate::toolkit::servers::ServerSet;
-use crate::trace::Mark;
 use crate::view::{Lens, NodeView, Panel, PhaseTrack};
 use message::{Asked, Msg};
 pub use meta::{Mode, PrimaryBackup};
@@ -208,10 +206,16 @@ impl Protocol for PrimaryBackup {
         self.phase_track(nodes)
     }
 
-    fn overview(&self, nodes: &Nodes<Self>, marks: &[Mark], _: Time) -> Vec<Panel> {
-        let mut panels = self.lost_writes(nodes, marks);
-        panels.extend(self.behind(nodes));
+    fn overview(&self, nodes: &Nodes<Self>, so_far: SoFar<'_>) -> Vec<Panel> {
+        let mut panels = self.lost_writes(nodes, so_far.marks);
+        panels.push(view::lag_curve(so_far));
         panels
+    }
+
+    /// How many updates the slowest backup is behind.
+    fn level(&self, nodes: &Nodes<Self>) -> u64 {
+        let lags = self.in_force(nodes).members.iter().filter_map(|id| self.lag(nodes, id));
+        lags.map(|Milli(lag)| lag / 1_000).max().unwrap_or(0)
     }
 
     fn heap_bytes(&self, state: &Node) -> usize {

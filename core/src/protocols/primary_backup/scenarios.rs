@@ -99,7 +99,7 @@ scenarios! { list ALL;
 
     "lag" = "How far behind?", [ASYNC, ("ship-ms", 200), ("client-load-ms", 40), ("request-timeout-ms", 100)],
         "A busy client under async. Every 200 ms n1 ships what is new, so its backups are some updates behind, and catch up \
-         again: the number stands over the stage, and its curve under “Measures”. That much is lost if n1 dies, as it does in the end.", "
+         again, as the curve shows. That much is lost if n1 dies, as it does in the end.", "
         until n1 is primary
         open here
         run 1 s

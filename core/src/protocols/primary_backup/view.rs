@@ -1,18 +1,18 @@
 //! The picture of servers, clients and the monitor.
 
 use super::state::{Book, Change, LOST_MAX, Monitor, Report, Server, Store, Update};
-use super::{Disk, Mode, Node, PrimaryBackup};
+use super::{Disk, Node, PrimaryBackup};
 use crate::id::NodeId;
-use crate::measure::Milli;
-use crate::protocol::{Cell, Nodes};
+use crate::measure::Unit;
+use crate::protocol::{Cell, Nodes, SoFar};
 use crate::toolkit::client::{self, Client};
 use crate::toolkit::registers::Call;
 use crate::toolkit::servers::ServerSet;
 use crate::trace::{Mark, MarkKind};
 use crate::value::or;
 use crate::view::{
-    Answer, CellState, Fact, Kept, Lead, Lens, LogCell, LogFlag, LogView, NodeView, Notch, Panel, PhaseTrack,
-    QuorumView, Rank, Threshold,
+    Answer, Axis, CellState, Fact, Kept, Lead, Lens, LogCell, LogFlag, LogView, NodeView, Notch, Panel, PhaseTrack,
+    QuorumView, Rank, SeriesView, Threshold,
 };
 
 /// The phases of a change of view.
@@ -116,13 +116,6 @@ impl PrimaryBackup {
         vec![Panel::table("Lost writes", Kept::Durable, ["write", "ok was said to", "by"], rows).leading(leads)]
     }
 
-    /// How far the slowest backup is behind, where the primary does not wait for any.
-    pub(super) fn behind(&self, nodes: &Nodes<Self>) -> Option<Panel> {
-        let lags = self.in_force(nodes).members.iter().filter_map(|id| self.lag(nodes, id));
-        let most = lags.map(|Milli(lag)| lag / 1_000).max().filter(|_| self.mode == Mode::Async)?;
-        Some(Panel::facts("Backups", Kept::Volatile, [Fact::new("updates behind the primary", most)]))
-    }
-
     /// Up to which number the primary in force has the updates of a server, too: those after it will be thrown away.
     fn kept(&self, nodes: &Nodes<Self>, store: &Store) -> u64 {
         let in_force = self.in_force(nodes);
@@ -182,6 +175,17 @@ impl PrimaryBackup {
         let number = if current == 2 { monitor.book.in_force.number } else { monitor.book.number };
         vec![PhaseTrack { title: format!("view {number}"), phases: PHASES, current: Some(current) }]
     }
+}
+
+/// How far the slowest backup was behind, over time.
+pub(super) fn lag_curve(so_far: SoFar<'_>) -> Panel {
+    Panel::Series(SeriesView {
+        title: "Replication lag",
+        kept: Kept::Volatile,
+        axes: [Axis::new("time", Unit::Micros), Axis::new("updates behind the primary", Unit::Count)],
+        curves: vec![so_far.curve("the slowest backup")],
+        limits: vec![],
+    })
 }
 
 /// The step at which a primary has said ok to an update of this number, before another step: the first since it lost some, or since it

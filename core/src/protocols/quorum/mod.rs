@@ -49,11 +49,9 @@ use crate::id::NodeId;
 use crate::measure::{Milli, Unit};
 use crate::param::Params;
 use crate::parts;
-use crate::protocol::{Cast, Cell, Gauge, Goal, Meta, Nodes, Property, Protocol, Role};
+use crate::protocol::{SoFar, Cast, Cell, Gauge, Goal, Meta, Nodes, Property, Protocol, Role};
 use crate::scenario::Scenario;
 use crate::tale::Tale;
-use crate::time::Time;
-use crate::trace::Mark;
 use crate::view::{Lens, NodeView, Panel, PhaseTrack};
 use ghost::Ghost;
 use message::Msg;
@@ -158,7 +156,7 @@ impl Protocol for Quorum {
         self.phase_tracks(nodes)
     }
 
-    fn overview(&self, nodes: &Nodes<Self>, _: &[Mark], _: Time) -> Vec<Panel> {
+    fn overview(&self, nodes: &Nodes<Self>, _: SoFar<'_>) -> Vec<Panel> {
         vec![self.rule(nodes)]
     }
 }

@@ -1,0 +1,40 @@
+//! The past of a run, for the panels that stand with its stage.
+
+use crate::time::Time;
+use crate::trace::Mark;
+use crate::view::Curve;
+
+/// Changes of a level that its curve shows: the last ones.
+const CHANGES_MAX: usize = 150;
+
+/// A run up to its present step.
+#[derive(Debug, Clone, Copy)]
+pub struct SoFar<'a> {
+    /// Its marks; of a very long run some are left out.
+    pub marks: &'a [Mark],
+    /// The present time.
+    pub now: Time,
+    pub(crate) levels: &'a [Level],
+}
+
+/// A change of [`Protocol::level`](super::Protocol::level).
+#[derive(Debug, Clone, Copy, Default)]
+pub(crate) struct Level {
+    pub(crate) step: u64,
+    pub(crate) at: Time,
+    pub(crate) value: u64,
+}
+
+impl SoFar<'_> {
+    /// The last changes of [`Protocol::level`](super::Protocol::level) as stairs that end now, over an axis of time. Far back in a very
+    /// long run it has no points.
+    pub fn curve(&self, label: &str) -> Curve {
+        let shown = &self.levels[self.levels.len().saturating_sub(CHANGES_MAX)..];
+        let ends = shown.iter().skip(1).map(|next| next.at).chain([self.now]);
+        let mut points = vec![];
+        for (level, end) in shown.iter().zip(ends) {
+            points.extend([level.at, end].map(|at| (at.us() as i64 * 1_000, level.value as i64 * 1_000)));
+        }
+        Curve { label: label.into(), is_theory: false, points }
+    }
+}
