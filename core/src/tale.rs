@@ -24,6 +24,21 @@ pub struct Tale {
     pub shows_leaders_ring: bool,
     /// The beats, in the order in which they are told.
     pub beats: &'static [Beat],
+    /// Headings of the charts that stand beside the stage: of the whole run, or of the first node that has one.
+    pub charts: &'static [&'static str],
+}
+
+impl Tale {
+    /// A tale of these beats, to be filled in: `Tale { seed: 3, ..Tale::of(BEATS) }`.
+    pub const fn of(beats: &'static [Beat]) -> Self {
+        Self { params: &[], seed: 1, tempo: 60, shows_leaders_ring: true, beats, charts: &[] }
+    }
+
+    /// Its charts in a picture, as far as that has them yet.
+    pub fn charts_in<'a>(&self, frame: &'a Frame) -> impl Iterator<Item = &'a Panel> + use<'a> {
+        let all = move || frame.overview.iter().chain(frame.nodes.iter().flat_map(|node| &node.view.panels));
+        self.charts.iter().filter_map(move |title| all().find(|panel| panel.chart_title() == Some(title)))
+    }
 }
 
 /// One thought, told once the run is so far.

@@ -1,12 +1,16 @@
 //! Replaying a run with the same commands of the reader: by another rule, or without those after a step.
 
+mod by_time;
+
 use crate::app::App;
 use crate::ask::Ask;
+use crate::controls::params::value_of;
 use crate::dom;
 use crate::notice::{Notice, Offer};
 use crate::run::Run;
 use playground_core::action::Command;
 use playground_core::id::NodeId;
+use playground_core::param::ParamSpec;
 use playground_core::recipe::Recipe;
 use playground_core::registry::OpenError;
 use playground_core::session::Session;
@@ -18,7 +22,25 @@ const OFFER_MS: f64 = 30_000.0;
 impl App {
     /// Has the present run go by other parameters: the same seed and the same hands, as far as these can be done.
     pub(crate) fn rule(&mut self, params: Vec<(String, u64)>) {
+        let was_playing = self.playing;
         self.pause();
+        let meta = self.run.entry.meta;
+        let is_turned = |spec: &ParamSpec| value_of(spec, &params) != value_of(spec, &self.run.recipe.params);
+        let is_switch = meta.params.iter().any(|spec| meta.switches.contains(&spec.id) && is_turned(spec));
+        let again =
+            is_switch.then(|| by_time::again(self.run.entry, &mut **self.run.session.look(), &params));
+        let Some(again) = again.flatten() else { return self.rule_by_steps(params) };
+        match Run::open(&again.recipe, Some(again.step)) {
+            Ok(run) => self.show_instead(run, &told(again.left_out)),
+            Err(error) => return self.open(Err(error)),
+        }
+        if was_playing {
+            self.ask.emit(Ask::Play);
+        }
+    }
+
+    /// The same, where each hand comes after as many steps as before.
+    fn rule_by_steps(&mut self, params: Vec<(String, u64)>) {
         let step = self.run.frame.step;
         let mut recipe = Recipe { params, ..self.run.session.look().recipe() };
         let opened = self.run.entry.open(&Recipe { commands: vec![], length: 0, ..recipe.clone() });
@@ -40,15 +62,7 @@ impl App {
             opened => (opened, stuck),
         };
         let told = match stuck {
-            None if left_out > 0 => format!(
-                "The same run by this rule. {} left out: nothing means the same here.",
-                if left_out == 1 {
-                    "One thing that was asked for is".into()
-                } else {
-                    format!("{left_out} things that were asked for are")
-                }
-            ),
-            None => "The same run by this rule: same seed, same hands.".into(),
+            None => told(left_out),
             Some((at, why)) => format!(
                 "The same run by this rule, up to step {at}: what was done there can't be done now, since {why}."
             ),
@@ -98,6 +112,16 @@ impl App {
             Err(refusal) => format!("Not possible: {refusal}."),
         }));
     }
+}
+
+/// Says that a run goes by another rule, and how many commands had to be left out for it.
+fn told(left_out: u64) -> String {
+    let things = match left_out {
+        0 => return "The same run by this rule: same seed, same hands.".into(),
+        1 => "One thing that was asked for is".into(),
+        _ => format!("{left_out} things that were asked for are"),
+    };
+    format!("The same run by this rule. {things} left out: nothing means the same here.")
 }
 
 /// Has operations mean in another run what they mean in this one. Those that mean nothing there are left out: returns how many.

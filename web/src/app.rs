@@ -311,7 +311,7 @@ impl App {
                 self.tab = Tab::Closed;
                 self.open(Run::scenario(self.run.entry, &id));
             }
-            Ask::Rule(params) => self.rule(params),
+            Ask::Rule(params) => layout::rule(self, params),
             Ask::Seed(seed) => self.afresh(seed),
             Ask::FreshSeed => self.afresh(fresh_seed()),
             Ask::Bring { number, place } => self.bring(number, &place),

@@ -73,11 +73,26 @@ thread_local! {
 struct Side {
     inspector: Draw<Vec<Html>>,
     choice: Draw<Vec<Html>>,
+    switches: Draw<Vec<Html>>,
+    /// Has the run go by other parameters: only these panels ask for that.
+    rule: fn(&mut App, Vec<(String, u64)>),
 }
 
 /// Puts the panels beside the figure to use: the inspector, and the choice of a run.
 pub fn furnish_side() {
-    SIDE.set(Some(Side { inspector: side::inspector, choice: side::choice }));
+    SIDE.set(Some(Side {
+        inspector: side::inspector,
+        choice: side::choice,
+        switches: side::switches,
+        rule: App::rule,
+    }));
+}
+
+/// Has the run go by other parameters.
+pub(crate) fn rule(app: &mut App, params: Vec<(String, u64)>) {
+    if let Some(side) = SIDE.get() {
+        (side.rule)(app, params);
+    }
 }
 
 /// Puts the workshop to use: the whole page but for its tales, which need none of it.
@@ -112,7 +127,7 @@ fn workshop(app: &App, side: Option<Side>) -> Html {
         .set("data-tab", app.tab.word())
         .put_if(is_full.then(|| top(app)))
         .put_if(is_full.then_some(choice))
-        .put(figure(app))
+        .put(figure(app, side))
         .put_if(is_full.then(|| tabs(app)))
         // SUBTLE: what is not there leaves its place empty, else all before it would be drawn anew, and the focus lost.
         .put(if is_inspecting(app) { inspector(app, side) } else { Html::default() })
@@ -142,15 +157,17 @@ pub(crate) fn is_inspecting(app: &App) -> bool {
     has_side(app) && (is_wanted || app.narrow || app.presentation.embed)
 }
 
-fn figure(app: &App) -> Html {
+fn figure(app: &App, side: Option<Side>) -> Html {
     let scene = app.scene();
+    let has_switches = !app.presentation.embed && !scene.meta.switches.is_empty();
+    let switches = if has_switches { aside(app, side, |side| side.switches) } else { vec![] };
     let title = app.presentation.embed.then(|| div("h1", "hidden").text(title(app)).done());
     // Space reaches the stage once a press by mouse is over: see `dom::let_go`.
     let stage = div("div", "stage-box").set("id", "stage").set("tabindex", "-1");
     div("main", "figure")
         .put_if(title)
         // SUBTLE: these leave their places empty as well.
-        .put(overview::line(&scene))
+        .put(overview::line(&scene, switches))
         .put(stage.put(staged(scene.clone(), app.layout)).put(overview::beside(&scene)))
         .put_if(app.host.shows(QUESTION).then(|| place(QUESTION, "question", "Question")))
         .put(div("div", "plate").put(caption::draw(app)).put(ribbon::draw(&scene)))

@@ -75,7 +75,7 @@ pub fn first_look(frame: &Frame) -> Selection {
 }
 
 fn is_chart(panel: &Panel) -> bool {
-    matches!(panel, Panel::Series(_) | Panel::Spans(_) | Panel::Graph(_))
+    panel.chart_title().is_some()
 }
 
 /// The first protocol of the catalogue, or while that is not here, the one that was brought first.

@@ -9,8 +9,10 @@ use crate::dom;
 use crate::inspect::dials;
 use crate::layout;
 use crate::notice;
+use crate::overview;
 use crate::run::Run;
 use crate::scene::{Scene, Selection};
+use crate::shelf;
 use crate::speed::{STORY, Tempo};
 use crate::tag::{Tag, button, div, words};
 use gloo_timers::callback::Timeout;
@@ -270,10 +272,14 @@ pub(crate) fn view(app: &App, own: &Told, scene: Scene) -> Html {
         .put_if(dial)
         .put(div("div", "press-row").put(main).put_if(others).put_if(again).put(leave))
         .done();
+    let tale = own.telling.tale();
+    // Their room is there from the beginning, so that the stage stays still.
+    let charts =
+        (!tale.charts.is_empty()).then(|| overview::room(tale.charts_in(frame).map(shelf::chart).collect()));
     let stage = div("div", "stage-box").set("id", "stage").set("tabindex", "-1");
     let figure = div("main", "figure")
         .put(div("h1", "hidden").text("Quorum Playground"))
-        .put(stage.put(layout::staged(scene, app.layout)))
+        .put(stage.put(layout::staged(scene, app.layout)).put_if(charts))
         .put(plate)
         .put(notice::draw(&app.notices, &app.ask));
     div("div", "layout").set("data-tale", "").put(figure).put(layout::dialog(app)).done()

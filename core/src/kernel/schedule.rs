@@ -37,7 +37,10 @@ impl Kernel {
                     self.queue.replace_first(later);
                     continue;
                 }
-                Event::Timer(timer) if timer.due >= Time::NEVER || self.nodes[timer.node.index()].status == Status::Paused => {
+                Event::Timer(timer)
+                    if timer.due >= Time::NEVER
+                        || self.nodes[timer.node.index()].status == Status::Paused =>
+                {
                     timer.waits = true
                 }
                 Event::Message(flight) => {

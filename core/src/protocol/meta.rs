@@ -28,6 +28,9 @@ pub struct Meta {
     pub params: &'static [ParamSpec],
     /// Sentences about parameters that are allowed and make little sense.
     pub advice: &'static [Advice],
+    /// Ids of the few parameters that the system is about. They stand over the stage, and under another value the same things are done
+    /// at the same times.
+    pub switches: &'static [&'static str],
     /// Sliders that stand beside each node, to be turned while time goes on.
     pub dials: &'static [Dial],
     /// The operations that a viewer can ask nodes for. Only ever appended to, since links store positions.
@@ -77,6 +80,7 @@ impl Meta {
             sources: &[],
             params: &[],
             advice: &[],
+            switches: &[],
             dials: &[],
             operations: &[],
             messages: &[],
@@ -101,7 +105,9 @@ impl Meta {
 
     /// Whether a node can have this role.
     pub fn has_role(&self, role: &str) -> bool {
-        self.roles.is_empty() || role == "crashed" || self.roles.iter().any(|own| own.eq_ignore_ascii_case(role))
+        self.roles.is_empty()
+            || role == "crashed"
+            || self.roles.iter().any(|own| own.eq_ignore_ascii_case(role))
     }
 
     /// The names of a kind of mark here.

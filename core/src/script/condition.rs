@@ -74,7 +74,8 @@ fn condition(cast: &Cast, meta: &Meta, words: &mut Words<'_>) -> Result<Conditio
     }
     if words.takes("there is") {
         let is = !words.takes("no");
-        let (who, count) = (cast.who(&mut Words::new("everybody", 1)?)?, if is { Count::One } else { Count::All });
+        let (who, count) =
+            (cast.who(&mut Words::new("everybody", 1)?)?, if is { Count::One } else { Count::All });
         return Ok(Condition::State { who, count, is, states: states(cast, words)? });
     }
     if words.takes("committed everywhere") {

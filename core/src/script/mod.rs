@@ -21,7 +21,7 @@ use parse::Parser;
 use player::Player;
 use statement::{Line, Shown, Statement};
 use std::fmt;
-use who::{Cast, bare};
+use who::Cast;
 use words::{Place, Words, quoted};
 
 pub use player::Watch;

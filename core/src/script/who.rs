@@ -52,7 +52,13 @@ const EVERYBODY: [&str; 4] = ["everybody", "everyone", "anybody", "somebody"];
 
 impl Cast {
     pub(super) fn new(session: &dyn Session) -> Self {
-        let members = session.timeline().any_world().roster().iter().map(|node| (node.name.clone(), node.kind)).collect();
+        let members = session
+            .timeline()
+            .any_world()
+            .roster()
+            .iter()
+            .map(|node| (node.name.clone(), node.kind))
+            .collect();
         Self { meta: session.meta(), members, called: vec![] }
     }
 

@@ -139,8 +139,8 @@ pub(super) fn command_told(command: &Command, roster: &[Member], operations: &[O
             plain(&["Somebody sets ", &clock_jump(&name(roster, *node), *by_us)])
         }
         Command::ClockSpeed { node, percent } => {
- plain(&["From now on ", &clock_speed(&name(roster, *node), "s", *percent)])
-}
+            plain(&["From now on ", &clock_speed(&name(roster, *node), "s", *percent)])
+        }
         Command::ClockDrift { node, ppm } => {
             plain(&["From now on ", &clock_drift(&name(roster, *node), "runs", *ppm)])
         }

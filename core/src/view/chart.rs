@@ -149,6 +149,9 @@ pub enum GraphForm {
     Tree,
     /// In a circle, in their order.
     Ring,
+    /// A question and its answer between two lines of time: the first and the last thing on the upper line, two on the lower one.
+    /// The detail of each stands beside it.
+    Exchange,
 }
 
 /// A thing in a graph.

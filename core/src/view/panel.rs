@@ -145,6 +145,16 @@ impl Panel {
         self
     }
 
+    /// Its heading, if it is drawn to a scale.
+    pub const fn chart_title(&self) -> Option<&'static str> {
+        match self {
+            Self::Series(SeriesView { title, .. })
+            | Self::Spans(SpansView { title, .. })
+            | Self::Graph(GraphView { title, .. }) => Some(title),
+            _ => None,
+        }
+    }
+
     /// Whether what it shows survives a crash.
     pub const fn kept(&self) -> Kept {
         match self {

@@ -7,7 +7,7 @@ use super::{Next, World};
 use crate::action::{Action, Command};
 use crate::id::{MessageId, NodeId};
 use crate::kernel::{Flight, Kernel, StepLog};
-use crate::protocol::{SoFar, Member, Meta, Protocol};
+use crate::protocol::{Member, Meta, Protocol, SoFar};
 use crate::refusal::Refusal;
 use crate::time::Time;
 use crate::view::{CutLink, Fact, FlightFrame, GoalView, Idle, Lens, NodeFrame, Panel, PhaseTrack};

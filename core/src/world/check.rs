@@ -57,7 +57,9 @@ impl<P: Protocol> World<P> {
                 self.status(*node)?;
                 if by_us.unsigned_abs() > FAR_US { Err(Refusal::TooLong) } else { Ok(()) }
             }
-            Command::ClockDrift { node, .. } | Command::ClockSpeed { node, .. } => self.status(*node).map(|_| ()),
+            Command::ClockDrift { node, .. } | Command::ClockSpeed { node, .. } => {
+                self.status(*node).map(|_| ())
+            }
             Command::Byzantine { node, behaviour } => {
                 self.status(*node)?;
                 if self.roster[node.index()].kind == MemberKind::Client {

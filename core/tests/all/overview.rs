@@ -102,16 +102,18 @@ fn the_rule_of_quorums_stands_over_the_stage_as_clients_are_turned() {
     let params = vec![("load-ms".into(), 0)];
     let mut session = open(&Recipe { params, ..Recipe::new("quorum") }).unwrap();
     let turn = |client, r, w| Command::Operate { node: NodeId(client), operation: 2, args: vec![r, w] };
-    let meets = "R + W > N yes: a read meets the last write";
-    assert_eq!(facts(&*session), ["N 3", "R 2", "W 2", meets, "replicas up 3: reads and writes work"]);
+    let meets = "R + W 2 + 2 > 3, so a read meets the last write";
+    assert_eq!(facts(&*session), [meets, "replicas up 3: reads and writes work"]);
     session.command(turn(3, 1, 2)).unwrap();
-    let misses = "R + W > N no: a read may miss the last write";
-    assert_eq!(facts(&*session)[1..4], ["R 1 to 2", "W 2", misses]);
+    assert_eq!(
+        facts(&*session)[0],
+        "R + W, as clients were turned 1 + 2 ≤ 3, so a read may miss the last write"
+    );
     session.command(turn(3, 1, 3)).unwrap();
     session.command(turn(4, 1, 3)).unwrap();
     session.command(Command::Crash(NodeId(1))).unwrap();
-    let waits = "replicas up 2: reads work, a write must wait";
-    assert_eq!(facts(&*session)[1..], ["R 1", "W 3", meets, waits]);
+    let meets = "R + W, as clients were turned 1 + 3 > 3, so a read meets the last write";
+    assert_eq!(facts(&*session), [meets, "replicas up 2: reads work, a write must wait"]);
 }
 
 /// The write is lost as soon as another server is primary, and stays so when the old one has thrown it away.
@@ -137,5 +139,27 @@ fn a_lost_write_leads_to_the_ok_that_was_said_to_it() {
     assert!(receivers.contains(&to) && to == NodeId(3));
     let mut kept = scenario("primary-backup", "ok-and-kept");
     kept.seek(u64::MAX);
-    assert!(frame(&*kept).overview.is_empty());
+    assert!(matches!(frame(&*kept).overview[..], [Panel::Series(_)]));
+}
+
+/// The curve is of the steps up to the present one, also on the way back.
+#[test]
+fn the_curve_of_the_lag_ends_at_what_the_logs_differ_by() {
+    let mut session = scenario("primary-backup", "lag");
+    let mut most = 0;
+    for step in (session.present()..session.step_at(playground_core::time::Time(900_000))).rev() {
+        session.seek(step);
+        let frame = frame(&*session);
+        let length = |at: usize| match &frame.nodes[at].view.panels[0] {
+            Panel::Log(log) => log.last_index as i64,
+            _ => panic!("a log"),
+        };
+        let lag = length(0) - length(1).min(length(2));
+        assert_eq!(
+            curves(&frame).curves[0].points.last(),
+            Some(&(frame.now.us() as i64 * 1_000, lag * 1_000))
+        );
+        most = most.max(lag);
+    }
+    assert!(most > 1, "{most}");
 }

@@ -14,17 +14,20 @@ const LEVEL: f64 = 34.0;
 const TALL: f64 = 20.0;
 const BARE: f64 = 9.0;
 const RING: f64 = 190.0;
+/// Where a question leaves and arrives, and its answer.
+const EXCHANGE: [(f64, f64); 4] = [(24.0, 28.0), (116.0, 82.0), (164.0, 82.0), (256.0, 28.0)];
 
 pub(super) fn draw(graph: &GraphView) -> Drawing {
     let (places, height, room) = match graph.form {
         GraphForm::Tree => tree(graph),
         GraphForm::Ring => ring(graph.things.len()),
+        GraphForm::Exchange => (EXCHANGE.map(|(x, y)| Point::new(x, y)).into(), 112.0, WIDTH),
     };
-    let mut parts = Vec::new();
+    let mut parts = if graph.form == GraphForm::Exchange { lines_of_time(graph) } else { Vec::new() };
     for (from, to) in &graph.joins {
         if let (Some(from), Some(to)) = (places.get(usize::from(*from)), places.get(usize::from(*to))) {
             parts.push(path("join", &Pen::line(&[*from, *to]).0));
-            if graph.form == GraphForm::Ring {
+            if graph.form != GraphForm::Tree {
                 parts.push(arrow(*from, *to));
             }
         }
@@ -42,6 +45,18 @@ pub(super) fn draw(graph: &GraphView) -> Drawing {
     let below = (!graph.key.is_empty())
         .then(|| div("ul", "chart-key").set("aria-hidden", "true").all(samples).done());
     Drawing { height, parts, below }
+}
+
+/// The two lines of an exchange, and the details of its things over and under them.
+fn lines_of_time(graph: &GraphView) -> Vec<Html> {
+    let line =
+        |(_, y): &(f64, f64)| path("axis", &Pen::line(&[Point::new(0.0, *y), Point::new(WIDTH, *y)]).0);
+    let places = [(0.0, 12.0, "start"), (130.0, 107.0, "end"), (150.0, 107.0, "start"), (WIDTH, 12.0, "end")];
+    let details =
+        graph.things.iter().zip(places).map(|(shown, (x, y, anchor))| {
+            text("chart-label", Point::new(x, y), Some(anchor), &shown.detail)
+        });
+    EXCHANGE[..2].iter().map(line).chain(details).collect()
 }
 
 /// Two thirds of the way along, so that two that wait for each other show two heads.

@@ -4,6 +4,7 @@ use crate::controls::pick::{numbered, pick};
 use crate::run::Shared;
 use crate::tag::{check, div, is_checked, number_field, said, tag, words};
 use playground_core::param::{ParamGroup, ParamKind, ParamSpec};
+use playground_core::protocol::Meta;
 use yew::prelude::*;
 
 /// Which parameters, and their values.
@@ -32,6 +33,42 @@ pub(super) fn draw(props: &ParamsForm) -> Html {
     div("div", "params").all(groups).done()
 }
 
+/// The switches of a protocol, each as a list of its values.
+pub(crate) fn switches(
+    meta: &'static Meta,
+    changed: &[(String, u64)],
+    on_change: &Callback<Vec<(String, u64)>>,
+) -> Vec<Html> {
+    let switch = |spec: &'static ParamSpec| {
+        let taken = |value| bounded(meta.params, spec, changed, value).map_or(value, |(taken, _)| taken);
+        let options = match spec.kind {
+            ParamKind::Flag { .. } => numbered(["off", "on"].into_iter()),
+            ParamKind::Choice { options, .. } => numbered(options.iter().copied()),
+            ParamKind::Number { min, max, .. } => (taken(min)..=taken(max))
+                .map(|value| (value.to_string().into(), value.to_string().into()))
+                .collect(),
+        };
+        let own = changed.to_vec();
+        let on_pick = on_change.reform(move |value: String| with(&own, spec, value.parse().unwrap_or(0)));
+        let list =
+            pick(spec.title.into(), "", options, &taken(value_of(spec, changed)).to_string(), &on_pick);
+        tag("label").set("title", spec.help).text(spec.title).put(list).done()
+    };
+    meta.params.iter().filter(|spec| meta.switches.contains(&spec.id)).map(switch).collect()
+}
+
+/// The value that is taken for one of a parameter that another bounds, and the title of that other.
+fn bounded(
+    specs: &[ParamSpec],
+    spec: &ParamSpec,
+    changed: &[(String, u64)],
+    value: u64,
+) -> Option<(u64, &'static str)> {
+    let bound = spec.bound?;
+    let other = specs.iter().find(|other| other.id == bound.other())?;
+    Some((bound.taken(value, value_of(other, changed)), other.title))
+}
+
 /// The value of a parameter among those that differ from their defaults.
 pub fn value_of(spec: &ParamSpec, changed: &[(String, u64)]) -> u64 {
     changed.iter().find(|(id, _)| id == spec.id).map_or(spec.default_value(), |(_, value)| *value)
@@ -52,12 +89,8 @@ fn row(props: &ParamsForm, spec: &'static ParamSpec) -> Html {
     let set = Callback::from(move |value: u64| on_change.emit(with(&changed, spec, value)));
     let id = format!("param-{}", spec.id);
     let help = format!("{id}-help");
-    let taken = spec.bound.map(|bound| {
-        let other = props.specs.iter().find(|other| other.id == bound.other());
-        let text = other.map_or_else(String::new, |other| {
-            let taken = bound.taken(value, value_of(other, &props.changed));
-            if taken == value { String::new() } else { format!("Taken: {taken}, as “{}”.", other.title) }
-        });
+    let taken = bounded(props.specs, spec, &props.changed, value).map(|(taken, other)| {
+        let text = if taken == value { String::new() } else { format!("Taken: {taken}, as “{other}”.") };
         div("output", "said").set("aria-live", "polite").text(text).done()
     });
     let more = || div("span", "hidden").set("id", help.clone()).text(spec.help).done();

@@ -5,6 +5,7 @@ use crate::app::App;
 use crate::ask::Ask;
 use crate::caption;
 use crate::controls::choice::{self, Choice};
+use crate::controls::params;
 use crate::inspect::events::{self, Events};
 use crate::inspect::{self, Inspected, properties};
 use crate::late::desk_wire::{HISTORY, MEASURES, SEARCH};
@@ -60,4 +61,9 @@ pub(super) fn choice(app: &App) -> Vec<Html> {
         recipe: app.run.recipe.clone(),
         ask: app.ask.clone(),
     })]
+}
+
+/// The parameters that stand over the stage.
+pub(super) fn switches(app: &App) -> Vec<Html> {
+    params::switches(app.run.entry.meta, &app.run.recipe.params, &app.ask.reform(Ask::Rule))
 }

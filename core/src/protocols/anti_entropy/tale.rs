@@ -13,8 +13,8 @@ pub(super) static TALE: Tale = Tale {
     params: &[("compare-ms", 1_000), ("write-ms", 0), ("twin-drop-tombstones", 1)],
     seed: 1,
     tempo: 15,
-    shows_leaders_ring: true,
-    beats: BEATS,
+    charts: &["Hash tree of r1", "Hash tree of r2"],
+    ..Tale::of(BEATS)
 };
 
 /// The two replicas.

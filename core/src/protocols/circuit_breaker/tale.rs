@@ -22,8 +22,8 @@ pub(super) static TALE: Tale = Tale {
     ],
     seed: 1,
     tempo: 70,
-    shows_leaders_ring: true,
-    beats: BEATS,
+    charts: &["Load"],
+    ..Tale::of(BEATS)
 };
 
 /// The server's operation that makes it slow for so many seconds. With 0 it is well.

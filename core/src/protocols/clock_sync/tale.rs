@@ -19,8 +19,8 @@ pub(super) static TALE: Tale = Tale {
     ],
     seed: 1,
     tempo: 50,
-    shows_leaders_ring: true,
-    beats: BEATS,
+    charts: &["Where the true time should lie"],
+    ..Tale::of(BEATS)
 };
 
 /// The node that asks for the time, and one of the servers it asks.

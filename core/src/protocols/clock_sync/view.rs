@@ -7,10 +7,11 @@ use crate::measure::Unit;
 use crate::protocol::{Cell, Nodes};
 use crate::time::{MS, Time};
 use crate::toolkit::intersection::Interval;
-use crate::toolkit::time_exchange::{Offset, Sample};
+use crate::toolkit::time_exchange::{Exchange, Offset, Sample};
 use crate::value::{Phrase, Say, or};
 use crate::view::{
-    Axis, Curve, Fact, Kept, NodeView, Panel, Rank, SeriesView, SpanRow, SpansView, Stretch, Tint,
+    Axis, Curve, Fact, GraphForm, GraphView, Kept, NodeView, Panel, Rank, SeriesView, SpanRow, SpansView, Stretch,
+    Thing, Tint,
 };
 
 /// A clock that is no further off than this is right, to the eye. Microseconds.
@@ -64,9 +65,7 @@ impl ClockSync {
         if state.asked > 0 {
             view = view.ranked(Rank::Tries);
         }
-        if let Some(panel) = exchange(state) {
-            view = view.with(panel);
-        }
+        view.panels.extend(arrows(nodes, id, state).into_iter().chain(exchange(state)));
         if let Some(round) = &state.round {
             // Where the true time lies, counted from the clock as it was before it was corrected.
             let corrected_us = state.correction.map_or(0, |correction| correction.by.0 - left_us);
@@ -128,16 +127,27 @@ impl ClockSync {
     }
 }
 
-/// The four timestamps, and what they come to.
+/// The four timestamps at the ends of the last request and its answer.
+fn arrows(nodes: &Nodes<ClockSync>, id: NodeId, state: &State) -> Option<Panel> {
+    let (from, Exchange { t1, t2, t3, t4 }) = state.exchange?;
+    let things = [("T1", id, t1), ("T2", from, t2), ("T3", from, t3), ("T4", id, t4)]
+        .map(|(text, at, time)| Thing { text: text.into(), detail: nodes.say((time, " at ", at)), tint: Tint::Plain });
+    Some(Panel::Graph(GraphView {
+        title: "The four timestamps",
+        kept: Kept::Volatile,
+        form: GraphForm::Exchange,
+        things: things.into(),
+        joins: vec![(0, 1), (2, 3)],
+        key: &[],
+    }))
+}
+
+/// Offset and delay, computed from the four timestamps.
 fn exchange(state: &State) -> Option<Panel> {
     let (from, exchange) = state.exchange?;
     let (Sample { offset, delay_us }, (there, back)) = (exchange.sample(), exchange.legs());
     let facts = [
         Fact::new("with", from),
-        Fact::new("T1 asked", exchange.t1),
-        Fact::new("T2 heard there", exchange.t2),
-        Fact::new("T3 answered there", exchange.t3),
-        Fact::new("T4 heard here", exchange.t4),
         Fact::new("T2 − T1", there),
         Fact::new("T3 − T4", back),
         Fact::new("offset θ (half their sum)", offset),

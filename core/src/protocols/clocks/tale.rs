@@ -14,8 +14,7 @@ pub(super) static TALE: Tale = Tale {
     params: &[("whim-ms", 0)],
     seed: 1,
     tempo: 12,
-    shows_leaders_ring: true,
-    beats: BEATS,
+    ..Tale::of(BEATS)
 };
 
 /// Those who chat.

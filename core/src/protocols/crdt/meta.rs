@@ -56,6 +56,7 @@ pub(super) const META: Meta = Meta {
         (MarkKind::NewTerm, ["changed", "change", "changes"]),
         (MarkKind::Lost, ["lost", "write lost at once", "writes lost at once"]),
     ],
+    switches: &["type"],
     roles: &["replica"],
     ..Meta::new("crdt", "Replicated data types")
 };

@@ -13,8 +13,7 @@ pub(super) static TALE: Tale = Tale {
     params: &[("type", Kind::LwwMap as u64), ("change-ms", 0), ("send-ms", 60)],
     seed: 1,
     tempo: 25,
-    shows_leaders_ring: true,
-    beats: BEATS,
+    ..Tale::of(BEATS)
 };
 
 /// The two phones.

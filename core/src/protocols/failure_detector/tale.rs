@@ -12,8 +12,8 @@ pub(super) static TALE: Tale = Tale {
     params: &[("acts-on", 0)],
     seed: 1,
     tempo: 50,
-    shows_leaders_ring: true,
-    beats: BEATS,
+    charts: &["Suspicion"],
+    ..Tale::of(BEATS)
 };
 
 /// The beats at which somebody is to be crashed, put to sleep, and woken.

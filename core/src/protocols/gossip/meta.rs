@@ -38,6 +38,7 @@ pub(super) const META: Meta = Meta {
         (MarkKind::Lost, ["lost interest", "node lost interest", "nodes lost interest"]),
     ],
     activities: &[("lost interest", Activity::GaveUp)],
+    switches: &["mode"],
     roles: &["susceptible", "infected", "lost interest"],
     ..Meta::new("gossip", "Gossip")
 };

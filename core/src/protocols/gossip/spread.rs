@@ -2,9 +2,9 @@
 
 use super::Gossip;
 use super::meta::residue;
-use super::state::Mode;
+use super::state::{Mode, Node};
 use crate::measure::{Milli, Unit};
-use crate::protocol::Nodes;
+use crate::protocol::{Cell, Nodes};
 use crate::time::Time;
 use crate::trace::{Mark, MarkKind};
 use crate::view::{Axis, Curve, Fact, Kept, Panel, SeriesView};
@@ -16,6 +16,8 @@ const LOOKS: u64 = 40;
 
 /// The newest news, as marks tell of them.
 struct Newest {
+    /// Their number among the marks.
+    number: u64,
     /// When somebody first knew.
     began: Time,
     /// When each node heard them, in this order.
@@ -32,7 +34,16 @@ impl Newest {
             mark.number == number && matches!(mark.kind, MarkKind::NewTerm | MarkKind::Decided)
         };
         let heard: Vec<Time> = knew.into_iter().chain(marks.iter().filter(hears).map(|mark| mark.at)).collect();
-        Some(Self { began: *heard.first()?, heard })
+        Some(Self { number, began: *heard.first()?, heard })
+    }
+
+    /// How many nodes know them. The marks can't say: of a very long run some are left out.
+    fn known_by(&self, nodes: &Nodes<Gossip>) -> usize {
+        let (topic, version) = ((self.number >> 32) as usize, self.number as u32);
+        let knows = |id| match nodes.cell(id) {
+            Cell::Up(Node { known, .. }) | Cell::Down(known) => known[topic].version >= version,
+        };
+        nodes.iter().filter(|(id, _)| knows(*id)).count()
     }
 
     /// Nodes that know, at each of so many times since the first of them did.
@@ -51,7 +62,7 @@ impl Gossip {
     /// How far the newest news have spread, in numbers and as a curve.
     pub(super) fn spread(&self, nodes: &Nodes<Self>, marks: &[Mark], now: Time) -> Vec<Panel> {
         let newest = Newest::of(self, marks);
-        let know = newest.as_ref().map_or(0, |newest| newest.heard.len().min(self.n));
+        let know = newest.as_ref().map_or(0, |newest| newest.known_by(nodes));
         let in_vain: u64 = nodes.up().map(|(_, node)| u64::from(node.in_vain.0)).sum();
         let facts = [Fact::new("know the news", format!("{know} of {}", self.n)), Fact::new("told in vain", in_vain)];
         // The formula is flat by then.

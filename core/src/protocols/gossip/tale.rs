@@ -9,7 +9,7 @@ use crate::view::{NodeFrame, Rank, Status};
 
 /// The tale: one node hears that it rains, tells a few, and crashes. All others hear of it all the same.
 pub(super) static TALE: Tale =
-    Tale { params: &[("begin", 0)], seed: 6, tempo: 60, shows_leaders_ring: true, beats: BEATS };
+    Tale { params: &[("begin", 0)], seed: 6, tempo: 60, charts: &["How the news spread"], ..Tale::of(BEATS) };
 
 /// The beat at which the first one is to hear the news, and the one at which it is to be crashed.
 const FIRST: usize = 0;

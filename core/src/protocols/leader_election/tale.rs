@@ -13,8 +13,7 @@ pub(super) static TALE: Tale = Tale {
     params: &[("lease-ms", 500)],
     seed: 1,
     tempo: 90,
-    shows_leaders_ring: true,
-    beats: BEATS,
+    ..Tale::of(BEATS)
 };
 
 /// The store that grants the lease.

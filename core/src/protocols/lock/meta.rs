@@ -53,6 +53,7 @@ pub(super) const META: Meta = Meta {
         (MarkKind::Decided, ["stored", "write stored", "writes stored"]),
         (MarkKind::Lost, ["too late", "late write or lost lock", "late writes and lost locks"]),
     ],
+    switches: &["twin-no-fencing"],
     roles: &["idle", "waits", "holder", "wrongly sure", "gives back", "client", "lock service", "storage"],
     ..Meta::new("lock", "Distributed lock")
 };

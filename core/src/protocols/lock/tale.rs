@@ -11,8 +11,7 @@ pub(super) static TALE: Tale = Tale {
     params: &[("job-ms", 0), ("lease-ms", 200), ("retry-ms", 50)],
     seed: 1,
     tempo: 50,
-    shows_leaders_ring: true,
-    beats: BEATS,
+    ..Tale::of(BEATS)
 };
 
 /// The client that sleeps, the one that writes meanwhile, and the storage.

@@ -19,8 +19,7 @@ pub(super) static TALE: Tale = Tale {
     ],
     seed: 299,
     tempo: 40,
-    shows_leaders_ring: true,
-    beats: BEATS,
+    ..Tale::of(BEATS)
 };
 
 /// The beat at which the leader is to be crashed.

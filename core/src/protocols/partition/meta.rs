@@ -58,6 +58,7 @@ pub(super) const META: Meta = Meta {
         (MarkKind::Lost, ["write lost", "write lost", "writes lost"]),
     ],
     shared_marks: &[MarkKind::NewTerm, MarkKind::Lost],
+    switches: &["policy", "merge"],
     roles: &["leader", "candidate", "follower", "leaderless", "witness", "storage", "client"],
     ..Meta::new("partition", "Partition")
 };

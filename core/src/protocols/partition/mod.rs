@@ -58,11 +58,11 @@ mod writing;
 use crate::id::NodeId;
 use crate::param::Params;
 use crate::parts;
-use crate::protocol::{Cast, Ctx, Goal, Meta, Nodes, Property, Protocol, Role};
+use crate::protocol::{Cast, Ctx, Goal, Meta, Nodes, Property, Protocol, Role, SoFar};
 use crate::scenario::Scenario;
 use crate::tale::Tale;
 use crate::toolkit::servers::ServerSet;
-use crate::view::{Lens, NodeView};
+use crate::view::{Lens, NodeView, Panel};
 use message::Msg;
 pub use meta::{Merge, Partition, Policy};
 use properties::Ghost;
@@ -140,6 +140,10 @@ impl Protocol for Partition {
 
     fn observe(&self, ghost: &mut Ghost, nodes: &Nodes<Self>, actor: NodeId) {
         ghost.observe(self, nodes, actor);
+    }
+
+    fn overview(&self, nodes: &Nodes<Self>, _: SoFar<'_>) -> Vec<Panel> {
+        self.writes(nodes)
     }
 
     fn view(&self, nodes: &Nodes<Self>, id: NodeId, _: &Lens) -> NodeView {

@@ -12,8 +12,7 @@ pub(super) static TALE: Tale = Tale {
     params: &[("heartbeat-ms", 70)],
     seed: 1,
     tempo: 50,
-    shows_leaders_ring: true,
-    beats: BEATS,
+    ..Tale::of(BEATS)
 };
 
 /// Two clients, and the server that each asks.

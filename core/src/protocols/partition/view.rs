@@ -62,6 +62,13 @@ impl Partition {
                 view = view.believes(("it will be ", dish), (dish, " is lost"));
             }
         }
+        view.panels.extend(self.writes(nodes));
+        view
+    }
+
+    /// The writes of all clients: counted, and one by one.
+    pub(super) fn writes(&self, nodes: &Nodes<Self>) -> Vec<Panel> {
+        let wishes = self.wishes(nodes);
         let count = |word: &'static str| {
             let is_it = |(_, (.., answer, fate)): &&(_, Wish)| *answer == word || *fate == word;
             Fact::new(word, wishes.iter().filter(is_it).count())
@@ -69,7 +76,7 @@ impl Partition {
         let (counts, columns) = (COUNTED.map(count), ["write", "by", "answer", "what became of it"]);
         let (asked, rows): (Vec<_>, Vec<_>) = wishes.iter().cloned().unzip();
         let writes = Panel::table("Writes", Kept::Durable, columns, rows).about(asked);
-        view.with(Panel::facts("Writes counted", Kept::Durable, counts)).with(writes)
+        vec![Panel::facts("Writes counted", Kept::Durable, counts), writes]
     }
 
     pub(super) fn view_of(&self, nodes: &Nodes<Self>, id: NodeId) -> NodeView {

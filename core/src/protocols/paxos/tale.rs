@@ -14,8 +14,7 @@ pub(super) static TALE: Tale = Tale {
     params: &[("proposers", 2), ("learners", 0), ("propose-within-ms", 0)],
     seed: 201,
     tempo: 15,
-    shows_leaders_ring: true,
-    beats: BEATS,
+    ..Tale::of(BEATS)
 };
 
 /// The two who want something.

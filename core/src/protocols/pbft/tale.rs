@@ -11,8 +11,7 @@ pub(super) static TALE: Tale = Tale {
     params: &[("clients", 2), ("view-change-timeout-ms", 120)],
     seed: 188,
     tempo: 25,
-    shows_leaders_ring: true,
-    beats: BEATS,
+    ..Tale::of(BEATS)
 };
 
 /// The first primary, who is going to lie.

@@ -51,6 +51,7 @@ pub(super) const META: Meta = Meta {
         (MarkKind::Decided, ["ok", "ok", "oks"]),
         (MarkKind::Lost, ["lost write", "lost write", "lost writes"]),
     ],
+    switches: &["mode"],
     roles: &["primary", "backup", "next primary", "between views", "left out", "monitor", "client"],
     ..Meta::new("primary-backup", "Primary and backups")
 };

@@ -40,7 +40,8 @@ const LOST: &str = "
 scenarios! { list ALL;
     "ok-and-lost" = "The ok that was not kept", [ASYNC, ROOM],
         "c1 writes 7 to x, and n1 says ok at once. Then n1 dies, and n2 takes over, which has never heard of the 7. c1 reads x \
-         and gets 0. When n1 comes back, it must throw the write away.", "
+         and gets 0. When n1 comes back, it must throw the write away."
+        ends "The 7 is lost. Switch to sync over the stage: the same crash then loses nothing.", "
         until n1 is primary
         run 20 ms
         open here
@@ -56,7 +57,7 @@ scenarios! { list ALL;
     ";
 
     "ok-and-kept" = "The ok that was kept", [],
-        "The same write and the same crash. This time n1 says ok only when n2 and n3 have the 7 as well. c1 waits longer, and \
+        "The same write, and again n1 dies after its ok. This time n1 says ok only when n2 and n3 have the 7 as well. c1 waits longer, and \
          reads 7 from n2.", LOST;
 
     "old-primary" = "Two that think they are primary", [("clients", 2)],

@@ -14,8 +14,8 @@ pub(super) static TALE: Tale = Tale {
     params: &[("mode", Mode::Async as u64), ("heartbeat-ms", 60), ("silence-ms", 130)],
     seed: 1,
     tempo: 40,
-    shows_leaders_ring: true,
-    beats: BEATS,
+    charts: &["Replication lag"],
+    ..Tale::of(BEATS)
 };
 
 /// The beat at which the primary is to be crashed, and the one at which its heir is asked.

@@ -53,6 +53,7 @@ pub(super) const META: Meta = Meta {
         (MarkKind::Decided, ["written", "write done", "writes done"]),
         (MarkKind::Lost, ["old read", "read of an old value", "reads of old values"]),
     ],
+    switches: &["n", "r", "w"],
     roles: &["replica", "stand-in", "client", "reading", "writing"],
     ..Meta::new("quorum", "Quorum storage")
 };

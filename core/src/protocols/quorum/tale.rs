@@ -12,8 +12,7 @@ pub(super) static TALE: Tale = Tale {
     params: &[("load-ms", 0), ("read-repair", 0)],
     seed: 1,
     tempo: 15,
-    shows_leaders_ring: true,
-    beats: BEATS,
+    ..Tale::of(BEATS)
 };
 
 /// The beat at which a copy is to miss a price, and the one at which another is to be crashed.

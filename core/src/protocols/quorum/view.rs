@@ -69,20 +69,15 @@ impl Quorum {
     pub(super) fn rule(&self, nodes: &Nodes<Self>) -> Panel {
         let clients =
             || nodes.up().filter_map(|(_, part)| if let Part::Client(own) = part { Some(own) } else { None });
-        let ends = |of: fn(&Client) -> u8| {
-            let least = clients().map(|own| of(own)).min().unwrap_or(0);
-            (least, clients().map(|own| of(own)).max().unwrap_or(0))
+        let ends = |of: fn(&Client) -> u8, usual: usize| {
+            let least = clients().map(|own| of(own)).min().unwrap_or(usual as u8);
+            (least, clients().map(|own| of(own)).max().unwrap_or(least))
         };
-        let said = |(least, most): (u8, u8)| match most {
-            0 => "no client is up".into(),
-            _ if least == most => least.to_string(),
-            _ => format!("{least} to {most}"),
-        };
-        let (r, w) = (ends(|own| own.r), ends(|own| own.w));
+        let (r, w) = (ends(|own| own.r, self.r), ends(|own| own.w, self.w));
         let meets = match (self.meet(r.0, w.0), self.stand_ins().next()) {
-            (false, _) => "no: a read may miss the last write",
-            (true, None) => "yes: a read meets the last write",
-            (true, Some(_)) => "yes: a read meets the last write, unless others stood in",
+            (false, _) => ", so a read may miss the last write",
+            (true, None) => ", so a read meets the last write",
+            (true, Some(_)) => ", so a read meets the last write, unless others stood in",
         };
         let (up, others) = self.count_up(nodes);
         let works = |needed: u8| up + others >= usize::from(needed);
@@ -97,11 +92,10 @@ impl Quorum {
             [false, false] if some_read || some_write => "only clients that ask few replicas can go on",
             [false, false] => "reads and writes must wait",
         };
+        let sum = format!("{} + {} {} {}", r.0, w.0, if self.meet(r.0, w.0) { ">" } else { "≤" }, self.n);
+        let is_turned = (usize::from(r.0), usize::from(w.0)) != (self.r, self.w);
         let facts = [
-            Fact::new("N", self.n),
-            Fact::new("R", said(r)),
-            Fact::new("W", said(w)),
-            Fact::new("R + W > N", meets),
+            Fact::new(if is_turned { "R + W, as clients were turned" } else { "R + W" }, sum + meets),
             Fact::new("replicas up", format!("{up}: {told}")),
         ];
         Panel::facts("Quorums", Kept::Volatile, facts)

@@ -13,7 +13,7 @@ pub(super) static TALE: Tale = Tale {
     seed: 19,
     tempo: 50,
     shows_leaders_ring: false,
-    beats: BEATS,
+    ..Tale::of(BEATS)
 };
 
 /// The beat at which the leader is to be crashed, the one at which it is cut off, and the one at which the others write.

@@ -70,6 +70,7 @@ pub(super) const META: Meta = Meta {
         (MarkKind::Lost, ["all in vain", "storm", "storms"]),
         (MarkKind::Decided, ["in time again", "end of a storm", "ends of storms"]),
     ],
+    switches: &["load", "jitter"],
     roles: &["server", "slow server", "broken server", "client", "idle", "waits", "backs off", "gave up", "served"],
     ..Meta::new("retry", "Retries")
 };

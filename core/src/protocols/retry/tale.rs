@@ -15,8 +15,8 @@ pub(super) static TALE: Tale = Tale {
     params: &[("line", 18)],
     seed: 1,
     tempo: 200,
-    shows_leaders_ring: true,
-    beats: BEATS,
+    charts: &["Load"],
+    ..Tale::of(BEATS)
 };
 
 /// Operations of the server, and the defence that it can tell its clients to use.

@@ -13,8 +13,7 @@ pub(super) static TALE: Tale = Tale {
     params: &[("begin-ms", 0), ("patience-ms", 50)],
     seed: 255,
     tempo: 25,
-    shows_leaders_ring: true,
-    beats: BEATS,
+    ..Tale::of(BEATS)
 };
 
 /// The manager that has the hotel.
