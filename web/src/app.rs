@@ -72,14 +72,15 @@ pub struct App {
 /// When the page fetches what it will want next, in milliseconds after its beginning: then it is there without a network, too, and was in
 /// nobody's way.
 const AHEAD_MS: u32 = 3_000;
+/// When it fetches the help, sharing and the shelf, for somebody who stays; in a frame it does not.
+const STAYS_MS: u32 = 15_000;
 
 /// Brings the protocol that the address names, and mounts the page over the static first scene.
 pub async fn start() {
     let (Some(root), Some(body)) = (dom::by_id("page"), dom::document().body()) else {
         return dom::warn("The document has no place for the page.");
     };
-    let ahead = || [parts::WORKSHOP, parts::SIDE].into_iter().for_each(|part| _ = parts::want(part));
-    Timeout::new(AHEAD_MS, ahead).forget();
+    parts::prefetch(&[parts::WORKSHOP, parts::SIDE], AHEAD_MS);
     // A tale needs no workshop.
     let has_workshop = opening::wanted().1 || parts::load(parts::WORKSHOP).await.is_ok();
     if has_workshop && bring_wanted().await {
@@ -110,6 +111,9 @@ impl Component for App {
         let Opening { presentation, run, notices, is_noted } = opening::read();
         let ask = ctx.link().callback(|ask: Ask| ask);
         parts::on_news(ask.reform(|()| Ask::News));
+        if !presentation.embed {
+            parts::prefetch(&[parts::CHARTS, parts::DESK], STAYS_MS);
+        }
         let painter = Painter::default();
         let theme = presentation.theme.unwrap_or_else(Theme::remembered);
         theme.wear();

@@ -6,6 +6,7 @@
 
 use crate::dom;
 use crate::tag::{button, div, words};
+use gloo_timers::callback::Timeout;
 use js_sys::{Function, Promise, Reflect};
 use std::cell::{Cell, RefCell};
 use wasm_bindgen::{JsCast, JsValue};
@@ -69,6 +70,12 @@ pub async fn load(name: &str) -> Result<(), JsValue> {
     install();
     stand(name, Standing::There);
     Ok(())
+}
+
+/// Brings parts after a while, in milliseconds. Nobody is told if that fails: they are tried anew when they are wanted.
+pub fn prefetch(names: &'static [&'static str], after_ms: u32) {
+    let bring = move || names.iter().for_each(|name| spawn_local(async { _ = load(name).await }));
+    Timeout::new(after_ms, bring).forget();
 }
 
 /// Whether a part is there. If not, it is on its way from now on, and [`on_news`] tells when it has come.
