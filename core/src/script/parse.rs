@@ -3,7 +3,7 @@
 
 use super::condition::Until;
 use super::messages::{Messages, is_arrow};
-use super::statement::{Arg, Line, MessageVerb, NodeVerb, Shown, Statement, TimerName};
+use super::statement::{Stop, Arg, Line, MessageVerb, NodeVerb, Shown, Statement, TimerName};
 use super::who::{Cast, Who};
 use super::words::{Words, quoted};
 use super::{ScriptError, links};
@@ -23,7 +23,7 @@ pub(super) const DISK_DEEDS: [(&str, DiskDeed); 6] = [
 
 /// The commands that begin with a verb, for whoever wrote another.
 const VERBS: &str = "crash, restart, pause, resume, cut, heal, links, clock of, disk of, fire, deliver, drop, copy, delay, settle, by hand, \
-                     by itself, run, step, until, at, call, open here, show";
+                     by itself, run, step, wait, until, at, call, open here, show";
 
 /// Reads the lines after the header.
 pub(super) struct Parser {
@@ -201,8 +201,8 @@ impl Parser {
     }
 
     fn until(&self, words: &mut Words<'_>) -> Read<Statement> {
-        if words.has_time() {
-            return Ok(Statement::RunTo(words.time()?));
+        if let Some(stop) = stop(words) {
+            return Ok(Statement::RunTo(words.time()?, stop));
         }
         if words.takes("step") {
             return Ok(Statement::StepTo(words.number("a step", 0, super::STEPS_MAX)?));
@@ -336,8 +336,8 @@ pub(super) fn verb(spec: &OperationSpec) -> String {
 
 /// `run 400 ms`, `run 3 steps`.
 fn run(words: &mut Words<'_>) -> Read<Statement> {
-    if words.has_time() {
-        return Ok(Statement::Run(words.time()?));
+    if let Some(stop) = stop(words) {
+        return Ok(Statement::Run(words.time()?, stop));
     }
     if !["step", "steps"].contains(&words.peek_at(1)) {
         return Err(words.wanted("a time, such as 400 ms, or a number of steps"));
@@ -345,4 +345,9 @@ fn run(words: &mut Words<'_>) -> Read<Statement> {
     let steps = words.number("steps", 1, super::STEPS_MAX)?;
     words.take();
     Ok(Statement::Steps(steps))
+}
+
+/// How a time is meant, if one comes next.
+fn stop(words: &mut Words<'_>) -> Option<Stop> {
+    if words.takes("at most") { Some(Stop::AtMost) } else { words.has_time().then_some(Stop::Exactly) }
 }

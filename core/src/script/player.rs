@@ -1,7 +1,7 @@
 //! Plays lines on a session, as a viewer would: whatever it does is a command that a recipe keeps.
 
 use super::condition::Until;
-use super::statement::{Arg, Line, MessageVerb, NodeVerb, Shown, Statement, TimerName};
+use super::statement::{Stop, Arg, Line, MessageVerb, NodeVerb, Shown, Statement, TimerName};
 use super::who::{Now, Who, bare, bearer, leader};
 use super::words::{Place, quoted, time_text};
 use super::{STEPS_MAX, ScriptError, WAIT_STEPS_MAX, tell};
@@ -100,8 +100,8 @@ impl<'a> Player<'a> {
                 }
             }
             Statement::Manual(manual) => self.command(place, Command::Manual(*manual))?,
-            Statement::Run(us) => self.run_to(place, self.session.now().after(*us))?,
-            Statement::RunTo(us) => self.run_to(place, Time(*us))?,
+            Statement::Run(us, stop) => self.pass(place, self.session.now().after(*us), *stop)?,
+            Statement::RunTo(us, stop) => self.pass(place, Time(*us), *stop)?,
             Statement::Steps(steps) => self.step_to(place, self.session.present() + steps)?,
             Statement::StepTo(step) => self.step_to(place, *step)?,
             Statement::Until(until) => self.wait(until)?,
@@ -231,9 +231,14 @@ impl<'a> Player<'a> {
         if now > at {
             return Err(place.error(format!("this time is over: it is {} now", time_text(now.us()))));
         }
+        self.pass(place, at, Stop::Exactly)
+    }
+
+    /// Runs to a time, unless that is over.
+    fn pass(&mut self, place: Place, at: Time, stop: Stop) -> Done {
         self.run_to(place, at)?;
         let by_us = at.since(self.session.now());
-        if by_us > 0 { self.do_command(place, Command::Wait { by_us }) } else { Ok(()) }
+        if by_us > 0 && stop == Stop::Exactly { self.do_command(place, Command::Wait { by_us }) } else { Ok(()) }
     }
 
     /// Runs to the last step not after a time, past broken properties.

@@ -76,9 +76,9 @@ pub(super) enum Statement {
     /// Messages wait for a hand, or they don't.
     Manual(bool),
     /// Runs for so many microseconds.
-    Run(u64),
+    Run(u64, Stop),
     /// Runs to a time, in microseconds from the beginning.
-    RunTo(u64),
+    RunTo(u64, Stop),
     Steps(u64),
     StepTo(u64),
     Until(Until),
@@ -150,4 +150,13 @@ pub(super) enum Shown {
     Messages,
     /// The broken properties.
     Properties,
+}
+
+/// Where a run stops if nothing happens at the time that it is led to.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Stop {
+    /// At that time: the rest of it passes, in a step of its own.
+    Exactly,
+    /// At the last event before it.
+    AtMost,
 }

@@ -5,7 +5,7 @@ use super::statement::Shown;
 use super::who::bare;
 use crate::session::Session;
 use crate::value::Phrase;
-use crate::view::{CellState, Fact, FlightFrame, Frame, Lens, MemberKind, NodeFrame, Panel};
+use crate::view::{CellState, DiskState, Fact, FlightFrame, Frame, Lens, MemberKind, NodeFrame, Panel};
 
 /// The step just taken: why, by which guards, and what it sent.
 pub(super) fn last_step(session: &dyn Session) -> String {
@@ -100,7 +100,11 @@ fn state(node: &NodeFrame) -> String {
         Panel::Spans(spans) => lines(spans.title, spans.told()),
         Panel::Graph(graph) => lines(graph.title, graph.told()),
     });
-    format!("{}\n", node.view.role) + &panels.collect::<String>()
+    let disk = match node.disk {
+        DiskState::Works => String::new(),
+        state => format!("Its disk {}: what is meant for it may not be there.\n", state.words()),
+    };
+    format!("{}\n{disk}", node.view.role) + &panels.collect::<String>()
 }
 
 fn labelled(node: &NodeFrame, fact: &Fact) -> String {

@@ -11,7 +11,6 @@ use crate::protocol::OperationSpec;
 use crate::recipe::Recipe;
 use crate::registry::{Entry, OpenError};
 use crate::session::Session;
-use crate::time::{MS, S, Time};
 
 /// Writes a run of a protocol as a script that plays to the same recipe. Whoever opens it begins at `opens_at`.
 ///
@@ -51,7 +50,6 @@ pub fn write(entry: &Entry, recipe: &Recipe, opens_at: u64) -> Result<String, Op
         writer.line("open here");
     }
     writer.run_to(&mut *session, recipe.length);
-    writer.say_until(None);
     Ok(writer.text)
 }
 
@@ -75,7 +73,7 @@ pub fn write_for_any_seed(entry: &Entry, recipe: &Recipe) -> Result<String, Open
         repeat(&mut *session, at, command)?;
     }
     while session.present() < recipe.length && session.step() {}
-    writer.line(&format!("until {}", time_text(session.now().us())));
+    writer.line(&format!("until at most {}", time_text(session.now().us())));
     Ok(writer.text)
 }
 
@@ -89,22 +87,11 @@ fn repeat(session: &mut dyn Session, at: usize, command: &Command) -> Result<(),
 struct Writer {
     cast: Cast,
     text: String,
-    /// A wait whose time is still to be chosen.
-    pending: Option<Wait>,
-}
-
-/// A wait up to a step: any time will do that is not before it and before the next.
-struct Wait {
-    /// Where in the text its line belongs.
-    at: usize,
-    step: u64,
-    from: Time,
-    next: Option<Time>,
 }
 
 impl Writer {
     fn new(session: &dyn Session) -> Self {
-        Self { cast: Cast::new(session), text: String::new(), pending: None }
+        Self { cast: Cast::new(session), text: String::new() }
     }
 
     fn line(&mut self, line: &str) {
@@ -118,20 +105,9 @@ impl Writer {
             return;
         }
         while session.present() < step && session.step() {}
-        self.say_until(Some(session.now()));
-        self.pending = Some(Wait { at: self.text.len(), step, from: session.now(), next: session.next_at() });
-    }
-
-    /// Chooses the time of the last wait. What a hand did then may have come to something before the time that was next, and
-    /// times should rise: so it is not after the wait that follows it.
-    fn say_until(&mut self, following: Option<Time>) {
-        let Some(Wait { at, step, from, next }) = self.pending.take() else { return };
-        let ends = [next, following.map(|time| time.after(1))].into_iter().flatten().min();
-        let line = match time_between(from, ends) {
-            Some(time) => format!("until {}\n", time_text(time.us())),
-            None => format!("until step {step}\n"),
-        };
-        self.text.insert_str(at, &line);
+        let now = session.now();
+        let is_last_then = session.next_at().is_none_or(|next| now < next);
+        self.line(&if is_last_then { format!("until {}", time_text(now.us())) } else { format!("until step {step}") });
     }
 
     fn names(&self, nodes: &[NodeId]) -> String {
@@ -238,11 +214,4 @@ pub(crate) fn operation_text(spec: &OperationSpec, args: &[u64]) -> String {
         format!(" {name}{}", arg.show(*value))
     });
     verb(spec) + &args.collect::<String>()
-}
-
-/// The roundest time from one to before another.
-fn time_between(from: Time, next: Option<Time>) -> Option<Time> {
-    let units = [S, 100 * MS, 10 * MS, MS, 100, 10, 1];
-    let rounded = units.map(|unit| Time(from.us().div_ceil(unit) * unit));
-    rounded.into_iter().find(|at| next.is_none_or(|next| *at < next))
 }

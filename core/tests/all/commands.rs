@@ -77,7 +77,7 @@ fn a_replay_ends_where_the_run_ends() {
 /// p1 tells p2, which tells p3; what p3 did before it heard of that, and what p1 did later, is apart.
 #[test]
 fn the_past_of_a_step_is_what_could_have_caused_it() {
-    let text = "protocol clocks\nwith whim-ms 0\np3 works\np1 tells to p2\nrun 60 ms\np1 works\np2 tells to p3\nrun 60 ms\np3 works";
+    let text = "protocol clocks\nwith whim-ms 0\np3 works\np1 tells to p2\nrun at most 60 ms\np1 works\np2 tells to p3\nrun at most 60 ms\np3 works";
     let past = |option: &str| {
         let (status, lines, _) = run("replay", &["-", option], text.as_bytes());
         assert_eq!(status, 0, "{lines}");

@@ -38,7 +38,7 @@ fn a_change_costs_as_much_as_is_sent_for_it() {
         let params = params.map(|(id, value)| (id.into(), value)).to_vec();
         let mut session = open(&Recipe { params, ..Recipe::new("crdt") }).unwrap();
         for word in words {
-            let lines = format!("r1 adds {word}\nrun 60 ms\nfire r1 next exchange\nrun 60 ms");
+            let lines = format!("r1 adds {word}\nrun at most 60 ms\nfire r1 next exchange\nrun at most 60 ms");
             Director::new(&mut *session).play(&lines).unwrap();
         }
         let values = measure(&*session).unwrap().values;
@@ -59,7 +59,7 @@ fn whoever_lost_its_disk_hears_everything_again() {
     for (way, name) in (0..).zip(WAYS) {
         let params = vec![("sends".into(), way), ("change-ms".into(), 0)];
         let mut session = open(&Recipe { params, ..Recipe::new("crdt") }).unwrap();
-        let lines = "r1 adds milk\nr1 adds tea\nrun 1 s\ncrash r2\ndisk of r2 is wiped\nrestart r2\nr1 adds jam\nrun 3 s";
+        let lines = "r1 adds milk\nr1 adds tea\nrun at most 1 s\ncrash r2\ndisk of r2 is wiped\nrestart r2\nr1 adds jam\nrun at most 3 s";
         Director::new(&mut *session).play(lines).unwrap_or_else(|error| panic!("{name}: {error}"));
         let frame = session.frame(&Default::default());
         let values: Vec<_> = frame.nodes.iter().map(|node| node.headline()).collect();

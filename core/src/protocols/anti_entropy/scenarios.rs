@@ -4,14 +4,14 @@ use crate::scenarios;
 
 const DELETED: &str = "
     r1 puts ada tea
-    run 50 ms
+    run at most 50 ms
     open here
     cut r1 | r2
     r1 deletes ada
-    run 300 ms
+    run at most 300 ms
     heal
     r2 compares to r1
-    run 400 ms
+    run at most 400 ms
 ";
 
 scenarios! { list ALL;
@@ -21,24 +21,24 @@ scenarios! { list ALL;
         r1 puts ada tea
         r1 puts jim coffee
         r1 puts radia milk
-        run 50 ms
+        run at most 50 ms
         open here
         cut r1 | r2
         r1 puts grace juice
-        run 50 ms
+        run at most 50 ms
         heal
         r1 compares to r2
-        run 400 ms
+        run at most 400 ms
     ";
 
     "nothing-differs" = "Nothing differs", [("compare-ms", 0), ("write-ms", 0)],
         "Both replicas have the same sixteen keys. One hash there and one answer back are enough to know it.", "
         r1 puts ada tea
         r2 puts jim coffee
-        run 50 ms
+        run at most 50 ms
         open here
         r1 compares to r2
-        run 60 ms
+        run at most 60 ms
     ";
 
     "deleted-key" = "A deleted key stays deleted", [("compare-ms", 0), ("write-ms", 0)],
@@ -49,7 +49,7 @@ scenarios! { list ALL;
         "One message in five is lost, so replicas miss writes all the time. Every half second each compares itself with \
          another.", "
         links take 5 to 10 ms, lose 20 %
-        run 2 s
+        run at most 2 s
     ";
 
     "twin-drop-tombstones" = "Twin: drop tombstones", [("compare-ms", 0), ("write-ms", 0), ("twin-drop-tombstones", 1)],
@@ -63,22 +63,22 @@ scenarios! { list ALL;
         cut r1 | r2
         r1 puts ada tea
         r1 puts radia milk
-        run 50 ms
+        run at most 50 ms
         heal
         r1 compares to r2
-        run 400 ms
+        run at most 400 ms
     ";
 
     "twin-first-wins" = "Twin: the first replica wins", [("compare-ms", 0), ("write-ms", 0), ("twin-first-wins", 1)],
         "r2 has the newer value, coffee. r1 begins the comparison, and r2 takes whatever r1 has: tea is back.", "
         r1 puts ada tea
-        run 50 ms
+        run at most 50 ms
         open here
         cut r1 | r2
         r2 puts ada coffee
-        run 50 ms
+        run at most 50 ms
         heal
         r1 compares to r2
-        run 400 ms
+        run at most 400 ms
     ";
 }

@@ -6,51 +6,51 @@ scenarios! { list ALL;
     "defences" = "One storm, two defences", [("breaker", 0)],
         "The server is slow, and its clients call again and again: it gets three times its usual load. With a retry budget they \
          call about as often as before. With circuit breakers they nearly stop, until the server is well.", "
-        run 600 ms
+        run at most 600 ms
         open here
         s1 slows 6
-        run 1.2 s
+        run at most 1.2 s
         s1 advises a retry budget
-        run 1.5 s
+        run at most 1.5 s
         s1 advises a circuit breaker
         until recovered
-        run 2.2 s
+        run at most 2.2 s
     ";
 
     "trials" = "Closed, open, half-open", [("n", 2)],
         "s1 is slow for three seconds. Each client stops calling when half of its calls have failed, tries a single call after a \
          second, and calls as before when two of those went well.", "
-        run 600 ms
+        run at most 600 ms
         open here
         s1 slows 3
-        run 6 s
+        run at most 6 s
     ";
 
     "errors" = "A broken server is left alone", [],
         "s1 answers with errors for a second. Breakers open at once and stay open a little longer than that, so some calls fail \
          that would have gone well: that is their price.", "
-        run 600 ms
+        run at most 600 ms
         open here
         s1 fails 1
-        run 3 s
+        run at most 3 s
     ";
 
     "twin-retries-pass" = "Twin: retries pass", [("n", 1), ("twin-retries-pass", 1)],
         "The call that opened the breaker is tried again at once, and does not ask it.", "
-        run 600 ms
+        run at most 600 ms
         open here
         s1 fails 2
         until violation
-        run 200 ms
+        run at most 200 ms
     ";
 
     "twin-all-try" = "Twin: half-open for all", [("n", 2), ("twin-all-try", 1)],
         "After a second every breaker lets all calls pass, and the slow server gets everything at once.", "
-        run 600 ms
+        run at most 600 ms
         open here
         s1 slows 6
         until violation
-        run 200 ms
+        run at most 200 ms
     ";
 
     "twin-never-forget" = "Twin: never forget a failure", [("n", 1), ("twin-never-forget", 1)],
@@ -59,7 +59,7 @@ scenarios! { list ALL;
         links take 10 to 20 ms, lose 10 %
         open here
         until violation
-        run 200 ms
+        run at most 200 ms
     ";
 
     "twin-count-late" = "Twin: count late answers",
@@ -75,6 +75,6 @@ scenarios! { list ALL;
         until c1 is answered
         c1 calls
         until violation
-        run 200 ms
+        run at most 200 ms
     ";
 }

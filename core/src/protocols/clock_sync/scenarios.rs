@@ -7,7 +7,7 @@ const FALSETICKER: &str = "
     open here
     n1 syncs
     until clock set
-    run 500 ms
+    run at most 500 ms
 ";
 
 scenarios! { list ALL;
@@ -18,7 +18,7 @@ scenarios! { list ALL;
         clock of n1 jumps ahead 400 ms
         clock of n1 runs 20000 ppm fast
         open here
-        run 3.5 s
+        run at most 3.5 s
     ";
 
     "slow-way" = "One way is slower", [("n", 1), ("servers", 1), ("falsetickers", 0), ("wrong-ms", 0), ("every-ms", 0)] seed 3,
@@ -30,25 +30,25 @@ scenarios! { list ALL;
         open here
         n1 syncs
         until clock set
-        run 500 ms
+        run at most 500 ms
         links from n1 to s1 take 60 ms
         n1 syncs
         until clock set
-        run 500 ms
+        run at most 500 ms
     ";
 
     "asymmetry" = "How wrong can it get?",
         [("n", 1), ("servers", 1), ("falsetickers", 0), ("wrong-ms", 0), ("samples", 4), ("every-ms", 500)],
         "n1 asks again and again. Then its questions take 40 ms longer than the answers, and later 100 ms. Its clock goes wrong by \
          half of that, which is never more than half of the round trip. Turn it yourself, beside n1.", "
-        run 600 ms
+        run at most 600 ms
         open here
         links from n1 take 50 to 60 ms
-        run 2 s
+        run at most 2 s
         links from n1 take 110 to 120 ms
-        run 2 s
+        run at most 2 s
         links from n1 take 10 to 20 ms
-        run 1.5 s
+        run at most 1.5 s
     ";
 
     "falseticker" = "One server is wrong", [("n", 1), ("samples", 2), ("wrong-ms", 0), ("every-ms", 0)] seed 2,
@@ -64,16 +64,16 @@ scenarios! { list ALL;
         "Five clocks, none of them right. The master asks all others what they show, works out the mean, and tells each how far \
          it is from that. In the end all agree, on a time that is not the true one. The clock of n4 is so far off that it does \
          not count for the mean.", "
-        run 10 ms
+        run at most 10 ms
         clock of n4 jumps ahead 3 s
         open here
         fire s1 next round
-        run 3 s
+        run at most 3 s
     ";
 
     "slew" = "Clocks that never go back", [("n", 3), ("algorithm", 1), ("wrong-ms", 300), ("correct", 1), ("every-ms", 1_000)],
         "Three clocks are ahead. Set back at once, they would show some moments twice, and what happened then would seem to have \
-         happened in another order. So each runs 8 % slower until the true time has caught up with it.", "run 5 s";
+         happened in another order. So each runs 8 % slower until the true time has caught up with it.", "run at most 5 s";
 
     "twin-mean" = "Twin: the mean of all samples",
         [("n", 1), ("servers", 1), ("falsetickers", 0), ("samples", 4), ("wrong-ms", 0), ("every-ms", 0), ("twin-mean", 1)],
@@ -83,11 +83,11 @@ scenarios! { list ALL;
         n1 syncs
         delay n1 -> s1 request by 150 ms
         until n1 -> s1 request
-        run 170 ms
+        run at most 170 ms
         until n1 -> s1 request
         delay n1 -> s1 request by 150 ms
         until clock set
-        run 100 ms
+        run at most 100 ms
     ";
 
     "twin-one-server" = "Twin: trust a single server",

@@ -6,9 +6,9 @@ const ANSWER_FIRST: &str = "
     open here
     p1 posts lunch?
     delay p1 -> p3 POST by 300 ms
-    run 60 ms
+    run at most 60 ms
     p2 posts yes
-    run 400 ms
+    run at most 400 ms
 ";
 
 scenarios! { list ALL;
@@ -21,33 +21,33 @@ scenarios! { list ALL;
          they are concurrent, though Lamport's numbers differ. Under History, “All events” compares any two.", "
         open here
         p1 works
-        run 20 ms
+        run at most 20 ms
         p3 works
-        run 20 ms
+        run at most 20 ms
         p1 tells to p2
-        run 60 ms
+        run at most 60 ms
         p2 works
-        run 20 ms
+        run at most 20 ms
         p2 tells to p3
-        run 60 ms
+        run at most 60 ms
     ";
 
     "wall-clock" = "A clock that is a second ahead", [("whim-ms", 0)],
         "The clock of p1 jumps ahead by a second, and p1 tells p2. By the clocks on the wall the message arrives before it was \
          sent. Hybrid time follows the later clock, and stays in order.", "
-        run 100 ms
+        run at most 100 ms
         open here
         clock of p1 jumps ahead 1 s
         p1 tells to p2
-        run 60 ms
+        run at most 60 ms
         p2 tells to p3
-        run 60 ms
+        run at most 60 ms
         p3 works
     ";
 
     "by-themselves" = "Four processes at work", [("n", 4)] seed 3,
         "Each works, tells another, or posts a word to all. Choose a process to see its clocks, and how its last event stands to \
-         those of the others.", "run 600 ms";
+         those of the others.", "run at most 600 ms";
 
     "twin-no-buffer" = "Twin: read at once", [("whim-ms", 0), ("twin-no-buffer", 1)],
         "The same question and the same answer, and nobody keeps anything back: p3 reads “yes”, and does not know to what.",
@@ -57,9 +57,9 @@ scenarios! { list ALL;
         "Lamport's clock stands still while p1 works. Two events, one after the other, get the same number.", "
         open here
         p1 works
-        run 20 ms
+        run at most 20 ms
         p1 works
-        run 20 ms
+        run at most 20 ms
     ";
 
     "twin-no-merge" = "Twin: count only yourself", [("whim-ms", 0), ("twin-no-merge", 1)],
@@ -67,7 +67,7 @@ scenarios! { list ALL;
          its sending.", "
         open here
         p1 tells to p2
-        run 60 ms
+        run at most 60 ms
     ";
 
     "twin-count-in-time" = "Twin: count in the time itself", [("whim-ms", 0), ("twin-count-in-time", 1)],
@@ -83,8 +83,8 @@ scenarios! { list ALL;
          much: so it believes that p1 wrote the second message after hearing of p2.", "
         open here
         p1 tells to p2
-        run 60 ms
+        run at most 60 ms
         p1 tells to p2
-        run 60 ms
+        run at most 60 ms
     ";
 }

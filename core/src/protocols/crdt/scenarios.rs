@@ -9,17 +9,17 @@ scenarios! { list ALL;
         r1 adds milk
         r1 adds bread
         fire r1 next exchange
-        run 50 ms
+        run at most 50 ms
         open here
         cut r1 | r2
         r1 adds tea
-        run 50 ms
+        run at most 50 ms
         r2 removes milk
-        run 50 ms
+        run at most 50 ms
         heal
         fire r1 next exchange
         fire r2 next exchange
-        run 60 ms
+        run at most 60 ms
     ";
 
     "later-write-lost" = "The later write is lost", [("type", 5), ("change-ms", 0)],
@@ -28,9 +28,9 @@ scenarios! { list ALL;
         clock of r1 jumps ahead 1 s
         open here
         r1 writes tea
-        run 300 ms
+        run at most 300 ms
         r2 writes jam
-        run 400 ms
+        run at most 400 ms
     ";
 
     "both-stay" = "Both stay, and somebody must choose", [("type", 6), ("change-ms", 0)],
@@ -39,13 +39,13 @@ scenarios! { list ALL;
         open here
         r1 writes tea
         r2 writes jam
-        run 500 ms
+        run at most 500 ms
         r1 writes tea
-        run 500 ms
+        run at most 500 ms
     ";
 
     "one-text" = "Three write one text", [("type", 8), ("n", 3)],
-        "Each types and erases words in its own copy. The copies differ for a moment, and are the same text again.", "run 3 s";
+        "Each types and erases words in its own copy. The copies differ for a moment, and are the same text again.", "run at most 3 s";
 
     "deltas" = "Send only what has changed", [("sends", 1), ("change-ms", 0), ("send-ms", 60_000)],
         "Both have milk and bread. r1 adds tea, and sends only that. The message is lost, and r2 confirms nothing. So the next one \
@@ -53,14 +53,14 @@ scenarios! { list ALL;
         r1 adds milk
         r1 adds bread
         fire r1 next exchange
-        run 60 ms
+        run at most 60 ms
         open here
         r1 adds tea
         fire r1 next exchange
         drop r1 -> r2 delta
         r1 adds jam
         fire r1 next exchange
-        run 60 ms
+        run at most 60 ms
     ";
 
     "operations" = "Tell others what to do", [("sends", 2), ("n", 3), ("change-ms", 0), ("send-ms", 60_000)],
@@ -69,25 +69,25 @@ scenarios! { list ALL;
         links from r1 to r3 take 100 ms
         open here
         r1 adds milk
-        run 50 ms
+        run at most 50 ms
         r2 removes milk
-        run 100 ms
+        run at most 100 ms
     ";
 
     "twin-plain-remove" = "Twin: remove without a trace", [("type", 1), ("change-ms", 0), ("twin-plain-remove", 1)],
         "r2 takes milk off a list that can only grow, and does not remember it. The copy of r1 still has milk: it comes back.", "
         r1 adds milk
-        run 400 ms
+        run at most 400 ms
         open here
         r2 removes milk
-        run 400 ms
+        run at most 400 ms
     ";
 
     "twin-add-up" = "Twin: join counters by adding", [("type", 3), ("change-ms", 0), ("twin-add-up", 1)],
         "r1 counts one. r2 hears of it again and again, and adds it each time.", "
         open here
         r1 counts
-        run 600 ms
+        run at most 600 ms
     ";
 
     "twin-no-tie-break" = "Twin: no tie-break", [("type", 5), ("change-ms", 0), ("twin-no-tie-break", 1)],
@@ -95,7 +95,7 @@ scenarios! { list ALL;
         open here
         r1 writes tea
         r2 writes jam
-        run 600 ms
+        run at most 600 ms
     ";
 
     "twin-send-once" = "Twin: send each delta once", [("sends", 1), ("change-ms", 0), ("send-ms", 60_000), ("twin-send-once", 1)],
@@ -106,7 +106,7 @@ scenarios! { list ALL;
         drop r1 -> r2 delta
         r1 adds tea
         fire r1 next exchange
-        run 60 ms
+        run at most 60 ms
     ";
 
     "twin-do-at-once" = "Twin: do operations as they come", [("type", 3), ("sends", 2), ("change-ms", 0), ("twin-do-at-once", 1)],
@@ -114,6 +114,6 @@ scenarios! { list ALL;
         open here
         r1 counts
         r1 counts
-        run 60 ms
+        run at most 60 ms
     ";
 }

@@ -8,108 +8,108 @@ scenarios! { list ALL;
          worse, and only the timeout is wrong. Then n2 is paused and n3 crashes. To n1 both look alike, until they are back.", "
         n1 puts ada tea
         links from n2 to n1 take 5 to 60 ms
-        run 1 s
+        run at most 1 s
         links from n2 to n1 take 5 to 120 ms
-        run 1 s
+        run at most 1 s
         open here
         links from n2 to n1 take 5 to 200 ms
-        run 1 s
+        run at most 1 s
         links from n2 to n1 take 10 to 20 ms
-        run 200 ms
+        run at most 200 ms
         pause n2
-        run 120 ms
+        run at most 120 ms
         crash n3
         until by phi of n2 at n1 is crashed
         n1 puts ada coffee
-        run 50 ms
+        run at most 50 ms
         resume n2
-        run 60 ms
+        run at most 60 ms
         restart n3
-        run 200 ms
+        run at most 200 ms
     ";
 
     "jitter" = "The same heartbeats, ever less even", [],
         "Two detectors judge the same heartbeats. These come like clockwork first, then up to 60, 140 and 240 ms late. The timeout \
          learns from its mistakes, phi from each heartbeat. Turn the jitter yourself, beside n1.", "
         links take 10 ms
-        run 800 ms
+        run at most 800 ms
         open here
         links take 10 to 70 ms
-        run 1 s
+        run at most 1 s
         links take 10 to 150 ms
-        run 1 s
+        run at most 1 s
         links take 10 to 250 ms
-        run 1.5 s
+        run at most 1.5 s
     ";
 
     "all-at-once" = "Phi is wrong, too", [],
         "All heartbeats came like clockwork, so phi finds a small delay suspicious. From one moment to the next the links take 5 \
          to 200 ms: now phi is wrong as well, until it has learnt.", "
-        run 2.2 s
+        run at most 2.2 s
         open here
         links take 5 to 200 ms
-        run 2 s
+        run at most 2 s
     ";
 
     "cut-off" = "Each side takes the other for dead", [],
         "n3 is cut off, and is as sure that the others have crashed as they are of n3. Both sides go on taking orders. When they \
          hear each other again, each sends what the other missed.", "
-        run 300 ms
+        run at most 300 ms
         open here
         cut n3 | others
-        run 300 ms
+        run at most 300 ms
         n1 puts ada juice
         n3 puts jim milk
-        run 50 ms
+        run at most 50 ms
         heal
-        run 300 ms
+        run at most 300 ms
     ";
 
     "short-crash" = "Back before anybody noticed", [],
         "n3 crashes and is back within 80 ms, too soon for any suspicion. But it missed an order meanwhile. Its heartbeat says \
          that it has started anew, so the others look what it lacks.", "
-        run 300 ms
+        run at most 300 ms
         open here
         crash n3
         n1 puts grace water
-        run 80 ms
+        run at most 80 ms
         restart n3
-        run 300 ms
+        run at most 300 ms
     ";
 
     "twin-never-longer" = "Twin: never wait longer", [("n", 2), ("timeout-ms", 150), ("twin-never-longer", 1)] seed 2,
         "Heartbeats of n2 may be 195 ms late, and the timeout allows for 50. It learns nothing from its mistakes, so it makes \
          them again and again.", "
-        run 500 ms
+        run at most 500 ms
         open here
         links from n2 to n1 take 5 to 200 ms
         until violation
-        run 500 ms
+        run at most 500 ms
     ";
 
     "twin-learn-outages" = "Twin: learn from outages", [("n", 2), ("window", 5), ("longest-ms", 500), ("twin-learn-outages", 1)],
         "n2 is down for a while, and comes back. To phi that was an interval between heartbeats like any other. When n2 crashes \
          once more, such a silence seems normal: only the timeout notices.", "
-        run 500 ms
+        run at most 500 ms
         open here
         crash n2
-        run 1.2 s
+        run at most 1.2 s
         restart n2
-        run 250 ms
+        run at most 250 ms
         crash n2
-        run 2.7 s
+        run at most 2.7 s
     ";
 
     "twin-no-resync" = "Twin: no resynchronisation", [("twin-no-resync", 1)],
         "n3 crashes, and ada changes her order to coffee. When n3 is back, n1 takes it for up to date at once. Ask n3, and ada \
          still gets tea.", "
         n1 puts ada tea
-        run 300 ms
+        run at most 300 ms
         open here
         crash n3
-        run 300 ms
+        run at most 300 ms
         n1 puts ada coffee
         restart n3
-        run 250 ms
+        run at most 250 ms
     ";
 }

@@ -5,13 +5,13 @@ use crate::scenarios;
 const RAIN: &str = "
     open here
     g1 hears weather rain
-    run 1 s
+    run at most 1 s
 ";
 
 const RUMOUR: &str = "
     open here
     g1 hears weather rain
-    run 2.5 s
+    run at most 2.5 s
 ";
 
 scenarios! { list ALL;
@@ -28,21 +28,21 @@ scenarios! { list ALL;
          round. Cut them in halves, and see which half hears.", "
         g1 hears weather rain
         open here
-        run 2.5 s
+        run at most 2.5 s
     ";
 
     "crashes" = "Half of them crash", [("begin", 0), ("n", 12)],
         "Six of twelve nodes crash while the news spread. Nobody has a list to correct, and the others hear all the same.", "
         open here
         g1 hears weather rain
-        run 150 ms
+        run at most 150 ms
         crash g2
         crash g4
         crash g6
         crash g8
         crash g10
         crash g12
-        run 1 s
+        run at most 1 s
     ";
 
     "rumour" = "A rumour ends", [("begin", 0), ("mode", 3)],
@@ -57,11 +57,11 @@ scenarios! { list ALL;
         "Both know that it rains. Then g1 hears that the sun is out, and before it can tell, g2 comes with the rain. g1 does not \
          look at versions, and believes it.", "
         g1 hears weather rain
-        run 300 ms
+        run at most 300 ms
         open here
         g1 hears weather sun
         fire g2 next round
-        run 30 ms
+        run at most 30 ms
     ";
 
     "twin-claim-early" = "Twin: note versions early", [("begin", 0), ("n", 2), ("mode", 2), ("twin-claim-early", 1)],
@@ -70,6 +70,6 @@ scenarios! { list ALL;
         open here
         g1 hears weather rain
         fire g1 next round
-        run 60 ms
+        run at most 60 ms
     ";
 }

@@ -6,24 +6,24 @@ use crate::scenarios;
 const SLEEP: &str = "
     fire n1 ask again
     until n1 is leader
-    run 100 ms
+    run at most 100 ms
     open here
     pause n1
     until elected
-    run 200 ms
+    run at most 200 ms
     resume n1
-    run 200 ms
+    run at most 200 ms
 ";
 
 const IN_GOOD_TIME: &str = "
     fire n1 ask again
     clock of n1 runs 150000 ppm slow
     until n1 is leader
-    run 60 ms
+    run at most 60 ms
     open here
     cut n1 | s1
     until elected
-    run 60 ms
+    run at most 60 ms
 ";
 
 scenarios! { list ALL;
@@ -47,11 +47,11 @@ scenarios! { list ALL;
         fire n1 ask again
         clock of n1 runs 300000 ppm slow
         until n1 is leader
-        run 60 ms
+        run at most 60 ms
         open here
         cut n1 | s1
         until elected
-        run 120 ms
+        run at most 120 ms
     ";
 
     "sleeper" = "A leader that sleeps", [],
@@ -63,40 +63,40 @@ scenarios! { list ALL;
          messages, and a longer time without a leader.", "
         fire n1 ask again
         until n1 is leader
-        run 60 ms
+        run at most 60 ms
         open here
         crash n1
         until elected
         restart n1
-        run 150 ms
+        run at most 150 ms
     ";
 
     "bully" = "Bully: the largest leads", [("n", 5), ("algorithm", 1)],
         "No store and no lease. n5 leads, since it is the largest, and crashes. Each of the others asks all that are larger \
          whether they are up; n4 hears from nobody, and leads. Then n5 comes back and takes over.", "
         until n5 is leader
-        run 250 ms
+        run at most 250 ms
         open here
         crash n5
         until elected
-        run 100 ms
+        run at most 100 ms
         restart n5
         until elected
-        run 60 ms
+        run at most 60 ms
     ";
 
     "bully-cut" = "Bully: what it takes for granted", [("n", 5), ("algorithm", 1)],
         "Whoever does not answer in time is taken for crashed. Here n4 and n5 are only cut off, so each side has a leader until \
          the links heal. No message may be lost or late if there is to be one leader.", "
         until n5 is leader
-        run 250 ms
+        run at most 250 ms
         open here
         cut n4, n5 | others
         until elected
-        run 100 ms
+        run at most 100 ms
         heal
         until n3 is follower
-        run 60 ms
+        run at most 60 ms
     ";
 
     "ring" = "Ring: the largest number comes back", [("n", 5), ("algorithm", 2)],
@@ -104,10 +104,10 @@ scenarios! { list ALL;
          only the largest comes all round. Then the leader crashes, and its neighbours leave it out.", "
         open here
         until elected
-        run 100 ms
+        run at most 100 ms
         crash leader
         until elected
-        run 100 ms
+        run at most 100 ms
     ";
 
     "twin-no-margin" = "Twin: no drift margin", [("twin-no-margin", 1)],

@@ -11,10 +11,10 @@ const LATE: &str = "
     c2 locks x
     until c2 is holder
     c2 writes x dog
-    run 50 ms
+    run at most 50 ms
     resume c1
     c1 writes x cat
-    run 200 ms
+    run at most 200 ms
 ";
 
 scenarios! { list ALL;
@@ -24,7 +24,7 @@ scenarios! { list ALL;
         ends "x is still dog: the storage let no late write in.", LATE;
 
     "turns" = "One after the other", [("n", 3), ("job-ms", 400)],
-        "Three clients want to write to x. Each waits for its turn, works, writes, and gives the lock back.", "run 2 s";
+        "Three clients want to write to x. Each waits for its turn, works, writes, and gives the lock back.", "run at most 2 s";
 
     "slow-write" = "Looking at the clock is not enough", [("job-ms", 0), ("look-at-clock", 1)],
         "c1 looks at its clock before it writes, and its lease still runs. But the message is slow: when it arrives, c2 has had \
@@ -38,7 +38,7 @@ scenarios! { list ALL;
         c2 locks x
         until c2 is holder
         c2 writes x dog
-        run 700 ms
+        run at most 700 ms
     ";
 
     "deadlock" = "Each waits for the other", [("job-ms", 0)],
@@ -49,11 +49,11 @@ scenarios! { list ALL;
         c2 locks y
         until c1, c2 is holder
         c1 locks y
-        run 50 ms
+        run at most 50 ms
         c2 locks x
-        run 50 ms
+        run at most 50 ms
         c2 unlocks y
-        run 100 ms
+        run at most 100 ms
     ";
 
     "redlock" = "Redlock: a majority of services", [("services", 5), ("job-ms", 0)],
@@ -64,9 +64,9 @@ scenarios! { list ALL;
         c1 locks x
         until c1 is holder
         c1 writes x cat
-        run 100 ms
+        run at most 100 ms
         c1 unlocks x
-        run 100 ms
+        run at most 100 ms
     ";
 
     "twin-no-fencing" = "Twin: no fencing", [("job-ms", 0), ("twin-no-fencing", 1)],
@@ -88,7 +88,7 @@ scenarios! { list ALL;
         until c2 is holder
         resume c1
         c1 unlocks x
-        run 100 ms
+        run at most 100 ms
     ";
 
     "twin-clock-expiry" = "Twin: expiry by the clock", [("job-ms", 0), ("twin-clock-expiry", 1)],
@@ -98,6 +98,6 @@ scenarios! { list ALL;
         until c1 is holder
         clock of l1 jumps ahead 2 s
         c2 locks x
-        run 100 ms
+        run at most 100 ms
     ";
 }

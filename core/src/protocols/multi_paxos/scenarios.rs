@@ -31,17 +31,17 @@ scenarios! { list ALL;
         crash n1
         open here
         until entry 4 chosen at n2, n3
-        run 100 ms
+        run at most 100 ms
         restart n1
         until entry 4 chosen everywhere
-        run 700 ms
+        run at most 700 ms
     ";
 
     "normal-case" = "One leader, one round trip a command", [("clients", 1)] seed 4,
         "The first server to time out asks for promises once, for all slots at once. From then on each command takes one round \
          trip to a majority: Accept, Accepted, chosen. The others learn it with the leader's next message.", "
         until there is a leader
-        run 40 ms
+        run at most 40 ms
         c1 puts x 3
         until c1 is answered
         c1 adds x by 4
@@ -49,7 +49,7 @@ scenarios! { list ALL;
         c1 gets x
         until c1 is answered
         until entry 3 chosen everywhere
-        run 100 ms
+        run at most 100 ms
     ";
 
     "window" = "A window of two slots", [("clients", 3), ("window", 2), SLOW, SLOW_MAX, ("heartbeat-ms", 150)] seed 2,
@@ -57,7 +57,7 @@ scenarios! { list ALL;
          one is chosen first, but waits to be applied, and the third command waits for a slot.", "
         fire n1 leader timeout
         until n1 is leader
-        run 30 ms
+        run at most 30 ms
         c1 puts x 1
         c2 puts y 2
         c3 puts z 3
@@ -67,7 +67,7 @@ scenarios! { list ALL;
         until waiting of n1 is 1
         until entry 3 chosen at n1
         until entry 3 chosen everywhere
-        run 60 ms
+        run at most 60 ms
     ";
 
     "duel" = "Two leaders pre-empt each other",
@@ -97,7 +97,7 @@ scenarios! { list ALL;
         until entry 1 chosen at n1
         until c1 is answered
         until c2 is answered
-        run 200 ms
+        run at most 200 ms
     ";
 
     "partitioned-leader" = "A partitioned leader", [("n", 5), ("clients", 2), ("request-timeout-ms", 200)] seed 2,
@@ -117,7 +117,7 @@ scenarios! { list ALL;
         open here
         until entry 2 chosen everywhere
         until c1 is answered
-        run 400 ms
+        run at most 400 ms
     ";
 
     "catch-up" = "A follower catches up", [("clients", 1), ("entries-max", 4)] seed 5,
@@ -146,7 +146,7 @@ scenarios! { list ALL;
         until n1 -> n3 heartbeat
         open here
         until entry 8 chosen at n3
-        run 200 ms
+        run at most 200 ms
     ";
 
     "twin-skip-phase-1" = "Twin: skip phase 1", [("clients", 2), SLOW, SLOW_MAX, ("twin-skip-phase-1", 1)] seed 3,
@@ -161,7 +161,7 @@ scenarios! { list ALL;
         fire n3 leader timeout
         open here
         c2 adds x by 2 via n3
-        run 300 ms
+        run at most 300 ms
     ";
 
     "twin-forget-promise" = "Twin: forget the promise on restart",
@@ -170,7 +170,7 @@ scenarios! { list ALL;
          is chosen, by n1 and n3. But n2, trusting the promise, has proposed another command in the same slot.", "
         fire n1 leader timeout
         until n1 is leader
-        run 30 ms
+        run at most 30 ms
         c1 puts x 1
         until entry 1 at n1
         cut n1 | n2
@@ -183,7 +183,7 @@ scenarios! { list ALL;
         open here
         crash n3
         restart n3
-        run 300 ms
+        run at most 300 ms
     ";
 
     "twin-learn-any-ballot" = "Twin: learn at any ballot", [("clients", 2), SLOW, SLOW_MAX, ("twin-learn-any-ballot", 1)] seed 3,
@@ -191,7 +191,7 @@ scenarios! { list ALL;
          chosen there. The cut is healed, n1 hears that slot 1 is chosen, and takes its own command for it.", "
         fire n1 leader timeout
         until n1 is leader
-        run 30 ms
+        run at most 30 ms
         cut n1, c1 | others
         c1 puts x 1
         until entry 1 at n1
@@ -202,7 +202,7 @@ scenarios! { list ALL;
         until entry 1 chosen at n2, n3
         heal
         open here
-        run 400 ms
+        run at most 400 ms
     ";
 
     "twin-apply-over-gap" = "Twin: apply over a gap", [("clients", 2), SLOW, SLOW_MAX, ("twin-apply-over-gap", 1)] seed 3,
@@ -210,13 +210,13 @@ scenarios! { list ALL;
          apply 1 and then 2, and end with another value of x.", "
         fire n1 leader timeout
         until n1 is leader
-        run 30 ms
+        run at most 30 ms
         c1 puts x 1
         until entry 1 at n1
         delay all n1 -> others Accept by 60 ms
         c2 puts x 2
         until entry 2 at n1
         open here
-        run 400 ms
+        run at most 400 ms
     ";
 }

@@ -4,16 +4,16 @@ use crate::scenarios;
 
 /// n1 and n2 are cut off with c1. Both clients choose lunch, and the cut heals.
 const SPLIT: &str = "
-    until 190 ms
+    until at most 190 ms
     open here
     cut n1, n2, c1 | n3, n4, c2
-    until 450 ms
+    until at most 450 ms
     c2 puts sushi
-    run 45 ms
+    run at most 45 ms
     c1 puts pizza
-    run 45 ms
+    run at most 45 ms
     heal
-    run 330 ms
+    run at most 330 ms
 ";
 
 scenarios! { list ALL;
@@ -27,16 +27,16 @@ scenarios! { list ALL;
     "majority" = "Only the larger side may write", [("n", 5), ("policy", 1)],
         "Five servers, and a leader needs three votes. n1 is cut off with n2 and stops leading, so c1 is refused. The other \
          three find a new leader and accept the sushi of c2.", "
-        until 190 ms
+        until at most 190 ms
         open here
         cut n1, n2, c1 | others
-        until 450 ms
+        until at most 450 ms
         c2 puts sushi
-        run 45 ms
+        run at most 45 ms
         c1 puts pizza
-        run 45 ms
+        run at most 45 ms
         heal
-        run 330 ms
+        run at most 330 ms
     ";
 
     "even-split" = "Two and two: nobody may write", [("policy", 1)],
@@ -54,36 +54,36 @@ scenarios! { list ALL;
     "one-way" = "It hears everybody, and nobody hears it", [("policy", 1)],
         "Only what n1 sends is lost. It hears all others, but their heartbeats say that they don't hear it. So it stops leading, \
          and n2 takes over.", "
-        until 190 ms
+        until at most 190 ms
         open here
         cut n1 -> n2, n3, n4
-        until 550 ms
+        until at most 550 ms
         c2 puts sushi
-        run 100 ms
+        run at most 100 ms
     ";
 
     "bridge" = "A bridge between two sides", [("n", 5), ("policy", 1)],
         "n1 and n2 are cut from n4 and n5, which lose their leader n1. n3 hears all of them and reaches more servers than \
          anybody else: it takes over and unites both sides.", "
-        until 190 ms
+        until at most 190 ms
         open here
         cut n1, n2 | n4, n5
-        until 650 ms
+        until at most 650 ms
         c1 puts pizza
-        run 80 ms
+        run at most 80 ms
     ";
 
     "three-sides" = "Three, three and three", [("n", 9), ("policy", 1), ("clients", 3)],
         "Nine is an odd number, and still nobody may write: there are three sides of three servers, and a leader needs five.", "
-        until 190 ms
+        until at most 190 ms
         open here
         cut n1, n2, n3, c1 | others
         cut n4, n5, n6, c2 | others
-        until 450 ms
+        until at most 450 ms
         c1 puts pizza
         c2 puts sushi
         c3 puts tacos
-        run 50 ms
+        run at most 50 ms
     ";
 
     "twin-no-merge" = "Twin: no merge", [("twin-no-merge", 1)],

@@ -13,11 +13,11 @@ const REDISCOVER: &str = "
     drop p1 -> a3 accept request
     until accepted of a1, a2 is apple in 1.p1
     crash p1
-    run 25 ms
+    run at most 25 ms
     heal
     p2 proposes banana
     open here
-    run 150 ms
+    run at most 150 ms
 ";
 
 scenarios! { list ALL;
@@ -32,7 +32,7 @@ scenarios! { list ALL;
         p1 proposes apple
         open here
         until learned of l1 is not nothing
-        run 60 ms
+        run at most 60 ms
     ";
 
     "duel" = "Duelling proposers, without back-off", [UNASKED, ("back-off", 0), ("ballot-timeout-ms", 25)],
@@ -43,7 +43,7 @@ scenarios! { list ALL;
         open here
         until promised of a3 is 1.p1
         p2 proposes banana
-        run 400 ms
+        run at most 400 ms
     ";
 
     "duel-back-off" = "Duelling proposers that back off", [UNASKED, ("back-off-ms", 10)],
@@ -58,7 +58,7 @@ scenarios! { list ALL;
         until promised of a3 is 1.p1
         p2 proposes banana
         until learned of l1 is not nothing
-        run 300 ms
+        run at most 300 ms
     ";
 
     "acceptor-crash" = "An acceptor crashes and keeps its word", [UNASKED] seed 4,
@@ -71,13 +71,13 @@ scenarios! { list ALL;
         until accepted of a1, a2 is apple in 1.p1
         crash p1
         crash a1, a2
-        run 25 ms
+        run at most 25 ms
         open here
         restart a2
         heal
         p2 proposes banana
         until learned of l1 is not nothing
-        run 60 ms
+        run at most 60 ms
     ";
 
     "accepted-not-chosen" = "Accepted by one, chosen by none", [UNASKED] seed 3,
@@ -88,18 +88,18 @@ scenarios! { list ALL;
         drop all p1 -> a2, a3 accept request
         until accepted of a1 is apple in 1.p1
         crash p1
-        run 25 ms
+        run at most 25 ms
         cut p2 | a1
         p2 proposes banana
         open here
         until p2 -> a2 accept request
         heal p2 | a1
         until learned of l1 is not nothing
-        run 60 ms
+        run at most 60 ms
         # p1 comes back and asks once more: a2 and a3 report banana, which is later than apple.
         restart p1
         p1 proposes apple
-        run 200 ms
+        run at most 200 ms
     ";
 
     "twin-ignore-accepted" = "Twin: the proposer ignores what promises report", [UNASKED, ("twin-ignore-accepted", 1)] seed 5,
@@ -120,7 +120,7 @@ scenarios! { list ALL;
         open here
         crash a2
         restart a2
-        run 150 ms
+        run at most 150 ms
     ";
 
     "twin-shared-ballots" = "Twin: two proposers use one ballot", [UNASKED, ("twin-shared-ballots", 1)] seed 3,
@@ -132,7 +132,7 @@ scenarios! { list ALL;
         p1 proposes apple
         p2 proposes banana
         open here
-        run 150 ms
+        run at most 150 ms
     ";
 
     "twin-forget-round" = "Twin: a proposer uses a ballot twice", [UNASKED, ("twin-forget-round", 1)] seed 3,
@@ -145,13 +145,13 @@ scenarios! { list ALL;
         delay p1 -> a2 accept request by 150 ms
         until accepted of a1 is apple in 1.p1
         crash p1
-        run 25 ms
+        run at most 25 ms
         heal p1 | a3
         cut p1 | a1
         open here
         restart p1
         p1 proposes banana
-        run 250 ms
+        run at most 250 ms
     ";
 
     "twin-learn-first" = "Twin: a learner believes the first acceptance", [UNASKED, ("twin-learn-first", 1)] seed 3,
@@ -163,9 +163,9 @@ scenarios! { list ALL;
         until accepted of a1 is apple in 1.p1
         crash p1
         open here
-        run 25 ms
+        run at most 25 ms
         cut p2 | a1
         p2 proposes banana
-        run 100 ms
+        run at most 100 ms
     ";
 }

@@ -10,7 +10,7 @@ scenarios! { list ALL;
         c1 puts x 5 via the primary
         open here
         until c1 is answered
-        run 100 ms
+        run at most 100 ms
     ";
 
     "equivocating-primary" = "An equivocating primary, and the view change", [("clients", 2)] seed 3,
@@ -23,7 +23,7 @@ scenarios! { list ALL;
         open here
         until c1, c2 are answered
         until entry 2 executed at n2, n3, n4
-        run 50 ms
+        run at most 50 ms
     ";
 
     "lying-replica" = "A lying replica, outvoted", [],
@@ -34,7 +34,7 @@ scenarios! { list ALL;
         until n2 -> c1 Reply
         deliver n2 -> c1 Reply
         until c1 is answered
-        run 50 ms
+        run at most 50 ms
     ";
 
     "silent-backup" = "A silent backup", [] seed 2,
@@ -44,7 +44,7 @@ scenarios! { list ALL;
         open here
         until c1 is answered
         until entry 1 executed at n1, n2, n4
-        run 50 ms
+        run at most 50 ms
     ";
 
     "silent-primary" = "A silent primary, and a client that insists", [] seed 5,
@@ -52,11 +52,11 @@ scenarios! { list ALL;
          patience is over they move to the next view, whose primary proposes it.", "
         n1 is now silent
         c1 puts x 5 via the primary
-        run 200 ms
+        run at most 200 ms
         open here
         until c1 is answered
         until entry 1 executed at n2, n3, n4
-        run 50 ms
+        run at most 50 ms
     ";
 
     "forged-signatures" = "Forged signatures", [("clients", 2)] seed 3,
@@ -69,7 +69,7 @@ scenarios! { list ALL;
         open here
         until c1, c2 are answered
         until entry 2 executed at n2, n3, n4
-        run 50 ms
+        run at most 50 ms
     ";
 
     "checkpoint" = "Checkpoint and garbage collection", [("checkpoint-interval", 4), ("window", 8)] seed 4,
@@ -85,10 +85,10 @@ scenarios! { list ALL;
         until last executed of one of servers is 4
         open here
         until c1 is answered
-        run 100 ms
+        run at most 100 ms
         c1 puts x 5 via the primary
         until c1 is answered
-        run 60 ms
+        run at most 60 ms
     ";
 
     "catch-up" = "A replica that missed a checkpoint", [("checkpoint-interval", 4), ("window", 8)] seed 2,
@@ -111,7 +111,7 @@ scenarios! { list ALL;
         heal
         open here
         until entry 6 executed at n4
-        run 60 ms
+        run at most 60 ms
     ";
 
     "too-many-traitors" = "f + 1 traitors", [("clients", 2)] seed 3,
@@ -121,7 +121,7 @@ scenarios! { list ALL;
         c1 puts x 1 via the primary
         c2 puts x 10 via the primary
         open here
-        run 400 ms
+        run at most 400 ms
     ";
 
     "twin-f-plus-1" = "Twin: quorums of f + 1", [("clients", 2), ("twin-f-plus-1", 1)] seed 3,
@@ -131,7 +131,7 @@ scenarios! { list ALL;
         c1 puts x 1 via the primary
         c2 puts x 10 via the primary
         open here
-        run 300 ms
+        run at most 300 ms
     ";
 
     "twin-2f-plus-1" = "Twin: quorums of 2f + 1 with six replicas", [("n", 6), ("clients", 2), ("twin-2f-plus-1", 1)] seed 2,
@@ -141,7 +141,7 @@ scenarios! { list ALL;
         c1 puts x 1 via the primary
         c2 puts x 2 via the primary
         open here
-        run 3.2 s
+        run at most 3.2 s
     ";
 
     "twin-no-certificates" = "Twin: view changes without certificates", [("clients", 2), ("twin-no-certificates", 1)] seed 6,
@@ -163,7 +163,7 @@ scenarios! { list ALL;
         crash n1
         c1 puts x 1 via the primary
         until entry 1 executed at n2, n3, n4
-        run 100 ms
+        run at most 100 ms
     ";
 
     "twin-unmatched-digests" = "Twin: prepares counted whatever they are for",
@@ -174,7 +174,7 @@ scenarios! { list ALL;
         c1 puts x 1 via the primary
         c2 puts x 10 via the primary
         open here
-        run 300 ms
+        run at most 300 ms
     ";
 
     "twin-no-signature-check" = "Twin: signatures not checked", [("clients", 2), ("twin-no-signature-check", 1)] seed 3,
@@ -183,7 +183,7 @@ scenarios! { list ALL;
         c1 puts x 1 via the primary
         c2 puts x 10 via the primary
         open here
-        run 300 ms
+        run at most 300 ms
     ";
 
     "twin-out-of-order" = "Twin: execute out of order", [("clients", 2), ("twin-out-of-order", 1)],
@@ -195,7 +195,7 @@ scenarios! { list ALL;
         c2 puts x 10 via the primary
         open here
         until entry 2 executed at n1, n2, n3
-        run 200 ms
+        run at most 200 ms
     ";
 
     "twin-first-reply" = "Twin: the first reply is believed", [("twin-first-reply", 1)],
@@ -203,11 +203,11 @@ scenarios! { list ALL;
         n2 now lies to clients
         c1 puts x 5 via the primary
         until c1 is answered
-        run 50 ms
+        run at most 50 ms
         c1 gets x via the primary
         open here
         until n2 -> c1 Reply
         deliver n2 -> c1 Reply
-        run 60 ms
+        run at most 60 ms
     ";
 }

@@ -166,18 +166,18 @@ impl Protocol for PingPong {
 }
 
 scenarios! { list SCENARIOS;
-    "rally" = "A rally", [], "The ball goes back and forth.", "run 500 ms";
+    "rally" = "A rally", [], "The ball goes back and forth.", "run at most 500 ms";
 
     "two-balls" = "Two balls", [], "A slow ball is served again. The old one is ignored when it returns.", "
-        run 90 ms
+        run at most 90 ms
         delay n1 -> n2 Ping by 120 ms
         open here
-        run 400 ms
+        run at most 400 ms
     ";
 
     "twin-count-every-ball" = "Twin: count every ball", [("twin-count-every-ball", 1)],
         "The same slow ball, and a server that counts whatever returns.", "
-        run 90 ms
+        run at most 90 ms
         delay n1 -> n2 Ping by 120 ms
         open here
         until violation

@@ -9,7 +9,7 @@ const ASYNC: (&str, u64) = ("mode", 2);
 /// n1 is alive, but the monitor does not hear it. Another takes over; a client still writes to n1.
 const CUT_OFF: &str = "
     until n1 is primary
-    run 20 ms
+    run at most 20 ms
     open here
     cut n1 | m1
     until n2 is primary
@@ -17,7 +17,7 @@ const CUT_OFF: &str = "
     until c2 is answered
     c1 puts x 7 via n1
     until c1 is answered
-    run 50 ms
+    run at most 50 ms
 ";
 
 /// The crash comes so late that under sync the primary says ok as well, and so soon that under async nothing was sent.
@@ -25,7 +25,7 @@ const ROOM: (&str, u64) = ("ship-ms", 300);
 
 const LOST: &str = "
     until n1 is primary
-    run 20 ms
+    run at most 20 ms
     open here
     c1 puts x 7
     until c1 is answered
@@ -43,11 +43,11 @@ scenarios! { list ALL;
          and gets 0. When n1 comes back, it must throw the write away."
         ends "The 7 is lost. Switch to sync over the stage: the same crash then loses nothing.", "
         until n1 is primary
-        run 20 ms
+        run at most 20 ms
         open here
         c1 puts x 7
         until c1 is answered
-        run 200 ms
+        run at most 200 ms
         crash n1
         until n2 is primary
         c1 gets x via n2
@@ -68,7 +68,7 @@ scenarios! { list ALL;
         "n2 is far away. Under semi-sync n1 does not wait for it: one of two backups is enough. When n1 dies, n3 must take over, \
          and so the monitor has to hear from both.", "
         until n1 is primary
-        run 20 ms
+        run at most 20 ms
         links from n1 to n2 take 400 ms
         open here
         c1 puts x 7
@@ -83,7 +83,7 @@ scenarios! { list ALL;
         "n2 and n3 die, and n1 goes on alone. Then it dies as well. n2 comes back, but it lacks the last write: the monitor does \
          not let it take over. Everybody waits for n1.", "
         until n1 is primary
-        run 20 ms
+        run at most 20 ms
         open here
         crash n2
         crash n3
@@ -91,9 +91,9 @@ scenarios! { list ALL;
         c1 puts x 7
         until c1 is answered
         crash n1
-        run 400 ms
+        run at most 400 ms
         restart n2
-        run 400 ms
+        run at most 400 ms
         restart n1
         until n2 is backup
     ";
@@ -103,19 +103,19 @@ scenarios! { list ALL;
          again, as the curve shows. That much is lost if n1 dies, as it does in the end.", "
         until n1 is primary
         open here
-        run 1 s
+        run at most 1 s
         crash n1
         until n2 is primary
         restart n1
         until n1 is backup
-        run 100 ms
+        run at most 100 ms
     ";
 
     "twin-any-backup" = "Twin: promote any backup", [("twin-any-backup", 1)],
         "n2 is down while c1 writes. It comes back when n1 dies, answers the monitor sooner than n3, and becomes primary without \
          the write.", "
         until n1 is primary
-        run 20 ms
+        run at most 20 ms
         links from n3 to m1 take 30 ms
         open here
         crash n2
@@ -123,10 +123,10 @@ scenarios! { list ALL;
         c1 puts x 7
         until c1 is answered
         crash n1
-        run 200 ms
+        run at most 200 ms
         restart n2
         until one of n2, n3 is primary
-        run 50 ms
+        run at most 50 ms
     ";
 
     "twin-no-fencing" = "Twin: no fencing", [("clients", 2), ("twin-no-fencing", 1)],
@@ -140,12 +140,12 @@ scenarios! { list ALL;
     "twin-no-numbers" = "Twin: updates without numbers", [("twin-no-numbers", 1)],
         "c1 adds 1 to x. The answer of n2 is lost, so n1 sends the update again, and n2 writes it down a second time.", "
         until n1 is primary
-        run 20 ms
+        run at most 20 ms
         open here
         c1 adds x by 1
         until n2 -> n1 ack
         drop n2 -> n1 ack
         until c1 is answered
-        run 50 ms
+        run at most 50 ms
     ";
 }

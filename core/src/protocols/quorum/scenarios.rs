@@ -5,7 +5,7 @@ use crate::scenarios;
 /// n3 misses a write; n1, which has it, crashes; c2 reads from the two that are left, and n3 is the quicker one.
 const MISSED: &str = "
     c1 puts x 20
-    run 80 ms
+    run at most 80 ms
     open here
     crash n3
     c1 puts x 25
@@ -14,18 +14,18 @@ const MISSED: &str = "
     restart n3
     links from n2 to c2 take 40 ms
     c2 gets x
-    run 120 ms
+    run at most 120 ms
 ";
 
 /// A write that has reached n1 alone is read by c2, and then c3 reads from the other two.
 const HALF_WRITTEN: &str = "
     c1 puts x 20
-    run 100 ms
+    run at most 100 ms
     open here
     c1 puts x 25
     until c1 -> n1 write
     cut c1 | n2, n3
-    run 30 ms
+    run at most 30 ms
     cut c2 | n3
     cut c3 | n1
     c2 gets x
@@ -50,9 +50,9 @@ scenarios! { list ALL;
         "c1 writes to two of five replicas, drawn at random, and reads from the two that answer first. Look at c1: how many of \
          its reads missed the last write, or the last two, beside what theory says.", "
         links take at least 2 ms and on average 5 ms more
-        run 9.5 s
+        run at most 9.5 s
         open here
-        run 500 ms
+        run at most 500 ms
     ";
 
     "how-soon" = "How soon is a write seen?",
@@ -60,9 +60,9 @@ scenarios! { list ALL;
         "c1 writes, and 5 ms after one replica has confirmed it, it asks one replica. How often is the answer old? Look under \
          Measures, where theory stands beside it, and compare other times there.", "
         links take at least 1 ms and on average 10 ms more
-        run 9.5 s
+        run at most 9.5 s
         open here
-        run 500 ms
+        run at most 500 ms
     ";
 
     "turned" = "R and W are turned", [("clients", 3), ("load-ms", 40), ("read-repair", 0)],
@@ -70,15 +70,15 @@ scenarios! { list ALL;
          one: answers come sooner, and some are old. At last a read asks one and a write all three. Nothing is old then, but one \
          crash stops every write.", "
         links take 2 ms or 100 ms
-        run 1 s
+        run at most 1 s
         clients turn r 1 w 1
-        run 1 s
+        run at most 1 s
         clients turn r 1 w 3
-        run 500 ms
+        run at most 500 ms
         crash n2
-        run 500 ms
+        run at most 500 ms
         restart n2
-        run 300 ms
+        run at most 300 ms
     ";
 
     "siblings" = "Two values, and none is newer", [("load-ms", 0), ("versions", 1)],
@@ -87,20 +87,20 @@ scenarios! { list ALL;
         open here
         c1 puts x 20
         c2 puts x 30
-        run 60 ms
+        run at most 60 ms
         c1 gets x
         until c1 is answered
         c1 puts x 25
         until c1 is answered
         c2 gets x
-        run 60 ms
+        run at most 60 ms
     ";
 
     "stand-ins" = "Others stand in", [("load-ms", 0), ("stand-ins", 2)],
         "Two of three replicas are down, and c1 still wants to write. s1 and s2 take 25 for them, and hand it over when they are \
          back.", "
         c1 puts x 20
-        run 80 ms
+        run at most 80 ms
         open here
         crash n2
         crash n3
@@ -108,7 +108,7 @@ scenarios! { list ALL;
         until c1 is answered
         restart n2
         restart n3
-        run 250 ms
+        run at most 250 ms
     ";
 
     "abd" = "As if there were one copy", [("load-ms", 0), ("versions", 2), ("clients", 3)],
@@ -122,7 +122,7 @@ scenarios! { list ALL;
         [("load-ms", 0), ("stand-ins", 2), ("twin-count-stand-ins", 1)],
         "c1 reaches n1 and a stand-in, and is sure that 25 is safe. c2 asks n2 and n3, which have never heard of it.", "
         c1 puts x 20
-        run 80 ms
+        run at most 80 ms
         open here
         cut c1 | n2, n3
         c1 puts x 25
@@ -142,9 +142,9 @@ scenarios! { list ALL;
         open here
         links from c2 to n3 take 70 ms
         c2 gets x
-        run 100 ms
+        run at most 100 ms
         c1 puts x 25
-        run 80 ms
+        run at most 80 ms
     ";
 
     "twin-no-write-back" = "Twin: read without writing back",

@@ -12,9 +12,9 @@ const LOST_ANSWER: &str = "
 
 const TOGETHER: &str = "
     links take 10 ms
-    run 1.9 s
+    run at most 1.9 s
     open here
-    run 900 ms
+    run at most 900 ms
 ";
 
 scenarios! { list ALL;
@@ -25,54 +25,54 @@ scenarios! { list ALL;
         open here
         c1 orders
         until c1 is answered
-        run 200 ms
+        run at most 200 ms
         s1 slows 1
         until all in vain
-        run 300 ms
+        run at most 300 ms
         s1 advises a retry budget
         until in time again
-        run 500 ms
+        run at most 500 ms
     ";
 
     "shedding" = "The server ends the storm", [],
         "The same storm. This time the server begins to throw away what has waited too long, and works for those who still wait. \
          They get their tickets and need not ask again.", "
-        run 600 ms
+        run at most 600 ms
         s1 slows 1
         until all in vain
         open here
-        run 300 ms
+        run at most 300 ms
         s1 sheds
         until in time again
-        run 500 ms
+        run at most 500 ms
     ";
 
     "budget" = "A budget from the start", [("budget", 1)],
         "The same slow second, and clients that have a retry budget before it begins. Some orders are given up early. The line \
          stays short, and a moment after the server has recovered all is well.", "
-        run 600 ms
+        run at most 600 ms
         open here
         s1 slows 1
-        run 3 s
+        run at most 3 s
     ";
 
     "longer-waits" = "Waiting longer does not help", [("base-ms", 1_000), ("cap-ms", 4_000)],
         "Clients wait twenty times as long before they ask again. But new orders come all the time, so as many attempts are made \
          as before, only later: the storm goes on.", "
-        run 600 ms
+        run at most 600 ms
         open here
         s1 slows 2
         until all in vain
-        run 3 s
+        run at most 3 s
     ";
 
     "closed" = "Where waiting longer helps", [("n", 20), ("load", 1), ("think-ms", 1_500), ("base-ms", 1_000), ("cap-ms", 4_000)],
         "Twenty clients who order nothing new before their last order has ended. Now each of them asks less often while it waits \
          between attempts, and the storm ends by itself.", "
-        run 600 ms
+        run at most 600 ms
         open here
         s1 slows 2
-        run 6 s
+        run at most 6 s
     ";
 
     "lost-answer" = "One order, one ticket", [("n", 1), ("think-ms", 0)],
@@ -90,7 +90,7 @@ scenarios! { list ALL;
 
     "crowd" = "The storm with 200 clients", [("n", 200), ("think-ms", 1_600), ("work-ms", 4), ("line", 250)],
         "A server ten times as fast, and many more clients. A slow second is enough.", "
-        run 300 ms
+        run at most 300 ms
         open here
         s1 slows 1
         until all in vain
@@ -103,11 +103,11 @@ scenarios! { list ALL;
 
     "twin-no-budget" = "Twin: an overdrawn budget", [("budget", 1), ("twin-no-budget", 1)],
         "Clients have a budget, and ask again when it is used up. The slow second becomes a storm.", "
-        run 600 ms
+        run at most 600 ms
         open here
         s1 slows 1
         until violation
-        run 200 ms
+        run at most 200 ms
     ";
 
     "twin-no-limits" = "Twin: no limits", [("n", 1), ("think-ms", 0), ("twin-no-limits", 1)],
@@ -116,6 +116,6 @@ scenarios! { list ALL;
         cut s1 | c1
         c1 orders
         until violation
-        run 200 ms
+        run at most 200 ms
     ";
 }

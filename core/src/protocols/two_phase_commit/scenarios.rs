@@ -11,16 +11,16 @@ scenarios! { list ALL;
         t1 begins
         until r1, r2, r3 is in doubt
         crash t1
-        run 1 s
+        run at most 1 s
         restart t1
-        run 700 ms
+        run at most 700 ms
     ";
 
     "normal-case" = "Everybody can commit", [("begin-ms", 0)],
         "t1 asks, all say yes, all commit.", "
         open here
         t1 begins
-        run 100 ms
+        run at most 100 ms
     ";
 
     "one-no" = "One no is enough", [("begin-ms", 0)],
@@ -28,7 +28,7 @@ scenarios! { list ALL;
         open here
         r2 refuses
         t1 begins
-        run 100 ms
+        run at most 100 ms
     ";
 
     "twin-forget-decision" = "Twin: forget the decision on restart", [("begin-ms", 0), ("twin-forget-decision", 1)],
@@ -41,9 +41,9 @@ scenarios! { list ALL;
         drop t1 -> r3 commit
         until r1 is committed
         crash t1
-        run 100 ms
+        run at most 100 ms
         restart t1
-        run 700 ms
+        run at most 700 ms
     ";
 
     "twin-majority" = "Twin: commit by majority", [("begin-ms", 0), ("twin-majority", 1)],
@@ -53,7 +53,7 @@ scenarios! { list ALL;
         t1 begins
         until r3 -> t1 no
         delay r3 -> t1 no by 100 ms
-        run 200 ms
+        run at most 200 ms
     ";
 
     "three-phases" = "A third phase: nobody waits for ever", [("begin-ms", 0), ("three-phase", 1)],
@@ -62,7 +62,7 @@ scenarios! { list ALL;
         t1 begins
         until r1, r2, r3 is in doubt
         crash t1
-        run 1 s
+        run at most 1 s
     ";
 
     "three-phases-cut" = "A third phase, and a cut", [("begin-ms", 0), ("three-phase", 1)],
@@ -72,6 +72,6 @@ scenarios! { list ALL;
         t1 begins
         until t1 -> r3 all ready
         cut r3 | others
-        run 1.5 s
+        run at most 1.5 s
     ";
 }

@@ -31,23 +31,23 @@ scenarios! { list ALL;
         # Healed just before the new leader speaks again: its next message is what the old one hears first.
         until no leader -> majority AppendEntries or heartbeat
         until leader -> old AppendEntries or heartbeat
-        run 65 ms
+        run at most 65 ms
         heal
         until leader -> old AppendEntries or heartbeat
-        run 8 ms
+        run at most 8 ms
         open here
         until entry 4 at old
         until c1 is answered
-        run 400 ms
+        run at most 400 ms
     ";
 
     "first-election" = "First election", [],
         "Five followers wait. The first whose timeout fires stands for election; three votes make it leader, and its heartbeats \
          keep the others from standing.", "
         until there is a leader
-        run 250 ms
+        run at most 250 ms
         c1 puts x 3
-        run 500 ms
+        run at most 500 ms
     ";
 
     "split-vote" = "Split vote", [("clients", 0)] seed 2,
@@ -60,7 +60,7 @@ scenarios! { list ALL;
         deliver n1 -> n3 RequestVote
         deliver n2 -> n4 RequestVote
         until there is a leader
-        run 500 ms
+        run at most 500 ms
     ";
 
     "leader-crash" = "Leader crash", [] seed 4,
@@ -72,15 +72,15 @@ scenarios! { list ALL;
         until entry 2 committed everywhere
         c1 puts y 2
         until entry 3 at old
-        run 8 ms
+        run at most 8 ms
         open here
         crash old
         until there is a leader
         until c1 is answered
-        run 100 ms
+        run at most 100 ms
         restart old
         until committed everywhere
-        run 300 ms
+        run at most 300 ms
     ";
 
     "figure-7" = "Figure 7: six logs reconciled",
@@ -140,7 +140,7 @@ scenarios! { list ALL;
         open here
         until n3 is leader
         until entry 2 committed at n2, n3
-        run 300 ms
+        run at most 300 ms
     ";
 
     "twin-forget-vote" = "Twin: forget the vote on restart",
@@ -156,7 +156,7 @@ scenarios! { list ALL;
         crash n3
         restart n3
         until n1, n2 are leaders
-        run 300 ms
+        run at most 300 ms
     ";
 
     "twin-local-read" = "Twin: leaders read locally", [("clients", 2), SLOW, SLOW_MAX, ("twin-local-read", 1)] seed 3,
@@ -173,13 +173,13 @@ scenarios! { list ALL;
         c2 puts x 9
         until entry 4 committed at n3, n4, n5
         until c2 is answered
-        run 30 ms
+        run at most 30 ms
         c1 gets x
-        run 4 ms
+        run at most 4 ms
         open here
-        run 200 ms
+        run at most 200 ms
         heal
-        run 600 ms
+        run at most 600 ms
     ";
 
     "read-index" = "Reads by ReadIndex", [("clients", 2), SLOW, SLOW_MAX, ("reads", 1)] seed 3,
@@ -198,12 +198,12 @@ scenarios! { list ALL;
         until entry 4 committed at n3, n4, n5
         until c2 is answered
         c1 gets x
-        run 4 ms
+        run at most 4 ms
         open here
-        run 200 ms
+        run at most 200 ms
         heal
         until c1 is answered
-        run 100 ms
+        run at most 100 ms
     ";
 
     "read-at-follower" = "A follower answers reads",
@@ -233,11 +233,11 @@ scenarios! { list ALL;
         c2 puts x 9 via leader
         until c2 is answered
         c1 gets x
-        run 4 ms
+        run at most 4 ms
         open here
-        run 200 ms
+        run at most 200 ms
         heal
-        run 300 ms
+        run at most 300 ms
     ";
 
     "install-snapshot" = "A follower that is too far behind",
@@ -257,13 +257,13 @@ scenarios! { list ALL;
         until c1 is answered
         c1 puts x 5
         until c1 is answered
-        run 30 ms
+        run at most 30 ms
         heal
         until leader -> late InstallSnapshot
         open here
         until entry 6 committed at late
         c1 puts y 6
-        run 300 ms
+        run at most 300 ms
     ";
 
     "transfer" = "A leader hands over", [("pre-vote", 1), ("check-quorum", 1)] seed 4,
@@ -280,7 +280,7 @@ scenarios! { list ALL;
         open here
         until next is leader
         until entry 4 committed at old, next
-        run 200 ms
+        run at most 200 ms
     ";
 
     "add-server" = "Adding a server: learn first, then vote", [("n", 4), ("members", 3)] seed 3,
@@ -300,7 +300,7 @@ scenarios! { list ALL;
         leader changes promote n4
         until entry 6 committed everywhere
         c1 puts x 9
-        run 200 ms
+        run at most 200 ms
     ";
 
     "joint-consensus" = "Joint consensus: from n1 n2 n3 to n3 n4 n5", [("members", 3), ("clients", 1)],
@@ -318,7 +318,7 @@ scenarios! { list ALL;
         c1 puts x 2
         until one of n3, n4, n5 is leader
         until c1 is answered
-        run 100 ms
+        run at most 100 ms
     ";
 
     "removed-server" = "A removed server disrupts the others", [("n", 4), ("clients", 0)] seed 2,

@@ -7,11 +7,11 @@ pub(super) const REJOIN: &str = "
     until entry 2 committed everywhere
     call the last follower lonely
     cut lonely | other servers
-    run 1.2 s
+    run at most 1.2 s
     heal
     until leader -> lonely heartbeat
     open here
-    run 1.2 s
+    run at most 1.2 s
 ";
 
 /// n2 is asked for what it has not heard of yet, and then once more while it is cut off.
@@ -30,10 +30,10 @@ pub(super) const READ_AT_FOLLOWER: &str = "
     c1 puts x 9
     until c1 is answered
     c2 gets x via n2
-    run 200 ms
+    run at most 200 ms
     heal
     until c2 is answered
-    run 100 ms
+    run at most 100 ms
 ";
 
 /// n1 leads and reaches n2 alone, which reaches everybody; n3 and n4 reach all but n1.
@@ -46,10 +46,10 @@ pub(super) const HALF_A_CUT: &str = "
     c1 puts x 2
     until entry 3 at n1, n2
     open here
-    run 1 s
+    run at most 1 s
     heal
     until c1 is answered
-    run 300 ms
+    run at most 300 ms
 ";
 
 /// n4 is removed while it is cut off, and does not know.
@@ -63,7 +63,7 @@ pub(super) const REMOVE_WHILE_CUT_OFF: &str = "
     heal
     until n4 is candidate or pre-candidate
     open here
-    run 900 ms
+    run at most 900 ms
 ";
 
 /// The known bug of single-server changes, as Ongaro told it in 2015, by the numbers of its servers less one.
@@ -81,16 +81,16 @@ pub(super) const CHANGE_EARLY: &str = "
     cut n4 | n2, n3
     n2 changes remove n1
     open here
-    run 250 ms
+    run at most 250 ms
     # n1 comes back, and with n4 and n5 it has three of five.
     crash n1
     restart n1
     heal n1, n5 | n4
     fire n1 election timeout
-    run 60 ms
+    run at most 60 ms
     fire n1 election timeout
     until n1 is leader
-    run 400 ms
+    run at most 400 ms
 ";
 
 /// Figure 7: six followers' logs that may differ from a new leader's in every way there is.
@@ -186,7 +186,7 @@ pub(super) const FIGURE_7: &str = "
         c2 puts x 12
         until entry 12 at n5
         crash n5
-        run 25 ms
+        run at most 25 ms
         # Term 8 begins with the logs of the figure.
         restart n4
         restart n5
@@ -194,11 +194,11 @@ pub(super) const FIGURE_7: &str = "
         restart n7
         heal
         fire n1 election timeout
-        run 5 ms
+        run at most 5 ms
         open here
         until n1 is leader
         until entry 11 committed everywhere
-        run 1 s
+        run at most 1 s
     ";
 
 /// Figure 8, (a) to (c), until n1 has (2,2) on n1, n2 and n3, and its own (4,3) only with itself.
@@ -220,12 +220,12 @@ macro_rules! until_replicated {
         until n5 is leader
         cut n5 | others
         crash n5
-        run 25 ms
+        run at most 25 ms
         # (c) n5 crashes. n1 restarts; term 3 is taken, in term 4 it is elected.
         heal
         restart n1
         fire n1 election timeout
-        run 60 ms
+        run at most 60 ms
         fire n1 election timeout
         until n1 is leader
         cut n1 | n4
@@ -244,16 +244,16 @@ pub(super) const FIGURE_8: &str = concat!(
     "
         cut n1 | n3
         crash n1
-        run 25 ms
+        run at most 25 ms
         restart n5
         heal
         fire n5 election timeout
-        run 60 ms
+        run at most 60 ms
         fire n5 election timeout
         until n5 is leader
         restart n1
         until entry 3 committed everywhere
-        run 500 ms
+        run at most 500 ms
         "
 );
 
@@ -265,17 +265,17 @@ pub(super) const FIGURE_8_E: &str = concat!(
         heal n1 | n2
         until entry 3 committed at n1
         crash n1
-        run 25 ms
+        run at most 25 ms
         restart n5
         heal
         fire n5 election timeout
-        run 60 ms
+        run at most 60 ms
         fire n5 election timeout
-        run 60 ms
+        run at most 60 ms
         fire n3 election timeout
         until n3 is leader
         restart n1
         until entry 4 committed everywhere
-        run 500 ms
+        run at most 500 ms
         "
 );
