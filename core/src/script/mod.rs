@@ -172,8 +172,14 @@ pub fn tell(text: &str) -> Result<String, ScriptError> {
 /// # Errors
 /// As of [`Script::parse`] and [`Script::play`].
 pub fn play_on(session: &mut dyn Session, text: &str) -> Result<Option<u64>, ScriptError> {
+    play_within(session, text, WAIT_STEPS_MAX)
+}
+
+/// The same, where a wait is in vain after so many steps.
+pub(crate) fn play_within(session: &mut dyn Session, text: &str, wait_steps_max: u64) -> Result<Option<u64>, ScriptError> {
     let lines = read(session.meta(), Cast::new(session), lines_of(text)?)?;
     let mut player = Player::new(session);
+    player.wait_steps_max = wait_steps_max;
     lines.iter().try_for_each(|line| player.play(line))?;
     Ok(player.opens_at)
 }

@@ -28,6 +28,8 @@ pub(super) struct Player<'a> {
     /// For each node of the roster the one that has its name in the script; empty while each has its own.
     bearers: Vec<NodeId>,
     pub(super) opens_at: Option<u64>,
+    /// A wait that takes more steps is in vain.
+    pub(super) wait_steps_max: u64,
     /// The effects of the commands, for a script that is told.
     pub(super) told: Option<String>,
     /// A function that looks at the session now and then.
@@ -38,7 +40,7 @@ type Done = Result<(), ScriptError>;
 
 impl<'a> Player<'a> {
     pub(super) fn new(session: &'a mut dyn Session) -> Self {
-        Self { session, called: vec![], bearers: vec![], opens_at: None, told: None, watch: None }
+        Self { session, called: vec![], bearers: vec![], opens_at: None, wait_steps_max: WAIT_STEPS_MAX, told: None, watch: None }
     }
 
     /// Shows the session to whoever watches.
@@ -299,7 +301,7 @@ impl<'a> Player<'a> {
                 return Ok(());
             }
             let present = self.session.present();
-            if present - since >= WAIT_STEPS_MAX || present >= STEPS_MAX {
+            if present - since >= self.wait_steps_max || present >= STEPS_MAX {
                 break format!("not within {} steps", present - since);
             }
             if !self.session.step() {

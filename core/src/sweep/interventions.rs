@@ -3,7 +3,8 @@
 use super::SweepError;
 use crate::recipe::Recipe;
 use crate::registry::{Entry, OpenError};
-use crate::script::{play_what_fits, write_for_any_seed};
+use crate::scenario::Scenario;
+use crate::script::{play_within, play_what_fits, write_for_any_seed};
 use crate::session::Session;
 
 /// The viewer's commands in a run, each with its time, and when the run ended.
@@ -13,7 +14,12 @@ use crate::session::Session;
 /// * A message is the one of the same kind between the same two, and of several the one at the same place, if it is in flight.
 /// * A timer that is fired is the timer of that name at that node, if it runs.
 /// * A command that can't be done under a seed, such as restarting a node that is up, is left out there.
+///
+/// A scenario is played by its own text, which waits for what it needs however long that takes. Only where that text does not suit a
+/// seed, since it names a leader that is none there, do its commands come by their times.
 pub struct Interventions {
+    /// The text of the scenario that the run is, if it is one, and how many steps a wait in it may take.
+    scenario: Option<(&'static str, u64)>,
     lines: String,
 }
 
@@ -28,7 +34,7 @@ pub struct Played {
 impl Interventions {
     /// No command, for ten seconds.
     pub fn none() -> Self {
-        Self { lines: "until 10 s".into() }
+        Self { scenario: None, lines: "until at most 10 s".into() }
     }
 
     /// The commands of a run.
@@ -36,7 +42,13 @@ impl Interventions {
     /// # Errors
     /// It can't be opened.
     pub fn of(entry: &Entry, recipe: &Recipe) -> Result<Self, OpenError> {
-        Ok(Self { lines: write_for_any_seed(entry, recipe)? })
+        let is_it = |own: &&Scenario| {
+            let has = |(id, value): &(String, u64)| own.params.contains(&(id, *value));
+            let is_alike = own.seed == recipe.seed && recipe.params.iter().all(has) && !own.text.is_empty();
+            is_alike && entry.scenario(own.id).is_ok_and(|opened| opened.session.recipe() == *recipe)
+        };
+        let scenario = entry.scenarios.iter().find(is_it).map(|own| (own.text, 2 * recipe.length + 100));
+        Ok(Self { scenario, lines: write_for_any_seed(entry, recipe)? })
     }
 
     /// Plays a run with them, from a recipe that says its parameters and its seed.
@@ -44,6 +56,12 @@ impl Interventions {
     /// # Errors
     /// A parameter is unusable, or the run takes more than five million steps.
     pub fn play(&self, entry: &Entry, begins: &Recipe) -> Result<Played, SweepError> {
+        if let Some((text, wait_steps_max)) = self.scenario {
+            let mut session = entry.open(begins)?;
+            if play_within(&mut *session, text, wait_steps_max).is_ok() {
+                return Ok(Played { session, left_out: 0 });
+            }
+        }
         let mut session = entry.open(begins)?;
         let left_out = play_what_fits(&mut *session, &self.lines)
             .map_err(|_| SweepError::TooLong { seed: begins.seed })?;

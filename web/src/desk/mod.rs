@@ -254,6 +254,9 @@ impl Desk {
     fn turn_to(&mut self, now: Now) {
         let before = std::mem::replace(&mut self.now, now);
         let is_another = before.run != self.now.run;
+        if let Some(whole) = self.now.whole.take() {
+ self.sweep.whole = whole;
+}
         if let Some(link) = self.now.link.take() {
             self.link = link;
             if is_another {

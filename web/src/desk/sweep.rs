@@ -57,7 +57,10 @@ pub(super) struct Sweep {
     at: usize,
     trouble: Option<String>,
     line: Option<Line>,
+    /// The link of the run that is being swept.
     link: String,
+    /// The link of the whole run on screen.
+    pub(super) whole: String,
 }
 
 /// The parameter that is changed.
@@ -175,7 +178,7 @@ impl Desk {
                 let rules = 1 + own.other.as_ref().map_or(0, |other| other.values.len());
                 own.swept = vec![Swept { next: 1, ..Swept::default() }; rules];
                 (own.at, own.trouble) = (0, None);
-                own.link.clone_from(&self.link);
+                own.link.clone_from(&own.whole);
                 let ask = self.ask.clone();
                 let heard = move |heard| ask.emit(Ask::Sweep(Sweeping::Heard(heard)));
                 own.line = Some(Line::open(engine_for(&self.link), Callback::from(heard)));
@@ -251,7 +254,7 @@ pub(super) fn draw(desk: &Desk) -> Html {
     div("section", "sweep")
         .key(6)
         .put(words("h3", "The same run under other seeds"))
-        .put(div("p", "fine").text("What hands did is done again at the same times; chance is another one."))
+        .put(div("p", "fine").text("A scenario is played by its script. What you did yourself is done again at the same times."))
         .put(pick(
             "How many".into(),
             "",
@@ -325,7 +328,7 @@ fn results(own: &Sweep, params: &'static [ParamSpec], ask: &Callback<Ask>) -> Ht
     });
     let lacking = lacks_some.then(|| {
         let told = "A run has no value if what is measured had not happened by its end. \
-                    Each lasts as long as the one on screen, or ten seconds if that has not begun.";
+                    A run of your own lasts as long as the one on screen, or ten seconds if that has not begun.";
         div("p", "fine").text(told)
     });
     let body = tag("tbody")

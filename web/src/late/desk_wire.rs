@@ -49,6 +49,8 @@ pub struct Now {
     /// The run up to the present step. Without it, the last one told is still good for judging: no operation has begun
     /// or ended since.
     pub link: Option<String>,
+    /// The link of the whole run, with what is still to come, for a sweep. It comes with the other while the measures are open.
+    pub whole: Option<String>,
 }
 
 /// A request of the desk to the page.

@@ -72,6 +72,17 @@ mod tests {
     use super::*;
 
     #[test]
+    fn a_scenario_waits_for_what_it_needs_under_every_seed_and_value() {
+        let values = |slug, scenario, other, id| {
+            let link = shelf::find(slug).unwrap().scenario(scenario).unwrap().session.recipe().to_link();
+            let swept = swept(&link, other, 0..20, &mut || true).unwrap();
+            swept.measures.into_iter().find(|own| own.id == id).unwrap().values
+        };
+        assert_eq!(values("lock", "late-writer", None, "late-writes"), [1_000; 20]);
+        assert_eq!(values("leader-election", "crash", Some(("lease-ms".into(), 2_000)), "takeover").len(), 20);
+    }
+
+    #[test]
     fn a_run_is_played_under_as_many_seeds_as_there_is_time_for() {
         let entry = shelf::find("raft").expect("tests carry everything");
         let session = entry.scenario("leader-crash").expect("it is a scenario").session;
@@ -89,7 +100,7 @@ mod tests {
         let other = Some(("election-timeout-min-ms".to_owned(), 1_000));
         let slow = swept(&link, other, 5..8, &mut || true).expect("it plays");
         let slower = slow.measures.iter().find(|own| own.id == "recovery").expect("raft measures it");
-        assert_eq!(slower.values.len(), 0, "the run is over before anybody loses patience");
+        assert!(slower.values.iter().all(|value| *value > 900_000_000), "{:?}", slower.values);
         assert!(swept("v1.x", None, 0..1, &mut || true).is_err());
     }
 }
