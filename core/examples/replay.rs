@@ -26,7 +26,8 @@ const HELP: &str = "\
 replay RUN [--text | --tell | --past=STEP]
 
 Plays a run and prints each of its steps as a JSON object on a line of its own, then one for the end:
-fingerprint, steps, time_us, verdicts.
+fingerprint, steps, time_us, verdicts. The marks of a step are called alike in all protocols; its events are the
+same in the protocol's own words.
 
   --text   prints the run in the language for runs instead; played, that leaves the same run
   --tell   prints its text with what each line did under it, after “>”
@@ -101,13 +102,13 @@ fn replay(run: &Run, past_of: Option<u64>, out: &mut dyn Write) -> Result<(), Co
         for step in
             session.steps(first..(first + BATCH).min(length + 1)).iter().filter(|step| is_wanted(step))
         {
-            writeln!(out, "{}", step_json(step))?;
+            writeln!(out, "{}", step_json(&*session, step))?;
         }
     }
     Ok(writeln!(out, "{}", end_json(&*session))?)
 }
 
-fn step_json(step: &StepView) -> Value {
+fn step_json(session: &dyn Session, step: &StepView) -> Value {
     let kind = match step.kind {
         StepKind::Delivered => "delivered",
         StepKind::Dropped => "dropped",
@@ -129,13 +130,14 @@ fn step_json(step: &StepView) -> Value {
         "step": step.step,
         "time_us": step.at.us(),
         "kind": kind,
-        "node": step.node.map(|node| node.to_string()),
+        "node": step.node.map(|node| session.name(node)),
         "text": step.title.plain(),
         "message": step.message.map(|id| id.0),
         "sent": step.sent.iter().map(|id| id.0).collect::<Vec<_>>(),
         "cause": step.cause,
         "why": whys.collect::<Vec<_>>(),
         "marks": step.marks.iter().map(|mark| mark.title()).collect::<Vec<_>>(),
+        "events": step.marks.iter().map(|mark| session.meta().mark_words(*mark)[0]).collect::<Vec<_>>(),
     })
 }
 

@@ -134,12 +134,12 @@ impl Here {
 }
 
 /// A run that is not shown now.
-struct Kept {
+struct PastRun {
     number: u32,
     run: Run,
 }
 
-impl Kept {
+impl PastRun {
     /// A run that was never shown.
     fn fresh(run: Run) -> Self {
         Self { number: fresh_number(), run }
@@ -156,7 +156,7 @@ impl Kept {
 pub struct Past {
     pub(crate) here: Rc<Here>,
     /// Runs shown before, the last one last.
-    kept: Vec<Kept>,
+    kept: Vec<PastRun>,
     /// How many times the address may be written at once, as of a time.
     writes: (f64, f64),
     due: Option<Timeout>,
@@ -199,15 +199,15 @@ impl Past {
 
     fn keep(&mut self, run: Run) {
         branches::note(&run.session);
-        self.kept.push(Kept { number: self.here.number.get(), run });
+        self.kept.push(PastRun { number: self.here.number.get(), run });
         while self.kept.len() > KEPT_MAX
-            || (self.kept.len() > 1 && self.kept.iter().map(Kept::bytes).sum::<usize>() > KEPT_BYTES_MAX)
+            || (self.kept.len() > 1 && self.kept.iter().map(PastRun::bytes).sum::<usize>() > KEPT_BYTES_MAX)
         {
             self.kept.remove(0);
         }
     }
 
-    fn take(&mut self, number: u32) -> Option<Kept> {
+    fn take(&mut self, number: u32) -> Option<PastRun> {
         let at = self.kept.iter().rposition(|kept| kept.number == number)?;
         Some(self.kept.remove(at))
     }
@@ -311,7 +311,7 @@ impl App {
     /// browser's history, with the step it stands at, and a notice offers it if a hand has made something of it.
     pub(crate) fn show(&mut self, run: Run) {
         let is_own = self.is_own();
-        let place = self.put(Kept::fresh(run), true);
+        let place = self.put(PastRun::fresh(run), true);
         if is_own {
             self.offer_back(REPLACED, place);
         }
@@ -319,7 +319,7 @@ impl App {
 
     /// Shows another run in whose place the reader may have expected the present one: says what it is, and offers that.
     pub(crate) fn show_instead(&mut self, run: Run, told: &str) {
-        let place = self.put(Kept::fresh(run), true);
+        let place = self.put(PastRun::fresh(run), true);
         self.offer_back(told, place);
     }
 
@@ -346,7 +346,7 @@ impl App {
 
     /// Puts a run in the place of the present one, in an entry of its own or in the one that the browser has gone to. Returns
     /// the place of the one before.
-    fn put(&mut self, Kept { number, run }: Kept, is_new: bool) -> String {
+    fn put(&mut self, PastRun { number, run }: PastRun, is_new: bool) -> String {
         self.finish_glide();
         self.driver.rest();
         self.plays_next = false;
@@ -408,7 +408,7 @@ impl App {
             Ok(run) => {
                 let is_own = entry.is_none() && self.is_own();
                 let run = run.unwrap_or_else(|| opening::first(None));
-                let place = self.put(Kept { number, ..Kept::fresh(run) }, false);
+                let place = self.put(PastRun { number, ..PastRun::fresh(run) }, false);
                 if is_own {
                     self.offer_back(REPLACED, place);
                 }

@@ -88,7 +88,7 @@ impl Timeline {
                 })
             }
             Trigger::Fired { label } => {
-                words.text("the ").text(label).text(" of ").node(roster, me).text(format!(" fires{by_hand}"))
+                words.text("the timer “").text(label).text("” of ").node(roster, me).text(format!(" fires{by_hand}"))
             }
             Trigger::Command { position, about } => {
                 let command = self.now_branch().commands.get(position as usize).map(|(_, command)| command);

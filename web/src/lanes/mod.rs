@@ -51,7 +51,7 @@ pub struct LaneDiagramProps {
 #[derive(Default)]
 pub struct LaneDiagram {
     root: NodeRef,
-    held: Rc<Held>,
+    held: Rc<Listening>,
     watch: Option<SizeWatch>,
     ears: Vec<EventListener>,
     guard: Option<PaintGuard>,
@@ -59,7 +59,7 @@ pub struct LaneDiagram {
 
 /// The state that the event listeners share.
 #[derive(Default)]
-struct Held {
+struct Listening {
     props: RefCell<Option<LaneDiagramProps>>,
     width: Cell<f64>,
     is_dragging: Cell<bool>,
@@ -116,13 +116,13 @@ const EVENTS: [&str; 8] = [
     "pointerleave",
 ];
 
-fn ear(root: &Element, held: &Rc<Held>, name: &'static str) -> EventListener {
+fn ear(root: &Element, held: &Rc<Listening>, name: &'static str) -> EventListener {
     let held = held.clone();
     let options = EventListenerOptions::enable_prevent_default();
     EventListener::new_with_options(root, name, options, move |event| held.hear(event))
 }
 
-impl Held {
+impl Listening {
     fn hear(&self, event: &Event) {
         let Some(props) = self.props.borrow().clone() else { return };
         let kind = event.type_();

@@ -21,7 +21,7 @@ use yew::Callback;
 
 /// The drawing that the input acts on.
 #[derive(Clone)]
-pub struct Held {
+pub struct Pictured {
     /// The picture.
     pub scene: Scene,
     /// Where everything stands.
@@ -34,7 +34,7 @@ pub struct Held {
 #[derive(Default)]
 pub struct Hands {
     /// The drawing it acts on; `None` before the stage has a size.
-    pub held: Option<Held>,
+    pub held: Option<Pictured>,
     /// The line being drawn.
     pub stroke: Option<Stroke>,
     /// The node or message pointed at.
@@ -93,7 +93,7 @@ pub fn listen(root: &Element, hands: &Rc<RefCell<Hands>>, changed: &Callback<()>
 }
 
 /// The element that gets the focus back from a verb that is not offered any more.
-fn heir(held: &Held) -> Option<Lit> {
+fn heir(held: &Pictured) -> Option<Lit> {
     match held.scene.selection {
         Selection::Node(id) => Some(Lit::Node(id)),
         Selection::Link(from, to) => Some(Lit::Link(from, to)),
@@ -106,7 +106,7 @@ fn heir(held: &Held) -> Option<Lit> {
 }
 
 /// Does what a verb says, by its position.
-fn do_verb(held: &Held, place: Option<usize>) {
+fn do_verb(held: &Pictured, place: Option<usize>) {
     if place.is_some() && held.scene.turn.is_some() {
         held.scene.intent.emit(Intent::Turn);
     } else if let Some(verb) = place.and_then(|place| verbs(&held.scene).into_iter().nth(place)) {
@@ -152,7 +152,7 @@ fn hear(root: &Element, hands: &RefCell<Hands>, event: &Event) -> bool {
 }
 
 impl Hands {
-    fn click(&mut self, root: &Element, held: &Held, event: &MouseEvent, lit: Option<Lit>) {
+    fn click(&mut self, root: &Element, held: &Pictured, event: &MouseEvent, lit: Option<Lit>) {
         if !std::mem::take(&mut self.drawn) {
             let near = || held.nearest(point(root, event, held.geometry.zoom)).map(Lit::Message);
             held.press(lit.or_else(near));
@@ -163,7 +163,7 @@ impl Hands {
     fn draw(
         &mut self,
         root: &Element,
-        held: &Held,
+        held: &Pictured,
         kind: &str,
         event: &PointerEvent,
         lit: Option<Lit>,
@@ -212,7 +212,7 @@ fn on_verbs(event: &Event) -> Option<usize> {
     target.closest("[data-verb]").ok()??.get_attribute("data-verb")?.parse().ok()
 }
 
-impl Held {
+impl Pictured {
     /// Selects what is pressed, or heals it if it is a fence. Pressing nothing lets go of what is selected.
     fn press(&self, lit: Option<Lit>) {
         let heal = lit.and_then(|lit| healing(&self.scene.frame, lit));
@@ -237,7 +237,7 @@ impl Held {
 }
 
 /// The keys of a thing on the stage: all others mean the same as everywhere, see `keys.rs`.
-fn press(root: &Element, hands: &RefCell<Hands>, held: &Held, event: &KeyboardEvent) {
+fn press(root: &Element, hands: &RefCell<Hands>, held: &Pictured, event: &KeyboardEvent) {
     let Some(lit) = Lit::of(event) else { return };
     let is_down = match event.key().as_str() {
         "Enter" => {

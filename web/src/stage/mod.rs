@@ -59,7 +59,7 @@ use flight::{Gaze, Route, routes, unfolded};
 use flights::draw_flights;
 use geometry::{Geometry, Roster};
 use gloo_events::EventListener;
-use hands::{Hands, Held};
+use hands::{Hands, Pictured};
 use heal::{draw_fence_stops, draw_fences, draw_grounds};
 use legend::{Kinds, draw_legend};
 use link_stops::draw_link_stops;
@@ -242,7 +242,7 @@ impl Stage {
         }
         let Some(drawn) = &self.drawn else { return };
         let (geometry, routes) = (drawn.geometry.clone(), drawn.routes.clone());
-        self.hands.borrow_mut().held = Some(Held { scene: scene.clone(), geometry, routes });
+        self.hands.borrow_mut().held = Some(Pictured { scene: scene.clone(), geometry, routes });
     }
 
     /// The fences of a frame: those of the picture before, as long as nothing is cut or healed.

@@ -58,13 +58,13 @@ pub(super) struct Search {
     pub(super) per_second: u64,
     /// The branch and the step whose futures are searched.
     pub(super) from: (usize, u64),
-    pub(super) stage: Stage,
+    pub(super) stage: SearchState,
     /// One is to begin once the page says where it rests.
     pub(super) is_starting: bool,
 }
 
 /// How far the search is.
-pub(super) enum Stage {
+pub(super) enum SearchState {
     /// None was begun in this run.
     Rest,
     /// It is under way.
@@ -88,7 +88,7 @@ impl Default for Search {
             far: Far::default(),
             per_second: 0,
             from: (0, 0),
-            stage: Stage::Rest,
+            stage: SearchState::Rest,
             is_starting: false,
         }
     }
@@ -97,7 +97,7 @@ impl Default for Search {
 impl Search {
     /// Forgets what was searched: another run is shown.
     pub(super) fn forget(&mut self) {
-        self.stage = Stage::Rest;
+        self.stage = SearchState::Rest;
         (self.progress, self.far) = (Progress::default(), Far::default());
         self.is_starting = false;
     }
@@ -109,7 +109,7 @@ impl Search {
 
     /// Whether one is under way.
     pub(super) fn is_running(&self) -> bool {
-        matches!(self.stage, Stage::Running { .. })
+        matches!(self.stage, SearchState::Running { .. })
     }
 }
 
@@ -124,20 +124,20 @@ impl Desk {
                 wish(Wish::Tell { at_rest: true });
             }
             Exploring::Pause => {
-                if let Stage::Running { line, is_paused } = &mut self.search.stage {
+                if let SearchState::Running { line, is_paused } = &mut self.search.stage {
                     *is_paused = !*is_paused;
                     line.ask(if *is_paused { &Request::Pause } else { &Request::Resume });
                 }
             }
             // Dropping the line ends the worker, whatever it does.
-            Exploring::Cancel => self.search.stage = Stage::Ended { was_cancelled: true, shown: None },
+            Exploring::Cancel => self.search.stage = SearchState::Ended { was_cancelled: true, shown: None },
             Exploring::Heard(heard) => match heard.unpack() {
                 Ok(Some(Reply::Progress { progress, far, per_second })) => {
                     (self.search.progress, self.search.far) = (progress, far);
                     self.search.per_second = per_second;
                 }
                 Ok(Some(Reply::Unfound(shown))) => {
-                    self.search.stage = Stage::Ended { was_cancelled: false, shown };
+                    self.search.stage = SearchState::Ended { was_cancelled: false, shown };
                 }
                 Ok(Some(Reply::Symmetric(is_symmetric))) => {
                     self.search.is_symmetric = Some(is_symmetric);
@@ -146,7 +146,7 @@ impl Desk {
                 Ok(Some(Reply::Found(found))) => self.follow(found),
                 Ok(Some(Reply::Refused(why))) | Err(why) => {
                     // Whoever searches again needs another line.
-                    (self.search.stage, self.search.line) = (Stage::Failed(why), None);
+                    (self.search.stage, self.search.line) = (SearchState::Failed(why), None);
                 }
                 Ok(_) => {}
             },
@@ -164,7 +164,7 @@ impl Desk {
             self.search.line = None;
         } else if own.is_symmetric.is_none()
             && own.line.is_none()
-            && matches!(own.stage, Stage::Rest)
+            && matches!(own.stage, SearchState::Rest)
             && !self.link.is_empty()
         {
             let line = self.line_to_search();
@@ -186,14 +186,14 @@ impl Desk {
         self.search.forget();
         self.search.searched = bounds;
         self.search.from = (self.now.branch, self.now.step);
-        self.search.stage = Stage::Running { line, is_paused: false };
+        self.search.stage = SearchState::Running { line, is_paused: false };
     }
 
     /// Has the page make a run of what was found: a branch that begins where the search did. It shows its beginning.
     fn follow(&mut self, found: Found) {
         let (branch, step) = self.search.from;
         let Found { property, witness, link, end } = found;
-        self.search.stage = Stage::Found { property, witness, end };
+        self.search.stage = SearchState::Found { property, witness, end };
         wish(Wish::Follow { branch, step, link });
     }
 }

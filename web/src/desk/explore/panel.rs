@@ -1,7 +1,7 @@
 //! The panel of the search.
 
 use super::words::{beyond, bounds, doubt, ending, found_after, grouped};
-use super::{Exploring, Stage, form};
+use super::{Exploring, SearchState, form};
 use crate::desk::{Ask, Desk};
 use crate::icons::Icon;
 use crate::late::desk_wire::{SEARCH, Wish};
@@ -20,7 +20,7 @@ pub(crate) fn draw(desk: &Desk) -> Vec<Html> {
         .put(Icon::Close.draw())
         .done();
     let head = div("header", "heading").key(0).put(words("h2", "Find a bad future")).put(close).done();
-    if let Stage::Running { is_paused, .. } = &search.stage {
+    if let SearchState::Running { is_paused, .. } = &search.stage {
         let from = format!("From step {}. {}", search.from.1, bounds(&search.searched));
         let pause = if *is_paused { "Go on" } else { "Pause" };
         let row = div("div", "press-row").key(7).put(press("press", pause, Exploring::Pause)).put(press(
@@ -32,7 +32,7 @@ pub(crate) fn draw(desk: &Desk) -> Vec<Html> {
         return vec![head, words("p", from).key(5).done(), progress, row.done()];
     }
     let step = desk.now.step;
-    let again = if matches!(search.stage, Stage::Rest) { "Search" } else { "Search again" };
+    let again = if matches!(search.stage, SearchState::Rest) { "Search" } else { "Search again" };
     let what = format!(
         "Tries everything that may follow step {step}: clients ask, any message arrives next, any timer fires, nodes crash. \
          Then plays random futures, with cut links and wrong clocks. The first run that breaks a property opens."
@@ -51,11 +51,11 @@ fn outcome(desk: &Desk) -> Html {
     let search = &desk.search;
     let place = |class: &'static str| div("div", class).key(1).set("role", "status");
     match &search.stage {
-        Stage::Rest | Stage::Running { .. } => place("outcome").done(),
-        Stage::Failed(why) => {
+        SearchState::Rest | SearchState::Running { .. } => place("outcome").done(),
+        SearchState::Failed(why) => {
             place("outcome broken").put(words("p", format!("The search has failed: {why}."))).done()
         }
-        Stage::Ended { was_cancelled, shown } => {
+        SearchState::Ended { was_cancelled, shown } => {
             let from = format!("From step {}. {}", search.from.1, bounds(&search.searched));
             let is_whole = search.progress.ended == Some(playground_core::explore::Ending::Complete);
             place(if is_whole { "outcome complete" } else { "outcome cut-short" })
@@ -68,7 +68,7 @@ fn outcome(desk: &Desk) -> Html {
                 .put(div("p", "fine").text(from).done())
                 .done()
         }
-        Stage::Found { property, witness, end } => found(desk, property, witness, *end),
+        SearchState::Found { property, witness, end } => found(desk, property, witness, *end),
     }
 }
 

@@ -42,7 +42,7 @@ impl PartialEq for Shown {
 #[derive(Default)]
 pub(super) struct Diagram {
     root: NodeRef,
-    hands: Rc<Hands>,
+    hands: Rc<Pointers>,
     ears: Vec<EventListener>,
 }
 
@@ -55,7 +55,7 @@ struct Finger {
 
 /// The state that the event listeners share.
 #[derive(Default)]
-struct Hands {
+struct Pointers {
     shown: RefCell<Option<Shown>>,
     fingers: RefCell<Vec<Finger>>,
     /// The stretch when the present gesture began.
@@ -95,7 +95,7 @@ impl Component for Diagram {
     }
 }
 
-impl Hands {
+impl Pointers {
     fn hear(&self, event: &Event) {
         let Some(shown) = self.shown.borrow().clone() else { return };
         let root = event.current_target().and_then(|root| root.dyn_into::<Element>().ok());
