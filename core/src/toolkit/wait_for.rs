@@ -1,5 +1,9 @@
 //! The graph of those who wait for each other: finding a deadlock.
 
+use crate::id::NodeId;
+use crate::protocol::Member;
+use crate::value::Say;
+use crate::view::{GraphForm, GraphView, Kept, Panel, Thing, Tint};
 /// The waiters of a circle that goes through `start`, from `start` on, each waiting for the next and the last for `start`.
 /// `None` if nobody whom `start` waits for, directly or through others, waits for it. The shortest circle, and of several
 /// the one that comes first in `edges`.
@@ -28,6 +32,23 @@ pub fn circle<T: Copy + Eq>(edges: &[(T, T)], start: T) -> Option<Vec<T>> {
         at += 1;
     }
     None
+}
+
+/// The picture of a wait-for graph, whose edges lead from a node that waits to the one it waits for; `None` if nobody waits.
+pub fn graph(edges: &[(NodeId, NodeId)], roster: &[Member]) -> Option<Panel> {
+    let is_in = |id: &NodeId| edges.iter().any(|(from, to)| from == id || to == id);
+    let nodes: Vec<NodeId> = (0..roster.len()).map(NodeId::at).filter(is_in).collect();
+    let place = |id: &NodeId| nodes.partition_point(|other| other < id) as u16;
+    let thing = |id: &NodeId| Thing { text: id.say(roster), detail: String::new(), tint: Tint::Plain };
+    let graph = GraphView {
+        title: "Who waits for whom",
+        kept: Kept::Volatile,
+        form: GraphForm::Ring,
+        things: nodes.iter().map(thing).collect(),
+        joins: edges.iter().map(|(from, to)| (place(from), place(to))).collect(),
+        key: &[],
+    };
+    (!edges.is_empty()).then_some(Panel::Graph(graph))
 }
 
 #[cfg(test)]

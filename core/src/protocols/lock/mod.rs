@@ -87,6 +87,12 @@ impl Protocol for Lock {
     const TALE: Option<&'static Tale> = Some(&tale::TALE);
     const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
     const GOALS: &'static [Goal<Self>] = properties::GOALS;
+    const GAUGES: &'static [Gauge<Self>] = &[Gauge {
+        id: "waiting",
+        title: "Clients that wait for a lock",
+        unit: Unit::Count,
+        value: |_, nodes, id| Some(Milli::whole(service::waits_for(nodes.playing(id)?).len() as u64)),
+    }];
     type Msg = Msg;
     type Timer = Timer;
     type Ghost = Ghost;

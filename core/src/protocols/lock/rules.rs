@@ -114,8 +114,10 @@ rules! { list STORAGE;
     STORES_ANY = "stores-any", TurningPoint, (lock: Item, client: NodeId, value: Word),
         "{me} stores {value}, and looks at no number", "{me} stores {value} in {lock} for {client}",
         ["it comes in order" / "it may come late: tokens are not checked"], "the broken twin of Kleppmann 2016";
+    HAS_NO_TOKENS = "has-no-tokens", TurningPoint, (lock: Item, client: NodeId, value: Word),
+        "{me} stores {value}: it has no numbers to compare", "{me} stores {value} in {lock} for {client}: Redlock gives no tokens that grow", "Kleppmann 2016";
     FENCES_OFF = "fences-off", TurningPoint, (lock: Item, client: NodeId, value: Word, token: u32, highest: u32),
-        "{me} refuses {value}: somebody else has had the lock since {client}",
+        "{me} refuses {value}: it has seen a higher number than that of {client}",
         "{me} refuses the write of {client} to {lock}",
         ["token {token} is not below {highest}, the highest so far" / "token {token} is below {highest}, the highest so far"],
         "Kleppmann 2016";

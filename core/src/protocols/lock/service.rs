@@ -148,13 +148,16 @@ impl Lock {
 
 /// The clients that wait for each other in a circle with this one.
 fn circle(s: &Service, client: NodeId) -> Option<ServerSet> {
+    Some(wait_for::circle(&waits_for(s), client)?.into_iter().fold(ServerSet::default(), ServerSet::with))
+}
+
+/// The wait-for graph: each client that waits, with the holder that it waits for.
+pub(super) fn waits_for(s: &Service) -> Vec<(NodeId, NodeId)> {
     let waits = |(lease, line): (&Lease, &VecDeque<(Owner, LocalTime)>)| {
         let holder = lease.owner?.client;
         // A client that waits for a lease of its own, forgotten in a crash, waits until that is over.
         let others = line.iter().map(|(owner, _)| owner.client).filter(move |client| *client != holder);
         Some(others.map(move |client| (client, holder)).collect::<Vec<_>>())
     };
-    let edges: Vec<(NodeId, NodeId)> = s.leases.iter().zip(&s.lines).filter_map(waits).flatten().collect();
-    let circle = wait_for::circle(&edges, client)?;
-    Some(circle.into_iter().fold(ServerSet::default(), ServerSet::with))
+    s.leases.iter().zip(&s.lines).filter_map(waits).flatten().collect()
 }

@@ -37,6 +37,7 @@ impl Plays<Storage> for Lock {
         let (what, client, order) = (lock, owner.client, [is_in_order]);
         match (is_stored, is_fenced) {
             (true, true) => ctx.why(&rules::STORES, order, (what, client, value, token, highest)),
+            (true, false) if !self.has_tokens() => ctx.why(&rules::HAS_NO_TOKENS, [], (what, client, value)),
             (true, false) => ctx.why(&rules::STORES_ANY, order, (what, client, value)),
             (false, _) => ctx.why(&rules::FENCES_OFF, order, (what, client, value, token, highest)),
         }

@@ -1,23 +1,26 @@
 //! The picture of clients, services and the storage: beside what a client believes, whether it is so.
 
 use super::properties::holder;
+use super::service::waits_for;
 use super::state::{Client, Hold, Item, Lease, Service, Storage};
 use super::{Disk, Lock, Part};
-use crate::id::NodeId;
-use crate::protocol::{Cell, Nodes};
-use crate::value::{Say, listed, or};
-use crate::view::{Fact, Kept, NodeView, Panel, Rank};
+use crate::prelude::*;
+use crate::toolkit::wait_for;
+use crate::value::{listed, or};
 
 impl Lock {
     pub(super) fn view_of(&self, nodes: &Nodes<Self>, id: NodeId) -> NodeView {
         match nodes.cell(id) {
             Cell::Up(Part::Client(client)) => self.client_view(nodes, client),
-            Cell::Up(Part::Service(service)) => service_view(&service.leases, Some(service)),
-            Cell::Up(Part::Storage(storage)) | Cell::Down(Disk::Storage(storage)) => {
-                storage_view(storage)
+            Cell::Up(Part::Service(service)) => {
+                let mut view = service_view(&service.leases, Some(service));
+                view.panels.extend(wait_for::graph(&waits_for(service), nodes.roster()));
+                view
             }
+            Cell::Up(Part::Storage(storage)) | Cell::Down(Disk::Storage(storage)) => storage_view(storage),
             Cell::Down(Disk::Service(leases)) => service_view(leases, None),
-            Cell::Down(Disk::Client(_) | Disk::Empty) => NodeView::new("client"),
+            Cell::Down(Disk::Client(requests)) => NodeView::new("client").with(client_disk(*requests)),
+            Cell::Down(Disk::Empty) => NodeView::new("client"),
         }
     }
 
@@ -58,8 +61,12 @@ impl Lock {
             let what = (write.lock, " ← ", write.value, ", token ", write.token);
             view = view.with(Panel::facts("Write", Kept::Volatile, [Fact::new("not answered yet", what)]));
         }
-        view
+        view.with(client_disk(client.requests))
     }
+}
+
+fn client_disk(requests: u32) -> Panel {
+    Panel::facts("On disk", Kept::Durable, [Fact::new("requests so far", requests)])
 }
 
 fn service_view(leases: &[Lease; 2], service: Option<&Service>) -> NodeView {

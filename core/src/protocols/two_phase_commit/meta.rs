@@ -58,7 +58,7 @@ params! {
     ms patience_us = 200 (1..=60_000), "patience-ms", "Patience",
         "How long the coordinator waits for votes; managers in doubt ask after twice this.";
     twin has_third_phase breaks "all-or-none", "three-phase", "A third phase",
-        "Managers may decide alone once they know that all can commit. Nobody blocks if the coordinator crashes; but if the network is cut, some commit and others abort.";
+        "Managers may decide alone once they know that all can commit. Nobody blocks if the coordinator crashes; but if a message is lost or the network is cut, some commit and others abort.";
     twin forgets_decision breaks "all-or-none", "twin-forget-decision", "Forget the decision on restart",
         "The coordinator does not write to disk that it commits.";
     twin commits_by_majority breaks "prepared-by-all", "twin-majority", "Commit by majority",

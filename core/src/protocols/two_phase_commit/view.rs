@@ -1,15 +1,15 @@
 //! The picture of the coordinator and the managers.
 
-use super::{COORDINATOR, Coordinator, Disk, Manager, Part, Phase, Record, Standing, TwoPhaseCommit};
+use super::{COORDINATOR, Coordinator, Disk, Part, Phase, Record, Standing, TwoPhaseCommit};
 use crate::id::NodeId;
 use crate::protocol::{Cell, Nodes};
-use crate::toolkit::role_set::answers;
+use crate::toolkit::role_set::{RoleSet, answers};
 use crate::view::{Fact, Kept, NodeView, Panel, PhaseTrack, Rank};
 
 impl TwoPhaseCommit {
     pub(super) fn view_of(&self, nodes: &Nodes<Self>, id: NodeId) -> NodeView {
         match nodes.cell(id) {
-            Cell::Up(Part::Coordinator(c)) => self.coordinator_view(nodes, c),
+            Cell::Up(Part::Coordinator(c)) => self.coordinator_view(c),
             Cell::Up(Part::Manager(m)) => {
                 let next = Fact::new("next vote", !m.refuses);
                 manager_view(m.record).with(Panel::facts("In memory", Kept::Volatile, [next]))
@@ -23,18 +23,15 @@ impl TwoPhaseCommit {
         }
     }
 
-    fn coordinator_view(&self, nodes: &Nodes<Self>, c: &Coordinator) -> NodeView {
+    fn coordinator_view(&self, c: &Coordinator) -> NodeView {
         let (yes, purpose) = match c.stage {
             Phase::Over => (None, ""),
             Phase::Voting { yes } => (Some(yes), "votes for"),
             Phase::Telling { told } => (Some(told), "who knows that all can commit"),
             Phase::Committed { done } => (Some(done), "who has confirmed the commit of"),
         };
-        let refusal = Record { transaction: c.transaction, standing: Standing::Aborted };
-        let has_refused = |id: &NodeId| nodes.playing(*id).is_some_and(|m: &Manager| m.record == refusal);
-        let no = self.managers().enumerate().filter(|(_, id)| has_refused(id)).map(|(place, _)| place).collect();
         let purpose = format!("{purpose} transaction {}", c.transaction);
-        let quorum = yes.map(|yes| answers(purpose, self.managers(), yes, no, self.n));
+        let quorum = yes.map(|yes| answers(purpose, self.managers(), yes, RoleSet::default(), self.n));
         let is_committed = matches!(c.stage, Phase::Committed { .. }) && !self.forgets_decision;
         let mut panels = vec![disk(c.transaction, is_committed)];
         panels.extend(quorum.clone().map(Panel::Quorum));
