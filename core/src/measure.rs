@@ -100,6 +100,8 @@ pub struct Setting<'a> {
     pub params: &'a Params,
     /// How long messages take, as the links are now; `None` if these differ.
     pub latency: Option<&'a Latency>,
+    /// Whether somebody has steered nodes by an operation: then they may go by other numbers than the parameters.
+    pub is_steered: bool,
 }
 
 impl Setting<'_> {
@@ -144,6 +146,8 @@ pub struct Evidence<'a> {
     pub roster: &'a [Member],
     /// The leader at the beginning that nobody has elected, if there is one: the primary of the first view.
     pub leads_first: Option<NodeId>,
+    /// The present values of the protocol's gauges, by id and node. They may tell what no node knows.
+    pub gauges: &'a [(&'static str, NodeId, Milli)],
 }
 
 /// A client's command as measures see it.
@@ -234,8 +238,18 @@ impl Evidence<'_> {
 
     /// How many things were marked so, where several nodes mark one and the same: they are told apart by their numbers.
     pub fn marked_once(&self, kind: MarkKind) -> u64 {
-        let numbers = self.marks.iter().filter(|mark| mark.kind == kind).map(|mark| mark.number);
-        numbers.collect::<std::collections::BTreeSet<_>>().len() as u64
+        self.numbers(kind).chunk_by(u64::eq).count() as u64
+    }
+
+    /// The highest present value of a gauge at any node.
+    pub fn gauge(&self, id: &str) -> Option<Milli> {
+        self.gauges.iter().filter(|(own, ..)| *own == id).map(|(.., Milli(value))| *value).max().map(Milli)
+    }
+
+    /// Since when the links behave as they do now: theory that goes by them says nothing of the time before.
+    pub fn links_since(&self) -> Time {
+        let is_change = |mark: &&Mark| matches!(self.command_of(mark.step), Some(Command::Link { .. }));
+        self.marks.iter().rfind(is_change).map_or(Time(0), |mark| mark.at)
     }
 
     /// The times that the node that led failed, by time.
@@ -278,7 +292,7 @@ impl<'a> Evidence<'a> {
     fn none(params: &'a Params) -> Self {
         let (now, sent, marks, operations) = (Time(0), &[][..], &[][..], &[][..]);
         let (milestones, commands, roster) = (&[][..], &[][..], &[][..]);
-        Self { params, now, sent, marks, milestones, operations, commands, roster, leads_first: None }
+        Self { params, now, sent, marks, milestones, operations, commands, roster, leads_first: None, gauges: &[] }
     }
 }
 

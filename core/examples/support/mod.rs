@@ -135,8 +135,15 @@ impl Chosen {
         Ok(())
     }
 
-    /// Parameters that differ from the defaults.
+    /// Parameters that differ from the defaults. Of one that another bounds, standard error says what is taken.
     pub fn changed(&self) -> Vec<(String, u64)> {
+        for (spec, value) in self.params.changed() {
+            let Some(bound) = spec.bound else { continue };
+            let taken = bound.taken(value, self.params.get(bound.other()));
+            if taken != value && self.run.is_none() {
+                eprintln!("{} is taken as {taken}, not {value}: {} bounds it", spec.id, bound.other());
+            }
+        }
         self.params.changed().map(|(spec, value)| (spec.id.into(), value)).collect()
     }
 

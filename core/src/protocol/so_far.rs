@@ -1,8 +1,8 @@
 //! The past of a run, for the panels that stand with its stage.
 
 use crate::time::Time;
-use crate::trace::Mark;
-use crate::view::Curve;
+use crate::trace::{Mark, Milestone};
+use crate::view::{Curve, CutLink};
 
 /// Changes of a level that its curve shows: the last ones.
 const CHANGES_MAX: usize = 150;
@@ -14,6 +14,12 @@ pub struct SoFar<'a> {
     pub marks: &'a [Mark],
     /// The present time.
     pub now: Time,
+    /// Messages sent, by kind.
+    pub sent: &'a [u32],
+    /// Proposals, decisions, and how much messages carried.
+    pub milestones: &'a [Milestone],
+    /// The links that are cut now.
+    pub cuts: &'a [CutLink],
     pub(crate) levels: &'a [Level],
 }
 

@@ -5,7 +5,7 @@ use crate::id::{NodeId, OperationId};
 use crate::protocol::{Level, Operation, Outcome, SoFar};
 use crate::time::Time;
 use crate::trace::{Mark, MarkKind, Milestone};
-use crate::view::Status;
+use crate::view::{CutLink, Status};
 use crate::world::AnyWorld;
 use std::sync::Arc;
 
@@ -113,7 +113,7 @@ impl Branch {
             marks: self.marks.iter().filter(|mark| mark.step <= step).copied().collect(),
             mark_every: self.mark_every,
             milestones: self.milestones.iter().filter(|passed| passed.step <= step).copied().collect(),
-            levels: self.so_far(world).levels.to_vec(),
+            levels: self.so_far(world, &[]).levels.to_vec(),
             operations: (self.operations.iter().filter(|entry| entry.step <= step))
                 .map(|entry| OperationEntry { returned: returned(entry), ..entry.clone() })
                 .collect(),
@@ -137,12 +137,15 @@ impl Branch {
         *self = Self { parent, forked_at, title, commands: std::mem::take(&mut self.commands), ..fork };
     }
 
-    /// This branch up to the step of a world.
-    pub(super) fn so_far(&self, world: &dyn AnyWorld) -> SoFar<'_> {
+    /// This branch up to the step of a world, in which these links are cut.
+    pub(super) fn so_far<'a>(&'a self, world: &'a dyn AnyWorld, cuts: &'a [CutLink]) -> SoFar<'a> {
         let step = world.step();
         SoFar {
             marks: &self.marks[..self.marks.partition_point(|mark| mark.step <= step)],
             now: world.now(),
+ sent: world.kernel().sent(),
+ milestones: &self.milestones[..self.milestones.partition_point(|passed| passed.step <= step)],
+ cuts,
             levels: &self.levels[..self.levels.partition_point(|level| level.step <= step)],
         }
     }

@@ -36,8 +36,10 @@ impl Timeline {
             commands: &branch.commands,
             roster: self.world.roster(),
             leads_first: self.leads_first(),
+ gauges: &self.world.gauges(),
         };
-        let setting = self.setting();
+        let is_steered = branch.operations.partition_point(|entry| entry.step <= present) > operations.len();
+        let setting = Setting { is_steered, ..self.setting() };
         let view = |measure: &Measure| MeasureView {
             id: measure.id,
             title: measure.title,
@@ -53,7 +55,7 @@ impl Timeline {
 
     /// The facts that theory and advice go by, at the present step.
     pub(crate) fn setting(&self) -> Setting<'_> {
-        Setting { params: &self.params, latency: self.world.kernel().latency() }
+        Setting { params: &self.params, latency: self.world.kernel().latency(), is_steered: false }
     }
 
     /// The server that leads before anything has happened.

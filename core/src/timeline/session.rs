@@ -84,7 +84,7 @@ impl Session for Timeline {
             flights: self.world.flight_frames(),
             cuts: self.world.cut_links(),
             phases: self.world.phases(),
-            overview: self.world.overview(self.now_branch().so_far(&*self.world)),
+            overview: self.world.overview(self.now_branch().so_far(&*self.world, &self.world.cut_links())),
             last: self.last_step(),
             verdicts: self.verdicts(),
         }

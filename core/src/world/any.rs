@@ -7,6 +7,7 @@ use super::{Next, World};
 use crate::action::{Action, Command};
 use crate::id::{MessageId, NodeId};
 use crate::kernel::{Flight, Kernel, StepLog};
+use crate::measure::Milli;
 use crate::protocol::{Member, Meta, Protocol, SoFar};
 use crate::refusal::Refusal;
 use crate::time::Time;
@@ -40,6 +41,8 @@ pub(crate) trait AnyWorld: Send + Sync {
     /// Panels of the whole run.
     fn overview(&self, so_far: SoFar<'_>) -> Vec<Panel>;
     fn level(&self) -> u64;
+    /// The present value of each gauge at each node that has one.
+    fn gauges(&self) -> Vec<(&'static str, NodeId, Milli)>;
     /// The operation that means here what one means under other parameters.
     fn translate(&self, operation: u8, args: &[u64]) -> Option<(u8, Vec<u64>)>;
     /// A message in flight, with its fields.
@@ -171,6 +174,16 @@ impl<P: Protocol> AnyWorld for World<P> {
 
     fn overview(&self, so_far: SoFar<'_>) -> Vec<Panel> {
         self.protocol.overview(&self.nodes, so_far)
+    }
+
+    fn gauges(&self) -> Vec<(&'static str, NodeId, Milli)> {
+        let mut values = vec![];
+        for gauge in P::GAUGES {
+            for (id, _) in self.nodes.iter() {
+                values.extend((gauge.value)(&self.protocol, &self.nodes, id).map(|value| (gauge.id, id, value)));
+            }
+        }
+        values
     }
 
     fn level(&self) -> u64 {

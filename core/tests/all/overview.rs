@@ -17,6 +17,12 @@ fn scenario(slug: &str, id: &str) -> Box<dyn Session> {
     find(slug).unwrap().scenario(id).unwrap().session
 }
 
+/// A measure, in thousandths.
+fn measured(session: &dyn Session, id: &str) -> Option<u64> {
+    let values = playground_core::registry::measure(session).unwrap().values;
+    values.iter().find(|own| own.id == id).unwrap().value.map(|value| value.0)
+}
+
 /// The facts of the overview, each as `label value`.
 fn facts(session: &dyn Session) -> Vec<String> {
     let frame = frame(session);
@@ -41,7 +47,7 @@ fn two_trees_show_where_they_are_being_compared() {
     for step in session.present()..=session.length() {
         session.seek(step);
         let overview = frame(&*session).overview;
-        let [Panel::Graph(one), Panel::Graph(other)] = &overview[..] else { panic!("two trees") };
+        let [Panel::Graph(one), Panel::Graph(other), _] = &overview[..] else { panic!("two trees") };
         assert_eq!((one.title, other.title), ("Hash tree of r1", "Hash tree of r2"));
         assert_eq!(places(one, Tint::Strong), places(other, Tint::Strong));
         let frontier = places(one, Tint::Strong);
@@ -55,6 +61,7 @@ fn two_trees_show_where_they_are_being_compared() {
     assert_eq!(frontiers, [[1], [2], [5], [11]]);
     let Panel::Graph(last) = &frame(&*session).overview[0] else { panic!("a tree") };
     assert!(places(last, Tint::Wrong).is_empty(), "both are equal again");
+    assert_eq!(facts(&*session), ["comparisons 1", "hashes sent 9", "keys sent 1", "keys in one full copy 4"]);
 }
 
 fn curves(frame: &Frame) -> SeriesView {
@@ -113,7 +120,9 @@ fn the_rule_of_quorums_stands_over_the_stage_as_clients_are_turned() {
     session.command(turn(4, 1, 3)).unwrap();
     session.command(Command::Crash(NodeId(1))).unwrap();
     let meets = "R + W, as clients were turned 1 + 3 > 3, so a read meets the last write";
-    assert_eq!(facts(&*session), [meets, "replicas up 2: reads work, a write must wait"]);
+    assert_eq!(facts(&*session), [meets, "replicas up 2: reads work, writes must wait"]);
+    playground_core::script::play_on(&mut *session, "restart n2\ncut c1 | others").unwrap();
+    assert_eq!(facts(&*session)[1], "replicas up 3: reads and writes of c1 must wait");
 }
 
 /// The write is lost as soon as another server is primary, and stays so when the old one has thrown it away.
@@ -128,6 +137,7 @@ fn a_lost_write_leads_to_the_ok_that_was_said_to_it() {
         let rows: Vec<Vec<String>> =
             rows.iter().map(|row| row.iter().map(|cell| cell.say(frame.roster())).collect()).collect();
         assert_eq!(rows, [["x ← 7", "c1", "n1"]]);
+        assert_eq!(measured(&*session, "lost-writes"), Some(1_000), "step {step}");
         leads.push((frame.nodes[0].view.role, own[0]));
     }
     assert!(leads.iter().all(|(_, lead)| *lead == leads[0].1), "{leads:?}");

@@ -87,7 +87,7 @@ pub(super) fn draw(desk: &Desk) -> Vec<Html> {
         all.push(div("p", "lost").key(1).set("role", "alert").text(text).done());
     }
     let Some(measured) = &own.measured else {
-        all.push(div("p", "fine").key(2).set("role", "status").text("Measuring").done());
+        all.extend(own.trouble.is_none().then(|| div("p", "fine").key(2).set("role", "status").text("Measuring").done()));
         all.push(sweep::draw(desk));
         all.push(compare::draw(desk));
         return all;
@@ -136,7 +136,7 @@ fn values(rows: &[MeasuredRow]) -> Html {
             .put(tag("th").set("scope", "row").text(row.title.clone()))
             .put(value)
             .put_if(has_theory.then(|| div("td", "value").text(row.theory.clone())));
-        let formula = (!row.formula.is_empty()).then(|| {
+        let formula = (!row.theory.is_empty()).then(|| {
             tag("p").text("Theory: ").put(div("span", "formula").text(row.formula.clone())).text(".")
         });
         let below = div("td", "counted").set("colspan", if has_theory { "3" } else { "2" });

@@ -65,15 +65,24 @@ params! {
         "A replica forgets after 200 ms that a key was deleted.";
 }
 
-const MEASURES: &[Measure] = &[HASHES, KEYS];
+const MEASURES: &[Measure] = &[HASHES, KEYS, FULL_COPY];
 
 const KEYS: Measure = Measure {
     id: "keys-per-comparison",
     title: "Keys sent for each comparison",
     unit: Unit::Count,
-    text: "Keys with their values that comparisons have sent so far, over comparisons ended. Beside it: a copy of every key there can be.",
+    text: "Keys with their values that comparisons have sent so far, over comparisons ended.",
     value: |run| Milli::ratio(run.carried(), run.marked(MarkKind::Decided)),
-    theory: Some(Theory { formula: "a full copy", value: |_| Some(Milli::whole(Key::ALL.len() as u64)) }),
+    theory: None,
+};
+
+const FULL_COPY: Measure = Measure {
+    id: "keys-of-a-full-copy",
+    title: "Keys of a full copy",
+    unit: Unit::Count,
+    text: "Keys and tombstones of the fullest replica: without hashes each comparison would send them all.",
+    value: |run| run.gauge("keys"),
+    theory: None,
 };
 
 const HASHES: Measure = Measure {

@@ -34,7 +34,7 @@ mod view;
 
 use crate::id::NodeId;
 use crate::param::Params;
-use crate::protocol::{SoFar, Cast, Ctx, Goal, Meta, Nodes, Operation, Property, Protocol, Role};
+use crate::protocol::{Cast, Ctx, Gauge, Goal, Meta, Nodes, Operation, Property, Protocol, Role, SoFar};
 use crate::scenario::Scenario;
 use crate::tale::Tale;
 use crate::view::{Lens, NodeView, Panel};
@@ -50,6 +50,7 @@ impl Protocol for AntiEntropy {
     const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
     const GOALS: &'static [Goal<Self>] = properties::GOALS;
     type State = Replica;
+    const GAUGES: &'static [Gauge<Self>] = &[view::HELD];
     type Msg = Msg;
     type Timer = Timer;
     type Durable = Store;
@@ -91,8 +92,10 @@ impl Protocol for AntiEntropy {
         view::view(nodes, id, lens)
     }
 
-    fn overview(&self, nodes: &Nodes<Self>, _: SoFar<'_>) -> Vec<Panel> {
-        view::trees(nodes)
+    fn overview(&self, nodes: &Nodes<Self>, so_far: SoFar<'_>) -> Vec<Panel> {
+        let mut panels = view::trees(nodes);
+        panels.push(view::costs(nodes, so_far));
+        panels
     }
 
     fn timer_label(&self, timer: Timer) -> &'static str {

@@ -4,11 +4,11 @@ use crate::scenarios;
 
 const DELETED: &str = "
     r1 puts ada tea
-    run at most 50 ms
+    run 50 ms
     open here
     cut r1 | r2
     r1 deletes ada
-    run at most 300 ms
+    run 300 ms
     heal
     r2 compares to r1
     run at most 400 ms
@@ -32,7 +32,7 @@ scenarios! { list ALL;
     ";
 
     "nothing-differs" = "Nothing differs", [("compare-ms", 0), ("write-ms", 0)],
-        "Both replicas have the same sixteen keys. One hash there and one answer back are enough to know it.", "
+        "Both replicas have the same keys. One hash there and one answer back are enough to know it, however many keys there are.", "
         r1 puts ada tea
         r2 puts jim coffee
         run at most 50 ms

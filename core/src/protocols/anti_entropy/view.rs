@@ -2,12 +2,12 @@
 //! at which they are being compared.
 
 use super::AntiEntropy;
+use super::message::MESSAGES;
 use super::state::{Key, RANGES, Replica, Store};
-use crate::id::NodeId;
-use crate::protocol::{Cell, Nodes};
+use crate::prelude::*;
 use crate::toolkit::merkle::Tree;
-use crate::value::{Say, or};
-use crate::view::{GraphForm, GraphView, Kept, Lens, NodeView, Panel, Rank, Thing, Tint};
+use crate::value::or;
+use crate::view::{GraphForm, GraphView, Thing, Tint};
 
 pub(super) fn view(nodes: &Nodes<AntiEntropy>, id: NodeId, lens: &Lens) -> NodeView {
     let (store, replica) = match nodes.cell(id) {
@@ -18,7 +18,12 @@ pub(super) fn view(nodes: &Nodes<AntiEntropy>, id: NodeId, lens: &Lens) -> NodeV
     let count = store.entries.iter().flatten().filter(|entry| entry.value.is_some()).count();
     let view =
         if is_open { NodeView::new("comparing").ranked(Rank::Tries) } else { NodeView::new("replica") };
-    let view = view.headline("keys", count);
+    let keys_told = Key::ALL.iter().filter_map(|key| Some((*key, ": ", or(store.get(*key)?.value, "deleted"))));
+    // A single key is worth reading beside the node.
+    let view = match &keys_told.collect::<Vec<_>>()[..] {
+        [only] => view.headline("keys", (count, " · ", only.clone())),
+        _ => view.headline("keys", count),
+    };
     if !lens.panels {
         return view;
     }
@@ -59,6 +64,26 @@ pub(super) fn trees(nodes: &Nodes<AntiEntropy>) -> Vec<Panel> {
         })
     };
     vec![Panel::Graph(drawn(0)), Panel::Graph(drawn(1))]
+}
+
+/// The size of a replica's full copy.
+pub(super) const HELD: Gauge<AntiEntropy> =
+    Gauge { id: "keys", title: "Keys and tombstones", unit: Unit::Count, value: |_, nodes, id| Some(Milli::whole(held(nodes, id))) };
+
+fn held(nodes: &Nodes<AntiEntropy>, id: NodeId) -> u64 {
+    store_of(nodes, id).entries.iter().flatten().count() as u64
+}
+
+/// All that comparisons have sent so far, beside what one full copy would send.
+pub(super) fn costs(nodes: &Nodes<AntiEntropy>, so_far: SoFar<'_>) -> Panel {
+    let sent = |name| so_far.sent.get(usize::from(kind_named(MESSAGES, name))).copied().unwrap_or(0);
+    let facts = [
+        Fact::new("comparisons", so_far.marks.iter().filter(|mark| mark.kind == MarkKind::Decided).count()),
+        Fact::new("hashes sent", sent("hash") + 2 * sent("differs")),
+        Fact::new("keys sent", so_far.milestones.iter().map(|carried| carried.number).sum::<u64>()),
+        Fact::new("keys in one full copy", nodes.iter().map(|(id, _)| held(nodes, id)).max()),
+    ];
+    Panel::facts("Costs", Kept::Volatile, facts)
 }
 
 /// Headings of the trees, by replica.

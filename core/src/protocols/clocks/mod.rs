@@ -37,10 +37,10 @@ mod view;
 
 use crate::id::NodeId;
 use crate::param::Params;
-use crate::protocol::{Cast, Ctx, Meta, Nodes, Operation, Property, Protocol, Role};
+use crate::protocol::{Cast, Ctx, Meta, Nodes, Operation, Property, Protocol, Role, SoFar};
 use crate::scenario::Scenario;
 use crate::tale::Tale;
-use crate::view::{Lens, NodeView};
+use crate::view::{Lens, NodeView, Panel};
 use message::Msg;
 pub use meta::Clocks;
 use properties::Ghost;
@@ -88,6 +88,10 @@ impl Protocol for Clocks {
 
     fn observe(&self, ghost: &mut Ghost, nodes: &Nodes<Self>, actor: NodeId) {
         ghost.observe(nodes, actor);
+    }
+
+    fn overview(&self, nodes: &Nodes<Self>, _: SoFar<'_>) -> Vec<Panel> {
+        vec![view::all_clocks(nodes)]
     }
 
     fn view(&self, nodes: &Nodes<Self>, id: NodeId, _: &Lens) -> NodeView {

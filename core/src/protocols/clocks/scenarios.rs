@@ -6,7 +6,7 @@ const ANSWER_FIRST: &str = "
     open here
     p1 posts lunch?
     delay p1 -> p3 POST by 300 ms
-    run at most 60 ms
+    run 60 ms
     p2 posts yes
     run at most 400 ms
 ";
@@ -21,13 +21,13 @@ scenarios! { list ALL;
          they are concurrent, though Lamport's numbers differ. Under History, “All events” compares any two.", "
         open here
         p1 works
-        run at most 20 ms
+        run 20 ms
         p3 works
-        run at most 20 ms
+        run 20 ms
         p1 tells to p2
-        run at most 60 ms
+        run 60 ms
         p2 works
-        run at most 20 ms
+        run 20 ms
         p2 tells to p3
         run at most 60 ms
     ";
@@ -35,13 +35,13 @@ scenarios! { list ALL;
     "wall-clock" = "A clock that is a second ahead", [("whim-ms", 0)],
         "The clock of p1 jumps ahead by a second, and p1 tells p2. By the clocks on the wall the message arrives before it was \
          sent. Hybrid time follows the later clock, and stays in order.", "
-        run at most 100 ms
+        run 100 ms
         open here
         clock of p1 jumps ahead 1 s
         p1 tells to p2
-        run at most 60 ms
+        run 60 ms
         p2 tells to p3
-        run at most 60 ms
+        run 60 ms
         p3 works
     ";
 
@@ -57,7 +57,7 @@ scenarios! { list ALL;
         "Lamport's clock stands still while p1 works. Two events, one after the other, get the same number.", "
         open here
         p1 works
-        run at most 20 ms
+        run 20 ms
         p1 works
         run at most 20 ms
     ";

@@ -4,7 +4,7 @@ use super::Clocks;
 use super::state::{Disk, Event, Post, Process, Word};
 use crate::id::NodeId;
 use crate::protocol::{Cell, Nodes};
-use crate::value::{Say, or};
+use crate::value::{Phrase, Say, listed, or};
 use crate::view::{Fact, Kept, NodeView, Panel};
 
 pub(super) fn view(nodes: &Nodes<Clocks>, id: NodeId) -> NodeView {
@@ -25,6 +25,16 @@ pub(super) fn view(nodes: &Nodes<Clocks>, id: NodeId) -> NodeView {
         Some(process) => view.with(events(process)).with(others(nodes, id, process)).with(kept_back(process)),
         None => view,
     }
+}
+
+/// The three clocks of each process, and the posts that it keeps back.
+pub(super) fn all_clocks(nodes: &Nodes<Clocks>) -> Panel {
+    let row = |(id, Process { disk, kept_back, .. }): (NodeId, &Process)| {
+        let counts = nodes.iter().map(|(other, _)| disk.vector.get(other).phrase());
+        let posts: Vec<Word> = kept_back.iter().map(|post| post.word).collect();
+        (id, disk.lamport, Phrase::joined(counts, ","), disk.hybrid, listed(posts, "–"))
+    };
+    Panel::table("The clocks", Kept::Durable, ["of", "Lamport", "vector", "hybrid", "kept back"], nodes.up().map(row))
 }
 
 fn read(disk: &Disk) -> Panel {

@@ -1,6 +1,7 @@
 //! The nine types on one stage.
 
 use crate::param::Choice;
+use crate::time::Time;
 use crate::toolkit::crdt::{GCounter, Join, LwwRegister, MvRegister, OrSet, PnCounter, Text, TwoPhaseSet};
 use crate::value::{Phrase, Say, listed};
 use crate::words;
@@ -17,6 +18,11 @@ words! {
 words! {
     /// The words that can be put into them.
     pub enum Word { Milk = "milk", Bread = "bread", Tea = "tea", Jam = "jam", Eggs = "eggs" }
+}
+
+words! {
+    /// A change, as a sentence tells it.
+    pub enum Did { Adds = "adds", Removes = "strikes out", Writes = "writes", Up = "counts up", Down = "counts down", Erases = "erases a word" }
 }
 
 /// The copy of one replica.
@@ -122,6 +128,23 @@ impl Data {
             Kind::LwwMap => Self::LwwMap(BTreeMap::new()),
             Kind::Text => Self::Text(Text::default()),
         }
+    }
+
+    /// All that a copy keeps beside its value, and that decides how two are joined.
+    pub fn inside(&self) -> Phrase {
+        let written = |own: &LwwRegister<Word>| own.value.map(|word| (word, " at ", Time(own.at.0), " by ", own.at.1).phrase());
+        let parts: Vec<Phrase> = match self {
+            Self::OrSet(set) => set.tagged().map(|(word, (count, by))| (*word, " from update ", *count, " of ", *by).phrase()).collect(),
+            Self::GSet(_) => vec![],
+            Self::TwoPhaseSet(set) => set.removed.iter().map(|word| ("a tombstone of ", *word).phrase()).collect(),
+            Self::GCounter(counter) => vec![counter.counts().phrase()],
+            Self::PnCounter(own) => vec![("up: ", own.up.counts().phrase(), "; down: ", own.down.counts().phrase()).phrase()],
+            Self::Lww(register) => written(register).into_iter().collect(),
+            Self::Mv(register) => register.versions().iter().map(|(clock, word)| (*word, " at ", clock.phrase()).phrase()).collect(),
+            Self::LwwMap(map) => map.values().filter_map(written).collect(),
+            Self::Text(text) => vec![("erased words: ", text.parts() - text.values().count()).phrase()],
+        };
+        if parts.is_empty() { "nothing more".phrase() } else { Phrase::joined(parts, "; ") }
     }
 
     /// Adds another counter, which joining must not do.

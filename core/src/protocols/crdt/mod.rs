@@ -38,7 +38,7 @@ mod tale;
 
 use crate::id::NodeId;
 use crate::param::Params;
-use crate::protocol::{Cast, Cell, Ctx, Goal, Meta, Nodes, Operation, Property, Protocol, Role};
+use crate::protocol::{Cast, Cell, Ctx, Goal, Meta, Nodes, Operation, Property, Protocol, Role, SoFar};
 use crate::scenario::Scenario;
 use crate::tale::Tale;
 use crate::timers;
@@ -115,6 +115,14 @@ impl Protocol for Crdt {
 
     fn on_operation(&self, ctx: &mut Ctx<'_, Self>, replica: &mut Replica, operation: &Operation) {
         self.on_wish(ctx, replica, operation);
+    }
+
+    fn overview(&self, nodes: &Nodes<Self>, _: SoFar<'_>) -> Vec<Panel> {
+        let row = |(id, _)| {
+            let (Cell::Up(replica) | Cell::Down(replica)) = nodes.cell(id);
+            replica.data.as_ref().map(|data| (id, data.phrase(), data.inside(), replica.updates.phrase()))
+        };
+        vec![Panel::table("The copies", Kept::Durable, ["of", "value", "it keeps", "updates seen"], nodes.iter().filter_map(row))]
     }
 
     fn view(&self, nodes: &Nodes<Self>, id: NodeId, _: &Lens) -> NodeView {

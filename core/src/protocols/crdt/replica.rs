@@ -1,6 +1,6 @@
 //! A replica: it changes its copy, sends it, and joins it with others.
 
-use super::data::{Change, Data, Kind, Word};
+use super::data::{Change, Data, Did, Kind, Word};
 use super::message::Msg;
 use super::meta::Way;
 use super::{Crdt, Replica, Timer, rules};
@@ -42,7 +42,12 @@ impl Crdt {
                 ctx.why(&rules::LOSES, [false], (lost, *kept));
                 ctx.mark(MarkKind::Lost);
             }
-            _ => ctx.why(&rules::CHANGES, [], count),
+            (Change::Add(word) | Change::Insert(word, _), _) => ctx.why(&rules::CHANGES, [], (Did::Adds, word, count)),
+            (Change::Remove(word), _) => ctx.why(&rules::CHANGES, [], (Did::Removes, word, count)),
+            (Change::Write(word) | Change::Map(_, word), _) => ctx.why(&rules::CHANGES, [], (Did::Writes, word, count)),
+            (Change::Up, _) => ctx.why(&rules::CHANGES_PLAINLY, [], (Did::Up, count)),
+            (Change::Down, _) => ctx.why(&rules::CHANGES_PLAINLY, [], (Did::Down, count)),
+            (Change::Erase(_), _) => ctx.why(&rules::CHANGES_PLAINLY, [], (Did::Erases, count)),
         }
         ctx.mark(MarkKind::NewTerm);
         let before = replica.updates.clone();

@@ -1,14 +1,16 @@
 //! The rules a step can be explained with.
 
-use super::data::Word;
+use super::data::{Did, Word};
 use crate::id::NodeId;
 use crate::rules;
 
 rules! { list RULES;
-    CHANGES = "changes", TurningPoint, (count: u32),
-        "{me} changes its own copy, and asks nobody", "{me} changes its copy at once: update {count} of its own", "Shapiro et al. 2011 §2.2";
+    CHANGES = "changes", TurningPoint, (did: Did, word: Word, count: u32),
+        "{me} {did} {word} in its own copy, and asks nobody", "{me} changes its copy at once: update {count} of its own", "Shapiro et al. 2011 §2.2";
+    CHANGES_PLAINLY = "changes-plainly", TurningPoint, (did: Did, count: u32),
+        "{me} {did} in its own copy, and asks nobody", "{me} changes its copy at once: update {count} of its own", "Shapiro et al. 2011 §2.2";
     LOSES = "loses", TurningPoint, (lost: Word, kept: Word),
-        "{me} writes {lost}, and it is lost at once: {kept} has a later time", "{me} writes {lost}, and keeps {kept}",
+        "{me} writes {lost}, and it is lost at once: its clock is not past the time of {kept}", "{me} writes {lost}, and keeps {kept}",
         ["its clock is past the time of {kept}" / "its clock is not past the time of {kept}, though {kept} was written before"],
         "Shapiro et al. 2011 §3.2.1";
     HAS_NO_SUCH = "has-no-such", Ordinary, (),

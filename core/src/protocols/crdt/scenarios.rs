@@ -7,15 +7,16 @@ scenarios! { list ALL;
         "r1 and r2 share a list. Without a network r1 adds tea, and r2 takes milk off the list. When they meet again, the copies \
          are joined: nothing is lost, and nobody had to ask.", "
         r1 adds milk
+        run 5 ms
         r1 adds bread
         fire r1 next exchange
-        run at most 50 ms
+        run 50 ms
         open here
         cut r1 | r2
         r1 adds tea
-        run at most 50 ms
+        run 50 ms
         r2 removes milk
-        run at most 50 ms
+        run 50 ms
         heal
         fire r1 next exchange
         fire r2 next exchange
@@ -45,7 +46,7 @@ scenarios! { list ALL;
     ";
 
     "one-text" = "Three write one text", [("type", 8), ("n", 3)],
-        "Each types and erases words in its own copy. The copies differ for a moment, and are the same text again.", "run at most 3 s";
+        "Each types and erases words in its own copy. The copies differ while changes travel. Two that have the same changes have the same text.", "run at most 3 s";
 
     "deltas" = "Send only what has changed", [("sends", 1), ("change-ms", 0), ("send-ms", 60_000)],
         "Both have milk and bread. r1 adds tea, and sends only that. The message is lost, and r2 confirms nothing. So the next one \

@@ -33,7 +33,7 @@ pub(super) const META: Meta = Meta {
     twins: Gossip::TWINS,
     measures: MEASURES,
     marks: &[
-        (MarkKind::Decided, ["infected", "node infected", "nodes infected"]),
+        (MarkKind::Decided, ["infected", "node infected by another", "nodes infected by others"]),
         (MarkKind::NewTerm, ["news", "news", "news"]),
         (MarkKind::Lost, ["lost interest", "node lost interest", "nodes lost interest"]),
     ],
@@ -101,15 +101,17 @@ const ROUNDS: Measure = Measure {
     unit: Unit::Count,
     text: "From the first news until every node was infected, in rounds. Theory: push to one other a round, no faults, many nodes.",
     value: |run| {
-        let began = run.marks.iter().find(|mark| mark.kind == MarkKind::NewTerm)?;
+        let told = || run.marks.iter().find(|mark| mark.kind == MarkKind::NewTerm).map(|mark| mark.at);
+        let began = if run.params.is_on("begin") { crate::time::Time(0) } else { told()? };
         let last = first_news(run).nth(run.params.get("n") as usize - 2)?;
-        Milli::ratio(last.at.since(began.at), run.params.get("round-ms") * 1_000)
+        Milli::ratio(last.at.since(began), run.params.get("round-ms") * 1_000)
     },
     theory: Some(Theory {
         formula: "log2 n + ln n",
         value: |setting| {
             let n = setting.get("n") as f64;
-            Some(Milli(((libm::log2(n) + libm::log(n)) * 1_000.0) as u64))
+            let is_push = Mode::at(setting.get("mode")) == Mode::Push && setting.get("fanout") == 1;
+            is_push.then(|| Milli(((libm::log2(n) + libm::log(n)) * 1_000.0) as u64))
         },
     }),
 };

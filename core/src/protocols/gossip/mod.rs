@@ -38,7 +38,7 @@ mod tale;
 use crate::id::NodeId;
 use crate::measure::Milli;
 use crate::param::Params;
-use crate::protocol::{SoFar, Cast, Cell, Ctx, Gauge, Goal, Meta, Nodes, Operation, Property, Protocol, Role};
+use crate::protocol::{Cast, Cell, Ctx, Gauge, Goal, Meta, Nodes, Operation, Property, Protocol, Role, SoFar};
 use crate::scenario::Scenario;
 use crate::tale::Tale;
 use crate::value::or;

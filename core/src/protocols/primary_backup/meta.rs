@@ -117,8 +117,8 @@ const MEASURES: &[Measure] = &[
         id: "lost-writes",
         title: "Lost writes",
         unit: Unit::Count,
-        text: "Writes that a primary had said ok to, and had to throw away when it came back and another had taken over.",
-        value: |run| (run.answered() > 0).then(|| Milli::whole(run.marked(MarkKind::Lost))),
+        text: "Writes that a primary had said ok to, and that the one who took over has never heard of.",
+        value: |run| (run.answered() > 0).then_some(Milli(Milli::whole(run.marked(MarkKind::Lost)).0 + run.gauge("doomed")?.0)),
         theory: Some(Theory {
             formula: "0 under sync and semi-sync",
             value: |setting| (Mode::at(setting.get("mode")) != Mode::Async).then_some(Milli(0)),

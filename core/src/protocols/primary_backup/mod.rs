@@ -55,7 +55,7 @@ use crate::id::NodeId;
 use crate::measure::{Milli, Unit};
 use crate::param::Params;
 use crate::parts;
-use crate::protocol::{SoFar, Cast, Cell, Gauge, Goal, Meta, Nodes, Property, Protocol, Role};
+use crate::protocol::{Cast, Cell, Gauge, Goal, Meta, Nodes, Property, Protocol, Role, SoFar};
 use crate::scenario::Scenario;
 use crate::tale::Tale;
 use crate::toolkit::client::{Client, ClientReply, ClientRequest, ClientTimer, Clients, Hires, Serves};
@@ -180,7 +180,10 @@ impl Protocol for PrimaryBackup {
     const TALE: Option<&'static Tale> = Some(&tale::TALE);
     const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
     const GOALS: &'static [Goal<Self>] = properties::GOALS;
-    const GAUGES: &'static [Gauge<Self>] = &[Gauge { id: "lag", title: "Updates behind the primary", unit: Unit::Count, value: Self::lag }];
+    const GAUGES: &'static [Gauge<Self>] = &[
+        Gauge { id: "lag", title: "Updates behind the primary", unit: Unit::Count, value: Self::lag },
+        Gauge { id: "doomed", title: "Confirmed writes that a former primary will throw away", unit: Unit::Count, value: Self::doomed_in_all },
+    ];
     type Msg = Msg;
     type Timer = Timer;
     type Ghost = Ghost;

@@ -3,7 +3,7 @@
 use super::state::{Book, Change, LOST_MAX, Monitor, Report, Server, Store, Update};
 use super::{Disk, Node, PrimaryBackup};
 use crate::id::NodeId;
-use crate::measure::Unit;
+use crate::measure::{Milli, Unit};
 use crate::protocol::{Cell, Nodes, SoFar};
 use crate::toolkit::client::{self, Client};
 use crate::toolkit::registers::Call;
@@ -103,10 +103,7 @@ impl PrimaryBackup {
             for ((number, update), mark) in store.lost.iter().rev().zip(losses.rev()) {
                 add(id, *number, update, mark.step);
             }
-            let is_write = |(_, update): &(u64, &Update)| !matches!(update.call, Call::Get { .. });
-            let said = store.acknowledged.saturating_sub(self.kept(nodes, store)).min(LOST_MAX as u64);
-            let lacking = store.log.iter_from(store.acknowledged + 1 - said).take(said as usize);
-            for (number, update) in lacking.filter(is_write).filter(|_| store.view.primary == id) {
+            for (number, update) in self.doomed(nodes, id, store).take(LOST_MAX) {
                 add(id, number, update, u64::MAX);
             }
         }
@@ -114,6 +111,19 @@ impl PrimaryBackup {
             return vec![];
         }
         vec![Panel::table("Lost writes", Kept::Durable, ["write", "ok was said to", "by"], rows).leading(leads)]
+    }
+
+    /// Writes that a former primary has said ok to and still has, and that the primary in force has never heard of.
+    fn doomed<'a>(&self, nodes: &Nodes<Self>, id: NodeId, store: &'a Store) -> impl Iterator<Item = (u64, &'a Update)> + use<'a> {
+        let said = if store.view.primary == id { store.acknowledged.saturating_sub(self.kept(nodes, store)) } else { 0 };
+        let lacking = store.log.iter_from(store.acknowledged + 1 - said).take(said as usize);
+        lacking.filter(|(_, update)| !matches!(update.call, Call::Get { .. }))
+    }
+
+    /// How many of those there are, said by the first node for all.
+    pub(super) fn doomed_in_all(&self, nodes: &Nodes<Self>, by: NodeId) -> Option<Milli> {
+        let each = self.servers().iter().filter_map(|id| Some(self.doomed(nodes, id, self.store(nodes, id)?).count() as u64));
+        (by.index() == 0).then(|| Milli::whole(each.sum()))
     }
 
     /// Up to which number the primary in force has the updates of a server, too: those after it will be thrown away.

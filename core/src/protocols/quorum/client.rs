@@ -80,6 +80,9 @@ impl Plays<Box<Client>> for Quorum {
             GET => (operation.id, Call::Get { key: 0 }),
             _ => {
                 [c.r, c.w] = [arg(0), arg(1)].map(|wanted| self.count(wanted));
+                if [c.r, c.w].map(u64::from) != [arg(0), arg(1)] {
+                    ctx.why(&rules::OUT_OF_RANGE, [], (c.r, c.w, self.n));
+                }
                 let rule = if self.meet(c.r, c.w) { &rules::MEETS } else { &rules::MAY_MISS };
                 ctx.why(rule, [], (c.r, c.w, self.n));
                 return ctx.returned(operation.id, Outcome::Ok(vec![]));

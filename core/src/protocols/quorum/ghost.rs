@@ -152,7 +152,7 @@ impl Ghost {
             view.belief = Some(Belief { thinks, truth });
         }
         if self.reads.counts[0][0] > 0 {
-            view.panels.push(Panel::Series(self.reads.series(quorum)));
+            view.panels.insert(0, Panel::Series(self.reads.series(quorum)));
         }
     }
 }

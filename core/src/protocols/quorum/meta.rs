@@ -113,16 +113,21 @@ fn soon_after_a_write(setting: &Setting<'_>) -> Option<Milli> {
 
 const MEASURES: &[Measure] = &[Measure {
     id: "old-reads",
-    title: "Reads of an old value",
+    title: "Reads found to be old",
     unit: Unit::Share,
-    text: "Share of the reads after which a late answer brought something newer. A few of those writes were still under way. If R + W ≤ N, theory wants writes that go to W replicas only, and no read repair.",
+    text: "Share of the reads after which a late answer brought something newer, since the links were last changed. A few of those writes were still under way. If R + W ≤ N, theory wants writes that go to W replicas only, and no read repair.",
     value: |run| {
-        let reads = run.operations.iter().filter(|asked| asked.reads && asked.took_us().is_some());
-        Milli::ratio(run.marked(MarkKind::Lost), reads.count() as u64)
+        let since = run.links_since();
+        let reads = run.operations.iter().filter(|asked| asked.reads && asked.took_us().is_some() && asked.at >= since);
+        let old = run.marks.iter().filter(|mark| mark.kind == MarkKind::Lost && mark.at >= since);
+        Milli::ratio(old.count() as u64, reads.count() as u64)
     },
     theory: Some(Theory {
         formula: "C(N − W, R) / C(N, R); if clients read so long after a write: WARS",
         value: |setting| {
+            if setting.is_steered || setting.get("stand-ins") > 0 {
+                return None;
+            }
             if setting.get("read-after-ms") > 0 {
                 return soon_after_a_write(setting);
             }

@@ -49,7 +49,7 @@ use crate::id::NodeId;
 use crate::measure::{Milli, Unit};
 use crate::param::Params;
 use crate::parts;
-use crate::protocol::{SoFar, Cast, Cell, Gauge, Goal, Meta, Nodes, Property, Protocol, Role};
+use crate::protocol::{Cast, Cell, Gauge, Goal, Meta, Nodes, Property, Protocol, Role, SoFar};
 use crate::scenario::Scenario;
 use crate::tale::Tale;
 use crate::view::{Lens, NodeView, Panel, PhaseTrack};
@@ -156,7 +156,7 @@ impl Protocol for Quorum {
         self.phase_tracks(nodes)
     }
 
-    fn overview(&self, nodes: &Nodes<Self>, _: SoFar<'_>) -> Vec<Panel> {
-        vec![self.rule(nodes)]
+    fn overview(&self, nodes: &Nodes<Self>, so_far: SoFar<'_>) -> Vec<Panel> {
+        vec![self.rule(nodes, so_far.cuts)]
     }
 }

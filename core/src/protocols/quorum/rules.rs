@@ -50,6 +50,8 @@ rules! { list CLIENT;
     ASKS_STAND_INS = "asks-stand-ins", TurningPoint, (silent: ServerSet, others: ServerSet),
         "{me} hears nothing from {silent}, and asks {others} to stand in", "{me} sends the same to {others}, in the place of {silent}",
         ["it has waited long enough" / "a hand ended its patience"], "Dynamo §4.6, hinted handoff";
+    OUT_OF_RANGE = "out-of-range", TurningPoint, (r: u8, w: u8, n: usize),
+        "{me} takes {r} and {w} instead: a quorum is 1 to {n} replicas", "{me} takes R = {r} and W = {w}, since both must be from 1 to N = {n}", "Gifford 1979";
     MEETS = "meets", Ordinary, (r: u8, w: u8, n: usize),
         "{me} now reads from {r} and writes to {w} of {n}", "{me} has R = {r} and W = {w} now, and R + W > N = {n}: it reads all that it writes", "Gifford 1979";
     MAY_MISS = "may-miss", TurningPoint, (r: u8, w: u8, n: usize),

@@ -111,6 +111,22 @@ scenarios! { list ALL;
         run at most 250 ms
     ";
 
+    "no-repair" = "Without read repair", [("load-ms", 0), ("read-repair", 0)],
+        "n3 misses the new price. c2 reads twice, and sees each time that n3 is behind, but does not tell it."
+        ends "Each read was right, but n3 keeps the old price until the next write: the replicas never come to agree.", "
+        c1 puts x 20
+        run 80 ms
+        open here
+        crash n3
+        c1 puts x 25
+        run 80 ms
+        restart n3
+        c2 gets x
+        run 80 ms
+        c2 gets x
+        run 80 ms
+    ";
+
     "abd" = "As if there were one copy", [("load-ms", 0), ("versions", 2), ("clients", 3)],
         "The write of 25 reaches n1 only. c2 finds it there, and stores it at two replicas before it says so. So c3 reads 25, \
          too, though it does not reach n1.", HALF_WRITTEN;

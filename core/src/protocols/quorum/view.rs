@@ -7,7 +7,7 @@ use crate::protocol::{Cell, Nodes};
 use crate::toolkit::registers::Call;
 use crate::toolkit::vector_clock::VectorClock;
 use crate::value::{Phrase, Say, or};
-use crate::view::{Answer, Fact, Kept, NodeView, Notch, Panel, PhaseTrack, QuorumView, Threshold};
+use crate::view::{Answer, CutLink, Fact, Kept, NodeView, Notch, Panel, PhaseTrack, QuorumView, Threshold};
 
 /// Label of the operation that a client was last answered: by it a ghost knows whose view it is.
 pub(super) const OPERATION: &str = "operation";
@@ -66,7 +66,7 @@ impl Quorum {
     }
 
     /// R, W and N of all clients that run, and what follows from them and from the replicas now up.
-    pub(super) fn rule(&self, nodes: &Nodes<Self>) -> Panel {
+    pub(super) fn rule(&self, nodes: &Nodes<Self>, cuts: &[CutLink]) -> Panel {
         let clients =
             || nodes.up().filter_map(|(_, part)| if let Part::Client(own) = part { Some(own) } else { None });
         let ends = |of: fn(&Client) -> u8, usual: usize| {
@@ -79,18 +79,18 @@ impl Quorum {
             (true, None) => ", so a read meets the last write",
             (true, Some(_)) => ", so a read meets the last write, unless others stood in",
         };
-        let (up, others) = self.count_up(nodes);
-        let works = |needed: u8| up + others >= usize::from(needed);
-        let needed = |r: u8, w: u8| if self.versions == Versions::Abd { [r.max(w); 2] } else { [r, w] };
-        let [some_read, some_write] = needed(r.0, w.0).map(works);
-        let told = match needed(r.1, w.1).map(works) {
-            [true, true] => "reads and writes work",
-            [true, false] if some_write => "reads work, and writes of clients that ask few replicas",
-            [true, false] => "reads work, a write must wait",
-            [false, true] if some_read => "writes work, and reads of clients that ask few replicas",
-            [false, true] => "writes work, a read must wait",
-            [false, false] if some_read || some_write => "only clients that ask few replicas can go on",
-            [false, false] => "reads and writes must wait",
+        let (up, _) = self.count_up(nodes);
+        let stuck = |reads: bool| {
+            let is_stuck = |(id, part): &(NodeId, &Part)| matches!(part, Part::Client(own) if self.reached(nodes, cuts, *id) < self.needs(own, reads));
+            match nodes.up().filter(is_stuck).map(|(id, _)| nodes.say(id)).collect::<Vec<_>>() {
+                none if none.is_empty() => "work".to_owned(),
+                all if all.len() == clients().count() => "must wait".to_owned(),
+                some => format!("of {} must wait", some.join(", ")),
+            }
+        };
+        let told = match [true, false].map(stuck) {
+            [reads, writes] if reads == writes => format!("reads and writes {reads}"),
+            [reads, writes] => format!("reads {reads}, writes {writes}"),
         };
         let sum = format!("{} + {} {} {}", r.0, w.0, if self.meet(r.0, w.0) { ">" } else { "≤" }, self.n);
         let is_turned = (usize::from(r.0), usize::from(w.0)) != (self.r, self.w);
@@ -99,6 +99,18 @@ impl Quorum {
             Fact::new("replicas up", format!("{up}: {told}")),
         ];
         Panel::facts("Quorums", Kept::Volatile, facts)
+    }
+
+    /// How many answers a client needs for a read, or else for a write.
+    fn needs(&self, client: &Client, reads: bool) -> usize {
+        let own = if reads { client.r } else { client.w };
+        if self.versions == Versions::Abd { client.r.max(client.w) } else { own }.into()
+    }
+
+    /// How many replicas and stand-ins run and can talk with a client.
+    fn reached(&self, nodes: &Nodes<Self>, cuts: &[CutLink], client: NodeId) -> usize {
+        let is_cut = |id| cuts.iter().any(|cut| [(id, client), (client, id)].contains(&(cut.from, cut.to)));
+        (0..self.n).map(NodeId::at).chain(self.stand_ins()).filter(|id| nodes.state(*id).is_some() && !is_cut(*id)).count()
     }
 
     /// Replicas that run, and stand-ins that do.
@@ -111,8 +123,7 @@ impl Quorum {
     /// Which operations can succeed with the replicas now up, and whether a read must meet a write.
     fn chances(&self, nodes: &Nodes<Self>, client: &Client) -> Panel {
         let (up, others) = self.count_up(nodes);
-        let told = |needed: u8| {
-            let needed = usize::from(needed);
+        let told = |needed: usize| {
             let how = match () {
                 () if up >= needed => "works",
                 () if up + others >= needed => "works, with stand-ins",
@@ -124,15 +135,14 @@ impl Quorum {
         // A read must meet whatever any client writes.
         let writers = nodes.up().filter_map(|(_, part)| if let Part::Client(own) = part { Some(own.w) } else { None });
         let least = writers.fold(w, u8::min);
-        let both = self.versions == Versions::Abd;
         let [is, sign] = if self.meet(r, least) { ["yes: ", " > "] } else { ["no: ", " ≤ "] };
         let meet = (is, r, " + ", least, sign, n);
         let facts = [
-            Fact::new("a read", told(if both { r.max(w) } else { r })),
-            Fact::new("a write", told(if both { r.max(w) } else { w })),
+            Fact::new("a read", told(self.needs(client, true))),
+            Fact::new("a write", told(self.needs(client, false))),
             Fact::new("a read meets each write", meet),
         ];
-        Panel::facts("Now", Kept::Volatile, facts)
+        Panel::facts("If it reaches all that are up", Kept::Volatile, facts)
     }
 
     fn answers(&self, client: &Client, round: &Round) -> QuorumView {

@@ -31,6 +31,11 @@ pub trait Join {
 pub struct GCounter(VectorClock);
 
 impl GCounter {
+    /// How far each node has counted.
+    pub fn counts(&self) -> &VectorClock {
+        &self.0
+    }
+
     /// One more, by a node.
     pub fn up(&mut self, node: NodeId) {
         self.0.tick(node);
@@ -170,6 +175,11 @@ impl<T> Default for MvRegister<T> {
 }
 
 impl<T: Copy + Ord> MvRegister<T> {
+    /// Its values, each after its version vector.
+    pub fn versions(&self) -> &[(VectorClock, T)] {
+        &self.0
+    }
+
     /// Writes a value over all that are known.
     pub fn write(&mut self, value: T, node: NodeId) {
         let mut clock = VectorClock::default();

@@ -71,6 +71,11 @@ impl<T: Ord + Copy> OrSet<T> {
 }
 
 impl<T: Ord> OrSet<T> {
+    /// Its elements, once for each addition that was not removed, with the tag of that.
+    pub fn tagged(&self) -> impl Iterator<Item = &(T, Tag)> {
+        self.tagged.iter()
+    }
+
     /// How many parts it has: elements with their tags, and in a delta the tags that it removes.
     pub fn parts(&self) -> usize {
         self.about.0.as_ref().map_or(self.tagged.len(), Vec::len)
