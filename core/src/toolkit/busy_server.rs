@@ -133,14 +133,14 @@ pub struct BusyServer {
 const SECONDS: ArgSpec = ArgSpec::number("seconds", 10, 1);
 
 /// The operations of a server, in this order after the one operation of the clients. The last one takes a [`Defence`].
-pub const SLOW: OperationSpec = at_servers("slow", "Be slow, in seconds", &[SECONDS]);
+pub const SLOW: OperationSpec = at_servers("slow", "Slow seconds:", &[SECONDS]);
 /// See [`SLOW`].
-pub const BREAK: OperationSpec = at_servers("fail", "Give errors, in seconds", &[SECONDS]);
+pub const BREAK: OperationSpec = at_servers("fail", "Seconds of errors:", &[SECONDS]);
 /// See [`SLOW`].
 pub const SHED: OperationSpec = at_servers("shed", "Drop old calls, or stop that", &[]);
 /// See [`SLOW`].
 pub const fn advise(defence: &'static [ArgSpec]) -> OperationSpec {
-    at_servers("advise", "Tell the clients to use", defence)
+    at_servers("advise", "Clients use", defence)
 }
 
 /// Advice on clients that wait for less time than the server works.

@@ -130,12 +130,6 @@ impl Panel {
         Self::Table { title, kept, columns: columns.into(), rows, leads: Vec::new() }
     }
 
-    /// The same table, whose rows are about these operations.
-    #[must_use]
-    pub fn about(self, operations: impl IntoIterator<Item = OperationId>) -> Self {
-        self.leading(operations.into_iter().map(Lead::Asked))
-    }
-
     /// The same table, whose rows lead there.
     #[must_use]
     pub fn leading(mut self, to: impl IntoIterator<Item = Lead>) -> Self {

@@ -173,3 +173,31 @@ fn the_curve_of_the_lag_ends_at_what_the_logs_differ_by() {
     }
     assert!(most > 1, "{most}");
 }
+
+#[test]
+fn the_true_time_stands_beside_the_clocks_and_the_error_is_half_of_the_asymmetry() {
+    let session = scenario("clock-sync", "one-asks");
+    assert_eq!(facts(&*session), ["true time, in ms 0", "clocks show n1 400, s1 0"]);
+    let mut session = scenario("clock-sync", "slow-way");
+    session.seek(session.length());
+    assert_eq!(measured(&*session, "clock-error"), Some(25_000_000));
+    assert_eq!(curves(&frame(&*session)).title, "Offset against round trip");
+}
+
+#[test]
+fn a_write_lost_at_a_cut_leads_to_its_loss() {
+    let mut session = scenario("partition", "every-side");
+    session.seek(session.length());
+    assert_eq!(facts(&*session), ["accepted 2", "refused 0", "lost 1", "in conflict 0", "no answer 0"]);
+    let Panel::Table { leads, .. } = &frame(&*session).overview[1] else { panic!("the writes") };
+    assert!(matches!(leads[..], [Lead::Told { step: 113, .. }, Lead::Asked(_)]), "{leads:?}");
+}
+
+#[test]
+fn switches_are_parameters_of_few_values() {
+    for entry in playground_core::registry::catalogue() {
+        for id in entry.meta.switches {
+            assert!(entry.meta.params.iter().any(|spec| spec.id == *id && spec.bounds().1 < 10), "{id}");
+        }
+    }
+}

@@ -127,6 +127,13 @@ params! {
 }
 
 const MEASURES: &[Measure] = &[Measure {
+    id: "clock-error",
+    title: "Error of the worst clock",
+    unit: Unit::Micros,
+    text: "Of the clocks that were set: how far the worst will be from the true time once it is slewed.",
+    value: |run| run.gauge("error-left"),
+    theory: None,
+}, Measure {
     id: "messages-per-correction",
     title: "Messages per correction",
     unit: Unit::Count,

@@ -56,11 +56,11 @@ mod view;
 use crate::id::NodeId;
 use crate::measure::{Milli, Unit};
 use crate::param::Params;
-use crate::protocol::{Cast, Ctx, Gauge, Goal, Meta, Nodes, Operation, Outcome, Property, Protocol, Role};
+use crate::protocol::{Cast, Ctx, Gauge, Goal, Meta, Nodes, Operation, Outcome, Property, Protocol, Role, SoFar};
 use crate::scenario::Scenario;
 use crate::tale::Tale;
 use crate::time::MS;
-use crate::view::{Lens, NodeView};
+use crate::view::{Lens, NodeView, Panel};
 use message::Msg;
 pub use meta::{Algorithm, ClockSync, Filter, Manner};
 use properties::Ghost;
@@ -118,6 +118,11 @@ impl Protocol for ClockSync {
         title: "Distance from the true time",
         unit: Unit::Micros,
         value: |_, nodes, id| Some(Milli::whole(nodes.clock_error_us(id).unsigned_abs())),
+    }, Gauge {
+        id: "error-left",
+        title: "The same of clocks that were set, once they are slewed",
+        unit: Unit::Micros,
+        value: |_, nodes, id| nodes.state(id)?.correction.map(|_| Milli::whole((nodes.clock_error_us(id) + nodes.slew_left_us(id)).unsigned_abs())),
     }];
     type State = State;
     type Msg = Msg;
@@ -179,6 +184,10 @@ impl Protocol for ClockSync {
 
     fn observe(&self, ghost: &mut Ghost, nodes: &Nodes<Self>, actor: NodeId) {
         ghost.observe(self, nodes, actor);
+    }
+
+    fn overview(&self, nodes: &Nodes<Self>, so_far: SoFar<'_>) -> Vec<Panel> {
+        self.overview_of(nodes, so_far.now)
     }
 
     fn view(&self, nodes: &Nodes<Self>, id: NodeId, _: &Lens) -> NodeView {

@@ -21,7 +21,7 @@ const RIGHT_US: u64 = MS;
 fn signed(us: i64) -> Phrase {
     let size = Time(Offset(us).about().as_micros() as u64);
     let sign = if size == Time(0) {
-        ""
+        "±"
     } else if us < 0 {
         "−"
     } else {
@@ -65,7 +65,7 @@ impl ClockSync {
         if state.asked > 0 {
             view = view.ranked(Rank::Tries);
         }
-        view.panels.extend(arrows(nodes, id, state).into_iter().chain(exchange(state)));
+        view.panels.extend(exchange(state).into_iter().chain(state.exchange.map(|_| arrows(nodes, id))));
         if let Some(round) = &state.round {
             // Where the true time lies, counted from the clock as it was before it was corrected.
             let corrected_us = state.correction.map_or(0, |correction| correction.by.0 - left_us);
@@ -79,6 +79,18 @@ impl ClockSync {
             view = view.with(panel);
         }
         view
+    }
+
+    /// The true time beside each clock; and one chart of the first node that asks: whom it believes if it asks several, else its
+    /// samples, else its last question and answer.
+    pub(super) fn overview_of(&self, nodes: &Nodes<Self>, now: Time) -> Vec<Panel> {
+        let shown = |error_us: i64| (now.us().saturating_add_signed(error_us) + MS / 2) / MS;
+        let clocks = nodes.iter().map(|(id, _)| (id, " ", shown(nodes.clock_error_us(id))).phrase());
+        let times = [Fact::new("true time, in ms", shown(0)), Fact::new("clocks show", Phrase::joined(clocks, ", "))];
+        let (id, peers) = nodes.up().map(|(id, state)| (id, state.peers.len())).find(|(_, peers)| *peers > 0).unwrap_or((NodeId(0), 0));
+        let is_wanted = |panel: &Panel| if peers > 1 { matches!(panel, Panel::Spans(_)) } else { matches!(panel, Panel::Series(_)) };
+        let chart = self.view_of(nodes, id).panels.into_iter().find(is_wanted).unwrap_or_else(|| arrows(nodes, id));
+        vec![Panel::facts("Clocks", Kept::Volatile, times), chart]
     }
 
     /// A node believes that its clock is as right as its samples allow. `error_us` is how wrong it will be when it is slewed.
@@ -128,18 +140,20 @@ impl ClockSync {
 }
 
 /// The four timestamps at the ends of the last request and its answer.
-fn arrows(nodes: &Nodes<ClockSync>, id: NodeId, state: &State) -> Option<Panel> {
-    let (from, Exchange { t1, t2, t3, t4 }) = state.exchange?;
-    let things = [("T1", id, t1), ("T2", from, t2), ("T3", from, t3), ("T4", id, t4)]
-        .map(|(text, at, time)| Thing { text: text.into(), detail: nodes.say((time, " at ", at)), tint: Tint::Plain });
-    Some(Panel::Graph(GraphView {
+fn arrows(nodes: &Nodes<ClockSync>, id: NodeId) -> Panel {
+    let details = match nodes.state(id).and_then(|state| state.exchange) {
+        Some((from, Exchange { t1, t2, t3, t4 })) => [(t1, id), (t2, from), (t3, from), (t4, id)].map(|(time, at)| nodes.say((time, " at ", at))),
+        None => ["asked", "heard there", "answered", "heard here"].map(Into::into),
+    };
+    let things = ["T1", "T2", "T3", "T4"].into_iter().zip(details).map(|(text, detail)| Thing { text: text.into(), detail, tint: Tint::Plain });
+    Panel::Graph(GraphView {
         title: "The four timestamps",
         kept: Kept::Volatile,
         form: GraphForm::Exchange,
-        things: things.into(),
+        things: things.collect(),
         joins: vec![(0, 1), (2, 3)],
         key: &[],
-    }))
+    })
 }
 
 /// Offset and delay, computed from the four timestamps.

@@ -78,6 +78,7 @@ impl Protocol for FailureDetector {
     const TALE: Option<&'static Tale> = Some(&tale::TALE);
     const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
     const GOALS: &'static [Goal<Self>] = properties::GOALS;
+    const GROUPS: [&'static [&'static str]; 2] = [&["slow-or-dead", "fixed-timeout", "jitter"], &[]];
     const GAUGES: &'static [Gauge<Self>] = &view::GAUGES;
     type State = Node;
     type Msg = Msg;

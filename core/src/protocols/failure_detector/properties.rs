@@ -18,10 +18,10 @@ properties! { FailureDetector;
             Some((peer.node, Duration::from_micros(peer.silence_us(node.looked_at))))
         },
         "{me} has heard nothing of {other} for {silence}, and one of its detectors sees nothing in it" (other, silence);
-    "wrong-once" = "No timeout is wrong about a node twice: after a mistake it is longer, up to the longest interval that counts (Chandra and Toueg 1996, Figure 10).",
+    "wrong-once" = "No timeout that learns is wrong about a node twice: after a mistake it is longer, up to the longest interval that counts (Chandra and Toueg 1996, Figure 10).",
         |protocol, (), nodes, actor| {
             let mut suspects = nodes.state(actor)?.peers.iter().filter(|peer| peer.is_suspected(Detector::Timeout));
-            let peer = suspects.find(|peer| peer.timeout_us <= peer.too_short_us.min(protocol.longest_us - 1))?;
+            let peer = suspects.find(|peer| protocol.longer_us > 0 && peer.timeout_us <= peer.too_short_us.min(protocol.longest_us - 1))?;
             Some((peer.node, Duration::from_micros(peer.timeout_us)))
         },
         "{me} suspects {other} after {timeout} again, though that was too short before" (other, timeout);

@@ -2,6 +2,18 @@
 
 use crate::scenarios;
 
+const JITTER: &str = "
+    links take 10 ms
+    run at most 800 ms
+    open here
+    links take 10 to 70 ms
+    run at most 1 s
+    links take 10 to 150 ms
+    run at most 1 s
+    links take 10 to 250 ms
+    run at most 1.5 s
+";
+
 scenarios! { list ALL;
     "slow-or-dead" = "Slow, asleep or dead?", [],
         "n1 judges the heartbeats of n2 in two ways: by a timeout, and by phi, which learns how regular they are. The link gets \
@@ -28,19 +40,13 @@ scenarios! { list ALL;
         run at most 200 ms
     ";
 
+    "fixed-timeout" = "A fixed timeout beside phi", [("longer-ms", 0)],
+        "The timeout is 200 ms, whatever happens. Heartbeats come ever less evenly: phi gets used to that, and the timeout is wrong \
+         again and again. Turn the jitter yourself, beside n1.", JITTER;
+
     "jitter" = "The same heartbeats, ever less even", [],
         "Two detectors judge the same heartbeats. These come like clockwork first, then up to 60, 140 and 240 ms late. The timeout \
-         learns from its mistakes, phi from each heartbeat. Turn the jitter yourself, beside n1.", "
-        links take 10 ms
-        run at most 800 ms
-        open here
-        links take 10 to 70 ms
-        run at most 1 s
-        links take 10 to 150 ms
-        run at most 1 s
-        links take 10 to 250 ms
-        run at most 1.5 s
-    ";
+         learns from its mistakes, phi from each heartbeat. Turn the jitter yourself, beside n1.", JITTER;
 
     "all-at-once" = "Phi is wrong, too", [],
         "All heartbeats came like clockwork, so phi finds a small delay suspicious. From one moment to the next the links take 5 \

@@ -77,12 +77,12 @@ impl FailureDetector {
     /// Both verdicts beside each other.
     fn verdicts(&self, node: &Node) -> Panel {
         // The verdicts stand first: a narrow panel may hide the last columns.
-        let columns = ["node", "by timeout", "by phi", "silent for", "timeout", "phi"];
+        let columns = ["node", "by timeout", "by phi", "phi", "silent for", "timeout"];
         let row = |peer: &Peer| {
             let [by_timeout, by_phi] = [Detector::Timeout, Detector::Phi]
                 .map(|by| if peer.is_suspected(by) { "crashed" } else { "alive" });
             let [silence, timeout] = [peer.silence_us(node.looked_at), peer.timeout_us].map(Time);
-            (peer.node, by_timeout, by_phi, silence, timeout, self.phi(node, peer))
+            (peer.node, by_timeout, by_phi, self.phi(node, peer), silence, timeout)
         };
         Panel::table("Who is alive?", Kept::Volatile, columns, node.peers.iter().map(row))
     }

@@ -61,10 +61,10 @@ use crate::id::NodeId;
 use crate::measure::{Milli, Unit};
 use crate::param::Params;
 use crate::parts;
-use crate::protocol::{Cast, Ctx, Gauge, Goal, Meta, Nodes, Operation, Plays, Property, Protocol, Role};
+use crate::protocol::{Cast, Ctx, Gauge, Goal, Meta, Nodes, Operation, Plays, Property, Protocol, Role, SoFar};
 use crate::scenario::Scenario;
 use crate::tale::Tale;
-use crate::view::{Lens, NodeView};
+use crate::view::{Lens, NodeView, Panel};
 use message::Msg;
 pub use meta::{Algorithm, LeaderElection, Numbers};
 use properties::Ghost;
@@ -177,6 +177,10 @@ impl Protocol for LeaderElection {
 
     fn observe(&self, ghost: &mut Ghost, nodes: &Nodes<Self>, actor: NodeId) {
         ghost.observe(self, nodes, actor);
+    }
+
+    fn overview(&self, nodes: &Nodes<Self>, _: SoFar<'_>) -> Vec<Panel> {
+        vec![self.leaders(nodes)]
     }
 
     fn view(&self, nodes: &Nodes<Self>, id: NodeId, _: &Lens) -> NodeView {

@@ -30,10 +30,10 @@ scenarios! { list ALL;
     "slow-clock" = "A slow clock, and two leaders", [],
         "Whoever has the lease of s1 leads for one second, and may renew it. But the clock of n1 runs at half its speed: n1 \
          takes two seconds for one. By the clock of s1 its time is over, and another node leads. So does n1.", "
-        open here
         fire n1 ask again
         clock of n1 runs 500000 ppm slow
         until n1 is leader
+        open here
         until n1 is follower
     ";
 
@@ -48,8 +48,8 @@ scenarios! { list ALL;
         clock of n1 runs 300000 ppm slow
         until n1 is leader
         run at most 60 ms
-        open here
         cut n1 | s1
+        open here
         until elected
         run at most 120 ms
     ";
@@ -63,7 +63,8 @@ scenarios! { list ALL;
          messages, and a longer time without a leader.", "
         fire n1 ask again
         until n1 is leader
-        run at most 60 ms
+        # Half-way to its renewal, as a crash comes on the mean.
+        run 320 ms
         open here
         crash n1
         until elected

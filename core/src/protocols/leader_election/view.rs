@@ -23,6 +23,16 @@ impl LeaderElection {
         }
     }
 
+    /// The nodes that take themselves for the leader, and the drift bound with its numbers.
+    pub(super) fn leaders(&self, nodes: &Nodes<Self>) -> Panel {
+        let leaders: Vec<NodeId> = leading(nodes).map(|(id, _)| id).collect();
+        let more = if leaders.len() > 1 { ": more than one" } else { "" };
+        let [lease, margin] = [self.lease_us, self.margin_us()].map(Time);
+        let bound = format!("({lease} − {margin}) ÷ {lease} = {} %", 100 - self.margin);
+        let bound = (self.algorithm == Algorithm::Lease).then(|| Fact::new("slowest safe clock, (lease − margin) ÷ lease", bound));
+        Panel::facts("Leaders", Kept::Volatile, bound.into_iter().chain([Fact::new("leads", (listed(leaders, "nobody"), more))]))
+    }
+
     fn disk(&self, claim: u32, number: u32) -> Panel {
         let fact = match self.algorithm {
             Algorithm::Lease => Fact::new("claims so far", claim),
@@ -63,7 +73,7 @@ impl LeaderElection {
     fn overlap(&self, nodes: &Nodes<Self>) -> Panel {
         let curve = |when: String, leads_us: u64| {
             let bound = (leads_us * 1_000).div_ceil(self.lease_us);
-            let label = format!("{when}: never at {} or faster", Decimal(bound, 1_000));
+            let label = format!("{when}: never at {} % or faster", Decimal(bound, 10));
             let bound = bound.cast_signed();
             let speeds = (500..bound).step_by(50).chain([bound.max(500), 1_000]);
             let point = |speed: i64| {

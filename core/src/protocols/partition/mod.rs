@@ -142,8 +142,8 @@ impl Protocol for Partition {
         ghost.observe(self, nodes, actor);
     }
 
-    fn overview(&self, nodes: &Nodes<Self>, _: SoFar<'_>) -> Vec<Panel> {
-        self.writes(nodes)
+    fn overview(&self, nodes: &Nodes<Self>, so_far: SoFar<'_>) -> Vec<Panel> {
+        self.writes(nodes, so_far.marks)
     }
 
     fn view(&self, nodes: &Nodes<Self>, id: NodeId, _: &Lens) -> NodeView {

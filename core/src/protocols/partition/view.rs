@@ -6,8 +6,9 @@ use super::writes::{Dish, Write, Writes};
 use super::{Disk, Part, Partition, Policy};
 use crate::id::{NodeId, OperationId};
 use crate::protocol::{Cell, Nodes};
+use crate::trace::{Mark, MarkKind};
 use crate::value::Say;
-use crate::view::{self, Fact, Kept, NodeView, Notch, Panel, QuorumView, Rank, Threshold};
+use crate::view::{self, Fact, Kept, Lead, NodeView, Notch, Panel, QuorumView, Rank, Threshold};
 
 /// Words counted side by side, of the answers and of what became of writes.
 const COUNTED: [&str; 5] = ["accepted", "refused", "lost", "in conflict", "no answer"];
@@ -31,7 +32,7 @@ impl Partition {
     }
 
     /// Clients' writes, in order.
-    fn wishes(&self, nodes: &Nodes<Self>) -> Vec<(OperationId, Wish)> {
+    fn wishes(&self, nodes: &Nodes<Self>) -> Vec<((OperationId, Answer), Wish)> {
         let (truth, mut rows) = (self.truth(nodes), vec![]);
         for (id, cell) in nodes.iter() {
             let (Cell::Up(Part::Client(Client { wishes, .. })) | Cell::Down(Disk::Client(wishes))) = cell
@@ -45,8 +46,8 @@ impl Partition {
                     Answer::Accepted(dot) => ("accepted", truth.fate(dot)),
                 };
                 let row = (wish.dish, id, answer, fate);
-                let place = rows.partition_point(|(earlier, _)| *earlier < wish.operation);
-                rows.insert(place, (wish.operation, row));
+                let place = rows.partition_point(|((earlier, _), _)| *earlier < wish.operation);
+                rows.insert(place, ((wish.operation, wish.answer), row));
             }
         }
         rows
@@ -62,20 +63,23 @@ impl Partition {
                 view = view.believes(("it will be ", dish), (dish, " is lost"));
             }
         }
-        view.panels.extend(self.writes(nodes));
+        view.panels.extend(self.writes(nodes, &[]));
         view
     }
 
-    /// The writes of all clients: counted, and one by one.
-    pub(super) fn writes(&self, nodes: &Nodes<Self>) -> Vec<Panel> {
+    /// The writes of all clients: counted, and one by one. Each leads to the step at which it was lost, else to where it was asked for.
+    pub(super) fn writes(&self, nodes: &Nodes<Self>, marks: &[Mark]) -> Vec<Panel> {
         let wishes = self.wishes(nodes);
         let count = |word: &'static str| {
             let is_it = |(_, (.., answer, fate)): &&(_, Wish)| *answer == word || *fate == word;
             Fact::new(word, wishes.iter().filter(is_it).count())
         };
         let (counts, columns) = (COUNTED.map(count), ["write", "by", "answer", "what became of it"]);
-        let (asked, rows): (Vec<_>, Vec<_>) = wishes.iter().cloned().unzip();
-        let writes = Panel::table("Writes", Kept::Durable, columns, rows).about(asked);
+        let lead = |&((asked, answer), (_, to, ..)): &(_, Wish)| {
+            let is_loss = |mark: &&Mark| mark.kind == MarkKind::Lost && matches!(answer, Answer::Accepted(dot) if dot.number() == mark.number);
+            marks.iter().find(is_loss).map_or(Lead::Asked(asked), |mark| Lead::Told { step: mark.step, to })
+        };
+        let writes = Panel::table("Writes", Kept::Durable, columns, wishes.iter().map(|(_, row)| *row)).leading(wishes.iter().map(lead));
         vec![Panel::facts("Writes counted", Kept::Durable, counts), writes]
     }
 

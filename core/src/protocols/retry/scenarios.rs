@@ -82,11 +82,12 @@ scenarios! { list ALL;
     "no-jitter" = "They all come back at once",
         [("n", 30), ("together", 1), ("think-ms", 2_000), ("work-ms", 5), ("line", 5), ("jitter", 1)],
         "Thirty clients order at the same moment, and there is room for five. The others are turned away, wait equally long, and \
-         meet again before a full line. After four attempts ten of them have no ticket.", TOGETHER;
+         meet again before a full line. After four attempts ten of them have no ticket."
+        ends "Ten clients gave up, though the server was idle most of the time.", TOGETHER;
 
     "jitter" = "Each waits for a time of its own", [("n", 30), ("together", 1), ("think-ms", 2_000), ("work-ms", 5), ("line", 5)],
-        "The same thirty clients. Each draws how long it waits, so they come back one by one, and all of them get a ticket.",
-        TOGETHER;
+        "The same thirty clients. Each draws how long it waits, so they come back one by one, and all of them get a ticket."
+        ends "All thirty were served, by the same server.", TOGETHER;
 
     "crowd" = "The storm with 200 clients", [("n", 200), ("think-ms", 1_600), ("work-ms", 4), ("line", 250)],
         "A server ten times as fast, and many more clients. A slow second is enough.", "
