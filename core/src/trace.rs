@@ -145,11 +145,13 @@ pub enum MarkKind {
     Fault,
     /// A property was broken.
     Violation,
+    /// A rule fired that is a turning point, and nothing else marks its step. The timeline sets it.
+    Turn,
 }
 
 impl MarkKind {
     /// Every kind.
-    pub const ALL: [Self; 7] = [
+    pub const ALL: [Self; 8] = [
         Self::Elected,
         Self::Decided,
         Self::NewTerm,
@@ -157,6 +159,7 @@ impl MarkKind {
         Self::Operation,
         Self::Fault,
         Self::Violation,
+        Self::Turn,
     ];
 
     /// For a reader.
@@ -166,7 +169,7 @@ impl MarkKind {
 
     /// Its names, where the protocol has no words of its own.
     pub const fn words(self) -> MarkWords {
-        const WORDS: [MarkWords; 7] = [
+        const WORDS: [MarkWords; 8] = [
             ["election", "election", "elections"],
             ["commit", "commit", "commits"],
             ["new term", "new term", "new terms"],
@@ -174,6 +177,7 @@ impl MarkKind {
             ["operation", "operation", "operations"],
             ["fault", "fault", "faults"],
             ["violation", "violation", "violations"],
+            ["turning point", "turning point", "turning points"],
         ];
         WORDS[self as usize]
     }
@@ -185,7 +189,7 @@ pub struct MarkSet(u8);
 
 impl MarkSet {
     /// All kinds.
-    pub const ALL: Self = Self(0x7f);
+    pub const ALL: Self = Self(u8::MAX);
 
     /// These kinds.
     pub fn of(kinds: &[MarkKind]) -> Self {

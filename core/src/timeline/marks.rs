@@ -2,6 +2,7 @@
 //! left out are found by running the few steps again in which they can lie.
 
 use super::Timeline;
+use crate::rule::Weight;
 use crate::trace::{Mark, MarkKind, MarkSet};
 use crate::world::AnyWorld;
 
@@ -37,6 +38,8 @@ impl Timeline {
     /// The first mark of some kinds in each step after `first` and up to `last`, by running them again.
     fn marks_between(&self, kinds: MarkSet, first: u64, last: u64) -> impl Iterator<Item = Mark> {
         let mut world = (first < last).then(|| self.world_at(first, false));
+        // Turning points are known by the reasons of a step.
+        world.iter_mut().for_each(|world| world.set_recording(true));
         std::iter::from_fn(move || {
             let world = world.as_mut()?;
             while world.step() < last && self.replay_step(&mut **world) {
@@ -51,6 +54,13 @@ impl Timeline {
 
 /// The first mark of some kinds that the step just taken has of itself: whether it broke a property is not among them.
 pub(super) fn mark_here(world: &dyn AnyWorld, kinds: MarkSet) -> Option<Mark> {
-    let (kind, node, number) = world.log().marks.iter().copied().find(|(kind, ..)| kinds.has(*kind))?;
-    Some(Mark { step: world.step(), at: world.now(), node, kind, number })
+    marks_here(world).find(|mark| kinds.has(mark.kind))
+}
+
+/// All marks that the step just taken has of itself. So a story, *Next* and the scrubber know the same turning points.
+pub(super) fn marks_here(world: &dyn AnyWorld) -> impl Iterator<Item = Mark> {
+    let log = world.log();
+    let is_turn = log.marks.is_empty() && log.whys.iter().any(|why| why.rule.weight == Weight::TurningPoint);
+    let all = log.marks.iter().copied().chain(is_turn.then(|| (MarkKind::Turn, world.actor(), 0)));
+    all.map(|(kind, node, number)| Mark { step: world.step(), at: world.now(), node, kind, number })
 }

@@ -306,9 +306,7 @@ impl Timeline {
 }
 
 fn note_marks(branch: &mut Branch, world: &dyn AnyWorld) {
-    for (kind, node, number) in world.log().marks.iter().copied() {
-        branch.note_mark(Mark { step: world.step(), at: world.now(), node, kind, number });
-    }
+    marks::marks_here(world).for_each(|mark| branch.note_mark(mark));
     for (kind, number, what) in world.log().milestones.iter().copied() {
         if branch.milestones.len() < MARKS_MAX {
             branch.milestones.push(Milestone { step: world.step(), at: world.now(), kind, number, what });

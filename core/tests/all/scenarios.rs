@@ -26,3 +26,15 @@ fn whoever_begins_finds_a_short_list() {
         assert!((1..=6).contains(&basics), "{slug}: {basics}");
     }
 }
+
+#[test]
+fn next_stops_where_the_old_leader_can_not_reach_three() {
+    let mut session = playground_core::registry::find("raft").unwrap().scenario("partitioned-leader").unwrap().session;
+    session.seek(0);
+    let mut told = vec![];
+    while let Some(mark) = session.next_mark(playground_core::trace::MarkSet::ALL, 300) {
+        let whys = session.steps(mark.step..mark.step + 1).remove(0).whys;
+        told.extend(whys.iter().filter(|why| why.rule == "stuck").map(|why| why.thought.plain()));
+    }
+    assert_eq!(told, ["n1 can’t commit entry 3: only 2 of 5 have confirmed it"]);
+}

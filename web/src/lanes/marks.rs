@@ -13,7 +13,7 @@ fn weight(kind: MarkKind) -> u8 {
         MarkKind::Lost => 3,
         MarkKind::Decided => 2,
         MarkKind::NewTerm => 1,
-        MarkKind::Operation => 0,
+        MarkKind::Operation | MarkKind::Turn => 0,
     }
 }
 
@@ -29,6 +29,7 @@ pub fn shape(kind: MarkKind) -> Html {
         MarkKind::NewTerm => ("mark is-line", "M0-5V5"),
         MarkKind::Lost => ("mark is-line", "M-4-4L4 4M4-4L-4 4"),
         MarkKind::Operation => ("mark is-line", "M-3 0a3 3 0 1 0 6 0a3 3 0 1 0-6 0"),
+        MarkKind::Turn => ("mark is-line", "M0-3L3 0L0 3L-3 0Z"),
         MarkKind::Fault => ("mark is-solid", "M0-5.5L5.5 4.5H-5.5Z"),
         MarkKind::Violation => ("mark is-danger", "M0-6.5L6.5 0L0 6.5L-6.5 0Z"),
     };

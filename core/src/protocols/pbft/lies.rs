@@ -105,18 +105,18 @@ impl Pbft {
         if half(lie.from) == half(lie.to) {
             return msg;
         }
-        let mut say = |seq: Seq| {
-            told.why(&rules::LIE_ORDER, (lie.to, swapped(seq), seq));
+        let mut say = |rule, seq: Seq| {
+            told.why(rule, (lie.to, swapped(seq), seq));
             swapped(seq)
         };
         match msg {
             Msg::PrePrepare(p) if p.pre_prepare.signer() == lie.from => {
-                let seq = say(p.pre_prepare.seq);
+                let seq = say(&rules::LIE_ORDER, p.pre_prepare.seq);
                 let pre_prepare = self.own(lie, PrePrepare { seq, ..*p.pre_prepare });
                 Msg::PrePrepare(Proposal { pre_prepare, ..p })
             }
             Msg::Vote(vote) if vote.signer() == lie.from => {
-                let seq = say(vote.seq);
+                let seq = say(&rules::VOTES_BOTH_WAYS, vote.seq);
                 Msg::Vote(self.own(lie, Vote { seq, ..*vote }))
             }
             msg => msg,

@@ -55,9 +55,23 @@ impl Raft {
         let committed = s.disk.log.iter_from(s.commit_index + 1).take_while(|(at, _)| *at <= index);
         committed.for_each(|(at, entry)| ctx.decided(at, &entry.term));
         s.commit_index = index;
+        if let Role::Leader(leader) = &mut s.role {
+            leader.beats_waited = 0;
+        }
         self.apply_committed(ctx, s);
         self.answer_reads(ctx, s);
         self.go_on_changing(ctx, s);
+    }
+
+    /// Tells, once, that an entry has waited for its majority from one heartbeat to the next.
+    pub(super) fn tell_if_stuck(ctx: &mut Ctx<'_, Self>, s: &mut Server) {
+        let (index, voters) = (s.commit_index + 1, s.config.voters);
+        let (Role::Leader(leader), true) = (&mut s.role, index <= s.disk.log.last_index()) else { return };
+        leader.beats_waited = leader.beats_waited.saturating_add(1);
+        let holders = || voters.iter().filter(|id| leader.progress[id.index()].match_index >= index).count();
+        if leader.beats_waited == 2 && holders() < voters.majority() {
+            ctx.why(&rules::STUCK, [], (index, holders(), voters.count(), voters.majority()));
+        }
     }
 
     /// If leaderCommit is above commitIndex: set commitIndex to it, but not beyond the last entry that the message

@@ -29,6 +29,7 @@ impl Raft {
     /// Time to say that it still leads; what is not acknowledged yet is sent again (§5.2, §5.3).
     pub(super) fn on_heartbeat_due(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server) {
         ctx.why(&rules::HEARTBEAT_DUE, [], s.disk.current_term);
+        Self::tell_if_stuck(ctx, s);
         ctx.set_timer(Timer::Heartbeat, self.heartbeat_us, self.heartbeat_us);
         if let (true, Role::Leader(leader)) = (self.reads_by_lease, &mut s.role) {
             self.begin_round(ctx, leader);

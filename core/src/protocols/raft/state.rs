@@ -238,6 +238,8 @@ pub struct Leader {
     pub catching_up: Option<Box<CatchUp>>,
     /// Reads it is asked for, and the rounds of heartbeats that confirm that it leads (thesis §6.4).
     pub reads: ReadState,
+    /// Heartbeats since it last committed at which it had entries to commit. It is only told of: no part of the fingerprint.
+    pub beats_waited: u8,
 }
 
 impl Leader {

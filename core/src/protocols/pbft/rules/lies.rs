@@ -11,7 +11,10 @@ rules! { list LIES;
         "{me} keeps a message to {to} to itself",
         "{me} lies: it keeps its message to {to} to itself", "PBFT §2";
     LIE_ORDER = "lie-order", TurningPoint, (to: NodeId, told: Seq, meant: Seq),
-        "{me} tells {to} another order than the others",
+        "{me} lies: one request is number {meant} for some, and {told} for others",
+        "{me} lies: it tells {to} sequence number {told} where the other half hears {meant}", "PBFT §2";
+    VOTES_BOTH_WAYS = "votes-both-ways", Ordinary, (to: NodeId, told: Seq, meant: Seq),
+        "{me} keeps up its lie: it votes for both orders",
         "{me} lies: it tells {to} sequence number {told} where the other half hears {meant}", "PBFT §2";
     LIE_DIGEST = "lie-digest", TurningPoint, (to: NodeId, seq: Seq, told: Digest, meant: Digest),
         "{me} lies to {to} about number {seq}",

@@ -87,6 +87,9 @@ rules! { list REPLICATION;
         "{me} does not commit index {index} by counting: it is of the earlier term {term}",
         ["on {holders} of {servers:server}, {majority} needed" / "only on {holders} of {servers:server}",
          "of its own term {own}" / "of term {term}, not {own}"], "Raft §5.4.2";
+    STUCK = "stuck", TurningPoint, (index: Index, holders: usize, servers: usize, majority: usize),
+        "{me} can’t commit entry {index}: only {holders} of {servers} have confirmed it",
+        "{me} needs {majority} of {servers:server} for index {index}, and answers no client for it until then", "Raft §5.3";
     LEARN_COMMIT = "learn-commit", Ordinary, (leader_commit: Index, commit: Index, before: Index),
         "{me} learns that entry {commit} is committed",
         "{me} learns that entries up to {commit} are committed",
