@@ -292,7 +292,18 @@ impl<'a> Evidence<'a> {
     fn none(params: &'a Params) -> Self {
         let (now, sent, marks, operations) = (Time(0), &[][..], &[][..], &[][..]);
         let (milestones, commands, roster) = (&[][..], &[][..], &[][..]);
-        Self { params, now, sent, marks, milestones, operations, commands, roster, leads_first: None, gauges: &[] }
+        Self {
+            params,
+            now,
+            sent,
+            marks,
+            milestones,
+            operations,
+            commands,
+            roster,
+            leads_first: None,
+            gauges: &[],
+        }
     }
 }
 

@@ -26,12 +26,15 @@ pub struct Tale {
     pub beats: &'static [Beat],
     /// Headings of the charts that stand beside the stage: of the whole run, or of the first node that has one.
     pub charts: &'static [&'static str],
+    /// Beats for a run that the viewer has led elsewhere, each with a turn that leads back. While one of them is true, it is told and
+    /// the tale waits.
+    pub detours: &'static [Beat],
 }
 
 impl Tale {
     /// A tale of these beats, to be filled in: `Tale { seed: 3, ..Tale::of(BEATS) }`.
     pub const fn of(beats: &'static [Beat]) -> Self {
-        Self { params: &[], seed: 1, tempo: 60, shows_leaders_ring: true, beats, charts: &[] }
+        Self { params: &[], seed: 1, tempo: 60, shows_leaders_ring: true, beats, charts: &[], detours: &[] }
     }
 
     /// Its charts in a picture, as far as that has them yet.
@@ -220,12 +223,14 @@ pub fn nothing(_: &Seen<'_>) -> Vec<Command> {
 pub struct Telling {
     tale: &'static Tale,
     told: Vec<NodeId>,
+    /// The detour that it is on, by position, and the node which that is about.
+    detour: Option<(usize, NodeId)>,
 }
 
 impl Telling {
     /// A tale of which nothing is told yet.
     pub fn new(tale: &'static Tale) -> Self {
-        Self { tale, told: vec![] }
+        Self { tale, told: vec![], detour: None }
     }
 
     /// The tale.
@@ -254,6 +259,13 @@ impl Telling {
     /// Goes on to the next beat if its time has come; then it says what the tale's own hand does.
     pub fn go_on(&mut self, session: &dyn Session, frame: &Frame) -> Option<Vec<Command>> {
         let next = self.tale.beats.get(self.told.len())?;
+        let seen = self.seen(session, frame);
+        let detour =
+            self.tale.detours.iter().enumerate().find_map(|(at, beat)| Some((at, (beat.when)(&seen)?)));
+        let before = std::mem::replace(&mut self.detour, detour);
+        if detour.is_some() {
+            return (detour != before).then(Vec::new);
+        }
         let who = (next.when)(&self.seen(session, frame))?;
         self.told.push(who);
         Some((next.does)(&self.seen(session, frame)))
@@ -261,12 +273,20 @@ impl Telling {
 
     /// The beat now told; `None` before the first.
     pub fn beat(&self) -> Option<&'static Beat> {
-        self.tale.beats.get(self.told.len().checked_sub(1)?)
+        match self.detour {
+            Some((at, _)) => self.tale.detours.get(at),
+            None => self.tale.beats.get(self.told.len().checked_sub(1)?),
+        }
+    }
+
+    /// Whether that beat is a detour.
+    pub fn is_on_detour(&self) -> bool {
+        self.detour.is_some()
     }
 
     /// The node it is about.
     pub fn who(&self) -> NodeId {
-        self.told.last().copied().unwrap_or(NodeId(0))
+        self.detour.map(|(_, who)| who).or(self.told.last().copied()).unwrap_or(NodeId(0))
     }
 
     /// Which beat that is, from 1, and of how many.
@@ -276,12 +296,9 @@ impl Telling {
 
     /// A sentence of a beat, or the verb of the viewer's turn, with names.
     pub fn words(&self, text: &str, frame: &Frame) -> String {
-        let name = |back: usize| {
-            let who = self.told.len().checked_sub(back).and_then(|at| self.told.get(at));
-            who.and_then(|who| frame.nodes.get(who.index()))
-                .map_or_else(String::new, |node| node.name.clone())
-        };
-        fill(text, &["who", "old"], &[name(1), name(2)])
+        let name = |who: &NodeId| frame.nodes.get(who.index()).map(|node| node.name.clone());
+        let names = [name(&self.who()), self.told.iter().nth_back(1).and_then(name)];
+        fill(text, &["who", "old"], &names.map(Option::unwrap_or_default))
     }
 
     /// The commands of the button of the viewer's turn.

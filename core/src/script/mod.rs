@@ -176,7 +176,11 @@ pub fn play_on(session: &mut dyn Session, text: &str) -> Result<Option<u64>, Scr
 }
 
 /// The same, where a wait is in vain after so many steps.
-pub(crate) fn play_within(session: &mut dyn Session, text: &str, wait_steps_max: u64) -> Result<Option<u64>, ScriptError> {
+pub(crate) fn play_within(
+    session: &mut dyn Session,
+    text: &str,
+    wait_steps_max: u64,
+) -> Result<Option<u64>, ScriptError> {
     let lines = read(session.meta(), Cast::new(session), lines_of(text)?)?;
     let mut player = Player::new(session);
     player.wait_steps_max = wait_steps_max;

@@ -3,7 +3,7 @@
 
 use super::condition::Until;
 use super::messages::{Messages, is_arrow};
-use super::statement::{Stop, Arg, Line, MessageVerb, NodeVerb, Shown, Statement, TimerName};
+use super::statement::{Arg, Line, MessageVerb, NodeVerb, Shown, Statement, Stop, TimerName};
 use super::who::{Cast, Who};
 use super::words::{Words, quoted};
 use super::{ScriptError, links};

@@ -1,7 +1,7 @@
 //! Plays lines on a session, as a viewer would: whatever it does is a command that a recipe keeps.
 
 use super::condition::Until;
-use super::statement::{Stop, Arg, Line, MessageVerb, NodeVerb, Shown, Statement, TimerName};
+use super::statement::{Arg, Line, MessageVerb, NodeVerb, Shown, Statement, Stop, TimerName};
 use super::who::{Now, Who, bare, bearer, leader};
 use super::words::{Place, quoted, time_text};
 use super::{STEPS_MAX, ScriptError, WAIT_STEPS_MAX, tell};
@@ -40,7 +40,15 @@ type Done = Result<(), ScriptError>;
 
 impl<'a> Player<'a> {
     pub(super) fn new(session: &'a mut dyn Session) -> Self {
-        Self { session, called: vec![], bearers: vec![], opens_at: None, wait_steps_max: WAIT_STEPS_MAX, told: None, watch: None }
+        Self {
+            session,
+            called: vec![],
+            bearers: vec![],
+            opens_at: None,
+            wait_steps_max: WAIT_STEPS_MAX,
+            told: None,
+            watch: None,
+        }
     }
 
     /// Shows the session to whoever watches.
@@ -240,7 +248,11 @@ impl<'a> Player<'a> {
     fn pass(&mut self, place: Place, at: Time, stop: Stop) -> Done {
         self.run_to(place, at)?;
         let by_us = at.since(self.session.now());
-        if by_us > 0 && stop == Stop::Exactly { self.do_command(place, Command::Wait { by_us }) } else { Ok(()) }
+        if by_us > 0 && stop == Stop::Exactly {
+            self.do_command(place, Command::Wait { by_us })
+        } else {
+            Ok(())
+        }
     }
 
     /// Runs to the last step not after a time, past broken properties.

@@ -175,7 +175,11 @@ impl Cast {
         let is_word =
             role.starts_with(char::is_alphabetic) && !role.ends_with(|letter: char| letter.is_ascii_digit());
         if !is_word {
-            return Err(words.wanted(&format!("somebody: {}, or a role such as {}", self.names(), self.meta.roles.first().unwrap_or(&"leader"))));
+            return Err(words.wanted(&format!(
+                "somebody: {}, or a role such as {}",
+                self.names(),
+                self.meta.roles.first().unwrap_or(&"leader")
+            )));
         }
         let place = words.place();
         // A role may have several words: `lock service`.

@@ -107,7 +107,11 @@ impl Writer {
         while session.present() < step && session.step() {}
         let now = session.now();
         let is_last_then = session.next_at().is_none_or(|next| now < next);
-        self.line(&if is_last_then { format!("until {}", time_text(now.us())) } else { format!("until step {step}") });
+        self.line(&if is_last_then {
+            format!("until {}", time_text(now.us()))
+        } else {
+            format!("until step {step}")
+        });
     }
 
     fn names(&self, nodes: &[NodeId]) -> String {

@@ -4,7 +4,7 @@ use super::SweepError;
 use crate::recipe::Recipe;
 use crate::registry::{Entry, OpenError};
 use crate::scenario::Scenario;
-use crate::script::{play_within, play_what_fits, write_for_any_seed};
+use crate::script::{play_what_fits, play_within, write_for_any_seed};
 use crate::session::Session;
 
 /// The viewer's commands in a run, each with its time, and when the run ended.

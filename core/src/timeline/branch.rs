@@ -143,9 +143,9 @@ impl Branch {
         SoFar {
             marks: &self.marks[..self.marks.partition_point(|mark| mark.step <= step)],
             now: world.now(),
- sent: world.kernel().sent(),
- milestones: &self.milestones[..self.milestones.partition_point(|passed| passed.step <= step)],
- cuts,
+            sent: world.kernel().sent(),
+            milestones: &self.milestones[..self.milestones.partition_point(|passed| passed.step <= step)],
+            cuts,
             levels: &self.levels[..self.levels.partition_point(|level| level.step <= step)],
         }
     }

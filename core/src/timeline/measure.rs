@@ -36,7 +36,7 @@ impl Timeline {
             commands: &branch.commands,
             roster: self.world.roster(),
             leads_first: self.leads_first(),
- gauges: &self.world.gauges(),
+            gauges: &self.world.gauges(),
         };
         let is_steered = branch.operations.partition_point(|entry| entry.step <= present) > operations.len();
         let setting = Setting { is_steered, ..self.setting() };

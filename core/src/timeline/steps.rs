@@ -87,9 +87,12 @@ impl Timeline {
                     Loss::Hand => " is dropped by hand",
                 })
             }
-            Trigger::Fired { label } => {
-                words.text("the timer “").text(label).text("” of ").node(roster, me).text(format!(" fires{by_hand}"))
-            }
+            Trigger::Fired { label } => words
+                .text("the timer “")
+                .text(label)
+                .text("” of ")
+                .node(roster, me)
+                .text(format!(" fires{by_hand}")),
             Trigger::Command { position, about } => {
                 let command = self.now_branch().commands.get(position as usize).map(|(_, command)| command);
                 match (command, about) {

@@ -180,7 +180,9 @@ impl<P: Protocol> AnyWorld for World<P> {
         let mut values = vec![];
         for gauge in P::GAUGES {
             for (id, _) in self.nodes.iter() {
-                values.extend((gauge.value)(&self.protocol, &self.nodes, id).map(|value| (gauge.id, id, value)));
+                values.extend(
+                    (gauge.value)(&self.protocol, &self.nodes, id).map(|value| (gauge.id, id, value)),
+                );
             }
         }
         values

@@ -16,7 +16,9 @@ fn cost(differ: usize) -> [u64; 2] {
     let put =
         |keys: &[&str], word| keys.iter().map(|key| format!("r1 puts {key} {word}\n")).collect::<String>();
     let (all, new) = (put(&[KEYS, OTHERS].concat(), "tea"), put(&KEYS[..differ], "milk"));
-    let text = format!("{all}run at most 100 ms\ncut r1 | r2\n{new}run at most 100 ms\nheal\nr1 compares to r2\nrun at most 500 ms");
+    let text = format!(
+        "{all}run at most 100 ms\ncut r1 | r2\n{new}run at most 100 ms\nheal\nr1 compares to r2\nrun at most 500 ms"
+    );
     Director::new(&mut *session).play(&text).unwrap();
     let values = measure(&*session).unwrap().values;
     ["hashes-per-comparison", "keys-per-comparison"].map(|id| {

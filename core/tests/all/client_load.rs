@@ -14,8 +14,11 @@ fn load(slug: &str, load: u64, seed: u64, answer_ms: u64) -> (usize, usize, u64)
     let params = [("clients", 1), ("client-load-ms", 100), ("client-load", load)];
     let params = params.iter().map(|(id, value)| ((*id).into(), *value)).collect();
     let mut session = open(&Recipe { params, seed, ..Recipe::new(slug) }).unwrap();
-    play_on(&mut *session, &format!("run at most 2 s\nlinks from servers to clients take {answer_ms} ms\nrun at most 10 s"))
-        .unwrap();
+    play_on(
+        &mut *session,
+        &format!("run at most 2 s\nlinks from servers to clients take {answer_ms} ms\nrun at most 10 s"),
+    )
+    .unwrap();
     let asked = session.operations().into_iter().filter(|asked| asked.invoked_at >= Time(2 * S));
     let (refused, rest): (Vec<_>, Vec<_>) = asked.partition(|asked| asked.is_refused);
     let took =

@@ -38,7 +38,8 @@ fn a_change_costs_as_much_as_is_sent_for_it() {
         let params = params.map(|(id, value)| (id.into(), value)).to_vec();
         let mut session = open(&Recipe { params, ..Recipe::new("crdt") }).unwrap();
         for word in words {
-            let lines = format!("r1 adds {word}\nrun at most 60 ms\nfire r1 next exchange\nrun at most 60 ms");
+            let lines =
+                format!("r1 adds {word}\nrun at most 60 ms\nfire r1 next exchange\nrun at most 60 ms");
             Director::new(&mut *session).play(&lines).unwrap();
         }
         let values = measure(&*session).unwrap().values;

@@ -246,8 +246,11 @@ fn nonsense_never_does_harm() {
 #[test]
 fn time_passes_also_where_nothing_happens() {
     let end = |lines: &str| {
-        let text = format!("protocol lock\nwith job-ms 0\nlinks take 10 ms\nc1 locks x\nuntil c1 is holder\npause c1\n{lines}\nopen here");
-        let frame = Script::parse(&text).unwrap().play().unwrap().session.frame(&playground_core::view::Lens::BARE);
+        let text = format!(
+            "protocol lock\nwith job-ms 0\nlinks take 10 ms\nc1 locks x\nuntil c1 is holder\npause c1\n{lines}\nopen here"
+        );
+        let frame =
+            Script::parse(&text).unwrap().play().unwrap().session.frame(&playground_core::view::Lens::BARE);
         (frame.now.us(), frame.nodes[0].view.role)
     };
     assert_eq!(end("run 900 ms\nrun 900 ms"), (1_820_000, "wrongly sure"));
@@ -257,9 +260,13 @@ fn time_passes_also_where_nothing_happens() {
 
 #[test]
 fn a_role_that_the_protocol_has_not_is_refused_before_anything_is_played() {
-    for (line, column) in [("until a1 is not giraffe", 17), ("until there is a giraffe", 18), ("crash first giraffe", 13)] {
+    for (line, column) in
+        [("until a1 is not giraffe", 17), ("until there is a giraffe", 18), ("crash first giraffe", 13)]
+    {
         let error = Script::parse(&format!("protocol paxos\n{line}")).err().unwrap().to_string();
-        let wanted = format!("line 2, column {column}: there is no role “giraffe”: wanted one of proposer, acceptor, learner");
+        let wanted = format!(
+            "line 2, column {column}: there is no role “giraffe”: wanted one of proposer, acceptor, learner"
+        );
         assert!(error.starts_with(&wanted), "{error}");
     }
     assert!(Script::parse("protocol lock\ncrash the lock service").unwrap().play().is_ok());

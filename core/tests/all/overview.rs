@@ -61,7 +61,10 @@ fn two_trees_show_where_they_are_being_compared() {
     assert_eq!(frontiers, [[1], [2], [5], [11]]);
     let Panel::Graph(last) = &frame(&*session).overview[0] else { panic!("a tree") };
     assert!(places(last, Tint::Wrong).is_empty(), "both are equal again");
-    assert_eq!(facts(&*session), ["comparisons 1", "hashes sent 9", "keys sent 1", "keys in one full copy 4"]);
+    assert_eq!(
+        facts(&*session),
+        ["comparisons 1", "hashes sent 9", "keys sent 1", "keys in one full copy 4"]
+    );
 }
 
 fn curves(frame: &Frame) -> SeriesView {

@@ -105,7 +105,8 @@ fn replicas_come_to_agree_only_by_read_repair() {
     let entry = playground_core::registry::find("quorum").unwrap();
     let scenario = entry.scenarios.iter().find(|own| own.id == "no-repair").unwrap();
     let agree = ["off", "on"].map(|repair| {
-        let text = format!("protocol quorum\nwith load-ms 0, read-repair {repair}\n{}\nopen here", scenario.text);
+        let text =
+            format!("protocol quorum\nwith load-ms 0, read-repair {repair}\n{}\nopen here", scenario.text);
         playground_core::script::Script::parse(&text).unwrap().play().unwrap().session.goals()[0].reached
     });
     assert_eq!(agree, [false, true]);

@@ -29,7 +29,8 @@ fn whoever_begins_finds_a_short_list() {
 
 #[test]
 fn next_stops_where_the_old_leader_can_not_reach_three() {
-    let mut session = playground_core::registry::find("raft").unwrap().scenario("partitioned-leader").unwrap().session;
+    let mut session =
+        playground_core::registry::find("raft").unwrap().scenario("partitioned-leader").unwrap().session;
     session.seek(0);
     let mut told = vec![];
     while let Some(mark) = session.next_mark(playground_core::trace::MarkSet::ALL, 300) {

@@ -204,3 +204,36 @@ fn a_tale_is_resumed_where_its_run_stands() {
         }
     }
 }
+
+/// The viewer does something else than the tale asks for: it says what that comes to, and finds its way back.
+#[test]
+fn rafts_tale_answers_a_harmless_cut_an_early_heal_and_another_crash() {
+    let (entry, tale) = tales().find(|(entry, _)| entry.meta.slug == "raft").unwrap();
+    let mut instead =
+        vec![("write cat", "heal"), ("Now cut", "cut first follower | others"), ("Your turn", "crash n3")];
+    let (mut session, mut telling, mut detours) = (open(entry, tale, tale.seed), Telling::new(tale), vec![]);
+    while telling.place().0 < telling.place().1 {
+        let Some(commands) = telling.go_on(&*session, &session.frame(&Lens::default())) else {
+            // Back from a detour, the turn is still to be taken.
+            let turn = telling.take_turn(&*session, &session.frame(&Lens::default()));
+            turn.into_iter().for_each(|command| _ = session.command(command));
+            assert!(session.present() < 2_000 && session.step(), "hangs at {:?}", telling.place());
+            continue;
+        };
+        commands.into_iter().for_each(|command| session.command(command).unwrap());
+        let says = telling.beat().unwrap().says;
+        detours.extend(telling.is_on_detour().then_some(says));
+        if let Some((_, line)) = instead.pop_if(|(words, _)| says.contains(*words)) {
+            playground_core::script::play_on(&mut *session, line).unwrap();
+        }
+    }
+    assert_eq!(detours, tale.detours.iter().map(|beat| beat.says).collect::<Vec<_>>());
+}
+
+#[test]
+fn a_tale_has_the_charts_that_it_names() {
+    for (entry, tale) in tales() {
+        let frame = tell(entry, tale, tale.seed, &mut |_| ()).1.frame(&Lens::default());
+        assert_eq!(tale.charts_in(&frame).count(), tale.charts.len(), "{}", entry.meta.slug);
+    }
+}

@@ -87,7 +87,11 @@ pub(super) fn draw(desk: &Desk) -> Vec<Html> {
         all.push(div("p", "lost").key(1).set("role", "alert").text(text).done());
     }
     let Some(measured) = &own.measured else {
-        all.extend(own.trouble.is_none().then(|| div("p", "fine").key(2).set("role", "status").text("Measuring").done()));
+        all.extend(
+            own.trouble
+                .is_none()
+                .then(|| div("p", "fine").key(2).set("role", "status").text("Measuring").done()),
+        );
         all.push(sweep::draw(desk));
         all.push(compare::draw(desk));
         return all;

@@ -255,8 +255,8 @@ impl Desk {
         let before = std::mem::replace(&mut self.now, now);
         let is_another = before.run != self.now.run;
         if let Some(whole) = self.now.whole.take() {
- self.sweep.whole = whole;
-}
+            self.sweep.whole = whole;
+        }
         if let Some(link) = self.now.link.take() {
             self.link = link;
             if is_another {

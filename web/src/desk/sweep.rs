@@ -254,7 +254,9 @@ pub(super) fn draw(desk: &Desk) -> Html {
     div("section", "sweep")
         .key(6)
         .put(words("h3", "The same run under other seeds"))
-        .put(div("p", "fine").text("A scenario is played by its script. What you did yourself is done again at the same times."))
+        .put(div("p", "fine").text(
+            "A scenario is played by its script. What you did yourself is done again at the same times.",
+        ))
         .put(pick(
             "How many".into(),
             "",

@@ -15,7 +15,10 @@ pub(super) fn draw(props: &Inspected, node: &NodeFrame) -> Html {
     let disk = div("div", "disk")
         .set("role", "separator")
         .set("aria-label", "Below: on disk, kept through a crash")
-        .put(words("span", if node.disk == DiskState::Works { "on disk" } else { "meant for the disk, which fails" }));
+        .put(words(
+            "span",
+            if node.disk == DiskState::Works { "on disk" } else { "meant for the disk, which fails" },
+        ));
     headed(node.name.clone(), describe(node), &scene.intent)
         .put(headline(scene, node, before))
         .put(verbs::node(scene, node))

@@ -138,7 +138,7 @@ impl App {
             step: session.present(),
             operations: (operations.len(), ended),
             link: None,
- whole: None,
+            whole: None,
         };
         let is_asked = std::mem::take(&mut host.is_asked);
         if !is_asked && host.told.as_ref() == Some(&now) && (self.playing || host.is_linked) {
@@ -154,7 +154,7 @@ impl App {
         if host.is_linked {
             host.linked_ms = wall_ms;
             now.link = Some(session.recipe_here().to_link());
- now.whole = host.shows(MEASURES).then(|| session.recipe().to_link());
+            now.whole = host.shows(MEASURES).then(|| session.recipe().to_link());
         }
         drop(session);
         desk(now, host.wish.clone());

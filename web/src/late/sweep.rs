@@ -79,7 +79,10 @@ mod tests {
             swept.measures.into_iter().find(|own| own.id == id).unwrap().values
         };
         assert_eq!(values("lock", "late-writer", None, "late-writes"), [1_000; 20]);
-        assert_eq!(values("leader-election", "crash", Some(("lease-ms".into(), 2_000)), "takeover").len(), 20);
+        assert_eq!(
+            values("leader-election", "crash", Some(("lease-ms".into(), 2_000)), "takeover").len(),
+            20
+        );
     }
 
     #[test]

@@ -5,21 +5,22 @@ use crate::beats;
 use crate::id::NodeId;
 use crate::tale::{Seen, Tale, ask, cut_off};
 use crate::toolkit::registers::value_of;
-use crate::view::{CellState, Panel, Rank, Status};
+use crate::view::{CellState, LogCell, Panel, Rank, Status};
 
 /// The tale: an election, a crash, a cut, and an entry that is lost without harm.
 pub(super) static TALE: Tale = Tale {
     params: &[("clients", 2)],
-    seed: 19,
+    seed: 29,
     tempo: 50,
     shows_leaders_ring: false,
+    detours: DETOURS,
     ..Tale::of(BEATS)
 };
 
 /// The beat at which the leader is to be crashed, the one at which it is cut off, and the one at which the others write.
-const CRASH: usize = 3;
-const CUT_OFF: usize = 7;
-const OTHERS: usize = 9;
+const CRASH: usize = 4;
+const CUT_OFF: usize = 8;
+const OTHERS: usize = 10;
 
 beats! { list BEATS;
     |_| Some(NodeId(0)) =>
@@ -29,42 +30,67 @@ beats! { list BEATS;
     |seen| seen.leader() =>
         "Three of five said yes. More than half: {who} leads.";
     |seen| seen.leader() =>
+        "Why is three enough? Each has one vote, so a rival could get two at most.";
+    |seen| seen.leader() =>
         "What if a leader fails? Your turn: crash {who}.",
-        turn "Crash {who}", |seen| vec![Command::Crash(seen.who(CRASH))];
-    |seen| Some(seen.who(CRASH)).filter(|id| is(seen, *id, Status::Crashed)) =>
+        turn "Crash {who}" then "{who} is down.", |seen| vec![Command::Crash(seen.who(CRASH))];
+    |seen| Some(seen.who(CRASH)).filter(|id| is(seen, *id, Status::Crashed) && seen.frame.flights.iter().all(|flight| flight.from != *id)) =>
         "Nobody hears from {who} any more. Soon somebody else asks.";
     |seen| seen.leader().filter(|id| *id != seen.who(CRASH)) =>
         "{who} leads now. {old} comes back, and follows.", does |seen| vec![Command::Restart(seen.who(CRASH))];
-    |seen| seen.leader().filter(|_| seen.servers().count() == seen.frame.nodes.len() - 2) =>
+    |seen| seen.leader().filter(|id| seen.servers().all(|node| has(seen, node.id, |_| true)) && has(seen, *id, |cell| cell.state == CellState::Committed) || cut_off_leader(seen).is_some()) =>
         "Now cut the network: draw a line around {who} and one other, or press the button.",
         turn "Cut {who} off", cut;
     cut_off_leader =>
         "A client asks {who} to write cat.", does write_apart;
-    |seen| Some(seen.who(CUT_OFF)).filter(|id| has_cat(seen, *id) || seen.leader().is_some_and(|leader| leader != *id)) =>
-        "Too few others can hear of cat, so the client gets no answer.";
+    |seen| Some(seen.who(CUT_OFF)).filter(|id| sides(seen, *id).0.iter().all(|near| has(seen, *near, |cell| cell.value() == "cat")) || seen.leader().is_some_and(|leader| leader != *id)) =>
+        "Fewer than three of five have cat. That is not enough, so the client gets no answer.";
     |seen| seen.leader().filter(|id| *id != seen.who(CUT_OFF)) =>
         "The others are more than half. They choose {who}, and write dog.", does |seen| write(seen, seen.who(OTHERS), "dog");
     |seen| seen.client_of(seen.who(OTHERS)).filter(|client| seen.is_answered(*client)) =>
-        "Three of five have dog. That is enough: {who} hears that it is done. Now mend the network.",
+        "More than half have dog. That is enough: {who} hears that it is done. Now mend the network.",
         turn "Mend the network", |_| vec![Command::HealAll];
     |seen| Some(seen.who(CUT_OFF)).filter(|_| seen.frame.cuts.is_empty()) =>
         "Too few had cat, so {who} must drop it. What must go is red.";
     |seen| Some(seen.who(CUT_OFF)).filter(|id| has_let_go(seen, *id)) =>
         "{who} hears who leads, and drops cat from its list. Nobody was promised it.";
     |seen| seen.leader().filter(|_| are_all_answered(seen)) =>
-        "The client that wanted cat asked again, and now more than half have it. So nothing that was promised is ever lost.";
+        "The client that wanted cat asked again, and now more than half have it. This is Raft: nothing that was promised is ever lost.";
+}
+
+beats! { list DETOURS;
+    |seen| missing(seen).next() =>
+        "{who} is out, too. Raft needs only three, but this story needs {who}.",
+        turn "Bring {who} back", bring_back;
+    |seen| seen.leader().filter(|_| seen.told.len() == CUT_OFF && !seen.frame.cuts.is_empty() && cut_off_leader(seen).is_none()) =>
+        "{who} still reaches more than half, so this cut stops nothing. Leave it only one other.",
+        turn "Cut {who} off", cut;
+    |seen| Some(seen.who(CUT_OFF)).filter(|id| (CUT_OFF + 1..=OTHERS + 1).contains(&seen.told.len()) && !is_cut_off(seen, *id)) =>
+        "Now {who} reaches more than half again. To see what a longer cut does, cut it off once more.",
+        turn "Cut {who} off", |seen| cut_around(seen, seen.who(CUT_OFF));
+}
+
+/// Servers that do not run, but for the leader that is to be crashed.
+fn missing<'a>(seen: &'a Seen<'_>) -> impl Iterator<Item = NodeId> + 'a {
+    let is_meant = |id| id == seen.who(CRASH) && (CRASH + 1..=CRASH + 2).contains(&seen.told.len());
+    (0..5).map(NodeId).filter(move |id| seen.told.len() > CRASH && !is(seen, *id, Status::Up) && !is_meant(*id))
+}
+
+fn bring_back(seen: &Seen<'_>) -> Vec<Command> {
+    missing(seen).map(|id| if is(seen, id, Status::Paused) { Command::Resume(id) } else { Command::Restart(id) }).collect()
 }
 
 fn is(seen: &Seen<'_>, id: NodeId, status: Status) -> bool {
     seen.node(id).is_some_and(|node| node.status == status)
 }
 
-/// The leader, one other and a client on one side.
 fn cut(seen: &Seen<'_>) -> Vec<Command> {
-    let Some(leader) = seen.leader() else { return vec![] };
-    let other = seen.servers().map(|node| node.id).find(|id| *id != leader);
-    let client = NodeId::at(seen.frame.nodes.len() - 2);
-    cut_off(seen.frame, &[Some(leader), other, Some(client)].into_iter().flatten().collect::<Vec<_>>())
+    seen.leader().map_or(vec![], |leader| cut_around(seen, leader))
+}
+
+/// A server, its neighbour and a client on one side.
+fn cut_around(seen: &Seen<'_>, id: NodeId) -> Vec<Command> {
+    cut_off(seen.frame, &[id, NodeId((id.0 + 1) % 5), NodeId::at(seen.frame.nodes.len() - 2)])
 }
 
 /// The servers that a leader reaches, itself among them, and the others.
@@ -74,9 +100,12 @@ fn sides(seen: &Seen<'_>, leader: NodeId) -> (Vec<NodeId>, Vec<NodeId>) {
 
 /// The leader, if it reaches less than half of the others.
 fn cut_off_leader(seen: &Seen<'_>) -> Option<NodeId> {
-    let leader = seen.leader()?;
-    let (near, far) = sides(seen, leader);
-    Some(leader).filter(|_| near.len() < far.len())
+    seen.leader().filter(|leader| is_cut_off(seen, *leader))
+}
+
+fn is_cut_off(seen: &Seen<'_>, id: NodeId) -> bool {
+    let (near, far) = sides(seen, id);
+    near.len() < far.len()
 }
 
 /// A client asks the leader that is cut off. Wherever the viewer drew the line, each side then has a client of its own.
@@ -105,18 +134,16 @@ fn put(client: NodeId, value: &str, server: NodeId) -> Command {
     ask(client, 0, &[0, value_of(value).unwrap_or(0), u64::from(server.0) + 1])
 }
 
-/// Whether cat has come into a server's log.
-fn has_cat(seen: &Seen<'_>, id: NodeId) -> bool {
-    let has = |panel: &Panel| matches!(panel, Panel::Log(log) if log.cells.iter().any(|cell| cell.value() == "cat"));
+/// Whether such an entry stands in a server's log.
+fn has(seen: &Seen<'_>, id: NodeId, is_such: fn(&LogCell) -> bool) -> bool {
+    let has = |panel: &Panel| matches!(panel, Panel::Log(log) if log.cells.iter().any(is_such));
     seen.node(id).is_some_and(|node| node.view.panels.iter().any(has))
 }
 
 /// Whether a server follows, and nothing that will be lost is left in its log.
 fn has_let_go(seen: &Seen<'_>, id: NodeId) -> bool {
-    let is_lost = |panel: &Panel| matches!(panel, Panel::Log(log) if log.cells.iter().any(|cell| cell.state == CellState::Doomed));
-    let lets_go = |panels: &[Panel]| !panels.iter().any(is_lost);
-    seen.frame.cuts.is_empty()
-        && seen.node(id).is_some_and(|node| node.view.rank == Rank::Plain && lets_go(&node.view.panels))
+    let follows = seen.node(id).is_some_and(|node| node.view.rank == Rank::Plain);
+    seen.frame.cuts.is_empty() && follows && !has(seen, id, |cell| cell.state == CellState::Doomed)
 }
 
 fn are_all_answered(seen: &Seen<'_>) -> bool {
