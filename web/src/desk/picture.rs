@@ -13,7 +13,10 @@ use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlImageEle
 pub(super) const SUBJECTS: [(&str, &str); 2] = [("stage", ".stage-svg"), ("lanes", ".lanes-figure svg")];
 
 /// Style properties copied onto every mark, so that it looks the same without the style sheets.
-const LOOKS: [&str; 15] = [
+const LOOKS: [&str; 18] = [
+    "paint-order",
+    "letter-spacing",
+    "stroke-dashoffset",
     "fill",
     "fill-opacity",
     "stroke",
@@ -82,7 +85,10 @@ fn standalone(drawing: &Element) -> Option<(String, (f64, f64))> {
         }
     }
     let place = drawing.get_bounding_client_rect();
-    let size = (place.width(), place.height());
+    // Lanes that are folded have no place, but know their size.
+    let own = |name: &str| drawing.get_attribute(name)?.split('.').next()?.parse::<u32>().ok().map(f64::from);
+    let size =
+        if place.width() > 0.0 { (place.width(), place.height()) } else { (own("width")?, own("height")?) };
     let ground = window.get_computed_style(&dom::document().document_element()?).ok().flatten()?;
     let ground = ground.get_property_value("background-color").ok()?;
     let sheet = dom::document().create_element_ns(Some(SVG), "rect").ok()?;

@@ -101,12 +101,9 @@ pub fn draw_diagram(scene: &Scene, shown: &Shown, width: f64) -> Html {
     spans(scene, &shown.lanes, &grid, &mut parts);
     axis(&grid, shown.lanes.cut_short, &mut parts);
     strokes(scene, &shown.lanes, &grid, &mut parts);
-    let veil = parts.len();
+    // SUBTLE: the veil keeps its place among the parts. It is moved by script, and whatever took over its element would move along.
+    parts.push(group("lanes-ahead", vec![rect("lanes-future", ahead, 0.0), path("lanes-now", &now.0)]));
     dots(scene, &shown.lanes, &grid, &mut parts);
-    // At rest the effects of the present step are seen through the veil over what lies ahead.
-    let veil = if scene.playing { parts.len() } else { veil };
-    let ahead = vec![rect("lanes-future", ahead, 0.0), path("lanes-now", &now.0)];
-    parts.insert(veil, group("lanes-ahead", ahead));
     let mut all = vec![definitions(&grid, height)];
     rows_of(scene, &grid, &mut all);
     all.push(svg!("g", "clip-path" = "url(#lanes-clip)"; parts));
@@ -281,16 +278,18 @@ fn dots(scene: &Scene, lanes: &Lanes, grid: &Grid, parts: &mut Vec<Html>) {
         (2.0, "a2 2 0 1 0 4 0a2 2 0 1 0-4 0", "5")
     };
     let place = |dot: &LaneDot| grid.at(dot.at, dot.node.index());
-    for dot in &lanes.dots {
+    // At rest the effects of the present step are seen; while time runs nothing is given away.
+    for dot in lanes.dots.iter().filter(|dot| !scene.playing || dot.step <= scene.frame.step) {
         let at = place(dot);
-        // Large ones have room for both, the look and the mark.
+        // Large ones have room for both, the look and the mark over it.
         if dot.mark.is_none() || (is_large && cone.is_some()) {
             let relation = cone.as_ref().map_or(Relation::Equal, |cone| cone.relation(dot));
             pens[relation as usize].to('M', Point::new(at.x - radius, at.y)).raw(ring);
         }
         if let Some(mark) = dot.mark {
             let told = format!("step {}: {}", dot.step, scene.meta.mark_words(mark)[0]);
-            let place = translate(at);
+            let place =
+                translate(Point::new(at.x, if is_large && cone.is_some() { at.y - 15.0 } else { at.y }));
             marks.push(svg!("g", "transform" = &place; vec![title(&told), shape(mark)]));
         }
     }
