@@ -61,11 +61,13 @@ const bytes = (name) => once(`bytes of ${name}`, async () => {
   return response.arrayBuffer();
 });
 
-/** Joins a part to the program. One that was damaged on its way is fetched anew the next time. */
+/** Joins a part to the program. One that was damaged on its way, or bears another name or build, is fetched anew the next time. */
 const join = (name) => once(name, async () => {
   const [file, exports] = await Promise.all([bytes(name), program()]);
   try {
-    return await WebAssembly.instantiate(file, { __wasm_split: exports, program: exports });
+    const part = await WebAssembly.compile(file);
+    if (!WebAssembly.Module.customSections(part, `${loader.dataset.build}/${name}`).length) throw new Error(`${name} is not of this build`);
+    return await WebAssembly.instantiate(part, { __wasm_split: exports, program: exports });
   } catch (error) {
     delete had[`bytes of ${name}`];
     throw error;
@@ -73,11 +75,7 @@ const join = (name) => once(name, async () => {
 });
 
 /** The program calls this for a part that it wants: see `web/src/parts.rs`. */
-globalThis.playgroundPart = async (part) => {
-  const looks = ["charts", "desk"].includes(part) && dressed();
-  await join(part);
-  await looks;
-};
+globalThis.playgroundPart = (part) => Promise.all([join(part), ["charts", "crowd", "desk"].includes(part) && dressed()]);
 
 /** Has an engine work in the page, where no worker can start: see `web/src/late/line.rs`. */
 globalThis.playgroundEngine = async (name, port) => (await once("engines", () => import(address("late.mjs")))).here(name, port);

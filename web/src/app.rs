@@ -112,7 +112,7 @@ impl Component for App {
         let ask = ctx.link().callback(|ask: Ask| ask);
         parts::on_news(ask.reform(|()| Ask::News));
         if !presentation.embed {
-            parts::prefetch(&[parts::CHARTS, parts::DESK], STAYS_MS);
+            parts::prefetch(&[parts::CHARTS, parts::CROWD, parts::DESK], STAYS_MS);
         }
         let painter = Painter::default();
         let theme = presentation.theme.unwrap_or_else(Theme::remembered);
@@ -187,6 +187,7 @@ impl Component for App {
             self.tell_tale(Telltale::Leave);
         }
         dom::let_go();
+        parts::forget_missed();
         let (ask, by_key) = match ask {
             Ask::Letter(_) if !self.letters => return false,
             Ask::Letter(ask) => (*ask, true),

@@ -106,10 +106,7 @@ pub(crate) fn view(app: &App) -> Html {
         (Some(told), _) => tale::view(app, told, app.scene()),
         // SUBTLE: read here, in the program, since state that parts share must stand there.
         (None, Some(workshop)) => workshop(app, SIDE.get()),
-        (None, None) => {
-            parts::want(parts::WORKSHOP);
-            div("div", "layout").put(parts::note(parts::WORKSHOP)).done()
-        }
+        (None, None) => div("div", "layout").put(parts::awaited(parts::WORKSHOP)).done(),
     }
 }
 
@@ -190,8 +187,7 @@ fn aside(app: &App, side: Option<Side>, draw: fn(&Side) -> Draw<Vec<Html>>) -> V
     match side {
         Some(side) => draw(&side)(app),
         None => {
-            parts::want(parts::SIDE);
-            vec![parts::note(parts::SIDE)]
+            vec![parts::awaited(parts::SIDE)]
         }
     }
 }

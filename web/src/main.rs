@@ -46,7 +46,8 @@ macro_rules! with_protocols {
             $($protocol: playground_web::shelf::stock(std::slice::from_ref(playground_core::registry::pages::$protocol()));)*
             workshop: playground_web::layout::furnish();
             side: playground_web::layout::furnish_side();
-            charts: playground_web::shelf::draw_by(playground_web::shelf::Drawings::ALL);
+            charts: playground_web::shelf::furnish_charts();
+            crowd: playground_web::shelf::furnish_crowd();
             desk: playground_web::late::host::furnish(playground_web::desk::hear);
         }
     };

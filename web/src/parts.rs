@@ -20,8 +20,10 @@ pub type Part = (&'static str, fn());
 pub const WORKSHOP: &str = "workshop";
 /// The part that draws the panels beside the figure.
 pub const SIDE: &str = "side";
-/// The part that draws charts and crowds.
+/// The part that draws charts.
 pub const CHARTS: &str = "charts";
+/// The part that draws crowds.
+pub const CROWD: &str = "crowd";
 /// The part that draws the panels of the desk.
 pub const DESK: &str = "desk";
 
@@ -94,6 +96,12 @@ pub fn want(name: &'static str) -> bool {
     false
 }
 
+/// Wants a part, and gives the [`note`] for its place.
+pub fn awaited(name: &'static str) -> Html {
+    want(name);
+    note(name)
+}
+
 /// The words that stand in the place of what a part draws, until it has come.
 pub fn note(name: &'static str) -> Html {
     let note = |text| words("p", text).set("class", "note").set("role", "status").done();
@@ -101,11 +109,16 @@ pub fn note(name: &'static str) -> Html {
         return note("Loading…");
     }
     let again = Callback::from(move |_: MouseEvent| {
-        WANTED.with_borrow_mut(|wanted| wanted.retain(|(own, _)| *own != name));
+        forget_missed();
         HEARD.with_borrow(Clone::clone).emit(());
     });
     let told = "This part could not be loaded: check the connection, or reload the page.";
     div("div", "missed").put(note(told)).put(button("press", again).text("Try again").done()).done()
+}
+
+/// Parts that could not be loaded are tried again when they are next wanted.
+pub fn forget_missed() {
+    WANTED.with_borrow_mut(|wanted| wanted.retain(|(_, standing)| *standing != Standing::Missed));
 }
 
 fn standing(name: &str) -> Option<Standing> {

@@ -384,7 +384,7 @@ impl App {
         if self.narrow || self.presentation.embed || self.tale.is_some() {
             return Selection::Nothing;
         }
-        shelf::first_look(&self.run.frame)
+        shelf::first_look(self.run.entry, &self.run.frame)
     }
 
     /// The browser has gone to another entry of its history, or the reader has put another fragment in the address bar.

@@ -3,30 +3,20 @@
 
 use crate::chart;
 use crate::crowd;
-use crate::parts::{self, CHARTS};
+use crate::parts;
 use crate::scene::{Scene, Selection};
 use playground_core::registry::{Entry, OpenError, find_among, titles};
 use playground_core::view::{Frame, Panel};
 use std::cell::{Cell, RefCell};
 use yew::Html;
 
-/// Drawing functions that not every protocol needs.
-#[derive(Clone, Copy)]
-pub struct Drawings {
-    /// Draws a panel that is a chart; `None` if it is none.
-    pub chart: fn(&Panel) -> Option<Html>,
-    /// Draws the stage where more than [`crate::scene::CROWD`] nodes stand on it.
-    pub crowd: fn(Scene) -> Html,
-}
-
-impl Drawings {
-    /// All there are.
-    pub const ALL: Self = Self { chart: chart::draw, crowd: crowd::draw };
-}
+/// Draws a panel that is a chart; `None` if it is none.
+type Chart = fn(&Panel) -> Option<Html>;
 
 thread_local! {
     static SHELF: RefCell<Vec<&'static [Entry]>> = RefCell::new(unstocked());
-    static DRAWINGS: Cell<Option<Drawings>> = const { Cell::new(None) };
+    static CHART: Cell<Option<Chart>> = const { Cell::new(None) };
+    static CROWD: Cell<Option<fn(Scene) -> Html>> = const { Cell::new(None) };
 }
 
 /// The protocols where none were brought: in tests all of them, else none.
@@ -44,29 +34,32 @@ pub fn stock(entries: &'static [Entry]) {
     }
 }
 
-/// Says how charts and crowds are drawn.
-pub fn draw_by(drawings: Drawings) {
-    DRAWINGS.set(Some(drawings));
+/// Puts charts to use.
+pub fn furnish_charts() {
+    CHART.set(Some(chart::draw));
+}
+
+/// Puts the drawing of crowds to use.
+pub fn furnish_crowd() {
+    CROWD.set(Some(crowd::draw));
 }
 
 /// Draws a chart, or says that what draws it is still to come.
 pub fn chart(panel: &Panel) -> Html {
-    drawings().map_or_else(|| parts::note(CHARTS), |own| (own.chart)(panel).unwrap_or_default())
+    CHART.get().map_or_else(|| parts::awaited(parts::CHARTS), |draw| draw(panel).unwrap_or_default())
 }
 
-/// Draws a crowd, likewise.
+/// Draws the stage where more than [`crate::scene::CROWD`] nodes stand on it, likewise.
 pub fn crowd(scene: Scene) -> Html {
-    drawings().map_or_else(|| parts::note(CHARTS), |own| (own.crowd)(scene))
+    CROWD.get().map_or_else(|| parts::awaited(parts::CROWD), |draw| draw(scene))
 }
 
-/// The drawing functions, if they are here; else they are on their way from now on.
-fn drawings() -> Option<Drawings> {
-    let drawings = DRAWINGS.get();
-    if drawings.is_none() && parts::want(CHARTS) { DRAWINGS.get() } else { drawings }
-}
-
-/// The selection when a run is opened: the first node that has a chart, if any has and none stands beside the stage.
-pub fn first_look(frame: &Frame) -> Selection {
+/// The selection when a run is opened: the first node that has a chart, if any has and none stands beside the stage. Where nodes have
+/// sliders, the first of them.
+pub fn first_look(entry: &Entry, frame: &Frame) -> Selection {
+    if !entry.meta.dials.is_empty() {
+        return Selection::Node(frame.nodes[0].id);
+    }
     if frame.overview.iter().any(is_chart) {
         return Selection::Nothing;
     }

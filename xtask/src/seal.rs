@@ -15,6 +15,8 @@ use anyhow::{Context, Result, ensure};
 use base64::Engine;
 use sha2::{Digest, Sha256};
 
+use crate::pack::leb;
+
 /// The placeholder for the hashes in the policy. A browser ignores it, as it would any hash that fits nothing.
 const PLACEHOLDER: &str = "'sha256-INLINE-SCRIPTS'";
 
@@ -32,6 +34,9 @@ const RELOADING: &str = "{{__TRUNK_ADDRESS__}}";
 pub(crate) fn seal(folder: &Path) -> Result<()> {
     let parts = parts_in(folder)?;
     let build = settle(folder)?;
+    for part in parts.split_whitespace() {
+        sign(folder, &format!("{build}/{part}"))?;
+    }
     for entry in fs::read_dir(folder)? {
         let path = entry?.path();
         if path.extension().is_some_and(|extension| extension == "html") {
@@ -43,6 +48,14 @@ pub(crate) fn seal(folder: &Path) -> Result<()> {
         }
     }
     Ok(())
+}
+
+/// Gives a part an empty custom section that is called by its build and its name: the loader joins no other file to the program.
+fn sign(folder: &Path, name: &str) -> Result<()> {
+    let path = folder.join(format!("{name}.wasm"));
+    let section = [&leb(u32::try_from(name.len())?)[..], name.as_bytes()].concat();
+    let signed = [&fs::read(&path)?[..], &[0], &leb(u32::try_from(section.len())?), &section].concat();
+    Ok(fs::write(path, signed)?)
 }
 
 /// The names of the program's parts, which is what has no script of its own.

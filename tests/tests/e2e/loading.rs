@@ -126,6 +126,12 @@ fn age(site: &Path, folder: &Path) -> Result<()> {
         let name = path.file_name().and_then(|name| name.to_str()).context("a file has a name")?;
         if name.ends_with("js") {
             fs::write(&path, format!("(self.old ??= []).push('{name}');\n{}", fs::read_to_string(&path)?))?;
+        } else if name.ends_with(".wasm") {
+            let mut bytes = fs::read(&path)?;
+            if let Some(at) = bytes.windows(OLD.len()).rposition(|own| own == build.as_bytes()) {
+                bytes[at..at + OLD.len()].copy_from_slice(OLD.as_bytes());
+            }
+            fs::write(&path, bytes)?;
         } else if name == "desk.css" {
             fs::write(&path, fs::read_to_string(&path)? + "\n:root{--old:1}")?;
         }
@@ -183,4 +189,35 @@ fn after_an_update_no_file_stands_beside_a_page_of_another_build() {
     let _ = fs::remove_dir_all(&folder);
     age(&site_folder().unwrap(), &folder).unwrap();
     Visit::wide().still().kept().run_of(&folder, "/", "updated", "#gossip", |page| story(&folder, page));
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_file_that_holds_another_part_is_refused_and_the_right_one_comes_with_the_next_wish() {
+    Visit::wide().still().run("wrong-part", "#raft", |page| {
+        ready(page)?;
+        choose(page)?;
+        page.eval(
+            "window.real = fetch; window.fetch = what => real(String(what).replace('paxos', 'gossip'))",
+        )?;
+        pick(page, "Protocol", "paxos")?;
+        page.wait_for(".notice.trouble")?;
+        page.eval("window.fetch = real")?;
+        pick(page, "Protocol", "paxos")?;
+        titled(page, "Paxos")
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn somebody_who_stays_has_the_help_without_a_network() {
+    Visit::wide().still().run("offline-help", "#raft", |page| {
+        ready(page)?;
+        page.set_patience(std::time::Duration::from_secs(40));
+        page.wait_until("return performance.getEntriesByType('resource').filter(e => /desk\\.(wasm|css)/.test(e.name)).length == 2")?;
+        page.allow_network(false)?;
+        page.key("?")?;
+        page.wait_for(".help kbd")?;
+        page.allow_network(true)
+    });
 }

@@ -13,7 +13,7 @@ pub(crate) fn titled(page: &Page, words: &str) -> Result<()> {
 pub(crate) fn loaded(page: &Page) -> Result<Vec<String>> {
     texts(
         page,
-        "const others = ['page_bg', 'workshop', 'side', 'charts', 'desk']; \
+        "const others = ['page_bg', 'workshop', 'side', 'charts', 'crowd', 'desk']; \
          return performance.getEntriesByType('resource').map(e => new URL(e.name).pathname.split('/').pop()) \
          .filter(name => name.endsWith('.wasm')).map(name => name.slice(0, -5)).filter(name => !others.includes(name))",
     )
