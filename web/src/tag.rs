@@ -243,6 +243,12 @@ impl Tag {
         self.listen(Rc::new(onclose::Wrapper::new(callback)))
     }
 
+    /// Hears that something is about to be pasted.
+    #[inline(never)]
+    pub fn on_paste(self, callback: Callback<Event>) -> Self {
+        self.listen(Rc::new(onpaste::Wrapper::new(callback)))
+    }
+
     /// Called when it scrolls.
     #[inline(never)]
     pub fn on_scroll(self, callback: Callback<Event>) -> Self {

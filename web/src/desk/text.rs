@@ -3,12 +3,14 @@
 
 use super::history::save::copy;
 use super::{Ask, Desk, grouped, picture, question, share, wish};
+use crate::controls::when;
 use crate::dom;
 use crate::late::desk_wire::{TEXT, Wish, place_of};
 use crate::late::line::{Heard, Line, engine_for, engine_with};
 use crate::late::wire::{Reply, Request};
 use crate::route::split_step;
 use crate::tag::{button, div, tag, words};
+use playground_core::script::{LINES_MAX, TEXT_BYTES_MAX};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
@@ -23,6 +25,8 @@ pub enum Writing {
     Open,
     /// Keep what somebody types: the dialog may be closed over it.
     Typed,
+    /// Somebody wanted to paste so many lines, which is more than a run may have.
+    TooLong(usize),
     /// Write the run anew, in the place of what was typed.
     Anew,
     /// Put what stands in the field on the clipboard.
@@ -40,7 +44,7 @@ pub enum Writing {
 pub(super) struct Text {
     /// Not everybody who wants a link wants all of it.
     is_open: bool,
-    /// The text that a reader has typed and not played yet. It outlives the dialog.
+    /// The text that a reader has typed. It outlives the dialog, and being played: a run keeps no comments and no conditions.
     draft: String,
     trouble: Option<String>,
     is_playing: bool,
@@ -82,6 +86,13 @@ impl Desk {
         match asked {
             Writing::Open => self.text.is_open = true,
             Writing::Typed => self.text.draft = text,
+            Writing::TooLong(lines) => {
+                let [lines, lines_max, bytes_max] =
+                    [lines, LINES_MAX, TEXT_BYTES_MAX].map(|count| grouped(count as u64));
+                self.text.trouble = Some(format!(
+                    "nothing was pasted: that text has {lines} lines, and a run has at most {lines_max} lines and {bytes_max} bytes"
+                ));
+            }
             Writing::Anew => {
                 (self.text.draft, self.text.line, self.text.trouble) = (String::new(), None, None);
                 if let Some(field) = field() {
@@ -114,7 +125,7 @@ impl Desk {
             }
             Ok(Some(Reply::Playing { step, run })) => own.played = Some((step, run)),
             Ok(Some(Reply::Played(run))) => {
-                (own.is_playing, own.played, own.draft) = (false, None, String::new());
+                (own.is_playing, own.played) = (false, None);
                 open(run);
             }
             Ok(Some(Reply::Refused(why))) => (own.trouble, own.is_playing) = (Some(why), false),
@@ -126,10 +137,22 @@ impl Desk {
 
 /// The engine that carries the protocol that a text names. A link needs none: whichever says that it is one.
 fn engine_of(text: &str) -> &'static str {
-    let mut words =
-        text.lines().filter(|line| !line.trim_start().starts_with('#')).flat_map(str::split_whitespace);
-    let named = words.next().filter(|word| *word == "protocol").and_then(|_| words.next());
-    engine_with(named.unwrap_or_default())
+    let mut words = text
+        .lines()
+        .filter(|line| !line.trim_start().starts_with(['#', '>']))
+        .flat_map(str::split_whitespace);
+    let named = words.next().filter(|word| word.eq_ignore_ascii_case("protocol")).and_then(|_| words.next());
+    engine_with(&named.unwrap_or_default().to_ascii_lowercase())
+}
+
+/// Keeps a text out of the field that is too long for a run: a browser would take minutes to lay it out.
+fn refuse_long(event: Event) -> Option<Ask> {
+    let text = event.dyn_ref::<web_sys::ClipboardEvent>()?.clipboard_data()?.get_data("text").ok()?;
+    let lines = text.lines().count();
+    (text.len() > TEXT_BYTES_MAX || lines > LINES_MAX).then(|| {
+        event.prevent_default();
+        Ask::Text(Writing::TooLong(lines))
+    })
 }
 
 /// Has the page show a run, and closes the dialog.
@@ -160,6 +183,7 @@ pub(super) fn draw(desk: &Desk) -> Vec<Html> {
         .set("rows", "14")
         .set("spellcheck", "false")
         .set("aria-label", "The run as text")
+        .on_paste(when(&desk.ask, refuse_long))
         .on_input(desk.ask.reform(|_| Ask::Text(Writing::Typed)))
         .set_if(own.trouble.is_some(), "aria-describedby", "run-text-trouble");
     let play = (!own.is_playing).then(|| button("press", press(Writing::Play)).text("Play this text"));
@@ -192,7 +216,7 @@ pub(super) fn draw(desk: &Desk) -> Vec<Html> {
         button("press", on_press).text(text).done()
     };
     let pictures = [(0, true), (0, false), (1, true), (1, false)].map(|(at, as_png)| picture(at, as_png));
-    let hint = "Change a line, or put another run or a link in its place, and play it.";
+    let hint = "Paste a run or a link here, or change a line, and play it. Lines are such as: until there is a leader; crash leader; cut n1 | others; run 400 ms; heal.";
     all.extend([field.done(), buttons.done()]);
     all.extend(trouble);
     all.push(div("p", "fine").key(3).text(hint).done());
