@@ -27,11 +27,14 @@ impl App {
         let meta = self.run.entry.meta;
         let is_turned = |spec: &ParamSpec| value_of(spec, &params) != value_of(spec, &self.run.recipe.params);
         let is_switch = meta.params.iter().any(|spec| meta.switches.contains(&spec.id) && is_turned(spec));
-        let again =
-            is_switch.then(|| by_time::again(self.run.entry, &mut **self.run.session.look(), &params));
+        let original = self.original();
+        let again = is_switch.then(|| by_time::again(self.run.entry, &original, &params, self.run.frame.now));
         let Some(again) = again.flatten() else { return self.rule_by_steps(params) };
         match Run::open(&again.recipe, Some(again.step)) {
-            Ok(run) => self.show_instead(run, &told(again.left_out)),
+            Ok(mut run) => {
+                run.switched = Some(Box::new([original, again.recipe]));
+                self.show_instead(run, &told(again.left_out));
+            }
             Err(error) => return self.open(Err(error)),
         }
         if was_playing {
@@ -39,7 +42,16 @@ impl App {
         }
     }
 
-    /// The same, where each hand comes after as many steps as before.
+    /// The run before any switch was turned, unless it has gone on since: so what one value leaves out is there again under the next.
+    fn original(&self) -> Recipe {
+        let present = self.run.session.look().recipe();
+        match self.run.switched.as_deref() {
+            Some([original, made]) if *made == present => original.clone(),
+            _ => present,
+        }
+    }
+
+    /// Has the run go by other parameters, where each hand comes after as many steps as before.
     fn rule_by_steps(&mut self, params: Vec<(String, u64)>) {
         let step = self.run.frame.step;
         let mut recipe = Recipe { params, ..self.run.session.look().recipe() };

@@ -112,9 +112,9 @@ fn counts(meta: &Meta, marks: &[Mark]) -> String {
     let said: Vec<String> = said.collect();
     match said.is_empty() {
         false => ["In all: ", &said.join(", "), "."].concat(),
-        // Requests may have been answered: they are no marks.
-        true if meta.counts_requests => String::new(),
-        true => "Nothing was decided.".into(),
+        true if meta.group == "Consensus" => "Nothing was decided.".into(),
+        // Other systems are not there to decide.
+        true => String::new(),
     }
 }
 

@@ -25,6 +25,7 @@ use crate::tag::{button, div, quiet, tag};
 use crate::tale;
 use crate::way;
 use crate::why;
+use playground_core::drawing;
 use std::cell::Cell;
 use yew::prelude::*;
 
@@ -157,7 +158,11 @@ pub(crate) fn is_inspecting(app: &App) -> bool {
 fn figure(app: &App, side: Option<Side>) -> Html {
     let scene = app.scene();
     let has_switches = !app.presentation.embed && !scene.meta.switches.is_empty();
-    let switches = if has_switches { aside(app, side, |side| side.switches) } else { vec![] };
+    let mut switches = if has_switches { aside(app, side, |side| side.switches) } else { vec![] };
+    if scene.meta.slug == drawing::SLUG && !app.presentation.embed {
+        let draw = button("press", Ask::press(&app.ask, Ask::Panel(SKETCH)));
+        switches.push(draw.text("Draw a run on the lanes, or fill in its clocks").done());
+    }
     let title = app.presentation.embed.then(|| div("h1", "hidden").text(title(app)).done());
     // Space reaches the stage once a press by mouse is over: see `dom::let_go`.
     let stage = div("div", "stage-box").set("id", "stage").set("tabindex", "-1");

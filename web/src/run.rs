@@ -85,6 +85,8 @@ pub struct Run {
     pub scenario: Option<&'static Scenario>,
     /// Hands in its first branch when it was opened.
     pub hands: usize,
+    /// If a switch has made it of another run: that one, and what was made.
+    pub switched: Option<Box<[Recipe; 2]>>,
     /// Whether a tale leads through it.
     pub is_told: bool,
     /// It had other branches, which were not brought back: that would take too long, or what was noted is no run. Nobody has been told yet.
@@ -184,6 +186,7 @@ impl Run {
             entry,
             scenario,
             hands,
+            switched: None,
             is_told: false,
             is_alone: false,
             story: None,

@@ -6,7 +6,7 @@ use super::{names, rename, translate};
 use playground_core::action::Command;
 use playground_core::recipe::Recipe;
 use playground_core::registry::Entry;
-use playground_core::session::Session;
+use playground_core::session::{Ran, Session};
 use playground_core::time::Time;
 use playground_core::view::Lens;
 
@@ -22,33 +22,38 @@ pub(super) struct Again {
     pub(super) left_out: u64,
 }
 
-/// Plays a run again under other parameters; `None` if these are unusable, or either run is too long for that.
-pub(super) fn again(entry: &Entry, own: &mut dyn Session, params: &[(String, u64)]) -> Option<Again> {
-    let mut empty = Recipe { params: params.into(), ..own.recipe() };
-    let (commands, length) = (std::mem::take(&mut empty.commands), std::mem::take(&mut empty.length));
-    let mut other = entry.open(&empty).ok().filter(|_| length <= STEPS_MAX)?;
-    let mut stops: Vec<_> = commands.into_iter().map(|(step, command)| (step, Some(command))).collect();
-    stops.retain(|(_, command)| !matches!(command, Some(Command::Wait { .. })));
-    let present = own.present();
-    stops.insert(stops.partition_point(|(step, _)| *step < present), (present, None));
-    let (mut step, mut left_out) = (0, 0);
-    for (after, command) in stops {
-        let at = own.time_of(after);
-        reach(&mut *other, at, command.is_some() || after == length)?;
-        match command.map(|command| meant(command, &empty, own, &*other)) {
-            None => step = if after == 0 { 0 } else { other.present() },
-            Some(meant) => left_out += u64::from(meant.is_none_or(|command| other.command(command).is_err())),
+/// Plays a run again under other parameters, to be shown at a time; `None` if these are unusable, or either run is too long for that.
+pub(super) fn again(entry: &Entry, run: &Recipe, params: &[(String, u64)], now: Time) -> Option<Again> {
+    let mut own = entry.open(Some(run).filter(|run| run.length <= STEPS_MAX)?).ok()?;
+    let empty = Recipe { params: params.into(), seed: run.seed, ..Recipe::new(&run.protocol) };
+    let mut other = entry.open(&empty).ok()?;
+    let mut left_out = 0;
+    if other.recipe().params == run.params {
+        other = own;
+    } else {
+        let mut done = 0;
+        for (after, command) in
+            run.commands.iter().filter(|(_, command)| !matches!(command, Command::Wait { .. }))
+        {
+            // Commands that came one right after the other still do.
+            if *after > done {
+                reach(&mut *other, own.time_of(*after))?;
+            }
+            done = after + 1;
+            let meant = meant(command.clone(), &empty, &mut *own, &*other);
+            left_out += u64::from(meant.is_none_or(|command| other.command(command).is_err()));
         }
+        reach(&mut *other, own.now())?;
     }
-    reach(&mut *other, own.time_of(length), true)?;
+    let step = if now == Time(0) { 0 } else { other.step_at(now) };
     Some(Again { recipe: other.recipe(), step, left_out })
 }
 
-/// Runs up to a time; if it is to be exact, the rest of that time passes, too. `None` if that takes too many steps.
-fn reach(session: &mut dyn Session, at: Time, is_exact: bool) -> Option<()> {
-    session.run_until(at, STEPS_MAX);
+/// Runs to a time exactly. `None` if that takes too many steps.
+fn reach(session: &mut dyn Session, at: Time) -> Option<()> {
+    while session.run_until(at, STEPS_MAX) == Ran::Violated {}
     let by_us = at.since(session.now());
-    if is_exact && by_us > 0 {
+    if by_us > 0 {
         session.command(Command::Wait { by_us }).ok()?;
     }
     (session.present() < STEPS_MAX).then_some(())
@@ -102,7 +107,7 @@ mod tests {
         let mut params = own.recipe().params;
         params.retain(|(id, _)| id != param);
         params.push((param.into(), value));
-        let again = again(entry, &mut *own, &params).unwrap();
+        let again = again(entry, &own.recipe(), &params, own.now()).unwrap();
         assert_eq!((again.left_out, again.step), (0, again.recipe.length));
         [own, entry.open(&again.recipe).unwrap()]
     }

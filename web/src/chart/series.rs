@@ -24,23 +24,34 @@ pub(super) fn draw(series: &SeriesView) -> Drawing {
     let points = || series.curves.iter().flat_map(|curve| &curve.points);
     let levels = series.limits.iter().map(|(_, level)| *level);
     let x = Scale::over(points().map(|point| point.0), (LEFT, WIDTH - 4.0));
-    let y = Scale::over(points().map(|point| point.1).chain(levels), (FLOOR, TOP));
+    let heights = || points().map(|point| point.1).chain(levels.clone());
+    // A curve that stays at nothing lies on the floor.
+    let one = heights().all(|height| height == 0).then_some(1_000);
+    let y = Scale::over(heights().chain([0]).chain(one), (FLOOR, TOP));
     let mut parts = vec![path("axis", &Pen::line(&[Point::new(LEFT, FLOOR), Point::new(WIDTH, FLOOR)]).0)];
-    for (label, level) in &series.limits {
+    // Their names stand right and left by turns, so that close ones leave each other room.
+    for ((label, level), (end, anchor)) in
+        series.limits.iter().zip([(WIDTH - 2.0, "end"), (LEFT, "start")].into_iter().cycle())
+    {
         let at = y.place(*level);
         parts.push(path("limit", &Pen::line(&[Point::new(LEFT, at), Point::new(WIDTH, at)]).0));
         let above = if at < TOP + 12.0 { at + 12.0 } else { at - 4.0 };
-        parts.push(text("chart-words", Point::new(WIDTH - 2.0, above), Some("end"), label));
+        parts.push(text("chart-words", Point::new(end, above), Some(anchor), label));
     }
     for (nth, curve) in series.curves.iter().enumerate() {
         parts.extend(line(curve, &class(&series.curves, nth), x, y));
     }
     parts.extend(names(&series.curves, x, y));
     let (first, last) = x.ends();
-    let (_, highest) = y.ends();
+    let (lowest, highest) = y.ends();
     let word = |x, y, anchor, text_: &str| text("chart-words", Point::new(x, y), Some(anchor), text_);
-    parts.push(word(LEFT, 11.0, "start", &[&up.show(highest), " ", up.label].concat()));
-    if points().next().is_some() {
+    parts.push(word(
+        LEFT,
+        11.0,
+        "start",
+        &["↑ ", up.label, " (", &up.show(lowest), " to ", &up.show(highest), ")"].concat(),
+    ));
+    if last - first > 2 {
         parts.push(word(LEFT, HEIGHT - 4.0, "start", &along.show(first)));
         parts.push(word(WIDTH - 2.0, HEIGHT - 4.0, "end", &along.show(last)));
     }

@@ -42,7 +42,13 @@ pub(crate) fn switches(
     let switch = |spec: &'static ParamSpec| {
         let taken = |value| bounded(meta.params, spec, changed, value).map_or(value, |(taken, _)| taken);
         let options = match spec.kind {
-            ParamKind::Flag { .. } => numbered(["off", "on"].into_iter()),
+            ParamKind::Flag { .. } => {
+                let is_on = value_of(spec, changed) != 0;
+                let other = with(changed, spec, u64::from(!is_on));
+                return check(spec.title, is_on, on_change.reform(move |_| other.clone()))
+                    .set("title", spec.help)
+                    .done();
+            }
             ParamKind::Choice { options, .. } => numbered(options.iter().copied()),
             ParamKind::Number { min, max, .. } => (taken(min)..=taken(max))
                 .map(|value| (value.to_string().into(), value.to_string().into()))
@@ -118,6 +124,7 @@ fn row(props: &ParamsForm, spec: &'static ParamSpec) -> Html {
         .put(more())
         .put(said())
         .put_if(taken)
-        .put_if(advice.map(|text| div("p", "advice").text(text)))
+        // SUBTLE: it leaves its place empty, else all before it would be drawn anew, and what was said be gone.
+        .put(advice.map(|text| div("p", "advice").text(text).done()).unwrap_or_default())
         .done()
 }

@@ -96,6 +96,9 @@ impl Sketch {
         let wrong = self.judged.iter().position(|is_right| !is_right);
         self.hint = Some(match wrong {
             None => "All right.".into(),
+            Some(at) if answer(at).is_empty() => {
+                ["An answer is missing. ", &self.explain(&events, at)].concat()
+            }
             Some(at) => self.explain(&events, at),
         });
     }
@@ -105,6 +108,7 @@ impl Sketch {
         let own = events[..at].iter().filter(|other| other.at.row == event.at.row).count() + 1;
         let who = format!("Event {own} of p{}", event.at.row + 1);
         match (event.heard.is_some(), self.is_lamport) {
+            (false, _) if own == 1 => format!("{who}: nothing came before it, so it counts only itself."),
             (false, true) => format!("{who}: one more than the event before it on its line."),
             (true, true) => format!(
                 "{who}: one more than the larger of two, the event before it on its line and the one that sent the message."
@@ -238,7 +242,7 @@ fn picture(desk: &Desk) -> Html {
     });
     let times = (0..).zip(&events).map(|(at, event)| time(own, at, event));
     html! {
-        <div class="sketch-frame" key="picture">
+        <div class="sketch-frame" key={format!("picture-{}", own.seed)}>
             <svg width={width.to_string()} height={height.to_string()}>
                 <defs><marker id="sketch-tip" viewBox="0 0 8 8" refX="12" refY="4" markerWidth="8" markerHeight="8" orient="auto"><path d="M0 0L8 4L0 8z" /></marker></defs>
                 <g aria-hidden="true">{for lines} {for messages} {for dots} {for from}</g>

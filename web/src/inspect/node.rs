@@ -50,8 +50,8 @@ fn headline<'a>(scene: &Scene, node: &'a NodeFrame, before: Option<&'a NodeFrame
     let headline = node.view.headline.as_ref();
     let shown = headline.map(|shown| fact(shown.label, told(&shown.value, before.map(was))));
     let error_us = node.clock_error_us;
-    let (sign, error_us) = (if error_us < 0 { "−" } else { "+" }, error_us.unsigned_abs());
-    let clock = (error_us != 0).then(|| {
+    let (sign, error_us) = (if error_us < 0 { "−" } else { "+" }, error_us.unsigned_abs() + 50);
+    let clock = (error_us >= 100).then(|| {
         let value = format!("{sign}{}.{} ms", error_us / 1_000, error_us % 1_000 / 100);
         fact("its clock is off by", value.into())
     });

@@ -3,6 +3,7 @@
 use super::Sweep;
 use crate::late::wire::SweptMeasure;
 use playground_core::param::ParamSpec;
+use playground_core::sweep::Spread;
 
 /// Every value shown, a line each.
 pub(super) fn csv(own: &Sweep, params: &'static [ParamSpec]) -> String {
@@ -15,11 +16,18 @@ pub(super) fn csv(own: &Sweep, params: &'static [ParamSpec]) -> String {
     text
 }
 
-/// The same as JSON, with what theory says.
+/// The same as JSON, with quantiles and what theory says.
 pub(super) fn json(own: &Sweep, params: &'static [ParamSpec]) -> String {
     let run = |(label, own): &(String, &SweptMeasure)| {
         let values: Vec<String> = own.values.iter().map(|value| decimal(*value)).collect();
-        format!("{{\"run\":\"{label}\",\"values\":[{}]}}", values.join(","))
+        let spread = Spread::of(own.values.clone());
+        let [p50, p90, p99, mean, theory] =
+            [spread.quantile(500), spread.quantile(900), spread.quantile(990), spread.mean(), own.theory]
+                .map(|value| value.map_or("null".into(), decimal));
+        format!(
+            r#"{{"run":"{label}","p50":{p50},"p90":{p90},"p99":{p99},"mean":{mean},"theory":{theory},"values":[{}]}}"#,
+            values.join(",")
+        )
     };
     let chosen = own.chosen(params);
     let runs: Vec<String> = chosen.iter().map(run).collect();
