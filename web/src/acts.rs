@@ -14,7 +14,7 @@ use crate::speed::{CROWD_TEMPO, Tempo, tempo};
 use crate::stage::hands;
 use crate::stage::heal::healing;
 use crate::stage::verbs::{letter as verb_letter, verbs};
-use crate::tale::{Telltale, Told};
+use crate::tale::Telltale;
 use crate::theme::Theme;
 use crate::way::Way;
 use gloo_timers::callback::Timeout;
@@ -129,7 +129,6 @@ impl App {
                 "",
             ),
             Intent::Say(text) => self.say(Notice::hint(text)),
-            Intent::Explain => self.dialog = Some(Dialog::Help),
             Intent::Turn => self.tell_tale(Telltale::Turn),
         }
     }
@@ -171,8 +170,7 @@ impl App {
     }
 
     pub(crate) fn beat(&mut self, wall_ms: f64) -> bool {
-        let told = self.tale.as_ref().filter(|_| !self.still);
-        let tempo = match told.map_or_else(|| tempo(self.speed), Told::tempo) {
+        let tempo = match self.tale.as_ref().map_or_else(|| tempo(self.speed), |own| own.tempo(self.still)) {
             // A thousand nodes that hear the same news are no thousand turning points.
             Tempo::Story(factor) if self.run.is_crowd() => Tempo::Clock(factor * CROWD_TEMPO),
             tempo => tempo,

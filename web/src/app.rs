@@ -241,6 +241,7 @@ impl App {
             session: self.run.session.clone(),
             selection: self.selection,
             turn: tale::turn(self),
+            guide: tale::guide(self),
             playing: self.playing,
             still: self.still,
             intent: self.intent.clone(),
@@ -269,6 +270,9 @@ impl App {
                     self.follow_events();
                 }
                 let redraw = self.beat(wall_ms);
+                if redraw {
+                    self.catch_up_tale(wall_ms);
+                }
                 if let Some(times) = self.frame_times.as_mut().filter(|_| !redraw) {
                     times.end();
                 }

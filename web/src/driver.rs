@@ -197,11 +197,18 @@ impl Driver {
                 self.motion = Motion::Playing { last_ms: Some(wall_ms) };
                 let beat = match tempo {
                     Tempo::Story(factor) => self.tell(run, passed_ms * factor, still),
+                    // A tale looks at every step: its sentence must not come after what it speaks of has changed.
+                    Tempo::Clock(speed) if run.is_told => {
+                        self.sim_us += passed_ms * speed * 1_000.0;
+                        self.advance(run, run.frame.step + 1)
+                    }
                     Tempo::Clock(speed) => self.run_on(run, passed_ms * speed, wall_ms),
                 };
                 // Moving parts belong to the picture: they stand still while steps go by of which none is taken.
                 if run.is_pictured() {
-                    painter.paint(self.sim_us);
+                    painter.paint(
+                        run.frame.next_at.map_or(self.sim_us, |next| self.sim_us.min(next.us() as f64)),
+                    );
                 }
                 if !matches!(beat, Beat::Ended(_)) {
                     self.ask();

@@ -38,8 +38,6 @@ pub enum Intent {
     Seek(u64),
     /// Say something to the reader, such as why a gesture did nothing.
     Say(String),
-    /// Explain the signs of the stage.
-    Explain,
     /// Take the turn that a tale gives the viewer.
     Turn,
 }
@@ -62,6 +60,8 @@ pub struct Scene {
     pub selection: Selection,
     /// The viewer's turn in a tale, which stands as a button beside the selected node.
     pub turn: Option<AttrValue>,
+    /// The picture with the cut that a tale asks for: a dotted line shows where to draw it.
+    pub guide: Option<Rc<Frame>>,
     /// Whether time runs.
     pub playing: bool,
     /// Whether the reader asked for less motion.
@@ -79,6 +79,7 @@ impl PartialEq for Scene {
             && std::ptr::eq(self.meta, other.meta)
             && self.selection == other.selection
             && self.turn == other.turn
+            && self.guide.is_some() == other.guide.is_some()
             && self.playing == other.playing
             && self.still == other.still
     }

@@ -16,11 +16,13 @@ use crate::shelf;
 use crate::speed::{STORY, Tempo};
 use crate::tag::{Tag, button, div, words};
 use gloo_timers::callback::Timeout;
+use playground_core::action::Command;
 use playground_core::recipe::Recipe;
 use playground_core::registry::{Entry, OpenError, titles};
 use playground_core::tale::{Beat, Telling};
 use playground_core::time::MS;
-use playground_core::view::Frame;
+use playground_core::view::{CutLink, Frame, Lens};
+use std::rc::Rc;
 use yew::prelude::*;
 
 /// The name of a tale in an address, where else that of a scenario stands: `#raft/first-minute`.
@@ -30,7 +32,9 @@ pub const SIGN: &str = "!";
 /// Under this key the page remembers that somebody knows it.
 const MET: &str = "met";
 /// A beat takes no longer to come, in seconds of watching; else the run goes another way.
-const LOST_S: u64 = 100;
+const LOST_S: u64 = 30;
+/// Time that an animation frame may spend on the steps of a tale, in milliseconds.
+const CATCH_UP_MS: f64 = 20.0;
 
 /// A request to a tale.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -57,6 +61,8 @@ pub struct Told {
     /// The viewer has taken their turn by the button.
     is_taken: bool,
     begun_us: f64,
+    /// The picture with the cut that the viewer is asked to draw, if that is their turn.
+    guide: Option<Rc<Frame>>,
 }
 
 impl Told {
@@ -65,13 +71,15 @@ impl Told {
         let tale = run.entry.tale.filter(|_| run.is_told)?;
         let telling = Telling::resumed(tale, &mut **run.session.look());
         let begun_us = run.frame.now.us() as f64;
-        Some(Self { telling, reading: None, is_held: false, is_taken: false, begun_us })
+        let guide = wanted_cut(&telling, run);
+        Some(Self { telling, reading: None, is_held: false, is_taken: false, begun_us, guide })
     }
 
     /// Between two beats time runs evenly, slowly enough to see messages fly: the tale itself stops where there is something
-    /// to read.
-    pub fn tempo(&self) -> Tempo {
-        Tempo::Clock(self.telling.tale().tempo as f64 / 1_000.0)
+    /// to read. With `leaps` it goes to the next beat at once, unless that waits for the viewer.
+    pub fn tempo(&self, leaps: bool) -> Tempo {
+        let waits = !self.is_taken && self.telling.beat().is_some_and(|beat| beat.turn.is_some());
+        Tempo::Clock(self.telling.tale().tempo as f64 / if leaps && !waits { 1.0 } else { 1_000.0 })
     }
 
     /// The beat now told; `None` before the first, and where the run has gone another way.
@@ -83,6 +91,24 @@ impl Told {
     fn is_lost(&self, frame: &Frame) -> bool {
         frame.now.us() as f64 - self.begun_us > (LOST_S * self.telling.tale().tempo * MS) as f64
     }
+}
+
+/// The picture of a run as it would be after the cut that the viewer's turn makes; `None` if it makes none.
+fn wanted_cut(telling: &Telling, run: &Run) -> Option<Rc<Frame>> {
+    let session = run.session.look();
+    let Command::Cut { from, to, .. } = telling.take_turn(&**session, &run.frame).pop()? else { return None };
+    let mut cuts = vec![];
+    for &one in &from {
+        for &other in &to {
+            cuts.extend([(one, other), (other, one)].map(|(from, to)| CutLink { from, to, holds: false }));
+        }
+    }
+    Some(Rc::new(Frame { cuts: cuts.into(), ..session.frame(&Lens::BARE) }))
+}
+
+/// The cut that the viewer is asked to draw, until they have.
+pub(crate) fn guide(app: &App) -> Option<Rc<Frame>> {
+    app.tale.as_ref().filter(|own| !own.is_taken && !app.playing)?.guide.clone()
 }
 
 /// Under this key the page remembers that the tale of a protocol was told to its end.
@@ -174,13 +200,34 @@ impl App {
         }
     }
 
+    /// Takes the other steps whose time has come in this animation frame, one by one, until a beat stops them.
+    pub(crate) fn catch_up_tale(&mut self, wall_ms: f64) {
+        let until_ms = dom::wall_ms() + CATCH_UP_MS;
+        while self.tale.is_some()
+            && !self.follow_tale()
+            && self.playing
+            && dom::wall_ms() < until_ms
+            && self.beat(wall_ms)
+        {}
+    }
+
     /// Goes on to the next beat if its time has come: then there is something new to draw. The run rests while it is read.
     pub(crate) fn follow_tale(&mut self) -> bool {
         let Some(own) = self.tale.as_mut().filter(|own| own.reading.is_none() && !own.is_held) else {
             return false;
         };
+        let was_on_detour = own.telling.is_on_detour();
         let next = own.telling.go_on(&**self.run.session.look(), &self.run.frame);
-        let Some(commands) = next else { return false };
+        // Back from a detour, the beat before is told again.
+        let is_back = was_on_detour && !own.telling.is_on_detour();
+        let Some(commands) = next.or(is_back.then(Vec::new)) else {
+            let stops = self.playing && (was_on_detour || own.is_lost(&self.run.frame));
+            if stops {
+                self.pause();
+            }
+            return stops;
+        };
+        own.guide = wanted_cut(&own.telling, &self.run);
         let beat = own.telling.beat();
         let reading_ms = beat.map_or(0, Beat::reading_ms);
         let ask = self.ask.clone();
@@ -263,14 +310,14 @@ pub(crate) fn view(app: &App, own: &Told, scene: Scene) -> Html {
     };
     let dial = beat.and_then(|beat| beat.dial).zip(frame.nodes.get(own.telling.who().index()));
     let dial = dial.map(|(dial, node)| dials::draw(&scene, node, dial));
-    let again = (at > 1).then(|| press("quiet", "Begin again".into(), Telltale::Begin));
-    let others = (at == of).then(|| systems(app, "quiet"));
+    let again = (at > 1).then(|| press("quiet", "Begin again".into(), Telltale::Begin).key(2));
+    let others = (at == of).then(|| systems(app, "quiet").key(1));
     let leave = press("quiet", "Open the workshop".into(), Telltale::Leave);
     let plate = div("section", "tale")
         .set("aria-label", "The first minute")
         .put(words("p", says).set("role", "status").set("aria-live", "polite"))
-        .put_if(dial)
-        .put(div("div", "press-row").put(main).put_if(others).put_if(again).put(leave))
+        .put(dial.unwrap_or_default())
+        .put(div("div", "press-row").put(main.key(0)).put_if(others).put_if(again).put(leave.key(3)))
         .done();
     let tale = own.telling.tale();
     // Their room is there from the beginning, so that the stage stays still.

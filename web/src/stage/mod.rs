@@ -20,10 +20,12 @@ pub mod flight;
 pub mod flights;
 pub mod geometry;
 pub mod gesture;
+pub mod guide;
 pub mod hands;
 pub mod heal;
 pub mod legend;
 pub mod link_stops;
+pub mod links;
 pub mod lit;
 pub mod measure;
 pub mod moving;
@@ -59,17 +61,18 @@ use flight::{Gaze, Route, routes, unfolded};
 use flights::draw_flights;
 use geometry::{Geometry, Roster};
 use gloo_events::EventListener;
+use guide::draw_guide;
 use hands::{Hands, Pictured};
 use heal::{draw_fence_stops, draw_fences, draw_grounds};
 use legend::{Kinds, draw_legend};
 use link_stops::draw_link_stops;
+use links::links;
 use lit::Lit;
 use measure::{SizeWatch, text_scale};
 use moving::Moving;
-use node::{draw_node, has_rings};
+use node::draw_node;
 use playground_core::id::NodeId;
-use playground_core::view::{CutLink, Frame, MemberKind};
-use shape::Point;
+use playground_core::view::{CutLink, Frame};
 use std::cell::RefCell;
 use std::rc::Rc;
 use std::sync::Arc;
@@ -322,13 +325,14 @@ impl Stage {
         draw_grounds(&drawn.fences, &mut parts);
         parts.extend([
             links(scene, geometry),
+            draw_guide(scene, geometry),
             draw_fences(&drawn.fences, &scene.frame),
             // Under the nodes: many dots would hide names. They are filled in by script.
             svg!("g", "class" = "dots", "aria-hidden" = "true"),
             group("nodes", nodes),
             draw_link_stops(scene, geometry, tab_stop),
-            draw_fence_stops(&drawn.fences, &scene.frame),
             draw_endings(scene, geometry, &self.ends.endings),
+            draw_fence_stops(&drawn.fences, &scene.frame),
             draw_flights(scene, &drawn.routes, &drawn.unfolded),
             gesture::preview(hands.stroke.as_ref(), &scene.frame, geometry),
         ]);
@@ -373,47 +377,4 @@ fn label(scene: &Scene) -> String {
         count => counted(count, "message"),
     };
     format!("{}: {}, {messages} in flight", scene.meta.title, counted(frame.nodes.len(), "node"))
-}
-
-/// With more members than this links at rest are not drawn.
-const LINKS_SHOWN_MAX: usize = 9;
-
-/// The links at rest, faint, and the selected one.
-fn links(scene: &Scene, geometry: &Geometry) -> Html {
-    let count = if geometry.spots.len() <= LINKS_SHOWN_MAX { geometry.spots.len() } else { 0 };
-    let is_client = |id: NodeId| geometry.spot(id).is_some_and(|spot| spot.kind == MemberKind::Client);
-    let mut parts = Vec::new();
-    for (a, b) in (0..count).flat_map(|b| (0..b).map(move |a| (NodeId::at(a), NodeId::at(b)))) {
-        if !geometry.is_linked(a, b) {
-            continue;
-        }
-        let line = link_path(scene, geometry, a, b);
-        let lit = Lit::Link(a, b).text();
-        let class = match scene.selection {
-            Selection::Node(id) if id == a || id == b => "link is-near",
-            _ if is_client(a) || is_client(b) => "link is-outer",
-            _ => "link",
-        };
-        parts.push(svg!("g", "class" = class, "data-lit" = &lit;
-            vec![path("link-hit", &line), path("link-line", &line)]));
-    }
-    if let Selection::Link(a, b) = scene.selection {
-        parts.push(path("link-selected", &link_path(scene, geometry, a, b)));
-    }
-    group("links", parts)
-}
-
-/// A link at rest, led on from where messages leave and land to what is drawn of the nodes.
-fn link_path(scene: &Scene, geometry: &Geometry, a: NodeId, b: NodeId) -> String {
-    let shape::Lane { from, bend, to } = geometry.link(a, b);
-    let edge = |id: NodeId, rim: Point| {
-        let spot = &geometry.spots[id.index()];
-        let has_ring = has_rings(spot) && scene.frame.nodes[id.index()].view.quorum.is_some();
-        let radius = if has_ring { spot.reach } else { spot.reach.min(spot.radius + 7.0) };
-        // Where it leads around, in the direction in which messages leave.
-        let ahead = if geometry.layout == Layout::Line { rim } else { rim.mix(bend, 0.5) };
-        spot.center.towards(spot.center.angle_to(ahead), radius)
-    };
-    let (from, to) = (edge(a, from), edge(b, to));
-    shape::Lane { from, bend, to }.path()
 }
