@@ -15,6 +15,8 @@ pub struct Chorus {
 
 /// So many steps at most lie between two of them.
 const CHORUS_STEPS: u64 = 48;
+/// And so many simulated microseconds: what comes later is another event.
+const CHORUS_US: f64 = 100_000.0;
 
 impl Chorus {
     /// Nodes that did the same before the thought now told, and were not told of.
@@ -22,15 +24,28 @@ impl Chorus {
         &self.others
     }
 
+    /// Whether some nodes wait to be told of.
+    pub fn is_waiting(&self) -> bool {
+        !self.waiting.is_empty()
+    }
+
     /// Whether a thought waits for the next node to do the same, before the story ends.
     pub fn waits(&mut self, thought: &Thought, step: u64, end: Option<u64>, scout: &mut Scout) -> bool {
-        if !thought.is_turn || thought.deed.is_empty() {
+        // While a turning point waits, so does what follows from it: it would be told before its cause.
+        if !thought.is_turn {
+            return self.is_waiting();
+        }
+        if thought.deed.is_empty() {
             return false;
         }
         let last = end.unwrap_or(u64::MAX).min(step + CHORUS_STEPS);
         let waits = (step + 1..=last)
             .map_while(|next| {
-                let is_same = |next: &Thought| next.deed == thought.deed && next.who != thought.who;
+                let is_same = |next: &Thought| {
+                    next.deed == thought.deed
+                        && next.who != thought.who
+                        && next.at_us < thought.at_us + CHORUS_US
+                };
                 scout.look(next).map(|next| (next.is_turn, is_same(next)))
             })
             .find(|(is_turn, _)| *is_turn)
@@ -47,7 +62,7 @@ impl Chorus {
         waits
     }
 
-    /// A thought is told: with those that waited, if it is the same. What is no turning point may be told between them.
+    /// A thought is told: with those that waited, if it is the same.
     pub fn tell(&mut self, thought: &Thought) {
         let is_same = thought.is_turn && thought.deed == self.deed;
         self.others = if is_same { std::mem::take(&mut self.waiting) } else { vec![] };

@@ -34,6 +34,8 @@ const SLOWEST_US: f64 = 1.0;
 const STILL_MS: f64 = 1_000.0;
 /// Steps within so many simulated microseconds are one moment: of those that are no turning points only one is told.
 const MOMENT_US: f64 = 400.0;
+/// Turning points of one kind within so many simulated microseconds are one burst.
+const BURST_US: f64 = 20_000.0;
 /// The same rule within so many steps is the same thought: it is told once for all of them, and so are heartbeats.
 const RECENT_STEPS: usize = 40;
 /// Kinds of turning points remembered.
@@ -47,7 +49,7 @@ const CHUNK: u64 = 64;
 #[derive(Debug, Clone, PartialEq)]
 pub struct Thought {
     /// When it happens.
-    at_us: f64,
+    pub(crate) at_us: f64,
     /// When the message left that it delivers or loses; else when it happens.
     sent_us: f64,
     /// The rule that it tells of; without a rule, what happened.
@@ -85,7 +87,12 @@ impl Thought {
         Self {
             at_us,
             sent_us: sent_us.unwrap_or(at_us),
-            about: main.map_or_else(|| step.title.0.iter().map(text).collect(), |why| why.rule.into()),
+            about: match main {
+                Some(why) => why.rule.into(),
+                // Messages that are lost are one thought, whatever their kinds.
+                None if step.kind == StepKind::Dropped => "lost".into(),
+                None => step.title.0.iter().map(text).collect(),
+            },
             words: count(main.map_or(&step.title, |why| &why.thought).plain()),
             is_turn: !step.marks.is_empty()
                 || step.whys.iter().any(|why| why.weight == Weight::TurningPoint || is_unheeded(why)),
@@ -196,6 +203,8 @@ pub struct Pace {
     /// How long the sentence now told must still stay, and when it happened.
     lingers_ms: f64,
     told_us: f64,
+    /// The subject of the last turning point told.
+    told_about: String,
     is_choice: bool,
     /// Where the telling stands: after a jump everything is new.
     step: u64,
@@ -278,6 +287,7 @@ impl Pace {
         self.step = leg.step;
         (self.lingers_ms, self.told_us, self.is_choice) = (leg.lingers_ms, leg.to_us, leg.is_choice);
         if let Some(about) = self.coming.last().filter(|_| leg.is_turn) {
+            self.told_about.clone_from(about);
             match self.told.iter_mut().find(|(known, _)| known == about) {
                 Some((_, times)) => *times += 1,
                 None => self.told.push((about.clone(), 1)),
@@ -368,6 +378,11 @@ impl Pace {
         }
         if thought.is_turn {
             let times = self.told.iter().find(|(known, _)| known == about).map_or(0, |(_, times)| *times);
+            // The third of its kind in one burst says nothing new.
+            let is_burst = self.told_about == *about && thought.at_us < self.told_us + BURST_US;
+            if times >= 2 && is_burst && !self.chorus.is_waiting() {
+                return 0.0;
+            }
             return (thought.reading_ms() * AGAIN.powi(times)).max(AGAIN_MS_MIN);
         }
         if self.recent.contains(about) || self.coming.contains(about) {
