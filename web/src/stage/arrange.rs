@@ -31,6 +31,13 @@ pub struct Area {
     pub compact: bool,
 }
 
+impl Area {
+    /// Whether clients, who stand beside the others, lack room as well.
+    fn is_tight(self) -> bool {
+        self.compact && (self.w < 900.0 || self.h < FULL_FLAT_BELOW)
+    }
+}
+
 /// How the nodes of a draft are arranged.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub enum Arrangement {
@@ -112,7 +119,8 @@ pub fn arrange(roster: &Roster, area: Area, draft: &Draft, place: Arrangement) -
             }
             let top = spots.iter().fold(f64::INFINITY, |top, spot| spot.center.y.min(top));
             let row = if left {
-                client_column(clients, area, &square, PAD + wide, top)
+                let x = reach_across(&spots).0 - CLIENT_AIR * 2.0 - right;
+                client_column(clients, area, &square, x.max(PAD + wide), top)
             } else {
                 client_row(clients, area, &square, PAD + over)
             };
@@ -134,7 +142,7 @@ pub fn arrange(roster: &Roster, area: Area, draft: &Draft, place: Arrangement) -
 
 fn client_square(draft: &Draft, area: Area) -> Draft {
     let square = Draft {
-        block_w: if area.compact { 44.0 } else { 64.0 },
+        block_w: if area.is_tight() { 44.0 } else { 64.0 },
         block_h: LINE,
         rings: 4.0,
         radius: client_radius(draft, area),
@@ -203,7 +211,7 @@ fn client_radius(draft: &Draft, area: Area) -> f64 {
     match draft.detail {
         Detail::Dot => draft.radius,
         Detail::Bead => 16.0,
-        _ if area.compact => 18.0,
+        _ if area.is_tight() => 18.0,
         _ => 24.0,
     }
 }

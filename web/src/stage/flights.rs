@@ -15,12 +15,24 @@ const WAYS_MAX: usize = 12;
 
 /// Up to so many messages say what is in them.
 const TOLD_MAX: usize = 2;
+/// Among up to so many, lies say what differs.
+const LIES_TOLD_MAX: usize = 7;
 /// The height of a line of that.
 pub const TOLD_LINE: f64 = 15.0;
 
-/// What a message says, a line for each part: in one line it would reach over the nodes at both ends.
-pub fn told_lines(summary: &str) -> impl Iterator<Item = &str> {
-    summary.split(", ")
+/// The words beside a message, a line for each part: in one line they would reach over the nodes at both ends. Among many messages only
+/// a liar's have words: the first part in which it tells one something else than another.
+pub fn told_lines<'a>(frame: &'a Frame, flight: &'a FlightFrame) -> Vec<&'a str> {
+    let parts = |flight: &'a FlightFrame| flight.summary.split(", ");
+    if frame.flights.len() <= TOLD_MAX {
+        return parts(flight).collect();
+    }
+    let is_rival = |other: &&FlightFrame| {
+        (other.sent_step, other.kind) == (flight.sent_step, flight.kind) && other.forged != flight.forged
+    };
+    let rival = frame.flights.iter().take_while(|_| frame.flights.len() <= LIES_TOLD_MAX).find(is_rival);
+    let differs = rival.and_then(|rival| parts(flight).zip(parts(rival)).find(|(own, other)| own != other));
+    differs.map_or(vec![], |(own, _)| vec![own])
 }
 
 /// The messages between the nodes. `unfolded` says which are drawn as capsules; the group for threads is
@@ -146,12 +158,14 @@ fn capsule(
     let mut parts =
         vec![path("beak", "M-5-5.5L7 0L-5 5.5Z"), button, text("", Point::new(0.0, 4.5), None, code)];
     parts.extend(side.map(dots));
-    if scene.frame.flights.len() <= TOLD_MAX {
+    let lines = told_lines(&scene.frame, flight);
+    if !lines.is_empty() {
         let line = |(nth, line): (usize, &str)| {
             text("", Point::new(0.0, HALF + TOLD_LINE * (nth + 1) as f64), None, line)
         };
-        let lines: Vec<Html> = told_lines(&flight.summary).enumerate().map(line).collect();
-        parts.push(svg!("g", "class" = "flight-told"; lines));
+        let lines: Vec<Html> = lines.into_iter().enumerate().map(line).collect();
+        let class = if scene.frame.flights.len() > TOLD_MAX { "flight-told is-lie" } else { "flight-told" };
+        parts.push(svg!("g", "class" = class; lines));
     }
     keyed(flight.id.0, svg!("g", "class" = &class, "data-lit" = &lit; parts))
 }

@@ -3,15 +3,17 @@
 use super::flights::{dots, half_width, kind_class, rivals, torn_box};
 use super::geometry::{Detail, Geometry};
 use super::moving::BUNDLE;
-use super::node::has_quorum;
+use super::node::{activity, has_quorum};
 use super::shape::{Point, Rect};
 use super::svg::{keyed, literal, path, rect, svg, tenths, words as text};
 use super::torn_log::{PENNANTS, STATES, flies, shown};
 use super::words;
+use crate::controls::when;
 use crate::scene::{Intent, Scene};
-use crate::tag::{asks, div};
+use crate::tag::div;
 use playground_core::view::{Answer, CellState, Frame, LogView, MemberKind};
 use std::cell::Cell;
+use web_sys::Element;
 use yew::prelude::*;
 
 /// For so many steps a kind of message stays in the legend after it was last seen.
@@ -132,7 +134,10 @@ pub fn draw_legend(
     let entries: Vec<Html> = (0..).zip(entries).map(|(place, entry)| keyed(place, entry)).collect();
     let class = ["legend", "legend", "legend is-two", "legend is-three"][rows.min(3)];
     // Whoever touches a sign wants to know what it means.
-    let explain = asks(&scene.intent, Intent::Explain);
+    let explain = when(&scene.intent, |event: MouseEvent| {
+        let sign = event.target_dyn_into::<Element>()?.closest("li").ok()??;
+        Some(Intent::Say(sign.get_attribute("title")?))
+    });
     div("ul", class).set("aria-label", "Legend").on_press(explain).all(entries).done()
 }
 
@@ -179,8 +184,30 @@ fn entry(class: &str, w: f64, h: f64, mark: Vec<Html>, meaning: &str) -> Html {
     let view = [tenths(-w), tenths(-h), tenths(w * 2.0), tenths(h * 2.0)].join(" ");
     let mark = svg!("svg", "class" = &class, "width" = w * 2.0, "height" = h * 2.0, "viewBox" = &view,
         "aria-hidden" = "true"; mark);
-    svg!("li"; vec![mark, literal(meaning)])
+    let told = SENTENCES
+        .iter()
+        .find(|(end, _)| class.ends_with(end) || meaning == *end)
+        .map_or(SIGN, |(_, told)| told);
+    svg!("li", "title" = &["“", meaning, "”: ", told].concat(); vec![mark, literal(meaning)])
 }
+
+/// The sentence for a sign, by its words or the end of its class.
+const SENTENCES: [(&str, &str); 12] = [
+    ("heartbeat", "a message that says no more than: I am still here."),
+    ("no-op", "an entry that writes nothing. A new leader adds one to learn where it stands."),
+    ("refused", "this node has said no."),
+    ("is-request", "a kind of message. Touch one on the stage to read it."),
+    ("is-reply", "a message that answers another. Touch one on the stage to read it."),
+    ("is-yes", "this node has said yes. When the ring is filled past its mark, that is enough."),
+    ("is-awaited", "this node has not answered yet."),
+    ("is-unreachable", "this node is down or cut off, so it can’t answer."),
+    ("is-committed", "enough servers have this entry of the list, so it is there to stay."),
+    ("is-unaware", "this entry is there to stay, but this server has not heard so."),
+    ("is-uncommitted", "too few servers are known to have this entry, so it may still be lost."),
+    ("is-doomed", "the others have agreed on another entry at this place."),
+];
+/// The sentence for a sign whose words say it all.
+const SIGN: &str = "so it is wherever this sign stands on the stage.";
 
 /// The sign of a flag over a log.
 pub const PENNANT: &str = "M4 8V-7L-6-2.5L4 2";
@@ -199,7 +226,7 @@ fn marks(scene: &Scene, geometry: &Geometry, entries: &mut Vec<Entry>) {
     let drawn = || nodes.iter().zip(&geometry.spots).filter(|(_, spot)| has_quorum(spot));
     let quorums = || drawn().filter_map(|(node, _)| node.view.quorum.as_ref());
     let logs = || nodes.iter().filter_map(words::log);
-    let mut push = |class, d, meaning: &str| {
+    let mut push = |class: &str, d, meaning: &str| {
         entries.push((length(meaning), entry(class, 8.0, 8.0, vec![path("", d)], meaning)))
     };
     for (answer, class, bar, meaning) in [
@@ -210,6 +237,11 @@ fn marks(scene: &Scene, geometry: &Geometry, entries: &mut Vec<Entry>) {
     ] {
         if quorums().any(|quorum| quorum.notches.iter().any(|notch| notch.answer == answer)) {
             push(class, bar, meaning);
+        }
+    }
+    for (role, _) in scene.meta.activities {
+        if let Some(node) = nodes.iter().find(|node| node.view.role == *role) {
+            push(&["notch-mark", activity(scene, node)].concat(), CELL, role);
         }
     }
     let Detail::Squares(squares) = geometry.detail else {

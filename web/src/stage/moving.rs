@@ -4,10 +4,10 @@
 use super::bundle::Bundle;
 use super::flight::Route;
 use super::flights::{HALF, TOLD_LINE, edge_distance, half_width, kind_class, kind_code, told_lines};
-use super::geometry::Geometry;
+use super::geometry::{Geometry, Spot};
 use super::node::Arc;
 use super::room::{Placed, folded, on_stage};
-use super::shape::{Point, unit};
+use super::shape::{Point, Rect, unit, within};
 use super::svg::Pen;
 use super::verbs::Row;
 use super::words::width;
@@ -60,8 +60,12 @@ impl Moving {
         let placed: Vec<Placed> = self.movers.iter().map(|mover| mover.placed(now_us)).collect();
         let spots = self.geometry.as_ref().map_or(&[][..], |geometry| &geometry.spots);
         let dots = folded(&placed, spots, self.first);
-        for (mover, is_dot) in self.movers.iter().zip(dots) {
+        let mut taken = Vec::new();
+        for ((mover, is_dot), (at, _)) in self.movers.iter().zip(dots).zip(&placed) {
             mover.paint(now_us, is_dot);
+            if let Some(told) = &mover.told {
+                told.lean(*at, mover.route.lane.at(0.5), spots, &mut taken);
+            }
         }
         for (transform, route) in &self.dots {
             put(transform, route.at(now_us));
@@ -129,9 +133,6 @@ impl Mover {
         let part = self.route.part(now_us);
         let at = self.seen(part).0;
         put(&self.transform, at);
-        if let Some(told) = &self.told {
-            told.lean(at, self.route.lane.at(0.5));
-        }
         // Always pointed at the target, also when held at its very rim.
         let ahead = self.route.lane.at((part + 0.08).min(1.0));
         let behind = self.route.lane.at((part - 0.08).max(0.0).min(part));
@@ -151,20 +152,34 @@ struct Told {
 }
 
 impl Told {
-    fn of(capsule: &Element, summary: &str) -> Option<Self> {
-        let is_told = |last: &Element| last.get_attribute("class").as_deref() == Some("flight-told");
-        let group = capsule.last_element_child().filter(is_told)?;
-        let half = told_lines(summary).map(width).fold(0.0, f64::max) / 2.0;
-        let high = TOLD_LINE * told_lines(summary).count() as f64;
+    fn of(capsule: &Element, lines: &[&str]) -> Option<Self> {
+        let group = capsule.last_element_child().filter(|_| !lines.is_empty())?;
+        let half = lines.iter().copied().map(width).fold(0.0, f64::max) / 2.0;
+        let high = TOLD_LINE * lines.len() as f64;
         Some(Self { transform: own_transform(&group)?, half, high })
     }
 
-    /// They stand under the capsule, or over it, and towards the middle of its way: so they cover neither node at its ends.
-    fn lean(&self, at: Point, middle: Point) {
-        // `clamp` would bring in the printing of floats, for its panic.
-        let x = (middle.x - at.x).max(-self.half).min(self.half);
-        let is_over = middle.y < at.y - HALF;
-        put(&self.transform, Point::new(x, if is_over { -2.0 * HALF - self.high - 6.0 } else { 0.0 }));
+    /// They stand under the capsule, or over it, and towards the middle of its way: where they cover no node, and no words that have
+    /// `taken` their place before. While there is no such place they are out of sight.
+    fn lean(&self, at: Point, middle: Point, spots: &[Spot], taken: &mut Vec<Rect>) {
+        let (x, over) = (within(middle.x - at.x, -self.half, self.half), -2.0 * HALF - self.high - 6.0);
+        let area = |by: &Point| Rect {
+            x: at.x + by.x - self.half,
+            y: at.y + by.y + HALF + 3.0,
+            w: self.half * 2.0,
+            h: self.high,
+        };
+        let is_free = |by: &Point| {
+            let own = area(by);
+            let covers = |spot: &Spot| {
+                own.overlaps(&spot.block) || own.overlaps(&spot.disc().grown(spot.radius - spot.reach))
+            };
+            !spots.iter().any(covers) && !taken.iter().any(|other| own.overlaps(other))
+        };
+        let ways = [(x, 0.0), (x, over), (-self.half, 0.0), (x, TOLD_LINE)];
+        let found = ways.into_iter().map(|(x, y)| Point::new(x, y)).find(is_free);
+        taken.extend(found.as_ref().map(area));
+        put(&self.transform, found.unwrap_or(Point::new(0.0, -10_000.0)));
     }
 }
 
@@ -227,7 +242,7 @@ impl Flying<'_> {
                     transform,
                     beak,
                     beak_turn: Cell::new(f64::INFINITY),
-                    told: Told::of(&element, &flight.summary),
+                    told: Told::of(&element, &told_lines(&self.scene.frame, flight)),
                     half,
                     stage: (self.geometry.w, self.geometry.h),
                     route: *route,

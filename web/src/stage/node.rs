@@ -12,6 +12,7 @@ use super::torn_log::torn_log;
 use super::words;
 use crate::decode::has;
 use crate::scene::{Scene, Selection};
+use playground_core::protocol::Activity;
 use playground_core::view::{MemberKind, NodeFrame, Rank, Status};
 use std::cell::Cell;
 use web_sys::Element;
@@ -61,7 +62,7 @@ pub fn draw_node(scene: &Scene, node: &NodeFrame, geometry: &Geometry, tab_stop:
         block_hit(spot),
         svg!("g", "transform" = &place; button),
     ]);
-    let class = class(node, is_selected);
+    let class = class(node, is_selected) + activity(scene, node);
     let lit = format!("n{}", node.id.0);
     let parts = vec![
         button,
@@ -69,6 +70,16 @@ pub fn draw_node(scene: &Scene, node: &NodeFrame, geometry: &Geometry, tab_stop:
         svg!("g", "aria-hidden" = "true"; block_parts),
     ];
     keyed(node.id.0.into(), svg!("g", "class" = &class, "data-lit" = &lit; parts))
+}
+
+/// The class of a node that waits, backs off or has given up: where it is small, it has no words to say so.
+pub fn activity(scene: &Scene, node: &NodeFrame) -> &'static str {
+    match scene.meta.activities.iter().find(|(role, _)| *role == node.view.role) {
+        Some((_, Activity::Waits)) => " is-waiting",
+        Some((_, Activity::BacksOff)) => " is-away",
+        Some((_, Activity::GaveUp)) => " is-lost",
+        None => "",
+    }
 }
 
 fn class(node: &NodeFrame, is_selected: bool) -> String {
@@ -256,24 +267,42 @@ fn block_hit(spot: &Spot) -> Html {
 }
 
 /// The role, and what there is no other room for: the headline, or the log in a word.
-fn role_line(node: &NodeFrame, spot: &Spot, detail: Detail, letters_max: usize) -> String {
+fn role_line(node: &NodeFrame, spot: &Spot, geometry: &Geometry, letters_max: usize) -> String {
     let line = words::role_line(node, letters_max);
     let value = node.headline();
     let left = node.view.headline.as_ref().and_then(|_| match fitted(node, spot.radius) {
         Some(_) => halves(&value).1,
         None => Some(&*value),
     });
-    let is_shown = node.view.quorum.is_none() && spot.radius >= 20.0;
+    let is_shown = node.view.quorum.is_none() && spot.radius >= 18.0;
     if let Some(left) = left.filter(|_| is_shown) {
-        return beside(node, line, left, letters_max);
+        return beside(node, line, left, letters_max * times_as_wide(spot, geometry));
     }
     // Beside a ring a number without its count would be taken for that.
     let is_counting = node.view.quorum.is_some() && !has(&line, '·');
     let log = words::log(node).filter(|_| node.status == Status::Up && !is_counting);
-    match (detail, log) {
+    match (geometry.detail, log) {
         (Detail::Words | Detail::Bead, Some(log)) => beside(node, line, &words::log_word(log), letters_max),
         _ => line,
     }
+}
+
+/// How many times as wide the words of a node can be before they leave the stage, or meet another node or words as wide.
+fn times_as_wide(spot: &Spot, geometry: &Geometry) -> usize {
+    let fits = |times: &usize| {
+        let wide = |own: &Spot| {
+            let more = own.block.w * (times - 1) as f64;
+            let left = match own.side {
+                Side::Left => more,
+                Side::Right => 0.0,
+                Side::Above | Side::Below => more / 2.0,
+            };
+            Rect { x: own.block.x - left, w: own.block.w + more, ..own.block }
+        };
+        let is_clear = |other: &Spot| other == spot || !wide(spot).overlaps(&other.disc().with(&wide(other)));
+        wide(spot).is_inside(geometry.w, geometry.h) && geometry.spots.iter().all(is_clear)
+    };
+    [3, 2].into_iter().find(fits).unwrap_or(1)
 }
 
 /// Role and a value; the value alone, or else the role alone, where there is no room for both.
@@ -303,7 +332,7 @@ fn block(node: &NodeFrame, spot: &Spot, geometry: &Geometry, parts: &mut Vec<Htm
     // The words of whoever leads or tries to are bold.
     let letter = if node.view.rank == Rank::Plain { 6.4 } else { 7.4 };
     let letters_max = (spot.block.w / letter) as usize;
-    let line = role_line(node, spot, geometry.detail, letters_max);
+    let line = role_line(node, spot, geometry, letters_max);
     // A role that is longer than its block may stand out of it, but not out of the stage.
     let half = if anchor == "middle" { words::width(&line) * 0.6 } else { 0.0 };
     let at = Point::new(within(x, half, geometry.w - half), spot.block.y + 13.0);

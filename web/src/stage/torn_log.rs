@@ -76,7 +76,7 @@ fn has_words(cells: &[LogCell]) -> bool {
 }
 
 fn is_word(value: &str) -> bool {
-    value.starts_with(|letter: char| letter.is_ascii_alphabetic())
+    value.starts_with(|letter: char| letter.is_ascii_alphabetic()) || value.len() == 3
 }
 
 /// Whether a flag stands past the last entry: how far the log may grow.

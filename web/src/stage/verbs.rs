@@ -76,22 +76,30 @@ fn of_selected(scene: &Scene) -> Vec<Verb> {
 }
 
 fn node_verbs(scene: &Scene, node: &NodeFrame) -> Vec<Verb> {
-    let (mut verbs, mut own) = (Vec::new(), Vec::new());
-    if node.status == Status::Up {
-        for (position, spec) in operations(scene).filter(|(_, spec)| spec.on == node.kind) {
-            let args = defaults(scene, node, spec);
-            let label = in_words(spec, &args);
-            let command = Command::Operate { node: node.id, operation: position, args };
-            own.extend(asking(scene, label, &node.name, command));
+    let is_up = node.status == Status::Up;
+    let mut verbs = if is_up { requests(scene, node) } else { vec![] };
+    // Where others ask a node for what it is there for, its own operations are seldom wanted: the inspector has them.
+    if is_up && verbs.is_empty() {
+        for (operation, spec) in operations(scene).filter(|(_, spec)| spec.on == node.kind) {
+            let offered = match spec.args {
+                // Of a few ways to steer each is offered.
+                [only] if !spec.is_command() && (2..=3).contains(&only.words.len()) => {
+                    (0..=only.max).map(|value| vec![value]).collect()
+                }
+                _ => vec![defaults(scene, node, spec)],
+            };
+            for args in offered {
+                let label = in_words(spec, &args);
+                verbs.extend(asking(
+                    scene,
+                    label,
+                    &node.name,
+                    Command::Operate { node: node.id, operation, args },
+                ));
+            }
         }
-        verbs.extend(requests(scene, node));
-    }
-    // Where others ask a node for what it is there for, its own operations are seldom wanted: they come last.
-    if verbs.is_empty() {
-        verbs.append(&mut own);
     }
     verbs.extend(faults(scene, node, TIMERS_BESIDE));
-    verbs.append(&mut own);
     verbs
 }
 
@@ -393,7 +401,7 @@ fn beside(thing: Rect, (w, h): (f64, f64), geometry: &Geometry, flying: &[(Rect,
     };
     let mut best = (u64::MAX, None);
     // Ever further away, on all sides. Places at which it would lie on the thing are not free.
-    for away in [4.0, 24.0, 48.0] {
+    for away in [4.0, 24.0, 48.0, 104.0] {
         let places = |from: f64, length: f64, row: f64| {
             let slack = length - row;
             [from + slack / 2.0, from + length + away, from - row - away, from, from + slack]

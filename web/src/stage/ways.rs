@@ -153,6 +153,8 @@ impl Geometry {
     /// How much is in the way of messages on a path: words most of all, then nodes, then the edge of the stage.
     fn obstacles(&self, lane: &Lane, from: NodeId, to: NodeId) -> f64 {
         let mut cost = if lane.is_inside(self.w, self.h, CAPSULE_HALF) { 0.0 } else { 30.0 };
+        // A path that leaves the stage is worse than any on it.
+        cost += if lane.is_inside(self.w, self.h, 0.0) { 0.0 } else { 1_000.0 };
         for (index, spot) in self.spots.iter().enumerate() {
             let is_end = index == from.index() || index == to.index();
             if spot.block.h > 0.0 && lane.meets(&spot.block.grown(WORDS_AIR)) {
