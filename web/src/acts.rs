@@ -113,7 +113,7 @@ impl App {
                 self.log_from = None;
                 if selection != Selection::Nothing {
                     // Where there is room for one part of the page, none opens by itself.
-                    if self.tab != Tab::Closed {
+                    if self.narrow && self.tab != Tab::Closed {
                         self.tab = Tab::Inspect;
                     }
                     self.make_room();

@@ -1,5 +1,5 @@
-//! The caption of the figure, on one plate under the stage: what to watch for; once a property is broken, which and
-//! where; at the end of a story, what was decided and what to try next. Its height never changes, so nothing jumps.
+//! The caption of the figure, on one plate under the stage: what to watch for; at the end of a story, what was decided and what
+//! to try next. Its height never changes, so nothing jumps. Over it stands the banner of a broken property.
 
 use crate::app::App;
 use crate::ask::Ask;
@@ -13,37 +13,35 @@ use playground_core::scenario::Scenario;
 use playground_core::trace::{Mark, MarkKind};
 use yew::prelude::*;
 
-/// The plate.
-pub(crate) fn draw(app: &App) -> Html {
+/// The banner of a broken property, if one is.
+pub(crate) fn banner(app: &App) -> Html {
     let frame = &app.run.frame;
-    let is_over = !app.playing && (app.run.is_at_end() || frame.idle.is_some());
     let broken = || frame.verdicts.iter().filter(|verdict| !verdict.holds);
     // A property that this very step breaks comes before those that are broken already.
-    let broken = broken().find(|verdict| verdict.broken_at == Some(frame.step)).or_else(|| broken().next());
-    let class = match (broken, is_over) {
-        (Some(_), false) => "caption alarm",
-        (Some(_), true) => "caption alarm over",
-        (None, true) => "caption over",
-        (None, false) => "caption",
+    let Some(verdict) =
+        broken().find(|verdict| verdict.broken_at == Some(frame.step)).or_else(|| broken().next())
+    else {
+        // Where one is going to break its room is kept, so that the stage stays still.
+        let will_break = frame.verdicts.iter().any(|verdict| verdict.broken_at.is_some());
+        return if will_break { div("div", "banner-room").done() } else { Html::default() };
     };
-    let mut plate = div("div", class);
-    if let Some(verdict) = broken {
-        let (words, jump) = properties::alarm(verdict, frame.step);
-        let jump = jump.map(|step| {
-            let on_press = asks(&app.intent, Intent::Seek(step));
-            button("press danger", on_press).text(format!("Go to step {step}")).done()
-        });
-        plate = plate.set("role", "alert").put(words).put_if(jump);
-    } else if is_over {
-        let [counts, ends] = outcome(app);
-        let ends = (!ends.is_empty()).then(|| tag("span").text(ends));
-        plate =
-            plate.set("role", "status").put(tag("p").put(div("span", "counts").text(counts)).put_if(ends));
-    } else {
+    let (words, jump) = properties::alarm(verdict, frame.step);
+    let jump = jump.map(|step| {
+        button("press danger", asks(&app.intent, Intent::Seek(step))).text(format!("Go to step {step}"))
+    });
+    div("div", "caption alarm").set("role", "alert").put(words).put_if(jump).done()
+}
+
+/// The caption, or at the end of a run what it came to.
+pub(crate) fn draw(app: &App) -> Html {
+    if app.playing || !app.run.is_at_end() && app.run.frame.idle.is_none() {
         let story = story(app);
-        plate = plate.put(div("p", "story").set("title", story).text(story));
+        return div("div", "caption").put(div("p", "story").set("title", story).text(story)).done();
     }
-    if is_over { plate.put(what_next(app)).done() } else { plate.done() }
+    let [counts, ends] = outcome(app);
+    let ends = (!ends.is_empty()).then(|| div("span", "moral").text(ends));
+    let told = tag("p").put(div("span", "counts").text(counts)).put_if(ends);
+    div("div", "caption over").set("role", "status").put(told).put(what_next(app)).done()
 }
 
 /// The caption: what to watch for. Before its opening step, and in another future, that of a scenario would be wrong.

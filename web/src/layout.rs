@@ -172,6 +172,7 @@ fn figure(app: &App, side: Option<Side>) -> Html {
         .put(overview::line(&scene, switches))
         .put(stage.put(staged(scene.clone(), app.layout)).put(overview::beside(&scene)))
         .put_if(app.host.shows(QUESTION).then(|| place(QUESTION, "question", "Question")))
+        .put(caption::banner(app))
         .put(div("div", "plate").put(caption::draw(app)).put(ribbon::draw(&scene)))
         .put(why::draw(&scene))
         .put(lanes(app))
@@ -312,9 +313,15 @@ fn lanes(app: &App) -> Html {
             .put(press("−", "Show more time in the lanes (−)", true))
             .done()
     });
+    let fold = (shown.is_some() && !scene.meta.has_large_lanes && !app.presentation.embed).then(|| {
+        button("quiet lanes-fold", Ask::press(&app.ask, Ask::Tab(Tab::Lanes)))
+            .truth("aria-expanded", app.tab == Tab::Lanes)
+            .text("Lanes")
+    });
     div("div", "lanes-box")
         .put(html! { <LaneDiagram {scene} {shown} {marks} /> })
         .put_if(zoom)
+        .put_if(fold)
         .put_if(open.map(|(panel, class, title)| place(panel, class, title)))
         .done()
 }
@@ -327,6 +334,7 @@ fn transport(app: &App) -> Html {
         session: app.run.session.clone(),
         entry: app.run.entry,
         scenario: app.run.scenario,
+        is_at_end: app.run.is_at_end(),
         seed: app.run.recipe.seed,
         speed: app.speed,
         controls,

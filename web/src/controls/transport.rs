@@ -15,6 +15,7 @@ use crate::tag::{div, tag};
 use playground_core::registry::Entry;
 use playground_core::scenario::Scenario;
 use playground_core::time::{MS, Time};
+use playground_core::view::Idle;
 use yew::prelude::*;
 
 /// The props of the transport.
@@ -27,6 +28,8 @@ pub struct Transport {
     pub entry: &'static Entry,
     /// The scenario, if the run came from one.
     pub scenario: Option<&'static Scenario>,
+    /// Whether the story of the run ends at the present step.
+    pub is_at_end: bool,
     /// The seed.
     pub seed: u64,
     /// Position of the tempo.
@@ -94,6 +97,10 @@ fn journey(props: &Transport) -> Html {
     let at_end = frame.next_at.is_none().then(|| AttrValue::from(crate::acts::idle_words(frame.idle)));
     let (icon, word, title) = if props.scene.playing {
         (Icon::Pause, "Pause", "Pause (Space)")
+    } else if frame.idle == Some(Idle::NothingPending) && frame.step > 0 {
+        (Icon::Play, "Ended", "Ended: nothing is left to play")
+    } else if props.is_at_end {
+        (Icon::Play, "Play on", "Play on, past the end of the story (Space)")
     } else {
         (Icon::Play, "Play", "Play (Space)")
     };
