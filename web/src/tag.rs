@@ -10,7 +10,7 @@ use crate::scene::Intent;
 use gloo_timers::callback::Timeout;
 use std::rc::Rc;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
-use yew::html::{TargetCast, onchange, onclick, onclose, onfocus, oninput, onscroll};
+use yew::html::{TargetCast, onchange, onclick, onclose, onfocus, oninput, onpaste, onscroll};
 use yew::prelude::*;
 use yew::virtual_dom::{VTag, VText};
 

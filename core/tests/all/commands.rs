@@ -66,7 +66,7 @@ fn a_replay_ends_where_the_run_ends() {
     assert_eq!(steps.len(), 40);
     assert_eq!(
         keys(&steps[0]),
-        ["cause", "kind", "marks", "message", "node", "sent", "step", "text", "time_us", "why"]
+        ["cause", "events", "kind", "marks", "message", "node", "sent", "step", "text", "time_us", "why"]
     );
     assert_eq!(keys(end), ["fingerprint", "steps", "time_us", "verdicts"]);
     let session = open(&recipe).unwrap();

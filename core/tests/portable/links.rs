@@ -222,3 +222,13 @@ fn ten_thousand_random_payloads_are_refused_without_a_panic() {
         }
     }
 }
+
+/// Links that were shared, each after the fingerprint of its end. Unlike the golden ones, they stay when a scenario is written anew.
+#[test]
+fn shared_links_still_play_to_the_same_end() {
+    for line in include_str!("runs_v1.txt").lines() {
+        let (fingerprint, link) = line.split_once(' ').unwrap();
+        let session = playground_core::registry::open(&Recipe::from_link(link).unwrap()).unwrap();
+        assert_eq!(format!("{:016x}", session.fingerprint()), fingerprint, "{link}");
+    }
+}

@@ -77,7 +77,7 @@ fn what_is_not_understood_is_answered_with_what_was_wanted() {
 fn the_state_is_told_in_its_own_words() {
     let recipe = Recipe { seed: 7, length: 20, ..Recipe::new(catalogue()[0].meta.slug) };
     playground_web::shelf::stock(catalogue());
-    playground_web::shelf::draw_by(playground_web::shelf::Drawings::ALL);
+    playground_web::shelf::furnish_charts();
     let run = Run::open(&recipe, Some(12)).expect("a run");
     let told: State = from_value(embed::state(&run.frame, true)).expect("these fields and no others");
     let wanted = State {

@@ -23,7 +23,7 @@ impl Page {
         playground_web::shelf::stock(catalogue());
         playground_web::layout::furnish();
         playground_web::layout::furnish_side();
-        playground_web::shelf::draw_by(playground_web::shelf::Drawings::ALL);
+        playground_web::shelf::furnish_charts();
         dom::remember("met", "yes");
         come_by(query_and_fragment);
         let root = dom::document().create_element("div").expect("an element");

@@ -3,7 +3,7 @@
 //! They are those of the node at which Tab stops. Each is named by its way, and says whether it is cut.
 
 use super::geometry::Geometry;
-use super::link_path;
+use super::links::link_path;
 use super::lit::Lit;
 use super::svg::{group, keyed, svg};
 use super::words::name;

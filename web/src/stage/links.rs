@@ -39,7 +39,7 @@ pub fn links(scene: &Scene, geometry: &Geometry) -> Html {
 }
 
 /// A link at rest, led on from where messages leave and land to what is drawn of the nodes.
-fn link_path(scene: &Scene, geometry: &Geometry, a: NodeId, b: NodeId) -> String {
+pub fn link_path(scene: &Scene, geometry: &Geometry, a: NodeId, b: NodeId) -> String {
     let shape::Lane { from, bend, to } = geometry.link(a, b);
     let edge = |id: NodeId, rim: Point| {
         let spot = &geometry.spots[id.index()];

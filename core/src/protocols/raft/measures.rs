@@ -91,7 +91,8 @@ pub(super) const MEASURES: &[Measure] = &[
         unit: Unit::Micros,
         text: "From the last fault at a leader until another was elected. Theory (thesis §9.3, and the way of the last heartbeat): \
                the leader crashes at any moment between two heartbeats, all others are up, the share p of terms splits the \
-               votes, every message takes l, the mean of the links as they are now, and nobody asks for pre-votes.",
+               votes, every message takes l, the mean of the links as they are now, and nobody asks for pre-votes. A crash right \
+               after the leader has sent something takes half a heartbeat longer.",
         value: |run| run.takeover(),
         theory: Some(Theory {
             formula: "(Tmin + (Tmax − Tmin) / n + l) / (1 − p) + 2l − heartbeat / 2",

@@ -83,6 +83,15 @@ scenarios! { list ALL;
         run at most 300 ms
     ";
 
+    "time-to-elect" = "How long does an election take?", [("clients", 0)],
+        "After one second the leader crashes, and another is elected. Under Measures, play it under a thousand seeds: theory stands \
+         beside the times, and so can other timeouts.", "
+        until 1 s
+        open here
+        crash leader
+        until election
+    ";
+
     "figure-7" = "Figure 7: six logs reconciled",
         [("n", 7), ("clients", 5), SLOW, SLOW_MAX, ("heartbeat-ms", 500), ("request-timeout-ms", 60_000)] seed 7,
         "n1 stands for election in term 8; n2 to n7 are the paper's followers (a) to (f). They miss entries, have extra ones, or \
