@@ -74,8 +74,11 @@ const join = (name) => once(name, async () => {
   }
 });
 
+/** The parts that have files of their own. While one works on the page none has, and only their looks come late. */
+const apart = loader.dataset.parts.split(" ");
+
 /** The program calls this for a part that it wants: see `web/src/parts.rs`. */
-globalThis.playgroundPart = (part) => Promise.all([join(part), ["charts", "crowd", "desk"].includes(part) && dressed()]);
+globalThis.playgroundPart = (part) => Promise.all([apart.includes(part) && join(part), ["charts", "crowd", "desk"].includes(part) && dressed()]);
 
 /** Has an engine work in the page, where no worker can start: see `web/src/late/line.rs`. */
 globalThis.playgroundEngine = async (name, port) => (await once("engines", () => import(address("late.mjs")))).here(name, port);
@@ -119,7 +122,7 @@ async function start() {
   show("loading");
   // Only a guess, to save a way there and back: the program asks for what it needs.
   const parts = [(slug || "raft").replaceAll("-", "_"), slug && "workshop"];
-  loader.dataset.parts.split(" ").filter((part) => parts.includes(part)).forEach((part) => bytes(part).catch(() => {}));
+  apart.filter((part) => parts.includes(part)).forEach((part) => bytes(part).catch(() => {}));
   try {
     await program();
   } catch (error) {

@@ -14,6 +14,7 @@ use playground_core::param::ParamSpec;
 use playground_core::recipe::Recipe;
 use playground_core::registry::OpenError;
 use playground_core::session::Session;
+use playground_core::time::Time;
 use playground_core::view::Lens;
 
 /// How long it is offered to leave out later hands.
@@ -27,8 +28,10 @@ impl App {
         let meta = self.run.entry.meta;
         let is_turned = |spec: &ParamSpec| value_of(spec, &params) != value_of(spec, &self.run.recipe.params);
         let is_switch = meta.params.iter().any(|spec| meta.switches.contains(&spec.id) && is_turned(spec));
-        let original = self.original();
-        let again = is_switch.then(|| by_time::again(self.run.entry, &original, &params, self.run.frame.now));
+        let (original, frame) = (self.original(), &self.run.frame);
+        // Whoever looks at the end of one run is shown the end of the other.
+        let now = if frame.step == frame.head { Time::NEVER } else { frame.now };
+        let again = is_switch.then(|| by_time::again(self.run.entry, &original, &params, now));
         let Some(again) = again.flatten() else { return self.rule_by_steps(params) };
         match Run::open(&again.recipe, Some(again.step)) {
             Ok(mut run) => {

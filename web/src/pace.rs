@@ -97,7 +97,8 @@ impl Thought {
             is_turn: !step.marks.is_empty()
                 || step.whys.iter().any(|why| why.weight == Weight::TurningPoint || is_unheeded(why)),
             is_choice: step.whys.iter().any(|why| why.is_main || !why.guards.is_empty()),
-            is_background: is_background(step),
+            // Time that only passes is no news either.
+            is_background: is_background(step) || step.kind == StepKind::Hand && step.node.is_none(),
             who,
             deed,
         }

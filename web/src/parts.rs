@@ -65,10 +65,8 @@ pub async fn load(name: &str) -> Result<(), JsValue> {
     if standing(name) == Some(Standing::There) {
         return Ok(());
     }
-    if !cfg!(debug_assertions) {
-        let fetch = Reflect::get(&dom::window(), &FETCH.into())?.dyn_into::<Function>()?;
-        JsFuture::from(fetch.call1(&JsValue::NULL, &(*name).into())?.dyn_into::<Promise>()?).await?;
-    }
+    let fetch = Reflect::get(&dom::window(), &FETCH.into())?.dyn_into::<Function>()?;
+    JsFuture::from(fetch.call1(&JsValue::NULL, &(*name).into())?.dyn_into::<Promise>()?).await?;
     install();
     stand(name, Standing::There);
     Ok(())

@@ -133,9 +133,9 @@ pub struct BusyServer {
 const SECONDS: ArgSpec = ArgSpec::number("seconds", 10, 1);
 
 /// The operations of a server, in this order after the one operation of the clients. The last one takes a [`Defence`].
-pub const SLOW: OperationSpec = at_servers("slow", "Slow seconds:", &[SECONDS]);
+pub const SLOW: OperationSpec = at_servers("slow", "Be slow, seconds:", &[SECONDS]);
 /// See [`SLOW`].
-pub const BREAK: OperationSpec = at_servers("fail", "Seconds of errors:", &[SECONDS]);
+pub const BREAK: OperationSpec = at_servers("fail", "Give errors, seconds:", &[SECONDS]);
 /// See [`SLOW`].
 pub const SHED: OperationSpec = at_servers("shed", "Drop old calls, or stop that", &[]);
 /// See [`SLOW`].
@@ -350,9 +350,16 @@ impl BusyServer {
             view = view.believes((waiting, " wait for me"), truth);
         }
         let columns = ["client", "request", "attempt", "still waits"];
-        view.with(self.tally.panel(Milli(1_000 * S / each_us)))
-            .with(Panel::table("First in line", Kept::Volatile, columns, self.line.iter().take(8).map(row)))
+        view.with(Panel::table("First in line", Kept::Volatile, columns, self.line.iter().take(8).map(row)))
             .with(Panel::facts("Work", Kept::Volatile, facts))
+    }
+}
+
+/// The load of the last seconds beside what the server can do, for [`Protocol::overview`]. One that is down has none, and can do nothing.
+pub fn load_chart<P: Busy>(state: Option<&P::State>, can: &Capacity) -> Panel {
+    match state.and_then(P::server) {
+        Some(server) => server.tally.panel(Milli(1_000 * S / can.each_us(server.trouble))),
+        None => Tally::default().panel(Milli(0)),
     }
 }
 

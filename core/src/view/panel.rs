@@ -221,13 +221,13 @@ pub struct LogCell {
 }
 
 impl LogCell {
-    /// The value it writes, in a few letters: the `cat` of `x ← cat`, the `+3` of `x + 3`; a `?` if it reads one. Empty if it does
+    /// The value it writes, in a few letters: the `cat` of `x ← cat`, the `+3` of `x + 3`; `get` if it reads one. Empty if it does
     /// neither, as a no-op and a change of members.
     pub fn value(&self) -> String {
         match self.text.rsplit_once(' ') {
+            Some((_, "?")) => "get".into(),
             Some((rest, value))
-                if rest.ends_with(['←', '→'])
-                    || value.bytes().all(|letter| letter == b'?' || letter.is_ascii_digit()) =>
+                if rest.ends_with(['←', '→']) || value.bytes().all(|letter| letter.is_ascii_digit()) =>
             {
                 [if rest.ends_with('+') { "+" } else { "" }, value].concat()
             }
@@ -363,6 +363,6 @@ mod tests {
         };
         let told =
             ["x ← 3", "c1’s y ← 12", "x + 5", "x ?", "x 3 → 4", "no-op", "null", "n1 n2 n3", "discarded"];
-        assert_eq!(told.map(value), ["3", "12", "+5", "?", "4", "", "", "", ""]);
+        assert_eq!(told.map(value), ["3", "12", "+5", "get", "4", "", "", "", ""]);
     }
 }

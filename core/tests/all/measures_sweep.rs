@@ -33,12 +33,12 @@ fn a_leader_crashes_under_a_hundred_seeds() {
     assert_eq!((&sweep["measure"], &sweep["unit"]), (&json!("recovery"), &json!("us")));
     assert_eq!(sweep["count"], 100, "whoever leads crashes, be it n4 as in the scenario or another");
     let [min, mean, max] = ["min", "mean", "max"].map(|key| sweep[key].as_f64().unwrap());
-    assert_eq!([min, mean, max], [152_453.0, 234_835.8, 485_365.0], "{sweep}");
-    assert_eq!(sweep["quantiles"], json!({"p50": 207606, "p90": 391456, "p99": 468430, "p999": 485365}));
+    assert_eq!([min, mean, max], [185_680.0, 257_468.68, 668_085.0], "{sweep}");
+    assert_eq!(sweep["quantiles"], json!({"p50": 223341, "p90": 414759, "p99": 598693, "p999": 668085}));
     let first = &sweep["histogram"][0];
     assert_eq!(
         *first,
-        json!({"from": 150994.944, "below": 153092.096, "count": 1}),
+        json!({"from": 184549.376, "below": 186646.528, "count": 1}),
         "1/64 of a power of two wide"
     );
 }
@@ -72,8 +72,8 @@ fn without_a_scenario_the_protocol_runs_by_itself_for_ten_seconds() {
     assert_eq!(nobody, nothing, "nobody asked for anything");
 }
 
-/// A leader that was cut off reads under a lease, at once. With the rule in place it finds that it leads no longer, and the
-/// client waits for another.
+/// A leader that was cut off reads under a lease, at once. With the rule in place a read takes a round of heartbeats
+/// more.
 #[test]
 fn parameters_go_over_those_of_the_scenario_even_if_they_are_defaults() {
     let sweep = |set: &str| {
@@ -81,7 +81,7 @@ fn parameters_go_over_those_of_the_scenario_even_if_they_are_defaults() {
         swept(&format!("{args}{set}"))["max"].clone()
     };
     let [under_a_lease, with_the_rule] = ["", " --set twin-lease-read=0"].map(sweep);
-    assert_eq!([under_a_lease, with_the_rule], [28_502, 351_055].map(|us| json!(us)));
+    assert_eq!([under_a_lease, with_the_rule], [30_471, 62_404].map(|us| json!(us)));
 }
 
 /// A message is the one of its kind between the same two. Where there can be none, it is counted.

@@ -12,6 +12,7 @@ mod links;
 mod loading;
 mod pictures;
 mod protocols;
+mod scenes;
 mod shape;
 mod shelf;
 mod smoke;

@@ -23,10 +23,13 @@ fn the_first_minute_is_told_and_led() {
         hears(page, "Five computers must keep the same list")?;
         hears(page, "lost patience first")?;
         hears(page, "More than half")?;
+        assert_eq!(page.text(".node.leads .role")?, "leader · 3 of 5", "as the sentence says");
         hears(page, "Your turn")?;
         page.click(TURN)?;
         hears(page, "Nobody hears from")?;
         hears(page, "Now cut")?;
+        page.wait_for(".guide-line")?;
+        crate::steps::axe(page)?;
         page.click(TURN)?;
         hears(page, "write cat")?;
         hears(page, "mend the network")?;

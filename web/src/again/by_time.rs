@@ -43,19 +43,25 @@ pub(super) fn again(entry: &Entry, run: &Recipe, params: &[(String, u64)], now: 
             let meant = meant(command.clone(), &empty, &mut *own, &*other);
             left_out += u64::from(meant.is_none_or(|command| other.command(command).is_err()));
         }
-        reach(&mut *other, own.now())?;
+        run_to(&mut *other, own.now())?;
     }
-    let step = if now == Time(0) { 0 } else { other.step_at(now) };
+    let step = if now == Time(0) { 0 } else { other.step_at(now.min(other.now())) };
     Some(Again { recipe: other.recipe(), step, left_out })
 }
 
 /// Runs to a time exactly. `None` if that takes too many steps.
 fn reach(session: &mut dyn Session, at: Time) -> Option<()> {
-    while session.run_until(at, STEPS_MAX) == Ran::Violated {}
+    run_to(session, at)?;
     let by_us = at.since(session.now());
     if by_us > 0 {
         session.command(Command::Wait { by_us }).ok()?;
     }
+    Some(())
+}
+
+/// The same, up to the last event that is not after that time.
+fn run_to(session: &mut dyn Session, at: Time) -> Option<()> {
+    while session.run_until(at, STEPS_MAX) == Ran::Violated {}
     (session.present() < STEPS_MAX).then_some(())
 }
 

@@ -29,14 +29,12 @@ pub(super) fn draw(series: &SeriesView) -> Drawing {
     let one = heights().all(|height| height == 0).then_some(1_000);
     let y = Scale::over(heights().chain([0]).chain(one), (FLOOR, TOP));
     let mut parts = vec![path("axis", &Pen::line(&[Point::new(LEFT, FLOOR), Point::new(WIDTH, FLOOR)]).0)];
-    // Their names stand right and left by turns, so that close ones leave each other room.
-    for ((label, level), (end, anchor)) in
-        series.limits.iter().zip([(WIDTH - 2.0, "end"), (LEFT, "start")].into_iter().cycle())
-    {
+    // Their names stand at the left and in the middle by turns, so that close ones leave each other room.
+    for ((label, level), left) in series.limits.iter().zip([LEFT, WIDTH / 3.0].into_iter().cycle()) {
         let at = y.place(*level);
         parts.push(path("limit", &Pen::line(&[Point::new(LEFT, at), Point::new(WIDTH, at)]).0));
         let above = if at < TOP + 12.0 { at + 12.0 } else { at - 4.0 };
-        parts.push(text("chart-words", Point::new(end, above), Some(anchor), label));
+        parts.push(text("chart-words", Point::new(left, above), None, label));
     }
     for (nth, curve) in series.curves.iter().enumerate() {
         parts.extend(line(curve, &class(&series.curves, nth), x, y));

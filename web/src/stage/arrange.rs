@@ -118,9 +118,17 @@ pub fn arrange(roster: &Roster, area: Area, draft: &Draft, place: Arrangement) -
                 spot.shift(x, y);
             }
             let top = spots.iter().fold(f64::INFINITY, |top, spot| spot.center.y.min(top));
+            // Where each row has one server, clients talk to all rows alike.
+            let is_column = spots.iter().all(|spot| spot.center.x == spots[0].center.x);
             let row = if left {
                 let x = reach_across(&spots).0 - CLIENT_AIR * 2.0 - right;
-                client_column(clients, area, &square, x.max(PAD + wide), top)
+                client_column(
+                    clients,
+                    area,
+                    &square,
+                    x.max(PAD + wide),
+                    if is_column { area.h / 2.0 } else { top },
+                )
             } else {
                 client_row(clients, area, &square, PAD + over)
             };
@@ -172,9 +180,11 @@ fn ring_clients(count: usize, area: Area, square: &Draft, rim: Rim, ring: &[Spot
     };
     // Near the ring rather than at the edge, so that both are seen as one figure.
     let (low, high) = reach_across(ring);
-    let x = (low - CLIENT_AIR - extents[1]).max(PAD + extents[3]);
+    // Around one server alone, the way from its clients is all the way that messages have.
+    let air = if ring.len() == 1 { CLIENT_AIR * 3.0 } else { CLIENT_AIR };
+    let x = (low - air - extents[1]).max(PAD + extents[3]);
     let mut spots = client_column(left, area, square, x, gap_at(ring, -1.0));
-    let x = (high + CLIENT_AIR + extents[3]).min(area.w - PAD - extents[1]);
+    let x = (high + air + extents[3]).min(area.w - PAD - extents[1]);
     spots.extend(client_column(count - left, area, square, x, gap_at(ring, 1.0)));
     spots
 }

@@ -43,6 +43,7 @@ pub mod sides;
 pub mod steady;
 pub mod svg;
 pub mod torn_log;
+pub mod verb_row;
 pub mod verbs;
 pub mod ways;
 pub mod words;
@@ -77,7 +78,8 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use std::sync::Arc;
 use svg::{group, path, rect, svg};
-use verbs::{Row, draw_verbs};
+use verb_row::Row;
+use verbs::draw_verbs;
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -9,7 +9,7 @@ use super::node::Arc;
 use super::room::{Placed, folded, on_stage};
 use super::shape::{Point, Rect, unit, within};
 use super::svg::Pen;
-use super::verbs::Row;
+use super::verb_row::Row;
 use super::words::width;
 use crate::scene::{Scene, Selection};
 use std::cell::Cell;

@@ -274,7 +274,9 @@ fn role_line(node: &NodeFrame, spot: &Spot, geometry: &Geometry, letters_max: us
         Some(_) => halves(&value).1,
         None => Some(&*value),
     });
-    let is_shown = node.view.quorum.is_none() && spot.radius >= 18.0;
+    let is_shown = node.view.quorum.is_none()
+        && (node.view.belief.is_none() || node.view.rank != Rank::Plain)
+        && spot.radius >= 18.0;
     if let Some(left) = left.filter(|_| is_shown) {
         return beside(node, line, left, letters_max * times_as_wide(spot, geometry));
     }

@@ -60,13 +60,13 @@ fn worth(draft: &Draft, place: Arrangement, spots: &[Spot]) -> f64 {
     let squares = if let Detail::Squares(count) = draft.detail { count } else { 0 };
     let nearest = match place {
         // Messages fly between the rows; more room than for a few capsules is better spent on the discs.
-        Arrangement::Rows { beside, .. } => {
+        Arrangement::Rows { beside, left } => {
             let words = match beside {
                 _ if draft.block_h == 0.0 => 0.0,
                 true => 160.0,
                 false => 120.0,
             };
-            rows_gap(spots).min(80.0) * 2.0 + words
+            rows_gap(spots).min(80.0) * 2.0 + words + if left { 40.0 } else { 0.0 }
         }
         _ if spots.len() > BEADS_MAX => 0.0,
         _ => nearest_servers(spots),
@@ -108,7 +108,7 @@ fn nearest_servers(spots: &[Spot]) -> f64 {
 /// The least room between rims of servers of different rows; less than nothing if those overlap in height.
 fn rows_gap(spots: &[Spot]) -> f64 {
     let mut least = 200.0_f64;
-    for a in spots {
+    for a in spots.iter().filter(|a| a.kind == MemberKind::Server) {
         for b in spots.iter().filter(|b| b.kind == a.kind && b.center.y > a.center.y + 1.0) {
             least = least.min(b.center.y - a.center.y - a.reach - b.reach);
         }

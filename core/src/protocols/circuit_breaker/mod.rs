@@ -37,12 +37,12 @@ mod view;
 
 use crate::id::NodeId;
 use crate::param::Params;
-use crate::protocol::{Cast, Ctx, Gauge, Goal, Meta, Nodes, Operation, Property, Protocol, Role};
+use crate::protocol::{Cast, Ctx, Gauge, Goal, Meta, Nodes, Operation, Property, Protocol, Role, SoFar};
 use crate::scenario::Scenario;
 use crate::tale::Tale;
 use crate::timers;
-use crate::toolkit::busy_server::{Busy, BusyServer, Capacity, Msg, ServerTimer, gauges};
-use crate::view::{Lens, NodeView, PhaseTrack};
+use crate::toolkit::busy_server::{Busy, BusyServer, Capacity, Msg, ServerTimer, gauges, load_chart};
+use crate::view::{Lens, NodeView, Panel, PhaseTrack};
 use breaker::Limits;
 pub use client::{Call, Client, StepEffects};
 pub use meta::CircuitBreaker;
@@ -170,6 +170,10 @@ impl Protocol for CircuitBreaker {
             Part::Client(client) => self.on_wish(ctx, client, operation.id),
             Part::Server(server) => server.on_operation(ctx, &self.capacity(), operation),
         }
+    }
+
+    fn overview(&self, nodes: &Nodes<Self>, _: SoFar<'_>) -> Vec<Panel> {
+        vec![load_chart::<Self>(nodes.state(SERVER), &self.capacity())]
     }
 
     fn view(&self, nodes: &Nodes<Self>, id: NodeId, lens: &Lens) -> NodeView {

@@ -60,7 +60,7 @@ impl ClockSync {
         ));
         let Cell::Up(state) = nodes.cell(id) else { return view };
         if role == "time server" && error_us.unsigned_abs() > RIGHT_US {
-            view = view.believes("I have the true time", placed(error_us));
+            view = view.believes("I am right", placed(error_us));
         }
         if state.asked > 0 {
             view = view.ranked(Rank::Tries);

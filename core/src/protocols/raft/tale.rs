@@ -10,7 +10,7 @@ use crate::view::{CellState, LogCell, Panel, Rank, Status};
 /// The tale: an election, a crash, a cut, and an entry that is lost without harm.
 pub(super) static TALE: Tale = Tale {
     params: &[("clients", 2)],
-    seed: 29,
+    seed: 33,
     tempo: 50,
     shows_leaders_ring: false,
     detours: DETOURS,
@@ -33,7 +33,7 @@ beats! { list BEATS;
         "Why is three enough? Each has one vote, so a rival could get two at most.";
     |seen| seen.leader() =>
         "What if a leader fails? Your turn: crash {who}.",
-        turn "Crash {who}" then "{who} is down.", |seen| vec![Command::Crash(seen.who(CRASH))];
+        turn "Crash {who}", |seen| vec![Command::Crash(seen.who(CRASH))];
     |seen| Some(seen.who(CRASH)).filter(|id| is(seen, *id, Status::Crashed) && seen.frame.flights.iter().all(|flight| flight.from != *id)) =>
         "Nobody hears from {who} any more. Soon somebody else asks.";
     |seen| seen.leader().filter(|id| *id != seen.who(CRASH)) =>

@@ -46,12 +46,12 @@ mod view;
 use crate::id::NodeId;
 use crate::param::Params;
 use crate::parts;
-use crate::protocol::{Cast, Ctx, Gauge, Goal, Meta, Nodes, Operation, Plays, Property, Protocol, Role};
+use crate::protocol::{Cast, Ctx, Gauge, Goal, Meta, Nodes, Operation, Plays, Property, Protocol, Role, SoFar};
 use crate::scenario::Scenario;
 use crate::tale::Tale;
-use crate::toolkit::busy_server::{Busy, BusyServer, Capacity, Job, Msg, gauges};
+use crate::toolkit::busy_server::{Busy, BusyServer, Capacity, Job, Msg, gauges, load_chart};
 use crate::toolkit::keys::Keys;
-use crate::view::{Lens, NodeView};
+use crate::view::{Lens, NodeView, Panel};
 pub use meta::Retry;
 use state::{Client, Server, Timer};
 
@@ -154,6 +154,10 @@ impl Protocol for Retry {
 
     fn cast(&self) -> Cast {
         Cast::new([(SELLER, 1), (CLIENT, self.clients)])
+    }
+
+    fn overview(&self, nodes: &Nodes<Self>, _: SoFar<'_>) -> Vec<Panel> {
+        vec![load_chart::<Self>(nodes.state(SERVER), &self.capacity())]
     }
 
     fn view(&self, nodes: &Nodes<Self>, id: NodeId, lens: &Lens) -> NodeView {

@@ -90,6 +90,7 @@ scenarios! { list ALL;
         open here
         crash leader
         until election
+        run at most 100 ms
     ";
 
     "figure-7" = "Figure 7: six logs reconciled",

@@ -1,0 +1,94 @@
+//! The scenes of the systems, played by hand: switches over the stage, and what stands with it.
+
+use crate::protocols::{pick, titled};
+use crate::steps::{axe, choose, click_text, place, ready};
+use anyhow::Result;
+use playground_tests::{Page, Visit};
+
+/// Waits until an element says something.
+fn says(page: &Page, selector: &str, words: &str) -> Result<()> {
+    page.wait_until(&format!(
+        "return [...document.querySelectorAll({selector:?})].some(e => e.textContent.includes({words:?}))"
+    ))
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn one_switch_plays_the_same_cut_under_another_design_and_gives_the_run_back() {
+    Visit::wide().still().run("switch", "#partition@152", |page| {
+        page.wait_for(".switches select")?;
+        says(page, ".overview-line dl", "accepted2refused0lost1")?;
+        axe(page)?;
+        pick(page, "Who may write during a cut", "1")?;
+        says(page, ".overview-line dl", "accepted0refused2lost0")?;
+        pick(page, "Who may write during a cut", "0")?;
+        titled(page, "Both sides say yes")?;
+        click_text(page, ".overview button", "sushi")?;
+        says(page, ".why-sentence", "sushi is lost")
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn events_stay_at_their_times_when_the_run_is_played() {
+    Visit::wide().run("lanes-played", "#paxos", |page| {
+        ready(page)?;
+        for word in ["Pause", "Play"] {
+            page.key("Space")?;
+            says(page, ".journey .primary", word)?;
+            assert_eq!(page.count(".lane-dots:not([transform])")?, 1);
+        }
+        Ok(())
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn on_a_laptop_the_lanes_come_when_asked_for_and_a_banner_moves_nothing() {
+    Visit::wide().sized(1366, 657).still().run("banner", "#pbft/too-many-traitors@53", |page| {
+        ready(page)?;
+        let before = place(page, ".stage-box")?;
+        page.key("ArrowRight")?;
+        page.wait_for(".alarm ~ .plate .story")?;
+        assert_eq!(place(page, ".stage-box")?, before);
+        axe(page)?;
+        let has_lanes = "return document.querySelector('.lanes-figure').offsetHeight > 0";
+        assert_eq!(page.eval(has_lanes)?, false);
+        page.click(".lanes-fold")?;
+        page.wait_until(has_lanes)
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_negative_lease_is_told_beside_the_advice_on_what_was_taken() {
+    Visit::wide().still().run("lease", "#leader-election", |page| {
+        ready(page)?;
+        choose(page)?;
+        page.eval(
+            "const e = document.getElementById('param-lease-ms'); e.value = '-5'; \
+             e.dispatchEvent(new Event('change', {bubbles: true}))",
+        )?;
+        says(page, ".advice", "nobody comes to lead")?;
+        says(page, ".said", "Wanted: 1 to 60000. Taken: 1.")
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_million_lines_are_refused_before_they_are_pasted() {
+    Visit::wide().still().run("paste", "#lock", |page| {
+        ready(page)?;
+        page.click(".origin .share")?;
+        says(page, "dialog button", "Text, pictures")?;
+        click_text(page, "dialog button", "Text, pictures, a question")?;
+        page.wait_for("#run-text")?;
+        let is_pasted = page.eval(
+            "const clipboardData = new DataTransfer(); clipboardData.setData('text', 'step\\n'.repeat(1e6)); \
+             return document.getElementById('run-text') \
+                 .dispatchEvent(new ClipboardEvent('paste', {clipboardData, bubbles: true, cancelable: true}))",
+        )?;
+        assert_eq!(is_pasted, false);
+        says(page, "#run-text-trouble", "1,000,000 lines")
+    });
+}
