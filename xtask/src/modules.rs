@@ -84,8 +84,12 @@ pub(crate) fn publish(kit: &Kit, folder: &Path, is_release: bool) -> Result<()> 
         target_folder().join("wasm32-unknown-unknown").join(profile).join(format!("{name}.wasm"))
     };
     if !is_release {
-        bind(kit, &compiled("debug", "playground-web"), folder, "page")?;
-        return bind(kit, &compiled("debug", ENGINES[0]), folder, ENGINES[0]);
+        // This is most of what one waits for after a change, so both at once.
+        return thread::scope(|scope| {
+            let engine = scope.spawn(|| bind(kit, &compiled("debug", ENGINES[0]), folder, ENGINES[0]));
+            bind(kit, &compiled("debug", "playground-web"), folder, "page")?;
+            engine.join().expect("binding does not panic")
+        });
     }
     let (program, parts) = take_apart(kit, &compiled("page", "playground-web"))?;
     bind(kit, &program, folder, "page")?;

@@ -353,12 +353,16 @@ impl BusyServer {
         view.with(Panel::table("First in line", Kept::Volatile, columns, self.line.iter().take(8).map(row)))
             .with(Panel::facts("Work", Kept::Volatile, facts))
     }
+
+    fn chart(&self, can: &Capacity) -> Panel {
+        self.tally.panel(Milli(1_000 * S / can.each_us(self.trouble)))
+    }
 }
 
 /// The load of the last seconds beside what the server can do, for [`Protocol::overview`]. One that is down has none, and can do nothing.
 pub fn load_chart<P: Busy>(state: Option<&P::State>, can: &Capacity) -> Panel {
     match state.and_then(P::server) {
-        Some(server) => server.tally.panel(Milli(1_000 * S / can.each_us(server.trouble))),
+        Some(server) => server.chart(can),
         None => Tally::default().panel(Milli(0)),
     }
 }
@@ -400,12 +404,11 @@ mod tests {
         let can = Capacity { work_us: 30 * MS, slow_by: 10, line_max: 20, patience_us: 300 * MS };
         let limit = |trouble| {
             let (line, tally) = (VecDeque::new(), Tally::default());
-            let view = BusyServer { trouble, sheds: false, line, tally }.view(&can, |_| true);
-            let find = |panel: &Panel| match panel {
+            let server = BusyServer { trouble, sheds: false, line, tally };
+            match server.chart(&can) {
                 Panel::Series(series) => Some(series.limits[0].1),
                 _ => None,
-            };
-            view.panels.iter().find_map(find)
+            }
         };
         assert_eq!([Trouble::Well, Trouble::Slow].map(limit), [Some(33_333), Some(3_333)]);
     }

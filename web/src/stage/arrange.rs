@@ -31,13 +31,6 @@ pub struct Area {
     pub compact: bool,
 }
 
-impl Area {
-    /// Whether clients, who stand beside the others, lack room as well.
-    fn is_tight(self) -> bool {
-        self.compact && (self.w < 900.0 || self.h < FULL_FLAT_BELOW)
-    }
-}
-
 /// How the nodes of a draft are arranged.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub enum Arrangement {
@@ -150,7 +143,7 @@ pub fn arrange(roster: &Roster, area: Area, draft: &Draft, place: Arrangement) -
 
 fn client_square(draft: &Draft, area: Area) -> Draft {
     let square = Draft {
-        block_w: if area.is_tight() { 44.0 } else { 64.0 },
+        block_w: if area.compact { 44.0 } else { 64.0 },
         block_h: LINE,
         rings: 4.0,
         radius: client_radius(draft, area),
@@ -221,7 +214,7 @@ fn client_radius(draft: &Draft, area: Area) -> f64 {
     match draft.detail {
         Detail::Dot => draft.radius,
         Detail::Bead => 16.0,
-        _ if area.is_tight() => 18.0,
+        _ if area.compact => 18.0,
         _ => 24.0,
     }
 }

@@ -144,11 +144,15 @@ fn places(layout: Layout, roster: &Roster, is_narrow: bool) -> Vec<Arrangement> 
         true => &[Rim::Below, Rim::Corners, Rim::Gap],
         false => &[Rim::Below, Rim::Left, Rim::Sides],
     };
+    // From the left, the ways of several clients to a row of several servers would lead through each other's words.
+    let servers = roster.servers().count();
+    let has_free_ways =
+        roster.kinds.len() <= servers + 1 || roster.servers().any(|row| usize::from(row) + 1 == servers);
     let steeps = [0.3, 0.5, 0.8, 1.1];
     match layout {
         Layout::Line => vec![Arrangement::Line],
         Layout::Ring if roster.is_banded() => [(true, true), (true, false), (false, true), (false, false)]
-            .map(|(beside, left)| Arrangement::Rows { beside, left: left && !is_narrow })
+            .map(|(beside, left)| Arrangement::Rows { beside, left: left && !is_narrow && has_free_ways })
             .into(),
         Layout::Ring => steeps
             .into_iter()

@@ -8,8 +8,8 @@ use super::legend::ONE_ROW_ABOVE;
 const BESIDE: f64 = 296.0;
 /// A narrower stage has no such room to give.
 const GIVES_ABOVE: f64 = BESIDE * 3.0;
-/// A low figure is not made narrower than this for the sake of standing in the middle.
-const LOW_WIDTH_MIN: f64 = 980.0;
+/// A low figure is not made narrower than so many times its height for the sake of standing in the middle.
+const LOW_ASPECT_MIN: f64 = 2.4;
 /// The height of another row of the legend.
 const ROW: f64 = 16.0;
 /// Tried between the middle of the stage and its left edge.
@@ -36,7 +36,7 @@ impl Geometry {
         // In the middle if that will do, else nearer to the other side.
         let part = |part: i32| f64::from(part) * beside / f64::from(PARTS);
         let insets = (1..=PARTS * 2).map(|at| (part(at.min(PARTS * 2 - at)), part(at.min(PARTS))));
-        let least = if is_compact(w, h) { LOW_WIDTH_MIN } else { h };
+        let least = if is_compact(w, h) { h * LOW_ASPECT_MIN } else { h };
         let insets = insets.filter(|(left, right)| *left == 0.0 || w - left - right >= least);
         insets.map(|(left, right)| within(left, right, row)).find(is_good).unwrap_or(whole)
     }

@@ -211,7 +211,7 @@ mod tests {
 
     fn leading() -> Role {
         let (heard, reads) = (ServerSet::only(N1), ReadState::default());
-        Role::Leader(Leader { votes: Votes::own(N1, false), progress: vec![], heard, transfer: None, catching_up: None, reads })
+        Role::Leader(Leader { votes: Votes::own(N1, false), progress: vec![], heard, transfer: None, catching_up: None, reads, beats_waited: 0 })
     }
 
     fn up(role: Role, log: Log<Entry>) -> Cell<Node, Disk> {
