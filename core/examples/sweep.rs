@@ -12,8 +12,8 @@
 //! Without a scenario, the protocol by itself for ten seconds of simulated time: nobody asks for anything but what its
 //! parameters let clients ask for (`--set client-load-ms=50`), and nothing fails.
 //!
-//! With one, or a link, its parameters (`--set` goes over them), and what its hands do, at the same simulated times, to the time at which
-//! it ends:
+//! With one, its parameters (`--set` goes over them) and its text, which waits for what it needs under each seed. Where that text does
+//! not suit a seed, and with a link, what hands do comes at the same simulated times, to the time at which the run ends:
 //!
 //! * Where a hand means the node that leads in the scenario, it means here the node that leads here: the two change places,
 //!   unless one of them was already meant before.
