@@ -92,3 +92,17 @@ fn a_million_lines_are_refused_before_they_are_pasted() {
         says(page, "#run-text-trouble", "1,000,000 lines")
     });
 }
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn on_a_phone_nothing_pushes_play_out_of_sight() {
+    for slug in ["clocks", "partition", "quorum", "leader-election"] {
+        Visit::phone().sized(390, 664).still().run("phone-play", &format!("#{slug}"), |page| {
+            ready(page)?;
+            page.wait_for(".overview-line :is(dl, button)")?;
+            page.wait_until(
+                "return document.querySelector('.journey').getBoundingClientRect().bottom <= innerHeight",
+            )
+        });
+    }
+}

@@ -26,6 +26,8 @@ const ROW_MAX: f64 = 24.0;
 /// The same where lanes are the main picture: a part of the page's height, in hundredths.
 const LARGE_ROWS: i32 = 32;
 const LARGE_ROW_MAX: f64 = 90.0;
+/// A narrower page is a phone's, which has no height to spare.
+const LARGE_FROM: i32 = 768;
 /// A press means a step that is no further away, in pixels.
 const REACH: f64 = 9.0;
 /// Up to so many strokes can be pointed at one by one; more are drawn as one path for each kind.
@@ -67,7 +69,7 @@ impl Grid {
 fn grid(scene: &Scene, shown: &Shown, width: f64) -> Grid {
     let rows = scene.frame.nodes.len();
     let (rows_max, row_max) = match dom::document().document_element() {
-        Some(page) if scene.meta.has_large_lanes => {
+        Some(page) if scene.meta.has_large_lanes && page.client_width() >= LARGE_FROM => {
             (f64::from(page.client_height() * LARGE_ROWS / 100).max(ROWS_MAX), LARGE_ROW_MAX)
         }
         _ => (ROWS_MAX, ROW_MAX),

@@ -115,15 +115,12 @@ pub fn arrange(roster: &Roster, area: Area, draft: &Draft, place: Arrangement) -
             let is_column = spots.iter().all(|spot| spot.center.x == spots[0].center.x);
             let row = if left {
                 let x = reach_across(&spots).0 - CLIENT_AIR * 2.0 - right;
-                client_column(
-                    clients,
-                    area,
-                    &square,
-                    x.max(PAD + wide),
-                    if is_column { area.h / 2.0 } else { top },
-                )
+                let y = if is_column { area.h / 2.0 } else { top };
+                client_column(clients, area, &square, x.max(PAD + wide), y)
             } else {
-                client_row(clients, area, &square, PAD + over)
+                // So far apart that the ways of each pass under the words of the next.
+                let apart = (area.w / (clients + 3) as f64).min(CLIENT_AIR * 3.0);
+                client_row(clients, area, &square, PAD + over, apart)
             };
             (spots, row)
         }
@@ -156,7 +153,7 @@ fn client_square(draft: &Draft, area: Area) -> Draft {
 fn ring_clients(count: usize, area: Area, square: &Draft, rim: Rim, ring: &[Spot]) -> Vec<Spot> {
     let extents = square.extents(Side::Below);
     let left = match rim {
-        Rim::Below | Rim::Gap => return client_row(count, area, square, area.h - PAD - extents[2]),
+        Rim::Below | Rim::Gap => return client_row(count, area, square, area.h - PAD - extents[2], 0.0),
         Rim::Corners => {
             // Their shape says what they are: words would meet those of the servers.
             let square = Draft { block_w: 0.0, block_h: 0.0, ..*square };
@@ -326,10 +323,11 @@ fn middle(units: &[(f64, f64, f64)], radius: f64, length: f64) -> f64 {
     (low + high) / 2.0
 }
 
-/// Clients side by side at the bottom.
-fn client_row(count: usize, area: Area, square: &Draft, y: f64) -> Vec<Spot> {
+/// Clients side by side, at least so far apart if there is room.
+fn client_row(count: usize, area: Area, square: &Draft, y: f64, apart: f64) -> Vec<Spot> {
     let width = square.block_w.max(square.reach() * 2.0);
     let pitch = (width + if area.compact { 7.0 } else { 16.0 })
+        .max(apart)
         .min((area.w - 2.0 * PAD - width) / (count.max(2) - 1) as f64);
     let first = area.w / 2.0 - pitch * (count.max(1) - 1) as f64 / 2.0;
     (0..count)
@@ -378,7 +376,7 @@ fn line_spots(rows: &[u8], clients: usize, area: Area, draft: &Draft, strip: f64
 /// Clients of the line layout: along the edge the arches rise to.
 fn line_clients(count: usize, area: Area, square: &Draft) -> Vec<Spot> {
     if area.w >= area.h {
-        return client_row(count, area, square, PAD + square.extents(Side::Below)[0]);
+        return client_row(count, area, square, PAD + square.extents(Side::Below)[0], 0.0);
     }
     client_column(count, area, square, PAD + square.extents(Side::Below)[3], area.h / 2.0)
 }
