@@ -29,7 +29,8 @@ fn verbs_that_would_be_refused_are_not_offered_beside_the_thing() {
         ready(page)?;
         let hands_over = |verbs: &[String]| verbs.iter().any(|verb| verb.starts_with("Hand over"));
         let (leader, follower) = (select(page, "3")?, select(page, "4")?);
-        assert!(hands_over(&leader) && !hands_over(&follower), "{leader:?} {follower:?}");
+        assert_eq!(leader, ["c2 asks: Put x 1", "c2 asks: Get x", "Crash", "Pause", "Isolate", "Fire heartbeat"]);
+        assert!(!hands_over(&follower), "{follower:?}");
         // In the inspector it stands with the reason, and of servers only those there are.
         let form = "return [...document.querySelectorAll('.operation')].find(e => e.textContent.startsWith('Hand over')).textContent";
         let said = page.eval(form)?;
@@ -146,11 +147,15 @@ fn a_ring_with_more_than_it_needs_says_how_many_it_needs() {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn whoever_touches_a_sign_of_the_legend_is_told_what_all_of_them_mean() {
+fn a_sign_of_the_legend_says_what_it_is_and_the_help_has_all_of_them() {
     for (name, visit) in [("signs", Visit::wide()), ("signs-phone", Visit::phone().dark())] {
         visit.still().run(name, "", |page| {
             ready(page)?;
             page.click(".legend li")?;
+            page.wait_for(".notice")?;
+            let said = page.text(".notice")?;
+            ensure!(said.contains("”: a kind of message."), "{said}");
+            page.key("?")?;
             page.wait_for("dialog .signs li")?;
             let told = page.text("#desk-help")?;
             for word in ["How to begin", "it will be lost", "heartbeat", "broken twin", "seed"] {
