@@ -75,16 +75,20 @@ struct Side {
     inspector: Draw<Vec<Html>>,
     choice: Draw<Vec<Html>>,
     switches: Draw<Vec<Html>>,
+    facts: Draw<Vec<Html>>,
+    overview: Draw<Vec<Html>>,
     /// Has the run go by other parameters: only these panels ask for that.
     rule: fn(&mut App, Vec<(String, u64)>),
 }
 
-/// Puts the panels beside the figure to use: the inspector, and the choice of a run.
+/// Puts the panels beside the figure to use: the inspector, the choice of a run, and those of the run as a whole.
 pub fn furnish_side() {
     SIDE.set(Some(Side {
         inspector: side::inspector,
         choice: side::choice,
         switches: side::switches,
+        facts: |app| overview::facts(&app.scene()),
+        overview: |app| overview::others(&app.scene()),
         rule: App::rule,
     }));
 }
@@ -157,26 +161,41 @@ pub(crate) fn is_inspecting(app: &App) -> bool {
 
 fn figure(app: &App, side: Option<Side>) -> Html {
     let scene = app.scene();
-    let has_switches = !app.presentation.embed && !scene.meta.switches.is_empty();
-    let mut switches = if has_switches { aside(app, side, |side| side.switches) } else { vec![] };
-    if scene.meta.slug == drawing::SLUG && !app.presentation.embed {
-        let draw = button("press", Ask::press(&app.ask, Ask::Panel(SKETCH)));
-        switches.push(draw.text("Draw a run on the lanes, or fill in its clocks").done());
-    }
+    let has_room = scene.frame.overview.iter().any(overview::is_beside);
+    let beside = has_room.then(|| overview::room(aside(app, side, |side| side.overview)));
     let title = app.presentation.embed.then(|| div("h1", "hidden").text(title(app)).done());
     // Space reaches the stage once a press by mouse is over: see `dom::let_go`.
     let stage = div("div", "stage-box").set("id", "stage").set("tabindex", "-1");
     div("main", "figure")
         .put_if(title)
         // SUBTLE: these leave their places empty as well.
-        .put(overview::line(&scene, switches))
-        .put(stage.put(staged(scene.clone(), app.layout)).put(overview::beside(&scene)))
+        .put(line(app, side, &scene))
+        .put(stage.put(staged(scene.clone(), app.layout)).put(beside.unwrap_or_default()))
         .put_if(app.host.shows(QUESTION).then(|| place(QUESTION, "question", "Question")))
         .put(caption::banner(app))
         .put(div("div", "plate").put(caption::draw(app)).put(ribbon::draw(&scene)))
         .put(why::draw(&scene))
         .put(lanes(app))
         .done()
+}
+
+/// The switches and facts over the stage.
+fn line(app: &App, side: Option<Side>, scene: &Scene) -> Html {
+    let is_full = !app.presentation.embed;
+    let has_switches = is_full && !scene.meta.switches.is_empty();
+    let has_facts = !scene.frame.overview.iter().all(overview::is_beside);
+    let Some(side) = side else {
+        return overview::line(
+            Vec::from_iter((has_switches || has_facts).then(|| parts::awaited(parts::SIDE))),
+            vec![],
+        );
+    };
+    let mut switches = if has_switches { (side.switches)(app) } else { vec![] };
+    if scene.meta.slug == drawing::SLUG && is_full {
+        let draw = button("press", Ask::press(&app.ask, Ask::Panel(SKETCH)));
+        switches.push(draw.text("Draw a run on the lanes, or fill in its clocks").done());
+    }
+    overview::line(switches, (side.facts)(app))
 }
 
 /// The figure of a run: a stage, or a crowd.

@@ -12,11 +12,13 @@ use yew::Html;
 
 /// Draws a panel that is a chart; `None` if it is none.
 type Chart = fn(&Panel) -> Option<Html>;
+/// Draws the stage of a crowd.
+type Crowd = fn(Scene) -> Html;
 
 thread_local! {
     static SHELF: RefCell<Vec<&'static [Entry]>> = RefCell::new(unstocked());
     static CHART: Cell<Option<Chart>> = const { Cell::new(None) };
-    static CROWD: Cell<Option<fn(Scene) -> Html>> = const { Cell::new(None) };
+    static CROWD: Cell<Option<Crowd>> = const { Cell::new(None) };
 }
 
 /// The protocols where none were brought: in tests all of them, else none.
@@ -104,7 +106,23 @@ pub async fn bring(slug: &str) -> Result<(), wasm_bindgen::JsValue> {
 
 #[cfg(test)]
 mod tests {
-    use playground_core::registry::{engines, titles};
+    use super::*;
+    use playground_core::registry::{catalogue, engines};
+    use playground_core::view::Lens;
+
+    #[test]
+    fn the_budget_counts_the_panels_that_a_system_begins_with() {
+        let budget = include_str!("../../tests/budget.toml");
+        let list = budget.lines().find(|line| line.starts_with("with_charts")).unwrap();
+        for entry in catalogue() {
+            let frame = entry.scenario(entry.scenarios[0].id).unwrap().session.frame(&Lens::default());
+            let has_panels = !frame.overview.is_empty()
+                || !entry.meta.switches.is_empty()
+                || first_look(entry, &frame) != Selection::Nothing;
+            let name = format!("{:?}", entry.meta.slug.replace('-', "_"));
+            assert_eq!(list.contains(&name), has_panels, "{name}");
+        }
+    }
 
     #[test]
     fn each_protocol_has_an_engine_and_each_engine_a_module() {

@@ -51,6 +51,9 @@ const SMALLEST: [&str; 8] = [
     "--strip-producers",
 ];
 
+/// For the many parts, only what takes little time.
+const SMALL: [&str; 3] = ["--low-memory-unused", "-Oz", "--one-caller-inline-max-function-size=20"];
+
 /// The command that compiles modules of the page.
 pub(crate) fn cargo_for(command: &str, profile: &str) -> Command {
     let mut cargo = cargo();
@@ -104,7 +107,7 @@ pub(crate) fn publish(kit: &Kit, folder: &Path, is_release: bool) -> Result<()> 
     );
     for path in parts {
         let part = folder.join(path.file_name().context("a part without a name")?);
-        jobs.push((path, part, ["--low-memory-unused", "-Oz"].into_iter().chain(FEATURES).collect()));
+        jobs.push((path, part, SMALL.into_iter().chain(FEATURES).collect()));
     }
     optimise(kit, jobs)
 }
