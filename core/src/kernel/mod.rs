@@ -149,8 +149,9 @@ impl Kernel {
             nodes: (0..node_count).map(|at| Node::new(seed, at)).collect(),
             network: Network::new(node_count, profile),
             queue: Queue::default(),
-            slots: vec![],
-            free: vec![],
+            // Enough for a short run, of which a sweep makes thousands.
+            slots: Vec::with_capacity(node_count * 2),
+            free: Vec::with_capacity(node_count * 2),
             sequence_next: 1,
             message_next: 1,
             operation_next: 1,

@@ -90,12 +90,14 @@ impl Cast {
 
     /// The members, in the order of their ids: each is called by the letter of its role and its number there, from 1.
     pub fn roster(&self) -> Vec<Member> {
-        let member = |role: Role, at: usize| Member {
-            name: format!("{}{at}", role.letter),
-            kind: role.kind,
-            band: role.band,
-        };
-        self.groups.iter().flat_map(|(role, count)| (1..=*count).map(move |at| member(*role, at))).collect()
+        let mut members = Vec::with_capacity(self.groups.iter().map(|(_, count)| count).sum());
+        for (role, count) in &self.groups {
+            for at in 1..=*count {
+                let name = [role.letter, &at.to_string()].concat();
+                members.push(Member { name, kind: role.kind, band: role.band });
+            }
+        }
+        members
     }
 }
 
