@@ -86,8 +86,8 @@ macro_rules! protocols {
 
 protocols! {
     consensus { raft::Raft, paxos::Paxos, multi_paxos::MultiPaxos, two_phase_commit::TwoPhaseCommit }
-    replicas { pbft::Pbft, primary_backup::PrimaryBackup, quorum::Quorum, partition::Partition }
-    merging { anti_entropy::AntiEntropy, gossip::Gossip, crdt::Crdt, clocks::Clocks }
+    replicas { pbft::Pbft, primary_backup::PrimaryBackup, quorum::Quorum }
+    merging { partition::Partition, anti_entropy::AntiEntropy, gossip::Gossip, crdt::Crdt, clocks::Clocks }
     faults {
         clock_sync::ClockSync, failure_detector::FailureDetector, leader_election::LeaderElection, lock::Lock, retry::Retry,
         circuit_breaker::CircuitBreaker, ping_pong::PingPong,

@@ -71,7 +71,7 @@ fn in_a_frame_without_an_origin_other_protocols_come_too() {
         page.wait_until("return document.title.includes('PBFT')")?;
         assert_eq!(loaded(page)?, ["raft", "pbft"]);
         page.click(".journey .step")?;
-        // Such a frame is another process: a key may overtake the click that gives it the focus.
+        // Keys reach the frame only once the click has given it the focus.
         page.wait_until("return document.hasFocus()")?;
         page.key("x")?;
         search(page, 1)
