@@ -113,14 +113,17 @@ mod tests {
     #[test]
     fn the_budget_counts_the_panels_that_a_system_begins_with() {
         let budget = include_str!("../../tests/budget.toml");
-        let list = budget.lines().find(|line| line.starts_with("with_charts")).unwrap();
+        let list = |name| budget.lines().find(|line| line.starts_with(name)).unwrap();
         for entry in catalogue() {
             let frame = entry.scenario(entry.scenarios[0].id).unwrap().session.frame(&Lens::default());
             let has_panels = !frame.overview.is_empty()
                 || !entry.meta.switches.is_empty()
                 || first_look(entry, &frame) != Selection::Nothing;
             let name = format!("{:?}", entry.meta.slug.replace('-', "_"));
-            assert_eq!(list.contains(&name), has_panels, "{name}");
+            assert_eq!(list("with_panels").contains(&name), has_panels, "{name}");
+            let has_charts =
+                frame.nodes.iter().flat_map(|node| &node.view.panels).chain(&frame.overview).any(is_chart);
+            assert_eq!(list("with_charts").contains(&name), has_charts, "{name}");
         }
     }
 

@@ -65,7 +65,7 @@ pub(crate) fn cargo_for(command: &str, profile: &str) -> Command {
 /// Compiles the program and its engines.
 pub(crate) fn compile(is_release: bool) -> Result<()> {
     if !is_release {
-        return run(cargo_for("build", "dev").args(["--bin", "playground-web", "--bin", ENGINES[0]]));
+        return run(cargo_for("build", "serve").args(["--bin", "playground-web", "--bin", ENGINES[0]]));
     }
     // Each profile compiles the core by itself, on one processor: the other one has the other profile meanwhile.
     thread::scope(|scope| {
@@ -73,7 +73,7 @@ pub(crate) fn compile(is_release: bool) -> Result<()> {
             run(cargo_for("build", "release").args(ENGINES.iter().flat_map(|name| ["--bin", name])))
         });
         let mut program = cargo_for("rustc", "page");
-        program.args(["--bin", "playground-web"]);
+        program.args(["--bin", "playground-web", "--features", "playground-core/compact"]);
         program.args(env::var_os(BENCH).map(|_| ["--features", "bench"]).into_iter().flatten());
         // Taking it apart needs relocations: they say which function or constant refers to which.
         run(program.args(["--", "-Clink-arg=--emit-relocs"]))?;
@@ -89,8 +89,8 @@ pub(crate) fn publish(kit: &Kit, folder: &Path, is_release: bool) -> Result<()> 
     if !is_release {
         // This is most of what one waits for after a change, so both at once.
         return thread::scope(|scope| {
-            let engine = scope.spawn(|| bind(kit, &compiled("debug", ENGINES[0]), folder, ENGINES[0]));
-            bind(kit, &compiled("debug", "playground-web"), folder, "page")?;
+            let engine = scope.spawn(|| bind(kit, &compiled("serve", ENGINES[0]), folder, ENGINES[0]));
+            bind(kit, &compiled("serve", "playground-web"), folder, "page")?;
             engine.join().expect("binding does not panic")
         });
     }

@@ -48,10 +48,10 @@ pub(crate) fn serve(options: ServeOptions) -> Result<bool> {
     let mut command = Command::new("trunk");
     command.arg("serve").args(["--address", "127.0.0.1", "--port", &port.to_string()]);
     // A folder of its own, so that a running server and `cargo xtask build` do not overwrite each other.
-    command.arg("--dist").arg(target_folder().join("serve"));
+    command.arg("--dist").arg(target_folder().join("served"));
     command.args(options.is_release.then_some("--release")).args(options.is_opened.then_some("--open"));
     eprintln!("xtask: the page will be at http://127.0.0.1:{port}/ (stop with Ctrl-C)");
-    fs::create_dir_all(target_folder().join("serve"))?;
+    fs::create_dir_all(target_folder().join("served"))?;
     become_program(kit.equip(command.current_dir(root())))?;
     Ok(true)
 }
@@ -105,7 +105,9 @@ pub(crate) fn finish() -> Result<()> {
 pub(crate) fn build() -> Result<()> {
     let kit = prepare(&BUILD_TOOLS, true)?;
     build_with(&kit)?;
-    let total = size::weigh()?.first_load_bytes();
+    let weight = size::weigh()?;
+    weight.print();
+    let total = weight.first_load_bytes();
     println!("dist/ is ready: {:.1} KB to load, compressed (brotli)", size::kilobytes(total));
     Ok(())
 }

@@ -18,6 +18,8 @@ struct Budget {
     any_engine_bytes_max: u64,
     with_others: Vec<String>,
     /// Names of protocols.
+    with_panels: Vec<String>,
+    panels: Vec<String>,
     with_charts: Vec<String>,
     charts: Vec<String>,
     later: Vec<String>,
@@ -30,6 +32,8 @@ enum Loaded {
     Always,
     /// With every protocol but that of the first visit.
     WithOthers,
+    /// With every protocol that begins with panels.
+    WithPanels,
     /// With every protocol that begins with a chart.
     WithCharts,
     /// With a protocol.
@@ -64,6 +68,7 @@ impl Weight {
         let is_loaded = |file: &&FileWeight| match file.loaded {
             Loaded::Always => true,
             Loaded::WithOthers => part != FIRST,
+            Loaded::WithPanels => self.budget.with_panels.iter().any(|own| own == part),
             Loaded::WithCharts => self.budget.with_charts.iter().any(|own| own == part),
             Loaded::Part => part_of(&file.name) == part,
             Loaded::Later => false,
@@ -179,6 +184,8 @@ impl Budget {
             Loaded::Later
         } else if is_in(&self.with_others) {
             Loaded::WithOthers
+        } else if is_in(&self.panels) {
+            Loaded::WithPanels
         } else if is_in(&self.charts) {
             Loaded::WithCharts
         } else if name.ends_with(".wasm") && !name.ends_with("_bg.wasm") {
@@ -215,6 +222,8 @@ fn parse_budget(text: &str) -> Result<Budget> {
         any_load_bytes_max,
         any_engine_bytes_max,
         with_others,
+        with_panels: names("with_panels"),
+        panels: names("loaded_with_panels"),
         with_charts,
         charts,
         later,
