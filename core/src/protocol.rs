@@ -139,7 +139,8 @@ pub trait Protocol: Clone + Send + Sync + 'static {
         Vec::new()
     }
 
-    /// One number of the run whose curve belongs to its picture: [`SoFar::curve`]. Asked after every new step, so keep it cheap.
+    /// One number of the run whose past belongs to its picture: [`SoFar::curve`], [`SoFar::spans`]. Asked after every new step, so keep it
+    /// cheap.
     fn level(&self, nodes: &Nodes<Self>) -> u64 {
         let _ = nodes;
         0

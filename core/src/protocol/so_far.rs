@@ -1,11 +1,14 @@
 //! The past of a run, for the panels that stand with its stage.
 
+use crate::measure::Unit;
 use crate::time::Time;
 use crate::trace::{Mark, Milestone};
-use crate::view::{Curve, CutLink};
+use crate::view::{Axis, Curve, CutLink, Kept, Panel, SpanRow, SpansView, Stretch, Tint};
 
 /// Changes of a level that its curve shows: the last ones.
 const CHANGES_MAX: usize = 150;
+/// Changes of a level that its stretches show: more would be too narrow to read.
+const STRETCHED_MAX: usize = 24;
 
 /// A run up to its present step.
 #[derive(Debug, Clone, Copy)]
@@ -42,5 +45,33 @@ impl SoFar<'_> {
             points.extend([level.at, end].map(|at| (at.us() as i64 * 1_000, level.value as i64 * 1_000)));
         }
         Curve { label: label.into(), is_theory: false, points }
+    }
+
+    /// The last changes of [`Protocol::level`](super::Protocol::level) as stretches of time, with a row for each label. `meaning` reads
+    /// a level for a row, by its position: the word and the tint of its stretch, or `None` where that row has none.
+    pub fn spans(
+        &self,
+        title: &'static str,
+        labels: Vec<String>,
+        meaning: &dyn Fn(usize, u64) -> Option<(&'static str, Tint)>,
+    ) -> Panel {
+        let shown = &self.levels[self.levels.len().saturating_sub(STRETCHED_MAX)..];
+        let place = |at: Time| at.us() as i64 * 1_000;
+        let row = |(row, label)| {
+            let (mut spans, mut before) = (Vec::<Stretch>::new(), None);
+            for (level, end) in shown.iter().zip(shown.iter().skip(1).map(|next| next.at).chain([self.now])) {
+                let (means, from, to) = (meaning(row, level.value), place(level.at), place(end));
+                match (means, spans.last_mut()) {
+                    (Some(_), Some(last)) if means == before => last.to = to,
+                    (Some((word, tint)), _) => spans.push(Stretch { from, to, text: word.into(), tint }),
+                    (None, _) => {}
+                }
+                before = means;
+            }
+            SpanRow { label, spans }
+        };
+        let (axis, now) = (Axis::new("true time", Unit::Micros), Some(place(self.now)));
+        let rows = labels.into_iter().enumerate().map(row).collect();
+        Panel::Spans(SpansView { title, kept: Kept::Volatile, axis, now, rows })
     }
 }

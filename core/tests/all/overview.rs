@@ -204,3 +204,44 @@ fn switches_are_parameters_of_few_values() {
         }
     }
 }
+
+/// The stretches of each row at the end of a scenario: their words, and from when to when in milliseconds.
+fn stretches(slug: &str, id: &str) -> Vec<Vec<(String, i64, i64)>> {
+    let mut session = scenario(slug, id);
+    session.seek(session.length());
+    let Some(Panel::Spans(spans)) = frame(&*session).overview.pop() else { panic!("no spans") };
+    let rows = spans.rows.into_iter().map(|row| row.spans.into_iter());
+    rows.map(|row| row.map(|span| (span.text, span.from / 1_000_000, span.to / 1_000_000)).collect())
+        .collect()
+}
+
+#[test]
+fn a_sleeper_has_the_lock_for_one_lease_and_then_only_believes_so() {
+    let rows = stretches("lock", "late-writer");
+    let ([waits, has, believes], [_, next]) = (&rows[0][..], &rows[1][..]) else { panic!("{rows:?}") };
+    assert_eq!([&waits.0, &has.0, &believes.0, &next.0], ["waits", "has it", "only believes so", "has it"]);
+    assert_eq!(has.2 - has.1, 1_000);
+    assert_eq!([believes.1, next.1], [has.2; 2]);
+}
+
+#[test]
+fn terms_of_leaders_overlap_past_the_drift_bound_only() {
+    let overlaps = |id| -> Vec<_> {
+        stretches("leader-election", id).concat().into_iter().filter(|span| span.0 == "not alone").collect()
+    };
+    assert_eq!(overlaps("in-good-time"), []);
+    let past = overlaps("past-bound");
+    assert!(matches!(&past[..], [one, other] if one == other && one.1 < one.2), "{past:?}");
+}
+
+#[test]
+fn one_missed_key_costs_fewer_bytes_than_a_full_copy() {
+    let mut session = scenario("anti-entropy", "one-missed");
+    session.seek(session.length());
+    let of = |id| measured(&*session, id).unwrap();
+    assert_eq!(
+        of("bytes-per-comparison"),
+        32 * of("hashes-per-comparison") + 1_000 * of("keys-per-comparison")
+    );
+    assert!(of("bytes-per-comparison") * 2 < of("bytes-of-a-full-copy"));
+}

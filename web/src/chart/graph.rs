@@ -1,10 +1,9 @@
 //! Things that are joined: a tree from its root downwards, or a ring with arrows.
 
-use super::{Drawing, WIDTH, tinted};
+use super::{Drawing, WIDTH, key, tinted};
 use crate::stage::shape::{Point, Rect};
 use crate::stage::svg::{Pen, path, svg, title, words as text};
 use crate::stage::words::width;
-use crate::tag::{div, tag};
 use playground_core::view::{GraphForm, GraphView, Thing};
 use yew::prelude::*;
 
@@ -33,17 +32,7 @@ pub(super) fn draw(graph: &GraphView) -> Drawing {
         }
     }
     parts.extend(graph.things.iter().zip(&places).map(|(shown, at)| thing(shown, *at, room)));
-    let samples = graph.key.iter().map(|(tint, words)| {
-        let body =
-            svg!("rect", "class" = "body", "x" = 4.0, "y" = 1.0, "width" = 14.0, "height" = 10.0, "rx" = 2.0);
-        let class = ["thing ", tinted(*tint)].concat();
-        let drawn = svg!("g", "class" = &class; vec![body]);
-        let drawn =
-            div("svg", "chart-sample").set("viewBox", "0 0 22 12").set("aria-hidden", "true").put(drawn);
-        tag("li").put(drawn).text(*words)
-    });
-    let below = (!graph.key.is_empty())
-        .then(|| div("ul", "chart-key").set("aria-hidden", "true").all(samples).done());
+    let below = key(graph.key);
     Drawing { height, parts, below }
 }
 

@@ -9,6 +9,7 @@ mod spans;
 pub mod spread;
 
 use crate::inspect::panel;
+use crate::stage::svg::svg;
 use crate::tag::{Tag, div, tag, words};
 use playground_core::view::{Panel, SeriesView, Tint};
 use yew::prelude::*;
@@ -24,6 +25,20 @@ pub fn draw(shown: &Panel) -> Option<Html> {
         Panel::Graph(graph) => panel(graph.title, drawn(graph::draw(graph), graph.told())),
         _ => return None,
     })
+}
+
+/// The key under a chart: what its tints mean. `None` without any.
+fn key(meanings: &[(Tint, &str)]) -> Option<Html> {
+    let samples = meanings.iter().map(|(tint, words)| {
+        let body =
+            svg!("rect", "class" = "body", "x" = 4.0, "y" = 1.0, "width" = 14.0, "height" = 10.0, "rx" = 2.0);
+        let class = ["thing ", tinted(*tint)].concat();
+        let drawn = svg!("g", "class" = &class; vec![body]);
+        let drawn =
+            div("svg", "chart-sample").set("viewBox", "0 0 22 12").set("aria-hidden", "true").put(drawn);
+        tag("li").put(drawn).text((*words).to_owned())
+    });
+    (!meanings.is_empty()).then(|| div("ul", "chart-key").set("aria-hidden", "true").all(samples).done())
 }
 
 /// Curves without a heading.

@@ -1,10 +1,10 @@
 //! Stretches of time, one row for each thing.
 
-use super::{Drawing, Scale, WIDTH, tinted};
+use super::{Drawing, Scale, WIDTH, key, tinted};
 use crate::stage::shape::{Point, Rect};
 use crate::stage::svg::{Pen, path, svg, words as text};
 use crate::stage::words::width;
-use playground_core::view::{SpansView, Stretch};
+use playground_core::view::{SpansView, Stretch, Tint};
 use yew::prelude::*;
 
 /// The words before the rows.
@@ -33,7 +33,18 @@ pub(super) fn draw(spans: &SpansView) -> Drawing {
     parts.push(word(LABELS, "start", &spans.axis.show(first)));
     parts.push(word(WIDTH - 2.0, "end", &spans.axis.show(last)));
     parts.push(text("chart-words", Point::new(WIDTH - 2.0, floor + 29.0), Some("end"), spans.axis.label));
-    Drawing { height: floor + 34.0, parts, below: None }
+    Drawing { height: floor + 34.0, parts, below: key(&meanings(spans)) }
+}
+
+/// The words of the stretches, each once with its tint: a short stretch has no room for its own.
+fn meanings(spans: &SpansView) -> Vec<(Tint, &str)> {
+    let mut meanings = Vec::new();
+    for span in spans.rows.iter().flat_map(|row| &row.spans).filter(|span| !span.text.is_empty()) {
+        if !meanings.contains(&(span.tint, &*span.text)) {
+            meanings.push((span.tint, &*span.text));
+        }
+    }
+    meanings
 }
 
 fn stretch(span: &Stretch, x: Scale, y: f64) -> Vec<Html> {

@@ -2,7 +2,7 @@
 
 use super::message::MESSAGES;
 use super::state::{Key, Word};
-use crate::measure::{Measure, Milli, Theory, Unit};
+use crate::measure::{Evidence, Measure, Milli, Theory, Unit};
 use crate::params;
 use crate::protocol::{ArgSpec, Meta, OperationKind, Source, TO, kind_named};
 use crate::toolkit::describe::at_servers;
@@ -65,7 +65,34 @@ params! {
         "A replica forgets after 200 ms that a key was deleted.";
 }
 
-const MEASURES: &[Measure] = &[HASHES, KEYS, FULL_COPY];
+const MEASURES: &[Measure] = &[HASHES, KEYS, FULL_COPY, BYTES, FULL_COPY_BYTES];
+
+/// Bytes of a SHA-256 hash, and those that a key with its value stands for: the record of YCSB (Cooper et al. 2010).
+const HASH_BYTES: u64 = 32;
+const RECORD_BYTES: u64 = 1_000;
+
+fn hashes_sent(run: &Evidence<'_>) -> u64 {
+    let of = |name| run.sent_of(&[kind_named(MESSAGES, name)]);
+    of("hash") + 2 * of("differs")
+}
+
+const BYTES: Measure = Measure {
+    id: "bytes-per-comparison",
+    title: "Bytes for each comparison",
+    unit: Unit::Count,
+    text: "Counts 32 bytes for a hash, and 1,000 for a key with its value.",
+    value: |run| Milli::ratio(hashes_sent(run) * HASH_BYTES + run.carried() * RECORD_BYTES, run.marked(MarkKind::Decided)),
+    theory: None,
+};
+
+const FULL_COPY_BYTES: Measure = Measure {
+    id: "bytes-of-a-full-copy",
+    title: "Bytes of a full copy",
+    unit: Unit::Count,
+    text: "Counts 1,000 bytes for each key of the fullest replica.",
+    value: |run| run.gauge("keys").map(|keys| Milli(keys.0 * RECORD_BYTES)),
+    theory: None,
+};
 
 const KEYS: Measure = Measure {
     id: "keys-per-comparison",
@@ -90,9 +117,6 @@ const HASHES: Measure = Measure {
     title: "Hashes for each comparison",
     unit: Unit::Count,
     text: "Hashes sent so far by comparisons ended. Theory: of 8 ranges one differs; one more costs up to 6 more.",
-    value: |run| {
-        let of = |name| run.sent_of(&[kind_named(MESSAGES, name)]);
-        Milli::ratio(of("hash") + 2 * of("differs"), run.marked(MarkKind::Decided))
-    },
+    value: |run| Milli::ratio(hashes_sent(run), run.marked(MarkKind::Decided)),
     theory: Some(Theory { formula: "3 log2 8", value: |_| Some(Milli::whole(9)) }),
 };

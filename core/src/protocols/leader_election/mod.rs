@@ -179,8 +179,13 @@ impl Protocol for LeaderElection {
         ghost.observe(self, nodes, actor);
     }
 
-    fn overview(&self, nodes: &Nodes<Self>, _: SoFar<'_>) -> Vec<Panel> {
-        vec![self.leaders(nodes)]
+    /// A bit for each node that takes itself for the leader.
+    fn level(&self, nodes: &Nodes<Self>) -> u64 {
+        properties::leading(nodes).map(|(id, _)| 1 << id.index()).sum()
+    }
+
+    fn overview(&self, nodes: &Nodes<Self>, so_far: SoFar<'_>) -> Vec<Panel> {
+        vec![self.leaders(nodes), self.terms(nodes, so_far)]
     }
 
     fn view(&self, nodes: &Nodes<Self>, id: NodeId, _: &Lens) -> NodeView {

@@ -6,10 +6,10 @@ use super::state::{Given, Node, Part};
 use super::{Disk, State};
 use crate::id::NodeId;
 use crate::measure::Unit;
-use crate::protocol::{Cell, Nodes};
+use crate::protocol::{Cell, Nodes, SoFar};
 use crate::time::{Decimal, Time};
 use crate::value::{Phrase, Say, listed, or};
-use crate::view::{Axis, Curve, Fact, Kept, NodeView, Panel, Rank, SeriesView};
+use crate::view::{Axis, Curve, Fact, Kept, NodeView, Panel, Rank, SeriesView, Tint};
 
 impl LeaderElection {
     pub(super) fn view_of(&self, nodes: &Nodes<Self>, id: NodeId) -> NodeView {
@@ -31,6 +31,14 @@ impl LeaderElection {
         let bound = format!("({lease} − {margin}) ÷ {lease} = {} %", 100 - self.margin);
         let bound = (self.algorithm == Algorithm::Lease).then(|| Fact::new("slowest safe clock, (lease − margin) ÷ lease", bound));
         Panel::facts("Leaders", Kept::Volatile, bound.into_iter().chain([Fact::new("leads", (listed(leaders, "nobody"), more))]))
+    }
+
+    /// The times at which each node took itself for the leader. They are wrong where two did.
+    pub(super) fn terms(&self, nodes: &Nodes<Self>, so_far: SoFar<'_>) -> Panel {
+        let names = (0..self.nodes).map(|at| nodes.say(NodeId::at(at))).collect();
+        so_far.spans("Who believes that it leads", names, &|at, leaders| {
+            (leaders >> at & 1 == 1).then(|| if leaders.is_power_of_two() { ("alone", Tint::Strong) } else { ("not alone", Tint::Wrong) })
+        })
     }
 
     fn disk(&self, claim: u32, number: u32) -> Panel {

@@ -113,4 +113,17 @@ impl Protocol for Lock {
     fn view(&self, nodes: &Nodes<Self>, id: NodeId, _: &Lens) -> NodeView {
         self.view_of(nodes, id)
     }
+
+    fn phases(&self, nodes: &Nodes<Self>) -> Vec<PhaseTrack> {
+        self.cast().of(CLIENT).filter_map(|id| view::track(nodes, id)).collect()
+    }
+
+    fn level(&self, nodes: &Nodes<Self>) -> u64 {
+        self.standings(nodes)
+    }
+
+    fn overview(&self, nodes: &Nodes<Self>, so_far: SoFar<'_>) -> Vec<Panel> {
+        let clients = self.cast().of(CLIENT).map(|id| nodes.say(id)).collect();
+        vec![so_far.spans("Who has the lock on x", clients, &|at, level| view::STANDINGS[(level >> (2 * at) & 3) as usize])]
+    }
 }

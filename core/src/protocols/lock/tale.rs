@@ -1,16 +1,13 @@
 //! The lock, told to somebody who has never heard of it.
 
-use crate::action::Command;
-use crate::beats;
-use crate::id::NodeId;
-use crate::tale::{Seen, Tale, ask};
-use crate::view::Status;
+use crate::prelude::*;
 
 /// The tale: a client sleeps through its time, and its late write is refused.
 pub(super) static TALE: Tale = Tale {
     params: &[("job-ms", 0), ("lease-ms", 200), ("retry-ms", 50)],
     seed: 1,
     tempo: 50,
+    charts: &["Who has the lock on x"],
     ..Tale::of(BEATS)
 };
 

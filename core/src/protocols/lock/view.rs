@@ -7,8 +7,24 @@ use super::{Disk, Lock, Part};
 use crate::prelude::*;
 use crate::toolkit::wait_for;
 use crate::value::{listed, or};
+use crate::view::Tint;
+
+/// The standings that a client can have with a lock.
+pub(super) const STANDINGS: [Option<(&str, Tint)>; 4] =
+    [None, Some(("waits", Tint::Plain)), Some(("has it", Tint::Strong)), Some(("only believes so", Tint::Wrong))];
 
 impl Lock {
+    /// The standing of each client with the lock on x: two bits for each, its position in [`STANDINGS`].
+    pub(super) fn standings(&self, nodes: &Nodes<Self>) -> u64 {
+        let truth = holder(self, nodes, 0).map(|owner| owner.client);
+        let standing = |id| match nodes.playing::<Client>(id).map(|client| client.holds[0]) {
+            _ if truth == Some(id) => 2,
+            Some(Hold::Held { .. }) => 3,
+            hold => u64::from(matches!(hold, Some(Hold::Asking { .. }))),
+        };
+        (0..self.clients).map(|at| standing(NodeId::at(at)) << (2 * at)).sum()
+    }
+
     pub(super) fn view_of(&self, nodes: &Nodes<Self>, id: NodeId) -> NodeView {
         match nodes.cell(id) {
             Cell::Up(Part::Client(client)) => self.client_view(nodes, client),
@@ -65,6 +81,19 @@ impl Lock {
     }
 }
 
+/// The phase that a client takes itself to be in; of two locks, the earlier phase.
+pub(super) fn track(nodes: &Nodes<Lock>, id: NodeId) -> Option<PhaseTrack> {
+    let client = nodes.playing::<Client>(id)?;
+    let phase = |hold: &Hold| match hold {
+        Hold::Free => None,
+        Hold::Asking { .. } => Some(0),
+        Hold::Held { .. } => Some(1 + usize::from(client.write.is_some())),
+        Hold::Releasing { .. } => Some(3),
+    };
+    let current = Some(client.holds.iter().filter_map(phase).min()?);
+    Some(PhaseTrack { title: nodes.say(id), phases: &["acquire", "hold", "write", "release"], current })
+}
+
 fn client_disk(requests: u32) -> Panel {
     Panel::facts("On disk", Kept::Durable, [Fact::new("requests so far", requests)])
 }
@@ -73,7 +102,7 @@ fn service_view(leases: &[Lease; 2], service: Option<&Service>) -> NodeView {
     let holder = |lease: &Lease| or(lease.owner.map(|owner| owner.client), "–");
     let row = |(&lock, lease): (&Item, &Lease)| (lock, holder(lease), lease.token);
     let rows = Item::ALL.iter().zip(leases).map(row);
-    let view = NodeView::new("lock service").headline("x", holder(&leases[0])).with(Panel::table(
+    let view = NodeView::new("lock service").headline("holder", holder(&leases[0])).with(Panel::table(
         "Leases",
         Kept::Durable,
         ["lock", "holder", "token"],
@@ -90,7 +119,7 @@ fn service_view(leases: &[Lease; 2], service: Option<&Service>) -> NodeView {
 fn storage_view(storage: &Storage) -> NodeView {
     let mut view = NodeView::new("storage");
     if let Some((value, _)) = storage.objects[0].value {
-        view = view.headline("x", value);
+        view = view.headline("x =", value);
     }
     let rows = Item::ALL.iter().zip(&storage.objects).map(|(&lock, object)| {
         let (value, by) = object.value.map(|(value, owner)| (value, owner.client)).unzip();

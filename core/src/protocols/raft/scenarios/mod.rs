@@ -11,8 +11,8 @@ const SLOW_MAX: (&str, u64) = ("election-timeout-max-ms", 40_000);
 
 scenarios! { list ALL;
     "partitioned-leader" = "A cut-off leader loses an entry", [("clients", 2), ("request-timeout-ms", 230)] seed 2,
-        "An old leader was cut off with one follower, and took a command that only these two have. The others elected a new \
-         leader and went on. Now the cut is healed: the old leader hears of the other, and its command will be lost."
+        "The old leader n1 was cut off with n2, so only these two have the command x = 7. The others elected a new leader and \
+         went on with x = 9. Now the cut is healed: n1 hears of the new leader, and x = 7 will be lost."
         ends "Nobody was promised what n1 and n2 dropped: c1 had no answer yet. It asked again, and got its wish.", "
         until there is a leader
         call the leader old
