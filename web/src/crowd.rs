@@ -1,6 +1,7 @@
-//! A crowd: more nodes than anybody can read one by one. Each is a dot, and all dots of a kind are one path, so that a thousand
+//! A crowd: more nodes than anybody can read one by one. Each is a dot, and neighbours of a kind are one path, so that a thousand
 //! nodes and their messages move at the speed of a few. Who can't talk to each other stands apart.
 
+mod places;
 mod signs;
 
 use crate::scene::{Intent, PaintGuard, Scene, Selection};
@@ -8,110 +9,20 @@ use crate::stage::kind_class;
 use crate::stage::shape::Point;
 use crate::stage::svg::tenths;
 use crate::tag::{asks, button, div, number_field, said};
+use places::Places;
 use playground_core::action::{Command, CutFate, Ways};
 use playground_core::id::NodeId;
 use playground_core::protocol::Meta;
 use playground_core::view::{CutLink, FlightFate, Frame, MemberKind, NodeFrame};
 use signs::{InRole, LOOKS, RING, THIN, dot, look, roles, sample, sign, told};
-use std::f64::consts::TAU;
 use std::sync::Arc;
 use web_sys::Element;
 use yew::prelude::*;
 
 /// Width and height of the drawing in its own units.
 const SIZE: (f64, f64) = (1_000.0, 600.0);
-/// Room at the rim, and between two sides.
-const AIR: f64 = 24.0;
-/// With more sides than this the cuts are single links, and nobody is moved for them.
-const SIDES_MAX: usize = 6;
-/// A few servers among many clients stand large in the middle.
-const HUBS_MAX: usize = 5;
-/// Places in the middle that are left free for them.
-const HUB_PLACES: usize = 40;
-
-/// Where everybody stands.
-#[derive(Default)]
-struct Places {
-    spots: Vec<Point>,
-    /// About how far from each other.
-    pitch: f64,
-    hubs: usize,
-}
-
-impl Places {
-    fn of(frame: &Frame) -> Self {
-        let servers = frame.nodes.iter().filter(|node| node.kind == MemberKind::Server).count();
-        let hubs = if servers <= HUBS_MAX { servers } else { 0 };
-        let side_of = sides(frame.nodes.len(), &frame.cuts);
-        let count = side_of.iter().max().map_or(0, |last| last + 1);
-        let sizes: Vec<usize> =
-            (0..count).map(|side| side_of.iter().filter(|own| **own == side).count()).collect();
-        let free = if hubs > 0 { HUB_PLACES } else { 0 };
-        // Seeds of a sunflower: of m the outermost stands √m pitches from the middle.
-        let radii: Vec<f64> = sizes.iter().map(|size| ((size + free) as f64).sqrt()).collect();
-        let gaps = AIR * (count as f64 + 1.0);
-        let across = (SIZE.0 - gaps) / (2.0 * radii.iter().sum::<f64>());
-        let pitch = radii.iter().fold(across, |pitch, radius| pitch.min((SIZE.1 / 2.0 - AIR) / radius));
-        let wide = radii.iter().map(|radius| 2.0 * radius * pitch).sum::<f64>() + AIR * (count as f64 - 1.0);
-        let mut left = (SIZE.0 - wide) / 2.0;
-        let mut middles = vec![];
-        for radius in &radii {
-            middles.push(Point::new(left + radius * pitch, SIZE.1 / 2.0));
-            left += 2.0 * radius * pitch + AIR;
-        }
-        let mut taken = vec![0; count];
-        let spots = side_of.iter().enumerate().map(|(at, side)| {
-            let middle = middles[*side];
-            if frame.nodes[at].kind == MemberKind::Server && hubs > 0 {
-                let away = if hubs > 1 { pitch * 3.2 } else { 0.0 };
-                return middle.towards(TAU * at as f64 / hubs as f64, away);
-            }
-            taken[*side] += 1;
-            let place = (taken[*side] + free) as f64 - 0.5;
-            middle.towards(place * GOLDEN, place.sqrt() * pitch)
-        });
-        Self { spots: spots.collect(), pitch, hubs }
-    }
-
-    fn of_node(&self, id: NodeId) -> Point {
-        self.spots.get(id.index()).copied().unwrap_or_default()
-    }
-
-    /// The node whose dot is at a place, or near it.
-    fn near(&self, at: Point) -> Option<NodeId> {
-        let apart = |id: &NodeId| self.of_node(*id).distance(at);
-        let nearest = (0..self.spots.len()).map(NodeId::at).min_by(|a, b| apart(a).total_cmp(&apart(b)))?;
-        (apart(&nearest) < self.pitch * 3.0).then_some(nearest)
-    }
-}
-
-/// The golden angle: so placed, no two seeds stand in line.
-const GOLDEN: f64 = 2.399_963_229_728_653;
-
-/// On which side of the cuts each node stands: together are those that are cut from the same others.
-fn sides(nodes: usize, cuts: &[CutLink]) -> Vec<usize> {
-    let mixed = |id: NodeId| (id.index() as u64 + 1).wrapping_mul(0x9e37_79b9_7f4a_7c15).rotate_left(29);
-    let mut marks = vec![0_u64; nodes];
-    for cut in cuts {
-        for (one, other) in [(cut.from, cut.to), (cut.to, cut.from)] {
-            marks[one.index()] =
-                marks[one.index()].wrapping_add(mixed(other).wrapping_mul(0x2545_f491_4f6c_dd1d));
-        }
-    }
-    let mut known: Vec<u64> = vec![];
-    let mut side_of = Vec::with_capacity(nodes);
-    for mark in marks {
-        let side = known.iter().position(|own| *own == mark).unwrap_or(known.len());
-        if side == known.len() {
-            known.push(mark);
-        }
-        if known.len() > SIDES_MAX {
-            return vec![0; nodes];
-        }
-        side_of.push(side);
-    }
-    side_of
-}
+/// The edge of a patch whose dots are drawn together.
+const PATCH: f64 = 80.0;
 
 /// A message, as far as it moves.
 struct Flying {
@@ -190,19 +101,7 @@ impl Component for Crowd {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let scene = &ctx.props().scene;
         let (frame, places) = (&scene.frame, &self.places);
-        let size = (places.pitch * 1.35).max(3.0);
-        let mut ways = [const { String::new() }; LOOKS.len()];
-        for (node, at) in frame.nodes.iter().zip(&places.spots) {
-            if places.hubs == 0 || node.kind == MemberKind::Client {
-                let look = look(scene.meta, node);
-                sign(&mut ways[look], look, *at, size);
-            }
-        }
-        let size = tenths(size);
-        let dots = ways.into_iter().enumerate().map(|(look, way)| {
-            let stroke = if look < RING { size.clone() } else { THIN.into() };
-            html! { <path class={LOOKS[look]} d={way} stroke-width={stroke} /> }
-        });
+        let dots = dots(scene, places);
         let flights = (0..scene.meta.messages.len() as u8)
             .map(|kind| html! { <path class={classes!("crowd-flights", kind_class(scene, kind))} /> });
         let hubs = frame.nodes.iter().filter(|node| places.hubs > 0 && node.kind == MemberKind::Server);
@@ -214,7 +113,7 @@ impl Component for Crowd {
             <div class="stage crowd">
                 <div class="stage-figure"><svg class="stage-svg" ref={self.root.clone()} viewBox="0 0 1000 600"
                     role="img" aria-label={[scene.meta.title, ": ", &told].concat()} onclick={self.select(scene)}>
-                    {for dots} {for flights} {for hubs} {for chosen}
+                    <g>{for dots}</g> {for flights} {for hubs} {for chosen}
                 </svg></div>
                 {legend(scene, &roles, places.hubs > 0)}
             </div>
@@ -271,6 +170,28 @@ impl Crowd {
             Intent::Select(near.map_or(Selection::Nothing, Selection::Node))
         })
     }
+}
+
+/// The nodes: a path for each look in each patch of the drawing. A browser paints a path anew in every tile of the screen that it
+/// touches, so one path of a thousand dots would cost several frames.
+fn dots(scene: &Scene, places: &Places) -> Vec<Html> {
+    let size = (places.pitch * 1.35).max(3.0);
+    let [columns, rows] = [SIZE.0, SIZE.1].map(|length| (length / PATCH) as usize + 1);
+    let mut ways = vec![String::new(); columns * rows * LOOKS.len()];
+    for (node, at) in scene.frame.nodes.iter().zip(&places.spots) {
+        if places.hubs == 0 || node.kind == MemberKind::Client {
+            let look = look(scene.meta, node);
+            let patch = (at.y / PATCH) as usize * columns + (at.x / PATCH) as usize;
+            sign(&mut ways[patch * LOOKS.len() + look], look, *at, size);
+        }
+    }
+    let size = AttrValue::from(tenths(size));
+    let path = |(key, way): (usize, String)| {
+        let look = key % LOOKS.len();
+        let stroke = if look < RING { size.clone() } else { THIN.into() };
+        html! { <path {key} class={LOOKS[look]} d={way} stroke-width={stroke} /> }
+    };
+    ways.into_iter().enumerate().filter(|(_, way)| !way.is_empty()).map(path).collect()
 }
 
 fn selected(scene: &Scene) -> Option<NodeId> {
@@ -347,6 +268,7 @@ fn legend(scene: &Scene, roles: &[InRole], has_hubs: bool) -> Html {
 
 #[cfg(test)]
 mod tests {
+    use super::places::{AIR, sides};
     use super::*;
     use playground_core::recipe::Recipe;
     use playground_core::registry;

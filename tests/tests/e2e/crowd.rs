@@ -36,7 +36,7 @@ fn a_thousand_nodes_hear_the_news_and_a_cut_parts_them() {
         page.wait_until(
             "return document.querySelector('.crowd-legend').textContent.includes('Heal the cut')",
         )?;
-        let way = page.eval("return document.querySelector('.crowd-dots').getAttribute('d')")?;
+        let way = page.eval("return [...document.querySelectorAll('.stage-svg .crowd-dots')].map((dots) => dots.getAttribute('d')).join('')")?;
         let way = way.as_str().context("a path")?;
         let across = way.split('M').filter_map(|dot| dot.split(' ').next()?.parse().ok());
         assert!(
