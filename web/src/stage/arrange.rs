@@ -153,7 +153,11 @@ fn client_square(draft: &Draft, area: Area) -> Draft {
 fn ring_clients(count: usize, area: Area, square: &Draft, rim: Rim, ring: &[Spot]) -> Vec<Spot> {
     let extents = square.extents(Side::Below);
     let left = match rim {
-        Rim::Below | Rim::Gap => return client_row(count, area, square, area.h - PAD - extents[2], 0.0),
+        Rim::Below | Rim::Gap => {
+            // Far enough for a ring of answers around each.
+            let apart = if rim == Rim::Below { square.radius * 4.0 } else { 0.0 };
+            return client_row(count, area, square, area.h - PAD - extents[2], apart);
+        }
         Rim::Corners => {
             // Their shape says what they are: words would meet those of the servers.
             let square = Draft { block_w: 0.0, block_h: 0.0, ..*square };

@@ -64,7 +64,7 @@ pub fn draw_flights(scene: &Scene, routes: &[Route], unfolded: &[bool]) -> Html 
 }
 
 /// Nodes that lead or want to, where one wants to and is not alone: then a reader must see to whom a message belongs.
-pub fn rivals(frame: &Frame) -> Vec<&NodeFrame> {
+fn rivals(frame: &Frame) -> Vec<&NodeFrame> {
     let mut rivals: Vec<_> = frame.nodes.iter().filter(|node| node.view.rank != Rank::Plain).collect();
     if rivals.len() < 2 || rivals.iter().all(|node| node.view.rank == Rank::Leads) {
         rivals.clear();
@@ -76,16 +76,6 @@ pub fn rivals(frame: &Frame) -> Vec<&NodeFrame> {
 fn side(scene: &Scene, flight: &FlightFrame) -> NodeId {
     let kind = scene.meta.messages.get(usize::from(flight.kind));
     if kind.is_some_and(|kind| kind.reply) { flight.to } else { flight.from }
-}
-
-/// As many dots as the number in a rival's name.
-pub fn dots(rival: &NodeFrame) -> Html {
-    let count = rival.name.bytes().last().unwrap_or_default().wrapping_sub(b'0').clamp(1, 9);
-    let mut pen = Pen::default();
-    for at in 0..count {
-        pen.to('M', Point::new(4.0 * f64::from(at) - 2.0 * f64::from(count - 1), 8.5)).raw("h0");
-    }
-    path("dots", &pen.0)
 }
 
 /// Classes of a kind of message: its hue, and filled or hollow.
@@ -157,7 +147,7 @@ fn capsule(
     let lit = format!("m{}", flight.id.0);
     let mut parts =
         vec![path("beak", "M-5-5.5L7 0L-5 5.5Z"), button, text("", Point::new(0.0, 4.5), None, code)];
-    parts.extend(side.map(dots));
+    parts.extend(side.map(|rival| text("rival", Point::new(0.0, -HALF - 4.0), None, &rival.name)));
     let lines = told_lines(&scene.frame, flight);
     if !lines.is_empty() {
         let line = |(nth, line): (usize, &str)| {

@@ -1,6 +1,6 @@
 //! The legend, generated from what is visible: the kinds of messages in flight or lately so, and the marks in use.
 
-use super::flights::{dots, half_width, kind_class, rivals, torn_box};
+use super::flights::{half_width, kind_class, torn_box};
 use super::geometry::{Detail, Geometry};
 use super::moving::BUNDLE;
 use super::node::{activity, has_quorum};
@@ -83,12 +83,6 @@ pub fn draw_legend(
     if scene.frame.flights.iter().any(|flight| flight.forged) {
         let meaning = "changed by a liar";
         told.push((length(meaning), entry("", 9.0, 9.0, vec![path("forged", &torn_box(12.0))], meaning)));
-    }
-    if let Some(rival) = rivals(&scene.frame).last().filter(|_| !scene.frame.flights.is_empty()) {
-        let meaning = ["belongs to ", &rival.name].concat();
-        // Under the code of a capsule; here they stand as high as the words.
-        let dots = svg!("g", "transform" = "translate(0 -8.5)"; vec![dots(rival)]);
-        told.push((length(&meaning), entry("notch-mark", 8.0, 8.0, vec![dots], &meaning)));
     }
     if has_gate {
         const GATE: &str = "M-6-5.5H6V5.5H-6ZM0-9V-5.5M0 5.5V9";

@@ -52,7 +52,7 @@ pub fn draw_node(scene: &Scene, node: &NodeFrame, geometry: &Geometry, tab_stop:
             "transform" = "rotate(-90)"
         ));
     }
-    face.extend(quorum(scene, node, spot));
+    face.extend(quorum(scene, node, spot, geometry));
     let mut block_parts = Vec::new();
     block(node, spot, geometry, &mut block_parts);
     // The words are beside the button, not in it: it has a fuller name than they are.
@@ -111,7 +111,7 @@ pub fn has_rings(spot: &Spot) -> bool {
     spot.reach - spot.radius >= 14.0 && spot.kind == MemberKind::Server
 }
 
-/// Whether there is room for a quorum ring: around a server, inside the square of a client.
+/// Whether there is room for a quorum ring: around a server, at the square of a client.
 pub fn has_quorum(spot: &Spot) -> bool {
     has_rings(spot) || spot.kind == MemberKind::Client && spot.radius >= 18.0
 }
@@ -237,10 +237,15 @@ fn bars(spot: &Spot) -> Html {
     svg!("g", "class" = "bars", "transform" = &place; vec![circle("", 11.0), path("", "M-3-5V5M3-5V5")])
 }
 
-fn quorum(scene: &Scene, node: &NodeFrame, spot: &Spot) -> Option<Html> {
+fn quorum(scene: &Scene, node: &NodeFrame, spot: &Spot, geometry: &Geometry) -> Option<Html> {
     let quorum = node.view.quorum.as_ref().filter(|_| has_quorum(spot))?;
     if spot.kind == MemberKind::Client {
-        return Some(quorum_ring(quorum, spot.radius - 7.0, spot.radius - 2.0, scene));
+        // Around its corners, unless it would meet the ring of a neighbour.
+        let around = spot.radius * 1.3;
+        let is_apart =
+            |other: &Spot| other == spot || other.center.distance(spot.center) > (around + 6.0) * 2.0;
+        let inner = if geometry.spots.iter().all(is_apart) { around } else { spot.radius - 8.0 };
+        return Some(quorum_ring(quorum, inner, inner + 6.0, scene));
     }
     let tight = spot.reach - spot.radius < 18.0;
     let inner = spot.radius + arc_gap(spot) + if tight { 3.5 } else { 4.5 };
@@ -337,7 +342,8 @@ fn block(node: &NodeFrame, spot: &Spot, geometry: &Geometry, parts: &mut Vec<Htm
     let line = role_line(node, spot, geometry, letters_max);
     // A role that is longer than its block may stand out of it, but not out of the stage.
     let half = if anchor == "middle" { words::width(&line) * 0.6 } else { 0.0 };
-    let at = Point::new(within(x, half, geometry.w - half), spot.block.y + 13.0);
+    let under_ring = if spot.kind == MemberKind::Client && node.view.quorum.is_some() { 5.0 } else { 0.0 };
+    let at = Point::new(within(x, half, geometry.w - half), spot.block.y + 13.0 + under_ring);
     parts.push(text("role", at, Some(anchor), &line));
     if let (Detail::Squares(count), Some(log)) = (geometry.detail, words::log(node)) {
         parts.push(torn_log(log, spot, count, Draft::flags(spot.block.h)));

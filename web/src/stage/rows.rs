@@ -10,7 +10,7 @@ use playground_core::id::NodeId;
 use playground_core::view::MemberKind;
 
 /// Neighbours in a row are no further apart.
-const PITCH_MAX: f64 = 250.0;
+const PITCH_MAX: f64 = 340.0;
 /// And neither are rows.
 const ROWS_APART_MAX: f64 = 230.0;
 
@@ -27,7 +27,7 @@ pub fn row_spots(rows: &[u8], area: Area, draft: &Draft, beside: bool) -> Vec<Sp
         _ if beside => Side::Right,
         _ => Side::Below,
     };
-    let (before, after) = (draft.extents(Side::Above)[0], draft.extents(Side::Below)[2]);
+    let (before, after) = (draft.extents(side(0))[0], draft.extents(side(last))[2]);
     let free = area.h - 2.0 * PAD - before - after;
     let apart = (free / f64::from(last.max(1))).min(ROWS_APART_MAX);
     let top = PAD + before + (free - apart * f64::from(last)) / 2.0;

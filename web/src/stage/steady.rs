@@ -27,8 +27,9 @@ impl Geometry {
             Self::new(roster, layout, w - left - right, h - row, is_compact(w, h)).inset(left, right, row)
         };
         let whole = within(0.0, 0.0, 0.0);
+        let largest = if row > 0.0 { within(0.0, 0.0, row) } else { whole.clone() };
         let is_good = |plan: &Self| {
-            plan.is_as_large(&whole) && plan.clone().seen_through(w - beside, h - row).is_some()
+            plan.is_as_large(&largest) && plan.clone().seen_through(w - beside, h - row).is_some()
         };
         if w <= GIVES_ABOVE || is_good(&whole) {
             return whole;

@@ -123,7 +123,7 @@ pub fn faults(scene: &Scene, node: &NodeFrame, timers_max: usize) -> Vec<Verb> {
     if node.status == Status::Up {
         for (timer, frame) in (0u8..).zip(&node.timers).take(timers_max) {
             let command = Command::Fire { node: id, timer };
-            let label = ["Fire ", frame.label].concat();
+            let label = ["Fire “", frame.label, "”"].concat();
             verbs.push(Verb { full: [&label, " of ", &node.name, " now"].concat(), label, command });
         }
     }

@@ -30,7 +30,26 @@ pub(super) fn draw(desk: &Desk) -> Vec<Html> {
     let Some(drawn) = &desk.history.drawn else { return vec![] };
     let (look, ask) = (desk.look(drawn), desk.ask.clone());
     let diagram = html! { <Diagram key={12} drawn={drawn.clone()} {look} {ask} /> };
-    vec![hands(drawn, &desk.ask), told(drawn), diagram]
+    vec![hands(drawn, &desk.ask), told(drawn), diagram, key(drawn)]
+}
+
+/// The meaning of the tints, while an event is lit.
+fn key(drawn: &Drawn) -> Html {
+    let tints = [
+        ("diagram-event is-lit", "this event"),
+        ("diagram-event is-before", "its past"),
+        ("diagram-event is-after", "its future"),
+        ("diagram-event is-apart", "concurrent with it"),
+    ];
+    let entry = |(class, word): (&'static str, &'static str)| {
+        let sample =
+            number(div("svg", "diagram-sample"), [("width", 14), ("height", 14)]).set("aria-hidden", "true");
+        tag("li").put(sample.put(div("path", class).set("d", "M7 7h0"))).text(word)
+    };
+    div("ul", "chart-key diagram-key")
+        .key(13)
+        .all(tints.into_iter().filter(|_| drawn.about.is_some()).map(entry))
+        .done()
 }
 
 fn look(to: &Callback<Ask>, look: Look) -> Callback<MouseEvent> {
