@@ -126,6 +126,12 @@ pub trait Protocol: Clone + Send + Sync + 'static {
         let _ = (ghost, view);
     }
 
+    /// The same for the [`Protocol::overview`]: a panel that only the past can draw.
+    fn witness_run(&self, ghost: &Self::Ghost) -> Option<Panel> {
+        let _ = ghost;
+        None
+    }
+
     /// The phases, a track for each instance in progress.
     fn phases(&self, nodes: &Nodes<Self>) -> Vec<PhaseTrack> {
         let _ = nodes;

@@ -8,7 +8,7 @@ use crate::id::NodeId;
 use crate::protocol::Dial;
 use crate::session::Session;
 use crate::value::{Phrase, fill};
-use crate::view::{Frame, Lens, MemberKind, NodeFrame, Panel, Rank, Status};
+use crate::view::{Frame, Lens, MemberKind, NodeFrame, Panel, QuorumView, Rank, Status};
 
 /// A tale.
 #[derive(Debug)]
@@ -19,9 +19,8 @@ pub struct Tale {
     pub seed: u64,
     /// How fast time runs between two beats: simulated milliseconds in a second.
     pub tempo: u64,
-    /// Whether a leader wears the ring of answers that it collects, also before it is full. Where only votes are told of, it would be
-    /// taken for some.
-    pub shows_leaders_ring: bool,
+    /// Whether a ring of a node is drawn. One that the tale does not speak of would be taken for one that it does.
+    pub shows_ring: fn(&NodeFrame, &QuorumView) -> bool,
     /// The beats, in the order in which they are told.
     pub beats: &'static [Beat],
     /// Headings of the charts that stand beside the stage: of the whole run, or of the first node that has one.
@@ -34,7 +33,7 @@ pub struct Tale {
 impl Tale {
     /// A tale of these beats, to be filled in: `Tale { seed: 3, ..Tale::of(BEATS) }`.
     pub const fn of(beats: &'static [Beat]) -> Self {
-        Self { params: &[], seed: 1, tempo: 60, shows_leaders_ring: true, beats, charts: &[], detours: &[] }
+        Self { params: &[], seed: 1, tempo: 60, shows_ring: |_, _| true, beats, charts: &[], detours: &[] }
     }
 
     /// Its charts in a picture, as far as that has them yet.

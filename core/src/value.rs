@@ -3,6 +3,7 @@
 use crate::id::{NodeId, OperationId};
 use crate::protocol::Member;
 use crate::time::{LocalTime, Time};
+use crate::toolkit::registers::Call;
 use crate::view::Sentence;
 use std::borrow::Cow;
 use std::time::Duration;
@@ -29,6 +30,8 @@ pub enum Value {
     Digest(u16),
     /// A word of a list that a protocol keeps.
     Word(&'static &'static str),
+    /// A client's command: `x ← 7`.
+    Call(Call),
 }
 
 impl From<NodeId> for Value {

@@ -1,8 +1,8 @@
 //! Outages: the node that led fails, and the time until somebody leads again.
 //!
 //! The viewer's commands say who fails; marks say when, who was elected, and whether anybody noticed. A node fails when it is
-//! crashed, paused, made Byzantine, or cut off from a majority of the servers, in one direction or in both. Links that
-//! lose or delay much make nobody fail, nor do clocks.
+//! crashed, paused, made Byzantine, or cut off from a majority of the servers, or from the one server that stands apart and says who leads
+//! (a store, a monitor), in one direction or in both. Links that lose or delay much make nobody fail, nor do clocks.
 
 use super::Evidence;
 use crate::action::{Command, Ways};
@@ -64,6 +64,8 @@ pub(super) fn outages(run: &Evidence<'_>) -> Vec<Outage> {
 /// The nodes that can't do their work, by the viewer's commands so far.
 struct Health {
     is_server: Vec<bool>,
+    /// The one server of another band, if there is exactly one.
+    arbiter: Option<usize>,
     halted: Vec<bool>,
     lies: Vec<bool>,
     /// Whether a link is cut: sender times nodes plus receiver.
@@ -73,7 +75,9 @@ struct Health {
 impl Health {
     fn new(roster: &[Member]) -> Self {
         let nodes = roster.len();
+        let mut apart = (0..nodes).filter(|at| roster[*at].band > 0);
         Self {
+            arbiter: apart.next().filter(|_| apart.next().is_none()),
             is_server: roster.iter().map(|member| member.kind == MemberKind::Server).collect(),
             halted: vec![false; nodes],
             lies: vec![false; nodes],
@@ -109,7 +113,10 @@ impl Health {
             |other: &usize| !self.cut[node * nodes + other] && !self.cut[other * nodes + node];
         let servers = || (0..nodes).filter(|other| self.is_server[*other]);
         let is_cut_off = 2 * servers().filter(hears_and_is_heard).count() <= servers().count();
-        self.halted[node] || self.lies[node] || is_cut_off
+        self.halted[node]
+            || self.lies[node]
+            || is_cut_off
+            || self.arbiter.is_some_and(|arbiter| !hears_and_is_heard(&arbiter))
     }
 }
 

@@ -12,7 +12,7 @@ mod who;
 mod words;
 mod write;
 
-use crate::param::Params;
+use crate::param::{ParamSpec, Params};
 use crate::protocol::Meta;
 use crate::recipe::{LENGTH_MAX, Recipe};
 use crate::registry::{Entry, OpenError, Opened, catalogue, find_among};
@@ -148,9 +148,9 @@ impl Script {
 pub fn tell(text: &str) -> Result<String, ScriptError> {
     let script = Script::parse(text)?;
     let mut session = script.open()?;
+    let mut whole = bounded(session.meta().params, &session.recipe().params);
     let mut player = Player::new(&mut *session);
     let mut lines = script.lines.iter().peekable();
-    let mut whole = String::new();
     for (number, source) in (1..).zip(text.lines()) {
         if source.starts_with('>') {
             continue;
@@ -165,6 +165,19 @@ pub fn tell(text: &str) -> Result<String, ScriptError> {
         whole.extend(did.lines().flat_map(|line| ["> ", line, "\n"]));
     }
     Ok(whole)
+}
+
+/// A line for each parameter that was set against the bound that another one gives it.
+fn bounded(specs: &[ParamSpec], changed: &[(String, u64)]) -> String {
+    let given = |id: &str| changed.iter().find(|(own, _)| own == id).map(|(_, value)| *value);
+    let line = |spec: &ParamSpec| {
+        let (bound, value) = (spec.bound?, given(spec.id)?);
+        let other = specs.iter().find(|other| other.id == bound.other())?;
+        let taken = bound.taken(value, given(other.id).unwrap_or(other.default_value()));
+        (taken != value)
+            .then(|| format!("> {} {value} is taken as {taken}, the value of {}\n", spec.id, other.id))
+    };
+    specs.iter().filter_map(line).collect()
 }
 
 /// Plays lines without a header on a session, from its present step. Returns the step to open at, if they say one.
@@ -213,18 +226,22 @@ pub fn play_what_fits(session: &mut dyn Session, text: &str) -> Result<u64, Scri
     Ok(left_out)
 }
 
-/// The first step, up to the present one, at which a condition of `until` is so; `None` if it never was. Of a long run only the
+/// The first step, from `since` up to the present one, at which a condition of `until` is so; `None` if it never was. Of a long run only the
 /// last [`WAIT_STEPS_MAX`] steps are looked at. The session goes there, or stays at its end.
 ///
 /// # Errors
 /// It is no condition.
-pub fn first_at_which(session: &mut dyn Session, condition: &str) -> Result<Option<u64>, ScriptError> {
+pub fn first_at_which(
+    session: &mut dyn Session,
+    condition: &str,
+    since: u64,
+) -> Result<Option<u64>, ScriptError> {
     let cast = Cast::new(session);
     let mut words = Words::new(condition, 1)?;
     let until = condition::Until::read(&cast, session.meta(), &mut words)?;
     words.end()?;
     let end = session.present();
-    session.seek(end.saturating_sub(WAIT_STEPS_MAX));
+    session.seek(since.clamp(end.saturating_sub(WAIT_STEPS_MAX), end));
     Ok(Player::new(session).first(&until, end))
 }
 

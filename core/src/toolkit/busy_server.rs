@@ -275,7 +275,7 @@ impl BusyServer {
     /// Time to look at the load.
     fn count<P: Busy>(&mut self, ctx: &mut Ctx<'_, P>) -> Option<Job> {
         ctx.set_timer(ServerTimer::Tick.into(), TICK_US, TICK_US);
-        let turn = self.tally.tick(self.trouble == Trouble::Well);
+        let turn = self.tally.tick(self.trouble);
         let [asked, in_time] = self.tally.per_second();
         let kind = match turn {
             Some(Turn::InVain) => {
@@ -355,7 +355,7 @@ impl BusyServer {
     }
 
     fn chart(&self, can: &Capacity) -> Panel {
-        self.tally.panel(Milli(1_000 * S / can.each_us(self.trouble)))
+        self.tally.panel(&|trouble| Milli(1_000 * S / can.each_us(trouble)))
     }
 }
 
@@ -363,7 +363,7 @@ impl BusyServer {
 pub fn load_chart<P: Busy>(state: Option<&P::State>, can: &Capacity) -> Panel {
     match state.and_then(P::server) {
         Some(server) => server.chart(can),
-        None => Tally::default().panel(Milli(0)),
+        None => Tally::default().panel(&|_| Milli(0)),
     }
 }
 
@@ -400,16 +400,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_slow_server_can_do_less() {
+    fn the_chart_remembers_when_a_server_could_do_less() {
         let can = Capacity { work_us: 30 * MS, slow_by: 10, line_max: 20, patience_us: 300 * MS };
-        let limit = |trouble| {
-            let (line, tally) = (VecDeque::new(), Tally::default());
-            let server = BusyServer { trouble, sheds: false, line, tally };
-            match server.chart(&can) {
-                Panel::Series(series) => Some(series.limits[0].1),
-                _ => None,
-            }
+        let mut server = BusyServer {
+            trouble: Trouble::Well,
+            sheds: false,
+            line: VecDeque::new(),
+            tally: Tally::default(),
         };
-        assert_eq!([Trouble::Well, Trouble::Slow].map(limit), [Some(33_333), Some(3_333)]);
+        server.tally.tick(Trouble::Slow);
+        server.tally.tick(Trouble::Well);
+        let Panel::Series(series) = server.chart(&can) else { panic!("no curves") };
+        assert!(matches!(series.curves[2].points[..], [.., (_, 33_333), (_, 3_333), (0, 33_333)]));
     }
 }

@@ -1,6 +1,6 @@
 //! Load: when clients ask, what a server notes of it, and what it comes to.
 
-use super::busy_server::MESSAGES;
+use super::busy_server::{MESSAGES, Trouble};
 use crate::measure::{Evidence, Measure, Milli, Unit};
 use crate::protocol::kind_named;
 use crate::time::MS;
@@ -51,6 +51,8 @@ const BUSY: u32 = 4;
 pub struct Tally {
     past: [[u16; 2]; TICKS_MAX],
     now: [u16; 2],
+    /// The trouble of the server at each of those ticks; `None` before its first.
+    troubles: [Option<Trouble>; TICKS_MAX],
     /// Ticks since the server was last slow or broken, up to a second.
     well: usize,
     is_in_vain: bool,
@@ -81,10 +83,12 @@ impl Tally {
     }
 
     /// A tick is over.
-    pub fn tick(&mut self, is_well: bool) -> Option<Turn> {
+    pub fn tick(&mut self, trouble: Trouble) -> Option<Turn> {
+        self.troubles.rotate_left(1);
+        self.troubles[TICKS_MAX - 1] = Some(trouble);
         self.past.rotate_left(1);
         self.past[TICKS_MAX - 1] = std::mem::take(&mut self.now);
-        self.well = if is_well { SECOND.min(self.well + 1) } else { 0 };
+        self.well = if trouble == Trouble::Well { SECOND.min(self.well + 1) } else { 0 };
         let [asked, in_time] = self.per_second();
         let turn = match self.is_in_vain {
             false if self.well == SECOND && asked >= BUSY && in_time == 0 => Turn::InVain,
@@ -105,21 +109,26 @@ impl Tally {
         [0, 1].map(|which| ticks.iter().map(|tick| u32::from(tick[which])).sum())
     }
 
-    /// The last seconds as curves, beside the requests a second that the server can answer at present.
-    pub fn panel(&self, Milli(can): Milli) -> Panel {
-        let curve = |(which, label): (usize, &str)| {
+    /// The last seconds as curves, beside the requests a second that the server could answer at each time, by its trouble.
+    pub fn panel(&self, can: &dyn Fn(Trouble) -> Milli) -> Panel {
+        let curve = |label: &str, is_theory, value: &dyn Fn(usize) -> Milli| {
             let point = |end: usize| {
                 let ago_us = (TICKS_MAX - end) as u64 * TICK_US;
-                (-1_000 * ago_us.cast_signed(), 1_000 * i64::from(self.second_until(end)[which]))
+                (-1_000 * ago_us.cast_signed(), value(end).0.cast_signed())
             };
-            Curve { label: label.into(), is_theory: false, points: (SECOND..=TICKS_MAX).map(point).collect() }
+            Curve { label: label.into(), is_theory, points: (SECOND..=TICKS_MAX).map(point).collect() }
         };
+        let curves = vec![
+            curve("requests", false, &|end| Milli::whole(self.second_until(end)[0].into())),
+            curve("answers in time", false, &|end| Milli::whole(self.second_until(end)[1].into())),
+            curve("the most it can do", true, &|end| can(self.troubles[end - 1].unwrap_or(Trouble::Well))),
+        ];
         Panel::Series(SeriesView {
             title: "Load",
             kept: Kept::Volatile,
             axes: [Axis::new("before now", Unit::Micros), Axis::new("each second", Unit::Count)],
-            curves: ["requests", "answers in time"].into_iter().enumerate().map(curve).collect(),
-            limits: vec![("can do now", can.cast_signed())],
+            curves,
+            limits: vec![],
         })
     }
 }
@@ -180,7 +189,7 @@ mod tests {
         let mut tick = |asked: usize, in_time: usize, is_well| {
             (0..asked).for_each(|_| tally.asked());
             (0..in_time).for_each(|_| tally.in_time());
-            (tally.tick(is_well), tally.per_second())
+            (tally.tick(if is_well { Trouble::Well } else { Trouble::Slow }), tally.per_second())
         };
         assert_eq!(tick(9, 0, false), (None, [9, 0]));
         for second in [18, 27, 36] {

@@ -20,7 +20,10 @@ pub fn leaf(bytes: &[u8]) -> Digest {
 }
 
 fn join(left: Digest, right: Digest) -> Digest {
-    Digest(Sha256::new().chain_update([1]).chain_update(left.0).chain_update(right.0).finalize().into())
+    let mut bytes = [1; 65];
+    bytes[1..33].copy_from_slice(&left.0);
+    bytes[33..].copy_from_slice(&right.0);
+    Digest(Sha256::digest(bytes).into())
 }
 
 /// A full binary tree. Its places are counted from the top: 1, below it 2 and 3, below place `p` the places `2p` and `2p + 1`.

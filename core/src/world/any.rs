@@ -173,7 +173,9 @@ impl<P: Protocol> AnyWorld for World<P> {
     }
 
     fn overview(&self, so_far: SoFar<'_>) -> Vec<Panel> {
-        self.protocol.overview(&self.nodes, so_far)
+        let mut panels = self.protocol.overview(&self.nodes, so_far);
+        panels.extend(self.protocol.witness_run(&self.ghost));
+        panels
     }
 
     fn gauges(&self) -> Vec<(&'static str, NodeId, Milli)> {

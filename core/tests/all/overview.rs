@@ -117,7 +117,7 @@ fn the_rule_of_quorums_stands_over_the_stage_as_clients_are_turned() {
     session.command(turn(3, 1, 2)).unwrap();
     assert_eq!(
         facts(&*session)[0],
-        "R + W, as clients were turned 1 + 2 ≤ 3, so a read may miss the last write"
+        "at the start. Clients were since turned to R + W 1 + 2 ≤ 3, so a read may miss the last write"
     );
     session.command(turn(3, 1, 3)).unwrap();
     session.command(turn(4, 1, 3)).unwrap();
@@ -152,7 +152,7 @@ fn a_lost_write_leads_to_the_ok_that_was_said_to_it() {
     assert!(receivers.contains(&to) && to == NodeId(3));
     let mut kept = scenario("primary-backup", "ok-and-kept");
     kept.seek(u64::MAX);
-    assert!(matches!(frame(&*kept).overview[..], [Panel::Series(_)]));
+    assert_eq!(facts(&*kept), ["writes lost after an ok 0"]);
 }
 
 /// The curve is of the steps up to the present one, also on the way back.
@@ -191,7 +191,10 @@ fn the_true_time_stands_beside_the_clocks_and_the_error_is_half_of_the_asymmetry
 fn a_write_lost_at_a_cut_leads_to_its_loss() {
     let mut session = scenario("partition", "every-side");
     session.seek(session.length());
-    assert_eq!(facts(&*session), ["accepted 2", "refused 0", "lost 1", "in conflict 0", "no answer 0"]);
+    assert_eq!(
+        facts(&*session),
+        ["accepted 2", "refused 0", "lost 1", "in conflict 0", "no answer 0", "this design is available"]
+    );
     let Panel::Table { leads, .. } = &frame(&*session).overview[1] else { panic!("the writes") };
     assert!(matches!(leads[..], [Lead::Told { step: 110, .. }, Lead::Asked(_)]), "{leads:?}");
 }
@@ -230,6 +233,7 @@ fn terms_of_leaders_overlap_past_the_drift_bound_only() {
         stretches("leader-election", id).concat().into_iter().filter(|span| span.0 == "not alone").collect()
     };
     assert_eq!(overlaps("in-good-time"), []);
+    assert_eq!(overlaps("sleeper"), []);
     let past = overlaps("past-bound");
     assert!(matches!(&past[..], [one, other] if one == other && one.1 < one.2), "{past:?}");
 }
@@ -244,4 +248,53 @@ fn one_missed_key_costs_fewer_bytes_than_a_full_copy() {
         32 * of("hashes-per-comparison") + 1_000 * of("keys-per-comparison")
     );
     assert!(of("bytes-per-comparison") * 2 < of("bytes-of-a-full-copy"));
+}
+
+/// The run of a scenario at its end.
+fn ended(slug: &str, id: &str) -> Box<dyn Session> {
+    let mut session = scenario(slug, id);
+    session.seek(session.length());
+    session
+}
+
+#[test]
+fn stories_end_as_their_captions_say() {
+    let first_fact = |slug, id| facts(&*ended(slug, id)).remove(0);
+    assert_eq!(first_fact("gossip", "twin-claim-early"), "know the news 1 of 2");
+    assert_ne!(first_fact("anti-entropy", "by-themselves"), "comparisons 0");
+    assert_eq!(first_fact("partition", "three-sides"), "accepted 0");
+    for id in ["storm", "shedding", "budget", "closed"] {
+        let session = ended("retry", id);
+        let turn =
+            session.marks().iter().rfind(|mark| matches!(mark.kind, MarkKind::Lost | MarkKind::Decided));
+        assert_eq!(turn.map(|mark| mark.kind), Some(MarkKind::Decided), "{id}: the storm is over");
+    }
+    assert_eq!(frame(&*ended("lock", "redlock-numbers")).nodes[1].headline(), "x · token 1");
+}
+
+#[test]
+fn a_leader_that_is_cut_off_from_its_store_has_failed() {
+    let takeover_ms = measured(&*ended("leader-election", "past-bound"), "takeover").unwrap() / 1_000_000;
+    assert!((900..1_100).contains(&takeover_ms), "about a lease, not {takeover_ms} ms");
+}
+
+#[test]
+fn jobs_that_nobody_asked_for_are_measured() {
+    assert!(measured(&*ended("lock", "turns"), "time-to-lock").is_some_and(|wait| wait >= 20_000_000));
+}
+
+#[test]
+fn no_sample_of_a_story_leaves_its_band() {
+    for id in ["one-asks", "slow-way", "asymmetry"] {
+        let (mut session, mut seen) = (scenario("clock-sync", id), 0);
+        for step in 0..=session.length() {
+            session.seek(step);
+            let Panel::Series(wedge) = &frame(&*session).overview[1] else { panic!("{id}: no band") };
+            for (delay, offset) in &wedge.curves[0].points {
+                assert!((offset - wedge.limits[0].1).abs() <= delay / 2, "{id}, step {step}");
+                seen += 1;
+            }
+        }
+        assert!(seen > 0, "{id}");
+    }
 }

@@ -37,5 +37,5 @@ fn next_stops_where_the_old_leader_can_not_reach_three() {
         let whys = session.steps(mark.step..mark.step + 1).remove(0).whys;
         told.extend(whys.iter().filter(|why| why.rule == "stuck").map(|why| why.thought.plain()));
     }
-    assert_eq!(told, ["n1 can’t commit entry 3: only 2 of 5 have confirmed it"]);
+    assert_eq!(told, ["n1 can’t commit x ← 7: only 2 of 5 have confirmed it"]);
 }

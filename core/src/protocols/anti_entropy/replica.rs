@@ -165,7 +165,7 @@ impl AntiEntropy {
         }
         then(self, ctx, replica);
         let Some(walk) = replica.walk.as_ref().filter(|walk| walk.open.is_empty()) else { return };
-        ctx.why(if walk.seen.len() == 1 { &rules::ARE_EQUAL } else { &rules::ENDS }, [], from);
+        ctx.why(if walk.seen.len() == 1 { &rules::ARE_EQUAL } else if self.looks_once { &rules::ENDS_UNSURE } else { &rules::ENDS }, [], from);
         ctx.mark(MarkKind::Decided);
         ctx.cancel_timer(Timer::Patience);
     }
@@ -207,9 +207,11 @@ impl AntiEntropy {
                 ctx.why(&rules::KEEPS, [false], (*key, from));
                 continue;
             }
-            ctx.why(&rules::TAKES, [is_newer], (*key, from, entry.version));
             if own.is_some() {
+                ctx.why(&rules::TAKES, [is_newer], (*key, from, entry.version));
                 ctx.mark(MarkKind::Lost);
+            } else {
+                ctx.why(&rules::TAKES_UNKNOWN, [], (*key, from, entry.version));
             }
             self.put(ctx, replica, *key, *entry);
         }

@@ -10,8 +10,10 @@ rules! { list RULES;
     DELETES = "deletes", TurningPoint, (key: Key, version: Version),
         "{me} deletes {key}, and remembers that it did", "{me} puts a tombstone in the place of {key}, as version {version}", "Cassandra, tombstones";
     TAKES = "takes", Ordinary, (key: Key, from: NodeId, version: Version),
-        "{me} takes the newer {key} of {from}", "{me} takes version {version} of {key} from {from}",
+        "{me} replaces its {key} with that of {from}", "{me} takes version {version} of {key} from {from}",
         ["it is newer than its own" / "it is older than its own: not checked"], "Dynamo 2007 §4.7";
+    TAKES_UNKNOWN = "takes-unknown", Ordinary, (key: Key, from: NodeId, version: Version),
+        "{me} takes {key} from {from}: it knows no such key", "{me} takes version {version} of {key} from {from}: it has neither a value nor a tombstone there", "Dynamo 2007 §4.7";
     KEEPS = "keeps", Background, (key: Key, from: NodeId),
         "{me} has nothing older for {key}", "{me} ignores {key} of {from}",
         ["it is newer than its own" / "it is no newer than its own"], "Dynamo 2007 §4.7";
@@ -31,6 +33,8 @@ rules! { list RULES;
     ENDS = "ends", TurningPoint, (peer: NodeId),
         "{me} and {peer} have the same again", "{me} has an answer for every place that differed: it has all that {peer} had, and {peer} has all of its own",
         "Dynamo 2007 §4.7";
+    ENDS_UNSURE = "ends-unsure", TurningPoint, (peer: NodeId),
+        "{me} takes both copies for equal", "{me} has an answer of {peer} for every place that it looked at", "the broken twin of Dynamo 2007 §4.7";
     ARE_EQUAL = "are-equal", TurningPoint, (peer: NodeId),
         "{me} and {peer} have the same: one hash was enough", "{me} has the same hash as {peer} at the top: nothing differs", "Merkle 1987";
     GIVES_UP = "gives-up", Ordinary, (peer: NodeId),

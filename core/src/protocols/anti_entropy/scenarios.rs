@@ -41,15 +41,55 @@ scenarios! { list ALL;
         run at most 60 ms
     ";
 
+    "more-and-more" = "The more differs, the less is saved", [("compare-ms", 0), ("write-ms", 0)],
+        "Both hold sixteen keys. First one differs, then four that lie far apart. Watch the hashes and keys sent, over the stage."
+        ends "The cost grows with what differs. A full copy would have sent all sixteen keys each time.", "
+        r1 puts ada tea
+        r1 puts alan tea
+        r1 puts barbara tea
+        r1 puts butler tea
+        r1 puts donald tea
+        r1 puts edsger tea
+        r1 puts frances tea
+        r1 puts grace tea
+        r1 puts ivan tea
+        r1 puts jim tea
+        r1 puts john tea
+        r1 puts leslie tea
+        r1 puts nancy tea
+        r1 puts niklaus tea
+        r1 puts radia tea
+        r1 puts tony tea
+        run at most 50 ms
+        open here
+        cut r1 | r2
+        r1 puts grace milk
+        run at most 50 ms
+        heal
+        r1 compares to r2
+        run at most 400 ms
+        cut r1 | r2
+        r1 puts ada milk
+        r1 puts donald milk
+        r1 puts ivan milk
+        r1 puts tony milk
+        run at most 50 ms
+        heal
+        r1 compares to r2
+        run at most 400 ms
+    ";
+
     "deleted-key" = "A deleted key stays deleted", [("compare-ms", 0), ("write-ms", 0)],
         "r1 deletes ada while r2 is away and still has it. When they compare, r1 has no value, but a tombstone with a newer \
          version. So r2 deletes ada, too.", DELETED;
 
     "by-themselves" = "Three replicas and a bad network", [("n", 3)] seed 2,
         "One message in five is lost, so replicas miss writes all the time. Every half second each compares itself with \
-         another.", "
+         another, but a comparison that loses a message is left half done. After two seconds the network recovers.", "
         links take 5 to 10 ms, lose 20 %
         run at most 2 s
+        links take 5 to 10 ms, lose 0 %
+        run at most 800 ms
     ";
 
     "twin-drop-tombstones" = "Twin: drop tombstones", [("compare-ms", 0), ("write-ms", 0), ("twin-drop-tombstones", 1)],

@@ -6,7 +6,7 @@ use super::message::MESSAGES;
 use super::state::{Key, RANGES, Replica, Store};
 use crate::prelude::*;
 use crate::toolkit::merkle::Tree;
-use crate::value::or;
+use crate::value::{Phrase, or};
 use crate::view::{GraphForm, GraphView, Thing, Tint};
 
 pub(super) fn view(nodes: &Nodes<AntiEntropy>, id: NodeId, lens: &Lens) -> NodeView {
@@ -19,9 +19,10 @@ pub(super) fn view(nodes: &Nodes<AntiEntropy>, id: NodeId, lens: &Lens) -> NodeV
     let view =
         if is_open { NodeView::new("comparing").ranked(Rank::Tries) } else { NodeView::new("replica") };
     let keys_told = Key::ALL.iter().filter_map(|key| Some((*key, ": ", or(store.get(*key)?.value, "deleted"))));
-    // A single key is worth reading beside the node.
+    // A few values are worth reading beside the node.
     let view = match &keys_told.collect::<Vec<_>>()[..] {
         [only] => view.headline("keys", (count, " · ", only.clone())),
+        few @ [_, ..] if few.len() <= 5 => view.headline("keys", (count, " · ", Phrase::joined(few.iter().map(|own| own.2.clone()), " "))),
         _ => view.headline("keys", count),
     };
     if !lens.panels {

@@ -40,7 +40,8 @@ scenarios! { list ALL;
     "asymmetry" = "How wrong can it get?",
         [("n", 1), ("servers", 1), ("falsetickers", 0), ("wrong-ms", 0), ("samples", 4), ("every-ms", 500)],
         "n1 asks again and again. Then its questions take 40 ms longer than the answers, and later 100 ms. Its clock goes wrong by \
-         half of that, which is never more than half of the round trip. Turn it yourself, beside n1.", "
+         half of that, which is never more than half of the round trip. Turn it yourself, beside n1."
+        ends "While one way was slower, the clock was wrong by half the difference, and n1 could not know.", "
         run at most 600 ms
         open here
         links from n1 take 50 to 60 ms

@@ -73,24 +73,24 @@ impl ClockSync {
             view = view.with(intervals(nodes, round, truth));
             view = self.doubt(view, round, error_us + left_us);
         }
-        if self.compares()
-            && let Some(panel) = self.wedge(nodes, id, state)
-        {
-            view = view.with(panel);
+        if self.compares() && state.peers.iter().any(|peer| !peer.samples.is_empty()) {
+            view = view.with(self.wedge(nodes, id, state));
         }
         view
     }
 
-    /// The true time beside each clock; and one chart of the first node that asks: whom it believes if it asks several, else its
-    /// samples, else its last question and answer.
+    /// The true time beside each clock; and charts of the first node that asks: whom it believes if it asks several, else its
+    /// samples and its last question and answer.
     pub(super) fn overview_of(&self, nodes: &Nodes<Self>, now: Time) -> Vec<Panel> {
         let shown = |error_us: i64| (now.us().saturating_add_signed(error_us) + MS / 2) / MS;
         let clocks = nodes.iter().map(|(id, _)| (id, " ", shown(nodes.clock_error_us(id))).phrase());
         let times = [Fact::new("true time, in ms", shown(0)), Fact::new("clocks show", Phrase::joined(clocks, ", "))];
         let (id, peers) = nodes.up().map(|(id, state)| (id, state.peers.len())).find(|(_, peers)| *peers > 0).unwrap_or((NodeId(0), 0));
-        let is_wanted = |panel: &Panel| if peers > 1 { matches!(panel, Panel::Spans(_)) } else { matches!(panel, Panel::Series(_)) };
-        let chart = self.view_of(nodes, id).panels.into_iter().find(is_wanted).unwrap_or_else(|| arrows(nodes, id));
-        vec![Panel::facts("Clocks", Kept::Volatile, times), chart]
+        let mut panels = vec![Panel::facts("Clocks", Kept::Volatile, times)];
+        let spans = self.view_of(nodes, id).panels.into_iter().find(|panel| peers > 1 && matches!(panel, Panel::Spans(_)));
+        panels.extend(nodes.state(id).filter(|_| peers == 1).map(|state| self.wedge(nodes, id, state)));
+        panels.push(spans.unwrap_or_else(|| arrows(nodes, id)));
+        panels
     }
 
     /// A node believes that its clock is as right as its samples allow. `error_us` is how wrong it will be when it is slewed.
@@ -104,7 +104,7 @@ impl ClockSync {
     }
 
     /// Offset against delay, of all servers that are right: the true offset lies within half the delay of each.
-    fn wedge(&self, nodes: &Nodes<Self>, id: NodeId, state: &State) -> Option<Panel> {
+    fn wedge(&self, nodes: &Nodes<Self>, id: NodeId, state: &State) -> Panel {
         let corrected_us = state
             .correction
             .filter(|_| state.asked == 0)
@@ -118,7 +118,7 @@ impl ClockSync {
                 points.insert(points.partition_point(|other| *other < point), point);
             }
         }
-        let longest = points.last()?.0;
+        let longest = points.last().map_or(0, |last| last.0);
         let bound = |label: &str, end| Curve {
             label: label.into(),
             is_theory: true,
@@ -129,13 +129,13 @@ impl ClockSync {
             bound("true offset + delay / 2", longest / 2),
             bound("true offset − delay / 2", -longest / 2),
         ];
-        Some(Panel::Series(SeriesView {
+        Panel::Series(SeriesView {
             title: "Offset against round trip",
             kept: Kept::Volatile,
             axes: [Axis::new("round trip", Unit::Micros), Axis::new("offset", Unit::Micros)],
             curves,
-            limits: vec![("true offset", milli(truth))],
-        }))
+            limits: vec![("true offset by now", milli(truth))],
+        })
     }
 }
 

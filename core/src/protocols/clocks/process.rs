@@ -118,7 +118,11 @@ impl Clocks {
         let heard = Heard { from, event, lamport, vector, hybrid };
         let now = self.happen(ctx, process, Did::Heard, Some(&heard));
         let (lamport, relation) = (now.lamport, now.compared.unwrap_or(Relation::Equal));
-        ctx.why(&rules::HEARS, [], (from, event, relation, lamport));
+        match now.number {
+            _ if self.forgets_others => ctx.why(&rules::HEARS_IN_VAIN, [], (from, event)),
+            1 => ctx.why(&rules::HEARS_FIRST, [], (from, event, lamport)),
+            _ => ctx.why(&rules::HEARS, [], (from, event, relation, lamport)),
+        }
         if let Msg::Post { seen, word, .. } = msg {
             self.on_post(ctx, process, Post { from, seen, word });
         }
@@ -151,8 +155,8 @@ fn is_next(seen: &VectorClock, post: &Post) -> bool {
 
 fn read(ctx: &mut Ctx<'_, Clocks>, process: &mut Process, post: &Post) {
     ctx.why(&rules::READS, [is_next(&process.disk.seen, post)], (post.word, post.from));
-    ctx.mark(MarkKind::Decided);
     let number = post.seen.get(post.from);
+    ctx.mark_of(MarkKind::Decided, u64::from(post.from.0) << 32 | u64::from(number));
     process.disk.seen.set(post.from, number);
     note_read(process, post.from, number, post.word);
 }

@@ -14,6 +14,12 @@ rules! { list RULES;
         "{me} now knows what {from} knew",
         "{me} hears of event {event} of {from}; compared with its own last event that one is {relation}, and this one has Lamport time {lamport}",
         "Lamport 1978, IR2 (b); Mattern 1989 §4";
+    HEARS_FIRST = "hears-first", Ordinary, (from: NodeId, event: u32, lamport: u32),
+        "{me} now knows what {from} knew", "{me} hears of event {event} of {from}, in its own first event, at Lamport time {lamport}",
+        "Lamport 1978, IR2 (b); Mattern 1989 §4";
+    HEARS_IN_VAIN = "hears-in-vain", Ordinary, (from: NodeId, event: u32),
+        "{me} hears {from}, and does not note what {from} knew", "{me} hears of event {event} of {from}, and counts only itself",
+        "the broken twin of Mattern 1989 §4";
     POSTS = "posts", TurningPoint, (word: Word),
         "{me} posts “{word}”", "{me} posts “{word}” to all, with what it had read before", "Birman et al. 1991 §5.1";
     READS = "reads", TurningPoint, (word: Word, from: NodeId),

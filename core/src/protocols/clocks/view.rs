@@ -17,10 +17,13 @@ pub(super) fn view(nodes: &Nodes<Clocks>, id: NodeId) -> NodeView {
         Fact::new("vector time", disk.vector.phrase()),
         Fact::new("hybrid time", disk.hybrid),
     ];
-    let view = NodeView::new("process")
-        .headline("Lamport time", disk.lamport)
-        .with(Panel::facts("Clocks", Kept::Durable, clocks))
-        .with(read(disk));
+    let last_read = disk.read.iter().skip(disk.read.len().saturating_sub(2)).map(|(.., word)| word.phrase());
+    let view = if disk.read.is_empty() {
+        NodeView::new("process").headline("Lamport time", disk.lamport)
+    } else {
+        NodeView::new("process").headline("Lamport time · last read", (disk.lamport, " · ", Phrase::joined(last_read, " ")))
+    };
+    let view = view.with(Panel::facts("Clocks", Kept::Durable, clocks)).with(read(disk));
     match process {
         Some(process) => view.with(events(process)).with(others(nodes, id, process)).with(kept_back(process)),
         None => view,

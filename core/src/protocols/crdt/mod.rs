@@ -74,6 +74,7 @@ const LETTERS_MAX: usize = 8;
 impl Protocol for Crdt {
     const META: Meta = meta::META;
     const SCENARIOS: &'static [Scenario] = scenarios::ALL;
+    const GROUPS: [&'static [&'static str]; 2] = [&["shopping-list", "last-writer", "both-stay", "one-text"], &[]];
     const TALE: Option<&'static Tale> = Some(&tale::TALE);
     const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
     const GOALS: &'static [Goal<Self>] = properties::GOALS;

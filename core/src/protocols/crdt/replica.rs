@@ -126,7 +126,11 @@ impl Crdt {
         let has_news = !matches!(updates.compare(&replica.updates), Relation::Before | Relation::Equal);
         let Some(own) = &replica.data else { return };
         let joined = self.joined(own, data);
-        if has_news || joined != *own {
+        let is_concurrent = updates.compare(&replica.updates) == Relation::Concurrent;
+        if let Some((lost, kept)) = loss([own, data], &joined).filter(|_| is_concurrent && !self.keeps_own) {
+            ctx.why(&rules::LOSES_IN_JOIN, [], (lost, kept));
+            ctx.mark(MarkKind::Decided);
+        } else if has_news || joined != *own {
             ctx.why(&rules::JOINS, [has_news], from);
             ctx.mark(MarkKind::Decided);
         } else {
@@ -135,6 +139,13 @@ impl Crdt {
         replica.data = Some(joined);
         replica.updates.merge(updates);
     }
+}
+
+/// The word that two last-writer-wins registers lose when they are joined, and the one that stays.
+fn loss(both: [&Data; 2], joined: &Data) -> Option<(Word, Word)> {
+    let word = |data: &Data| if let Data::Lww(register) = data { register.value } else { None };
+    let kept = word(joined)?;
+    Some((both.into_iter().filter_map(word).find(|own| *own != kept)?, kept))
 }
 
 fn send_state(ctx: &mut Ctx<'_, Crdt>, replica: &Replica, other: NodeId) {

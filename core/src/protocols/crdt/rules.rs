@@ -21,6 +21,9 @@ rules! { list RULES;
     JOINS = "joins", TurningPoint, (from: NodeId),
         "{me} joins the copy of {from} with its own", "{me} joins what {from} has with its own copy",
         ["{from} has updates that it lacks" / "{from} has no update that it lacks: not checked"], "Shapiro et al. 2011 §2.2.1";
+    LOSES_IN_JOIN = "loses-in-join", TurningPoint, (lost: Word, kept: Word),
+        "{me} keeps {kept}, and {lost} is lost: the last writer wins",
+        "{me} joins two copies that each hold a write which the other has not seen, and keeps only {kept}, the later by the clocks", "Shapiro et al. 2011 §3.2.1";
     LEARNS_NOTHING = "learns-nothing", Background, (from: NodeId),
         "{me} has all of that already", "{me} joins what {from} has with its own copy, and nothing changes", "Shapiro et al. 2011 §2.2.1";
     SENDS_DELTA = "sends-delta", Background, (other: NodeId, count: u32),

@@ -23,6 +23,19 @@ scenarios! { list ALL;
         run at most 60 ms
     ";
 
+    "last-writer" = "The last writer wins, the other loses", [("type", 5), ("change-ms", 0)],
+        "Now they share one word. Without a network r1 writes tea, and a moment later r2 writes jam. This register keeps only the later."
+        ends "Both agree on jam. The tea is lost, and r2 wrote over it without having seen it.", "
+        open here
+        cut r1 | r2
+        r1 writes tea
+        run 50 ms
+        r2 writes jam
+        run 50 ms
+        heal
+        run at most 400 ms
+    ";
+
     "later-write-lost" = "The later write is lost", [("type", 5), ("change-ms", 0)],
         "The clock of r1 is a second ahead. r1 writes tea; r2 sees that and writes jam, later. By the clocks tea is newer, so \
          jam is lost at once. No rule was broken: the last writer wins only as far as clocks are right.", "

@@ -45,13 +45,13 @@ mod watching;
 
 use crate::id::NodeId;
 use crate::param::{Choice, Params};
-use crate::protocol::{Cast, Ctx, Gauge, Goal, Meta, Nodes, Operation, Outcome, Property, Protocol, Role};
+use crate::protocol::{SoFar, Cast, Ctx, Gauge, Goal, Meta, Nodes, Operation, Outcome, Property, Protocol, Role};
 use crate::scenario::Scenario;
 use crate::tale::Tale;
 use crate::time::LocalTime;
 use crate::toolkit::phi::Arrivals;
 use crate::toolkit::servers::ServerSet;
-use crate::view::{Lens, NodeView};
+use crate::view::{Lens, NodeView, Panel};
 use message::Msg;
 pub use meta::FailureDetector;
 use state::{Disk, Entry, Key, Node, Pair, Peer, Timer, Version, Word};
@@ -155,6 +155,10 @@ impl Protocol for FailureDetector {
 
     fn view(&self, nodes: &Nodes<Self>, id: NodeId, lens: &Lens) -> NodeView {
         self.view_of(nodes, id, lens)
+    }
+
+    fn overview(&self, nodes: &Nodes<Self>, so_far: SoFar<'_>) -> Vec<Panel> {
+        self.overview_of(nodes, so_far.marks)
     }
 
     fn timer_label(&self, timer: Timer) -> &'static str {

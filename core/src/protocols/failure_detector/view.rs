@@ -8,8 +8,9 @@ use crate::measure::{Milli, Unit};
 use crate::protocol::{Gauge, Nodes};
 use crate::time::Time;
 use crate::toolkit::phi::Phi;
+use crate::trace::{Mark, MarkKind};
 use crate::value::{Phrase, Say};
-use crate::view::{Axis, Curve, Kept, Lens, NodeView, Panel, SeriesView};
+use crate::view::{Axis, Curve, Fact, Kept, Lens, NodeView, Panel, SeriesView};
 
 /// Nodes whose suspicion is drawn as a curve, at most.
 const CURVES_MAX: usize = 3;
@@ -69,22 +70,34 @@ impl FailureDetector {
         let mut drawn: Vec<&Peer> = node.peers.iter().collect();
         drawn.sort_by_key(|peer| !suspects(peer));
         let curves = drawn.into_iter().take(CURVES_MAX).map(|peer| self.curve(nodes, node, peer));
-        view = view.with(self.verdicts(node));
+        view = view.with(self.verdicts("Who is alive?", node));
         view.panels.extend(curves);
-        view.with(orders)
+        let silence = |peer: &Peer| (peer.node, Time(peer.silence_us(node.looked_at)), Time(peer.timeout_us));
+        view.with(Panel::table("Silences", Kept::Volatile, ["node", "silent for", "timeout"], node.peers.iter().map(silence))).with(orders)
+    }
+
+    /// The mistakes of each detector; and as the first node that runs sees it, both verdicts and the suspicion of one other.
+    pub(super) fn overview_of(&self, nodes: &Nodes<Self>, marks: &[Mark]) -> Vec<Panel> {
+        let mistakes = |by: Detector| marks.iter().filter(|mark| mark.kind == MarkKind::NewTerm && mark.number % 2 == by as u64).count();
+        let facts = [Fact::new("mistakes by timeout", mistakes(Detector::Timeout)), Fact::new("mistakes by phi", mistakes(Detector::Phi))];
+        let mut panels = vec![Panel::facts("Both detectors", Kept::Volatile, facts)];
+        if let Some((id, node)) = nodes.up().next() {
+            let peer = node.peers.iter().find(|peer| peer.is_suspected(self.acts_on)).or(node.peers.first());
+            panels.push(self.verdicts(if id == NodeId(0) { "As n1 sees them" } else { "As the first that runs sees them" }, node));
+            panels.extend(peer.map(|peer| self.curve(nodes, node, peer)));
+        }
+        panels
     }
 
     /// Both verdicts beside each other.
-    fn verdicts(&self, node: &Node) -> Panel {
-        // The verdicts stand first: a narrow panel may hide the last columns.
-        let columns = ["node", "by timeout", "by phi", "phi", "silent for", "timeout"];
+    fn verdicts(&self, title: &'static str, node: &Node) -> Panel {
+        let columns = ["node", "by timeout", "by phi", "phi"];
         let row = |peer: &Peer| {
             let [by_timeout, by_phi] = [Detector::Timeout, Detector::Phi]
                 .map(|by| if peer.is_suspected(by) { "crashed" } else { "alive" });
-            let [silence, timeout] = [peer.silence_us(node.looked_at), peer.timeout_us].map(Time);
-            (peer.node, by_timeout, by_phi, self.phi(node, peer), silence, timeout)
+            (peer.node, by_timeout, by_phi, self.phi(node, peer))
         };
-        Panel::table("Who is alive?", Kept::Volatile, columns, node.peers.iter().map(row))
+        Panel::table(title, Kept::Volatile, columns, node.peers.iter().map(row))
     }
 
     /// How phi grows with the silence of a node: steeply where its heartbeats come regularly. The timeout stands upright.

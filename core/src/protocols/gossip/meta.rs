@@ -25,7 +25,7 @@ pub(super) const META: Meta = Meta {
     ],
     params: Gossip::PARAMS,
     operations: &[
-        at_servers("hears", "Tell it something", &[ArgSpec::word::<Topic>("topic"), ArgSpec::word::<News>("news")])
+        at_servers("hears", "Give it news of", &[ArgSpec::word::<Topic>("topic"), ArgSpec::word::<News>("news")])
             .of_kind(OperationKind::Write),
     ],
     messages: MESSAGES,

@@ -22,7 +22,9 @@ impl Gossip {
     pub(super) fn on_news(&self, ctx: &mut Ctx<'_, Self>, node: &mut Node, operation: &Operation) {
         let arg = |at: usize| operation.args.get(at).copied().unwrap_or(0);
         let (topic, news) = (Topic::at(arg(0)), News::at(arg(1)));
-        let version = node.known[topic as usize].version.saturating_add(1);
+        // News come with a timestamp that no others have (1987 §1.1): else two nodes could make the same version.
+        let stamp = operation.id.0 as u32 + u32::from(self.begins);
+        let version = stamp.max(node.known[topic as usize].version.saturating_add(1));
         ctx.why(&rules::HAS_NEWS, [], (topic, news, version));
         let item = Item { topic, version, news };
         ctx.mark_of(MarkKind::NewTerm, item.number());

@@ -20,7 +20,7 @@ rules! { list RULES;
     ANSWERS = "answers", Background, (from: NodeId, count: u32),
         "{me} sends {from} what is new", "{me} sends {from} {count:piece} of news that it lacks", "Demers et al. 1987 §1.3, pull";
     LOSES_INTEREST = "loses-interest", Ordinary, (topic: Topic, rebuffs: u8),
-        "{me} stops telling: everybody seems to know", "{me} loses interest in {topic} after {rebuffs:rebuff}",
+        "{me} stops telling, after {rebuffs:rebuff}", "{me} loses interest in {topic} after {rebuffs:rebuff}",
         ["it was told “I know” often enough" / "it was not told “I know” often enough: not checked"], "Demers et al. 1987 §1.4, feedback and counter";
     TIRES = "tires", Ordinary, (topic: Topic),
         "{me} stops telling it", "{me} loses interest in {topic}: the lot fell so, or it has told it often enough", "Demers et al. 1987 §1.4, blind, coin";

@@ -70,6 +70,8 @@ scenarios! { list ALL;
         open here
         g1 hears weather rain
         fire g1 next round
-        run at most 60 ms
+        until g1 -> g2 news
+        drop g1 -> g2 news
+        run at most 400 ms
     ";
 }

@@ -119,7 +119,7 @@ const MEASURES: &[Measure] = &[
         id: "takeover",
         title: "Time to a new leader",
         unit: Unit::Micros,
-        text: "From the last time that a leader crashed, paused or was cut off from most others until another led. Theory: of leases, where it fails half-way between two renewals; right after one it takes a whole lease. \
+        text: "From the last time that a leader crashed, paused or was cut off from most others or from the store until another led. Theory: of leases, where it fails half-way between two renewals; right after one it takes a whole lease. \
                The store waits for the end of a lease that the leader renewed after 7/8 of the time for which it leads by it, \
                and four messages take l each, the mean of the links as they are now.",
         value: |run| run.takeover(),

@@ -181,7 +181,7 @@ impl Protocol for LeaderElection {
 
     /// A bit for each node that takes itself for the leader.
     fn level(&self, nodes: &Nodes<Self>) -> u64 {
-        properties::leading(nodes).map(|(id, _)| 1 << id.index()).sum()
+        properties::acting(self, nodes).map(|id| 1 << id.index()).sum()
     }
 
     fn overview(&self, nodes: &Nodes<Self>, so_far: SoFar<'_>) -> Vec<Panel> {

@@ -29,7 +29,8 @@ const IN_GOOD_TIME: &str = "
 scenarios! { list ALL;
     "slow-clock" = "A slow clock, and two leaders", [],
         "Whoever has the lease of s1 leads for one second, and may renew it. But the clock of n1 runs at half its speed: n1 \
-         takes two seconds for one. By the clock of s1 its time is over, and another node leads. So does n1.", "
+         takes two seconds for one. By the clock of s1 its time is over, and another node leads. So does n1."
+        ends "Two led at once. A lease promises one leader only while clocks keep the bound.", "
         fire n1 ask again
         clock of n1 runs 500000 ppm slow
         until n1 is leader
@@ -43,7 +44,8 @@ scenarios! { list ALL;
 
     "past-bound" = "Cut off, and two leaders", [],
         "n1 is cut off from s1 again. This time its clock runs 30 % slow, and a fifth of its lease is not enough for that. By the clock \
-         of s1 its time is over, and another node leads. n1 stops later, by its own clock.", "
+         of s1 its time is over, and another node leads. n1 stops later, by its own clock."
+        ends "Two led at once. A lease promises one leader only while clocks keep the bound.", "
         fire n1 ask again
         clock of n1 runs 300000 ppm slow
         until n1 is leader
@@ -56,19 +58,21 @@ scenarios! { list ALL;
 
     "sleeper" = "A leader that sleeps", [],
         "n1 falls asleep while it leads. Its lease runs out, and another node leads. When n1 wakes, it looks at its clock before \
-         it does anything else, and asks s1 whether it may go on. It may not.", SLEEP;
+         it does anything else, and asks s1 whether it may go on. It may not."
+        ends "Never did two lead at once: the clock of n1 went on while it slept.", SLEEP;
 
     "crash" = "The leader crashes", [],
         "Nobody can tell a crashed leader from a slow one, so all wait until its lease is over. A longer lease means fewer \
          messages, and a longer time without a leader.", "
         fire n1 ask again
-        until n1 is leader
+        until there is a leader
+        call the leader old
         # Half-way to its renewal, as a crash comes on the mean.
         run 320 ms
         open here
-        crash n1
+        crash old
         until elected
-        restart n1
+        restart old
         run at most 150 ms
     ";
 

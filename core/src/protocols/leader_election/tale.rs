@@ -13,7 +13,7 @@ pub(super) static TALE: Tale = Tale {
     params: &[("lease-ms", 500)],
     seed: 1,
     tempo: 90,
-    charts: &["Who believes that it leads"],
+    charts: &["Who leads, by its own account"],
     ..Tale::of(BEATS)
 };
 

@@ -1,7 +1,7 @@
 //! The picture of nodes and the store: beside what a node believes, whether it is so.
 
 use super::meta::{Algorithm, LeaderElection};
-use super::properties::{Moment, leading};
+use super::properties::{Moment, acting, leading};
 use super::state::{Given, Node, Part};
 use super::{Disk, State};
 use crate::id::NodeId;
@@ -25,7 +25,7 @@ impl LeaderElection {
 
     /// The nodes that take themselves for the leader, and the drift bound with its numbers.
     pub(super) fn leaders(&self, nodes: &Nodes<Self>) -> Panel {
-        let leaders: Vec<NodeId> = leading(nodes).map(|(id, _)| id).collect();
+        let leaders: Vec<NodeId> = acting(self, nodes).collect();
         let more = if leaders.len() > 1 { ": more than one" } else { "" };
         let [lease, margin] = [self.lease_us, self.margin_us()].map(Time);
         let bound = format!("({lease} − {margin}) ÷ {lease} = {} %", 100 - self.margin);
@@ -36,7 +36,7 @@ impl LeaderElection {
     /// The times at which each node took itself for the leader. They are wrong where two did.
     pub(super) fn terms(&self, nodes: &Nodes<Self>, so_far: SoFar<'_>) -> Panel {
         let names = (0..self.nodes).map(|at| nodes.say(NodeId::at(at))).collect();
-        so_far.spans("Who believes that it leads", names, &|at, leaders| {
+        so_far.spans("Who leads, by its own account", names, &|at, leaders| {
             (leaders >> at & 1 == 1).then(|| if leaders.is_power_of_two() { ("alone", Tint::Strong) } else { ("not alone", Tint::Wrong) })
         })
     }
@@ -128,7 +128,7 @@ impl LeaderElection {
         let lease = self.given(nodes);
         let owner = or(lease.map(|lease| lease.node), "nobody");
         let until = or(lease.map(|lease| lease.until), "–");
-        let leaders: Vec<NodeId> = leading(nodes).map(|(id, _)| id).collect();
+        let leaders: Vec<NodeId> = acting(self, nodes).collect();
         let count = leaders.len();
         let on_disk = [Fact::new("lease of", owner.clone()), Fact::new("until, by its own clock", until)];
         let truth = [Fact::new("nodes that lead", (count, " (", listed(leaders, "nobody"), ")"))];

@@ -222,6 +222,7 @@ impl Lock {
                 let values = (lock, count, majority);
                 if holds == [true, true] {
                     ctx.why(&rules::HOLDS, holds, values);
+                    ctx.decided(by.number(), &());
                     ctx.mark_of(MarkKind::Elected, u64::from(token));
                     let (given, extended) = (*given, *asked);
                     let refused = RoleSet::default();
@@ -286,9 +287,10 @@ impl Lock {
 }
 
 /// A client begins to ask for a lock, as a new owner.
-pub(super) fn become_asking(ctx: &Ctx<'_, Lock>, c: &mut Client, lock: Item, wish: Option<OperationId>) {
+pub(super) fn become_asking(ctx: &mut Ctx<'_, Lock>, c: &mut Client, lock: Item, wish: Option<OperationId>) {
     c.requests += 1;
     let owner = Owner { client: ctx.me(), request: c.requests };
+    ctx.proposed(owner.number(), &());
     let none = RoleSet::default();
     c.holds[lock as usize] = Hold::Asking { owner, asked: ctx.clock(), given: none, refused: none, wish };
 }

@@ -83,4 +83,8 @@ measures! { list MEASURES;
     "late-writes" = "Late writes refused", Count,
         "Writes that came when somebody else had had the lock since, and that the storage refused.",
         |run| Some(Milli::whole(run.sent_of(&[kind_named(MESSAGES, "too late")])));
+    "time-to-lock" = "Time to get the lock, median", Micros,
+        "From a request until its client knew that it had the lock, in jobs of its own too.", |run| run.consensus_time(50);
+    "messages-per-lock" = "Messages for each lock taken", Count,
+        "All messages so far over locks taken, in jobs of the clients' own too.", |run| Milli::ratio(run.sent_all(), run.marked(MarkKind::Elected));
 }

@@ -115,7 +115,7 @@ rules! { list STORAGE;
         "{me} stores {value}, and looks at no number", "{me} stores {value} in {lock} for {client}",
         ["it comes in order" / "it may come late: tokens are not checked"], "the broken twin of Kleppmann 2016";
     HAS_NO_TOKENS = "has-no-tokens", TurningPoint, (lock: Item, client: NodeId, value: Word),
-        "{me} stores {value}: it has no numbers to compare", "{me} stores {value} in {lock} for {client}: Redlock gives no tokens that grow", "Kleppmann 2016";
+        "{me} stores {value}: the numbers of several services prove no order", "{me} stores {value} in {lock} for {client}: Redlock gives no tokens that grow", "Kleppmann 2016";
     FENCES_OFF = "fences-off", TurningPoint, (lock: Item, client: NodeId, value: Word, token: u32, highest: u32),
         "{me} refuses {value}: it has seen a higher number than that of {client}",
         "{me} refuses the write of {client} to {lock}",

@@ -73,9 +73,29 @@ scenarios! { list ALL;
         "The same two clients, and a storage that does not look at tokens: the cat of the sleeper replaces the dog of the one \
          that has the lock.", LATE;
 
-    "redlock-late-writer" = "Redlock has no token", [("services", 5), ("job-ms", 0), ("twin-no-fencing", 1)],
-        "The client that sleeps through its lease, with five services. Their tokens don't grow together, so the storage has \
-         nothing to compare, and the late write lands.", LATE;
+    "redlock-late-writer" = "Redlock can't fence", [("services", 5), ("job-ms", 0), ("twin-no-fencing", 1)],
+        "The client that sleeps through its lease, with five services. Each counts its grants alone, so in general their numbers \
+         prove no order. Redlock can't fence, whatever the switch says, and the late write lands.", LATE;
+
+    "redlock-numbers" = "Why the numbers of Redlock prove nothing", [("services", 3), ("job-ms", 0)],
+        "l3 is down while c1 locks x twice. Then l1 is down, and c2 gets the lock from l2 and l3. Each service counts its own grants."
+        ends "c2 had the lock after c1, and yet its token is the lower one: no storage could go by them.", "
+        crash l3
+        c1 locks x
+        until c1 is holder
+        c1 unlocks x
+        run 60 ms
+        open here
+        c1 locks x
+        until c1 is holder
+        c1 unlocks x
+        run 60 ms
+        restart l3
+        crash l1
+        c2 locks x
+        delay c2 -> l3 lock by 30 ms
+        until c2 is holder
+    ";
 
     "twin-delete-any" = "Twin: release without comparing", [("job-ms", 0), ("twin-delete-any", 1)],
         "c1 sleeps through its lease and gives the lock back when it wakes. By then it is that of c2, and the service frees it \

@@ -27,6 +27,13 @@ pub struct Owner {
     pub request: u32,
 }
 
+impl Owner {
+    /// As a number, for measures.
+    pub fn number(self) -> u64 {
+        u64::from(self.request) << 8 | u64::from(self.client.0)
+    }
+}
+
 impl From<Owner> for Value {
     fn from(owner: Owner) -> Self {
         Self::Ballot(owner.request, Some(owner.client))

@@ -17,7 +17,7 @@ pub(super) const META: Meta = Meta {
     group: "Replication",
     question: "What if the network is cut?",
     without: "Both sides go on, and then contradict each other.",
-    summary: "P is not a choice: “pick two of C, A, P” is the classic misreading. Networks are cut, and then a side can only refuse writes or risk that they conflict.",
+    summary: "A partition is not a choice, so “pick two of consistent, available, partition-tolerant” is a misreading. During a cut a side either refuses writes (consistent) or risks conflicts (available).",
     sources: &[
         Source {
             title: "Gilbert and Lynch: Brewer's conjecture and the feasibility of consistent, available, partition-tolerant web services, 2002",

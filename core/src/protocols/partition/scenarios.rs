@@ -19,14 +19,17 @@ const SPLIT: &str = "
 scenarios! { list ALL;
     "every-side" = "Both sides say yes", [],
         "Nobody chooses whether a network is cut, only what each side does then. Four servers keep what is for lunch, and each side \
-         goes on with a leader of its own. c2 gets sushi, c1 gets pizza. When the cut heals only one of them can stay.", SPLIT;
+         goes on with a leader of its own. c2 gets sushi, c1 gets pizza. When the cut heals only one of them can stay."
+        ends "Available, but not consistent: both writes were accepted, and the sushi is lost.", SPLIT;
 
     "keep-all" = "Both sides say yes, and nothing is dropped", [("merge", 1)],
-        "The same cut. Afterwards the servers keep both answers: lunch is sushi and pizza until somebody chooses again.", SPLIT;
+        "The same cut. Afterwards the servers keep both answers: lunch is sushi and pizza until somebody chooses again."
+        ends "Available, and nothing is lost. But somebody must settle the conflict.", SPLIT;
 
     "majority" = "Only the larger side may write", [("n", 5), ("policy", 1)],
         "Five servers, and a leader needs three votes. n1 is cut off with n2 and stops leading, so c1 is refused. The other \
-         three find a new leader and accept the sushi of c2.", "
+         three find a new leader and accept the sushi of c2."
+        ends "Consistent, but not available to all: the smaller side refused its write.", "
         until at most 190 ms
         open here
         cut n1, n2, c1 | others
@@ -41,15 +44,18 @@ scenarios! { list ALL;
 
     "even-split" = "Two and two: nobody may write", [("policy", 1)],
         "Of four servers a leader needs three as well. The cut leaves two on each side, so both clients are refused. Nothing is \
-         in conflict, and nothing can be written.", SPLIT;
+         in conflict, and nothing can be written."
+        ends "Consistent, but not available: both writes were refused.", SPLIT;
 
     "witness" = "A witness breaks the tie", [("policy", 2)],
         "The same even cut, and a fifth voter that both sides hear. n3 asks it for its vote, but the witness still hears n1. So \
-         n1 goes on with three votes of five, and only c2 is refused.", SPLIT;
+         n1 goes on with three votes of five, and only c2 is refused."
+        ends "Consistent, and one side stayed available: the witness chose which.", SPLIT;
 
     "fencing" = "The storage obeys the last leader", [("policy", 3)],
         "Both sides have a leader, and both reach the storage. It can't know which is right, so it obeys n3, who came last. n1 \
-         still believes that it leads, until the storage refuses its pizza.", SPLIT;
+         still believes that it leads, until the storage refuses its pizza."
+        ends "Consistent with two leaders: the storage refused the older one.", SPLIT;
 
     "one-way" = "It hears everybody, and nobody hears it", [("policy", 1)],
         "Only what n1 sends is lost. It hears all others, but their heartbeats say that they don't hear it. So it stops leading, \
@@ -74,7 +80,8 @@ scenarios! { list ALL;
     ";
 
     "three-sides" = "Three, three and three", [("n", 9), ("policy", 1), ("clients", 3)],
-        "Nine is an odd number, and still nobody may write: there are three sides of three servers, and a leader needs five.", "
+        "Nine is an odd number, and still nobody may write: there are three sides of three servers, and a leader needs five."
+        ends "No side has five servers, so no write was accepted.", "
         until at most 190 ms
         open here
         cut n1, n2, n3, c1 | others

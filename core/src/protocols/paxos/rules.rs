@@ -116,7 +116,7 @@ rules! { list ALL;
         "{me} is refused in a ballot that is over",
         "{me} notes that {acceptor} has promised ballot {promised}; the refused ballot {ballot} is over for it", "Lamport 2001 §2.2";
     TIMED_OUT = "timed-out", Ordinary, (ballot: Ballot),
-        "{me} waits no longer for its ballot",
+        "{me} gives up ballot {ballot}, and will bid higher",
         "{me}’s ballot timeout fires: it knows of no majority that accepted in ballot {ballot}, and counts answers to it only until it begins another",
         ["waited for a ballot timeout" / "a hand fired it before its time"], "Lamport 2001 §2.4";
     AT_ONCE = "at-once", Ordinary, (),

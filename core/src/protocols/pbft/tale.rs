@@ -11,6 +11,8 @@ pub(super) static TALE: Tale = Tale {
     params: &[("clients", 2), ("view-change-timeout-ms", 120)],
     seed: 188,
     tempo: 25,
+    // It tells of one certificate only, and a liar's count proves nothing.
+    shows_ring: |node, ring| node.id != LIAR && !ring.purpose.contains(" prepared at "),
     ..Tale::of(BEATS)
 };
 

@@ -107,10 +107,11 @@ impl PrimaryBackup {
                 add(id, number, update, u64::MAX);
             }
         }
+        let count = Panel::facts("Losses", Kept::Durable, [Fact::new("writes lost after an ok", rows.len())]);
         if rows.is_empty() {
-            return vec![];
+            return vec![count];
         }
-        vec![Panel::table("Lost writes", Kept::Durable, ["write", "ok was said to", "by"], rows).leading(leads)]
+        vec![Panel::table("Lost writes", Kept::Durable, ["write", "ok was said to", "by"], rows).leading(leads), count]
     }
 
     /// Writes that a former primary has said ok to and still has, and that the primary in force has never heard of.

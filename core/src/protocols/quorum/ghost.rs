@@ -152,8 +152,13 @@ impl Ghost {
             view.belief = Some(Belief { thinks, truth });
         }
         if self.reads.counts[0][0] > 0 {
-            view.panels.insert(0, Panel::Series(self.reads.series(quorum)));
+            view.panels.insert(0, self.staleness(quorum));
         }
+    }
+
+    /// How old reads are.
+    pub(super) fn staleness(&self, quorum: &Quorum) -> Panel {
+        Panel::Series(self.reads.series(quorum))
     }
 }
 

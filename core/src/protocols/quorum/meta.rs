@@ -43,7 +43,7 @@ pub(super) const META: Meta = Meta {
     operations: &[
         operation("put", "Put", &[KEY, number("value", 20)]),
         question("get", "Get", &[KEY]),
-        operation("turn", "Turn R and W", &[count("r"), count("w")]).of_kind(OperationKind::Steer),
+        operation("turn", "Turn R and W to", &[count("r"), count("w")]).of_kind(OperationKind::Steer),
     ],
     messages: MESSAGES,
     rules: &[super::rules::CLIENT, super::rules::REPLICA],
@@ -113,7 +113,7 @@ fn soon_after_a_write(setting: &Setting<'_>) -> Option<Milli> {
 
 const MEASURES: &[Measure] = &[Measure {
     id: "old-reads",
-    title: "Reads found to be old",
+    title: "Reads that a late answer showed to be old",
     unit: Unit::Share,
     text: "Share of the reads after which a late answer brought something newer, since the links were last changed. A few of those writes were still under way. If R + W ≤ N, theory wants writes that go to W replicas only, and no read repair.",
     value: |run| {

@@ -147,6 +147,10 @@ impl Protocol for Quorum {
         ghost.witness(self, view);
     }
 
+    fn witness_run(&self, ghost: &Ghost) -> Option<Panel> {
+        (self.load_us > 0).then(|| ghost.staleness(self))
+    }
+
     fn translate(&self, operation: u8, args: &[u64]) -> Option<(u8, Vec<u64>)> {
         let taken = |wanted: &u64| if operation == client::TURN { u64::from(self.count(*wanted)) } else { *wanted };
         Some((operation, args.iter().map(taken).collect()))

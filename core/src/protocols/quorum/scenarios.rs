@@ -47,7 +47,7 @@ scenarios! { list ALL;
 
     "how-old" = "How often is a read old?",
         [("n", 5), ("r", 2), ("w", 2), ("clients", 1), ("load-ms", 40), ("read-repair", 0), ("write-to-w", 1)],
-        "c1 writes to two of five replicas, drawn at random, and reads from the two that answer first. Look at c1: how many of \
+        "c1 writes to two of five replicas, drawn at random, and reads from the two that answer first. The chart shows how many of \
          its reads missed the last write, or the last two, beside what theory says.", "
         links take at least 2 ms and on average 5 ms more
         run at most 9.5 s

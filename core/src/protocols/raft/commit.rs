@@ -37,14 +37,13 @@ impl Raft {
                 () => &rules::COMMIT_OLD_JOINT,
             };
             ctx.why(rule, [true, true, own], values);
+        } else if own {
+            let entry = s.disk.log.get(index).map(|entry| entry.command);
+            ctx.why(&rules::COMMIT, [true, true], (index, holders(voters), voters.count(), voters.majority(), term, entry));
         } else {
             let (count, majority) = (voters.count(), voters.majority());
             let values = (index, holders(voters), count, majority, term, s.disk.current_term);
-            let rule = match () {
-                () if is_held => &rules::HOLD_COMMIT,
-                () if own => &rules::COMMIT,
-                () => &rules::COMMIT_OLD,
-            };
+            let rule = if is_held { &rules::HOLD_COMMIT } else { &rules::COMMIT_OLD };
             ctx.why(rule, [true, own], values);
         }
         if is_held {
@@ -70,7 +69,8 @@ impl Raft {
         leader.beats_waited = leader.beats_waited.saturating_add(1);
         let holders = || voters.iter().filter(|id| leader.progress[id.index()].match_index >= index).count();
         if leader.beats_waited == 2 && holders() < voters.majority() {
-            ctx.why(&rules::STUCK, [], (index, holders(), voters.count(), voters.majority()));
+            let entry = s.disk.log.get(index).map(|entry| entry.command);
+            ctx.why(&rules::STUCK, [], (index, holders(), voters.count(), voters.majority(), entry));
         }
     }
 

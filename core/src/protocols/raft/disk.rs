@@ -68,6 +68,8 @@ pub struct Truncated {
     pub mine: Term,
     /// Term of the leader's entry there.
     pub theirs: Term,
+    /// The command of the first.
+    pub command: Option<Command>,
 }
 
 impl ServerDisk {
@@ -153,7 +155,8 @@ impl ServerDisk {
                 _ if first <= self.log.base() => continue,
                 Some(mine) => {
                     let last = self.log.last_index();
-                    truncated = Some(Truncated { first, last, mine, theirs: entry.term });
+                    let command = self.log.get(first).map(|own| own.command);
+                    truncated = Some(Truncated { first, last, mine, theirs: entry.term, command });
                     self.log.truncate(first - 1);
                 }
                 None => {}

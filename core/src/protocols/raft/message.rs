@@ -4,6 +4,7 @@ use super::machine::{Call, PIECES};
 use super::state::{Config, Index, ReadAsked, Snapshot, Term, hash_if_any};
 use crate::id::NodeId;
 use crate::messages;
+use crate::value::Value;
 pub use crate::toolkit::client::{ClientReply, ClientRequest, ReplyOutcome};
 use std::fmt;
 use std::hash::{Hash, Hasher};
@@ -213,6 +214,16 @@ pub enum Command {
     },
     /// A new configuration (§6).
     Config(Config),
+}
+
+impl From<Command> for Value {
+    fn from(command: Command) -> Self {
+        match command {
+            Command::NoOp => Self::Word(&"an empty entry"),
+            Command::Client { call, .. } => Self::Call(call),
+            Command::Config(_) => Self::Word(&"a change of members"),
+        }
+    }
 }
 
 impl Command {

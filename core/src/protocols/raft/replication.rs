@@ -138,7 +138,7 @@ impl Raft {
                     ctx.why(&rules::ACCEPT, [true], (from, prev_term, prev, last_new));
                     let cut = s.disk.store(prev, &msg.entries);
                     if let Some(cut) = cut {
-                        ctx.why(&rules::TRUNCATE, [true], (cut.first, cut.mine, cut.theirs));
+                        ctx.why(&rules::TRUNCATE, [true], (cut.first, cut.mine, cut.theirs, cut.command));
                         ctx.mark(MarkKind::Lost);
                     }
                     let is_config = |entry: &Entry| matches!(entry.command, Command::Config(_));

@@ -5,14 +5,15 @@ use crate::beats;
 use crate::id::NodeId;
 use crate::tale::{Seen, Tale, ask, cut_off};
 use crate::toolkit::registers::value_of;
-use crate::view::{CellState, LogCell, Panel, Rank, Status};
+use crate::view::{CellState, LogCell, NodeFrame, Panel, Rank, Status};
 
 /// The tale: an election, a crash, a cut, and an entry that is lost without harm.
 pub(super) static TALE: Tale = Tale {
     params: &[("clients", 2)],
     seed: 33,
     tempo: 50,
-    shows_leaders_ring: false,
+    // A leader's ring is drawn when it is full, or for an entry that a client waits for: else it would look like missing votes.
+    shows_ring: |node, ring| node.view.rank != Rank::Leads || ring.is_reached() || waits_for_client(node),
     detours: DETOURS,
     ..Tale::of(BEATS)
 };
@@ -43,15 +44,15 @@ beats! { list BEATS;
         turn "Cut {who} off", cut;
     cut_off_leader =>
         "A client asks {who} to write cat.", does write_apart;
-    |seen| Some(seen.who(CUT_OFF)).filter(|id| sides(seen, *id).0.iter().all(|near| has(seen, *near, |cell| cell.value() == "cat")) || seen.leader().is_some_and(|leader| leader != *id)) =>
+    |seen| Some(seen.who(CUT_OFF)).filter(|id| has_spread(seen, *id) || seen.leader().is_some_and(|leader| leader != *id)) =>
         "Fewer than three of five have cat. That is not enough, so the client gets no answer.";
     |seen| seen.leader().filter(|id| *id != seen.who(CUT_OFF)) =>
         "The others are more than half. They choose {who}, and write dog.", does |seen| write(seen, seen.who(OTHERS), "dog");
-    |seen| seen.client_of(seen.who(OTHERS)).filter(|client| seen.is_answered(*client)) =>
-        "More than half have dog. That is enough: {who} hears that it is done. Now mend the network.",
+    |seen| seen.client_of(seen.who(OTHERS)).filter(|client| seen.is_answered(*client)).map(|_| seen.who(CUT_OFF)) =>
+        "More than half have dog. That is enough: its client hears that it is done. Now let {who} back in.",
         turn "Mend the network", |_| vec![Command::HealAll];
     |seen| Some(seen.who(CUT_OFF)).filter(|_| seen.frame.cuts.is_empty()) =>
-        "Too few had cat, so {who} must drop it. What must go is red.";
+        "The new leader has no cat in its list, so {who} must drop it. What must go is red.";
     |seen| Some(seen.who(CUT_OFF)).filter(|id| has_let_go(seen, *id)) =>
         "{who} hears who leads, and drops cat from its list. Nobody was promised it.";
     |seen| seen.leader().filter(|_| are_all_answered(seen)) =>
@@ -132,6 +133,18 @@ fn write(seen: &Seen<'_>, server: NodeId, value: &str) -> Vec<Command> {
 /// Puts a value into x, by way of a server.
 fn put(client: NodeId, value: &str, server: NodeId) -> Command {
     ask(client, 0, &[0, value_of(value).unwrap_or(0), u64::from(server.0) + 1])
+}
+
+/// Whether a server's log ends with a client's command.
+fn waits_for_client(node: &NodeFrame) -> bool {
+    node.view.panels.iter().any(|panel| matches!(panel, Panel::Log(log) if log.cells.last().is_some_and(|cell| !cell.is_no_op())))
+}
+
+/// Whether all that a leader reaches have cat, and its ring says so.
+fn has_spread(seen: &Seen<'_>, leader: NodeId) -> bool {
+    let near = sides(seen, leader).0;
+    let ring = seen.node(leader).and_then(|node| node.view.quorum.as_ref());
+    near.iter().all(|id| has(seen, *id, |cell| cell.value() == "cat")) && ring.is_none_or(|ring| ring.count() >= near.len())
 }
 
 /// Whether such an entry stands in a server's log.

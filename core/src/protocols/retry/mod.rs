@@ -156,8 +156,16 @@ impl Protocol for Retry {
         Cast::new([(SELLER, 1), (CLIENT, self.clients)])
     }
 
-    fn overview(&self, nodes: &Nodes<Self>, _: SoFar<'_>) -> Vec<Panel> {
-        vec![load_chart::<Self>(nodes.state(SERVER), &self.capacity())]
+    /// Orders at the server, where all come at once: the mean of a second would hide their waves.
+    fn level(&self, nodes: &Nodes<Self>) -> u64 {
+        match nodes.state(SERVER) {
+            Some(Part::Server(server)) if self.is_together => server.busy.line.len() as u64,
+            _ => 0,
+        }
+    }
+
+    fn overview(&self, nodes: &Nodes<Self>, so_far: SoFar<'_>) -> Vec<Panel> {
+        vec![if self.is_together { view::waves(so_far) } else { load_chart::<Self>(nodes.state(SERVER), &self.capacity()) }]
     }
 
     fn view(&self, nodes: &Nodes<Self>, id: NodeId, lens: &Lens) -> NodeView {

@@ -21,7 +21,8 @@ scenarios! { list ALL;
     "storm" = "The storm that outlives its cause", [],
         "Six clients order tickets. For one second the server is slow, and they ask again. Then it is as fast as ever, and still \
          nobody gets a ticket: it works for orders that have been given up. The storm ends when clients have a budget for asking \
-         again.", "
+         again."
+        ends "The slow second began the storm, retries kept it going, and a budget for them ended it.", "
         open here
         c1 orders
         until c1 is answered
@@ -36,7 +37,8 @@ scenarios! { list ALL;
 
     "shedding" = "The server ends the storm", [],
         "The same storm. This time the server begins to throw away what has waited too long, and works for those who still wait. \
-         They get their tickets and need not ask again.", "
+         They get their tickets and need not ask again."
+        ends "The storm ended when the server stopped working for clients that had given up.", "
         run at most 600 ms
         s1 slows 1
         until all in vain
@@ -49,11 +51,13 @@ scenarios! { list ALL;
 
     "budget" = "A budget from the start", [("budget", 1)],
         "The same slow second, and clients that have a retry budget before it begins. Some orders are given up early. The line \
-         stays short, and a moment after the server has recovered all is well.", "
+         still grows, and for a while answers come too late. But few ask again, so the server catches up."
+        ends "The storm ended by itself. Without a budget it goes on until somebody steps in.", "
         run at most 600 ms
         open here
         s1 slows 1
-        run at most 3 s
+        until in time again
+        run at most 500 ms
     ";
 
     "longer-waits" = "Waiting longer does not help", [("base-ms", 1_000), ("cap-ms", 4_000)],
@@ -68,7 +72,8 @@ scenarios! { list ALL;
 
     "closed" = "Where waiting longer helps", [("n", 20), ("load", 1), ("think-ms", 1_500), ("base-ms", 1_000), ("cap-ms", 4_000)],
         "Twenty clients who order nothing new before their last order has ended. Now each of them asks less often while it waits \
-         between attempts, and the storm ends by itself.", "
+         between attempts, and the storm ends by itself."
+        ends "The storm ended by itself: clients that wait send nothing new meanwhile.", "
         run at most 600 ms
         open here
         s1 slows 2
@@ -90,7 +95,8 @@ scenarios! { list ALL;
         ends "All thirty were served, by the same server.", TOGETHER;
 
     "crowd" = "The storm with 200 clients", [("n", 200), ("think-ms", 1_600), ("work-ms", 4), ("line", 250)],
-        "A server ten times as fast, and many more clients. A slow second is enough.", "
+        "A server ten times as fast, and many more clients. A slow second is enough."
+        ends "A budget for retries ended the storm.", "
         run at most 300 ms
         open here
         s1 slows 1

@@ -4,7 +4,7 @@ use super::state::{Client, Mood, Order};
 use super::{Disk, Part, Retry, SERVER};
 use crate::id::NodeId;
 use crate::measure::Unit;
-use crate::protocol::{Cell, Nodes};
+use crate::protocol::{Cell, Nodes, SoFar};
 use crate::time::Time;
 use crate::toolkit::backoff::{Backoff, Jitter};
 use crate::toolkit::busy_server::Job;
@@ -84,4 +84,13 @@ impl Retry {
             limits: vec![],
         })
     }
+}
+
+/// The line of the server, from the first order on.
+pub(super) fn waves(so_far: SoFar<'_>) -> Panel {
+    let mut curve = so_far.curve("orders at the server: with none it is idle");
+    let idle = curve.points.iter().take_while(|(_, orders)| *orders == 0).count();
+    curve.points.drain(..idle.saturating_sub(1));
+    let axes = [Axis::new("time", Unit::Micros), Axis::new("orders", Unit::Count)];
+    Panel::Series(SeriesView { title: "The line", kept: Kept::Volatile, axes, curves: vec![curve], limits: vec![] })
 }

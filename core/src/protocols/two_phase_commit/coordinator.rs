@@ -112,6 +112,7 @@ impl TwoPhaseCommit {
     fn begin(&self, ctx: &mut Ctx<'_, Self>, c: &mut Coordinator, operation: Option<OperationId>) {
         *c = Coordinator { transaction: c.transaction + 1, stage: Phase::Voting { yes: RoleSet::default() }, operation };
         ctx.why(&rules::BEGINS, [], c.transaction);
+        ctx.proposed(c.transaction.into(), &());
         ctx.mark_of(MarkKind::NewTerm, u64::from(c.transaction));
         self.tell_missing(ctx, c);
     }
@@ -131,6 +132,7 @@ impl TwoPhaseCommit {
     /// Phase 2. The decision is on disk before anybody hears of it.
     fn commit(&self, ctx: &mut Ctx<'_, Self>, c: &mut Coordinator) {
         c.stage = Phase::Committed { done: RoleSet::default() };
+        ctx.decided(c.transaction.into(), &());
         ctx.mark_of(MarkKind::Decided, u64::from(c.transaction));
         ctx.returned(c.operation.take(), Outcome::Ok(vec![u64::from(c.transaction)]));
         self.tell_missing(ctx, c);
@@ -156,6 +158,10 @@ impl TwoPhaseCommit {
             Phase::Voting { yes } => {
                 ctx.why(&rules::LOSES_PATIENCE, [!ctx.is_early()], (number, yes.count(), self.n));
                 self.abort(ctx, c);
+            }
+            Phase::Telling { .. } if self.terminates => {
+                ctx.why(&rules::COMMITS_WITHOUT, [!ctx.is_early()], number);
+                self.commit(ctx, c);
             }
             Phase::Telling { .. } | Phase::Committed { .. } => {
                 ctx.why(&rules::TELLS_AGAIN, [], number);

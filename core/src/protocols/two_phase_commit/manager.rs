@@ -10,7 +10,7 @@ impl Plays<Manager> for TwoPhaseCommit {
     /// A manager starts with what is on its disk. If it is in doubt, it asks.
     fn on_start(&self, ctx: &mut Ctx<'_, Self>, record: Record) -> Manager {
         let m = Manager { record, refuses: false };
-        if matches!(record.standing, Standing::Prepared | Standing::AllReady) {
+        if record.standing.is_open() {
             self.ask(ctx, &m);
         }
         m
@@ -20,13 +20,13 @@ impl Plays<Manager> for TwoPhaseCommit {
         m.record
     }
 
-    fn on_message(&self, ctx: &mut Ctx<'_, Self>, m: &mut Manager, _: NodeId, msg: Msg) {
+    fn on_message(&self, ctx: &mut Ctx<'_, Self>, m: &mut Manager, from: NodeId, msg: Msg) {
         let Record { transaction, standing } = m.record;
         let number = msg.transaction();
         let is_present = msg.transaction() == transaction;
         match msg {
             Msg::Prepare { transaction: next } if next > transaction => {
-                if matches!(standing, Standing::Prepared | Standing::AllReady) {
+                if standing.is_open() {
                     // The coordinator begins another only when the last is over, and a commit is over when all have it.
                     ctx.why(&rules::FINDS_ABORTED, [], transaction);
                 }
@@ -49,31 +49,34 @@ impl Plays<Manager> for TwoPhaseCommit {
             Msg::AllReady { .. } if is_present && standing == Standing::Committed => {
                 ctx.send(COORDINATOR, Msg::Noted { transaction });
             }
-            Msg::AllReady { .. } if is_present && matches!(standing, Standing::Prepared | Standing::AllReady) => {
+            Msg::AllReady { .. } if is_present && standing.is_open() => {
                 m.record.standing = Standing::AllReady;
                 ctx.why(&rules::KNOWS_ALL_READY, [], number);
                 ctx.send(COORDINATOR, Msg::Noted { transaction });
                 self.set_doubt_timer(ctx);
             }
             Msg::Commit { .. } if is_present => {
-                if matches!(standing, Standing::Prepared | Standing::AllReady) {
+                if standing.is_open() {
                     ctx.why(&rules::DOES_COMMIT, [], number);
                     self.settle(ctx, m, Standing::Committed);
                 }
                 ctx.send(COORDINATOR, Msg::Done { transaction });
             }
-            Msg::Abort { .. } if is_present && matches!(standing, Standing::Prepared | Standing::AllReady) => {
+            Msg::Abort { .. } if is_present && standing.is_open() => {
                 ctx.why(&rules::DOES_ABORT, [], number);
                 self.settle(ctx, m, Standing::Aborted);
             }
+            Msg::Adopt { is_all_ready, .. } if is_present && standing.is_open() => self.adopt(ctx, m, from, is_all_ready),
             _ => {}
         }
     }
 
     /// It has heard nothing for long. In two phases it can only ask; in three it may decide.
-    fn on_timer(&self, ctx: &mut Ctx<'_, Self>, m: &mut Manager, _: Timer) {
+    fn on_timer(&self, ctx: &mut Ctx<'_, Self>, m: &mut Manager, timer: Timer) {
         let number = m.record.transaction;
         match m.record.standing {
+            open if open.is_open() && timer == Timer::Patience => self.decide_for_all(ctx, m),
+            open if open.is_open() && self.has_backups() => self.take_over(ctx, m),
             Standing::Prepared if self.has_third_phase => {
                 ctx.why(&rules::ABORTS_ALONE, [!ctx.is_early()], number);
                 self.settle(ctx, m, Standing::Aborted);
@@ -107,11 +110,14 @@ impl TwoPhaseCommit {
         self.set_doubt_timer(ctx);
     }
 
-    fn set_doubt_timer(&self, ctx: &mut Ctx<'_, Self>) {
+    pub(super) fn set_doubt_timer(&self, ctx: &mut Ctx<'_, Self>) {
+        if self.has_backups() {
+            return self.await_turn(ctx);
+        }
         ctx.set_timer(Timer::Doubt, self.patience_us * 2, self.patience_us * 3);
     }
 
-    fn settle(&self, ctx: &mut Ctx<'_, Self>, m: &mut Manager, standing: Standing) {
+    pub(super) fn settle(&self, ctx: &mut Ctx<'_, Self>, m: &mut Manager, standing: Standing) {
         m.record.standing = standing;
         if standing == Standing::Aborted {
             // A coordinator that has crashed never marks the abort that it presumes.

@@ -24,6 +24,8 @@ messages! { list MESSAGES;
     Done { transaction: u32 }: C reply "DONE" "done", "transaction {transaction}";
     /// Manager to coordinator: how did it end?
     Ask { transaction: u32 }: E "ASK" "ask", "transaction {transaction}";
+    /// Backup coordinator to manager: take my state, in which it is known that all voted yes, or is not.
+    Adopt { transaction: u32, is_all_ready: bool }: B "TAKE" "take my state", "transaction {transaction}, all ready: {is_all_ready}";
 }
 
 impl Msg {
@@ -38,6 +40,7 @@ impl Msg {
             | Self::Commit { transaction }
             | Self::Abort { transaction }
             | Self::Done { transaction }
+            | Self::Adopt { transaction, .. }
             | Self::Ask { transaction } => transaction,
         }
     }

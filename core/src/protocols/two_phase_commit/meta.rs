@@ -63,6 +63,8 @@ params! {
         "The coordinator does not write to disk that it commits.";
     twin commits_by_majority breaks "prepared-by-all", "twin-majority", "Commit by majority",
         "The coordinator commits as soon as more than half have voted yes.";
+    flag terminates, "termination", "Termination protocol",
+        "With a third phase: no manager decides alone. One takes the place of a silent coordinator, brings all to its own state, and then decides. That bears any crash, but no cut.";
 }
 
 measures! { list MEASURES;
@@ -71,4 +73,6 @@ measures! { list MEASURES;
         |run| Milli::ratio(run.sent_all(), run.marked_once(MarkKind::Decided)),
         expects "4n, with a third phase 6n" =
             |setting| Some(Milli::whole(setting.get("n") * (4 + 2 * setting.get("three-phase"))));
+    "time-to-commit" = "Time to commit, median", Micros,
+        "From the first prepare until the coordinator decides to commit, of transactions that it began by itself too.", |run| run.consensus_time(50);
 }

@@ -29,8 +29,9 @@
 //! # A third phase
 //!
 //! With another round before the commit, nobody is in doubt while somebody else has committed (1981). So whoever loses
-//! patience may decide alone: abort if it only voted, commit if it has heard that all did. That holds if the network is whole
-//! and whoever crashes stays down. If the network can be cut, two sides may decide differently.
+//! patience may decide alone: abort if it only voted, commit if it has heard that all did. That holds only if the coordinator's last
+//! word reached all or none. The *termination protocol* mends that (`termination`): it bears any crash, as long as messages come in
+//! time and whoever crashes stays down. If the network can be cut, two sides may decide differently either way.
 #![doc = include_str!("about.md")]
 
 mod coordinator;
@@ -41,6 +42,7 @@ mod properties;
 pub mod rules;
 mod scenarios;
 mod tale;
+mod termination;
 mod view;
 
 use crate::prelude::*;
@@ -128,10 +130,17 @@ pub enum Standing {
     Aborted,
 }
 
+impl Standing {
+    /// Whether the manager voted yes and does not know the outcome.
+    pub const fn is_open(self) -> bool {
+        matches!(self, Self::Prepared | Self::AllReady)
+    }
+}
+
 timers! { Timer;
     /// When it fires, the coordinator begins a transaction nobody asked for.
     Begin = "next transaction";
-    /// When it fires, the coordinator has waited long enough for answers.
+    /// When it fires, the coordinator, or a manager in its place, has waited long enough for answers.
     Patience = "patience";
     /// When it fires, a manager in doubt asks how the transaction ended.
     Doubt = "in doubt";

@@ -11,15 +11,15 @@ properties! { TwoPhaseCommit;
             Some((own.first(seen.committed)?, seen.number, own.first(seen.aborted)?))
         }),
         "{one} committed transaction {number}, and {other} aborted it" (one, number, other);
-    "prepared-by-all" = "A transaction is committed only if every manager could commit it (Gray and Lamport 2003 §2).",
+    "prepared-by-all" = "A transaction is committed only if every manager has voted yes (Gray and Lamport 2003 §2).",
         |own, ghost, nodes, actor| {
             let Seen { number, prepared, committed, .. } = ghost.of(nodes, actor)?;
             Some((own.first(committed)?, number, own.first(own.everybody().minus(prepared))?))
         },
-        "{one} committed transaction {number}, and {other} never could" (one, number, other);
+        "{one} committed transaction {number}, though {other} had not voted yes" (one, number, other);
     goal "nobody-in-doubt" = "Once faults have ended, every manager learns how its transaction ended.",
         within 30 * S, |own, nodes| own.managers().all(|id| nodes.playing(id).is_some_and(|m: &Manager| {
-            !matches!(m.record.standing, Standing::Prepared | Standing::AllReady)
+            !m.record.standing.is_open()
         }));
 }
 

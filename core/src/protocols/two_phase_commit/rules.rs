@@ -23,6 +23,9 @@ rules! { list COORDINATOR;
         ["all {all} voted yes" / "only {count} of {all} voted yes"], "Skeen 1981 §5";
     COMMITS_IN_THREE = "commits-in-three", TurningPoint, (number: u32),
         "{me} decides to commit: everybody knows that all can", "{me} commits transaction {number}: everybody knows that all can", "Skeen 1981 §5";
+    COMMITS_WITHOUT = "commits-without", TurningPoint, (number: u32),
+        "{me} takes the silent for crashed, and commits", "{me} commits transaction {number}: all voted yes, and all that still answer know it",
+        ["it has waited long enough" / "a hand ended its patience"], "Skeen 1981 §5";
     ABORTS = "aborts", TurningPoint, (number: u32, manager: NodeId),
         "{me} tells everybody to abort: {manager} said no", "{me} aborts transaction {number}: {manager} can't commit it", "Gray 1978 §5.8.3.3";
     LOSES_PATIENCE = "loses-patience", TurningPoint, (number: u32, count: usize, all: usize),
@@ -73,8 +76,17 @@ rules! { list MANAGER;
         "{me} takes transaction {number} for aborted: the next begins only when everybody has confirmed a commit", "Mohan et al. 1986 §3";
     ABORTS_ALONE = "aborts-alone", TurningPoint, (number: u32),
         "{me} hears nothing, and decides alone: it aborts",
-        "{me} aborts transaction {number} by itself: nobody can have committed it, if the network is whole and whoever crashes stays down", ["it has waited long enough" / "a hand ended its patience"], "Skeen 1981 §5";
+        "{me} aborts transaction {number} by itself: nobody can have committed it, if all have heard the same from the coordinator", ["it has waited long enough" / "a hand ended its patience"], "Skeen 1981 §5";
     COMMITS_ALONE = "commits-alone", TurningPoint, (number: u32),
         "{me} hears nothing, and decides alone: it commits",
-        "{me} commits transaction {number} by itself: all can, if the network is whole and whoever crashes stays down", ["it has waited long enough" / "a hand ended its patience"], "Skeen 1981 §5";
+        "{me} commits transaction {number} by itself: all can, if all have heard the same from the coordinator", ["it has waited long enough" / "a hand ended its patience"], "Skeen 1981 §5";
+    TAKES_OVER = "takes-over", TurningPoint, (number: u32),
+        "{me} hears nothing, and takes the place of the coordinator", "{me} is the backup coordinator of transaction {number}, and first brings all to its own state",
+        ["it has waited long enough" / "a hand ended its patience"], "Skeen 1981, termination protocol";
+    ADOPTS = "adopts", Ordinary, (backup: NodeId),
+        "{me} takes the state of {backup}", "{me} takes the state of {backup}, and waits for its decision", "Skeen 1981, termination protocol";
+    COMMITS_FOR_ALL = "commits-for-all", TurningPoint, (number: u32),
+        "{me} decides for all: commit", "{me} commits transaction {number}: all that it reaches know by now that all voted yes", "Skeen 1981, termination protocol";
+    ABORTS_FOR_ALL = "aborts-for-all", TurningPoint, (number: u32),
+        "{me} decides for all: abort", "{me} aborts transaction {number}: no commit can come before it has heard that all voted yes, unless it was cut off", "Skeen 1981, termination protocol";
 }

@@ -56,13 +56,25 @@ scenarios! { list ALL;
         run at most 200 ms
     ";
 
-    "three-phases" = "A third phase: nobody waits for ever", [("begin-ms", 0), ("three-phase", 1)],
+    "three-phases" = "A third phase: managers need not wait", [("begin-ms", 0), ("three-phase", 1)],
         "t1 crashes when all have said yes. Nobody can have committed, so all abort, each by itself.", "
         open here
         t1 begins
         until r1, r2, r3 is in doubt
         crash t1
         run at most 1 s
+    ";
+
+    "termination" = "A third phase, and a backup coordinator", [("begin-ms", 0), ("three-phase", 1), ("termination", 1)],
+        "t1 crashes while it tells that all said yes: r3 never hears it. Alone, r1 would commit and r3 abort. So r1 takes the place \
+         of t1, brings all to its own state, and only then decides."
+        ends "All three committed, and t1 is still down.", "
+        open here
+        t1 begins
+        until t1 -> r3 all ready
+        drop t1 -> r3 all ready
+        crash t1
+        until r1, r2, r3 is committed
     ";
 
     "three-phases-cut" = "A third phase, and a cut", [("begin-ms", 0), ("three-phase", 1)],

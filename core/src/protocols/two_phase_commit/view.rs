@@ -63,7 +63,7 @@ fn view(role: &'static str, rank: Rank, transaction: u32, panels: Vec<Panel>) ->
 fn disk(transaction: u32, is_committed: bool) -> Panel {
     let facts = vec![
         Fact::new("last transaction", transaction),
-        Fact::new("committed, not confirmed by all", is_committed),
+        Fact::new("commit record", is_committed),
     ];
     Panel::Facts { title: "On disk", kept: Kept::Durable, facts }
 }
@@ -76,6 +76,6 @@ fn manager_view(record: Record) -> NodeView {
         Standing::Committed => ("committed", Rank::Plain),
         Standing::Aborted => ("aborted", Rank::Plain),
     };
-    let facts = vec![Fact::new("transaction", record.transaction), Fact::new("stands", role)];
+    let facts = vec![Fact::new("transaction", record.transaction), Fact::new("state", if record.standing == Standing::None { "none" } else { role })];
     view(role, rank, record.transaction, vec![Panel::Facts { title: "On disk", kept: Kept::Durable, facts }])
 }

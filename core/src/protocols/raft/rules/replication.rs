@@ -1,5 +1,6 @@
 //! Replication and commitment (§5.3, §5.4.2).
 
+use super::super::message::Command;
 use crate::id::NodeId;
 use crate::protocols::raft::state::{Index, Term};
 use crate::rules;
@@ -42,8 +43,8 @@ rules! { list REPLICATION;
         "{me} refuses the entries of {leader}: it has another one before them",
         "{me} refuses entries of {leader}: its entry at {prev_index} is of term {own}, not {prev_term}",
         ["has entry ({prev_term},{prev_index})" / "has term {own} at {prev_index}, not {prev_term}"], "Raft §5.3";
-    TRUNCATE = "truncate", TurningPoint, (first: Index, own: Term, its: Term),
-        "{me} deletes its entries from {first} on: its leader has others",
+    TRUNCATE = "truncate", TurningPoint, (first: Index, own: Term, its: Term, entry: Option<Command>),
+        "{me} drops {entry}: its leader has another entry there",
         "{me} deletes its log from entry {first} of term {own} on: the leader has one of term {its} there",
         ["term {own} at {first}, leader has {its}" / "no conflict at {first}"], "Raft §5.3";
     FOLLOWED = "followed", Background, (follower: NodeId),
@@ -72,11 +73,11 @@ rules! { list REPLICATION;
         "{me} hears from {follower}, but leads no more",
         "{me} ignores {follower}: it does not lead",
         ["leads term {term}" / "does not lead term {term}"], "Raft §5.1";
-    COMMIT = "commit", TurningPoint, (index: Index, holders: usize, servers: usize, majority: usize, term: Term, own: Term),
-        "{me} commits entry {index}: enough servers have it",
+    COMMIT = "commit", TurningPoint, (index: Index, holders: usize, servers: usize, majority: usize, term: Term, entry: Option<Command>),
+        "{me} commits {entry}: {holders} of {servers} have it",
         "{me} commits up to index {index}",
         ["on {holders} of {servers:server}, {majority} needed" / "only on {holders} of {servers:server}",
-         "of its own term {own}" / "of term {term}, not {own}"], "Raft §5.4.2";
+         "of its own term {term}" / "of the earlier term {term}"], "Raft §5.4.2";
     COMMIT_OLD = "commit-old", TurningPoint, (index: Index, holders: usize, servers: usize, majority: usize, term: Term, own: Term),
         "{me} commits entry {index}, although it may still be lost",
         "{me} commits up to index {index} by counting, although that entry is of the earlier term {term}",
@@ -87,8 +88,8 @@ rules! { list REPLICATION;
         "{me} does not commit index {index} by counting: it is of the earlier term {term}",
         ["on {holders} of {servers:server}, {majority} needed" / "only on {holders} of {servers:server}",
          "of its own term {own}" / "of term {term}, not {own}"], "Raft §5.4.2";
-    STUCK = "stuck", TurningPoint, (index: Index, holders: usize, servers: usize, majority: usize),
-        "{me} can’t commit entry {index}: only {holders} of {servers} have confirmed it",
+    STUCK = "stuck", TurningPoint, (index: Index, holders: usize, servers: usize, majority: usize, entry: Option<Command>),
+        "{me} can’t commit {entry}: only {holders} of {servers} have confirmed it",
         "{me} needs {majority} of {servers:server} for index {index}, and answers no client for it until then", "Raft §5.3";
     LEARN_COMMIT = "learn-commit", Ordinary, (leader_commit: Index, commit: Index, before: Index),
         "{me} learns that entry {commit} is committed",

@@ -11,9 +11,9 @@ const SLOW_MAX: (&str, u64) = ("election-timeout-max-ms", 40_000);
 
 scenarios! { list ALL;
     "partitioned-leader" = "A cut-off leader loses an entry", [("clients", 2), ("request-timeout-ms", 230)] seed 2,
-        "The old leader n1 was cut off with n2, so only these two have the command x = 7. The others elected a new leader and \
-         went on with x = 9. Now the cut is healed: n1 hears of the new leader, and x = 7 will be lost."
-        ends "Nobody was promised what n1 and n2 dropped: c1 had no answer yet. It asked again, and got its wish.", "
+        "The old leader n1 was cut off with n2 and took x ← 7, while the others elected a new leader and wrote x ← 9. Once the \
+         cut is healed, n1 and n2 must drop the 7, and c1 must ask for it again."
+        ends "Nobody was promised the 7 that was dropped. c1 asked again, and got its wish.", "
         until there is a leader
         call the leader old
         call the first follower friend
