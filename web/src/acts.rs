@@ -109,7 +109,7 @@ impl App {
     pub(crate) fn intend(&mut self, intent: Intent) {
         match intent {
             Intent::Select(selection) => {
-                self.selection = selection;
+                (self.selection, self.unasked) = (selection, None);
                 self.log_from = None;
                 if selection != Selection::Nothing {
                     // Where there is room for one part of the page, none opens by itself.

@@ -38,6 +38,8 @@ pub struct App {
     pub(crate) run: Run,
     pub(crate) presentation: Presentation,
     pub(crate) selection: Selection,
+    /// The selection that the page made itself, until the viewer makes one.
+    pub(crate) unasked: Option<Selection>,
     pub(crate) playing: bool,
     /// Play once the run is open.
     pub(crate) plays_next: bool,
@@ -148,10 +150,11 @@ impl Component for App {
             listeners: listeners(&ask, presentation.host.as_deref()),
             ask,
             run,
+            unasked: None,
             presentation,
         };
         app.painter.paint(app.run.frame.now.us() as f64);
-        app.selection = app.first_look();
+        app.look_first();
         app.entitle();
         app.travel();
         app.arrive(is_noted);

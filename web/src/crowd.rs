@@ -207,10 +207,10 @@ fn hub(meta: &Meta, node: &NodeFrame, at: Point, pitch: f64) -> Html {
     let class = LOOKS[look(meta, node)].replace("dots", "hub");
     let value = node.headline();
     html! {
-        <g {class}>
+        <g {class} font-size={tenths(pitch * 1.7)}>
             <circle cx={x.clone()} cy={y.clone()} r={tenths(pitch * 3.4)} />
             <text x={x.clone()} y={tenths(at.y - 2.0)}>{node.name.clone()}</text>
-            <text class="small" {x} y={tenths(at.y + 16.0)}>{value}</text>
+            <text class="small" {x} y={tenths(at.y + pitch * 1.8)}>{value}</text>
         </g>
     }
 }

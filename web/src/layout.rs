@@ -10,7 +10,7 @@ use crate::controls::transport::{self, Transport};
 use crate::controls::window::window;
 use crate::icons::Icon;
 use crate::inspect::properties;
-use crate::lanes::{LaneDiagram, Shown};
+use crate::lanes::{LaneDiagram, Shown, slide};
 use crate::late::desk_wire::{HELP, HISTORY, MEASURES, QUESTION, SEARCH, SHELF, SKETCH};
 use crate::late::host::place;
 use crate::notice;
@@ -18,7 +18,7 @@ use crate::overview;
 use crate::parts;
 use crate::ribbon;
 use crate::route::{Controls, PanelName};
-use crate::scene::{CROWD, Scene, Selection};
+use crate::scene::{Scene, Selection, is_crowded};
 use crate::shelf;
 use crate::stage::{Layout, Stage};
 use crate::tag::{button, div, quiet, tag};
@@ -126,6 +126,7 @@ fn workshop(app: &App, side: Option<Side>) -> Html {
         .set_if(!is_full, "data-embed", "")
         .set("data-choice", if app.choice_open && is_full { "open" } else { "folded" })
         .set("data-side", if has_side(app) { "shown" } else { "none" })
+        .set_if(app.unasked == Some(app.selection), "data-unasked", "")
         .set("data-tab", app.tab.word())
         .put_if(is_full.then(|| top(app)))
         .put_if(is_full.then_some(choice))
@@ -200,7 +201,7 @@ fn line(app: &App, side: Option<Side>, scene: &Scene) -> Html {
 
 /// The figure of a run: a stage, or a crowd.
 pub(crate) fn staged(scene: Scene, layout: Layout) -> Html {
-    if scene.frame.nodes.len() > CROWD {
+    if is_crowded(&scene.frame) {
         shelf::crowd(scene)
     } else {
         html! { <Stage {scene} {layout} /> }
@@ -316,7 +317,7 @@ fn lanes(app: &App) -> Html {
     let shown = if open.is_some() || app.run.is_crowd() {
         None
     } else if app.presentation.shows(PanelName::Spacetime, !app.presentation.embed) {
-        Some(Shown { lanes: app.run.lanes.clone(), window: app.run.window })
+        Some(Shown { lanes: app.run.lanes.clone(), window: app.run.window, is_slide: false })
     } else if app.presentation.shows(PanelName::Timeline, true) {
         None
     } else {
@@ -337,8 +338,11 @@ fn lanes(app: &App) -> Html {
             .truth("aria-expanded", app.tab == Tab::Lanes)
             .text("Lanes")
     });
+    let slide =
+        shown.as_ref().filter(|_| app.dialog == Some(Dialog::Share)).map(|shown| slide(&scene, shown));
     div("div", "lanes-box")
         .put(html! { <LaneDiagram {scene} {shown} {marks} /> })
+        .put(slide.unwrap_or_default())
         .put_if(zoom)
         .put_if(fold)
         .put_if(open.map(|(panel, class, title)| place(panel, class, title)))

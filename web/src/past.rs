@@ -15,7 +15,7 @@ use crate::notice::{Notice, Offer};
 use crate::opening::{self, Unopened};
 use crate::route;
 use crate::run::{Run, Shared};
-use crate::scene::{Intent, Selection};
+use crate::scene::Intent;
 use crate::shelf;
 use crate::tale::{self, Told};
 use crate::trouble;
@@ -372,19 +372,18 @@ impl App {
         here.write(is_new && !self.presentation.embed);
         self.host.another();
         self.notices.clear();
-        self.selection = self.first_look();
+        self.look_first();
         self.entitle();
         self.painter.paint(self.run.frame.now.us() as f64);
         self.travel();
         left
     }
 
-    /// The selection when a run is opened: a node with a chart, if there is one and room beside the stage.
-    pub(crate) fn first_look(&self) -> Selection {
-        if self.narrow || self.presentation.embed || self.tale.is_some() {
-            return Selection::Nothing;
-        }
-        shelf::first_look(self.run.entry, &self.run.frame)
+    /// Makes the selection of a run that is opened: a node with a chart, if there is one and room beside the stage.
+    pub(crate) fn look_first(&mut self) {
+        let has_room = !(self.narrow || self.presentation.embed || self.tale.is_some());
+        self.unasked = has_room.then(|| shelf::first_look(self.run.entry, &self.run.frame));
+        self.selection = self.unasked.unwrap_or_default();
     }
 
     /// The browser has gone to another entry of its history, or the reader has put another fragment in the address bar.

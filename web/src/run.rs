@@ -312,7 +312,18 @@ impl Run {
 
     /// Goes on to the next interesting step; `false`, and no move, if there is none near.
     pub fn next_mark(&mut self) -> bool {
-        let found = self.session.look().next_mark(MarkSet::ALL, MARK_STEPS_MAX).is_some();
+        let is_in_story = self.steps_to_end().is_some_and(|left| left > 0);
+        let found = {
+            let mut session = self.session.look();
+            let (present, end) = (session.present(), self.story.map_or(0, |(_, end)| end));
+            // The end of a story is a stop as well: its last card stands there.
+            if is_in_story && !session.marks().iter().any(|mark| (present + 1..=end).contains(&mark.step)) {
+                session.seek(end);
+                true
+            } else {
+                session.next_mark(MarkSet::ALL, MARK_STEPS_MAX).is_some()
+            }
+        };
         self.settle();
         found
     }

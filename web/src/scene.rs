@@ -4,7 +4,7 @@ use crate::run::Shared;
 use playground_core::action::Command;
 use playground_core::id::{MessageId, NodeId};
 use playground_core::protocol::Meta;
-use playground_core::view::Frame;
+use playground_core::view::{Frame, MemberKind};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -44,6 +44,14 @@ pub enum Intent {
 
 /// With more nodes than this nobody can read them one by one: they are drawn as a crowd, and time runs by the clock.
 pub const CROWD: usize = 200;
+/// More clients than these have no room at the rim of the stage.
+const CLIENTS_MAX: usize = 24;
+
+/// Whether a picture is drawn as a crowd.
+pub fn is_crowded(frame: &Frame) -> bool {
+    frame.nodes.len() > CROWD
+        || frame.nodes.iter().filter(|node| node.kind == MemberKind::Client).count() > CLIENTS_MAX
+}
 
 /// Everything a part of the page needs to draw itself. Cheap to clone and to compare.
 #[derive(Clone)]

@@ -51,7 +51,7 @@ pub fn chart(panel: &Panel) -> Html {
     CHART.get().map_or_else(|| parts::awaited(parts::CHARTS), |draw| draw(panel).unwrap_or_default())
 }
 
-/// Draws the stage where more than [`crate::scene::CROWD`] nodes stand on it, likewise.
+/// Draws the stage where it is crowded ([`crate::scene::is_crowded`]), likewise.
 pub fn crowd(scene: Scene) -> Html {
     CROWD.get().map_or_else(|| parts::awaited(parts::CROWD), |draw| draw(scene))
 }

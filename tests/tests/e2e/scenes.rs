@@ -106,3 +106,21 @@ fn on_a_phone_nothing_pushes_play_out_of_sight() {
         });
     }
 }
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn next_leads_to_the_last_card_and_the_stage_keeps_its_size() {
+    Visit::wide().still().run("next-to-end", "#raft", |page| {
+        ready(page)?;
+        let height = "return document.querySelector('.stage-figure').clientHeight";
+        let before = page.eval(height)?;
+        for _ in 0..20 {
+            if page.count(".moral")? == 0 {
+                page.key("Shift+ArrowRight")?;
+                assert_eq!(page.eval(height)?, before);
+            }
+        }
+        assert!(page.text(".moral")?.starts_with("Nobody was promised"));
+        Ok(())
+    });
+}

@@ -30,6 +30,11 @@ fn a_question_of_the_link_is_judged_by_the_engine() {
         page.screenshot("question")?;
         axe(page)
     });
+    // n1 followed before the link's own step: that is no answer.
+    Visit::wide().still().run("late-question", "?question=Who%3F&goal=n1%20is%20follower#raft", |page| {
+        ready(page)?;
+        page.wait_until("return document.querySelector('.question .verdict')?.textContent === 'Not yet.'")
+    });
     Visit::wide().still().run("bad-question", "?question=Why%3F&goal=who%20knows", |page| {
         ready(page)?;
         page.wait_until(

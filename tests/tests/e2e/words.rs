@@ -256,7 +256,7 @@ fn a_poster_shows_no_picture_of_another_protocol() {
     Visit::wide().sized(720, 560).still().run("poster", "?embed=1&load=click#pbft", |page| {
         page.wait_for("#run")?;
         assert_eq!(page.text(".first-name")?, "PBFT");
-        let shown = "return [...document.querySelectorAll('.first-node, .first-message')].filter(e => e.getClientRects().length).length";
+        let shown = "return [...document.querySelectorAll('.first-node')].filter(e => e.getClientRects().length).length";
         assert_eq!(page.eval(shown)?, 0);
         page.screenshot("poster-pbft")?;
         page.click("#run")?;

@@ -10,7 +10,7 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlImageElement, XmlSerializer};
 
 /// Figures that can be saved as pictures: name and CSS selector.
-pub(super) const SUBJECTS: [(&str, &str); 2] = [("stage", ".stage-svg"), ("lanes", ".lanes-figure svg")];
+pub(super) const SUBJECTS: [(&str, &str); 2] = [("stage", ".stage-svg"), ("lanes", ".lanes-slide svg")];
 
 /// Style properties copied onto every mark, so that it looks the same without the style sheets.
 const LOOKS: [&str; 18] = [
@@ -85,7 +85,7 @@ fn standalone(drawing: &Element) -> Option<(String, (f64, f64))> {
         }
     }
     let place = drawing.get_bounding_client_rect();
-    // Lanes that are folded have no place, but know their size.
+    // The lanes of a slide are hidden: they have no place, but know their size.
     let own = |name: &str| drawing.get_attribute(name)?.split('.').next()?.parse::<u32>().ok().map(f64::from);
     let size =
         if place.width() > 0.0 { (place.width(), place.height()) } else { (own("width")?, own("height")?) };

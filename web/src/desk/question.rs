@@ -11,6 +11,7 @@ use crate::late::wire::{Reply, Request};
 use crate::route;
 use crate::tag::{button, div, tag, words};
 use js_sys::encode_uri_component;
+use playground_core::recipe::Recipe;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -38,6 +39,8 @@ pub(super) struct Question {
     is_waiting: bool,
     /// The question of the address, and what answers it.
     given: [String; 2],
+    /// The step at which it was asked.
+    since: Option<u64>,
     /// The first step at which it is answered, if it is; or why nobody can say.
     answer: Option<Result<Option<u64>, String>>,
     line: Option<Line>,
@@ -73,7 +76,9 @@ impl Desk {
         let ask = self.ask.clone();
         let heard = move || Callback::from(move |heard| ask.emit(Ask::Question(Asking::Heard(heard))));
         let line = self.question.line.get_or_insert_with(|| Line::open(engine_for(&self.link), heard()));
-        line.ask(&Request::Reach { link: self.link.clone(), goal });
+        let present = || Recipe::from_link(&self.link).map_or(0, |recipe| recipe.length);
+        let since = *self.question.since.get_or_insert_with(present);
+        line.ask(&Request::Reach { link: self.link.clone(), goal, since });
     }
 
     /// Does what is asked about questions.
@@ -105,7 +110,7 @@ impl Desk {
                     move || Callback::from(move |heard| ask.emit(Ask::Question(Asking::Checked(heard))));
                 let line =
                     self.question.checks.get_or_insert_with(|| Line::open(engine_for(&self.link), heard()));
-                line.ask(&Request::Reach { link: self.link.clone(), goal });
+                line.ask(&Request::Reach { link: self.link.clone(), goal, since: 0 });
             }
             Asking::Checked(heard) => {
                 self.question.trouble = match heard.unpack() {

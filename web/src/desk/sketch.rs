@@ -5,6 +5,7 @@ use super::{Ask, Desk, wish};
 use crate::dom;
 use crate::late::desk_wire::{SKETCH, Wish};
 use crate::route::place;
+use crate::stage::counted;
 use crate::tag::{button, div, is_checked, words};
 use playground_core::drawing::{COLUMNS, Drawing, Drawn, ROWS, Spot};
 use playground_core::id::NodeId;
@@ -99,7 +100,14 @@ impl Sketch {
             Some(at) if answer(at).is_empty() => {
                 ["An answer is missing. ", &self.explain(&events, at)].concat()
             }
-            Some(at) => self.explain(&events, at),
+            Some(at) => match [answer(at), self.time(&events[at])].map(|time| time.split(',').count()) {
+                [given, wanted] if given != wanted => format!(
+                    "An answer has {}, and this clock has {wanted}. {}",
+                    counted(given, "number"),
+                    self.explain(&events, at)
+                ),
+                _ => self.explain(&events, at),
+            },
         });
     }
 

@@ -218,7 +218,10 @@ fn merge(swept: &mut Swept, more: Swept) {
     swept.left_out += more.left_out;
     for (at, own) in more.measures.into_iter().enumerate() {
         match swept.measures.get_mut(at) {
-            Some(known) => known.values.extend(own.values),
+            Some(known) => {
+                known.values.extend(own.values);
+                known.seeds.extend(own.seeds);
+            }
             None => swept.measures.push(own),
         }
     }

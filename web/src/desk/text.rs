@@ -216,11 +216,11 @@ pub(super) fn draw(desk: &Desk) -> Vec<Html> {
         button("press", on_press).text(text).done()
     };
     let pictures = [(0, true), (0, false), (1, true), (1, false)].map(|(at, as_png)| picture(at, as_png));
-    let hint = "Paste a run or a link here, or change a line, and play it. Lines are such as: until there is a leader; crash leader; cut n1 | others; run 400 ms; heal.";
+    let hint = "Paste a run or a link here, or change a line, and play it. Lines for Raft are such as: until there is a leader; crash leader; cut n1 | others; run 400 ms; heal.";
+    all.push(div("div", "press-row").key(5).put(words("span", "Pictures")).all(pictures).done());
     all.extend([field.done(), buttons.done()]);
     all.extend(trouble);
     all.push(div("p", "fine").key(3).text(hint).done());
-    all.push(div("div", "press-row").key(5).put(words("span", "Pictures")).all(pictures).done());
     all.push(question::form(desk));
     all
 }

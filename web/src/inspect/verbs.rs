@@ -3,7 +3,7 @@
 
 use super::{dials, operate};
 use crate::controls::press::Press;
-use crate::scene::{CROWD, Intent, Scene};
+use crate::scene::{Intent, Scene, is_crowded};
 use crate::stage::verbs::{TIMERS_BESIDE, Verb, faults};
 use crate::tag::{asks, div, tag, words};
 use playground_core::action::{Command, DiskDeed};
@@ -26,7 +26,7 @@ fn draw(verb: Verb, scene: &Scene) -> Html {
 pub(super) fn node(scene: &Scene, node: &NodeFrame) -> Html {
     let may_lie = node.kind == MemberKind::Server && !scene.meta.behaviours.is_empty();
     let mut more = faults(scene, node, TIMERS_MAX);
-    if scene.frame.nodes.len() <= CROWD {
+    if !is_crowded(&scene.frame) {
         more.drain(..faults(scene, node, TIMERS_BESIDE).len());
     }
     div("section", "hands")

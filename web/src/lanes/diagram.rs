@@ -69,6 +69,7 @@ impl Grid {
 fn grid(scene: &Scene, shown: &Shown, width: f64) -> Grid {
     let rows = scene.frame.nodes.len();
     let (rows_max, row_max) = match dom::document().document_element() {
+        _ if shown.is_slide => (width * 0.4, LARGE_ROW_MAX),
         Some(page) if scene.meta.has_large_lanes && page.client_width() >= LARGE_FROM => {
             (f64::from(page.client_height() * LARGE_ROWS / 100).max(ROWS_MAX), LARGE_ROW_MAX)
         }

@@ -16,6 +16,7 @@ use crate::scene::{Intent, PaintGuard, Scene, Selection};
 use crate::stage::lit::{Lit, light};
 use crate::stage::measure::SizeWatch;
 use crate::stage::shape::Point;
+use crate::tag::div;
 use diagram::{draw_diagram, now_line, scale, step_near};
 use gloo_events::{EventListener, EventListenerOptions};
 use playground_core::time::Time;
@@ -34,6 +35,19 @@ pub struct Shown {
     pub lanes: Rc<Lanes>,
     /// The times at the left and the right edge.
     pub window: (Time, Time),
+    /// Whether they are drawn for a slide: high, whatever room the page has.
+    pub is_slide: bool,
+}
+
+/// The width of lanes on a slide, in pixels.
+const SLIDE_WIDTH: f64 = 960.0;
+
+/// The same lanes up to their last step, in the shape of a slide. They are hidden: pictures are taken of them.
+pub fn slide(scene: &Scene, shown: &Shown) -> Html {
+    let last = shown.lanes.dots.iter().map(|dot| dot.at).max().filter(|last| *last > shown.window.0);
+    let window = (shown.window.0, last.unwrap_or(shown.window.1));
+    let shown = Shown { lanes: shown.lanes.clone(), window, is_slide: true };
+    div("div", "lanes-slide").put(draw_diagram(scene, &shown, SLIDE_WIDTH)).done()
 }
 
 /// The props of the lane diagram.

@@ -101,6 +101,11 @@ impl Diagram {
             paths.extend(self.messages(shown, &scale, &relation).paths("diagram-message", cone.is_some()));
         }
         paths.extend(self.dots(shown, &scale, &relation).paths("diagram-event", cone.is_some()));
+        let other = shown.iter().find(|event| event.step == look.other && cone.is_some());
+        paths.extend(other.map(|event| {
+            let (x, y) = (scale.x(event.at.us() as f64) as i32, self.row(event.node) as i32);
+            ("diagram-other".into(), format!("M{x} {y}m-7-7h14v14h-14z"))
+        }));
         let count = |events: &[Event], wanted: Relation| {
             events.iter().filter(|own| relation(own) == Some(wanted)).count()
         };

@@ -117,7 +117,7 @@ fn take(server: &Rc<RefCell<Server>>, request: Request) {
             }
         }
         Request::Export { link, as_json } => server.borrow().answer(&judge::export(&link, as_json)),
-        Request::Reach { link, goal } => server.borrow().answer(&text::reach(&link, &goal)),
+        Request::Reach { link, goal, since } => server.borrow().answer(&text::reach(&link, &goal, since)),
         Request::Write { run } => server.borrow().answer(&text::write(&run)),
         Request::Play { text } => {
             let own = server.borrow();

@@ -61,8 +61,10 @@ fn note(swept: &mut Swept, measures: &Measures) {
                 unit: own.unit,
                 theory: own.theory.map(|Milli(theory)| theory),
                 values: vec![],
+                seeds: vec![],
             });
         }
+        swept.measures[at].seeds.extend(own.value.map(|_| swept.next));
         swept.measures[at].values.extend(own.value.map(|Milli(value)| value));
     }
 }

@@ -19,12 +19,12 @@ pub fn write(run: &str) -> Reply {
 }
 
 /// Finds the first step of a run at which a condition is so.
-pub fn reach(link: &str, goal: &str) -> Reply {
+pub fn reach(link: &str, goal: &str, since: u64) -> Reply {
     let mut session = match session_of(link) {
         Ok(session) => session,
         Err(why) => return Reply::Refused(why),
     };
-    match script::first_at_which(&mut *session, goal) {
+    match script::first_at_which(&mut *session, goal, since) {
         Ok(step) => Reply::Reached(step),
         Err(error) => Reply::Refused(error.text),
     }
@@ -98,12 +98,14 @@ mod tests {
             panic!("it is played");
         };
         let (link, _) = split_step(&run);
-        let Reply::Reached(Some(step)) = reach(link, "there is a leader") else { panic!("somebody leads") };
+        let Reply::Reached(Some(step)) = reach(link, "there is a leader", 0) else {
+            panic!("somebody leads")
+        };
         let mut session = session_of(link).unwrap();
         session.seek(step - 1);
         assert!(session.step() && session.marks().iter().any(|mark| mark.step == step));
-        assert_eq!(reach(link, "violation"), Reply::Reached(None));
-        assert!(matches!(reach(link, "happy n1"), Reply::Refused(_)));
+        assert_eq!(reach(link, "violation", 0), Reply::Reached(None));
+        assert!(matches!(reach(link, "happy n1", 0), Reply::Refused(_)));
     }
 
     #[test]

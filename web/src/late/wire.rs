@@ -86,6 +86,8 @@ pub enum Request {
     },
     /// Find the first step of a run at which a condition is so.
     Reach {
+        /// The step at which it was asked: what was so only before is no answer.
+        since: u64,
         /// The run.
         link: String,
         /// The condition, as after `until` in the language for runs.
@@ -233,6 +235,8 @@ pub struct SweptMeasure {
     pub theory: Option<u64>,
     /// Its values, in thousandths, by seed. A run in which there was nothing to measure has none.
     pub values: Vec<u64>,
+    /// The seed of each value.
+    pub seeds: Vec<u64>,
 }
 
 /// A run, measured.

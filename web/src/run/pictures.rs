@@ -7,7 +7,7 @@ use crate::lanes::marks::thinned;
 use playground_core::session::Session;
 use playground_core::time::MS;
 use playground_core::trace::Mark;
-use playground_core::view::{Frame, Lens, Panel, QuorumView, Rank};
+use playground_core::view::{Frame, Lens, Panel};
 use std::rc::Rc;
 
 /// Messages the lanes show.
@@ -17,8 +17,7 @@ const MARK_PLACES: u64 = 2_048;
 
 impl Run {
     /// The picture of a session, with the panels of all nodes if somebody may look at them. While a tale leads, logs show what stands
-    /// in them and not by which number; and in one that tells only of votes leaders wear no ring but a full one: it would be taken for
-    /// votes that are missing.
+    /// in them and not by which number; and nodes wear only the rings that it speaks of.
     pub(super) fn taken(&self, session: &dyn Session, panels: bool) -> Frame {
         // A tale looks at panels, too.
         let lens = Lens { panels: panels || self.is_told, ..Lens::default() };
@@ -26,11 +25,10 @@ impl Run {
         if !self.is_told {
             return frame;
         }
-        let has_rings = self.entry.tale.is_none_or(|tale| tale.shows_leaders_ring);
         for node in &mut frame.nodes {
-            if !has_rings && node.view.rank == Rank::Leads {
-                node.view.quorum = node.view.quorum.take().filter(QuorumView::is_reached);
-            }
+            let ring = node.view.quorum.take();
+            node.view.quorum =
+                ring.filter(|ring| self.entry.tale.is_none_or(|tale| (tale.shows_ring)(node, ring)));
             for panel in &mut node.view.panels {
                 if let Panel::Log(log) = panel {
                     log.number = "";

@@ -23,7 +23,10 @@ pub const TOLD_LINE: f64 = 15.0;
 /// The words beside a message, a line for each part: in one line they would reach over the nodes at both ends. Among many messages only
 /// a liar's have words: the first part in which it tells one something else than another.
 pub fn told_lines<'a>(frame: &'a Frame, flight: &'a FlightFrame) -> Vec<&'a str> {
-    let parts = |flight: &'a FlightFrame| flight.summary.split(", ");
+    // A short one, such as a list of numbers, stays whole.
+    let parts = |flight: &'a FlightFrame| {
+        flight.summary.splitn(if flight.summary.len() <= 16 { 1 } else { usize::MAX }, ", ")
+    };
     if frame.flights.len() <= TOLD_MAX {
         return parts(flight).collect();
     }

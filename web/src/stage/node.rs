@@ -275,6 +275,14 @@ fn block_hit(spot: &Spot) -> Html {
 fn role_line(node: &NodeFrame, spot: &Spot, geometry: &Geometry, letters_max: usize) -> String {
     let line = words::role_line(node, letters_max);
     let value = node.headline();
+    // Clients stand close: of a belief that would run into a neighbour only the value is said.
+    if node.view.belief.is_some()
+        && spot.kind == MemberKind::Client
+        && !value.is_empty()
+        && line.chars().count() > letters_max * times_as_wide(spot, geometry) + 4
+    {
+        return ["“", halves(&value).0, "”"].concat();
+    }
     let left = node.view.headline.as_ref().and_then(|_| match fitted(node, spot.radius) {
         Some(_) => halves(&value).1,
         None => Some(&*value),

@@ -140,6 +140,11 @@ pub fn defaults(scene: &Scene, node: &NodeFrame, spec: &OperationSpec) -> Vec<u6
     let mut defaults = Vec::new();
     for arg in spec.args {
         let choices = choices(scene, node, arg);
+        // Each node offers a word of its own, so that one sees whose write was kept.
+        if arg.id == "value" && !choices.is_empty() {
+            defaults.push(choices[node.id.index() % choices.len()]);
+            continue;
+        }
         let is_offered = choices.is_empty() || choices.contains(&arg.default);
         defaults.push(if is_offered { arg.default } else { choices[0] });
     }
@@ -287,5 +292,5 @@ pub fn draw_verbs(scene: &Scene) -> Html {
     };
     let buttons = verbs.iter().enumerate().map(button).collect();
     let label = ["What can be done with ", &title].concat();
-    svg!("div", "class" = "verbs", "role" = "toolbar", "aria-label" = &label; buttons)
+    svg!("div", "class" = "verbs", "role" = "toolbar", "aria-label" = &label, "data-of" = &title; buttons)
 }

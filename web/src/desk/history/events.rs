@@ -129,7 +129,8 @@ pub(super) fn figure(drawn: &Drawn) -> Html {
     let sign = |is: bool, x: u32, way: &'static str| {
         is.then(|| div("path", "diagram-sign").set("d", format!("M{x} 2{way}")))
     };
-    let (earlier, later) = drawn.about.as_ref().map_or((0, 0), |about| (about.earlier, about.later));
+    let is_more = (now.from_us > 0, now.from_us + now.span_us < drawn.end_us);
+    let (earlier, later) = drawn.about.as_ref().map_or(is_more, |about| (about.earlier > 0, about.later > 0));
     let label = format!("All events from {} to {}", Time(now.from_us), Time(now.from_us + now.span_us));
     let all = number(div("svg", "diagram"), [("width", width), ("height", height)])
         .set("role", "img")
@@ -137,7 +138,7 @@ pub(super) fn figure(drawn: &Drawn) -> Html {
         .all(rows)
         .all(ticks)
         .all(paths)
-        .put_if(sign(earlier > 0, 52, "l-8 6l8 6z"))
-        .put_if(sign(later > 0, width.saturating_sub(10), "l8 6l-8 6z"));
+        .put_if(sign(earlier, 52, "l-8 6l8 6z"))
+        .put_if(sign(later, width.saturating_sub(10), "l8 6l-8 6z"));
     all.done()
 }

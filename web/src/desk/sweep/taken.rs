@@ -7,10 +7,10 @@ use playground_core::sweep::Spread;
 
 /// Every value shown, a line each.
 pub(super) fn csv(own: &Sweep, params: &'static [ParamSpec]) -> String {
-    let mut text = String::from("run,measure,unit,value\n");
+    let mut text = String::from("run,measure,unit,value,seed\n");
     for (label, own) in own.chosen(params) {
-        for value in &own.values {
-            text += &format!("\"{label}\",{},{},{}\n", own.id, own.unit.name(), decimal(*value));
+        for (value, seed) in own.values.iter().zip(&own.seeds) {
+            text += &format!("\"{label}\",{},{},{},{seed}\n", own.id, own.unit.name(), decimal(*value));
         }
     }
     text
@@ -65,6 +65,7 @@ mod tests {
             unit: Unit::Micros,
             theory: Some(2_500),
             values: values.into(),
+            seeds: vec![1, 3],
         };
         let swept = |values| Swept { next: 3, left_out: 0, measures: vec![measure(values)] };
         let params = registry::find("raft").expect("raft is in the catalogue").meta.params;
@@ -74,10 +75,10 @@ mod tests {
         assert_eq!(
             csv(&own, params).lines().collect::<Vec<_>>(),
             [
-                "run,measure,unit,value",
-                &format!("\"{as_it_is}\",recovery,us,1"),
-                &format!("\"{as_it_is}\",recovery,us,1.25"),
-                &format!("\"{} 7\",recovery,us,0.007", params[0].title),
+                "run,measure,unit,value,seed",
+                &format!("\"{as_it_is}\",recovery,us,1,1"),
+                &format!("\"{as_it_is}\",recovery,us,1.25,3"),
+                &format!("\"{} 7\",recovery,us,0.007,1", params[0].title),
             ]
         );
         let told: serde_json::Value = serde_json::from_str(&json(&own, params)).expect("it is JSON");
