@@ -191,7 +191,7 @@ rules! { list RULES;
     ANSWERS_ERROR = "answers-error", Background, (client: NodeId),
         "{me} answers {client} with an error", "{me} answers {client} with an error", [], "Nygard 2007 §5.2";
     COUNTS = "counts", Background, (asked: u32, in_time: u32),
-        "{me} counts its load", "{me} got {asked:request} in the last second, and answered {in_time} in time", [], "the playground's choice";
+        "{me} counts its load", "{me} got {asked:new request|new requests} in the last second, and gave {in_time:answer} in time", [], "the playground's choice";
 }
 
 impl BusyServer {

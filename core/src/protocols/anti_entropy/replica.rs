@@ -165,7 +165,7 @@ impl AntiEntropy {
         }
         then(self, ctx, replica);
         let Some(walk) = replica.walk.as_ref().filter(|walk| walk.open.is_empty()) else { return };
-        ctx.why(if walk.seen.len() == 1 { &rules::ARE_EQUAL } else if self.looks_once { &rules::ENDS_UNSURE } else { &rules::ENDS }, [], from);
+        ctx.why(if walk.seen.len() == 1 { &rules::ARE_EQUAL } else if self.looks_once || self.takes_all { &rules::ENDS_UNSURE } else { &rules::ENDS }, [], from);
         ctx.mark(MarkKind::Decided);
         ctx.cancel_timer(Timer::Patience);
     }

@@ -61,7 +61,7 @@ rules! { list JUDGEMENT;
     FINDS_MAJORITY = "finds-majority", Ordinary, (agree: ServerSet, low: Offset, high: Offset),
         "{me} believes {agree}: they agree", "{me} believes {agree}: most intervals agree between {low} and {high}, counted from its own clock", "RFC 5905 §11.2.1";
     OUTVOTES = "outvotes", TurningPoint, (wrong: ServerSet, low: Offset, high: Offset),
-        "{me} finds out that {wrong} must be wrong: most others agree on another time",
+        "{me} does not believe {wrong}: most others agree on another time",
         "{me} leaves out {wrong}: most intervals agree between {low} and {high}, counted from its own clock", "RFC 5905 §11.2.1";
     NO_MAJORITY = "no-majority", TurningPoint, (heard: ServerSet),
         "{me} can't tell who is right, and leaves its clock alone", "{me} leaves its clock alone: no majority of {heard} agrees", "RFC 5905 §11.2.1";

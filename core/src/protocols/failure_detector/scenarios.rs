@@ -17,7 +17,8 @@ const JITTER: &str = "
 scenarios! { list ALL;
     "slow-or-dead" = "Slow, asleep or dead?", [],
         "n1 judges the heartbeats of n2 in two ways: by a timeout, and by phi, which learns how regular they are. The link gets \
-         worse, and only the timeout is wrong. Then n2 is paused and n3 crashes. To n1 both look alike, until they are back.", "
+         worse, and only the timeout is wrong. Then n2 is paused and n3 crashes. To n1 both look alike, until they are back."
+        ends "n1 took both for dead, but n2 only slept: silence can't tell a pause from a crash.", "
         n1 puts ada tea
         links from n2 to n1 take 5 to 60 ms
         run at most 1 s
@@ -42,15 +43,18 @@ scenarios! { list ALL;
 
     "fixed-timeout" = "A fixed timeout beside phi", [("longer-ms", 0)],
         "The timeout is 200 ms, whatever happens. Heartbeats come ever less evenly: phi gets used to that, and the timeout is wrong \
-         again and again. Turn the jitter yourself, beside n1.", JITTER;
+         again and again. Turn the jitter yourself, beside n1."
+        ends "Nobody crashed: the fixed timeout raised 14 false alarms, and phi, which adapts, none.", JITTER;
 
     "jitter" = "The same heartbeats, ever less even", [],
         "Two detectors judge the same heartbeats. These come like clockwork first, then up to 60, 140 and 240 ms late. The timeout \
-         learns from its mistakes, phi from each heartbeat. Turn the jitter yourself, beside n1.", JITTER;
+         learns from its mistakes, phi from each heartbeat. Turn the jitter yourself, beside n1."
+        ends "Nobody crashed: the timeout, which learns late, raised 12 false alarms, and phi none.", JITTER;
 
     "all-at-once" = "Phi is wrong, too", [],
         "All heartbeats came like clockwork, so phi finds a small delay suspicious. From one moment to the next the links take 5 \
-         to 200 ms: now phi is wrong as well, until it has learnt.", "
+         to 200 ms: now phi is wrong as well, until it has learnt."
+        ends "Phi raised three false alarms, then no more: it needs time to learn a sudden change.", "
         run at most 2.2 s
         open here
         links take 5 to 200 ms
@@ -59,7 +63,8 @@ scenarios! { list ALL;
 
     "cut-off" = "Each side takes the other for dead", [],
         "n3 is cut off, and is as sure that the others have crashed as they are of n3. Both sides go on taking orders. When they \
-         hear each other again, each sends what the other missed.", "
+         hear each other again, each sends what the other missed."
+        ends "Nobody had crashed, and all have both orders now: a cut looks just like a crash.", "
         run at most 300 ms
         open here
         cut n3 | others
@@ -73,7 +78,8 @@ scenarios! { list ALL;
 
     "short-crash" = "Back before anybody noticed", [],
         "n3 crashes and is back within 80 ms, too soon for any suspicion. But it missed an order meanwhile. Its heartbeat says \
-         that it has started anew, so the others look what it lacks.", "
+         that it has started anew, so the others look what it lacks."
+        ends "Nobody suspected n3, yet it got the order it missed: its heartbeat told of the restart.", "
         run at most 300 ms
         open here
         crash n3
@@ -85,7 +91,8 @@ scenarios! { list ALL;
 
     "twin-never-longer" = "Twin: never wait longer", [("n", 2), ("timeout-ms", 150), ("twin-never-longer", 1)] seed 2,
         "Heartbeats of n2 may be 195 ms late, and the timeout allows for 50. It learns nothing from its mistakes, so it makes \
-         them again and again.", "
+         them again and again."
+        ends "n2 never crashed, yet was suspected three times: a timeout that was wrong must grow.", "
         run at most 500 ms
         open here
         links from n2 to n1 take 5 to 200 ms
@@ -95,7 +102,8 @@ scenarios! { list ALL;
 
     "twin-learn-outages" = "Twin: learn from outages", [("n", 2), ("window", 5), ("longest-ms", 500), ("twin-learn-outages", 1)],
         "n2 is down for a while, and comes back. To phi that was an interval between heartbeats like any other. When n2 crashes \
-         once more, such a silence seems normal: only the timeout notices.", "
+         once more, such a silence seems normal: only the timeout notices."
+        ends "n2 is down for 2.7 seconds, and phi still trusts it: it learnt that outages are normal.", "
         run at most 500 ms
         open here
         crash n2
@@ -108,7 +116,8 @@ scenarios! { list ALL;
 
     "twin-no-resync" = "Twin: no resynchronisation", [("twin-no-resync", 1)],
         "n3 crashes, and ada changes her order to coffee. When n3 is back, n1 takes it for up to date at once. Ask n3, and ada \
-         still gets tea.", "
+         still gets tea."
+        ends "n3 still says tea, the others coffee: whoever comes back must be told what it missed.", "
         n1 puts ada tea
         run at most 300 ms
         open here

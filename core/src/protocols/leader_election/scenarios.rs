@@ -40,7 +40,8 @@ scenarios! { list ALL;
 
     "in-good-time" = "Cut off, and still one leader", [],
         "The clock of n1 runs 15 % slow, and n1 can’t reach s1 any more. But it leaves a fifth of its lease unused, which is \
-         more than its clock loses. So it stops leading before s1 lets another node lead.", IN_GOOD_TIME;
+         more than its clock loses. So it stops leading before s1 lets another node lead."
+        ends "n1 stopped before n2 began: the unused part of its lease made up for its slow clock.", IN_GOOD_TIME;
 
     "past-bound" = "Cut off, and two leaders", [],
         "n1 is cut off from s1 again. This time its clock runs 30 % slow, and a fifth of its lease is not enough for that. By the clock \
@@ -63,7 +64,8 @@ scenarios! { list ALL;
 
     "crash" = "The leader crashes", [],
         "Nobody can tell a crashed leader from a slow one, so all wait until its lease is over. A longer lease means fewer \
-         messages, and a longer time without a leader.", "
+         messages, and a longer time without a leader."
+        ends "Nobody led for 0.7 seconds: n2 could take over only when the lease of n1 had run out.", "
         fire n1 ask again
         until there is a leader
         call the leader old
@@ -78,7 +80,8 @@ scenarios! { list ALL;
 
     "bully" = "Bully: the largest leads", [("n", 5), ("algorithm", 1)],
         "No store and no lease. n5 leads, since it is the largest, and crashes. Each of the others asks all that are larger \
-         whether they are up; n4 hears from nobody, and leads. Then n5 comes back and takes over.", "
+         whether they are up; n4 hears from nobody, and leads. Then n5 comes back and takes over."
+        ends "n4 led only until n5 was back: the largest node that is up takes over.", "
         until n5 is leader
         run at most 250 ms
         open here
@@ -92,7 +95,8 @@ scenarios! { list ALL;
 
     "bully-cut" = "Bully: what it takes for granted", [("n", 5), ("algorithm", 1)],
         "Whoever does not answer in time is taken for crashed. Here n4 and n5 are only cut off, so each side has a leader until \
-         the links heal. No message may be lost or late if there is to be one leader.", "
+         the links heal. No message may be lost or late if there is to be one leader."
+        ends "n3 and n5 both led until the cut had healed: silence does not prove a crash.", "
         until n5 is leader
         run at most 250 ms
         open here
@@ -106,7 +110,8 @@ scenarios! { list ALL;
 
     "ring" = "Ring: the largest number comes back", [("n", 5), ("algorithm", 2)],
         "Each node sends its number to its neighbour. A node passes on what is larger than its own number and stops the rest, so \
-         only the largest comes all round. Then the leader crashes, and its neighbours leave it out.", "
+         only the largest comes all round. Then the leader crashes, and its neighbour leaves it out."
+        ends "n3 won with 908, and after its crash n5 with 680: only the largest number gets round.", "
         open here
         until elected
         run at most 100 ms
@@ -117,9 +122,11 @@ scenarios! { list ALL;
 
     "twin-no-margin" = "Twin: no drift margin", [("twin-no-margin", 1)],
         "n1 is cut off again, with a clock that runs 15 % slow, and leads for all of its lease. By then the clock of s1 has gone \
-         further: another node leads already.", IN_GOOD_TIME;
+         further: another node leads already."
+        ends "n1 and n2 both lead: a leader must stop early, in case its clock is slow.", IN_GOOD_TIME;
 
     "twin-renew-any" = "Twin: renew without comparing", [("twin-renew-any", 1)],
         "The same sleeper. s1 renews the lease for whoever asks, though it is another’s by now: n1 leads again, and so does the \
-         other.", SLEEP;
+         other."
+        ends "n1 and n2 both lead: a lease may be renewed only for the node that has it.", SLEEP;
 }

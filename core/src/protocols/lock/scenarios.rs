@@ -24,11 +24,13 @@ scenarios! { list ALL;
         ends "x is still dog: the storage let no late write in.", LATE;
 
     "turns" = "One after the other", [("n", 3), ("job-ms", 400)],
-        "Three clients want to write to x. Each waits for its turn, works, writes, and gives the lock back.", "run at most 2 s";
+        "Three clients want to write to x. Each waits for its turn, works, writes, and gives the lock back."
+        ends "All three wrote, one at a time: the lock made each wait for its turn.", "run at most 2 s";
 
     "slow-write" = "Looking at the clock is not enough", [("job-ms", 0), ("look-at-clock", 1)],
         "c1 looks at its clock before it writes, and its lease still runs. But the message is slow: when it arrives, c2 has had \
-         the lock and written. Only the token tells.", "
+         the lock and written. Only the token tells."
+        ends "x is still dog: cat left in time but came too late, and its old token gave it away.", "
         open here
         c1 locks x
         until c1 is holder
@@ -43,7 +45,8 @@ scenarios! { list ALL;
 
     "deadlock" = "Each waits for the other", [("job-ms", 0)],
         "c1 has x and wants y; c2 has y and wants x. The service sees the circle and refuses the second wish, so that one of \
-         them can go on.", "
+         them can go on."
+        ends "c2 was refused and gave y back, so c1 got both locks: one of them had to give way.", "
         open here
         c1 locks x
         c2 locks y
@@ -57,7 +60,8 @@ scenarios! { list ALL;
     ";
 
     "redlock" = "Redlock: a majority of services", [("services", 5), ("job-ms", 0)],
-        "Five services instead of one, and two of them crash. The lock can still be had: three are a majority.", "
+        "Five services instead of one, and two of them crash. The lock can still be had: three are a majority."
+        ends "c1 got the lock and wrote cat with two services down: three of five were enough.", "
         open here
         crash l1
         crash l2
@@ -71,14 +75,16 @@ scenarios! { list ALL;
 
     "twin-no-fencing" = "Twin: no fencing", [("job-ms", 0), ("twin-no-fencing", 1)],
         "The same two clients, and a storage that does not look at tokens: the cat of the sleeper replaces the dog of the one \
-         that has the lock.", LATE;
+         that has the lock."
+        ends "The late cat replaced dog: a lock alone can't stop a client that slept too long.", LATE;
 
     "redlock-late-writer" = "Redlock can't fence", [("services", 5), ("job-ms", 0), ("twin-no-fencing", 1)],
         "The client that sleeps through its lease, with five services. Each counts its grants alone, so in general their numbers \
-         prove no order. Redlock can't fence, whatever the switch says, and the late write lands.", LATE;
+         prove no order. Redlock can't fence, whatever the switch says, and the late write lands."
+        ends "The late cat replaced dog: more services are no help against a client that slept.", LATE;
 
     "redlock-numbers" = "Why the numbers of Redlock prove nothing", [("services", 3), ("job-ms", 0)],
-        "l3 is down while c1 locks x twice. Then l1 is down, and c2 gets the lock from l2 and l3. Each service counts its own grants."
+        "l3 is down while c1 locks x twice. Then l1 is down, and c2 gets the lock from l2 and l3. Each counts its own grants, and a client keeps the last number it gets."
         ends "c2 had the lock after c1, and yet its token is the lower one: no storage could go by them.", "
         crash l3
         c1 locks x
@@ -99,7 +105,8 @@ scenarios! { list ALL;
 
     "twin-delete-any" = "Twin: release without comparing", [("job-ms", 0), ("twin-delete-any", 1)],
         "c1 sleeps through its lease and gives the lock back when it wakes. By then it is that of c2, and the service frees it \
-         all the same.", "
+         all the same."
+        ends "c1 freed the lock of c2, who does not know it: a service must check whose lock it is.", "
         open here
         c1 locks x
         until c1 is holder
@@ -112,7 +119,8 @@ scenarios! { list ALL;
     ";
 
     "twin-clock-expiry" = "Twin: expiry by the clock", [("job-ms", 0), ("twin-clock-expiry", 1)],
-        "The clock of the service jumps ahead by two seconds. It takes the lock from c1, whose lease has just begun.", "
+        "The clock of the service jumps ahead by two seconds. It takes the lock from c1, whose lease has just begun."
+        ends "c1 and c2 both believe that they have x: a clock that jumps can't time a lease.", "
         open here
         c1 locks x
         until c1 is holder

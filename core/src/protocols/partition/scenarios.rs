@@ -58,8 +58,9 @@ scenarios! { list ALL;
         ends "Consistent with two leaders: the storage refused the older one.", SPLIT;
 
     "one-way" = "It hears everybody, and nobody hears it", [("policy", 1)],
-        "Only what n1 sends is lost. It hears all others, but their heartbeats say that they don't hear it. So it stops leading, \
-         and n2 takes over.", "
+        "Only what n1 sends is lost. It hears all others, but their heartbeats say that they don't hear it. It stops leading \
+         after n2 takes over."
+        ends "n2 took over and accepted the sushi: to lead, a server must be heard as well as hear.", "
         until at most 190 ms
         open here
         cut n1 -> n2, n3, n4
@@ -70,7 +71,8 @@ scenarios! { list ALL;
 
     "bridge" = "A bridge between two sides", [("n", 5), ("policy", 1)],
         "n1 and n2 are cut from n4 and n5, which lose their leader n1. n3 hears all of them and reaches more servers than \
-         anybody else: it takes over and unites both sides.", "
+         anybody else: it takes over and unites both sides."
+        ends "The cut is still there, yet the pizza was accepted: n3 reaches both sides.", "
         until at most 190 ms
         open here
         cut n1, n2 | n4, n5
@@ -95,13 +97,16 @@ scenarios! { list ALL;
 
     "twin-no-merge" = "Twin: no merge", [("twin-no-merge", 1)],
         "Both sides accept a write. When the cut heals, n1 and n2 take the copy of n3 in place of their own. The pizza that c1 \
-         was promised is gone, and no list says that it ever was.", SPLIT;
+         was promised is gone, and no list says that it ever was."
+        ends "The accepted pizza vanished without a trace: copies must be merged, not replaced.", SPLIT;
 
     "twin-half" = "Twin: half is enough", [("policy", 1), ("twin-half", 1)],
         "A leader needs two votes of four. After an even cut both sides have two, so both accept a write, though each believes \
-         that nobody else can.", SPLIT;
+         that nobody else can."
+        ends "Both writes were accepted, and the pizza is lost: a leader needs more than half.", SPLIT;
 
     "twin-no-fencing" = "Twin: no fencing", [("policy", 3), ("twin-no-fencing", 1)],
         "The storage has obeyed n3 and stored sushi. Then the old leader n1 writes pizza, and the storage takes that as well: \
-         the sushi is gone.", SPLIT;
+         the sushi is gone."
+        ends "The pizza wiped out the accepted sushi: the storage must refuse an old leader.", SPLIT;
 }

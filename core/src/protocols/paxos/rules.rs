@@ -104,7 +104,7 @@ rules! { list ALL;
         "{me} hears that {acceptor}, too, has accepted {value} in ballot {ballot}", "Lamport 2001 §2.3";
     IGNORE_ACCEPTED_LATE = "ignore-accepted-late", Background, (acceptor: NodeId, value: Word, ballot: Ballot),
         "{me} no longer counts for that ballot",
-        "{me} counts no more for ballot {ballot}, in which {acceptor} has accepted {value}: it has gone on to another", "Lamport 2001 §2.2";
+        "{me} counts no more for ballot {ballot}, in which {acceptor} has accepted {value}: that proposal is not its present one", "Lamport 2001 §2.2";
     IGNORE_ACCEPTED_IDLE = "ignore-accepted-idle", Background, (acceptor: NodeId, value: Word, ballot: Ballot),
         "{me} counts for no ballot now",
         "{me} does not count for ballot {ballot}, in which {acceptor} has accepted {value}: it has no ballot under way", "Lamport 2001 §2.2";
@@ -189,7 +189,7 @@ rules! { list ALL;
         "{me} hears that {acceptor}, too, has accepted {value}",
         "{me} hears that {acceptor} has accepted {value} in ballot {ballot}; it has learned {learned} before", "Lamport 2001 §2.3";
     IGNORE_VOTE = "ignore-vote", Background, (acceptor: NodeId, value: Word, ballot: Ballot),
-        "{me} hears nothing new from {acceptor}",
+        "{me} hears of no higher ballot from {acceptor}",
         "{me} ignores that {acceptor} has accepted {value} in ballot {ballot}: it knows of this or a higher one", "Lamport 2001 §2.3";
     ASK = "ask", Ordinary, (proposer: NodeId),
         "{me} has heard nothing and asks {proposer}",

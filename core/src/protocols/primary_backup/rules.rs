@@ -94,7 +94,7 @@ rules! { list BACKUP;
     HEARS_OF_PRIMARY = "hears-of-primary", Background, (primary: NodeId, view: u32),
         "{me} hears that {primary} is the primary", "{me} hears that view {view} is in force, with {primary} as its primary", "Budhiraja 1993";
     IGNORES_MONITOR = "ignores-monitor", Background, (view: u32),
-        "{me} ignores old news", "{me} ignores what the monitor says of view {view}", ["it is new" / "it comes late, or twice"], "Liskov 2012 §4.2";
+        "{me} ignores old news", "{me} ignores what it hears of view {view}", ["it is new" / "it comes late, or twice"], "Liskov 2012 §4.2";
 }
 
 rules! { list MONITOR;

@@ -58,15 +58,18 @@ scenarios! { list ALL;
 
     "ok-and-kept" = "The ok that was kept", [],
         "The same write, and again n1 dies after its ok. This time n1 says ok only when n2 and n3 have the 7 as well. c1 waits longer, and \
-         reads 7 from n2.", LOST;
+         reads 7 from n2."
+        ends "The 7 outlived n1, because n1 said ok only when the backups had it.", LOST;
 
     "old-primary" = "Two that think they are primary", [("clients", 2)],
         "n1 is alive, but the monitor does not hear it, and n2 takes over. n1 knows nothing of that, and c1 still writes to it. \
-         The others refuse what it sends, so it can't say ok, and finds out.", CUT_OFF;
+         The others refuse what it sends, so it can't say ok, and finds out."
+        ends "n1 stepped down, and c1 got its ok from n2: an old primary can't say ok alone.", CUT_OFF;
 
     "slow-backup" = "One backup is slow", [SEMI_SYNC],
         "n2 is far away. Under semi-sync n1 does not wait for it: one of two backups is enough. When n1 dies, n3 must take over, \
-         and so the monitor has to hear from both.", "
+         and so the monitor has to hear from both."
+        ends "n3 had the 7 and took over: c1's write was safe without waiting for slow n2.", "
         until n1 is primary
         run at most 20 ms
         links from n1 to n2 take 400 ms
@@ -81,7 +84,8 @@ scenarios! { list ALL;
 
     "last-one" = "Better no answer than a wrong one", [] seed 2,
         "n2 and n3 die, and n1 goes on alone. Then it dies as well. n2 comes back, but it lacks the last write: the monitor does \
-         not let it take over. Everybody waits for n1.", "
+         not let it take over. Everybody waits for n1."
+        ends "n1 came back, and the 7 with it. Nothing was lost; the price was the wait.", "
         until n1 is primary
         run at most 20 ms
         open here
@@ -100,7 +104,8 @@ scenarios! { list ALL;
 
     "lag" = "How far behind?", [ASYNC, ("ship-ms", 200), ("client-load-ms", 40), ("request-timeout-ms", 100)],
         "A busy client under async. Every 200 ms n1 ships what is new, so its backups are some updates behind, and catch up \
-         again, as the curve shows. That much is lost if n1 dies, as it does in the end.", "
+         again, as the curve shows. That much is lost if n1 dies, as it does in the end."
+        ends "Two writes that n1 had said ok to are lost: it had not shipped them yet.", "
         until n1 is primary
         open here
         run at most 1 s
@@ -113,7 +118,8 @@ scenarios! { list ALL;
 
     "twin-any-backup" = "Twin: promote any backup", [("twin-any-backup", 1)],
         "n2 is down while c1 writes. It comes back when n1 dies, answers the monitor sooner than n3, and becomes primary without \
-         the write.", "
+         the write."
+        ends "c1 got its ok, yet the 7 is lost: the quickest backup need not have every write.", "
         until n1 is primary
         run at most 20 ms
         links from n3 to m1 take 30 ms
@@ -131,14 +137,17 @@ scenarios! { list ALL;
 
     "twin-no-fencing" = "Twin: no fencing", [("clients", 2), ("twin-no-fencing", 1)],
         "The same cut. The others answer n1 as if it were still the primary, so both n1 and n2 say ok, each to another write \
-         with number 1.", CUT_OFF;
+         with number 1."
+        ends "n2 said ok to 9, and n1 to 7, which n2 lacks: an old primary must be refused.", CUT_OFF;
 
     "twin-early-ok" = "Twin: ok before the backups have it", [("twin-early-ok", 1)],
         "The mode is sync, and n1 says ok before it has sent the write to anybody. So the same crash loses what should have been \
-         kept.", LOST;
+         kept."
+        ends "c1 got an ok for 7, and then read 0: an ok is safe only once the backups have the write.", LOST;
 
     "twin-no-numbers" = "Twin: updates without numbers", [("twin-no-numbers", 1)],
-        "c1 adds 1 to x. The answer of n2 is lost, so n1 sends the update again, and n2 writes it down a second time.", "
+        "c1 adds 1 to x. The answer of n2 is lost, so n1 sends the update again, and n2 writes it down a second time."
+        ends "c1 added once, and n2 wrote it down twice: without numbers a repeat looks new.", "
         until n1 is primary
         run at most 20 ms
         open here

@@ -186,7 +186,7 @@ impl Reads {
             ],
             curves: vec![
                 curve("measured", false, &measured),
-                curve("theory, as far as writes had spread", true, &spread),
+                curve("theory, if writes spread no further during a read", true, &spread),
                 curve("theory, if they stay at W replicas", true, &closed),
             ],
             limits: vec![],

@@ -148,7 +148,7 @@ impl Protocol for Quorum {
     }
 
     fn witness_run(&self, ghost: &Ghost) -> Option<Panel> {
-        (self.load_us > 0).then(|| ghost.staleness(self))
+        (self.load_us > 0 && self.reads_after_us == 0).then(|| ghost.staleness(self))
     }
 
     fn translate(&self, operation: u8, args: &[u64]) -> Option<(u8, Vec<u64>)> {

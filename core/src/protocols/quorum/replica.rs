@@ -25,7 +25,10 @@ impl Plays<Replica> for Quorum {
     fn on_message(&self, ctx: &mut Ctx<'_, Self>, replica: &mut Replica, from: NodeId, msg: Msg) {
         match msg {
             Msg::Ask { number } => {
-                ctx.why(&rules::TELLS, [], replica.held.value());
+                match replica.held.0.len() {
+                    0 | 1 => ctx.why(&rules::TELLS, [], replica.held.value()),
+                    count => ctx.why(&rules::TELLS_SIBLINGS, [], count),
+                }
                 ctx.send(from, Msg::Tell { number, held: replica.held.clone() });
             }
             Msg::Store { number, home, held } => {

@@ -67,6 +67,8 @@ rules! { list CLIENT;
 rules! { list REPLICA;
     IS_BACK = "is-back", Ordinary, (value: u32),
         "{me} is back, and has {value}", "{me} starts with what is on its disk: {value}", "the playground's choice";
+    TELLS_SIBLINGS = "tells-siblings", Ordinary, (count: usize),
+        "{me} answers with {count:value}", "{me} answers with {count:value}, of which none is newer than another", "Dynamo §4.4";
     TELLS = "tells", Ordinary, (value: u32),
         "{me} says {value}", "{me} answers with what it has: {value}", "Gifford 1979, Dynamo §4.5";
     STORES = "stores", Ordinary, (value: u32),

@@ -37,18 +37,20 @@ const HALF_WRITTEN: &str = "
 scenarios! { list ALL;
     "one-in-common" = "One replica in common", [("load-ms", 0)],
         "The price x is 20. c1 makes it 25 while n3 is down: two of three replicas are enough. Then n1 crashes, and n3 comes \
-         back with the old price. c2 asks two replicas, too. Any two and any two of three have one in common: here n2, which \
+         back with the old price. c2 needs two answers, too. Any two and any two of three have one in common: here n2, which \
          knows better."
-        ends "c2 got the new price, though one of the two that it asked still had the old one.", MISSED;
+        ends "c2 got the new price, though one of the two that answered still had the old one.", MISSED;
 
     "old-read" = "One answer may be an old one", [("load-ms", 0), ("r", 1), ("w", 1)],
         "The same, but one replica is enough for a write, and one for a read. c2 asks, n3 is the first to answer, and c2 \
-         believes the old price. No rule is broken: 1 + 1 is not more than 3.", MISSED;
+         believes the old price. No rule is broken: 1 + 1 is not more than 3."
+        ends "c2 read 20 after 25 was written: one answer is quick, but it may be old.", MISSED;
 
     "how-old" = "How often is a read old?",
         [("n", 5), ("r", 2), ("w", 2), ("clients", 1), ("load-ms", 40), ("read-repair", 0), ("write-to-w", 1)],
         "c1 writes to two of five replicas, drawn at random, and reads from the two that answer first. The chart shows how many of \
-         its reads missed the last write, or the last two, beside what theory says.", "
+         its reads missed the last write, or the last two, beside what theory says."
+        ends "Nearly three reads in ten were old, as theory says: two and two of five need not meet.", "
         links take at least 2 ms and on average 5 ms more
         run at most 9.5 s
         open here
@@ -57,8 +59,9 @@ scenarios! { list ALL;
 
     "how-soon" = "How soon is a write seen?",
         [("r", 1), ("w", 1), ("clients", 1), ("load-ms", 100), ("read-repair", 0), ("read-after-ms", 5)],
-        "c1 writes, and 5 ms after one replica has confirmed it, it asks one replica. How often is the answer old? Look under \
-         Measures, where theory stands beside it, and compare other times there.", "
+        "c1 writes, and 5 ms after one replica has confirmed it, it reads one answer. How often is the answer old? Look under \
+         Measures, where theory stands beside it, and compare other times there."
+        ends "7 of 86 reads were old: a write takes time to reach the other replicas.", "
         links take at least 1 ms and on average 10 ms more
         run at most 9.5 s
         open here
@@ -67,8 +70,9 @@ scenarios! { list ALL;
 
     "turned" = "R and W are turned", [("clients", 3), ("load-ms", 40), ("read-repair", 0)],
         "Three clients read and write all the time, and a message takes 2 or 100 ms. First each waits for two replicas, then for \
-         one: answers come sooner, and some are old. At last a read asks one and a write all three. Nothing is old then, but one \
-         crash stops every write.", "
+         one: answers come sooner, and some are old. At last a read needs one, a write all three. Nothing is old then, but one \
+         crash stops new writes."
+        ends "Reads were old only while one replica was enough for both reading and writing.", "
         links take 2 ms or 100 ms
         run at most 1 s
         clients turn r 1 w 1
@@ -83,7 +87,8 @@ scenarios! { list ALL;
 
     "siblings" = "Two values, and none is newer", [("load-ms", 0), ("versions", 1)],
         "c1 writes 20 and c2 writes 30, and neither has seen the other's. Version vectors say so: both stay. c1 reads both, \
-         decides on 25, and that is newer than either.", "
+         decides on 25, and that is newer than either."
+        ends "c2 reads just 25: both values were kept until somebody who had seen both decided.", "
         open here
         c1 puts x 20
         c2 puts x 30
@@ -98,7 +103,8 @@ scenarios! { list ALL;
 
     "stand-ins" = "Others stand in", [("load-ms", 0), ("stand-ins", 2)],
         "Two of three replicas are down, and c1 still wants to write. s1 and s2 take 25 for them, and hand it over when they are \
-         back.", "
+         back."
+        ends "All three replicas have 25, though two were down when it was written.", "
         c1 puts x 20
         run at most 80 ms
         open here
@@ -129,14 +135,17 @@ scenarios! { list ALL;
 
     "abd" = "As if there were one copy", [("load-ms", 0), ("versions", 2), ("clients", 3)],
         "The write of 25 reaches n1 only. c2 finds it there, and stores it at two replicas before it says so. So c3 reads 25, \
-         too, though it does not reach n1.", HALF_WRITTEN;
+         too, though it does not reach n1."
+        ends "c2 read 25, and so did c3: once a read has given the new value, no later one goes back.", HALF_WRITTEN;
 
     "twin-first-answer" = "Twin: trust the first answer", [("load-ms", 0), ("twin-first-answer", 1)],
-        "n3 has missed a write, and n3 is the first to answer. c2 should wait for a second answer, and does not.", MISSED;
+        "n3 has missed a write, and n3 is the first to answer. c2 should wait for a second answer, and does not."
+        ends "c2 read 20 after 25 was written: the second answer would have told it better.", MISSED;
 
     "twin-count-stand-ins" = "Twin: a sloppy quorum taken for a strict one",
         [("load-ms", 0), ("stand-ins", 2), ("twin-count-stand-ins", 1)],
-        "c1 reaches n1 and a stand-in, and is sure that 25 is safe. c2 asks n2 and n3, which have never heard of it.", "
+        "c1 reaches n1 and two stand-ins, and is sure 25 is safe. c2 asks n2 and n3, which have never heard of it."
+        ends "c2 read 20 after 25 was written: a copy is no help where the reader does not ask.", "
         c1 puts x 20
         run at most 80 ms
         open here
@@ -150,7 +159,8 @@ scenarios! { list ALL;
 
     "twin-blind-repair" = "Twin: repair without comparing", [("load-ms", 0), ("twin-blind-repair", 1)],
         "c2 reads 20, and tells n3, which has missed it. The message is slow, and meanwhile c1 writes 25 everywhere. Then the \
-         repair arrives, and n3 has 20 again.", "
+         repair arrives, and n3 has 20 again."
+        ends "A late repair took n3 from 25 back to 20: a replica must check which is newer.", "
         crash n3
         c1 puts x 20
         until c1 is answered
@@ -165,5 +175,6 @@ scenarios! { list ALL;
 
     "twin-no-write-back" = "Twin: read without writing back",
         [("load-ms", 0), ("versions", 2), ("clients", 3), ("twin-no-write-back", 1)],
-        "c2 finds 25, and says so at once. c3 asks later, and reads 20: no single copy would answer so.", HALF_WRITTEN;
+        "c2 finds 25, and says so at once. c3 asks later, and reads 20: no single copy would answer so."
+        ends "First 25, then 20: a reader must see to it that most have a value before it tells.", HALF_WRITTEN;
 }

@@ -62,7 +62,8 @@ scenarios! { list ALL;
 
     "longer-waits" = "Waiting longer does not help", [("base-ms", 1_000), ("cap-ms", 4_000)],
         "Clients wait twenty times as long before they ask again. But new orders come all the time, so as many attempts are made \
-         as before, only later: the storm goes on.", "
+         as before, only later: the storm goes on."
+        ends "s1 is long well again, and still no ticket comes in time: waiting only put the load off.", "
         run at most 600 ms
         open here
         s1 slows 2
@@ -82,7 +83,8 @@ scenarios! { list ALL;
 
     "lost-answer" = "One order, one ticket", [("n", 1), ("think-ms", 0)],
         "c1 orders a ticket, and the answer is lost. It can't know whether it has one, so it sends the same order again, with \
-         the same key. The server knows the key and sells no second ticket.", LOST_ANSWER;
+         the same key. The server knows the key and sells no second ticket."
+        ends "c1 asked twice and got one ticket: the key makes it safe to ask again.", LOST_ANSWER;
 
     "no-jitter" = "They all come back at once",
         [("n", 30), ("together", 1), ("think-ms", 2_000), ("work-ms", 5), ("line", 5), ("jitter", 1)],
@@ -95,7 +97,7 @@ scenarios! { list ALL;
         ends "All thirty were served, by the same server.", TOGETHER;
 
     "crowd" = "The storm with 200 clients", [("n", 200), ("think-ms", 1_600), ("work-ms", 4), ("line", 250)],
-        "A server ten times as fast, and many more clients. A slow second is enough."
+        "A server 12 times as fast, and many more clients. A slow second is enough."
         ends "A budget for retries ended the storm.", "
         run at most 300 ms
         open here
@@ -106,10 +108,12 @@ scenarios! { list ALL;
     ";
 
     "twin-no-key" = "Twin: no key", [("n", 1), ("think-ms", 0), ("twin-no-key", 1)],
-        "The answer is lost again. The server does not look whether it knows the order, and sells a second ticket.", LOST_ANSWER;
+        "The answer is lost again. The server does not look whether it knows the order, and sells a second ticket."
+        ends "One order, two tickets sold: asking again is safe only if the server spots the repeat.", LOST_ANSWER;
 
     "twin-no-budget" = "Twin: an overdrawn budget", [("budget", 1), ("twin-no-budget", 1)],
-        "Clients have a budget, and ask again when it is used up. The slow second becomes a storm.", "
+        "Clients have a budget, and ask again when it is used up. That is how a storm begins."
+        ends "c3 asked again with its budget used up: a budget helps only if clients keep to it.", "
         run at most 600 ms
         open here
         s1 slows 1
@@ -118,7 +122,8 @@ scenarios! { list ALL;
     ";
 
     "twin-no-limits" = "Twin: no limits", [("n", 1), ("think-ms", 0), ("twin-no-limits", 1)],
-        "c1 is cut off from the server, and asks for ever.", "
+        "c1 is cut off from the server, and asks for ever."
+        ends "Four attempts failed, and c1 plans a fifth: without a limit it never gives up.", "
         open here
         cut s1 | c1
         c1 orders

@@ -17,14 +17,16 @@ scenarios! { list ALL;
     ";
 
     "normal-case" = "Everybody can commit", [("begin-ms", 0)],
-        "t1 asks, all say yes, all commit.", "
+        "t1 asks, all say yes, all commit."
+        ends "All three committed, but only after each had promised that it could.", "
         open here
         t1 begins
         run at most 100 ms
     ";
 
     "one-no" = "One no is enough", [("begin-ms", 0)],
-        "r2 can't commit. So nobody does.", "
+        "r2 can't commit. So nobody does."
+        ends "r1 and r3 said yes, and still all three aborted: it is everybody or nobody.", "
         open here
         r2 refuses
         t1 begins
@@ -33,7 +35,8 @@ scenarios! { list ALL;
 
     "twin-forget-decision" = "Twin: forget the decision on restart", [("begin-ms", 0), ("twin-forget-decision", 1)],
         "t1 decides to commit, and r1 hears of it. Then t1 crashes. When it returns it knows of no commit, and tells the others \
-         to abort.", "
+         to abort."
+        ends "r1 committed, r2 and r3 aborted: a decision must be on disk before anybody hears it.", "
         open here
         t1 begins
         until t1 -> r1 commit
@@ -47,7 +50,8 @@ scenarios! { list ALL;
     ";
 
     "twin-majority" = "Twin: commit by majority", [("begin-ms", 0), ("twin-majority", 1)],
-        "Two of three can commit. In an election that would do; here r3 never could do its part.", "
+        "Two of three can commit. In an election that would do; here r3 never could do its part."
+        ends "r1 and r2 committed, r3 aborted: a commit needs a yes from all, not from most.", "
         open here
         r3 refuses
         t1 begins
@@ -57,7 +61,8 @@ scenarios! { list ALL;
     ";
 
     "three-phases" = "A third phase: managers need not wait", [("begin-ms", 0), ("three-phase", 1)],
-        "t1 crashes when all have said yes. Nobody can have committed, so all abort, each by itself.", "
+        "t1 crashes when all have said yes. Nobody can have committed, so all abort, each by itself."
+        ends "All three aborted while t1 was still down: nobody had to wait for it to come back.", "
         open here
         t1 begins
         until r1, r2, r3 is in doubt
@@ -78,8 +83,9 @@ scenarios! { list ALL;
     ";
 
     "three-phases-cut" = "A third phase, and a cut", [("begin-ms", 0), ("three-phase", 1)],
-        "Nobody crashes, but r3 is cut off before it hears that all can commit. It decides alone, to abort; the others decide \
-         alone, to commit.", "
+        "Nobody crashes, but r3 is cut off before it hears that all can commit. It decides alone, to abort; r1 and r2 decide \
+         alone, to commit."
+        ends "r1 and r2 committed, r3 aborted: deciding alone is not safe when the network is cut.", "
         open here
         t1 begins
         until t1 -> r3 all ready
