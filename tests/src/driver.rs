@@ -77,6 +77,8 @@ impl Driver {
             unwrap_value(self.agent.delete(self.url("/window")).call()?.body_mut().read_json()?)?;
         }
         self.post("/window", &json!({ "handle": new["handle"] }))?;
+        // A new window has no focus, and keys would not reach a frame of another origin.
+        self.devtools("Page.bringToFront", &json!({}))?;
         self.console()?;
         Ok(())
     }

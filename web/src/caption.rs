@@ -78,7 +78,8 @@ fn outcome(app: &App) -> [String; 2] {
     let last = [MarkKind::Violation, MarkKind::Lost, MarkKind::Decided]
         .iter()
         .find_map(|kind| seen.iter().rev().find(|mark| mark.kind == *kind));
-    let ends = app.run.scenario.filter(|_| app.run.is_at_end()).map_or("", |scenario| scenario.ends);
+    let is_its_end = app.run.moral_at == Some(frame.step) && !app.run.is_other_future();
+    let ends = app.run.scenario.filter(|_| is_its_end).map_or("", |scenario| scenario.ends);
     if !ends.is_empty() {
         return [[&head, " ", &counts(app.run.entry.meta, &seen), " "].concat(), ends.into()];
     }

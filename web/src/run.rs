@@ -83,6 +83,8 @@ pub struct Run {
     pub entry: &'static Entry,
     /// The scenario it came from, if from one.
     pub scenario: Option<&'static Scenario>,
+    /// The last step of that scenario: its moral is true there, and a link may end sooner or later.
+    pub moral_at: Option<u64>,
     /// Hands in its first branch when it was opened.
     pub hands: usize,
     /// If a switch has made it of another run: that one, and what was made.
@@ -159,7 +161,8 @@ impl Run {
     /// There is no such scenario.
     pub fn scenario(entry: &'static Entry, id: &str) -> Result<Self, OpenError> {
         let opened = entry.scenario(id)?;
-        let scenario = entry.scenarios.iter().find(|scenario| scenario.id == id);
+        let scenario =
+            entry.scenarios.iter().find(|scenario| scenario.id == id).zip(Some(opened.session.length()));
         let hands = opened.session.recipe().commands.len();
         Ok(Self::of(entry, scenario, opened.session, None, hands))
     }
@@ -177,14 +180,15 @@ impl Run {
 
     fn of(
         entry: &'static Entry,
-        scenario: Option<&'static Scenario>,
+        scenario: Option<(&'static Scenario, u64)>,
         session: Box<dyn Session>,
         way: Option<Way>,
         hands: usize,
     ) -> Self {
         let mut run = Self {
             entry,
-            scenario,
+            scenario: scenario.map(|(scenario, _)| scenario),
+            moral_at: scenario.map(|(_, end)| end),
             hands,
             switched: None,
             is_told: false,
@@ -371,15 +375,15 @@ impl Run {
 }
 
 /// The scenario that a recipe is, if it is one.
-fn scenario_of(entry: &'static Entry, recipe: &Recipe) -> Option<&'static Scenario> {
-    entry.scenarios.iter().find(|scenario| is_of(recipe, entry, scenario))
+fn scenario_of(entry: &'static Entry, recipe: &Recipe) -> Option<(&'static Scenario, u64)> {
+    entry.scenarios.iter().find_map(|scenario| Some((scenario, end_of(recipe, entry, scenario)?)))
 }
 
-/// Whether a recipe is that of a scenario, run as far as anyone liked: then the link to it keeps its name.
-fn is_of(recipe: &Recipe, entry: &Entry, scenario: &Scenario) -> bool {
+/// The last step of a scenario, if a recipe has its seed, parameters and commands.
+fn end_of(recipe: &Recipe, entry: &Entry, scenario: &Scenario) -> Option<u64> {
     let params = scenario.params.iter().map(|(id, value)| (*id, *value));
     let is_alike = recipe.seed == scenario.seed
         && params.eq(recipe.params.iter().map(|(id, value)| (id.as_str(), *value)));
-    is_alike
-        && entry.scenario(scenario.id).is_ok_and(|opened| opened.session.recipe().commands == recipe.commands)
+    let own = is_alike.then(|| entry.scenario(scenario.id).ok())??.session.recipe();
+    (own.commands == recipe.commands).then_some(own.length)
 }

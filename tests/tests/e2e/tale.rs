@@ -32,7 +32,7 @@ fn the_first_minute_is_told_and_led() {
         crate::steps::axe(page)?;
         page.click(TURN)?;
         hears(page, "write cat")?;
-        hears(page, "mend the network")?;
+        hears(page, "back in")?;
         page.click(TURN)?;
         page.wait_until("return !document.querySelector('.is-turn')")?;
         hears(page, "Nobody was promised it")?;

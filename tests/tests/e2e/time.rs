@@ -53,7 +53,7 @@ fn played_as_a_story_each_turning_point_can_be_read() {
         assert_eq!(page.text(".speed-pick option:checked")?, "Story pace");
         page.click(TOGGLE)?;
         // The two losses are told together.
-        let is_said = "return /n1 deletes its entries from 3 on.*The same goes for n2/ \
+        let is_said = "return /n1 drops x ← 7.*The same goes for n2/ \
             .test(document.querySelector('.why-sentence').textContent)";
         page.wait_until(is_said)?;
         sleep(Duration::from_secs(2));

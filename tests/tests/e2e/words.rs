@@ -126,7 +126,7 @@ fn the_end_of_a_story_is_told_in_the_words_of_its_protocol() {
         )?;
         page.wait_for(".caption.over")?;
         let said = page.text(".caption.over")?;
-        assert!(said.contains("commit") && said.contains("Nobody was promised what n1 and n2 dropped"), "{said}");
+        assert!(said.contains("commit") && said.contains("Nobody was promised the 7"), "{said}");
         Ok(())
     });
 }

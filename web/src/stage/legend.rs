@@ -46,6 +46,8 @@ impl Kinds {
     fn rows(&self, width: f64, needed: usize) -> usize {
         let (before, rows) = self.rows.get();
         let least = if width + 32.0 > ONE_ROW_ABOVE { 1 } else { 2 };
+        // A phone has no room for more: there the others are scrolled to.
+        let needed = if width < FIXED_BELOW { least } else { needed };
         let rows = needed.max(least).max(if before == width { rows } else { 0 });
         self.rows.set((width, rows));
         rows
@@ -119,6 +121,7 @@ pub fn draw_legend(
             shown.remove(place);
         }
     }
+    let scrolls = width < FIXED_BELOW;
     let kinds = shown.iter().filter_map(|kind| draw_kind(scene, *kind));
     let entries = notes
         .into_iter()
@@ -132,8 +135,16 @@ pub fn draw_legend(
         let sign = event.target_dyn_into::<Element>()?.closest("li").ok()??;
         Some(Intent::Say(sign.get_attribute("title")?))
     });
-    div("ul", class).set("aria-label", "Legend").on_press(explain).all(entries).done()
+    div("ul", class)
+        .set("aria-label", "Legend")
+        .set_if(scrolls, "tabindex", "0")
+        .on_press(explain)
+        .all(entries)
+        .done()
 }
+
+/// A narrower legend never grows.
+const FIXED_BELOW: f64 = 480.0;
 
 /// A wider stage has its legend in one row, if it fits.
 pub const ONE_ROW_ABOVE: f64 = 1032.0;

@@ -105,6 +105,10 @@ pub struct StageProps {
 /// A stage narrower or lower than this is a phone's.
 const COMPACT_BELOW: (f64, f64) = (560.0, 420.0);
 
+/// No room is kept for the inspector on a narrower page, nor in a frame, a tale or a slide.
+const INSPECTOR_BESIDE_FROM: i32 = 1_000;
+const ALONE: &str = "[data-embed],[data-tale],[data-theme=projector]";
+
 /// For so little more height nothing moves.
 const MORE: f64 = 1.1;
 
@@ -269,10 +273,17 @@ impl Stage {
         }
         let zoom = text_scale(&root);
         let (w, h) = (size.0 / zoom, size.1 / zoom);
-        let placed =
-            |w: f64, h: f64| Geometry::steady(&plan.0, plan.1, (w, h), zoom).zoomed(zoom).settled(frame);
         let page = dom::document().document_element().map(|page| (page.client_width(), page.client_height()));
         let page = page.unwrap_or_default();
+        let is_alone = page.0 < INSPECTOR_BESIDE_FROM || matches!(root.closest(ALONE), Ok(Some(_)));
+        let placed = |w: f64, h: f64| {
+            let geometry = if is_alone {
+                Geometry::new(&plan.0, plan.1, w, h, is_compact(w, h))
+            } else {
+                Geometry::steady(&plan.0, plan.1, (w, h), zoom)
+            };
+            geometry.zoomed(zoom).settled(frame)
+        };
         let is_same = self.plan.as_ref().is_some_and(|old| (&old.0, old.1) == (&plan.0, plan.1));
         let room = self.room.filter(|(room, of)| is_same && *of == page && w <= room.0 && h <= room.1 * MORE);
         let still = room.and_then(|((w, h), _)| placed(w, h).seen_through(size.0 / zoom, size.1 / zoom));

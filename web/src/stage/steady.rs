@@ -31,8 +31,7 @@ impl Geometry {
         let is_good = |plan: &Self| {
             plan.is_as_large(&largest) && plan.clone().seen_through(w - beside, h - row).is_some()
         };
-        // A slide, with its larger type, stands in the middle.
-        if w <= GIVES_ABOVE || zoom > 1.1 || is_good(&whole) {
+        if w <= GIVES_ABOVE || is_good(&whole) {
             return whole;
         }
         // In the middle if that will do, else nearer to the other side.
