@@ -95,7 +95,7 @@ impl Words {
             Value::Digest(0) => self.text("the null request"),
             Value::Digest(digits) => self.text(format!("digest {digits:04x}")),
             Value::Word(word) => self.text(word),
-            Value::Call(call) => self.text(call),
+            Value::Call(call) => self.text(call.to_string()),
         }
     }
 }
