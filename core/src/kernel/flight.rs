@@ -140,6 +140,7 @@ impl Kernel {
         (self.slots.len() - 1) as u32
     }
 
+    #[inline]
     pub(super) fn enqueue(&mut self, slot: u32, at: Time) {
         let sequence = self.sequence_next;
         self.sequence_next += 1;

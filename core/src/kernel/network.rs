@@ -69,6 +69,7 @@ impl Network {
     }
 
     /// Draws how long a message takes that leaves now, and keeps the link's order. Also how likely chance touches it.
+    #[inline]
     pub(crate) fn travel(
         &mut self,
         from: NodeId,

@@ -45,6 +45,7 @@ impl Queue {
         self.0.first().copied()
     }
 
+    #[inline]
     pub(crate) fn push(&mut self, entry: Entry) {
         self.0.push(entry);
         self.sift_up(self.0.len() - 1);
@@ -88,14 +89,19 @@ impl Queue {
         let entry = heap[at];
         loop {
             let first = at * CHILDREN + 1;
-            let Some(children) = heap.get(first..heap.len().min(first + CHILDREN)) else { break };
-            let Some((child, least)) = children.iter().enumerate().min_by_key(|(_, entry)| **entry) else {
-                break;
-            };
-            if entry <= *least {
+            let child = first
+                + match heap.get(first..) {
+                    // Two pairs, then their winners: no branch has to be guessed.
+                    Some(all @ [a, b, c, d, ..]) => {
+                        let (left, right) = (usize::from(b < a), 2 + usize::from(d < c));
+                        [left, right][usize::from(all[right] < all[left])]
+                    }
+                    Some(few @ [_, ..]) => (0..few.len()).min_by_key(|at| few[*at]).unwrap_or(0),
+                    _ => break,
+                };
+            if entry <= heap[child] {
                 break;
             }
-            let child = first + child;
             heap[at] = heap[child];
             at = child;
         }

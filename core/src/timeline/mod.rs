@@ -198,7 +198,8 @@ impl Timeline {
             self.store.push(step, self.world.log());
         }
         let branch = &mut self.branches[self.branch];
-        if step.is_multiple_of(branch.spacing().min(NEAR_STEPS)) {
+        // Both are powers of two, which saves a division in every step.
+        if step & (branch.spacing().min(NEAR_STEPS) - 1) == 0 {
             // A snapshot may be due.
             self.world.share();
         }

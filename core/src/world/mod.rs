@@ -164,8 +164,7 @@ impl<P: Protocol> World<P> {
             self.nodes.set_clocks(self.kernel.clocks());
         }
         if let Some(actor) = self.actor {
-            let protocol = Arc::clone(&self.protocol);
-            protocol.observe(&mut self.ghost, &self.nodes, actor);
+            self.protocol.observe(&mut self.ghost, &self.nodes, actor);
         }
         self.kernel.settle();
         Ok(())
@@ -232,7 +231,9 @@ impl<P: Protocol> World<P> {
         if let Cell::Up(state) = &mut self.nodes.cells[me.index()] {
             handler(protocol, &mut ctx, state);
         }
-        self.after_write(me);
+        if !self.disks.is_empty() {
+            self.after_write(me);
+        }
     }
 
     /// `None` if nothing is pending; else the node whose state may have changed.
