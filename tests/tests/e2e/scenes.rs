@@ -124,3 +124,16 @@ fn next_leads_to_the_last_card_and_the_stage_keeps_its_size() {
         Ok(())
     });
 }
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_node_that_the_page_selected_shows_its_verbs_once_it_is_pressed() {
+    Visit::wide().still().run("unasked", "#leader-election", |page| {
+        ready(page)?;
+        let shown = "return getComputedStyle(document.querySelector('.verbs')).visibility === 'visible'";
+        assert_eq!(page.eval(shown)?, false);
+        page.eval("document.querySelector('.node [role=button]').focus()")?;
+        page.key("Enter")?;
+        page.wait_until(shown)
+    });
+}

@@ -97,7 +97,8 @@ pub fn step_near(scene: &Scene, shown: &Shown, width: f64, place: Point) -> Opti
 pub fn draw_diagram(scene: &Scene, shown: &Shown, width: f64) -> Html {
     let grid = grid(scene, shown, width);
     let is_large = scene.meta.has_large_lanes;
-    let (bottom, height) = (grid.bottom(), grid.bottom() + AXIS + if is_large { LEGEND } else { 0.0 });
+    let (bottom, height) =
+        (grid.bottom(), grid.bottom() + AXIS + if is_large || shown.is_slide { LEGEND } else { 0.0 });
     let now = Pen::line(&[Point::default(), Point::new(0.0, bottom + 4.0)]);
     let ahead = Rect { w: width, h: bottom, ..Rect::default() };
     let mut parts = Vec::new();
@@ -112,6 +113,8 @@ pub fn draw_diagram(scene: &Scene, shown: &Shown, width: f64) -> Html {
     all.push(svg!("g", "clip-path" = "url(#lanes-clip)"; parts));
     if is_large && !scene.playing {
         all.push(legend(bottom + AXIS + LEGEND / 2.0));
+    } else if shown.is_slide {
+        all.push(kinds(scene, &shown.lanes, bottom + AXIS + LEGEND / 2.0));
     }
     let view = ["0 0 ", &tenths(width), " ", &tenths(height)].concat();
     let label = label(shown);
@@ -148,6 +151,20 @@ fn legend(y: f64) -> Html {
         marks.push(svg!("circle", "class" = class, "r" = "6", "cx" = x, "cy" = y));
         marks.push(words("", Point::new(x + 12.0, y + 4.5), None, text));
         x += 36.0 + 7.0 * text.len() as f64;
+    }
+    group("lanes-key", marks)
+}
+
+/// The kinds of messages that are drawn, each with its stroke: a slide has no stage whose legend would say.
+fn kinds(scene: &Scene, lanes: &Lanes, y: f64) -> Html {
+    let (mut x, mut marks) = (GUTTER, Vec::new());
+    for (kind, spec) in (0..).zip(scene.meta.messages) {
+        if lanes.strokes.iter().any(|stroke| stroke.kind == kind) {
+            let line = path("stroke-line", &Pen::line(&[Point::new(x, y), Point::new(x + 18.0, y)]).0);
+            marks.push(svg!("g", "class" = &["stroke ", kind_class(scene, kind)].concat(); vec![line]));
+            marks.push(words("", Point::new(x + 22.0, y + 4.5), None, spec.name));
+            x += 36.0 + 7.0 * spec.name.len() as f64;
+        }
     }
     group("lanes-key", marks)
 }

@@ -71,8 +71,10 @@ pub fn value(scene: &Scene, new: &Phrase, old: Option<&Phrase>) -> Html {
         None => told(div("span", "value"), new).done(),
         Some(old) => {
             let was = div("span", "hidden").text("was ").done();
-            let struck = told(tag("del").put(was), old).done();
-            div("span", "value changed").put(struck).text(" ").put(told(tag("ins"), new)).done()
+            // A struck dash would be read as a minus.
+            let is_dash = matches!(old, Phrase::Text(text) if text.is_empty() || text == "–");
+            let struck = (!is_dash).then(|| told(tag("del").put(was), old));
+            div("span", "value changed").put_if(struck).text(" ").put(told(tag("ins"), new)).done()
         }
     }
 }

@@ -246,7 +246,9 @@ fn press(root: &Element, hands: &RefCell<Hands>, held: &Pictured, event: &Keyboa
                 let mut hands = hands.borrow_mut();
                 hands.heir = Some(Lit::Node(hands.rover));
             }
-            if held.scene.selection != selection(lit) || !focus_first(".stage .verbs button") {
+            if held.scene.selection != selection(lit)
+                || !focus_first(".layout:not([data-unasked]) .verbs button")
+            {
                 held.press(Some(lit));
             }
             return handled(event);

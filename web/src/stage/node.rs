@@ -240,10 +240,12 @@ fn bars(spot: &Spot) -> Html {
 fn quorum(scene: &Scene, node: &NodeFrame, spot: &Spot, geometry: &Geometry) -> Option<Html> {
     let quorum = node.view.quorum.as_ref().filter(|_| has_quorum(spot))?;
     if spot.kind == MemberKind::Client {
-        // Around its corners, unless it would meet the ring of a neighbour.
+        // Around its corners, unless it would meet the ring or the words of a neighbour.
         let around = spot.radius * 1.3;
-        let is_apart =
-            |other: &Spot| other == spot || other.center.distance(spot.center) > (around + 6.0) * 2.0;
+        let ring = Rect::around(spot.center, (around + 6.0) * 2.0, (around + 6.0) * 2.0);
+        let is_apart = |other: &Spot| {
+            other == spot || other.center.distance(spot.center) > ring.w && !ring.overlaps(&other.block)
+        };
         let inner = if geometry.spots.iter().all(is_apart) { around } else { spot.radius - 8.0 };
         return Some(quorum_ring(quorum, inner, inner + 6.0, scene));
     }

@@ -19,7 +19,7 @@ scenarios! { list ALL;
 
     "no-order" = "Neither came first", [("whim-ms", 0)],
         "p1 tells p2 something, and p3 works alone. Which came first, the work of p3 or that of p2? No message connects them: \
-         they are concurrent, though Lamport's numbers differ. Under History, “All events” compares any two."
+         they are concurrent, though Lamport's numbers differ. Play it, then compare any two under History, “All events”."
         ends "p3's work has number 1 and p2's has 4, yet neither could have caused the other.", "
         open here
         p1 works

@@ -182,7 +182,7 @@ impl Reads {
             kept: Kept::Volatile,
             axes: [
                 Axis::new("versions behind, or more", Unit::Count),
-                Axis::new("of all reads", Unit::Share),
+                Axis::new("reads under this R, W", Unit::Share),
             ],
             curves: vec![
                 curve("measured", false, &measured),

@@ -95,7 +95,7 @@ impl Quorum {
         let sum = format!("{} + {} {} {}", r.0, w.0, if self.meet(r.0, w.0) { ">" } else { "≤" }, self.n);
         let is_turned = (usize::from(r.0), usize::from(w.0)) != (self.r, self.w);
         let facts = [
-            Fact::new(if is_turned { "at the start. Clients were since turned to R + W" } else { "R + W" }, sum + meets),
+            Fact::new(if is_turned { "R + W, as turned since" } else { "R + W" }, sum + meets),
             Fact::new("replicas up", format!("{up}: {told}")),
         ];
         Panel::facts("Quorums", Kept::Volatile, facts)
