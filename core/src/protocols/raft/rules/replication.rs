@@ -74,7 +74,7 @@ rules! { list REPLICATION;
         "{me} ignores {follower}: it does not lead",
         ["leads term {term}" / "does not lead term {term}"], "Raft §5.1";
     COMMIT = "commit", TurningPoint, (index: Index, holders: usize, servers: usize, majority: usize, term: Term, entry: Option<Command>),
-        "{me} commits {entry}: {holders} of {servers} have it",
+        "{me} commits {entry}: {holders} of {servers} have confirmed it",
         "{me} commits up to index {index}",
         ["on {holders} of {servers:server}, {majority} needed" / "only on {holders} of {servers:server}",
          "of its own term {term}" / "of the earlier term {term}"], "Raft §5.4.2";
