@@ -255,6 +255,8 @@ fn a_file_is_judged_as_what_is_chosen_now_and_stays_until_it_is_put_away() {
     Visit::wide().still().run("history-file", "", |page| {
         ready(page)?;
         page.key("h")?;
+        // The panel grows when its verdict comes, and its buttons move.
+        page.wait_for(".history .verdict.explained")?;
         click_text(page, ".history .press", "Import")?;
         page.wait_for("#history-text")?;
         page.eval("document.querySelector('#history-text').value = 'mine'")?;

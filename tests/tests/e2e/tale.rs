@@ -78,7 +78,7 @@ fn a_tale_stands_still_when_it_is_asked_to_and_survives_a_reload() {
         let crashed = "return document.querySelectorAll('.node > [role=button][aria-label*=crashed]').length";
         assert_eq!(page.eval(crashed)?, 1);
         page.reload()?;
-        page.wait_for(".tale p")?;
+        page.wait_for("[data-tale] .node")?;
         assert_eq!(page.eval(crashed)?, 1, "who was crashed is so still");
         page.key("Space")?;
         hears(page, "comes back, and follows")
