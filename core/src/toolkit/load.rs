@@ -53,8 +53,6 @@ pub struct Tally {
     now: [u16; 2],
     /// The trouble of the server at each of those ticks; `None` before its first.
     troubles: [Option<Trouble>; TICKS_MAX],
-    /// Ticks since the server was last slow or broken, up to a second.
-    well: usize,
     is_in_vain: bool,
 }
 
@@ -88,10 +86,10 @@ impl Tally {
         self.troubles[TICKS_MAX - 1] = Some(trouble);
         self.past.rotate_left(1);
         self.past[TICKS_MAX - 1] = std::mem::take(&mut self.now);
-        self.well = if trouble == Trouble::Well { SECOND.min(self.well + 1) } else { 0 };
+        let is_well = self.troubles.ends_with(&[Some(Trouble::Well); SECOND]);
         let [asked, in_time] = self.per_second();
         let turn = match self.is_in_vain {
-            false if self.well == SECOND && asked >= BUSY && in_time == 0 => Turn::InVain,
+            false if is_well && asked >= BUSY && in_time == 0 => Turn::InVain,
             true if in_time > 0 && 2 * in_time >= asked => Turn::InTime,
             _ => return None,
         };

@@ -190,7 +190,7 @@ fn a_write_lost_at_a_cut_leads_to_its_loss() {
     session.seek(session.length());
     assert_eq!(
         facts(&*session),
-        ["accepted 2", "refused 0", "lost 1", "in conflict 0", "no answer 0", "this design is available"]
+        ["accepted 2", "refused 0", "lost 1", "in conflict 0", "no answer 0", "aims to be available"]
     );
     let Panel::Table { leads, .. } = &frame(&*session).overview[1] else { panic!("the writes") };
     assert!(matches!(leads[..], [Lead::Told { step: 110, .. }, Lead::Asked(_)]), "{leads:?}");

@@ -277,10 +277,11 @@ fn block_hit(spot: &Spot) -> Html {
 fn role_line(node: &NodeFrame, spot: &Spot, geometry: &Geometry, letters_max: usize) -> String {
     let line = words::role_line(node, letters_max);
     let value = node.headline();
-    // Clients stand close: of a belief that would run into a neighbour only the value is said.
+    // Clients stand close: of a belief that would run into a neighbour only the value is said, if it ends with that.
     if node.view.belief.is_some()
         && spot.kind == MemberKind::Client
         && !value.is_empty()
+        && line.trim_end_matches('”').ends_with(halves(&value).0)
         && line.chars().count() > letters_max * times_as_wide(spot, geometry) + 4
     {
         return ["“", halves(&value).0, "”"].concat();

@@ -87,7 +87,8 @@ impl ClockSync {
         let times = [Fact::new("true time, in ms", shown(0)), Fact::new("clocks show", Phrase::joined(clocks, ", "))];
         let (id, peers) = nodes.up().map(|(id, state)| (id, state.peers.len())).find(|(_, peers)| *peers > 0).unwrap_or((NodeId(0), 0));
         let mut panels = vec![Panel::facts("Clocks", Kept::Volatile, times)];
-        let spans = self.view_of(nodes, id).panels.into_iter().find(|panel| peers > 1 && matches!(panel, Panel::Spans(_)));
+        let own = if peers > 1 { self.view_of(nodes, id).panels } else { vec![] };
+        let spans = own.into_iter().find(|panel| matches!(panel, Panel::Spans(_)));
         panels.extend(nodes.state(id).filter(|_| peers == 1).map(|state| self.wedge(nodes, id, state)));
         panels.push(spans.unwrap_or_else(|| arrows(nodes, id)));
         panels

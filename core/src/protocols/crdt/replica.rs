@@ -123,11 +123,11 @@ impl Crdt {
     }
 
     fn on_state(&self, ctx: &mut Ctx<'_, Self>, replica: &mut Replica, from: NodeId, data: &Data, updates: &VectorClock) {
-        let has_news = !matches!(updates.compare(&replica.updates), Relation::Before | Relation::Equal);
+        let relation = updates.compare(&replica.updates);
+        let has_news = !matches!(relation, Relation::Before | Relation::Equal);
         let Some(own) = &replica.data else { return };
         let joined = self.joined(own, data);
-        let is_concurrent = updates.compare(&replica.updates) == Relation::Concurrent;
-        if let Some((lost, kept)) = loss([own, data], &joined).filter(|_| is_concurrent && !self.keeps_own) {
+        if let Some((lost, kept)) = loss([own, data], &joined).filter(|_| relation == Relation::Concurrent && !self.keeps_own) {
             ctx.why(&rules::LOSES_IN_JOIN, [], (lost, kept));
             ctx.mark(MarkKind::Decided);
         } else if has_news || joined != *own {

@@ -80,7 +80,7 @@ impl Partition {
             marks.iter().find(is_loss).map_or(Lead::Asked(asked), |mark| Lead::Told { step: mark.step, to })
         };
         let writes = Panel::table("Writes", Kept::Durable, columns, wishes.iter().map(|(_, row)| *row)).leading(wishes.iter().map(lead));
-        let aim = Fact::new("this design is", if self.policy == Policy::EverySide { "available" } else { "consistent" });
+        let aim = Fact::new("aims to be", if self.policy == Policy::EverySide { "available" } else { "consistent" });
         vec![Panel::facts("Writes counted", Kept::Durable, counts.into_iter().chain([aim])), writes]
     }
 

@@ -107,7 +107,9 @@ impl PrimaryBackup {
                 add(id, number, update, u64::MAX);
             }
         }
-        let count = Panel::facts("Losses", Kept::Durable, [Fact::new("writes lost after an ok", rows.len())]);
+        // A server lists only its last losses.
+        let lost = (if rows.len() < LOST_MAX { "" } else { "at least " }, rows.len());
+        let count = Panel::facts("Losses", Kept::Durable, [Fact::new("writes lost after an ok", lost)]);
         if rows.is_empty() {
             return vec![count];
         }

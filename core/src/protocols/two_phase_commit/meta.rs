@@ -64,7 +64,7 @@ params! {
     twin commits_by_majority breaks "prepared-by-all", "twin-majority", "Commit by majority",
         "The coordinator commits as soon as more than half have voted yes.";
     flag terminates, "termination", "Termination protocol",
-        "With a third phase: no manager decides alone. One takes the place of a silent coordinator, brings all to its own state, and then decides. That bears any crash, but no cut.";
+        "With a third phase: no manager decides alone. One takes the place of a silent coordinator, brings all to its own state, and then decides. That bears crashes of nodes that stay down, but no cut and no late message.";
 }
 
 measures! { list MEASURES;
