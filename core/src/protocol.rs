@@ -29,7 +29,7 @@ use crate::view::{Fact, Lens, MemberKind, NodeView, Panel, PhaseTrack};
 pub use cast::{Cast, ROLES_MAX, Role};
 pub use dial::Dial;
 pub use message::{Message, Payload, kind_named, placed, spaced};
-pub use meta::{Activity, Behaviour, MarkWords, MessageKind, Meta, Objects, Source, Tone, Twin};
+pub use meta::{Activity, Behaviour, MarkWords, MessageKind, Meta, Objects, Source, Term, Tone, Twin};
 pub use operation::{AT, ArgSpec, OperationKind, OperationSpec, TO, operation_named};
 pub use parts::{Playing, Plays};
 pub use property::{Check, Gauge, Goal, Property, Verdict, verdict};

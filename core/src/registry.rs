@@ -311,12 +311,6 @@ impl Entry {
         all().find(|own| own.id == twin.id).or_else(|| all().next_back())
     }
 
-    /// The first scenario that is shown from its beginning, where it is kept which are.
-    pub fn from_the_beginning(&self) -> Option<&'static Scenario> {
-        let place = self.kept.iter().position(|kept| kept.opens_at == 0)?;
-        self.scenarios.get(place)
-    }
-
     /// Plays a scenario and stands at the step to open at.
     ///
     /// # Errors

@@ -46,6 +46,12 @@ impl From<&'static &'static str> for Value {
     }
 }
 
+impl From<Call> for Value {
+    fn from(call: Call) -> Self {
+        Self::Call(call)
+    }
+}
+
 impl From<Duration> for Value {
     fn from(time: Duration) -> Self {
         Self::Time(i64::try_from(time.as_micros()).unwrap_or(i64::MAX))

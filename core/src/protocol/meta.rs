@@ -22,6 +22,8 @@ pub struct Meta {
     pub without: &'static str,
     /// One sentence: what it is for.
     pub summary: &'static str,
+    /// The technical words of its captions, thoughts and phases. A reader who touches one is told what it is.
+    pub terms: &'static [Term],
     /// The papers it follows.
     pub sources: &'static [Source],
     /// The parameters. By convention the first is `n`.
@@ -63,6 +65,10 @@ pub struct Meta {
     pub has_large_lanes: bool,
 }
 
+/// A technical word in all its forms, and a sentence that says what it is: `("entry|entries", "An entry is one command in the log.")`.
+/// It is found as a whole word, in any case; of two that begin at one place, the first in the list.
+pub type Term = (&'static str, &'static str);
+
 /// The names of a kind of mark: on a label (`chosen`), and counted, one of them and several (`slot chosen`, `slots
 /// chosen`).
 pub type MarkWords = [&'static str; 3];
@@ -77,6 +83,7 @@ impl Meta {
             question: "",
             without: "",
             summary: "",
+            terms: &[],
             sources: &[],
             params: &[],
             advice: &[],

@@ -115,12 +115,6 @@ impl fmt::Display for Call {
     }
 }
 
-impl Say for Call {
-    fn phrase(&self) -> Phrase {
-        self.to_string().phrase()
-    }
-}
-
 /// The answer to a call.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub enum Answer {

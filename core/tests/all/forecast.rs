@@ -24,7 +24,8 @@ fn operation(session: &dyn Session, node: usize, id: &str, first: &[u64]) -> Com
 
 #[test]
 fn a_follower_is_foretold_to_refuse_and_a_leader_to_act() {
-    let session = opened("raft", "partitioned-leader");
+    let mut session = opened("raft", "partitioned-leader");
+    session.seek(174);
     let nodes = session.frame(&Lens::default()).nodes;
     let (mut leaders, mut followers) = (0, 0);
     for node in nodes.iter().filter(|node| node.name.starts_with('n')) {
@@ -47,6 +48,7 @@ fn a_follower_is_foretold_to_refuse_and_a_leader_to_act() {
 #[test]
 fn a_busy_client_is_foretold_to_wait() {
     let mut session = opened("raft", "partitioned-leader");
+    session.seek(174);
     let clients = session.frame(&Lens::default()).nodes.iter().position(|node| node.name == "c1");
     let put = operation(&*session, clients.expect("there is a client"), "put", &[]);
     let is_waiting = |session: &dyn Session| match session.forecast(&put) {

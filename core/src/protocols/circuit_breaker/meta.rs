@@ -14,6 +14,15 @@ pub(super) const META: Meta = Meta {
     question: "When is it better not to ask?",
     without: "Everybody waits for a server that can’t answer.",
     summary: "Whoever calls a server that does not answer stops calling for a while, and then tries a single call.",
+    terms: &[
+        ("circuit breaker|circuit breakers|breaker|breakers", "A circuit breaker is a switch in a client that stops its calls for a while when too many have failed."),
+        ("closed|closes", "A closed breaker lets calls through to the server, as a closed circuit lets current flow."),
+        ("open|opens|opened", "An open breaker makes calls fail at once, without sending them to the server."),
+        ("half-open", "A half-open breaker lets a trial call through to find out whether the server is well again."),
+        ("trial|trials", "A trial is a test call after a pause: if it fails, the breaker opens again."),
+        ("retry budget", "A retry budget is a client’s allowance for repeating failed calls: when it is used up, the client gives up."),
+        ("load", "The load is how many calls reach the server in a given time."),
+    ],
     sources: &[
         Source {
             title: "Nygard: Release It!, 2007, §5.2",

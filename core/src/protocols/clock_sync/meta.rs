@@ -17,6 +17,13 @@ pub(super) const META: Meta = Meta {
     question: "What time is it?",
     without: "Clocks drift apart, and no time stamp can be trusted.",
     summary: "Every clock is a little wrong. Nodes ask each other for the time, and the answer is old when it arrives.",
+    terms: &[
+        ("sample|samples", "A sample is one estimate of how far apart two clocks are, made from one question and its answer."),
+        ("round trip|round trips", "A round trip is the time that a question and its answer together spend on their way."),
+        ("master", "The master is the node that reads all clocks and tells each how much to correct itself."),
+        ("mean", "The mean is the average: the sum of the values, divided by how many there are."),
+        ("adjustment", "An adjustment is the master’s message that tells a node how far to move its clock."),
+    ],
     sources: &[
         Source {
             title: "Mills et al.: Network Time Protocol Version 4, RFC 5905, 2010",

@@ -22,6 +22,12 @@ pub(super) const META: Meta = Meta {
     question: "What if both change it?",
     without: "Two people change the same thing, and one change is lost.",
     summary: "Everybody changes their own copy at once, and the copies can always be joined.",
+    terms: &[
+        ("join|joins|joined", "To join copies is to merge them by a rule meant to give the same result in any order, however often."),
+        ("register|registers", "A register is a place for a value, where a write replaces what was there instead of adding to it."),
+        ("last writer wins", "Last writer wins means that of two writes only the one with the later clock time is kept."),
+        ("copy|copies", "A copy is one node’s own version of the shared data, which it may change without asking the others."),
+    ],
     sources: &[
         Source {
             title: "Shapiro et al.: A comprehensive study of convergent and commutative replicated data types, 2011",

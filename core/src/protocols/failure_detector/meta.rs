@@ -21,6 +21,13 @@ pub(super) const META: Meta = Meta {
     question: "Who is down?",
     without: "Everybody waits for somebody who is down.",
     summary: "Nobody can tell a crashed node from a slow one. Two detectors guess from the same heartbeats.",
+    terms: &[
+        ("heartbeat|heartbeats", "A heartbeat is a message that a node sends regularly to say that it is alive."),
+        ("timeout|timeouts", "A timeout is how long a node may stay silent before it is suspected of having crashed."),
+        ("phi", "Phi is a score of suspicion: it grows the more unusual a silence is, judged by earlier heartbeats."),
+        ("jitter", "Jitter is how much the travel time varies from one message to the next."),
+        ("detector|detectors", "A detector is a rule for guessing from a node’s silence whether it has crashed."),
+    ],
     sources: &[
         Source {
             title: "Hayashibara et al.: The φ accrual failure detector, 2004",

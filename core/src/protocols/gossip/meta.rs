@@ -15,6 +15,12 @@ pub(super) const META: Meta = Meta {
     question: "How does news reach everybody?",
     without: "One server has to tell everybody, and breaks down first.",
     summary: "News spread like a disease: nobody keeps a list of who must hear them.",
+    terms: &[
+        ("node|nodes", "A node is one computer in the network."),
+        ("round|rounds", "A round is one turn of gossip, in which a node may tell or ask others picked at random."),
+        ("version|versions", "A version is a number on a piece of news: on the same topic, the higher one counts as newer."),
+        ("rebuff|rebuffs", "A rebuff is the answer “I know” from a node that has heard the news already."),
+    ],
     sources: &[
         Source {
             title: "Demers et al.: Epidemic algorithms for replicated database maintenance, 1987",

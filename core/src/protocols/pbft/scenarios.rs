@@ -4,8 +4,8 @@ use crate::scenarios;
 
 scenarios! { list ALL;
     "normal-request" = "A request", [],
-        "Request, pre-prepare, prepare, commit, reply (Figure 1): 29 messages among four replicas and a client. Each ring is the \
-         certificate that its replica collects."
+        "c1 asks four replicas to write x=5, and any one of them could lie. The primary n1 gives the request a number. All vote on \
+         it twice, prepare and commit, and each ring counts the votes. c1 believes two answers that agree."
         ends "All four did what c1 asked for, and two answers that agree were enough for it.", "
         c1 puts x 5 via the primary
         open here
@@ -16,7 +16,8 @@ scenarios! { list ALL;
     "equivocating-primary" = "An equivocating primary, and the view change", [("clients", 2)] seed 3,
         "n1 tells n2 and n4 one order of two requests, and n3 another. Its pre-prepare with the prepares of n2 and n4 makes \
          prepared certificates, but the commits are never enough. The backups lose patience, and n2 begins view 1 with what was \
-         prepared.", "
+         prepared."
+        ends "Both requests are executed in the same order everywhere: the lie of n1 only cost time.", "
         n1 now equivocates
         c1 adds x by 1 via the primary
         c2 adds x by 10 via the primary
@@ -27,7 +28,8 @@ scenarios! { list ALL;
     ";
 
     "lying-replica" = "A lying replica, outvoted", [],
-        "n2 answers falsely. Its answer comes first, but the client waits for f + 1 that agree, and one liar makes only one.", "
+        "n2 answers falsely. Its answer comes first, but the client waits for f + 1 that agree, and one liar makes only one."
+        ends "c1 has the true answer: with only one liar, two answers that agree can’t be false.", "
         n2 now lies to clients
         c1 adds x by 5 via the primary
         open here
@@ -38,7 +40,8 @@ scenarios! { list ALL;
     ";
 
     "silent-backup" = "A silent backup", [] seed 2,
-        "n3 says nothing. Certificates fill with the three others: a quorum is what can be waited for when f keep silent.", "
+        "n3 says nothing. Certificates fill with the three others: a quorum is what can be waited for when f keep silent."
+        ends "c1 has its answer without a word from n3: three of four replicas are enough.", "
         n3 is now silent
         c1 puts x 5 via the primary
         open here
@@ -49,7 +52,8 @@ scenarios! { list ALL;
 
     "silent-primary" = "A silent primary, and a client that insists", [] seed 5,
         "The primary keeps a request to itself. The client asks everybody, the backups pass it on and wait, and when their \
-         patience is over they move to the next view, whose primary proposes it.", "
+         patience is over they move to the next view, whose primary proposes it."
+        ends "n2 is the primary, and c1 has its answer: a silent primary can delay a request, but not stop it.", "
         n1 is now silent
         c1 puts x 5 via the primary
         run at most 200 ms
@@ -62,7 +66,8 @@ scenarios! { list ALL;
     "forged-signatures" = "Forged signatures", [("clients", 2)] seed 3,
         "n1 equivocates and sends each backup the votes of all others for what it told it, but it can sign only with its own key. \
          Every forgery is rejected. n2 and n4 were told the same, and with n1 they commit it in view 0. n3 alone moves to a view \
-         1 that never begins, and stays there; what was committed in view 0 reaches it as certificates.", "
+         1 that never begins, and stays there; what was committed in view 0 reaches it as certificates."
+        ends "n2, n3 and n4 executed the same order: a liar can’t vote for others without their keys.", "
         n1 now forges signatures
         c1 adds x by 1 via the primary
         c2 adds x by 10 via the primary
@@ -74,7 +79,8 @@ scenarios! { list ALL;
 
     "checkpoint" = "Checkpoint and garbage collection", [("checkpoint-interval", 4), ("window", 8)] seed 4,
         "A checkpoint is due after every four requests. Once a replica has three equal ones it discards its log up to there, and \
-         its watermarks move.", "
+         its watermarks move."
+        ends "Only request 5 is left in the logs: a state that three replicas signed replaces the first four.", "
         c1 puts x 1 via the primary
         until c1 is answered
         c1 puts x 2 via the primary
@@ -93,7 +99,8 @@ scenarios! { list ALL;
 
     "catch-up" = "A replica that missed a checkpoint", [("checkpoint-interval", 4), ("window", 8)] seed 2,
         "n4 was cut off while the others executed six requests and discarded the first four. It says how far it is, and is sent \
-         the state of the checkpoint with its proof, and the other two requests with theirs.", "
+         the state of the checkpoint with its proof, and the other two requests with theirs."
+        ends "n4 has caught up with all six requests: signed proofs let it trust what a single replica sent.", "
         cut n4 | others
         c1 puts x 1 via the primary
         until c1 is answered
@@ -116,7 +123,8 @@ scenarios! { list ALL;
 
     "too-many-traitors" = "f + 1 traitors", [("clients", 2)] seed 3,
         "n1 and n2 both equivocate, one more than four replicas can bear. They bear each other out: n3 has a certificate for one \
-         request, n4 has one for the other, and both execute. Agreement is broken, and their states differ.", "
+         request, n4 has one for the other, and both execute. Agreement is broken, and their states differ."
+        ends "x is 1 at n3 and 10 at n4, though both are honest: it takes seven replicas to bear two liars.", "
         n1, n2 now equivocates
         c1 puts x 1 via the primary
         c2 puts x 10 via the primary
@@ -126,7 +134,8 @@ scenarios! { list ALL;
 
     "twin-f-plus-1" = "Twin: quorums of f + 1", [("clients", 2), ("twin-f-plus-1", 1)] seed 3,
         "Certificates of two out of four. n1 alone equivocates, and n3 and n4 each have a certificate with it: two quorums share \
-         no correct replica.", "
+         no correct replica."
+        ends "x is 1 at n3 and 10 at n4: if two votes of four are enough, one liar can settle both orders.", "
         n1 now equivocates
         c1 puts x 1 via the primary
         c2 puts x 10 via the primary
@@ -136,7 +145,8 @@ scenarios! { list ALL;
 
     "twin-2f-plus-1" = "Twin: quorums of 2f + 1 with six replicas", [("n", 6), ("clients", 2), ("twin-2f-plus-1", 1)] seed 2,
         "Six replicas bear f = 1, and 2f + 1 is three: a half. The cluster is cut in two, each half goes on alone, and each \
-         executes another request first. Nobody lied.", "
+         executes another request first. Nobody lied."
+        ends "x is 1 in one half and 2 in the other: six replicas need quorums of four, which always overlap.", "
         cut n1, n2, n3, c1 | others
         c1 puts x 1 via the primary
         c2 puts x 2 via the primary
@@ -146,7 +156,8 @@ scenarios! { list ALL;
 
     "twin-no-certificates" = "Twin: view changes without certificates", [("clients", 2), ("twin-no-certificates", 1)] seed 6,
         "n1 alone has seen the commits of a request, executes it, and crashes. The others prepared it, but their view-changes do \
-         not say so: view 1 puts another request at its number.", "
+         not say so: view 1 puts another request at its number."
+        ends "Number 1 is x ← 2 at n1 and x ← 1 at the others: a new primary must hear what was prepared.", "
         c2 puts x 2 via the primary
         # All commits are lost but those to n1.
         until n4 -> n1 Commit
@@ -169,7 +180,8 @@ scenarios! { list ALL;
     "twin-unmatched-digests" = "Twin: prepares counted whatever they are for",
         [("clients", 2), ("twin-unmatched-digests", 1)] seed 3,
         "n1 equivocates. n3 takes the prepares of n2 and n4, which are for the other request, for agreement with its own: both \
-         requests are prepared at one number in one view.", "
+         requests are prepared at one number in one view."
+        ends "n3 prepared one order, n2 and n4 executed the other: a vote must count only for its own request.", "
         n1 now equivocates
         c1 puts x 1 via the primary
         c2 puts x 10 via the primary
@@ -178,7 +190,8 @@ scenarios! { list ALL;
     ";
 
     "twin-no-signature-check" = "Twin: signatures not checked", [("clients", 2), ("twin-no-signature-check", 1)] seed 3,
-        "n1 forges the votes of all others. Nobody checks, so n3 and n4 each have a certificate that only n1 made.", "
+        "n1 forges the votes of all others. Nobody checks, so n3 and n4 each have a certificate that only n1 made."
+        ends "x is 1 at n3 and 10 at n4: if signatures go unchecked, one liar can vote for everybody.", "
         n1 now forges signatures
         c1 puts x 1 via the primary
         c2 puts x 10 via the primary
@@ -188,7 +201,8 @@ scenarios! { list ALL;
 
     "twin-out-of-order" = "Twin: execute out of order", [("clients", 2), ("twin-out-of-order", 1)],
         "The first pre-prepare is late at n4, and the second request is committed there before it. n4 does not wait, and comes to \
-         another state than the others.", "
+         another state than the others."
+        ends "x is 11 at n4 and 10 at the others: replicas must execute requests in the order of their numbers.", "
         c1 adds x by 1 via the primary
         until n1 -> n4 Pre-prepare
         delay n1 -> n4 Pre-prepare by 150 ms
@@ -199,7 +213,8 @@ scenarios! { list ALL;
     ";
 
     "twin-first-reply" = "Twin: the first reply is believed", [("twin-first-reply", 1)],
-        "n2 answers falsely and is the first to answer. The client believes it.", "
+        "n2 answers falsely and is the first to answer. The client believes it."
+        ends "x is 5, but c1 believes something else: a single answer may be the liar’s, so two must agree.", "
         n2 now lies to clients
         c1 puts x 5 via the primary
         until c1 is answered

@@ -21,6 +21,15 @@ pub(super) const META: Meta = Meta {
     question: "Which copy is right?",
     without: "You read an old value and can’t tell.",
     summary: "A write goes to W of N replicas, a read asks R of them. If R + W > N, a read meets the last write.",
+    terms: &[
+        ("replica|replicas", "A replica is one of the servers that each keep a copy of the value."),
+        ("quorum|quorums|R|W", "A quorum is how many of the N replicas must answer: R for a read, W for a write."),
+        ("version vector|version vectors", "A version vector is a list of counters that tells which earlier writes a write knew of."),
+        ("stand-in|stand-ins|stand in", "A stand-in is a spare server that keeps a write for a silent replica and hands it over later."),
+        ("repair", "A repair is a reader’s message that brings the newest value it found to a replica that was behind."),
+        ("query", "The query is the first phase of a read or write: the client asks replicas for their newest version."),
+        ("propagate", "To propagate is to store the value at enough replicas before the read or write counts as done."),
+    ],
     sources: &[
         Source {
             title: "Gifford: Weighted voting for replicated data, 1979",

@@ -31,14 +31,14 @@ beats! { list BEATS;
     |seen| seen.leader() =>
         "Three of five said yes. More than half: {who} leads.";
     |seen| seen.leader() =>
-        "Why is three enough? Each has one vote, so a rival could get two at most.";
+        "Why is three enough? Each has one vote in a round, called a term. A rival could get two at most.";
     |seen| seen.leader() =>
         "What if a leader fails? Your turn: crash {who}.",
         turn "Crash {who}", |seen| vec![Command::Crash(seen.who(CRASH))];
     |seen| Some(seen.who(CRASH)).filter(|id| is(seen, *id, Status::Crashed) && seen.frame.flights.iter().all(|flight| flight.from != *id)) =>
         "Nobody hears from {who} any more. Soon somebody else asks.";
     |seen| seen.leader().filter(|id| *id != seen.who(CRASH)) =>
-        "{who} leads now. {old} comes back, and follows.", does |seen| vec![Command::Restart(seen.who(CRASH))];
+        "{who} leads now. {old} comes back, and follows. Each new leader puts a dot in the list.", does |seen| vec![Command::Restart(seen.who(CRASH))];
     |seen| seen.leader().filter(|id| seen.servers().all(|node| has(seen, node.id, |_| true)) && has(seen, *id, |cell| cell.state == CellState::Committed) || cut_off_leader(seen).is_some()) =>
         "Now cut the network: draw a line around {who} and one other, or press the button.",
         turn "Cut {who} off", cut;

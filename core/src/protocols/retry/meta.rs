@@ -19,6 +19,12 @@ pub(super) const META: Meta = Meta {
     question: "What if everybody tries again?",
     without: "A short failure becomes a long one.",
     summary: "A server is slow for a second. Its clients ask again and again, and keep it busy long after it has recovered.",
+    terms: &[
+        ("storm", "A retry storm is an overload that feeds itself: late answers make clients ask again, which adds more work."),
+        ("retry budget|budget", "A retry budget is a client’s allowance for asking again: retries use it up, and answers slowly refill it."),
+        ("key", "A key is a label that stays the same when an order is sent again, so the server can spot the repeat."),
+        ("attempt|attempts", "An attempt is one sending of an order: the first one, or any retry."),
+    ],
     sources: &[
         Source {
             title: "Brooker: Exponential backoff and jitter, 2015",

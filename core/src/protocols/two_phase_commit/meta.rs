@@ -12,6 +12,14 @@ pub(super) const META: Meta = Meta {
     question: "What if one of them says no?",
     without: "Money leaves one account and never reaches the other.",
     summary: "All commit or none does. If the coordinator dies between the phases, everybody must wait for it.",
+    terms: &[
+        ("transaction|transactions", "A transaction is a change across several nodes that must happen at all of them or at none."),
+        ("commit|commits|committed", "To commit is to make the changes of a transaction final."),
+        ("abort|aborts|aborted", "To abort is to call a transaction off, so that its changes do not take effect."),
+        ("coordinator", "The coordinator is the node that collects the votes and decides whether all commit or all abort."),
+        ("manager|managers", "A manager is a node that does one part of a transaction and votes on whether it can commit."),
+        ("prepare", "Prepare is the first phase: the coordinator asks every manager whether it can commit."),
+    ],
     sources: &[
         Source {
             title: "Gray: Notes on Data Base Operating Systems, 1978",

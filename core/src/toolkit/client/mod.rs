@@ -192,7 +192,7 @@ impl Clients {
         c.sequence = c.sequence.wrapping_add(1);
         c.leader = pending.at.unwrap_or(c.leader);
         c.outstanding = Some(pending);
-        ctx.why(&self.rules.request, [], (c.leader, c.sequence));
+        ctx.why(&self.rules.request, [], (c.leader, c.sequence, pending.call));
         self.send_request(ctx, c);
     }
 

@@ -2,6 +2,7 @@
 
 use crate::id::NodeId;
 use crate::rule::{Rule, Weight, Wording};
+use crate::toolkit::registers::Call;
 
 /// Declares the rules as [`crate::rules!`] does, but as fields: their sections differ from protocol to protocol.
 macro_rules! client_rules {
@@ -41,8 +42,8 @@ macro_rules! client_rules {
 client_rules! { leader, retry, session;
     starts = "client-starts", Background, (),
         "{me} waits for something to do", "{me} waits for something to do", leader;
-    request = "request", Ordinary, (server: NodeId, sequence: u32),
-        "{me} sends {server} its command", "{me} asks {server} for command {sequence}", leader;
+    request = "request", Ordinary, (server: NodeId, sequence: u32, call: Call),
+        "{me} sends {server} the command “{call}”", "{me} asks {server} for command {sequence}", leader;
     turn = "turn", Ordinary, (server: NodeId),
         "{me} turns to {server}", "{me} turns to {server}", leader;
     queue = "queue", Ordinary, (position: usize),

@@ -79,20 +79,20 @@ fn a_correct_protocol_breaks_no_property_and_stories_are_short() {
 #[test]
 fn a_partitioned_leader_loses_its_uncommitted_entry_within_three_steps() {
     let mut play = play("partitioned-leader");
-    let opening = play.opening();
+    assert_eq!(play.opens_at, 0, "the first story is told from its beginning");
+    let healed = play.at(174);
     assert_eq!(
-        [1, 2, 3, 4, 5].map(|at| role(&opening, at)),
+        [1, 2, 3, 4, 5].map(|at| role(&healed, at)),
         ["leader", "follower", "leader", "follower", "follower"]
     );
-    assert_eq!((term(&opening, 1), term(&opening, 3)), ("1".into(), "3".into()));
-    assert_eq!(terms(&opening, 1), [1, 1, 1]);
-    assert_eq!(terms(&opening, 3), [1, 1, 3, 3]);
-    assert_eq!(log(&opening, 1).cells[2].state, CellState::Doomed);
-    assert_eq!(log(&opening, 3).cells[2].state, CellState::Committed);
-    assert!(opening.cuts.is_empty(), "the cut is healed");
-    assert!(opening.flights.iter().any(|flight| (flight.from, flight.to) == (NodeId(2), NodeId(0))));
-    let opens_at = play.opens_at;
-    let soon = play.at(opens_at + 3);
+    assert_eq!((term(&healed, 1), term(&healed, 3)), ("1".into(), "3".into()));
+    assert_eq!(terms(&healed, 1), [1, 1, 1]);
+    assert_eq!(terms(&healed, 3), [1, 1, 3, 3]);
+    assert_eq!(log(&healed, 1).cells[2].state, CellState::Doomed);
+    assert_eq!(log(&healed, 3).cells[2].state, CellState::Committed);
+    assert!(healed.cuts.is_empty(), "the cut is healed");
+    assert!(healed.flights.iter().any(|flight| (flight.from, flight.to) == (NodeId(2), NodeId(0))));
+    let soon = play.at(177);
     assert_eq!((role(&soon, 1), terms(&soon, 1)), ("follower", vec![1, 1, 3, 3]));
     let end = play.end();
     assert_eq!([1, 2, 3, 4, 5].map(|at| terms(&end, at)), [const { [1, 1, 3, 3, 3] }; 5].map(Vec::from));

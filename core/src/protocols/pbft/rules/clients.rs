@@ -3,13 +3,14 @@
 use crate::id::NodeId;
 use crate::rules;
 use crate::toolkit::client::ClientRules;
+use crate::toolkit::registers::Call;
 
 rules! { list CLIENTS;
     CLIENT_STARTS = "client-starts", Background, (),
         "{me} waits for something to do",
         "{me} waits for something to do", "PBFT §4.1";
-    REQUEST = "request", Ordinary, (replica: NodeId, timestamp: u32),
-        "{me} sends {replica} its request",
+    REQUEST = "request", Ordinary, (replica: NodeId, timestamp: u32, call: Call),
+        "{me} sends {replica} the request “{call}”",
         "{me} sends its request {timestamp} to {replica}", "PBFT §4.1";
     RETRY = "retry", Ordinary, (timestamp: u32),
         "{me} has waited long enough and asks all replicas",
