@@ -38,6 +38,9 @@ impl Page {
         if !visit.is_new {
             page.before_each_load("try { localStorage.setItem('quorum-playground.met', 'yes') } catch {}")?;
         }
+        if visit.is_expert {
+            page.before_each_load("try { for (const part of ['lanes', 'controls']) localStorage.setItem('quorum-playground.' + part, 'open') } catch {}")?;
+        }
         page.goto(url)?;
         Ok(page)
     }

@@ -29,6 +29,8 @@ pub struct Visit {
     pub host: Host,
     /// They have never been here, so the page tells its first minute.
     pub is_new: bool,
+    /// They have opened the lanes and all controls before, which the page remembers.
+    pub is_expert: bool,
 }
 
 impl Visit {
@@ -44,6 +46,7 @@ impl Visit {
             is_still: false,
             host: Host { is_shared: false, is_kept: false },
             is_new: false,
+            is_expert: true,
         }
     }
 
@@ -85,6 +88,13 @@ impl Visit {
     #[must_use]
     pub const fn new(mut self) -> Self {
         self.is_new = true;
+        self.plain()
+    }
+
+    /// The same viewer, who has unfolded nothing yet.
+    #[must_use]
+    pub const fn plain(mut self) -> Self {
+        self.is_expert = false;
         self
     }
 
@@ -96,7 +106,7 @@ impl Visit {
         self
     }
 
-    /// Opens the built page with `suffix` after its address, or else Raft's first scenario, and runs `story` in it.
+    /// Opens the built page with `suffix` after its address, or else Raft's first scenario just before its loss, and runs `story` in it.
     ///
     /// The test fails if the story does, or if anything severe stood in the console afterwards. In both cases a picture
     /// of the page lies in `target/screenshots/failed-<name>.png` and the console's text is part of the message.
@@ -135,7 +145,7 @@ impl Visit {
         story: impl FnOnce(&mut Page) -> Result<()>,
     ) {
         // Viewers who know the page and come without a link meet a plain run: most stories need one with more in it.
-        let suffix = if suffix.is_empty() && !self.is_new { "#raft" } else { suffix };
+        let suffix = if suffix.is_empty() && !self.is_new { "#raft@174" } else { suffix };
         let opened = Server::start_as(folder, prefix, self.host)
             .and_then(|server| Page::open(&self, &server.url(suffix)));
         let mut page = opened.unwrap_or_else(|error| panic!("{name}: {error:#}"));

@@ -25,8 +25,8 @@ use playground_core::view::Idle;
 
 /// How long a hint stays if nobody does anything.
 const HINT_MS: u32 = 8_000;
-/// Narrower than this there is room for one thing beside the figure.
-const TIGHT: &str = "(max-width: 1279px)";
+/// Lower than this the margin has room for one panel.
+const TIGHT: &str = "(max-height: 799px)";
 /// Notices kept.
 const NOTICES_MAX: usize = 6;
 
@@ -46,6 +46,8 @@ impl App {
                 dom::remember("letters", if on { "on" } else { "off" });
             }
             Ask::Fold => self.fold(),
+            Ask::Lanes => toggle("lanes", &mut self.lanes_open),
+            Ask::Controls => toggle("controls", &mut self.all_controls),
             Ask::Inspect => self.inspect(),
             Ask::Narrow(narrow) => self.narrow = narrow,
             Ask::Tab(tab) => self.tab = if self.tab == tab { Tab::Closed } else { tab },
@@ -84,12 +86,11 @@ impl App {
 
     /// Opens what to run, or folds it.
     pub(crate) fn fold(&mut self) {
-        self.choice_open = !self.choice_open;
+        toggle("choice", &mut self.choice_open);
         if self.choice_open && dom::media(TIGHT) {
             self.inspect_open = false;
             self.selection = Selection::Nothing;
         }
-        dom::remember("choice", if self.choice_open { "open" } else { "folded" });
     }
 
     /// Opens the inspector, or closes it. A panel in its place makes way.
@@ -133,10 +134,10 @@ impl App {
         }
     }
 
-    /// Folds the choice where there is no room for it beside the inspector.
+    /// Folds the choice where there is no room for it over the inspector.
     pub(crate) fn make_room(&mut self) {
         if self.choice_open && dom::media(TIGHT) {
-            self.choice_open = false;
+            self.fold();
         }
     }
 
@@ -383,6 +384,17 @@ impl App {
             self.notices.drain(..over);
         }
     }
+}
+
+/// Opens a part of the page or folds it, and remembers that under its name.
+fn toggle(name: &str, is_open: &mut bool) {
+    *is_open = !*is_open;
+    dom::remember(name, if *is_open { "open" } else { "folded" });
+}
+
+/// Whether the viewer left a part of the page open.
+pub(crate) fn was_open(name: &str) -> bool {
+    dom::remembered(name).as_deref() == Some("open")
 }
 
 /// A seed from 1 to 9,999: short enough to say aloud.

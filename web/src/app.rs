@@ -1,6 +1,6 @@
 //! The one component with state. It takes every request, keeps the run, and hands pictures down.
 
-use crate::acts::fresh_seed;
+use crate::acts::{fresh_seed, was_open};
 use crate::ask::{Ask, Dialog};
 use crate::bench::{self, FrameTimes};
 use crate::controls::{transport, window};
@@ -17,7 +17,7 @@ use crate::notice::Notice;
 use crate::opening::{self, Opening};
 use crate::parts;
 use crate::past::Past;
-use crate::route::{PanelName, Presentation};
+use crate::route::{Controls, PanelName, Presentation};
 use crate::run::Run;
 use crate::scene::{Intent, PaintGuard, Painter, Scene, Selection};
 use crate::shelf;
@@ -50,6 +50,8 @@ pub struct App {
     pub(crate) theme: Theme,
     pub(crate) letters: bool,
     pub(crate) choice_open: bool,
+    pub(crate) lanes_open: bool,
+    pub(crate) all_controls: bool,
     pub(crate) inspect_open: bool,
     pub(crate) narrow: bool,
     pub(crate) log_from: Option<(usize, u64)>,
@@ -130,7 +132,9 @@ impl Component for App {
             layout: Layout::default(),
             theme,
             letters: dom::remembered("letters").as_deref() != Some("off"),
-            choice_open: dom::remembered("choice").as_deref() == Some("open"),
+            choice_open: was_open("choice"),
+            lanes_open: presentation.shows(PanelName::Spacetime, false) || was_open("lanes"),
+            all_controls: presentation.controls == Some(Controls::Full) || was_open("controls"),
             inspect_open: !presentation.panels.is_empty(),
             narrow: dom::media(NARROW),
             log_from: None,

@@ -63,6 +63,10 @@ pub enum Ask {
     Letters(bool),
     /// Open or fold the choice.
     Fold,
+    /// Open the lanes under the stage, or fold them.
+    Lanes,
+    /// Show all controls of the transport, or only back, play, step and next.
+    Controls,
     /// Open the inspector or close it.
     Inspect,
     /// Open a panel of the desk or close it: its bit in `late::desk_wire`.

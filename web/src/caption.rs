@@ -1,4 +1,4 @@
-//! The caption of the figure, on one plate under the stage: what to watch for; at the end of a story, what was decided and what
+//! The caption of the figure, in the margin or under the stage: what to watch for; at the end of a story, what was decided and what
 //! to try next. Its height never changes, so nothing jumps. Over it stands the banner of a broken property.
 
 use crate::app::App;
@@ -6,6 +6,7 @@ use crate::ask::Ask;
 use crate::inspect::properties;
 use crate::scene::Intent;
 use crate::tag::{asks, button, div, tag};
+use crate::terms;
 use crate::why::main_why;
 use playground_core::protocol::Meta;
 use playground_core::registry::Entry;
@@ -36,7 +37,7 @@ pub(crate) fn banner(app: &App) -> Html {
 pub(crate) fn draw(app: &App) -> Html {
     if app.playing || !app.run.is_at_end() && app.run.frame.idle.is_none() {
         let story = story(app);
-        return div("div", "caption").put(div("p", "story").set("title", story).text(story)).done();
+        return div("div", "caption").put(div("p", "story").all(terms::taught(&app.scene(), story))).done();
     }
     let [counts, ends] = outcome(app);
     let ends = (!ends.is_empty()).then(|| div("span", "moral").text(ends));
@@ -49,9 +50,16 @@ pub(crate) fn story(app: &App) -> &'static str {
     if app.run.frame.manual {
         return "By hand: no message arrives unless you deliver it. Let them go under Choose, Network.";
     }
-    let is_told = app.run.story.is_none_or(|(opens_at, _)| app.run.frame.step >= opens_at)
-        && !app.run.is_other_future();
+    let is_told =
+        app.run.plot.is_none_or(|(opens_at, _)| app.run.frame.step >= opens_at) && !app.run.is_other_future();
     app.run.scenario.filter(|_| is_told).map_or(app.run.entry.meta.summary, |scenario| scenario.caption)
+}
+
+/// The caption of a scenario that rests at its opening step: where it has no place of its own, it is read there before anything else.
+pub(crate) fn premise(app: &App) -> Option<&'static str> {
+    let opens = app.run.plot.is_some_and(|(opens_at, end)| opens_at == app.run.frame.step && opens_at < end);
+    let is_fresh = opens && !app.playing && !app.run.is_other_future();
+    app.run.scenario.filter(|_| is_fresh).map(|scenario| scenario.caption)
 }
 
 /// Buttons for the end of a run: replay, and the next scenario.
@@ -78,7 +86,7 @@ fn outcome(app: &App) -> [String; 2] {
     let last = [MarkKind::Violation, MarkKind::Lost, MarkKind::Decided]
         .iter()
         .find_map(|kind| seen.iter().rev().find(|mark| mark.kind == *kind));
-    let is_its_end = app.run.moral_at == Some(frame.step) && !app.run.is_other_future();
+    let is_its_end = app.run.plot.is_some_and(|(_, end)| end == frame.step) && !app.run.is_other_future();
     let ends = app.run.scenario.filter(|_| is_its_end).map_or("", |scenario| scenario.ends);
     if !ends.is_empty() {
         return [[&head, " ", &counts(app.run.entry.meta, &seen), " "].concat(), ends.into()];

@@ -5,23 +5,26 @@ use crate::pace::{Scout, Thought};
 /// The same turning point at several nodes one after another is told once: at the last of them, for all.
 #[derive(Debug, Default)]
 pub struct Chorus {
-    /// The action that they share.
-    deed: String,
-    /// Nodes that did it and were not told of yet.
-    waiting: Vec<String>,
+    /// Turning points that were not told yet. They are of one rule, but not always of one action: replicas settle two requests at once.
+    waiting: Vec<Thought>,
     /// Those of whom the sentence now told speaks, too.
-    others: Vec<String>,
+    others: Vec<Thought>,
 }
 
 /// So many steps at most lie between two of them.
-const CHORUS_STEPS: u64 = 48;
+pub const CHORUS_STEPS: u64 = 48;
 /// And so many simulated microseconds: what comes later is another event.
 const CHORUS_US: f64 = 100_000.0;
 
+/// Whether another node does the same soon after.
+pub fn is_echo(first: &Thought, later: &Thought) -> bool {
+    later.deed == first.deed && later.who != first.who && later.at_us < first.at_us + CHORUS_US
+}
+
 impl Chorus {
     /// Nodes that did the same before the thought now told, and were not told of.
-    pub fn others(&self) -> &[String] {
-        &self.others
+    pub fn others(&self) -> Vec<String> {
+        self.others.iter().map(|other| other.who.clone()).collect()
     }
 
     /// Whether some nodes wait to be told of.
@@ -35,40 +38,28 @@ impl Chorus {
         if !thought.is_turn {
             return self.is_waiting();
         }
-        if thought.deed.is_empty() {
-            return false;
-        }
         let last = end.unwrap_or(u64::MAX).min(step + CHORUS_STEPS);
         let waits = (step + 1..=last)
             .map_while(|next| {
-                let is_same = |next: &Thought| {
-                    next.deed == thought.deed
-                        && next.who != thought.who
-                        && next.at_us < thought.at_us + CHORUS_US
-                };
-                scout.look(next).map(|next| (next.is_turn, is_same(next)))
+                let next = scout.look(next).filter(|next| !next.is_turn || next.about == thought.about)?;
+                Some(next.is_turn && is_echo(thought, next))
             })
-            .find(|(is_turn, _)| *is_turn)
-            .is_some_and(|(_, is_same)| is_same);
-        if waits {
-            if thought.deed != self.deed {
-                self.deed.clone_from(&thought.deed);
-                self.waiting.clear();
-            }
-            if !self.waiting.contains(&thought.who) {
-                self.waiting.push(thought.who.clone());
-            }
+            .any(|is_echo| is_echo);
+        if waits && !self.waiting.iter().any(|own| own.who == thought.who && own.deed == thought.deed) {
+            self.waiting.push(thought.clone());
         }
         waits
     }
 
     /// A thought is told: with those that waited, if it is the same.
     pub fn tell(&mut self, thought: &Thought) {
-        let is_same = thought.is_turn && thought.deed == self.deed;
-        self.others = if is_same { std::mem::take(&mut self.waiting) } else { vec![] };
-        self.others.retain(|who| *who != thought.who);
-        if thought.is_turn {
-            self.waiting.clear();
+        self.others.clear();
+        for own in std::mem::take(&mut self.waiting) {
+            if own.deed == thought.deed {
+                self.others.extend((own.who != thought.who).then_some(own));
+            } else if own.about == thought.about {
+                self.waiting.push(own);
+            }
         }
     }
 

@@ -281,7 +281,7 @@ impl Driver {
             && run.frame.step == place.step
             && told != place.step
         {
-            self.told = Some((told_of(run, self.pace.others()), f64::MAX));
+            self.told = Some((told_of(run, &self.pace.others()), f64::MAX));
         }
         beat
     }

@@ -1,6 +1,7 @@
 //! Where everything stands. `static/page.css` places the same elements for a desk, a tablet, a phone and a frame.
 
 mod side;
+mod top;
 
 use crate::app::App;
 use crate::ask::{Ask, Dialog};
@@ -9,7 +10,6 @@ use crate::controls::share;
 use crate::controls::transport::{self, Transport};
 use crate::controls::window::window;
 use crate::icons::Icon;
-use crate::inspect::properties;
 use crate::lanes::{LaneDiagram, Shown, slide};
 use crate::late::desk_wire::{HELP, HISTORY, MEASURES, QUESTION, SEARCH, SHELF, SKETCH};
 use crate::late::host::place;
@@ -20,8 +20,8 @@ use crate::ribbon;
 use crate::route::{Controls, PanelName};
 use crate::scene::{Scene, Selection, is_crowded};
 use crate::shelf;
-use crate::stage::{Layout, Stage};
-use crate::tag::{button, div, quiet, tag};
+use crate::stage::{LEGEND_PLACE, Layout, Stage};
+use crate::tag::{button, div, tag};
 use crate::tale;
 use crate::way;
 use crate::why;
@@ -117,26 +117,50 @@ pub(crate) fn view(app: &App) -> Html {
 
 fn workshop(app: &App, side: Option<Side>) -> Html {
     let is_full = !app.presentation.embed;
-    // A folded panel is not drawn: the figure alone changes sixty times a second.
-    let is_choosing = is_full && (app.choice_open || app.tab == Tab::Choose);
-    let choice =
-        div("aside", "choice").set("id", "choice").set("tabindex", "-1").set("aria-label", "What to run");
-    let choice = choice.all(if is_choosing { aside(app, side, |side| side.choice) } else { vec![] }).done();
     div("div", "layout")
         .set_if(!is_full, "data-embed", "")
         .set("data-choice", if app.choice_open && is_full { "open" } else { "folded" })
         .set("data-side", if has_side(app) { "shown" } else { "none" })
         .set_if(app.unasked == Some(app.selection), "data-unasked", "")
+        .set_if(app.all_controls, "data-all-controls", "")
         .set("data-tab", app.tab.word())
-        .put_if(is_full.then(|| top(app)))
-        .put_if(is_full.then_some(choice))
+        .put_if(is_full.then(|| top::draw(app)))
         .put(figure(app, side))
         .put_if(is_full.then(|| tabs(app)))
-        // SUBTLE: what is not there leaves its place empty, else all before it would be drawn anew, and the focus lost.
-        .put(if is_inspecting(app) { inspector(app, side) } else { Html::default() })
+        .put(margin(app, side))
         .put(foot(app))
         .put(dialog(app))
         .done()
+}
+
+/// Whether the notes stand in a margin beside the figure; else they stand under the stage.
+fn has_margin(app: &App) -> bool {
+    !app.presentation.embed && !app.narrow
+}
+
+/// The column beside the figure. It is always there and panels open in it, so the stage keeps its size.
+fn margin(app: &App, side: Option<Side>) -> Html {
+    let notes = has_margin(app).then(|| {
+        let legend = tag("div").set("id", LEGEND_PLACE);
+        div("section", "notes").set("aria-label", "About this run").all(notes(app)).put(legend).done()
+    });
+    // A folded panel is not drawn: the figure alone changes sixty times a second.
+    let choice = (!app.presentation.embed).then(|| {
+        let is_choosing = app.choice_open || app.tab == Tab::Choose;
+        let form = if is_choosing { aside(app, side, |side| side.choice) } else { vec![] };
+        let choice = div("aside", "choice").set("id", "choice").set("tabindex", "-1");
+        choice.set("aria-label", "What to run").all(form).done()
+    });
+    let inspector = is_inspecting(app).then(|| inspector(app, side));
+    // SUBTLE: what is not there leaves its place empty, else all before it would be drawn anew, and the focus lost.
+    div("div", "margin").all([notes, choice, inspector].map(Option::unwrap_or_default)).done()
+}
+
+/// The question of the address, the banner of a broken property, the caption and the phases.
+fn notes(app: &App) -> [Html; 3] {
+    let question = app.host.shows(QUESTION).then(|| place(QUESTION, "question", "Question"));
+    let plate = div("div", "plate").put(caption::draw(app)).put(ribbon::draw(&app.scene()));
+    [question.unwrap_or_default(), caption::banner(app), plate.done()]
 }
 
 fn foot(app: &App) -> Html {
@@ -172,10 +196,8 @@ fn figure(app: &App, side: Option<Side>) -> Html {
         // SUBTLE: these leave their places empty as well.
         .put(line(app, side, &scene))
         .put(stage.put(staged(scene.clone(), app.layout)).put(beside.unwrap_or_default()))
-        .put_if(app.host.shows(QUESTION).then(|| place(QUESTION, "question", "Question")))
-        .put(caption::banner(app))
-        .put(div("div", "plate").put(caption::draw(app)).put(ribbon::draw(&scene)))
-        .put(why::draw(&scene))
+        .all(if has_margin(app) { Default::default() } else { notes(app) })
+        .put(why::draw(&scene, caption::premise(app), app.run.is_at_end()))
         .put(lanes(app))
         .done()
 }
@@ -238,76 +260,6 @@ pub(crate) fn title(app: &App) -> String {
     app.run.scenario.map_or(protocol.to_owned(), |scenario| format!("{protocol} · {}", scenario.title))
 }
 
-fn top(app: &App) -> Html {
-    let (word, other) = match app.layout {
-        Layout::Ring => ("Ring", Layout::Line),
-        Layout::Line => ("Line", Layout::Ring),
-    };
-    let to = |asked: Ask| Ask::press(&app.ask, asked);
-    let choose = quiet(Icon::Choose, "Choose", "Choose what to run".into(), to(Ask::Fold))
-        .truth("aria-expanded", app.choice_open)
-        .set("aria-controls", "choice")
-        .done();
-    let theme = format!("{}: colours, as auto, light, dark, projector or contrast", app.theme.word());
-    let panel = |panel: u8, icon: Icon, word: &'static str, title: &'static str| {
-        quiet(icon, word, title.into(), to(Ask::Panel(panel))).truth("aria-expanded", app.host.shows(panel))
-    };
-    let systems = quiet(
-        Icon::Systems,
-        "Systems",
-        "All systems, by what they are for".into(),
-        to(Ask::Dialog(Some(Dialog::Systems))),
-    );
-    let left = div("div", "top-left")
-        .put(choose)
-        .put(div("span", "systems").put(systems))
-        .put(
-            panel(SEARCH, Icon::Search, "Find", "Find a bad future (x)")
-                .put(div("span", "word more").text(" a bad future")),
-        )
-        .put(panel(HISTORY, Icon::History, "History", "History: what the clients saw (h)"))
-        .put(panel(MEASURES, Icon::Measures, "Measures", "Measures of the run (m)"))
-        .done();
-    let right = div("div", "top-right")
-        .put_if(has_side(app).then(|| inspect_button(app)))
-        .put(div("span", "wide").put(quiet(
-            Icon::Place,
-            word,
-            format!("{word}: how the nodes are placed").into(),
-            to(Ask::Layout(other)),
-        )))
-        .put(quiet(Icon::Theme, app.theme.word(), theme.into(), to(Ask::Theme)))
-        .put(div("span", "share-top").put(quiet(
-            Icon::Share,
-            "",
-            "Share".into(),
-            to(Ask::Dialog(Some(Dialog::Share))),
-        )))
-        .put(quiet(Icon::Help, "Help", "Help: keys (?)".into(), to(Ask::Dialog(Some(Dialog::Help)))));
-    let meta = app.run.entry.meta;
-    let separator = if app.run.scenario.is_some() { " · " } else { "" };
-    let title =
-        tag("h1").set("title", title(app)).put(div("span", "protocol").text(meta.title).text(separator));
-    let title = match app.run.scenario {
-        Some(scenario) => title.text(scenario.title),
-        None => title,
-    };
-    div("header", "top").put(left).put(title).put(right).done()
-}
-
-/// Opens the inspector and closes it; its lamps say how the properties stand.
-fn inspect_button(app: &App) -> Html {
-    let verdicts = &app.run.frame.verdicts;
-    let title = format!("Inspect: {}", properties::said(verdicts));
-    button("quiet inspect", Ask::press(&app.ask, Ask::Inspect))
-        .set("title", title.clone())
-        .set("aria-label", title)
-        .truth("aria-expanded", is_inspecting(app) && app.host.covers_inspector(&app.presentation).is_none())
-        .put(properties::lamps(verdicts))
-        .put(div("span", "word").text("Inspect"))
-        .done()
-}
-
 fn lanes(app: &App) -> Html {
     let scene = app.scene();
     let marks = app.run.marks.clone();
@@ -334,8 +286,8 @@ fn lanes(app: &App) -> Html {
             .done()
     });
     let fold = (shown.is_some() && !scene.meta.has_large_lanes && !app.presentation.embed).then(|| {
-        button("quiet lanes-fold", Ask::press(&app.ask, Ask::Tab(Tab::Lanes)))
-            .truth("aria-expanded", app.tab == Tab::Lanes)
+        button("quiet lanes-fold", Ask::press(&app.ask, Ask::Lanes))
+            .truth("aria-expanded", app.lanes_open)
             .text("Lanes")
     });
     let slide =
@@ -361,6 +313,7 @@ fn transport(app: &App) -> Html {
         seed: app.run.recipe.seed,
         speed: app.speed,
         controls,
+        is_unfolded: app.all_controls,
         ask: app.ask.clone(),
     };
     let full = || {

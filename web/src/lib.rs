@@ -68,6 +68,7 @@ pub mod speed;
 pub mod stage;
 pub mod tag;
 pub mod tale;
+mod terms;
 pub mod theme;
 pub mod trouble;
 pub mod way;

@@ -84,9 +84,6 @@ pub fn read() -> Opening {
     };
     let is_plain = query.len() < 2 && fragment.len() < 2 && run.is_none();
     let tale = (is_plain && tale::is_first_visit()).then(|| tale::run(shelf::first()));
-    // A returning visitor gets the simplest scenario, from its beginning.
-    let known = || shelf::first().from_the_beginning().filter(|_| is_plain);
-    let tale = tale.or_else(|| known().map(|scenario| Run::scenario(shelf::first(), scenario.id)));
     let run = tale.and_then(Result::ok).or(run).unwrap_or_else(|| first(step));
     let steps = run.session.look().length();
     let asked_for = step.or(route::split_step(&fragment).1);

@@ -53,7 +53,7 @@ pub struct Thought {
     /// When the message left that it delivers or loses; else when it happens.
     sent_us: f64,
     /// The rule that it tells of; without a rule, what happened.
-    about: String,
+    pub(crate) about: String,
     /// Words of its sentences.
     words: usize,
     /// Whether it is a turning point: a step that *Next* stops at, a lie, or a rule that fired although a guard failed.
@@ -360,7 +360,7 @@ impl Pace {
     }
 
     /// Nodes that did the same before the step now told, and were not told of.
-    pub fn others(&self) -> &[String] {
+    pub fn others(&self) -> Vec<String> {
         self.chorus.others()
     }
 

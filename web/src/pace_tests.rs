@@ -65,7 +65,7 @@ fn play(entry: &Entry, session: &mut dyn Session, most_ms: f64, manner: Manner) 
             assert_eq!(session.present(), place.step, "what is told has happened, and nothing after it");
             is_turn =
                 session.steps(place.step..place.step + 1).iter().any(|step| Thought::of(step, None).is_turn);
-            seen.told.push(Told { step: place.step, others: pace.others().to_vec(), stood_ms: 0.0 });
+            seen.told.push(Told { step: place.step, others: pace.others(), stood_ms: 0.0 });
         }
         if let Some(told) = seen.told.last_mut() {
             told.stood_ms += FRAME_MS;

@@ -1,6 +1,7 @@
 //! A run as the page holds it: the session, and the pictures of its present step and of the one before.
 
 mod pictures;
+mod stops;
 
 use crate::glances::Glances;
 use crate::lanes::scale::NOW_MAX;
@@ -15,13 +16,11 @@ use playground_core::scenario::Scenario;
 use playground_core::session::{Forecast, Session};
 use playground_core::time::{MS, Time};
 use playground_core::timeline::{Graft, Refusal};
-use playground_core::trace::{Mark, MarkSet};
+use playground_core::trace::Mark;
 use playground_core::view::{Frame, Lanes, Lens, NodeFrame};
 use std::cell::{RefCell, RefMut};
 use std::rc::Rc;
 
-/// How far ahead the next interesting event is looked for.
-const MARK_STEPS_MAX: u64 = 20_000;
 /// How much time the lanes can show.
 const LANES_SPANS_MS: [u64; 10] = [60, 120, 240, 600, 1_500, 4_000, 10_000, 20_000, 50_000, 120_000];
 /// The usual one of them.
@@ -77,14 +76,17 @@ impl Shared {
     }
 }
 
+/// The steps at which a scenario opens and ends.
+pub type Plot = (u64, u64);
+
 /// A run.
 pub struct Run {
     /// Its protocol.
     pub entry: &'static Entry,
     /// The scenario it came from, if from one.
     pub scenario: Option<&'static Scenario>,
-    /// The last step of that scenario: its moral is true there, and a link may end sooner or later.
-    pub moral_at: Option<u64>,
+    /// The steps at which that scenario opens and ends: its premise and its moral stand there, and a link may open and end elsewhere.
+    pub plot: Option<Plot>,
     /// Hands in its first branch when it was opened.
     pub hands: usize,
     /// If a switch has made it of another run: that one, and what was made.
@@ -161,8 +163,8 @@ impl Run {
     /// There is no such scenario.
     pub fn scenario(entry: &'static Entry, id: &str) -> Result<Self, OpenError> {
         let opened = entry.scenario(id)?;
-        let scenario =
-            entry.scenarios.iter().find(|scenario| scenario.id == id).zip(Some(opened.session.length()));
+        let plot = (opened.session.present(), opened.session.length());
+        let scenario = entry.scenarios.iter().find(|scenario| scenario.id == id).zip(Some(plot));
         let hands = opened.session.recipe().commands.len();
         Ok(Self::of(entry, scenario, opened.session, None, hands))
     }
@@ -180,7 +182,7 @@ impl Run {
 
     fn of(
         entry: &'static Entry,
-        scenario: Option<(&'static Scenario, u64)>,
+        scenario: Option<(&'static Scenario, Plot)>,
         session: Box<dyn Session>,
         way: Option<Way>,
         hands: usize,
@@ -188,7 +190,7 @@ impl Run {
         let mut run = Self {
             entry,
             scenario: scenario.map(|(scenario, _)| scenario),
-            moral_at: scenario.map(|(_, end)| end),
+            plot: scenario.map(|(_, plot)| plot),
             hands,
             switched: None,
             is_told: false,
@@ -314,31 +316,6 @@ impl Run {
         }
     }
 
-    /// Goes on to the next interesting step; `false`, and no move, if there is none near.
-    pub fn next_mark(&mut self) -> bool {
-        let is_in_story = self.steps_to_end().is_some_and(|left| left > 0);
-        let found = {
-            let mut session = self.session.look();
-            let (present, end) = (session.present(), self.story.map_or(0, |(_, end)| end));
-            // The end of a story is a stop as well: its last card stands there.
-            if is_in_story && !session.marks().iter().any(|mark| (present + 1..=end).contains(&mark.step)) {
-                session.seek(end);
-                true
-            } else {
-                session.next_mark(MarkSet::ALL, MARK_STEPS_MAX).is_some()
-            }
-        };
-        self.settle();
-        found
-    }
-
-    /// Goes back to the last interesting step.
-    pub fn previous_mark(&mut self) -> bool {
-        let found = self.session.look().previous_mark(MarkSet::ALL).is_some();
-        self.settle();
-        found
-    }
-
     /// Does what somebody chose.
     ///
     /// # Errors
@@ -375,15 +352,15 @@ impl Run {
 }
 
 /// The scenario that a recipe is, if it is one.
-fn scenario_of(entry: &'static Entry, recipe: &Recipe) -> Option<(&'static Scenario, u64)> {
-    entry.scenarios.iter().find_map(|scenario| Some((scenario, end_of(recipe, entry, scenario)?)))
+fn scenario_of(entry: &'static Entry, recipe: &Recipe) -> Option<(&'static Scenario, Plot)> {
+    entry.scenarios.iter().find_map(|scenario| Some((scenario, plot_of(recipe, entry, scenario)?)))
 }
 
-/// The last step of a scenario, if a recipe has its seed, parameters and commands.
-fn end_of(recipe: &Recipe, entry: &Entry, scenario: &Scenario) -> Option<u64> {
+/// The plot of a scenario, if a recipe has its seed, parameters and commands.
+fn plot_of(recipe: &Recipe, entry: &Entry, scenario: &Scenario) -> Option<Plot> {
     let params = scenario.params.iter().map(|(id, value)| (*id, *value));
     let is_alike = recipe.seed == scenario.seed
         && params.eq(recipe.params.iter().map(|(id, value)| (id.as_str(), *value)));
-    let own = is_alike.then(|| entry.scenario(scenario.id).ok())??.session.recipe();
-    (own.commands == recipe.commands).then_some(own.length)
+    let own = is_alike.then(|| entry.scenario(scenario.id).ok())??.session;
+    (own.recipe().commands == recipe.commands).then(|| (own.present(), own.length()))
 }

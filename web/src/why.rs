@@ -4,13 +4,15 @@
 use crate::dom;
 use crate::scene::{Intent, Scene, Selection};
 use crate::stage::svg::{literal, svg};
-use crate::tag::{asks, button};
+use crate::tag::{asks, button, div};
+use crate::terms::taught;
 use playground_core::rule::Weight;
 use playground_core::view::{Frame, GuardView, Sentence, Span, StepView, WhyView};
 use yew::prelude::*;
 
-/// The thought, the reason, its guards and its section.
-pub fn draw(scene: &Scene) -> Html {
+/// The thought, the reason, its guards and its section. A story that opens here has a `premise`. Its first step and its last
+/// say so in the place of a thought that is no news.
+pub fn draw(scene: &Scene, premise: Option<&'static str>, is_end: bool) -> Html {
     let frame = &scene.told;
     let step = frame.last.as_ref();
     let why = step.and_then(main_why);
@@ -20,7 +22,15 @@ pub fn draw(scene: &Scene) -> Html {
         // Read aloud, it is a sentence of its own.
         spans.push(svg!("span", "class" = "unseen"; vec![literal(". ")]));
     }
-    spans.extend(thought_of(frame).0.iter().map(|span| draw_span(scene, span)));
+    if premise.is_some() && step.is_none_or(|step| step.marks.is_empty()) {
+        spans.push(literal("The story begins here: press play, or take a step."));
+    } else if is_end && step.is_some_and(is_background) {
+        spans.push(literal("The story ends here."));
+    } else {
+        spans.extend(thought_of(frame).0.iter().flat_map(|span| draw_span(scene, span)));
+    }
+    let premise =
+        premise.map(|text| div("p", "premise").set("tabindex", "0").all(taught(scene, text)).done());
     let full = step.filter(|step| !step.whys.is_empty()).map(|step| {
         let text = in_full(step);
         let whole = asks(&scene.intent, Intent::Select(Selection::Step(step.step)));
@@ -37,6 +47,7 @@ pub fn draw(scene: &Scene) -> Html {
             svg!("ul", "class" = "why-guards"; guards),
             svg!("span", "class" = "why-section"; vec![literal(why.map_or("", |why| why.section))]),
         ]),
+        premise.unwrap_or_default(),
     ])
 }
 
@@ -139,12 +150,12 @@ fn in_full(step: &StepView) -> String {
     told.join(". ") + "."
 }
 
-fn draw_span(scene: &Scene, span: &Span) -> Html {
+fn draw_span(scene: &Scene, span: &Span) -> Vec<Html> {
     let link = |text: String, selection: Selection| {
-        button("why-link", asks(&scene.intent, Intent::Select(selection))).text(text).done()
+        vec![button("why-link", asks(&scene.intent, Intent::Select(selection))).text(text).done()]
     };
     match span {
-        Span::Text(text) => literal(text),
+        Span::Text(text) => taught(scene, text),
         Span::Node(id, name) => link(name.clone(), Selection::Node(*id)),
         Span::Message(id) => link(id.to_string(), Selection::Message(*id)),
     }

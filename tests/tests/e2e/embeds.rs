@@ -8,7 +8,7 @@ const FRAME: Visit = Visit::wide().sized(720, 560).still();
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn an_embed_shows_stage_why_line_and_a_short_transport() {
-    FRAME.run("embed", "?embed=1&controls=min", |page| {
+    FRAME.run("embed", "?embed=1&controls=min#raft@174", |page| {
         ready(page)?;
         page.wait_for(".why-sentence")?;
         page.wait_for(".full")?;
@@ -37,7 +37,7 @@ fn pause_stays_even_without_controls() {
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn a_poster_waits_for_a_click() {
-    FRAME.run("embed-click", "?embed=1&load=click", |page| {
+    FRAME.run("embed-click", "?embed=1&load=click#raft@174", |page| {
         page.wait_for("#run")?;
         assert_eq!(page.eval("return document.body.dataset.state")?, "waiting");
         let modules =
@@ -55,6 +55,7 @@ fn a_poster_waits_for_a_click() {
 fn the_page_around_leads_and_is_told() {
     Visit::wide().still().run("embed-talks", "hosts/talking.html", |page| {
         page.wait_until("return document.querySelector('#said').textContent.includes('\"type\":')")?;
+        page.eval("run.contentWindow.postMessage({type: 'seek', step: 174}, location.origin)")?;
         page.click("button[data-type=step]")?;
         page.wait_until("return document.querySelector('#said').textContent.includes('\"step\":175')")?;
         page.click("button[data-type=back]")?;

@@ -147,7 +147,7 @@ fn a_message_is_dropped() {
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn in_manual_mode_nothing_arrives_but_by_hand() {
-    Visit::wide().still().run("manual", "?speed=16", |page| {
+    Visit::wide().still().run("manual", "?speed=16#raft@174", |page| {
         ready(page)?;
         choose(page)?;
         click_text(page, ".network .check", "Deliver by hand")?;

@@ -52,7 +52,7 @@ fn a_link_to_a_scenario_keeps_its_name_and_caption() {
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn the_address_follows_at_rest_and_survives_a_reload() {
-    Visit::wide().still().run("address", "?theme=dark", |page| {
+    Visit::wide().still().run("address", "?theme=dark#raft@174", |page| {
         ready(page)?;
         page.key("ArrowRight")?;
         page.wait_until("return location.search === '?theme=dark' && /^#v1.*@175$/.test(location.hash)")?;

@@ -10,6 +10,7 @@ mod keeping;
 mod keyboard;
 mod links;
 mod loading;
+mod margin;
 mod pictures;
 mod protocols;
 mod scenes;

@@ -45,7 +45,7 @@ fn events_stay_at_their_times_when_the_run_is_played() {
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn on_a_laptop_the_lanes_come_when_asked_for_and_a_banner_moves_nothing() {
-    Visit::wide().sized(1366, 657).still().run("banner", "#pbft/too-many-traitors@53", |page| {
+    Visit::wide().sized(1366, 657).plain().still().run("banner", "#pbft/too-many-traitors@53", |page| {
         ready(page)?;
         let before = place(page, ".stage-box")?;
         page.key("ArrowRight")?;

@@ -11,7 +11,8 @@ const PARTS: [&str; 6] = [".top", ".stage-box", ".plate", ".why", ".tabs", ".foo
 fn fits(page: &Page, width: u32, height: u32) -> Result<()> {
     let wide = page.eval("return document.documentElement.scrollWidth")?;
     ensure!(wide == width, "the document is {wide} wide on a screen of {width}");
-    let mut bottom = 0.0;
+    page.wait_until("return (innerWidth >= 1000) === !!document.querySelector('.notes')")?;
+    let mut before: Vec<(&str, [f64; 4])> = vec![];
     for part in PARTS {
         if page.eval_with(
             "return document.querySelector(arguments[0])?.getClientRects().length ?? 0",
@@ -22,9 +23,12 @@ fn fits(page: &Page, width: u32, height: u32) -> Result<()> {
         }
         let [x, y, w, h] = place(page, part)?;
         ensure!(x >= 0.0 && x + w <= f64::from(width) + 0.5, "{part} ends at {} of {width}", x + w);
-        ensure!(y >= bottom - 0.5, "{part} begins at {y}, over what ends at {bottom}");
+        for (other, [left, top, wide, high]) in &before {
+            let shared = ((x + w).min(left + wide) - x.max(*left)).min((y + h).min(top + high) - y.max(*top));
+            ensure!(shared <= 0.5, "{part} lies {shared} px over {other}");
+        }
         ensure!(y + h <= f64::from(height) + 0.5, "{part} ends at {} of {height}", y + h);
-        bottom = y + h;
+        before.push((part, [x, y, w, h]));
     }
     Ok(())
 }
@@ -136,7 +140,7 @@ fn a_phone_shows_logs_and_roles_and_keeps_the_verbs_off_the_stage() {
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn the_stage_is_the_page() {
-    Visit::wide().still().run("stage-share", "", |page| {
+    Visit::wide().plain().still().run("stage-share", "", |page| {
         ready(page)?;
         for (width, height, least) in [(1366, 657, 0.45), (1440, 900, 0.6)] {
             page.become_viewer(&Visit::wide().still().sized(width, height))?;

@@ -67,10 +67,10 @@ fn a_picture_moves_while_it_is_looked_at() {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn who_knows_the_page_meets_a_simple_run_at_its_beginning() {
+fn who_knows_the_page_meets_the_first_story_at_its_beginning() {
     Visit::wide().still().run("known", "?", |page| {
         ready(page)?;
-        assert_eq!(page.text("h1")?, "Raft · First election");
+        assert_eq!(page.text("h1")?, "Raft · A cut-off leader loses an entry");
         assert_eq!(step(page)?, 0);
         Ok(())
     });
@@ -107,7 +107,7 @@ fn nothing_moves_when_a_node_is_selected() {
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn a_slide_has_its_title_whole_and_nothing_beside_the_story() {
-    Visit::wide().still().sized(1280, 720).run("slide", "?theme=projector#raft", |page| {
+    Visit::wide().still().sized(1280, 720).run("slide", "?theme=projector#raft@174", |page| {
         ready(page)?;
         let is_whole = "const e = document.querySelector('h1'); return e.scrollWidth <= e.clientWidth";
         assert_eq!(page.eval(is_whole)?, true);

@@ -31,7 +31,7 @@ fn a_question_of_the_link_is_judged_by_the_engine() {
         axe(page)
     });
     // n1 followed before the link's own step: that is no answer.
-    Visit::wide().still().run("late-question", "?question=Who%3F&goal=n1%20is%20follower#raft", |page| {
+    Visit::wide().still().run("late-question", "?question=Who%3F&goal=n1%20is%20follower#raft@174", |page| {
         ready(page)?;
         page.wait_until("return document.querySelector('.question .verdict')?.textContent === 'Not yet.'")
     });

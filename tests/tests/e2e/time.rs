@@ -8,8 +8,8 @@ use std::time::Duration;
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn it_opens_paused_in_mid_story_and_one_press_loses_the_uncommitted_entry() {
-    Visit::wide().run("opening", "?speed=0.033", |page| {
+fn a_link_opens_paused_in_mid_story_and_one_press_loses_the_uncommitted_entry() {
+    Visit::wide().run("opening", "?speed=0.033#raft@174", |page| {
         ready(page)?;
         assert_eq!(page.text(TOGGLE)?, "Play");
         assert!(step(page)? > 100);

@@ -53,10 +53,10 @@ fn entries_are_read_by_their_values_and_terms_are_small_print() {
             texts(page, &format!("return [...document.querySelectorAll('{what}')].map(e => e.textContent)"))
         };
         // c1 gave x = 7 to the leader that is cut off with one follower.
-        assert_eq!(read(".square.is-doomed text")?, ["7", "7"]);
+        assert_eq!(read(".square.is-doomed text")?, ["x=7", "x=7"]);
         let logs = read("[data-lit=n2] .log text")?;
         // The new leader's no-op writes nothing.
-        assert_eq!(logs, ["", "1", "1", "", "3", "9"]);
+        assert_eq!(logs, ["", "1", "x=1", "", "3", "x=9"]);
         page.screenshot("values")
     });
 }

@@ -29,7 +29,7 @@ fn verbs_that_would_be_refused_are_not_offered_beside_the_thing() {
         ready(page)?;
         let hands_over = |verbs: &[String]| verbs.iter().any(|verb| verb.starts_with("Hand over"));
         let (leader, follower) = (select(page, "3")?, select(page, "4")?);
-        assert_eq!(leader, ["c2 asks: Put x 1", "c2 asks: Get x", "Crash", "Pause", "Isolate", "Fire “heartbeat”"]);
+        assert_eq!(leader, ["Crash", "c2 asks: Put x 1", "c2 asks: Get x", "Pause", "Isolate", "Fire “heartbeat”"]);
         assert!(!hands_over(&follower), "{follower:?}");
         // In the inspector it stands with the reason, and of servers only those there are.
         let form = "return [...document.querySelectorAll('.operation')].find(e => e.textContent.startsWith('Hand over')).textContent";

@@ -30,8 +30,11 @@ pub(super) fn draw(spans: &SpansView) -> Drawing {
     }
     let (first, last) = x.ends();
     let word = |x, anchor, told: &str| text("chart-words", Point::new(x, floor + 14.0), Some(anchor), told);
-    parts.push(word(LABELS, "start", &spans.axis.show(if last - first > 2 { first } else { last })));
-    parts.push(word(WIDTH - 2.0, "end", &spans.axis.show(last)));
+    // Before any time has passed the axis has no length.
+    if last - first > 2 {
+        parts.push(word(LABELS, "start", &spans.axis.show(first)));
+        parts.push(word(WIDTH - 2.0, "end", &spans.axis.show(last)));
+    }
     parts.push(text("chart-words", Point::new(WIDTH - 2.0, floor + 29.0), Some("end"), spans.axis.label));
     Drawing { height: floor + 34.0, parts, below: key(&meanings(spans)) }
 }

@@ -11,7 +11,7 @@ use crate::route::Controls;
 use crate::run::Shared;
 use crate::scene::Scene;
 use crate::speed::words;
-use crate::tag::{div, tag};
+use crate::tag::{button, div, tag};
 use playground_core::registry::Entry;
 use playground_core::scenario::Scenario;
 use playground_core::time::{MS, Time};
@@ -36,6 +36,8 @@ pub struct Transport {
     pub speed: usize,
     /// How much of it to show.
     pub controls: Controls,
+    /// Whether the viewer has asked for more than back, play, step and next.
+    pub is_unfolded: bool,
     /// Where requests go.
     pub ask: Callback<Ask>,
 }
@@ -159,9 +161,14 @@ fn origin(props: &Transport) -> Html {
     let seed = press(props, Icon::Dice, &seed, "run afresh with another", Ask::FreshSeed, "seed");
     let asked = Ask::Dialog(Some(Dialog::Share));
     let share = press(props, Icon::Share, "Share", "links to this step (l copies one)", asked, "share");
+    let more = button("press unfold", Ask::press(&props.ask, Ask::Controls))
+        .set("title", "Start, previous event, pace, scenario and seed")
+        .truth("aria-expanded", props.is_unfolded)
+        .text(if props.is_unfolded { "Fewer" } else { "More controls" });
     div("div", "origin")
         .put(pick("Scenario".into(), "scenario-pick", options, value, &on_pick))
         .put(seed.draw(&props.scene.intent))
+        .put(more)
         .put(share.draw(&props.scene.intent))
         .done()
 }

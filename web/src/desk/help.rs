@@ -25,11 +25,7 @@ const SIGNS: &[(&str, &str, &str)] = &[
         BAR,
         "Bars around a server are the answers it waits for, filled once they are in. Past the mark it has enough.",
     ),
-    (
-        "sign-fill",
-        PILL,
-        "A pill is a message on its way. The line under the stage says what its letters stand for.",
-    ),
+    ("sign-fill", PILL, "A pill is a message on its way. The legend says what its letters stand for."),
     ("sign-line", TORN, "A torn edge: it lies, or was changed by somebody who does."),
     (
         "cell-mark is-committed",
@@ -138,8 +134,13 @@ pub(super) fn draw(desk: &Desk) -> Vec<Html> {
     let signs =
         SIGNS.iter().map(|(class, d, meaning)| tag("li").put(sign(class, d)).put(words("span", *meaning)));
     let signs = tag("section").key(5).put(words("h3", "What you see")).put(div("ul", "signs").all(signs));
-    let meant =
-        WORDS.iter().map(|(word, meaning)| tag("div").put(words("dt", *word)).put(words("dd", *meaning)));
+    let own = desk.now.terms;
+    let common = WORDS
+        .iter()
+        .filter(|(word, _)| own.iter().all(|(forms, _)| forms.split('|').all(|form| form != *word)));
+    let meant = own.iter().chain(common).map(|(forms, meaning)| {
+        tag("div").put(words("dt", forms.split('|').next().unwrap_or(forms))).put(words("dd", *meaning))
+    });
     let meant = tag("section").key(6).put(words("h3", "Words")).put(div("dl", "glossary").all(meant));
     let keys = words("h3", "Keys").key(7);
     vec![begin.done(), signs.done(), meant.done(), keys.done(), rule.done(), table, choice, more.done()]

@@ -15,11 +15,14 @@ pub fn draw(scene: &Scene, all_goals: &[GoalView]) -> Html {
     }
     // Broken properties come first; the rest keeps its order.
     let (broken, rest): (Vec<_>, Vec<_>) = verdicts.iter().partition(|verdict| !verdict.holds);
-    let summary = tag("summary").put(lamps(verdicts)).text(said(verdicts)).done();
+    let summary = tag("summary").put(worst(verdicts)).text(said(verdicts)).done();
     let rows = broken.iter().chain(&rest).map(|verdict| row(scene, verdict));
     div("details", "properties")
         .set_if(!broken.is_empty(), "open", "")
         .put(summary)
+        .put(
+            div("p", "fine").text("A property is a promise of the system. Each is checked after every step."),
+        )
         .put(tag("ul").all(rows).all(all_goals.iter().map(goals::row)))
         .done()
 }
@@ -40,9 +43,9 @@ pub fn said(verdicts: &[VerdictView]) -> String {
     }
 }
 
-/// A row of lamps.
-pub fn lamps(verdicts: &[VerdictView]) -> Html {
-    div("span", "lamps").set("aria-hidden", "true").all(verdicts.iter().map(lamp)).done()
+/// One lamp for all: red if any is broken.
+pub fn worst(verdicts: &[VerdictView]) -> Html {
+    verdicts.iter().min_by_key(|verdict| verdict.holds).map(lamp).unwrap_or_default()
 }
 
 fn row(scene: &Scene, verdict: &VerdictView) -> Html {

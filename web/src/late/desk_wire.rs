@@ -38,6 +38,8 @@ pub struct Now {
     pub open: u8,
     /// Whether letters and digits are keys.
     pub letters: bool,
+    /// The terms of the protocol, for the help.
+    pub terms: &'static [playground_core::protocol::Term],
     /// Which run: each one shown has a number of its own.
     pub run: u32,
     /// The present branch.

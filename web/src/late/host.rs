@@ -133,6 +133,7 @@ impl App {
         let mut now = Now {
             open,
             letters: self.letters,
+            terms: self.run.entry.meta.terms,
             run: host.run,
             branch: session.branch(),
             step: session.present(),

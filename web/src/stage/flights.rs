@@ -150,7 +150,7 @@ fn capsule(
     let lit = format!("m{}", flight.id.0);
     let mut parts =
         vec![path("beak", "M-5-5.5L7 0L-5 5.5Z"), button, text("", Point::new(0.0, 4.5), None, code)];
-    parts.extend(side.map(|rival| text("rival", Point::new(0.0, -HALF - 4.0), None, &rival.name)));
+    parts.extend(side.map(|rival| text("rival", Point::new(0.0, HALF + TOLD_LINE), None, &rival.name)));
     let lines = told_lines(&scene.frame, flight);
     if !lines.is_empty() {
         let line = |(nth, line): (usize, &str)| {

@@ -197,23 +197,6 @@ impl Geometry {
         self.spots.iter().all(|spot| spot.whole().is_inside(w, h)).then_some(Self { w, h, ..self })
     }
 
-    /// A new plan, on a stage that is larger by so much on the left, on the right and below.
-    #[must_use]
-    pub fn inset(mut self, left: f64, right: f64, below: f64) -> Self {
-        self.spots.iter_mut().for_each(|spot| spot.shift(left, 0.0));
-        self.center.x += left;
-        self.w += left + right;
-        self.h += below;
-        self
-    }
-
-    /// Whether its nodes are about as large as those of another plan, and say as much.
-    pub fn is_as_large(&self, other: &Self) -> bool {
-        let radius = |plan: &Self| plan.spots.first().map_or(0.0, |spot| spot.radius);
-        std::mem::discriminant(&self.detail) == std::mem::discriminant(&other.detail)
-            && radius(self) + 6.0 > radius(other)
-    }
-
     /// The same plan with one node elsewhere.
     #[must_use]
     pub fn moved(mut self, id: NodeId, to: Point) -> Self {

@@ -172,7 +172,9 @@ impl Hands {
         match kind {
             "pointerdown" => {
                 self.drawn = false;
-                let on_thing = matches!(lit, Some(Lit::Node(_) | Lit::Message(_)));
+                // The words beside a node select it, but a line may begin on them.
+                let on_disc = held.geometry.spots.iter().any(|spot| spot.center.distance(at) < spot.reach);
+                let on_thing = on_disc || matches!(lit, Some(Lit::Message(_)));
                 if !on_thing && event.is_primary() && event.button() == 0 {
                     self.stroke = Some(Stroke::new(at, event.pointer_id()));
                 }

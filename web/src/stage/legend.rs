@@ -60,13 +60,14 @@ type Entry = (f64, Html);
 /// The legend under the drawing, in as many rows as it needs. So many messages are folded, and so many of them are in so many
 /// bundles; then whether a client stands in a gate of the fence, and whether
 /// single links are cut. Kinds that were in flight lately are told where that
-/// takes no row more.
+/// takes no row more; the margin has room for all.
 pub fn draw_legend(
     scene: &Scene,
     geometry: Option<&Geometry>,
     kinds: &Kinds,
     [folded, bundled, bundles]: [usize; 3],
     [has_gate, has_tick]: [bool; 2],
+    is_in_margin: bool,
 ) -> Html {
     let mut notes: Vec<Entry> = Vec::new();
     if bundles > 0 {
@@ -101,7 +102,7 @@ pub fn draw_legend(
     if let Some(geometry) = geometry {
         marks(scene, geometry, &mut told);
     }
-    let width = geometry.map_or(f64::INFINITY, |geometry| geometry.w - 32.0);
+    let width = geometry.filter(|_| !is_in_margin).map_or(f64::INFINITY, |geometry| geometry.w - 32.0);
     let (flying, lately): (Vec<u8>, Vec<u8>) = kinds
         .seen
         .iter()
@@ -137,7 +138,7 @@ pub fn draw_legend(
     });
     div("ul", class)
         .set("aria-label", "Legend")
-        .set_if(scrolls, "tabindex", "0")
+        .set_if(scrolls || is_in_margin, "tabindex", "0")
         .on_press(explain)
         .all(entries)
         .done()
@@ -147,7 +148,7 @@ pub fn draw_legend(
 const FIXED_BELOW: f64 = 480.0;
 
 /// A wider stage has its legend in one row, if it fits.
-pub const ONE_ROW_ABOVE: f64 = 1032.0;
+const ONE_ROW_ABOVE: f64 = 1032.0;
 
 /// How many rows entries of these lengths take.
 fn rows_of(lengths: impl Iterator<Item = f64>, width: f64) -> usize {

@@ -40,8 +40,8 @@ pub mod rows;
 pub mod settle;
 pub mod shape;
 pub mod sides;
-pub mod steady;
 pub mod svg;
+pub mod timer;
 pub mod torn_log;
 pub mod verb_row;
 pub mod verbs;
@@ -105,9 +105,8 @@ pub struct StageProps {
 /// A stage narrower or lower than this is a phone's.
 const COMPACT_BELOW: (f64, f64) = (560.0, 420.0);
 
-/// No room is kept for the inspector on a narrower page, nor in a frame, a tale or a slide.
-const INSPECTOR_BESIDE_FROM: i32 = 1_000;
-const ALONE: &str = "[data-embed],[data-tale],[data-theme=projector]";
+/// The id of the element that takes the legend, on a page with a margin. Without it the legend stands under the drawing.
+pub const LEGEND_PLACE: &str = "legend";
 
 /// For so little more height nothing moves.
 const MORE: f64 = 1.1;
@@ -187,12 +186,19 @@ impl Component for Stage {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let scene = &ctx.props().scene;
+        let place = dom::by_id(LEGEND_PLACE);
+        let (geometry, folded, signs) = (self.geometry.as_deref(), self.folded(), self.has_signs());
+        let legend = draw_legend(scene, geometry, &self.kinds, folded, signs, place.is_some());
+        let legend = match place {
+            Some(place) => create_portal(legend, place),
+            None => legend,
+        };
         html! {
             <div class="stage">
                 <div class="stage-figure" ref={self.root.clone()}>
                     { self.figure(scene) }
                 </div>
-                { draw_legend(scene, self.geometry.as_deref(), &self.kinds, self.folded(), self.has_signs()) }
+                { legend }
                 { draw_verbs(scene) }
                 { self.heard.draw() }
             </div>
@@ -275,15 +281,8 @@ impl Stage {
         let (w, h) = (size.0 / zoom, size.1 / zoom);
         let page = dom::document().document_element().map(|page| (page.client_width(), page.client_height()));
         let page = page.unwrap_or_default();
-        let is_alone = page.0 < INSPECTOR_BESIDE_FROM || matches!(root.closest(ALONE), Ok(Some(_)));
-        let placed = |w: f64, h: f64| {
-            let geometry = if is_alone {
-                Geometry::new(&plan.0, plan.1, w, h, is_compact(w, h))
-            } else {
-                Geometry::steady(&plan.0, plan.1, (w, h), zoom)
-            };
-            geometry.zoomed(zoom).settled(frame)
-        };
+        let placed =
+            |w, h| Geometry::new(&plan.0, plan.1, w, h, is_compact(w, h)).zoomed(zoom).settled(frame);
         let is_same = self.plan.as_ref().is_some_and(|old| (&old.0, old.1) == (&plan.0, plan.1));
         let room = self.room.filter(|(room, of)| is_same && *of == page && w <= room.0 && h <= room.1 * MORE);
         let still = room.and_then(|((w, h), _)| placed(w, h).seen_through(size.0 / zoom, size.1 / zoom));

@@ -5,10 +5,10 @@ use super::bundle::Bundle;
 use super::flight::Route;
 use super::flights::{HALF, TOLD_LINE, edge_distance, half_width, kind_class, kind_code, told_lines};
 use super::geometry::{Geometry, Spot};
-use super::node::Arc;
 use super::room::{Placed, folded, on_stage};
 use super::shape::{Point, Rect, unit, within};
 use super::svg::Pen;
+use super::timer::Arc;
 use super::verb_row::Row;
 use super::words::width;
 use crate::scene::{Scene, Selection};
@@ -60,10 +60,11 @@ impl Moving {
         let placed: Vec<Placed> = self.movers.iter().map(|mover| mover.placed(now_us)).collect();
         let spots = self.geometry.as_ref().map_or(&[][..], |geometry| &geometry.spots);
         let dots = folded(&placed, spots, self.first);
-        let mut taken = Vec::new();
+        let mut taken: Vec<Rect> =
+            placed.iter().map(|(at, half)| Rect::around(*at, half * 2.0, HALF * 2.0)).collect();
         for ((mover, is_dot), (at, _)) in self.movers.iter().zip(dots).zip(&placed) {
             mover.paint(now_us, is_dot);
-            if let Some(told) = &mover.told {
+            for told in mover.told.iter().flatten() {
                 told.lean(*at, mover.route.lane.at(0.5), spots, &mut taken);
             }
         }
@@ -106,7 +107,8 @@ struct Mover {
     transform: SvgTransform,
     beak: SvgTransform,
     beak_turn: Cell<f64>,
-    told: Option<Told>,
+    /// The name of its side in a duel, and what is in it.
+    told: [Option<Told>; 2],
     half: f64,
     /// How wide and how high the stage is.
     stage: (f64, f64),
@@ -152,8 +154,8 @@ struct Told {
 }
 
 impl Told {
-    fn of(capsule: &Element, lines: &[&str]) -> Option<Self> {
-        let group = capsule.last_element_child().filter(|_| !lines.is_empty())?;
+    fn of(capsule: &Element, selector: &str, lines: &[&str]) -> Option<Self> {
+        let group = capsule.query_selector(selector).ok()??;
         let half = lines.iter().copied().map(width).fold(0.0, f64::max) / 2.0;
         let high = TOLD_LINE * lines.len() as f64;
         Some(Self { transform: own_transform(&group)?, half, high })
@@ -242,7 +244,10 @@ impl Flying<'_> {
                     transform,
                     beak,
                     beak_turn: Cell::new(f64::INFINITY),
-                    told: Told::of(&element, &told_lines(&self.scene.frame, flight)),
+                    told: [
+                        Told::of(&element, ".rival", &["n0"]),
+                        Told::of(&element, ".flight-told", &told_lines(&self.scene.frame, flight)),
+                    ],
                     half,
                     stage: (self.geometry.w, self.geometry.h),
                     route: *route,

@@ -7,15 +7,13 @@ use super::draft::Draft;
 use super::geometry::{Detail, Geometry, Side, Spot};
 use super::ring::quorum_ring;
 use super::shape::{Point, Rect, unit, within};
-use super::svg::{Pen, circle, keyed, path, rect, svg, tenths, title, translate, words as text};
-use super::torn_log::torn_log;
+use super::svg::{Pen, circle, keyed, path, rect, svg, title, translate, words as text};
+use super::torn_log::{fits_with_keys, torn_log};
 use super::words;
 use crate::decode::has;
 use crate::scene::{Scene, Selection};
 use playground_core::protocol::Activity;
 use playground_core::view::{MemberKind, NodeFrame, Rank, Status};
-use std::cell::Cell;
-use web_sys::Element;
 use yew::prelude::*;
 
 /// A node on the stage. `tab_stop` says whether Tab stops here.
@@ -54,7 +52,7 @@ pub fn draw_node(scene: &Scene, node: &NodeFrame, geometry: &Geometry, tab_stop:
     }
     face.extend(quorum(scene, node, spot, geometry));
     let mut block_parts = Vec::new();
-    block(node, spot, geometry, &mut block_parts);
+    block(scene, node, spot, geometry, &mut block_parts);
     // The words are beside the button, not in it: it has a fuller name than they are.
     let name = words::describe_node(node);
     let button = svg!("g", "role" = "button", "tabindex" = if tab_stop { "0" } else { "-1" }, "aria-label" = &name,
@@ -333,7 +331,7 @@ fn beside(node: &NodeFrame, role: String, value: &str, letters_max: usize) -> St
 }
 
 /// Role and log, on the outer side.
-fn block(node: &NodeFrame, spot: &Spot, geometry: &Geometry, parts: &mut Vec<Html>) {
+fn block(scene: &Scene, node: &NodeFrame, spot: &Spot, geometry: &Geometry, parts: &mut Vec<Html>) {
     let is_common = !geometry.is_banded()
         && node.view.rank == Rank::Plain
         && node.status == Status::Up
@@ -355,37 +353,27 @@ fn block(node: &NodeFrame, spot: &Spot, geometry: &Geometry, parts: &mut Vec<Htm
     let half = if anchor == "middle" { words::width(&line) * 0.6 } else { 0.0 };
     let under_ring = if spot.kind == MemberKind::Client && node.view.quorum.is_some() { 5.0 } else { 0.0 };
     let at = Point::new(within(x, half, geometry.w - half), spot.block.y + 13.0 + under_ring);
+    let at = clear_of_others(at, half, spot, geometry);
     parts.push(text("role", at, Some(anchor), &line));
     if let (Detail::Squares(count), Some(log)) = (geometry.detail, words::log(node)) {
-        parts.push(torn_log(log, spot, count, Draft::flags(spot.block.h)));
+        let has_keys = scene.frame.nodes.iter().filter_map(words::log).all(|log| fits_with_keys(log, count));
+        parts.push(torn_log(log, spot, count, Draft::flags(spot.block.h), has_keys));
     }
 }
 
-/// The arc of a node's next timer.
-pub struct Arc {
-    element: Element,
-    timer: Option<(f64, f64)>,
-    swell: Cell<f64>,
-}
-
-impl Arc {
-    /// The arc of a node, drawn as an element.
-    pub fn of(node: &NodeFrame, element: Element) -> Self {
-        let next = node.timers.iter().min_by_key(|timer| timer.due);
-        let next = next.filter(|_| node.status == Status::Up);
-        let timer = next.map(|timer| (timer.set_at.us() as f64, timer.due.us() as f64));
-        Self { element, timer, swell: Cell::default() }
-    }
-
-    /// How much is left at a time; it swells in its last fifth.
-    pub fn paint(&self, now_us: f64) {
-        let left = self
-            .timer
-            .map_or(0.0, |(set_at, due)| ((due - now_us) / (due - set_at).max(1.0)).clamp(0.0, 1.0));
-        let swell = if left > 0.0 && left < 0.2 { 4.0 + (0.2 - left) * 15.0 } else { 4.0 };
-        let _ = self.element.set_attribute("stroke-dashoffset", &tenths(100.0 - left * 100.0));
-        if self.swell.replace(swell) != swell {
-            let _ = self.element.set_attribute("stroke-width", &tenths(swell));
-        }
+/// The place of a client's words, half so wide: over it, if under it they would run into another node.
+fn clear_of_others(at: Point, half: f64, spot: &Spot, geometry: &Geometry) -> Point {
+    let is_clear = |at: &Point| {
+        let line = Rect::around(Point::new(at.x, at.y - 4.0), half * 2.0, 10.0);
+        let meets = |other: &Spot| {
+            line.overlaps(&other.disc().grown(other.radius - other.reach)) || line.overlaps(&other.block)
+        };
+        line.y > 0.0 && geometry.spots.iter().all(|other| other == spot || !meets(other))
+    };
+    let over = Point::new(at.x, spot.center.y - spot.reach - 8.0);
+    if spot.kind == MemberKind::Client && half > spot.block.w && !is_clear(&at) && is_clear(&over) {
+        over
+    } else {
+        at
     }
 }

@@ -19,7 +19,7 @@ pub fn plan(roster: &Roster, layout: Layout, w: f64, h: f64, compact: bool) -> (
     let area = Area { w, h, compact };
     let is_narrow = w < h * WIDE;
     let drafts = drafts(roster, compact, h, is_narrow);
-    let places = places(layout, roster, is_narrow);
+    let places = places(layout, roster, is_narrow && (compact || !roster.is_banded()));
     // Details from the most generous; within one the plan that leaves messages the most room, as far as it does not
     // cost too much of the nodes.
     for rung in drafts.chunk_by(|a, b| rung(a.detail) == rung(b.detail)) {

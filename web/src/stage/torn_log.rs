@@ -10,22 +10,21 @@ use yew::prelude::*;
 
 /// The log of a node, of at most so many squares, under the first line of its block.
 ///
-/// `over` is the room for flags over it: 0 if there are none.
-pub fn torn_log(log: &LogView, spot: &Spot, squares_max: usize, over: f64) -> Html {
+/// `over` is the room for flags over it: 0 if there are none. With `has_keys` an entry reads `x=3`, else `3`.
+pub fn torn_log(log: &LogView, spot: &Spot, squares_max: usize, over: f64, has_keys: bool) -> Html {
     let shown = shown(log, squares_max);
     let hidden = log.last_index.saturating_sub(shown.len() as u64);
     let lead = if hidden > 0 { LEAD } else { 0.0 };
     let tail = if over > 0.0 && has_flag_ahead(log) { LEAD } else { 0.0 };
-    let pitch = if has_words(shown) { WORD } else { SQUARE };
-    let width = (lead + shown.len() as f64 * pitch).max(SQUARE * 2.0) + tail;
+    let edge =
+        |index: u64| lead + length(&shown[..shown.partition_point(|cell| cell.index <= index)], has_keys);
+    let width = edge(u64::MAX).max(SQUARE * 2.0) + tail;
     let left = match spot.side {
         Side::Above | Side::Below => spot.block.x + (spot.block.w - width) / 2.0,
         Side::Left => spot.block.x + spot.block.w - width,
         Side::Right => spot.block.x,
     };
     let top = spot.block.y + LINE + 2.0;
-    let first = shown.first().map_or(1, |cell| cell.index);
-    let edge = |index: u64| lead + (index + 1).saturating_sub(first) as f64 * pitch;
     let mut parts = Vec::with_capacity(shown.len() + 4);
     if hidden > 0 {
         let dots = words("log-more", Point::new(4.0, over + 12.0), None, "…");
@@ -35,14 +34,16 @@ pub fn torn_log(log: &LogView, spot: &Spot, squares_max: usize, over: f64) -> Ht
         parts.push(words("log-more", Point::new(width - tail + 4.0, over + 12.0), None, "…"));
     }
     let mut before = u64::MAX;
-    for (position, cell) in shown.iter().enumerate() {
-        let at = Point::new(lead + position as f64 * pitch, over);
-        parts.push(square(log, cell, at, pitch));
+    let mut at = Point::new(lead, over);
+    for cell in shown {
+        let label = label(cell, has_keys);
+        parts.push(square(log, cell, at, &label));
         // Said once for all that came by the same number; flags stand to its right.
         if over > 0.0 && before != cell.term {
             parts.push(words("log-more", Point::new(at.x, over - 2.0), None, &number(log, cell)));
         }
         before = cell.term;
+        at.x += pitch(&label);
     }
     if log.kept == Kept::Durable {
         parts.push(disk(width, over + LOG - 5.0));
@@ -59,24 +60,57 @@ pub fn torn_log(log: &LogView, spot: &Spot, squares_max: usize, over: f64) -> Ht
 /// Room for the dots that stand for earlier entries, or for places not yet taken.
 const LEAD: f64 = 15.0;
 
-/// The edge of a square that has room for a word of four letters, gap included.
-const WORD: f64 = 24.0;
+/// The width of a letter in an entry.
+const LETTER: f64 = 7.0;
 
 /// The entries of a log that are drawn where there is room for so many squares: its last. Of those that write words there are fewer, so
 /// that they can be read.
 pub fn shown(log: &LogView, squares_max: usize) -> &[LogCell] {
-    let last = |most: usize| &log.cells[log.cells.len().saturating_sub(most)..];
-    let most = squares_max - usize::from(has_flag_ahead(log));
-    let shown = last(most);
-    if has_words(shown) { last(((most as f64 * SQUARE / WORD) as usize).max(1)) } else { shown }
+    let mut left = room(log, squares_max);
+    // A log that is shown whole needs no room for dots.
+    if log.last_index == log.cells.len() as u64 && length(&log.cells, false) <= left + LEAD {
+        return &log.cells;
+    }
+    let fits = |cell: &&LogCell| {
+        left -= pitch(&label(cell, false));
+        left >= 0.0
+    };
+    &log.cells[log.cells.len() - log.cells.iter().rev().take_while(fits).count()..]
 }
 
-fn has_words(cells: &[LogCell]) -> bool {
-    cells.iter().any(|cell| is_word(&cell.value()))
+/// Whether all of a log fits with the keys of its entries.
+pub fn fits_with_keys(log: &LogView, squares_max: usize) -> bool {
+    log.last_index == log.cells.len() as u64
+        && log.cells.len() <= squares_max
+        && length(&log.cells, true) <= room(log, squares_max) + LEAD
 }
 
-fn is_word(value: &str) -> bool {
-    value.starts_with(|letter: char| letter.is_ascii_alphabetic()) || value.len() == 3
+fn room(log: &LogView, squares_max: usize) -> f64 {
+    (squares_max - usize::from(has_flag_ahead(log))) as f64 * SQUARE
+}
+
+fn length(cells: &[LogCell], has_keys: bool) -> f64 {
+    cells.iter().map(|cell| pitch(&label(cell, has_keys))).sum()
+}
+
+/// The width of an entry with these letters, gap included.
+fn pitch(label: &str) -> f64 {
+    if label.len() > 2 { (label.len() + 1) as f64 * LETTER } else { SQUARE }
+}
+
+/// The letters in an entry. A word speaks for itself; of a long number the last two digits tell neighbours apart.
+fn label(cell: &LogCell, has_keys: bool) -> String {
+    let value = cell.value();
+    if value.starts_with(|letter: char| letter.is_ascii_alphabetic()) {
+        return value;
+    }
+    let mut words = cell.text.rsplit(' ').skip(1);
+    match (words.next(), words.next()) {
+        (Some("←"), Some(key)) if has_keys => [key, "=", &value].concat(),
+        (Some("+"), Some(key)) if has_keys => [key, &value].concat(),
+        _ if value.len() > 3 => value[value.len() - 2..].into(),
+        _ => value,
+    }
 }
 
 /// Whether a flag stands past the last entry: how far the log may grow.
@@ -101,7 +135,7 @@ pub const STATES: [(CellState, &str, &str); 6] = [
     (CellState::Gap, "square is-gap", "cell-mark is-gap"),
 ];
 
-fn square(log: &LogView, cell: &LogCell, at: Point, pitch: f64) -> Html {
+fn square(log: &LogView, cell: &LogCell, at: Point, label: &str) -> Html {
     let (_, class, _) = STATES[cell.state as usize];
     let word = log.meaning(cell.state);
     let said = match cell.state {
@@ -109,9 +143,7 @@ fn square(log: &LogView, cell: &LogCell, at: Point, pitch: f64) -> Html {
         _ if log.number.is_empty() => format!("{}: {}, {word}", cell.index, cell.text),
         _ => format!("{}: {}, {} {}, {word}", cell.index, cell.text, log.number, cell.term),
     };
-    let value = cell.value();
-    // Values of three digits don't fit a square; their last two tell neighbours apart.
-    let hidden = if is_word(&value) { 0 } else { value.len().saturating_sub(2) };
+    let pitch = pitch(label);
     // Nobody asked for a no-op: it is round.
     let (w, round) = if cell.is_no_op() { (EDGE, EDGE / 2.0) } else { (pitch - SQUARE + EDGE, 2.0) };
     let middle = (pitch - 1.0) / 2.0;
@@ -119,7 +151,7 @@ fn square(log: &LogView, cell: &LogCell, at: Point, pitch: f64) -> Html {
     let parts = vec![
         title(&said),
         rect("", Rect { x: middle - w / 2.0, y: 0.75, w, h: EDGE }, round),
-        words("", Point::new(middle, 12.5), None, &value[hidden..]),
+        words("", Point::new(middle, 12.5), None, label),
     ];
     keyed(cell.index, svg!("g", "class" = class, "transform" = &place; parts))
 }
@@ -168,7 +200,10 @@ mod tests {
             let (title, number, done) = ("log", "term", "committed");
             LogView { title, kept: Kept::Durable, number, done, last_index: 9, cells, flags: vec![] }
         };
-        assert_eq!(["7", "cat"].map(|value| shown(&log(value), 8).len()), [8, 5]);
+        assert_eq!(["7", "cat"].map(|value| shown(&log(value), 8).len()), [8, 4]);
+        let labels = ["7", "cat"].map(|value| [true, false].map(|keys| label(&log(value).cells[0], keys)));
+        assert_eq!(labels, [["x=7", "7"], ["cat", "cat"]]);
+        assert_eq!([13, 14].map(|squares| fits_with_keys(&log("7"), squares)), [false, true]);
         assert_eq!(shown(&log("cat"), 3).last().map(|cell| cell.index), Some(9));
     }
 }

@@ -84,6 +84,10 @@ impl Row {
 const DOCKED: &str = "is-docked";
 /// About how wide the verbs of a node are in one line.
 const DOCKED_WIDTH: f64 = 640.0;
+/// The row stands no further from its thing.
+const AWAY_MAX: f64 = 104.0;
+/// So many places are tried in each direction.
+const PLACES: i32 = 16;
 /// So many messages are kept free.
 const FLYING_MAX: usize = 40;
 
@@ -119,22 +123,21 @@ fn beside(thing: Rect, (w, h): (f64, f64), geometry: &Geometry, flying: &[(Rect,
             && spots.all(|spot| !row.overlaps(&spot.disc()) && !row.overlaps(&spot.block))
     };
     let mut best = (u64::MAX, None);
-    // Ever further away, on all sides. Places at which it would lie on the thing are not free.
-    for away in [4.0, 24.0, 48.0, 104.0] {
-        let places = |from: f64, length: f64, row: f64| {
-            let slack = length - row;
-            [from + slack / 2.0, from + length + away, from - row - away, from, from + slack]
-        };
-        for x in places(thing.x, thing.w, w) {
-            for y in places(thing.y, thing.h, h) {
-                let at = inside(Point::new(x, y), (w, h), geometry);
-                let row = Rect { x: at.x, y: at.y, w, h };
-                let ways = flying.iter().filter(|(_, lane)| lane.meets(&row)).count();
-                let covered = flying.iter().filter(|(capsule, _)| row.overlaps(capsule)).count();
-                let cost = covered as u64 * 100 + ways as u64 * 40 + away as u64;
-                if cost < best.0 && free(&row) {
-                    best = (cost, Some(at));
-                }
+    let middle = Point::new(thing.x + (thing.w - w) / 2.0, thing.y + (thing.h - h) / 2.0);
+    let places =
+        |reach: f64| (-PLACES..=PLACES).map(move |at| f64::from(at) * (reach + AWAY_MAX) / f64::from(PLACES));
+    for x in places((thing.w + w) / 2.0) {
+        for y in places((thing.h + h) / 2.0) {
+            let at = inside(Point::new(middle.x + x, middle.y + y), (w, h), geometry);
+            let (row, away) = (Rect { x: at.x, y: at.y, w, h }, at.distance(middle) as u64);
+            if away >= best.0 || !free(&row) {
+                continue;
+            }
+            let ways = flying.iter().filter(|(_, lane)| lane.meets(&row)).count();
+            let covered = flying.iter().filter(|(capsule, _)| row.overlaps(capsule)).count();
+            let cost = covered as u64 * 100 + ways as u64 * 20 + away;
+            if cost < best.0 {
+                best = (cost, Some(at));
             }
         }
     }

@@ -7,7 +7,7 @@ use playground_core::action::{Command, CutFate, Ways};
 use playground_core::id::{MessageId, NodeId};
 use playground_core::protocol::{AT, ArgSpec, OperationSpec, TO};
 use playground_core::session::Forecast;
-use playground_core::view::{NodeFrame, Status};
+use playground_core::view::{MemberKind, NodeFrame, Status};
 use yew::prelude::*;
 
 /// A verb and what it does.
@@ -92,7 +92,13 @@ fn node_verbs(scene: &Scene, node: &NodeFrame) -> Vec<Verb> {
             }
         }
     }
+    let asked = verbs.len();
     verbs.extend(faults(scene, node, TIMERS_BESIDE));
+    // A server's first verb crashes it: on a phone only the first few are in sight.
+    if node.kind == MemberKind::Server {
+        let crash = verbs.remove(asked);
+        verbs.insert(0, crash);
+    }
     verbs
 }
 

@@ -1,0 +1,89 @@
+//! The workshop as somebody meets it who has unfolded nothing: a large stage, and notes in its margin.
+
+use crate::steps::{at_step, axe, choose, click_text, place, ready, step, until_gone};
+use anyhow::Result;
+use playground_tests::{Page, Visit};
+
+fn is_shown(page: &Page, selector: &str) -> Result<bool> {
+    Ok(page.eval(&format!("return !!document.querySelector('{selector}')?.getClientRects().length"))? == true)
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn the_nodes_take_most_of_the_window_and_stay_whatever_opens_beside_them() {
+    for (width, height, share) in [(1366, 657, 0.45), (1440, 900, 0.6)] {
+        Visit::wide().plain().still().sized(width, height).run("margin", "#raft", |page| {
+            ready(page)?;
+            assert_eq!(step(page)?, 0);
+            let [_, _, w, h] = place(page, ".nodes")?;
+            assert!(w * h >= f64::from(width * height) * share, "{w}×{h} of {width}×{height}");
+            axe(page)?;
+            let before = place(page, "[data-lit=n3] .disc")?;
+            choose(page)?;
+            assert_eq!(place(page, "[data-lit=n3] .disc")?, before);
+            for (key, opens) in [("4", ".inspected .heading"), ("x", ".explore .start"), ("m", ".measures")] {
+                page.key(key)?;
+                page.wait_for(opens)?;
+                assert_eq!(place(page, "[data-lit=n3] .disc")?, before, "{opens}");
+                page.key("Escape")?;
+            }
+            Ok(())
+        });
+    }
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn what_an_expert_unfolds_stays_open() {
+    Visit::wide().plain().still().run("unfolded", "#raft", |page| {
+        let shown = |page: &Page| anyhow::Ok([is_shown(page, ".seed")?, is_shown(page, ".lanes-figure")?]);
+        ready(page)?;
+        assert_eq!(shown(page)?, [false; 2]);
+        page.click(".unfold")?;
+        page.click(".lanes-fold")?;
+        page.reload()?;
+        ready(page)?;
+        assert_eq!(shown(page)?, [true; 2]);
+        Ok(())
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_phone_reads_the_premise_first_and_its_terms_explain_themselves() {
+    Visit::phone().plain().still().sized(390, 664).run("premise", "#raft", |page| {
+        ready(page)?;
+        let before = place(page, "[data-lit=n3] .disc")?;
+        axe(page)?;
+        click_text(page, ".premise .term", "majority")?;
+        assert!(page.text(".notice")?.contains("more than half"));
+        page.tap(".journey .step")?;
+        until_gone(page, ".premise")?;
+        assert_eq!(place(page, "[data-lit=n3] .disc")?, before);
+        Ok(())
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn next_tells_once_what_two_servers_do() {
+    Visit::wide().plain().still().run("next-once", "", |page| {
+        ready(page)?;
+        assert_eq!(page.text(".square.is-doomed text")?, "x=7");
+        page.click(".journey .next")?;
+        at_step(page, 176)?;
+        assert!(page.text(".why-sentence")?.ends_with("The same goes for n2."));
+        Ok(())
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_cut_may_begin_on_the_words_of_a_node() {
+    Visit::wide().plain().still().run("cut-from-words", "#raft", |page| {
+        ready(page)?;
+        let (left, right) = (page.center("[data-lit=n4] .role")?, page.center("[data-lit=n1] .role")?);
+        page.drag(&[left, (left.0, left.1 + 110.0), (right.0, right.1 + 110.0)])?;
+        page.wait_for(".fence")
+    });
+}

@@ -1,0 +1,149 @@
+//! *Next* and *Previous*: from one turning point to another. Where several nodes do the same one after another they stop once, at the
+//! last of them, as a story does ([`crate::chorus`]).
+
+use super::Run;
+use crate::chorus::{CHORUS_STEPS, is_echo};
+use crate::pace::Thought;
+use crate::why::add_others;
+use playground_core::session::Session;
+use playground_core::trace::MarkSet;
+use std::ops::Range;
+use std::rc::Rc;
+
+/// How far ahead the next interesting event is looked for.
+const MARK_STEPS_MAX: u64 = 20_000;
+/// So many turning points at most are one stop.
+const ECHOES_MAX: usize = 16;
+
+impl Run {
+    /// Goes on to the next interesting step; `false`, and no move, if there is none near.
+    pub fn next_mark(&mut self) -> bool {
+        let end = self.steps_to_end().filter(|left| *left > 0).and(self.story).map(|(_, end)| end);
+        let found = next(&mut **self.session.look(), end);
+        self.stop();
+        found
+    }
+
+    /// Goes back to the last interesting step.
+    pub fn previous_mark(&mut self) -> bool {
+        let found = previous(&mut **self.session.look());
+        self.stop();
+        found
+    }
+
+    /// Takes the picture, whose thought speaks for all who did the same.
+    fn stop(&mut self) {
+        self.settle();
+        let others = others(&mut **self.session.look());
+        if let Some(step) = Rc::get_mut(&mut self.frame).and_then(|frame| frame.last.as_mut()) {
+            add_others(step, &others);
+        }
+    }
+}
+
+/// Goes to the next stop. The end of a story is one as well: its last card stands there.
+fn next(session: &mut dyn Session, end: Option<u64>) -> bool {
+    for passed in 0..ECHOES_MAX {
+        let here = session.present();
+        let is_next = |end: &u64| !session.marks().iter().any(|mark| (here + 1..*end).contains(&mark.step));
+        if let Some(end) = end.filter(is_next) {
+            session.seek(end);
+            break;
+        }
+        let Some(mark) = session.next_mark(MarkSet::ALL, MARK_STEPS_MAX) else { return passed > 0 };
+        if !is_echoed(session, mark.step) {
+            break;
+        }
+    }
+    true
+}
+
+/// Goes to the stop before.
+fn previous(session: &mut dyn Session) -> bool {
+    for passed in 0..ECHOES_MAX {
+        let Some(mark) = session.previous_mark(MarkSet::ALL) else { return passed > 0 };
+        if !is_echoed(session, mark.step) {
+            break;
+        }
+    }
+    true
+}
+
+/// The steps of a range that are marked.
+fn marked(session: &dyn Session, steps: Range<u64>) -> Vec<u64> {
+    session.marks().iter().map(|mark| mark.step).filter(|step| steps.contains(step)).collect()
+}
+
+/// Whether another node does the same soon after a step, before a turning point of another kind comes.
+fn is_echoed(session: &mut dyn Session, step: u64) -> bool {
+    let Some(own) = thought(session, step) else { return false };
+    let later = marked(session, step + 1..step + 1 + CHORUS_STEPS).into_iter();
+    later
+        .map_while(|step| thought(session, step).filter(|later| later.about == own.about))
+        .any(|later| is_echo(&own, &later))
+}
+
+/// The nodes that did the same just before the present step.
+fn others(session: &mut dyn Session) -> Vec<String> {
+    let (here, mut names) = (session.present(), vec![]);
+    let Some(own) = thought(session, here) else { return names };
+    for step in marked(session, 0..here).into_iter().rev().take(ECHOES_MAX) {
+        let Some(earlier) = thought(session, step).filter(|earlier| earlier.about == own.about) else {
+            break;
+        };
+        if earlier.deed != own.deed {
+            continue;
+        }
+        if !is_echoed(session, step) {
+            break;
+        }
+        if earlier.who != own.who && !names.contains(&earlier.who) {
+            names.insert(0, earlier.who);
+        }
+    }
+    names
+}
+
+fn thought(session: &mut dyn Session, step: u64) -> Option<Thought> {
+    session.steps(step..step + 1).first().map(|step| Thought::of(step, None))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use playground_core::registry::{catalogue, find};
+
+    /// The stops of a scenario up to its end.
+    fn stops(session: &mut dyn Session) -> Vec<u64> {
+        let end = session.length();
+        std::iter::from_fn(|| {
+            (session.present() < end && next(session, Some(end))).then(|| session.present())
+        })
+        .collect()
+    }
+
+    #[test]
+    fn four_replicas_that_settle_two_requests_at_once_are_two_stops() {
+        let entry = find("pbft").unwrap();
+        let session = &mut *entry.scenario("equivocating-primary").unwrap().session;
+        let mut settled = vec![];
+        for stop in stops(session) {
+            session.seek(stop);
+            if thought(session, stop).unwrap().deed.contains("settled") {
+                settled.push(others(session).len());
+            }
+        }
+        assert_eq!(settled, [3, 3]);
+    }
+
+    #[test]
+    fn previous_stops_where_next_did() {
+        for entry in catalogue() {
+            let session = &mut *entry.scenario(entry.scenarios[0].id).unwrap().session;
+            for stop in stops(session).into_iter().rev().skip(1) {
+                assert!(previous(session));
+                assert_eq!(session.present(), stop, "{}", entry.meta.slug);
+            }
+        }
+    }
+}
