@@ -93,11 +93,11 @@ fn settle(folder: &Path) -> Result<String> {
     Ok(build)
 }
 
-/// Whether Trunk has put a hash into a file's name: `tokens-0123456789abcdef.css`.
+/// Whether Trunk has put a hash into a file's name: `tokens-0123456789abcdef.css`. It leaves out leading zeros.
 fn has_hash(name: &str) -> bool {
     let stem = name.split('.').next().unwrap_or(name);
     let last = stem.rsplit('-').next().unwrap_or(stem);
-    last.len() == 16 && last.bytes().all(|byte| byte.is_ascii_hexdigit())
+    (10..=16).contains(&last.len()) && last.bytes().all(|byte| byte.is_ascii_hexdigit())
 }
 
 fn sealed(page: &str) -> Result<String> {
@@ -136,6 +136,11 @@ fn inline_scripts(page: &str) -> Result<Vec<&str>> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_hash_that_begins_with_zero_is_shorter() {
+        assert_eq!(["stage-a8d604d0aa05b1f.css", "engine-faults.js"].map(has_hash), [true, false]);
+    }
 
     #[test]
     fn only_inline_scripts_are_named_in_the_policy() {
