@@ -19,6 +19,7 @@ pub mod phi;
 pub mod registers;
 pub mod role_set;
 pub mod servers;
+pub mod shown;
 pub mod sorted;
 pub mod time_exchange;
 pub mod vector_clock;

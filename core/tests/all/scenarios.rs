@@ -39,3 +39,22 @@ fn next_stops_where_the_old_leader_can_not_reach_three() {
     }
     assert_eq!(told, ["n1 can’t commit x ← 7: only 2 of 5 have confirmed it"]);
 }
+
+#[test]
+fn a_majority_is_drawn_at_the_step_that_reaches_it() {
+    for (slug, step, purpose) in [
+        ("raft", 7, "votes"),
+        ("paxos", 23, "promises"),
+        ("multi-paxos", 36, "promises"),
+        ("multi-paxos", 45, "slot 3"),
+        ("quorum", 23, "answers"),
+        ("pbft", 28, "replies"),
+    ] {
+        let entry = playground_core::registry::find(slug).unwrap();
+        let mut session = entry.scenario(entry.scenarios[0].id).unwrap().session;
+        session.seek(step);
+        let frame = session.frame(&playground_core::view::Lens::default());
+        let ring = frame.nodes[frame.last.unwrap().node.unwrap().index()].view.quorum.as_ref().expect(slug);
+        assert!(ring.is_reached() && ring.purpose.starts_with(purpose), "{slug}: {ring:?}");
+    }
+}

@@ -140,10 +140,12 @@ impl Clocks {
             process.kept_back.drain(..process.kept_back.len().saturating_sub(KEPT_BACK_MAX));
             return;
         }
+        ctx.why(&rules::READS, [is_next(&process.disk.seen, &post)], (post.word, post.from));
         read(ctx, process, &post);
         while let Some(at) = process.kept_back.iter().position(|post| is_next(&process.disk.seen, post)) {
-            let post = process.kept_back.remove(at);
-            read(ctx, process, &post);
+            let kept = process.kept_back.remove(at);
+            ctx.why(&rules::RELEASES, [true], (kept.word, post.word));
+            read(ctx, process, &kept);
         }
     }
 }
@@ -154,7 +156,6 @@ fn is_next(seen: &VectorClock, post: &Post) -> bool {
 }
 
 fn read(ctx: &mut Ctx<'_, Clocks>, process: &mut Process, post: &Post) {
-    ctx.why(&rules::READS, [is_next(&process.disk.seen, post)], (post.word, post.from));
     let number = post.seen.get(post.from);
     ctx.mark_of(MarkKind::Decided, u64::from(post.from.0) << 32 | u64::from(number));
     process.disk.seen.set(post.from, number);

@@ -22,6 +22,9 @@ rules! { list RULES;
         "the broken twin of Mattern 1989 §4";
     POSTS = "posts", TurningPoint, (word: Word),
         "{me} posts “{word}”", "{me} posts “{word}” to all, with what it had read before", "Birman et al. 1991 §5.1";
+    RELEASES = "releases", TurningPoint, (word: Word, first: Word),
+        "{me} gets “{first}” at last, and only then reads “{word}”", "{me} had kept “{word}” back until “{first}” came",
+        ["nothing is missing before it" / "something is missing before it"], "Birman et al. 1991 §5.1";
     READS = "reads", TurningPoint, (word: Word, from: NodeId),
         "{me} reads “{word}”", "{me} reads “{word}” of {from}",
         ["it has read all that {from} had read" / "{from} had read more: not checked"], "Birman et al. 1991 §5.1";

@@ -77,7 +77,7 @@ rules! { list ELECTION;
         "{me} looks for a new leader", "{me} looks for a new leader",
         ["it has heard none for a while" / "a hand fired its timer before its time"], "the playground's choice";
     ASKS_LARGER = "asks-larger", Ordinary, (larger: ServerSet),
-        "{me} asks {larger}: is one of you up?", "{me} begins an election: it asks {larger}, whose numbers are larger", "Garcia-Molina 1982";
+        "{me} asks {larger} for a sign of life", "{me} begins an election: it asks {larger}, whose numbers are larger", "Garcia-Molina 1982";
     ANSWERS = "answers", Background, (node: NodeId),
         "{me} tells {node}: I am up, and larger", "{me} answers {node}, whose number is smaller", "Garcia-Molina 1982";
     GIVES_WAY = "gives-way", Ordinary, (node: NodeId),

@@ -116,6 +116,7 @@ impl MultiPaxos {
         let Some(open) = leader.open.iter_mut().find(|open| open.slot == slot) else { return };
         let (count, majority) = (open.votes.count(), self.majority());
         let values = (slot, count, self.n, majority, ballot);
+        leader.reached.0 = (count >= majority).then_some((Some(slot), open.votes));
         if count < majority {
             if count > 1 {
                 ctx.why(&rules::COUNT_ACCEPTED, [], values);
@@ -123,7 +124,8 @@ impl MultiPaxos {
             return;
         }
         open.is_chosen = true;
-        ctx.why(&rules::CHOSEN, [true], values);
+        let told = if let Command::Client { call, .. } = open.command { call.into() } else { (&"a no-op").into() };
+        ctx.why(&rules::CHOSEN, [true], (slot, count, self.n, majority, ballot, told));
         ctx.mark_of(MarkKind::Decided, slot);
         ctx.decided(slot, &open.command);
         let mut is_first = false;

@@ -8,6 +8,7 @@ use super::{MultiPaxos, rules};
 use crate::id::NodeId;
 use crate::protocol::Ctx;
 use crate::toolkit::log::Tally;
+use crate::toolkit::shown::Shown;
 use crate::trace::MarkKind;
 use std::collections::VecDeque;
 
@@ -117,7 +118,7 @@ impl MultiPaxos {
     /// filled with no-ops (§3).
     fn become_leader(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server) {
         let role = std::mem::replace(&mut s.role, Role::Follower);
-        let Role::Candidate(Candidate { ballot, adopted, chosen, .. }) = role else { return };
+        let Role::Candidate(Candidate { ballot, adopted, chosen, promises, .. }) = role else { return };
         ctx.mark(MarkKind::Elected);
         ctx.cancel_timer(Timer::Election);
         ctx.set_timer(Timer::Heartbeat, self.heartbeat_us, self.heartbeat_us);
@@ -139,9 +140,13 @@ impl MultiPaxos {
             next_slot: s.chosen + 1,
             open: VecDeque::new(),
             waiting: VecDeque::new(),
+            reached: Shown(None),
         });
         self.apply_chosen(ctx, s);
         self.propose_all(ctx, s);
+        if let Role::Leader(leader) = &mut s.role {
+            leader.reached.0 = Some((None, promises));
+        }
         self.send_heartbeats(ctx, s);
     }
 

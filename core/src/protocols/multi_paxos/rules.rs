@@ -8,6 +8,7 @@ use crate::id::NodeId;
 use crate::rule::Wording;
 use crate::rules;
 use crate::toolkit::client::ClientRules;
+use crate::value::Value;
 
 rules! { list SERVER;
     // Phase 1.
@@ -108,8 +109,8 @@ rules! { list SERVER;
         "{me} ignores the acceptance of {sender} in slot {slot}, at ballot {ballot}: it does not wait for it any more",
         ["leads ballot {ballot}" / "does not lead ballot {ballot}",
          "slot {slot} is open" / "slot {slot} is chosen already"], "Lamport 2001 §2.2";
-    CHOSEN = "chosen", TurningPoint, (slot: Slot, count: usize, servers: usize, majority: usize, ballot: Ballot),
-        "{me} sees that slot {slot} is chosen",
+    CHOSEN = "chosen", TurningPoint, (slot: Slot, count: usize, servers: usize, majority: usize, ballot: Ballot, command: Value),
+        "{me} sees that {command} is chosen for slot {slot}",
         "{me} sees that slot {slot} is chosen, at ballot {ballot}",
         ["accepted by {count} of {servers:server}, {majority} needed" / "accepted by only {count} of {servers:server}"], "Lamport 2001 §2.2";
     WAITS_FOR_GAP = "waits-for-gap", Ordinary, (slot: Slot, missing: Slot),

@@ -7,6 +7,7 @@ use crate::timers;
 pub use crate::toolkit::client::Client;
 use crate::toolkit::client::Pending;
 use crate::toolkit::log::{Log, Tally};
+use crate::toolkit::shown::Shown;
 pub use crate::toolkit::servers::ServerSet;
 use crate::value::Value;
 use std::collections::VecDeque;
@@ -284,6 +285,8 @@ pub struct Leader {
     pub open: VecDeque<Open>,
     /// Clients' commands that wait for a slot.
     pub waiting: VecDeque<Command>,
+    /// The majority that it has just reached: in a slot, or else of promises.
+    pub reached: Shown<Option<(Option<Slot>, ServerSet)>>,
 }
 
 /// A slot in which a leader has proposed a command.

@@ -90,7 +90,7 @@ impl MultiPaxos {
         NodeView { headline: Some(headline), ..plain("crashed", panels) }
     }
 
-    /// The ring: promises for a candidate, acceptances in the oldest open slot for a leader.
+    /// The ring: promises for a candidate, for a leader the majority just reached, or else acceptances in the oldest open slot.
     fn quorum(&self, s: &Server) -> Option<QuorumView> {
         let ring = |purpose: String, set: ServerSet| QuorumView {
             purpose,
@@ -103,9 +103,10 @@ impl MultiPaxos {
             Role::Candidate(candidate) => {
                 Some(ring(format!("promises for ballot {}", candidate.ballot), candidate.promises))
             }
-            Role::Leader(leader) => {
-                leader.open.front().map(|open| ring(format!("slot {} accepted", open.slot), open.votes))
-            }
+            Role::Leader(leader) => match leader.reached.0.or(leader.open.front().map(|open| (Some(open.slot), open.votes)))? {
+                (Some(slot), votes) => Some(ring(format!("slot {slot} accepted"), votes)),
+                (None, promises) => Some(ring(format!("promises for ballot {}", leader.ballot), promises)),
+            },
         }
     }
 

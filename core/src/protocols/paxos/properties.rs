@@ -60,7 +60,7 @@ mod tests {
         let apple = Proposal { ballot: Ballot { round: 1, owner: Some(NodeId(0)) }, value: Word::Apple };
         let wish = wish.map(|value| Wish { value, operation: OperationId(0) });
         let accepted = crate::toolkit::role_set::RoleSet::default();
-        let phase = Phase::Proposing { proposal: apple, accepted, refusals: accepted };
+        let phase = Phase::Proposing { proposal: apple, accepted, refusals: accepted, prepared: Default::default() };
         let proposer = Proposer { round: 1, heard: 1, wish, phase, failures: 0, chosen: None };
         let acceptor = AcceptorDisk { promised: Some(apple.ballot), accepted: Some(apple) };
         let acceptors = [acceptor; 3].map(|acceptor| Cell::Up(Agent::Acceptor(acceptor)));

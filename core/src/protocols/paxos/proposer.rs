@@ -5,6 +5,7 @@ use super::state::{Choice, Phase, Proposer, THE_CHOICE, Timer, Wish, choice};
 use super::{Paxos, rules};
 use crate::prelude::*;
 use crate::toolkit::role_set::RoleSet;
+use crate::toolkit::shown::Shown;
 
 /// Position of the operation in `Meta::operations`.
 pub(super) const PROPOSE: u8 = 0;
@@ -186,8 +187,8 @@ impl Paxos {
 
     /// Phase 2 (a). It asks all acceptors to accept, not only those that promised: any majority will do (§2.2).
     fn make_proposal(&self, ctx: &mut Ctx<'_, Self>, p: &mut Proposer, proposal: Proposal) {
-        let Phase::Preparing { refusals, .. } = p.phase else { return };
-        p.phase = Phase::Proposing { proposal, accepted: RoleSet::default(), refusals };
+        let Phase::Preparing { promises, refusals, .. } = p.phase else { return };
+        p.phase = Phase::Proposing { proposal, accepted: RoleSet::default(), refusals, prepared: Shown((promises, refusals)) };
         let Proposal { ballot, value } = proposal;
         ctx.proposed(THE_CHOICE, &value);
         for acceptor in self.acceptors() {

@@ -116,7 +116,7 @@ rules! { list ALL;
         "{me} is refused in a ballot that is over",
         "{me} notes that {acceptor} has promised ballot {promised}; the refused ballot {ballot} is over for it", "Lamport 2001 §2.2";
     TIMED_OUT = "timed-out", Ordinary, (ballot: Ballot),
-        "{me} gives up ballot {ballot}, and will bid higher",
+        "{me} hears no majority accept {ballot}, and will bid higher",
         "{me}’s ballot timeout fires: it knows of no majority that accepted in ballot {ballot}, and counts answers to it only until it begins another",
         ["waited for a ballot timeout" / "a hand fired it before its time"], "Lamport 2001 §2.4";
     AT_ONCE = "at-once", Ordinary, (),
@@ -165,7 +165,7 @@ rules! { list ALL;
         "{me} accepts {value}",
         "{me} accepts {value} in ballot {ballot}",
         ["promised so far: {promised}; {ballot} is not below it" / "promised so far: {promised}, if nothing is forgotten, not checked"], "Lamport 2001 §2.2, phase 2 (b)";
-    REFUSE_ACCEPT = "refuse-accept", Ordinary, (proposer: NodeId, ballot: Ballot, promised: Option<Ballot>, value: Word),
+    REFUSE_ACCEPT = "refuse-accept", TurningPoint, (proposer: NodeId, ballot: Ballot, promised: Option<Ballot>, value: Word),
         "{me} refuses {value}: it has promised a higher ballot",
         "{me} does not accept {value} of {proposer} in ballot {ballot}",
         ["promised so far: {promised}; {ballot} is not below it" / "promised so far: {promised}; {ballot} is below it"], "Lamport 2001 §2.2, phase 2 (b)";

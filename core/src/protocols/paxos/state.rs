@@ -3,6 +3,7 @@
 use super::message::{Ballot, Proposal, Word};
 use crate::prelude::*;
 use crate::toolkit::role_set::RoleSet;
+use crate::toolkit::shown::Shown;
 
 /// The number of what is decided on: there is one choice.
 pub const THE_CHOICE: u64 = 0;
@@ -140,6 +141,8 @@ pub enum Phase {
         accepted: RoleSet,
         /// The acceptors that refused.
         refusals: RoleSet,
+        /// The promises and refusals that phase 1 ended with.
+        prepared: Shown<(RoleSet, RoleSet)>,
     },
     /// A majority accepted its proposal: it is chosen.
     Succeeded {

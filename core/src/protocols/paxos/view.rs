@@ -61,7 +61,15 @@ impl Paxos {
             Phase::Preparing { ballot, promises, refusals, .. } => {
                 return self.ring(format!("promises for ballot {}", nodes.say(*ballot)), *promises, *refusals);
             }
-            Phase::Proposing { accepted, refusals, .. } => (*accepted, *refusals),
+            Phase::Proposing { proposal, accepted, refusals, prepared } => {
+                // The majority of promises stands until an acceptor takes the proposal or is heard to refuse it.
+                let (promises, refused) = prepared.0;
+                let has_it = |id| self.acceptor_of(nodes, id).is_some_and(|acceptor| acceptor.accepted >= Some(*proposal));
+                if *accepted == none && *refusals == refused && !self.acceptors().any(has_it) {
+                    return self.ring(format!("promises for ballot {}", nodes.say(proposal.ballot)), promises, refused);
+                }
+                (*accepted, *refusals)
+            }
             Phase::Succeeded { accepted, .. } => (*accepted, none),
             Phase::Idle => (none, none),
         };

@@ -105,18 +105,17 @@ impl Pbft {
         if half(lie.from) == half(lie.to) {
             return msg;
         }
-        let mut say = |rule, seq: Seq| {
-            told.why(rule, (lie.to, swapped(seq), seq));
-            swapped(seq)
-        };
         match msg {
             Msg::PrePrepare(p) if p.pre_prepare.signer() == lie.from => {
-                let seq = say(&rules::LIE_ORDER, p.pre_prepare.seq);
+                let seq = swapped(p.pre_prepare.seq);
+                let request = p.request.as_ref().map_or((&"null").into(), |request| request.call.into());
+                told.why(&rules::LIE_ORDER, (lie.to, seq, p.pre_prepare.seq, request));
                 let pre_prepare = self.own(lie, PrePrepare { seq, ..*p.pre_prepare });
                 Msg::PrePrepare(Proposal { pre_prepare, ..p })
             }
             Msg::Vote(vote) if vote.signer() == lie.from => {
-                let seq = say(&rules::VOTES_BOTH_WAYS, vote.seq);
+                let seq = swapped(vote.seq);
+                told.why(&rules::VOTES_BOTH_WAYS, (lie.to, seq, vote.seq));
                 Msg::Vote(self.own(lie, Vote { seq, ..*vote }))
             }
             msg => msg,

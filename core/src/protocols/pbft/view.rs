@@ -130,7 +130,10 @@ impl Pbft {
 
     /// A client's ring: the replies that agree with the answer most replicas gave.
     fn reply_ring(&self, client: &Client) -> Option<QuorumView> {
-        client.asks.outstanding?;
+        // It stays filled once the answer is believed.
+        if client.asks.outstanding.is_none() && client.replies().is_empty() {
+            return None;
+        }
         let count =
             |answer: &super::machine::Answer| client.replies().iter().filter(|(.., a)| a == answer).count();
         let best = client.replies().iter().map(|(.., answer)| *answer).max_by_key(count);

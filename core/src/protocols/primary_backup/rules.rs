@@ -20,7 +20,7 @@ rules! { list PRIMARY;
     SAYS_OK = "says-ok", Ordinary, (number: u64, count: usize),
         "{me} says ok: {count:backup has|backups have} it, too", "{me} acknowledges all up to number {number}: {count:backup has|backups have} it", "Alsberg and Day 1976";
     SAYS_OK_AT_ONCE = "says-ok-at-once", Ordinary, (number: u64),
-        "{me} says ok at once: its backups will hear of it later", "{me} acknowledges number {number}, of which no backup has heard yet", "the playground's choice";
+        "{me} answers at once, without waiting for its backups", "{me} acknowledges number {number}, of which no backup has heard yet", "the playground's choice";
     SAYS_OK_ALONE = "says-ok-alone", Ordinary, (number: u64),
         "{me} says ok: it has no backup left to wait for", "{me} acknowledges number {number}: it is the only member of its view", "Alsberg and Day 1976";
     SAYS_OK_EARLY = "says-ok-early", TurningPoint, (number: u64, needed: usize),

@@ -48,7 +48,9 @@ impl Quorum {
             Some(_) => "writing",
         };
         let mut view = NodeView::new(role).with(self.chances(nodes, client));
-        if let Some(round) = &client.round {
+        // The ring of the last operation stays filled, unless R or W was turned since.
+        let fits = |done: &&Round| self.answers(client, done).count() == usize::from(if done.stores { client.w } else { client.r });
+        if let Some(round) = client.round.as_ref().or(client.done.as_ref().filter(fits)) {
             view = view.with(Panel::Quorum(self.answers(client, round)));
         }
         if let Some(done) = &client.done {

@@ -4,7 +4,7 @@ use crate::prelude::*;
 
 rules! { list COORDINATOR;
     BEGINS = "begins", Ordinary, (number: u32),
-        "{me} asks everybody: can you commit?", "{me} begins transaction {number} and asks everybody to prepare", "Gray 1978 §5.8.3.3";
+        "{me} asks everybody whether they can commit", "{me} begins transaction {number} and asks everybody to prepare", "Gray 1978 §5.8.3.3";
     BUSY = "busy", Ordinary, (number: u32),
         "{me} must end the last transaction first", "{me} can't begin another: transaction {number} is not over", "the playground's choice";
     VOTES_NOT = "votes-not", Ordinary, (number: u32),

@@ -4,14 +4,15 @@ use crate::id::NodeId;
 use crate::protocols::pbft::signing::Digest;
 use crate::protocols::pbft::state::Seq;
 use crate::rules;
+use crate::value::Value;
 use std::time::Duration;
 
 rules! { list LIES;
     LIE_SILENT = "lie-silent", TurningPoint, (to: NodeId),
         "{me} keeps a message to {to} to itself",
         "{me} lies: it keeps its message to {to} to itself", "PBFT §2";
-    LIE_ORDER = "lie-order", TurningPoint, (to: NodeId, told: Seq, meant: Seq),
-        "{me} lies: one request is number {meant} for some, and {told} for others",
+    LIE_ORDER = "lie-order", TurningPoint, (to: NodeId, told: Seq, meant: Seq, request: Value),
+        "{me} lies: “{request}” is number {meant} for some, and {told} for others",
         "{me} lies: it tells {to} sequence number {told} where the other half hears {meant}", "PBFT §2";
     VOTES_BOTH_WAYS = "votes-both-ways", Ordinary, (to: NodeId, told: Seq, meant: Seq),
         "{me} keeps up its lie: it votes for both orders",

@@ -59,7 +59,7 @@ rules! { list RECOVERY;
 
     // View changes.
     TIME_OUT = "time-out", Ordinary, (view: View, next: View),
-        "{me} gives up on its primary",
+        "{me} has waited in vain, and gives up on its primary",
         "{me}’s view-change timer fires, and it moves from view {view} to view {next}",
         ["waits for a request or a new-view" / "waits for nothing",
          "its timer ran out before that came" / "a hand fired it before its time"], "PBFT §4.4";
