@@ -113,8 +113,8 @@ impl App {
                 (self.selection, self.unasked) = (selection, None);
                 self.log_from = None;
                 if selection != Selection::Nothing {
-                    // Where there is room for one part of the page, none opens by itself.
-                    if self.narrow && self.tab != Tab::Closed {
+                    // Where there is room for one part of the page, none opens by itself; but a step is read nowhere else.
+                    if self.narrow && (self.tab != Tab::Closed || matches!(selection, Selection::Step(_))) {
                         self.tab = Tab::Inspect;
                     }
                     self.make_room();

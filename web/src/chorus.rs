@@ -21,6 +21,12 @@ pub fn is_echo(first: &Thought, later: &Thought) -> bool {
     later.deed == first.deed && later.who != first.who && later.at_us < first.at_us + CHORUS_US
 }
 
+/// Whether a later turning point may be told while the first waits. One that names another node may follow from the first: who passes
+/// on news has heard it before.
+pub fn may_pass(first: &Thought, later: &Thought) -> bool {
+    later.about == first.about && (later.deed == first.deed || !later.names_another)
+}
+
 impl Chorus {
     /// Nodes that did the same before the thought now told, and were not told of.
     pub fn others(&self) -> Vec<String> {
@@ -41,7 +47,7 @@ impl Chorus {
         let last = end.unwrap_or(u64::MAX).min(step + CHORUS_STEPS);
         let waits = (step + 1..=last)
             .map_while(|next| {
-                let next = scout.look(next).filter(|next| !next.is_turn || next.about == thought.about)?;
+                let next = scout.look(next).filter(|next| !next.is_turn || may_pass(thought, next))?;
                 Some(next.is_turn && is_echo(thought, next))
             })
             .any(|is_echo| is_echo);

@@ -62,6 +62,8 @@ pub struct Focus {
 enum Next {
     Into(Layer),
     Back(Option<Element>),
+    /// Where it is, unless the button that was pressed is gone.
+    Stay,
 }
 
 impl App {
@@ -102,6 +104,9 @@ impl App {
                 self.focus.next = Some(Next::Into(layer));
             }
         }
+        if by_key && !is_lost {
+            self.focus.next.get_or_insert(Next::Stay);
+        }
         done
     }
 
@@ -132,7 +137,8 @@ impl App {
     /// Gives the focus to what is to have it, now that it is drawn.
     pub(crate) fn focus_next(&mut self) {
         let element = match self.focus.next.take() {
-            None => return,
+            Some(Next::Stay) if dom::is_focus_lost() => None,
+            None | Some(Next::Stay) => return,
             Some(Next::Into(layer)) => dom::by_id(layer.id()),
             Some(Next::Back(from)) => from.filter(|from| from.is_connected()),
         };

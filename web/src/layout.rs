@@ -123,6 +123,7 @@ fn workshop(app: &App, side: Option<Side>) -> Html {
         .set("data-side", if has_side(app) { "shown" } else { "none" })
         .set_if(app.unasked == Some(app.selection), "data-unasked", "")
         .set_if(app.all_controls, "data-all-controls", "")
+        .set_if(!is_full && !app.presentation.shows(PanelName::Stage, true), "data-stageless", "")
         .set("data-tab", app.tab.word())
         .put_if(is_full.then(|| top::draw(app)))
         .put(figure(app, side))

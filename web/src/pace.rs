@@ -5,13 +5,12 @@
 //! most. Where things are in the picture stays a function of simulated time: only how wall time becomes simulated time is
 //! decided here. Nothing here knows a browser, so a test can play every scenario in no time.
 
+mod scout;
+
+pub use scout::{Scout, Thought};
+
 use crate::chorus::Chorus;
 use crate::stage::shape::within;
-use crate::why::{is_background, is_unheeded, main_why};
-use playground_core::rule::Weight;
-use playground_core::session::Session;
-use playground_core::tale::reading_ms;
-use playground_core::view::{Sentence, Span, StepKind, StepView};
 use std::collections::VecDeque;
 
 /// Simulated microseconds in a millisecond while messages are watched: 15 ms of latency take about half a second.
@@ -42,118 +41,6 @@ const RECENT_STEPS: usize = 40;
 const TOLD_MAX: usize = 256;
 /// How far ahead the next sentence is looked for. If there is none, routine is watched at the speed of messages.
 const AHEAD_STEPS_MAX: u64 = 512;
-/// Steps looked at together.
-const CHUNK: u64 = 64;
-
-/// The facts about a step that the pace depends on.
-#[derive(Debug, Clone, PartialEq)]
-pub struct Thought {
-    /// When it happens.
-    pub(crate) at_us: f64,
-    /// When the message left that it delivers or loses; else when it happens.
-    sent_us: f64,
-    /// The rule that it tells of; without a rule, what happened.
-    pub(crate) about: String,
-    /// Words of its sentences.
-    words: usize,
-    /// Whether it is a turning point: a step that *Next* stops at, a lie, or a rule that fired although a guard failed.
-    pub(crate) is_turn: bool,
-    /// Whether something had to be decided.
-    is_choice: bool,
-    /// Whether it passes without a word: heartbeats, their answers, and those that are lost.
-    is_background: bool,
-    /// The node that acts, and the sentence without its name: others may do the same.
-    pub(crate) who: String,
-    pub(crate) deed: String,
-}
-
-impl Thought {
-    /// Of a step, and of the time at which its message was sent.
-    pub fn of(step: &StepView, sent_us: Option<f64>) -> Self {
-        let at_us = step.at.us() as f64;
-        let main = main_why(step);
-        let count = |sentence: String| sentence.split(' ').count();
-        // Without the names: the same thing done to another node is the same thought.
-        let text = |span: &Span| if let Span::Text(text) = span { text.clone() } else { String::new() };
-        let (who, deed) = match main.map(|why| &why.thought.0[..]) {
-            // A sentence begins with a text, if only with an empty one.
-            Some([Span::Text(text), Span::Node(id, name), rest @ ..])
-                if text.is_empty() && step.node == Some(*id) =>
-            {
-                (name.clone(), Sentence(rest.to_vec()).plain())
-            }
-            _ => Default::default(),
-        };
-        Self {
-            at_us,
-            sent_us: sent_us.unwrap_or(at_us),
-            about: match main {
-                Some(why) => why.rule.into(),
-                // Messages that are lost are one thought, whatever their kinds.
-                None if step.kind == StepKind::Dropped => "lost".into(),
-                None => step.title.0.iter().map(text).collect(),
-            },
-            words: count(main.map_or(&step.title, |why| &why.thought).plain()),
-            is_turn: !step.marks.is_empty()
-                || step.whys.iter().any(|why| why.weight == Weight::TurningPoint || is_unheeded(why)),
-            is_choice: step.whys.iter().any(|why| why.is_main || !why.guards.is_empty()),
-            // Time that only passes is no news either.
-            is_background: is_background(step) || step.kind == StepKind::Hand && step.node.is_none(),
-            who,
-            deed,
-        }
-    }
-
-    /// How long its sentences take to read, in milliseconds of wall time.
-    pub fn reading_ms(&self) -> f64 {
-        f64::from(reading_ms(self.words))
-    }
-}
-
-/// The same run, opened a second time: it goes ahead and says what is coming.
-pub struct Scout {
-    session: Box<dyn Session>,
-    first: u64,
-    seen: Vec<Thought>,
-}
-
-impl Scout {
-    /// Sends out a session of the same recipe.
-    pub fn new(session: Box<dyn Session>) -> Self {
-        Self { session, first: 0, seen: Vec::new() }
-    }
-
-    /// The session, to be led to where the run is.
-    pub fn session(&mut self) -> &mut dyn Session {
-        &mut *self.session
-    }
-
-    /// The thought of a step; `None` if the run never gets there.
-    pub fn look(&mut self, step: u64) -> Option<&Thought> {
-        if step < self.first || step >= self.first + self.seen.len() as u64 {
-            self.session.seek(self.session.present().max(step + CHUNK - 1));
-            let steps = self.session.steps(step..step + CHUNK);
-            let is_sent = |step: &&StepView| matches!(step.kind, StepKind::Delivered | StepKind::Dropped);
-            let sent = |step: &StepView| Some(step).filter(is_sent).and_then(|step| step.cause);
-            let is_routine = |session: &mut dyn Session, cause: u64| {
-                session.steps(cause..cause + 1).first().is_some_and(is_background)
-            };
-            self.first = step;
-            self.seen = steps
-                .iter()
-                .map(|step| {
-                    let sent_us = sent(step).map(|cause| self.session.time_of(cause).us() as f64);
-                    let mut thought = Thought::of(step, sent_us);
-                    // Routine that is lost is no news.
-                    thought.is_background |= step.kind == StepKind::Dropped
-                        && sent(step).is_some_and(|cause| is_routine(&mut *self.session, cause));
-                    thought
-                })
-                .collect();
-        }
-        self.seen.get((step - self.first) as usize)
-    }
-}
 
 /// Where the picture is to be.
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -311,7 +198,11 @@ impl Pace {
             let thought = thought.clone();
             let waits = self.chorus.waits(&thought, step, end, scout);
             let interrupts = self.interrupts(&thought);
-            let stays_ms = if interrupts || waits { 0.0 } else { self.stays_ms(&thought) };
+            let stays_ms = if interrupts || waits {
+                0.0
+            } else {
+                self.stays_ms(&thought, scout.is_finale(&thought, step, end))
+            };
             // A thought that is held back now may be told the next time.
             self.coming.push(if interrupts { String::new() } else { thought.about.clone() });
             found = Some((step, thought, stays_ms));
@@ -371,8 +262,9 @@ impl Pace {
         self.lingers_ms > 0.0 && !thought.is_turn && (is_less || since_us < MOMENT_US)
     }
 
-    /// How long the sentence of a coming step is to stay; 0 if it is not worth one. What was told before stays shorter.
-    fn stays_ms(&self, thought: &Thought) -> f64 {
+    /// How long the sentence of a coming step is to stay; 0 if it is not worth one. What was told before stays shorter, but for
+    /// the finale.
+    fn stays_ms(&self, thought: &Thought, is_finale: bool) -> f64 {
         let about = &thought.about;
         if thought.is_background && !thought.is_turn {
             return 0.0;
@@ -384,7 +276,7 @@ impl Pace {
             if times >= 2 && is_burst && !self.chorus.is_waiting() {
                 return 0.0;
             }
-            return (thought.reading_ms() * AGAIN.powi(times)).max(AGAIN_MS_MIN);
+            return (thought.reading_ms() * AGAIN.powi(if is_finale { 0 } else { times })).max(AGAIN_MS_MIN);
         }
         if self.recent.contains(about) || self.coming.contains(about) {
             return 0.0;

@@ -41,6 +41,8 @@ pub struct Presentation {
     pub question: Option<String>,
     /// That condition, as after `until` in the language for runs.
     pub goal: Option<String>,
+    /// The step from which on the goal counts.
+    pub since: Option<u64>,
     /// Whether the page measures itself instead.
     pub bench: bool,
 }
@@ -60,6 +62,7 @@ impl Default for Presentation {
             host: None,
             question: None,
             goal: None,
+            since: None,
             bench: false,
         }
     }
@@ -250,6 +253,14 @@ pub const TABLE: &[Field] = &[
         what: "What is so once the question is answered.",
         example: "n1 is leader and n2 is leader",
         take: |p, text| is_readable(text) && assign(&mut p.goal, Some(Some(text.into()))),
+    },
+    Field {
+        name: "since",
+        values: "a whole number, 0 or more",
+        #[cfg(not(target_arch = "wasm32"))]
+        what: "The step from which on the goal counts. Without it, the step that the link opens at.",
+        example: "12",
+        take: |p, text| assign(&mut p.since, text.parse().ok().map(Some)),
     },
     #[cfg(feature = "bench")]
     Field {

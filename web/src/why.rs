@@ -24,7 +24,12 @@ pub fn draw(scene: &Scene, premise: Option<&'static str>, is_end: bool) -> Html 
     }
     if premise.is_some() && step.is_none_or(|step| step.marks.is_empty()) {
         spans.push(literal("The story begins here: press play, or take a step."));
-    } else if is_end && step.is_some_and(is_background) {
+    } else if scene.playing && step.is_none() {
+        spans.push(literal("Time begins to run."));
+    } else if is_end
+        && step
+            .is_some_and(|step| is_background(step) || step.marks.is_empty() && step.step < scene.frame.step)
+    {
         spans.push(literal("The story ends here."));
     } else {
         spans.extend(thought_of(frame).0.iter().flat_map(|span| draw_span(scene, span)));
@@ -74,8 +79,9 @@ impl Heard {
         let (now_ms, told) = (dom::wall_ms(), &scene.told);
         let is_turn = told.step != self.step && told.last.as_ref().is_some_and(|step| !step.marks.is_empty());
         let every_ms = if is_turn { TURN_HEARD_EVERY_MS } else { HEARD_EVERY_MS };
-        if !scene.playing || now_ms - self.at_ms >= every_ms {
-            (self.step, self.at_ms) = (told.step, now_ms);
+        if !scene.playing || told.step != self.step && now_ms - self.at_ms >= every_ms {
+            // The first thought after a rest waits for no other.
+            (self.step, self.at_ms) = (told.step, if scene.playing { now_ms } else { f64::MIN });
             self.words = thought_of(told).plain();
         }
     }

@@ -87,3 +87,47 @@ fn a_cut_may_begin_on_the_words_of_a_node() {
         page.wait_for(".fence")
     });
 }
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn the_ring_of_replies_stands_filled_and_replay_keeps_the_focus() {
+    Visit::wide().plain().still().run("replies", "#pbft@30", |page| {
+        ready(page)?;
+        assert_eq!(page.count("[data-lit=n4] .notch.is-yes")?, 2);
+        page.eval("document.querySelector('.caption.over .next').focus()")?;
+        page.key("Shift+Tab")?;
+        page.key("Enter")?;
+        page.wait_until("return document.activeElement.id === 'stage'")
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_frame_shows_the_lanes_alone() {
+    Visit::wide().still().sized(700, 500).run(
+        "lanes-alone",
+        "?embed=1&panel=spacetime#paxos/duel@40",
+        |page| {
+            page.wait_for(".lanes-figure .stroke")?;
+            assert!(place(page, ".lanes-figure")?[3] > 250.0 && !is_shown(page, ".stage-figure")?);
+            axe(page)
+        },
+    );
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_question_has_the_same_answer_after_a_reload() {
+    Visit::wide().still().run("since", "?question=Who%3F&goal=n1%20is%20leader#raft", |page| {
+        let says = |page: &Page, words: &str| {
+            page.wait_until(&format!(
+                "return document.querySelector('.question .verdict')?.textContent === '{words}'"
+            ))
+        };
+        says(page, "Not yet.")?;
+        (0..4).try_for_each(|_| page.key("Shift+ArrowRight"))?;
+        at_step(page, 25)?;
+        page.reload()?;
+        says(page, "Yes, at step 7.")
+    });
+}

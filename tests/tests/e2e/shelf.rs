@@ -107,7 +107,7 @@ fn nothing_moves_when_a_node_is_selected() {
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn a_slide_has_its_title_whole_and_nothing_beside_the_story() {
-    Visit::wide().still().sized(1280, 720).run("slide", "?theme=projector#raft@174", |page| {
+    Visit::wide().plain().still().sized(1280, 720).run("slide", "?theme=projector#raft@174", |page| {
         ready(page)?;
         let is_whole = "const e = document.querySelector('h1'); return e.scrollWidth <= e.clientWidth";
         assert_eq!(page.eval(is_whole)?, true);

@@ -80,6 +80,15 @@ fn standalone(drawing: &Element) -> Option<(String, (f64, f64))> {
         for name in LOOKS {
             let _ = to.set_attribute(name, &value(name));
         }
+        // A style sheet has made this message a dot.
+        if from.matches("[data-folded] .body").unwrap_or(false) {
+            for name in ["x", "y", "width", "height", "rx", "transform"] {
+                let own = value(name);
+                if own != "none" && own != "auto" {
+                    let _ = to.set_attribute(name, &own);
+                }
+            }
+        }
         for name in ["class", "tabindex", "role", "data-lit"] {
             let _ = to.remove_attribute(name);
         }

@@ -63,6 +63,13 @@ fn with_question(address: &str, [question, goal]: [&str; 2]) -> String {
     format!("{page}?question={}&goal={}#{run}", word(question), word(goal))
 }
 
+/// Adds the step of the question to the address, whose own step moves on: so a reload judges the same steps.
+fn keep_since(step: u64) -> Option<()> {
+    let (history, location) = (dom::window().history().ok()?, dom::window().location());
+    let address = format!("{}&since={step}{}", location.search().ok()?, location.hash().ok()?);
+    history.replace_state_with_url(&history.state().ok()?, "", Some(&address)).ok()
+}
+
 impl Desk {
     /// Has the run judged, if it is another one than before.
     pub(super) fn keep_question(&mut self) {
@@ -77,7 +84,10 @@ impl Desk {
         let heard = move || Callback::from(move |heard| ask.emit(Ask::Question(Asking::Heard(heard))));
         let line = self.question.line.get_or_insert_with(|| Line::open(engine_for(&self.link), heard()));
         let present = || Recipe::from_link(&self.link).map_or(0, |recipe| recipe.length);
-        let since = *self.question.since.get_or_insert_with(present);
+        let since = *self.question.since.get_or_insert_with(|| given.since.unwrap_or_else(present));
+        if given.since.is_none() {
+            keep_since(since);
+        }
         line.ask(&Request::Reach { link: self.link.clone(), goal, since });
     }
 
@@ -133,6 +143,11 @@ pub(super) fn draw(desk: &Desk) -> Vec<Html> {
         None => ("verdict", String::new(), None),
         Some(Ok(None)) => ("verdict", "Not yet.".into(), None),
         Some(Ok(Some(step))) => ("verdict explained", format!("Yes, at step {step}."), Some(*step)),
+        Some(Err(_)) if desk.question.given[1].is_empty() => (
+            "verdict unexplained",
+            "The engine can’t judge this question: the link has no goal.".into(),
+            None,
+        ),
         Some(Err(why)) => {
             ("verdict unexplained", format!("The engine can’t judge this question: {why}."), None)
         }

@@ -1,7 +1,7 @@
 //! The properties as lamps: green from the first step, red from the step that broke one.
 
 use super::goals;
-use crate::scene::{Intent, Scene};
+use crate::scene::{Intent, Scene, Selection};
 use crate::stage::counted;
 use crate::tag::{asks, button, div, tag, words};
 use playground_core::view::{Frame, GoalView, VerdictView};
@@ -18,7 +18,8 @@ pub fn draw(scene: &Scene, all_goals: &[GoalView]) -> Html {
     let summary = tag("summary").put(worst(verdicts)).text(said(verdicts)).done();
     let rows = broken.iter().chain(&rest).map(|verdict| row(scene, verdict));
     div("details", "properties")
-        .set_if(!broken.is_empty(), "open", "")
+        // The banner tells of it, too: a selected thing needs the room.
+        .set_if(!broken.is_empty() && scene.selection == Selection::Nothing, "open", "")
         .put(summary)
         .put(
             div("p", "fine").text("A property is a promise of the system. Each is checked after every step."),

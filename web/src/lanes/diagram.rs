@@ -26,6 +26,9 @@ const ROW_MAX: f64 = 24.0;
 /// The same where lanes are the main picture: a part of the page's height, in hundredths.
 const LARGE_ROWS: i32 = 32;
 const LARGE_ROW_MAX: f64 = 90.0;
+/// A frame that shows nothing but the lanes, and the height of its thought and transport.
+const ALONE: &str = "[data-stageless][data-side=none]";
+const AROUND_ALONE: i32 = 230;
 /// A narrower page is a phone's, which has no height to spare.
 const LARGE_FROM: i32 = 768;
 /// A press means a step that is no further away, in pixels.
@@ -70,6 +73,9 @@ fn grid(scene: &Scene, shown: &Shown, width: f64) -> Grid {
     let rows = scene.frame.nodes.len();
     let (rows_max, row_max) = match dom::document().document_element() {
         _ if shown.is_slide => (width * 0.4, LARGE_ROW_MAX),
+        Some(page) if matches!(page.query_selector(ALONE), Ok(Some(_))) => {
+            (f64::from(page.client_height() - AROUND_ALONE).max(ROWS_MAX), LARGE_ROW_MAX)
+        }
         Some(page) if scene.meta.has_large_lanes && page.client_width() >= LARGE_FROM => {
             (f64::from(page.client_height() * LARGE_ROWS / 100).max(ROWS_MAX), LARGE_ROW_MAX)
         }

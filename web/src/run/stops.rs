@@ -2,7 +2,7 @@
 //! last of them, as a story does ([`crate::chorus`]).
 
 use super::Run;
-use crate::chorus::{CHORUS_STEPS, is_echo};
+use crate::chorus::{CHORUS_STEPS, is_echo, may_pass};
 use crate::pace::Thought;
 use crate::why::add_others;
 use playground_core::session::Session;
@@ -79,7 +79,7 @@ fn is_echoed(session: &mut dyn Session, step: u64) -> bool {
     let Some(own) = thought(session, step) else { return false };
     let later = marked(session, step + 1..step + 1 + CHORUS_STEPS).into_iter();
     later
-        .map_while(|step| thought(session, step).filter(|later| later.about == own.about))
+        .map_while(|step| thought(session, step).filter(|later| may_pass(&own, later)))
         .any(|later| is_echo(&own, &later))
 }
 
@@ -134,6 +134,22 @@ mod tests {
             }
         }
         assert_eq!(settled, [3, 3]);
+    }
+
+    #[test]
+    fn nobody_passes_on_news_before_it_is_told_to_have_heard_it() {
+        let entry = find("gossip").unwrap();
+        let session = &mut *entry.scenario(entry.scenarios[0].id).unwrap().session;
+        let mut knowing = vec!["g1".to_owned()];
+        for stop in stops(session) {
+            session.seek(stop);
+            let told = thought(session, stop).unwrap();
+            let Some((_, rest)) = told.deed.split_once("hears it from ") else { continue };
+            let from: String = rest.chars().take_while(char::is_ascii_alphanumeric).collect();
+            assert!(knowing.contains(&from), "{from} at step {stop}");
+            knowing.extend(others(session).into_iter().chain([told.who]));
+        }
+        assert!(knowing.len() > 10);
     }
 
     #[test]

@@ -156,7 +156,7 @@ struct Told {
 impl Told {
     fn of(capsule: &Element, selector: &str, lines: &[&str]) -> Option<Self> {
         let group = capsule.query_selector(selector).ok()??;
-        let half = lines.iter().copied().map(width).fold(0.0, f64::max) / 2.0;
+        let half = lines.iter().copied().map(width).fold(0.0, f64::max) * 0.58;
         let high = TOLD_LINE * lines.len() as f64;
         Some(Self { transform: own_transform(&group)?, half, high })
     }

@@ -206,7 +206,9 @@ const LETTERS_MIN: f64 = 36.0;
 /// The headline with its label, or alone where the disc is too small for both. Alike for all ranks, though only a
 /// leader's second ring takes room. `None` if there is no room even so.
 fn fitted(node: &NodeFrame, radius: f64) -> Option<String> {
-    let fact = node.view.headline.as_ref().filter(|_| radius >= 20.0)?;
+    // The count of a ring takes the words under a small client, so its value stands inside.
+    let is_counting = node.kind == MemberKind::Client && node.view.quorum.is_some();
+    let fact = node.view.headline.as_ref().filter(|_| radius >= if is_counting { 18.0 } else { 20.0 })?;
     let value = node.headline();
     let (label, value) = (halves(fact.label).0, halves(&value).0);
     let both = [label, " ", value].concat();
@@ -275,10 +277,10 @@ fn block_hit(spot: &Spot) -> Html {
 fn role_line(node: &NodeFrame, spot: &Spot, geometry: &Geometry, letters_max: usize) -> String {
     let line = words::role_line(node, letters_max);
     let value = node.headline();
-    // Clients stand close: of a belief that would run into a neighbour only the value is said, if it ends with that.
+    // Clients stand close: of a belief that would run into a neighbour only the number is said, if it ends with that.
     if node.view.belief.is_some()
         && spot.kind == MemberKind::Client
-        && !value.is_empty()
+        && halves(&value).0.bytes().any(|letter| letter.is_ascii_digit())
         && line.trim_end_matches('”').ends_with(halves(&value).0)
         && line.chars().count() > letters_max * times_as_wide(spot, geometry) + 4
     {

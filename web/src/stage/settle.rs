@@ -43,8 +43,11 @@ impl Geometry {
                 at.distance(here) + 200.0 * hidden as f64
             };
             let nearest = homes(&fences, client, &self).min_by(|a, b| away(a).total_cmp(&away(b)));
-            if let Some(at) = nearest {
-                self = self.moved(client, at);
+            match nearest {
+                Some(at) => self = self.moved(client, at),
+                // The next round looks for a place without its words.
+                None if self.compact => self.spots[client.index()].block = Rect::around(here, 0.0, 0.0),
+                None => {}
             }
         }
         self
@@ -95,7 +98,8 @@ fn homes<'a>(
     let spot = geometry.spots[client.index()];
     let area = move |at: Point| {
         let whole = spot.whole();
-        Rect { x: whole.x + at.x - spot.center.x, y: whole.y + at.y - spot.center.y, ..whole }.grown(AIR)
+        Rect { x: whole.x + at.x - spot.center.x, y: whole.y + at.y - spot.center.y, ..whole }
+            .grown(if spot.block.h > 0.0 { AIR } else { 0.0 })
     };
     let is_free = move |at: &Point| geometry.is_free(&area(*at), Some(client));
     let Some(side) = fences.sides.side(client) else {

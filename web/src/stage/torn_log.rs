@@ -35,8 +35,10 @@ pub fn torn_log(log: &LogView, spot: &Spot, squares_max: usize, over: f64, has_k
     }
     let mut before = u64::MAX;
     let mut at = Point::new(lead, over);
+    // Without small print, nothing else would tell a row of no-ops apart.
+    let has_only_numbers = over == 0.0 && shown.len() > 1 && shown.iter().all(LogCell::is_no_op);
     for cell in shown {
-        let label = label(cell, has_keys);
+        let label = if has_only_numbers { number(log, cell) } else { label(cell, has_keys) };
         parts.push(square(log, cell, at, &label));
         // Said once for all that came by the same number; flags stand to its right.
         if over > 0.0 && before != cell.term {
