@@ -19,6 +19,8 @@ pub(super) static TALE: Tale = Tale {
     ],
     seed: 299,
     tempo: 40,
+    // The ring of the line that is stuck would stand beside a sentence about the next.
+    shows_ring: |_, ring| ring.is_reached() || ring.purpose.starts_with("promises"),
     ..Tale::of(BEATS)
 };
 

@@ -68,7 +68,7 @@ impl Pbft {
     }
 
     /// The ring: the certificate that it has just completed, full, until somebody else's vote for the next phase is in; else the
-    /// one that it is collecting; else the one by which it executed the last request, until all have signed it.
+    /// one that it is collecting; else the one by which it executed the last request.
     pub(super) fn ring(&self, r: &Replica) -> Option<QuorumView> {
         let disk = &r.disk;
         if !disk.is_active() {
@@ -85,8 +85,7 @@ impl Pbft {
         let Some((slot, proposal)) = open.next() else {
             let slot = disk.slots.iter().rfind(|slot| slot.is_executed)?;
             let proposal = slot.proposal_in(disk.view)?;
-            let is_fresh = self.counting(slot, proposal, Phase::Commit).count() < self.n;
-            return is_fresh.then(|| self.certificate(slot, proposal, Phase::Commit));
+            return Some(self.certificate(slot, proposal, Phase::Commit));
         };
         let phase = if slot.is_prepared_in(disk.view) { Phase::Commit } else { Phase::Prepare };
         Some(self.certificate(slot, proposal, phase))

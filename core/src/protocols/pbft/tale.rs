@@ -12,7 +12,7 @@ pub(super) static TALE: Tale = Tale {
     seed: 188,
     tempo: 25,
     // It tells of one certificate only, and a liar's count proves nothing.
-    shows_ring: |node, ring| node.id != LIAR && !ring.purpose.contains(" prepared at "),
+    shows_ring: |node, ring| node.id != LIAR && !ring.purpose.contains(" prepared at ") && !ring.purpose.starts_with("view-changes"),
     ..Tale::of(BEATS)
 };
 
