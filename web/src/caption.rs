@@ -48,7 +48,7 @@ pub(crate) fn draw(app: &App) -> Html {
 /// The caption: what to watch for. Before its opening step, and in another future, that of a scenario would be wrong.
 pub(crate) fn story(app: &App) -> &'static str {
     if app.run.frame.manual {
-        return "By hand: no message arrives unless you deliver it. Let them go under Choose, Network.";
+        return "By hand: tap a message to deliver it. Press longer to read, drop or copy it. Let them all go under Choose, Network.";
     }
     let is_told =
         app.run.plot.is_none_or(|(opens_at, _)| app.run.frame.step >= opens_at) && !app.run.is_other_future();

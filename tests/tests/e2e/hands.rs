@@ -158,8 +158,10 @@ fn in_manual_mode_nothing_arrives_but_by_hand() {
         for id in &held {
             assert!(flights(page)?.contains(id), "{id} waits");
         }
+        page.eval("document.querySelector('.flight > [role=button]').dispatchEvent(new MouseEvent('contextmenu', {bubbles: true}))")?;
+        assert!(page.text(".verbs")?.contains("Drop") && page.text(".inspected")?.contains("for your hand"));
+        // One tap.
         page.click(&format!("[data-lit=m{}] > [role=button]", held[0]))?;
-        click_text(page, ".verbs [data-verb]", "Deliver")?;
         until_gone(page, &format!("[data-lit=m{}].flight", held[0]))?;
         assert_ne!(labels(page)?, before);
         Ok(())

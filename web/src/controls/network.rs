@@ -57,7 +57,7 @@ pub(super) fn draw(scene: &Scene, profile: &LinkProfile) -> Html {
     let base = profile.clone();
     let on_order = set.reform(move |event: Event| LinkProfile { fifo: is_checked(&event), ..base.clone() });
     let chosen = at.map(|at| at.to_string()).unwrap_or_default();
-    let by_hand = check("Deliver by hand", manual, on_manual);
+    let by_hand = check("Deliver by hand: tap to deliver, press longer for more", manual, on_manual);
     let latency = pick("Latency of every link".into(), "", options, &chosen, &on_latency);
     let heal = || button("press", asks(intent, Intent::Command(Command::HealAll))).text("Heal all").done();
     div("div", "network")

@@ -56,6 +56,7 @@ fn end(scene: &Scene, message: &MessageView) -> String {
                 Some(FlightFate::Dies { at, at_cut: true }) => format!("It will be lost at a cut at {at}."),
                 Some(FlightFate::Dies { at, at_cut: false }) => format!("The network will lose it at {at}."),
                 Some(FlightFate::HeldByHand) => "It waits for your hand.".into(),
+                Some(FlightFate::Arrives) if scene.frame.manual => "It will wait for your hand.".into(),
                 Some(FlightFate::HeldAtCut) => "It waits at a cut.".into(),
                 Some(FlightFate::HeldAtDoor) => "It waits at the door of a paused node.".into(),
                 Some(FlightFate::HeldAtDisk) => {

@@ -388,7 +388,9 @@ fn line_clients(count: usize, area: Area, square: &Draft) -> Vec<Spot> {
 /// Clients one under the other, about a height.
 fn client_column(count: usize, area: Area, square: &Draft, x: f64, middle: f64) -> Vec<Spot> {
     let extents = square.extents(Side::Below);
-    let pitch = (extents[0] + extents[2] + if area.compact || count > 2 { 12.0 } else { 24.0 })
+    // On a wide stage two have room for their rings of answers.
+    let air = if area.compact || count > 2 || area.w < area.h * 2.0 { 12.0 } else { 24.0 };
+    let pitch = (extents[0] + extents[2] + air)
         .min((area.h - 2.0 * PAD - extents[0] - extents[2]) / (count.max(2) - 1) as f64);
     let length = pitch * (count.max(1) - 1) as f64;
     let lowest = (area.h - PAD - extents[2] - length).max(PAD + extents[0]);

@@ -12,6 +12,7 @@ use super::verbs::verbs;
 use crate::dom;
 use crate::scene::{Intent, Scene, Selection};
 use gloo_events::{EventListener, EventListenerOptions};
+use playground_core::action::Command;
 use playground_core::id::{MessageId, NodeId};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -47,12 +48,17 @@ pub struct Hands {
     pub heir: Option<Lit>,
     /// A stroke's end is followed by a click that means nothing.
     drawn: bool,
+    /// When the pointer went down last, in milliseconds.
+    down_ms: f64,
 }
+
+/// A longer press is no tap.
+const TAP_MS: f64 = 400.0;
 
 /// A message this near to the pointer is meant.
 const NEAR: f64 = 22.0;
 
-const EVENTS: [&str; 10] = [
+const EVENTS: [&str; 11] = [
     "click",
     "keydown",
     "focusin",
@@ -63,6 +69,7 @@ const EVENTS: [&str; 10] = [
     "pointercancel",
     "pointerover",
     "pointerleave",
+    "contextmenu",
 ];
 
 /// Listens on the stage; `changed` is called when it is to be drawn anew.
@@ -145,6 +152,12 @@ fn hear(root: &Element, hands: &RefCell<Hands>, event: &Event) -> bool {
             light(None);
             hands.pointed = Gaze::default();
         }
+        // A finger that rests makes this event, and no click.
+        "contextmenu" if matches!(lit, Some(Lit::Message(_))) => {
+            event.prevent_default();
+            held.press(lit);
+        }
+        "contextmenu" => {}
         "click" => hands.click(root, &held, event.unchecked_ref(), lit),
         _ => return hands.draw(root, &held, &kind, event.unchecked_ref(), lit),
     }
@@ -152,10 +165,21 @@ fn hear(root: &Element, hands: &RefCell<Hands>, event: &Event) -> bool {
 }
 
 impl Hands {
+    /// By hand a tap delivers a message, and a longer press selects it.
     fn click(&mut self, root: &Element, held: &Pictured, event: &MouseEvent, lit: Option<Lit>) {
         if !std::mem::take(&mut self.drawn) {
             let near = || held.nearest(point(root, event, held.geometry.zoom)).map(Lit::Message);
-            held.press(lit.or_else(near));
+            let is_tap = event.time_stamp() - self.down_ms < TAP_MS;
+            match lit.or_else(near) {
+                Some(Lit::Message(id))
+                    if is_tap
+                        && held.scene.frame.manual
+                        && held.scene.session.refusal(&Command::Deliver(id)).is_none() =>
+                {
+                    held.scene.intent.emit(Intent::Command(Command::Deliver(id)));
+                }
+                lit => held.press(lit),
+            }
         }
     }
 
@@ -171,7 +195,7 @@ impl Hands {
         let at = point(root, event, held.geometry.zoom);
         match kind {
             "pointerdown" => {
-                self.drawn = false;
+                (self.drawn, self.down_ms) = (false, event.time_stamp());
                 // The words beside a node select it, but a line may begin on them.
                 let on_disc = held.geometry.spots.iter().any(|spot| spot.center.distance(at) < spot.reach);
                 let on_thing = on_disc || matches!(lit, Some(Lit::Message(_)));

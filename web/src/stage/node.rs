@@ -246,7 +246,7 @@ fn quorum(scene: &Scene, node: &NodeFrame, spot: &Spot, geometry: &Geometry) -> 
         let is_apart = |other: &Spot| {
             other == spot || other.center.distance(spot.center) > ring.w && !ring.overlaps(&other.block)
         };
-        let inner = if geometry.spots.iter().all(is_apart) { around } else { spot.radius - 8.0 };
+        let inner = if geometry.spots.iter().all(is_apart) { around } else { spot.radius - 1.0 };
         return Some(quorum_ring(quorum, inner, inner + 6.0, scene));
     }
     let tight = spot.reach - spot.radius < 18.0;
