@@ -13,7 +13,7 @@ use crate::timeline::{GaugeView, Timeline, gauged};
 use crate::view::Measures;
 use std::fmt;
 
-pub use crate::protocols::{engines, pages};
+pub use crate::protocols::{engines, entries, pages};
 
 /// One protocol of the catalogue, its type forgotten.
 #[derive(Clone, Copy)]

@@ -47,6 +47,19 @@ macro_rules! protocols {
         /// Every protocol, in the order of the catalogue.
         pub(crate) static ALL: &[Entry] = &[$($(Entry::of::<$module::$protocol>()),*),*];
 
+        /// The entry of each protocol. A program that calls one of these functions links only that protocol.
+        pub mod entries {
+            use super::*;
+
+            $($(
+                /// Returns the entry of this protocol.
+                pub fn $module() -> &'static Entry {
+                    static ENTRY: Entry = Entry::of::<$module::$protocol>();
+                    &ENTRY
+                }
+            )*)*
+        }
+
         /// The entry of each protocol for a page, with runs in the place of scripts. Calling one of these links no other protocol
         /// into the program.
         pub mod pages {
