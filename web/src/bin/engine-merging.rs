@@ -1,3 +1,0 @@
-//! The engine for copies that merge.
-
-playground_web::engine!(playground_core::registry::engines::merging());
