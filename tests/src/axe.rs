@@ -1,6 +1,7 @@
-//! Accessibility rules, judged by axe-core (<https://github.com/dequelabs/axe-core>) in the open page.
+//! Accessibility rules, checked by axe-core (<https://github.com/dequelabs/axe-core>) in the open page.
 
-use std::{env, fs};
+use std::fs;
+use std::path::Path;
 
 use anyhow::{Context, Result};
 use serde_json::Value;
@@ -21,16 +22,15 @@ pub struct AxeViolation {
 }
 
 impl Page {
-    /// Judges the page as it is now by axe-core's rules for WCAG 2.2 A and AA and its best practices.
+    /// Checks the page against axe-core's rules for WCAG 2.2 A and AA and its best practices.
     ///
     /// The script goes in through the driver, past the page's content policy, and never into the site.
     ///
     /// # Errors
-    /// If `PLAYGROUND_AXE` names no readable file or axe throws.
+    /// If axe-core is not installed, or throws.
     pub fn axe_violations(&self) -> Result<Vec<AxeViolation>> {
-        let path = env::var_os("PLAYGROUND_AXE")
-            .context("PLAYGROUND_AXE names no axe.min.js: run by `cargo xtask test`")?;
-        let axe = fs::read_to_string(&path).context("cannot read axe-core")?;
+        let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../node_modules/axe-core/axe.min.js");
+        let axe = fs::read_to_string(path).context("axe-core is not installed: run `cargo xtask setup`")?;
         self.eval(&axe)?;
         let run = "return axe.run(document, { resultTypes: ['violations'] }).then(r => r.violations.map(v => ({ \
                    id: v.id, impact: v.impact, help: v.help, \

@@ -7,22 +7,19 @@
 //! ones, the console log and the DevTools commands, as near as the standard ones.
 
 use std::env;
-use std::fs::{self, File};
-use std::io::{BufRead, BufReader};
 use std::path::PathBuf;
-use std::process::{Child, Command, Stdio};
+use std::process::Command;
 use std::sync::{Mutex, PoisonError};
-use std::thread;
 use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
 use serde_json::{Value, json};
 
-use crate::fonts;
+use crate::chromedriver::Chromedriver;
 
 /// Flags of every browser under test: quiet, without network, and the same picture each time.
 ///
-/// By a pipe the browser hears of it when its driver has ended, and ends too.
+/// With the debugging pipe, the browser ends when its driver does.
 const CHROMIUM_FLAGS: [&str; 13] = [
     "--headless",
     "--remote-debugging-pipe",
@@ -42,22 +39,19 @@ const CHROMIUM_FLAGS: [&str; 13] = [
 /// How often a browser is started before a test fails for want of it.
 const STARTS_MAX: u32 = 3;
 
-/// Runs chromedriver until nobody holds the other end of the shell's input: also if this program is killed.
-const UNTIL_LET_GO: &str = r#""$0" --port=0 & exec >&-; read -r _; kill $!"#;
-
-/// Browsers that have served a test.
+/// Browsers that are free for the next test.
 static IDLE: Mutex<Vec<Driver>> = Mutex::new(Vec::new());
 
 /// A chromedriver of our own, with a browser in a profile of its own. Dropping it ends both, and only them.
 #[derive(Debug)]
 pub struct Driver {
-    process: Child,
+    _process: Chromedriver,
     agent: ureq::Agent,
     session_url: String,
 }
 
 impl Driver {
-    /// Takes a browser that has served, with a new window, or else starts one.
+    /// Takes a free browser and gives it a new window, or else starts one.
     ///
     /// # Errors
     /// As [`Driver::start`].
@@ -66,7 +60,7 @@ impl Driver {
         idle.filter(|driver| driver.renew().is_ok()).map_or_else(Self::start, Ok)
     }
 
-    /// Gives the browser to whoever takes one next.
+    /// Frees the browser for the next test.
     pub fn leave(self) {
         IDLE.lock().unwrap_or_else(PoisonError::into_inner).push(self);
     }
@@ -99,16 +93,17 @@ impl Driver {
     }
 
     fn try_start() -> Result<Self> {
-        let (process, port) = start_process()?;
+        let (process, port) = Chromedriver::start()?;
         let agent: ureq::Agent = ureq::Agent::config_builder()
             .http_status_as_error(false)
             .timeout_global(Some(Duration::from_secs(180)))
             .build()
             .into();
-        let mut driver = Self { process, agent, session_url: format!("http://127.0.0.1:{port}/session") };
+        let mut driver =
+            Self { _process: process, agent, session_url: format!("http://127.0.0.1:{port}/session") };
         let mut flags = CHROMIUM_FLAGS.to_vec();
         if is_root() {
-            // As root Chromium does not start with its protection.
+            // As root Chromium does not start with its sandbox.
             flags.push("--no-sandbox");
         }
         let mut options = json!({ "args": flags });
@@ -180,10 +175,8 @@ impl Driver {
 
 impl Drop for Driver {
     fn drop(&mut self) {
-        // Closing the session ends the browser; the driver itself is our child.
+        // Closing the session ends the browser. Chromedriver ends when its field is dropped.
         let _ = self.agent.delete(&self.session_url).call();
-        drop(self.process.stdin.take());
-        let _ = self.process.wait();
     }
 }
 
@@ -205,46 +198,7 @@ impl ConsoleMessage {
 }
 
 fn is_root() -> bool {
-    Command::new("id").arg("-u").output().is_ok_and(|output| output.stdout.trim_ascii() == b"0")
-}
-
-/// Starts chromedriver on a port it chooses itself, which it then prints.
-fn start_process() -> Result<(Child, u16)> {
-    let program = env::var_os("CHROMEDRIVER").unwrap_or_else(|| "chromedriver".into());
-    let log_folder = target_folder();
-    fs::create_dir_all(&log_folder)?;
-    let log = File::create(log_folder.join("chromedriver.log"))?;
-    let mut process = Command::new("sh")
-        .args(["-c", UNTIL_LET_GO])
-        .arg(&program)
-        .env("FONTCONFIG_FILE", fonts::config_file()?)
-        .envs([("LC_ALL", "C.UTF-8"), ("LANGUAGE", "en_US"), ("TZ", "UTC")])
-        .stdin(Stdio::piped())
-        .stdout(Stdio::piped())
-        .stderr(log)
-        .spawn()
-        .context("there is no `sh`")?;
-    let stdout = process.stdout.take().context("chromedriver has no output")?;
-    let mut lines = BufReader::new(stdout).lines().map_while(Result::ok);
-    let mut said = Vec::new();
-    let port = lines.find_map(|line| {
-        let port =
-            line.rsplit_once("successfully on port ").map(|(_, port)| port.trim_end_matches('.').parse());
-        said.push(line);
-        port?.ok()
-    });
-    let Some(port) = port else {
-        drop(process.stdin.take());
-        let _ = process.wait();
-        bail!(
-            "`{}` ended without naming its port: run this through `cargo xtask`, which installs it. It said: {}",
-            program.to_string_lossy(),
-            said.join(" ")
-        );
-    };
-    // Keep its pipe empty, or it would block on a full one.
-    thread::spawn(move || lines.for_each(drop));
-    Ok((process, port))
+    cfg!(unix) && Command::new("id").arg("-u").output().is_ok_and(|output| output.stdout.trim_ascii() == b"0")
 }
 
 /// The `value` of an answer, or its error as one.

@@ -1,6 +1,6 @@
-//! A harness for end-to-end tests: the built site, served as a dumb host would, in a real Chromium.
+//! A harness for end-to-end tests: the built site on a static web server, in a real Chromium.
 //!
-//! A test is a story told to a [`Visit`]:
+//! A [`Visit`] describes the visitor, and runs a test on the open page:
 //!
 //! ```no_run
 //! # use playground_tests::Visit;
@@ -11,21 +11,23 @@
 //! });
 //! ```
 //!
-//! Every story gets its own server, and so its own origin, storage and cache, in a new window of a browser that tests take in turns.
+//! Every test gets its own server, and so its own origin, storage and cache, in a new window of a browser that tests take in turns.
 //! The browser has fixed fonts, locale and time zone. A test of animation or pacing moves the page's clock itself
 //! ([`Visit::manual_clock`]); every other wait is for a condition, and its timeout only ends a test that would hang.
 //!
-//! Stories are marked `#[ignore]`, because plain `cargo test` has neither browser nor
-//! site: `cargo xtask test` installs the one, builds the other and asks for them.
+//! Tests are marked `#[ignore]`, because plain `cargo test` has neither browser nor
+//! site: `cargo xtask test` provides both and runs them.
 //!
 //! The environment says where things are: `PLAYGROUND_DIST` the site, `CHROMEDRIVER` and `CHROMIUM` the browser if they
-//! are not on `PATH`, `PLAYGROUND_AXE` the file `axe.min.js`.
+//! are not on `PATH`.
 
 mod axe;
+mod chromedriver;
 mod clock;
 mod driver;
 mod fonts;
 mod keys;
+mod network;
 mod page;
 mod server;
 mod visit;

@@ -22,7 +22,7 @@ const ELEMENT: &str = "element-6066-11e4-a52e-4f735466cecf";
 /// A page in a browser of its own.
 #[derive(Debug)]
 pub struct Page {
-    driver: Driver,
+    pub(crate) driver: Driver,
     console: Vec<ConsoleMessage>,
     patience: Duration,
 }
@@ -120,19 +120,7 @@ impl Page {
         Ok(())
     }
 
-    /// Takes the network away, or gives it back: to pages, not to workers that run already.
-    ///
-    /// # Errors
-    /// If the browser refuses.
-    pub fn allow_network(&self, is_allowed: bool) -> Result<()> {
-        let conditions =
-            json!({ "offline": !is_allowed, "latency": 0, "downloadThroughput": -1, "uploadThroughput": -1 });
-        self.driver.devtools("Network.enable", &json!({}))?;
-        self.driver.devtools("Network.emulateNetworkConditions", &conditions)?;
-        Ok(())
-    }
-
-    /// The story is about errors on the console that contain some words: they must be there, and fail no test.
+    /// Accepts the console errors that contain any of these words, so that they do not fail the test.
     ///
     /// # Errors
     /// If there is none.

@@ -1,16 +1,20 @@
-//! A static file server on 127.0.0.1, as dumb as the hosts the page will live on.
+//! A static file server on 127.0.0.1, as simple as the hosts that the site is meant for.
 //!
 //! It serves one folder under one prefix and answers 404 to everything else, so a page that asks for `/app.js` where it
 //! should ask for `./app.js` fails here as it would in a course's sub-folder.
 
+use std::collections::HashMap;
 use std::fs;
 use std::io::{BufRead, BufReader, Write};
 use std::net::{Ipv4Addr, SocketAddr, TcpListener, TcpStream};
 use std::path::{Path, PathBuf};
+use std::sync::{Arc, Mutex, PoisonError};
 use std::thread;
 use std::time::Duration;
 
 use anyhow::{Context, Result, ensure};
+use flate2::Compression;
+use flate2::write::GzEncoder;
 
 /// A running server. Its threads end with the process: they hold nothing worth tidying.
 #[derive(Debug)]
@@ -26,6 +30,8 @@ pub struct Host {
     pub is_shared: bool,
     /// Browsers may keep all of them but the page itself, without asking whether they have changed.
     pub is_kept: bool,
+    /// They are compressed by gzip.
+    pub uses_gzip: bool,
 }
 
 impl Server {
@@ -37,7 +43,7 @@ impl Server {
         Self::start_as(folder, prefix, Host::default())
     }
 
-    /// As [`Server::start`], by a host that says more.
+    /// As [`Server::start`], with the headers of `host`.
     ///
     /// # Errors
     /// As [`Server::start`].
@@ -53,12 +59,17 @@ impl Server {
         );
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).context("no free port")?;
         let address = listener.local_addr()?;
-        let (folder, own_prefix) = (folder.to_path_buf(), prefix.to_owned());
+        let site = Arc::new(Site {
+            folder: folder.into(),
+            prefix: prefix.into(),
+            host,
+            compressed: Mutex::default(),
+        });
         thread::spawn(move || {
             for stream in listener.incoming().flatten() {
-                let (folder, prefix) = (folder.clone(), own_prefix.clone());
+                let site = Arc::clone(&site);
                 // A browser opens sockets ahead of need, so each one gets a thread and may stay silent.
-                thread::spawn(move || answer_all(&stream, &folder, &prefix, host));
+                thread::spawn(move || site.answer_all(&stream));
             }
         });
         Ok(Self { address, prefix: prefix.to_owned() })
@@ -71,31 +82,63 @@ impl Server {
     }
 }
 
-/// Answers the requests of one connection until the browser closes it.
-fn answer_all(stream: &TcpStream, folder: &Path, prefix: &str, host: Host) {
-    let shared = if host.is_shared { "access-control-allow-origin: *\r\n" } else { "" };
-    let _ = stream.set_read_timeout(Some(Duration::from_secs(60)));
-    let _ = stream.set_nodelay(true);
-    let mut lines = BufReader::new(stream);
-    while let Some((method, target)) = read_request(&mut lines) {
-        let found = locate(folder, prefix, &target).and_then(|path| {
-            let body = fs::read(&path).ok()?;
-            Some((content_type(&path), body))
-        });
-        let (status, kind, body) = match found {
-            Some((kind, body)) => ("200 OK", kind, body),
-            None => ("404 Not Found", "text/plain; charset=utf-8", b"not found\n".to_vec()),
-        };
-        let kept = if host.is_kept && !kind.starts_with("text/html") { "max-age=3600" } else { "no-store" };
-        let head = format!(
-            "HTTP/1.1 {status}\r\ncontent-type: {kind}\r\ncontent-length: {}\r\ncache-control: {kept}\r\n{shared}\r\n",
+/// What a server's threads share.
+struct Site {
+    folder: PathBuf,
+    prefix: String,
+    host: Host,
+    /// Each file that was compressed, so that only its first request waits for that.
+    compressed: Mutex<HashMap<PathBuf, Vec<u8>>>,
+}
+
+impl Site {
+    /// Answers the requests of one connection until the browser closes it.
+    fn answer_all(&self, mut stream: &TcpStream) {
+        let _ = stream.set_read_timeout(Some(Duration::from_secs(60)));
+        let _ = stream.set_nodelay(true);
+        let mut lines = BufReader::new(stream);
+        while let Some((method, target)) = read_request(&mut lines) {
+            let (head, body) = self.response(&target);
+            let body = if method == "HEAD" { &[][..] } else { &body[..] };
+            if stream.write_all(head.as_bytes()).and_then(|()| stream.write_all(body)).is_err() {
+                return;
+            }
+        }
+    }
+
+    /// Returns the head and the body of the response to a request.
+    fn response(&self, target: &str) -> (String, Vec<u8>) {
+        let path = locate(&self.folder, &self.prefix, target);
+        let file = path.and_then(|path| Some((content_type(&path), self.read(&path).ok()?)));
+        let is_found = file.is_some();
+        let (kind, body) = file.unwrap_or_else(|| ("text/plain; charset=utf-8", b"not found\n".to_vec()));
+        let status = if is_found { "200 OK" } else { "404 Not Found" };
+        let caching = if self.host.is_kept && kind != "text/html" { "max-age=3600" } else { "no-store" };
+        let mut head = format!(
+            "HTTP/1.1 {status}\r\ncontent-type: {kind}\r\ncontent-length: {}\r\ncache-control: {caching}\r\n",
             body.len()
         );
-        let body = if method == "HEAD" { &[][..] } else { &body[..] };
-        let mut out = stream;
-        if out.write_all(head.as_bytes()).and_then(|()| out.write_all(body)).is_err() {
-            return;
+        if self.host.is_shared {
+            head += "access-control-allow-origin: *\r\n";
         }
+        if self.host.uses_gzip && is_found {
+            head += "content-encoding: gzip\r\n";
+        }
+        (head + "\r\n", body)
+    }
+
+    /// Returns a file as it is sent.
+    fn read(&self, path: &Path) -> Result<Vec<u8>> {
+        if !self.host.uses_gzip {
+            return Ok(fs::read(path)?);
+        }
+        let mut compressed = self.compressed.lock().unwrap_or_else(PoisonError::into_inner);
+        if !compressed.contains_key(path) {
+            let mut gzip = GzEncoder::new(Vec::new(), Compression::new(6));
+            gzip.write_all(&fs::read(path)?)?;
+            compressed.insert(path.into(), gzip.finish()?);
+        }
+        Ok(compressed[path].clone())
     }
 }
 

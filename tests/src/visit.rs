@@ -27,9 +27,9 @@ pub struct Visit {
     pub is_still: bool,
     /// Headers that the site's host sends.
     pub host: Host,
-    /// They have never been here, so the page tells its first minute.
+    /// They have never been here, so the page starts its tour.
     pub is_new: bool,
-    /// They have opened the lanes and all controls before, which the page remembers.
+    /// They have opened the space-time diagram and all controls before, which the page remembers.
     pub is_expert: bool,
     /// The page's clock moves only by [`Page::advance`].
     pub has_manual_clock: bool,
@@ -46,7 +46,7 @@ impl Visit {
             is_touch: false,
             is_dark: false,
             is_still: false,
-            host: Host { is_shared: false, is_kept: false },
+            host: Host { is_shared: false, is_kept: false, uses_gzip: false },
             is_new: false,
             is_expert: true,
             has_manual_clock: false,
@@ -94,7 +94,7 @@ impl Visit {
         self.plain()
     }
 
-    /// The same viewer, who has unfolded nothing yet.
+    /// The same viewer, who has not expanded anything yet.
     #[must_use]
     pub const fn plain(mut self) -> Self {
         self.is_expert = false;
@@ -116,60 +116,60 @@ impl Visit {
         self
     }
 
-    /// Opens the built page with `suffix` after its address, or else Raft's first scenario just before its loss, and runs `story` in it.
+    /// Opens the built page with `suffix` after its address, or else Raft's first scenario just before its loss, and runs `test` in it.
     ///
-    /// The test fails if the story does, or if anything severe stood in the console afterwards. In both cases a picture
+    /// The test fails if the test does, or if anything severe stood in the console afterwards. In both cases a picture
     /// of the page lies in `target/screenshots/failed-<name>.png` and the console's text is part of the message.
     ///
     /// # Panics
-    /// If the story fails: this is the body of a test.
-    pub fn run(self, name: &str, suffix: &str, story: impl FnOnce(&mut Page) -> Result<()>) {
-        self.run_under("/", name, suffix, story);
+    /// If the test fails: this is the body of a test.
+    pub fn run(self, name: &str, suffix: &str, test: impl FnOnce(&mut Page) -> Result<()>) {
+        self.run_under("/", name, suffix, test);
     }
 
     /// As [`Visit::run`], with the site under `prefix` instead of `/`.
     ///
     /// # Panics
-    /// If the story fails.
+    /// If the test fails.
     pub fn run_under(
         self,
         prefix: &str,
         name: &str,
         suffix: &str,
-        story: impl FnOnce(&mut Page) -> Result<()>,
+        test: impl FnOnce(&mut Page) -> Result<()>,
     ) {
         let folder = site_folder().unwrap_or_else(|error| panic!("{name}: {error:#}"));
-        self.run_of(&folder, prefix, name, suffix, story);
+        self.run_of(&folder, prefix, name, suffix, test);
     }
 
     /// As [`Visit::run_under`], with another site.
     ///
     /// # Panics
-    /// If the story fails.
+    /// If the test fails.
     pub fn run_of(
         self,
         folder: &Path,
         prefix: &str,
         name: &str,
         suffix: &str,
-        story: impl FnOnce(&mut Page) -> Result<()>,
+        test: impl FnOnce(&mut Page) -> Result<()>,
     ) {
-        // Viewers who know the page and come without a link meet a plain run: most stories need one with more in it.
+        // Without a link a returning visitor gets an empty run, and most tests need one in which something has happened.
         let suffix = if suffix.is_empty() && !self.is_new { "#raft@174" } else { suffix };
         let opened = Server::start_as(folder, prefix, self.host)
             .and_then(|server| Page::open(&self, &server.url(suffix)));
         let mut page = opened.unwrap_or_else(|error| panic!("{name}: {error:#}"));
-        let told =
-            catch_unwind(AssertUnwindSafe(|| story(&mut page).and_then(|()| nothing_severe(&mut page))));
-        if matches!(told, Ok(Ok(()))) {
+        let outcome =
+            catch_unwind(AssertUnwindSafe(|| test(&mut page).and_then(|()| nothing_severe(&mut page))));
+        if matches!(outcome, Ok(Ok(()))) {
             return page.close();
         }
         let path = screenshot_path(&format!("failed-{name}"));
         let _ = page.save_picture(&path, false);
         let console = page.console().map(format_console).unwrap_or_default();
         eprintln!("{name}: see {}\n{console}", path.display());
-        match told {
-            Ok(outcome) => panic!("{name}: {:#}", outcome.expect_err("success returned above")),
+        match outcome {
+            Ok(result) => panic!("{name}: {:#}", result.expect_err("success returned above")),
             Err(panic) => resume_unwind(panic),
         }
     }

@@ -1,154 +1,141 @@
-//! `cargo xtask test`: every check, none left out because another failed.
+//! `cargo xtask test`: runs every check, even after one has failed.
 //!
-//! Nothing is compiled twice that need not be. What must be the same everywhere (`core/tests/portable`) runs natively with
-//! debug assertions among all other tests, and then optimised as wasm32 among those of the page in Chromium, which share with
-//! the release what was compiled for that. The page is checked and documented as wasm; only its unit tests are native.
+//! The steps form two sequences that run at the same time, because a compiler or a test program often uses only one core. Each
+//! sequence compiles the core to machine code once, and its steps share that: natively with debug assertions for the Rust tests,
+//! and as optimised wasm for the site, the import check and the tests in Chromium. Cargo reuses a library only if its
+//! dependencies have the same features, which is why the native commands all say `--workspace`.
 
 use std::process::Command;
-use std::thread;
 use std::time::Instant;
+use std::{fs, thread};
 
-use anyhow::Result;
+use anyhow::{Result, anyhow};
 
+use crate::browser::Browser;
+use crate::command::{Log, WASM_TARGET, cargo, npm, root, target_folder};
+use crate::install::Sudo;
 use crate::report::{Outcome, Report};
-use crate::run::{Tally, cargo, run, run_and_count};
-use crate::tools::{self, Kit, Tool};
-use crate::{imports, site, size};
+use crate::test_output::TestResults;
+use crate::tools::{Tool, Toolbox};
+use crate::{imports, site};
 
-/// The target of the page.
-const WASM: &str = "wasm32-unknown-unknown";
-/// The test programs of the core.
-const CORE_TESTS: [&str; 3] = ["all", "portable", "released"];
+/// The options of `test`.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Options {
+    /// Whether to run only the quick checks.
+    pub(crate) is_fast: bool,
+    /// Whether to run one step at a time, for example to time the steps.
+    pub(crate) is_sequential: bool,
+}
 
-/// A step: its name, what it takes beyond Rust, and what it does.
+/// Runs the checks, prints a summary, and returns whether all passed.
+pub(crate) fn run(options: Options) -> bool {
+    let report = if options.is_fast {
+        run_steps(&FAST_STEPS)
+    } else if options.is_sequential {
+        run_steps(&NATIVE_STEPS).followed_by(run_steps(&BROWSER_STEPS))
+    } else {
+        // Both sequences need the target, and two rustups must not install at once. The steps report a failure.
+        Toolbox::gather(&[Tool::Linters, Tool::WasmTarget], Sudo::Forbidden);
+        thread::scope(|scope| {
+            let browser = scope.spawn(|| run_steps(&BROWSER_STEPS));
+            run_steps(&NATIVE_STEPS).followed_by(browser.join().expect("steps do not panic"))
+        })
+    };
+    println!("\n{}", report.table().trim_end());
+    report.is_success()
+}
+
+/// One check.
 struct Step {
     name: &'static str,
     tools: &'static [Tool],
-    action: fn(&Kit) -> Result<Outcome>,
+    /// Whether it reads `dist/`.
+    needs_site: bool,
+    action: Action,
 }
+
+type Action = fn(&Toolbox, &Log) -> Result<Outcome>;
+
+impl Step {
+    const fn new(name: &'static str, tools: &'static [Tool], action: Action) -> Self {
+        Self { name, tools, needs_site: false, action }
+    }
+
+    const fn on_site(self) -> Self {
+        Self { needs_site: true, ..self }
+    }
+
+    /// Runs the step, and then prints its output.
+    fn run(&self, toolbox: &Toolbox) -> Result<Outcome> {
+        toolbox.require(self.tools)?;
+        let log = Log::create(self.name)?;
+        eprintln!("xtask: started {} ({})", self.name, log.path().display());
+        let outcome = (self.action)(toolbox, &log);
+        let text = log.text()?;
+        // Panics are repeated below the long output.
+        let panics = TestResults::parse(&text).panics;
+        let panics: String = panics.iter().map(|panic| format!("xtask: {panic}\n")).collect();
+        print!("\nxtask: output of {}\n{text}{panics}", self.name);
+        outcome
+    }
+}
+
+const RELEASE_BUILD: &str = "release build";
 
 /// The inner loop: an answer within half a minute after a change to one handler.
-const FAST: [Step; 2] = [
-    Step { name: "formatting", tools: &[Tool::Linters], action: formatting },
-    Step { name: "core, quick tests", tools: &[], action: quick_tests },
+const FAST_STEPS: [Step; 2] = [
+    Step::new("formatting", &[Tool::Linters], formatting),
+    Step::new("quick tests of the core", &[], quick_tests),
 ];
 
-const ALL: [Step; 10] = [
-    Step { name: "formatting", tools: &[Tool::Linters], action: formatting },
-    Step { name: "clippy", tools: &[Tool::Linters, Tool::WasmTarget], action: clippy },
-    Step { name: "rustdoc", tools: &[Tool::WasmTarget], action: rustdoc },
-    Step { name: "native tests", tools: &[], action: native_tests },
-    Step { name: "examples in the docs", tools: &[], action: doc_tests },
-    Step { name: "core imports nothing", tools: &[Tool::WasmTarget], action: core_imports },
-    Step { name: "release build", tools: &site::BUILD_TOOLS, action: release_build },
-    Step { name: "size budget", tools: &site::BUILD_TOOLS, action: size_budget },
-    Step {
-        name: "page in Chromium",
-        tools: &[Tool::WasmTarget, Tool::WasmBindgen, Tool::Chromium],
-        action: page_tests,
-    },
-    Step {
-        name: "end to end in Chromium",
-        tools: &[Tool::WasmOpt, Tool::Trunk, Tool::Chromium, Tool::Axe],
-        action: end_to_end,
-    },
+const NATIVE_STEPS: [Step; 5] = [
+    Step::new("formatting", &[Tool::Linters], formatting),
+    Step::new("clippy", &[Tool::Linters, Tool::WasmTarget], clippy),
+    Step::new("rustdoc", &[Tool::WasmTarget], rustdoc),
+    Step::new("native tests", &[], native_tests),
+    Step::new("examples in the docs", &[], doc_tests),
 ];
 
-/// Tools that rustup has in seconds. The first steps need no others.
-const FROM_RUSTUP: [Tool; 2] = [Tool::Linters, Tool::WasmTarget];
+const BROWSER_STEPS: [Step; 6] = [
+    Step::new("ESLint and tsc", &[Tool::Node, Tool::NodePackages], javascript),
+    Step::new(RELEASE_BUILD, &site::RELEASE_TOOLS, release_build),
+    Step::new("core imports nothing", &[Tool::WasmTarget], core_imports),
+    Step::new("page in Chromium", &[Tool::WasmTarget, Tool::WasmBindgen, Tool::Chromium], page_tests),
+    Step::new("size budget", &[], size_budget).on_site(),
+    Step::new("end to end in Chromium", &[Tool::Chromium, Tool::NodePackages], end_to_end).on_site(),
+];
 
-/// Runs the steps, prints the summary, and says whether all is well.
-pub(crate) fn run_all(is_fast: bool) -> Result<bool> {
-    let steps = if is_fast { &FAST[..] } else { &ALL };
-    let wanted = |tool: &Tool| steps.iter().any(|step| step.tools.contains(tool));
-    let (first, others): (Vec<Tool>, Vec<Tool>) =
-        tools::ALL.into_iter().filter(wanted).partition(|tool| FROM_RUSTUP.contains(tool));
-    let gather = |tools: &[Tool]| {
-        let kit = Kit::gather(tools);
-        kit.print_missing();
-        kit
-    };
-    let mut kit = gather(&first);
+/// Gathers the tools of these steps, and runs the steps in order.
+fn run_steps(steps: &[Step]) -> Report {
+    let tools: Vec<Tool> = steps.iter().flat_map(|step| step.tools).copied().collect();
+    let toolbox = Toolbox::gather(&tools, Sudo::Forbidden);
     let mut report = Report::default();
-    thread::scope(|scope| {
-        // They are fetched while the first steps compile.
-        let mut coming = Some(scope.spawn(|| gather(&others)));
-        for step in steps {
-            if step.tools.iter().any(|tool| others.contains(tool))
-                && let Some(others) = coming.take()
-            {
-                kit.add(others.join().expect("gathering tools does not panic"));
-            }
-            take(step, &kit, &mut report);
+    for step in steps {
+        let start = Instant::now();
+        // A site left by an earlier run must not stand in for one that did not build.
+        let lacks_site = step.needs_site && !report.has_passed(RELEASE_BUILD);
+        let result = if lacks_site { Err(anyhow!("the site was not built")) } else { step.run(&toolbox) };
+        let outcome = result.unwrap_or_else(|error| Outcome::fail(format!("{error:#}")));
+        if outcome.failed > 0 {
+            eprintln!("xtask: {} FAILED {}", step.name, outcome.note);
         }
-    });
-    println!("\n{}", report.table().trim_end());
-    Ok(report.is_success())
-}
-
-/// Runs a step and reports it.
-fn take(step: &Step, kit: &Kit, report: &mut Report) {
-    eprintln!("\nxtask: {}", step.name);
-    let start = Instant::now();
-    let missing = step.tools.iter().find(|tool| !is_there(kit, **tool));
-    // A site left by an earlier run must not stand in for one that did not build.
-    let wants_site = ["size budget", "end to end in Chromium"].contains(&step.name);
-    let outcome = match missing {
-        Some(tool) => Outcome::fail(format!("needs {}, which is missing", tool.name())),
-        None if wants_site && !report.has_passed("release build") => Outcome::fail("the site was not built"),
-        None => (step.action)(kit).unwrap_or_else(|error| Outcome::fail(format!("{error:#}"))),
-    };
-    if outcome.failed > 0 {
-        eprintln!("xtask: {} FAILED {}", step.name, outcome.note);
+        report.push(step.name, outcome, start.elapsed());
     }
-    report.push(step.name, outcome, start.elapsed());
+    report
 }
 
-fn is_there(kit: &Kit, tool: Tool) -> bool {
-    kit.why_missing(tool).is_none()
-}
+/// Selects every package but the page.
+const NATIVE_PACKAGES: [&str; 3] = ["--workspace", "--exclude", "playground-web"];
+/// Selects the page and its tests in Chromium, as wasm.
+const WASM_PACKAGES: [&str; 6] =
+    ["--package", "playground-web", "--package", "playground-page-tests", "--target", WASM_TARGET];
 
-fn formatting(_: &Kit) -> Result<Outcome> {
-    check(cargo().args(["fmt", "--all", "--check"]))
-}
+/// The test programs of the core.
+const CORE_TESTS: [&str; 3] = ["all", "portable", "released"];
 
-/// Everything but the page.
-const NATIVE: [&str; 3] = ["--workspace", "--exclude", "playground-web"];
-/// The page, and its tests in a browser.
-const PAGE: [&str; 6] =
-    ["--package", "playground-web", "--package", "playground-page-tests", "--target", WASM];
-
-fn clippy(_: &Kit) -> Result<Outcome> {
-    let on = |packages: &[&str]| {
-        check(cargo().arg("clippy").args(packages).args(["--all-targets", "--", "--deny", "warnings"]))
-    };
-    on(&NATIVE)?;
-    // With what only `bench-page` builds; every other step goes without.
-    on(&[&PAGE[..], &["--all-features"]].concat())
-}
-
-fn rustdoc(_: &Kit) -> Result<Outcome> {
-    let on = |packages: &[&str]| {
-        check(cargo().args(["doc", "--no-deps"]).args(packages).env("RUSTDOCFLAGS", "--deny warnings"))
-    };
-    on(&NATIVE)?;
-    on(&PAGE)
-}
-
-/// The core's test programs, as arguments.
-fn core_tests() -> impl Iterator<Item = &'static str> {
-    CORE_TESTS.into_iter().flat_map(|name| ["--test", name])
-}
-
-fn quick_tests(_: &Kit) -> Result<Outcome> {
-    let mut command = cargo();
-    // Of the whole workspace, though only the core has them: so they share what was compiled for all other tests.
-    command.args(["test", "--no-fail-fast", "--workspace"]).args(core_tests());
-    tests(command.arg("--").args(LONG.into_iter().flat_map(|name| ["--skip", name])))
-}
-
-/// Parts of the names of tests that search for long, or play the whole catalogue.
-const LONG: [&str; 14] = [
+/// Parts of the names of the core's tests that search for long, or play the whole catalogue.
+const SLOW_TESTS: [&str; 14] = [
     "chaos",
     "random_faults",
     "theory::measurement",
@@ -165,83 +152,120 @@ const LONG: [&str; 14] = [
     "the_catalogue_says_of_each",
 ];
 
-fn native_tests(_: &Kit) -> Result<Outcome> {
-    let units = ["--workspace", "--lib", "--bin", "xtask"];
-    tests(cargo().args(["test", "--no-fail-fast"]).args(units).args(core_tests()))
+fn formatting(_: &Toolbox, log: &Log) -> Result<Outcome> {
+    log.run(cargo().args(["fmt", "--all", "--check"]))?;
+    Ok(Outcome::pass())
 }
 
-/// The core's documentation shows a whole protocol, and what does not compile.
-fn doc_tests(_: &Kit) -> Result<Outcome> {
-    // With the features that the workspace asks of its dependencies, as all other native tests: else those are compiled once more.
-    tests(cargo().args(["test", "--doc", "--workspace"]))
+fn clippy(_: &Toolbox, log: &Log) -> Result<Outcome> {
+    let deny = ["--", "--deny", "warnings"];
+    log.run(cargo().arg("clippy").args(NATIVE_PACKAGES).arg("--all-targets").args(deny))?;
+    log.run(cargo().arg("clippy").args(WASM_PACKAGES).arg("--all-targets").args(deny))?;
+    // A site with only some protocols must compile too.
+    let raft_only = ["--package", "playground-web", "--no-default-features", "--features", "raft"];
+    log.run(cargo().args(["clippy", "--target", WASM_TARGET]).args(raft_only).args(deny))?;
+    Ok(Outcome::pass())
 }
 
-fn core_imports(_: &Kit) -> Result<Outcome> {
-    imports::check().map(|()| Outcome::pass())
+fn rustdoc(_: &Toolbox, log: &Log) -> Result<Outcome> {
+    for packages in [&NATIVE_PACKAGES[..], &WASM_PACKAGES] {
+        log.run(cargo().args(["doc", "--no-deps"]).args(packages).env("RUSTDOCFLAGS", "--deny warnings"))?;
+    }
+    Ok(Outcome::pass())
 }
 
-fn page_tests(kit: &Kit) -> Result<Outcome> {
+fn javascript(_: &Toolbox, log: &Log) -> Result<Outcome> {
+    let [lint, typecheck] = ["lint", "typecheck"].map(|script| log.run(npm()?.args(["run", script])));
+    lint.and(typecheck).map(|()| Outcome::pass())
+}
+
+/// Returns the command that runs the core's test programs.
+fn core_tests() -> Command {
     let mut command = cargo();
-    command.args(["test", "--release", "--package", "playground-page-tests", "--lib", "--target", WASM]);
+    command.args(["test", "--no-fail-fast", "--workspace"]);
+    command.args(CORE_TESTS.into_iter().flat_map(|name| ["--test", name]));
+    command
+}
+
+fn quick_tests(_: &Toolbox, log: &Log) -> Result<Outcome> {
+    run_tests(core_tests().arg("--").args(SLOW_TESTS.into_iter().flat_map(|name| ["--skip", name])), log)
+}
+
+fn native_tests(_: &Toolbox, log: &Log) -> Result<Outcome> {
+    run_tests(core_tests().args(["--lib", "--bin", "xtask"]), log)
+}
+
+fn doc_tests(_: &Toolbox, log: &Log) -> Result<Outcome> {
+    run_tests(cargo().args(["test", "--doc", "--workspace"]), log)
+}
+
+fn release_build(toolbox: &Toolbox, log: &Log) -> Result<Outcome> {
+    log.run(&mut site::release_command(toolbox, &site::Protocols::All))?;
+    Ok(Outcome::pass())
+}
+
+fn core_imports(_: &Toolbox, log: &Log) -> Result<Outcome> {
+    Ok(Outcome { note: format!("{} functions", imports::check(log)?), ..Outcome::pass() })
+}
+
+fn page_tests(toolbox: &Toolbox, log: &Log) -> Result<Outcome> {
+    let mut command = cargo();
+    command.args([
+        "test",
+        "--release",
+        "--package",
+        "playground-page-tests",
+        "--lib",
+        "--target",
+        WASM_TARGET,
+    ]);
     // The runner gives up after 20 seconds by default. These limits only end a run that hangs.
     command.env("WASM_BINDGEN_TEST_TIMEOUT", "1200").env("WASM_BINDGEN_TEST_DRIVER_TIMEOUT", "180");
-    tests(kit.equip(&mut command))
-}
-
-fn release_build(kit: &Kit) -> Result<Outcome> {
-    site::build_with(kit).map(|()| Outcome::pass())
-}
-
-fn size_budget(_: &Kit) -> Result<Outcome> {
-    let weight = size::weigh()?;
-    let kilobytes = size::kilobytes(weight.first_load_bytes());
-    let is_within = weight.print();
-    let note = format!("{kilobytes:.1} KB brotli");
-    Ok(if is_within { Outcome { note, ..Outcome::pass() } } else { Outcome::fail(note) })
-}
-
-fn end_to_end(kit: &Kit) -> Result<Outcome> {
-    let mut command = cargo();
-    command.args(["test", "--package", "playground-tests", "--test", "e2e", "--", "--include-ignored"]);
-    command.env("PLAYGROUND_DIST", site::dist()).env("PLAYGROUND_AXE", tools::axe_script());
-    // Part of a test is waiting for the browser.
-    let threads = 1 + thread::available_parallelism().map_or(1, usize::from);
-    tests(kit.equip(command.arg(format!("--test-threads={threads}"))))
-}
-
-/// A command that is right or wrong as a whole.
-fn check(command: &mut Command) -> Result<Outcome> {
-    run(command).map(|()| Outcome::pass())
-}
-
-/// A command that runs tests and counts them.
-fn tests(command: &mut Command) -> Result<Outcome> {
-    let tally = run_and_count(command)?;
-    say_reasons(&tally);
-    Ok(outcome_of(tally))
-}
-
-/// Repeats why tests failed below their long output.
-fn say_reasons(tally: &Tally) {
-    for reason in &tally.reasons {
-        eprintln!("xtask: {reason}");
+    // The runner takes the browser's path only from a file of WebDriver capabilities.
+    if let Some(program) = Browser::find().and_then(|browser| browser.program) {
+        let mut capabilities: serde_json::Value =
+            serde_json::from_slice(&fs::read(root().join("tests/page/webdriver.json"))?)?;
+        capabilities["goog:chromeOptions"]["binary"] = program.to_string_lossy().into();
+        let path = target_folder().join("webdriver.json");
+        fs::write(&path, capabilities.to_string())?;
+        command.env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", path);
     }
+    run_tests(toolbox.equip(&mut command), log)
 }
 
-fn outcome_of(tally: Tally) -> Outcome {
-    match (tally.is_success, tally.passed, tally.failed) {
+fn size_budget(_: &Toolbox, log: &Log) -> Result<Outcome> {
+    log.run(&mut site::size_command())?;
+    let summary = log.text()?.lines().last().unwrap_or_default().to_owned();
+    Ok(Outcome { note: summary, ..Outcome::pass() })
+}
+
+fn end_to_end(toolbox: &Toolbox, log: &Log) -> Result<Outcome> {
+    let mut command = cargo();
+    command.args(["test", "--workspace", "--test", "e2e", "--", "--include-ignored"]);
+    // One more than the cores, since part of a test is waiting for the browser.
+    let threads = 1 + thread::available_parallelism().map_or(1, usize::from);
+    command.arg(format!("--test-threads={threads}")).env("PLAYGROUND_DIST", site::dist());
+    run_tests(toolbox.equip(&mut command), log)
+}
+
+/// Runs a command that runs tests, and counts their results.
+fn run_tests(command: &mut Command, log: &Log) -> Result<Outcome> {
+    let is_success = log.capture(command)?.status()?.success();
+    Ok(outcome_of(is_success, &TestResults::parse(&log.text()?)))
+}
+
+fn outcome_of(is_success: bool, results: &TestResults) -> Outcome {
+    match (is_success, results.passed, results.failed) {
         (false, passed, 0) => Outcome { passed, failed: 1, note: "failed outside its tests".to_owned() },
-        // An empty step would stay green whatever happens.
+        // A step without tests could never fail.
         (true, 0, 0) => Outcome::fail("no test ran"),
-        (_, passed, failed) => Outcome { passed, failed, note: tally.failures.join(", ") },
+        (_, passed, failed) => Outcome { passed, failed, note: results.failures.join(", ") },
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::run::root;
-    use std::fs;
 
     #[test]
     fn every_test_program_of_the_core_is_run() {
@@ -253,9 +277,9 @@ mod tests {
     }
 
     #[test]
-    fn a_step_without_a_test_or_without_a_good_end_fails() {
+    fn a_step_fails_if_it_ran_no_test_or_its_command_failed() {
         let counts = |is_success, passed, failed| {
-            let outcome = outcome_of(Tally { is_success, passed, failed, ..Tally::default() });
+            let outcome = outcome_of(is_success, &TestResults { passed, failed, ..TestResults::default() });
             (outcome.passed, outcome.failed)
         };
         assert_eq!(counts(true, 0, 0), (0, 1));

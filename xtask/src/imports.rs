@@ -1,114 +1,123 @@
 //! Architecture invariant: the core's wasm imports nothing.
 //!
-//! A module that imports nothing can ask nobody for the time, for chance or for a file: that the core is a pure function
-//! of its recipe is then a fact about bytes, not a promise. The whole library is linked, also what nothing calls, so a
-//! call to the outside cannot hide in code that the linker would have left out.
+//! A module without imports cannot read a clock, a random source or a file, so a run is a pure function of its recipe. The check
+//! links all of the core as the release build compiled it, including what the page never calls.
 
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
+use std::process::Stdio;
 
 use anyhow::{Context, Result, ensure};
+use serde_json::Value;
+use wasmparser::{Parser, Payload};
 
-use crate::run::{cargo, run, target_folder};
+use crate::command::{Log, WASM_TARGET, cargo, program, target_folder};
 
-/// Builds the core as a module of its own and fails if it imports anything, or if it is suspiciously empty.
-pub(crate) fn check() -> Result<()> {
-    let module = build_module()?;
-    let bytes = fs::read(&module).with_context(|| format!("no {}", module.display()))?;
-    let contents = read(&bytes)?;
-    let Contents { imports, first_import, functions, core_names } = contents;
-    ensure!(imports == 0, "the core's wasm imports {imports} things, the first is{first_import}");
-    ensure!(core_names > 0, "none of the core is in its wasm, so that it imports nothing means nothing");
-    println!("the core's wasm: {functions} functions, no imports");
-    Ok(())
+/// The core's crate name, as it occurs in mangled function names.
+const MANGLED_CRATE_NAME: &[u8] = b"15playground_core";
+
+/// Links the core as a module of its own, and fails if that imports anything. Returns the number of its functions.
+pub(crate) fn check(log: &Log) -> Result<u32> {
+    let module = fs::read(link(&compile(log)?, log)?)?;
+    let contents = Contents::read(&module)?;
+    ensure!(contents.imports.is_empty(), "the core's wasm imports {}", contents.imports.join(", "));
+    ensure!(contents.names_core, "the module lacks the core's code, so the check proves nothing");
+    Ok(contents.functions)
 }
 
-fn build_module() -> Result<std::path::PathBuf> {
-    let target = target_folder();
+/// Returns the core's library. It is built as a dependency of the page, so that the release build's is reused.
+fn compile(log: &Log) -> Result<PathBuf> {
     let mut command = cargo();
-    command.args(["rustc", "--quiet", "--package", "playground-core", "--lib", "--crate-type", "cdylib"]);
-    command.args(["--target", "wasm32-unknown-unknown", "--target-dir"]).arg(&target);
-    // Keep code that nothing calls, at each of the three stages that would drop it: compiler, optimiser, linker.
-    let keep = ["link-dead-code", "opt-level=0", "link-arg=--no-gc-sections"];
-    command.arg("--").args(["debuginfo=0"].iter().chain(&keep).flat_map(|option| ["-C", option]));
-    run(&mut command)?;
-    Ok(Path::new(&target).join("wasm32-unknown-unknown/debug/playground_core.wasm"))
+    command.args(["build", "--release", "--target", WASM_TARGET, "--package", "playground-web", "--lib"]);
+    let output = log
+        .capture(command.arg("--message-format=json-render-diagnostics"))?
+        .stdout(Stdio::piped())
+        .output()?;
+    ensure!(output.status.success(), "the page does not compile");
+    let mut messages = serde_json::Deserializer::from_slice(&output.stdout).into_iter::<Value>().flatten();
+    let core =
+        messages.find(|m| m["reason"] == "compiler-artifact" && m["target"]["name"] == "playground_core");
+    let core = core.context("cargo did not report the core")?;
+    let mut files = core["filenames"].as_array().into_iter().flatten().filter_map(Value::as_str);
+    Ok(files.find(|file| file.ends_with(".rlib")).context("cargo reported no library of the core")?.into())
 }
 
-/// The imports and functions of a module.
-#[derive(Debug, Default)]
-struct Contents {
-    imports: usize,
-    /// Where the first comes from and its name, each after a space.
-    first_import: String,
-    functions: usize,
-    /// How often the core is named.
-    core_names: usize,
-}
+/// Links every function of the library, with what it uses of its dependencies, and returns the module's path.
+fn link(library: &Path, log: &Log) -> Result<PathBuf> {
+    let folder = target_folder().join("core-imports");
+    fs::create_dir_all(&folder)?;
+    let (source, module) = (folder.join("whole_core.rs"), folder.join("whole_core.wasm"));
+    fs::write(&source, "extern crate playground_core;\n")?;
 
-/// The sections of a module that say what it imports, and how many functions it has. See the WebAssembly specification, §5.5.
-fn read(module: &[u8]) -> Result<Contents> {
-    const IMPORTS: u8 = 2;
-    const FUNCTIONS: u8 = 3;
-    ensure!(module.starts_with(b"\0asm\x01\0\0\0"), "this is no wasm module");
-    let mut contents = Contents::default();
-    let mut rest = &module[8..];
-    while let Some((&id, after)) = rest.split_first() {
-        let (len, after) = number(after)?;
-        let (mut section, after) = after.split_at_checked(len).context("a section is cut short")?;
-        rest = after;
-        match id {
-            IMPORTS => {
-                (contents.imports, section) = number(section)?;
-                // Module and name of the first one, each after its length.
-                for _ in 0..contents.imports.min(1) * 2 {
-                    let (len, text) = number(section)?;
-                    let (text, after) = text.split_at_checked(len).context("an import is cut short")?;
-                    contents.first_import += &format!(" {}", String::from_utf8_lossy(text));
-                    section = after;
-                }
-            }
-            FUNCTIONS => contents.functions = number(section)?.0,
-            _ => {}
-        }
+    let mut command = program("rustc");
+    command.arg(source).args(["--crate-type", "cdylib", "--target", WASM_TARGET, "-o"]).arg(&module);
+    command.arg(format!("--extern=playground_core={}", library.display()));
+    // The core's dependencies, and their procedural macros, which are compiled for the host.
+    for dependencies in [library.with_file_name(""), target_folder().join("release").join("deps")] {
+        command.arg(format!("-Ldependency={}", dependencies.display()));
     }
-    // Names of functions, in a section for debuggers, contain that of their crate.
-    contents.core_names = module.windows(CORE.len()).filter(|window| *window == CORE).count();
-    Ok(contents)
+    let library = library.to_string_lossy();
+    for argument in ["--no-gc-sections", "--whole-archive", &library, "--no-whole-archive"] {
+        command.arg(format!("-Clink-arg={argument}"));
+    }
+    log.run(&mut command)?;
+    Ok(module)
 }
 
-/// The name of the core's crate as it stands in names of functions, after its length.
-const CORE: &[u8] = b"15playground_core";
+/// What the check reads from a module.
+#[derive(Debug, Default, PartialEq, Eq)]
+struct Contents {
+    /// Each import, as `module.name`.
+    imports: Vec<String>,
+    /// Number of functions that the module defines.
+    functions: u32,
+    /// Whether any function's name is one of the core.
+    names_core: bool,
+}
 
-/// A number as wasm writes it, seven bits a byte, the lowest first; and what follows.
-fn number(bytes: &[u8]) -> Result<(usize, &[u8])> {
-    let len = bytes.iter().position(|byte| byte & 0x80 == 0).context("a number has no end")? + 1;
-    ensure!(len <= 5, "a number is too long");
-    let value = bytes[..len].iter().rev().fold(0, |value, byte| value << 7 | usize::from(byte & 0x7f));
-    Ok((value, &bytes[len..]))
+impl Contents {
+    fn read(module: &[u8]) -> Result<Self> {
+        let mut contents = Self::default();
+        for payload in Parser::new(0).parse_all(module) {
+            match payload? {
+                Payload::ImportSection(section) => {
+                    for import in section.into_imports() {
+                        let import = import?;
+                        contents.imports.push(format!("{}.{}", import.module, import.name));
+                    }
+                }
+                Payload::FunctionSection(section) => contents.functions = section.count(),
+                Payload::CustomSection(section) if section.name() == "name" => {
+                    let mut windows = section.data().windows(MANGLED_CRATE_NAME.len());
+                    contents.names_core = windows.any(|window| window == MANGLED_CRATE_NAME);
+                }
+                _ => {}
+            }
+        }
+        Ok(contents)
+    }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    /// A module that imports `env.now`, a function without arguments or results, written out byte by byte.
+    /// A module that imports `env.now`, a function without parameters or results.
     const IMPORTS_NOW: &[u8] = b"\0asm\x01\0\0\0\x01\x04\x01\x60\0\0\x02\x0b\x01\x03env\x03now\0\0";
 
     #[test]
-    fn an_import_is_seen() {
-        let contents = read(IMPORTS_NOW).unwrap();
-        assert_eq!((contents.imports, contents.first_import.as_str()), (1, " env now"));
+    fn an_import_is_found() {
+        assert_eq!(Contents::read(IMPORTS_NOW).unwrap().imports, ["env.now"]);
     }
 
     #[test]
-    fn an_empty_module_has_no_functions() {
-        let contents = read(b"\0asm\x01\0\0\0").unwrap();
-        assert_eq!((contents.imports, contents.functions, contents.core_names), (0, 0, 0));
+    fn an_empty_module_has_nothing_of_the_core() {
+        let contents = Contents::read(b"\0asm\x01\0\0\0").unwrap();
+        assert_eq!(contents, Contents { imports: vec![], functions: 0, names_core: false });
     }
 
     #[test]
-    fn a_module_cut_short_is_refused() {
-        assert!(read(&IMPORTS_NOW[..20]).is_err());
+    fn a_truncated_module_is_refused() {
+        assert!(Contents::read(&IMPORTS_NOW[..20]).is_err());
     }
 }

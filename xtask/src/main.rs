@@ -1,35 +1,28 @@
-//! `cargo xtask`: set-up, serve, build and test for Quorum Playground.
+//! `cargo xtask`: installs the tools, and serves, builds and tests Quorum Playground.
 //!
-//! Everything a newcomer needs is behind one command that asks for nothing but Rust. Each sub-command first looks for
-//! the tools it is about to use ([`tools`]), installs those that are missing into a cache that all clones share
-//! ([`install`]), and then does its work ([`site`], [`checks`]). What cannot be installed is named, with what to type.
+//! It needs only Rust. Each command looks for the tools that it uses and installs the missing ones into a cache that all
+//! clones share. For a tool that it cannot install, it prints what to do. `docs/building.md` is the manual.
 //!
-//! | file | what it knows |
+//! | module | job |
 //! |---|---|
-//! | `tools.rs` | which tools there are, how to recognise the right version |
-//! | `install.rs` | how to get them: rustup, cargo, npm, apt |
-//! | `site.rs` | Trunk: serving and building the page |
-//! | `modules.rs` | the program of the page: compiling it, taking it apart |
-//! | `checks.rs` | the steps of `test`, in order |
-//! | `report.rs` | the summary table |
-//! | `seal.rs` | the page's content policy |
-//! | `pack.rs`, `tokens.rs` | making smaller what a visitor loads |
-//! | `size.rs` | the size budget |
-//! | `imports.rs` | that the core's wasm asks its host for nothing |
-//! | `run.rs` | starting programs and reading what they print |
+//! | [`tools`], [`browser`] | find the tools |
+//! | [`install`] | install them with rustup, cargo, micromamba, npm or apt |
+//! | [`site`] | run Trunk |
+//! | [`post_build`] | Trunk's hook: the hashes of the worker and of the inline script |
+//! | [`checks`] | the steps of `test` |
+//! | [`imports`] | check that the core's wasm imports nothing |
+//! | [`test_output`], [`report`] | count test results, and print the summary |
+//! | [`command`] | run programs |
 
+mod browser;
 mod checks;
-mod foreign;
+mod command;
 mod imports;
 mod install;
-mod modules;
-mod pack;
+mod post_build;
 mod report;
-mod run;
-mod seal;
 mod site;
-mod size;
-mod tokens;
+mod test_output;
 mod tools;
 
 use std::process::ExitCode;
@@ -37,50 +30,55 @@ use std::process::ExitCode;
 use anyhow::Result;
 use lexopt::prelude::*;
 
+use crate::install::Sudo;
+use crate::tools::{Tool, Toolbox};
+
 const HELP: &str = "\
-Set-up, serve, build and test for Quorum Playground. Needs nothing but Rust: what else it takes is found or installed.
+Installs the tools, and serves, builds and tests Quorum Playground. See docs/building.md.
 
-  cargo xtask serve [--port PORT] [--release] [--open]   the page on 127.0.0.1, rebuilt and reloaded on change
-  cargo xtask build                                      the static site in dist/, ready for any web server
-  cargo xtask test [--fast]                              all checks; --fast the core's quick ones
-  cargo xtask bench-page                                 speed of the built page in headless Chromium
-  cargo xtask setup                                      only install what the others need
-  cargo xtask --help
+  cargo xtask serve        serve the page on 127.0.0.1; rebuild and reload it when a file changes
+      --port PORT          on this port (default: 8080, or the next free one)
+      --release            optimised, as visitors get it
+      --open               open it in a browser
+      --protocols A,B      with only these protocols
+  cargo xtask build        build the static site in dist/
+      --protocols A,B      with only these protocols, for example raft,multi-paxos
+  cargo xtask size         print the compressed sizes of dist/ and check them against tests/budget.toml
+  cargo xtask test         run all checks
+      --fast               only formatting and the core's quick tests
+      --sequential         one step at a time, instead of two
+  cargo xtask bench-page   measure the page and the simulation in headless Chromium
+  cargo xtask setup        only install the tools
+      --sudo               use sudo to install Node.js and Chromium with apt
 
-Examples:
-  cargo xtask serve --open
-  cargo xtask serve --port 9000 --release
-  cargo xtask test --fast
-
-Tools go to $XDG_CACHE_HOME/quorum-playground/tools (~/.cache/… without it), once for all clones.
+Tools go to $XDG_CACHE_HOME/quorum-playground/tools (default: ~/.cache/…), which all clones share.
+CHROMIUM and CHROMEDRIVER name the browser and its driver if they are not found.
 ";
 
 /// A parsed command line.
 #[derive(Debug, PartialEq, Eq)]
-enum Command {
+enum Task {
     Help,
-    Setup,
+    Setup(Sudo),
     Serve(site::ServeOptions),
-    Build,
-    Test {
-        is_fast: bool,
-    },
+    Build(site::Protocols),
+    Size,
+    Test(checks::Options),
     BenchPage,
-    /// Not for people: Trunk's hook, see `Trunk.toml`.
-    Finish,
+    /// Trunk's hook: see `Trunk.toml`.
+    PostBuild,
 }
 
 fn main() -> ExitCode {
-    let command = match parse(lexopt::Parser::from_env()) {
-        Ok(command) => command,
+    let task = match parse(lexopt::Parser::from_env()) {
+        Ok(task) => task,
         Err(error) => {
             eprintln!("xtask: {error} (see `cargo xtask --help`)");
             return ExitCode::from(2);
         }
     };
-    match perform(command) {
-        Ok(true) => ExitCode::SUCCESS,
-        Ok(false) => ExitCode::FAILURE,
+    match perform(task) {
+        Ok(code) => code,
         Err(error) => {
             eprintln!("xtask: {error:#}");
             ExitCode::FAILURE
@@ -88,80 +86,98 @@ fn main() -> ExitCode {
     }
 }
 
-fn perform(command: Command) -> Result<bool> {
-    match command {
-        Command::Help => {
-            print!("{HELP}");
-            Ok(true)
+fn perform(task: Task) -> Result<ExitCode> {
+    match task {
+        Task::Help => print!("{HELP}"),
+        Task::Setup(sudo) => Toolbox::gather(&Tool::ALL, sudo).require(&Tool::ALL)?,
+        Task::Serve(options) => site::serve(&options)?,
+        Task::Build(protocols) => site::build(&protocols)?,
+        Task::Size => command::run(&mut site::size_command())?,
+        Task::Test(options) => {
+            return Ok(if checks::run(options) { ExitCode::SUCCESS } else { ExitCode::FAILURE });
         }
-        Command::Setup => {
-            let kit = tools::Kit::gather(&tools::ALL);
-            kit.print_missing();
-            Ok(kit.is_complete())
-        }
-        Command::Serve(options) => site::serve(options),
-        Command::Build => site::build().map(|()| true),
-        Command::Test { is_fast } => checks::run_all(is_fast),
-        Command::BenchPage => site::bench_page(),
-        Command::Finish => site::finish().map(|()| true),
+        Task::BenchPage => site::bench_page()?,
+        Task::PostBuild => post_build::run()?,
     }
+    Ok(ExitCode::SUCCESS)
 }
 
-fn parse(mut arguments: lexopt::Parser) -> Result<Command, lexopt::Error> {
-    let mut command = match arguments.next()? {
-        None => return Err("which command? serve, build, test, bench-page or setup".into()),
-        Some(Long("help") | Short('h')) => return Ok(Command::Help),
+fn parse(mut arguments: lexopt::Parser) -> Result<Task, lexopt::Error> {
+    let mut task = match arguments.next()? {
+        None => return Err("which command? serve, build, size, test, bench-page or setup".into()),
+        Some(Long("help") | Short('h')) => return Ok(Task::Help),
         Some(Value(name)) => match name.to_str() {
-            Some("help") => Command::Help,
-            Some("setup") => Command::Setup,
-            Some("serve") => Command::Serve(site::ServeOptions::default()),
-            Some("build") => Command::Build,
-            Some("test") => Command::Test { is_fast: false },
-            Some("bench-page") => Command::BenchPage,
-            Some("finish") => Command::Finish,
+            Some("help") => Task::Help,
+            Some("setup") => Task::Setup(Sudo::Forbidden),
+            Some("serve") => Task::Serve(site::ServeOptions::default()),
+            Some("build") => Task::Build(site::Protocols::All),
+            Some("size") => Task::Size,
+            Some("test") => Task::Test(checks::Options::default()),
+            Some("bench-page") => Task::BenchPage,
+            Some("post-build") => Task::PostBuild,
             _ => return Err(format!("no command {name:?}").into()),
         },
         Some(other) => return Err(other.unexpected()),
     };
     while let Some(argument) = arguments.next()? {
-        match (argument, &mut command) {
-            (Long("help") | Short('h'), _) => return Ok(Command::Help),
-            (Long("port"), Command::Serve(options)) => {
+        match (argument, &mut task) {
+            (Long("help") | Short('h'), _) => return Ok(Task::Help),
+            (Long("sudo"), Task::Setup(sudo)) => *sudo = Sudo::Allowed,
+            (Long("port"), Task::Serve(options)) => {
                 let text = arguments.value()?.string()?;
-                let port = text.parse().map_err(|_| format!("--port wants 1 to 65535, not {text:?}"))?;
+                let port = text.parse().map_err(|_| format!("--port needs 1 to 65535, not {text:?}"))?;
                 options.port = Some(port);
             }
-            (Long("release"), Command::Serve(options)) => options.is_release = true,
-            (Long("open"), Command::Serve(options)) => options.is_opened = true,
-            (Long("fast"), Command::Test { is_fast }) => *is_fast = true,
+            (Long("release"), Task::Serve(options)) => options.is_release = true,
+            (Long("open"), Task::Serve(options)) => options.opens_browser = true,
+            (
+                Long("protocols"),
+                Task::Build(protocols) | Task::Serve(site::ServeOptions { protocols, .. }),
+            ) => {
+                *protocols = arguments.value()?.string()?.parse::<site::Protocols>()?;
+            }
+            (Long("fast"), Task::Test(options)) => options.is_fast = true,
+            (Long("sequential"), Task::Test(options)) => options.is_sequential = true,
             (other, _) => return Err(other.unexpected()),
         }
     }
-    Ok(command)
+    Ok(task)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn parsed(line: &str) -> Result<Command, String> {
+    fn parsed(line: &str) -> Result<Task, String> {
         let arguments = std::iter::once("xtask").chain(line.split_whitespace());
         parse(lexopt::Parser::from_iter(arguments)).map_err(|e| e.to_string())
     }
 
     #[test]
-    fn a_good_line_is_understood() {
-        assert_eq!(parsed("test --fast"), Ok(Command::Test { is_fast: true }));
+    fn valid_command_lines_are_parsed() {
+        assert_eq!(
+            parsed("test --fast"),
+            Ok(Task::Test(checks::Options { is_fast: true, is_sequential: false }))
+        );
         let options =
-            site::ServeOptions { port: Some(9000.try_into().unwrap()), is_release: true, is_opened: false };
-        assert_eq!(parsed("serve --port 9000 --release"), Ok(Command::Serve(options)));
-        assert_eq!(parsed("serve --help"), Ok(Command::Help));
+            site::ServeOptions { port: 9000.try_into().ok(), is_release: true, ..Default::default() };
+        assert_eq!(parsed("serve --port 9000 --release"), Ok(Task::Serve(options)));
+        assert_eq!(parsed("serve --help"), Ok(Task::Help));
+        let protocols = site::Protocols::Only(vec!["raft".into(), "multi-paxos".into()]);
+        assert_eq!(parsed("build --protocols raft,multi-paxos"), Ok(Task::Build(protocols)));
     }
 
     #[test]
-    fn a_bad_line_says_what_is_wrong() {
-        assert_eq!(parsed("serve --port 70000").unwrap_err(), "--port wants 1 to 65535, not \"70000\"");
+    fn sudo_is_used_only_on_request() {
+        assert_eq!(parsed("setup"), Ok(Task::Setup(Sudo::Forbidden)));
+        assert_eq!(parsed("setup --sudo"), Ok(Task::Setup(Sudo::Allowed)));
+    }
+
+    #[test]
+    fn an_invalid_command_line_says_what_is_wrong() {
+        assert_eq!(parsed("serve --port 70000").unwrap_err(), "--port needs 1 to 65535, not \"70000\"");
         assert!(parsed("build --fast").unwrap_err().contains("--fast"));
+        assert!(parsed("build --protocols ,").unwrap_err().contains("at least one"));
         assert!(parsed("bake").unwrap_err().contains("bake"));
         assert!(parsed("").is_err());
     }

@@ -1,31 +1,31 @@
-//! The summary of a run: its steps, how each went, how long it took.
+//! The summary of `test`: the outcome and duration of each step.
 
 use std::time::Duration;
 
-/// How one step of `test` went.
+/// The outcome of one step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Outcome {
-    /// Tests that passed; 1 for a check without tests of its own.
+    /// Number of tests that passed; 1 for a passed check that has no tests.
     pub(crate) passed: u64,
-    /// Tests that failed, at least 1 if the step did.
+    /// Number of tests that failed; at least 1 if the step failed.
     pub(crate) failed: u64,
-    /// A note for the reader of the summary: why it failed.
+    /// Why the step failed, or what it measured.
     pub(crate) note: String,
 }
 
 impl Outcome {
-    /// A check that found nothing.
+    /// Returns the outcome of a check that passed.
     pub(crate) fn pass() -> Self {
         Self { passed: 1, failed: 0, note: String::new() }
     }
 
-    /// A check that failed.
+    /// Returns the outcome of a check that failed.
     pub(crate) fn fail(why: impl Into<String>) -> Self {
         Self { passed: 0, failed: 1, note: why.into() }
     }
 }
 
-/// The steps so far.
+/// The steps that have run.
 #[derive(Debug, Default)]
 pub(crate) struct Report {
     rows: Vec<(String, Outcome, Duration)>,
@@ -33,30 +33,36 @@ pub(crate) struct Report {
 
 impl Report {
     /// Adds a step.
-    pub(crate) fn push(&mut self, name: &str, outcome: Outcome, took: Duration) {
-        self.rows.push((name.to_owned(), outcome, took));
+    pub(crate) fn push(&mut self, name: &str, outcome: Outcome, duration: Duration) {
+        self.rows.push((name.to_owned(), outcome, duration));
     }
 
-    /// Whether a step was taken and nothing failed in it.
+    /// Returns the steps of this report, and then those of another.
+    pub(crate) fn followed_by(mut self, other: Self) -> Self {
+        self.rows.extend(other.rows);
+        self
+    }
+
+    /// Returns whether a step has run and passed.
     pub(crate) fn has_passed(&self, step: &str) -> bool {
         self.rows.iter().any(|(name, outcome, _)| name == step && outcome.failed == 0)
     }
 
-    /// Whether nothing failed.
+    /// Returns whether no step failed.
     pub(crate) fn is_success(&self) -> bool {
         self.rows.iter().all(|(_, outcome, _)| outcome.failed == 0)
     }
 
-    /// The table; its last line is the sum, alone.
+    /// Returns the summary as a table. Its last line has the totals.
     pub(crate) fn table(&self) -> String {
         let mut out = format!("{:<30} {:>7} {:>7} {:>9}\n", "step", "passed", "failed", "seconds");
-        for (name, outcome, took) in &self.rows {
-            let seconds = took.as_secs_f64();
+        for (name, outcome, duration) in &self.rows {
+            let seconds = duration.as_secs_f64();
             let row = format!("{name:<30} {:>7} {:>7} {seconds:>9.1}", outcome.passed, outcome.failed);
             out += &row;
             if !outcome.note.is_empty() {
                 out += "  ";
-                // One row a step, whatever an error has to say.
+                // A step has one row, even if its error has several lines.
                 out += &outcome.note.replace('\n', " ");
             }
             out += "\n";
@@ -73,7 +79,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_last_line_is_the_sum_alone() {
+    fn the_last_line_has_the_totals() {
         let mut report = Report::default();
         report.push(
             "tests",

@@ -1,169 +1,140 @@
-//! The page: serving it while one works on it, building it for good.
+//! Serves, builds and measures the site. Trunk does the work: see `Trunk.toml` and `static/index.html`.
 
 use std::net::{Ipv4Addr, TcpListener};
 use std::num::NonZeroU16;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::{env, fs, thread};
+use std::str::FromStr;
 
 use anyhow::{Context, Result, bail};
 
-use crate::modules;
-use crate::pack::pack;
-use crate::run::{cargo, root, run, target_folder};
-use crate::seal::seal;
-use crate::size;
-use crate::tools::{Kit, Tool};
+use crate::command::{cargo, program, root, run, target_folder};
+use crate::tools::{Tool, Toolbox};
 
-/// Where `serve` listens unless told otherwise.
-const PORT_DEFAULT: u16 = 8080;
-/// How many ports after it are tried if it is taken.
-const PORTS_TRIED_MAX: u16 = 20;
+/// The tools of a release build.
+pub(crate) const RELEASE_TOOLS: [Tool; 4] = [Tool::WasmTarget, Tool::Trunk, Tool::WasmBindgen, Tool::WasmOpt];
+/// The tools of a development build.
+const DEVELOPMENT_TOOLS: [Tool; 3] = [Tool::WasmTarget, Tool::Trunk, Tool::WasmBindgen];
 
-/// How `serve` behaves.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+/// The ports that `serve` tries by default, in order.
+const DEFAULT_PORTS: std::ops::Range<u16> = 8080..8100;
+
+/// The options of `serve`.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct ServeOptions {
-    /// The port, which must then be free; without it, 8080 or the next free one.
+    /// The port, which must be free. By default, the first free one from 8080.
     pub(crate) port: Option<NonZeroU16>,
-    /// Optimised, as visitors will get it.
+    /// Whether to optimise.
     pub(crate) is_release: bool,
-    /// Open the browser.
-    pub(crate) is_opened: bool,
+    /// Whether to open the page in a browser.
+    pub(crate) opens_browser: bool,
+    /// The protocols to include.
+    pub(crate) protocols: Protocols,
 }
 
-/// Serves the page until it is interrupted, rebuilding and reloading it when a file changes.
-pub(crate) fn serve(options: ServeOptions) -> Result<bool> {
+/// The protocols of a site. Each is a cargo feature of the web crate, named by its slug.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Protocols {
+    #[default]
+    All,
+    Only(Vec<String>),
+}
+
+impl FromStr for Protocols {
+    type Err = &'static str;
+
+    fn from_str(list: &str) -> Result<Self, Self::Err> {
+        let slugs: Vec<String> =
+            list.split([',', ' ']).filter(|slug| !slug.is_empty()).map(Into::into).collect();
+        if slugs.is_empty() { Err("--protocols needs at least one protocol") } else { Ok(Self::Only(slugs)) }
+    }
+}
+
+/// Serves the page until it is interrupted. Rebuilds and reloads it when a file changes.
+pub(crate) fn serve(options: &ServeOptions) -> Result<()> {
     let port = match options.port {
         Some(port) if is_free(port.get()) => port.get(),
-        Some(port) => bail!("port {port} is taken: choose another by --port"),
-        None => match (PORT_DEFAULT..PORT_DEFAULT + PORTS_TRIED_MAX).find(|port| is_free(*port)) {
-            Some(port) => port,
-            None => bail!(
-                "ports {PORT_DEFAULT} and the {PORTS_TRIED_MAX} after it are taken: choose one by --port"
-            ),
-        },
+        Some(port) => bail!("port {port} is in use: choose another with --port"),
+        None => DEFAULT_PORTS.into_iter().find(|port| is_free(*port)).with_context(|| {
+            format!(
+                "ports {} to {} are in use: choose one with --port",
+                DEFAULT_PORTS.start,
+                DEFAULT_PORTS.end - 1
+            )
+        })?,
     };
-    let tools = if options.is_release { &BUILD_TOOLS[..] } else { &SERVE_TOOLS };
-    let kit = prepare(tools, options.is_release)?;
-    let mut command = Command::new("trunk");
-    command.arg("serve").args(["--address", "127.0.0.1", "--port", &port.to_string()]);
-    // A folder of its own, so that a running server and `cargo xtask build` do not overwrite each other.
-    command.arg("--dist").arg(target_folder().join("served"));
-    command.args(options.is_release.then_some("--release")).args(options.is_opened.then_some("--open"));
+    let toolbox = Toolbox::gather_all(if options.is_release { &RELEASE_TOOLS } else { &DEVELOPMENT_TOOLS })?;
+    // A folder of its own, so that a running server and `cargo xtask build` do not overwrite each other's files.
+    let mut command = trunk(&toolbox, "serve", &target_folder().join("served"), &options.protocols);
+    command.args(["--port", &port.to_string()]);
+    command.args(options.is_release.then_some("--release")).args(options.opens_browser.then_some("--open"));
     eprintln!("xtask: the page will be at http://127.0.0.1:{port}/ (stop with Ctrl-C)");
-    fs::create_dir_all(target_folder().join("served"))?;
-    become_program(kit.equip(command.current_dir(root())))?;
-    Ok(true)
+    exec(&mut command)
 }
 
-/// Replaces this process by the program, so that whoever stops the one stops the other.
-#[cfg(unix)]
-fn become_program(command: &mut Command) -> Result<()> {
-    use std::os::unix::process::CommandExt;
-    Err(anyhow::Error::new(command.exec()).context("cannot start trunk"))
-}
-
-#[cfg(not(unix))]
-fn become_program(command: &mut Command) -> Result<()> {
-    run(command)
-}
-
-/// Tools for serving the page while one works on it.
-const SERVE_TOOLS: [Tool; 3] = [Tool::WasmTarget, Tool::Trunk, Tool::WasmBindgen];
-/// Tools for a release build.
-pub(crate) const BUILD_TOOLS: [Tool; 5] =
-    [Tool::WasmTarget, Tool::Trunk, Tool::WasmBindgen, Tool::Node, Tool::WasmOpt];
-
-/// Gathers the tools and compiles the page meanwhile: on a machine with neither, each takes minutes.
-fn prepare(tools: &[Tool], is_release: bool) -> Result<Kit> {
-    Kit::gather_all(&[Tool::WasmTarget])?;
-    thread::scope(|scope| {
-        let compiled = scope.spawn(|| modules::compile(is_release));
-        let kit = Kit::gather_all(tools);
-        // Compile errors are ignored here: Trunk's hook reports them where they are seen, at the end and after each change.
-        let _ = compiled.join().expect("compiling does not panic");
-        kit
-    })
-}
-
-/// Trunk's hook: puts the program, its parts and engines into the folder that is about to be published, packs and seals it.
-pub(crate) fn finish() -> Result<()> {
-    let folder = env::var_os("TRUNK_STAGING_DIR")
-        .map(PathBuf::from)
-        .context("`finish` is for Trunk's hook to call")?;
-    let is_release = env::var("TRUNK_PROFILE").as_deref() == Ok("release");
-    let kit = Kit::gather_all(if is_release { &BUILD_TOOLS } else { &SERVE_TOOLS })?;
-    modules::compile(is_release)?;
-    modules::publish(&kit, &folder, is_release)?;
-    if is_release {
-        pack(&folder)?;
-    }
-    seal(&folder)
-}
-
-/// Builds the site in `dist/` and says how large it is.
-pub(crate) fn build() -> Result<()> {
-    let kit = prepare(&BUILD_TOOLS, true)?;
-    build_with(&kit)?;
-    let weight = size::weigh()?;
-    weight.print();
-    let total = weight.first_load_bytes();
-    println!("dist/ is ready: {:.1} KB to load, compressed (brotli)", size::kilobytes(total));
+/// Builds the site in `dist/`.
+pub(crate) fn build(protocols: &Protocols) -> Result<()> {
+    run(&mut release_command(&Toolbox::gather_all(&RELEASE_TOOLS)?, protocols))?;
+    println!("dist/ is ready; `cargo xtask size` prints what a visitor loads");
     Ok(())
 }
 
-/// Builds the site with tools already gathered.
-pub(crate) fn build_with(kit: &Kit) -> Result<()> {
-    build_as(kit, &dist(), false)
+/// Returns the command that builds the site in `dist/`.
+pub(crate) fn release_command(toolbox: &Toolbox, protocols: &Protocols) -> Command {
+    let mut command = trunk(toolbox, "build", &dist(), protocols);
+    command.arg("--release");
+    command
 }
 
-/// Has Trunk build the site in a folder, perhaps one that measures itself.
-fn build_as(kit: &Kit, folder: &Path, measures: bool) -> Result<()> {
-    let mut command = Command::new("trunk");
-    command.args(["build", "--release", "--dist"]).arg(folder);
-    command.envs(measures.then_some((modules::BENCH, "yes")));
-    run(kit.equip(command.current_dir(root())))
+/// Returns the command that prints the sizes of the site in `dist/`, and fails if they exceed the budget.
+pub(crate) fn size_command() -> Command {
+    let mut command = cargo();
+    command.args(["run", "--quiet", "--package", "playground-size", "--"]).arg(dist());
+    command
 }
 
-/// The folder of the built site.
-pub(crate) fn dist() -> std::path::PathBuf {
+/// Returns the folder of the built site.
+pub(crate) fn dist() -> PathBuf {
     root().join("dist")
 }
 
-/// Builds the page, lets it measure itself in headless Chromium and prints what it found.
-///
-/// The seam: opened with `?bench=1`, the page fills `#bench-results` and sets its attribute `data-done` when finished.
-pub(crate) fn bench_page() -> Result<bool> {
-    let tools: Vec<Tool> = BUILD_TOOLS.into_iter().chain([Tool::Chromium]).collect();
-    let kit = Kit::gather_all(&tools)?;
-    // A site of its own: what measures is in no other.
-    let folder = target_folder().join("bench-page");
-    fs::create_dir_all(&folder)?;
-    build_as(&kit, &folder, true)?;
-    run(modules::cargo_for("build", "release").args(["--bin", "bench"]))?;
-    let module = target_folder().join("wasm32-unknown-unknown/release/bench.wasm");
-    let mut bind = Command::new("wasm-bindgen");
-    bind.args(["--target", "web", "--no-typescript", "--out-dir"]).arg(&folder).arg(module);
-    run(kit.equip(&mut bind))?;
-    // As engines are.
-    let module = folder.join("bench_bg.wasm");
-    run(kit.equip(Command::new("wasm-opt").arg("-O1").arg(&module).arg("-o").arg(&module)))?;
-    // wasm-bindgen has written `bench.js`, which this script imports.
-    fs::copy(root().join("static/bench.js"), folder.join("bench-loader.js"))?;
-    let index = folder.join("index.html");
-    let page = fs::read_to_string(&index)?;
-    fs::write(
-        &index,
-        page.replace("</head>", "<script type=\"module\" src=\"bench-loader.js\"></script></head>"),
-    )?;
-    let mut command = cargo();
+/// Builds the site and the simulation's benchmark page, measures both in headless Chromium, and prints the results.
+pub(crate) fn bench_page() -> Result<()> {
+    let toolbox = Toolbox::gather_all(&[&RELEASE_TOOLS[..], &[Tool::Chromium]].concat())?;
+    let (site, simulation) = (target_folder().join("bench-site"), target_folder().join("bench-simulation"));
+    run(trunk(&toolbox, "build", &site, &Protocols::All).arg("--release"))?;
+    let mut build_simulation = trunk(&toolbox, "build", &simulation, &Protocols::All);
+    run(build_simulation.arg("--release").current_dir(root().join("static").join("bench")))?;
+
+    let harness = |name: &str| {
+        let mut command = cargo();
+        toolbox.equip(command.args(["run", "--quiet", "--package", "playground-tests", "--bin", name, "--"]));
+        command
+    };
+    run(harness("bench-site").arg(site))?;
+    let steps = ["--patience", "300", "--wait-for", "#bench-results[data-done]", "--text", "#bench-results"];
+    run(harness("shot").arg("--dir").arg(simulation).args(steps))
+}
+
+fn trunk(toolbox: &Toolbox, action: &str, output: &Path, protocols: &Protocols) -> Command {
+    let mut command = program("trunk");
+    toolbox.equip(command.arg(action).arg("--dist").arg(output));
+    if let Protocols::Only(slugs) = protocols {
+        command.args(["--no-default-features", "--features", &slugs.join(",")]);
+    }
     command
-        .args(["run", "--quiet", "--package", "playground-tests", "--bin", "shot", "--", "--dir"])
-        .arg(&folder);
-    command.args(["--url-suffix", "?bench=1", "--patience", "300"]);
-    command.args(["--wait-for", "#bench-results[data-done]", "--text", "#bench-results"]);
-    run(kit.equip(&mut command))?;
-    Ok(true)
+}
+
+/// Replaces this process by the program, so that a signal to the one stops the other.
+#[cfg(unix)]
+fn exec(command: &mut Command) -> Result<()> {
+    use std::os::unix::process::CommandExt;
+    Err(command.exec()).context("cannot start trunk")
+}
+
+#[cfg(not(unix))]
+fn exec(command: &mut Command) -> Result<()> {
+    run(command)
 }
 
 fn is_free(port: u16) -> bool {

@@ -1,66 +1,76 @@
-//! Which tools the commands need, and how to recognise them.
+//! The tools that the commands need, and how to find them.
 //!
-//! A tool counts if it answers with the right version, first from the cache, then from `PATH`. Versions that other
-//! files already fix are read from there: `wasm-bindgen` must equal the one in `Cargo.lock`, or its glue does not fit.
+//! A tool counts if it reports the right version, on `PATH` or else in the cache. Versions that other files fix are read from
+//! there: `wasm-bindgen` from `Cargo.lock`, the npm packages from `package.json`.
 
 use std::env;
 use std::ffi::OsString;
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::{self, Command};
+use std::process::Command;
+use std::thread;
 
-use anyhow::{Context, Result, bail, ensure};
+use anyhow::{Context, Result, ensure};
 
-use crate::install;
-use crate::run::{cargo, find_on_path, root, version_of};
+use crate::browser::Browser;
+use crate::command::{WASM_TARGET, cargo, is_on_path, output_of, program, root};
+use crate::install::{Sudo, install};
 
-/// Trunk builds and serves the page. 0.22 asks for a newer Rust than the workspace does.
+/// The version of Trunk. 0.22 needs a newer Rust than the workspace does.
 pub(crate) const TRUNK_VERSION: &str = "0.21.14";
-/// The npm package that carries `wasm-opt`; the one in Debian 12 (108) refuses what today's Rust emits.
-pub(crate) const BINARYEN_VERSION: &str = "132.0.0";
-/// The oldest `wasm-opt` on `PATH` that will do instead.
-const BINARYEN_MAJOR_MIN: u32 = 121;
-/// The accessibility rules of the browser tests.
-pub(crate) const AXE_VERSION: &str = "4.14.1";
-/// The oldest Node that `wasm-opt` is known to run on.
-const NODE_MAJOR_MIN: u32 = 18;
+/// The oldest usable `wasm-opt`, which is also the one taken from conda-forge. Debian 12's (108) rejects what Rust emits.
+pub(crate) const BINARYEN_VERSION_MIN: u32 = 121;
+/// The version of npm's `binaryen`, whose `wasm-opt` runs in Node.js and is several times slower than a native one.
+pub(crate) const BINARYEN_NPM_VERSION: &str = "132.0.0";
+/// The `wasm-opt` that Trunk downloads where there is no other source.
+const BINARYEN_TRUNK_VERSION: &str = "version_123";
+/// The oldest major version of Node.js that ESLint runs on.
+pub(crate) const NODE_VERSION_MIN: u32 = 18;
 
-/// Something a command cannot do without.
+/// Something that a command needs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Tool {
     /// `cargo fmt` and `cargo clippy`.
     Linters,
-    /// The standard library of the page.
+    /// Rust's standard library for the page.
     WasmTarget,
     /// Builds and serves the page.
     Trunk,
-    /// Writes the JavaScript glue, and runs tests in a browser.
+    /// Generates a module's JavaScript bindings, and runs tests in a browser.
     WasmBindgen,
-    /// Runs `wasm-opt`.
+    /// Node.js with npm.
     Node,
-    /// Makes release wasm smaller.
+    /// Optimises the modules of a release.
     WasmOpt,
+    /// The packages of `package.json`: ESLint, TypeScript and axe-core.
+    NodePackages,
     /// The browser and its driver.
     Chromium,
-    /// Accessibility rules.
-    Axe,
 }
 
-/// Every tool.
-pub(crate) const ALL: [Tool; 8] = [
-    Tool::Linters,
-    Tool::WasmTarget,
-    Tool::Trunk,
-    Tool::WasmBindgen,
-    Tool::Node,
-    Tool::WasmOpt,
-    Tool::Chromium,
-    Tool::Axe,
-];
-
 impl Tool {
-    /// Its name in messages.
-    pub(crate) fn name(self) -> &'static str {
+    /// Every tool.
+    pub(crate) const ALL: [Self; 8] = [
+        Self::Linters,
+        Self::WasmTarget,
+        Self::Trunk,
+        Self::WasmBindgen,
+        Self::Node,
+        Self::WasmOpt,
+        Self::NodePackages,
+        Self::Chromium,
+    ];
+
+    /// Groups that are installed at the same time. Within a group the order matters: cargo reuses what it has compiled, apt
+    /// allows no second apt, and npm comes from apt.
+    const GROUPS: [&[Self]; 3] = [
+        &[Self::Linters, Self::WasmTarget],
+        &[Self::Trunk, Self::WasmBindgen],
+        &[Self::Node, Self::WasmOpt, Self::NodePackages, Self::Chromium],
+    ];
+
+    /// Returns the tool's name in messages.
+    fn name(self) -> &'static str {
         match self {
             Self::Linters => "rustfmt and clippy",
             Self::WasmTarget => "the Rust target wasm32-unknown-unknown",
@@ -68,149 +78,165 @@ impl Tool {
             Self::WasmBindgen => "wasm-bindgen-cli",
             Self::Node => "node and npm",
             Self::WasmOpt => "wasm-opt",
+            Self::NodePackages => "the packages of package.json",
             Self::Chromium => "chromium and chromedriver",
-            Self::Axe => "axe-core",
         }
     }
 
-    /// Finds the tool without installing anything: the folder to put on `PATH`, if it is not there already.
-    fn find(self) -> Option<Option<PathBuf>> {
+    /// Looks for the tool without installing anything.
+    fn find(self) -> Option<Location> {
         match self {
             Self::Linters => {
-                let has =
-                    |name: &str| cargo().args([name, "--version"]).output().is_ok_and(|o| o.status.success());
-                (has("fmt") && has("clippy")).then_some(None)
+                let has = |name: &str| output_of(cargo().args([name, "--version"])).is_some();
+                (has("fmt") && has("clippy")).then(Location::default)
             }
-            Self::WasmTarget => has_target("wasm32-unknown-unknown").then_some(None),
-            Self::Trunk => {
-                let is_right = |v: &str| v.split_whitespace().nth(1) == Some(TRUNK_VERSION);
-                find_program("trunk", &cache_folder("trunk", TRUNK_VERSION).join("bin"), is_right)
+            Self::WasmTarget => {
+                let folder =
+                    output_of(program("rustc").args(["--print", "target-libdir", "--target", WASM_TARGET]))?;
+                Path::new(&folder).is_dir().then(Location::default)
             }
+            Self::Trunk => find_program("trunk", &[cache_folder("trunk", TRUNK_VERSION)], |v| {
+                is_version(v, TRUNK_VERSION)
+            }),
             Self::WasmBindgen => {
-                let wanted = locked_wasm_bindgen().ok()?;
-                let folder = cache_folder("wasm-bindgen-cli", &wanted).join("bin");
-                let is_right = |v: &str| v.split_whitespace().nth(1) == Some(wanted.as_str());
-                find_program("wasm-bindgen-test-runner", &folder, is_right)
-                    .and_then(|_| find_program("wasm-bindgen", &folder, is_right))
+                let wanted = wasm_bindgen_version().ok()?;
+                // Every distribution that has the test runner also has `wasm-bindgen`, but not the other way round.
+                let cached = [cache_folder("wasm-bindgen-cli", &wanted)];
+                find_program("wasm-bindgen-test-runner", &cached, |v| is_version(v, &wanted))
             }
-            Self::Node => {
-                let is_right = |v: &str| first_number(v).is_some_and(|n| n >= NODE_MAJOR_MIN);
-                find_on_path("npm")?;
-                find_on_path("node")
-                    .filter(|path| version_of(path, "--version").is_some_and(|v| is_right(&v)))?;
-                Some(None)
-            }
-            Self::WasmOpt => {
-                let folder = cache_folder("binaryen", BINARYEN_VERSION).join("node_modules/.bin");
-                let is_right = |v: &str| first_number(v).is_some_and(|n| n >= BINARYEN_MAJOR_MIN);
-                find_program("wasm-opt", &folder, is_right)
-            }
+            Self::Node => find_program("node", &[], |v| major_version(v) >= Some(NODE_VERSION_MIN))
+                .filter(|_| is_on_path("npm")),
+            Self::WasmOpt => find_wasm_opt(),
+            Self::NodePackages => has_node_packages()?.then(Location::default),
             Self::Chromium => {
-                env::var_os("CHROMEDRIVER").map(PathBuf::from).or_else(|| find_on_path("chromedriver"))?;
-                let names = ["chromium", "chromium-browser", "google-chrome", "chrome"];
-                env::var_os("CHROMIUM")
-                    .map(PathBuf::from)
-                    .or_else(|| names.iter().find_map(|name| find_on_path(name)))?;
-                Some(None)
+                let Browser { program, driver } = Browser::find()?;
+                let mut variables = vec![("CHROMEDRIVER", driver.into())];
+                variables.extend(program.map(|program| ("CHROMIUM", program.into())));
+                Some(Location { folder: None, variables })
             }
-            Self::Axe => axe_script().is_file().then_some(None),
         }
+    }
+
+    fn find_or_install(self, sudo: Sudo) -> Result<Location> {
+        if let Some(location) = self.find() {
+            return Ok(location);
+        }
+        install(self, sudo)?;
+        self.find().context("it was installed, but no usable version was found afterwards")
     }
 }
 
-/// The tools a command asked for: where they are, and which could not be had.
-#[derive(Debug, Default)]
-pub(crate) struct Kit {
-    folders: Vec<PathBuf>,
-    missing: Vec<(Tool, String)>,
-}
+/// The tools that a command asked for: where each is, or why it is missing.
+#[derive(Debug)]
+pub(crate) struct Toolbox(Vec<(Tool, Result<Location>)>);
 
-impl Kit {
-    /// Finds each tool, installing those that are missing and remembering those that resist.
-    pub(crate) fn gather(tools: &[Tool]) -> Self {
-        let mut kit = Self::default();
-        let mut missing = kit.take(tools);
-        if !missing.is_empty() {
-            let failed = install::install_all(&missing);
-            kit.missing.extend(failed.iter().map(|(tool, error)| (*tool, format!("{error:#}"))));
-            missing.retain(|tool| kit.why_missing(*tool).is_none());
-            let lost = kit.take(&missing);
-            kit.missing.extend(lost.iter().map(|tool| (*tool, "installed, but not found afterwards".into())));
-        }
-        kit
-    }
-
-    /// Adds what another kit has, and what it misses.
-    pub(crate) fn add(&mut self, other: Self) {
-        self.folders.extend(other.folders);
-        self.missing.extend(other.missing);
-    }
-
-    /// Takes those tools that are there and gives the others.
-    fn take(&mut self, tools: &[Tool]) -> Vec<Tool> {
-        let is_missing = |tool: &&Tool| match tool.find() {
-            Some(folder) => {
-                self.folders.extend(folder);
-                false
-            }
-            None => true,
+impl Toolbox {
+    /// Finds each tool, and tries to install the missing ones.
+    pub(crate) fn gather(tools: &[Tool], sudo: Sudo) -> Self {
+        let gather_group = |group: &[Tool]| -> Vec<_> {
+            let wanted = group.iter().filter(|tool| tools.contains(tool));
+            wanted.map(|tool| (*tool, tool.find_or_install(sudo))).collect()
         };
-        tools.iter().filter(is_missing).copied().collect()
+        thread::scope(|scope| {
+            let threads = Tool::GROUPS.map(|group| scope.spawn(move || gather_group(group)));
+            Self(
+                threads
+                    .into_iter()
+                    .flat_map(|thread| thread.join().expect("installing does not panic"))
+                    .collect(),
+            )
+        })
     }
 
-    /// As [`Kit::gather`], but anything missing is an error.
+    /// As [`Toolbox::gather`] without sudo, but a missing tool is an error.
     pub(crate) fn gather_all(tools: &[Tool]) -> Result<Self> {
-        let kit = Self::gather(tools);
-        if !kit.is_complete() {
-            kit.print_missing();
-            bail!("some tools are missing");
-        }
-        Ok(kit)
+        let toolbox = Self::gather(tools, Sudo::Forbidden);
+        toolbox.require(tools)?;
+        Ok(toolbox)
     }
 
-    /// Whether every tool asked for is there.
-    pub(crate) fn is_complete(&self) -> bool {
-        self.missing.is_empty()
+    /// Fails, saying what to do, if any of these tools is missing.
+    pub(crate) fn require(&self, tools: &[Tool]) -> Result<()> {
+        let wanted = self.0.iter().filter(|(tool, _)| tools.contains(tool));
+        let missing: Vec<String> = wanted
+            .filter_map(|(tool, found)| Some(format!("missing {}: {:#}", tool.name(), found.as_ref().err()?)))
+            .collect();
+        ensure!(missing.is_empty(), "{}", missing.join("\n"));
+        Ok(())
     }
 
-    /// Why `tool` is missing, if it is.
-    pub(crate) fn why_missing(&self, tool: Tool) -> Option<&str> {
-        self.missing.iter().find(|(missing, _)| *missing == tool).map(|(_, why)| why.as_str())
-    }
-
-    /// Tells what is missing and what to do about it.
-    pub(crate) fn print_missing(&self) {
-        for (tool, why) in &self.missing {
-            eprintln!("xtask: missing {}: {why}", tool.name());
-        }
-    }
-
-    /// Lets `command` find the tools: ours before those of `PATH`.
+    /// Sets a command's environment so that it finds the tools.
     pub(crate) fn equip<'c>(&self, command: &'c mut Command) -> &'c mut Command {
-        command.env("PATH", self.path());
-        if let Some(driver) =
-            env::var_os("CHROMEDRIVER").or_else(|| Some(find_on_path("chromedriver")?.into()))
-        {
-            command.env("CHROMEDRIVER", driver);
-        }
-        // Trunk reads NO_COLOR as a boolean and stumbles over the customary `1`.
+        let locations = || self.0.iter().filter_map(|(_, found)| found.as_ref().ok());
+        let inherited = env::var_os("PATH").unwrap_or_default();
+        let folders =
+            locations().filter_map(|location| location.folder.clone()).chain(env::split_paths(&inherited));
+        command.env("PATH", env::join_paths(folders).unwrap_or_else(|_| inherited.clone()));
+        command.envs(locations().flat_map(|location| location.variables.clone()));
+        // Trunk parses NO_COLOR as a boolean, and rejects the customary `1`.
         if env::var_os("NO_COLOR").is_some() {
             command.env("NO_COLOR", "true");
         }
         command
     }
-
-    fn path(&self) -> OsString {
-        let inherited = env::var_os("PATH").unwrap_or_default();
-        let folders = self.folders.iter().cloned().chain(env::split_paths(&inherited));
-        env::join_paths(folders).unwrap_or(inherited)
-    }
 }
 
-/// The version of `wasm-bindgen` that `Cargo.lock` names.
-pub(crate) fn locked_wasm_bindgen() -> Result<String> {
+/// Returns the version of `wasm-bindgen` in `Cargo.lock`. The command-line tool must have exactly that version.
+pub(crate) fn wasm_bindgen_version() -> Result<String> {
     let text = fs::read_to_string(root().join("Cargo.lock")).context("cannot read Cargo.lock")?;
     locked_version(&text, "wasm-bindgen").context("Cargo.lock names no wasm-bindgen")
+}
+
+/// Returns a tool's folder in the cache. Its name has the version, so that clones can use different versions.
+pub(crate) fn cache_folder(name: &str, version: &str) -> PathBuf {
+    let fallback = || env::home_dir().unwrap_or_else(env::temp_dir).join(".cache");
+    let cache = env::var_os("XDG_CACHE_HOME").filter(|v| !v.is_empty()).map_or_else(fallback, PathBuf::from);
+    cache.join("quorum-playground").join("tools").join(format!("{name}-{version}"))
+}
+
+/// What a command's environment needs to find a tool. By default, nothing.
+#[derive(Debug, Default)]
+struct Location {
+    /// A folder to put first on `PATH`.
+    folder: Option<PathBuf>,
+    /// Environment variables to set.
+    variables: Vec<(&'static str, OsString)>,
+}
+
+/// Looks for a program whose `--version` is accepted: on `PATH`, then in these folders of the cache.
+fn find_program(name: &str, cached: &[PathBuf], accepts: impl Fn(&str) -> bool) -> Option<Location> {
+    let is_usable = |path: PathBuf| output_of(program(path).arg("--version")).is_some_and(|v| accepts(&v));
+    if which::which(name).is_ok_and(is_usable) {
+        return Some(Location::default());
+    }
+    // Where cargo and conda, conda on Windows, and npm put programs.
+    let mut folders =
+        cached.iter().flat_map(|tool| ["bin", "Library/bin", "node_modules/.bin"].map(|bin| tool.join(bin)));
+    let folder = folders.find(|folder| which::which(folder.join(name)).is_ok_and(is_usable))?;
+    Some(Location { folder: Some(folder), variables: Vec::new() })
+}
+
+fn find_wasm_opt() -> Option<Location> {
+    let cached =
+        [&BINARYEN_VERSION_MIN.to_string(), BINARYEN_NPM_VERSION].map(|v| cache_folder("binaryen", v));
+    find_program("wasm-opt", &cached, |v| major_version(v) >= Some(BINARYEN_VERSION_MIN)).or_else(|| {
+        // Without a version to ask for, Trunk would use an outdated `wasm-opt` on `PATH`.
+        let variables = vec![("TRUNK_TOOLS_WASM_OPT", BINARYEN_TRUNK_VERSION.into())];
+        (!is_on_path("micromamba") && !is_on_path("npm")).then_some(Location { folder: None, variables })
+    })
+}
+
+/// Returns whether `node_modules` has the versions that `package.json` pins, or `None` if a package is absent.
+fn has_node_packages() -> Option<bool> {
+    let manifest = |folder: PathBuf| -> Option<serde_json::Value> {
+        serde_json::from_slice(&fs::read(folder.join("package.json")).ok()?).ok()
+    };
+    for (name, version) in manifest(root())?["devDependencies"].as_object()? {
+        if manifest(root().join("node_modules").join(name))?["version"] != *version {
+            return Some(false);
+        }
+    }
+    Some(true)
 }
 
 fn locked_version(lock: &str, package: &str) -> Option<String> {
@@ -220,54 +246,15 @@ fn locked_version(lock: &str, package: &str) -> Option<String> {
     Some(found.get("version")?.as_str()?.to_owned())
 }
 
-/// Where a tool of that version lives once installed. The version is part of the name, so clones that want different
-/// ones do not fight.
-pub(crate) fn cache_folder(name: &str, version: &str) -> PathBuf {
-    let fallback = || env::home_dir().unwrap_or_else(env::temp_dir).join(".cache");
-    let cache = env::var_os("XDG_CACHE_HOME").filter(|v| !v.is_empty()).map_or_else(fallback, PathBuf::from);
-    cache.join("quorum-playground/tools").join(format!("{name}-{version}"))
+/// Returns whether the output of `--version`, such as `trunk 0.21.14`, names this version.
+fn is_version(output: &str, version: &str) -> bool {
+    output.split_whitespace().nth(1) == Some(version)
 }
 
-/// Where this run compiles tools.
-pub(crate) fn build_folder() -> PathBuf {
-    cache_folder("build", &process::id().to_string())
-}
-
-/// The script of axe-core.
-pub(crate) fn axe_script() -> PathBuf {
-    cache_folder("axe-core", AXE_VERSION).join("node_modules/axe-core/axe.min.js")
-}
-
-fn has_target(triple: &str) -> bool {
-    let output = Command::new("rustc")
-        .args(["--print", "target-libdir", "--target", triple])
-        .current_dir(root())
-        .output();
-    output.is_ok_and(|o| Path::new(String::from_utf8_lossy(&o.stdout).trim()).is_dir())
-}
-
-/// Looks for a program of the right version in our cache, then on `PATH`.
-fn find_program(name: &str, cached: &Path, is_right: impl Fn(&str) -> bool) -> Option<Option<PathBuf>> {
-    let answers = |path: &Path| version_of(path, "--version").is_some_and(|v| is_right(&v));
-    if find_on_path(name).is_some_and(|path| answers(&path)) {
-        return Some(None);
-    }
-    answers(&cached.join(name)).then(|| Some(cached.to_path_buf()))
-}
-
-/// The first whole number in a text: the major version in `v20.1.0` or `wasm-opt version 132`.
-fn first_number(text: &str) -> Option<u32> {
-    let digits = text.split(|c: char| !c.is_ascii_digit()).find(|part| !part.is_empty())?;
+/// Returns the first number in the output of `--version`, such as `v20.1.0` or `wasm-opt version 132`.
+fn major_version(output: &str) -> Option<u32> {
+    let digits = output.split(|c: char| !c.is_ascii_digit()).find(|part| !part.is_empty())?;
     digits.parse().ok()
-}
-
-/// Fails with a sentence if `npm` or `node` is not there.
-pub(crate) fn require_npm() -> Result<()> {
-    ensure!(
-        find_on_path("npm").is_some() && find_on_path("node").is_some(),
-        "it comes from npm: install Node.js {NODE_MAJOR_MIN} or newer with npm (https://nodejs.org) and try again"
-    );
-    Ok(())
 }
 
 #[cfg(test)]
@@ -275,7 +262,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_lock_file_says_which_wasm_bindgen() {
+    fn the_lock_file_gives_the_version_of_a_package() {
         let lock = "[[package]]\nname = \"wasm\"\nversion = \"1.0.0\"\n\n\
                     [[package]]\nname = \"wasm-bindgen\"\nversion = \"0.2.130\"\n";
         assert_eq!(locked_version(lock, "wasm-bindgen").as_deref(), Some("0.2.130"));
@@ -283,9 +270,14 @@ mod tests {
     }
 
     #[test]
-    fn versions_begin_with_their_major_number() {
-        assert_eq!(first_number("v20.20.2"), Some(20));
-        assert_eq!(first_number("wasm-opt version 132 (version_132)"), Some(132));
-        assert_eq!(first_number("none"), None);
+    fn the_major_version_is_the_first_number() {
+        assert_eq!(major_version("v20.20.2"), Some(20));
+        assert_eq!(major_version("wasm-opt version 132 (version_132)"), Some(132));
+        assert_eq!(major_version("none"), None);
+    }
+
+    #[test]
+    fn every_tool_is_in_one_group() {
+        assert_eq!(Tool::GROUPS.concat(), Tool::ALL);
     }
 }

@@ -1,6 +1,5 @@
 //! The page on other people's hosts: web servers with stock file types, slide decks, and pages that size their frames.
 
-use crate::loading::copy_all;
 use crate::steps::ready;
 use anyhow::{Context, Result};
 use playground_tests::{Page, Visit, site_folder, target_folder};
@@ -9,7 +8,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// Returns the paths of all files of a site, relative to its folder.
-fn files_of(site: &Path, folder: &str) -> Result<Vec<String>> {
+pub(crate) fn files_of(site: &Path, folder: &str) -> Result<Vec<String>> {
     let mut files = Vec::new();
     for entry in fs::read_dir(site.join(folder))? {
         let path = format!("{folder}{}", entry?.file_name().to_string_lossy());
@@ -22,12 +21,39 @@ fn files_of(site: &Path, folder: &str) -> Result<Vec<String>> {
     Ok(files)
 }
 
+/// Copies a folder's content into another, replacing files of the same name.
+pub(crate) fn copy_folder(from: &Path, to: &Path) -> Result<()> {
+    for file in files_of(from, "")? {
+        let copy = to.join(&file);
+        fs::create_dir_all(copy.parent().context("a file has a folder")?)?;
+        fs::copy(from.join(file), copy)?;
+    }
+    Ok(())
+}
+
+/// Returns a fresh copy of the site, for a test that damages it.
+pub(crate) fn copy_of_site(name: &str) -> Result<PathBuf> {
+    let folder = target_folder().join(name);
+    let _ = fs::remove_dir_all(&folder);
+    copy_folder(&site_folder()?, &folder)?;
+    Ok(folder)
+}
+
+/// Returns the name of the site's file or folder that has a hash between `prefix` and `suffix`.
+pub(crate) fn find_entry(site: &Path, prefix: &str, suffix: &str) -> Result<String> {
+    let mut names =
+        fs::read_dir(site)?.flatten().map(|entry| entry.file_name().to_string_lossy().into_owned());
+    names
+        .find(|name| name.starts_with(prefix) && name.ends_with(suffix))
+        .with_context(|| format!("no {prefix}*{suffix}"))
+}
+
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn every_published_file_has_a_type_on_stock_nginx() {
     Visit::wide().still().run("file-types", "#raft", |page| {
         let files = files_of(&site_folder()?, "")?;
-        assert!(files.iter().any(|file| file.ends_with("/late.js")), "{files:?}");
+        assert!(files.iter().any(|file| file.ends_with("/start-worker.js")), "{files:?}");
         let types = page.eval_with(
             "return Promise.all(arguments[0].map(file => fetch(file, {method: 'HEAD'}) \
              .then(response => response.ok && response.headers.get('content-type'))))",
@@ -38,17 +64,6 @@ fn every_published_file_has_a_type_on_stock_nginx() {
         }
         Ok(())
     });
-}
-
-/// Copies the site, and returns the copy's folder and that of its build.
-fn copy_of_site(name: &str) -> Result<(PathBuf, PathBuf)> {
-    let folder = target_folder().join(name);
-    let _ = fs::remove_dir_all(&folder);
-    copy_all(&site_folder()?, &folder)?;
-    let index = fs::read_to_string(folder.join("index.html"))?;
-    let build = index.split("data-build=\"").nth(1).and_then(|rest| rest.split('"').next());
-    let build = folder.join(build.context("the page names its build")?);
-    Ok((folder, build))
 }
 
 /// Checks that the page names the cause of a load failure, and does not blame the connection.
@@ -62,10 +77,11 @@ fn assert_cause(page: &Page, cause: &str) -> Result<()> {
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn a_script_with_the_wrong_type_is_named_as_the_cause() -> Result<()> {
-    let (folder, build) = copy_of_site("site-with-wrong-type")?;
-    fs::rename(build.join("boot.js"), build.join("boot.mjs"))?;
+    let folder = copy_of_site("site-with-wrong-type")?;
+    let loader = find_entry(&folder, "loader-", ".js")?;
+    fs::rename(folder.join(&loader), folder.join("loader.mjs"))?;
     let index = folder.join("index.html");
-    fs::write(&index, fs::read_to_string(&index)?.replace("/boot.js", "/boot.mjs"))?;
+    fs::write(&index, fs::read_to_string(&index)?.replace(&loader, "loader.mjs"))?;
     Visit::wide().run_of(&folder, "/", "wrong-type", "#raft", |page| {
         assert_cause(page, "wrong file type")?;
         page.expect_errors(&["MIME type"])
@@ -75,12 +91,18 @@ fn a_script_with_the_wrong_type_is_named_as_the_cause() -> Result<()> {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_missing_file_is_named_as_the_cause() -> Result<()> {
-    for missing in ["boot.js", "page_bg.wasm"] {
-        let (folder, build) = copy_of_site("site-with-missing-file")?;
-        fs::remove_file(build.join(missing))?;
-        Visit::wide().run_of(&folder, "/", "missing-file", "#raft", |page| {
+fn a_missing_file_is_named_as_the_cause_and_can_be_tried_again() -> Result<()> {
+    for (prefix, suffix) in [("loader-", ".js"), ("playground-web-", ".wasm")] {
+        let folder = copy_of_site("site-with-missing-file")?;
+        let missing = find_entry(&folder, prefix, suffix)?;
+        fs::remove_file(folder.join(&missing))?;
+        Visit::wide().run_of(&folder, "/", "missing-file", "#pbft", |page| {
             assert_cause(page, "The server answered with an error")?;
+            page.screenshot("missing-file")?;
+            fs::copy(site_folder()?.join(&missing), folder.join(&missing))?;
+            page.click("#load-again")?;
+            ready(page)?;
+            page.wait_until("return document.title.includes('PBFT')")?;
             page.expect_errors(&["404"])
         });
     }
@@ -92,8 +114,11 @@ fn a_missing_file_is_named_as_the_cause() -> Result<()> {
 fn opened_as_a_file_the_page_asks_for_a_web_server() {
     Visit::wide().run("as-file", "#raft", |page| {
         ready(page)?;
-        let index = site_folder()?.join("index.html").canonicalize()?;
-        page.goto(&format!("file://{}", index.display()))?;
+        let index = std::path::absolute(site_folder()?.join("index.html"))?;
+        page.goto(&format!(
+            "file:///{}",
+            index.to_string_lossy().replace('\\', "/").trim_start_matches('/')
+        ))?;
         assert_cause(page, "Start a web server")?;
         page.screenshot("as-file")?;
         page.expect_errors(&["file://"])

@@ -1,16 +1,17 @@
-//! Loading the page anywhere: without a network, in a frame without an origin, in a sub-folder, after an update.
+//! Loading the page and its worker: offline, in a frame without an origin, in a sub-folder, and during an update.
 
+use crate::hosts::{copy_folder, copy_of_site, files_of, find_entry};
 use crate::judging::bound;
-use crate::protocols::{loaded, pick, titled};
-use crate::steps::{at_step, choose, ready, step, until_gone};
+use crate::protocols::{pick, titled};
+use crate::steps::{at_step, choose, click_text, ready, step};
 use crate::trouble::enter_sandbox;
 use anyhow::{Context, Result};
-use playground_tests::{Page, Server, Visit, site_folder, target_folder};
+use playground_tests::{Page, Server, Visit, site_folder};
+use serde_json::json;
 use std::fs;
-use std::path::Path;
 
-/// Has an engine search so many thousand states, and no random futures.
-pub(crate) fn search(page: &mut Page, thousands: u32) -> Result<()> {
+/// Has the worker search so many thousand states, without random runs.
+fn search(page: &mut Page, thousands: u32) -> Result<()> {
     for (id, value) in [("states", format!("{thousands}000")), ("futures", "0".into())] {
         bound(page, id, &value)?;
     }
@@ -20,16 +21,46 @@ pub(crate) fn search(page: &mut Page, thousands: u32) -> Result<()> {
     ))
 }
 
+/// Returns whether the page's own thread has requested a file whose address contains this text.
+fn has_requested(page: &Page, text: &str) -> Result<bool> {
+    Ok(page.requests()?.iter().any(|address| address.contains(text)))
+}
+
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn what_was_loaded_needs_no_network_and_what_was_not_comes_with_the_next_wish() {
-    Visit::wide().still().kept().run("offline", "#raft", |page| {
+fn switching_to_another_system_makes_no_request() {
+    Visit::wide().still().run("switching", "#raft", |page| {
         ready(page)?;
         choose(page)?;
-        for (slug, words) in [("pbft", "PBFT"), ("raft", "Raft")] {
+        let requests = page.requests()?;
+        for (slug, title) in [("pbft", "PBFT"), ("gossip", "ossip"), ("lock", "ock"), ("raft", "Raft")] {
             pick(page, "Protocol", slug)?;
-            titled(page, words)?;
+            titled(page, title)?;
+            ready(page)?;
         }
+        assert_eq!(page.requests()?, requests);
+        Ok(())
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn the_worker_is_loaded_on_first_use_and_runs_in_a_thread_of_its_own() {
+    Visit::wide().still().run("worker-thread", "#raft", |page| {
+        ready(page)?;
+        assert!(!has_requested(page, "/worker-")?);
+        page.key("x")?;
+        search(page, 1)?;
+        assert!(!has_requested(page, "worker_bg.wasm")?, "the page's thread does the worker's job");
+        Ok(())
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_loaded_page_and_a_cached_worker_need_no_network() {
+    Visit::wide().still().kept().run("offline", "#raft", |page| {
+        ready(page)?;
         page.key("x")?;
         search(page, 1)?;
         page.allow_network(false)?;
@@ -39,42 +70,39 @@ fn what_was_loaded_needs_no_network_and_what_was_not_comes_with_the_next_wish() 
         page.key("ArrowRight")?;
         at_step(page, opened + 1)?;
         search(page, 2)?;
-        page.key("x")?;
-        for (slug, words) in [("pbft", "PBFT"), ("raft", "Raft")] {
-            pick(page, "Protocol", slug)?;
-            titled(page, words)?;
-        }
-        // A browser may remember what it missed: each wish asks another address.
-        for _ in 0..2 {
-            pick(page, "Protocol", "lock")?;
-            page.wait_for(".notice.trouble")?;
-            assert!(page.text(".notice.trouble")?.starts_with("That protocol could not be loaded"));
-            titled(page, "Raft")?;
-            page.click(".notice.trouble [aria-label='Close this notice']")?;
-            until_gone(page, ".notice.trouble")?;
-        }
-        page.allow_network(true)?;
-        pick(page, "Protocol", "lock")?;
-        titled(page, "ock")?;
-        ready(page)?;
-        page.expect_errors(&["ERR_INTERNET_DISCONNECTED"])
+        page.eval("location.hash = 'pbft'")?;
+        titled(page, "PBFT")?;
+        page.allow_network(true)
     });
 }
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn in_a_frame_without_an_origin_other_protocols_come_too() {
-    Visit::wide().still().shared().run("sandboxed-more", "hosts/talking.html", |page| {
+fn the_help_opens_without_a_network() {
+    Visit::wide().still().run("offline-help", "#raft", |page| {
+        ready(page)?;
+        page.allow_network(false)?;
+        page.key("?")?;
+        page.wait_for(".help kbd")?;
+        page.allow_network(true)
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn in_a_frame_without_an_origin_the_worker_runs_in_the_pages_thread() {
+    Visit::wide().still().shared().run("sandboxed-worker", "hosts/talking.html", |page| {
         enter_sandbox(page, "#raft")?;
         ready(page)?;
         page.eval("location.hash = 'pbft'")?;
         page.wait_until("return document.title.includes('PBFT')")?;
-        assert_eq!(loaded(page)?, ["raft", "pbft"]);
         page.click(".journey .step")?;
         // Keys reach the frame only once the click has given it the focus.
         page.wait_until("return document.hasFocus()")?;
         page.key("x")?;
-        search(page, 1)
+        search(page, 1)?;
+        assert!(has_requested(page, "worker_bg.wasm")?);
+        Ok(())
     });
 }
 
@@ -84,10 +112,43 @@ fn in_a_sub_folder_each_file_is_found_beside_the_page() {
     Visit::wide().still().run_under("/courses/7/files/", "sub-path-more", "#lock", |page| {
         ready(page)?;
         page.key("x")?;
-        search(page, 1)?;
-        choose(page)?;
-        pick(page, "Protocol", "raft")?;
-        titled(page, "Raft")
+        search(page, 1)
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn before_a_click_the_first_picture_is_shown_and_no_module_is_requested() {
+    Visit::wide().still().run("load-click", "?load=click#pbft", |page| {
+        page.wait_for("#run")?;
+        assert_eq!(page.text(".first-name")?, "PBFT");
+        assert!(!has_requested(page, "playground-web")? && !has_requested(page, "worker")?);
+        page.eval("self.bar = document.getElementById('progress')")?;
+        assert_eq!(page.eval("return bar.position")?, -1, "the bar is indeterminate");
+        page.click("#run")?;
+        ready(page)?;
+        assert!(has_requested(page, "playground-web")?);
+        assert_eq!(page.eval("return bar.value")?, 100);
+        Ok(())
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn the_theme_is_set_before_there_is_anything_to_paint() {
+    Visit::wide().still().run("early-theme", "hosts/plain.html", |page| {
+        let home = page.eval("return location.href.split('hosts/')[0]")?;
+        let home = home.as_str().context("an address")?;
+        page.eval("localStorage.setItem('quorum-playground.theme', 'dark')")?;
+        page.before_each_load(
+            "new MutationObserver(() => { if (document.body) self.firstTheme ??= document.documentElement.dataset.theme }) \
+             .observe(document, {childList: true, subtree: true})",
+        )?;
+        for (query, theme) in [("?load=click", "dark"), ("?load=click&theme=projector", "projector")] {
+            page.goto(&format!("{home}{query}"))?;
+            assert_eq!(page.eval("return firstTheme")?, json!(theme));
+        }
+        Ok(())
     });
 }
 
@@ -113,116 +174,75 @@ fn the_content_policy_forbids_what_is_not_the_sites_own() {
         page.wait_until("return self.ran || seen.size >= 6")?;
         let forbidden = page.eval("return [self.ran ?? 'nothing ran', ...[...seen].sort()]")?;
         let wanted = ["nothing ran", "connect-src", "frame-src", "img-src", "script-src", "script-src-elem", "style-src-elem"];
-        assert_eq!(forbidden, serde_json::json!(wanted));
+        assert_eq!(forbidden, json!(wanted));
         page.expect_errors(&["Content Security Policy", "Refused to"])
     });
 }
 
-/// A site as an older build has left it: its later files are marked, and in a folder of another name.
-fn age(site: &Path, folder: &Path) -> Result<()> {
-    let page = fs::read_to_string(site.join("index.html"))?;
-    let (_, build) = page.split_once("data-build=\"").context("the page names its build")?;
-    let build = &build[..8];
-    copy_all(site, folder)?;
-    fs::write(folder.join("index.html"), page.replace(build, OLD))?;
-    fs::rename(folder.join(build), folder.join(OLD))?;
-    for entry in fs::read_dir(folder.join(OLD))? {
-        let path = entry?.path();
-        let name = path.file_name().and_then(|name| name.to_str()).context("a file has a name")?;
-        if name.ends_with("js") {
-            fs::write(&path, format!("(self.old ??= []).push('{name}');\n{}", fs::read_to_string(&path)?))?;
-        } else if name.ends_with(".wasm") {
-            let mut bytes = fs::read(&path)?;
-            if let Some(at) = bytes.windows(OLD.len()).rposition(|own| own == build.as_bytes()) {
-                bytes[at..at + OLD.len()].copy_from_slice(OLD.as_bytes());
-            }
-            fs::write(&path, bytes)?;
-        } else if name == "desk.css" {
-            fs::write(&path, fs::read_to_string(&path)? + "\n:root{--old:1}")?;
-        }
-    }
-    Ok(())
-}
-
-/// The name of an older build in these tests.
-const OLD: &str = "01d01d01";
-
-pub(crate) fn copy_all(from: &Path, to: &Path) -> Result<()> {
-    fs::create_dir_all(to)?;
-    for entry in fs::read_dir(from)? {
-        let path = entry?.path();
-        let copy = to.join(path.file_name().context("a file has a name")?);
-        if path.is_dir() {
-            copy_all(&path, &copy)?;
-        } else {
-            fs::copy(&path, copy)?;
-        }
-    }
-    Ok(())
-}
-
-/// A page is open while its site is updated; then it is loaded again.
+/// A browser's cache can then never supply a file of another build.
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn after_an_update_no_file_stands_beside_a_page_of_another_build() {
-    let old = "return [...(self.old ?? []), getComputedStyle(document.documentElement).getPropertyValue('--old')].join(' ')";
-    let story = |folder: &Path, page: &mut Page| -> Result<()> {
+fn every_file_that_the_page_loads_has_a_hash_in_its_path() -> Result<()> {
+    // Trunk drops a hash's leading zeros.
+    let is_hash = |word: &str| word.len() >= 10 && word.chars().all(|c| c.is_ascii_hexdigit());
+    let mut unhashed = files_of(&site_folder()?, "")?;
+    unhashed.retain(|file| !file.starts_with("hosts/") && !file.split(['-', '_', '.', '/']).any(is_hash));
+    assert_eq!(unhashed, ["index.html"]);
+    Ok(())
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_page_that_is_open_during_an_update_does_not_use_the_new_worker() -> Result<()> {
+    // The site of an older build: its worker has another hash.
+    const OLD_WORKER: &str = "worker-01d01d01d01d01d0";
+    let site = copy_of_site("updated-site")?;
+    let new_worker = find_entry(&site, "worker-", "")?;
+    fs::rename(site.join(&new_worker), site.join(OLD_WORKER))?;
+    let index = site.join("index.html");
+    fs::write(&index, fs::read_to_string(&index)?.replace(&new_worker, OLD_WORKER))?;
+
+    Visit::wide().still().kept().run_of(&site, "/", "updated", "#gossip", |page| {
         ready(page)?;
-        page.wait_for(".chart")?;
-        choose(page)?;
-        assert_eq!(page.eval(old)?, "boot.js page.js 1", "they are there to be kept");
-        let address = page.eval("return location.href")?;
-        fs::remove_dir_all(folder.join(OLD))?;
-        copy_all(&site_folder()?, folder)?;
-        pick(page, "Protocol", "pbft")?;
-        page.wait_for(".notice.trouble")?;
-        assert!(
-            page.text(".notice.trouble")?.contains("or reload the page"),
-            "it is told, and the run stays"
-        );
-        titled(page, "ossip")?;
-        page.expect_errors(&["404"])?;
-        page.goto("about:blank")?;
-        page.goto(address.as_str().context("an address")?)?;
-        ready(page)?;
+        fs::remove_dir_all(site.join(OLD_WORKER))?;
+        copy_folder(&site_folder()?, &site)?;
         page.key("x")?;
-        page.wait_for("#bound-states")?;
-        assert_eq!(page.eval(old)?, "", "each is asked for anew");
-        Ok(())
-    };
-    let folder = target_folder().join("updated-site");
-    let _ = fs::remove_dir_all(&folder);
-    age(&site_folder().unwrap(), &folder).unwrap();
-    Visit::wide().still().kept().run_of(&folder, "/", "updated", "#gossip", |page| story(&folder, page));
-}
-
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_file_that_holds_another_part_is_refused_and_the_right_one_comes_with_the_next_wish() {
-    Visit::wide().still().run("wrong-part", "#raft", |page| {
-        ready(page)?;
-        choose(page)?;
-        page.eval(
-            "window.real = fetch; window.fetch = what => real(String(what).replace('paxos', 'gossip'))",
+        page.wait_until(
+            "return document.querySelector('.explore')?.textContent.includes('reload the page')",
         )?;
-        pick(page, "Protocol", "paxos")?;
-        page.wait_for(".notice.trouble")?;
-        page.eval("window.fetch = real")?;
-        pick(page, "Protocol", "paxos")?;
-        titled(page, "Paxos")
+        assert!(!has_requested(page, &new_worker)?);
+        titled(page, "ossip")?;
+
+        page.reload()?;
+        ready(page)?;
+        if page.count(".explore")? == 0 {
+            page.key("x")?;
+        }
+        search(page, 1)?;
+        page.expect_errors(&["404"])
     });
+    Ok(())
 }
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn somebody_who_stays_has_the_help_without_a_network() {
-    Visit::wide().still().run("offline-help", "#raft", |page| {
-        ready(page)?;
-        page.set_patience(std::time::Duration::from_secs(40));
-        page.wait_until("return performance.getEntriesByType('resource').filter(e => /desk\\.(wasm|css)/.test(e.name)).length == 2")?;
-        page.allow_network(false)?;
-        page.key("?")?;
-        page.wait_for(".help kbd")?;
-        page.allow_network(true)
-    });
+fn a_worker_that_could_not_be_loaded_is_fetched_again_on_request() -> Result<()> {
+    for missing in ["worker.js", "worker_bg.wasm"] {
+        let site = copy_of_site("site-with-missing-worker")?;
+        let file = site.join(find_entry(&site, "worker-", "")?).join(missing);
+        let content = fs::read(&file)?;
+        fs::remove_file(&file)?;
+        Visit::wide().still().run_of(&site, "/", "missing-worker", "#raft", |page| {
+            ready(page)?;
+            page.key("x")?;
+            page.wait_until(
+                "return document.querySelector('.explore')?.textContent.includes('could not be loaded')",
+            )?;
+            fs::write(&file, &content)?;
+            click_text(page, ".explore button", "Try again")?;
+            search(page, 1)?;
+            page.expect_errors(&["404", "worker"])
+        });
+    }
+    Ok(())
 }

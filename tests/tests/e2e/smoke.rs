@@ -1,11 +1,11 @@
-//! The site opens, wherever it lies, and has nothing to complain about.
+//! The site opens in any folder, without console errors.
 
 use crate::steps::at_step;
 use playground_tests::Visit;
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn the_page_opens_without_a_word_in_the_console() {
+fn the_page_opens_without_console_errors() {
     Visit::wide().run("smoke", "", |page| {
         at_step(page, 174)?;
         page.screenshot("smoke")

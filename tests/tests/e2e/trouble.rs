@@ -1,4 +1,4 @@
-//! States people forget: no scripts, no WebAssembly, no origin, and a page that has stopped.
+//! The page without scripts, without WebAssembly, without an origin, and after a panic.
 
 use crate::steps::{ready, step};
 use anyhow::{Context, Result};

@@ -1,0 +1,58 @@
+// The part of loading that cannot wait for `loader.js`, or depend on it. Trunk inlines this file into the page.
+
+(function () {
+  /** Applies the requested or stored theme, before the first paint. */
+  function applyTheme() {
+    try {
+      const requested = new URLSearchParams(location.search).get("theme");
+      const theme = requested ?? localStorage.getItem("quorum-playground.theme") ?? "";
+      if (["light", "dark", "projector", "contrast"].includes(theme)) document.documentElement.dataset.theme = theme;
+    } catch {
+      // Storage is forbidden here, so the system's colours apply.
+    }
+  }
+
+  /**
+   * Returns why a script could not be loaded, or nothing if that is unknown. `#no-load` has a paragraph for each cause.
+   *
+   * @param {string} url
+   * @returns {Promise<"file" | "status" | "type" | undefined>}
+   */
+  async function findCause(url) {
+    if (location.protocol === "file:") return "file";
+    // A frame without an origin may not read the response.
+    if (origin === "null") return undefined;
+    const response = await fetch(url).catch(() => undefined);
+    if (!response) return undefined;
+    if (!response.ok) return "status";
+    return /(java|ecma)script/i.test(response.headers.get("content-type") ?? "") ? undefined : "type";
+  }
+
+  /**
+   * Shows the load failure page if `loader.js` is what failed.
+   *
+   * @param {Event} event
+   */
+  async function onError(event) {
+    const script = event.target;
+    if (!(script instanceof HTMLScriptElement) || script.id !== "loader") return;
+    const cause = await findCause(script.src);
+    if (cause) document.body.dataset.cause = cause;
+    document.body.dataset.state = "no-load";
+  }
+
+  /**
+   * Handles "Try again". It reloads, because a browser remembers a failed module for as long as the document lives, and
+   * because only a new `index.html` knows the files of an updated site.
+   *
+   * @param {Event} event
+   */
+  function onClick(event) {
+    if (event.target instanceof Element && event.target.id === "load-again") location.reload();
+  }
+
+  applyTheme();
+  // The error events of elements do not bubble.
+  addEventListener("error", onError, { capture: true });
+  addEventListener("click", onClick);
+})();

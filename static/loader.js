@@ -1,0 +1,214 @@
+// Loads the page's WebAssembly module: shows the progress, waits for a click if the address asks for that, and reports a
+// failure. It also tells the module where the worker is. Everything else is Rust.
+
+/**
+ * The JavaScript that wasm-bindgen generates for a module.
+ *
+ * @typedef {object} Bindings
+ * @property {(options: { module_or_path: Response }) => Promise<unknown>} default Instantiates the module and runs `main`.
+ */
+
+/** @typedef {Bindings & { serve: (port: MessagePort, sliceMs: number) => void }} WorkerBindings */
+
+/** How long the worker's module may block the page's thread at a time, in milliseconds. */
+const IN_PAGE_SLICE_MS = 6;
+
+/**
+ * Returns an element of `index.html`.
+ *
+ * @template {Element} T
+ * @param {string} selector
+ * @param {new () => T} type
+ * @returns {T}
+ */
+function find(selector, type) {
+  const element = document.querySelector(selector);
+  if (!(element instanceof type)) throw new Error(`index.html has no ${selector}`);
+  return element;
+}
+
+/**
+ * Returns an address that the build has written into a `<meta>` element, made absolute.
+ *
+ * @param {"page-script" | "page-wasm" | "worker-folder"} name
+ */
+function builtUrl(name) {
+  return new URL(find(`meta[name="${name}"]`, HTMLMetaElement).content, document.baseURI).href;
+}
+
+/**
+ * Shows one of the states that `index.html` has markup for. Rust sets the others, `ready` and `trouble`.
+ *
+ * @param {"loading" | "waiting" | "no-wasm" | "no-load"} state
+ */
+function show(state) {
+  document.body.dataset.state = state;
+}
+
+/**
+ * Fetches a module. If the server answers with an error, the rejection has that `status`.
+ *
+ * @param {string} url
+ */
+async function fetchWasm(url) {
+  const response = await fetch(url);
+  if (!response.ok) throw Object.assign(new Error(`${url} answered ${response.status}`), { status: response.status });
+  return response;
+}
+
+/**
+ * Returns the same module as a response that moves the progress bar while it is read.
+ *
+ * @param {Response} response
+ */
+function withProgress(response) {
+  if (!response.body) return response;
+  const progress = find("#progress", HTMLProgressElement);
+  // The length of a compressed response is not that of the bytes read, so the bar stays indeterminate.
+  const totalBytes = response.headers.has("content-encoding") ? 0 : Number(response.headers.get("content-length"));
+  let loadedBytes = 0;
+  /** @type {TransformStream<Uint8Array, Uint8Array>} */
+  const counter = new TransformStream({
+    transform(chunk, controller) {
+      loadedBytes += chunk.byteLength;
+      if (totalBytes) progress.value = Math.min(100, (100 * loadedBytes) / totalBytes);
+      controller.enqueue(chunk);
+    },
+  });
+  // With this type the browser compiles while it downloads, whichever type the server sent.
+  return new Response(response.body.pipeThrough(counter), { headers: { "content-type": "application/wasm" } });
+}
+
+/** Loads and runs the page's module. */
+async function loadPage() {
+  show("loading");
+  try {
+    /** @type {Promise<Bindings>} */
+    const importing = import(builtUrl("page-script"));
+    // Both requests run at once. The module's failure is reported first, because only it has a status.
+    importing.catch(() => undefined);
+    const wasm = await fetchWasm(builtUrl("page-wasm"));
+    const bindings = await importing;
+    await bindings.default({ module_or_path: withProgress(wasm) });
+  } catch (error) {
+    // A panic has already shown its own panel.
+    if (document.body.dataset.state === "trouble") return;
+    console.error(error);
+    if (error instanceof Error && "status" in error) document.body.dataset.cause = "status";
+    show("no-load");
+  }
+}
+
+/**
+ * The worker's module in this thread, shared by all clients. Unset before the first request and after a failure.
+ *
+ * @type {Promise<WorkerBindings> | undefined}
+ */
+let inPageWorker;
+let inPageAttempts = 0;
+
+/** Loads the worker's module into this thread. */
+async function loadInPageWorker() {
+  const folder = builtUrl("worker-folder");
+  const wasm = await fetchWasm(`${folder}worker_bg.wasm`);
+  // A browser remembers a failed import by its address, so each attempt has its own.
+  inPageAttempts += 1;
+  /** @type {WorkerBindings} */
+  const bindings = await import(`${folder}worker.js?attempt=${inPageAttempts}`);
+  await bindings.default({ module_or_path: wasm });
+  return bindings;
+}
+
+/** The functions that `web/src/worker/client.rs` imports. */
+const playgroundLoader = {
+  /** Returns the address of the script that a Web Worker runs. */
+  workerUrl() {
+    return `${builtUrl("worker-folder")}start-worker.js`;
+  },
+
+  /**
+   * Serves a port from the page's thread, for where no Web Worker can start.
+   *
+   * @param {MessagePort} port
+   */
+  async serveInPage(port) {
+    if (!inPageWorker) inPageWorker = loadInPageWorker();
+    try {
+      const bindings = await inPageWorker;
+      bindings.serve(port, IN_PAGE_SLICE_MS);
+    } catch (error) {
+      inPageWorker = undefined;
+      throw error;
+    }
+  },
+};
+
+/**
+ * Returns the protocol that an address's fragment seems to name, or "". The module parses the fragment properly.
+ *
+ * @param {string} fragment
+ */
+function guessSlug(fragment) {
+  const link = /^#v1\.([\w-]{4,88})/.exec(fragment)?.[1];
+  if (!link) return /^#([a-z0-9-]+)/.exec(fragment)?.[1] ?? "";
+  // A link is base64url, and begins with the length of the slug and the slug.
+  const wholeGroups = link.slice(0, link.length - (link.length % 4));
+  const bytes = atob(wholeGroups.replaceAll("-", "+").replaceAll("_", "/"));
+  return bytes.slice(1, 1 + bytes.charCodeAt(0));
+}
+
+/**
+ * Capitalises a word. One without a vowel is taken for an abbreviation, such as PBFT.
+ *
+ * @param {string} word
+ */
+function capitalise(word) {
+  return /[aeiouy]/.test(word) ? word.charAt(0).toUpperCase() + word.slice(1) : word.toUpperCase();
+}
+
+/**
+ * Replaces the first picture, which shows the default run, by the name of another protocol.
+ *
+ * @param {string} slug
+ */
+function showProtocolName(slug) {
+  const name = /^[a-z0-9-]{1,64}$/.test(slug) ? slug.split("-").filter(Boolean).map(capitalise).join("-") : "";
+  find(".first-scene", SVGElement).dataset.neutral = "";
+  find("#first-title", SVGElement).textContent = `${name}: not yet running`;
+  find(".first-name", SVGElement).textContent = name;
+}
+
+/** Connects the buttons of the panic panel. They are handled here because a panic ends the module. */
+function connectPanicPanel() {
+  find("#trouble-reload", HTMLButtonElement).addEventListener("click", () => {
+    const link = find("#trouble-link", HTMLInputElement).value;
+    if (link) history.replaceState(null, "", link);
+    location.reload();
+  });
+  find("#trouble-fresh", HTMLButtonElement).addEventListener("click", () => {
+    history.replaceState(null, "", location.pathname);
+    location.reload();
+  });
+}
+
+/**
+ * Keeps a slide deck's last message for the module: a deck sends `slide:start` once, perhaps before the module runs.
+ *
+ * @param {MessageEvent<unknown>} event
+ */
+function recordSlideMessage(event) {
+  const message = event.data;
+  if (event.source === parent && (message === "slide:start" || message === "slide:stop")) {
+    find("#loader", HTMLScriptElement).dataset.slide = message;
+  }
+}
+
+Object.assign(globalThis, { playgroundLoader });
+addEventListener("message", recordSlideMessage);
+connectPanicPanel();
+find("#run", HTMLButtonElement).addEventListener("click", loadPage, { once: true });
+if (location.hash.length > 1) showProtocolName(guessSlug(location.hash));
+
+if (typeof WebAssembly !== "object") show("no-wasm");
+else if (new URLSearchParams(location.search).get("load") === "click") show("waiting");
+else loadPage();

@@ -1,0 +1,119 @@
+//! Measures a built site from outside, in headless Chromium: load time, requests when switching systems, and frame rates.
+//!
+//! `cargo run -p playground-tests --bin bench-site -- FOLDER` prints one JSON object for each result. It relies only on
+//! released addresses and on a few selectors, so it can compare sites of different commits.
+
+use std::env;
+use std::path::PathBuf;
+
+use anyhow::{Context, Result, ensure};
+use playground_tests::{Host, Page, Server, Visit};
+use serde_json::{Value, json};
+
+const BITS_PER_SECOND: u32 = 10_000_000;
+const LATENCY_MS: u32 = 40;
+/// Number of measured loads, after one that warms up the server and the browser.
+const LOADS: usize = 5;
+
+/// Raft with 15 servers whose links take ten seconds, at a step with about 500 messages in flight.
+const BUSY_SERVERS: &str = "?speed=0.01#BUSYLINK";
+const GOSSIP_NODES: &str = "#gossip/thousand";
+/// Number of frames before the measured ones.
+const WARM_UP_FRAMES: u32 = 30;
+const MEASURED_FRAMES: u32 = 400;
+
+/// The button that plays and pauses.
+const PLAY_BUTTON: &str = ".journey .primary";
+
+/// Sets `usableMs` to the time of the first frame that has the nodes and the play button.
+const RECORD_USABLE: &str = "new MutationObserver((_, observer) => {
+    if (!document.querySelector('.stage-svg .node') || !document.querySelector('.journey .primary')) return;
+    observer.disconnect();
+    requestAnimationFrame(() => { self.usableMs = performance.now(); });
+}).observe(document, { childList: true, subtree: true })";
+
+/// Returns the milliseconds between the next `arguments[0]` animation frames.
+const FRAME_GAPS: &str = "const count = arguments[0]; return (async () => {
+    const gaps = [];
+    for (let last = await new Promise(requestAnimationFrame); gaps.length < count;) {
+        const now = await new Promise(requestAnimationFrame);
+        gaps.push(now - last);
+        last = now;
+    }
+    return gaps;
+})()";
+
+fn main() -> Result<()> {
+    let folder = PathBuf::from(env::args_os().nth(1).context("usage: bench-site FOLDER")?);
+    let server = Server::start_as(&folder, "/", Host { uses_gzip: true, ..Host::default() })?;
+    println!("{}", load_time(&server)?);
+    println!("{}", switching(&server)?);
+    println!("{}", frame_rate(&server, "15 busy servers", BUSY_SERVERS)?);
+    println!("{}", frame_rate(&server, "1,000 gossip nodes", GOSSIP_NODES)?);
+    Ok(())
+}
+
+/// Measures the time from navigation until `#pbft` is usable, with an empty cache.
+fn load_time(server: &Server) -> Result<Value> {
+    let mut times_ms = Vec::new();
+    for _ in 0..=LOADS {
+        let mut page = Page::open(&Visit::wide(), "about:blank")?;
+        page.throttle_network(BITS_PER_SECOND, LATENCY_MS)?;
+        page.before_each_load(RECORD_USABLE)?;
+        page.goto(&server.url("#pbft"))?;
+        page.wait_until("return self.usableMs")?;
+        times_ms.push(page.eval("return usableMs")?.as_f64().context("no time")?.round());
+        page.close();
+    }
+    let times_ms = &times_ms[1..];
+    Ok(json!({ "bench": "#pbft usable", "median_ms": percentile(times_ms, 50), "loads_ms": times_ms }))
+}
+
+/// Counts the requests for going from Raft to three other systems.
+fn switching(server: &Server) -> Result<Value> {
+    let page = Page::open(&Visit::wide(), &server.url("#raft"))?;
+    page.wait_for(PLAY_BUTTON)?;
+    let requests_before = page.requests()?.len();
+    let systems = [("pbft", "PBFT"), ("multi-paxos", "Multi-Paxos"), ("clocks", "Logical clocks")];
+    for (slug, title) in systems {
+        page.eval_with("location.hash = arguments[0]", &[json!(slug)])?;
+        page.wait_until_with("return document.title.includes(arguments[0])", &[json!(title)])?;
+    }
+    let requests = page.requests()?.len() - requests_before;
+    page.close();
+    Ok(json!({ "bench": "switching systems", "switches": systems.len(), "requests": requests }))
+}
+
+/// Plays a run and measures its animation frames.
+fn frame_rate(server: &Server, name: &str, address: &str) -> Result<Value> {
+    let page = Page::open(&Visit::wide(), &server.url(address))?;
+    page.click(PLAY_BUTTON)?;
+    page.eval_with(FRAME_GAPS, &[json!(WARM_UP_FRAMES)])?;
+    let script_before_ms = page.script_time_ms()?;
+    let gaps_ms: Vec<f64> = serde_json::from_value(page.eval_with(FRAME_GAPS, &[json!(MEASURED_FRAMES)])?)?;
+    let script_ms = page.script_time_ms()? - script_before_ms;
+    ensure!(
+        page.text(PLAY_BUTTON)? == "Pause",
+        "{name}: the run was not playing at the end of the measurement"
+    );
+    let (step, messages) = (page.text(".readout b")?, page.count(".flight")?);
+    page.close();
+
+    let frames = f64::from(MEASURED_FRAMES);
+    let to_tenths = |value: f64| (value * 10.0).round() / 10.0;
+    Ok(json!({
+        "bench": name,
+        "frames_per_second": to_tenths(1000.0 * frames / gaps_ms.iter().sum::<f64>()),
+        "gap_ms_p95": to_tenths(percentile(&gaps_ms, 95)),
+        "script_ms_per_frame": to_tenths(script_ms / frames),
+        "last_step": step,
+        "messages_drawn": messages,
+    }))
+}
+
+/// Returns a percentile of a list that is not empty.
+fn percentile(values: &[f64], percent: usize) -> f64 {
+    let mut sorted = values.to_vec();
+    sorted.sort_by(f64::total_cmp);
+    sorted[sorted.len() * percent / 100]
+}
