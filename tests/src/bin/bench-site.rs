@@ -16,7 +16,7 @@ const LATENCY_MS: u32 = 40;
 const LOADS: usize = 5;
 
 /// Raft with 15 servers whose links take ten seconds, at a step with about 500 messages in flight.
-const BUSY_SERVERS: &str = "?speed=0.01#BUSYLINK";
+const BUSY_SERVERS: &str = "?speed=0.01#v1.BHJhZnQBAW4PAQH3AgwAAAEBAICt4gQAAAAAnANvtA@412";
 const GOSSIP_NODES: &str = "#gossip/thousand";
 /// Number of frames before the measured ones.
 const WARM_UP_FRAMES: u32 = 30;
