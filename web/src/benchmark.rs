@@ -1,8 +1,9 @@
 //! The page measures itself: `?bench=1` opens the busiest scene there is, plays it, and prints how long frames took.
 
-use crate::dom;
-use crate::run::Run;
-use crate::shelf;
+use crate::navigation::Opening;
+use crate::playback::Run;
+use crate::protocols;
+use crate::ui::dom;
 use playground_core::action::Command;
 use playground_core::kernel::LinkProfile;
 use playground_core::recipe::Recipe;
@@ -27,23 +28,34 @@ const WARM_FRAMES: usize = 30;
 /// # Errors
 /// The protocol can't be opened that large.
 pub fn busiest() -> Result<Run, OpenError> {
-    let entry = shelf::first();
+    let entry = protocols::first();
     let params = entry.meta.params.first().map(|spec| (spec.id.to_owned(), spec.bounds().1));
     let recipe = Recipe { params: params.into_iter().collect(), ..Recipe::new(entry.meta.slug) };
     let mut run = Run::open(&recipe, None)?;
-    run.session.look().run_until(Time(S), STEPS_MAX);
+    run.session.borrow_mut().run_until(Time(S), STEPS_MAX);
     let slow = Command::Link { from: None, to: None, profile: LinkProfile::constant(LATENCY_US) };
     if let Err(refusal) = run.command(slow) {
         dom::warn(&refusal.to_string());
     }
     for _ in 0..STEPS_MAX {
-        if run.frame.flights.len() >= FLIGHTS || !run.session.look().step() {
+        if run.frame.flights.len() >= FLIGHTS || !run.session.borrow_mut().step() {
             break;
         }
-        run.picture();
+        run.capture_frame();
     }
-    run.settle();
+    run.refresh();
     Ok(run)
+}
+
+/// With `?bench=1`, replaces the opening run by the busiest scene and plays it.
+pub fn with_benchmark_run(mut opening: Opening) -> Opening {
+    if opening.query.bench
+        && let Ok(run) = busiest()
+    {
+        (opening.run, opening.query.autoplay) = (run, true);
+        opening.query.speed.get_or_insert(SPEED);
+    }
+    opening
 }
 
 /// Whether this page was built to measure itself. Nobody else carries any of this.

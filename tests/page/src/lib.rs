@@ -1,9 +1,9 @@
-//! Tests of the page's parts in a real browser, as one program: `cargo xtask test` builds it like the engines, and
-//! shares with them what was compiled.
+//! Tests that need a browser but no built site: the components, the messages to a host page, and the core as wasm.
 #![cfg(all(test, target_arch = "wasm32"))]
 
+mod components;
 mod messages;
-mod page;
+mod mount;
 /// Runs and links mean the same here as natively.
 #[path = "../../../core/tests/portable/main.rs"]
 mod portable;

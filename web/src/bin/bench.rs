@@ -3,8 +3,8 @@
 
 use gloo_timers::callback::Timeout;
 use playground_core::workload::{LOADS, load};
-use playground_web::bench::{frames_told, print};
-use playground_web::dom;
+use playground_web::benchmark::{frames_told, print};
+use playground_web::ui::dom;
 
 /// How long each workload is measured.
 const MEASURED_MS: f64 = 1_000.0;

@@ -1,47 +1,44 @@
-//! Verbs for the selected thing, as buttons beside it: select first, verbs second, only those that apply.
+//! The commands that are offered for a selected node, message or link. The stage, the inspector and the keyboard share them.
 
-use super::svg::{literal, named, svg};
-use super::words::name;
-use crate::scene::{Scene, Selection};
+use crate::state::{Scene, Selection};
 use playground_core::action::{Command, CutFate, Ways};
 use playground_core::id::{MessageId, NodeId};
 use playground_core::protocol::{AT, ArgSpec, OperationSpec, TO};
 use playground_core::session::Forecast;
 use playground_core::view::{MemberKind, NodeFrame, Status};
-use yew::prelude::*;
 
 /// A verb and what it does.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Verb {
+pub struct OfferedCommand {
     /// On the button: `Crash`.
     pub label: String,
     /// For a screen reader, where the label alone is too short: `Crash n2`.
-    pub full: String,
+    pub description: String,
     /// The command it gives.
     pub command: Command,
 }
 
 /// Timers of a node that can be fired beside it.
-pub const TIMERS_BESIDE: usize = 2;
+pub const TIMERS_ON_STAGE: usize = 2;
 
 /// How much later a message arrives that is told to, in microseconds: enough to be overtaken.
 const DELAY_US: u64 = 20_000;
 
 /// The verbs that apply to what is selected, in the order of their use.
-pub fn verbs(scene: &Scene) -> Vec<Verb> {
+pub fn for_selection(scene: &Scene) -> Vec<OfferedCommand> {
     let mut all = of_selected(scene);
     // Each letter is that of the first verb it could be meant for.
     for at in 0..all.len() {
-        let own = letter(&all[at].command);
-        if all[..at].iter().all(|verb| letter(&verb.command) != own) {
-            all[at].full += &[" (", own, ")"].concat();
+        let own = shortcut(&all[at].command);
+        if all[..at].iter().all(|verb| shortcut(&verb.command) != own) {
+            all[at].description += &[" (", own, ")"].concat();
         }
     }
     all
 }
 
 /// The key that does a verb while its thing is selected.
-pub const fn letter(command: &Command) -> &'static str {
+pub const fn shortcut(command: &Command) -> &'static str {
     match command {
         Command::Crash(_) | Command::Restart(_) => "c",
         Command::Pause(_) | Command::Resume(_) => "z",
@@ -57,7 +54,7 @@ pub const fn letter(command: &Command) -> &'static str {
     }
 }
 
-fn of_selected(scene: &Scene) -> Vec<Verb> {
+fn of_selected(scene: &Scene) -> Vec<OfferedCommand> {
     match scene.selection {
         Selection::Node(id) => {
             scene.frame.nodes.get(id.index()).map_or_else(Vec::new, |node| node_verbs(scene, node))
@@ -68,7 +65,7 @@ fn of_selected(scene: &Scene) -> Vec<Verb> {
     }
 }
 
-fn node_verbs(scene: &Scene, node: &NodeFrame) -> Vec<Verb> {
+fn node_verbs(scene: &Scene, node: &NodeFrame) -> Vec<OfferedCommand> {
     let is_up = node.status == Status::Up;
     let mut verbs = if is_up { requests(scene, node) } else { vec![] };
     // Where others ask a node for what it is there for, its own operations are seldom wanted: the inspector has them.
@@ -79,7 +76,7 @@ fn node_verbs(scene: &Scene, node: &NodeFrame) -> Vec<Verb> {
                 [only] if !spec.is_command() && (2..=3).contains(&only.words.len()) => {
                     (0..=only.max).map(|value| vec![value]).collect()
                 }
-                _ => vec![defaults(scene, node, spec)],
+                _ => vec![default_commands(scene, node, spec)],
             };
             for args in offered {
                 let label = in_words(spec, &args);
@@ -93,7 +90,7 @@ fn node_verbs(scene: &Scene, node: &NodeFrame) -> Vec<Verb> {
         }
     }
     let asked = verbs.len();
-    verbs.extend(faults(scene, node, TIMERS_BESIDE));
+    verbs.extend(fault_commands(scene, node, TIMERS_ON_STAGE));
     // A server's first verb crashes it: on a phone only the first few are in sight.
     if node.kind == MemberKind::Server {
         let crash = verbs.remove(asked);
@@ -103,11 +100,11 @@ fn node_verbs(scene: &Scene, node: &NodeFrame) -> Vec<Verb> {
 }
 
 /// The faults of a node and their repairs. At most `timers_max` of its timers can be fired.
-pub fn faults(scene: &Scene, node: &NodeFrame, timers_max: usize) -> Vec<Verb> {
+pub fn fault_commands(scene: &Scene, node: &NodeFrame, timers_max: usize) -> Vec<OfferedCommand> {
     let id = node.id;
     let verb = |label: &str, rest: &str, command: Command| {
-        let full = [label, " ", &node.name, rest].concat();
-        Verb { label: label.into(), full, command }
+        let description = [label, " ", &node.name, rest].concat();
+        OfferedCommand { label: label.into(), description, command }
     };
     let crash = || verb("Crash", ": only its disk is left", Command::Crash(id));
     let mut verbs = match node.status {
@@ -130,7 +127,11 @@ pub fn faults(scene: &Scene, node: &NodeFrame, timers_max: usize) -> Vec<Verb> {
         for (timer, frame) in (0u8..).zip(&node.timers).take(timers_max) {
             let command = Command::Fire { node: id, timer };
             let label = ["Fire “", frame.label, "”"].concat();
-            verbs.push(Verb { full: [&label, " of ", &node.name, " now"].concat(), label, command });
+            verbs.push(OfferedCommand {
+                description: [&label, " of ", &node.name, " now"].concat(),
+                label,
+                command,
+            });
         }
     }
     verbs
@@ -142,10 +143,10 @@ fn operations(scene: &Scene) -> impl Iterator<Item = (u8, &'static OperationSpec
 }
 
 /// The initial arguments of a form: each one's default, but another member where the default is the node itself.
-pub fn defaults(scene: &Scene, node: &NodeFrame, spec: &OperationSpec) -> Vec<u64> {
+pub fn default_commands(scene: &Scene, node: &NodeFrame, spec: &OperationSpec) -> Vec<u64> {
     let mut defaults = Vec::new();
     for arg in spec.args {
-        let choices = choices(scene, node, arg);
+        let choices = argument_choices(scene, node, arg);
         // Each node offers a word of its own, so that one sees whose write was kept.
         if arg.id == "value" && !choices.is_empty() {
             defaults.push(choices[node.id.index() % choices.len()]);
@@ -159,7 +160,7 @@ pub fn defaults(scene: &Scene, node: &NodeFrame, spec: &OperationSpec) -> Vec<u6
 
 /// The values that a list offers for an argument with words: of members only those there are, and another one where
 /// another is wanted.
-pub fn choices(scene: &Scene, node: &NodeFrame, arg: &ArgSpec) -> Vec<u64> {
+pub fn argument_choices(scene: &Scene, node: &NodeFrame, arg: &ArgSpec) -> Vec<u64> {
     let is_there = |word: &str| scene.frame.nodes.iter().any(|node| node.name == word);
     let names_members = arg.words.iter().any(|word| is_there(word));
     let mut choices = Vec::new();
@@ -183,18 +184,18 @@ fn in_words(operation: &OperationSpec, args: &[u64]) -> String {
 }
 
 /// A verb that asks for something; none where that would be refused. It says so where it would have to wait.
-fn asking(scene: &Scene, label: String, name: &str, command: Command) -> Option<Verb> {
-    let full = [&label, ": ", name].concat();
-    let (label, full) = match scene.session.forecast(&command, scene.playing) {
-        Forecast::Acts => (label, full),
+fn asking(scene: &Scene, label: String, name: &str, command: Command) -> Option<OfferedCommand> {
+    let description = [&label, ": ", name].concat();
+    let (label, description) = match scene.session.forecast(&command, scene.playing) {
+        Forecast::Acts => (label, description),
         Forecast::Waits(why) => ([&label, ", later"].concat(), [&label, ", later: ", &why].concat()),
         Forecast::Fails(_) => return None,
     };
-    Some(Verb { label, full, command })
+    Some(OfferedCommand { label, description, command })
 }
 
 /// The member that asks for an operation sent to another: the first that runs and is free, or else the first that runs.
-pub fn asker<'a>(
+pub fn requester<'a>(
     scene: &'a Scene,
     node: &NodeFrame,
     operation: u8,
@@ -204,7 +205,7 @@ pub fn asker<'a>(
     let mut first = None;
     for member in scene.frame.nodes.iter() {
         if member.kind == spec.on && member.status == Status::Up {
-            let mut args = defaults(scene, member, spec);
+            let mut args = default_commands(scene, member, spec);
             args[at] = value;
             let command = Command::Operate { node: member.id, operation, args };
             if scene.session.forecast(&command, scene.playing) == Forecast::Acts {
@@ -217,9 +218,9 @@ pub fn asker<'a>(
 }
 
 /// Requests that another member can send to this node: the first two such operations.
-fn requests(scene: &Scene, node: &NodeFrame) -> Vec<Verb> {
+fn requests(scene: &Scene, node: &NodeFrame) -> Vec<OfferedCommand> {
     let asked = operations(scene).filter_map(|(operation, spec)| {
-        let (member, command) = asker(scene, node, operation, spec)?;
+        let (member, command) = requester(scene, node, operation, spec)?;
         let Command::Operate { args, .. } = &command else { return None };
         let label = [&member.name, " asks: ", &in_words(spec, args)].concat();
         asking(scene, label, &node.name, command)
@@ -228,7 +229,7 @@ fn requests(scene: &Scene, node: &NodeFrame) -> Vec<Verb> {
 }
 
 /// The verbs for a message in flight.
-pub fn message_verbs(scene: &Scene, id: MessageId) -> Vec<Verb> {
+pub fn message_verbs(scene: &Scene, id: MessageId) -> Vec<OfferedCommand> {
     if !scene.frame.flights.iter().any(|flight| flight.id == id) {
         return Vec::new();
     }
@@ -240,20 +241,20 @@ pub fn message_verbs(scene: &Scene, id: MessageId) -> Vec<Verb> {
     ]
     .into_iter()
     .map(|(label, command)| {
-        let full = [label, ": message ", &id.to_string()].concat();
-        Verb { label: label.into(), full, command }
+        let description = [label, ": message ", &id.to_string()].concat();
+        OfferedCommand { label: label.into(), description, command }
     })
     .collect()
 }
 
 /// The verbs for a link: each way as it stands, and both where they stand alike.
-pub fn link_verbs(scene: &Scene, from: NodeId, to: NodeId) -> Vec<Verb> {
+pub fn link_verbs(scene: &Scene, from: NodeId, to: NodeId) -> Vec<OfferedCommand> {
     let is_cut = |x, y| scene.frame.cuts.iter().any(|cut| (cut.from, cut.to) == (x, y));
-    let verb = |label: String, command| Verb { full: label.clone(), label, command };
+    let verb = |label: String, command| OfferedCommand { description: label.clone(), label, command };
     let cut = |x, y, ways, fate| Command::Cut { from: vec![x], to: vec![y], ways, fate };
     let heal = |x, y, ways| Command::Heal { from: vec![x], to: vec![y], ways };
     let one = |x, y| {
-        let way = [&name(scene, x), " → ", &name(scene, y)].concat();
+        let way = [&scene.node_name(x), " → ", &scene.node_name(y)].concat();
         if is_cut(x, y) {
             verb(["Heal ", &way].concat(), heal(x, y, Ways::Forth))
         } else {
@@ -271,32 +272,4 @@ pub fn link_verbs(scene: &Scene, from: NodeId, to: NodeId) -> Vec<Verb> {
         _ => {}
     }
     verbs
-}
-
-/// A row of buttons, placed by [`super::verb_row::Row`]. They are real buttons, so that words wrap and targets grow on touch screens; a
-/// script may place the row where a `style` attribute may not. In a tale there is but one: the viewer's turn.
-pub fn draw_verbs(scene: &Scene) -> Html {
-    if let Some(turn) = &scene.turn {
-        let button = svg!("button", "type" = "button", "data-verb" = "0"; vec![literal(turn)]);
-        return svg!("div", "class" = "verbs is-turn"; vec![button]);
-    }
-    let verbs = verbs(scene);
-    if verbs.is_empty() {
-        return Html::default();
-    }
-    let title = match scene.selection {
-        Selection::Node(id) => name(scene, id),
-        Selection::Message(id) => format!("message {id}"),
-        Selection::Link(from, to) => format!("link {} – {}", name(scene, from), name(scene, to)),
-        _ => String::new(),
-    };
-    let button = |(place, verb): (usize, &Verb)| {
-        let place = place.to_string();
-        let button = svg!("button", "type" = "button", "aria-label" = &verb.full, "data-verb" = &place;
-            vec![literal(&verb.label)]);
-        named(verb.label.as_str().into(), button)
-    };
-    let buttons = verbs.iter().enumerate().map(button).collect();
-    let label = ["What can be done with ", &title].concat();
-    svg!("div", "class" = "verbs", "role" = "toolbar", "aria-label" = &label, "data-of" = &title; buttons)
 }

@@ -1,27 +1,28 @@
-//! Pointing at a thing in one picture lights it in the others. It is looks, not state: an attribute on every element
-//! that stands for the thing, set and taken away as the pointer moves.
+//! Highlights the node, message or link under the pointer in every drawing that shows it.
+//!
+//! The highlight is an attribute that is set directly on the elements, so pointer moves cause no render.
 
 use playground_core::id::{MessageId, NodeId};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event};
 
-/// The node, message, link or piece of fence that an element shows: its `data-lit`.
+/// What an element shows, as named by its `data-lit` attribute.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Lit {
+pub enum Subject {
     /// `n3`
     Node(NodeId),
     /// `m17`
     Message(MessageId),
     /// `l0-2`
     Link(NodeId, NodeId),
-    /// The fence between two sides of a cut: `f0-1`
-    Fence(usize, usize),
+    /// The line between two sides of a partition: `f0-1`
+    Partition(usize, usize),
     /// The mark of a single cut link: `t0-2`
-    Tick(NodeId, NodeId),
+    CutLink(NodeId, NodeId),
 }
 
-impl Lit {
-    /// Reads a `data-lit`.
+impl Subject {
+    /// Parses the value of a `data-lit` attribute.
     pub fn parse(text: &str) -> Option<Self> {
         let (kind, rest) = text.split_at_checked(1)?;
         match kind {
@@ -32,49 +33,49 @@ impl Lit {
                 let (a, b): (u16, u16) = (a.parse().ok()?, b.parse().ok()?);
                 match kind {
                     "l" => Some(Self::Link(NodeId(a), NodeId(b))),
-                    "f" => Some(Self::Fence(a.into(), b.into())),
-                    "t" => Some(Self::Tick(NodeId(a), NodeId(b))),
+                    "f" => Some(Self::Partition(a.into(), b.into())),
+                    "t" => Some(Self::CutLink(NodeId(a), NodeId(b))),
                     _ => None,
                 }
             }
         }
     }
 
-    /// The `data-lit` of the element an event began at, or of the nearest around it.
+    /// Returns what the target of an event shows, or its nearest ancestor that shows something.
     pub fn of(event: &Event) -> Option<Self> {
         let target = event.target()?.dyn_into::<Element>().ok()?;
         let element = target.closest("[data-lit]").ok().flatten()?;
         Self::parse(&element.get_attribute("data-lit")?)
     }
 
-    /// As a `data-lit`.
-    pub fn text(self) -> String {
+    /// Returns the value for a `data-lit` attribute.
+    pub fn attribute(self) -> String {
         match self {
             Self::Node(id) => format!("n{}", id.0),
             Self::Message(id) => format!("m{}", id.0),
             Self::Link(a, b) => format!("l{}-{}", a.0, b.0),
-            Self::Fence(a, b) => format!("f{a}-{b}"),
-            Self::Tick(a, b) => format!("t{}-{}", a.0, b.0),
+            Self::Partition(a, b) => format!("f{a}-{b}"),
+            Self::CutLink(a, b) => format!("t{}-{}", a.0, b.0),
         }
     }
 }
 
-/// Lights a thing wherever it is drawn, and nothing else.
-pub fn light(lit: Option<Lit>) {
+/// Highlights one thing wherever it is drawn, and removes any other highlight.
+pub fn set_highlight(subject: Option<Subject>) {
     let Some(document) = web_sys::window().and_then(|window| window.document()) else {
         return;
     };
-    each(&document, "[data-hot]", |element| {
+    for_each_element(&document, "[data-hot]", |element| {
         let _ = element.remove_attribute("data-hot");
     });
-    if let Some(lit) = lit {
-        each(&document, &format!("[data-lit='{}']", lit.text()), |element| {
+    if let Some(subject) = subject {
+        for_each_element(&document, &format!("[data-lit='{}']", subject.attribute()), |element| {
             let _ = element.set_attribute("data-hot", "");
         });
     }
 }
 
-fn each(document: &web_sys::Document, selector: &str, act: impl Fn(&Element)) {
+fn for_each_element(document: &web_sys::Document, selector: &str, act: impl Fn(&Element)) {
     let Ok(list) = document.query_selector_all(selector) else {
         return;
     };
@@ -91,17 +92,17 @@ mod tests {
 
     #[test]
     fn what_is_written_is_read() {
-        for lit in [
-            Lit::Node(NodeId(2)),
-            Lit::Message(MessageId(17)),
-            Lit::Link(NodeId(0), NodeId(11)),
-            Lit::Fence(0, 12),
-            Lit::Tick(NodeId(3), NodeId(1)),
+        for subject in [
+            Subject::Node(NodeId(2)),
+            Subject::Message(MessageId(17)),
+            Subject::Link(NodeId(0), NodeId(11)),
+            Subject::Partition(0, 12),
+            Subject::CutLink(NodeId(3), NodeId(1)),
         ] {
-            assert_eq!(Lit::parse(&lit.text()), Some(lit));
+            assert_eq!(Subject::parse(&subject.attribute()), Some(subject));
         }
         for bad in ["", "x1", "x1-2", "n", "l3", "f1", "n-1", "é"] {
-            assert_eq!(Lit::parse(bad), None, "{bad}");
+            assert_eq!(Subject::parse(bad), None, "{bad}");
         }
     }
 }

@@ -1,12 +1,12 @@
 //! The icons of verdicts and anomalies. Each has its own shape, so none depends on colour.
 
-use crate::tag::{div, tag};
+use crate::ui::text::counted;
 use playground_core::view::{Findings, PropertyView, Standing};
-use yew::Html;
+use yew::prelude::*;
 
-/// An icon, in the order of severity.
+/// The state of a property or an anomaly, in the order of severity.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Lamp {
+pub enum Verdict {
     /// A green disc: the property holds.
     Holds,
     /// A hollow diamond with a dash: the run has violated an assumption of the property.
@@ -22,8 +22,8 @@ pub enum Lamp {
 const DIAMOND: &str = "M7 0.5L13.5 7L7 13.5L0.5 7z";
 const CROSS: &str = "M4.8 4.8l4.4 4.4M9.2 4.8l-4.4 4.4";
 
-impl Lamp {
-    /// The icon of a property.
+impl Verdict {
+    /// Returns the verdict on a property.
     pub fn of(property: &PropertyView) -> Self {
         match (property.standing(), &property.failure) {
             (Standing::Holds, _) => Self::Holds,
@@ -33,13 +33,13 @@ impl Lamp {
         }
     }
 
-    /// The most severe icon of all properties and anomalies.
+    /// Returns the most severe verdict of all properties and anomalies.
     pub fn worst(findings: &Findings) -> Self {
         let anomaly = findings.anomalies.first().map(|_| Self::Anomaly);
         findings.properties.iter().map(Self::of).chain(anomaly).max().unwrap_or(Self::Holds)
     }
 
-    /// Its CSS class.
+    /// Returns its CSS class.
     pub const fn class(self) -> &'static str {
         match self {
             Self::Holds => "holds",
@@ -49,24 +49,54 @@ impl Lamp {
             Self::Broken => "broken",
         }
     }
+}
 
-    /// Draws it.
-    pub fn draw(self) -> Html {
-        let svg = tag("svg")
-            .set("class", format!("lamp {}", self.class()))
-            .set("viewBox", "0 0 14 14")
-            .set("width", "14")
-            .set("height", "14")
-            .set("aria-hidden", "true")
-            .set("focusable", "false");
-        let (outline, sign) = match self {
-            Self::Holds => return svg.put(tag("circle").set("cx", "7").set("cy", "7").set("r", "5")).done(),
-            Self::NotGuaranteed => (DIAMOND, "M4.5 7h5"),
-            Self::Anomaly => ("M7 1L13.3 12.8H0.7z", "M7 5v4M7 10v1.6"),
-            Self::Failed | Self::Broken => (DIAMOND, CROSS),
-        };
-        svg.put(div("path", "lamp-outline").set("d", outline))
-            .put(div("path", "lamp-sign").set("d", sign))
-            .done()
+/// Properties of [`VerdictIcon`].
+#[derive(Properties, PartialEq)]
+pub struct VerdictIconProps {
+    /// The verdict to show.
+    pub verdict: Verdict,
+}
+
+/// The icon of a verdict. It is hidden from screen readers.
+#[component]
+pub fn VerdictIcon(&VerdictIconProps { verdict }: &VerdictIconProps) -> Html {
+    let paths = match verdict {
+        Verdict::Holds => None,
+        Verdict::NotGuaranteed => Some((DIAMOND, "M4.5 7h5")),
+        Verdict::Anomaly => Some(("M7 1L13.3 12.8H0.7z", "M7 5v4M7 10v1.6")),
+        Verdict::Failed | Verdict::Broken => Some((DIAMOND, CROSS)),
+    };
+    html! {
+        <svg class={classes!("lamp", verdict.class())} viewBox="0 0 14 14" width="14" height="14"
+            aria-hidden="true" focusable="false">
+            if let Some((outline, sign)) = paths {
+                <path class="lamp-outline" d={outline} />
+                <path class="lamp-sign" d={sign} />
+            } else {
+                <circle cx="7" cy="7" r="5" />
+            }
+        </svg>
+    }
+}
+
+/// Summarises the findings in a few words: `3 properties hold, 1 anomaly`.
+pub fn summarise(findings: &Findings) -> String {
+    let all = findings.properties.len();
+    let count =
+        |standing| findings.properties.iter().filter(|property| property.standing() == standing).count();
+    let of_all = |count: usize| format!("{count} of {}", counted(all, "property"));
+    let properties = match (count(Standing::Broken), count(Standing::NotGuaranteed)) {
+        (0, 0) if all == 1 => "1 property holds".into(),
+        (0, 0) => format!("{all} properties hold"),
+        // The header has no room for more.
+        (0, count) => format!("{count} not guaranteed"),
+        (1, _) => format!("{} is broken", of_all(1)),
+        (count, _) => format!("{} are broken", of_all(count)),
+    };
+    match findings.anomalies.len() {
+        0 => properties,
+        1 => properties + ", 1 anomaly",
+        count => format!("{properties}, {count} anomalies"),
     }
 }

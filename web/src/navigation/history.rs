@@ -1,451 +1,270 @@
-//! The runs one had, and the address that each of them has in the browser's history.
+//! Keeps the address bar and the browser's history in step with the player.
 //!
-//! Each run shown has an entry of its own there, so that Back and Forward go through them. An address names the run and
-//! the step in one word, `v1.…@94`, made from the session at one moment: neither can be that of another. The runs
-//! themselves stay in memory for a while, with all their branches; a run that is not there any more is opened from its
-//! address.
+//! Each run that was shown has its own history entry, so Back and Forward go through the runs. The last few stay in memory with
+//! all their branches; an older one is opened again from its address.
 
-mod awaited;
-mod unopened;
-
-use crate::app::App;
-use crate::ask::Ask;
-use crate::branches;
-use crate::dom;
-use crate::notice::{Notice, Offer};
-use crate::opening::{self, Unopened};
-use crate::route;
-use crate::run::{Run, Shared};
-use crate::scene::Intent;
-use crate::shelf;
-use crate::tale::{self, Told};
-use crate::trouble;
-use crate::way::Way;
-use gloo_events::EventListener;
+use super::fragment::{self, TOUR_SUFFIX, split_step};
+use super::opening::{AddressError, default_run, open_fragment};
+use super::rate_limit::{self, RateLimit};
+use super::{location, saved_branches, saved_position};
+use crate::playback::{Player, Run, tour};
+use crate::ui::{dom, panic};
 use gloo_timers::callback::Timeout;
-use std::cell::{Cell, RefCell};
-use std::rc::Rc;
-use unopened::UnopenedLink;
+use yew::Callback;
 
-/// Runs kept in memory.
-const KEPT_MAX: usize = 8;
-/// About how many bytes they may take together. The last one stays whatever it takes.
+/// The most earlier runs that stay in memory.
+const KEPT_RUNS_MAX: usize = 8;
+/// About how many bytes they may take together. The latest stays whatever it takes.
 const KEPT_BYTES_MAX: usize = 256 << 20;
-/// So many times in a row the address follows at once, and then once in so many milliseconds: Safari refuses more than 100
-/// in half a minute, Chromium more than 200 in ten seconds.
-const WRITES_MAX: f64 = 40.0;
-const WRITE_MS: f64 = 600.0;
 /// How often the address follows a run that plays.
-const PLAYING_MS: f64 = 1_000.0;
-/// How long the run before is offered; then Back still leads to it.
-const OFFER_MS: f64 = 30_000.0;
-/// Said when a run goes that a hand has made something of.
-const REPLACED: &str = "Your run was replaced.";
+const PLAYING_INTERVAL_MS: f64 = 1_000.0;
+/// The most fragments that are written between the request for a reload and the end of the page.
+const EARLIER_FRAGMENTS_MAX: usize = 6;
 
-/// Where the reader is: the present run, and its entry in the browser's history. Shared with the listener that hears that the
-/// page goes: then nobody can be asked any more.
-pub struct Here {
-    /// Number of the run: the browser keeps it with the entry.
-    number: Cell<u32>,
-    session: RefCell<Shared>,
-    /// The step at which the run is to stand, while it is still on the way there.
-    pub(crate) bound_for: Cell<Option<u64>>,
-    /// The address names a run whose protocol is still to come: it stays.
-    is_elsewhere: Cell<bool>,
-    /// The place was noted when the page seemed to go.
-    is_noted: Cell<bool>,
-    /// A tale leads through the run.
-    is_told: Cell<bool>,
-    /// The fragment as the page left it: another one was put there by somebody, and is about to be read.
-    written: RefCell<String>,
-    /// The fragments before that, the last one last. A reload goes to the address as it was when it was asked for, and the page may
-    /// have written others since.
-    had: RefCell<Vec<String>>,
-    /// A link in the address bar that could not be opened.
-    unopened: RefCell<Option<UnopenedLink>>,
+/// The page's entries in the browser's history.
+pub struct BrowserHistory {
+    /// The id of the current run, which is stored in its history entry.
+    id: u32,
+    /// An embedded page adds no entries to its host's history.
+    is_embedded: bool,
+    /// The fragment that the page wrote last. If the address bar has another, the user has typed it.
+    written: String,
+    /// The fragments written before that, oldest first.
+    earlier: Vec<String>,
+    is_position_saved: bool,
+    invalid_link: Option<InvalidLink>,
+    /// Earlier runs by id, oldest first.
+    kept: Vec<(u32, Run)>,
+    rate_limit: RateLimit,
+    /// The timer for a write that the rate limit has put off.
+    deferred_write: Option<Timeout>,
+    on_write_due: Callback<()>,
 }
 
-/// Fragments remembered: as many as are written between asking for a reload and the page's end.
-const HAD_MAX: usize = 6;
-
-impl Here {
-    /// The fragment for the address: the place, and whether a tale leads there. The beginning of a tale has a name.
-    fn named(&self) -> String {
-        let place = self.place();
-        if !self.is_told.get() {
-            return place;
-        }
-        let session = self.session.borrow();
-        let session = session.look();
-        match session.present() {
-            0 => [session.meta().slug, "/", tale::NAME].concat(),
-            _ => place + tale::SIGN,
-        }
-    }
-
-    /// The run and its step as a fragment, both of this moment.
-    fn place(&self) -> String {
-        let (mut recipe, present) = {
-            let session = self.session.borrow();
-            let session = session.look();
-            (session.recipe(), session.present())
-        };
-        let step = self.bound_for.get().unwrap_or(present);
-        recipe.length = recipe.length.max(step);
-        route::place(&recipe.to_link(), step)
-    }
-
-    /// Puts the place in the address bar, in an entry of its own or in the present one.
-    fn write(&self, is_new: bool) {
-        trouble::remember_link(&[&dom::address(), "#", &self.place()].concat());
-        if !self.is_elsewhere.get() {
-            let named = self.named();
-            let is_new = match self.unopened.take().filter(UnopenedLink::is_in_address) {
-                Some(link) if !is_new && link.is_unchanged(&named) => {
-                    self.unopened.replace(Some(link));
-                    return;
-                }
-                // The link keeps its entry, so Back leads to it.
-                Some(link) => is_new || link.keeps_entry,
-                None => is_new,
-            };
-            dom::write_entry(self.number.get(), Some(&named), is_new);
-            let before = self.written.replace(named);
-            let mut had = self.had.borrow_mut();
-            if had.len() >= HAD_MAX {
-                had.remove(0);
-            }
-            had.push(before);
-        }
-        if self.is_noted.take() {
-            dom::note_place(None);
-        }
-    }
-
-    /// Brings the address up to the present step, unless somebody has just put another one there.
-    fn follow(&self) {
-        if *self.written.borrow() == fragment() {
-            self.write(false);
-        } else {
-            trouble::remember_link(&[&dom::address(), "#", &self.place()].concat());
-        }
-    }
-
-    /// The page may be gone in a moment. SUBTLE: a reload goes to the address as it was before, so the place is noted, too.
-    fn leave(&self) {
-        if self.unopened.borrow().is_some() {
-            self.follow();
-        }
-        if dom::entry() != Some(self.number.get()) {
-            // Somebody has just put another address there, or it is a link that could not be opened.
-            return;
-        }
-        self.write(false);
-        if !self.is_elsewhere.get() {
-            dom::note_place(Some((self.number.get(), &self.named(), &self.had.borrow().join(" "))));
-            branches::note(&self.session.borrow());
-            self.is_noted.set(true);
-        }
-    }
+/// Identifies a run that was shown before.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct EarlierRun {
+    /// Finds it in memory.
+    pub id: u32,
+    /// Opens it if it is no longer there.
+    pub fragment: String,
 }
 
-/// A run that is not shown now.
-struct PastRun {
-    number: u32,
-    run: Run,
+/// What a new address in the address bar asks for.
+pub enum AddressChange {
+    /// The current run, at this step if it is another than the current one.
+    SameRun(Option<u64>),
+    /// Another run.
+    OtherRun {
+        /// The id for [`BrowserHistory::replace_run`].
+        id: u32,
+        /// The run.
+        run: Box<Run>,
+        /// Whether the user typed the address, and did not reach it by Back or Forward.
+        is_typed: bool,
+    },
+    /// Something that cannot be opened.
+    Invalid(AddressError),
 }
 
-impl PastRun {
-    /// A run that was never shown.
-    fn fresh(run: Run) -> Self {
-        Self { number: fresh_number(), run }
-    }
-
-    /// About how many bytes it takes.
-    fn bytes(&self) -> usize {
-        let stats = self.run.session.look().stats();
-        stats.checkpoint_bytes + stats.trace_bytes
-    }
+/// A link that could not be opened. It stays in the address bar, to be copied or corrected, until the run changes.
+struct InvalidLink {
+    fragment: String,
+    /// The fragment of the run that was shown in its place.
+    substitute: String,
 }
 
-/// The runs one had, and how the present one stands in the browser's history.
-pub struct Past {
-    pub(crate) here: Rc<Here>,
-    /// Runs shown before, the last one last.
-    kept: Vec<PastRun>,
-    /// How many times the address may be written at once, as of a time.
-    writes: (f64, f64),
-    due: Option<Timeout>,
-    /// The fragment asked for last, while its protocol is still to come.
-    awaited: Option<String>,
-    _leaving: [EventListener; 2],
-}
-
-impl Past {
-    /// Of a run that has just been opened with the page.
-    pub(crate) fn new(run: &Run) -> Self {
-        let here = Rc::new(Here {
-            number: Cell::new(dom::entry().unwrap_or_else(fresh_number)),
-            session: RefCell::new(run.session.clone()),
-            bound_for: Cell::default(),
-            is_elsewhere: Cell::default(),
-            is_noted: Cell::default(),
-            is_told: Cell::new(run.is_told),
-            written: RefCell::new(fragment()),
-            had: RefCell::default(),
-            unopened: RefCell::default(),
-        });
-        let (goes, hides) = (here.clone(), here.clone());
+impl BrowserHistory {
+    /// Gives the run with which the page opened the current history entry.
+    ///
+    /// `on_write_due` must lead to a call of [`BrowserHistory::write_now`].
+    pub fn new(player: &Player, is_embedded: bool, on_write_due: Callback<()>) -> Self {
+        let id = location::entry_id().unwrap_or_else(new_id);
+        location::set_entry_id(id);
+        set_recovery_link(player);
         Self {
-            here,
+            id,
+            is_embedded,
+            written: location::fragment(),
+            earlier: Vec::new(),
+            is_position_saved: false,
+            invalid_link: None,
             kept: Vec::new(),
-            writes: (WRITES_MAX, dom::wall_ms()),
-            due: None,
-            awaited: None,
-            _leaving: [
-                EventListener::new(&dom::window(), "pagehide", move |_| goes.leave()),
-                // A hidden page may be ended without a further word.
-                EventListener::new(&dom::document(), "visibilitychange", move |_| {
-                    if dom::document().hidden() {
-                        hides.leave();
-                    }
-                }),
-            ],
+            rate_limit: RateLimit::new(dom::wall_ms()),
+            deferred_write: None,
+            on_write_due,
+        }
+    }
+
+    /// Updates the address after a pause, jump or command: at once, or as soon as the rate limit allows.
+    pub fn write_soon(&mut self, player: &Player) {
+        if self.rate_limit.try_acquire(dom::wall_ms()) {
+            self.write_now(player);
+        } else {
+            let on_write_due = self.on_write_due.clone();
+            self.deferred_write = Some(Timeout::new(rate_limit::INTERVAL_MS, move || on_write_due.emit(())));
+        }
+    }
+
+    /// Updates the address about once a second, for a run that plays.
+    pub fn write_periodically(&mut self, player: &Player) {
+        let now_ms = dom::wall_ms();
+        if self.rate_limit.idle_ms(now_ms) > PLAYING_INTERVAL_MS && self.rate_limit.try_acquire(now_ms) {
+            self.write_now(player);
+        }
+    }
+
+    /// Updates the address, unless the user has just typed another that is still to be read.
+    pub fn write_now(&mut self, player: &Player) {
+        self.deferred_write = None;
+        if self.written == location::fragment() {
+            self.write(player, false);
+        } else {
+            set_recovery_link(player);
+        }
+    }
+
+    /// Overwrites the address bar with the current run, whatever it holds.
+    pub fn overwrite(&mut self, player: &Player) {
+        self.write(player, false);
+    }
+
+    /// Gives the current run a new history entry. The old entry keeps its address.
+    pub fn push_entry(&mut self, player: &Player) {
+        self.id = new_id();
+        self.write(player, true);
+    }
+
+    /// Leaves the invalid link in the address bar until the run on the screen changes.
+    pub fn keep_invalid_link(&mut self, player: &Player) {
+        // The entry gets an id that no run has, so that going back to it is not taken for going to the current run.
+        location::set_entry_id(new_id());
+        self.written = location::fragment();
+        self.invalid_link =
+            Some(InvalidLink { fragment: location::fragment(), substitute: address_fragment(player) });
+    }
+
+    /// Saves what a reload needs. Call it when the page is hidden, since it may then be closed without another event.
+    pub fn on_page_hidden(&mut self, player: &Player) {
+        if self.invalid_link.is_some() {
+            self.write_now(player);
+        }
+        // The entry can also be that of an address that has just been typed, or of an invalid link.
+        if location::entry_id() == Some(self.id) {
+            self.write(player, false);
+            saved_position::save(self.id, &address_fragment(player), &self.earlier);
+            saved_branches::save(&*player.run().session.borrow());
+            self.is_position_saved = true;
+        }
+    }
+
+    /// Removes an earlier run from memory and returns it, if it is still there.
+    pub fn take_kept(&mut self, id: u32) -> Option<Run> {
+        let index = self.kept.iter().rposition(|(kept, _)| *kept == id)?;
+        Some(self.kept.remove(index).1)
+    }
+
+    /// Replaces the player's run, and keeps the old one in memory and in its history entry.
+    ///
+    /// The new run gets a new entry if `is_new_entry`, and else the one to which the browser has just gone. It gets a new id
+    /// unless it has one.
+    pub fn replace_run(
+        &mut self,
+        player: &mut Player,
+        run: Run,
+        id: Option<u32>,
+        is_new_entry: bool,
+    ) -> EarlierRun {
+        player.suspend();
+        let earlier = EarlierRun { id: self.id, fragment: address_fragment(player) };
+        if is_new_entry {
+            self.write_now(player);
+        }
+        self.keep(player.replace_run(run));
+        self.deferred_write = None;
+        self.id = id.unwrap_or_else(new_id);
+        self.write(player, is_new_entry);
+        earlier
+    }
+
+    /// Reads the address bar after Back, Forward or a typed fragment. An invalid address is undone or kept as it should be.
+    pub fn read_address(&mut self, player: &Player) -> AddressChange {
+        let (entry_id, fragment, run) = (location::entry_id(), location::fragment(), player.run());
+        let (link, step) = split_step(&fragment);
+        let is_same_link = link == run.link();
+        if entry_id == Some(self.id) || (entry_id.is_none() && is_same_link) {
+            return AddressChange::SameRun(step.filter(|step| is_same_link && *step != run.frame.step));
+        }
+        let id = entry_id.unwrap_or_else(new_id);
+        match self.take_kept(id).map_or_else(|| open_fragment(&fragment, None), |kept| Ok(Some(kept))) {
+            Ok(run) => {
+                let run = Box::new(run.unwrap_or_else(|| default_run(None)));
+                AddressChange::OtherRun { id, run, is_typed: entry_id.is_none() }
+            }
+            Err(error) => {
+                // A typed address has an entry of its own, which would be in the way of Back.
+                if entry_id.is_some() {
+                    self.keep_invalid_link(player);
+                } else if self.is_embedded || !location::go_back() {
+                    self.write(player, false);
+                }
+                AddressChange::Invalid(error)
+            }
+        }
+    }
+
+    fn write(&mut self, player: &Player, mut is_new_entry: bool) {
+        set_recovery_link(player);
+        let fragment = address_fragment(player);
+        if let Some(link) = self.invalid_link.take().filter(|link| link.fragment == location::fragment()) {
+            if !is_new_entry && link.substitute == fragment {
+                self.invalid_link = Some(link);
+                return;
+            }
+            // The invalid link keeps its entry, so Back leads to it.
+            is_new_entry = true;
+        }
+        location::write_entry(self.id, &fragment, is_new_entry && !self.is_embedded);
+        if self.earlier.len() >= EARLIER_FRAGMENTS_MAX {
+            self.earlier.remove(0);
+        }
+        self.earlier.push(std::mem::replace(&mut self.written, fragment));
+        if std::mem::take(&mut self.is_position_saved) {
+            saved_position::clear();
         }
     }
 
     fn keep(&mut self, run: Run) {
-        branches::note(&run.session);
-        self.kept.push(PastRun { number: self.here.number.get(), run });
-        while self.kept.len() > KEPT_MAX
-            || (self.kept.len() > 1 && self.kept.iter().map(PastRun::bytes).sum::<usize>() > KEPT_BYTES_MAX)
+        saved_branches::save(&*run.session.borrow());
+        self.kept.push((self.id, run));
+        let bytes = |(_, run): &(u32, Run)| {
+            let stats = run.session.borrow().stats();
+            stats.checkpoint_bytes + stats.trace_bytes
+        };
+        while self.kept.len() > KEPT_RUNS_MAX
+            || (self.kept.len() > 1 && self.kept.iter().map(bytes).sum::<usize>() > KEPT_BYTES_MAX)
         {
             self.kept.remove(0);
         }
     }
-
-    fn take(&mut self, number: u32) -> Option<PastRun> {
-        let at = self.kept.iter().rposition(|kept| kept.number == number)?;
-        Some(self.kept.remove(at))
-    }
-
-    /// Whether the address may be written now; then that is counted.
-    fn may_write(&mut self) -> bool {
-        let now_ms = dom::wall_ms();
-        let left = (self.writes.0 + (now_ms - self.writes.1) / WRITE_MS).min(WRITES_MAX);
-        let may = left >= 1.0;
-        self.writes = (if may { left - 1.0 } else { left }, now_ms);
-        may
-    }
 }
 
-/// The fragment of the address, without its `#`.
-fn fragment() -> String {
-    dom::query_and_fragment().1.trim_start_matches('#').into()
+/// Returns the fragment for the address bar. Unlike a shared link, it says whether a tour is under way.
+fn address_fragment(player: &Player) -> String {
+    let (run, session) = (player.run(), player.run().session.borrow());
+    if run.has_tour && session.present() == 0 {
+        return format!("{}/{}", run.entry.meta.slug, tour::NAME);
+    }
+    let fragment = fragment::of_session(&*session, player.target_step());
+    if run.has_tour { format!("{fragment}{TOUR_SUFFIX}") } else { fragment }
 }
 
-/// A number that no other entry of the browser's history has, also none of an earlier visit.
-fn fresh_number() -> u32 {
+fn set_recovery_link(player: &Player) {
+    let fragment = fragment::of_session(&*player.run().session.borrow(), player.target_step());
+    panic::set_recovery_link(&format!("{}#{fragment}", location::base_url()));
+}
+
+/// Returns an id that no other history entry has, including those of earlier visits.
+fn new_id() -> u32 {
     getrandom::u32().unwrap_or(1)
-}
-
-impl App {
-    /// The address of the full page at this step.
-    pub(crate) fn full_address(&self) -> String {
-        [&dom::address(), "#", &self.past.here.place()].concat()
-    }
-
-    /// Gives the run that the page opened with its entry in the browser's history.
-    pub(crate) fn arrive(&mut self, is_noted: bool, is_refused: bool) {
-        trouble::remember_link(&self.full_address());
-        if is_refused {
-            return self.keep_unopened_link();
-        }
-        let here = &self.past.here;
-        if self.presentation.step.is_some() || is_noted {
-            // A step in the query has done what it was for: it must not count for the next run. And what was noted is newer than
-            // the address.
-            here.write(false);
-        } else {
-            dom::write_entry(here.number.get(), None, false);
-        }
-    }
-
-    /// Time rests: the address follows, at once if the browser allows.
-    pub(crate) fn settled(&mut self) {
-        if self.past.may_write() {
-            self.write_address();
-        } else {
-            let ask = self.ask.clone();
-            self.past.due = Some(Timeout::new(WRITE_MS as u32, move || ask.emit(Ask::WriteAddress)));
-        }
-    }
-
-    /// Time runs: the address follows now and then.
-    pub(crate) fn follow_address(&mut self) {
-        if dom::wall_ms() > self.past.writes.1 + PLAYING_MS && self.past.may_write() {
-            self.write_address();
-        }
-    }
-
-    /// Puts the run and its step in the address bar.
-    pub(crate) fn write_address(&mut self) {
-        self.past.due = None;
-        self.past.here.follow();
-    }
-
-    /// A run that is still being opened ends here: as a run of its own, behind which the whole one keeps its address.
-    pub(crate) fn part(&mut self) {
-        let here = &self.past.here;
-        here.number.set(fresh_number());
-        here.bound_for.set(None);
-        here.write(!self.presentation.embed);
-    }
-
-    /// The tale is left: the address names the run from now on.
-    pub(crate) fn untold(&mut self) {
-        self.past.here.is_told.set(false);
-        self.settled();
-    }
-
-    /// Whether somebody's hand has made something of the present run, other than what a tale asked for.
-    fn is_own(&self) -> bool {
-        let has_hands = self.own_hands().next().is_some() || self.run.session.look().branches().len() > 1;
-        has_hands && self.tale.is_none()
-    }
-
-    /// The steps after which hands did something in the present branch, but for those of a scenario's story.
-    pub(crate) fn own_hands(&self) -> impl Iterator<Item = u64> {
-        let session = self.run.session.look();
-        let commands = session.recipe().commands.into_iter().map(|(step, _)| step);
-        let told = if self.run.scenario.is_some() { self.run.hands } else { 0 };
-        let forked_at = session.branches()[session.branch()].forked_at;
-        let is_fork = session.branch() > 0;
-        commands
-            .enumerate()
-            .filter(move |(at, step)| if is_fork { *step >= forked_at } else { *at >= told })
-            .map(|(_, step)| step)
-    }
-
-    /// Shows another run. This is the only place where one takes the place of another: the one before keeps its entry in the
-    /// browser's history, with the step it stands at, and a notice offers it if a hand has made something of it.
-    pub(crate) fn show(&mut self, run: Run) {
-        let is_own = self.is_own();
-        let place = self.put(PastRun::fresh(run), true);
-        if is_own {
-            self.offer_back(REPLACED, place);
-        }
-    }
-
-    /// Shows another run in whose place the reader may have expected the present one: says what it is, and offers that.
-    pub(crate) fn show_instead(&mut self, run: Run, told: &str) {
-        let place = self.put(PastRun::fresh(run), true);
-        self.offer_back(told, place);
-    }
-
-    /// Says something of the run just shown, and offers the one before, by its place.
-    fn offer_back(&mut self, told: &str, place: String) {
-        let number = self.past.kept.last().map_or(0, |kept| kept.number);
-        let offer = Offer {
-            word: "Bring it back",
-            ask: Ask::Bring { number, place },
-            until_ms: dom::wall_ms() + OFFER_MS,
-        };
-        self.say(Notice { offer: Some(offer), ..Notice::hint(told) });
-    }
-
-    /// Shows a run one had before, and keeps the present one.
-    pub(crate) fn bring(&mut self, number: u32, place: &str) {
-        let Some(kept) = self.past.take(number) else { return self.open_fragment(place) };
-        let is_own = self.is_own();
-        let place = self.put(kept, true);
-        if is_own {
-            self.offer_back("The run you had meanwhile is kept, too.", place);
-        }
-    }
-
-    /// Puts a run in the place of the present one, in an entry of its own or in the one that the browser has gone to. Returns
-    /// the place of the one before.
-    fn put(&mut self, PastRun { number, run }: PastRun, is_new: bool) -> String {
-        self.finish_glide();
-        self.driver.rest();
-        self.plays_next = false;
-        if std::mem::take(&mut self.playing) {
-            // It is kept as it stands now.
-            self.run.settle();
-        }
-        let left = self.past.here.named();
-        if is_new {
-            self.write_address();
-        }
-        let before = std::mem::replace(&mut self.run, run);
-        self.tale = Told::of(&self.run);
-        self.past.keep(before);
-        self.past.due = None;
-        self.past.awaited = None;
-        let here = &self.past.here;
-        here.number.set(number);
-        here.session.replace(self.run.session.clone());
-        here.is_told.set(self.run.is_told);
-        here.is_elsewhere.set(false);
-        here.bound_for.set(self.run.way.as_ref().map(Way::goal));
-        here.write(is_new && !self.presentation.embed);
-        self.host.another();
-        self.notices.clear();
-        self.look_first();
-        self.entitle();
-        self.painter.paint(self.run.frame.now.us() as f64);
-        self.travel();
-        left
-    }
-
-    /// Makes the selection of a run that is opened: a node with a chart, if there is one and room beside the stage.
-    pub(crate) fn look_first(&mut self) {
-        let has_room = !(self.narrow || self.presentation.embed || self.tale.is_some());
-        self.unasked = has_room.then(|| shelf::first_look(self.run.entry, &self.run.frame));
-        self.selection = self.unasked.unwrap_or_default();
-    }
-
-    /// The browser has gone to another entry of its history, or the reader has put another fragment in the address bar.
-    pub(crate) fn reread(&mut self) {
-        let (entry, (_, fragment)) = (dom::entry(), dom::query_and_fragment());
-        let (link, step) = route::split_step(&fragment);
-        if entry == Some(self.past.here.number.get()) || (entry.is_none() && link == self.run.link()) {
-            // The same run, perhaps at another step.
-            let step = step.filter(|step| link == self.run.link() && *step != self.run.frame.step);
-            if let Some(step) = step.filter(|_| !self.run.way.as_ref().is_some_and(Way::opens)) {
-                self.intend(Intent::Seek(step));
-            }
-            return self.past.here.write(false);
-        }
-        let number = entry.unwrap_or_else(fresh_number);
-        if let Some(kept) = self.past.take(number) {
-            self.put(kept, false);
-            return;
-        }
-        match opening::open(&fragment, None) {
-            Ok(run) => {
-                let is_own = entry.is_none() && self.is_own();
-                let run = run.unwrap_or_else(|| opening::first(None));
-                let place = self.put(PastRun { number, ..PastRun::fresh(run) }, false);
-                if is_own {
-                    self.offer_back(REPLACED, place);
-                }
-            }
-            Err(Unopened::Elsewhere(slug)) => {
-                self.past.here.is_elsewhere.set(true);
-                self.bring_protocol(slug, &fragment);
-            }
-            Err(Unopened::Bad { link, why }) => {
-                // Typed, it has an entry of its own, which would be in the way of whoever goes back.
-                if entry.is_some() {
-                    self.keep_unopened_link();
-                } else if self.presentation.embed || !dom::go_back() {
-                    self.past.here.write(false);
-                }
-                let told = ["This link can't be opened: ", &why, ". This run is as it was."].concat();
-                self.say(Notice { exhibit: Some(link), ..Notice::trouble(told) });
-            }
-        }
-    }
 }

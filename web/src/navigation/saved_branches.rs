@@ -1,70 +1,65 @@
-//! The branches of runs, noted in the tab's storage: an address carries only the one that is shown.
+//! Saves the branches of runs in session storage, since an address holds only the current one.
 //!
-//! Each run is a line: the position of the branch that was shown, and then for each branch its parent, the step it was forked
-//! at, its link and its title.
+//! Each run is one line of tab-separated fields. The first is the index of the current branch. Each further field is a branch:
+//! its parent, the step at which it forked, its link and its title, separated by spaces.
 
-use crate::dom;
-use crate::run::Shared;
+use crate::ui::storage::Storage;
 use playground_core::recipe::Recipe;
+use playground_core::session::Session;
 use playground_core::timeline::Graft;
 
-/// Where they are noted.
-const NOTED: &str = "quorum-playground.branches";
-/// Runs whose branches are noted.
+const KEY: &str = "branches";
+/// The most runs whose branches are saved.
 const RUNS_MAX: usize = 8;
-/// Characters they may take together: a tab has about five million.
+/// The most characters for all of them. A tab's storage holds about five million.
 const CHARS_MAX: usize = 1 << 20;
-/// Between two branches.
-const NEXT: char = '\t';
 
-/// Notes the branches of a run as it stands, if it has more than one.
-pub fn note(session: &Shared) {
-    let session = session.look();
-    let grafts = session.timeline().grafts();
-    if grafts.len() < 2 {
+/// Saves the branches of a run, if it has more than one.
+pub(super) fn save(session: &dyn Session) {
+    let branches = session.timeline().grafts();
+    if branches.len() < 2 {
         return;
     }
-    let mut own = session.branch().to_string();
-    for Graft { parent, forked_at, title, recipe } in &grafts {
-        let (parent, forked_at) = (parent.to_string(), forked_at.to_string());
-        own += &["\t", &parent, " ", &forked_at, " ", &recipe.to_link(), " ", title].concat();
+    let mut line = session.branch().to_string();
+    for Graft { parent, forked_at, title, recipe } in &branches {
+        line += &format!("\t{parent} {forked_at} {} {title}", recipe.to_link());
     }
-    let before = dom::noted(NOTED).unwrap_or_default();
-    let mut room = CHARS_MAX;
-    let is_kept = |line: &&str| {
-        room = room.saturating_sub(line.len());
-        room > 0
+    let saved = Storage::Session.get(KEY).unwrap_or_default();
+    let others = saved.lines().filter(|other| current_link(other) != current_link(&line));
+    let mut chars_left = CHARS_MAX;
+    let fits = |line: &&str| {
+        chars_left = chars_left.saturating_sub(line.len());
+        chars_left > 0
     };
-    let others = before.lines().filter(|line| shown(line) != shown(&own));
-    let lines: Vec<&str> = std::iter::once(&*own).chain(others).take(RUNS_MAX).take_while(is_kept).collect();
-    dom::note(NOTED, &lines.join("\n"));
+    let lines: Vec<&str> = std::iter::once(&*line).chain(others).take(RUNS_MAX).take_while(fits).collect();
+    Storage::Session.set(KEY, &lines.join("\n"));
 }
 
-/// The link of the branch that was shown.
-fn shown(line: &str) -> Option<&str> {
-    let mut parts = line.split(NEXT);
-    let at: usize = parts.next()?.parse().ok()?;
-    parts.nth(at)?.split(' ').nth(2)
-}
-
-/// All branches of the run of which a link is the one that was shown, and the position of that. The link may be a step ahead: one
-/// that was still being taken when the page went.
-pub fn noted(link: &str) -> Option<(Vec<Graft>, usize)> {
-    let noted = dom::noted(NOTED)?;
+/// Returns the saved branches of the run whose current branch has this link, and the index of that branch.
+///
+/// The link may be longer than the saved one, by a step that was being animated when the page was left.
+pub(super) fn load(link: &str) -> Option<(Vec<Graft>, usize)> {
+    let saved = Storage::Session.get(KEY)?;
     let wanted = Recipe::from_link(link).ok()?;
-    let is_it = |line: &&str| {
-        let shown = shown(line).and_then(|own| Recipe::from_link(own).ok());
-        shown.is_some_and(|own| {
-            own.length <= wanted.length && own == Recipe { length: own.length, ..wanted.clone() }
+    let matches = |line: &&str| {
+        let recipe = current_link(line).and_then(|link| Recipe::from_link(link).ok());
+        recipe.is_some_and(|recipe| {
+            recipe.length <= wanted.length && recipe == Recipe { length: recipe.length, ..wanted.clone() }
         })
     };
-    read(noted.lines().find(is_it)?)
+    parse_line(saved.lines().find(matches)?)
 }
 
-fn read(line: &str) -> Option<(Vec<Graft>, usize)> {
-    let (at, branches) = line.split_once(NEXT)?;
-    let graft = |branch: &str| {
-        let mut words = branch.splitn(4, ' ');
+fn current_link(line: &str) -> Option<&str> {
+    let mut fields = line.split('\t');
+    let current: usize = fields.next()?.parse().ok()?;
+    fields.nth(current)?.split(' ').nth(2)
+}
+
+fn parse_line(line: &str) -> Option<(Vec<Graft>, usize)> {
+    let (current, branches) = line.split_once('\t')?;
+    let parse_branch = |field: &str| {
+        let mut words = field.splitn(4, ' ');
         Some(Graft {
             parent: words.next()?.parse().ok()?,
             forked_at: words.next()?.parse().ok()?,
@@ -72,5 +67,5 @@ fn read(line: &str) -> Option<(Vec<Graft>, usize)> {
             title: words.next()?.into(),
         })
     };
-    Some((branches.split(NEXT).map(graft).collect::<Option<_>>()?, at.parse().ok()?))
+    Some((branches.split('\t').map(parse_branch).collect::<Option<_>>()?, current.parse().ok()?))
 }

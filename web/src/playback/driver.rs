@@ -1,13 +1,13 @@
-//! The driver of simulated time. Wall time ends here: an animation frame says how long the last one took, and that
-//! becomes simulated time, by the clock or as [`crate::pace`] has it. While nothing moves no frame is asked for.
+//! Turns animation frames into simulated time. No other code lets wall time move a run.
+//!
+//! While nothing moves, no animation frame is requested.
 
-use crate::ahead::Ahead;
-use crate::dom;
-use crate::pace::{Pace, Thought};
-use crate::run::Run;
-use crate::scene::Painter;
-use crate::speed::Tempo;
-use crate::why::{add_others, is_background};
+use super::pacing::{LookAhead, Pacer, StepSummary};
+use super::speed::Speed;
+use super::summary::{append_other_nodes, is_routine};
+use super::{Painter, Run, Seek};
+use crate::ui::dom;
+use playground_core::recipe::Recipe;
 use playground_core::session::Ran;
 use playground_core::tale::READING_MS;
 use playground_core::time::Time;
@@ -17,359 +17,401 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::Closure;
 use yew::Callback;
 
-/// Longest time one frame may stand for: on return from a hidden tab nothing leaps.
+/// The longest time that one animation frame may stand for, so that nothing jumps when a hidden tab is shown again.
 const FRAME_MS_MAX: f64 = 100.0;
-/// Time a frame may spend in the engine.
-pub(crate) const ENGINE_MS_MAX: f64 = 6.0;
-/// Steps taken between two looks at the clock.
-const STEPS_AT_ONCE: u64 = 64;
-/// Time a frame may spend in the engine while nothing else moves.
-const WAY_MS_MAX: f64 = 24.0;
-/// Time between two pictures of a long way.
-const GLIMPSE_MS: f64 = 400.0;
-/// How long a single step is seen to take.
-const TWEEN_MS: f64 = 250.0;
-/// A run too long to be opened a second time is played by the clock, at this speed.
-const UNSCOUTED: f64 = 1.0 / 30.0;
+/// How long an animation frame may simulate during playback.
+const PLAY_BUDGET_MS: f64 = 6.0;
+/// How long an animation frame may simulate during a background seek.
+const SEEK_BUDGET_MS: f64 = 24.0;
+/// The number of steps between two reads of the clock.
+const BATCH_STEPS: u64 = 64;
+/// The time between two renders during a background seek.
+const SEEK_RENDER_MS: f64 = 400.0;
+/// How long a single step is animated.
+const STEP_ANIMATION_MS: f64 = 250.0;
+/// A longer run is not opened a second time for looking ahead.
+const LOOK_AHEAD_STEPS_MAX: u64 = 20_000;
+/// The clock speed that stands in for story speed in such a run.
+const LONG_RUN_SPEED: f64 = 1.0 / 30.0;
 
-/// The motion of the picture.
-#[derive(Debug, Clone, Copy, PartialEq)]
-enum Motion {
-    /// Nothing.
-    Rest,
-    /// Time runs.
-    Playing {
-        /// When the last frame came.
-        last_ms: Option<f64>,
-    },
-    /// The picture glides towards the time of the next step. That is taken then, unless somebody reads meanwhile.
-    Gliding {
-        /// From this simulated time.
-        from_us: f64,
-        /// To this one.
-        to_us: f64,
-        /// Since this wall time.
-        begun_ms: Option<f64>,
-        /// So long, if the step is not to be taken.
-        reads_ms: Option<f64>,
-    },
-    /// The run is on a long way: [`Run::way`].
-    Travelling {
-        /// When its last picture was taken.
-        seen_ms: f64,
-    },
+/// The loop of animation frames.
+pub(super) struct Driver {
+    motion: Motion,
+    /// The simulated time that playback has reached, in microseconds.
+    now_us: f64,
+    pacer: Pacer,
+    second_session: Option<SecondSession>,
+    /// The frame whose summary stays on the screen while time goes on, and the wall time until which it stays.
+    narrated: Option<(Rc<Frame>, f64)>,
+    /// The step at which playback last stopped by itself.
+    stopped_at: u64,
+    on_frame: Closure<dyn Fn(f64)>,
+    requested_frame: Option<i32>,
 }
 
 /// The result of an animation frame.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Beat {
-    /// Things moved; the step is the same.
-    Moved,
-    /// Steps were taken.
+pub(super) enum FrameOutcome {
+    /// At most the displayed time has changed, so nothing must be rendered.
+    Unchanged,
+    /// The run has a new frame or a new summary.
     Stepped,
-    /// The run stopped by itself.
-    Ended(Ran),
-    /// A glide is over: take the step.
-    Arrived,
+    /// Playback or a background seek has ended by itself.
+    Stopped,
+    /// The animation of a single step has ended; the caller takes the step.
+    StepAnimated,
 }
 
-/// The loop of animation frames.
-pub struct Driver {
-    motion: Motion,
-    sim_us: f64,
-    pace: Pace,
-    ahead: Option<Ahead>,
-    /// The picture whose sentence stays although time goes on, and by the clock until when.
-    told: Option<(Rc<Frame>, f64)>,
-    /// The step at which time ran out last.
-    ended: u64,
-    on_frame: Closure<dyn Fn(f64)>,
-    asked: Option<i32>,
+#[derive(Debug, Clone, Copy, PartialEq)]
+enum Motion {
+    Paused,
+    Playing {
+        last_frame_ms: Option<f64>,
+    },
+    /// The displayed time moves towards that of the next step.
+    Tweening(Tween),
+    Seeking {
+        rendered_ms: f64,
+    },
+}
+
+#[derive(Debug, Clone, Copy, PartialEq)]
+struct Tween {
+    from_us: f64,
+    to_us: f64,
+    start_ms: Option<f64>,
+    duration_ms: f64,
+    /// Whether the step is taken at the end.
+    takes_step: bool,
 }
 
 impl Driver {
-    /// A driver at rest, which will call `on_frame` with wall time in milliseconds.
-    pub fn new(on_frame: Callback<f64>) -> Self {
-        let on_frame = Closure::new(move |wall_ms| on_frame.emit(wall_ms));
-        let pace = Pace::default();
+    /// Creates a paused driver. It calls `on_frame` with the wall time of each animation frame that it has requested.
+    pub(super) fn new(on_frame: Callback<f64>) -> Self {
         Self {
-            motion: Motion::Rest,
-            sim_us: 0.0,
-            pace,
-            ahead: None,
-            told: None,
-            ended: 0,
-            on_frame,
-            asked: None,
+            motion: Motion::Paused,
+            now_us: 0.0,
+            pacer: Pacer::default(),
+            second_session: None,
+            narrated: None,
+            stopped_at: 0,
+            on_frame: Closure::new(move |wall_ms| on_frame.emit(wall_ms)),
+            requested_frame: None,
         }
     }
 
-    /// The picture whose sentence is told: the present one at rest; while time runs the last that was worth a sentence, and where
-    /// that ends with routine it stays.
-    pub fn told(&self, run: &Run) -> Rc<Frame> {
-        let is_routine = || run.frame.last.as_ref().is_some_and(is_background);
-        let ends_idly = || self.motion == Motion::Rest && self.ended == run.frame.step && is_routine();
-        let is_playing = matches!(self.motion, Motion::Playing { .. });
-        let told = self.told.as_ref().filter(|_| is_playing || ends_idly());
-        told.map_or_else(|| run.frame.clone(), |(frame, _)| frame.clone())
+    /// Returns the frame to summarise: during playback the last one worth a sentence, and else the current one.
+    ///
+    /// If playback ends on a routine step, the last sentence stays.
+    pub(super) fn narrated_frame(&self, run: &Run) -> Rc<Frame> {
+        let keeps_sentence = match self.motion {
+            Motion::Playing { .. } => true,
+            Motion::Paused => {
+                self.stopped_at == run.frame.step && run.frame.last.as_ref().is_some_and(is_routine)
+            }
+            Motion::Tweening(_) | Motion::Seeking { .. } => false,
+        };
+        let narrated = self.narrated.as_ref().filter(|_| keeps_sentence);
+        narrated.map_or(&run.frame, |(frame, _)| frame).clone()
     }
 
-    /// Whether a single step is being shown.
-    pub fn is_gliding(&self) -> bool {
-        matches!(self.motion, Motion::Gliding { reads_ms: None, .. })
+    /// Returns whether a single step is being animated and is still to be taken.
+    pub(super) fn is_animating_step(&self) -> bool {
+        matches!(self.motion, Motion::Tweening(Tween { takes_step: true, .. }))
     }
 
-    /// Lets time run from where the picture stands.
-    pub fn play(&mut self, run: &Run, painter: &Painter) {
-        self.told = None;
-        self.sim_us = painter.now_us();
-        self.pace.begin(run.frame.step);
-        self.motion = Motion::Playing { last_ms: None };
-        self.ask();
+    /// Starts playback at the displayed time.
+    pub(super) fn play(&mut self, run: &Run, painter: &Painter) {
+        self.narrated = None;
+        self.now_us = painter.now_us();
+        self.pacer.resume_at(run.frame.step);
+        self.start(Motion::Playing { last_frame_ms: None });
     }
 
-    /// Goes on with a run that is on a long way, if it is.
-    pub fn travel(&mut self, run: &Run) {
-        if run.way.is_some() {
-            self.told = None;
-            self.motion = Motion::Travelling { seen_ms: 0.0 };
-            self.ask();
+    /// Works on the run's pending seek in the following animation frames, if it has one.
+    pub(super) fn continue_seek(&mut self, run: &Run) {
+        if run.pending_seek.is_some() {
+            self.narrated = None;
+            self.start(Motion::Seeking { rendered_ms: 0.0 });
         }
     }
 
-    /// Stops whatever moves, where it is.
-    pub fn rest(&mut self) {
-        self.motion = Motion::Rest;
-        self.told = None;
-        self.unask();
+    /// Animates the way to the next step. Returns `false` if no simulated time lies before that step.
+    pub(super) fn animate_step(&mut self, run: &Run, painter: &Painter) -> bool {
+        self.tween(run, painter, STEP_ANIMATION_MS, true)
     }
 
-    /// Shows the way to the next step's time; `false` if there is no way to show. With `reads_ms` the picture only lives on so long
-    /// while a sentence is read: timers run down and messages fly, but no step is taken.
-    pub fn glide(&mut self, run: &Run, painter: &Painter, reads_ms: Option<f64>) -> bool {
-        let from_us = painter.now_us();
-        let to_us = run.frame.next_at.map_or(from_us, |at| at.us() as f64);
-        if to_us <= from_us {
-            return false;
-        }
-        self.motion = Motion::Gliding { from_us, to_us, begun_ms: None, reads_ms };
-        self.ask();
-        true
+    /// Moves messages and timers towards the next step without taking it, so that the stage is alive while a sentence is read.
+    pub(super) fn drift(&mut self, run: &Run, painter: &Painter, duration_ms: f64) {
+        self.tween(run, painter, duration_ms, false);
     }
 
-    /// One animation frame. With `still` a story goes from one sentence to the next without showing the way.
-    pub fn beat(
+    /// Stops all motion where it is.
+    pub(super) fn stop(&mut self) {
+        self.motion = Motion::Paused;
+        self.narrated = None;
+        self.cancel_frame();
+    }
+
+    /// Handles an animation frame. With `reduced_motion` a story jumps from one sentence to the next.
+    pub(super) fn on_frame(
         &mut self,
         wall_ms: f64,
         run: &mut Run,
         painter: &Painter,
-        tempo: Tempo,
-        still: bool,
-    ) -> Beat {
-        self.asked = None;
-        match self.motion {
-            Motion::Rest => Beat::Moved,
-            Motion::Travelling { .. } if run.go_on(WAY_MS_MAX) => self.end(run, Ran::Reached),
-            Motion::Travelling { seen_ms } => {
-                self.ask();
-                if wall_ms - seen_ms < GLIMPSE_MS {
-                    return Beat::Moved;
-                }
-                self.motion = Motion::Travelling { seen_ms: wall_ms };
-                run.glimpse();
-                painter.paint(run.frame.now.us() as f64);
-                Beat::Stepped
-            }
-            Motion::Gliding { from_us, to_us, begun_ms, reads_ms } => {
-                let begun_ms = begun_ms.unwrap_or(wall_ms);
-                let part = ((wall_ms - begun_ms) / reads_ms.unwrap_or(TWEEN_MS)).clamp(0.0, 1.0);
-                painter.paint(from_us + (to_us - from_us) * part);
-                if part == 1.0 {
-                    self.motion = Motion::Rest;
-                    return if reads_ms.is_none() { Beat::Arrived } else { Beat::Moved };
-                }
-                self.motion = Motion::Gliding { from_us, to_us, begun_ms: Some(begun_ms), reads_ms };
-                self.ask();
-                Beat::Moved
-            }
-            Motion::Playing { last_ms } => {
-                let passed_ms = (wall_ms - last_ms.unwrap_or(wall_ms)).clamp(0.0, FRAME_MS_MAX);
-                self.motion = Motion::Playing { last_ms: Some(wall_ms) };
-                let beat = match tempo {
-                    Tempo::Story(factor) => self.tell(run, passed_ms * factor, still),
-                    // A tale looks at every step: its sentence must not come after what it speaks of has changed.
-                    Tempo::Clock(speed) if run.is_told => {
-                        self.sim_us += passed_ms * speed * 1_000.0;
-                        self.advance(run, run.frame.step + 1)
+        speed: Speed,
+        reduced_motion: bool,
+    ) -> FrameOutcome {
+        let outcome = match self.motion {
+            Motion::Paused => FrameOutcome::Unchanged,
+            Motion::Seeking { rendered_ms } => self.on_seek_frame(wall_ms, rendered_ms, run, painter),
+            Motion::Tweening(tween) => self.on_tween_frame(wall_ms, tween, painter),
+            Motion::Playing { last_frame_ms } => {
+                let elapsed_ms = (wall_ms - last_frame_ms.unwrap_or(wall_ms)).clamp(0.0, FRAME_MS_MAX);
+                self.motion = Motion::Playing { last_frame_ms: Some(wall_ms) };
+                let outcome = match speed {
+                    Speed::Story(factor) => self.play_story(run, elapsed_ms * factor, reduced_motion),
+                    // A tour must see every step, or its sentence could come after what it describes has changed.
+                    Speed::Clock(ratio) if run.has_tour => {
+                        self.now_us += elapsed_ms * ratio * 1_000.0;
+                        self.simulate(run, Some(run.frame.step + 1))
                     }
-                    Tempo::Clock(speed) => self.run_on(run, passed_ms * speed, wall_ms),
+                    Speed::Clock(ratio) => self.play_by_clock(run, elapsed_ms * ratio, wall_ms),
                 };
-                // Moving parts belong to the picture: they stand still while steps go by of which none is taken.
-                if run.is_pictured() {
+                // The animated elements belong to the frame on the screen, so they wait while the session is ahead of it.
+                if run.is_frame_current() {
                     painter.paint(
-                        run.frame.next_at.map_or(self.sim_us, |next| self.sim_us.min(next.us() as f64)),
+                        run.frame.next_at.map_or(self.now_us, |next| self.now_us.min(next.us() as f64)),
                     );
                 }
-                if !matches!(beat, Beat::Ended(_)) {
-                    self.ask();
-                }
-                beat
+                outcome
             }
+        };
+        if self.motion != Motion::Paused {
+            self.request_frame();
         }
+        outcome
     }
 
-    /// Lets time run by the clock. A turning point's sentence stays until it can have been read, or the next one comes.
-    fn run_on(&mut self, run: &mut Run, passed_ms: f64, wall_ms: f64) -> Beat {
-        let before = run.frame.step;
-        self.sim_us += passed_ms * 1_000.0;
-        // Whoever turns to the story meanwhile goes on from here.
-        self.pace.begin(before);
-        let beat = self.advance(run, u64::MAX);
-        if matches!(beat, Beat::Ended(_)) {
-            return beat;
+    fn tween(&mut self, run: &Run, painter: &Painter, duration_ms: f64, takes_step: bool) -> bool {
+        let from_us = painter.now_us();
+        let to_us = run.frame.next_at.map_or(from_us, |next| next.us() as f64);
+        if to_us > from_us {
+            self.start(Motion::Tweening(Tween { from_us, to_us, start_ms: None, duration_ms, takes_step }));
         }
-        let last = run.marks.iter().rev().find(|mark| mark.step <= run.frame.step);
-        if let Some(mark) = last.filter(|mark| mark.step > before) {
-            let step = run.session.look().steps(mark.step..mark.step + 1).pop();
-            let stays_ms = step.as_ref().map_or(0.0, |step| Thought::of(step, None).reading_ms());
-            let frame =
-                if mark.step == run.frame.step { run.frame.clone() } else { only_told(run, mark.step, step) };
-            self.told = Some((frame, wall_ms + stays_ms));
+        to_us > from_us
+    }
+
+    fn on_tween_frame(&mut self, wall_ms: f64, mut tween: Tween, painter: &Painter) -> FrameOutcome {
+        let start_ms = *tween.start_ms.get_or_insert(wall_ms);
+        let fraction = ((wall_ms - start_ms) / tween.duration_ms).clamp(0.0, 1.0);
+        painter.paint(tween.from_us + (tween.to_us - tween.from_us) * fraction);
+        let is_done = fraction == 1.0;
+        self.motion = if is_done { Motion::Paused } else { Motion::Tweening(tween) };
+        if is_done && tween.takes_step { FrameOutcome::StepAnimated } else { FrameOutcome::Unchanged }
+    }
+
+    fn on_seek_frame(
+        &mut self,
+        wall_ms: f64,
+        rendered_ms: f64,
+        run: &mut Run,
+        painter: &Painter,
+    ) -> FrameOutcome {
+        if run.advance_seek(SEEK_BUDGET_MS) {
+            return self.finish(run);
         }
-        match &mut self.told {
+        if wall_ms - rendered_ms < SEEK_RENDER_MS {
+            return FrameOutcome::Unchanged;
+        }
+        self.motion = Motion::Seeking { rendered_ms: wall_ms };
+        run.capture_progress_frame();
+        painter.paint(run.frame.now.us() as f64);
+        FrameOutcome::Stepped
+    }
+
+    /// Advances by `simulated_ms`. The summary of a marked step stays until it can have been read, or the next one comes.
+    fn play_by_clock(&mut self, run: &mut Run, simulated_ms: f64, wall_ms: f64) -> FrameOutcome {
+        let step_before = run.frame.step;
+        self.now_us += simulated_ms * 1_000.0;
+        // If the user switches to story speed, the story goes on from here.
+        self.pacer.resume_at(step_before);
+        let outcome = self.simulate(run, None);
+        if outcome == FrameOutcome::Stopped {
+            return outcome;
+        }
+        let last_mark = run.marks.iter().rev().find(|mark| mark.step <= run.frame.step);
+        if let Some(mark) = last_mark.filter(|mark| mark.step > step_before) {
+            let step = run.session.borrow_mut().steps(mark.step..mark.step + 1).pop();
+            let reading_ms = step.as_ref().map_or(0.0, |step| StepSummary::of(step, None).reading_ms());
+            let frame = if mark.step == run.frame.step {
+                run.frame.clone()
+            } else {
+                summary_frame(run, mark.step, step)
+            };
+            self.narrated = Some((frame, wall_ms + reading_ms));
+        }
+        match &mut self.narrated {
             Some((_, until_ms)) if *until_ms <= wall_ms => {
-                self.told = None;
-                Beat::Stepped
+                self.narrated = None;
+                FrameOutcome::Stepped
             }
             Some((_, until_ms)) => {
-                // A sentence of the story, from which somebody turned to the clock, has no end of its own.
+                // A summary that is left from story speed has no end time yet.
                 *until_ms = until_ms.min(wall_ms + f64::from(READING_MS.1));
-                beat
+                outcome
             }
-            None => beat,
+            None => outcome,
         }
     }
 
-    /// Lets time run as a story.
-    fn tell(&mut self, run: &mut Run, passed_ms: f64, still: bool) -> Beat {
-        if !self.ahead.as_mut().is_some_and(|ahead| ahead.goes_by(&run.recipe)) {
-            // Somebody has done something: what is coming may have changed.
-            self.ahead = Some(Ahead::of(run));
-            if self.told.is_some() {
-                self.told = Some((run.frame.clone(), f64::MAX));
-                self.pace.turn(run.frame.step);
+    /// Advances as the pacer says for `elapsed_ms` of wall time.
+    fn play_story(&mut self, run: &mut Run, elapsed_ms: f64, reduced_motion: bool) -> FrameOutcome {
+        if !self.second_session.as_mut().is_some_and(|second| second.follows(&run.recipe)) {
+            // The user has given a command, so what comes next may have changed.
+            self.second_session = Some(SecondSession::open(run));
+            if self.narrated.is_some() {
+                self.narrated = Some((run.frame.clone(), f64::MAX));
+                self.pacer.on_user_command(run.frame.step);
             }
         }
-        let ahead = self.ahead.as_mut().filter(|ahead| ahead.scout.is_some());
-        if ahead.is_some_and(|ahead| !ahead.is_there()) {
-            return Beat::Moved;
+        if self.second_session.as_mut().is_some_and(|second| !second.catch_up()) {
+            return FrameOutcome::Unchanged;
         }
-        let Some(Ahead { scout: Some(scout), .. }) = &mut self.ahead else {
-            self.sim_us += passed_ms * 1_000.0 * UNSCOUTED;
-            return self.advance(run, u64::MAX);
+        let Some(SecondSession { look_ahead: Some(look_ahead), .. }) = &mut self.second_session else {
+            self.now_us += elapsed_ms * 1_000.0 * LONG_RUN_SPEED;
+            return self.simulate(run, None);
         };
         let end = run.steps_to_end().filter(|steps| *steps > 0).map(|steps| run.frame.step + steps);
-        let here = (run.frame.step, self.sim_us);
-        let Some(place) = self.pace.pass(passed_ms, here, end, still, scout) else {
-            return self.end(run, Ran::Idle);
+        let from = (run.frame.step, self.now_us);
+        let Some(position) = self.pacer.advance(elapsed_ms, from, end, reduced_motion, look_ahead) else {
+            return self.finish(run);
         };
-        let told = self.told.get_or_insert_with(|| (run.frame.clone(), f64::MAX)).0.step;
-        self.sim_us = place.now_us;
-        let beat = self.advance(run, place.step);
-        if place.is_told
-            && !matches!(beat, Beat::Ended(_))
-            && run.frame.step == place.step
-            && told != place.step
-        {
-            self.told = Some((told_of(run, &self.pace.others()), f64::MAX));
+        let narrated_step = self.narrated.get_or_insert_with(|| (run.frame.clone(), f64::MAX)).0.step;
+        self.now_us = position.now_us;
+        let outcome = self.simulate(run, Some(position.step));
+        let has_new_sentence =
+            position.is_narrated && run.frame.step == position.step && narrated_step != position.step;
+        if has_new_sentence && outcome != FrameOutcome::Stopped {
+            self.narrated = Some((with_other_nodes(run, &self.pacer.grouped_nodes()), f64::MAX));
         }
-        beat
+        outcome
     }
 
-    /// Brings the run up to the time shown, within the frame's budget, and no further than to a step.
-    fn advance(&mut self, run: &mut Run, last: u64) -> Beat {
-        let until = Time(self.sim_us as u64);
-        let next_at = run.session.look().next_at();
-        match next_at {
-            None => return self.end(run, Ran::Idle),
-            Some(at) if at > until || run.session.look().present() >= last => return glance(run, last),
-            Some(_) => {}
-        }
-        let begun_ms = dom::wall_ms();
-        let ran = loop {
-            // Time stops where the story ends; played on from there, it runs.
+    /// Takes the steps up to `now_us`, within the budget of one animation frame and not beyond `last_step`.
+    fn simulate(&mut self, run: &mut Run, last_step: Option<u64>) -> FrameOutcome {
+        let (until, limit) = (Time(self.now_us as u64), last_step.unwrap_or(u64::MAX));
+        let Some(next_at) = run.session.borrow().next_at() else { return self.finish(run) };
+        let start_ms = dom::wall_ms();
+        while next_at <= until && run.session.borrow().present() < limit {
+            // Playback stops at the end of the story. Started there, it goes on.
             let to_end = run.steps_to_end().filter(|steps| *steps > 0);
-            let to_last = last - run.session.look().present();
-            let steps = to_end.unwrap_or(STEPS_AT_ONCE).min(STEPS_AT_ONCE).min(to_last);
-            let ran = run.session.look().run_until(until, steps);
-            if to_end.is_some() && run.is_at_end() {
-                return self.end(run, Ran::Reached);
+            let to_limit = limit - run.session.borrow().present();
+            let steps = to_end.unwrap_or(BATCH_STEPS).min(BATCH_STEPS).min(to_limit);
+            let ran = run.session.borrow_mut().run_until(until, steps);
+            match ran {
+                _ if to_end.is_some() && run.is_at_end() => return self.finish(run),
+                Ran::Idle | Ran::Violated => return self.finish(run),
+                Ran::Reached => break,
+                Ran::OutOfSteps if steps < to_limit && dom::wall_ms() - start_ms > PLAY_BUDGET_MS => {
+                    // The simulation cannot keep up, so the displayed time waits for it.
+                    self.now_us = run.session.borrow().now().us() as f64;
+                    break;
+                }
+                Ran::OutOfSteps => {}
             }
-            if ran == Ran::OutOfSteps && steps == to_last {
-                break Ran::Reached;
-            }
-            if ran != Ran::OutOfSteps || dom::wall_ms() - begun_ms > ENGINE_MS_MAX {
-                break ran;
-            }
-        };
-        match ran {
-            Ran::Reached => glance(run, last),
-            Ran::OutOfSteps => {
-                // The engine can't keep up: time runs as fast as it can, and the picture stays true.
-                self.sim_us = run.session.look().now().us() as f64;
-                glance(run, last)
-            }
-            Ran::Idle | Ran::Violated => self.end(run, ran),
+        }
+        // Playback that is led to a step shows that step; otherwise renders are throttled.
+        if last_step.is_some() && !run.is_frame_current() {
+            run.capture_frame();
+        } else if !run.capture_frame_if_due() {
+            return FrameOutcome::Unchanged;
+        }
+        FrameOutcome::Stepped
+    }
+
+    fn finish(&mut self, run: &mut Run) -> FrameOutcome {
+        if !run.is_frame_current() {
+            run.capture_frame();
+        }
+        self.motion = Motion::Paused;
+        self.stopped_at = run.frame.step;
+        self.now_us = run.frame.now.us() as f64;
+        FrameOutcome::Stopped
+    }
+
+    fn start(&mut self, motion: Motion) {
+        self.motion = motion;
+        self.request_frame();
+    }
+
+    fn request_frame(&mut self) {
+        self.cancel_frame();
+        self.requested_frame =
+            dom::window().request_animation_frame(self.on_frame.as_ref().unchecked_ref()).ok();
+    }
+
+    fn cancel_frame(&mut self) {
+        if let Some(id) = self.requested_frame.take() {
+            let _ = dom::window().cancel_animation_frame(id);
         }
     }
-
-    fn end(&mut self, run: &mut Run, ran: Ran) -> Beat {
-        if !run.is_pictured() {
-            run.picture();
-        }
-        self.motion = Motion::Rest;
-        self.ended = run.frame.step;
-        self.sim_us = run.frame.now.us() as f64;
-        Beat::Ended(ran)
-    }
-
-    fn ask(&mut self) {
-        self.unask();
-        self.asked = dom::window().request_animation_frame(self.on_frame.as_ref().unchecked_ref()).ok();
-    }
-
-    fn unask(&mut self) {
-        if let Some(frame) = self.asked.take() {
-            let _ = dom::window().cancel_animation_frame(frame);
-        }
-    }
-}
-
-/// The present picture as what is told; or, if others did the same before, only what is told of it, with their names.
-fn told_of(run: &Run, others: &[String]) -> Rc<Frame> {
-    let Some(mut step) = run.frame.last.clone().filter(|_| !others.is_empty()) else {
-        return run.frame.clone();
-    };
-    add_others(&mut step, others);
-    only_told(run, run.frame.step, Some(step))
-}
-
-/// Of the picture of a step no more than what is told of it.
-fn only_told(run: &Run, step: u64, last: Option<StepView>) -> Rc<Frame> {
-    Rc::new(Frame { step, last, twins: run.frame.twins.clone(), ..Frame::default() })
-}
-
-/// Takes a picture of a run through which time runs, if it is time for one. A story that is led to a step shows each.
-fn glance(run: &mut Run, last: u64) -> Beat {
-    let is_story = last < u64::MAX && !run.is_pictured();
-    if is_story {
-        run.picture();
-    }
-    if is_story || run.glance() { Beat::Stepped } else { Beat::Moved }
 }
 
 impl Drop for Driver {
     fn drop(&mut self) {
-        self.unask();
+        self.cancel_frame();
     }
+}
+
+/// The run's recipe, opened a second time so that the pacer can look ahead.
+struct SecondSession {
+    recipe: Rc<Recipe>,
+    /// The seek to the run's current step, until that has finished.
+    seek: Option<Seek>,
+    /// `None` if the run is too long.
+    look_ahead: Option<LookAhead>,
+}
+
+impl SecondSession {
+    fn open(run: &Run) -> Self {
+        let session = (run.recipe.length <= LOOK_AHEAD_STEPS_MAX).then(|| run.entry.begin(&run.recipe).ok());
+        let look_ahead = session.flatten().map(LookAhead::new);
+        Self { recipe: run.recipe.clone(), seek: Some(Seek::to(run.frame.step)), look_ahead }
+    }
+
+    /// Returns whether this session plays `recipe`, whose length may have changed.
+    fn follows(&mut self, recipe: &Rc<Recipe>) -> bool {
+        let is_same = Rc::ptr_eq(&self.recipe, recipe)
+            || *self.recipe == Recipe { length: self.recipe.length, ..(**recipe).clone() };
+        if is_same {
+            self.recipe = recipe.clone();
+        }
+        is_same
+    }
+
+    /// Seeks towards the run for part of an animation frame, and returns whether it is there.
+    fn catch_up(&mut self) -> bool {
+        let (Some(seek), Some(look_ahead)) = (&mut self.seek, &mut self.look_ahead) else { return true };
+        // The run itself reports errors in the recipe.
+        let is_done = seek.advance(look_ahead.session(), PLAY_BUDGET_MS).unwrap_or(true);
+        if is_done {
+            self.seek = None;
+        }
+        is_done
+    }
+}
+
+/// Returns the current frame, with the names of the nodes that did the same just before added to its summary.
+fn with_other_nodes(run: &Run, names: &[String]) -> Rc<Frame> {
+    let Some(mut step) = run.frame.last.clone().filter(|_| !names.is_empty()) else {
+        return run.frame.clone();
+    };
+    append_other_nodes(&mut step, names);
+    summary_frame(run, run.frame.step, Some(step))
+}
+
+/// Returns a frame that holds only what the summary of a step needs.
+fn summary_frame(run: &Run, step: u64, last: Option<StepView>) -> Rc<Frame> {
+    Rc::new(Frame { step, last, twins: run.frame.twins.clone(), ..Frame::default() })
 }

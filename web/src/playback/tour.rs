@@ -1,102 +1,207 @@
-//! The first minute: a tale for somebody who comes without a link and has not been here before.
+//! A guided tour: one sentence at a time about an ordinary run, for somebody who is new to the subject.
 //!
-//! The stage, one sentence, one button. What is told comes from the protocol ([`playground_core::tale`]), what is seen from the
-//! engine: whatever the viewer does is followed. *Open the workshop* shows the whole page, with the run as it is.
+//! The sentences come from the protocol ([`playground_core::tale`]). The tour only watches the run, so it follows whatever the
+//! user does.
 
-use crate::app::App;
-use crate::ask::{Ask, Dialog};
-use crate::dom;
-use crate::inspect::dials;
-use crate::layout;
-use crate::notice;
-use crate::overview;
-use crate::run::Run;
-use crate::scene::{Scene, Selection};
-use crate::shelf;
-use crate::speed::{STORY, Tempo};
-use crate::tag::{Tag, button, div, words};
-use gloo_timers::callback::Timeout;
+use super::Run;
+use super::speed::Speed;
+use crate::ui::storage::Storage;
 use playground_core::action::Command;
+use playground_core::id::NodeId;
+use playground_core::protocol::Dial;
 use playground_core::recipe::Recipe;
-use playground_core::registry::{Entry, OpenError, titles};
+use playground_core::registry::{Entry, OpenError};
 use playground_core::tale::{Beat, Telling};
 use playground_core::time::MS;
 use playground_core::view::{CutLink, Frame, Lens};
 use std::rc::Rc;
-use yew::prelude::*;
 
-/// The name of a tale in an address, where else that of a scenario stands: `#raft/first-minute`.
+/// The name of a tour in an address, in the place of a scenario's id: `#raft/first-minute`.
 pub const NAME: &str = "first-minute";
-/// After the place in an address: a tale leads through the run.
-pub const SIGN: &str = "!";
-/// Under this key the page remembers that somebody knows it.
-const MET: &str = "met";
-/// A beat takes no longer to come, in seconds of watching; else the run goes another way.
-const LOST_S: u64 = 30;
-/// Time that an animation frame may spend on the steps of a tale, in milliseconds.
-const CATCH_UP_MS: f64 = 20.0;
 
-/// A request to a tale.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Telltale {
-    /// Begin it, or begin it again.
-    Begin,
-    /// The sentence has been read.
-    Read,
-    /// Do what is the viewer's turn.
-    Turn,
-    /// Show the whole page.
-    Leave,
-    /// The whole page is there.
-    Left,
-}
+/// The storage key that is set once a user has finished or left a tour.
+const VISITED_KEY: &str = "met";
+/// If the next tour step has not come after this many seconds of watching, the run has gone another way.
+const OFF_TRACK_S: u64 = 30;
 
-/// A tale that is being told.
-pub struct Told {
+/// The progress of a tour.
+pub(super) struct Tour {
     telling: Telling,
-    /// While the sentence is being read.
-    reading: Option<Timeout>,
-    /// The viewer has stopped it while a sentence was being read.
-    is_held: bool,
-    /// The viewer has taken their turn by the button.
-    is_taken: bool,
-    begun_us: f64,
-    /// The picture with the cut that the viewer is asked to draw, if that is their turn.
-    guide: Option<Rc<Frame>>,
+    /// Whether the user has pressed the button of the current tour step.
+    is_action_taken: bool,
+    /// The simulated time at which the current tour step began.
+    step_start_us: u64,
+    suggested_cut: Option<Rc<Frame>>,
 }
 
-impl Told {
-    /// The tale that leads through a run, as far as that has come; `None` if none does.
-    pub fn of(run: &Run) -> Option<Self> {
-        let tale = run.entry.tale.filter(|_| run.is_told)?;
-        let telling = Telling::resumed(tale, &mut **run.session.look());
-        let begun_us = run.frame.now.us() as f64;
-        let guide = wanted_cut(&telling, run);
-        Some(Self { telling, reading: None, is_held: false, is_taken: false, begun_us, guide })
+/// What the page shows of a tour.
+#[derive(Clone)]
+pub struct TourView {
+    /// The current sentence; empty before the first.
+    pub sentence: String,
+    /// The label of the button, while the tour waits for the user to act.
+    pub action: Option<String>,
+    /// The node that the sentence is about.
+    pub node: NodeId,
+    /// The slider that the user is asked to move.
+    pub slider: Option<&'static Dial>,
+    /// The frame as it would be after the network cut that the user is asked to make.
+    pub suggested_cut: Option<Rc<Frame>>,
+    /// Whether the tour is past its first step.
+    pub has_progressed: bool,
+    /// Whether this is the last step.
+    pub is_finished: bool,
+    /// Whether the run has gone where the tour cannot follow.
+    pub is_off_track: bool,
+    /// Whether the tour goes on by itself: time runs, or a sentence is being read.
+    pub is_running: bool,
+}
+
+/// The result of [`Tour::advance`].
+pub(super) enum Progress {
+    /// The next tour step has not come yet.
+    Waiting,
+    /// The tour cannot go on from here, so time should stop.
+    Blocked,
+    /// A new tour step has begun, and the tour gives these commands.
+    NewStep(Vec<Command>),
+}
+
+impl Tour {
+    /// Returns the tour of a run, at the point that the run has reached; `None` if it has none.
+    pub(super) fn resume(run: &Run) -> Option<Self> {
+        let tour = run.entry.tale.filter(|_| run.has_tour)?;
+        let telling = Telling::resumed(tour, &mut *run.session.borrow_mut());
+        let suggested_cut = suggested_cut(&telling, run);
+        Some(Self { telling, is_action_taken: false, step_start_us: run.frame.now.us(), suggested_cut })
     }
 
-    /// Between two beats time runs evenly, slowly enough to see messages fly: the tale itself stops where there is something
-    /// to read. With `leaps` it goes to the next beat at once, unless that waits for the viewer.
-    pub fn tempo(&self, leaps: bool) -> Tempo {
-        let waits = !self.is_taken && self.telling.beat().is_some_and(|beat| beat.turn.is_some());
-        Tempo::Clock(self.telling.tale().tempo as f64 / if leaps && !waits { 1.0 } else { 1_000.0 })
+    /// Returns the speed between two tour steps. With reduced motion the tour jumps to its next step, unless it waits for the user.
+    pub(super) fn speed(&self, reduced_motion: bool) -> Speed {
+        let jumps = reduced_motion && (self.is_action_taken || self.action_node().is_none());
+        Speed::Clock(self.telling.tale().tempo as f64 / if jumps { 1.0 } else { 1_000.0 })
     }
 
-    /// The beat now told; `None` before the first, and where the run has gone another way.
-    fn beat(&self, frame: &Frame) -> Option<&'static Beat> {
-        self.telling.beat().filter(|_| !self.is_lost(frame))
+    /// Returns how long the current sentence takes to read.
+    pub(super) fn reading_ms(&self) -> u32 {
+        self.telling.beat().map_or(0, Beat::reading_ms)
     }
 
-    /// Whether the next beat is so late that it will hardly come any more.
-    fn is_lost(&self, frame: &Frame) -> bool {
-        frame.now.us() as f64 - self.begun_us > (LOST_S * self.telling.tale().tempo * MS) as f64
+    /// Returns the node on which the current tour step asks the user to act, if it does.
+    pub(super) fn action_node(&self) -> Option<NodeId> {
+        self.telling.beat()?.turn.as_ref().map(|_| self.telling.who())
+    }
+
+    /// Returns whether this is the last tour step.
+    pub(super) fn is_finished(&self) -> bool {
+        let (step, steps) = self.telling.place();
+        step == steps
+    }
+
+    /// Returns whether time should run on once the current sentence has been read.
+    pub(super) fn continues_by_itself(&self) -> bool {
+        !self.is_finished() && self.telling.beat().is_some_and(|step| step.turn.is_none())
+    }
+
+    /// Returns the commands of the current tour step's button, and notes that it was pressed.
+    pub(super) fn take_action(&mut self, run: &Run) -> Vec<Command> {
+        self.is_action_taken = true;
+        self.telling.take_turn(&*run.session.borrow(), &run.frame)
+    }
+
+    /// Goes to the next tour step if the run has reached it.
+    pub(super) fn advance(&mut self, run: &Run) -> Progress {
+        let was_recovering = self.telling.is_on_detour();
+        let next = self.telling.go_on(&*run.session.borrow(), &run.frame);
+        // After a recovery step, the step before it is shown again.
+        let has_recovered = was_recovering && !self.telling.is_on_detour();
+        match next.or(has_recovered.then(Vec::new)) {
+            Some(commands) => {
+                self.suggested_cut = suggested_cut(&self.telling, run);
+                self.is_action_taken = false;
+                self.step_start_us = run.frame.now.us();
+                Progress::NewStep(commands)
+            }
+            None if was_recovering || self.is_off_track(&run.frame) => Progress::Blocked,
+            None => Progress::Waiting,
+        }
+    }
+
+    /// Returns what to show at a frame.
+    pub(super) fn view(&self, frame: &Frame, playing: bool, is_reading: bool) -> TourView {
+        let is_off_track = self.is_off_track(frame);
+        let step = self.telling.beat().filter(|_| !is_off_track);
+        let action = step.and_then(|step| step.turn.as_ref());
+        let after_action =
+            action.map(|action| action.then).filter(|text| self.is_action_taken && !text.is_empty());
+        let sentence = match after_action.or(step.map(|step| step.says)) {
+            Some(template) => self.telling.words(template, frame),
+            None if is_off_track => {
+                "This run has gone another way. Begin again, or look around in the workshop.".into()
+            }
+            None => String::new(),
+        };
+        TourView {
+            sentence,
+            action: action
+                .filter(|_| !self.is_action_taken)
+                .map(|action| self.telling.words(action.verb, frame)),
+            node: self.telling.who(),
+            slider: step.and_then(|step| step.dial),
+            suggested_cut: self.suggested_cut.clone().filter(|_| !self.is_action_taken && !playing),
+            has_progressed: self.telling.place().0 > 1,
+            is_finished: self.is_finished(),
+            is_off_track,
+            is_running: playing || is_reading,
+        }
+    }
+
+    fn is_off_track(&self, frame: &Frame) -> bool {
+        frame.now.us().saturating_sub(self.step_start_us) > OFF_TRACK_S * self.telling.tale().tempo * MS
     }
 }
 
-/// The picture of a run as it would be after the cut that the viewer's turn makes; `None` if it makes none.
-fn wanted_cut(telling: &Telling, run: &Run) -> Option<Rc<Frame>> {
-    let session = run.session.look();
-    let Command::Cut { from, to, .. } = telling.take_turn(&**session, &run.frame).pop()? else { return None };
+/// Opens the run with which a protocol's tour starts, or its first run if it has no tour.
+///
+/// # Errors
+/// The tour's parameters are invalid.
+pub fn open(entry: &'static Entry) -> Result<Run, OpenError> {
+    let Some(tour) = entry.tale else { return Run::first(entry) };
+    let params = tour.params.iter().map(|(id, value)| ((*id).into(), *value)).collect();
+    let mut run = Run::open(&Recipe { params, seed: tour.seed, ..Recipe::new(entry.meta.slug) }, None)?;
+    run.has_tour = true;
+    Ok(run)
+}
+
+/// Returns whether the user has never finished or left a tour in this browser.
+pub fn is_first_visit() -> bool {
+    Storage::Local.get(VISITED_KEY).is_none()
+}
+
+/// Returns whether the user has finished a protocol's tour in this browser.
+pub fn was_finished(slug: &str) -> bool {
+    Storage::Local.get(&finished_key(slug)).is_some()
+}
+
+/// Stores that the user needs no tour at the next visit.
+pub fn record_visit() {
+    Storage::Local.set(VISITED_KEY, "yes");
+}
+
+/// Stores that the user has finished a protocol's tour.
+pub(super) fn record_finished(slug: &str) {
+    record_visit();
+    Storage::Local.set(&finished_key(slug), "yes");
+}
+
+fn finished_key(slug: &str) -> String {
+    format!("played-{slug}")
+}
+
+/// Returns the frame as it would be after the current tour step's action, if that is a network cut.
+fn suggested_cut(telling: &Telling, run: &Run) -> Option<Rc<Frame>> {
+    let session = run.session.borrow();
+    let Command::Cut { from, to, .. } = telling.take_turn(&*session, &run.frame).pop()? else { return None };
     let mut cuts = vec![];
     for &one in &from {
         for &other in &to {
@@ -104,230 +209,4 @@ fn wanted_cut(telling: &Telling, run: &Run) -> Option<Rc<Frame>> {
         }
     }
     Some(Rc::new(Frame { cuts: cuts.into(), ..session.frame(&Lens::BARE) }))
-}
-
-/// The cut that the viewer is asked to draw, until they have.
-pub(crate) fn guide(app: &App) -> Option<Rc<Frame>> {
-    app.tale.as_ref().filter(|own| !own.is_taken && !app.playing)?.guide.clone()
-}
-
-/// Under this key the page remembers that the tale of a protocol was told to its end.
-pub fn played(slug: &str) -> String {
-    ["played-", slug].concat()
-}
-
-/// Whether somebody is here for the first time.
-pub fn is_first_visit() -> bool {
-    dom::remembered(MET).is_none()
-}
-
-/// The run that a tale begins with; without a tale, the first run of the protocol.
-///
-/// # Errors
-/// It can't be opened.
-pub fn run(entry: &'static Entry) -> Result<Run, OpenError> {
-    let Some(tale) = entry.tale else { return Run::first(entry) };
-    let mut recipe = Recipe::new(entry.meta.slug);
-    recipe.params = tale.params.iter().map(|(id, value)| ((*id).into(), *value)).collect();
-    recipe.seed = tale.seed;
-    let mut run = Run::open(&recipe, None)?;
-    run.is_told = true;
-    Ok(run)
-}
-
-impl App {
-    /// Does what is asked of the tale.
-    pub(crate) fn tell_tale(&mut self, asked: Telltale) {
-        match asked {
-            Telltale::Begin => {
-                self.open(run(self.run.entry));
-                self.speed = STORY;
-            }
-            Telltale::Read => {
-                if let Some(own) = &mut self.tale {
-                    own.reading = None;
-                }
-                self.follow_tale();
-                let goes_on = self.tale.as_ref().is_some_and(|own| {
-                    let (at, of) = own.telling.place();
-                    own.reading.is_none()
-                        && at < of
-                        && own.telling.beat().is_some_and(|beat| beat.turn.is_none())
-                });
-                if goes_on {
-                    self.play();
-                }
-            }
-            Telltale::Turn => {
-                let Some(own) = &mut self.tale else { return };
-                own.is_taken = true;
-                let commands = own.telling.take_turn(&**self.run.session.look(), &self.run.frame);
-                self.command(commands);
-                self.go_on_from_hand();
-            }
-            Telltale::Leave => {
-                dom::remember(MET, "yes");
-                if self.run.frame.step == 0 {
-                    // Nothing has happened yet: there is more to see in the first scenario, from its beginning.
-                    self.open(Run::first(self.run.entry));
-                    self.ask.emit(Ask::Start);
-                } else {
-                    self.tale = None;
-                    self.run.untell();
-                    self.untold();
-                }
-                self.ask.emit(Ask::Tale(Telltale::Left));
-            }
-            Telltale::Left => notice::forgetful().into_iter().for_each(|notice| self.say(notice)),
-        }
-    }
-
-    /// Stops a tale whose sentence is being read. `false` if none is: then the tale goes on.
-    pub(crate) fn hold_tale(&mut self) -> bool {
-        let Some(own) = &mut self.tale else { return false };
-        own.is_held = own.reading.take().is_some();
-        own.is_held
-    }
-
-    /// Somebody has acted: what comes next need not wait until the sentence is read, and time goes on until it comes.
-    pub(crate) fn go_on_from_hand(&mut self) {
-        let Some(own) = &mut self.tale else { return };
-        own.reading = None;
-        own.is_held = false;
-        self.follow_tale();
-        if self.tale.as_ref().is_some_and(|own| own.reading.is_none()) {
-            self.play();
-        }
-    }
-
-    /// Takes the other steps whose time has come in this animation frame, one by one, until a beat stops them.
-    pub(crate) fn catch_up_tale(&mut self, wall_ms: f64) {
-        let until_ms = dom::wall_ms() + CATCH_UP_MS;
-        while self.tale.is_some()
-            && !self.follow_tale()
-            && self.playing
-            && dom::wall_ms() < until_ms
-            && self.beat(wall_ms)
-        {}
-    }
-
-    /// Goes on to the next beat if its time has come: then there is something new to draw. The run rests while it is read.
-    pub(crate) fn follow_tale(&mut self) -> bool {
-        let Some(own) = self.tale.as_mut().filter(|own| own.reading.is_none() && !own.is_held) else {
-            return false;
-        };
-        let was_on_detour = own.telling.is_on_detour();
-        let next = own.telling.go_on(&**self.run.session.look(), &self.run.frame);
-        // Back from a detour, the beat before is told again.
-        let is_back = was_on_detour && !own.telling.is_on_detour();
-        let Some(commands) = next.or(is_back.then(Vec::new)) else {
-            let stops = self.playing && (was_on_detour || own.is_lost(&self.run.frame));
-            if stops {
-                self.pause();
-            }
-            return stops;
-        };
-        own.guide = wanted_cut(&own.telling, &self.run);
-        let beat = own.telling.beat();
-        let reading_ms = beat.map_or(0, Beat::reading_ms);
-        let ask = self.ask.clone();
-        own.reading = Some(Timeout::new(reading_ms, move || ask.emit(Ask::Tale(Telltale::Read))));
-        own.is_taken = false;
-        own.begun_us = self.run.frame.now.us() as f64;
-        let who = own.telling.who();
-        let (at, of) = own.telling.place();
-        self.selection = match beat.and_then(|beat| beat.turn.as_ref()) {
-            Some(_) => Selection::Node(who),
-            None => Selection::Nothing,
-        };
-        if at == of {
-            dom::remember(MET, "yes");
-            dom::remember(&played(self.run.entry.meta.slug), "yes");
-        }
-        self.pause();
-        if !commands.is_empty() {
-            self.command(commands);
-        }
-        if !self.still {
-            self.driver.glide(&self.run, &self.painter, Some(f64::from(reading_ms)));
-        }
-        true
-    }
-}
-
-/// The tale that follows from this one: that of the next system on the shelf.
-fn next(app: &App) -> Tag {
-    let mut after = titles().iter().skip_while(|title| title.slug != app.run.entry.meta.slug).skip(1);
-    match after.next() {
-        Some(title) => button("press primary", Ask::press(&app.ask, Ask::Protocol(title.slug.into())))
-            .text(["Next: ", title.question].concat()),
-        None => systems(app, "press primary"),
-    }
-}
-
-fn systems(app: &App, class: &'static str) -> Tag {
-    button(class, Ask::press(&app.ask, Ask::Dialog(Some(Dialog::Systems)))).text("All systems")
-}
-
-/// The words on the button of the viewer's turn, while its node is marked.
-pub(crate) fn turn(app: &App) -> Option<AttrValue> {
-    let own = app.tale.as_ref().filter(|own| !own.is_taken)?;
-    let turn = own.beat(&app.run.frame)?.turn.as_ref()?;
-    let is_marked = app.selection == Selection::Node(own.telling.who());
-    is_marked.then(|| own.telling.words(turn.verb, &app.run.frame).into())
-}
-
-/// The page while a tale is told.
-pub(crate) fn view(app: &App, own: &Told, scene: Scene) -> Html {
-    let press = |class: &'static str, word: String, asked: Telltale| -> Tag {
-        button(class, Ask::press(&app.ask, Ask::Tale(asked))).text(word)
-    };
-    let (at, of) = own.telling.place();
-    let frame = &app.run.frame;
-    let (beat, is_lost) = (own.beat(frame), own.is_lost(frame));
-    let turn = beat.and_then(|beat| beat.turn.as_ref());
-    let then = turn.map_or("", |turn| turn.then);
-    let says = match beat {
-        Some(_) if own.is_taken && !then.is_empty() => own.telling.words(then, frame),
-        Some(beat) => own.telling.words(beat.says, frame),
-        None if is_lost => {
-            "This run has gone another way. Begin again, or look around in the workshop.".into()
-        }
-        None => String::new(),
-    };
-    let main = match turn.filter(|_| !own.is_taken) {
-        // Where there is room it stands beside its node instead: see `turn`.
-        Some(turn) => {
-            let class = if scene.turn.is_some() { "press primary is-turn" } else { "press primary" };
-            press(class, own.telling.words(turn.verb, frame), Telltale::Turn)
-        }
-        None if at == of => next(app),
-        None if is_lost => press("press primary", "Begin again".into(), Telltale::Begin),
-        None => {
-            let word = if app.playing || own.reading.is_some() { "Pause" } else { "Go on" };
-            button("press", Ask::press(&app.ask, Ask::Toggle)).text(word)
-        }
-    };
-    let dial = beat.and_then(|beat| beat.dial).zip(frame.nodes.get(own.telling.who().index()));
-    let dial = dial.map(|(dial, node)| dials::draw(&scene, node, dial));
-    let again = (at > 1).then(|| press("quiet", "Begin again".into(), Telltale::Begin).key(2));
-    let others = (at == of).then(|| systems(app, "quiet").key(1));
-    let leave = press("quiet", "Open the workshop".into(), Telltale::Leave);
-    let plate = div("section", "tale")
-        .set("aria-label", "The first minute")
-        .put(words("p", says).set("role", "status").set("aria-live", "polite"))
-        .put(dial.unwrap_or_default())
-        .put(div("div", "press-row").put(main.key(0)).put_if(others).put_if(again).put(leave.key(3)))
-        .done();
-    let tale = own.telling.tale();
-    // Their room is there from the beginning, so that the stage stays still.
-    let charts =
-        (!tale.charts.is_empty()).then(|| overview::room(tale.charts_in(frame).map(shelf::chart).collect()));
-    let stage = div("div", "stage-box").set("id", "stage").set("tabindex", "-1");
-    let figure = div("main", "figure")
-        .put(div("h1", "hidden").text("Quorum Playground"))
-        .put(stage.put(layout::staged(scene, app.layout)).put_if(charts))
-        .put(plate)
-        .put(notice::draw(&app.notices, &app.ask));
-    div("div", "layout").set("data-tale", "").put(figure).put(layout::dialog(app)).done()
 }

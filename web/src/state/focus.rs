@@ -1,150 +1,131 @@
-//! The focus of the keyboard, and what Escape closes.
+//! Moves the keyboard focus when panels open and close, and decides what Escape closes.
 //!
-//! A panel that is opened by key takes the focus, and gives it back when it closes. Escape closes one thing at a time: the
-//! panel that has the focus, else what was opened last.
+//! A tool that is opened by keyboard takes the focus, and gives it back when it closes.
 
-use crate::app::App;
-use crate::dom;
-use crate::late::desk_wire::{HISTORY, MEASURES, SEARCH, place_of};
-use crate::scene::{Intent, Selection};
-use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement};
+use super::{Layout, LayoutAction, Selection, Tool};
+use crate::ui::dom;
+use crate::ui::focus::{self, STAGE_ID};
+use web_sys::Element;
+
+/// Tracks the open layers from one render to the next.
+#[derive(Default)]
+pub(super) struct FocusManager {
+    /// The layers that were open at the last render.
+    open: Vec<Layer>,
+    /// Those of them that the user opened, in order, each with the element that had the focus then.
+    opened_by_user: Vec<(Layer, Option<Element>)>,
+    /// The focus before the user's last action, until that action has been rendered.
+    before_action: Option<FocusSnapshot>,
+    is_stage_requested: bool,
+}
 
 /// Something that Escape closes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Layer {
-    /// The selection.
+enum Layer {
     Selection,
-    /// The inspector, opened by its button.
+    Tool(Tool),
     Inspector,
-    /// The form that chooses a run.
-    Choice,
-    /// A panel of the desk: its bit.
-    Panel(u8),
+    Chooser,
 }
 
-/// All of them, the selection first.
-const ALL: [Layer; 6] = [
-    Layer::Selection,
-    Layer::Panel(SEARCH),
-    Layer::Panel(HISTORY),
-    Layer::Panel(MEASURES),
-    Layer::Inspector,
-    Layer::Choice,
-];
+struct FocusSnapshot {
+    element: Option<Element>,
+    /// The open layers that contained the element.
+    layers: Vec<Layer>,
+    is_by_keyboard: bool,
+}
+
+impl FocusManager {
+    /// Records where the focus is. Call it before a user's action.
+    pub(super) fn before_action(&mut self, is_by_keyboard: bool) {
+        let layers = self.open.iter().copied().filter(|layer| layer.has_focus()).collect();
+        self.before_action = Some(FocusSnapshot { element: focus::active_element(), layers, is_by_keyboard });
+    }
+
+    /// Makes the next render focus the stage.
+    pub(super) fn request_stage(&mut self) {
+        self.is_stage_requested = true;
+    }
+
+    /// Returns the action that closes the panel with the focus, or else the layer that was opened last.
+    pub(super) fn close_topmost(&mut self) -> Option<LayoutAction> {
+        let focused = self.open.iter().copied().find(|layer| *layer != Layer::Selection && layer.has_focus());
+        Some(match focused.or(self.opened_by_user.last().map(|(layer, _)| *layer))? {
+            Layer::Selection => {
+                // The focus ring would go on marking the node.
+                self.is_stage_requested |= Layer::Selection.has_focus();
+                LayoutAction::Select(Selection::Nothing)
+            }
+            Layer::Tool(tool) => LayoutAction::ToggleTool(tool),
+            Layer::Inspector => LayoutAction::CloseInspector,
+            Layer::Chooser => LayoutAction::ToggleChooser,
+        })
+    }
+
+    /// Returns the element that should get the focus as a result of the last action. Call it after each render.
+    pub(super) fn after_render(&mut self, layout: &Layout) -> Option<Element> {
+        let open = Layer::ALL.into_iter().filter(|layer| layer.is_open(layout)).collect();
+        let were_open = std::mem::replace(&mut self.open, open);
+        let target = self.before_action.take().and_then(|before| self.follow_action(&before, &were_open));
+        self.opened_by_user.retain(|(layer, _)| self.open.contains(layer));
+        if std::mem::take(&mut self.is_stage_requested) { dom::by_id(STAGE_ID) } else { target }
+    }
+
+    /// Records the layers that an action has opened, and returns the element that should get the focus.
+    fn follow_action(&mut self, before: &FocusSnapshot, were_open: &[Layer]) -> Option<Element> {
+        let stage = || dom::by_id(STAGE_ID);
+        let (mut origin, mut target) = (before.element.clone(), None);
+        for closed in
+            were_open.iter().filter(|layer| **layer != Layer::Selection && !self.open.contains(layer))
+        {
+            if before.layers.contains(closed) || before.element.is_none() {
+                let opened = self.opened_by_user.iter().rfind(|(layer, _)| layer == closed);
+                origin = opened.and_then(|(_, origin)| origin.clone());
+                target = origin.clone().filter(|origin| origin.is_connected()).or_else(stage);
+            }
+        }
+        for &opened in self.open.iter().filter(|layer| !were_open.contains(layer)) {
+            self.opened_by_user.push((opened, origin.clone()));
+            if before.is_by_keyboard && matches!(opened, Layer::Tool(_)) {
+                target = dom::by_id(opened.element_id()).or_else(stage);
+            }
+        }
+        let is_focus_lost =
+            before.is_by_keyboard && before.element.is_some() && focus::active_element().is_none();
+        target.or_else(|| stage().filter(|_| is_focus_lost))
+    }
+}
 
 impl Layer {
-    /// The id of its element.
-    fn id(self) -> &'static str {
+    const ALL: [Self; 6] = [
+        Self::Selection,
+        Self::Tool(Tool::Search),
+        Self::Tool(Tool::History),
+        Self::Tool(Tool::Measures),
+        Self::Inspector,
+        Self::Chooser,
+    ];
+
+    fn is_open(self, layout: &Layout) -> bool {
         match self {
-            Self::Selection => "stage",
+            Self::Selection => layout.selection != Selection::Nothing,
+            Self::Tool(tool) => layout.shows(tool),
+            Self::Inspector => layout.is_inspector_open,
+            Self::Chooser => layout.is_chooser_open,
+        }
+    }
+
+    fn element_id(self) -> &'static str {
+        match self {
+            Self::Selection => STAGE_ID,
+            Self::Tool(tool) => tool.element_id(),
             Self::Inspector => "inspector",
-            Self::Choice => "choice",
-            Self::Panel(panel) => place_of(panel),
+            Self::Chooser => "choice",
         }
     }
 
     fn has_focus(self) -> bool {
-        let active = dom::document().active_element();
-        dom::by_id(self.id()).is_some_and(|place| place.contains(active.as_ref().map(AsRef::as_ref)))
-    }
-}
-
-/// The open layers, and where the focus goes when the page is drawn.
-#[derive(Default)]
-pub struct Focus {
-    /// In the order of opening, each with what had the focus then.
-    open: Vec<(Layer, Option<Element>)>,
-    /// Gets the focus once it is drawn.
-    next: Option<Next>,
-}
-
-enum Next {
-    Into(Layer),
-    Back(Option<Element>),
-    /// Where it is, unless the button that was pressed is gone.
-    Stay,
-}
-
-impl App {
-    /// Whether something is open.
-    fn is_open(&self, layer: Layer) -> bool {
-        match layer {
-            Layer::Selection => self.selection != Selection::Nothing,
-            Layer::Inspector => self.inspect_open,
-            Layer::Choice => self.choice_open,
-            Layer::Panel(panel) => self.host.shows(panel),
-        }
-    }
-
-    /// Does what may open something or close it, and has the focus follow. `by_key` is whether a key asked for it.
-    pub(crate) fn minding_focus<T>(&mut self, by_key: bool, act: impl FnOnce(&mut Self) -> T) -> T {
-        let before = ALL.map(|layer| (layer, self.is_open(layer), layer.has_focus()));
-        let mut from = dom::document().active_element().filter(|active| active.tag_name() != "BODY");
-        // It may be lost: what had it was drawn anew, or has not got it yet.
-        let is_lost = from.is_none();
-        let done = act(self);
-        for (layer, was_open, had_focus) in before {
-            if !was_open || self.is_open(layer) {
-                continue;
-            }
-            let at = self.focus.open.iter().rposition(|(open, _)| *open == layer);
-            let opened_from = at.and_then(|at| self.focus.open.remove(at).1);
-            if (had_focus || is_lost) && layer != Layer::Selection {
-                from = opened_from;
-                self.refocus(from.clone());
-            }
-        }
-        for (layer, was_open, _) in before {
-            if was_open || !self.is_open(layer) {
-                continue;
-            }
-            self.focus.open.push((layer, from.clone()));
-            if by_key && matches!(layer, Layer::Panel(_)) {
-                self.focus.next = Some(Next::Into(layer));
-            }
-        }
-        if by_key && !is_lost {
-            self.focus.next.get_or_insert(Next::Stay);
-        }
-        done
-    }
-
-    /// Closes the panel that has the focus, else what was opened last.
-    pub(crate) fn escape(&mut self) {
-        let focused = ALL.into_iter().skip(1).find(|layer| self.is_open(*layer) && layer.has_focus());
-        let last = self.focus.open.iter().rev().map(|(layer, _)| *layer).find(|layer| self.is_open(*layer));
-        match focused.or(last) {
-            None => {}
-            Some(Layer::Selection) => {
-                self.intend(Intent::Select(Selection::Nothing));
-                // Nothing is marked any more, neither by the ring of the focus.
-                if Layer::Selection.has_focus() {
-                    self.refocus(None);
-                }
-            }
-            Some(Layer::Inspector) => self.inspect_open = false,
-            Some(Layer::Choice) => self.fold(),
-            Some(Layer::Panel(panel)) => self.toggle_panel(panel),
-        }
-    }
-
-    /// Has something get the focus once the page is drawn; without it, or if it is gone then, the stage.
-    pub(crate) fn refocus(&mut self, element: Option<Element>) {
-        self.focus.next = Some(Next::Back(element));
-    }
-
-    /// Gives the focus to what is to have it, now that it is drawn.
-    pub(crate) fn focus_next(&mut self) {
-        let element = match self.focus.next.take() {
-            Some(Next::Stay) if dom::is_focus_lost() => None,
-            None | Some(Next::Stay) => return,
-            Some(Next::Into(layer)) => dom::by_id(layer.id()),
-            Some(Next::Back(from)) => from.filter(|from| from.is_connected()),
-        };
-        if let Some(element) = element.or_else(|| dom::by_id("stage")) {
-            // SUBTLE: HTML and SVG elements both have `focus`, but no interface in common that does.
-            let _ = element.unchecked_into::<HtmlElement>().focus();
-        }
+        let active = focus::active_element();
+        dom::by_id(self.element_id()).is_some_and(|element| element.contains(active.as_deref()))
     }
 }

@@ -1,143 +1,84 @@
-//! Types that the parts of the page share: the selection, the user's requests, and the clock they all paint by.
+//! The part of the state that most components draw from.
 
-use crate::run::Shared;
-use playground_core::action::Command;
-use playground_core::id::{MessageId, NodeId};
+use super::{Dispatcher, Selection, use_dispatcher, use_layout, use_run};
+use crate::playback::{Painter, SharedSession};
+use playground_core::id::NodeId;
 use playground_core::protocol::Meta;
-use playground_core::view::{Frame, MemberKind};
-use std::cell::{Cell, RefCell};
+use playground_core::view::Frame;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The selection: one thing at a time, the same everywhere on the page.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub enum Selection {
-    /// Nothing.
-    #[default]
-    Nothing,
-    /// A node.
-    Node(NodeId),
-    /// A message, in flight or long gone.
-    Message(MessageId),
-    /// A directed link.
-    Link(NodeId, NodeId),
-    /// A step of the run.
-    Step(u64),
-}
-
-/// A user's request, from wherever on the page.
-#[derive(Debug, Clone, PartialEq)]
-pub enum Intent {
-    /// Select something.
-    Select(Selection),
-    /// Do something to the run, now.
-    Command(Command),
-    /// Several things as one gesture, such as a cut drawn through many links.
-    Commands(Vec<Command>),
-    /// Go to a step and pause.
-    Seek(u64),
-    /// Say something to the reader, such as why a gesture did nothing.
-    Say(String),
-    /// Take the turn that a tale gives the viewer.
-    Turn,
-}
-
-/// With more nodes than this nobody can read them one by one: they are drawn as a crowd, and time runs by the clock.
-pub const CROWD: usize = 200;
-/// More clients than these have no room at the rim of the stage.
-const CLIENTS_MAX: usize = 24;
-
-/// Whether a picture is drawn as a crowd.
-pub fn is_crowded(frame: &Frame) -> bool {
-    frame.nodes.len() > CROWD
-        || frame.nodes.iter().filter(|node| node.kind == MemberKind::Client).count() > CLIENTS_MAX
-}
-
-/// Everything a part of the page needs to draw itself. Cheap to clone and to compare.
+/// The current frame with the selection. It is cheap to clone and to compare, so it can be passed as a property.
 #[derive(Clone)]
 pub struct Scene {
-    /// The picture at the present step.
+    /// The frame on the screen.
     pub frame: Rc<Frame>,
-    /// The picture whose sentence is told: the same at rest, while time runs that of the last step worth a sentence.
-    pub told: Rc<Frame>,
-    /// The protocol.
+    /// The frame whose step is summarised. During playback it is the last one worth a sentence.
+    pub narrated_frame: Rc<Frame>,
+    /// The protocol's description.
     pub meta: &'static Meta,
-    /// The session, to ask what a command would come to.
-    pub session: Shared,
-    /// The selection.
+    /// The session, for queries.
+    pub session: SharedSession,
+    /// What is selected.
     pub selection: Selection,
-    /// The viewer's turn in a tale, which stands as a button beside the selected node.
-    pub turn: Option<AttrValue>,
-    /// The picture with the cut that a tale asks for: a dotted line shows where to draw it.
-    pub guide: Option<Rc<Frame>>,
+    /// The label of the tour's button, while the tour waits for the user to act on the selected node.
+    pub tour_action: Option<AttrValue>,
+    /// The frame as it would be after the network cut that the tour asks for.
+    pub suggested_cut: Option<Rc<Frame>>,
     /// Whether time runs.
     pub playing: bool,
-    /// Whether the reader asked for less motion.
-    pub still: bool,
-    /// Where requests go.
-    pub intent: Callback<Intent>,
-    /// The clock to paint by.
+    /// Whether the user prefers reduced motion.
+    pub reduced_motion: bool,
+    /// Animates elements between steps.
     pub painter: Painter,
+    /// Sends actions.
+    pub dispatcher: Dispatcher,
+}
+
+impl Scene {
+    /// Returns the name of a node.
+    pub fn node_name(&self, id: NodeId) -> String {
+        self.frame.nodes.get(id.index()).map_or_else(|| id.to_string(), |node| node.name.clone())
+    }
+
+    /// Returns the painter's time in microseconds if it lies between this frame and the next step, and else the frame's time.
+    pub fn displayed_time_us(&self) -> f64 {
+        let now = self.frame.now.us() as f64;
+        let next = self.frame.next_at.map_or(f64::INFINITY, |next| next.us() as f64);
+        Some(self.painter.now_us()).filter(|painted| (now..=next).contains(painted)).unwrap_or(now)
+    }
 }
 
 impl PartialEq for Scene {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.frame, &other.frame)
-            && Rc::ptr_eq(&self.told, &other.told)
-            && std::ptr::eq(self.meta, other.meta)
+            && Rc::ptr_eq(&self.narrated_frame, &other.narrated_frame)
             && self.selection == other.selection
-            && self.turn == other.turn
-            && self.guide.is_some() == other.guide.is_some()
+            && self.tour_action == other.tour_action
+            && self.suggested_cut.as_ref().map(Rc::as_ptr) == other.suggested_cut.as_ref().map(Rc::as_ptr)
             && self.playing == other.playing
-            && self.still == other.still
+            && self.reduced_motion == other.reduced_motion
     }
 }
 
-/// A function that moves what moves, given the simulated time in microseconds, fractions included.
-type Paint = Box<dyn Fn(f64)>;
-
-/// The clock all moving parts paint by. The driver calls [`Painter::paint`] once per animation frame while time runs,
-/// and once after each jump; parts register what to do then. What is painted is attributes of elements the part has
-/// rendered itself, so that no virtual tree is compared sixty times a second.
-#[derive(Clone, Default)]
-pub struct Painter {
-    now_us: Rc<Cell<f64>>,
-    parts: Rc<RefCell<Vec<(u32, Paint)>>>,
-    next: Rc<Cell<u32>>,
-}
-
-impl Painter {
-    /// The simulated time shown now, in microseconds: between the present step and the next.
-    pub fn now_us(&self) -> f64 {
-        self.now_us.get()
-    }
-
-    /// Shows a time.
-    pub fn paint(&self, now_us: f64) {
-        self.now_us.set(now_us);
-        for (_, paint) in self.parts.borrow().iter() {
-            paint(now_us);
-        }
-    }
-
-    /// Registers a part; it is painted from now on until the guard is dropped.
-    #[must_use]
-    pub fn register(&self, paint: impl Fn(f64) + 'static) -> PaintGuard {
-        let id = self.next.get();
-        self.next.set(id + 1);
-        self.parts.borrow_mut().push((id, Box::new(paint)));
-        PaintGuard { painter: self.clone(), id }
-    }
-}
-
-/// Keeps a part registered with a [`Painter`].
-pub struct PaintGuard {
-    painter: Painter,
-    id: u32,
-}
-
-impl Drop for PaintGuard {
-    fn drop(&mut self) {
-        self.painter.parts.borrow_mut().retain(|(id, _)| *id != self.id);
+/// Returns the current scene.
+#[hook]
+pub fn use_scene() -> Scene {
+    let (run, selection, dispatcher) = (use_run(), use_layout().selection, use_dispatcher());
+    let tour = run.tour.as_ref();
+    let tour_action =
+        tour.filter(|tour| selection == Selection::Node(tour.node)).and_then(|tour| tour.action.clone());
+    Scene {
+        frame: run.frame.clone(),
+        narrated_frame: run.narrated_frame.clone(),
+        meta: run.entry.meta,
+        session: run.session.clone(),
+        selection,
+        tour_action: tour_action.map(AttrValue::from),
+        suggested_cut: tour.and_then(|tour| tour.suggested_cut.clone()),
+        playing: run.playing,
+        reduced_motion: run.reduced_motion,
+        painter: run.painter.clone(),
+        dispatcher,
     }
 }

@@ -1,104 +1,73 @@
-//! Points, boxes and the gently bent lanes that messages fly on: plain geometry in pixels.
+//! Points and rectangles, in pixels.
 
-use super::svg::Pen;
-
-/// A place on the stage, in pixels from its upper left corner.
+/// A position, measured from the top left corner of a drawing.
 #[derive(Debug, Clone, Copy, PartialEq, Default)]
 pub struct Point {
-    /// To the right.
+    /// Pixels to the right.
     pub x: f64,
-    /// Downwards.
+    /// Pixels down.
     pub y: f64,
 }
 
 impl Point {
-    /// The point at these coordinates.
+    /// Creates a point.
     pub const fn new(x: f64, y: f64) -> Self {
         Self { x, y }
     }
 
-    /// So far from here in a direction; 0 is right, a quarter turn is down.
+    /// Returns the point at a distance in a direction. The angle is in radians: 0 is right, π/2 is down.
     pub fn towards(self, angle: f64, distance: f64) -> Self {
-        let (x, y) = unit(angle);
-        Self::new(self.x + x * distance, self.y + y * distance)
+        Self::new(self.x + angle.cos() * distance, self.y + angle.sin() * distance)
     }
 
-    /// Part of the way to another point.
-    pub fn mix(self, other: Self, part: f64) -> Self {
-        Self::new(self.x + (other.x - self.x) * part, self.y + (other.y - self.y) * part)
+    /// Interpolates linearly: `fraction` 0 gives this point and 1 gives `other`.
+    pub fn lerp(self, other: Self, fraction: f64) -> Self {
+        Self::new(self.x + (other.x - self.x) * fraction, self.y + (other.y - self.y) * fraction)
     }
 
-    /// How far away another point is.
+    /// Returns the distance to another point.
     pub fn distance(self, other: Self) -> f64 {
         let (dx, dy) = (other.x - self.x, other.y - self.y);
         (dx * dx + dy * dy).sqrt()
     }
 
-    /// How far away the nearest point of a polyline is.
-    pub fn to_line(self, line: &[Self]) -> f64 {
-        let piece = |ends: &[Self]| {
+    /// Returns the distance to the nearest point of a polyline.
+    pub fn distance_to_polyline(self, line: &[Self]) -> f64 {
+        let to_segment = |ends: &[Self]| {
             let (dx, dy) = (ends[1].x - ends[0].x, ends[1].y - ends[0].y);
             let along =
                 ((self.x - ends[0].x) * dx + (self.y - ends[0].y) * dy) / (dx * dx + dy * dy).max(1e-9);
-            self.distance(ends[0].mix(ends[1], within(along, 0.0, 1.0)))
+            self.distance(ends[0].lerp(ends[1], along.clamp(0.0, 1.0)))
         };
-        line.windows(2).map(piece).fold(f64::INFINITY, f64::min)
+        line.windows(2).map(to_segment).fold(f64::INFINITY, f64::min)
     }
 
-    /// The direction to another point, in radians.
+    /// Returns the direction to another point, in radians.
     pub fn angle_to(self, other: Self) -> f64 {
-        direction(other.y - self.y, other.x - self.x)
+        (other.y - self.y).atan2(other.x - self.x)
     }
 }
 
-/// The nearest value between two bounds; the lower one if they cross. Unlike `f64::clamp` it can't panic, whose message
-/// alone brings the printing of floats into the module.
-pub fn within(value: f64, low: f64, high: f64) -> f64 {
-    value.min(high).max(low)
-}
-
-/// Cosine and sine of an angle. A browser has its own, so the module carries none; no run depends on them.
-#[cfg(target_arch = "wasm32")]
-pub fn unit(angle: f64) -> (f64, f64) {
-    (js_sys::Math::cos(angle), js_sys::Math::sin(angle))
-}
-
-/// Cosine and sine of an angle.
-#[cfg(not(target_arch = "wasm32"))]
-pub fn unit(angle: f64) -> (f64, f64) {
-    (angle.cos(), angle.sin())
-}
-
-#[cfg(target_arch = "wasm32")]
-fn direction(y: f64, x: f64) -> f64 {
-    js_sys::Math::atan2(y, x)
-}
-
-#[cfg(not(target_arch = "wasm32"))]
-fn direction(y: f64, x: f64) -> f64 {
-    y.atan2(x)
-}
-
-/// A box with sides along the axes.
+/// An axis-aligned rectangle.
 #[derive(Debug, Clone, Copy, PartialEq, Default)]
 pub struct Rect {
-    /// Left edge.
+    /// The left edge.
     pub x: f64,
-    /// Upper edge.
+    /// The top edge.
     pub y: f64,
-    /// Width.
+    /// The width.
     pub w: f64,
-    /// Height.
+    /// The height.
     pub h: f64,
 }
 
 impl Rect {
-    /// The box around a centre.
+    /// Creates a rectangle from its centre and size.
     pub const fn around(center: Point, w: f64, h: f64) -> Self {
         Self { x: center.x - w / 2.0, y: center.y - h / 2.0, w, h }
     }
 
-    /// Whether two boxes share more than an edge.
+    /// Returns whether two rectangles share more than an edge.
     pub fn overlaps(&self, other: &Self) -> bool {
         self.x < other.x + other.w
             && other.x < self.x + self.w
@@ -106,203 +75,35 @@ impl Rect {
             && other.y < self.y + self.h
     }
 
-    /// The box around this one and another.
+    /// Returns the smallest rectangle that contains both.
     #[must_use]
-    pub fn with(&self, other: &Self) -> Self {
+    pub fn union(&self, other: &Self) -> Self {
         let (x, y) = (self.x.min(other.x), self.y.min(other.y));
         let (right, bottom) =
             ((self.x + self.w).max(other.x + other.w), (self.y + self.h).max(other.y + other.h));
         Self { x, y, w: right - x, h: bottom - y }
     }
 
-    /// The box with so much air on each side.
+    /// Returns the rectangle with a margin added on each side.
     #[must_use]
-    pub fn grown(&self, air: f64) -> Self {
-        Self { x: self.x - air, y: self.y - air, w: self.w + air * 2.0, h: self.h + air * 2.0 }
+    pub fn grown(&self, margin: f64) -> Self {
+        Self { x: self.x - margin, y: self.y - margin, w: self.w + margin * 2.0, h: self.h + margin * 2.0 }
     }
 
-    /// The area two boxes share.
-    pub fn shared(&self, other: &Self) -> f64 {
+    /// Returns the area that two rectangles share.
+    pub fn overlap_area(&self, other: &Self) -> f64 {
         let w = (self.x + self.w).min(other.x + other.w) - self.x.max(other.x);
         let h = (self.y + self.h).min(other.y + other.h) - self.y.max(other.y);
         w.max(0.0) * h.max(0.0)
     }
 
-    /// Whether this box lies inside a stage of a size, which starts at the origin.
+    /// Returns whether the rectangle lies inside a drawing of this width and height.
     pub fn is_inside(&self, w: f64, h: f64) -> bool {
         self.x >= -0.01 && self.y >= -0.01 && self.x + self.w <= w + 0.01 && self.y + self.h <= h + 0.01
     }
 }
 
-/// The path of the messages of one directed link: a quadratic curve from rim to rim.
-#[derive(Debug, Clone, Copy, PartialEq)]
-pub struct Lane {
-    /// Where messages leave.
-    pub from: Point,
-    /// The control point of the curve.
-    pub bend: Point,
-    /// Where messages land.
-    pub to: Point,
-}
-
-impl Lane {
-    /// From one centre to another, leaving and landing at a distance from each, bent to the right of the way by
-    /// `offset` pixels in the middle of the straight line.
-    pub fn between(a: Point, a_rim: f64, b: Point, b_rim: f64, offset: f64) -> Self {
-        Self::bent(a, a_rim, b, b_rim, 0.5, offset)
-    }
-
-    /// The same, bent most after a part of the way.
-    pub fn bent(a: Point, a_rim: f64, b: Point, b_rim: f64, part: f64, offset: f64) -> Self {
-        let length = a.distance(b).max(1.0);
-        let (right_x, right_y) = (-(b.y - a.y) / length, (b.x - a.x) / length);
-        let middle = a.mix(b, part);
-        let bend = Point::new(middle.x + right_x * offset * 2.0, middle.y + right_y * offset * 2.0);
-        // Where two discs nearly touch the rims would cross: meet in the middle instead, unless the way leads around.
-        let room = if offset.abs() > length * 0.4 { f64::INFINITY } else { (length / 2.0 - 1.0).max(0.0) };
-        Self {
-            from: a.towards(a.angle_to(bend), a_rim.min(room)),
-            bend,
-            to: b.towards(b.angle_to(bend), b_rim.min(room)),
-        }
-    }
-
-    /// The same path, so far to its right.
-    #[must_use]
-    #[inline(never)]
-    pub fn aside(self, by: f64) -> Self {
-        let length = self.from.distance(self.to).max(1.0);
-        let (x, y) = (-(self.to.y - self.from.y) / length * by, (self.to.x - self.from.x) / length * by);
-        let [from, bend, to] =
-            [self.from, self.bend, self.to].map(|point| Point::new(point.x + x, point.y + y));
-        Self { from, bend, to }
-    }
-
-    /// Where a message is after a part of its way.
-    pub fn at(&self, part: f64) -> Point {
-        let left = 1.0 - part;
-        let (a, b, c) = (left * left, 2.0 * left * part, part * part);
-        Point::new(
-            a * self.from.x + b * self.bend.x + c * self.to.x,
-            a * self.from.y + b * self.bend.y + c * self.to.y,
-        )
-    }
-
-    /// About how long the path is.
-    pub fn length(&self) -> f64 {
-        let middle = self.at(0.5);
-        self.from.distance(middle) + middle.distance(self.to)
-    }
-
-    /// The path as SVG writes it.
-    pub fn path(&self) -> String {
-        let mut pen = Pen::default();
-        pen.to('M', self.from).to('Q', self.bend).to(' ', self.to);
-        pen.0
-    }
-
-    /// How near the path comes to a point.
-    pub fn clearance(&self, point: Point) -> f64 {
-        (0..=SAMPLES)
-            .map(|sample| self.at(f64::from(sample) / f64::from(SAMPLES)).distance(point))
-            .fold(f64::INFINITY, f64::min)
-    }
-
-    /// Whether the path keeps so far from the edges of a stage that starts at the origin. A wide capsule keeps off them by
-    /// itself: see [`super::room::on_stage`].
-    #[inline(never)]
-    pub fn is_inside(&self, w: f64, h: f64, air: f64) -> bool {
-        (0..=SAMPLES)
-            .map(|sample| self.at(f64::from(sample) / f64::from(SAMPLES)))
-            .all(|point| (air..=w - air).contains(&point.x) && (air..=h - air).contains(&point.y))
-    }
-
-    /// Bends the path less, where its middle would leave a stage or come closer than `air` to its edge.
-    pub fn stay_inside(&mut self, w: f64, h: f64, air: f64) {
-        let middle = self.at(0.5);
-        // The middle moves half as far as what the path bends towards.
-        self.bend.x += 2.0 * (within(middle.x, air, w - air) - middle.x);
-        self.bend.y += 2.0 * (within(middle.y, air, h - air) - middle.y);
-    }
-
-    /// Whether the path leads through a box.
-    pub fn meets(&self, area: &Rect) -> bool {
-        (0..=SAMPLES).map(|sample| self.at(f64::from(sample) / f64::from(SAMPLES))).any(|point| {
-            (area.x..area.x + area.w).contains(&point.x) && (area.y..area.y + area.h).contains(&point.y)
-        })
-    }
-
-    /// The part of the way at which the path first crosses a polyline.
-    pub fn crossing(&self, line: &[Point]) -> Option<f64> {
-        (0..SAMPLES).find_map(|sample| {
-            let part = |sample: u8| f64::from(sample) / f64::from(SAMPLES);
-            let (a, b) = (self.at(part(sample)), self.at(part(sample + 1)));
-            line.windows(2)
-                .find_map(|piece| crossing(a, b, piece[0], piece[1]))
-                .map(|within| part(sample) + within / f64::from(SAMPLES))
-        })
-    }
-}
-
-/// Into how many straight pieces a path is cut to measure it.
-const SAMPLES: u8 = 16;
-
-/// Where the line from `a` to `b` crosses the one from `c` to `d`, as a part of the way from `a`.
-pub fn crossing(a: Point, b: Point, c: Point, d: Point) -> Option<f64> {
-    let (rx, ry) = (b.x - a.x, b.y - a.y);
-    let (sx, sy) = (d.x - c.x, d.y - c.y);
-    let cross = rx * sy - ry * sx;
-    if cross.abs() < 1e-9 {
-        return None;
-    }
-    let along = ((c.x - a.x) * sy - (c.y - a.y) * sx) / cross;
-    let across = ((c.x - a.x) * ry - (c.y - a.y) * rx) / cross;
-    ((0.0..=1.0).contains(&along) && (0.0..=1.0).contains(&across)).then_some(along)
-}
-
-/// A ring's sector as SVG writes it: between two radii and two angles in radians, 0 up, clockwise.
-pub fn sector(inner: f64, outer: f64, from: f64, to: f64) -> String {
-    let up = |angle: f64, radius: f64| Point::default().towards(angle - std::f64::consts::FRAC_PI_2, radius);
-    let to_from = to - from;
-    let (a, b, c, d) = (up(from, outer), up(to, outer), up(to, inner), up(from, inner));
-    let bow = |pen: &mut Pen, radius: f64, sweep: &str, to: Point| {
-        let large = if to_from > std::f64::consts::PI { " 0 1 " } else { " 0 0 " };
-        pen.to('A', Point::new(radius, radius)).raw(large).raw(sweep).to(' ', to);
-    };
-    let mut pen = Pen::default();
-    pen.to('M', a);
-    bow(&mut pen, outer, "1", b);
-    pen.to('L', c);
-    bow(&mut pen, inner, "0", d);
-    pen.raw("Z");
-    pen.0
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn both_directions_of_a_link_bend_apart() {
-        let (a, b) = (Point::new(0.0, 0.0), Point::new(200.0, 0.0));
-        let forth = Lane::between(a, 50.0, b, 50.0, 12.0).at(0.5);
-        let back = Lane::between(b, 50.0, a, 50.0, 12.0).at(0.5);
-        assert!(forth.y > 8.0 && back.y < -8.0, "{forth:?} {back:?}");
-    }
-
-    #[test]
-    fn a_lane_leaves_and_lands_on_the_rim() {
-        let (a, b) = (Point::new(0.0, 0.0), Point::new(200.0, 100.0));
-        let lane = Lane::between(a, 50.0, b, 40.0, 12.0);
-        assert!((lane.at(0.0).distance(a) - 50.0).abs() < 1e-9);
-        assert!((lane.at(1.0).distance(b) - 40.0).abs() < 1e-9);
-    }
-
-    #[test]
-    fn a_lane_knows_where_it_crosses_a_fence() {
-        let lane = Lane::between(Point::new(0.0, 0.0), 20.0, Point::new(200.0, 0.0), 20.0, 0.0);
-        let fence = [Point::new(100.0, -50.0), Point::new(100.0, 50.0)];
-        assert!((lane.crossing(&fence).unwrap() - 0.5).abs() < 0.01);
-        assert_eq!(lane.crossing(&[Point::new(300.0, -50.0), Point::new(300.0, 50.0)]), None);
-    }
+/// Clamps a value to a range. Unlike [`f64::clamp`] it returns `low` if the bounds cross, as they do in too small a space.
+pub fn clamp_or_low(value: f64, low: f64, high: f64) -> f64 {
+    value.min(high).max(low)
 }

@@ -1,6 +1,5 @@
 //! The icons: line drawings of 20 by 20, in the colour of the text beside them.
 
-use crate::tag::{Tag, div, tag};
 use yew::prelude::*;
 
 /// An icon.
@@ -10,44 +9,44 @@ pub enum Icon {
     Start,
     /// One step back.
     Back,
-    /// Let time run.
+    /// Play.
     Play,
-    /// Stop it.
+    /// Pause.
     Pause,
-    /// One step.
+    /// One step forward.
     Step,
-    /// To the last interesting event.
+    /// To the previous event of interest.
     Previous,
-    /// To the next one.
+    /// To the next event of interest.
     Next,
     /// Another seed.
-    Dice,
+    NewSeed,
     /// Copy a link.
     Share,
-    /// The choice.
+    /// The run chooser.
     Choose,
     /// All systems.
     Systems,
     /// Help.
     Help,
-    /// Colours.
+    /// The colour theme.
     Theme,
-    /// Where nodes stand.
-    Place,
+    /// The placement of the nodes.
+    Placement,
     /// Close.
     Close,
     /// The full page.
     Full,
-    /// A search.
+    /// The search for a counterexample.
     Search,
-    /// Operations as bars.
+    /// A client history.
     History,
-    /// Numbers, as columns.
+    /// Measures.
     Measures,
 }
 
 impl Icon {
-    /// Strokes, and what is filled.
+    /// Returns the path that is stroked and the path that is filled; either may be empty.
     const fn paths(self) -> (&'static str, &'static str) {
         match self {
             Self::Start => ("M4.5 4.5v11", "M16 4.5v11l-9-5.5z"),
@@ -57,7 +56,7 @@ impl Icon {
             Self::Step => ("M5 4.5v11", "M8 4.5v11l8.5-5.5z"),
             Self::Previous => ("", "M10 4.5v11L2.5 10zM17.5 4.5v11L10 10z"),
             Self::Next => ("", "M10 4.5v11l7.5-5.5zM2.5 4.5v11L10 10z"),
-            Self::Dice => ("M16 10a6 6 0 1 1-1.9-4.4M16 2.8v3.2h-3.2", ""),
+            Self::NewSeed => ("M16 10a6 6 0 1 1-1.9-4.4M16 2.8v3.2h-3.2", ""),
             Self::Share => (
                 "M8.5 11.5l3-3M9.5 5.8l1.6-1.6a3.3 3.3 0 0 1 4.7 4.7l-1.6 1.6M10.5 14.2l-1.6 1.6a3.3 3.3 0 0 1-4.7-4.7l1.6-1.6",
                 "",
@@ -74,7 +73,7 @@ impl Icon {
                 "M10 13.6a.9.9 0 1 0 0 1.8a.9.9 0 1 0 0-1.8z",
             ),
             Self::Theme => ("M10 3a7 7 0 1 0 0 14a7 7 0 1 0 0-14z", "M10 3a7 7 0 0 1 0 14z"),
-            Self::Place => (
+            Self::Placement => (
                 "M10 4l5.7 4.1l-2.2 6.7h-7l-2.2-6.7z",
                 "M10 2.4a1.6 1.6 0 1 0 0 3.2a1.6 1.6 0 1 0 0-3.2zM15.7 6.5a1.6 1.6 0 1 0 0 3.2a1.6 1.6 0 1 0 0-3.2zM13.5 13.2a1.6 1.6 0 1 0 0 3.2a1.6 1.6 0 1 0 0-3.2zM6.5 13.2a1.6 1.6 0 1 0 0 3.2a1.6 1.6 0 1 0 0-3.2zM4.3 6.5a1.6 1.6 0 1 0 0 3.2a1.6 1.6 0 1 0 0-3.2z",
             ),
@@ -88,25 +87,28 @@ impl Icon {
             Self::Full => ("M11.5 4H16v4.5M16 4l-6 6M8 5H4v11h11v-4", ""),
         }
     }
+}
 
-    /// Its drawing, of no meaning to who does not see it: the word beside it or the label has that.
-    pub fn draw(self) -> Html {
-        let (stroked, filled) = self.paths();
-        let path = |d: &'static str| tag("path").set("d", d).set("stroke", "currentColor");
-        let round = |path: Tag| path.set("stroke-linejoin", "round").done();
-        let stroke = || {
-            let path = path(stroked).set("fill", "none").set("stroke-width", "1.6");
-            round(path.set("stroke-linecap", "round"))
-        };
-        let fill = || round(path(filled).set("fill", "currentColor").set("stroke-width", "1"));
-        div("svg", "icon")
-            .set("viewBox", "0 0 20 20")
-            .set("width", "20")
-            .set("height", "20")
-            .set("aria-hidden", "true")
-            .set("focusable", "false")
-            .put_if((!stroked.is_empty()).then(stroke))
-            .put_if((!filled.is_empty()).then(fill))
-            .done()
+/// Properties of [`IconImage`].
+#[derive(Properties, PartialEq)]
+pub struct IconImageProps {
+    /// The icon to draw.
+    pub icon: Icon,
+}
+
+/// An icon. It is hidden from screen readers, so the element around it needs a label.
+#[component]
+pub fn IconImage(IconImageProps { icon }: &IconImageProps) -> Html {
+    let (stroked, filled) = icon.paths();
+    html! {
+        <svg class="icon" viewBox="0 0 20 20" width="20" height="20" aria-hidden="true" focusable="false">
+            if !stroked.is_empty() {
+                <path d={stroked} fill="none" stroke="currentColor" stroke-width="1.6"
+                    stroke-linecap="round" stroke-linejoin="round" />
+            }
+            if !filled.is_empty() {
+                <path d={filled} fill="currentColor" stroke="currentColor" stroke-width="1" stroke-linejoin="round" />
+            }
+        </svg>
     }
 }

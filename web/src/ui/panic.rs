@@ -1,33 +1,26 @@
-//! When the page itself fails: what happened, the link that reproduces it, and a way on.
+//! Shows a panic to the user, with a link that reproduces it.
 //!
-//! A panic ends the module, so the panel stands ready in `index.html`; the hook only fills in text and shows it. The
-//! buttons are wired by `static/boot.js`, which does not depend on the module.
+//! A panic ends the wasm module, so the panel is part of `index.html` and the loader script handles its buttons. The hook only
+//! fills in the message and shows the panel.
 
-use crate::dom;
-use std::cell::RefCell;
+use super::dom;
 
-thread_local! {
-    /// Where the reader was when last something changed.
-    static LAST_LINK: RefCell<String> = const { RefCell::new(String::new()) };
+/// Sets the link that the panel offers. Call it whenever the run or its step changes.
+pub fn set_recovery_link(link: &str) {
+    if let Some(field) = dom::by_id("trouble-link") {
+        let _ = field.set_attribute("value", link);
+    }
 }
 
-/// Remembers the address that reproduces the present state.
-pub fn remember_link(link: &str) {
-    LAST_LINK.with(|last| last.replace(link.into()));
-}
-
-/// Shows a panic to the reader instead of a dead page.
-pub fn watch() {
-    // SUBTLE: by Yew's own function, since it would put another hook in the place of one set otherwise.
+/// Installs the panic hook.
+pub fn install_hook() {
+    // Yew would replace a hook that was set with `std::panic::set_hook`.
     yew::set_custom_panic_hook(Box::new(|info| {
-        let what = info.to_string();
-        web_sys::console::error_1(&what.clone().into());
-        let link = LAST_LINK.with(|last| last.try_borrow().map(|link| link.clone()).unwrap_or_default());
-        if let Some(place) = dom::by_id("trouble-what") {
-            place.set_text_content(Some(&what));
-        }
-        if let Some(place) = dom::by_id("trouble-link") {
-            let _ = place.set_attribute("value", &link);
+        let message = info.to_string();
+        web_sys::console::error_1(&message.as_str().into());
+        // After a panic, later events can panic too. The first message names the cause.
+        if let Some(details) = dom::by_id("trouble-what").filter(|details| !details.has_child_nodes()) {
+            details.set_text_content(Some(&message));
         }
         if let Some(body) = dom::document().body() {
             let _ = body.set_attribute("data-state", "trouble");

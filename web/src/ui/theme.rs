@@ -1,11 +1,11 @@
-//! Colours: which of the five themes of `static/tokens.css` the document wears.
+//! The colour themes, which `static/styles/tokens.css` defines.
 
-use crate::dom;
+use super::dom;
 
 /// A theme.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum Theme {
-    /// As the reader's system says.
+    /// Light or dark, as the operating system prefers.
     #[default]
     Auto,
     /// Light.
@@ -14,7 +14,7 @@ pub enum Theme {
     Dark,
     /// For a lecture hall: larger, on white.
     Projector,
-    /// As much contrast as there is.
+    /// Maximum contrast.
     Contrast,
 }
 
@@ -22,8 +22,8 @@ impl Theme {
     /// Every theme, in the order in which the button goes through them.
     pub const ALL: [Self; 5] = [Self::Auto, Self::Light, Self::Dark, Self::Projector, Self::Contrast];
 
-    /// Its word, in the address and on the button.
-    pub const fn word(self) -> &'static str {
+    /// Returns its name in the address, in storage and on the button.
+    pub const fn name(self) -> &'static str {
         match self {
             Self::Auto => "auto",
             Self::Light => "light",
@@ -33,25 +33,20 @@ impl Theme {
         }
     }
 
-    /// The theme of a word.
-    pub fn parse(word: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|theme| theme.word() == word)
+    /// Returns the theme with this name.
+    pub fn parse(name: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|theme| theme.name() == name)
     }
 
-    /// The theme that the reader chose before.
-    pub fn remembered() -> Self {
-        dom::remembered("theme").and_then(|word| Self::parse(&word)).unwrap_or_default()
+    /// Returns the theme after this one in [`Theme::ALL`], or the first after the last.
+    pub fn next(self) -> Self {
+        Self::ALL[(self as usize + 1) % Self::ALL.len()]
     }
 
-    /// Keeps it for the next visit.
-    pub fn remember(self) {
-        dom::remember("theme", self.word());
-    }
-
-    /// Dresses the document in it.
-    pub fn wear(self) {
+    /// Applies the theme to the document.
+    pub fn apply(self) {
         if let Some(root) = dom::document().document_element() {
-            let _ = root.set_attribute("data-theme", self.word());
+            let _ = root.set_attribute("data-theme", self.name());
         }
     }
 }
@@ -60,7 +55,7 @@ impl Theme {
 mod tests {
     use super::*;
 
-    const TOKENS: &str = include_str!("../../static/tokens.css");
+    const TOKENS: &str = include_str!("../../../static/tokens.css");
     const SURFACES: [&str; 5] = ["surface-0", "surface-1", "surface-2", "side-a", "side-b"];
 
     /// The colours a rule sets, by name.
@@ -138,7 +133,7 @@ mod tests {
     }
 
     #[test]
-    fn every_theme_has_a_word_of_its_own() {
-        assert_eq!(Theme::ALL.map(|theme| Theme::parse(theme.word())), Theme::ALL.map(Some));
+    fn every_theme_is_found_by_its_name() {
+        assert_eq!(Theme::ALL.map(|theme| Theme::parse(theme.name())), Theme::ALL.map(Some));
     }
 }

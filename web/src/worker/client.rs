@@ -1,11 +1,9 @@
 //! The line from the desk to an engine.
 
-use super::wire::{READY, Reply, Request, pack, unpack};
-use crate::dom;
+use super::messages::{READY, Reply, Request, pack, unpack};
+use crate::ui::dom;
 use gloo_events::EventListener;
 use js_sys::{Array, Function, Promise, Reflect, Uint8Array};
-use playground_core::recipe::Recipe;
-use playground_core::registry::engines;
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 use wasm_bindgen::{JsCast, JsValue};
@@ -20,45 +18,17 @@ const SCRIPT: &str = "/late.js?";
 /// The global that this script sets: a function that starts an engine there.
 const HERE: &str = "playgroundEngine";
 
-/// The engine that starts where any would do, and the one of everything while one works on the page.
-const FIRST: &str = "consensus";
-
-/// An answer of an engine, or its loss.
+/// What a worker reports.
 #[derive(Debug, Clone, PartialEq)]
-pub enum Heard {
-    /// An answer, still packed: a request is cloned on its way through the desk.
-    Reply(Rc<[u8]>),
-    /// The module could not be loaded or has died, and why.
-    Lost(String),
-}
-
-impl Heard {
-    /// The answer, unpacked; `None` if it is none.
-    ///
-    /// # Errors
-    /// The module is lost, and why.
-    #[inline(never)]
-    pub fn unpack(self) -> Result<Option<Reply>, String> {
-        match self {
-            Self::Reply(bytes) => Ok(unpack(&bytes)),
-            Self::Lost(why) => Err(why),
-        }
-    }
-}
-
-/// The engine that carries a protocol. For what is none any engine will do.
-pub fn engine_with(slug: &str) -> &'static str {
-    // While one works on the page, the first engine carries everything.
-    engines::of(slug).filter(|_| !cfg!(debug_assertions)).unwrap_or(FIRST)
-}
-
-/// The engine that carries the protocol of a run.
-pub fn engine_for(link: &str) -> &'static str {
-    Recipe::from_link(link).map_or(FIRST, |recipe| engine_with(&recipe.protocol))
+pub enum WorkerEvent {
+    /// A reply to a request. `Reply::Ready` is never passed on.
+    Reply(Reply),
+    /// The worker could not be loaded or has stopped. The reason is a clause, such as “the worker could not be loaded”.
+    Failed(String),
 }
 
 /// A line to an engine, which starts with it. Dropping it ends whatever is done there, at once.
-pub struct Line(Rc<RefCell<Inner>>);
+pub struct WorkerClient(Rc<RefCell<Inner>>);
 
 struct Inner {
     engine: &'static str,
@@ -68,12 +38,13 @@ struct Inner {
     waiting: Vec<Vec<u8>>,
     is_ready: bool,
     listeners: Vec<EventListener>,
-    heard: Callback<Heard>,
+    heard: Callback<WorkerEvent>,
 }
 
-impl Line {
-    /// Opens a line to an engine: see [`engine_for`].
-    pub fn open(engine: &'static str, heard: Callback<Heard>) -> Self {
+impl WorkerClient {
+    /// Starts a worker.
+    pub fn start(heard: Callback<WorkerEvent>) -> Self {
+        let engine = "worker";
         let (waiting, listeners) = (vec![], vec![]);
         let inner = Inner { engine, port: None, worker: None, waiting, is_ready: false, listeners, heard };
         let line = Self(Rc::new(RefCell::new(inner)));
@@ -84,7 +55,7 @@ impl Line {
     }
 
     /// Asks for something; the answers come to who opened the line.
-    pub fn ask(&self, request: &Request) {
+    pub fn send(&self, request: &Request) {
         let mut inner = self.0.borrow_mut();
         let bytes = pack(request);
         if !inner.is_ready {
@@ -95,7 +66,7 @@ impl Line {
     }
 }
 
-impl Drop for Line {
+impl Drop for WorkerClient {
     fn drop(&mut self) {
         let mut inner = self.0.borrow_mut();
         inner.hang_up();
@@ -154,7 +125,9 @@ fn hear(inner: &Weak<RefCell<Inner>>, event: &Event) {
         }
         inner.heard.clone()
     };
-    heard.emit(Heard::Reply(bytes.into()));
+    if let Some(reply) = unpack(&bytes).filter(|reply| *reply != Reply::Ready) {
+        heard.emit(WorkerEvent::Reply(reply));
+    }
 }
 
 /// The script's address. The page may lie under any path, so it is taken from where the page says it lies.
@@ -193,7 +166,7 @@ fn start_worker(inner: &Rc<RefCell<Inner>>) -> Option<()> {
 
 fn lose(inner: &Rc<RefCell<Inner>>, why: &str) {
     let heard = inner.borrow().heard.clone();
-    heard.emit(Heard::Lost(why.to_owned()));
+    heard.emit(WorkerEvent::Failed(why.to_owned()));
 }
 
 /// Has the engine started in this thread, where it works in slices.

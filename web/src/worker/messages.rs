@@ -1,6 +1,6 @@
 //! The messages between the page and the late module: plain data, as bytes.
 
-use super::look::{Drawn, Look};
+use super::viewport::{Drawn, Look};
 use playground_core::chaos::Far;
 use playground_core::explore::{Bounds, Progress};
 use playground_core::history::NilReads;

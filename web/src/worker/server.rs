@@ -1,14 +1,10 @@
 //! The late module's end of the line: takes requests, works in slices of time, answers.
 
-use super::compare;
-use super::diagram::Diagram;
-use super::judge;
-use super::line::{bytes_of, send};
-use super::measure;
-use super::search::{self, Search};
-use super::sweep;
-use super::text;
-use super::wire::{Reply, Request, pack, unpack};
+use super::client::{bytes_of, send};
+use super::jobs::diagram::Diagram;
+use super::jobs::search::{self, Search};
+use super::jobs::{compare, history as judge, measure, sweep, text};
+use super::messages::{Reply, Request, pack, unpack};
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use std::cell::RefCell;

@@ -1,83 +1,109 @@
-//! The header: the title of the run, between the buttons of the panels.
+//! The header: the run's title between the buttons that open panels and dialogs.
 
-use super::{has_side, is_inspecting, title};
-use crate::app::App;
-use crate::ask::{Ask, Dialog};
-use crate::icons::Icon;
-use crate::inspect::lamp::Lamp;
-use crate::inspect::properties;
-use crate::late::desk_wire::{HISTORY, MEASURES, SEARCH};
-use crate::stage::Layout;
-use crate::tag::{button, div, quiet, tag};
-use yew::Html;
+use super::margin::{has_inspector, is_inspector_shown};
+use crate::components::verdict_icon::{Verdict, VerdictIcon, summarise};
+use crate::state::{
+    DialogKind, LayoutAction, Placement, SettingsAction, Tool, use_dispatcher, use_layout, use_query,
+    use_run, use_settings,
+};
+use crate::ui::{Icon, IconButton};
+use yew::prelude::*;
 
 /// The header.
-pub(super) fn draw(app: &App) -> Html {
-    let (word, other) = match app.layout {
-        Layout::Ring => ("Ring", Layout::Line),
-        Layout::Line => ("Line", Layout::Ring),
-    };
-    let to = |asked: Ask| Ask::press(&app.ask, asked);
-    let choose = quiet(Icon::Choose, "Choose", "Choose what to run".into(), to(Ask::Fold))
-        .truth("aria-expanded", app.choice_open)
-        .set("aria-controls", "choice")
-        .done();
-    let theme = format!("{}: colours, as auto, light, dark, projector or contrast", app.theme.word());
-    let panel = |panel: u8, icon: Icon, word: &'static str, title: &'static str| {
-        quiet(icon, word, title.into(), to(Ask::Panel(panel))).truth("aria-expanded", app.host.shows(panel))
-    };
-    let systems = quiet(
-        Icon::Systems,
-        "Systems",
-        "All systems, by what they are for".into(),
-        to(Ask::Dialog(Some(Dialog::Systems))),
-    );
-    let left = div("div", "top-left")
-        .put(choose)
-        .put(div("span", "systems").put(systems))
-        .put(
-            panel(SEARCH, Icon::Search, "Find", "Find a bad future (x)")
-                .put(div("span", "word more").text(" a bad future")),
-        )
-        .put(panel(HISTORY, Icon::History, "History", "History: what the clients saw (h)"))
-        .put(panel(MEASURES, Icon::Measures, "Measures", "Measures of the run (m)"))
-        .done();
-    let right = div("div", "top-right")
-        .put_if(has_side(app).then(|| inspect_button(app)))
-        .put(div("span", "wide").put(quiet(
-            Icon::Place,
-            word,
-            format!("{word}: how the nodes are placed").into(),
-            to(Ask::Layout(other)),
-        )))
-        .put(quiet(Icon::Theme, app.theme.word(), theme.into(), to(Ask::Theme)))
-        .put(div("span", "share-top").put(quiet(
-            Icon::Share,
-            "",
-            "Share".into(),
-            to(Ask::Dialog(Some(Dialog::Share))),
-        )))
-        .put(quiet(Icon::Help, "Help", "Help: keys (?)".into(), to(Ask::Dialog(Some(Dialog::Help)))));
-    let meta = app.run.entry.meta;
-    let separator = if app.run.scenario.is_some() { " · " } else { "" };
-    let title =
-        tag("h1").set("title", title(app)).put(div("span", "protocol").text(meta.title).text(separator));
-    let title = match app.run.scenario {
-        Some(scenario) => title.text(scenario.title),
-        None => title,
-    };
-    div("header", "top").put(left).put(title).put(right).done()
+#[component]
+pub(super) fn Header() -> Html {
+    html! {
+        <header class="top">
+            <PanelButtons />
+            <Title />
+            <ViewButtons />
+        </header>
+    }
 }
 
-/// Opens the inspector and closes it; its lamp says how the properties stand.
-fn inspect_button(app: &App) -> Html {
-    let said = properties::summary(&app.run.findings);
-    let title = ["Inspect: ", &said].concat();
-    button("quiet inspect", Ask::press(&app.ask, Ask::Inspect))
-        .set("title", title.clone())
-        .set("aria-label", title)
-        .truth("aria-expanded", is_inspecting(app) && app.host.covers_inspector(&app.presentation).is_none())
-        .put(Lamp::worst(&app.run.findings).draw())
-        .put(div("span", "word").text("Inspect").put(div("span", "said").text([": ", &said].concat())))
-        .done()
+#[component]
+fn Title() -> Html {
+    let run = use_run();
+    html! {
+        <h1 title={run.title()}>
+            <span class="protocol">
+                { run.entry.meta.title }
+                if run.scenario.is_some() {
+                    { " · " }
+                }
+            </span>
+            if let Some(scenario) = run.scenario {
+                { scenario.title }
+            }
+        </h1>
+    }
+}
+
+#[component]
+fn PanelButtons() -> Html {
+    let (layout, dispatcher) = (use_layout(), use_dispatcher());
+    let toggle = |tool| dispatcher.callback(LayoutAction::ToggleTool(tool));
+    html! {
+        <div class="top-left">
+            <IconButton icon={Icon::Choose} label="Choose" title="Choose what to run" controls="choice"
+                expanded={layout.is_chooser_open} onclick={dispatcher.callback(LayoutAction::ToggleChooser)} />
+            <span class="systems">
+                <IconButton icon={Icon::Systems} label="Systems" title="All systems, by what they are for"
+                    onclick={dispatcher.callback(LayoutAction::OpenDialog(DialogKind::Catalogue))} />
+            </span>
+            <IconButton icon={Icon::Search} label="Find" title="Find a bad future (x)"
+                expanded={layout.shows(Tool::Search)} onclick={toggle(Tool::Search)}>
+                <span class="word more">{ " a bad future" }</span>
+            </IconButton>
+            <IconButton icon={Icon::History} label="History" title="History: what the clients saw (h)"
+                expanded={layout.shows(Tool::History)} onclick={toggle(Tool::History)} />
+            <IconButton icon={Icon::Measures} label="Measures" title="Measures of the run (m)"
+                expanded={layout.shows(Tool::Measures)} onclick={toggle(Tool::Measures)} />
+        </div>
+    }
+}
+
+#[component]
+fn ViewButtons() -> Html {
+    let (layout, query, settings, dispatcher) = (use_layout(), use_query(), use_settings(), use_dispatcher());
+    let (placement, other_placement) = match settings.placement {
+        Placement::Ring => ("Ring", Placement::Line),
+        Placement::Line => ("Line", Placement::Ring),
+    };
+    let theme = settings.theme.name();
+    let open = |dialog| dispatcher.callback(LayoutAction::OpenDialog(dialog));
+    html! {
+        <div class="top-right">
+            if has_inspector(&layout, &query) {
+                <InspectButton />
+            }
+            <span class="wide">
+                <IconButton icon={Icon::Placement} label={placement} title={format!("{placement}: how the nodes are placed")}
+                    onclick={dispatcher.callback(SettingsAction::SetPlacement(other_placement))} />
+            </span>
+            <IconButton icon={Icon::Theme} label={theme}
+                title={format!("{theme}: colours, as auto, light, dark, projector or contrast")}
+                onclick={dispatcher.callback(SettingsAction::NextTheme)} />
+            <span class="share-top">
+                <IconButton icon={Icon::Share} title="Share" onclick={open(DialogKind::Share)} />
+            </span>
+            <IconButton icon={Icon::Help} label="Help" title="Help: keys (?)" onclick={open(DialogKind::Help)} />
+        </div>
+    }
+}
+
+/// Opens and closes the inspector, and shows the worst verdict on the properties.
+#[component]
+fn InspectButton() -> Html {
+    let (run, layout, query, dispatcher) = (use_run(), use_layout(), use_query(), use_dispatcher());
+    let summary = summarise(&run.findings);
+    let title = AttrValue::from(format!("Inspect: {summary}"));
+    let is_expanded = is_inspector_shown(&layout, &query) && layout.tool_over_inspector().is_none();
+    html! {
+        <button type="button" class="quiet inspect" title={&title} aria-label={&title} aria-expanded={is_expanded.to_string()}
+            onclick={dispatcher.callback(LayoutAction::ToggleInspector)}>
+            <VerdictIcon verdict={Verdict::worst(&run.findings)} />
+            <span class="word">{ "Inspect" }<span class="said">{ format!(": {summary}") }</span></span>
+        </button>
+    }
 }

@@ -3,7 +3,7 @@
 //! The layout fills whatever frame it has, so its own height only repeats the frame's. The height asked for is therefore the sum
 //! of the parts that do not stretch, plus a preferred height for each part that does. None of these depends on the frame's height.
 
-use crate::dom;
+use crate::ui::dom;
 use web_sys::Element;
 
 /// The preferred height of the stage, in percent of the frame's width.
@@ -12,7 +12,7 @@ const STAGE_MIN_PX: i32 = 280;
 const STAGE_MAX_PX: i32 = 440;
 /// The preferred height of the inspector, which scrolls.
 const INSPECTOR_PX: i32 = 280;
-/// The minimum height of a layout with a stage; `static/page.css` has the same.
+/// The minimum height of a layout with a stage; the style sheet has the same.
 const LAYOUT_MIN_PX: i32 = 420;
 /// The preferred height of the full page, without `embed=1`: all of its columns stretch.
 const FULL_PAGE_PX: i32 = 800;
@@ -30,7 +30,7 @@ pub(super) fn content_height_px() -> Option<i32> {
         return Some(FULL_PAGE_PX);
     }
     let has_stage = !layout.has_attribute("data-stageless");
-    // A low frame hides some parts (`static/stage.css`). They count, since they are shown once the frame has grown.
+    // A low frame hides some parts. They count, since they are shown once the frame has grown.
     layout.set_attribute(MEASURING, "").ok()?;
     let height = children_px(&layout, has_stage).ceil() as i32;
     layout.remove_attribute(MEASURING).ok()?;

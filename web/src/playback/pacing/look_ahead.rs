@@ -1,6 +1,6 @@
 //! The thoughts of a run's steps, and the scout that looks ahead for them.
 
-use crate::why::{is_background, is_unheeded, main_why};
+use crate::playback::summary::{breaks_rule, is_routine as is_background, main_reason};
 use playground_core::rule::Weight;
 use playground_core::session::Session;
 use playground_core::tale::reading_ms;
@@ -13,7 +13,7 @@ const CHUNK: u64 = 64;
 
 /// The facts about a step that the pace depends on.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Thought {
+pub(crate) struct StepSummary {
     /// When it happens.
     pub(crate) at_us: f64,
     /// When the message left that it delivers or loses; else when it happens.
@@ -35,11 +35,11 @@ pub struct Thought {
     pub(crate) names_another: bool,
 }
 
-impl Thought {
+impl StepSummary {
     /// Of a step, and of the time at which its message was sent.
-    pub fn of(step: &StepView, sent_us: Option<f64>) -> Self {
+    pub(crate) fn of(step: &StepView, sent_us: Option<f64>) -> Self {
         let at_us = step.at.us() as f64;
-        let main = main_why(step);
+        let main = main_reason(step);
         let count = |sentence: String| sentence.split(' ').count();
         // Without the names: the same thing done to another node is the same thought.
         let text = |span: &Span| if let Span::Text(text) = span { text.clone() } else { String::new() };
@@ -63,7 +63,7 @@ impl Thought {
             },
             words: count(main.map_or(&step.title, |why| &why.thought).plain()),
             is_turn: !step.marks.is_empty()
-                || step.whys.iter().any(|why| why.weight == Weight::TurningPoint || is_unheeded(why)),
+                || step.whys.iter().any(|why| why.weight == Weight::TurningPoint || breaks_rule(why)),
             is_choice: step.whys.iter().any(|why| why.is_main || !why.guards.is_empty()),
             // Time that only passes is no news either.
             is_background: is_background(step)
@@ -78,37 +78,37 @@ impl Thought {
     }
 
     /// How long its sentences take to read, in milliseconds of wall time.
-    pub fn reading_ms(&self) -> f64 {
+    pub(crate) fn reading_ms(&self) -> f64 {
         f64::from(reading_ms(self.words))
     }
 }
 
 /// The same run, opened a second time: it goes ahead and says what is coming.
-pub struct Scout {
+pub(crate) struct LookAhead {
     session: Box<dyn Session>,
     first: u64,
-    seen: Vec<Thought>,
+    seen: Vec<StepSummary>,
 }
 
-impl Scout {
+impl LookAhead {
     /// Sends out a session of the same recipe.
-    pub fn new(session: Box<dyn Session>) -> Self {
+    pub(crate) fn new(session: Box<dyn Session>) -> Self {
         Self { session, first: 0, seen: Vec::new() }
     }
 
     /// The session, to be led to where the run is.
-    pub fn session(&mut self) -> &mut dyn Session {
+    pub(crate) fn session(&mut self) -> &mut dyn Session {
         &mut *self.session
     }
 
     /// Whether a step is one of the last turning points of a story: they tell how it comes out.
-    pub(crate) fn is_finale(&mut self, thought: &Thought, step: u64, end: Option<u64>) -> bool {
+    pub(crate) fn is_finale(&mut self, thought: &StepSummary, step: u64, end: Option<u64>) -> bool {
         let Some(end) = end.filter(|end| thought.is_turn && *end <= step + CHUNK) else { return false };
         (step + 1..=end).filter(|later| self.look(*later).is_some_and(|later| later.is_turn)).count() < FINALE
     }
 
     /// The thought of a step; `None` if the run never gets there.
-    pub fn look(&mut self, step: u64) -> Option<&Thought> {
+    pub(crate) fn look(&mut self, step: u64) -> Option<&StepSummary> {
         if step < self.first || step >= self.first + self.seen.len() as u64 {
             self.session.seek(self.session.present().max(step + CHUNK - 1));
             let steps = self.session.steps(step..step + CHUNK);
@@ -122,7 +122,7 @@ impl Scout {
                 .iter()
                 .map(|step| {
                     let sent_us = sent(step).map(|cause| self.session.time_of(cause).us() as f64);
-                    let mut thought = Thought::of(step, sent_us);
+                    let mut thought = StepSummary::of(step, sent_us);
                     // Routine that is lost is no news.
                     thought.is_background |= step.kind == StepKind::Dropped
                         && sent(step).is_some_and(|cause| is_routine(&mut *self.session, cause));

@@ -5,12 +5,14 @@
 //! most. Where things are in the picture stays a function of simulated time: only how wall time becomes simulated time is
 //! decided here. Nothing here knows a browser, so a test can play every scenario in no time.
 
-mod scout;
+mod grouping;
+mod look_ahead;
 
-pub use scout::{Scout, Thought};
+pub(super) use grouping::{GROUP_STEPS_MAX, is_echo, may_pass};
+pub(super) use look_ahead::{LookAhead, StepSummary};
 
-use crate::chorus::Chorus;
-use crate::stage::shape::within;
+use crate::ui::geometry::clamp_or_low;
+use grouping::SummaryGroup;
 use std::collections::VecDeque;
 
 /// Simulated microseconds in a millisecond while messages are watched: 15 ms of latency take about half a second.
@@ -22,7 +24,7 @@ const FLIGHT_MS: f64 = 900.0;
 /// A turning point of a kind that was told before takes so much of the time it took last, but never less than this.
 const AGAIN: f64 = 0.7;
 const AGAIN_MS_MIN: f64 = 900.0;
-/// Reading what is no turning point takes so much of that time, within bounds, while time goes on slowly.
+/// Reading what is no turning point takes so much of that time, clamp_or_low bounds, while time goes on slowly.
 const PASSING: f64 = 0.5;
 const PASSING_MS: (f64, f64) = (1_600.0, 3_000.0);
 /// So slowly time goes for the sake of a sentence, rather than let one take its place that says less.
@@ -31,11 +33,11 @@ const SLOW_US: f64 = 5.0;
 const SLOWEST_US: f64 = 1.0;
 /// Where nothing moves at all, what is no turning point stays no longer.
 const STILL_MS: f64 = 1_000.0;
-/// Steps within so many simulated microseconds are one moment: of those that are no turning points only one is told.
+/// Steps clamp_or_low so many simulated microseconds are one moment: of those that are no turning points only one is told.
 const MOMENT_US: f64 = 400.0;
-/// Turning points of one kind within so many simulated microseconds are one burst.
+/// Turning points of one kind clamp_or_low so many simulated microseconds are one burst.
 const BURST_US: f64 = 20_000.0;
-/// The same rule within so many steps is the same thought: it is told once for all of them, and so are heartbeats.
+/// The same rule clamp_or_low so many steps is the same thought: it is told once for all of them, and so are heartbeats.
 const RECENT_STEPS: usize = 40;
 /// Kinds of turning points remembered.
 const TOLD_MAX: usize = 256;
@@ -44,13 +46,13 @@ const AHEAD_STEPS_MAX: u64 = 512;
 
 /// Where the picture is to be.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub struct Showing {
+pub(crate) struct Showing {
     /// The simulated time to show, in microseconds.
     pub now_us: f64,
     /// Steps up to this one have happened, if their time has come.
     pub step: u64,
     /// Whether the sentence of that step is told now.
-    pub is_told: bool,
+    pub is_narrated: bool,
 }
 
 /// The way to a step, and how long the picture stands there.
@@ -66,7 +68,7 @@ struct Leg {
     /// How long its sentence stays after that, while time goes on.
     lingers_ms: f64,
     step: u64,
-    is_told: bool,
+    is_narrated: bool,
     is_turn: bool,
     is_choice: bool,
 }
@@ -85,7 +87,7 @@ impl Leg {
 
 /// The pace of a story. It remembers what it told.
 #[derive(Debug, Default)]
-pub struct Pace {
+pub(crate) struct Pacer {
     leg: Option<Leg>,
     passed_ms: f64,
     /// How long the sentence now told must still stay, and when it happened.
@@ -99,15 +101,15 @@ pub struct Pace {
     /// Turning points told, by what they are about, and how often.
     told: Vec<(String, i32)>,
     /// The turning point that several nodes reach one after another, and those of them that wait to be told of.
-    chorus: Chorus,
+    chorus: SummaryGroup,
     /// The subjects of the last steps, and of those on the way to the next sentence.
     recent: VecDeque<String>,
     coming: Vec<String>,
 }
 
-impl Pace {
+impl Pacer {
     /// Begins or goes on at a step.
-    pub fn begin(&mut self, step: u64) {
+    pub(crate) fn resume_at(&mut self, step: u64) {
         let last = self.leg.map_or(self.step, |leg| leg.step);
         if last > step {
             self.chorus.wait_again();
@@ -122,7 +124,7 @@ impl Pace {
     }
 
     /// Somebody did something: that is the sentence now told, and what is coming has changed.
-    pub fn turn(&mut self, step: u64) {
+    pub(crate) fn on_user_command(&mut self, step: u64) {
         self.step = step;
         self.leg = None;
         self.lingers_ms = PASSING_MS.0;
@@ -131,13 +133,13 @@ impl Pace {
     /// Where the picture is after some more wall time. `here` is the present step and the time shown, `end` the step at
     /// which the story ends, if that lies ahead. With `leaps` nothing moves between two sentences. `None` if nothing more
     /// happens.
-    pub fn pass(
+    pub(crate) fn advance(
         &mut self,
         wall_ms: f64,
         here: (u64, f64),
         end: Option<u64>,
         leaps: bool,
-        scout: &mut Scout,
+        scout: &mut LookAhead,
     ) -> Option<Showing> {
         self.passed_ms += wall_ms;
         let mut here = here;
@@ -153,10 +155,14 @@ impl Pace {
             };
             let way_ms = leg.ways_ms[0] + leg.ways_ms[1];
             if self.passed_ms < way_ms {
-                return Some(Showing { now_us: leg.at(self.passed_ms), step: leg.step - 1, is_told: false });
+                return Some(Showing {
+                    now_us: leg.at(self.passed_ms),
+                    step: leg.step - 1,
+                    is_narrated: false,
+                });
             }
             self.arrive(leg);
-            let place = Showing { now_us: leg.to_us, step: leg.step, is_told: leg.is_told };
+            let place = Showing { now_us: leg.to_us, step: leg.step, is_narrated: leg.is_narrated };
             if self.passed_ms < way_ms + leg.stands_ms || end == Some(leg.step) {
                 return Some(place);
             }
@@ -164,7 +170,7 @@ impl Pace {
             self.leg = None;
             here = (leg.step, leg.to_us);
             // Each sentence is seen, however long a frame took.
-            if leg.is_told {
+            if leg.is_narrated {
                 return Some(place);
             }
         }
@@ -189,7 +195,13 @@ impl Pace {
     }
 
     /// The way to the next step worth a sentence.
-    fn plan(&mut self, here: (u64, f64), end: Option<u64>, leaps: bool, scout: &mut Scout) -> Option<Leg> {
+    fn plan(
+        &mut self,
+        here: (u64, f64),
+        end: Option<u64>,
+        leaps: bool,
+        scout: &mut LookAhead,
+    ) -> Option<Leg> {
         let (from, from_us) = here;
         let mut found = None;
         self.coming.clear();
@@ -211,11 +223,11 @@ impl Pace {
             }
         }
         let (step, thought, stays_ms) = found?;
-        let is_told = stays_ms > 0.0;
+        let is_narrated = stays_ms > 0.0;
         let to_us = thought.at_us.max(from_us);
-        let watched_us = within(thought.sent_us, from_us, to_us);
+        let watched_us = clamp_or_low(thought.sent_us, from_us, to_us);
         let mut ways_ms = [(watched_us - from_us) / WATCHED_US, (to_us - watched_us) / WATCHED_US];
-        if (is_told || end == Some(step)) && ways_ms[0] + ways_ms[1] > SILENCE_MS {
+        if (is_narrated || end == Some(step)) && ways_ms[0] + ways_ms[1] > SILENCE_MS {
             ways_ms[1] = ways_ms[1].min(FLIGHT_MS);
             ways_ms[0] = ways_ms[0].min(SILENCE_MS - ways_ms[1]);
         }
@@ -230,10 +242,10 @@ impl Pace {
         if leaps {
             ways_ms = [0.0; 2];
         }
-        if is_told {
+        if is_narrated {
             self.chorus.tell(&thought);
         }
-        let Thought { is_turn, is_choice, .. } = thought;
+        let StepSummary { is_turn, is_choice, .. } = thought;
         let stands_ms = if is_turn || leaps { stays_ms } else { 0.0 };
         let lingers_ms = if is_turn { 0.0 } else { stays_ms };
         Some(Leg {
@@ -244,19 +256,19 @@ impl Pace {
             stands_ms,
             lingers_ms,
             step,
-            is_told,
+            is_narrated,
             is_turn,
             is_choice,
         })
     }
 
     /// Nodes that did the same before the step now told, and were not told of.
-    pub fn others(&self) -> Vec<String> {
+    pub(crate) fn grouped_nodes(&self) -> Vec<String> {
         self.chorus.others()
     }
 
     /// Whether a coming step would cut short a sentence that says more, or comes in the same moment.
-    fn interrupts(&self, thought: &Thought) -> bool {
+    fn interrupts(&self, thought: &StepSummary) -> bool {
         let since_us = thought.at_us - self.told_us;
         let is_less = self.is_choice && !thought.is_choice && since_us < self.lingers_ms * SLOW_US;
         self.lingers_ms > 0.0 && !thought.is_turn && (is_less || since_us < MOMENT_US)
@@ -264,7 +276,7 @@ impl Pace {
 
     /// How long the sentence of a coming step is to stay; 0 if it is not worth one. What was told before stays shorter, but for
     /// the finale.
-    fn stays_ms(&self, thought: &Thought, is_finale: bool) -> f64 {
+    fn stays_ms(&self, thought: &StepSummary, is_finale: bool) -> f64 {
         let about = &thought.about;
         if thought.is_background && !thought.is_turn {
             return 0.0;
@@ -286,5 +298,4 @@ impl Pace {
 }
 
 #[cfg(test)]
-#[path = "pace_tests.rs"]
 mod tests;

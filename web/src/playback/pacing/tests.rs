@@ -1,7 +1,7 @@
 //! Every scenario is played as a story, in simulated wall time, and read as somebody would.
 
-use super::{Pace, Scout, Thought};
-use crate::scene::CROWD;
+use super::{LookAhead, Pacer, StepSummary};
+use crate::playback::LARGE_CLUSTER_NODES;
 use playground_core::recipe::Recipe;
 use playground_core::registry::{Entry, catalogue, find};
 use playground_core::session::Session;
@@ -43,29 +43,31 @@ enum Manner {
 fn play(entry: &Entry, session: &mut dyn Session, most_ms: f64, manner: Manner) -> Seen {
     let head = session.frame(&Lens::default()).head;
     let end = Some(head).filter(|head| *head > session.present());
-    let mut scout = Scout::new(entry.open(&session.recipe()).expect("it was opened before"));
-    let mut pace = Pace::default();
-    pace.begin(session.present());
+    let mut scout = LookAhead::new(entry.open(&session.recipe()).expect("it was opened before"));
+    let mut pace = Pacer::default();
+    pace.resume_at(session.present());
     let mut seen = Seen { told: Vec::new(), still: (0.0, 0), lasted_ms: 0.0 };
     let mut now_us = session.now().us() as f64;
     let (mut moved_us, mut still_ms, mut is_turn) = (now_us, 0.0, false);
     while end != Some(session.present()) && seen.lasted_ms < most_ms {
         let here = (session.present(), now_us);
         if manner == Manner::Halting && seen.lasted_ms % 1_000.0 < FRAME_MS {
-            pace.begin(here.0);
+            pace.resume_at(here.0);
         }
         let leaps = manner == Manner::Leaping;
-        let Some(place) = pace.pass(FRAME_MS, here, end, leaps, &mut scout) else { break };
+        let Some(place) = pace.advance(FRAME_MS, here, end, leaps, &mut scout) else { break };
         assert!(place.now_us >= now_us, "time never goes back");
         now_us = place.now_us;
         let steps = place.step - session.present();
         session.run_until(Time(now_us as u64), steps);
         seen.lasted_ms += FRAME_MS;
-        if place.is_told && seen.told.last().is_none_or(|told| told.step != place.step) {
+        if place.is_narrated && seen.told.last().is_none_or(|told| told.step != place.step) {
             assert_eq!(session.present(), place.step, "what is told has happened, and nothing after it");
-            is_turn =
-                session.steps(place.step..place.step + 1).iter().any(|step| Thought::of(step, None).is_turn);
-            seen.told.push(Told { step: place.step, others: pace.others(), stood_ms: 0.0 });
+            is_turn = session
+                .steps(place.step..place.step + 1)
+                .iter()
+                .any(|step| StepSummary::of(step, None).is_turn);
+            seen.told.push(Told { step: place.step, others: pace.grouped_nodes(), stood_ms: 0.0 });
         }
         if let Some(told) = seen.told.last_mut() {
             told.stood_ms += FRAME_MS;
@@ -75,7 +77,7 @@ fn play(entry: &Entry, session: &mut dyn Session, most_ms: f64, manner: Manner) 
             (moved_us, still_ms) = (now_us, 0.0);
         }
         // A turning point has been read once time goes on.
-        is_turn &= place.is_told;
+        is_turn &= place.is_narrated;
         if still_ms > seen.still.0 {
             seen.still = (still_ms, session.present());
         }
@@ -90,7 +92,7 @@ fn every_scenario_can_be_read_as_a_story() {
         for (at, scenario) in entry.scenarios.iter().enumerate() {
             let name = [entry.meta.slug, "/", scenario.id].concat();
             let mut session = entry.scenario(scenario.id).expect("a scenario").session;
-            if session.frame(&Lens::default()).nodes.len() > CROWD {
+            if session.frame(&Lens::default()).nodes.len() > LARGE_CLUSTER_NODES {
                 // Time runs by the clock there.
                 continue;
             }
@@ -101,11 +103,11 @@ fn every_scenario_can_be_read_as_a_story() {
             // The last sentence stays when the story has ended.
             for told in seen.told.iter().filter(|told| told.step != last) {
                 let step = &session.steps(told.step..told.step + 1)[0];
-                let thought = Thought::of(step, None);
+                let thought = StepSummary::of(step, None);
                 let before = if told.others.is_empty() { vec![] } else { session.steps(1..told.step) };
                 for other in &told.others {
                     let did = |step| {
-                        Some(Thought::of(step, None))
+                        Some(StepSummary::of(step, None))
                             .is_some_and(|own| own.who == *other && own.deed == thought.deed)
                     };
                     assert!(
@@ -149,7 +151,7 @@ fn what_several_nodes_do_one_after_another_is_told_once() {
         let seen = play(entry, &mut *session, STORY_MS_MAX, Manner::Moving);
         let does_it = |told: &&Told| {
             let steps = session.steps(told.step..told.step + 1);
-            steps.iter().any(|step| Thought::of(step, None).deed.contains(deed))
+            steps.iter().any(|step| StepSummary::of(step, None).deed.contains(deed))
         };
         let told: Vec<usize> = seen.told.iter().filter(does_it).map(|told| told.others.len()).collect();
         assert_eq!(told, [others], "{slug}:{deed}");

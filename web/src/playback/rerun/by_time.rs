@@ -1,8 +1,8 @@
-//! One fault script under another design.
+//! Replays a run under another design, with each command at its original time.
 //!
-//! Another design sends other messages, so its step 80 is another moment. Here each command comes at the time at which it came before.
+//! Another design sends other messages, so equal step numbers are not equal moments.
 
-use super::{names, rename, translate};
+use super::{node_names, renumber_nodes, translate_operations};
 use playground_core::action::Command;
 use playground_core::recipe::Recipe;
 use playground_core::registry::Entry;
@@ -10,26 +10,26 @@ use playground_core::session::{Ran, Session};
 use playground_core::time::Time;
 use playground_core::view::Lens;
 
-/// So many steps are played again within a frame or two.
+/// The most steps that are replayed: about what one or two animation frames allow.
 const STEPS_MAX: u64 = 20_000;
 
 /// A run under other parameters.
-pub(super) struct Again {
+pub(super) struct Replayed {
     pub(super) recipe: Recipe,
-    /// The step that corresponds to the present one.
+    /// The step that corresponds to the time that was asked for.
     pub(super) step: u64,
-    /// Commands that mean nothing there, or can't be done.
+    /// The number of commands that have no equivalent or are not possible.
     pub(super) left_out: u64,
 }
 
-/// Plays a run again under other parameters, to be shown at a time; `None` if these are unusable, or either run is too long for that.
-pub(super) fn again(entry: &Entry, run: &Recipe, params: &[(String, u64)], now: Time) -> Option<Again> {
-    let mut own = entry.open(Some(run).filter(|run| run.length <= STEPS_MAX)?).ok()?;
+/// Replays a run under other parameters, to be shown at `now`. Returns `None` if they are invalid or either run is too long.
+pub(super) fn replay(entry: &Entry, run: &Recipe, params: &[(String, u64)], now: Time) -> Option<Replayed> {
+    let mut original = entry.open(Some(run).filter(|run| run.length <= STEPS_MAX)?).ok()?;
     let empty = Recipe { params: params.into(), seed: run.seed, ..Recipe::new(&run.protocol) };
     let mut other = entry.open(&empty).ok()?;
     let mut left_out = 0;
     if other.recipe().params == run.params {
-        other = own;
+        other = original;
     } else {
         let mut done = 0;
         for (after, command) in
@@ -37,20 +37,20 @@ pub(super) fn again(entry: &Entry, run: &Recipe, params: &[(String, u64)], now: 
         {
             // Commands that came one right after the other still do.
             if *after > done {
-                reach(&mut *other, own.time_of(*after))?;
+                run_exactly_to(&mut *other, original.time_of(*after))?;
             }
             done = after + 1;
-            let meant = meant(command.clone(), &empty, &mut *own, &*other);
-            left_out += u64::from(meant.is_none_or(|command| other.command(command).is_err()));
+            let equivalent = equivalent(command.clone(), &empty, &mut *original, &*other);
+            left_out += u64::from(equivalent.is_none_or(|command| other.command(command).is_err()));
         }
-        run_to(&mut *other, own.now())?;
+        run_to(&mut *other, original.now())?;
     }
     let step = if now == Time(0) { 0 } else { other.step_at(now.min(other.now())) };
-    Some(Again { recipe: other.recipe(), step, left_out })
+    Some(Replayed { recipe: other.recipe(), step, left_out })
 }
 
-/// Runs to a time exactly. `None` if that takes too many steps.
-fn reach(session: &mut dyn Session, at: Time) -> Option<()> {
+/// Runs to a time, with a wait after the last event. Returns `None` if that takes too many steps.
+fn run_exactly_to(session: &mut dyn Session, at: Time) -> Option<()> {
     run_to(session, at)?;
     let by_us = at.since(session.now());
     if by_us > 0 {
@@ -59,22 +59,22 @@ fn reach(session: &mut dyn Session, at: Time) -> Option<()> {
     Some(())
 }
 
-/// The same, up to the last event that is not after that time.
+/// Runs to the last event that is not after a time. Returns `None` if that takes too many steps.
 fn run_to(session: &mut dyn Session, at: Time) -> Option<()> {
     while session.run_until(at, STEPS_MAX) == Ran::Violated {}
     (session.present() < STEPS_MAX).then_some(())
 }
 
-/// The command that means in the other run what one means in this one.
-fn meant(
+/// Returns the equivalent in `other` of a command of `original`.
+fn equivalent(
     mut command: Command,
     empty: &Recipe,
-    own: &mut dyn Session,
+    original: &mut dyn Session,
     other: &dyn Session,
 ) -> Option<Command> {
-    let (before, now) = (names(own), names(other));
+    let (before, now) = (node_names(original), node_names(other));
     match &mut command {
-        // A cut stays one without a witness that is no longer there.
+        // A cut still applies if one of its nodes, such as a witness, no longer exists.
         Command::Cut { from, to, .. } | Command::Heal { from, to, .. } => {
             for side in [from, to] {
                 side.retain(|node| now.contains(&before[node.index()]));
@@ -84,7 +84,7 @@ fn meant(
         | Command::Drop(id)
         | Command::Duplicate(id)
         | Command::Delay { message: id, .. } => {
-            let sent = own.message(*id)?;
+            let sent = original.message(*id)?;
             let wanted = (&before[sent.from.index()], &before[sent.to.index()], sent.kind);
             let mut flights = other.frame(&Lens::BARE).flights;
             flights
@@ -94,8 +94,8 @@ fn meant(
         _ => {}
     }
     let mut alone = Recipe { commands: vec![(0, command)], length: 1, ..empty.clone() };
-    translate(&mut alone, own, other);
-    rename(&mut alone, &before, &now);
+    translate_operations(&mut alone, original, other);
+    renumber_nodes(&mut alone, &before, &now);
     alone.commands.pop().map(|(_, command)| command)
 }
 
@@ -105,17 +105,17 @@ mod tests {
     use playground_core::registry::find;
     use playground_core::trace::MarkKind;
 
-    /// The first scenario of a protocol, at its end, and the same with a parameter at another value.
+    /// Returns the first scenario of a protocol at its end, and its replay with a parameter at another value.
     fn switched(slug: &str, param: &str, value: u64) -> [Box<dyn Session>; 2] {
         let entry = find(slug).unwrap();
-        let mut own = entry.scenario(entry.scenarios[0].id).unwrap().session;
-        own.seek(own.length());
-        let mut params = own.recipe().params;
+        let mut original = entry.scenario(entry.scenarios[0].id).unwrap().session;
+        original.seek(original.length());
+        let mut params = original.recipe().params;
         params.retain(|(id, _)| id != param);
         params.push((param.into(), value));
-        let again = again(entry, &own.recipe(), &params, own.now()).unwrap();
-        assert_eq!((again.left_out, again.step), (0, again.recipe.length));
-        [own, entry.open(&again.recipe).unwrap()]
+        let replayed = replay(entry, &original.recipe(), &params, original.now()).unwrap();
+        assert_eq!((replayed.left_out, replayed.step), (0, replayed.recipe.length));
+        [original, entry.open(&replayed.recipe).unwrap()]
     }
 
     fn times(session: &dyn Session, kind: MarkKind) -> Vec<Time> {
@@ -126,9 +126,13 @@ mod tests {
     fn under_each_design_the_same_faults_come_at_the_same_times_and_lose_nothing() {
         for (slug, param, values) in [("partition", "policy", 1..=3), ("primary-backup", "mode", 0..=1)] {
             for value in values {
-                let [own, other] = switched(slug, param, value);
-                assert_eq!(times(&*other, MarkKind::Fault), times(&*own, MarkKind::Fault), "{slug} {value}");
-                let loses = [own, other].map(|run| !times(&*run, MarkKind::Lost).is_empty());
+                let [original, other] = switched(slug, param, value);
+                assert_eq!(
+                    times(&*other, MarkKind::Fault),
+                    times(&*original, MarkKind::Fault),
+                    "{slug} {value}"
+                );
+                let loses = [original, other].map(|run| !times(&*run, MarkKind::Lost).is_empty());
                 assert_eq!(loses, [true, false], "{slug} {value}");
             }
         }

@@ -1,108 +1,131 @@
-//! The pictures that a run has taken of itself: of its present step, with lanes and marks.
+//! Captures a run's frames from its session.
 
-use super::{LANES_SPANS_MS, Run};
-use crate::dom;
-use crate::lanes::follow;
-use crate::lanes::marks::thinned;
+use super::{Run, Zoom};
+use crate::playback::marks::thinned;
+use crate::playback::throttle::RenderThrottle;
+use crate::ui::dom;
 use playground_core::session::Session;
-use playground_core::time::MS;
-use playground_core::trace::Mark;
 use playground_core::view::{Frame, Lens, Panel};
 use std::rc::Rc;
 
-/// Messages the lanes show.
-const LANES_STROKES_MAX: usize = 1_500;
-/// Places of a run that each show one mark.
-const MARK_PLACES: u64 = 2_048;
+/// The most messages that the space-time diagram shows.
+const DIAGRAM_MESSAGES_MAX: usize = 1_500;
+/// A run is divided into this many intervals, each of which shows at most one mark.
+const MARK_INTERVALS: u64 = 2_048;
 
 impl Run {
-    /// The picture of a session, with the panels of all nodes if somebody may look at them. While a tale leads, logs show what stands
-    /// in them and not by which number; and nodes wear only the rings that it speaks of.
-    pub(super) fn taken(&self, session: &dyn Session, panels: bool) -> Frame {
-        // A tale looks at panels, too.
-        let lens = Lens { panels: panels || self.is_told, ..Lens::default() };
-        let mut frame = session.frame(&if self.is_crowd() { Lens::BARE } else { lens });
-        if !self.is_told {
-            return frame;
+    /// Returns whether [`Run::frame`] is that of the session's current step.
+    pub fn is_frame_current(&self) -> bool {
+        self.session.borrow().present() == self.frame.step
+    }
+
+    /// Captures the frames of the current and the previous step, and the recipe. Call it when playback pauses.
+    pub fn refresh(&mut self) {
+        self.throttle = RenderThrottle::default();
+        let step = self.session.borrow().present();
+        let previous = step.checked_sub(1).map(|previous| {
+            let mut session = self.session.borrow_mut();
+            session.seek(previous);
+            let frame = self.build_frame(&*session, true);
+            session.seek(step);
+            Rc::new(frame)
+        });
+        self.recipe = Rc::new(self.session.borrow().recipe());
+        self.capture_frame();
+        self.previous_frame = previous;
+    }
+
+    /// Captures the frame of the current step.
+    pub fn capture_frame(&mut self) {
+        self.capture(true);
+    }
+
+    /// Captures a frame during playback, and returns whether it did: only after new steps, and if the throttle allows it.
+    ///
+    /// The frame has no node panels. The inspector asks the session for those of the selected node.
+    pub fn capture_frame_if_due(&mut self) -> bool {
+        let is_due = self.throttle.is_due(dom::wall_ms());
+        if self.is_frame_current() || !is_due {
+            return false;
         }
+        self.capture(false);
+        self.throttle.start_render(dom::wall_ms());
+        true
+    }
+
+    /// Captures a frame during a background seek. It leaves the space-time diagram empty, whose steps would have to be replayed.
+    pub fn capture_progress_frame(&mut self) {
+        self.replace_frame(true);
+        self.previous_frame = None;
+        self.lanes = Rc::default();
+    }
+
+    /// Turns the simplified frames of a tour on or off.
+    pub fn set_has_tour(&mut self, has_tour: bool) {
+        if std::mem::replace(&mut self.has_tour, has_tour) != has_tour {
+            self.capture_frame();
+        }
+    }
+
+    /// Zooms the space-time diagram.
+    pub fn zoom(&mut self, zoom: Zoom) {
+        let length = self.session.borrow().length();
+        let end = self.session.borrow_mut().time_of(length);
+        if self.window.zoom(zoom, end) {
+            self.capture_frame();
+        }
+    }
+
+    fn capture(&mut self, with_panels: bool) {
+        let replaced = self.replace_frame(with_panels);
+        if replaced.step != self.frame.step {
+            self.previous_frame = (replaced.step + 1 == self.frame.step).then_some(replaced);
+        }
+        // The lanes of a large cluster would be one dark stripe.
+        self.lanes = if self.is_large_cluster() {
+            Rc::default()
+        } else {
+            let (start, end) = self.window.range();
+            Rc::new(self.session.borrow_mut().lanes(start, end, DIAGRAM_MESSAGES_MAX))
+        };
+    }
+
+    /// Updates the frame, the findings, the time window and the marks, and returns the old frame.
+    fn replace_frame(&mut self, with_panels: bool) -> Rc<Frame> {
+        let session = self.session.borrow();
+        let frame = Rc::new(self.build_frame(&*session, with_panels));
+        self.findings = Rc::new(session.findings());
+        self.window.follow(frame.now);
+        let marks_version = (frame.head, session.marks().len());
+        if std::mem::replace(&mut self.marks_version, marks_version) != marks_version {
+            let pitch = (frame.head / MARK_INTERVALS).max(1) as f64;
+            let shown = thinned(session.marks(), |mark| mark.step as f64, pitch);
+            self.marks = Rc::new(shown.into_iter().map(|(_, mark)| mark).collect());
+        }
+        std::mem::replace(&mut self.frame, frame)
+    }
+
+    fn build_frame(&self, session: &dyn Session, with_panels: bool) -> Frame {
+        // A tour's conditions read the panels.
+        let lens = Lens { panels: with_panels || self.has_tour, ..Lens::default() };
+        let mut frame = session.frame(&if self.is_large_cluster() { Lens::BARE } else { lens });
+        if self.has_tour {
+            self.simplify_for_tour(&mut frame);
+        }
+        frame
+    }
+
+    /// Hides the term numbers of log entries, and the quorum rings that the tour does not talk about.
+    fn simplify_for_tour(&self, frame: &mut Frame) {
         for node in &mut frame.nodes {
             let ring = node.view.quorum.take();
             node.view.quorum =
-                ring.filter(|ring| self.entry.tale.is_none_or(|tale| (tale.shows_ring)(node, ring)));
+                ring.filter(|ring| self.entry.tale.is_none_or(|tour| (tour.shows_ring)(node, ring)));
             for panel in &mut node.view.panels {
                 if let Panel::Log(log) = panel {
                     log.number = "";
                 }
             }
-        }
-        frame
-    }
-
-    /// No tale leads through the run any more.
-    pub fn untell(&mut self) {
-        if std::mem::take(&mut self.is_told) {
-            self.picture();
-        }
-    }
-
-    /// Takes the picture of the present step; the last picture becomes the one before if it is.
-    pub fn picture(&mut self) {
-        self.take(true);
-    }
-
-    fn take(&mut self, panels: bool) {
-        let frame = Rc::new(self.taken(&**self.session.look(), panels));
-        let last = std::mem::replace(&mut self.frame, frame);
-        self.findings = self.session.look().findings();
-        if last.step != self.frame.step {
-            self.before = (last.step + 1 == self.frame.step).then_some(last);
-        }
-        self.window = follow(self.window, self.frame.now, LANES_SPANS_MS[self.span] * MS);
-        // The lines of a crowd would be one dark stripe.
-        self.lanes = if self.is_crowd() {
-            Rc::default()
-        } else {
-            Rc::new(self.session.look().lanes(self.window.0, self.window.1, LANES_STROKES_MAX))
-        };
-        self.mark();
-    }
-
-    /// Takes a picture of where a run is that is on a long way, without lanes: those would have to be run again.
-    pub fn glimpse(&mut self) {
-        self.frame = Rc::new(self.taken(&**self.session.look(), true));
-        self.findings = self.session.look().findings();
-        self.before = None;
-        self.window = follow(self.window, self.frame.now, LANES_SPANS_MS[self.span] * MS);
-        self.lanes = Rc::default();
-        self.mark();
-    }
-
-    /// For every animation frame while time runs: takes a picture if steps were taken since the last one. Where pictures make
-    /// frames miss their turn, only as many are taken as leave the others in time: nobody sees steps that stand so shortly. They show
-    /// faces: of the selected node the inspector asks for more.
-    pub fn glance(&mut self) -> bool {
-        let is_due = self.glances.is_due(dom::wall_ms());
-        if self.is_pictured() || !is_due {
-            return false;
-        }
-        self.take(false);
-        self.glances.take(dom::wall_ms());
-        true
-    }
-
-    /// Whether the picture is of the present step.
-    pub fn is_pictured(&self) -> bool {
-        self.session.look().present() == self.frame.step
-    }
-
-    /// Chooses the marks to show, if there are others now.
-    fn mark(&mut self) {
-        let session = self.session.look();
-        let (head, marks) = (self.frame.head, session.marks());
-        if std::mem::replace(&mut self.marked, (head, marks.len())) != (head, marks.len()) {
-            let place = |mark: &Mark| mark.step as f64;
-            let shown = thinned(marks, &place, (head / MARK_PLACES).max(1) as f64);
-            self.marks = Rc::new(shown.into_iter().map(|(_, mark)| mark).collect());
         }
     }
 }

@@ -1,184 +1,139 @@
-//! A run as the page holds it: the session, and the pictures of its present step and of the one before.
+//! An open run: its session, and the frames that the page shows of it.
 
-mod pictures;
+mod frames;
 mod stops;
+mod window;
 
-use crate::glances::Glances;
-use crate::lanes::scale::NOW_MAX;
-use crate::route;
-use crate::scene::CROWD;
-use crate::shelf;
-use crate::way::{MOMENT_MS, Way};
+pub use window::{TimeWindow, Zoom};
+
+use super::throttle::RenderThrottle;
+use super::{Seek, SharedSession};
+use crate::protocols;
 use playground_core::action::Command;
-use playground_core::id::NodeId;
-use playground_core::recipe::Recipe;
+use playground_core::recipe::{LENGTH_MAX, LINK_CHARS_MAX, Recipe};
 use playground_core::registry::{Entry, OpenError};
 use playground_core::scenario::Scenario;
-use playground_core::session::{Forecast, Session};
-use playground_core::time::{MS, Time};
+use playground_core::session::Session;
 use playground_core::timeline::{Graft, Refusal};
 use playground_core::trace::Mark;
-use playground_core::view::{Findings, Frame, Lanes, Lens, NodeFrame};
-use std::cell::{RefCell, RefMut};
+use playground_core::view::{Findings, Frame, Lanes, Lens};
 use std::rc::Rc;
 
-/// How much time the lanes can show.
-const LANES_SPANS_MS: [u64; 10] = [60, 120, 240, 600, 1_500, 4_000, 10_000, 20_000, 50_000, 120_000];
-/// The usual one of them.
-const LANES_SPAN: usize = 2;
-/// Where less happens, so much time is shown that the lanes hold about as many steps.
-const LANES_STEPS: u64 = 24;
-/// Steps that are run again at most to bring back the other branches of a run.
-const GROWN_STEPS_MAX: u64 = 100_000;
-
+/// With more nodes than this, nobody can read them one by one: they are drawn as dots, and time runs by the clock.
+pub const LARGE_CLUSTER_NODES: usize = 200;
 /// The refusal of a change after which the run's link could not be opened, so that a reload would lose the run.
 pub const LINK_FULL: Refusal = Refusal::Full("commands for a link");
 
-/// A session that parts of the page may look into. Equal if it is the same one.
-#[derive(Clone)]
-pub struct Shared(Rc<RefCell<Box<dyn Session>>>);
+/// How long a seek may block the page before it goes on in the background.
+const BLOCKING_SEEK_MS: f64 = 100.0;
+/// The most steps that are replayed to restore the other branches of a run.
+const RESTORED_STEPS_MAX: u64 = 100_000;
 
-impl PartialEq for Shared {
-    fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.0, &other.0)
-    }
+/// The steps at which a part of a run starts and ends.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct StepRange {
+    /// The first step.
+    pub start: u64,
+    /// The last step.
+    pub end: u64,
 }
 
-impl Shared {
-    /// The session, for as long as one call needs it.
-    pub fn look(&self) -> RefMut<'_, Box<dyn Session>> {
-        self.0.borrow_mut()
-    }
-
-    /// Why a command could not be done now; `None` if it could.
-    pub fn refusal(&self, command: &Command) -> Option<String> {
-        let session = self.0.borrow();
-        match session.check(command) {
-            Ok(()) => session.timeline().misfit(command),
-            Err(refusal) => Some(self.told(&refusal)),
-        }
-    }
-
-    /// The forecast of a command, if it were given now. An impossible command fails, too. While time runs nothing is
-    /// tried: it would be tried anew at each step, and be out of date at the next.
-    pub fn forecast(&self, command: &Command, playing: bool) -> Forecast {
-        match self.refusal(command) {
-            Some(why) => Forecast::Fails(why),
-            None if playing => Forecast::Acts,
-            None => self.0.borrow().forecast(command),
-        }
-    }
-
-    /// A refusal with nodes by their names.
-    pub fn told(&self, refusal: &Refusal) -> String {
-        refusal.told(&|id| self.0.borrow().name(id))
-    }
-
-    /// A node with another window of its log.
-    pub fn node(&self, id: NodeId, lens: &Lens) -> Option<NodeFrame> {
-        self.0.borrow().node(id, lens)
-    }
-}
-
-/// The steps at which a scenario opens and ends.
-pub type Plot = (u64, u64);
-
-/// A run.
+/// An open run.
 pub struct Run {
-    /// Its protocol.
+    /// The protocol.
     pub entry: &'static Entry,
-    /// The scenario it came from, if from one.
+    /// The scenario that the run is, if it is one.
     pub scenario: Option<&'static Scenario>,
-    /// The steps at which that scenario opens and ends: its premise and its moral stand there, and a link may open and end elsewhere.
-    pub plot: Option<Plot>,
-    /// Hands in its first branch when it was opened.
-    pub hands: usize,
-    /// If a switch has made it of another run: that one, and what was made.
-    pub switched: Option<Box<[Recipe; 2]>>,
-    /// Whether a tale leads through it.
-    pub is_told: bool,
-    /// It had other branches, which were not brought back: that would take too long, or what was noted is no run. Nobody has been told yet.
-    pub is_alone: bool,
-    /// The steps at which its story opens and ends, where it has one.
-    pub story: Option<(u64, u64)>,
-    /// The present branch, as of when a hand last led it or time was paused.
+    /// Where that scenario opens and ends. A link to it may open and end elsewhere.
+    pub scenario_steps: Option<StepRange>,
+    /// From the step at which the run was opened to its end; `None` if it was opened at its end. Playback pauses at the end.
+    pub story: Option<StepRange>,
+    /// If a switch made this run from another: the original recipe and the one that was made.
+    pub switched_from: Option<Box<(Recipe, Recipe)>>,
+    /// Whether a tour guides through the run.
+    pub has_tour: bool,
+    /// Whether saved branches could not be restored, and the user has not been told yet.
+    pub has_lost_branches: bool,
+    /// The recipe of the current branch, as of the last command or pause.
     pub recipe: Rc<Recipe>,
-    /// The session.
-    pub session: Shared,
-    /// The picture at the present step.
+    /// The session. While the run plays, it can be some steps ahead of `frame`.
+    pub session: SharedSession,
+    /// The frame on the screen.
     pub frame: Rc<Frame>,
-    /// The verdicts and anomalies at the step of that picture.
-    pub findings: Findings,
-    /// The picture one step before; `None` at step 0 and while time runs fast.
-    pub before: Option<Rc<Frame>>,
-    /// Where the run is on its way to, if that takes longer than a moment. Then the picture is of where it is.
-    pub way: Option<Way>,
-    /// The error in a command of the link, found on the way. The run ends before it.
-    pub trouble: Option<OpenError>,
-    /// Interesting steps of the present branch, of those close to each other the weightiest.
+    /// The frame one step earlier; `None` at step 0 and while steps are skipped.
+    pub previous_frame: Option<Rc<Frame>>,
+    /// The verdicts and anomalies at the step of `frame`.
+    pub findings: Rc<Findings>,
+    /// The marks of the current branch, thinned out for display.
     pub marks: Rc<Vec<Mark>>,
-    marked: (u64, usize),
-    glances: Glances,
-    /// How much time the lanes show, by its position.
-    span: usize,
-    /// The times at the edges of the lanes.
-    pub window: (Time, Time),
-    /// The events in the window, by lane.
+    /// The time window of the space-time diagram.
+    pub window: TimeWindow,
+    /// The events in that window.
     pub lanes: Rc<Lanes>,
+    /// The seek that goes on in the background, if any.
+    pub pending_seek: Option<Seek>,
+    /// The error in a command of the link, if the background seek found one. The run ends before that command.
+    pub open_error: Option<OpenError>,
+    /// The number of commands that the first branch had when the run was opened.
+    initial_commands: usize,
+    /// The length of the branch and its number of marks when `marks` was computed.
+    marks_version: (u64, usize),
+    throttle: RenderThrottle,
 }
 
 impl Run {
-    /// Opens a recipe at a step, or at its end. A long one is still on its [`Run::way`] there.
+    /// Opens a recipe at a step, or at its end. For a long recipe, [`Run::pending_seek`] is still under way.
     ///
     /// # Errors
-    /// Says what is unusable, as far as a moment shows.
+    /// A parameter or one of the first commands is invalid.
     pub fn open(recipe: &Recipe, step: Option<u64>) -> Result<Self, OpenError> {
-        let entry = shelf::find(&recipe.protocol)?;
+        let entry = protocols::find(&recipe.protocol)?;
         let mut session = entry.begin(recipe)?;
-        let mut way = Way::opening(recipe.length, step);
-        let is_there = way.go_on(&mut *session, MOMENT_MS)?;
-        let way = Some(way).filter(|_| !is_there);
-        Ok(Self::of(entry, scenario_of(entry, recipe), session, way, recipe.commands.len()))
+        let mut seek = Seek::opening(recipe.length, step);
+        let is_done = seek.advance(&mut *session, BLOCKING_SEEK_MS)?;
+        let pending = (!is_done).then_some(seek);
+        Ok(Self::new(entry, find_scenario(entry, recipe), session, pending, recipe.commands.len()))
     }
 
-    /// Opens a run with all its branches, at a step of the one that was shown. `None` if that would take longer than a moment,
-    /// or if they are not of one run.
-    pub fn with_branches(grafts: Vec<Graft>, shown: usize, step: Option<u64>) -> Option<Self> {
-        let steps = grafts.iter().map(|graft| graft.recipe.length.saturating_sub(graft.forked_at));
-        if steps.sum::<u64>() > GROWN_STEPS_MAX {
+    /// Opens a run with all its branches, at a step of branch `current`.
+    ///
+    /// Returns `None` if that would take too long, or if the branches are not those of one run.
+    pub fn with_branches(branches: Vec<Graft>, current: usize, step: Option<u64>) -> Option<Self> {
+        let steps = branches.iter().map(|branch| branch.recipe.length.saturating_sub(branch.forked_at));
+        if steps.sum::<u64>() > RESTORED_STEPS_MAX {
             return None;
         }
-        let mut grafts = grafts.into_iter();
-        let first = grafts.next()?.recipe;
-        let entry = shelf::find(&first.protocol).ok()?;
+        let mut branches = branches.into_iter();
+        let first = branches.next()?.recipe;
+        let entry = protocols::find(&first.protocol).ok()?;
         let mut session = entry.open(&first).ok()?;
-        for graft in grafts {
-            let length = graft.recipe.length;
-            session.timeline_mut().regrow(graft).ok()?;
+        for branch in branches {
+            let length = branch.recipe.length;
+            session.timeline_mut().regrow(branch).ok()?;
             session.approach(length, length).ok()?;
         }
-        session.switch(shown);
+        session.switch(current);
         let length = session.length();
         session.seek(step.unwrap_or(length).min(length));
-        Some(Self::of(entry, scenario_of(entry, &first), session, None, first.commands.len()))
+        Some(Self::new(entry, find_scenario(entry, &first), session, None, first.commands.len()))
     }
 
-    /// Opens a scenario where its story begins.
+    /// Opens a scenario at its opening step.
     ///
     /// # Errors
-    /// There is no such scenario.
+    /// The protocol has no such scenario.
     pub fn scenario(entry: &'static Entry, id: &str) -> Result<Self, OpenError> {
-        let opened = entry.scenario(id)?;
-        let plot = (opened.session.present(), opened.session.length());
-        let scenario = entry.scenarios.iter().find(|scenario| scenario.id == id).zip(Some(plot));
-        let hands = opened.session.recipe().commands.len();
-        Ok(Self::of(entry, scenario, opened.session, None, hands))
+        let session = entry.scenario(id)?.session;
+        let steps = StepRange { start: session.present(), end: session.length() };
+        let scenario = entry.scenarios.iter().find(|scenario| scenario.id == id).zip(Some(steps));
+        let commands = session.recipe().commands.len();
+        Ok(Self::new(entry, scenario, session, None, commands))
     }
 
-    /// Opens what a visitor meets who asked for nothing: the first scenario of a protocol, or its plain run.
+    /// Opens a protocol's first scenario, or an empty run if it has none.
     ///
     /// # Errors
-    /// The protocol's own defaults are unusable.
+    /// The protocol's defaults are invalid.
     pub fn first(entry: &'static Entry) -> Result<Self, OpenError> {
         match entry.scenarios.first() {
             Some(scenario) => Self::scenario(entry, scenario.id),
@@ -186,193 +141,183 @@ impl Run {
         }
     }
 
-    fn of(
+    fn new(
         entry: &'static Entry,
-        scenario: Option<(&'static Scenario, Plot)>,
+        scenario: Option<(&'static Scenario, StepRange)>,
         session: Box<dyn Session>,
-        way: Option<Way>,
-        hands: usize,
+        pending_seek: Option<Seek>,
+        initial_commands: usize,
     ) -> Self {
+        let (scenario, scenario_steps) = scenario.unzip();
         let mut run = Self {
             entry,
-            scenario: scenario.map(|(scenario, _)| scenario),
-            plot: scenario.map(|(_, plot)| plot),
-            hands,
-            switched: None,
-            is_told: false,
-            is_alone: false,
+            scenario,
+            scenario_steps,
             story: None,
+            switched_from: None,
+            has_tour: false,
+            has_lost_branches: false,
             recipe: Rc::new(session.recipe()),
             frame: Rc::new(session.frame(&Lens::default())),
-            findings: session.findings(),
-            session: Shared(Rc::new(RefCell::new(session))),
-            before: None,
-            way,
-            trouble: None,
+            previous_frame: None,
+            findings: Rc::new(session.findings()),
+            session: SharedSession::new(session),
             marks: Rc::default(),
-            marked: (0, 0),
-            glances: Glances::default(),
-            span: LANES_SPAN,
-            window: (Time(0), Time(0)),
+            window: TimeWindow::default(),
             lanes: Rc::default(),
+            pending_seek,
+            open_error: None,
+            initial_commands,
+            marks_version: (0, 0),
+            throttle: RenderThrottle::default(),
         };
-        if run.way.is_none() {
-            run.arrive(true);
+        if run.pending_seek.is_none() {
+            run.finish_seek(true);
         }
         run
     }
 
-    /// The run stands where it was to go. One that was just opened has its story from there to its end.
-    pub(crate) fn arrive(&mut self, opens: bool) {
-        self.way = None;
-        if opens {
-            self.span = self.usual_span();
-            let span_us = LANES_SPANS_MS[self.span] * MS;
-            let (now, is_at_end) = {
-                let session = self.session.look();
-                (session.now(), session.present() == session.length())
-            };
-            // Where nothing is to come yet, the lanes show what was.
-            let from = now.us().saturating_sub(span_us / 20 * if is_at_end { NOW_MAX } else { 8 });
-            self.window = (Time(from), Time(from + span_us));
-        }
-        self.settle();
-        if opens {
-            let has_story = self.frame.step < self.frame.head && !self.is_other_future();
-            self.story = has_story.then_some((self.frame.step, self.frame.head));
-        }
+    /// Returns whether the run has more than [`LARGE_CLUSTER_NODES`] nodes.
+    pub fn is_large_cluster(&self) -> bool {
+        self.frame.nodes.len() > LARGE_CLUSTER_NODES
     }
 
-    /// How much time the lanes show at first: that in which something happens.
-    fn usual_span(&self) -> usize {
-        let mut session = self.session.look();
-        let (here, length) = (session.present(), session.length());
-        let from = here.saturating_sub(LANES_STEPS / 2);
-        let to = (from + LANES_STEPS).min(length);
-        let taken_us = session.time_of(to).since(session.time_of(from));
-        // At the end all of that is to stand before now.
-        let room = if here == length { NOW_MAX } else { 20 };
-        let span = LANES_SPANS_MS.iter().position(|span_ms| span_ms * MS / 20 * room >= taken_us);
-        span.unwrap_or(LANES_SPANS_MS.len() - 1).max(LANES_SPAN)
+    /// Returns whether the recipe is still being played for the first time. The run must not be changed meanwhile.
+    pub fn is_loading(&self) -> bool {
+        self.pending_seek.as_ref().is_some_and(Seek::is_loading)
     }
 
-    /// Shows more time in the lanes, or less. `false` if there is no more of it to choose, or if the whole run is shown.
-    pub fn zoom(&mut self, out: bool) -> bool {
-        let span = if out { self.span + 1 } else { self.span.wrapping_sub(1) };
-        let is_whole = {
-            let mut session = self.session.look();
-            let length = session.length();
-            LANES_SPANS_MS[self.span] * MS / 20 * NOW_MAX >= session.time_of(length).us()
-        };
-        let is_one = span < LANES_SPANS_MS.len() && !(out && is_whole);
-        if is_one {
-            self.span = span;
-            self.picture();
-        }
-        is_one
-    }
-
-    /// Whether there are too many nodes to read them one by one.
-    pub fn is_crowd(&self) -> bool {
-        self.frame.nodes.len() > CROWD
-    }
-
-    /// Whether the run stands where its story ends.
+    /// Returns whether the run stands at the end of its story.
     pub fn is_at_end(&self) -> bool {
         self.steps_to_end() == Some(0)
     }
 
-    /// Whether this is no longer the run that was opened.
-    pub fn is_other_future(&self) -> bool {
-        self.session.look().branch() != 0
+    /// Returns whether the current branch is another than the one that was opened.
+    pub fn is_forked(&self) -> bool {
+        self.session.borrow().branch() != 0
     }
 
-    /// Steps from the present one to the end of the story; `None` in another future, or beyond the end.
+    /// Returns the number of steps to the end of the story; `None` on another branch, or beyond the end.
     pub fn steps_to_end(&self) -> Option<u64> {
-        let session = self.session.look();
-        let end = self.story.filter(|_| session.branch() == 0)?.1;
-        end.checked_sub(session.present())
+        let end = self.story.filter(|_| !self.is_forked())?.end;
+        end.checked_sub(self.session.borrow().present())
     }
 
-    /// The link that opens this branch.
+    /// Returns the number of branches.
+    pub fn branch_count(&self) -> usize {
+        self.session.borrow().branches().len()
+    }
+
+    /// Returns the steps of the user's commands in the current branch, without those of its scenario or parent branch.
+    pub fn user_command_steps(&self) -> Vec<u64> {
+        let session = self.session.borrow();
+        let steps = session.recipe().commands.into_iter().map(|(step, _)| step);
+        if self.is_forked() {
+            let forked_at = session.branches()[session.branch()].forked_at;
+            steps.filter(|step| *step >= forked_at).collect()
+        } else {
+            steps.skip(if self.scenario.is_some() { self.initial_commands } else { 0 }).collect()
+        }
+    }
+
+    /// Returns the link of the current branch.
     pub fn link(&self) -> String {
-        self.session.look().recipe().to_link()
+        self.session.borrow().recipe().to_link()
     }
 
-    /// Takes one step. `false` if nothing can happen by itself.
+    /// Takes one step. Returns `false` if nothing can happen by itself.
     pub fn step(&mut self) -> bool {
-        let moved = self.session.look().step();
-        // The picture of the step before is the last one.
-        self.picture();
-        self.recipe = Rc::new(self.session.look().recipe());
-        moved
+        let has_moved = self.session.borrow_mut().step();
+        self.capture_frame();
+        self.recipe = Rc::new(self.session.borrow().recipe());
+        has_moved
     }
 
-    /// Goes one step back. `false` at step 0.
-    pub fn back(&mut self) -> bool {
-        let step = self.session.look().present();
+    /// Goes one step back. Returns `false` at step 0.
+    pub fn step_back(&mut self) -> bool {
+        let step = self.session.borrow().present();
         self.seek(step.saturating_sub(1));
         step > 0
     }
 
-    /// Goes to a step. If that takes longer than a moment, the run is on its [`Run::way`] there.
+    /// Goes to a step. If that takes long, [`Run::pending_seek`] is still under way on return.
     pub fn seek(&mut self, step: u64) {
-        self.way = Some(Way::to(step));
-        if !self.go_on(MOMENT_MS) {
-            self.glimpse();
+        self.pending_seek = Some(Seek::to(step));
+        if !self.advance_seek(BLOCKING_SEEK_MS) {
+            self.capture_progress_frame();
         }
     }
 
-    /// Does what somebody chose.
+    /// Works on the pending seek for about `budget_ms`, and returns whether it has finished.
+    pub fn advance_seek(&mut self, budget_ms: f64) -> bool {
+        let Some(seek) = &mut self.pending_seek else { return true };
+        let is_initial = seek.is_initial();
+        let is_done = seek.advance(&mut *self.session.borrow_mut(), budget_ms);
+        if matches!(is_done, Ok(false)) {
+            return false;
+        }
+        self.open_error = is_done.err();
+        self.finish_seek(is_initial);
+        true
+    }
+
+    /// Stops the pending seek where it is. A run that was still loading loses the rest of its recipe.
+    pub fn cancel_seek(&mut self) {
+        if let Some(seek) = self.pending_seek.take() {
+            self.session.borrow_mut().end_here();
+            self.finish_seek(seek.is_initial());
+        }
+    }
+
+    /// Applies a user's command.
     ///
     /// # Errors
-    /// Says why not; then nothing has changed.
+    /// The command is not possible, and nothing has changed.
     pub fn command(&mut self, command: Command) -> Result<(), Refusal> {
-        let mut longer = self.session.look().recipe_here();
+        let mut longer = self.session.borrow().recipe_here();
         longer.commands.push((longer.length, command.clone()));
-        if !route::fits_link(&longer) {
+        if !fits_link(&longer) {
             return Err(LINK_FULL);
         }
-        self.session.look().command(command)?;
-        self.settle();
+        self.session.borrow_mut().command(command)?;
+        self.refresh();
         Ok(())
     }
 
-    /// Turns to another branch.
-    pub fn switch(&mut self, branch: usize) {
-        self.session.look().switch(branch);
-        self.settle();
+    /// Switches to another branch.
+    pub fn switch_branch(&mut self, branch: usize) {
+        self.session.borrow_mut().switch(branch);
+        self.refresh();
     }
 
-    /// Takes the pictures of the present step and of the one before. For when time rests.
-    pub fn settle(&mut self) {
-        self.glances = Glances::default();
-        let before = {
-            let mut session = self.session.look();
-            let step = session.present();
-            (step > 0).then(|| {
-                session.seek(step - 1);
-                let before = self.taken(&**session, true);
-                session.seek(step);
-                Rc::new(before)
-            })
-        };
-        self.recipe = Rc::new(self.session.look().recipe());
-        self.picture();
-        self.before = before;
+    fn finish_seek(&mut self, is_initial: bool) {
+        self.pending_seek = None;
+        if is_initial {
+            self.window = TimeWindow::initial(&mut *self.session.borrow_mut());
+        }
+        self.refresh();
+        if is_initial {
+            let has_story = self.frame.step < self.frame.head && !self.is_forked();
+            self.story = has_story.then_some(StepRange { start: self.frame.step, end: self.frame.head });
+        }
     }
 }
 
-/// The scenario that a recipe is, if it is one.
-fn scenario_of(entry: &'static Entry, recipe: &Recipe) -> Option<(&'static Scenario, Plot)> {
-    entry.scenarios.iter().find_map(|scenario| Some((scenario, plot_of(recipe, entry, scenario)?)))
+/// Returns whether a recipe's link can be opened again, however many steps the run goes on to take.
+pub fn fits_link(recipe: &Recipe) -> bool {
+    let longest = Recipe { length: LENGTH_MAX, ..recipe.clone() };
+    longest.to_link().len() <= LINK_CHARS_MAX
 }
 
-/// The plot of a scenario, if a recipe has its seed, parameters and commands.
-fn plot_of(recipe: &Recipe, entry: &Entry, scenario: &Scenario) -> Option<Plot> {
-    let params = scenario.params.iter().map(|(id, value)| (*id, *value));
-    let is_alike = recipe.seed == scenario.seed
-        && params.eq(recipe.params.iter().map(|(id, value)| (id.as_str(), *value)));
-    let own = is_alike.then(|| entry.scenario(scenario.id).ok())??.session;
-    (own.recipe().commands == recipe.commands).then(|| (own.present(), own.length()))
+/// Returns the scenario that has a recipe's seed, parameters and commands, with its steps.
+fn find_scenario(entry: &'static Entry, recipe: &Recipe) -> Option<(&'static Scenario, StepRange)> {
+    let has_same_setup = |scenario: &&Scenario| {
+        let params = recipe.params.iter().map(|(id, value)| (id.as_str(), *value));
+        recipe.seed == scenario.seed && params.eq(scenario.params.iter().copied())
+    };
+    entry.scenarios.iter().filter(has_same_setup).find_map(|scenario| {
+        let played = entry.scenario(scenario.id).ok()?.session;
+        let steps = StepRange { start: played.present(), end: played.length() };
+        (played.recipe().commands == recipe.commands).then_some((scenario, steps))
+    })
 }

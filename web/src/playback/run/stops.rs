@@ -2,9 +2,9 @@
 //! last of them, as a story does ([`crate::chorus`]).
 
 use super::Run;
-use crate::chorus::{CHORUS_STEPS, is_echo, may_pass};
-use crate::pace::Thought;
-use crate::why::add_others;
+use crate::playback::pacing::StepSummary;
+use crate::playback::pacing::{GROUP_STEPS_MAX, is_echo, may_pass};
+use crate::playback::summary::append_other_nodes;
 use playground_core::session::Session;
 use playground_core::trace::MarkSet;
 use std::ops::Range;
@@ -17,26 +17,26 @@ const ECHOES_MAX: usize = 16;
 
 impl Run {
     /// Goes on to the next interesting step; `false`, and no move, if there is none near.
-    pub fn next_mark(&mut self) -> bool {
-        let end = self.steps_to_end().filter(|left| *left > 0).and(self.story).map(|(_, end)| end);
-        let found = next(&mut **self.session.look(), end);
+    pub fn next_stop(&mut self) -> bool {
+        let end = self.steps_to_end().filter(|left| *left > 0).and(self.story).map(|story| story.end);
+        let found = next(&mut *self.session.borrow_mut(), end);
         self.stop();
         found
     }
 
     /// Goes back to the last interesting step.
-    pub fn previous_mark(&mut self) -> bool {
-        let found = previous(&mut **self.session.look());
+    pub fn previous_stop(&mut self) -> bool {
+        let found = previous(&mut *self.session.borrow_mut());
         self.stop();
         found
     }
 
     /// Takes the picture, whose thought speaks for all who did the same.
     fn stop(&mut self) {
-        self.settle();
-        let others = others(&mut **self.session.look());
+        self.refresh();
+        let others = others(&mut *self.session.borrow_mut());
         if let Some(step) = Rc::get_mut(&mut self.frame).and_then(|frame| frame.last.as_mut()) {
-            add_others(step, &others);
+            append_other_nodes(step, &others);
         }
     }
 }
@@ -77,7 +77,7 @@ fn marked(session: &dyn Session, steps: Range<u64>) -> Vec<u64> {
 /// Whether another node does the same soon after a step, before a turning point of another kind comes.
 fn is_echoed(session: &mut dyn Session, step: u64) -> bool {
     let Some(own) = thought(session, step) else { return false };
-    let later = marked(session, step + 1..step + 1 + CHORUS_STEPS).into_iter();
+    let later = marked(session, step + 1..step + 1 + GROUP_STEPS_MAX).into_iter();
     later
         .map_while(|step| thought(session, step).filter(|later| may_pass(&own, later)))
         .any(|later| is_echo(&own, &later))
@@ -104,8 +104,8 @@ fn others(session: &mut dyn Session) -> Vec<String> {
     names
 }
 
-fn thought(session: &mut dyn Session, step: u64) -> Option<Thought> {
-    session.steps(step..step + 1).first().map(|step| Thought::of(step, None))
+fn thought(session: &mut dyn Session, step: u64) -> Option<StepSummary> {
+    session.steps(step..step + 1).first().map(|step| StepSummary::of(step, None))
 }
 
 #[cfg(test)]

@@ -1,9 +1,9 @@
 //! One row of a comparison, in words.
 
 use super::measure::said;
-use super::wire::{Compared, Reply};
-use crate::desk::grouped;
-use crate::shelf;
+use crate::protocols;
+use crate::ui::text::grouped;
+use crate::worker::messages::{Compared, Reply};
 use playground_core::compare::{CONTESTANTS, SCRIPTS, compare};
 use playground_core::measure::{Milli, Unit};
 
@@ -40,7 +40,7 @@ pub fn run(script: usize, contestant: usize, faulty: u64, seed: u64) -> Reply {
     let (Some(script), Some(contestant)) = (SCRIPTS.get(script), CONTESTANTS.get(contestant)) else {
         return Reply::Refused("there is no such script or protocol".into());
     };
-    let entry = shelf::find(contestant.slug);
+    let entry = protocols::find(contestant.slug);
     let row = match entry.and_then(|entry| compare(entry, script, contestant, faulty, seed)) {
         Ok(row) => row,
         Err(error) => return Reply::Refused(error.to_string()),

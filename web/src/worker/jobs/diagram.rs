@@ -1,9 +1,9 @@
 //! A whole run as a space-time diagram (Lamport 1978): any stretch of it, with what could have caused an event, and what that could have
 //! caused. The events of a run are found once; then each picture takes a moment.
 
-use super::judge::session_of;
-use super::look::{About, Drawn, LEFT, Look, RIGHT, SPAN_MIN_US};
-use crate::lanes::scale::Scale;
+use super::history::session_of;
+use crate::ui::time_scale::TimeScale;
+use crate::worker::viewport::{About, Drawn, LEFT, Look, RIGHT, SPAN_MIN_US};
 use playground_core::id::NodeId;
 use playground_core::session::Session;
 use playground_core::time::Time;
@@ -85,7 +85,7 @@ impl Diagram {
         look.from_us = look.from_us.min(end_us - look.span_us);
         let to_us = look.from_us + look.span_us;
         let scale =
-            Scale::new((Time(look.from_us), Time(to_us)), LEFT, f64::from(look.width.max(120)) - RIGHT);
+            TimeScale::new((Time(look.from_us), Time(to_us)), LEFT, f64::from(look.width.max(120)) - RIGHT);
         let shown = self.between(look.from_us, to_us);
         if let Some((x, y)) = look.press.take() {
             let about = self.nearest(shown, &scale, (x.into(), y.into()));
@@ -169,7 +169,7 @@ impl Diagram {
     }
 
     /// The step of the event that was meant; 0 if there is none.
-    fn nearest(&self, shown: &[Event], scale: &Scale, (x, y): (f64, f64)) -> u64 {
+    fn nearest(&self, shown: &[Event], scale: &TimeScale, (x, y): (f64, f64)) -> u64 {
         let away = |event: &&Event| {
             let (across, down) = (scale.x(event.at.us() as f64) - x, self.row(event.node) - y);
             across.abs().max(down.abs())
@@ -178,7 +178,12 @@ impl Diagram {
         nearest.filter(|event| away(event) <= REACH).map_or(0, |event| event.step)
     }
 
-    fn dots(&self, shown: &[Event], scale: &Scale, relation: &dyn Fn(&Event) -> Option<Relation>) -> Ways {
+    fn dots(
+        &self,
+        shown: &[Event],
+        scale: &TimeScale,
+        relation: &dyn Fn(&Event) -> Option<Relation>,
+    ) -> Ways {
         let (mut ways, mut last) = (Ways::default(), vec![[-9; 4]; self.names.len()]);
         let apart = if shown.len() > EVENTS_MAX { 3 } else { 0 };
         for event in shown {
@@ -196,7 +201,7 @@ impl Diagram {
     fn messages(
         &self,
         shown: &[Event],
-        scale: &Scale,
+        scale: &TimeScale,
         relation: &dyn Fn(&Event) -> Option<Relation>,
     ) -> Ways {
         let mut ways = Ways::default();

@@ -1,8 +1,8 @@
 //! The measures of a run, in words.
 
-use super::judge::{recipe_of, run_of};
-use super::wire::{Gauged, Measured, MeasuredRow, Reply, SentRow};
-use crate::desk::grouped;
+use super::history::{recipe_of, run_of};
+use crate::ui::text::grouped;
+use crate::worker::messages::{Gauged, Measured, MeasuredRow, Reply, SentRow};
 use playground_core::measure::{Milli, Unit};
 use playground_core::protocol::Tone;
 use playground_core::timeline::GaugeView;
@@ -94,7 +94,7 @@ mod tests {
 
     #[test]
     fn a_run_is_measured_up_to_its_last_step() {
-        let entry = crate::shelf::find("raft").expect("tests carry everything");
+        let entry = crate::protocols::find("raft").expect("tests carry everything");
         let mut session =
             entry.open(&playground_core::recipe::Recipe::new("raft")).expect("its plain run opens");
         session.seek(200);

@@ -1,7 +1,7 @@
 //! A search in slices of time.
 
-use super::judge::recipe_of;
-use super::wire::{Found, Reply, Shown};
+use super::history::recipe_of;
+use crate::worker::messages::{Found, Reply, Shown};
 use js_sys::Date;
 use playground_core::chaos::{BadFuture, Hunt};
 use playground_core::explore::Bounds;

@@ -1,8 +1,8 @@
 //! A run played under other seeds, a moment at a time, so that somebody can watch and stop.
 
-use super::judge::session_of;
-use super::wire::{Reply, Swept, SweptMeasure};
-use crate::shelf;
+use super::history::session_of;
+use crate::protocols;
+use crate::worker::messages::{Reply, Swept, SweptMeasure};
 use js_sys::Date;
 use playground_core::measure::Milli;
 use playground_core::recipe::Recipe;
@@ -30,7 +30,7 @@ fn swept(
     has_time: &mut dyn FnMut() -> bool,
 ) -> Result<Swept, String> {
     let recipe = session_of(link)?.recipe();
-    let entry = shelf::find(&recipe.protocol).map_err(|error| error.to_string())?;
+    let entry = protocols::find(&recipe.protocol).map_err(|error| error.to_string())?;
     let interventions = match recipe.length {
         0 => Interventions::none(),
         _ => Interventions::of(entry, &recipe).map_err(|error| error.to_string())?,
@@ -79,7 +79,7 @@ mod tests {
     #[test]
     fn a_scenario_waits_for_what_it_needs_under_every_seed_and_value() {
         let values = |slug, scenario, other, id| {
-            let link = shelf::find(slug).unwrap().scenario(scenario).unwrap().session.recipe().to_link();
+            let link = protocols::find(slug).unwrap().scenario(scenario).unwrap().session.recipe().to_link();
             let swept = swept(&link, other, 0..20, &mut || true).unwrap();
             swept.measures.into_iter().find(|own| own.id == id).unwrap().values
         };
@@ -92,7 +92,7 @@ mod tests {
 
     #[test]
     fn a_run_is_played_under_as_many_seeds_as_there_is_time_for() {
-        let entry = shelf::find("raft").expect("tests carry everything");
+        let entry = protocols::find("raft").expect("tests carry everything");
         let session = entry.scenario("leader-crash").expect("it is a scenario").session;
         let link = session.recipe().to_link();
         let mut left = 3;

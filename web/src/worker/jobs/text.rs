@@ -1,9 +1,9 @@
 //! Runs as text: written, and played.
 
-use super::judge::{recipe_of, session_of};
-use super::wire::Reply;
-use crate::route::{Content, place, read_fragment, split_step};
-use crate::shelf;
+use super::history::{recipe_of, session_of};
+use crate::navigation::fragment::{Target, parse_target, split_step, with_step};
+use crate::protocols;
+use crate::worker::messages::Reply;
 use playground_core::recipe::LINK_CHARS_MAX;
 use playground_core::script::{self, Script};
 use playground_core::session::Session;
@@ -41,18 +41,18 @@ pub fn play(text: &str, tell: &mut dyn FnMut(u64, String)) -> Reply {
         let step = session.present();
         if step >= told + TOLD_STEPS {
             told = step;
-            tell(step, place(&session.recipe().to_link(), step));
+            tell(step, with_step(&session.recipe().to_link(), step));
         }
     };
     match text.split_whitespace().collect::<Vec<_>>()[..] {
         [word] => {
             let fragment = word.rsplit_once('#').map_or(word, |(_, fragment)| fragment);
-            match read_fragment(split_step(fragment).0) {
-                Content::Bad { why, .. } => Reply::Refused(why),
+            match parse_target(split_step(fragment).0) {
+                Target::Invalid { reason: why, .. } => Reply::Refused(why),
                 _ => Reply::Played(fragment.into()),
             }
         }
-        _ => match Script::parse_among(shelf::entries(), text)
+        _ => match Script::parse_among(protocols::all(), text)
             .and_then(|script| script.play_with_notes(&mut watch))
         {
             Ok((opened, notes)) => {
@@ -63,7 +63,7 @@ pub fn play(text: &str, tell: &mut dyn FnMut(u64, String)) -> Reply {
                         link.len()
                     ));
                 }
-                let run = place(&link, opened.opens_at);
+                let run = with_step(&link, opened.opens_at);
                 match &notes[..] {
                     [] => Reply::Played(run),
                     [first] => Reply::PlayedWithNote { run, note: format!("Note on {first}.") },

@@ -1,7 +1,7 @@
 //! Where the bars of a history stand: a row for each client, more where its operations overlap, and from left to right
 //! the events, each as far from the last as words and ticks need. Distances say nothing of durations.
 
-use super::wire::{Bar, BarPlace, Judged, Picture};
+use crate::worker::messages::{Bar, BarPlace, Judged, Picture};
 use std::collections::BTreeMap;
 
 /// Least distance between two events.

@@ -1,12 +1,13 @@
 //! Histories judged, in words: of the run on the page, or read from text.
 
+mod layout;
 #[cfg(test)]
 mod tests;
 mod weaker;
 
-use super::arrange::arrange;
-use super::wire::{Bar, BarEnd, ImportOptions, Judged, NIL_READS, Reply, Standing};
-use crate::shelf;
+use crate::protocols;
+use crate::worker::messages::{Bar, BarEnd, ImportOptions, Judged, NIL_READS, Reply, Standing};
+use layout::arrange;
 use playground_core::history::{
     self, End, Ends, EventOrder, Format, History, Imported, Note, Operation, RECORDED, Value,
 };
@@ -126,7 +127,7 @@ pub fn export(link: &str, as_json: bool) -> Reply {
 /// The link is none, or names a protocol that this engine does not carry.
 pub fn recipe_of(link: &str) -> Result<(&'static Entry, Recipe), String> {
     let recipe = Recipe::from_link(link).map_err(|error| error.to_string())?;
-    let entry = shelf::find(&recipe.protocol).map_err(|error| error.to_string())?;
+    let entry = protocols::find(&recipe.protocol).map_err(|error| error.to_string())?;
     Ok((entry, recipe))
 }
 

@@ -67,7 +67,7 @@ fn a_long_history_is_drawn_about_what_went_wrong() {
 
 #[test]
 fn a_run_without_clients_has_nothing_to_judge() {
-    let entry = &shelf::entries()[0];
+    let entry = &protocols::all()[0];
     let link = Recipe { length: 50, ..Recipe::new(entry.meta.slug) }.to_link();
     let Reply::Judged(judged) = run(&link) else { panic!("the link opens") };
     assert_eq!(judged.standing, Standing::Empty);
@@ -130,7 +130,7 @@ fn a_run_says_which_requests_its_history_leaves_out() {
     assert!(
         notes("lock").contains("request (lock, write, unlock). Whatever nodes do by themselves is left out")
     );
-    let raft = shelf::find("raft").expect("a system").meta;
+    let raft = protocols::find("raft").expect("a system").meta;
     assert_eq!(left_out(raft, 3, 3), [""; 0]);
     assert_eq!(left_out(raft, 5, 3), ["Requests of other kinds than put, get, add, cas are left out: 2."]);
 }

@@ -1,7 +1,7 @@
 //! The weaker consistency models of a history that is not linearizable.
 
 use super::STEPS_MAX;
-use crate::late::wire::Weaker;
+use crate::worker::messages::Weaker;
 use playground_core::history::History;
 use playground_core::linearizability::{Sequential, Spec, Verdict, guarantees};
 

@@ -1,0 +1,188 @@
+//! Renders components in the test page, with the real state around them.
+
+use gloo_timers::future::TimeoutFuture;
+use playground_web::components::tools::ToolProviders;
+use playground_web::navigation::location;
+use playground_web::state::{Action, Dispatcher, RunState, StateProvider, use_dispatcher, use_run};
+use playground_web::ui::dom;
+use std::cell::RefCell;
+use std::rc::Rc;
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{Element, Event, EventInit, HtmlElement};
+use yew::prelude::*;
+
+/// How often a wait looks before the test fails, and the time between two looks.
+const POLLS_MAX: u32 = 3_000;
+const POLL_MS: u32 = 10;
+
+/// Rendered content. Dropping it unmounts the content.
+pub(crate) struct Mounted {
+    root: Element,
+    app: Option<AppHandle<Root>>,
+    probe: Probed,
+}
+
+/// The dispatcher and the run of the latest render.
+type Probed = Rc<RefCell<Option<(Dispatcher, Rc<RunState>)>>>;
+
+/// Renders `content` as a page that was opened at `address`, such as `?embed=1#raft@40`, with empty storage.
+///
+/// No style sheet is loaded.
+pub(crate) async fn mount(address: &str, content: Html) -> Mounted {
+    // A failed test leaves its content behind, and the one before this may still be unmounting.
+    TimeoutFuture::new(0).await;
+    if let Some(left_over) = dom::by_id("mounted") {
+        left_over.remove();
+    }
+    for storage in [dom::window().local_storage(), dom::window().session_storage()] {
+        storage.unwrap().unwrap().clear().unwrap();
+    }
+    set_address(address).await;
+    let root = dom::document().create_element("div").unwrap();
+    root.set_id("mounted");
+    dom::document().body().unwrap().append_child(&root).unwrap();
+    let probe = Probed::default();
+    let on_render = {
+        let probe = probe.clone();
+        Callback::from(move |state| drop(probe.replace(Some(state))))
+    };
+    let app =
+        yew::Renderer::<Root>::with_root_and_props(root.clone(), RootProps { content, on_render }).render();
+    let mounted = Mounted { root, app: Some(app), probe };
+    mounted.wait_until("the first render", || mounted.probe.borrow().is_some()).await;
+    mounted
+}
+
+impl Mounted {
+    /// Returns the run as of the latest render.
+    pub(crate) fn run(&self) -> Rc<RunState> {
+        self.probe.borrow().as_ref().unwrap().1.clone()
+    }
+
+    /// Sends an action as a user would, and waits for the render.
+    pub(crate) async fn send(&self, action: impl Into<Action>) {
+        let dispatcher = self.probe.borrow().as_ref().unwrap().0.clone();
+        dispatcher.send(action);
+        yew::scheduler::flush().await;
+    }
+
+    /// Returns the first element that matches.
+    pub(crate) fn find(&self, selector: &str) -> HtmlElement {
+        let found = self.root.query_selector(selector).unwrap();
+        found.unwrap_or_else(|| panic!("no {selector} in {}", self.root.inner_html())).unchecked_into()
+    }
+
+    /// Returns the text of the first element that matches.
+    pub(crate) fn text(&self, selector: &str) -> String {
+        self.find(selector).text_content().unwrap_or_default()
+    }
+
+    /// Returns the texts of all elements that match.
+    pub(crate) fn texts(&self, selector: &str) -> Vec<String> {
+        let nodes = self.root.query_selector_all(selector).unwrap();
+        (0..nodes.length()).filter_map(|index| nodes.item(index)?.text_content()).collect()
+    }
+
+    /// Returns the number of elements that match.
+    pub(crate) fn count(&self, selector: &str) -> usize {
+        self.texts(selector).len()
+    }
+
+    /// Returns an attribute of the first element that matches.
+    pub(crate) fn attribute(&self, selector: &str, name: &str) -> Option<String> {
+        self.find(selector).get_attribute(name)
+    }
+
+    /// Clicks the first element that matches, and waits for the render.
+    pub(crate) async fn click(&self, selector: &str) {
+        self.find(selector).click();
+        yew::scheduler::flush().await;
+    }
+
+    /// Clicks the button with this text, and waits for the render.
+    pub(crate) async fn click_button(&self, text: &str) {
+        let texts = self.texts("button");
+        let index = texts
+            .iter()
+            .position(|other| other == text)
+            .unwrap_or_else(|| panic!("no “{text}” in {texts:?}"));
+        let button = self.root.query_selector_all("button").unwrap().item(index as u32).unwrap();
+        button.unchecked_into::<HtmlElement>().click();
+        yew::scheduler::flush().await;
+    }
+
+    /// Sets the value of a field or list, fires `input` and `change`, and waits for the render.
+    pub(crate) async fn enter(&self, selector: &str, value: &str) {
+        let field = self.find(selector);
+        js_sys::Reflect::set(&field, &"value".into(), &value.into()).unwrap();
+        let options = EventInit::new();
+        options.set_bubbles(true);
+        for name in ["input", "change"] {
+            field.dispatch_event(&Event::new_with_event_init_dict(name, &options).unwrap()).unwrap();
+        }
+        yew::scheduler::flush().await;
+    }
+
+    /// Waits until an element matches.
+    pub(crate) async fn wait_for(&self, selector: &str) {
+        self.wait_until(selector, || self.count(selector) > 0).await;
+    }
+
+    /// Waits until a condition holds.
+    pub(crate) async fn wait_until(&self, what: &str, condition: impl Fn() -> bool) {
+        for _ in 0..POLLS_MAX {
+            yew::scheduler::flush().await;
+            if condition() {
+                return;
+            }
+            TimeoutFuture::new(POLL_MS).await;
+        }
+        panic!("waited in vain for {what} in {}", self.root.inner_html());
+    }
+}
+
+impl Drop for Mounted {
+    fn drop(&mut self) {
+        self.probe.take();
+        if let Some(app) = self.app.take() {
+            app.destroy();
+        }
+    }
+}
+
+/// Writes the address bar. Chromium ignores more than 200 writes in ten seconds, so this waits until one has taken effect.
+async fn set_address(address: &str) {
+    let url = web_sys::Url::new(&(location::base_url() + address)).unwrap().href();
+    let history = dom::window().history().unwrap();
+    for _ in 0..POLLS_MAX {
+        history.replace_state_with_url(&JsValue::NULL, "", Some(&url)).unwrap();
+        if dom::window().location().href().unwrap() == url && history.state().unwrap().is_null() {
+            return;
+        }
+        TimeoutFuture::new(POLL_MS).await;
+    }
+    panic!("the browser refuses the address {url}");
+}
+
+#[derive(Properties, PartialEq)]
+struct RootProps {
+    content: Html,
+    on_render: Callback<(Dispatcher, Rc<RunState>)>,
+}
+
+#[component]
+fn Root(props: &RootProps) -> Html {
+    html! {
+        <StateProvider>
+            <ToolProviders>
+                <Probe content={props.content.clone()} on_render={&props.on_render} />
+            </ToolProviders>
+        </StateProvider>
+    }
+}
+
+#[component]
+fn Probe(props: &RootProps) -> Html {
+    props.on_render.emit((use_dispatcher(), use_run()));
+    props.content.clone()
+}

@@ -1,0 +1,18 @@
+//! Everything on the screen. [`page::Page`] is the root; each folder is one area of it.
+
+pub mod catalogue;
+pub mod charts;
+pub mod commands;
+pub mod controls;
+pub mod help;
+pub mod highlight;
+pub mod inspector;
+pub mod keyboard;
+pub mod large_cluster;
+pub mod narration;
+pub mod page;
+pub mod spacetime;
+pub mod stage;
+pub mod symbols;
+pub mod tools;
+pub mod verdict_icon;

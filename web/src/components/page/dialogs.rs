@@ -1,0 +1,21 @@
+//! The modal dialogs.
+
+use crate::components::catalogue::Catalogue;
+use crate::components::help::Help;
+use crate::components::tools::SharePanel;
+use crate::state::{DialogKind, LayoutAction, use_dispatcher, use_layout};
+use crate::ui::Dialog;
+use yew::prelude::*;
+
+/// The open dialog, if there is one.
+#[component]
+pub(super) fn Dialogs() -> Html {
+    let (layout, dispatcher) = (use_layout(), use_dispatcher());
+    let (title, content) = match layout.dialog {
+        None => return Html::default(),
+        Some(DialogKind::Help) => ("Help", html! { <Help /> }),
+        Some(DialogKind::Share) => ("Share this step", html! { <SharePanel /> }),
+        Some(DialogKind::Catalogue) => ("What would you like to understand?", html! { <Catalogue /> }),
+    };
+    html! { <Dialog {title} on_close={dispatcher.callback(LayoutAction::CloseDialog)}>{ content }</Dialog> }
+}

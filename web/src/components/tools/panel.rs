@@ -1,0 +1,55 @@
+//! The parts that all tool panels share.
+
+use crate::ui::focus;
+use web_sys::Element;
+use yew::prelude::*;
+
+/// Properties of [`ToolPanel`].
+#[derive(Properties, PartialEq)]
+pub struct ToolPanelProps {
+    /// The element's id.
+    pub id: AttrValue,
+    /// The element's classes.
+    pub class: Classes,
+    /// The accessible name.
+    pub label: AttrValue,
+    /// The content.
+    pub children: Html,
+}
+
+/// The root element of a tool. If the focused element in it disappears, such as a Start button, the panel takes the focus.
+#[component]
+pub fn ToolPanel(ToolPanelProps { id, class, label, children }: &ToolPanelProps) -> Html {
+    let node = use_node_ref();
+    let focused = node.cast::<Element>().filter(|panel| panel.contains(focus::active_element().as_deref()));
+    use_effect(move || {
+        if let Some(panel) = focused.filter(|_| focus::active_element().is_none()) {
+            focus::focus(&panel);
+        }
+    });
+    html! {
+        <section ref={node} {id} class={class.clone()} data-desk="" tabindex="-1" aria-label={label}>
+            { children.clone() }
+        </section>
+    }
+}
+
+/// Properties of [`WorkerFailure`].
+#[derive(Properties, PartialEq)]
+pub struct WorkerFailureProps {
+    /// The reason from [`WorkerEvent::Failed`](crate::worker::client::WorkerEvent::Failed).
+    pub reason: AttrValue,
+    /// Sends the request again.
+    pub on_retry: Callback<()>,
+}
+
+/// Says that the worker could not be loaded or has stopped, and offers to try again.
+#[component]
+pub fn WorkerFailure(WorkerFailureProps { reason, on_retry }: &WorkerFailureProps) -> Html {
+    html! {
+        <div class="worker-failure" role="alert">
+            <p>{ format!("This could not be computed: {reason}. Your run is as it was.") }</p>
+            <button type="button" class="press" onclick={on_retry.reform(|_| ())}>{ "Try again" }</button>
+        </div>
+    }
+}

@@ -1,0 +1,122 @@
+//! The messages between an embedded page and its host.
+
+use playground_core::view::Frame;
+use serde::{Deserialize, Serialize};
+use wasm_bindgen::JsValue;
+
+const LINK_BYTES_MAX: usize = 40_000;
+const STEP_MAX: f64 = 1e12;
+
+/// A command from the host.
+#[derive(Debug, Clone, PartialEq, Deserialize)]
+#[serde(tag = "type", rename_all = "lowercase")]
+pub enum HostCommand {
+    /// Starts playback.
+    Play,
+    /// Pauses playback.
+    Pause,
+    /// Takes one step.
+    Step,
+    /// Goes one step back.
+    Back,
+    /// Goes to step 0.
+    Reset,
+    /// Goes to a step.
+    Seek {
+        /// The step; a fraction is dropped.
+        step: f64,
+    },
+    /// Opens another run.
+    Load {
+        /// A link or a scenario's address, as in a fragment.
+        link: String,
+    },
+}
+
+impl HostCommand {
+    /// Reads the data of a `message` event.
+    ///
+    /// # Errors
+    /// The data is no valid command. The error tells the host what was expected.
+    pub fn parse(data: &JsValue) -> Result<Self, &'static str> {
+        #[derive(Deserialize)]
+        struct Tag {
+            r#type: String,
+        }
+        let is_valid = |command: &Self| match command {
+            Self::Seek { step } => (0.0..=STEP_MAX).contains(step),
+            Self::Load { link } => link.len() <= LINK_BYTES_MAX,
+            _ => true,
+        };
+        serde_wasm_bindgen::from_value(data.clone()).ok().filter(is_valid).ok_or_else(|| {
+            match serde_wasm_bindgen::from_value(data.clone()).map(|tag: Tag| tag.r#type).as_deref() {
+                Ok("seek") => "seek: step must be a number, 0 or more",
+                Ok("load") => "load: link must be text of at most 40,000 characters",
+                _ => "type must be play, pause, step, back, reset, seek or load",
+            }
+        })
+    }
+}
+
+/// A message to the host.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[serde(tag = "type", rename_all = "lowercase")]
+pub enum PageMessage {
+    /// The page has started and takes commands.
+    Ready,
+    /// The run has moved, started or paused.
+    State {
+        /// The current step.
+        step: u64,
+        /// The last step of the current branch.
+        head: u64,
+        /// Whether time runs.
+        playing: bool,
+        /// Whether a property has failed by this step.
+        violated: bool,
+    },
+    /// The content has another height.
+    Resize {
+        /// The height in CSS pixels.
+        height: i32,
+    },
+    /// Something did not work.
+    Error {
+        /// What went wrong.
+        text: String,
+    },
+}
+
+impl PageMessage {
+    /// Returns the state message for a frame.
+    pub fn state(frame: &Frame, playing: bool) -> Self {
+        let violated = frame.verdicts.iter().any(|verdict| !verdict.holds);
+        Self::State { step: frame.step, head: frame.head, playing, violated }
+    }
+
+    /// Returns the object to post, with the fields by which a host recognises it.
+    pub fn to_js(&self) -> JsValue {
+        #[derive(Serialize)]
+        struct Envelope<'a> {
+            source: &'static str,
+            v: u8,
+            #[serde(flatten)]
+            message: &'a PageMessage,
+        }
+        to_object(&Envelope { source: "quorum-playground", v: 1, message: self })
+    }
+}
+
+/// Returns the resize message that LTI learning platforms, such as Canvas, listen for.
+pub(super) fn lti_resize(height: i32) -> JsValue {
+    to_object(&serde_json::json!({ "subject": "lti.frameResize", "height": height }))
+}
+
+/// Returns the resize message of the Embedly protocol. It is JSON text, and names the frame by its `src`.
+pub(super) fn embedly_resize(src: &str, height: i32) -> JsValue {
+    serde_json::json!({ "src": src, "context": "iframe.resize", "height": height }).to_string().into()
+}
+
+fn to_object(message: &impl Serialize) -> JsValue {
+    message.serialize(&serde_wasm_bindgen::Serializer::json_compatible()).unwrap_or(JsValue::NULL)
+}

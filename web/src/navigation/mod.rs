@@ -1,0 +1,16 @@
+//! The address, the browser's history, saved branches, and messages to and from a host page.
+//!
+//! The query of an address says how the page looks ([`query`]), and the fragment which run it shows ([`fragment`]).
+
+pub mod embed;
+pub mod fragment;
+mod history;
+pub mod location;
+mod opening;
+pub mod query;
+mod rate_limit;
+mod saved_branches;
+mod saved_position;
+
+pub use history::{AddressChange, BrowserHistory, EarlierRun};
+pub use opening::{AddressError, Opening, open_fragment};

@@ -1,0 +1,24 @@
+//! The open run: playing, stepping, seeking, tours, and reruns under other parameters. Nothing here renders.
+//!
+//! A [`Run`] is a session with the frames that the page shows of it. A [`Player`] moves through one run over time.
+
+mod driver;
+pub mod marks;
+mod pacing;
+mod painter;
+pub mod params;
+mod player;
+pub mod rerun;
+mod run;
+mod seek;
+mod session;
+pub mod speed;
+pub mod summary;
+mod throttle;
+pub mod tour;
+
+pub use painter::{PaintGuard, Painter};
+pub use player::{Player, PlayerEvent, Timer};
+pub use run::{LARGE_CLUSTER_NODES, LINK_FULL, Run, StepRange, TimeWindow, Zoom, fits_link};
+pub use seek::Seek;
+pub use session::SharedSession;

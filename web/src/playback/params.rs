@@ -1,0 +1,17 @@
+//! Reads and changes a recipe's parameter overrides: the `(id, value)` pairs that differ from the defaults.
+
+use playground_core::param::ParamSpec;
+
+/// Returns the value of a parameter: its override, or else its default.
+pub fn value_of(spec: &ParamSpec, overrides: &[(String, u64)]) -> u64 {
+    overrides.iter().find(|(id, _)| id == spec.id).map_or(spec.default_value(), |(_, value)| *value)
+}
+
+/// Returns the overrides with `spec` set to `value`.
+pub fn with_value(overrides: &[(String, u64)], spec: &ParamSpec, value: u64) -> Vec<(String, u64)> {
+    let mut changed: Vec<_> = overrides.iter().filter(|(id, _)| id != spec.id).cloned().collect();
+    if value != spec.default_value() {
+        changed.push((spec.id.into(), value));
+    }
+    changed
+}

@@ -1,0 +1,91 @@
+//! Changes the player's run: the user's commands, and the branches that they make.
+
+use super::{LATER_COMMANDS_KEPT, Player, PlayerEvent};
+use crate::playback::fits_link;
+use crate::ui::storage::Storage;
+use playground_core::action::Command;
+use playground_core::recipe::Recipe;
+use playground_core::session::Session;
+
+impl Player {
+    /// Applies commands in order, and stops at the first that is not possible.
+    pub fn apply_commands(&mut self, commands: Vec<Command>) {
+        self.finish_movement();
+        let branches = self.run.branch_count();
+        for command in commands {
+            let refusal = self.run.session.refusal(&command).or_else(|| {
+                let refusal = self.run.command(command).err()?;
+                Some(self.run.session.describe(&refusal))
+            });
+            if let Some(reason) = refusal {
+                self.hint(format!("Not possible: {reason}."));
+                break;
+            }
+        }
+        if self.run.branch_count() > branches {
+            self.events.push(PlayerEvent::Forked);
+            self.hint(if Storage::Local.is_available() {
+                "From here on this is another future. The one before is kept: choose it under Branch."
+            } else {
+                "From here on this is another future. The one before stands under Branch, but this browser keeps nothing: \
+                 copy its link before you reload."
+            });
+        }
+        // The displayed time stays as close as it can, so that messages in flight do not jump back.
+        let frame = &self.run.frame;
+        let next_us = frame.next_at.map_or(f64::MAX, |next| next.us() as f64);
+        self.painter.paint(self.painter.now_us().min(next_us).max(frame.now.us() as f64));
+        self.events.push(PlayerEvent::Moved);
+    }
+
+    /// Goes to a step and starts a branch there without the commands that came later.
+    pub fn drop_commands_from(&mut self, step: u64) {
+        self.pause();
+        self.run.seek(step);
+        if self.run.pending_seek.is_some() {
+            // The step has not been reached yet, so the offer is made again.
+            self.after_jump();
+            self.events.push(PlayerEvent::LaterCommands { text: LATER_COMMANDS_KEPT, step });
+            return;
+        }
+        let dropped = self.run.session.borrow_mut().timeline_mut().leave_alone();
+        self.run.refresh();
+        self.after_jump();
+        match dropped {
+            Ok(()) => self
+                .hint("From here on the run is left alone. The one before is kept: choose it under Branch."),
+            Err(refusal) => self.hint(format!("Not possible: {refusal}.")),
+        }
+    }
+
+    /// Adds a counterexample as a branch and goes to its start. The run of `link` equals branch `branch` up to `step`.
+    pub fn follow_counterexample(&mut self, branch: usize, step: u64, link: &str) {
+        self.pause();
+        let branches = self.run.branch_count();
+        let recipe = Recipe::from_link(link).ok().filter(fits_link);
+        let is_added = recipe
+            .is_some_and(|recipe| add_branch(&mut *self.run.session.borrow_mut(), branch, step, recipe));
+        self.run.refresh();
+        self.after_jump();
+        self.hint(match (is_added, self.run.branch_count() > branches) {
+            (true, true) => "This is the bad future: step through it. Your run is kept under Branch.",
+            (true, false) => "This is the bad future: step through it.",
+            (false, _) => "The way that was found can’t be gone here.",
+        });
+    }
+}
+
+/// Plays `recipe` from `step` of branch `parent` on, returns to `step`, and returns whether all of it could be played.
+fn add_branch(session: &mut dyn Session, parent: usize, step: u64, recipe: Recipe) -> bool {
+    if session.branch() != parent {
+        session.switch(parent);
+    }
+    // The parent's later commands are no part of the new branch.
+    let mut is_complete = session.seek(step) == step && session.timeline_mut().leave_alone().is_ok();
+    for (at, command) in recipe.commands.into_iter().filter(|(at, _)| *at >= step) {
+        is_complete &= session.seek(at) == at && session.command(command).is_ok();
+    }
+    is_complete &= session.seek(recipe.length) == recipe.length;
+    session.seek(step);
+    is_complete
+}

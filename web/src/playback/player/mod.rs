@@ -1,0 +1,367 @@
+//! The player: plays, pauses, steps and seeks through one run.
+
+mod commands;
+mod tour;
+
+use super::driver::{Driver, FrameOutcome};
+use super::speed::Speed;
+use super::summary::why_no_step;
+use super::tour::Tour;
+use super::{Painter, Run, Seek, Zoom};
+use playground_core::id::NodeId;
+use playground_core::view::Frame;
+use std::rc::Rc;
+use tour::Reading;
+use yew::Callback;
+
+/// The clock speed, in simulated seconds per second, that stands in for story speed in a large cluster.
+const LARGE_CLUSTER_SPEED: f64 = 0.15;
+
+const LATER_COMMANDS_KEPT: &str = "What you did later is kept, and done again as the run goes on.";
+
+/// Moves through a run over time.
+///
+/// Whatever concerns the rest of the page is queued as a [`PlayerEvent`]; see [`Player::take_events`].
+pub struct Player {
+    run: Run,
+    driver: Driver,
+    painter: Painter,
+    playing: bool,
+    /// Whether to start playing once the run has loaded.
+    plays_when_loaded: bool,
+    speed: Speed,
+    reduced_motion: bool,
+    tour: Option<Tour>,
+    reading: Reading,
+    on_timer: Callback<Timer>,
+    events: Vec<PlayerEvent>,
+}
+
+/// A timer that the player has set. Pass it to [`Player::on_timer`] when it fires.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub enum Timer {
+    /// An animation frame, at this wall time in milliseconds.
+    AnimationFrame(f64),
+    /// The tour's sentence has been shown long enough to be read.
+    SentenceRead,
+}
+
+/// Something that happened in the player and concerns the rest of the page.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum PlayerEvent {
+    /// The run has paused, jumped or changed.
+    Moved,
+    /// The run has taken steps while playing.
+    Played,
+    /// A message for the user.
+    Hint(String),
+    /// An error message for the user.
+    Error(String),
+    /// The user's own commands lie ahead, and will be repeated unless they are dropped.
+    LaterCommands {
+        /// A message that says so.
+        text: &'static str,
+        /// The step from which they can be dropped.
+        step: u64,
+    },
+    /// A command has made a new branch.
+    Forked,
+    /// A tour step has begun. It selects this node, or nothing.
+    TourStep(Option<NodeId>),
+}
+
+impl Player {
+    /// Creates a paused player. It calls `on_timer` whenever one of its timers fires.
+    pub fn new(run: Run, speed: Speed, reduced_motion: bool, on_timer: Callback<Timer>) -> Self {
+        let mut player = Self {
+            tour: Tour::resume(&run),
+            run,
+            driver: Driver::new(on_timer.reform(Timer::AnimationFrame)),
+            painter: Painter::default(),
+            playing: false,
+            plays_when_loaded: false,
+            speed,
+            reduced_motion,
+            reading: Reading::Done,
+            on_timer,
+            events: Vec::new(),
+        };
+        player.show_current_step();
+        player
+    }
+
+    /// Returns the run.
+    pub fn run(&self) -> &Run {
+        &self.run
+    }
+
+    /// Returns the painter.
+    pub fn painter(&self) -> &Painter {
+        &self.painter
+    }
+
+    /// Returns whether time runs.
+    pub fn is_playing(&self) -> bool {
+        self.playing
+    }
+
+    /// Returns the chosen speed.
+    pub fn speed(&self) -> Speed {
+        self.speed
+    }
+
+    /// Returns whether the user prefers reduced motion.
+    pub fn reduced_motion(&self) -> bool {
+        self.reduced_motion
+    }
+
+    /// Returns the frame whose step is summarised under the stage. During playback that is the last one worth a sentence.
+    pub fn narrated_frame(&self) -> Rc<Frame> {
+        self.driver.narrated_frame(&self.run)
+    }
+
+    /// Returns the step at which the run will stand once a pending seek or an animated step has finished.
+    pub fn target_step(&self) -> u64 {
+        let current = || self.run.session.borrow().present() + u64::from(self.driver.is_animating_step());
+        self.run.pending_seek.as_ref().map_or_else(current, Seek::target)
+    }
+
+    /// Returns the events since the last call.
+    pub fn take_events(&mut self) -> Vec<PlayerEvent> {
+        std::mem::take(&mut self.events)
+    }
+
+    /// Sets the speed.
+    pub fn set_speed(&mut self, speed: Speed) {
+        self.speed = speed;
+    }
+
+    /// Sets whether the user prefers reduced motion.
+    pub fn set_reduced_motion(&mut self, reduced_motion: bool) {
+        self.reduced_motion = reduced_motion;
+    }
+
+    /// Handles a timer, and returns whether the page must render.
+    pub fn on_timer(&mut self, timer: Timer) -> bool {
+        match timer {
+            Timer::AnimationFrame(wall_ms) => {
+                let has_changed = self.on_animation_frame(wall_ms);
+                if has_changed {
+                    self.catch_up_tour(wall_ms);
+                }
+                has_changed
+            }
+            Timer::SentenceRead => {
+                self.on_sentence_read();
+                true
+            }
+        }
+    }
+
+    /// Starts playing; a run that is still loading starts once it has loaded.
+    pub fn play(&mut self) {
+        if self.run.is_loading() {
+            self.plays_when_loaded = true;
+            return;
+        }
+        self.finish_movement();
+        self.playing = true;
+        self.driver.play(&self.run, &self.painter);
+    }
+
+    /// Pauses. A run that is still loading goes on loading, since stopping would cut it short.
+    pub fn pause(&mut self) {
+        self.plays_when_loaded = false;
+        if self.run.is_loading() {
+            return;
+        }
+        if self.run.pending_seek.is_some() {
+            self.cancel_seek();
+        }
+        self.finish_step_animation();
+        self.driver.stop();
+        if std::mem::take(&mut self.playing) {
+            self.run.refresh();
+            // During fast playback the last frame may have been of an earlier step.
+            self.painter.paint(self.painter.now_us().max(self.run.frame.now.us() as f64));
+            self.events.push(PlayerEvent::Moved);
+        }
+    }
+
+    /// Pauses if the run plays or a tour's sentence is being read, and else plays.
+    pub fn toggle(&mut self) {
+        if self.playing || self.hold_tour() {
+            self.pause();
+        } else {
+            self.play();
+        }
+    }
+
+    /// Goes back to the start of the story and plays.
+    pub fn replay(&mut self) {
+        self.seek(self.run.story.map_or(0, |story| story.start));
+        self.play();
+    }
+
+    /// Takes one step, animated unless the user prefers reduced motion.
+    pub fn step(&mut self) {
+        self.pause();
+        if self.reduced_motion || !self.driver.animate_step(&self.run, &self.painter) {
+            self.take_step();
+        }
+    }
+
+    /// Goes one step back.
+    pub fn step_back(&mut self) {
+        if !self.jump(Run::step_back) {
+            self.hint("This is the beginning.");
+        }
+    }
+
+    /// Pauses and goes to a step.
+    pub fn seek(&mut self, step: u64) {
+        self.jump(|run| run.seek(step));
+    }
+
+    /// Goes to the next event of interest.
+    pub fn next_event(&mut self) {
+        if !self.jump(Run::next_stop) {
+            self.hint("Nothing interesting happens within 20,000 steps.");
+        }
+    }
+
+    /// Goes to the previous event of interest.
+    pub fn previous_event(&mut self) {
+        if !self.jump(Run::previous_stop) {
+            self.hint("Nothing interesting happened before.");
+        }
+    }
+
+    /// Switches to another branch.
+    pub fn switch_branch(&mut self, branch: usize) {
+        self.jump(|run| run.switch_branch(branch));
+    }
+
+    /// Zooms the space-time diagram.
+    pub fn zoom(&mut self, zoom: Zoom) {
+        self.run.zoom(zoom);
+    }
+
+    /// Stops a background seek where it is.
+    pub fn cancel_seek(&mut self) {
+        self.run.cancel_seek();
+        self.after_jump();
+    }
+
+    /// Stops all movement, so that the run can be replaced and later shown again as it stands.
+    pub fn suspend(&mut self) {
+        self.finish_step_animation();
+        self.driver.stop();
+        self.plays_when_loaded = false;
+        if std::mem::take(&mut self.playing) {
+            self.run.refresh();
+        }
+    }
+
+    /// Replaces the run, and returns the old one. Its pending events are dropped. Call [`Player::suspend`] first.
+    pub fn replace_run(&mut self, run: Run) -> Run {
+        let replaced = std::mem::replace(&mut self.run, run);
+        self.events.clear();
+        self.tour = Tour::resume(&self.run);
+        self.reading = Reading::Done;
+        self.show_current_step();
+        replaced
+    }
+
+    fn on_animation_frame(&mut self, wall_ms: f64) -> bool {
+        let speed = match self.tour.as_ref().map_or(self.speed, |tour| tour.speed(self.reduced_motion)) {
+            // A story would stop at each of a thousand nodes that hear the same news.
+            Speed::Story(factor) if self.run.is_large_cluster() => Speed::Clock(factor * LARGE_CLUSTER_SPEED),
+            speed => speed,
+        };
+        match self.driver.on_frame(wall_ms, &mut self.run, &self.painter, speed, self.reduced_motion) {
+            FrameOutcome::Unchanged => return false,
+            FrameOutcome::Stepped => self.events.push(PlayerEvent::Played),
+            FrameOutcome::StepAnimated => self.take_step(),
+            FrameOutcome::Stopped => self.on_stopped(),
+        }
+        true
+    }
+
+    /// Handles the end of playback or of a background seek.
+    fn on_stopped(&mut self) {
+        self.playing = false;
+        if let Some(error) = self.run.open_error.take() {
+            let text = format!("This run can't go on as its link says: {error}. It ends before that.");
+            self.events.push(PlayerEvent::Error(text));
+        }
+        self.events.push(PlayerEvent::Moved);
+        self.painter.paint(self.run.frame.now.us() as f64);
+        if std::mem::take(&mut self.plays_when_loaded) {
+            self.play();
+        }
+    }
+
+    /// Ends a background seek where it is, and completes an animated step: Back then undoes that step, not the one before.
+    fn finish_movement(&mut self) {
+        self.run.cancel_seek();
+        self.finish_step_animation();
+    }
+
+    fn finish_step_animation(&mut self) {
+        if self.driver.is_animating_step() {
+            self.driver.stop();
+            self.take_step();
+        }
+    }
+
+    fn take_step(&mut self) {
+        let later = self.later_command_count();
+        if !self.run.step() {
+            self.hint(why_no_step(&self.run.frame));
+        }
+        self.after_jump();
+        if self.later_command_count() < later {
+            let text = "Your hand did this before, and does it again.";
+            self.events.push(PlayerEvent::LaterCommands { text, step: self.run.frame.step - 1 });
+        }
+    }
+
+    /// Pauses, moves the run with `go`, and returns its result.
+    fn jump<T>(&mut self, go: impl FnOnce(&mut Run) -> T) -> T {
+        self.finish_movement();
+        self.driver.stop();
+        self.playing = false;
+        let had_later_commands = self.later_command_count() > 0;
+        let result = go(&mut self.run);
+        self.after_jump();
+        if !had_later_commands && self.later_command_count() > 0 {
+            self.events
+                .push(PlayerEvent::LaterCommands { text: LATER_COMMANDS_KEPT, step: self.run.frame.step });
+        }
+        result
+    }
+
+    fn after_jump(&mut self) {
+        self.show_current_step();
+        self.events.push(PlayerEvent::Moved);
+    }
+
+    /// Paints the current step, and lets a pending seek go on in the background.
+    fn show_current_step(&mut self) {
+        self.painter.paint(self.run.frame.now.us() as f64);
+        self.driver.continue_seek(&self.run);
+        if std::mem::take(&mut self.run.has_lost_branches) {
+            self.hint("The other branches of this run could not be brought back.");
+        }
+    }
+
+    /// Returns the number of the user's commands from the current step on.
+    fn later_command_count(&self) -> usize {
+        self.run.user_command_steps().into_iter().filter(|step| *step >= self.run.frame.step).count()
+    }
+
+    fn hint(&mut self, text: impl Into<String>) {
+        self.events.push(PlayerEvent::Hint(text.into()));
+    }
+}

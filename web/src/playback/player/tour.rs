@@ -1,0 +1,117 @@
+//! Plays a run under a tour: time stops while a sentence is read, and goes on until the next is due.
+
+use super::{Player, PlayerEvent, Timer};
+use crate::playback::tour::{self, Progress, TourView};
+use crate::ui::dom;
+use gloo_timers::callback::Timeout;
+
+/// How long one animation frame may spend on a tour's steps.
+const CATCH_UP_MS: f64 = 20.0;
+
+/// Whether the tour's current sentence is being read.
+pub(super) enum Reading {
+    /// It has been read, or there is no tour.
+    Done,
+    /// It is being read.
+    InProgress {
+        /// Fires [`Timer::SentenceRead`] unless it is dropped.
+        _timer: Timeout,
+    },
+    /// The user has paused the tour during the sentence.
+    Held,
+}
+
+impl Player {
+    /// Returns what to show of the tour, if there is one.
+    pub fn tour_view(&self) -> Option<TourView> {
+        let is_reading = matches!(self.reading, Reading::InProgress { .. });
+        Some(self.tour.as_ref()?.view(&self.run.frame, self.playing, is_reading))
+    }
+
+    /// Returns whether a tour is under way.
+    pub fn has_tour(&self) -> bool {
+        self.tour.is_some()
+    }
+
+    /// Ends the tour, and leaves the run as it is.
+    pub fn end_tour(&mut self) {
+        self.tour = None;
+        self.reading = Reading::Done;
+        self.run.set_has_tour(false);
+        self.events.push(PlayerEvent::Moved);
+    }
+
+    /// Does what the current tour step asks the user to do.
+    pub fn take_tour_action(&mut self) {
+        let Some(tour) = &mut self.tour else { return };
+        let commands = tour.take_action(&self.run);
+        self.apply_commands(commands);
+        self.resume_tour();
+    }
+
+    /// Goes on with the tour after the user has acted, without waiting until the sentence has been read.
+    pub fn resume_tour(&mut self) {
+        if self.tour.is_some() {
+            self.reading = Reading::Done;
+            self.advance_tour();
+            if matches!(self.reading, Reading::Done) {
+                self.play();
+            }
+        }
+    }
+
+    /// Starts the next tour step if the run has reached it, and returns whether the page must render.
+    pub fn advance_tour(&mut self) -> bool {
+        let (Some(tour), Reading::Done) = (&mut self.tour, &self.reading) else { return false };
+        let commands = match tour.advance(&self.run) {
+            Progress::NewStep(commands) => commands,
+            Progress::Blocked if self.playing => {
+                self.pause();
+                return true;
+            }
+            Progress::Blocked | Progress::Waiting => return false,
+        };
+        let (reading_ms, on_timer) = (tour.reading_ms(), self.on_timer.clone());
+        let timer = Timeout::new(reading_ms, move || on_timer.emit(Timer::SentenceRead));
+        self.reading = Reading::InProgress { _timer: timer };
+        self.events.push(PlayerEvent::TourStep(tour.action_node()));
+        if tour.is_finished() {
+            tour::record_finished(self.run.entry.meta.slug);
+        }
+        self.pause();
+        if !commands.is_empty() {
+            self.apply_commands(commands);
+        }
+        if !self.reduced_motion {
+            self.driver.drift(&self.run, &self.painter, f64::from(reading_ms));
+        }
+        true
+    }
+
+    /// Pauses the tour if its sentence is being read, and returns whether it was. Otherwise it releases a paused tour.
+    pub(super) fn hold_tour(&mut self) -> bool {
+        let was_reading = matches!(self.reading, Reading::InProgress { .. });
+        self.reading = if was_reading { Reading::Held } else { Reading::Done };
+        was_reading
+    }
+
+    pub(super) fn on_sentence_read(&mut self) {
+        self.reading = Reading::Done;
+        self.advance_tour();
+        let continues = self.tour.as_ref().is_some_and(|tour| tour.continues_by_itself());
+        if continues && matches!(self.reading, Reading::Done) {
+            self.play();
+        }
+    }
+
+    /// Takes the remaining steps of an animation frame one by one, until a tour step stops them.
+    pub(super) fn catch_up_tour(&mut self, wall_ms: f64) {
+        let deadline_ms = dom::wall_ms() + CATCH_UP_MS;
+        while self.tour.is_some()
+            && !self.advance_tour()
+            && self.playing
+            && dom::wall_ms() < deadline_ms
+            && self.on_animation_frame(wall_ms)
+        {}
+    }
+}

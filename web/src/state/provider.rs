@@ -1,0 +1,227 @@
+//! The component that owns the state, and the hooks that read it.
+
+use super::focus::FocusManager;
+use super::host::use_host;
+use super::layout::{NARROW, SHORT};
+use super::run::{Controller, Outputs, REDUCED_MOTION};
+use super::{Dispatcher, Drafts, Layout, LayoutAction, NoticeAction, Notices, RunAction, RunState, Settings};
+use crate::navigation::Opening;
+use crate::navigation::embed::HostReporter;
+use crate::navigation::query::Query;
+use crate::ui::hooks::use_media_listener;
+use crate::ui::{dom, focus};
+use gloo_events::EventListener;
+use gloo_timers::callback::Timeout;
+use playground_core::drawing;
+use std::cell::{Cell, OnceCell, RefCell};
+use std::rc::Rc;
+use yew::html::ChildrenProps;
+use yew::prelude::*;
+
+/// How long a hint stays if the user does nothing.
+const HINT_MS: u32 = 8_000;
+
+const DRAFT_NOT_STORED: &str = "The browser cannot store what you have entered: a reload will lose it.";
+
+/// What is read from the address bar once, before the page writes to it.
+struct Startup {
+    query: Rc<Query>,
+    has_sketch: bool,
+    host_reporter: Option<Rc<RefCell<HostReporter>>>,
+    /// Taken by the run's reducer.
+    opening: Cell<Option<Opening>>,
+    /// The dispatcher of the run's reducer, once that exists. Its own timers need it.
+    run_dispatcher: OnceCell<UseReducerDispatcher<RunState>>,
+}
+
+/// Opens the run of the address, and provides the state to its children.
+#[component]
+pub fn StateProvider(props: &ChildrenProps) -> Html {
+    let startup = use_memo((), |()| Startup::read());
+    let query = startup.query.clone();
+    let settings = use_reducer(|| Settings::load(&query));
+    let layout = use_reducer(|| Layout::load(&query, startup.has_sketch));
+    let notices = use_reducer(Notices::default);
+    let run = use_reducer(|| start_run(&startup, layout.dispatcher().into(), notices.dispatcher().into()));
+    startup.run_dispatcher.get_or_init(|| run.dispatcher());
+    let dispatcher = Dispatcher {
+        run: run.dispatcher(),
+        layout: layout.dispatcher(),
+        settings: settings.dispatcher(),
+        notices: notices.dispatcher(),
+        focus: use_mut_ref(FocusManager::default),
+    };
+    let drafts = use_memo(dispatcher.clone(), |dispatcher| {
+        let notices = dispatcher.notices.clone();
+        Drafts::new(Callback::from(move |()| notices.dispatch(NoticeAction::hint(DRAFT_NOT_STORED))))
+    });
+    let (settings, layout) = (*settings, Rc::new((*layout).clone()));
+    let (notices, run) = (Rc::new((*notices).clone()), Rc::new((*run).clone()));
+
+    use_browser_events(&dispatcher);
+    use_hint_timer(notices.shown_count, &dispatcher);
+    use_stored(settings, Settings::store_changes);
+    use_stored((*layout).clone(), Layout::store_changes);
+    use_effect_with(settings.theme, |theme| theme.apply());
+    use_effect_with(run.title(), |title| dom::document().set_title(&format!("{title} – Quorum Playground")));
+    use_effect_with((), |()| show_page());
+    use_host(startup.host_reporter.clone(), query.host.clone(), &run, &dispatcher);
+    {
+        let (manager, layout) = (dispatcher.focus.clone(), layout.clone());
+        use_effect(move || {
+            let target = manager.borrow_mut().after_render(&layout);
+            // The focus event can send an action, which borrows the manager again.
+            if let Some(target) = target {
+                focus::focus(&target);
+            }
+        });
+    }
+
+    html! {
+        <ContextProvider<Dispatcher> context={dispatcher}>
+        <ContextProvider<Rc<Query>> context={query}>
+        <ContextProvider<Drafts> context={(*drafts).clone()}>
+        <ContextProvider<Settings> context={settings}>
+        <ContextProvider<Rc<Layout>> context={layout}>
+        <ContextProvider<Rc<Notices>> context={notices}>
+        <ContextProvider<Rc<RunState>> context={run}>
+            { props.children.clone() }
+        </ContextProvider<Rc<RunState>>>
+        </ContextProvider<Rc<Notices>>>
+        </ContextProvider<Rc<Layout>>>
+        </ContextProvider<Settings>>
+        </ContextProvider<Drafts>>
+        </ContextProvider<Rc<Query>>>
+        </ContextProvider<Dispatcher>>
+    }
+}
+
+/// Returns the open run. The component renders again at each step.
+#[hook]
+pub fn use_run() -> Rc<RunState> {
+    use_provided()
+}
+
+/// Returns the selection and the open panels.
+#[hook]
+pub fn use_layout() -> Rc<Layout> {
+    use_provided()
+}
+
+/// Returns the user's preferences.
+#[hook]
+pub fn use_settings() -> Settings {
+    use_provided()
+}
+
+/// Returns the notices.
+#[hook]
+pub fn use_notices() -> Rc<Notices> {
+    use_provided()
+}
+
+/// Returns the query parameters with which the page was opened.
+#[hook]
+pub fn use_query() -> Rc<Query> {
+    use_provided()
+}
+
+/// Returns the store of drafts.
+#[hook]
+pub fn use_drafts() -> Drafts {
+    use_provided()
+}
+
+/// Returns the dispatcher.
+#[hook]
+pub fn use_dispatcher() -> Dispatcher {
+    use_provided()
+}
+
+#[hook]
+fn use_provided<T: Clone + PartialEq + 'static>() -> T {
+    use_context::<T>().expect("the component is inside a StateProvider")
+}
+
+impl Startup {
+    fn read() -> Self {
+        let host_reporter = HostReporter::new().map(|reporter| Rc::new(RefCell::new(reporter)));
+        let opening = Opening::from_address_bar();
+        #[cfg(feature = "bench")]
+        let opening = crate::benchmark::with_benchmark_run(opening);
+        Self {
+            query: Rc::new(opening.query.clone()),
+            has_sketch: opening.run.entry.meta.slug == drawing::SLUG,
+            host_reporter,
+            opening: Cell::new(Some(opening)),
+            run_dispatcher: OnceCell::new(),
+        }
+    }
+}
+
+fn start_run(
+    startup: &Rc<Startup>,
+    layout: Callback<LayoutAction>,
+    notices: Callback<NoticeAction>,
+) -> RunState {
+    // A strong reference would be a cycle, and the player would outlive the page.
+    let weak = Rc::downgrade(startup);
+    let run = Callback::from(move |action| {
+        if let Some(dispatcher) = weak.upgrade().and_then(|startup| startup.run_dispatcher.get().cloned()) {
+            dispatcher.dispatch(action);
+        }
+    });
+    let opening = startup.opening.take().expect("a reducer is initialised once");
+    RunState::new(Controller::new(opening, Outputs { run, layout, notices }))
+}
+
+/// Turns changes of the address, the page's visibility and the media queries into actions.
+#[hook]
+fn use_browser_events(dispatcher: &Dispatcher) {
+    let (run, layout) = (Callback::from(dispatcher.run.clone()), Callback::from(dispatcher.layout.clone()));
+    use_media_listener(REDUCED_MOTION, run.reform(RunAction::SetReducedMotion));
+    use_media_listener(NARROW, layout.reform(LayoutAction::SetNarrow));
+    use_media_listener(SHORT, layout.reform(LayoutAction::SetShort));
+    use_effect_with(dispatcher.clone(), move |dispatcher| {
+        let (dispatcher, on_page_hide) = (dispatcher.clone(), run.clone());
+        let listeners = [
+            // Browsers fire this for a typed fragment too.
+            EventListener::new(&dom::window(), "popstate", move |_| {
+                dispatcher.send(RunAction::AddressChanged)
+            }),
+            EventListener::new(&dom::window(), "pagehide", move |_| on_page_hide.emit(RunAction::PageHidden)),
+            EventListener::new(&dom::document(), "visibilitychange", move |_| {
+                if dom::document().hidden() {
+                    run.emit(RunAction::PageHidden);
+                }
+            }),
+        ];
+        move || drop(listeners)
+    });
+}
+
+/// Expires the hints some seconds after the last notice was shown.
+#[hook]
+fn use_hint_timer(shown_count: u32, dispatcher: &Dispatcher) {
+    let notices = dispatcher.notices.clone();
+    use_effect_with(shown_count, move |&shown_count| {
+        let expire =
+            move || notices.dispatch(NoticeAction::Expire { now_ms: dom::wall_ms(), accepted_offer: None });
+        let timer = (shown_count > 0).then(|| Timeout::new(HINT_MS, expire));
+        move || drop(timer)
+    });
+}
+
+/// Calls `store` with the new and the previous value after the first render and after each change.
+#[hook]
+fn use_stored<T: Clone + PartialEq + 'static>(value: T, store: fn(&T, &T)) {
+    let previous = use_mut_ref(|| value.clone());
+    use_effect_with(value, move |value| store(value, &previous.replace(value.clone())));
+}
+
+/// Tells the style sheets and the loader script that the app has replaced the static first picture.
+fn show_page() {
+    if let Some(body) = dom::document().body() {
+        let _ = body.set_attribute("data-state", "ready");
+    }
+}

@@ -1,0 +1,114 @@
+//! The actions that change the run or its playback.
+
+use crate::navigation::EarlierRun;
+use crate::playback::speed::Speed;
+use crate::playback::{Timer, Zoom};
+use playground_core::action::Command;
+
+/// A change of the run or its playback.
+#[derive(Debug, Clone, PartialEq)]
+pub enum RunAction {
+    /// Plays if paused, and pauses if playing.
+    TogglePlay,
+    /// Starts playback.
+    Play,
+    /// Pauses playback.
+    Pause,
+    /// Goes back to the start of the story and plays.
+    Replay,
+    /// Takes one step.
+    Step,
+    /// Goes one step back.
+    StepBack,
+    /// Pauses and goes to a step.
+    Seek(u64),
+    /// Stops a background seek where it is. A run that is still loading loses its rest.
+    CancelSeek,
+    /// Goes to the next event of interest.
+    NextEvent,
+    /// Goes to the previous event of interest.
+    PreviousEvent,
+    /// Switches to the branch with this index.
+    SwitchBranch(usize),
+    /// Zooms the space-time diagram.
+    Zoom(Zoom),
+    /// Sets the playback speed, and stores it.
+    SetSpeed(Speed),
+    /// Applies the user's commands, in order.
+    Apply(Vec<Command>),
+    /// Starts a branch at a step, without the commands that came later.
+    DropCommandsFrom(u64),
+    /// Adds a counterexample as a branch, and goes to its start.
+    FollowCounterexample {
+        /// The index of the branch from which the search started.
+        branch: usize,
+        /// The step from which it started.
+        step: u64,
+        /// The link of the whole run that it found.
+        link: String,
+    },
+    /// Reruns the run with these parameter overrides.
+    Rerun(Vec<(String, u64)>),
+    /// Opens an empty run with the current parameters and this seed.
+    RestartWithSeed(u64),
+    /// Opens an empty run with the current parameters and a random seed.
+    RestartWithRandomSeed,
+    /// Opens the protocol with this slug: its tour if a tour is under way, and else its first scenario.
+    OpenProtocol(&'static str),
+    /// Opens the current protocol's scenario with this id.
+    OpenScenario(String),
+    /// Opens a link or a scenario's address, as in a fragment.
+    OpenFragment(String),
+    /// Shows an earlier run again.
+    Restore(EarlierRun),
+    /// Controls the tour.
+    Tour(TourAction),
+    /// The address bar has changed, by Back, Forward or typing.
+    AddressChanged,
+    /// A write of the address that was put off is due.
+    WriteAddress,
+    /// The page has been hidden, and may be closed.
+    PageHidden,
+    /// The user's preference for reduced motion has changed.
+    SetReducedMotion(bool),
+    /// One of the player's timers has fired.
+    Timer(Timer),
+}
+
+/// An action of the user in a tour.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum TourAction {
+    /// Starts the current protocol's tour from its beginning.
+    Start,
+    /// Does what the current tour step asks for.
+    Act,
+    /// Leaves the tour for the main view.
+    Leave,
+}
+
+impl RunAction {
+    /// Returns the action that applies one command.
+    pub fn command(command: Command) -> Self {
+        Self::Apply(vec![command])
+    }
+
+    /// Returns whether the action moves or changes the current run, which must have loaded for that.
+    pub(super) fn needs_loaded_run(&self) -> bool {
+        matches!(
+            self,
+            Self::TogglePlay
+                | Self::Replay
+                | Self::Step
+                | Self::StepBack
+                | Self::Seek(_)
+                | Self::NextEvent
+                | Self::PreviousEvent
+                | Self::SwitchBranch(_)
+                | Self::Apply(_)
+                | Self::DropCommandsFrom(_)
+                | Self::FollowCounterexample { .. }
+                | Self::Rerun(_)
+                | Self::Tour(TourAction::Act)
+        )
+    }
+}

@@ -1,0 +1,352 @@
+//! Carries out [`RunAction`]s: drives the player, keeps the address in step, and tells the other reducers what concerns them.
+
+use super::{RunAction, TourAction};
+use crate::navigation::embed::{self, PageMessage};
+use crate::navigation::query::Query;
+use crate::navigation::{AddressChange, AddressError, BrowserHistory, EarlierRun, Opening, open_fragment};
+use crate::playback::rerun::{RerunError, rerun};
+use crate::playback::speed::Speed;
+use crate::playback::{LINK_FULL, Player, PlayerEvent, Run, tour};
+use crate::state::{LayoutAction, Notice, NoticeAction, Offer, Selection, Severity};
+use crate::ui::dom;
+use crate::ui::storage::Storage;
+use playground_core::recipe::Recipe;
+use playground_core::registry::OpenError;
+use playground_core::view::Panel;
+use yew::Callback;
+
+/// The media query for a user who prefers reduced motion.
+pub(in crate::state) const REDUCED_MOTION: &str = "(prefers-reduced-motion: reduce)";
+
+/// The storage key of the playback speed.
+const SPEED_KEY: &str = "tempo";
+/// How long a notice with an offer stays.
+const OFFER_MS: f64 = 30_000.0;
+/// Random seeds run from 1 to this, so that they are short enough to say aloud.
+const RANDOM_SEED_MAX: u32 = 9_999;
+
+const REPLACED: &str = "Your run was replaced.";
+const STILL_LOADING: &str =
+    "This run is still being opened: wait, or press “Stop here” and go on from there.";
+const NO_STORAGE: &str =
+    "This browser lets the page remember nothing from one visit to the next. Links keep working.";
+
+/// Owns the player and the browser's history.
+pub(in crate::state) struct Controller {
+    player: Player,
+    history: BrowserHistory,
+    /// Counts the runs that have been opened.
+    run_id: u32,
+    has_checked_storage: bool,
+    outputs: Outputs,
+}
+
+/// Where a controller sends actions.
+pub(in crate::state) struct Outputs {
+    /// Its own reducer. Only timers call this, never the controller while it handles an action.
+    pub run: Callback<RunAction>,
+    pub layout: Callback<LayoutAction>,
+    pub notices: Callback<NoticeAction>,
+}
+
+impl Controller {
+    /// Starts with the run of the address.
+    pub(in crate::state) fn new(opening: Opening, outputs: Outputs) -> Self {
+        let Opening { query, run, errors, is_restored, is_substitute } = opening;
+        let reduced_motion = dom::matches_media(REDUCED_MOTION);
+        let player =
+            Player::new(run, initial_speed(&query), reduced_motion, outputs.run.reform(RunAction::Timer));
+        let mut history =
+            BrowserHistory::new(&player, query.embed, outputs.run.reform(|()| RunAction::WriteAddress));
+        if is_substitute {
+            history.keep_invalid_link(&player);
+        } else if query.step.is_some() || is_restored {
+            // `step` must not apply to the next run, and a restored position is newer than the address.
+            history.overwrite(&player);
+        }
+        let mut controller = Self { player, history, run_id: 0, has_checked_storage: false, outputs };
+        for AddressError { text, link } in errors {
+            controller.outputs.notices.emit(NoticeAction::Show(Notice { link, ..Notice::error(text) }));
+        }
+        if !controller.player.has_tour() && !query.embed {
+            controller.check_storage();
+        }
+        controller.select_automatically();
+        controller.player.advance_tour();
+        if (query.autoplay && !reduced_motion) || embed::has_slide_started() {
+            controller.player.play();
+        }
+        controller.forward_player_events();
+        controller
+    }
+
+    pub(super) fn player(&self) -> &Player {
+        &self.player
+    }
+
+    pub(super) fn run_id(&self) -> u32 {
+        self.run_id
+    }
+
+    /// Carries out an action, and returns whether the page must render.
+    pub(super) fn handle(&mut self, action: RunAction) -> bool {
+        if self.player.run().is_loading() && action.needs_loaded_run() {
+            self.notify(Notice::hint(STILL_LOADING));
+            return false;
+        }
+        let has_changed = self.apply(action) | self.player.advance_tour();
+        self.forward_player_events();
+        has_changed
+    }
+
+    fn apply(&mut self, action: RunAction) -> bool {
+        let entry = self.player.run().entry;
+        match action {
+            RunAction::TogglePlay => self.player.toggle(),
+            RunAction::Play => self.player.play(),
+            RunAction::Pause => self.player.pause(),
+            RunAction::Replay => self.player.replay(),
+            RunAction::Step => self.player.step(),
+            RunAction::StepBack => self.player.step_back(),
+            RunAction::Seek(step) => self.player.seek(step),
+            RunAction::CancelSeek => self.cancel_seek(),
+            RunAction::NextEvent => self.player.next_event(),
+            RunAction::PreviousEvent => self.player.previous_event(),
+            RunAction::SwitchBranch(branch) => self.player.switch_branch(branch),
+            RunAction::Zoom(zoom) => self.player.zoom(zoom),
+            RunAction::SetSpeed(speed) => {
+                self.player.set_speed(speed);
+                Storage::Local.set(SPEED_KEY, &speed.label());
+            }
+            RunAction::Apply(commands) => {
+                self.player.apply_commands(commands);
+                self.player.resume_tour();
+            }
+            RunAction::DropCommandsFrom(step) => self.player.drop_commands_from(step),
+            RunAction::FollowCounterexample { branch, step, link } => {
+                self.player.follow_counterexample(branch, step, &link);
+            }
+            RunAction::Rerun(params) => self.rerun(params),
+            RunAction::RestartWithSeed(seed) => self.restart(seed),
+            RunAction::RestartWithRandomSeed => self.restart(random_seed()),
+            RunAction::OpenProtocol(slug) if self.player.has_tour() => {
+                self.open_fragment(&format!("{slug}/{}", tour::NAME));
+            }
+            RunAction::OpenProtocol(slug) => self.open_fragment(slug),
+            RunAction::OpenScenario(id) => self.open(Run::scenario(entry, &id)),
+            RunAction::OpenFragment(fragment) => self.open_fragment(&fragment),
+            RunAction::Restore(earlier) => self.restore(&earlier),
+            RunAction::Tour(TourAction::Start) => {
+                self.open(tour::open(entry));
+                self.player.set_speed(Speed::default());
+            }
+            RunAction::Tour(TourAction::Act) => self.player.take_tour_action(),
+            RunAction::Tour(TourAction::Leave) => self.leave_tour(),
+            RunAction::AddressChanged => self.on_address_changed(),
+            RunAction::SetReducedMotion(reduced_motion) => self.player.set_reduced_motion(reduced_motion),
+            RunAction::Timer(timer) => return self.player.on_timer(timer),
+            RunAction::WriteAddress => {
+                self.history.write_now(&self.player);
+                return false;
+            }
+            RunAction::PageHidden => {
+                self.history.on_page_hidden(&self.player);
+                return false;
+            }
+        }
+        true
+    }
+
+    fn forward_player_events(&mut self) {
+        for event in self.player.take_events() {
+            match event {
+                PlayerEvent::Moved => self.history.write_soon(&self.player),
+                PlayerEvent::Played => self.history.write_periodically(&self.player),
+                PlayerEvent::Hint(text) => self.notify(Notice::hint(text)),
+                PlayerEvent::Error(text) => self.notify(Notice::error(text)),
+                PlayerEvent::LaterCommands { text, step } => {
+                    self.outputs.notices.emit(NoticeAction::WithdrawDropOffer);
+                    self.offer(text, "Go on without it", RunAction::DropCommandsFrom(step));
+                }
+                PlayerEvent::Forked => self.outputs.notices.emit(NoticeAction::WithdrawDropOffer),
+                PlayerEvent::TourStep(node) => {
+                    let selection = node.map_or(Selection::Nothing, Selection::Node);
+                    self.outputs.layout.emit(LayoutAction::SelectForTour(selection));
+                }
+            }
+        }
+    }
+
+    fn cancel_seek(&mut self) {
+        let was_loading = self.player.run().is_loading();
+        self.player.cancel_seek();
+        if was_loading {
+            // The shortened run is another run. Back leads to the whole one.
+            self.history.push_entry(&self.player);
+        }
+    }
+
+    fn rerun(&mut self, params: Vec<(String, u64)>) {
+        let was_playing = self.player.is_playing();
+        self.player.pause();
+        match rerun(self.player.run(), params) {
+            Ok(rerun) => {
+                let earlier = self.replace_run(rerun.run, None, true);
+                self.offer_back(&rerun.message, earlier);
+                if was_playing && rerun.is_by_time {
+                    self.player.play();
+                }
+            }
+            Err(RerunError::LinkFull) => self.notify(Notice::hint(format!("Not possible: {LINK_FULL}."))),
+            Err(RerunError::Open(error)) => self.open(Err(error)),
+        }
+    }
+
+    fn restart(&mut self, seed: u64) {
+        let run = self.player.run();
+        let recipe = Recipe { params: run.recipe.params.clone(), seed, ..Recipe::new(run.entry.meta.slug) };
+        self.open(Run::open(&recipe, None));
+    }
+
+    fn leave_tour(&mut self) {
+        if !self.player.has_tour() {
+            return;
+        }
+        tour::record_visit();
+        if self.player.run().frame.step == 0 {
+            // Nothing has happened yet, so there is more to see in the first scenario.
+            self.open(Run::first(self.player.run().entry));
+            self.player.seek(0);
+        } else {
+            self.player.end_tour();
+        }
+        self.check_storage();
+    }
+
+    fn open_fragment(&mut self, fragment: &str) {
+        match open_fragment(fragment, None) {
+            Ok(Some(run)) => self.open(Ok(run)),
+            Ok(None) => self.notify(Notice::error("The link is empty.")),
+            Err(error) => self.notify(Notice::error(format!("This link can't be opened: {}.", error.text))),
+        }
+    }
+
+    fn open(&mut self, opened: Result<Run, OpenError>) {
+        match opened {
+            Ok(run) => self.replace_and_offer_back(run, None, true, REPLACED),
+            Err(error) => self.notify(Notice::error(format!("This run can't be opened: {error}."))),
+        }
+    }
+
+    fn restore(&mut self, earlier: &EarlierRun) {
+        match self.history.take_kept(earlier.id) {
+            Some(run) => {
+                self.replace_and_offer_back(
+                    run,
+                    Some(earlier.id),
+                    true,
+                    "The run you had meanwhile is kept, too.",
+                );
+            }
+            None => self.open_fragment(&earlier.fragment),
+        }
+    }
+
+    fn on_address_changed(&mut self) {
+        match self.history.read_address(&self.player) {
+            AddressChange::SameRun(step) => {
+                if let Some(step) = step.filter(|_| !self.player.run().is_loading()) {
+                    self.player.seek(step);
+                }
+                self.history.overwrite(&self.player);
+            }
+            AddressChange::OtherRun { id, run, is_typed: true } => {
+                self.replace_and_offer_back(*run, Some(id), false, REPLACED);
+            }
+            AddressChange::OtherRun { id, run, is_typed: false } => {
+                drop(self.replace_run(*run, Some(id), false))
+            }
+            AddressChange::Invalid(AddressError { text, link }) => {
+                let text = format!("This link can't be opened: {text}. This run is as it was.");
+                self.notify(Notice { link, ..Notice::error(text) });
+            }
+        }
+    }
+
+    /// Replaces the run, and offers the old one back if the user had changed it outside a tour.
+    fn replace_and_offer_back(&mut self, run: Run, id: Option<u32>, is_new_entry: bool, message: &str) {
+        let old = self.player.run();
+        let was_changed =
+            !self.player.has_tour() && (!old.user_command_steps().is_empty() || old.branch_count() > 1);
+        let earlier = self.replace_run(run, id, is_new_entry);
+        if was_changed {
+            self.offer_back(message, earlier);
+        }
+    }
+
+    /// Replaces the run; see [`BrowserHistory::replace_run`]. Every change of run goes through here.
+    fn replace_run(&mut self, run: Run, id: Option<u32>, is_new_entry: bool) -> EarlierRun {
+        let earlier = self.history.replace_run(&mut self.player, run, id, is_new_entry);
+        self.run_id += 1;
+        self.outputs.notices.emit(NoticeAction::Clear);
+        self.select_automatically();
+        earlier
+    }
+
+    fn select_automatically(&self) {
+        self.outputs.layout.emit(if self.player.has_tour() {
+            LayoutAction::SelectForTour(Selection::Nothing)
+        } else {
+            LayoutAction::SelectAutomatically(default_selection(self.player.run()))
+        });
+    }
+
+    /// Tells the user, once, if the browser forbids storage.
+    fn check_storage(&mut self) {
+        if !std::mem::replace(&mut self.has_checked_storage, true) && !Storage::Local.is_available() {
+            self.notify(Notice::hint(NO_STORAGE));
+        }
+    }
+
+    fn offer_back(&self, text: &str, earlier: EarlierRun) {
+        self.offer(text, "Bring it back", RunAction::Restore(earlier));
+    }
+
+    fn offer(&self, text: &str, label: &'static str, action: RunAction) {
+        let offer = Some(Offer { label, action, until_ms: dom::wall_ms() + OFFER_MS });
+        self.notify(Notice { offer, ..Notice::hint(text) });
+    }
+
+    fn notify(&self, notice: Notice) {
+        if notice.severity == Severity::Error {
+            embed::post(&PageMessage::Error { text: notice.text.clone() });
+        }
+        self.outputs.notices.emit(NoticeAction::Show(notice));
+    }
+}
+
+fn initial_speed(query: &Query) -> Speed {
+    match query.speed {
+        Some(ratio) => Speed::nearest_clock(ratio),
+        // The author of such an address must know how it will play.
+        None if query.embed || query.autoplay => Speed::default(),
+        None => Storage::Local.get(SPEED_KEY).and_then(|label| Speed::from_label(&label)).unwrap_or_default(),
+    }
+}
+
+/// Returns the first node if nodes have sliders, or else the first node with a chart unless a chart is beside the stage anyway.
+fn default_selection(run: &Run) -> Selection {
+    let has_chart = |panels: &[Panel]| panels.iter().any(|panel| panel.chart_title().is_some());
+    let node = if !run.entry.meta.dials.is_empty() {
+        run.frame.nodes.first()
+    } else if has_chart(&run.frame.overview) {
+        None
+    } else {
+        run.frame.nodes.iter().find(|node| has_chart(&node.view.panels))
+    };
+    node.map_or(Selection::Nothing, |node| Selection::Node(node.id))
+}
+
+fn random_seed() -> u64 {
+    getrandom::u32().map_or(1, |bits| u64::from(bits % RANDOM_SEED_MAX) + 1)
+}

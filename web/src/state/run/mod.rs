@@ -1,0 +1,145 @@
+//! The reducer of the open run.
+//!
+//! A simulation is too large to copy for each action. The reducer therefore changes it in place, through a `Controller`, and its
+//! state is a cheap snapshot of what components render.
+
+mod action;
+mod controller;
+
+pub use action::{RunAction, TourAction};
+pub(super) use controller::{Controller, Outputs, REDUCED_MOTION};
+
+use crate::navigation::{fragment, location};
+use crate::playback::speed::Speed;
+use crate::playback::tour::TourView;
+use crate::playback::{Painter, Seek, SharedSession, StepRange, TimeWindow};
+use playground_core::recipe::Recipe;
+use playground_core::registry::Entry;
+use playground_core::scenario::Scenario;
+use playground_core::trace::Mark;
+use playground_core::view::{Findings, Frame, Lanes};
+use std::cell::RefCell;
+use std::rc::Rc;
+use yew::Reducible;
+
+/// A snapshot of the open run and its playback.
+#[derive(Clone)]
+pub struct RunState {
+    /// Changes whenever another run is opened.
+    pub id: u32,
+    /// The protocol.
+    pub entry: &'static Entry,
+    /// The scenario that the run is, if it is one.
+    pub scenario: Option<&'static Scenario>,
+    /// Where that scenario opens and ends.
+    pub scenario_steps: Option<StepRange>,
+    /// The recipe of the current branch, as of the last command or pause.
+    pub recipe: Rc<Recipe>,
+    /// The session, for queries.
+    pub session: SharedSession,
+    /// The index of the current branch. Branch 0 is the run as it was opened.
+    pub branch: usize,
+    /// The frame on the screen.
+    pub frame: Rc<Frame>,
+    /// The frame one step earlier; `None` at step 0 and while steps are skipped.
+    pub previous_frame: Option<Rc<Frame>>,
+    /// The frame whose step is summarised under the stage. During playback it is the last one worth a sentence.
+    pub narrated_frame: Rc<Frame>,
+    /// The verdicts and anomalies at the step of `frame`.
+    pub findings: Rc<Findings>,
+    /// The marks of the current branch, thinned out for display.
+    pub marks: Rc<Vec<Mark>>,
+    /// The time window of the space-time diagram.
+    pub window: TimeWindow,
+    /// The events in that window.
+    pub lanes: Rc<Lanes>,
+    /// Whether the run stands at the end of its story.
+    pub is_at_end: bool,
+    /// The seek that goes on in the background, if any.
+    pub pending_seek: Option<Seek>,
+    /// The tour, if one is under way.
+    pub tour: Option<TourView>,
+    /// Whether time runs.
+    pub playing: bool,
+    /// The chosen speed.
+    pub speed: Speed,
+    /// Whether the user prefers reduced motion.
+    pub reduced_motion: bool,
+    /// Animates elements between steps.
+    pub painter: Painter,
+    /// The step at which the run will stand once it has stopped moving.
+    target_step: u64,
+    /// Counts the snapshots, so that they are cheap to compare.
+    version: u64,
+    controller: Rc<RefCell<Controller>>,
+}
+
+impl RunState {
+    /// Returns the first snapshot of a controller.
+    pub(super) fn new(controller: Controller) -> Self {
+        Self::snapshot(&Rc::new(RefCell::new(controller)), 0)
+    }
+
+    /// Returns the protocol's title, and the scenario's if the run is one.
+    pub fn title(&self) -> String {
+        let protocol = self.entry.meta.title;
+        self.scenario.map_or(protocol.to_owned(), |scenario| format!("{protocol} · {}", scenario.title))
+    }
+
+    /// Returns the fragment that opens the current branch at the current step: `v1.…@94`.
+    pub fn fragment(&self) -> String {
+        fragment::of_session(&*self.session.borrow(), self.target_step)
+    }
+
+    /// Returns the address of the full page at the current step.
+    pub fn url(&self) -> String {
+        format!("{}#{}", location::base_url(), self.fragment())
+    }
+
+    fn snapshot(shared: &Rc<RefCell<Controller>>, version: u64) -> Self {
+        let controller = shared.borrow();
+        let (player, run) = (controller.player(), controller.player().run());
+        Self {
+            id: controller.run_id(),
+            entry: run.entry,
+            scenario: run.scenario,
+            scenario_steps: run.scenario_steps,
+            recipe: run.recipe.clone(),
+            session: run.session.clone(),
+            branch: run.session.borrow().branch(),
+            frame: run.frame.clone(),
+            previous_frame: run.previous_frame.clone(),
+            narrated_frame: player.narrated_frame(),
+            findings: run.findings.clone(),
+            marks: run.marks.clone(),
+            window: run.window,
+            lanes: run.lanes.clone(),
+            is_at_end: run.is_at_end(),
+            pending_seek: run.pending_seek.clone(),
+            tour: player.tour_view(),
+            playing: player.is_playing(),
+            speed: player.speed(),
+            reduced_motion: player.reduced_motion(),
+            painter: player.painter().clone(),
+            target_step: player.target_step(),
+            version,
+            controller: shared.clone(),
+        }
+    }
+}
+
+impl Reducible for RunState {
+    type Action = RunAction;
+
+    fn reduce(self: Rc<Self>, action: RunAction) -> Rc<Self> {
+        let has_changed = self.controller.borrow_mut().handle(action);
+        // Most animation frames change no step. Returning the same state skips their render.
+        if has_changed { Rc::new(Self::snapshot(&self.controller, self.version + 1)) } else { self }
+    }
+}
+
+impl PartialEq for RunState {
+    fn eq(&self, other: &Self) -> bool {
+        self.version == other.version && Rc::ptr_eq(&self.controller, &other.controller)
+    }
+}

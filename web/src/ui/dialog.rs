@@ -1,0 +1,36 @@
+//! A modal dialog.
+
+use super::{Icon, IconButton};
+use web_sys::HtmlDialogElement;
+use yew::prelude::*;
+
+/// Properties of [`Dialog`].
+#[derive(Properties, PartialEq)]
+pub struct DialogProps {
+    /// The heading.
+    pub title: AttrValue,
+    /// Called when the user closes the dialog. The parent then stops rendering it.
+    pub on_close: Callback<()>,
+    /// The content.
+    pub children: Html,
+}
+
+/// The browser's own modal dialog, which keeps the focus inside. It is open for as long as it is rendered.
+#[component]
+pub fn Dialog(DialogProps { title, on_close, children }: &DialogProps) -> Html {
+    let node = use_node_ref();
+    use_effect_with(node.clone(), |node| {
+        if let Some(dialog) = node.cast::<HtmlDialogElement>() {
+            let _ = dialog.show_modal();
+        }
+    });
+    html! {
+        <dialog ref={node} id="window" class="window" aria-labelledby="window-title" onclose={on_close.reform(|_| ())}>
+            <header>
+                <h2 id="window-title">{ title }</h2>
+                <IconButton icon={Icon::Close} title="Close" onclick={on_close.reform(|_| ())} />
+            </header>
+            { children.clone() }
+        </dialog>
+    }
+}

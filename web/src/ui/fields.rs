@@ -1,0 +1,141 @@
+//! Check boxes and number fields.
+
+use super::focus;
+use gloo_timers::callback::Timeout;
+use std::num::IntErrorKind;
+use std::ops::RangeInclusive;
+use web_sys::{Element, HtmlInputElement, HtmlTextAreaElement};
+use yew::prelude::*;
+
+/// How long a correction is shown.
+const CORRECTION_MS: u32 = 8_000;
+
+/// Properties of [`Checkbox`].
+#[derive(Properties, PartialEq)]
+pub struct CheckboxProps {
+    /// The text beside the box.
+    pub label: AttrValue,
+    /// Whether it is checked.
+    pub checked: bool,
+    /// A tooltip.
+    #[prop_or_default]
+    pub title: Option<AttrValue>,
+    /// Called with the new state.
+    pub on_change: Callback<bool>,
+}
+
+/// A check box with its label.
+#[component]
+pub fn Checkbox(CheckboxProps { label, checked, title, on_change }: &CheckboxProps) -> Html {
+    let onchange =
+        on_change.reform(|event: Event| event.target_unchecked_into::<HtmlInputElement>().checked());
+    html! {
+        <label class="check" title={title.clone()}>
+            <input type="checkbox" checked={*checked} {onchange} />
+            { label }
+        </label>
+    }
+}
+
+/// Properties of [`NumberField`].
+#[derive(Properties, PartialEq)]
+pub struct NumberFieldProps {
+    /// The element's id.
+    pub id: AttrValue,
+    /// The number.
+    pub value: u64,
+    /// The numbers that are allowed.
+    pub range: RangeInclusive<u64>,
+    /// The accessible name, where no `<label>` gives one.
+    #[prop_or_default]
+    pub label: Option<AttrValue>,
+    /// The increment of the arrow keys.
+    #[prop_or_default]
+    pub step: Option<u64>,
+    /// Called with the new number, which is within the range.
+    pub on_change: Callback<u64>,
+}
+
+/// A field for a whole number. See [`read_bounded`] for what becomes of other input.
+#[component]
+pub fn NumberField(props: &NumberFieldProps) -> Html {
+    let node = use_node_ref();
+    // The page renders while a run plays, and must not overwrite what the user is typing.
+    let typed =
+        node.cast::<HtmlInputElement>().filter(|input| focus::active_element().as_ref() == Some(input));
+    let text = typed.map_or_else(|| props.value.to_string(), |input| input.value());
+    let (value, range) = (props.value, props.range.clone());
+    let onchange = props
+        .on_change
+        .reform(move |event: Event| read_bounded(&event.target_unchecked_into(), value, &range));
+    html! {
+        <input
+            ref={node}
+            type="number"
+            id={&props.id}
+            value={text}
+            min={props.range.start().to_string()}
+            max={props.range.end().to_string()}
+            step={props.step.map(|step| step.to_string())}
+            aria-label={props.label.clone()}
+            {onchange}
+        />
+    }
+}
+
+/// The live region in which [`read_bounded`] explains a correction. Put it in the same `.row` as the field.
+#[component]
+pub fn CorrectionOutput() -> Html {
+    html! { <output class="said" aria-live="polite" /> }
+}
+
+/// Returns the number in a field: the nearest one within `range`, or `previous` if the text is no whole number.
+///
+/// A corrected number is written back to the field, and explained in the row's [`CorrectionOutput`].
+pub fn read_bounded(input: &HtmlInputElement, previous: u64, range: &RangeInclusive<u64>) -> u64 {
+    let typed = input.value();
+    let number = parse_bounded(typed.trim(), range).unwrap_or(previous);
+    input.set_value(&number.to_string());
+    if let Some(output) = correction_output(input) {
+        let is_corrected = number.to_string() != typed.trim();
+        let correction = format!("Wanted: {} to {}. Taken: {number}.", range.start(), range.end());
+        output.set_text_content(is_corrected.then_some(&correction));
+        Timeout::new(CORRECTION_MS, move || output.set_text_content(None)).forget();
+    }
+    number
+}
+
+/// Selects all text of the field that gets the focus: an `onfocus` handler for text that is there to be copied.
+pub fn select_all_text(event: FocusEvent) {
+    if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
+        field.select();
+    } else if let Some(field) = event.target_dyn_into::<HtmlTextAreaElement>() {
+        field.select();
+    }
+}
+
+fn parse_bounded(text: &str, range: &RangeInclusive<u64>) -> Option<u64> {
+    let (min, max) = (*range.start(), *range.end());
+    match text.parse::<i128>() {
+        Ok(number) => u64::try_from(number.clamp(min.into(), max.into())).ok(),
+        Err(error) if *error.kind() == IntErrorKind::PosOverflow => Some(max),
+        Err(error) if *error.kind() == IntErrorKind::NegOverflow => Some(min),
+        Err(_) => None,
+    }
+}
+
+fn correction_output(input: &HtmlInputElement) -> Option<Element> {
+    input.closest(".row, .crowd-legend").ok()??.query_selector(".said").ok()?
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn whole_numbers_are_clamped_and_other_text_is_rejected() {
+        let huge = "9".repeat(60);
+        let parsed = ["5", "0", "-4", "12", &huge, "1.5", ""].map(|text| parse_bounded(text, &(3..=9)));
+        assert_eq!(parsed, [Some(5), Some(3), Some(3), Some(9), Some(9), None, None]);
+    }
+}

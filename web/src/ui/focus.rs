@@ -1,0 +1,50 @@
+//! Queries and moves the keyboard focus.
+
+use super::dom;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
+
+/// The id of the element around the stage, which gets the focus when nothing else should have it.
+pub const STAGE_ID: &str = "stage";
+
+/// Returns the element that has the focus; `None` if the focus is on the body, as after its element was removed.
+pub fn active_element() -> Option<Element> {
+    dom::document().active_element().filter(|active| active.tag_name() != "BODY")
+}
+
+/// Focuses an HTML or SVG element, and returns whether the browser accepted the call.
+pub fn focus(element: &Element) -> bool {
+    // HTML and SVG elements both have `focus`, but web-sys has no common type for them.
+    element.unchecked_ref::<HtmlElement>().focus().is_ok()
+}
+
+/// Focuses the element with this id, if there is one.
+pub fn focus_id(id: &str) {
+    if let Some(element) = dom::by_id(id) {
+        focus(&element);
+    }
+}
+
+/// Moves the focus from a control that was used with the mouse to the stage, so that Space plays the run and does not press
+/// the control again. A control that was reached by keyboard, or is in a dialog, keeps the focus.
+pub fn release_after_click() {
+    let Some(active) = active_element() else { return };
+    let was_clicked = matches!(active.tag_name().as_str(), "BUTTON" | "SELECT" | "SUMMARY")
+        && !active.matches(":focus-visible").unwrap_or(true)
+        && active.closest("dialog").ok().flatten().is_none();
+    if was_clicked {
+        focus_id(STAGE_ID);
+    }
+}
+
+/// Moves the focus from a text field to the panel around it, or else to the stage.
+pub fn leave_text_field(field: &Element) {
+    if let Some(panel) = field.closest("[tabindex='-1']").ok().flatten().or_else(|| dom::by_id(STAGE_ID)) {
+        focus(&panel);
+    }
+}
+
+/// Returns whether a button has a visible focus, which means that it was reached by keyboard.
+pub fn is_on_button() -> bool {
+    active_element().is_some_and(|active| active.matches("button:focus-visible").unwrap_or(false))
+}

@@ -1,0 +1,63 @@
+//! General-purpose hooks.
+
+use super::dom;
+use gloo_events::EventListener;
+use std::cell::RefCell;
+use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use wasm_bindgen::prelude::Closure;
+use web_sys::{Element, ResizeObserver};
+use yew::prelude::*;
+
+/// Returns a cell that always holds the value of the latest render, for listeners that are installed once.
+#[hook]
+pub fn use_latest<T: 'static>(value: T) -> Rc<RefCell<T>> {
+    let mut value = Some(value);
+    let latest = use_mut_ref(|| value.take().expect("the value is taken only here"));
+    if let Some(value) = value {
+        latest.replace(value);
+    }
+    latest
+}
+
+/// Calls `on_change` whenever a media query starts or stops matching. Only the first render's callback is used.
+#[hook]
+pub fn use_media_listener(query: &'static str, on_change: Callback<bool>) {
+    use_effect_with(query, move |&query| {
+        let list = dom::window().match_media(query).ok().flatten();
+        let listener = list.map(|list| {
+            EventListener::new(&list, "change", move |_| on_change.emit(dom::matches_media(query)))
+        });
+        move || drop(listener)
+    });
+}
+
+/// Returns an element's width and height in CSS pixels, and renders again when they change.
+///
+/// The size is `None` until the element has been laid out. While the element is hidden, its last size is kept.
+#[hook]
+pub fn use_element_size(node: &NodeRef) -> Option<(f64, f64)> {
+    let size = use_state_eq(|| None);
+    let set_size = size.setter();
+    use_effect_with(node.clone(), move |node| {
+        let observed = node.cast::<Element>().and_then(|element| {
+            let measured = element.clone();
+            let on_resize = Closure::<dyn Fn()>::new(move || {
+                let (width, height) =
+                    (f64::from(measured.client_width()), f64::from(measured.client_height()));
+                if width > 0.0 && height > 0.0 {
+                    set_size.set(Some((width, height)));
+                }
+            });
+            let observer = ResizeObserver::new(on_resize.as_ref().unchecked_ref()).ok()?;
+            observer.observe(&element);
+            Some((observer, on_resize))
+        });
+        move || {
+            if let Some((observer, _on_resize)) = observed {
+                observer.disconnect();
+            }
+        }
+    });
+    *size
+}

@@ -1,0 +1,27 @@
+//! Browser helpers, geometry, and small components that know nothing about runs.
+
+mod button;
+mod by_address;
+mod dialog;
+pub mod dom;
+mod fields;
+pub mod focus;
+pub mod geometry;
+pub mod hooks;
+mod icons;
+pub mod panic;
+mod section;
+mod select;
+pub mod storage;
+pub mod svg;
+pub mod text;
+pub mod theme;
+pub mod time_scale;
+
+pub use button::{Button, IconButton};
+pub use by_address::ByAddress;
+pub use dialog::Dialog;
+pub use fields::{Checkbox, CorrectionOutput, NumberField, read_bounded, select_all_text};
+pub use icons::{Icon, IconImage};
+pub use section::{Fact, Section};
+pub use select::{Select, SelectOption};

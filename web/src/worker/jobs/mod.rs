@@ -1,0 +1,9 @@
+//! The computations that the worker does, one module for each kind of request.
+
+pub mod compare;
+pub mod diagram;
+pub mod history;
+pub mod measure;
+pub mod search;
+pub mod sweep;
+pub mod text;
