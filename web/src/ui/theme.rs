@@ -55,7 +55,7 @@ impl Theme {
 mod tests {
     use super::*;
 
-    const TOKENS: &str = include_str!("../../../static/tokens.css");
+    const TOKENS: &str = include_str!("../../../static/styles/tokens.css");
     const SURFACES: [&str; 5] = ["surface-0", "surface-1", "surface-2", "side-a", "side-b"];
 
     /// The colours a rule sets, by name.
@@ -127,7 +127,7 @@ mod tests {
     #[test]
     fn the_dark_theme_is_the_same_both_times() {
         let asked = colours(":root[data-theme=\"dark\"]");
-        let by_system = colours(":root:not([data-theme]), :root[data-theme=\"auto\"]");
+        let by_system = colours(":root[data-theme=\"auto\"]");
         assert_eq!(asked, by_system);
         assert!(asked.len() > 20);
     }
