@@ -12,6 +12,18 @@
     }
   }
 
+  /** Starts the module's download, which would otherwise wait for the style sheets and for `loader.js`. */
+  function preloadModule() {
+    const address = document.querySelector('meta[name="page-wasm"]');
+    const waitsForClick = new URLSearchParams(location.search).get("load") === "click";
+    const canRun = typeof WebAssembly === "object" && location.protocol !== "file:";
+    if (!(address instanceof HTMLMetaElement) || waitsForClick || !canRun) return;
+    const link = document.createElement("link");
+    // With these attributes the loader's `fetch` receives this response.
+    Object.assign(link, { rel: "preload", as: "fetch", crossOrigin: "anonymous", href: address.content });
+    document.head.append(link);
+  }
+
   /**
    * Returns why a script could not be loaded, or nothing if that is unknown. `#no-load` has a paragraph for each cause.
    *
@@ -52,6 +64,7 @@
   }
 
   applyTheme();
+  preloadModule();
   // The error events of elements do not bubble.
   addEventListener("error", onError, { capture: true });
   addEventListener("click", onClick);

@@ -96,7 +96,7 @@ fn frame_rate(server: &Server, name: &str, address: &str) -> Result<Value> {
         page.text(PLAY_BUTTON)? == "Pause",
         "{name}: the run was not playing at the end of the measurement"
     );
-    let (step, messages) = (page.text(".readout b")?, page.count(".flight")?);
+    let step = page.text(".readout b")?;
     page.close();
 
     let frames = f64::from(MEASURED_FRAMES);
@@ -107,7 +107,6 @@ fn frame_rate(server: &Server, name: &str, address: &str) -> Result<Value> {
         "gap_ms_p95": to_tenths(percentile(&gaps_ms, 95)),
         "script_ms_per_frame": to_tenths(script_ms / frames),
         "last_step": step,
-        "messages_drawn": messages,
     }))
 }
 

@@ -39,6 +39,8 @@ fn switching_to_another_system_makes_no_request() {
             ready(page)?;
         }
         assert_eq!(page.requests()?, requests);
+        let modules = requests.iter().filter(|address| address.ends_with(".wasm"));
+        assert_eq!(modules.count(), 1, "the preloaded module is not requested again");
         Ok(())
     });
 }

@@ -1,60 +1,49 @@
-//! Measures the engine in this browser: a module of its own, so that no visitor loads it. `static/boot.js` starts it
-//! after the page has measured its frames, and it adds its lines below theirs.
+//! Measures the simulation's throughput in a browser, for `cargo xtask bench-page`. Its page is `static/bench/index.html`.
 
 use gloo_timers::callback::Timeout;
 use playground_core::workload::{LOADS, load};
-use playground_web::bench::{frames_told, print};
-use playground_web::dom;
+use serde_json::json;
+use web_sys::{Element, Performance};
 
-/// How long each workload is measured.
+/// How long each workload is measured, in milliseconds.
 const MEASURED_MS: f64 = 1_000.0;
-/// How much is done between two looks at the clock: steps, or simulated seconds.
-const AT_ONCE: u64 = 5_000;
-/// How many commands are committed between two looks.
-const COMMANDS_AT_ONCE: u64 = 100;
+/// The pause between two workloads, in which the browser can answer its driver, in milliseconds.
+const PAUSE_MS: u32 = 50;
 
 fn main() {
-    let told = dom::document().body().and_then(|body| body.get_attribute("data-frames"));
-    if let Some(line) = told.and_then(|told| frames_told(&told)) {
-        print(&line);
-    }
-    measure(0);
+    let window = web_sys::window().expect("a window");
+    let results = window.document().and_then(|document| document.get_element_by_id("bench-results"));
+    measure_from(0, window.performance().expect("a clock"), results.expect("an element for the results"));
 }
 
-/// Measures one workload with the trace off and on, then, after a breath for the page, the next.
-fn measure(at: usize) {
-    let Some((name, unit)) = LOADS.get(at) else {
-        return finish();
+/// Measures the workloads from `index` on, each with the trace off and on. Appends a line of JSON to `results` for each, and
+/// sets its attribute `data-done` at the end.
+fn measure_from(index: usize, clock: Performance, results: Element) {
+    let Some((name, unit)) = LOADS.get(index) else {
+        return results.set_attribute("data-done", "").expect("a valid attribute name");
     };
-    let at_once = match *unit {
-        "simulated seconds" | "seeks" => 20,
-        unit if unit.starts_with("histories") => 1,
-        "commands" => COMMANDS_AT_ONCE,
-        _ => AT_ONCE,
-    };
-    for recording in [false, true] {
-        let Some(mut work) = load(name, recording) else { continue };
-        work(at_once);
-        let (begun_ms, mut done) = (dom::wall_ms(), 0);
-        let mut passed_ms = 0.0;
-        while passed_ms < MEASURED_MS {
-            done += work(at_once);
-            passed_ms = dom::wall_ms() - begun_ms;
+    let batch = batch_size(unit);
+    for (is_traced, trace) in [(false, "off"), (true, "on")] {
+        let Some(mut work) = load(name, is_traced) else { continue };
+        work(batch);
+        let start_ms = clock.now();
+        let mut done = 0;
+        while clock.now() - start_ms < MEASURED_MS {
+            done += work(batch);
         }
-        let per_second = (done as f64 * 1_000.0 / passed_ms) as u64;
-        let trace = if recording { "on" } else { "off" };
-        print(&format!(
-            "{{\"bench\":\"{name}\",\"unit\":\"{unit}\",\"trace\":\"{trace}\",\"per_second\":{per_second}}}"
-        ));
+        let per_second = (done as f64 * 1_000.0 / (clock.now() - start_ms)) as u64;
+        let line = json!({ "bench": name, "unit": unit, "trace": trace, "per_second": per_second });
+        results.append_with_str_1(&format!("{line}\n")).expect("an element takes text");
     }
-    Timeout::new(50, move || measure(at + 1)).forget();
+    Timeout::new(PAUSE_MS, move || measure_from(index + 1, clock, results)).forget();
 }
 
-fn finish() {
-    if let Some(place) = dom::by_id("bench-results") {
-        let _ = place.set_attribute("data-done", "");
-    }
-    if let Some(body) = dom::document().body() {
-        let _ = body.set_attribute("data-bench", "done");
+/// Returns how many units of work are done between two readings of the clock.
+fn batch_size(unit: &str) -> u64 {
+    match unit {
+        "simulated seconds" | "seeks" => 20,
+        "commands" => 100,
+        _ if unit.starts_with("histories") => 1,
+        _ => 5_000,
     }
 }

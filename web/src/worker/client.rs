@@ -1,218 +1,196 @@
-//! The line from the desk to an engine.
+//! The page's side of the worker: starts it, sends requests, and reports its replies.
+//!
+//! The worker's module runs in a Web Worker. Where none can start, as in a frame without an origin, it runs in the page's thread.
+//! Either way the two sides talk through a message channel. gloo-worker and yew-agent do not fit: they have no such fallback,
+//! and do not report a worker that fails to load.
 
-use super::wire::{READY, Reply, Request, pack, unpack};
-use crate::dom;
+use super::messages::{Reply, Request, pack, unpack};
 use gloo_events::EventListener;
-use js_sys::{Array, Function, Promise, Reflect, Uint8Array};
-use playground_core::recipe::Recipe;
-use playground_core::registry::engines;
+use js_sys::{Array, Uint8Array};
 use std::cell::RefCell;
-use std::rc::{Rc, Weak};
-use wasm_bindgen::{JsCast, JsValue};
-use wasm_bindgen_futures::{JsFuture, spawn_local};
+use std::rc::Rc;
+use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::spawn_local;
 use web_sys::{
     ErrorEvent, Event, MessageChannel, MessageEvent, MessagePort, Worker, WorkerOptions, WorkerType,
 };
 use yew::Callback;
 
-/// The script that starts an engine in a worker. Its query says of which build, and which engine.
-const SCRIPT: &str = "/late.js?";
-/// The global that this script sets: a function that starts an engine there.
-const HERE: &str = "playgroundEngine";
+/// A running worker. Dropping the client cancels all of its work at once.
+pub struct WorkerClient(Rc<RefCell<State>>);
 
-/// The engine that starts where any would do, and the one of everything while one works on the page.
-const FIRST: &str = "consensus";
-
-/// An answer of an engine, or its loss.
-#[derive(Debug, Clone, PartialEq)]
-pub enum Heard {
-    /// An answer, still packed: a request is cloned on its way through the desk.
-    Reply(Rc<[u8]>),
-    /// The module could not be loaded or has died, and why.
-    Lost(String),
-}
-
-impl Heard {
-    /// The answer, unpacked; `None` if it is none.
-    ///
-    /// # Errors
-    /// The module is lost, and why.
-    #[inline(never)]
-    pub fn unpack(self) -> Result<Option<Reply>, String> {
-        match self {
-            Self::Reply(bytes) => Ok(unpack(&bytes)),
-            Self::Lost(why) => Err(why),
+impl WorkerClient {
+    /// Starts a worker. After a failure to load, a new client requests the worker's files again.
+    pub fn start(on_event: Callback<WorkerEvent>) -> Self {
+        let state = State { connection: None, is_ready: false, queue: Vec::new(), on_event };
+        let state = Rc::new(RefCell::new(state));
+        if start_in_thread(&state).is_err() {
+            start_in_page(&state);
         }
+        Self(state)
+    }
+
+    /// Sends a request, or queues it while the worker loads.
+    pub fn send(&self, request: &Request) {
+        let mut state = self.0.borrow_mut();
+        state.queue.push(pack(request));
+        state.flush();
     }
 }
 
-/// The engine that carries a protocol. For what is none any engine will do.
-pub fn engine_with(slug: &str) -> &'static str {
-    // While one works on the page, the first engine carries everything.
-    engines::of(slug).filter(|_| !cfg!(debug_assertions)).unwrap_or(FIRST)
-}
-
-/// The engine that carries the protocol of a run.
-pub fn engine_for(link: &str) -> &'static str {
-    Recipe::from_link(link).map_or(FIRST, |recipe| engine_with(&recipe.protocol))
-}
-
-/// A line to an engine, which starts with it. Dropping it ends whatever is done there, at once.
-pub struct Line(Rc<RefCell<Inner>>);
-
-struct Inner {
-    engine: &'static str,
-    port: Option<MessagePort>,
-    worker: Option<Worker>,
-    /// Asked before the module listened.
-    waiting: Vec<Vec<u8>>,
-    is_ready: bool,
-    listeners: Vec<EventListener>,
-    heard: Callback<Heard>,
-}
-
-impl Line {
-    /// Opens a line to an engine: see [`engine_for`].
-    pub fn open(engine: &'static str, heard: Callback<Heard>) -> Self {
-        let (waiting, listeners) = (vec![], vec![]);
-        let inner = Inner { engine, port: None, worker: None, waiting, is_ready: false, listeners, heard };
-        let line = Self(Rc::new(RefCell::new(inner)));
-        if start_worker(&line.0).is_none() {
-            start_here(&line.0);
-        }
-        line
-    }
-
-    /// Asks for something; the answers come to who opened the line.
-    pub fn ask(&self, request: &Request) {
-        let mut inner = self.0.borrow_mut();
-        let bytes = pack(request);
-        if !inner.is_ready {
-            inner.waiting.push(bytes);
-        } else if let Some(port) = &inner.port {
-            send(port, &bytes);
-        }
-    }
-}
-
-impl Drop for Line {
+impl Drop for WorkerClient {
     fn drop(&mut self) {
-        let mut inner = self.0.borrow_mut();
-        inner.hang_up();
+        // The listeners hold the state, so only this frees it.
+        self.0.borrow_mut().connection = None;
     }
 }
 
-impl Inner {
-    fn hang_up(&mut self) {
-        self.listeners.clear();
-        if let Some(worker) = self.worker.take() {
-            worker.terminate();
-        }
-        if let Some(port) = self.port.take() {
-            // For a module in this page: an empty message is the last one.
-            send(&port, &[]);
-            port.close();
-        }
-    }
+/// What a worker reports.
+#[derive(Debug, Clone, PartialEq)]
+pub enum WorkerEvent {
+    /// A reply to a request. `Reply::Ready` is never passed on.
+    Reply(Reply),
+    /// The worker could not be loaded or has stopped. The reason is a clause, such as “the engine could not be loaded”.
+    Failed(String),
 }
 
-/// Puts bytes into a port.
-pub fn send(port: &MessagePort, bytes: &[u8]) {
-    let _ = port.post_message(&Uint8Array::from(bytes));
+/// Sends bytes through a port.
+pub(super) fn post_bytes(port: &MessagePort, bytes: &[u8]) {
+    port.post_message(&Uint8Array::from(bytes)).expect("a byte array can be cloned");
 }
 
-/// The bytes of a message.
-pub fn bytes_of(event: &Event) -> Vec<u8> {
+/// Returns the bytes of a port's message, or none if it holds something else.
+pub(super) fn message_bytes(event: &Event) -> Vec<u8> {
     let data = event.dyn_ref::<MessageEvent>().map(MessageEvent::data);
     data.and_then(|data| data.dyn_into::<Uint8Array>().ok()).map_or_else(Vec::new, |bytes| bytes.to_vec())
 }
 
-/// A fresh channel whose one end is listened to; returns the other.
-fn channel(inner: &Rc<RefCell<Inner>>) -> Option<MessagePort> {
-    let channel = MessageChannel::new().ok()?;
-    let near = channel.port1();
-    let weak = Rc::downgrade(inner);
-    let listener = EventListener::new(&near, "message", move |event| hear(&weak, event));
-    near.start();
-    let mut inner = inner.borrow_mut();
-    inner.port = Some(near);
-    inner.listeners.push(listener);
-    Some(channel.port2())
+// Defined in `static/loader.js`. They throw in a document without that script, such as a component test.
+#[wasm_bindgen]
+extern "C" {
+    /// Returns the address of the Web Worker's script, which belongs to this build.
+    #[wasm_bindgen(catch, js_namespace = playgroundLoader, js_name = workerUrl)]
+    fn worker_url() -> Result<String, JsValue>;
+
+    /// Loads the worker's module into this thread, and has it serve `port`.
+    #[wasm_bindgen(catch, js_namespace = playgroundLoader, js_name = serveInPage)]
+    async fn serve_in_page(port: MessagePort) -> Result<JsValue, JsValue>;
+
+    /// Why `serve_in_page` failed.
+    type LoadError;
+
+    /// Returns the HTTP status, if the server answered with an error.
+    #[wasm_bindgen(method, getter)]
+    fn status(this: &LoadError) -> Option<u16>;
 }
 
-fn hear(inner: &Weak<RefCell<Inner>>, event: &Event) {
-    let Some(inner) = inner.upgrade() else { return };
-    let bytes = bytes_of(event);
-    let heard = {
-        let mut inner = inner.borrow_mut();
-        if bytes == READY {
-            inner.is_ready = true;
-            let waiting = std::mem::take(&mut inner.waiting);
-            if let Some(port) = &inner.port {
-                waiting.iter().for_each(|bytes| send(port, bytes));
-            }
+struct State {
+    /// `None` once the client is dropped.
+    connection: Option<Connection>,
+    /// Whether the worker's module has loaded.
+    is_ready: bool,
+    /// Encoded requests that are not sent yet. They wait here, because a Web Worker that fails to load would lose them.
+    queue: Vec<Vec<u8>>,
+    on_event: Callback<WorkerEvent>,
+}
+
+impl State {
+    /// Sends the queued requests if the worker is ready.
+    fn flush(&mut self) {
+        if let Some(connection) = self.connection.as_ref().filter(|_| self.is_ready) {
+            self.queue.drain(..).for_each(|request| post_bytes(&connection.port, &request));
         }
-        inner.heard.clone()
-    };
-    heard.emit(Heard::Reply(bytes.into()));
+    }
 }
 
-/// The script's address. The page may lie under any path, so it is taken from where the page says it lies.
-fn address(engine: &str) -> String {
-    let base = dom::document().base_uri().ok().flatten().unwrap_or_default();
-    let base = base.split(['?', '#']).next().unwrap_or_default();
-    let build = dom::by_id("loader").and_then(|loader| loader.get_attribute("data-build"));
-    let folder = &base[..base.rfind('/').map_or(0, |slash| slash + 1)];
-    [folder, &build.unwrap_or_default(), SCRIPT, engine].concat()
+/// The page's end of a channel. Dropping it stops the other end.
+struct Connection {
+    port: MessagePort,
+    /// The Web Worker at the other end, or `None` if the module runs in the page's thread.
+    thread: Option<Worker>,
+    listeners: Vec<EventListener>,
 }
 
-/// Starts a worker; `None` where that is not possible.
-fn start_worker(inner: &Rc<RefCell<Inner>>) -> Option<()> {
+impl Connection {
+    /// Opens a channel, and returns it with the port for the worker.
+    fn open(state: &Rc<RefCell<State>>) -> (Self, MessagePort) {
+        let channel = MessageChannel::new().expect("every browser with WebAssembly has message channels");
+        let (port, state) = (channel.port1(), Rc::clone(state));
+        let listener = EventListener::new(&port, "message", move |event| on_message(&state, event));
+        port.start();
+        (Self { port, thread: None, listeners: vec![listener] }, channel.port2())
+    }
+}
+
+impl Drop for Connection {
+    fn drop(&mut self) {
+        match &self.thread {
+            Some(thread) => thread.terminate(),
+            // An empty message tells the server to stop.
+            None => post_bytes(&self.port, &[]),
+        }
+        self.port.close();
+    }
+}
+
+fn start_in_thread(state: &Rc<RefCell<State>>) -> Result<(), JsValue> {
     let options = WorkerOptions::new();
     options.set_type(WorkerType::Module);
-    let worker = Worker::new_with_options(&address(inner.borrow().engine), &options).ok()?;
-    let far = channel(inner)?;
-    let weak = Rc::downgrade(inner);
-    let on_error = EventListener::new(&worker, "error", move |event| {
-        let Some(inner) = weak.upgrade() else { return };
-        if inner.borrow().is_ready {
-            let why = event.dyn_ref::<ErrorEvent>().map(ErrorEvent::message).unwrap_or_default();
-            lose(&inner, &why);
-        } else {
-            // It never began, so nothing is lost: this thread does the work itself.
-            inner.borrow_mut().hang_up();
-            start_here(&inner);
-        }
-    });
-    worker.post_message_with_transfer(&far, &Array::of1(&far)).ok()?;
-    let mut inner = inner.borrow_mut();
-    inner.listeners.push(on_error);
-    inner.worker = Some(worker);
-    Some(())
+    let thread = Worker::new_with_options(&worker_url()?, &options)?;
+    let (mut connection, worker_port) = Connection::open(state);
+    let shared = Rc::clone(state);
+    connection.listeners.push(EventListener::new(&thread, "error", move |event| on_error(&shared, event)));
+    connection.thread.insert(thread).post_message_with_transfer(&worker_port, &Array::of1(&worker_port))?;
+    state.borrow_mut().connection = Some(connection);
+    Ok(())
 }
 
-fn lose(inner: &Rc<RefCell<Inner>>, why: &str) {
-    let heard = inner.borrow().heard.clone();
-    heard.emit(Heard::Lost(why.to_owned()));
-}
-
-/// Has the engine started in this thread, where it works in slices.
-fn start_here(inner: &Rc<RefCell<Inner>>) {
-    let Some(far) = channel(inner) else {
-        return lose(inner, "this browser has no message channels");
-    };
-    let engine = inner.borrow().engine;
-    let start = Reflect::get(&dom::window(), &HERE.into()).ok().and_then(|start| start.dyn_into().ok());
-    let started = start.and_then(|start: Function| start.call2(&JsValue::NULL, &engine.into(), &far).ok());
-    let Some(started) = started.and_then(|started| started.dyn_into::<Promise>().ok()) else {
-        return lose(inner, "no engine can start here");
-    };
-    let inner = Rc::downgrade(inner);
+fn start_in_page(state: &Rc<RefCell<State>>) {
+    let (connection, worker_port) = Connection::open(state);
+    state.borrow_mut().connection = Some(connection);
+    let state = Rc::clone(state);
     spawn_local(async move {
-        if JsFuture::from(started).await.is_err()
-            && let Some(inner) = inner.upgrade()
-        {
-            lose(&inner, "the engine could not be loaded");
-        }
+        let Err(error) = serve_in_page(worker_port).await else { return };
+        let reason = match error.unchecked_into::<LoadError>().status() {
+            // An update removes the worker of the previous build, and trying again cannot help then.
+            Some(404) => "the engine could not be loaded. If the site was updated, reload the page",
+            _ => "the engine could not be loaded",
+        };
+        emit(&state, WorkerEvent::Failed(reason.to_owned()));
     });
+}
+
+fn on_message(state: &Rc<RefCell<State>>, event: &Event) {
+    match unpack(&message_bytes(event)) {
+        Some(Reply::Ready) => {
+            let mut state = state.borrow_mut();
+            state.is_ready = true;
+            state.flush();
+        }
+        Some(reply) => emit(state, WorkerEvent::Reply(reply)),
+        None => {}
+    }
+}
+
+/// Handles an error of the Web Worker.
+fn on_error(state: &Rc<RefCell<State>>, event: &Event) {
+    if state.borrow().is_ready {
+        let reason = event.dyn_ref::<ErrorEvent>().map(ErrorEvent::message).unwrap_or_default();
+        emit(state, WorkerEvent::Failed(reason));
+    } else {
+        // It has not received any request, so the page's thread can take over.
+        start_in_page(state);
+    }
+}
+
+/// Reports an event, unless the client is dropped.
+fn emit(state: &RefCell<State>, event: WorkerEvent) {
+    // The callback may send a request or drop the client, so the state must not be borrowed while it runs.
+    let (is_connected, on_event) = {
+        let state = state.borrow();
+        (state.connection.is_some(), state.on_event.clone())
+    };
+    if is_connected {
+        on_event.emit(event);
+    }
 }

@@ -1,140 +1,135 @@
-//! The late module's end of the line: takes requests, works in slices of time, answers.
+//! The worker's side of the channel: reads requests, runs the jobs, and sends their replies.
 
-use super::compare;
-use super::diagram::Diagram;
-use super::judge;
-use super::line::{bytes_of, send};
-use super::measure;
-use super::search::{self, Search};
-use super::sweep;
-use super::text;
-use super::wire::{Reply, Request, pack, unpack};
+use super::client::{message_bytes, post_bytes};
+use super::jobs::diagram::Diagram;
+use super::jobs::search::{self, Search};
+use super::jobs::{compare, history, measure, sweep, text};
+use super::messages::{Reply, Request, pack, unpack};
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use std::cell::RefCell;
-use std::rc::Rc;
+use std::rc::{Rc, Weak};
 use web_sys::MessagePort;
 
-/// Serves one port.
+/// Serves one client.
 pub struct Server {
+    /// This server, for its timer.
+    this: Weak<RefCell<Self>>,
     port: MessagePort,
+    /// How long a job works before the thread handles other events, in milliseconds.
     slice_ms: f64,
+    /// The search that is running or paused.
     search: Option<Search>,
-    /// The run that was drawn last.
+    /// The timer for the search's next slice. `None` while it is paused.
+    next_slice: Option<Timeout>,
+    /// The run that was drawn last, kept for the next request about it.
     diagram: Option<Diagram>,
-    is_paused: bool,
-    /// The next slice.
-    due: Option<Timeout>,
+    /// The port's listener. It owns the server, until [`Server::stop`] removes it.
     listener: Option<EventListener>,
 }
 
 impl Server {
-    /// Listens, and says so.
+    /// Sends `Reply::Ready`, and then answers the requests at `port` until an empty message arrives.
     pub fn start(port: MessagePort, slice_ms: f64) {
-        let server = Self {
-            port: port.clone(),
-            slice_ms,
-            search: None,
-            diagram: None,
-            is_paused: false,
-            due: None,
-            listener: None,
-        };
-        let server = Rc::new(RefCell::new(server));
-        let to = server.clone();
+        let server = Rc::new_cyclic(|this| {
+            let (this, port) = (this.clone(), port.clone());
+            RefCell::new(Self {
+                this,
+                port,
+                slice_ms,
+                search: None,
+                next_slice: None,
+                diagram: None,
+                listener: None,
+            })
+        });
+        let owner = Rc::clone(&server);
         let listener = EventListener::new(&port, "message", move |event| {
-            let bytes = bytes_of(event);
+            let bytes = message_bytes(event);
             if bytes.is_empty() {
-                to.borrow_mut().end();
+                owner.borrow_mut().stop();
             } else if let Some(request) = unpack(&bytes) {
-                take(&to, request);
+                owner.borrow_mut().handle(request);
             }
         });
         server.borrow_mut().listener = Some(listener);
         port.start();
-        server.borrow().answer(&Reply::Ready);
+        server.borrow().reply(&Reply::Ready);
     }
 
-    fn answer(&self, reply: &Reply) {
-        send(&self.port, &pack(reply));
-    }
-
-    fn end(&mut self) {
-        (self.search, self.due) = (None, None);
-        self.port.close();
-        // The listener holds the server and the server the listener: let go of one, but not while it runs.
-        if let Some(listener) = self.listener.take() {
-            Timeout::new(0, move || drop(listener)).forget();
-        }
-    }
-}
-
-fn take(server: &Rc<RefCell<Server>>, request: Request) {
-    match request {
-        Request::Search { link, bounds } => match Search::begin(&link, bounds) {
-            Ok(search) => {
-                let mut own = server.borrow_mut();
-                own.search = Some(search);
-                own.is_paused = false;
-                drop(own);
-                slice(server);
-            }
-            Err(why) => server.borrow().answer(&Reply::Refused(why)),
-        },
-        Request::Symmetry { link } => server.borrow().answer(&search::symmetry(&link)),
-        Request::Pause => {
-            let mut own = server.borrow_mut();
-            (own.is_paused, own.due) = (true, None);
-            if let Some(reply) = own.search.as_ref().map(Search::report) {
-                own.answer(&reply);
-            }
-        }
-        Request::Resume => {
-            server.borrow_mut().is_paused = false;
-            slice(server);
-        }
-        Request::Judge { link } => server.borrow().answer(&judge::run(&link)),
-        Request::Import { bytes, options } => server.borrow().answer(&judge::import(&bytes, &options)),
-        Request::Measure { link } => server.borrow().answer(&measure::run(&link)),
-        Request::Gauge { link } => server.borrow().answer(&measure::gauge(&link)),
-        Request::Sweep { link, other, seeds } => {
-            server.borrow().answer(&sweep::run(&link, other, seeds, server.borrow().slice_ms));
-        }
-        Request::Compare { script, contestant, faulty, seed } => {
-            server.borrow().answer(&compare::run(script, contestant, faulty, seed));
-        }
-        Request::Look { link, look } => {
-            let mut own = server.borrow_mut();
-            let known = own.diagram.take().filter(|diagram| diagram.is_of(&link));
-            match known.map_or_else(|| Diagram::of(&link), Ok) {
-                Ok(mut diagram) => {
-                    own.answer(&Reply::Drawn(diagram.draw(look)));
-                    own.diagram = Some(diagram);
+    fn handle(&mut self, request: Request) {
+        match request {
+            Request::Search { link, bounds } => match Search::begin(&link, bounds) {
+                Ok(search) => {
+                    self.search = Some(search);
+                    self.continue_search();
                 }
-                Err(why) => own.answer(&Reply::Refused(why)),
+                Err(why) => self.reply(&Reply::Refused(why)),
+            },
+            Request::Pause => {
+                self.next_slice = None;
+                if let Some(search) = &self.search {
+                    self.reply(&search.report());
+                }
+            }
+            Request::Resume => self.continue_search(),
+            Request::Symmetry { link } => self.reply(&search::symmetry(&link)),
+            Request::Judge { link } => self.reply(&history::run(&link)),
+            Request::Import { bytes, options } => self.reply(&history::import(&bytes, &options)),
+            Request::Export { link, as_json } => self.reply(&history::export(&link, as_json)),
+            Request::Measure { link } => self.reply(&measure::run(&link)),
+            Request::Gauge { link } => self.reply(&measure::gauge(&link)),
+            Request::Sweep { link, other, seeds } => {
+                self.reply(&sweep::run(&link, other, seeds, self.slice_ms))
+            }
+            Request::Compare { script, contestant, faulty, seed } => {
+                self.reply(&compare::run(script, contestant, faulty, seed));
+            }
+            Request::Look { link, look } => {
+                let cached = self.diagram.take().filter(|diagram| diagram.is_of(&link));
+                match cached.map_or_else(|| Diagram::of(&link), Ok) {
+                    Ok(mut diagram) => {
+                        self.reply(&Reply::Drawn(diagram.draw(look)));
+                        self.diagram = Some(diagram);
+                    }
+                    Err(why) => self.reply(&Reply::Refused(why)),
+                }
+            }
+            Request::Reach { link, goal, since } => self.reply(&text::reach(&link, &goal, since)),
+            Request::Write { run } => self.reply(&text::write(&run)),
+            Request::Play { text } => {
+                self.reply(&text::play(&text, &mut |step, run| self.reply(&Reply::Playing { step, run })));
             }
         }
-        Request::Export { link, as_json } => server.borrow().answer(&judge::export(&link, as_json)),
-        Request::Reach { link, goal, since } => server.borrow().answer(&text::reach(&link, &goal, since)),
-        Request::Write { run } => server.borrow().answer(&text::write(&run)),
-        Request::Play { text } => {
-            let own = server.borrow();
-            own.answer(&text::play(&text, &mut |step, run| own.answer(&Reply::Playing { step, run })));
+    }
+
+    /// Searches for one slice and reports. Schedules the next slice, so that waiting messages are handled first.
+    fn continue_search(&mut self) {
+        self.next_slice = None;
+        let Some(mut search) = self.search.take() else { return };
+        let is_unfinished = search.work(self.slice_ms);
+        search.replies().iter().for_each(|reply| self.reply(reply));
+        if is_unfinished {
+            let this = self.this.clone();
+            self.search = Some(search);
+            self.next_slice = Some(Timeout::new(0, move || {
+                if let Some(server) = this.upgrade() {
+                    server.borrow_mut().continue_search();
+                }
+            }));
         }
     }
-}
 
-/// Searches for one slice, reports, and comes back after whatever else waits in this thread.
-fn slice(server: &Rc<RefCell<Server>>) {
-    let mut own = server.borrow_mut();
-    let slice_ms = own.slice_ms;
-    let Some(search) = own.search.as_mut() else { return };
-    let goes_on = search.work(slice_ms);
-    let replies = search.replies();
-    replies.iter().for_each(|reply| own.answer(reply));
-    let again = server.clone();
-    own.due = (goes_on && !own.is_paused).then(|| Timeout::new(0, move || slice(&again)));
-    if !goes_on {
-        own.search = None;
+    fn reply(&self, reply: &Reply) {
+        post_bytes(&self.port, &pack(reply));
+    }
+
+    /// Cancels all work and frees the server. This is how a server in the page's thread ends; a Web Worker is terminated.
+    fn stop(&mut self) {
+        (self.search, self.next_slice) = (None, None);
+        self.port.close();
+        // The listener is running now, so it is dropped in a later task.
+        let listener = self.listener.take();
+        Timeout::new(0, move || drop(listener)).forget();
     }
 }
