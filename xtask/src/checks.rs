@@ -205,7 +205,7 @@ fn release_build(toolbox: &Toolbox, log: &Log) -> Result<Outcome> {
 }
 
 fn core_imports(_: &Toolbox, log: &Log) -> Result<Outcome> {
-    Ok(Outcome { note: format!("{} functions", imports::check(log)?), ..Outcome::pass() })
+    imports::check(log).map(|()| Outcome::pass())
 }
 
 fn page_tests(toolbox: &Toolbox, log: &Log) -> Result<Outcome> {

@@ -16,13 +16,13 @@ use crate::command::{Log, WASM_TARGET, cargo, program, target_folder};
 /// The core's crate name, as it occurs in mangled function names.
 const MANGLED_CRATE_NAME: &[u8] = b"15playground_core";
 
-/// Links the core as a module of its own, and fails if that imports anything. Returns the number of its functions.
-pub(crate) fn check(log: &Log) -> Result<u32> {
+/// Links the core as a module of its own, and fails if that imports anything.
+pub(crate) fn check(log: &Log) -> Result<()> {
     let module = fs::read(link(&compile(log)?, log)?)?;
     let contents = Contents::read(&module)?;
     ensure!(contents.imports.is_empty(), "the core's wasm imports {}", contents.imports.join(", "));
     ensure!(contents.names_core, "the module lacks the core's code, so the check proves nothing");
-    Ok(contents.functions)
+    Ok(())
 }
 
 /// Returns the core's library. It is built as a dependency of the page, so that the release build's is reused.
@@ -57,7 +57,9 @@ fn link(library: &Path, log: &Log) -> Result<PathBuf> {
         command.arg(format!("-Ldependency={}", dependencies.display()));
     }
     let library = library.to_string_lossy();
-    for argument in ["--no-gc-sections", "--whole-archive", &library, "--no-whole-archive"] {
+    // rustc has already named the library, and the linker may have taken some of its objects from there.
+    let keep_all = ["--no-gc-sections", "--allow-multiple-definition"];
+    for argument in keep_all.into_iter().chain(["--whole-archive", &library, "--no-whole-archive"]) {
         command.arg(format!("-Clink-arg={argument}"));
     }
     log.run(&mut command)?;
@@ -69,8 +71,6 @@ fn link(library: &Path, log: &Log) -> Result<PathBuf> {
 struct Contents {
     /// Each import, as `module.name`.
     imports: Vec<String>,
-    /// Number of functions that the module defines.
-    functions: u32,
     /// Whether any function's name is one of the core.
     names_core: bool,
 }
@@ -86,7 +86,6 @@ impl Contents {
                         contents.imports.push(format!("{}.{}", import.module, import.name));
                     }
                 }
-                Payload::FunctionSection(section) => contents.functions = section.count(),
                 Payload::CustomSection(section) if section.name() == "name" => {
                     let mut windows = section.data().windows(MANGLED_CRATE_NAME.len());
                     contents.names_core = windows.any(|window| window == MANGLED_CRATE_NAME);
@@ -113,7 +112,7 @@ mod tests {
     #[test]
     fn an_empty_module_has_nothing_of_the_core() {
         let contents = Contents::read(b"\0asm\x01\0\0\0").unwrap();
-        assert_eq!(contents, Contents { imports: vec![], functions: 0, names_core: false });
+        assert_eq!(contents, Contents { imports: vec![], names_core: false });
     }
 
     #[test]
