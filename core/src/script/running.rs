@@ -10,6 +10,7 @@ use super::{STEPS_MAX, notes, tell};
 use crate::action::Command;
 use crate::session::Ran;
 use crate::time::Time;
+use std::cell::LazyCell;
 
 /// Steps between two looks of who watches.
 const WATCHED_STEPS: u64 = 1 << 15;
@@ -72,13 +73,20 @@ impl Player<'_> {
         Ok(())
     }
 
+    /// Whether all conditions hold now, having waited since a step.
+    fn holds(&self, until: &Until, since: u64) -> bool {
+        // A frame costs far more than a step, so it is built only if a condition reads it.
+        let frame = LazyCell::new(|| bare(self.session));
+        let now = LazyCell::new(|| self.now(&frame));
+        until.all.iter().all(|condition| condition.holds(self.session, &now, since))
+    }
+
     /// The first step up to the last one at which a condition holds.
     pub(super) fn first(&mut self, until: &Until, last: u64) -> Option<u64> {
         let since = self.session.present();
         loop {
-            let frame = bare(self.session);
             let present = self.session.present();
-            if until.holds(self.session, &self.now(&frame), since) {
+            if self.holds(until, since) {
                 return Some(present);
             }
             if present >= last || !self.session.step() {
@@ -91,23 +99,25 @@ impl Player<'_> {
         until.check(self.session)?;
         let since = self.session.present();
         let why = loop {
-            let frame = bare(self.session);
-            if until.holds(self.session, &self.now(&frame), since) {
-                let note = self.notes.as_ref().and_then(|_| until.note(self.session, &self.now(&frame)));
+            let present = self.session.present();
+            if self.holds(until, since) {
+                let note = self
+                    .notes
+                    .as_ref()
+                    .and_then(|_| until.note(self.session, &self.now(&bare(self.session))));
                 // After a line that ran, a condition that is true already reads as a check of its result.
-                let is_surprise = frame.step == since && !self.has_run;
+                let is_surprise = present == since && !self.has_run;
                 let surprise = is_surprise.then(|| "this is true already, so nothing ran".into());
                 self.note(until.place, |_| note.or(surprise));
                 return Ok(());
             }
-            let present = self.session.present();
             if present - since >= self.wait_steps_max || present >= STEPS_MAX {
                 break format!("not within {} steps", present - since);
             }
             if !self.session.step() {
                 break format!(
                     "nothing can happen any more after step {present}, at {}",
-                    time_text(frame.now.us())
+                    time_text(self.session.now().us())
                 );
             }
         };

@@ -12,6 +12,7 @@ use crate::protocol::OperationKind;
 use crate::session::Session;
 use crate::trace::MarkSet;
 use crate::view::{CellState, Frame, Lens, LogView, MemberKind, NodeFrame, OperationView, Panel, Status};
+use std::cell::LazyCell;
 
 impl Until {
     /// Refuses a wait that can't end in this protocol.
@@ -43,29 +44,29 @@ impl Until {
             _ => None,
         })
     }
-
-    /// Whether all conditions hold now, having waited since a step.
-    pub(super) fn holds(&self, session: &dyn Session, now: &Now<'_>, since: u64) -> bool {
-        self.all.iter().all(|condition| condition.holds(session, now, since))
-    }
 }
 
 impl Condition {
-    fn holds(&self, session: &dyn Session, now: &Now<'_>, since: u64) -> bool {
-        let frame = now.frame;
+    /// Whether the condition holds now, having waited since a step. Events, anomalies and goals do not evaluate `now`.
+    pub(super) fn holds<'a>(
+        &self,
+        session: &dyn Session,
+        now: &LazyCell<Now<'a>, impl FnOnce() -> Now<'a>>,
+        since: u64,
+    ) -> bool {
         let counted = |who: &Who, count: Count, holds: &dyn Fn(&NodeFrame) -> bool| {
             let nodes = now.one(who).unwrap_or_default();
-            let mut are_so = nodes.iter().map(|node| holds(&frame.nodes[node.index()]));
+            let mut are_so = nodes.iter().map(|node| holds(&now.frame.nodes[node.index()]));
             match count {
                 Count::All => !nodes.is_empty() && are_so.all(|is_so| is_so),
                 Count::AtLeast(count) => are_so.filter(|is_so| *is_so).nth(count - 1).is_some(),
             }
         };
         match self {
-            Self::Quiet => frame.flights.is_empty(),
+            Self::Quiet => now.frame.flights.is_empty(),
             Self::Event(kind) => {
                 let next = session.timeline().mark_after(MarkSet::of(&[*kind]), since);
-                next.is_some_and(|mark| mark.step <= frame.step)
+                next.is_some_and(|mark| mark.step <= session.present())
             }
             Self::Anomaly(anomaly) => anomaly.holds(session, since),
             Self::Flight { is_there, messages } => {
@@ -79,13 +80,13 @@ impl Condition {
                 let seen = at_entry(session, *index);
                 let nodes = match who {
                     Some(who) => now.one(who).unwrap_or_default(),
-                    None => running_servers(frame).map(|node| node.id).collect(),
+                    None => running_servers(now.frame).map(|node| node.id).collect(),
                 };
                 !nodes.is_empty()
                     && nodes.iter().all(|node| has_entry(&seen.nodes[node.index()], *index, done))
             }
             Self::Goal(id) => session.goals().iter().any(|goal| goal.id == *id && goal.reached),
-            Self::Settled => is_settled(session, frame),
+            Self::Settled => is_settled(session, now.frame),
             Self::Fact { label, row, who, count, test } => {
                 counted(who, *count, &|node| test.holds(&value_of(session, node, label, row)))
             }
