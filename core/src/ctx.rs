@@ -126,19 +126,8 @@ impl<P: Protocol> Ctx<'_, P> {
         values: V,
     ) {
         if self.kernel.is_recording() {
-            self.note(rule, holds, values);
+            self.kernel.because(Why::new(rule, holds, values));
         }
-    }
-
-    /// Apart from [`Self::why`], so that it is compiled once for each kind of rule and not at each of its calls.
-    #[inline(never)]
-    fn note<const GUARDS: usize, V: Values>(
-        &mut self,
-        rule: &'static Rule<GUARDS, V>,
-        holds: [bool; GUARDS],
-        values: V,
-    ) {
-        self.kernel.because(Why::new(rule, holds, values));
     }
 
     /// Makes this step one worth finding again.

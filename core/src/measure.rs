@@ -18,7 +18,6 @@ pub use outage::Outage;
 use crate::action::Command;
 use crate::id::NodeId;
 use crate::kernel::Latency;
-use crate::order;
 use crate::param::Params;
 use crate::protocol::Member;
 use crate::time::{MS, Time};
@@ -193,7 +192,7 @@ impl Evidence<'_> {
     pub fn numbers(&self, kind: MarkKind) -> Vec<u64> {
         let mut numbers: Vec<u64> =
             self.marks.iter().filter(|mark| mark.kind == kind).map(|mark| mark.number).collect();
-        order::sort(&mut numbers);
+        numbers.sort_unstable();
         numbers
     }
 
@@ -283,7 +282,7 @@ impl Asked {
 
 /// The nearest rank: the smallest of some values that at least so many per cent of them do not exceed.
 fn percentile(per_cent: usize, mut all: Vec<u64>) -> Option<Milli> {
-    order::sort(&mut all);
+    all.sort_unstable();
     let rank = (all.len() * per_cent).div_ceil(100).max(1);
     all.get(rank - 1).map(|value| Milli::whole(*value))
 }

@@ -6,7 +6,7 @@
 //! can recurse.
 //!
 //! There is no compressed form: three hundred actions take about a thousand characters, half of what every chat and
-//! mail program lets pass, and a deflating page would be 10 KB larger on its first load.
+//! mail program lets pass.
 
 use crate::action::Command;
 use base64ct::{Base64UrlUnpadded, Encoding};
@@ -54,7 +54,7 @@ impl Recipe {
             return String::new();
         }
         plain.extend(checksum(&plain));
-        ["v1.", &Base64UrlUnpadded::encode_string(&plain)].concat()
+        format!("v1.{}", Base64UrlUnpadded::encode_string(&plain))
     }
 
     /// Reads a link's fragment, with or without the `#`.

@@ -13,12 +13,14 @@ use crate::timeline::{GaugeView, Timeline, gauged};
 use crate::view::Measures;
 use std::fmt;
 
-pub use crate::protocols::{engines, entries, pages};
+#[allow(deprecated, reason = "the released paths")]
+pub use crate::deprecated::{KeptRun, Shelf, engines, pages};
+pub use crate::protocols::entries;
 
 /// One protocol of the catalogue, its type forgotten.
 #[derive(Clone, Copy)]
 pub struct Entry {
-    /// Its description, without its measures: those [`Entry::measures`] has.
+    /// Its description.
     pub meta: &'static Meta,
     /// Its scenarios, the one to open with first.
     pub scenarios: &'static [Scenario],
@@ -27,37 +29,16 @@ pub struct Entry {
     /// Its first run for somebody who has heard nothing of it, where there is one.
     pub tale: Option<&'static Tale>,
     simplifications: &'static [&'static str],
-    /// The runs that the scenarios leave behind, where they are kept: then no script is played.
-    kept: &'static [KeptRun],
-    /// Plays a scenario. Whoever keeps them all carries no interpreter.
-    play: Play,
     begin: Begin,
-    measures: &'static [Measure],
     explore: Explore,
     gauges: Gauges,
 }
 
 /// Opens a recipe at step 0.
-pub(crate) type Begin = fn(&Recipe) -> Result<Box<dyn Session>, OpenError>;
-
-type Play = fn(&Entry, &Scenario) -> Result<Opened, OpenError>;
+type Begin = fn(&Recipe) -> Result<Box<dyn Session>, OpenError>;
 
 /// Makes the gauges of a run.
 type Gauges = fn(&Recipe) -> Result<Vec<GaugeView>, OpenError>;
-
-/// The run that a scenario leaves behind, once it is played.
-#[derive(Debug, Clone, Copy)]
-pub struct KeptRun {
-    /// Of which text: see [`Scenario::edition`].
-    pub edition: u32,
-    /// The bytes of its recipe. A link would say the same, and compress worse.
-    pub run: &'static [u8],
-    /// The step to open at.
-    pub opens_at: u64,
-}
-
-/// The runs that the scenarios of protocols leave behind, by slug.
-pub type Shelf = [(&'static str, &'static [KeptRun])];
 
 /// The names of a protocol, without the protocol.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -111,7 +92,7 @@ impl Card {
     }
 }
 
-/// A moment of a run, small enough to be kept: messages and who leads. Nobody writes one by hand: `core/tests/all/glimpses.rs` takes
+/// A thumbnail of a run: its messages and who leads. Nobody writes one by hand: `core/tests/all/glimpses.rs` takes
 /// it from the protocol's first run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Glimpse {
@@ -212,47 +193,15 @@ impl Entry {
     /// An entry for a protocol: what a third party's own catalogue is made with, too.
     pub const fn of<P: Protocol>() -> Self {
         Self {
-            meta: Meta::of::<P>(),
+            meta: const { &P::META },
             scenarios: P::SCENARIOS,
             named: P::GROUPS,
             tale: P::TALE,
             simplifications: P::SIMPLIFICATIONS,
-            kept: &[],
-            play: played,
             begin: |recipe| Ok(Box::new(Timeline::begin::<P>(recipe)?)),
-            measures: P::META.measures,
             explore: explore_recipe::<P>,
             gauges: gauged::<P>,
         }
-    }
-
-    /// The same entry for a page, which neither explores nor measures, with scenarios of which only words and runs are kept: whoever
-    /// names no other carries no script and nothing that plays one. Where a run is missing or of another text, scripts are
-    /// played as before.
-    pub(crate) const fn keeping(
-        self,
-        words: &'static [Scenario],
-        shelf: &'static Shelf,
-        begin: Begin,
-    ) -> Self {
-        let this = Self {
-            measures: &[],
-            explore: |recipe, _| Err(unknown_protocol(&recipe.protocol)),
-            gauges: |_| Ok(vec![]),
-            ..self
-        };
-        let kept = kept_of(self.meta.slug, shelf);
-        if kept.len() != self.scenarios.len() {
-            return this;
-        }
-        let mut at = 0;
-        while at < kept.len() {
-            if kept[at].edition != self.scenarios[at].edition() {
-                return this;
-            }
-            at += 1;
-        }
-        Self { scenarios: words, kept, play: |_, scenario| Err(unknown(scenario.id)), begin, ..this }
     }
 
     /// Opens a recipe of this protocol and runs it to its length.
@@ -276,7 +225,7 @@ impl Entry {
     /// Explores the futures of a recipe's last step.
     ///
     /// # Errors
-    /// The recipe can't be opened, the bounds ask for a symmetry the protocol does not have, or this entry is a page's.
+    /// The recipe can't be opened, or the bounds ask for a symmetry the protocol does not have.
     pub fn explore(&self, recipe: &Recipe, bounds: Bounds) -> Result<Box<dyn Exploration>, OpenError> {
         (self.explore)(recipe, bounds)
     }
@@ -293,14 +242,14 @@ impl Entry {
         self.simplifications
     }
 
-    /// The measures of the protocol's own, beside [`crate::measure::common()`]; none in a page's entry.
+    /// The measures of the protocol's own, beside [`crate::measure::common()`].
     pub fn measures(&self) -> &'static [Measure] {
-        self.measures
+        self.meta.measures
     }
 
     /// Numbers of a run of this protocol up to its present step.
     pub fn measure(&self, session: &dyn Session) -> Measures {
-        session.timeline().measured(self.measures)
+        session.timeline().measured(self.measures())
     }
 
     /// The gauges of a run over its simulated time; none if the protocol has none.
@@ -321,48 +270,22 @@ impl Entry {
     /// Plays a scenario and stands at the step to open at.
     ///
     /// # Errors
-    /// There is no such scenario.
+    /// There is no such scenario, or its text can't be played.
     pub fn scenario(&self, id: &str) -> Result<Opened, OpenError> {
-        let place =
-            self.scenarios.iter().position(|scenario| scenario.id == id).ok_or_else(|| unknown(id))?;
-        let Some(KeptRun { run, opens_at, .. }) = self.kept.get(place) else {
-            return (self.play)(self, &self.scenarios[place]);
-        };
-        let mut session = self.open(&Recipe::from_bytes(run).map_err(|_| unknown(id))?)?;
-        session.seek(*opens_at);
-        Ok(Opened { session, opens_at: *opens_at })
+        let scenario = self.scenarios.iter().find(|scenario| scenario.id == id);
+        let scenario = scenario.ok_or_else(|| OpenError::UnknownScenario { id: shortened(id) })?;
+        let mut session = self.open(&scenario.begins(self.meta.slug))?;
+        let opens_at = play_on(&mut *session, scenario.text)
+            .map_err(|error| OpenError::Unplayable { id: id.into(), why: error.to_string() })?
+            .unwrap_or(0);
+        session.seek(opens_at);
+        Ok(Opened { session, opens_at })
     }
 }
 
-fn unknown(id: &str) -> OpenError {
-    OpenError::UnknownScenario { id: id.chars().take(64).collect() }
-}
-
-fn unknown_protocol(slug: &str) -> OpenError {
-    OpenError::UnknownProtocol { slug: slug.chars().take(64).collect() }
-}
-
-fn played(entry: &Entry, scenario: &Scenario) -> Result<Opened, OpenError> {
-    let mut session = entry.open(&scenario.begins(entry.meta.slug))?;
-    let opens_at = play_on(&mut *session, scenario.text);
-    let opens_at =
-        opens_at.map_err(|error| OpenError::Unplayable { id: scenario.id.into(), why: error.to_string() })?;
-    let opens_at = opens_at.unwrap_or(0);
-    session.seek(opens_at);
-    Ok(Opened { session, opens_at })
-}
-
-/// The runs of a protocol. Only these are carried by whoever asks for them while compiling.
-const fn kept_of(slug: &str, shelf: &'static Shelf) -> &'static [KeptRun] {
-    let mut at = 0;
-    while at < shelf.len() {
-        let (known, kept) = shelf[at];
-        if is_same(known, slug) {
-            return kept;
-        }
-        at += 1;
-    }
-    &[]
+/// Returns as much of an untrusted name as an error message repeats.
+fn shortened(name: &str) -> String {
+    name.chars().take(64).collect()
 }
 
 const fn is_same(a: &str, b: &str) -> bool {
@@ -374,7 +297,8 @@ const fn is_same(a: &str, b: &str) -> bool {
     at == a.len() && at == b.len()
 }
 
-/// Every protocol, in the order of the catalogue.
+/// Every protocol, in the order of the catalogue. Calling this, [`find`], [`open`] or [`measure`] links all of them into the
+/// program; [`entries`] links one at a time.
 pub fn catalogue() -> &'static [Entry] {
     crate::protocols::ALL
 }
@@ -389,7 +313,7 @@ pub fn cards() -> &'static [Card] {
     crate::protocols::CARDS
 }
 
-/// The choices of a protocol. Calling this links the words of all protocols into the program, and none of their code.
+/// The choices of a protocol. Calling this links no protocol into the program.
 pub fn form(slug: &str) -> Option<&'static Form> {
     crate::protocols::FORMS.iter().find(|form| form.slug == slug)
 }
@@ -402,15 +326,16 @@ pub fn find(slug: &str) -> Result<&'static Entry, OpenError> {
     find_among(catalogue(), slug)
 }
 
-/// The entry of a protocol among some: whoever calls this carries no other.
+/// Returns the entry of a protocol among `entries`. Unlike [`find`], this does not link the whole catalogue.
 ///
 /// # Errors
 /// There is no such protocol.
 pub fn find_among(entries: &'static [Entry], slug: &str) -> Result<&'static Entry, OpenError> {
-    entries.iter().find(|entry| entry.meta.slug == slug).ok_or_else(|| unknown_protocol(slug))
+    let entry = entries.iter().find(|entry| entry.meta.slug == slug);
+    entry.ok_or_else(|| OpenError::UnknownProtocol { slug: shortened(slug) })
 }
 
-/// Numbers of a run up to its present step. Calling this links every protocol into the program, [`Entry::measure`] links one.
+/// Numbers of a run up to its present step.
 ///
 /// # Errors
 /// The run's protocol is not in the catalogue.

@@ -35,30 +35,6 @@ impl Scenario {
         let params = self.params.iter().map(|(id, value)| ((*id).into(), *value)).collect();
         Recipe { params, seed: self.seed, ..Recipe::new(slug) }
     }
-
-    /// The scenarios of a list without their scripts: for a catalogue that keeps what the scripts leave behind.
-    pub(crate) const fn words<const N: usize>(all: &[Self]) -> [Self; N] {
-        let mut words =
-            [Self { id: "", title: "", caption: "", ends: "", params: &[], seed: 0, text: "" }; N];
-        let mut at = 0;
-        while at < N {
-            words[at] = Self { text: "", ..all[at] };
-            at += 1;
-        }
-        words
-    }
-
-    /// A number that changes when the run is written anew. What was kept of another text is out of date.
-    pub const fn edition(&self) -> u32 {
-        let mut hash = add(self.seed as u32 ^ 0x811c_9dc5, self.text);
-        let mut at = 0;
-        while at < self.params.len() {
-            let (id, value) = self.params[at];
-            hash = add(hash.wrapping_add(value as u32), id);
-            at += 1;
-        }
-        hash
-    }
 }
 
 /// Declares the scenarios of a protocol, the one to open with first:
@@ -89,7 +65,7 @@ impl Scenario {
 /// | `"open here …"` | the run, in the [language for runs](crate::script), without its header |
 ///
 /// Names in `Protocol::GROUPS` put it among those to start with or about members; one that switches on a twin stands with the broken
-/// ones. The page plays what its text leaves behind, so that is written anew after a change (`CONTRIBUTING.md`, step 7).
+/// ones.
 #[macro_export]
 macro_rules! scenarios {
     (list $list:ident; $($id:literal = $title:literal, $params:tt $(seed $seed:literal)?, $caption:literal $(ends $ends:literal)?, $text:expr;)*) => {
@@ -105,17 +81,6 @@ macro_rules! scenarios {
             text: $text,
         }),*];
     };
-}
-
-/// FNV-1a.
-const fn add(mut hash: u32, text: &str) -> u32 {
-    let bytes = text.as_bytes();
-    let mut at = 0;
-    while at < bytes.len() {
-        hash = (hash ^ bytes[at] as u32).wrapping_mul(0x0100_0193);
-        at += 1;
-    }
-    hash
 }
 
 /// The groups of a protocol's scenarios, in the order of a list.
@@ -169,7 +134,11 @@ impl<'a> Director<'a> {
 
     /// Takes one step.
     pub fn step(&mut self) {
-        assert!(self.session.step(), "the script wants a step, but nothing can happen");
+        assert!(
+            self.session.step(),
+            "the script wants a step, but nothing can happen: {:?}",
+            self.frame().idle
+        );
     }
 
     /// Runs for so many microseconds of simulated time, to the last step within them.
@@ -191,8 +160,8 @@ impl<'a> Director<'a> {
 
     /// Does something, as a viewer would.
     pub fn command(&mut self, command: Command) {
-        if let Err(refusal) = self.session.command(command) {
-            panic!("the script's command after step {} was refused: {refusal}", self.session.present());
+        if let Err(refusal) = self.session.command(command.clone()) {
+            panic!("the script's {command:?} after step {} was refused: {refusal}", self.session.present());
         }
     }
 
@@ -206,7 +175,7 @@ impl<'a> Director<'a> {
         let frame = self.frame();
         let timers = &frame.nodes[node.index()].timers;
         let timer = timers.iter().position(|timer| timer.label == label);
-        let timer = timer.unwrap_or_else(|| panic!("{node} has no timer “{label}”"));
+        let timer = timer.unwrap_or_else(|| panic!("{node} has no timer “{label}”, only {timers:?}"));
         self.command(Command::Fire { node, timer: timer as u8 });
     }
 

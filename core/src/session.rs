@@ -124,8 +124,7 @@ pub trait Session {
     /// Turns to another branch, at its fork or at the present step, whichever is earlier.
     fn switch(&mut self, branch: usize) -> bool;
 
-    /// Fingerprint of the whole state at the present step: equal recipes, equal fingerprints, on every machine. 0 on a page, which
-    /// carries nothing that takes one.
+    /// Fingerprint of the whole state at the present step: equal recipes, equal fingerprints, on every machine.
     fn fingerprint(&self) -> u64;
 
     /// The run's cost in memory.
@@ -138,8 +137,7 @@ pub trait Session {
     fn timeline_mut(&mut self) -> &mut Timeline;
 }
 
-/// Methods that not every program needs. They are no methods of the trait because whoever opens a session carries all of those:
-/// the page's own module, which everybody loads first, does none of this.
+/// Methods that every session has through its [`Timeline`].
 impl dyn Session + '_ {
     /// The name of a node; its number if there is no such node.
     pub fn name(&self, id: NodeId) -> String {

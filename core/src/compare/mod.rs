@@ -12,7 +12,6 @@ pub use script::{CONTESTANTS, Contestant, SCRIPTS, Script};
 pub use crate::measure::PATIENCE_US;
 
 use crate::measure::Milli;
-use crate::order;
 use crate::recipe::Recipe;
 use crate::registry::{Entry, OpenError};
 use crate::session::Session;
@@ -185,8 +184,8 @@ impl Sum {
     }
 
     fn row(mut self, title: &'static str, servers: u64, script: &Script) -> Row {
-        order::sort(&mut self.latencies_us);
-        order::sort(&mut self.answered_at_us);
+        self.latencies_us.sort_unstable();
+        self.answered_at_us.sort_unstable();
         let answered = self.latencies_us.len() as u64;
         let rank = |per_cent: usize| (self.latencies_us.len() * per_cent).div_ceil(100).max(1) - 1;
         let in_time = self.latencies_us.iter().filter(|us| **us <= PATIENCE_US).count() as u64;

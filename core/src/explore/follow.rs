@@ -110,7 +110,7 @@ impl Timeline {
         match *kind {
             MoveKind::Deliver { from, to, message, kept } => {
                 let gone = Refusal::NoMessage(MessageId(0));
-                let id = self.message_like(from, to, message).ok_or(gone)?;
+                let id = self.any_world().message_like(from, to, message).ok_or(gone)?;
                 if kept {
                     self.do_command(Command::Duplicate(id))?;
                 }
@@ -119,11 +119,11 @@ impl Timeline {
             }
             MoveKind::Drop { from, to, message } => {
                 let gone = Refusal::NoMessage(MessageId(0));
-                let id = self.message_like(from, to, message).ok_or(gone)?;
+                let id = self.any_world().message_like(from, to, message).ok_or(gone)?;
                 self.do_command(Command::Drop(id))
             }
             MoveKind::Fire { node, timer } => {
-                let position = self.timer_like(node, timer).ok_or(Refusal::NoTimer(node))?;
+                let position = self.any_world().timer_like(node, timer).ok_or(Refusal::NoTimer(node))?;
                 answer(self, node)?;
                 self.event_or(Next::Timer(node, position), Command::Fire { node, timer: position })
             }
@@ -137,14 +137,6 @@ impl Timeline {
                 self.do_command(Command::Operate { node, operation, args: args.clone() })
             }
         }
-    }
-
-    fn message_like(&self, from: NodeId, to: NodeId, print: u64) -> Option<MessageId> {
-        (self.prints()?.message_like)(self.any_world(), from, to, print)
-    }
-
-    fn timer_like(&self, node: NodeId, print: u64) -> Option<u8> {
-        (self.prints()?.timer_like)(self.any_world(), node, print)
     }
 
     /// Lets the next event happen if it is the one wanted and nothing else was to happen here; else makes it happen.

@@ -136,10 +136,9 @@ impl Clock {
 
 const MILLION: u32 = 1_000_000;
 
-/// `value · by / of` rounded down, without a longer word for what comes between: as wasm that would be a kilobyte of code.
+/// Returns `value · by / of`, rounded down and at most `u64::MAX`.
 fn scaled(value: u64, by: u32, of: u32) -> u64 {
-    let (by, of) = (u64::from(by), u64::from(of));
-    (value / of).saturating_mul(by).saturating_add(value % of * by / of)
+    u64::try_from(u128::from(value) * u128::from(by) / u128::from(of)).unwrap_or(u64::MAX)
 }
 
 #[cfg(test)]
@@ -148,20 +147,9 @@ mod tests {
 
     #[test]
     fn scaling_is_exact() {
-        let mut value = 1_u64;
-        for step in 0_u32..2_000 {
-            value = value.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1) >> (step % 40);
-            for (by, of) in [
-                (1, MILLION),
-                (DRIFT_MAX_PPM.unsigned_abs(), MILLION),
-                (MILLION, 1_500_000),
-                (MILLION, 999_999),
-            ] {
-                let exact = u128::from(value) * u128::from(by) / u128::from(of);
-                let exact = u64::try_from(exact).unwrap_or(u64::MAX);
-                assert_eq!(scaled(value, by, of), exact, "{value} · {by} / {of}");
-            }
-        }
+        assert_eq!(scaled(1_999_999, 1, MILLION), 1);
+        assert_eq!(scaled(u64::MAX, MILLION, 1_500_000), u64::MAX / 3 * 2);
+        assert_eq!(scaled(u64::MAX, MILLION, 999_999), u64::MAX);
     }
 
     #[test]

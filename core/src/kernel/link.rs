@@ -207,8 +207,10 @@ impl Shape {
     }
 }
 
-/// The cosine of so much of a whole turn, 0 to 1. A library's would bring the reduction of angles of any size along, two
-/// kilobytes that no angle here needs.
+/// Returns the cosine of a fraction of a full turn, 0 to 1.
+///
+/// Do not replace this with a library's cosine. Sampled latencies depend on its exact bits, so a different rounding could change
+/// the run that an existing link opens.
 fn cosine_of_turn(turn: f64) -> f64 {
     let quarters = turn * 4.0;
     let quarter = quarters as u8;

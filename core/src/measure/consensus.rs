@@ -12,10 +12,9 @@
 
 use super::{Evidence, Measure, Milli, Setting, Theory, Unit, percentile};
 use crate::kernel::Shape;
-use crate::order;
 use crate::time::MS;
 use crate::toolkit::load::Load;
-use crate::trace::MilestoneKind;
+use crate::trace::{Milestone, MilestoneKind};
 
 /// Consensus time, median, with what theory says of it: for a protocol that notes proposals and decisions
 /// ([`Ctx::proposed`](crate::protocol::Ctx::proposed)).
@@ -115,23 +114,15 @@ impl Evidence<'_> {
 
     /// How long each took, in microseconds, by number. Of a number that is decided more than once the first decision counts.
     fn consensus_times(&self) -> Vec<u64> {
-        // A number, and where it stands in the run.
-        const PLACE: u32 = 17;
-        const { assert!(crate::timeline::MARKS_MAX <= 1 << PLACE) };
-        let key = |(place, passed): (usize, &super::Milestone)| passed.number << PLACE | place as u64;
-        let mut keys: Vec<u64> = self.milestones.iter().enumerate().map(key).collect();
-        order::sort(&mut keys);
-        let took = |keys: &[u64]| {
-            let mut all = keys.iter().map(|key| &self.milestones[(key & ((1 << PLACE) - 1)) as usize]);
-            let mut proposed = vec![];
-            let decided = all.find(|passed| {
-                proposed.push(*passed);
-                passed.kind == MilestoneKind::Decided
-            })?;
-            let first = proposed.iter().find(|passed| passed.what == decided.what)?;
+        let mut milestones: Vec<&Milestone> = self.milestones.iter().collect();
+        // The sort is stable: milestones of one number stay in the order of the run.
+        milestones.sort_by_key(|milestone| milestone.number);
+        let took = |milestones: &[&Milestone]| {
+            let decided = milestones.iter().find(|milestone| milestone.kind == MilestoneKind::Decided)?;
+            let first = milestones.iter().find(|milestone| milestone.what == decided.what)?;
             (first.kind == MilestoneKind::Proposed).then(|| decided.at.since(first.at))
         };
-        keys.chunk_by(|a, b| a >> PLACE == b >> PLACE).filter_map(took).collect()
+        milestones.chunk_by(|a, b| a.number == b.number).filter_map(took).collect()
     }
 }
 

@@ -93,7 +93,7 @@ impl Cast {
         let mut members = Vec::with_capacity(self.groups.iter().map(|(_, count)| count).sum());
         for (role, count) in &self.groups {
             for at in 1..=*count {
-                let name = [role.letter, &at.to_string()].concat();
+                let name = format!("{}{at}", role.letter);
                 members.push(Member { name, kind: role.kind, band: role.band });
             }
         }

@@ -1,6 +1,6 @@
 //! The description of a protocol: its words, parameters, operations, messages and twins.
 
-use super::{Dial, OperationSpec, Protocol};
+use super::{Dial, OperationSpec};
 use crate::linearizability::ModelKind;
 use crate::measure::Measure;
 use crate::param::{Advice, ParamSpec};
@@ -47,7 +47,7 @@ pub struct Meta {
     pub objects: Option<Objects>,
     /// Broken twins.
     pub twins: &'static [Twin],
-    /// Numbers of its own, beside [`crate::measure::common()`]. An entry has them: [`crate::registry::Entry::measure`].
+    /// Numbers of its own, beside [`crate::measure::common()`].
     pub measures: &'static [Measure],
     /// Every role that a view can show ([`crate::view::NodeView::role`]) but `crashed`: a run in text that names another is refused as it is read.
     /// Builds with debug assertions check the list at every picture. If it is empty, any word may be a role.
@@ -103,11 +103,6 @@ impl Meta {
             shared_marks: &[],
             has_large_lanes: false,
         }
-    }
-
-    /// The description of a protocol without its measures, which not every program that runs it carries.
-    pub(crate) const fn of<P: Protocol>() -> &'static Self {
-        const { &Self { measures: &[], ..P::META } }
     }
 
     /// Whether a node can have this role.

@@ -160,9 +160,9 @@ impl ArgSpec {
     fn wanted(&self) -> String {
         let (least, most) = (self.show(0), self.show(self.max));
         if self.max == 0 {
-            [self.id, " ", &least].concat()
+            format!("{} {least}", self.id)
         } else {
-            [self.id, " from ", &least, " to ", &most].concat()
+            format!("{} from {least} to {most}", self.id)
         }
     }
 

@@ -102,7 +102,7 @@ impl Script {
         Self::parse_among(catalogue(), text)
     }
 
-    /// Reads a run of one of some protocols: whoever calls this carries no other.
+    /// Reads a run whose protocol is one of `entries`. Unlike [`Script::parse`], this does not link the whole catalogue.
     ///
     /// # Errors
     /// As of [`Script::parse`].

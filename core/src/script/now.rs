@@ -142,9 +142,9 @@ impl Now<'_> {
 /// Returns the singular of a word that may be a plural: `followers`, `processes`, `primaries`.
 pub(super) fn singular(word: &str) -> Option<String> {
     let word = word.to_ascii_lowercase();
-    let irregular = word.strip_suffix("sses").map(|stem| [stem, "ss"].concat());
+    let irregular = word.strip_suffix("sses").map(|stem| format!("{stem}ss"));
     irregular
-        .or_else(|| word.strip_suffix("ies").map(|stem| [stem, "y"].concat()))
+        .or_else(|| word.strip_suffix("ies").map(|stem| format!("{stem}y")))
         .or_else(|| word.strip_suffix('s').map(String::from))
 }
 

@@ -143,7 +143,7 @@ fn state(node: &NodeFrame) -> String {
 }
 
 fn labelled(node: &NodeFrame, fact: &Fact) -> String {
-    [fact.label, " ", &node.say(&fact.value)].concat()
+    format!("{} {}", fact.label, node.say(&fact.value))
 }
 
 fn lines(title: &str, told: Vec<String>) -> String {

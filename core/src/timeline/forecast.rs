@@ -18,7 +18,7 @@ impl Timeline {
         };
         let is_same = meant.0 == *operation && meant.1 == *args;
         let call = || sentence::call(meant.0, &meant.1, self.meta().operations);
-        (!is_same).then(|| ["in this run that would be “", &call(), "”"].concat())
+        (!is_same).then(|| format!("in this run that would be “{}”", call()))
     }
 
     /// The effect that a command would have at once. Nothing changes. Whether it can be done at all is another question:
@@ -36,7 +36,7 @@ impl Timeline {
         let failed: Vec<String> =
             why.guards.into_iter().filter(|guard| !guard.holds).map(|guard| guard.text).collect();
         if !failed.is_empty() {
-            words += &[" (", &failed.join(", "), ")"].concat();
+            words += &format!(" ({})", failed.join(", "));
         }
         let is_fail =
             |event: &OperationEvent| matches!(event, OperationEvent::Returned { outcome: Outcome::Fail, .. });

@@ -9,7 +9,7 @@ use crate::view::{Lens, MeasureView, Measures, MemberKind, NodeFrame, Rank};
 impl Timeline {
     /// The common measures and the protocol's own.
     pub(crate) fn all_measures(&self) -> Measures {
-        self.measured(self.own_measures)
+        self.measured(self.world.meta().measures)
     }
 
     /// The common measures, and those of the protocol's own that are handed in.

@@ -34,7 +34,6 @@ pub use store::TRACED_STEPS_MAX;
 
 use crate::action::{Action, Command};
 use crate::kernel::OperationEvent;
-use crate::measure::Measure;
 use crate::param::{ParamSpec, Params};
 use crate::protocol::Protocol;
 use crate::recipe::{COMMANDS_MAX, LENGTH_MAX, Recipe};
@@ -42,7 +41,7 @@ use crate::registry::OpenError;
 use crate::time::Time;
 use crate::trace::{Mark, MarkKind, Milestone};
 use crate::view::Status;
-use crate::world::{AnyWorld, Prints, World};
+use crate::world::{AnyWorld, World};
 use branch::{Branch, Broken, Checkpoint, OperationEntry, StatusSpan};
 use near::{NEAR_STEPS, Near};
 pub(crate) use reason::phrase_told;
@@ -64,10 +63,6 @@ pub struct Timeline {
     store: Store,
     /// Steps taken again.
     replayed: Cell<u64>,
-    /// Takes fingerprints; `None` on a page.
-    prints: Option<Prints>,
-    /// The protocol's own measures; none on a page, whose worker measures.
-    own_measures: &'static [Measure],
 }
 
 /// Keeps the records of a world's steps as a timeline does: for benchmarks.
@@ -99,22 +94,8 @@ impl Timeline {
     /// # Errors
     /// A parameter is unusable.
     pub fn begin<P: Protocol>(recipe: &Recipe) -> Result<Self, OpenError> {
-        let timeline = Self::begin_shown::<P>(recipe)?;
-        Ok(Self { prints: Some(Prints::new::<P>()), own_measures: P::META.measures, ..timeline })
-    }
-
-    /// The same for a page, which takes no fingerprints.
-    pub(crate) fn begin_shown<P: Protocol>(recipe: &Recipe) -> Result<Self, OpenError> {
-        Self::begin_with(recipe, P::META.params, &|params, seed| Box::new(World::new(P::open(params), seed)))
-    }
-
-    fn begin_with(
-        recipe: &Recipe,
-        specs: &'static [ParamSpec],
-        make: &dyn Fn(&Params, u64) -> Box<dyn AnyWorld>,
-    ) -> Result<Self, OpenError> {
-        let params = params_of(recipe, specs)?;
-        let mut world = make(&params, recipe.seed);
+        let params = params_of(recipe, P::META.params)?;
+        let mut world: Box<dyn AnyWorld> = Box::new(World::new(P::open(&params), recipe.seed));
         world.set_recording(true);
         let properties = world.properties();
         let branch = Branch::new(&*world, properties.len());
@@ -129,8 +110,6 @@ impl Timeline {
             near: Near::default(),
             store: Store::default(),
             replayed: Cell::default(),
-            prints: None,
-            own_measures: &[],
         };
         timeline.branches[0].commands.clone_from(&recipe.commands);
         if recipe.length == 0 {
@@ -389,10 +368,6 @@ pub(crate) fn params_of(recipe: &Recipe, specs: &'static [ParamSpec]) -> Result<
 impl Timeline {
     pub(crate) fn any_world(&self) -> &dyn AnyWorld {
         &*self.world
-    }
-
-    pub(crate) fn prints(&self) -> Option<Prints> {
-        self.prints
     }
 
     /// The furthest step this branch was run to.

@@ -59,7 +59,7 @@ fn counted(noun: &str, count: Value) -> String {
         Some((one, _)) if count == Value::Number(1) => one.into(),
         Some((_, many)) => many.into(),
         None if count == Value::Number(1) => noun.into(),
-        None => [noun, "s"].concat(),
+        None => format!("{noun}s"),
     }
 }
 

@@ -21,8 +21,12 @@ pub(super) fn names(roster: &[Member], nodes: &[NodeId]) -> String {
         && nodes.len() > NAMED_MAX
     {
         let is_row = nodes.windows(2).all(|pair| pair[0].index() + 1 == pair[1].index());
-        let ends = || [" (", &name(roster, *first), " to ", &name(roster, *last), ")"].concat();
-        return nodes.len().to_string() + " nodes" + &if is_row { ends() } else { String::new() };
+        let count = nodes.len();
+        return if is_row {
+            format!("{count} nodes ({} to {})", name(roster, *first), name(roster, *last))
+        } else {
+            format!("{count} nodes")
+        };
     }
     let names: Vec<_> = nodes.iter().map(|node| name(roster, *node)).collect();
     names.join(", ")
@@ -72,9 +76,9 @@ pub(super) fn command_title(
     let n = |node: &NodeId| name(roster, *node);
     let side = |nodes: &[NodeId]| names(roster, nodes);
     match command {
-        Command::Deliver(_) => ["deliver ", about].concat(),
-        Command::Drop(_) => ["drop ", about].concat(),
-        Command::Duplicate(_) => ["duplicate ", about].concat(),
+        Command::Deliver(_) => format!("deliver {about}"),
+        Command::Drop(_) => format!("drop {about}"),
+        Command::Duplicate(_) => format!("duplicate {about}"),
         Command::Delay { by_us, .. } => format!("delay {about} by {}", Time(*by_us)),
         Command::Fire { node, .. } => format!("fire a timer of {}", n(node)),
         Command::Crash(node) => format!("crash {}", n(node)),
@@ -90,11 +94,11 @@ pub(super) fn command_title(
         Command::HealAll => "heal all".into(),
         Command::Wait { by_us } => format!("wait {}", Time(*by_us)),
         Command::Link { from, to, profile } => {
-            ["let ", &between(from, to, roster), " take ", &latency(&profile.latency)].concat()
+            format!("let {} take {}", between(from, to, roster), latency(&profile.latency))
         }
-        Command::ClockJump { node, by_us } => ["set ", &clock_jump(&n(node), *by_us)].concat(),
-        Command::ClockSpeed { node, percent } => ["let ", &clock_speed(&n(node), "", *percent)].concat(),
-        Command::ClockDrift { node, ppm } => ["let ", &clock_drift(&n(node), "run", *ppm)].concat(),
+        Command::ClockJump { node, by_us } => format!("set {}", clock_jump(&n(node), *by_us)),
+        Command::ClockSpeed { node, percent } => format!("let {}", clock_speed(&n(node), "", *percent)),
+        Command::ClockDrift { node, ppm } => format!("let {}", clock_drift(&n(node), "run", *ppm)),
         Command::Byzantine { node, behaviour: 0 } => format!("make {} honest", n(node)),
         Command::Byzantine { node, .. } => format!("make {} Byzantine", n(node)),
         Command::Manual(true) => "hold every message".into(),
@@ -111,7 +115,7 @@ pub(super) fn command_title(
 /// Commands on a message are told where the message is known.
 pub(super) fn command_told(command: &Command, roster: &[Member], operations: &[OperationSpec]) -> Sentence {
     let of = |node: &NodeId, text: &str| Words::default().node(roster, *node).text(text);
-    let plain = |parts: &[&str]| Words::default().text(parts.concat());
+    let plain = |text: &str| Words::default().text(text);
     let side = |nodes: &[NodeId]| names(roster, nodes);
     let cut = |fate: &CutFate| if *fate == CutFate::Hold { "wait" } else { "are lost" };
     let words = match command {
@@ -120,36 +124,38 @@ pub(super) fn command_told(command: &Command, roster: &[Member], operations: &[O
         Command::Pause(node) => of(node, " is paused: messages wait at its door, and its timers are late"),
         Command::Resume(node) => of(node, " goes on, with the messages that waited at its door"),
         Command::Cut { from, to, ways: Ways::Both, fate } => {
-            plain(&["Messages between ", &side(from), " and ", &side(to), " ", cut(fate), " from now on"])
+            plain(&format!("Messages between {} and {} {} from now on", side(from), side(to), cut(fate)))
         }
         Command::Cut { from, to, fate, .. } => {
-            plain(&["Messages from ", &side(from), " to ", &side(to), " ", cut(fate), " from now on"])
+            plain(&format!("Messages from {} to {} {} from now on", side(from), side(to), cut(fate)))
         }
-        Command::Heal { from, to, .. } => {
-            plain(&["The cut of ", &side(from), " and ", &side(to), " is healed: messages get through again"])
-        }
-        Command::Wait { by_us } => plain(&["Nothing happens for ", &Time(*by_us).to_string()]),
-        Command::HealAll => plain(&["Every cut is healed: messages get through again"]),
+        Command::Heal { from, to, .. } => plain(&format!(
+            "The cut of {} and {} is healed: messages get through again",
+            side(from),
+            side(to)
+        )),
+        Command::Wait { by_us } => plain(&format!("Nothing happens for {}", Time(*by_us))),
+        Command::HealAll => plain("Every cut is healed: messages get through again"),
         Command::Byzantine { node, behaviour: 0 } => of(node, " is honest again"),
         Command::Byzantine { node, .. } => of(node, " may lie from now on: it is Byzantine"),
         Command::Link { from, to, profile } => {
-            plain(&["From now on ", &between(from, to, roster), " ", &manners(profile)])
+            plain(&format!("From now on {} {}", between(from, to, roster), manners(profile)))
         }
         Command::ClockJump { node, by_us } => {
-            plain(&["Somebody sets ", &clock_jump(&name(roster, *node), *by_us)])
+            plain(&format!("Somebody sets {}", clock_jump(&name(roster, *node), *by_us)))
         }
         Command::ClockSpeed { node, percent } => {
-            plain(&["From now on ", &clock_speed(&name(roster, *node), "s", *percent)])
+            plain(&format!("From now on {}", clock_speed(&name(roster, *node), "s", *percent)))
         }
         Command::ClockDrift { node, ppm } => {
-            plain(&["From now on ", &clock_drift(&name(roster, *node), "runs", *ppm)])
+            plain(&format!("From now on {}", clock_drift(&name(roster, *node), "runs", *ppm)))
         }
         Command::Disk { node, deed } => {
             Words::default().text("The disk of ").node(roster, *node).text(disk_told(*deed))
         }
-        Command::Manual(true) => plain(&["Every message waits for your hand from now on"]),
-        Command::Manual(false) => plain(&["Messages arrive by themselves again"]),
-        _ => plain(&[&command_title(command, "", roster, operations)]),
+        Command::Manual(true) => plain("Every message waits for your hand from now on"),
+        Command::Manual(false) => plain("Messages arrive by themselves again"),
+        _ => plain(&command_title(command, "", roster, operations)),
     };
     words.capital()
 }
@@ -181,9 +187,9 @@ const fn disk_told(deed: DiskDeed) -> &'static str {
 /// The messages of some links: `messages from n1 to n2`.
 fn between(from: &Option<NodeId>, to: &Option<NodeId>, roster: &[Member]) -> String {
     let end = |word: &str, node: &Option<NodeId>| {
-        node.map_or_else(String::new, |node| [word, &name(roster, node)].concat())
+        node.map_or_else(String::new, |node| format!(" {word} {}", name(roster, node)))
     };
-    ["messages", &end(" from ", from), &end(" to ", to)].concat()
+    format!("messages{}{}", end("from", from), end("to", to))
 }
 
 /// The behaviour of a link: `take 10 ms to 20 ms, 5 % are lost, 1 % arrive twice`.
@@ -198,15 +204,9 @@ fn manners(profile: &LinkProfile) -> String {
         us => format!(", one every {}", Time(us.into())),
     };
     let order = if profile.fifo { ", in the order they were sent" } else { "" };
-    let parts = [
-        "take ",
-        &latency(&profile.latency),
-        order,
-        &spacing,
-        &share(profile.loss_permille, "are lost"),
-        &share(profile.duplicate_permille, "arrive twice"),
-    ];
-    parts.concat()
+    let lost = share(profile.loss_permille, "are lost");
+    let duplicated = share(profile.duplicate_permille, "arrive twice");
+    format!("take {}{order}{spacing}{lost}{duplicated}", latency(&profile.latency))
 }
 
 /// How long messages take: `10 ms to 20 ms`. Of a mixture the part that is drawn most often.
@@ -217,14 +217,14 @@ fn latency(Latency(parts): &Latency) -> String {
     };
     let told = match *shape {
         Shape::Constant { us } => time(us),
-        Shape::Uniform { min_us, max_us } => [&time(min_us), " to ", &time(max_us)].concat(),
-        Shape::Normal { mean_us, .. } => ["about ", &time(mean_us)].concat(),
+        Shape::Uniform { min_us, max_us } => format!("{} to {}", time(min_us), time(max_us)),
+        Shape::Normal { mean_us, .. } => format!("about {}", time(mean_us)),
         Shape::Exponential { floor_us, mean_us } => {
             format!("{} or more, {} on average", time(floor_us), time(floor_us.saturating_add(mean_us)))
         }
-        Shape::Pareto { scale_us, .. } => [&time(scale_us), " or more, now and then far more"].concat(),
+        Shape::Pareto { scale_us, .. } => format!("{} or more, now and then far more", time(scale_us)),
     };
-    if parts.len() > 1 { ["mostly ", &told].concat() } else { told }
+    if parts.len() > 1 { format!("mostly {told}") } else { told }
 }
 
 /// `the clock of n1 ahead by 5 ms`
@@ -240,10 +240,10 @@ fn clock_drift(node: &str, runs: &str, ppm: i32) -> String {
         if part.is_multiple_of(10_000) { format!("{} %", part / 10_000) } else { format!("{part} ppm") };
     let how = match ppm {
         0 => "true".into(),
-        1.. => [&share, " fast"].concat(),
-        _ => [&share, " slow"].concat(),
+        1.. => format!("{share} fast"),
+        _ => format!("{share} slow"),
     };
-    ["the clock of ", node, " ", runs, " ", &how].concat()
+    format!("the clock of {node} {runs} {how}")
 }
 
 /// `the clock of n2 runs at 70 % of the true speed`, with the ending of its verb.

@@ -202,7 +202,7 @@ impl Session for Timeline {
     }
 
     fn fingerprint(&self) -> u64 {
-        self.prints.map_or(0, |prints| (prints.of)(&*self.world))
+        self.world.fingerprint()
     }
 
     fn timeline(&self) -> &Timeline {

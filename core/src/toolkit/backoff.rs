@@ -1,6 +1,6 @@
 //! How long to wait before trying again: Brooker, *Exponential backoff and jitter* (2015).
 
-use crate::{order, words};
+use crate::words;
 
 words! {
     /// How chance changes a wait, so that those who failed together don't come back together.
@@ -71,7 +71,7 @@ impl Backoff {
             let draws = (0..QUANTILES).map(|at| (2 * at + 1) * (DRAWS - 1) / (2 * QUANTILES));
             let after = |last_us: u64| draws.clone().map(move |drawn| self.wait_us(nth, last_us, drawn));
             let mut waits: Vec<u64> = lasts.iter().copied().flat_map(after).collect();
-            order::sort(&mut waits);
+            waits.sort_unstable();
             lasts = waits.chunks(QUANTILES as usize).map(mean).collect();
         }
         mean(&lasts)

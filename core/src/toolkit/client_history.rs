@@ -254,14 +254,7 @@ impl Register {
                 self.states.iter_mut().for_each(|s| s.lost = s.lost & below | s.lost >> 1 & !below);
             }
         }
-        // By hand, and where they are: the library's sort costs a page more than all of this, and there are few.
-        for end in 1..self.states.len() {
-            let mut at = end;
-            while at > 0 && self.states[at - 1] > self.states[at] {
-                self.states.swap(at - 1, at);
-                at -= 1;
-            }
-        }
+        self.states.sort_unstable();
         self.states.dedup();
     }
 }

@@ -22,10 +22,12 @@ pub mod registers;
 pub mod role_set;
 pub mod servers;
 pub mod shown;
-pub mod sorted;
 pub(crate) mod synchrony;
 pub mod time_exchange;
 pub mod vector_clock;
 pub mod wait_for;
 pub mod witness;
 pub(crate) mod write_history;
+
+#[allow(deprecated, reason = "the released path")]
+pub use crate::deprecated::sorted;

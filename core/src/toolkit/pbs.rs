@@ -1,7 +1,6 @@
 //! How often a read misses the last writes: Bailis et al., *Probabilistically bounded staleness for practical partial quorums* (2012).
 
 use crate::kernel::Latency;
-use crate::order;
 use crate::random::Stream;
 
 /// The chance that a read misses a version which `have` of `n` replicas hold, if it hears from `r` of them, drawn at random:
@@ -29,12 +28,12 @@ pub fn missed_after([n, r, w]: [usize; 3], after_us: u64, legs: [&Latency; 4], d
         let writes: Vec<(u64, u64)> = (0..n).map(|_| twice(0)).collect();
         let reads: Vec<(u64, u64)> = writes.iter().map(|_| twice(2)).collect();
         let mut acknowledged: Vec<u64> = writes.iter().map(|(back, _)| *back).collect();
-        // Responses in the order in which they come, each with its replica in the lowest bits.
-        let mut heard: Vec<u64> = (0..).zip(&reads).map(|(at, (back, _))| back << 16 | at).collect();
-        order::sort(&mut acknowledged);
-        order::sort(&mut heard);
+        acknowledged.sort_unstable();
+        // The replicas in the order in which their responses arrive.
+        let mut responders: Vec<usize> = (0..n).collect();
+        responders.sort_by_key(|at| reads[*at].0);
         let begins = acknowledged[w.clamp(1, n) - 1] + after_us;
-        heard.iter().take(r).map(|key| (key & 0xffff) as usize).all(|at| begins + reads[at].1 < writes[at].1)
+        responders.into_iter().take(r).all(|at| begins + reads[at].1 < writes[at].1)
     };
     let missed = (0..draws).filter(|_| is_missed()).count();
     missed as f64 / f64::from(draws)

@@ -3,7 +3,6 @@
 
 use super::{LaneDot, Lanes, Stroke, StrokeEnd};
 use crate::id::NodeId;
-use crate::order;
 use crate::timeline::Event;
 use crate::toolkit::vector_clock::Relation;
 
@@ -17,16 +16,6 @@ pub struct Cone {
 
 /// A message: heard when and by whom, sent when and by whom.
 type Heard = (u64, usize, u64, usize);
-
-/// Bits for a position among messages.
-const PLACE_BITS: u32 = 24;
-
-/// Messages in the order of one of their steps.
-fn by_step(heard: &[Heard], step: fn(&Heard) -> u64) -> Vec<Heard> {
-    let mut keys: Vec<u64> = (0..).zip(heard).map(|(at, own)| step(own) << PLACE_BITS | at).collect();
-    order::sort(&mut keys);
-    keys.iter().map(|key| heard[(key & ((1 << PLACE_BITS) - 1)) as usize]).collect()
-}
 
 impl Cone {
     /// Of a step; `None` if nothing happened at a node then.
@@ -59,16 +48,18 @@ impl Cone {
     }
 
     /// Of a step at a node, through messages.
-    fn through(step: u64, node: usize, count: usize, heard: Vec<Heard>) -> Self {
+    fn through(step: u64, node: usize, count: usize, mut heard: Vec<Heard>) -> Self {
         let mut bounds = vec![(0, u64::MAX); count];
         bounds[node] = (step, step);
         // A cause has a lower number than its effect, so one way back finds all causes, and one way on all effects.
-        for (heard_at, to, sent_at, from) in by_step(&heard, |own| own.0).into_iter().rev() {
+        heard.sort_by_key(|&(heard_at, ..)| heard_at);
+        for &(heard_at, to, sent_at, from) in heard.iter().rev() {
             if heard_at <= bounds[to].0 {
                 bounds[from].0 = bounds[from].0.max(sent_at);
             }
         }
-        for (heard_at, to, sent_at, from) in by_step(&heard, |own| own.2) {
+        heard.sort_by_key(|&(_, _, sent_at, _)| sent_at);
+        for &(heard_at, to, sent_at, from) in &heard {
             if sent_at >= bounds[from].1 {
                 bounds[to].1 = bounds[to].1.min(heard_at);
             }

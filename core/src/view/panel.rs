@@ -183,14 +183,13 @@ pub struct LogView {
 
 impl LogView {
     /// The meaning of an entry's state, in this log's own words.
-    #[inline(never)]
     pub fn meaning(&self, state: CellState) -> String {
         match state {
             CellState::Committed => self.done.into(),
-            CellState::Unaware => [self.done, ", unknown here"].concat(),
-            CellState::Uncommitted => ["not known to be ", self.done].concat(),
+            CellState::Unaware => format!("{}, unknown here", self.done),
+            CellState::Uncommitted => format!("not known to be {}", self.done),
             CellState::Doomed => "will be lost".into(),
-            CellState::Betrayed => [self.done, ", and so is a rival"].concat(),
+            CellState::Betrayed => format!("{}, and so is a rival", self.done),
             CellState::Gap => "gap".into(),
         }
     }
@@ -229,7 +228,11 @@ impl LogCell {
             Some((rest, value))
                 if rest.ends_with(['←', '→']) || value.bytes().all(|letter| letter.is_ascii_digit()) =>
             {
-                [if rest.ends_with('+') { "+" } else { "" }, value].concat()
+                if rest.ends_with('+') {
+                    format!("+{value}")
+                } else {
+                    value.into()
+                }
             }
             _ => String::new(),
         }

@@ -167,8 +167,6 @@ pub const LOADS: [(&str, &str); 15] = [
 ];
 
 /// A workload of [`LOADS`] by name.
-///
-/// It stands here and not in the front end so that it is compiled for speed, as the engine is.
 pub fn load(name: &str, recording: bool) -> Option<Load> {
     use crate::protocols::{ping_pong::PingPong, raft::Raft};
     fn deliveries<P: Protocol>(recording: bool) -> Load {

@@ -65,6 +65,11 @@ pub(crate) trait AnyWorld: Send + Sync {
     /// A message in flight, with its fields.
     fn flight(&self, id: MessageId) -> Option<(&Flight, Vec<Fact>)>;
     fn next(&self) -> Option<Next>;
+    fn fingerprint(&self) -> u64;
+    /// The message in flight between two nodes that has this fingerprint.
+    fn message_like(&self, from: NodeId, to: NodeId, fingerprint: u64) -> Option<MessageId>;
+    /// The position, among a node's running timers, of the one that has this fingerprint.
+    fn timer_like(&self, node: NodeId, fingerprint: u64) -> Option<u8>;
 }
 
 impl dyn AnyWorld + '_ {
@@ -117,7 +122,7 @@ impl<P: Protocol> World<P> {
 
 impl<P: Protocol> AnyWorld for World<P> {
     fn meta(&self) -> &'static Meta {
-        Meta::of::<P>()
+        const { &P::META }
     }
 
     fn roster(&self) -> &[Member] {
@@ -256,30 +261,16 @@ impl<P: Protocol> AnyWorld for World<P> {
     fn next(&self) -> Option<Next> {
         Self::next(self)
     }
-}
 
-/// The functions that take fingerprints of states and messages: for tests, and for following a search. They are no methods of the
-/// trait, since whoever holds a world carries all of those, and no page asks for any of this.
-#[derive(Clone, Copy)]
-pub(crate) struct Prints {
-    /// Of the whole world.
-    pub(crate) of: fn(&dyn AnyWorld) -> u64,
-    /// The message in flight between two nodes that has a fingerprint.
-    pub(crate) message_like: fn(&dyn AnyWorld, NodeId, NodeId, u64) -> Option<MessageId>,
-    /// Position in a node's list of the running timer that has a fingerprint.
-    pub(crate) timer_like: fn(&dyn AnyWorld, NodeId, u64) -> Option<u8>,
-}
-
-impl Prints {
-    pub(crate) fn new<P: Protocol>() -> Self {
-        Self {
-            of: |world| typed::<P>(world).fingerprint(),
-            message_like: |world, from, to, print| typed::<P>(world).message_like(from, to, print),
-            timer_like: |world, node, print| typed::<P>(world).timer_like(node, print),
-        }
+    fn fingerprint(&self) -> u64 {
+        Self::fingerprint(self)
     }
-}
 
-fn typed<P: Protocol>(world: &dyn AnyWorld) -> &World<P> {
-    world.as_any().downcast_ref().expect("a timeline keeps to its protocol")
+    fn message_like(&self, from: NodeId, to: NodeId, fingerprint: u64) -> Option<MessageId> {
+        Self::message_like(self, from, to, fingerprint)
+    }
+
+    fn timer_like(&self, node: NodeId, fingerprint: u64) -> Option<u8> {
+        Self::timer_like(self, node, fingerprint)
+    }
 }

@@ -8,7 +8,7 @@ mod frame;
 mod payloads;
 mod trial;
 
-pub(crate) use any::{AnyWorld, Prints};
+pub(crate) use any::AnyWorld;
 pub(crate) use payloads::Payloads;
 pub(crate) use trial::{Handled, Happening, Local, Next};
 

@@ -29,7 +29,6 @@ mod glimpses;
 mod gossip;
 mod history;
 mod hunt;
-mod kept;
 mod kernel;
 mod language;
 mod long_runs;

@@ -4,6 +4,7 @@
 //! against the current core and are never edited. `scenarios/` holds the link and the texts of each of its scenarios.
 
 mod commands;
+mod deprecated;
 mod scenarios;
 
 #[path = "protocols/probe.rs"]

@@ -150,7 +150,7 @@ impl Register {
     fn append(&self, state: &Value, value: &Value) -> Option<Value> {
         match (state, value) {
             (Value::Nil, Value::Text(_)) if !self.appends_lists => Some(value.clone()),
-            (Value::Text(text), Value::Text(more)) => Some(Value::Text([&**text, &**more].concat().into())),
+            (Value::Text(text), Value::Text(more)) => Some(Value::Text(format!("{text}{more}").into())),
             (Value::Nil, _) => Some(Value::list([value.clone()])),
             (Value::List(values), _) => {
                 let longer: Arc<[Value]> = values.iter().chain([value]).cloned().collect();

@@ -120,10 +120,10 @@ impl ClockSync {
         let mut points: Vec<(i64, i64)> = vec![];
         for peer in state.peers.iter().filter(|peer| is_right(peer.node)) {
             for Sample { offset, delay_us } in &peer.samples {
-                let point = (milli(delay_us.cast_signed()), milli(offset.0));
-                points.insert(points.partition_point(|other| *other < point), point);
+                points.push((milli(delay_us.cast_signed()), milli(offset.0)));
             }
         }
+        points.sort_unstable();
         let longest = points.last().map_or(0, |last| last.0);
         let bound = |label: &str, end| Curve {
             label: label.into(),

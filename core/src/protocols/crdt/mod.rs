@@ -161,7 +161,7 @@ impl Protocol for Crdt {
         let text = nodes.say(value.clone());
         // Of a text the disc has room for the beginning.
         let short = match text.char_indices().nth(LETTERS_MAX) {
-            Some((end, _)) if self.kind == Kind::Text => [text[..end].trim_end(), "…"].concat().phrase(),
+            Some((end, _)) if self.kind == Kind::Text => format!("{}…", text[..end].trim_end()).phrase(),
             _ => value,
         };
         let view = NodeView::new("replica").headline("value", short).with(Panel::facts(

@@ -46,10 +46,10 @@ impl Partition {
                     Answer::Accepted(dot) => ("accepted", truth.fate(dot)),
                 };
                 let row = (wish.dish, id, answer, fate);
-                let place = rows.partition_point(|((earlier, _), _)| *earlier < wish.operation);
-                rows.insert(place, ((wish.operation, wish.answer), row));
+                rows.push(((wish.operation, wish.answer), row));
             }
         }
+        rows.sort_by_key(|((operation, _), _)| *operation);
         rows
     }
 

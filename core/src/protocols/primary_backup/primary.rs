@@ -4,7 +4,6 @@ use super::message::{Copied, Msg, Told};
 use super::state::{Server, Store, Timer, Update, View};
 use super::{Mode, PrimaryBackup, rules};
 use crate::id::NodeId;
-use crate::order;
 use crate::protocol::Ctx;
 use crate::toolkit::client::{ClientReply, ClientRequest, ReplyOutcome};
 use crate::toolkit::servers::ServerSet;
@@ -148,7 +147,7 @@ impl PrimaryBackup {
         let (view, last) = (s.store.view, s.store.log.last_index());
         let backups = view.members.without(ctx.me());
         let mut has: Vec<u64> = backups.iter().map(|id| s.has[id.index()].unwrap_or(0)).collect();
-        order::sort(&mut has);
+        has.sort_unstable();
         let needed = if self.is_hasty() { 0 } else { self.copies(view) };
         let number = if needed == 0 { last } else { has[has.len() - needed].min(last) };
         if number <= s.store.acknowledged || self.lacks_backups(view) {

@@ -134,7 +134,7 @@ fn majority_match(progress: &[Progress], voters: ServerSet) -> Index {
         *slot = progress.get(id.index()).map_or(0, |progress| progress.match_index);
         count += 1;
     }
-    crate::order::sort(&mut sorted[..count]);
+    sorted[..count].sort_unstable();
     count.checked_sub(voters.majority()).map_or(0, |at| sorted[at])
 }
 

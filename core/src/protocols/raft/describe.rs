@@ -32,7 +32,7 @@ impl Payload for RequestVote {
 
 impl Payload for PreVote {
     fn summary(&self, roster: &[Member]) -> String {
-        "would be ".to_owned() + &self.0.summary(roster)
+        format!("would be {}", self.0.summary(roster))
     }
 
     fn fields(&self) -> Vec<Fact> {

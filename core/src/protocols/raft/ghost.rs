@@ -9,7 +9,7 @@ use crate::protocol::{DiskLoss, Nodes};
 use crate::toolkit::client::acknowledged::Acknowledged;
 use crate::toolkit::client_history::ClientHistory;
 use crate::toolkit::log::Log;
-use crate::toolkit::sorted::Sorted;
+use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
@@ -19,7 +19,7 @@ pub struct Ghost {
     /// Each server as it was last seen.
     seen: Vec<Seen>,
     /// The first leader of each term.
-    leaders: Arc<Sorted<Term, NodeId>>,
+    leaders: Arc<BTreeMap<Term, NodeId>>,
     /// Every entry that was ever committed, as it was when first committed.
     committed: Log<Entry>,
     /// Terms in which entries were committed: up to this index, in this term, in the order in which it happened.
@@ -29,7 +29,7 @@ pub struct Ghost {
     /// For each server that asked for pre-votes: in which term, and who has heard a leader ever since.
     heard_since: Vec<(Term, ServerSet)>,
     /// Terms begun while a majority heard a leader, and that leader's term.
-    disruptive: Arc<Sorted<Term, Term>>,
+    disruptive: Arc<BTreeMap<Term, Term>>,
     /// Reads under way.
     reads: Reads,
     /// The answers that clients got.
@@ -140,8 +140,8 @@ impl Ghost {
             ),
             committed: false,
         };
-        if self.news.elected && self.leaders.get(now.term).is_none() {
-            Arc::make_mut(&mut self.leaders).set_once(now.term, actor);
+        if self.news.elected && !self.leaders.contains_key(&now.term) {
+            Arc::make_mut(&mut self.leaders).insert(now.term, actor);
         }
         self.remember_commits(raft, nodes, actor, now);
         self.remember_hearing(nodes, actor, before, now);
@@ -183,7 +183,7 @@ impl Ghost {
 
     /// The first leader of a term.
     pub(super) fn leader_of(&self, term: Term) -> Option<NodeId> {
-        self.leaders.get(term).copied()
+        self.leaders.get(&term).copied()
     }
 
     /// The entries that were ever committed.
@@ -198,7 +198,7 @@ impl Ghost {
 
     /// If a term was begun while a majority heard a leader: that leader's term.
     pub(super) fn disrupted_by(&self, term: Term) -> Option<Term> {
-        self.disruptive.get(term).copied()
+        self.disruptive.get(&term).copied()
     }
 
     /// Servers as last seen.
@@ -281,7 +281,7 @@ impl Ghost {
         let hearers = self.seen().filter(|(id, seen)| heard.has(*id) && seen.term == term);
         let hearers = hearers.fold(ServerSet::default(), |set, (id, _)| set.with(id));
         if config.has_majority(hearers) {
-            Arc::make_mut(&mut self.disruptive).set_once(begun, term);
+            Arc::make_mut(&mut self.disruptive).entry(begun).or_insert(term);
         }
     }
 }

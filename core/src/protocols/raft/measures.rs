@@ -4,7 +4,6 @@ use super::message::MESSAGES;
 use super::theory;
 use crate::id::NodeId;
 use crate::measure::{Asked, Evidence, Measure, Milli, Theory, Unit, consensus_time_p50, consensus_time_p95};
-use crate::order;
 use crate::protocol::kind_named;
 use crate::trace::MarkKind;
 
@@ -44,7 +43,7 @@ fn commands<'a>(run: &'a Evidence<'_>) -> impl Iterator<Item = &'a Asked> {
 fn command_latency(run: &Evidence<'_>) -> Option<Milli> {
     let took = |asked: &Asked| asked.ended.map(|(at, _)| at.since(asked.at));
     let mut all: Vec<u64> = commands(run).filter_map(took).collect();
-    order::sort(&mut all);
+    all.sort_unstable();
     all.get(all.len().checked_sub(1)? / 2).map(|us| Milli::whole(*us))
 }
 
@@ -65,7 +64,7 @@ fn split_votes(run: &Evidence<'_>) -> Option<Milli> {
         contested.extend(standing.iter().map(|(_, term)| *term).find(|term| *term == mark.number));
         standing.push((mark.node, mark.number));
     }
-    order::sort(&mut contested);
+    contested.sort_unstable();
     contested.dedup();
     let newest = run.numbers(MarkKind::NewTerm).last().copied();
     let is_split = |term: &&u64| elected.binary_search(term).is_err() && Some(**term) < newest;

@@ -74,7 +74,7 @@ impl Retry {
                 |retry: u32| (i64::from(retry + 2) * 1_000, backoff.mean_us(retry).cast_signed() * 1_000);
             let label = if *jitter == self.jitter { "jitter in use: " } else { "jitter: " };
             let points = (0..self.attempts as u32 - 1).map(point).collect();
-            Curve { label: [label, &nodes.say(*jitter)].concat(), is_theory: true, points }
+            Curve { label: format!("{label}{}", nodes.say(*jitter)), is_theory: true, points }
         };
         Panel::Series(SeriesView {
             title: "Mean wait before each attempt",
