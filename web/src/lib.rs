@@ -9,7 +9,6 @@
 //! | [`playback`] | the open run: playing, stepping, seeking, tours, reruns |
 //! | [`navigation`] | the address, the browser's history, saved branches, messages to and from a host page |
 //! | [`worker`] | the worker's messages, client, server and jobs |
-//! | [`benchmark`] | frame timing, for `cargo xtask bench-page` |
 //! | [`state`] | the reducers, their actions, and the hooks that read them |
 //! | [`components`] | everything on the screen |
 //! | [`app`] | the root component |
@@ -18,7 +17,6 @@
 //! knows a protocol's state or messages.
 
 pub mod app;
-pub mod benchmark;
 pub mod components;
 pub mod navigation;
 pub mod playback;

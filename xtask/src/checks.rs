@@ -135,7 +135,7 @@ const WASM_PACKAGES: [&str; 6] =
 const CORE_TESTS: [&str; 3] = ["all", "portable", "released"];
 
 /// Parts of the names of the core's tests that search for long, or play the whole catalogue.
-const SLOW_TESTS: [&str; 14] = [
+const SLOW_TESTS: [&str; 13] = [
     "chaos",
     "random_faults",
     "theory::measurement",
@@ -146,7 +146,6 @@ const SLOW_TESTS: [&str; 14] = [
     "reasons::",
     "twins",
     "tale::",
-    "kept::",
     "every_scenario_can_be_written",
     "the_catalogue_names_everything",
     "the_catalogue_says_of_each",

@@ -46,8 +46,6 @@ pub struct Query {
     pub goal: Option<String>,
     /// `since`: the step from which the goal counts.
     pub since: Option<u64>,
-    /// `bench`: run the frame benchmark. Only a build with the feature `bench` knows it.
-    pub bench: bool,
 }
 
 /// Which playback controls are shown. Pause and “Open in full” always are.
@@ -161,7 +159,6 @@ impl Query {
                 self.goal = Some(text().ok_or("a condition, as after `until` in the language for runs")?)
             }
             "since" => self.since = Some(value.parse().map_err(|_| STEP)?),
-            "bench" if cfg!(feature = "bench") => self.bench = flag("0", "1").ok_or("0, 1")?,
             _ => return Ok(false),
         }
         Ok(true)

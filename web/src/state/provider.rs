@@ -147,8 +147,6 @@ impl Startup {
     fn read() -> Self {
         let host_reporter = HostReporter::new().map(|reporter| Rc::new(RefCell::new(reporter)));
         let opening = Opening::from_address_bar();
-        #[cfg(feature = "bench")]
-        let opening = crate::benchmark::with_benchmark_run(opening);
         Self {
             query: Rc::new(opening.query.clone()),
             has_sketch: opening.run.entry.meta.slug == drawing::SLUG,

@@ -419,9 +419,6 @@ pub enum BarEnd {
     Unknown,
 }
 
-/// [`Reply::Ready`] as bytes.
-pub const READY: [u8; 1] = [0];
-
 /// A message as bytes.
 pub fn pack<T: Serialize>(message: &T) -> Vec<u8> {
     postcard::to_allocvec(message).unwrap_or_default()
@@ -443,6 +440,5 @@ mod tests {
         let reply = Reply::Found(Found { property, witness, link, end: 8 });
         assert_eq!(unpack::<Reply>(&pack(&reply)), Some(reply));
         assert_eq!(unpack::<Reply>(&[255, 255]), None);
-        assert_eq!(pack(&Reply::Ready), READY);
     }
 }

@@ -48,7 +48,9 @@ impl HostCommand {
             Self::Load { link } => link.len() <= LINK_BYTES_MAX,
             _ => true,
         };
-        serde_wasm_bindgen::from_value(data.clone()).ok().filter(is_valid).ok_or_else(|| {
+        // Serde would also read an array, with its first element as the type.
+        let command = serde_wasm_bindgen::from_value(data.clone()).ok().filter(|_| !data.is_array());
+        command.filter(is_valid).ok_or_else(|| {
             match serde_wasm_bindgen::from_value(data.clone()).map(|tag: Tag| tag.r#type).as_deref() {
                 Ok("seek") => "seek: step must be a number, 0 or more",
                 Ok("load") => "load: link must be text of at most 40,000 characters",
