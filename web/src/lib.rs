@@ -1,6 +1,6 @@
 //! The page of Quorum Playground: a Yew app, and a worker for long computations.
 //!
-//! Each module imports only those above it in this table; `tests/layers.rs` checks that.
+//! Each module imports only those above it in this table; the test in `layers.rs` checks that.
 //!
 //! | module | job |
 //! |---|---|
@@ -18,6 +18,8 @@
 
 pub mod app;
 pub mod components;
+#[cfg(test)]
+mod layers;
 pub mod navigation;
 pub mod playback;
 pub mod protocols;

@@ -1,10 +1,10 @@
 //! Loading the page and its worker: offline, in a frame without an origin, in a sub-folder, and during an update.
 
+use crate::errors::enter_sandbox;
 use crate::hosts::{copy_folder, copy_of_site, files_of, find_entry};
-use crate::judging::bound;
 use crate::protocols::{pick, titled};
+use crate::search_and_history::bound;
 use crate::steps::{at_step, choose, click_text, ready, step};
-use crate::trouble::enter_sandbox;
 use anyhow::{Context, Result};
 use playground_tests::{Page, Server, Visit, site_folder};
 use serde_json::json;

@@ -1,7 +1,7 @@
 //! Material for teachers: pictures, questions in links, runs drawn by hand, tales at an address.
 
 use crate::steps::{at_step, axe, choose, click_text, ready, texts};
-use crate::tale::hears;
+use crate::tour::hears;
 use anyhow::{Result, ensure};
 use playground_tests::{Page, Visit};
 

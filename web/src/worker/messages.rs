@@ -1,4 +1,4 @@
-//! The messages between the page and the late module: plain data, as bytes.
+//! The messages between the page and the worker. They are sent as postcard bytes.
 
 use super::viewport::{Drawn, Look};
 use playground_core::chaos::Far;
@@ -15,7 +15,7 @@ pub enum Request {
     Search {
         /// The run.
         link: String,
-        /// How far.
+        /// The bounds of the search.
         bounds: Bounds,
     },
     /// Say whether a run's protocol names interchangeable nodes.
@@ -23,16 +23,16 @@ pub enum Request {
         /// The run.
         link: String,
     },
-    /// Stop searching until asked to go on.
+    /// Pause the search.
     Pause,
-    /// Go on.
+    /// Resume the search.
     Resume,
-    /// Judge what the clients of a run saw up to its last step.
+    /// Check the clients' history of a run, up to its last step.
     Judge {
         /// The run.
         link: String,
     },
-    /// Read a history from text and judge it.
+    /// Read a history from text and check it.
     Import {
         /// The text or file. It need not be UTF-8.
         bytes: Vec<u8>,
@@ -49,7 +49,7 @@ pub enum Request {
         /// The run.
         link: String,
     },
-    /// Play a run under other seeds, for a moment, and measure each.
+    /// Play a run under other seeds, for one slice of time, and measure each.
     Sweep {
         /// The run.
         link: String,
@@ -58,22 +58,22 @@ pub enum Request {
         /// The first seed, and the first that is not wanted any more.
         seeds: (u64, u64),
     },
-    /// Play a script for one contestant of a comparison, both by position.
+    /// Play a script for one contestant of a comparison, both given by index.
     Compare {
-        /// Of the script.
+        /// The index of the script.
         script: usize,
-        /// Of the contestant.
+        /// The index of the contestant.
         contestant: usize,
         /// How many faulty servers it is to tolerate.
         faulty: u64,
         /// The seed.
         seed: u64,
     },
-    /// Draw a stretch of a run as a space-time diagram.
+    /// Draw a time span of a run as a space-time diagram.
     Look {
         /// The run.
         link: String,
-        /// Which stretch.
+        /// The time span.
         look: Look,
     },
     /// Write the history of a run as text.
@@ -83,16 +83,16 @@ pub enum Request {
         /// As JSON lines, or else as EDN.
         as_json: bool,
     },
-    /// Find the first step of a run at which a condition is so.
+    /// Find the first step of a run at which a condition holds.
     Reach {
-        /// The step at which it was asked: what was so only before is no answer.
+        /// The first step that counts.
         since: u64,
         /// The run.
         link: String,
-        /// The condition, as after `until` in the language for runs.
+        /// The condition, as after `until` in the run language.
         goal: String,
     },
-    /// Write a run in the language for runs.
+    /// Write a run in the run language.
     Write {
         /// The run and the step to open at: `v1.…@94`.
         run: String,
@@ -104,27 +104,27 @@ pub enum Request {
     },
 }
 
-/// An engine's answer.
+/// A reply of the worker.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub enum Reply {
-    /// It has started and listens.
+    /// The worker has started.
     Ready,
     /// Whether a run's protocol names interchangeable nodes.
     Symmetric(bool),
-    /// How far a search is.
+    /// The progress of a search.
     Progress {
-        /// States and the like.
+        /// The progress of the model checker.
         progress: Progress,
-        /// Random futures and the like.
+        /// The progress of the random search.
         far: Far,
         /// Distinct states found in a second of searching.
         per_second: u64,
     },
     /// A search has ended with a run that breaks a property.
     Found(Found),
-    /// A search has ended without one. If a rule of the run is broken, this shows what it comes to.
+    /// A search has ended without one. If the run has a twin, a scenario shows its effect.
     Unfound(Option<Shown>),
-    /// A history, judged.
+    /// The result of checking a history.
     Judged(Judged),
     /// The measures of a run.
     Measured(Measured),
@@ -134,7 +134,7 @@ pub enum Reply {
     Swept(Swept),
     /// One row of a comparison.
     Compared(Compared),
-    /// A stretch of a run.
+    /// The drawing of a viewport.
     Drawn(Drawn),
     /// A history as text.
     Exported {
@@ -143,7 +143,7 @@ pub enum Reply {
         /// As JSON lines, or else as EDN.
         as_json: bool,
     },
-    /// The first step at which a condition is so; `None` if it never is.
+    /// The first step at which a condition holds; `None` if it never is.
     Reached(Option<u64>),
     /// A run as text.
     Written(String),
@@ -163,7 +163,7 @@ pub enum Reply {
         /// A sentence for the reader.
         note: String,
     },
-    /// The reason why a request can't be met.
+    /// The request failed, for this reason.
     Refused(String),
 }
 
@@ -180,7 +180,7 @@ pub struct Found {
     pub end: u64,
 }
 
-/// A scenario that shows what a broken rule comes to.
+/// A scenario that shows a twin's effect.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Shown {
     /// The name of the rule.
@@ -191,7 +191,7 @@ pub struct Shown {
     pub address: String,
 }
 
-/// One protocol of a comparison, in words.
+/// One protocol's formatted results in a comparison.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Compared {
     /// Its title.
@@ -245,7 +245,7 @@ pub struct SweptMeasure {
     pub seeds: Vec<u64>,
 }
 
-/// A run, measured.
+/// A run's formatted measures.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Measured {
     /// Its last step.
@@ -256,7 +256,7 @@ pub struct Measured {
     pub sent: Vec<SentRow>,
 }
 
-/// A measure, in words.
+/// A formatted measure.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MeasuredRow {
     /// Its title.
@@ -282,7 +282,7 @@ pub struct SentRow {
     pub tone: char,
     /// Whether it is a reply, which is drawn hollow.
     pub is_reply: bool,
-    /// How many.
+    /// The number sent.
     pub count: String,
 }
 
@@ -306,7 +306,7 @@ pub const NIL_READS: [(NilReads, &str); 3] = [
     (NilReads::Value, "check as a value"),
 ];
 
-/// A history, judged.
+/// The result of checking a history.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct Judged {
     /// Names of the processes.
@@ -317,7 +317,7 @@ pub struct Judged {
     pub left_out: (usize, usize),
     /// Whether the bars' places are steps of the run, or else lines of a text.
     pub is_run: bool,
-    /// How it was judged.
+    /// The verdict.
     pub standing: Standing,
     /// The verdict in a few words.
     pub verdict: String,
@@ -325,28 +325,28 @@ pub struct Judged {
     pub because: String,
     /// What the verdict leaves out, reorders or assumes, a sentence each.
     pub notes: Vec<String>,
-    /// The weaker kinds of consistency, and how each stands.
+    /// The weaker kinds of consistency, and whether each holds.
     pub weaker: Vec<Weaker>,
-    /// Where everything is drawn.
+    /// The layout of the bars.
     pub picture: Picture,
 }
 
-/// The picture of a history, in whole pixels: worked out where there is room for the code that does it.
+/// The layout of a history, in pixels.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct Picture {
-    /// Of the whole.
+    /// The total width.
     pub width: u32,
-    /// Of the whole.
+    /// The total height.
     pub height: u32,
     /// For each client its name, where that stands, and the line below its rows.
     pub names: Vec<(String, u32, u32)>,
     /// In the order of [`Judged::bars`].
     pub places: Vec<BarPlace>,
-    /// The way from tick to tick, as an SVG path.
+    /// The SVG path through the linearization points.
     pub order: String,
 }
 
-/// Where a bar stands.
+/// The position of a bar.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct BarPlace {
     /// Its left edge.
@@ -355,21 +355,21 @@ pub struct BarPlace {
     pub right: u32,
     /// Its upper edge.
     pub top: u32,
-    /// Where it takes effect.
+    /// The x coordinate of its linearization point.
     pub tick: Option<u32>,
 }
 
-/// How a history stands.
+/// The verdict on a history.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub enum Standing {
-    /// There is nothing to judge.
+    /// There is nothing to check.
     #[default]
     Empty,
-    /// An order explains it.
+    /// It is linearizable.
     Explained,
-    /// None does.
+    /// It is not linearizable.
     Unexplained,
-    /// Nobody knows: it was too much, or the model does not fit.
+    /// Unknown: the check reached its limit, or the model does not fit.
     Unknown,
 }
 
@@ -403,7 +403,7 @@ pub struct Bar {
     pub end: BarEnd,
     /// Its number in the order that explains the history, from 1, and the event after which it took effect.
     pub placed: Option<(u32, u32)>,
-    /// It is the one that can't be placed.
+    /// Whether it is the operation that cannot be linearized.
     pub is_stuck: bool,
 }
 
@@ -412,19 +412,19 @@ pub struct Bar {
 pub enum BarEnd {
     /// It took effect.
     Ok,
-    /// It did not.
+    /// It had no effect.
     Fail,
-    /// Nobody knows.
+    /// The outcome is unknown.
     #[default]
     Unknown,
 }
 
-/// A message as bytes.
+/// Encodes a message.
 pub fn pack<T: Serialize>(message: &T) -> Vec<u8> {
     postcard::to_allocvec(message).unwrap_or_default()
 }
 
-/// A message from bytes; `None` if they are none.
+/// Decodes a message; `None` if the bytes are invalid.
 pub fn unpack<'a, T: Deserialize<'a>>(bytes: &'a [u8]) -> Option<T> {
     postcard::from_bytes(bytes).ok()
 }
@@ -433,7 +433,7 @@ pub fn unpack<'a, T: Deserialize<'a>>(bytes: &'a [u8]) -> Option<T> {
 mod tests {
     use super::*;
     #[test]
-    fn what_is_said_is_heard() {
+    fn messages_survive_encoding() {
         let request = Request::Search { link: "v1.x".into(), bounds: Bounds::default() };
         assert_eq!(unpack::<Request>(&pack(&request)), Some(request));
         let (property, witness, link) = ("a".into(), "b".into(), "v1.x".into());

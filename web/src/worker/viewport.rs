@@ -1,35 +1,35 @@
-//! A look at the whole of a run as a space-time diagram: what the desk asks for, and what an engine draws.
+//! The viewport of the diagram of all events, and the drawing that the worker makes of it.
 
 use serde::{Deserialize, Serialize};
 
-/// Room of the picture before the first time, for names, in pixels.
+/// The left margin, for node names, in pixels.
 pub const LEFT: f64 = 48.0;
-/// The same after the last one.
+/// The right margin, in pixels.
 pub const RIGHT: f64 = 12.0;
-/// Least time that is drawn, in microseconds.
+/// The shortest time span that is drawn, in microseconds.
 pub const SPAN_MIN_US: u64 = 1_000;
-/// Two fingers are never closer than this, in pixels.
+/// Two fingers count as at least this far apart, in pixels.
 const APART_MIN: f64 = 16.0;
 
-/// Which stretch of a run to draw, and the event whose causes are lit in it.
+/// The time span of a run to draw, and the event whose causes and effects are highlighted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct Look {
-    /// Where it begins, in microseconds.
+    /// The start, in microseconds.
     pub from_us: u64,
-    /// How long it is; 0 for the whole run.
+    /// The length in microseconds; 0 for the whole run.
     pub span_us: u64,
-    /// Room for it, in pixels.
+    /// The width of the drawing, in pixels.
     pub width: u32,
-    /// The step of that event; 0 for none.
+    /// The step of the highlighted event; 0 for none.
     pub about: u64,
-    /// The step of the event that was lit before, to compare the two; 0 for none.
+    /// The step of the previously highlighted event, to compare the two; 0 for none.
     pub other: u64,
-    /// Where somebody has pressed: the event next to it is lit.
+    /// The position of a click. The nearest event is highlighted.
     pub press: Option<(u32, u32)>,
 }
 
 impl Look {
-    /// Moved and stretched by fingers: what was under them at first is under them now. One finger moves time, two stretch it as well.
+    /// Returns the viewport after fingers have moved from `first` to `now`. One finger pans, and two also zoom.
     #[must_use]
     pub fn dragged(self, first: &[f64], now: &[f64], end_us: u64) -> Self {
         let middle = |places: &[f64]| places.iter().sum::<f64>() / places.len().max(1) as f64;
@@ -38,17 +38,17 @@ impl Look {
             _ => APART_MIN,
         };
         let span = self.span_us as f64 * apart(first) / apart(now);
-        self.held([middle(first), middle(now)], span, end_us)
+        self.anchored([middle(first), middle(now)], span, end_us)
     }
 
-    /// With so many times as much time in view. What stands at a place stays there, as far as the run goes on around it.
+    /// Returns the viewport with `times` as much time in view, keeping the time at `x` in place as far as the run allows.
     #[must_use]
     pub fn zoomed(self, x: f64, times: f64, end_us: u64) -> Self {
-        self.held([x, x], self.span_us as f64 * times, end_us)
+        self.anchored([x, x], self.span_us as f64 * times, end_us)
     }
 
-    /// With so much time in view, of which what stood at one place stands at another.
-    fn held(self, [before, now]: [f64; 2], span: f64, end_us: u64) -> Self {
+    /// Returns the viewport of length `span` in which the time that was at x = `before` is at x = `now`.
+    fn anchored(self, [before, now]: [f64; 2], span: f64, end_us: u64) -> Self {
         let end_us = end_us.max(SPAN_MIN_US);
         let width = (f64::from(self.width) - LEFT - RIGHT).max(1.0);
         let time = self.from_us as f64 + (before - LEFT) * self.span_us as f64 / width;
@@ -58,39 +58,39 @@ impl Look {
     }
 }
 
-/// A stretch of a run, drawn.
+/// The drawing of a viewport.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct Drawn {
-    /// The stretch drawn: within the run, and without a press.
+    /// The viewport that was drawn: clamped to the run, and without the click.
     pub look: Look,
-    /// How long the run is.
+    /// The length of the run, in microseconds.
     pub end_us: u64,
-    /// Height of the picture.
+    /// The height in pixels.
     pub height: u32,
-    /// Names of the nodes, and the line of each.
+    /// Each node's name and y coordinate.
     pub rows: Vec<(String, u32)>,
-    /// Times, and where they are.
+    /// Each axis label and its x coordinate.
     pub ticks: Vec<(String, u32)>,
-    /// Ways to draw, each with its class.
+    /// SVG paths with their classes.
     pub paths: Vec<(String, String)>,
-    /// The event that is lit.
+    /// The highlighted event.
     pub about: Option<About>,
-    /// Whether there are too many messages here to draw them.
+    /// Whether there are too many messages to draw.
     pub is_dense: bool,
 }
 
-/// An event, and how much of what belongs to it lies outside the stretch.
+/// The highlighted event, and how many of its causes and effects lie outside the viewport.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct About {
-    /// The event, in a sentence.
+    /// The event, as a sentence.
     pub text: String,
-    /// When.
+    /// Its time, in microseconds.
     pub at_us: u64,
-    /// How it stands to the event that was lit before it, and the counts that decide; empty without one.
+    /// Its causal order with the previously highlighted event; empty without one.
     pub compared: String,
-    /// Events before the stretch that could have caused it.
+    /// The number of possible causes before the viewport.
     pub earlier: usize,
-    /// Events behind the stretch that it could have caused.
+    /// The number of possible effects after the viewport.
     pub later: usize,
 }
 

@@ -1,81 +1,86 @@
-//! Thoughts that belong together. When several nodes do the same one after another, a story does not stop at each of them.
+//! Grouped summaries: when several nodes do the same one after another, a story pauses only at the last of them.
 
 use super::{LookAhead, StepSummary};
 
-/// The same turning point at several nodes one after another is told once: at the last of them, for all.
+/// The turning points that are narrated together.
 #[derive(Debug, Default)]
 pub(crate) struct SummaryGroup {
-    /// Turning points that were not told yet. They are of one rule, but not always of one action: replicas settle two requests at once.
+    /// Turning points that are not narrated yet. They have one rule but may differ in action, as when replicas commit two requests.
     waiting: Vec<StepSummary>,
-    /// Those of whom the sentence now told speaks, too.
+    /// The earlier turning points that the current sentence covers.
     others: Vec<StepSummary>,
 }
 
-/// So many steps at most lie between two of them.
+/// The most steps between two members of a group.
 pub(crate) const GROUP_STEPS_MAX: u64 = 48;
-/// And so many simulated microseconds: what comes later is another event.
-const CHORUS_US: f64 = 100_000.0;
+/// The most simulated time between them.
+const GROUP_US_MAX: f64 = 100_000.0;
 
-/// Whether another node does the same soon after.
-pub(crate) fn is_echo(first: &StepSummary, later: &StepSummary) -> bool {
-    later.deed == first.deed && later.who != first.who && later.at_us < first.at_us + CHORUS_US
+/// Returns whether `later` is the same action as `first`, by another node and soon after.
+pub(crate) fn is_repeated_by(first: &StepSummary, later: &StepSummary) -> bool {
+    later.action == first.action && later.node != first.node && later.at_us < first.at_us + GROUP_US_MAX
 }
 
-/// Whether a later turning point may be told while the first waits. One that names another node may follow from the first: who passes
-/// on news has heard it before.
-pub(crate) fn may_pass(first: &StepSummary, later: &StepSummary) -> bool {
-    later.about == first.about && (later.deed == first.deed || !later.names_another)
+/// Returns whether `later` may be narrated while `first` waits.
+///
+/// A step that names another node may be an effect of `first`, and must not be narrated before its cause.
+pub(crate) fn may_overtake(first: &StepSummary, later: &StepSummary) -> bool {
+    later.rule == first.rule && (later.action == first.action || !later.names_another)
 }
 
 impl SummaryGroup {
-    /// Nodes that did the same before the thought now told, and were not told of.
+    /// Returns the other nodes that the current sentence covers.
     pub(crate) fn others(&self) -> Vec<String> {
-        self.others.iter().map(|other| other.who.clone()).collect()
+        self.others.iter().map(|other| other.node.clone()).collect()
     }
 
-    /// Whether some nodes wait to be told of.
+    /// Returns whether any turning point waits.
     pub(crate) fn is_waiting(&self) -> bool {
         !self.waiting.is_empty()
     }
 
-    /// Whether a thought waits for the next node to do the same, before the story ends.
+    /// Returns whether a step should wait, because another node does the same before the story ends.
     pub(crate) fn waits(
         &mut self,
-        thought: &StepSummary,
+        summary: &StepSummary,
         step: u64,
         end: Option<u64>,
-        scout: &mut LookAhead,
+        look_ahead: &mut LookAhead,
     ) -> bool {
-        // While a turning point waits, so does what follows from it: it would be told before its cause.
-        if !thought.is_turn {
+        // While a turning point waits, its effects wait too.
+        if !summary.is_turning_point {
             return self.is_waiting();
         }
         let last = end.unwrap_or(u64::MAX).min(step + GROUP_STEPS_MAX);
         let waits = (step + 1..=last)
             .map_while(|next| {
-                let next = scout.look(next).filter(|next| !next.is_turn || may_pass(thought, next))?;
-                Some(next.is_turn && is_echo(thought, next))
+                let next = look_ahead
+                    .summary(next)
+                    .filter(|next| !next.is_turning_point || may_overtake(summary, next))?;
+                Some(next.is_turning_point && is_repeated_by(summary, next))
             })
-            .any(|is_echo| is_echo);
-        if waits && !self.waiting.iter().any(|own| own.who == thought.who && own.deed == thought.deed) {
-            self.waiting.push(thought.clone());
+            .any(|is_repeated_by| is_repeated_by);
+        if waits
+            && !self.waiting.iter().any(|other| other.node == summary.node && other.action == summary.action)
+        {
+            self.waiting.push(summary.clone());
         }
         waits
     }
 
-    /// A thought is told: with those that waited, if it is the same.
-    pub(crate) fn tell(&mut self, thought: &StepSummary) {
+    /// Records that a step is narrated, together with the waiting ones that have the same action.
+    pub(crate) fn narrate(&mut self, summary: &StepSummary) {
         self.others.clear();
-        for own in std::mem::take(&mut self.waiting) {
-            if own.deed == thought.deed {
-                self.others.extend((own.who != thought.who).then_some(own));
-            } else if own.about == thought.about {
-                self.waiting.push(own);
+        for other in std::mem::take(&mut self.waiting) {
+            if other.action == summary.action {
+                self.others.extend((other.node != summary.node).then_some(other));
+            } else if other.rule == summary.rule {
+                self.waiting.push(other);
             }
         }
     }
 
-    /// The thought that was to be told next is looked for once more: those that it speaks for wait again.
+    /// Undoes [`SummaryGroup::narrate`] for a sentence that was planned but not reached.
     pub(crate) fn wait_again(&mut self) {
         self.waiting.append(&mut self.others);
     }

@@ -1,4 +1,4 @@
-//! Every scenario is played as a story, in simulated wall time, and read as somebody would.
+//! Every scenario is played as a story, in simulated wall time, and the reading times are checked.
 
 use super::{LookAhead, Pacer, StepSummary};
 use crate::playback::LARGE_CLUSTER_NODES;
@@ -16,7 +16,7 @@ const STILL_US: f64 = 400.0;
 const STORY_MS_MAX: f64 = 600_000.0;
 
 /// A sentence, and how long it could be read.
-struct Told {
+struct Narration {
     step: u64,
     /// Nodes that are said to have done the same before.
     others: Vec<String>,
@@ -25,59 +25,59 @@ struct Told {
 
 /// The record of a run as a reader saw it.
 struct Seen {
-    told: Vec<Told>,
+    narrated: Vec<Narration>,
     /// The longest time that nothing moved and no turning point was being read, and at which step.
     still: (f64, u64),
     lasted_ms: f64,
 }
 
 #[derive(Clone, Copy, PartialEq)]
-enum Manner {
+enum Playback {
     Moving,
-    Leaping,
+    ReducedMotion,
     /// Somebody pauses every second and goes on.
-    Halting,
+    Interrupted,
 }
 
 /// Plays a session as the driver does, to its head or for so long.
-fn play(entry: &Entry, session: &mut dyn Session, most_ms: f64, manner: Manner) -> Seen {
+fn play(entry: &Entry, session: &mut dyn Session, most_ms: f64, playback: Playback) -> Seen {
     let head = session.frame(&Lens::default()).head;
     let end = Some(head).filter(|head| *head > session.present());
-    let mut scout = LookAhead::new(entry.open(&session.recipe()).expect("it was opened before"));
-    let mut pace = Pacer::default();
-    pace.resume_at(session.present());
-    let mut seen = Seen { told: Vec::new(), still: (0.0, 0), lasted_ms: 0.0 };
+    let mut look_ahead = LookAhead::new(entry.open(&session.recipe()).expect("it was opened before"));
+    let mut pacer = Pacer::default();
+    pacer.resume_at(session.present());
+    let mut seen = Seen { narrated: Vec::new(), still: (0.0, 0), lasted_ms: 0.0 };
     let mut now_us = session.now().us() as f64;
-    let (mut moved_us, mut still_ms, mut is_turn) = (now_us, 0.0, false);
+    let (mut moved_us, mut still_ms, mut is_turning_point) = (now_us, 0.0, false);
     while end != Some(session.present()) && seen.lasted_ms < most_ms {
         let here = (session.present(), now_us);
-        if manner == Manner::Halting && seen.lasted_ms % 1_000.0 < FRAME_MS {
-            pace.resume_at(here.0);
+        if playback == Playback::Interrupted && seen.lasted_ms % 1_000.0 < FRAME_MS {
+            pacer.resume_at(here.0);
         }
-        let leaps = manner == Manner::Leaping;
-        let Some(place) = pace.advance(FRAME_MS, here, end, leaps, &mut scout) else { break };
+        let jumps = playback == Playback::ReducedMotion;
+        let Some(place) = pacer.advance(FRAME_MS, here, end, jumps, &mut look_ahead) else { break };
         assert!(place.now_us >= now_us, "time never goes back");
         now_us = place.now_us;
         let steps = place.step - session.present();
         session.run_until(Time(now_us as u64), steps);
         seen.lasted_ms += FRAME_MS;
-        if place.is_narrated && seen.told.last().is_none_or(|told| told.step != place.step) {
-            assert_eq!(session.present(), place.step, "what is told has happened, and nothing after it");
-            is_turn = session
+        if place.is_narrated && seen.narrated.last().is_none_or(|narrated| narrated.step != place.step) {
+            assert_eq!(session.present(), place.step, "what is narrated has happened, and nothing after it");
+            is_turning_point = session
                 .steps(place.step..place.step + 1)
                 .iter()
-                .any(|step| StepSummary::of(step, None).is_turn);
-            seen.told.push(Told { step: place.step, others: pace.grouped_nodes(), stood_ms: 0.0 });
+                .any(|step| StepSummary::of(step, None).is_turning_point);
+            seen.narrated.push(Narration { step: place.step, others: pacer.grouped_nodes(), stood_ms: 0.0 });
         }
-        if let Some(told) = seen.told.last_mut() {
-            told.stood_ms += FRAME_MS;
+        if let Some(narrated) = seen.narrated.last_mut() {
+            narrated.stood_ms += FRAME_MS;
         }
         still_ms += FRAME_MS;
-        if now_us - moved_us >= STILL_US || is_turn {
+        if now_us - moved_us >= STILL_US || is_turning_point {
             (moved_us, still_ms) = (now_us, 0.0);
         }
         // A turning point has been read once time goes on.
-        is_turn &= place.is_narrated;
+        is_turning_point &= place.is_narrated;
         if still_ms > seen.still.0 {
             seen.still = (still_ms, session.present());
         }
@@ -96,35 +96,40 @@ fn every_scenario_can_be_read_as_a_story() {
                 // Time runs by the clock there.
                 continue;
             }
-            let seen = play(entry, &mut *session, STORY_MS_MAX, Manner::Moving);
+            let seen = play(entry, &mut *session, STORY_MS_MAX, Playback::Moving);
             let mut known: Vec<String> = Vec::new();
             let mut shortest = (f64::MAX, "none before the last".to_owned());
-            let last = seen.told.last().map_or(0, |told| told.step);
+            let last = seen.narrated.last().map_or(0, |narrated| narrated.step);
             // The last sentence stays when the story has ended.
-            for told in seen.told.iter().filter(|told| told.step != last) {
-                let step = &session.steps(told.step..told.step + 1)[0];
-                let thought = StepSummary::of(step, None);
-                let before = if told.others.is_empty() { vec![] } else { session.steps(1..told.step) };
-                for other in &told.others {
+            for narrated in seen.narrated.iter().filter(|narrated| narrated.step != last) {
+                let step = &session.steps(narrated.step..narrated.step + 1)[0];
+                let summary = StepSummary::of(step, None);
+                let before =
+                    if narrated.others.is_empty() { vec![] } else { session.steps(1..narrated.step) };
+                for other in &narrated.others {
                     let did = |step| {
                         Some(StepSummary::of(step, None))
-                            .is_some_and(|own| own.who == *other && own.deed == thought.deed)
+                            .is_some_and(|other| other.node == *other && other.action == summary.action)
                     };
                     assert!(
                         before.iter().any(did),
-                        "{name}: {other} never did what is told at step {}",
-                        told.step
+                        "{name}: {other} never did what is narrated at step {}",
+                        narrated.step
                     );
                     gathered += 1;
                 }
-                if thought.is_turn && !known.contains(&thought.about) {
+                if summary.is_turning_point && !known.contains(&summary.rule) {
                     let why = step.whys.iter().find(|why| why.is_main).or(step.whys.last());
                     let said = why.map_or_else(|| step.title.plain(), |why| why.sentence.plain());
-                    assert!(told.stood_ms >= 2_000.0, "{name}: “{said}” stands for {} ms", told.stood_ms);
-                    if told.stood_ms < shortest.0 {
-                        shortest = (told.stood_ms, said);
+                    assert!(
+                        narrated.stood_ms >= 2_000.0,
+                        "{name}: “{said}” stands for {} ms",
+                        narrated.stood_ms
+                    );
+                    if narrated.stood_ms < shortest.0 {
+                        shortest = (narrated.stood_ms, said);
                     }
-                    known.push(thought.about);
+                    known.push(summary.rule);
                 }
             }
             let (still_ms, step) = seen.still;
@@ -134,27 +139,28 @@ fn every_scenario_can_be_read_as_a_story() {
             println!(
                 "{name:40} {:4.0} s, {:3} sentences; new turning points stand {:.1} s or longer: {}",
                 seen.lasted_ms / 1_000.0,
-                seen.told.len(),
+                seen.narrated.len(),
                 shortest.0.min(seen.lasted_ms) / 1_000.0,
                 shortest.1
             );
         }
     }
-    assert!(gathered > 10, "thoughts that belong together are told together, and {gathered} were");
+    assert!(gathered > 10, "only {gathered} summaries were grouped");
 }
 
 #[test]
-fn what_several_nodes_do_one_after_another_is_told_once() {
-    for (slug, deed, others) in [("raft", " drops x ← 7", 1), ("pbft", " is settled", 3)] {
+fn what_several_nodes_do_one_after_another_is_narrated_once() {
+    for (slug, action, others) in [("raft", " drops x ← 7", 1), ("pbft", " is settled", 3)] {
         let entry = find(slug).expect("a protocol");
         let mut session = entry.scenario(entry.scenarios[0].id).expect("a scenario").session;
-        let seen = play(entry, &mut *session, STORY_MS_MAX, Manner::Moving);
-        let does_it = |told: &&Told| {
-            let steps = session.steps(told.step..told.step + 1);
-            steps.iter().any(|step| StepSummary::of(step, None).deed.contains(deed))
+        let seen = play(entry, &mut *session, STORY_MS_MAX, Playback::Moving);
+        let does_it = |narrated: &&Narration| {
+            let steps = session.steps(narrated.step..narrated.step + 1);
+            steps.iter().any(|step| StepSummary::of(step, None).action.contains(action))
         };
-        let told: Vec<usize> = seen.told.iter().filter(does_it).map(|told| told.others.len()).collect();
-        assert_eq!(told, [others], "{slug}:{deed}");
+        let narrated: Vec<usize> =
+            seen.narrated.iter().filter(does_it).map(|narrated| narrated.others.len()).collect();
+        assert_eq!(narrated, [others], "{slug}:{action}");
     }
 }
 
@@ -162,20 +168,21 @@ fn what_several_nodes_do_one_after_another_is_told_once() {
 fn less_motion_and_pauses_leave_the_sentences_as_they_are() {
     let entry = &catalogue()[0];
     let open = || entry.scenario(entry.scenarios[0].id).expect("a scenario").session;
-    let manners = [Manner::Moving, Manner::Leaping, Manner::Halting];
-    let [moving, leaping, halting] = manners.map(|manner| play(entry, &mut *open(), STORY_MS_MAX, manner));
-    let steps = |seen: &Seen| seen.told.iter().map(|told| told.step).collect::<Vec<_>>();
-    assert_eq!(steps(&moving), steps(&leaping));
-    assert_eq!(steps(&moving), steps(&halting));
-    assert!(leaping.told.iter().rev().skip(1).all(|told| told.stood_ms >= 900.0));
-    assert!(leaping.lasted_ms < moving.lasted_ms);
+    let playbacks = [Playback::Moving, Playback::ReducedMotion, Playback::Interrupted];
+    let [moving, jumping, interrupted] =
+        playbacks.map(|playback| play(entry, &mut *open(), STORY_MS_MAX, playback));
+    let steps = |seen: &Seen| seen.narrated.iter().map(|narrated| narrated.step).collect::<Vec<_>>();
+    assert_eq!(steps(&moving), steps(&jumping));
+    assert_eq!(steps(&moving), steps(&interrupted));
+    assert!(jumping.narrated.iter().rev().skip(1).all(|narrated| narrated.stood_ms >= 900.0));
+    assert!(jumping.lasted_ms < moving.lasted_ms);
 }
 
 #[test]
-fn a_run_that_nobody_has_seen_yet_is_told_too() {
+fn a_run_that_nobody_has_seen_yet_is_narrated_too() {
     for entry in catalogue() {
         let mut session = entry.open(&Recipe::new(entry.meta.slug)).expect("the defaults are usable");
-        let seen = play(entry, &mut *session, 20_000.0, Manner::Moving);
+        let seen = play(entry, &mut *session, 20_000.0, Playback::Moving);
         if session.next_at().is_some() {
             assert!(seen.lasted_ms >= 20_000.0, "{}", entry.meta.slug);
         }

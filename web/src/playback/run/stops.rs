@@ -1,22 +1,23 @@
-//! *Next* and *Previous*: from one turning point to another. Where several nodes do the same one after another they stop once, at the
-//! last of them, as a story does ([`crate::chorus`]).
+//! Next and Previous: go from one marked step to another.
+//!
+//! Where several nodes do the same one after another, only the last of them is a stop, as at story speed.
 
 use super::Run;
 use crate::playback::pacing::StepSummary;
-use crate::playback::pacing::{GROUP_STEPS_MAX, is_echo, may_pass};
+use crate::playback::pacing::{GROUP_STEPS_MAX, is_repeated_by, may_overtake};
 use crate::playback::summary::append_other_nodes;
 use playground_core::session::Session;
 use playground_core::trace::MarkSet;
 use std::ops::Range;
 use std::rc::Rc;
 
-/// How far ahead the next interesting event is looked for.
+/// How far ahead the next marked step is looked for.
 const MARK_STEPS_MAX: u64 = 20_000;
-/// So many turning points at most are one stop.
-const ECHOES_MAX: usize = 16;
+/// The most marked steps that make one stop.
+const GROUP_SIZE_MAX: usize = 16;
 
 impl Run {
-    /// Goes on to the next interesting step; `false`, and no move, if there is none near.
+    /// Goes to the next stop. Returns `false`, without moving, if none is near.
     pub fn next_stop(&mut self) -> bool {
         let end = self.steps_to_end().filter(|left| *left > 0).and(self.story).map(|story| story.end);
         let found = next(&mut *self.session.borrow_mut(), end);
@@ -24,14 +25,14 @@ impl Run {
         found
     }
 
-    /// Goes back to the last interesting step.
+    /// Goes to the previous stop. Returns `false` if there is none.
     pub fn previous_stop(&mut self) -> bool {
         let found = previous(&mut *self.session.borrow_mut());
         self.stop();
         found
     }
 
-    /// Takes the picture, whose thought speaks for all who did the same.
+    /// Captures the frame, with a summary that names all nodes of the group.
     fn stop(&mut self) {
         self.refresh();
         let others = others(&mut *self.session.borrow_mut());
@@ -41,9 +42,9 @@ impl Run {
     }
 }
 
-/// Goes to the next stop. The end of a story is one as well: its last card stands there.
+/// Goes to the next stop. The end of the story is a stop too.
 fn next(session: &mut dyn Session, end: Option<u64>) -> bool {
-    for passed in 0..ECHOES_MAX {
+    for passed in 0..GROUP_SIZE_MAX {
         let here = session.present();
         let is_next = |end: &u64| !session.marks().iter().any(|mark| (here + 1..*end).contains(&mark.step));
         if let Some(end) = end.filter(is_next) {
@@ -51,60 +52,60 @@ fn next(session: &mut dyn Session, end: Option<u64>) -> bool {
             break;
         }
         let Some(mark) = session.next_mark(MarkSet::ALL, MARK_STEPS_MAX) else { return passed > 0 };
-        if !is_echoed(session, mark.step) {
+        if !is_repeated(session, mark.step) {
             break;
         }
     }
     true
 }
 
-/// Goes to the stop before.
+/// Goes to the previous stop.
 fn previous(session: &mut dyn Session) -> bool {
-    for passed in 0..ECHOES_MAX {
+    for passed in 0..GROUP_SIZE_MAX {
         let Some(mark) = session.previous_mark(MarkSet::ALL) else { return passed > 0 };
-        if !is_echoed(session, mark.step) {
+        if !is_repeated(session, mark.step) {
             break;
         }
     }
     true
 }
 
-/// The steps of a range that are marked.
+/// Returns the marked steps in a range.
 fn marked(session: &dyn Session, steps: Range<u64>) -> Vec<u64> {
     session.marks().iter().map(|mark| mark.step).filter(|step| steps.contains(step)).collect()
 }
 
-/// Whether another node does the same soon after a step, before a turning point of another kind comes.
-fn is_echoed(session: &mut dyn Session, step: u64) -> bool {
-    let Some(own) = thought(session, step) else { return false };
+/// Returns whether another node does the same soon after a step, before a turning point of another kind.
+fn is_repeated(session: &mut dyn Session, step: u64) -> bool {
+    let Some(current) = summary(session, step) else { return false };
     let later = marked(session, step + 1..step + 1 + GROUP_STEPS_MAX).into_iter();
     later
-        .map_while(|step| thought(session, step).filter(|later| may_pass(&own, later)))
-        .any(|later| is_echo(&own, &later))
+        .map_while(|step| summary(session, step).filter(|later| may_overtake(&current, later)))
+        .any(|later| is_repeated_by(&current, &later))
 }
 
-/// The nodes that did the same just before the present step.
+/// Returns the nodes that did the same just before the current step.
 fn others(session: &mut dyn Session) -> Vec<String> {
     let (here, mut names) = (session.present(), vec![]);
-    let Some(own) = thought(session, here) else { return names };
-    for step in marked(session, 0..here).into_iter().rev().take(ECHOES_MAX) {
-        let Some(earlier) = thought(session, step).filter(|earlier| earlier.about == own.about) else {
+    let Some(current) = summary(session, here) else { return names };
+    for step in marked(session, 0..here).into_iter().rev().take(GROUP_SIZE_MAX) {
+        let Some(earlier) = summary(session, step).filter(|earlier| earlier.rule == current.rule) else {
             break;
         };
-        if earlier.deed != own.deed {
+        if earlier.action != current.action {
             continue;
         }
-        if !is_echoed(session, step) {
+        if !is_repeated(session, step) {
             break;
         }
-        if earlier.who != own.who && !names.contains(&earlier.who) {
-            names.insert(0, earlier.who);
+        if earlier.node != current.node && !names.contains(&earlier.node) {
+            names.insert(0, earlier.node);
         }
     }
     names
 }
 
-fn thought(session: &mut dyn Session, step: u64) -> Option<StepSummary> {
+fn summary(session: &mut dyn Session, step: u64) -> Option<StepSummary> {
     session.steps(step..step + 1).first().map(|step| StepSummary::of(step, None))
 }
 
@@ -129,7 +130,7 @@ mod tests {
         let mut settled = vec![];
         for stop in stops(session) {
             session.seek(stop);
-            if thought(session, stop).unwrap().deed.contains("settled") {
+            if summary(session, stop).unwrap().action.contains("settled") {
                 settled.push(others(session).len());
             }
         }
@@ -143,11 +144,11 @@ mod tests {
         let mut knowing = vec!["g1".to_owned()];
         for stop in stops(session) {
             session.seek(stop);
-            let told = thought(session, stop).unwrap();
-            let Some((_, rest)) = told.deed.split_once("hears it from ") else { continue };
+            let narrated = summary(session, stop).unwrap();
+            let Some((_, rest)) = narrated.action.split_once("hears it from ") else { continue };
             let from: String = rest.chars().take_while(char::is_ascii_alphanumeric).collect();
             assert!(knowing.contains(&from), "{from} at step {stop}");
-            knowing.extend(others(session).into_iter().chain([told.who]));
+            knowing.extend(others(session).into_iter().chain([narrated.node]));
         }
         assert!(knowing.len() > 10);
     }

@@ -1,4 +1,4 @@
-//! One row of a comparison, in words.
+//! Plays one protocol of a comparison, and formats its results.
 
 use super::measure::said;
 use crate::protocols;
@@ -35,7 +35,7 @@ pub const LABELS: [(&str, &str); 7] = [
     ),
 ];
 
-/// Plays a script for one contestant, both by position.
+/// Plays a script for one contestant, both given by index.
 pub fn run(script: usize, contestant: usize, faulty: u64, seed: u64) -> Reply {
     let (Some(script), Some(contestant)) = (SCRIPTS.get(script), CONTESTANTS.get(contestant)) else {
         return Reply::Refused("there is no such script or protocol".into());

@@ -1,4 +1,4 @@
-//! The measures of a run, in words.
+//! Computes and formats a run's measures.
 
 use super::history::{recipe_of, run_of};
 use crate::ui::text::grouped;
@@ -14,12 +14,12 @@ pub fn run(link: &str) -> Reply {
         Err(why) => return Reply::Refused(why),
     };
     let measures = entry.measure(&*session);
-    let rows = measures.values.iter().map(|own| MeasuredRow {
-        title: own.title.into(),
-        text: own.text.into(),
-        value: own.value.map(|value| said(own.unit, value)).unwrap_or_default(),
-        formula: own.formula.into(),
-        theory: own.theory.map(|theory| said(own.unit, theory)).unwrap_or_default(),
+    let rows = measures.values.iter().map(|measure| MeasuredRow {
+        title: measure.title.into(),
+        text: measure.text.into(),
+        value: measure.value.map(|value| said(measure.unit, value)).unwrap_or_default(),
+        formula: measure.formula.into(),
+        theory: measure.theory.map(|theory| said(measure.unit, theory)).unwrap_or_default(),
     });
     let kinds = session.meta().messages.iter().enumerate();
     let sent = kinds.map(|(at, kind)| SentRow {
@@ -38,7 +38,7 @@ pub fn run(link: &str) -> Reply {
     Reply::Measured(Measured { step: session.present(), rows: rows.collect(), sent: sent.collect() })
 }
 
-/// The gauges of a run from its beginning to its last step.
+/// Computes a run's gauges from its start to its last step.
 pub fn gauge(link: &str) -> Reply {
     match recipe_of(link).and_then(|(entry, recipe)| entry.gauges(&recipe).map_err(|error| error.to_string()))
     {
@@ -51,7 +51,7 @@ fn gauged(GaugeView { title, unit, curves }: GaugeView) -> Gauged {
     Gauged { title: title.into(), unit, curves }
 }
 
-/// A value as a reader knows it: microseconds as milliseconds, a share in per cent, at most two decimals.
+/// Formats a value with its unit and at most two decimals: times in milliseconds, and shares in per cent.
 pub fn said(unit: Unit, Milli(value): Milli) -> String {
     match unit {
         Unit::Count => decimal(hundredths(value, 10)),
@@ -60,12 +60,12 @@ pub fn said(unit: Unit, Milli(value): Milli) -> String {
     }
 }
 
-/// A number of parts, so many of which make a hundredth, rounded to the nearest.
+/// Returns `parts / each`, rounded to the nearest.
 fn hundredths(parts: u64, each: u64) -> u64 {
     parts.saturating_add(each / 2) / each
 }
 
-/// Hundredths as a number, without zeros at its end.
+/// Formats hundredths as a decimal number, without trailing zeros.
 fn decimal(hundredths: u64) -> String {
     let (whole, rest) = (grouped(hundredths / 100), hundredths % 100);
     match (rest / 10, rest % 10) {

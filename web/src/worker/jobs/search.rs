@@ -90,7 +90,7 @@ impl Search {
         };
         let twin = self.entry.meta.twins.iter().find(|twin| twin.params.iter().all(has))?;
         let scenario = self.entry.shows(twin)?;
-        let address = [self.entry.meta.slug, "/", scenario.id].concat();
+        let address = format!("{}/{}", self.entry.meta.slug, scenario.id);
         Some(Shown { rule: twin.title.into(), title: scenario.title.into(), address })
     }
 }

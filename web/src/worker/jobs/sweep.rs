@@ -1,4 +1,4 @@
-//! A run played under other seeds, a moment at a time, so that somebody can watch and stop.
+//! Plays a run under many seeds, one slice of time for each request, so that the user can watch and stop.
 
 use super::history::session_of;
 use crate::protocols;
@@ -9,16 +9,16 @@ use playground_core::recipe::Recipe;
 use playground_core::sweep::Interventions;
 use playground_core::view::Measures;
 
-/// Plays a run under seeds from the first on until `slice_ms` have passed or the last is played, and at least one.
+/// Plays seeds from `first` on, at least one, until `slice_ms` have passed or `end` is reached.
 pub fn run(link: &str, other: Option<(String, u64)>, (first, end): (u64, u64), slice_ms: f64) -> Reply {
-    match swept(link, other, first..end, &mut moment(slice_ms)) {
+    match swept(link, other, first..end, &mut time_slice(slice_ms)) {
         Ok(swept) => Reply::Swept(swept),
         Err(why) => Reply::Refused(why),
     }
 }
 
-/// Whether there is time for one more run.
-fn moment(slice_ms: f64) -> impl FnMut() -> bool {
+/// Returns a function that says whether the slice has time for another run.
+fn time_slice(slice_ms: f64) -> impl FnMut() -> bool {
     let begun_ms = Date::now();
     move || Date::now() - begun_ms < slice_ms
 }
@@ -35,40 +35,40 @@ fn swept(
         0 => Interventions::none(),
         _ => Interventions::of(entry, &recipe).map_err(|error| error.to_string())?,
     };
-    let mut begins = Recipe { commands: vec![], length: 0, ..recipe };
+    let mut start = Recipe { commands: vec![], length: 0, ..recipe };
     if let Some((id, value)) = other {
-        begins.params.retain(|(known, _)| *known != id);
-        begins.params.push((id, value));
+        start.params.retain(|(known, _)| *known != id);
+        start.params.push((id, value));
     }
     let mut swept = Swept { next: seeds.start, left_out: 0, measures: vec![] };
     while swept.next < seeds.end && (swept.next == seeds.start || has_time()) {
-        let begins = Recipe { seed: swept.next, ..begins.clone() };
-        let played = interventions.play(entry, &begins).map_err(|error| error.to_string())?;
+        let start = Recipe { seed: swept.next, ..start.clone() };
+        let played = interventions.play(entry, &start).map_err(|error| error.to_string())?;
         swept.left_out += played.left_out;
-        note(&mut swept, &entry.measure(&*played.session));
+        add_measures(&mut swept, &entry.measure(&*played.session));
         swept.next += 1;
     }
     Ok(swept)
 }
 
-fn note(swept: &mut Swept, measures: &Measures) {
-    for (at, own) in measures.values.iter().enumerate() {
+fn add_measures(swept: &mut Swept, measures: &Measures) {
+    for (at, measure) in measures.values.iter().enumerate() {
         if at == swept.measures.len() {
             swept.measures.push(SweptMeasure {
-                id: own.id.into(),
-                title: own.title.into(),
-                text: own.text.into(),
-                unit: own.unit,
-                theory: own.theory.map(|Milli(theory)| theory),
+                id: measure.id.into(),
+                title: measure.title.into(),
+                text: measure.text.into(),
+                unit: measure.unit,
+                theory: measure.theory.map(|Milli(theory)| theory),
                 values: vec![],
                 seeds: vec![],
             });
         }
-        if own.value.is_some() && own.theory.is_none() {
+        if measure.value.is_some() && measure.theory.is_none() {
             swept.measures[at].theory = None;
         }
-        swept.measures[at].seeds.extend(own.value.map(|_| swept.next));
-        swept.measures[at].values.extend(own.value.map(|Milli(value)| value));
+        swept.measures[at].seeds.extend(measure.value.map(|_| swept.next));
+        swept.measures[at].values.extend(measure.value.map(|Milli(value)| value));
     }
 }
 
@@ -81,7 +81,7 @@ mod tests {
         let values = |slug, scenario, other, id| {
             let link = protocols::find(slug).unwrap().scenario(scenario).unwrap().session.recipe().to_link();
             let swept = swept(&link, other, 0..20, &mut || true).unwrap();
-            swept.measures.into_iter().find(|own| own.id == id).unwrap().values
+            swept.measures.into_iter().find(|measure| measure.id == id).unwrap().values
         };
         assert_eq!(values("lock", "late-writer", None, "late-writes"), [1_000; 20]);
         assert_eq!(
@@ -102,12 +102,12 @@ mod tests {
         };
         let some = swept(&link, None, 5..50, &mut has_time).expect("it plays");
         assert_eq!(some.next, 8, "one, and one for each time that there was time");
-        let recovery = some.measures.iter().find(|own| own.id == "recovery").expect("raft measures it");
+        let recovery = some.measures.iter().find(|measure| measure.id == "recovery").expect("raft measures it");
         assert_eq!(recovery.values.len(), 3);
         assert_eq!(some.left_out, 0, "whoever leads can crash");
         let other = Some(("election-timeout-min-ms".to_owned(), 1_000));
         let slow = swept(&link, other, 5..8, &mut || true).expect("it plays");
-        let slower = slow.measures.iter().find(|own| own.id == "recovery").expect("raft measures it");
+        let slower = slow.measures.iter().find(|measure| measure.id == "recovery").expect("raft measures it");
         assert!(slower.values.iter().all(|value| *value > 900_000_000), "{:?}", slower.values);
         assert!(swept("v1.x", None, 0..1, &mut || true).is_err());
     }

@@ -1,4 +1,4 @@
-//! Runs as text: written, and played.
+//! Converts between links and texts in the run language, and evaluates goals.
 
 use super::history::{recipe_of, session_of};
 use crate::navigation::fragment::{Target, parse_target, split_step, with_step};
@@ -8,7 +8,7 @@ use playground_core::recipe::LINK_CHARS_MAX;
 use playground_core::script::{self, Script};
 use playground_core::session::Session;
 
-/// Writes a run and the step to open at.
+/// Writes a run, given as `LINK@STEP`, as text.
 pub fn write(run: &str) -> Reply {
     let (link, step) = split_step(run);
     let written = recipe_of(link).and_then(|(entry, recipe)| {
@@ -18,7 +18,7 @@ pub fn write(run: &str) -> Reply {
     written.map_or_else(Reply::Refused, Reply::Written)
 }
 
-/// Finds the first step of a run at which a condition is so.
+/// Finds the first step from `since` on at which a condition holds.
 pub fn reach(link: &str, goal: &str, since: u64) -> Reply {
     let mut session = match session_of(link) {
         Ok(session) => session,
@@ -30,18 +30,17 @@ pub fn reach(link: &str, goal: &str, since: u64) -> Reply {
     }
 }
 
-/// Steps between two times at which it is said how far a text is.
-const TOLD_STEPS: u64 = 50_000;
+/// The number of steps between two progress reports.
+const PROGRESS_STEPS: u64 = 50_000;
 
-/// Plays what somebody wrote or pasted: a text, or a link, which is one word. Of a long run it says how far it is, by the step
-/// and the run up to there.
-pub fn play(text: &str, tell: &mut dyn FnMut(u64, String)) -> Reply {
+/// Plays a text or a link. For a long run it calls `on_progress` with the step and the run so far.
+pub fn play(text: &str, on_progress: &mut dyn FnMut(u64, String)) -> Reply {
     let mut told = 0;
     let mut watch = |session: &dyn Session| {
         let step = session.present();
-        if step >= told + TOLD_STEPS {
+        if step >= told + PROGRESS_STEPS {
             told = step;
-            tell(step, with_step(&session.recipe().to_link(), step));
+            on_progress(step, with_step(&session.recipe().to_link(), step));
         }
     };
     match text.split_whitespace().collect::<Vec<_>>()[..] {
@@ -130,7 +129,7 @@ mod tests {
         let text = "protocol raft\nc1 puts x 3\nuntil step 200000\nresume n1";
         let played = super::play(text, &mut |step, run| told.push((step, run)));
         assert!(matches!(played, Reply::Refused(_)), "the last line is a slip");
-        assert!(told.len() >= 3 && told.is_sorted() && told[0].0 >= TOLD_STEPS, "{told:?}");
+        assert!(told.len() >= 3 && told.is_sorted() && told[0].0 >= PROGRESS_STEPS, "{told:?}");
         // Whoever leaves off there has a run with all that was done so far.
         let (step, run) = &told[1];
         let (link, opens_at) = split_step(run);

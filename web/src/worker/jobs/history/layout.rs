@@ -1,23 +1,24 @@
-//! Where the bars of a history stand: a row for each client, more where its operations overlap, and from left to right
-//! the events, each as far from the last as words and ticks need. Distances say nothing of durations.
+//! Lays out a history's operations as bars.
+//!
+//! Each client has a row, or more if its operations overlap. Events are spaced as their labels need, so distances do not show durations.
 
 use crate::worker::messages::{Bar, BarPlace, Judged, Picture};
 use std::collections::BTreeMap;
 
-/// Least distance between two events.
+/// The least distance between two events, in pixels.
 const GAP: f64 = 14.0;
-/// Between two ticks that follow the same event.
+/// The distance between two ticks after the same event. A tick marks a linearization point.
 const TICK_GAP: f64 = 13.0;
-/// A letter's width, and what stands left and right of a text.
+/// The width of a letter, and the padding of a label.
 const LETTER: f64 = 7.4;
 const PADDING: f64 = 14.0;
-/// Right of the last event: where open ends end.
+/// The space right of the last event, where unfinished operations end.
 const MARGIN: f64 = 24.0;
-/// Height of a row, and of what is above a bar in it.
+/// The height of a row, and the space above its bar.
 const ROW: usize = 40;
 const TOP: usize = 17;
 
-/// Arranges the bars.
+/// Lays out the bars.
 pub(super) fn arrange(judged: &Judged) -> Picture {
     let at = events(judged);
     let last = at.values().fold(0.0, |most: f64, own| most.max(*own));
@@ -41,7 +42,7 @@ pub(super) fn arrange(judged: &Judged) -> Picture {
     Picture { width: end as u32 + 4, height: (count * ROW) as u32, names: names.collect(), places, order }
 }
 
-/// The way from tick to tick.
+/// Returns the path that connects the ticks in their order.
 fn order(judged: &Judged, places: &[BarPlace]) -> String {
     let mut ticks: Vec<(u32, u32, u32)> = vec![];
     for (bar, place) in judged.bars.iter().zip(places) {
@@ -63,8 +64,7 @@ fn x(at: &BTreeMap<u32, f64>, event: u32) -> f64 {
     at.range(..=event).next_back().map_or(0.0, |(_, own)| *own)
 }
 
-/// The place of each event of a bar that is drawn: far enough from the last for the ticks between them, and a return far
-/// enough from its invocation for the words.
+/// Returns each event's x coordinate, with room for the ticks before it and for its operation's label.
 fn events(judged: &Judged) -> BTreeMap<u32, f64> {
     let mut wanted: BTreeMap<u32, Option<usize>> = BTreeMap::new();
     for (own, bar) in judged.bars.iter().enumerate() {
@@ -90,7 +90,7 @@ fn events(judged: &Judged) -> BTreeMap<u32, f64> {
     at
 }
 
-/// Ticks after the same event stand side by side, in their order.
+/// Returns the x coordinates of the ticks. Those after the same event stand side by side.
 fn ticks(judged: &Judged, at: &BTreeMap<u32, f64>) -> BTreeMap<usize, f64> {
     let mut placed: Vec<(u32, u32, usize)> = vec![];
     for (own, bar) in judged.bars.iter().enumerate() {
@@ -108,7 +108,7 @@ fn ticks(judged: &Judged, at: &BTreeMap<u32, f64>) -> BTreeMap<usize, f64> {
     ticks
 }
 
-/// The row of each bar, and the rows of each client. A bar takes the first row of its client that is free.
+/// Returns the row of each bar, and the rows of each client. A bar takes the first free row of its client.
 fn rows(judged: &Judged) -> (Vec<usize>, Vec<(usize, usize)>) {
     let mut free: Vec<Vec<u32>> = vec![vec![]; judged.clients.len()];
     let mut own_rows = vec![];

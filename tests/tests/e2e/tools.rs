@@ -1,13 +1,13 @@
-//! The desk: panels that come late, in places of the page.
+//! The tool panels: opening, closing, and following the run.
 
-use crate::judging::FORGETFUL;
+use crate::search_and_history::FORGETFUL;
 use crate::steps::{axe, click_text, ready, step, until_gone};
 use anyhow::Result;
 use playground_tests::{Page, Visit};
 
-/// As where the network fails once the page is there.
+/// Makes every download of the worker's module fail, until `window.fetch` is restored from `window.real`.
 const NO_NETWORK: &str = "window.real = window.fetch; \
-    window.fetch = (what, ...rest) => String(what).includes('desk.wasm') \
+    window.fetch = (what, ...rest) => String(what).includes('worker_bg') \
         ? Promise.reject(new TypeError('offline')) : window.real(what, ...rest)";
 
 fn is_expanded(page: &Page, word: &str) -> Result<bool> {
@@ -22,18 +22,9 @@ fn is_expanded(page: &Page, word: &str) -> Result<bool> {
 fn a_panel_opens_and_closes_and_opens_again_as_it_was_left() {
     Visit::wide().still().run("desk", "", |page| {
         ready(page)?;
-        let loads =
-            "return performance.getEntriesByType('resource').filter(e => e.name.includes('desk.wasm')).length";
-        assert_eq!(page.eval(loads)?, 0, "nobody has asked for it");
         click_text(page, ".top-left button", "Find a bad future")?;
         page.wait_for(".explore .start")?;
         assert!(is_expanded(page, "Find a bad future")?);
-        // A browser that remembers the desk of an older site must not put it beside this page.
-        let builds = "const build = document.getElementById('loader').dataset.build; \
-            const later = performance.getEntriesByType('resource').map(e => new URL(e.name)) \
-                .filter(url => /(page.js|desk.css|desk.wasm)$/.test(url.pathname)); \
-            return [/^[0-9a-f]{8}$/.test(build), later.length > 2, later.every(url => url.pathname.includes('/' + build + '/'))]";
-        assert_eq!(page.eval(builds)?, serde_json::json!([true, true, true]));
         page.eval(
             "const e = document.getElementById('bound-crashes'); e.value = '3'; \
              e.dispatchEvent(new Event('change', {bubbles: true}))",
@@ -44,7 +35,7 @@ fn a_panel_opens_and_closes_and_opens_again_as_it_was_left() {
         page.key("x")?;
         page.wait_for("#bound-crashes")?;
         assert_eq!(page.eval("return document.getElementById('bound-crashes').value")?, "3");
-        // A press in the desk is heard there only, and one in the page only there.
+        // Two open tools both follow the run.
         page.key("h")?;
         page.wait_for(".verdict.explained")?;
         let before = step(page)?;
@@ -61,35 +52,6 @@ fn a_panel_opens_and_closes_and_opens_again_as_it_was_left() {
         ))?;
         assert_eq!((page.count("#history-text")?, page.count(".explore .start")?), (1, 1));
         axe(page)
-    });
-}
-
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn what_cannot_be_loaded_says_so_and_comes_when_it_can() {
-    Visit::wide().still().run("desk-missing", "", |page| {
-        ready(page)?;
-        page.eval(NO_NETWORK)?;
-        page.key("x")?;
-        page.wait_for(".explore .note + .press")?;
-        assert_eq!(
-            page.text(".explore [role=status]")?,
-            "This part could not be loaded: check the connection, or reload the page."
-        );
-        page.screenshot("desk-missing")?;
-        // Nothing else is the worse for it.
-        page.key("ArrowRight")?;
-        page.wait_until("return document.querySelector('.readout b').textContent === '175'")?;
-        page.key("h")?;
-        page.wait_for(".history .note + .press")?;
-        page.click(".explore .note + .press")?;
-        page.wait_for(".explore .note + .press")?;
-        page.eval("window.fetch = window.real")?;
-        page.click(".explore .note + .press")?;
-        page.wait_for(".explore .start")?;
-        page.wait_for(".verdict.explained")?;
-        assert_eq!(page.count(".note")?, 0);
-        Ok(())
     });
 }
 
@@ -135,7 +97,7 @@ fn measures_are_those_of_the_present_step_with_theory_beside_them() {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn an_open_desk_goes_over_to_the_module_that_takes_over() {
+fn an_open_tool_follows_a_change_of_protocol() {
     Visit::wide().still().run("desk-taken-over", "", |page| {
         ready(page)?;
         page.key("h")?;
@@ -180,21 +142,25 @@ fn what_is_found_in_the_past_of_a_run_is_a_branch_of_its_own() {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn an_engine_that_could_not_be_loaded_is_tried_again() {
-    Visit::wide().still().run("engine-missing", "", |page| {
-        ready(page)?;
-        // Without workers the engine runs in the page, and its module is missed once.
-        page.eval("window.Worker = undefined")?;
-        page.eval(&NO_NETWORK.replace("desk.wasm", "engine-"))?;
-        page.key("x")?;
-        page.wait_for(".explore .outcome.broken")?;
-        assert_eq!(
-            page.text(".explore .outcome.broken")?,
-            "The search has failed: the engine could not be loaded."
-        );
-        page.eval("window.fetch = window.real")?;
-        page.click(".explore .start")?;
-        page.wait_for(".explore .outcome:is(.complete, .cut-short)")?;
-        Ok(())
-    });
+fn every_tool_says_that_the_worker_could_not_be_loaded_and_tries_again() {
+    for (key, tool, result) in [
+        ("x", ".explore", ".explore .start"),
+        ("h", ".history", ".verdict.explained"),
+        ("m", ".measures", ".measured"),
+    ] {
+        Visit::wide().still().run("worker-missing", "", |page| {
+            ready(page)?;
+            // Without Web Workers the module runs in the page's thread, where its download can be made to fail.
+            page.eval("window.Worker = undefined")?;
+            page.eval(NO_NETWORK)?;
+            page.key(key)?;
+            let has_failed =
+                format!("document.querySelector('{tool}')?.textContent.includes('could not be loaded')");
+            page.wait_until(&format!("return {has_failed}"))?;
+            page.eval("window.fetch = window.real")?;
+            click_text(page, &format!("{tool} button"), "Try again")?;
+            page.wait_until(&format!("return !{has_failed}"))?;
+            page.wait_for(result)
+        });
+    }
 }
