@@ -1,5 +1,6 @@
-//! A whole run as a space-time diagram (Lamport 1978): any stretch of it, with what could have caused an event, and what that could have
-//! caused. The events of a run are found once; then each picture takes a moment.
+//! Draws any time span of a run as a space-time diagram (Lamport 1978), with the possible causes and effects of one event.
+//!
+//! The run's events are collected once, so that each further drawing is quick.
 
 use super::history::session_of;
 use crate::ui::time_scale::TimeScale;
@@ -12,13 +13,13 @@ use playground_core::toolkit::vector_clock::Relation;
 use playground_core::view::{Cone, Lens};
 use std::fmt::Write;
 
-/// Room for times.
+/// The height of the time axis, in pixels.
 const AXIS: f64 = 20.0;
-/// An event is meant by a press that is no further away, in pixels.
+/// A click selects an event within this many pixels.
 const REACH: f64 = 14.0;
-/// So many messages are drawn; of more nobody could follow one.
+/// The most messages that are drawn.
 const MESSAGES_MAX: usize = 1_200;
-/// Of more events those that would cover each other are drawn once.
+/// With more events than this, overlapping ones are drawn once.
 const EVENTS_MAX: usize = 2_000;
 
 /// A run with all its events.
@@ -29,7 +30,7 @@ pub struct Diagram {
     names: Vec<String>,
 }
 
-/// The paths drawn, by their causal relation to the event that is lit.
+/// Path data, grouped by causal relation to the highlighted event.
 #[derive(Default)]
 struct Ways([String; 4]);
 
@@ -38,7 +39,7 @@ impl Ways {
         &mut self.0[relation.map_or(0, |relation| relation as usize)]
     }
 
-    /// As paths with their classes. Without an event that is lit, all are plain.
+    /// Returns the paths with their classes. Without a highlighted event, all are plain.
     fn paths(self, kind: &str, is_lit: bool) -> impl Iterator<Item = (String, String)> {
         let classes = if is_lit { [" is-lit", " is-before", " is-after", " is-apart"] } else { [""; 4] };
         let paths = classes.map(|class| format!("{kind}{class}")).into_iter().zip(self.0);
@@ -47,10 +48,10 @@ impl Ways {
 }
 
 impl Diagram {
-    /// Of the run of a link.
+    /// Collects the events of a run.
     ///
     /// # Errors
-    /// The link can’t be opened, and why.
+    /// The link cannot be opened.
     pub fn of(link: &str) -> Result<Self, String> {
         let mut session = session_of(link)?;
         let events = session.timeline_mut().events();
@@ -59,7 +60,7 @@ impl Diagram {
         Ok(Self { link: link.to_owned(), session, events, names })
     }
 
-    /// Whether it is of this run.
+    /// Returns whether this is the diagram of a link.
     pub fn is_of(&self, link: &str) -> bool {
         self.link == link
     }
@@ -72,13 +73,13 @@ impl Diagram {
         (220.0 / self.names.len().max(1) as f64).clamp(6.0, 30.0)
     }
 
-    /// The events between two times.
+    /// Returns the events between two times.
     fn between(&self, from: u64, to: u64) -> &[Event] {
         let place = |us: u64| self.events.partition_point(|event| event.at.us() < us);
         &self.events[place(from)..place(to + 1)]
     }
 
-    /// Draws a stretch.
+    /// Draws a viewport.
     pub fn draw(&mut self, mut look: Look) -> Drawn {
         let end_us = self.events.last().map_or(0, |event| event.at.us()).max(SPAN_MIN_US);
         look.span_us = if look.span_us == 0 { end_us } else { look.span_us.clamp(SPAN_MIN_US, end_us) };
@@ -139,8 +140,7 @@ impl Diagram {
         })
     }
 
-    /// How the event that was lit before stands to the one that is lit now, by their vector clocks. Of these two counts decide: whose
-    /// event is known to the other (Mattern 1989).
+    /// Describes the causal order of the previous and the current highlighted event, by their vector clocks (Mattern 1989).
     fn compare(&self, look: &Look, cone: &Cone) -> Option<String> {
         let now = self.event(look.about)?;
         let before = self.event(look.other).filter(|before| before.step != now.step)?;
@@ -168,7 +168,7 @@ impl Diagram {
         self.events.binary_search_by_key(&step, |event| event.step).ok().map(|at| &self.events[at])
     }
 
-    /// The step of the event that was meant; 0 if there is none.
+    /// Returns the step of the event nearest to a click; 0 if none is near.
     fn nearest(&self, shown: &[Event], scale: &TimeScale, (x, y): (f64, f64)) -> u64 {
         let away = |event: &&Event| {
             let (across, down) = (scale.x(event.at.us() as f64) - x, self.row(event.node) - y);
@@ -197,7 +197,7 @@ impl Diagram {
         ways
     }
 
-    /// Messages as lines from where they were sent to where they were heard. One belongs to the event that is lit if both its ends do.
+    /// Draws messages as lines. A message is highlighted if both its ends are.
     fn messages(
         &self,
         shown: &[Event],

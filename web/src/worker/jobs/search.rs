@@ -1,4 +1,4 @@
-//! A search in slices of time.
+//! Searches for a counterexample, in slices of time.
 
 use super::history::recipe_of;
 use crate::worker::messages::{Found, Reply, Shown};
@@ -8,12 +8,12 @@ use playground_core::explore::Bounds;
 use playground_core::recipe::Recipe;
 use playground_core::registry::Entry;
 
-/// States looked at between two looks at the clock.
+/// The number of states explored between two reads of the clock.
 const STATES_AT_ONCE: u64 = 256;
-/// Between two reports.
+/// The time between two progress reports.
 const REPORT_MS: f64 = 100.0;
 
-/// A search.
+/// A search that is running or paused.
 pub struct Search {
     hunt: Hunt,
     entry: &'static Entry,
@@ -24,10 +24,10 @@ pub struct Search {
 }
 
 impl Search {
-    /// Begins at a run's last step. Where no nodes are interchangeable, none are taken for one.
+    /// Starts at a run's last step. Symmetry is used only if the protocol has interchangeable nodes.
     ///
     /// # Errors
-    /// The link opens nothing.
+    /// The link cannot be opened.
     pub fn begin(link: &str, mut bounds: Bounds) -> Result<Self, String> {
         let (entry, recipe) = recipe_of(link)?;
         bounds.symmetry &= entry.is_symmetric(&recipe);
@@ -35,7 +35,7 @@ impl Search {
         Ok(Self { hunt, entry, recipe, goes_on: true, worked_ms: 0.0, reported_ms: 0.0 })
     }
 
-    /// Searches for so many milliseconds. `false` once it has ended.
+    /// Searches for about `slice_ms`. Returns `false` once the search has ended.
     pub fn work(&mut self, slice_ms: f64) -> bool {
         let begun_ms = Date::now();
         loop {
@@ -50,8 +50,7 @@ impl Search {
         }
     }
 
-    /// The replies due now: at most ten reports a second, and at the end the last one and the counterexample, or else a
-    /// scenario that shows the effect of the run's broken rule.
+    /// Returns the replies that are due: at most ten progress reports a second, and at the end the result.
     pub fn replies(&mut self) -> Vec<Reply> {
         let now_ms = Date::now();
         if self.goes_on && now_ms - self.reported_ms < REPORT_MS {
@@ -76,14 +75,14 @@ impl Search {
         replies
     }
 
-    /// How far it is.
+    /// Returns a progress report.
     pub fn report(&self) -> Reply {
         let progress = self.hunt.progress();
         let per_second = (progress.distinct as f64 * 1_000.0 / self.worked_ms.max(1.0)) as u64;
         Reply::Progress { progress, far: self.hunt.far(), per_second }
     }
 
-    /// The scenario that shows what the first broken rule of the run comes to.
+    /// Returns the scenario that shows the effect of the run's first twin.
     fn shown(&self) -> Option<Shown> {
         let has = |(id, value): &(&str, u64)| {
             self.recipe.params.iter().any(|own| (own.0.as_str(), own.1) == (*id, *value))
@@ -95,7 +94,7 @@ impl Search {
     }
 }
 
-/// Whether a run's protocol names interchangeable nodes.
+/// Answers whether a run's protocol has interchangeable nodes.
 pub fn symmetry(link: &str) -> Reply {
     match recipe_of(link) {
         Ok((entry, recipe)) => Reply::Symmetric(entry.is_symmetric(&recipe)),

@@ -1,4 +1,4 @@
-//! Histories judged, in words: of the run on the page, or read from text.
+//! Checks a run's history or an imported one for linearizability, and words the verdict.
 
 mod layout;
 #[cfg(test)]
@@ -20,12 +20,12 @@ use std::collections::HashMap;
 use std::ops::Range;
 use weaker::weaker;
 
-/// Operations placed and taken back before a verdict is given up: some tenths of a second.
+/// The most steps of the checker before it gives up: some tenths of a second.
 const STEPS_MAX: u64 = 3_000_000;
-/// Operations drawn.
+/// The most operations that are drawn.
 const BARS_MAX: usize = 240;
 
-/// Judges what the clients of a run saw.
+/// Checks the history of a run's clients.
 pub fn run(link: &str) -> Reply {
     let session = match session_of(link) {
         Ok(session) => session,
@@ -86,7 +86,7 @@ fn left_out(meta: &Meta, requested: usize, recorded: usize) -> Vec<String> {
     notes
 }
 
-/// Reads a history from a text or file, in the format it seems to have, and judges it.
+/// Reads a history from a text or file, in the format it seems to have, and checks it.
 pub fn import(bytes: &[u8], options: &ImportOptions) -> Reply {
     imported(bytes, options).map_or_else(Reply::Refused, Reply::Judged)
 }
@@ -121,34 +121,34 @@ pub fn export(link: &str, as_json: bool) -> Reply {
     Reply::Exported { text, as_json }
 }
 
-/// A run and its protocol.
+/// Returns a link's protocol and recipe.
 ///
 /// # Errors
-/// The link is none, or names a protocol that this engine does not carry.
+/// The link is invalid, or this build does not include its protocol.
 pub fn recipe_of(link: &str) -> Result<(&'static Entry, Recipe), String> {
     let recipe = Recipe::from_link(link).map_err(|error| error.to_string())?;
     let entry = protocols::find(&recipe.protocol).map_err(|error| error.to_string())?;
     Ok((entry, recipe))
 }
 
-/// The protocol and the session of a run, at its last step.
+/// Returns the protocol and the session of a run, at its last step.
 ///
 /// # Errors
-/// The link can’t be opened, and why.
+/// The link cannot be opened.
 pub fn run_of(link: &str) -> Result<(&'static Entry, Box<dyn Session>), String> {
     let (entry, recipe) = recipe_of(link)?;
     Ok((entry, entry.open(&recipe).map_err(|error| error.to_string())?))
 }
 
-/// The session of a run, at its last step.
+/// Returns the session of a run, at its last step.
 ///
 /// # Errors
-/// The link can’t be opened, and why.
+/// The link cannot be opened.
 pub fn session_of(link: &str) -> Result<Box<dyn Session>, String> {
     run_of(link).map(|(_, session)| session)
 }
 
-/// The specification of the object that a run's clients use, told by their operations. In a run every number begins at
+/// Infers the model of a run's history from its operations. In a run every number begins at
 /// 0.
 fn spec_of(history: &History) -> Spec {
     let asks = |words: &[&str]| history.operations().iter().any(|own| words.contains(&&*own.f));
@@ -179,7 +179,7 @@ fn judged(history: &History, spec: &Spec) -> Result<(Judged, Vec<Note>), Misfit>
     let places = order.iter().enumerate().map(|(at, own)| (own.operation, (at as u32 + 1, own.after)));
     let mut judged = drawn(history, stuck.map(|stuck| stuck.operation as usize), &places.collect());
     judged.standing = standing;
-    (judged.verdict, judged.because) = said(history, standing, stuck);
+    (judged.verdict, judged.because) = describe_verdict(history, standing, stuck);
     if let Some(hint) = stuck.and_then(|stuck| hint(history, spec, stuck)) {
         let hint_told = hint.to_string();
         judged.because += &format!(" {}{}", hint_told[..1].to_uppercase(), &hint_told[1..]);
@@ -207,7 +207,7 @@ fn judged(history: &History, spec: &Spec) -> Result<(Judged, Vec<Note>), Misfit>
     Ok((judged, checker.notes().to_vec()))
 }
 
-/// How many operations ended in which way.
+/// Returns a sentence that counts the operations by outcome.
 fn ended(ends: Ends) -> String {
     let Ends { ok, failed, open } = ends;
     let all = ok + failed + open;
@@ -215,7 +215,7 @@ fn ended(ends: Ends) -> String {
     format!(" Of {all} {operations} {ok} ended well, {failed} failed, {open} may yet take effect.")
 }
 
-/// The picture of a history that its model does not fit, without a verdict.
+/// Returns the bars of a history that does not fit its model, without a verdict.
 fn unjudged(history: &History, misfit: &Misfit) -> Judged {
     Judged {
         standing: Standing::Unknown,
@@ -225,7 +225,7 @@ fn unjudged(history: &History, misfit: &Misfit) -> Judged {
     }
 }
 
-/// The bars: all, or those about the one to look at, or the last ones.
+/// Returns the bars. If there are too many, it keeps those around operation `about`, or else the last ones.
 fn drawn(history: &History, about: Option<usize>, places: &HashMap<u32, (u32, u32)>) -> Judged {
     let all = history.operations();
     let Range { start, end } = shown(all.len(), about);
@@ -274,8 +274,8 @@ fn bar(operation: &Operation, placed: Option<(u32, u32)>) -> Bar {
     }
 }
 
-/// The verdict, and what it rests on.
-fn said(history: &History, standing: Standing, stuck: Option<&Stuck>) -> (String, String) {
+/// Returns the verdict and its reason, as text.
+fn describe_verdict(history: &History, standing: Standing, stuck: Option<&Stuck>) -> (String, String) {
     let told = |verdict: &str, because: &str| (verdict.to_owned(), because.to_owned());
     match (standing, stuck) {
         (Standing::Explained, _) => told(
