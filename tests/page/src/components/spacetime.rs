@@ -1,1 +1,49 @@
-//! Tests of the spacetime components.
+//! Tests of the scrubber and the space-time diagram.
+
+use crate::mount::{Mounted, mount};
+use playground_web::components::spacetime::Timeline;
+use playground_web::state::{DialogKind, LayoutAction};
+use wasm_bindgen_test::wasm_bindgen_test;
+use web_sys::{KeyboardEvent, KeyboardEventInit};
+use yew::prelude::*;
+
+async fn press_on_scrubber(page: &Mounted, key: &str) {
+    let options = KeyboardEventInit::new();
+    options.set_key(key);
+    options.set_bubbles(true);
+    let event = KeyboardEvent::new_with_keyboard_event_init_dict("keydown", &options).unwrap();
+    page.find(".scrubber").dispatch_event(&event).unwrap();
+    yew::scheduler::flush().await;
+}
+
+#[wasm_bindgen_test]
+async fn keys_move_the_scrubber() {
+    let page = mount("#raft@40", html! { <Timeline /> }).await;
+    for (key, step) in [("PageDown", "30"), ("ArrowRight", "31"), ("Home", "0")] {
+        press_on_scrubber(&page, key).await;
+        page.wait_for(&format!(".scrubber[aria-valuenow='{step}']")).await;
+        assert_eq!(page.run().frame.step.to_string(), step);
+    }
+}
+
+#[wasm_bindgen_test]
+async fn the_fold_button_toggles_the_diagram() {
+    let page = mount("#raft@40", html! { <Timeline /> }).await;
+    assert_eq!(page.attribute(".lanes-fold", "aria-expanded").as_deref(), Some("false"));
+    page.click(".lanes-fold").await;
+    assert_eq!(page.attribute(".lanes-fold", "aria-expanded").as_deref(), Some("true"));
+}
+
+#[wasm_bindgen_test]
+async fn an_embedded_page_has_only_the_scrubber() {
+    let page = mount("?embed=1#raft@40", html! { <Timeline /> }).await;
+    assert_eq!([".is-bare .scrubber", ".lanes-figure", "button"].map(|part| page.count(part)), [1, 0, 0]);
+}
+
+#[wasm_bindgen_test]
+async fn the_share_dialog_adds_a_diagram_for_export() {
+    let page = mount("#raft@40", html! { <Timeline /> }).await;
+    assert_eq!(page.count(".lanes-slide"), 0);
+    page.send(LayoutAction::OpenDialog(DialogKind::Share)).await;
+    assert_eq!(page.attribute(".lanes-slide svg", "width").as_deref(), Some("960"));
+}

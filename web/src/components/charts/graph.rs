@@ -1,134 +1,156 @@
-//! Things that are joined: a tree from its root downwards, or a ring with arrows.
+//! A graph: a tree with its root at the top, a ring with arrows, or a request and its reply.
 
-use super::{Drawing, WIDTH, key, tinted};
-use crate::stage::shape::{Point, Rect};
-use crate::stage::svg::{Pen, path, svg, title, words as text};
-use crate::stage::words::width;
+use super::{Drawing, WIDTH, horizontal_line, label, legend, polyline, rounded_rect, tint_class};
+use crate::ui::geometry::{Point, Rect};
+use crate::ui::text::estimated_width;
 use playground_core::view::{GraphForm, GraphView, Thing};
+use std::f64::consts::{FRAC_PI_2, TAU};
 use yew::prelude::*;
 
-/// From one row of a tree to the next.
-const LEVEL: f64 = 34.0;
-/// Height of a thing, and its width where its letters have no room.
-const TALL: f64 = 20.0;
-const BARE: f64 = 9.0;
-const RING: f64 = 190.0;
-/// Where a question leaves and arrives, and its answer.
-const EXCHANGE: [(f64, f64); 4] = [(24.0, 28.0), (116.0, 82.0), (164.0, 82.0), (256.0, 28.0)];
+/// The distance between two levels of a tree. All lengths are in SVG units.
+const LEVEL_HEIGHT: f64 = 34.0;
+const VERTEX_HEIGHT: f64 = 20.0;
+/// The width of a vertex whose label does not fit.
+const UNLABELLED_WIDTH: f64 = 9.0;
+const RING_HEIGHT: f64 = 190.0;
+const EXCHANGE_HEIGHT: f64 = 112.0;
+/// Where a request is sent and received, and where its reply is sent and received.
+const EXCHANGE: [Point; 4] =
+    [Point::new(24.0, 28.0), Point::new(116.0, 82.0), Point::new(164.0, 82.0), Point::new(256.0, 28.0)];
 
+/// Draws the edges and the vertices.
 pub(super) fn draw(graph: &GraphView) -> Drawing {
-    let (places, height, room) = match graph.form {
-        GraphForm::Tree => tree(graph),
-        GraphForm::Ring => ring(graph.things.len()),
-        GraphForm::Exchange => (EXCHANGE.map(|(x, y)| Point::new(x, y)).into(), 112.0, WIDTH),
+    let layout = match graph.form {
+        GraphForm::Tree => tree_layout(graph),
+        GraphForm::Ring => ring_layout(graph.things.len()),
+        GraphForm::Exchange => {
+            GraphLayout { centers: EXCHANGE.into(), height: EXCHANGE_HEIGHT, vertex_width_max: WIDTH }
+        }
     };
-    let mut parts = if graph.form == GraphForm::Exchange { lines_of_time(graph) } else { Vec::new() };
-    for (from, to) in &graph.joins {
-        if let (Some(from), Some(to)) = (places.get(usize::from(*from)), places.get(usize::from(*to))) {
-            parts.push(path("join", &Pen::line(&[*from, *to]).0));
-            if graph.form != GraphForm::Tree {
-                parts.push(arrow(*from, *to));
+    let center = |index: u16| layout.centers.get(usize::from(index)).copied();
+    let edges = graph.joins.iter().filter_map(|&(from, to)| center(from).zip(center(to)));
+    let shapes = html! {
+        <>
+            if graph.form == GraphForm::Exchange {
+                { exchange_timelines(graph) }
             }
-        }
-    }
-    parts.extend(graph.things.iter().zip(&places).map(|(shown, at)| thing(shown, *at, room)));
-    let below = key(graph.key);
-    Drawing { height, parts, below }
-}
-
-/// The two lines of an exchange, and the details of its things over and under them.
-fn lines_of_time(graph: &GraphView) -> Vec<Html> {
-    let line =
-        |(_, y): &(f64, f64)| path("axis", &Pen::line(&[Point::new(0.0, *y), Point::new(WIDTH, *y)]).0);
-    let places = [(0.0, 12.0, "start"), (130.0, 107.0, "end"), (150.0, 107.0, "start"), (WIDTH, 12.0, "end")];
-    let details =
-        graph.things.iter().zip(places).map(|(shown, (x, y, anchor))| {
-            text("chart-label", Point::new(x, y), Some(anchor), &shown.detail)
-        });
-    EXCHANGE[..2].iter().map(line).chain(details).collect()
-}
-
-/// Two thirds of the way along, so that two that wait for each other show two heads.
-fn arrow(from: Point, to: Point) -> Html {
-    let (tip, angle) = (from.mix(to, 0.66), to.angle_to(from));
-    path("join-head", &Pen::line(&[tip.towards(angle + 0.45, 8.0), tip, tip.towards(angle - 0.45, 8.0)]).0)
-}
-
-fn thing(shown: &Thing, at: Point, room: f64) -> Html {
-    let wide = width(&shown.text) + 4.0;
-    let fits = wide <= room;
-    let area =
-        if fits { Rect::around(at, wide.max(TALL), TALL) } else { Rect::around(at, BARE.min(room), TALL) };
-    let class = ["thing ", tinted(shown.tint)].concat();
-    let body = svg!(
-        "rect",
-        "class" = "body",
-        "x" = area.x,
-        "y" = area.y,
-        "width" = area.w,
-        "height" = area.h,
-        "rx" = 3.0
-    );
-    let told = fits.then(|| text("chart-inside", Point::new(at.x, at.y + 4.5), Some("middle"), &shown.text));
-    let about = title(&[&shown.text, " ", &shown.detail].concat());
-    svg!("g", "class" = &class; std::iter::once(about).chain([body]).chain(told).collect())
-}
-
-/// Leaves stand side by side, each parent over the middle of its children. Returns the places, the height, and how wide a
-/// thing may be.
-fn tree(graph: &GraphView) -> (Vec<Point>, f64, f64) {
-    let count = graph.things.len();
-    let children = |at: usize| {
-        graph.joins.iter().filter(move |(from, _)| usize::from(*from) == at).map(|(_, to)| usize::from(*to))
+            for (from, to) in edges {
+                { polyline("join", &[from, to]) }
+                if graph.form != GraphForm::Tree {
+                    { arrowhead(from, to) }
+                }
+            }
+            for (thing, center) in graph.things.iter().zip(&layout.centers) {
+                { vertex(thing, *center, layout.vertex_width_max) }
+            }
+        </>
     };
-    let mut depth = vec![0_usize; count];
-    for at in 0..count {
-        for child in children(at).filter(|child| *child > at && *child < count) {
-            depth[child] = depth[at] + 1;
+    Drawing { height: layout.height, shapes, legend: legend::tints(graph.key) }
+}
+
+/// The positions and sizes in a graph.
+struct GraphLayout {
+    /// The centre of each vertex.
+    centers: Vec<Point>,
+    /// The height of the chart.
+    height: f64,
+    /// The width up to which vertices do not touch.
+    vertex_width_max: f64,
+}
+
+/// Renders the timelines of both sides of an exchange, and the details of its four events.
+fn exchange_timelines(graph: &GraphView) -> Html {
+    let positions =
+        [(0.0, 12.0, "start"), (130.0, 107.0, "end"), (150.0, 107.0, "start"), (WIDTH, 12.0, "end")];
+    html! {
+        <>
+            { horizontal_line("axis", 0.0, EXCHANGE[0].y) }
+            { horizontal_line("axis", 0.0, EXCHANGE[1].y) }
+            for (thing, (x, y, anchor)) in graph.things.iter().zip(positions) {
+                { label("chart-label", Point::new(x, y), Some(anchor), &thing.detail) }
+            }
+        </>
+    }
+}
+
+/// Renders an arrowhead two thirds along an edge, so that opposite edges show two heads.
+fn arrowhead(from: Point, to: Point) -> Html {
+    let (tip, angle) = (from.lerp(to, 0.66), to.angle_to(from));
+    polyline("join-head", &[tip.towards(angle + 0.45, 8.0), tip, tip.towards(angle - 0.45, 8.0)])
+}
+
+fn vertex(thing: &Thing, center: Point, width_max: f64) -> Html {
+    let label_width = estimated_width(&thing.text) + 4.0;
+    let label_fits = label_width <= width_max;
+    let width = if label_fits { label_width.max(VERTEX_HEIGHT) } else { UNLABELLED_WIDTH.min(width_max) };
+    html! {
+        <g class={classes!("thing", tint_class(thing.tint))}>
+            <title>{ format!("{} {}", thing.text, thing.detail) }</title>
+            { rounded_rect(classes!("body"), Rect::around(center, width, VERTEX_HEIGHT)) }
+            if label_fits {
+                { label("chart-inside", Point::new(center.x, center.y + 4.5), Some("middle"), &thing.text) }
+            }
+        </g>
+    }
+}
+
+/// Puts the leaves side by side, and each parent over the middle of its children.
+fn tree_layout(graph: &GraphView) -> GraphLayout {
+    let count = graph.things.len();
+    let mut depths = vec![0_usize; count];
+    for parent in 0..count {
+        for child in children(graph, parent) {
+            depths[child] = depths[parent] + 1;
         }
     }
-    let leaves = (0..count).filter(|at| children(*at).next().is_none()).count().max(1);
-    let room = WIDTH / leaves as f64;
-    let mut places = vec![Point::default(); count];
-    let mut next = room / 2.0;
-    order(graph, &mut |at| {
-        let below: Vec<f64> =
-            children(at).filter(|child| *child > at && *child < count).map(|child| places[child].x).collect();
-        let x = match (below.first(), below.last()) {
-            (Some(first), Some(last)) => (first + last) / 2.0,
+    let is_leaf = |index: &usize| graph.joins.iter().all(|(from, _)| usize::from(*from) != *index);
+    let column_width = WIDTH / (0..count).filter(is_leaf).count().max(1) as f64;
+    let mut centers = vec![Point::default(); count];
+    let mut next_leaf_x = column_width / 2.0;
+    for index in post_order(graph) {
+        let x = match (children(graph, index).next(), children(graph, index).next_back()) {
+            (Some(first), Some(last)) => (centers[first].x + centers[last].x) / 2.0,
             _ => {
-                next += room;
-                next - room
+                let x = next_leaf_x;
+                next_leaf_x += column_width;
+                x
             }
         };
-        places[at] = Point::new(x, LEVEL * depth[at] as f64 + TALL / 2.0 + 2.0);
-    });
-    let deepest = depth.iter().max().copied().unwrap_or_default();
-    (places, LEVEL * deepest as f64 + TALL + 6.0, room - 2.0)
-}
-
-/// Goes through a tree with the children of each thing before it, from left to right.
-fn order(graph: &GraphView, visit: &mut impl FnMut(usize)) {
-    let count = graph.things.len();
-    let is_child = |at: usize| graph.joins.iter().any(|(_, to)| usize::from(*to) == at);
-    let mut open: Vec<(usize, bool)> =
-        (0..count).rev().filter(|at| !is_child(*at)).map(|at| (at, false)).collect();
-    while let Some((at, is_seen)) = open.pop() {
-        if is_seen {
-            visit(at);
-            continue;
-        }
-        open.push((at, true));
-        let below = graph.joins.iter().rev().filter(|(from, _)| usize::from(*from) == at);
-        open.extend(below.map(|(_, to)| (usize::from(*to), false)).filter(|(to, _)| *to > at && *to < count));
+        centers[index] = Point::new(x, LEVEL_HEIGHT * depths[index] as f64 + VERTEX_HEIGHT / 2.0 + 2.0);
     }
+    let depth_max = depths.into_iter().max().unwrap_or_default();
+    let height = LEVEL_HEIGHT * depth_max as f64 + VERTEX_HEIGHT + 6.0;
+    GraphLayout { centers, height, vertex_width_max: column_width - 2.0 }
 }
 
-fn ring(count: usize) -> (Vec<Point>, f64, f64) {
-    let (center, turn) = (Point::new(WIDTH / 2.0, RING / 2.0), std::f64::consts::TAU / count.max(1) as f64);
-    let at = |nth: usize| center.towards(turn * nth as f64 - std::f64::consts::FRAC_PI_2, RING / 2.0 - 16.0);
-    let room = if count > 1 { at(0).distance(at(1)) - 4.0 } else { WIDTH };
-    ((0..count).map(at).collect(), RING, room)
+/// Returns the children of a vertex. Only edges to later vertices count, so a cycle cannot cause an endless walk.
+fn children(graph: &GraphView, parent: usize) -> impl DoubleEndedIterator<Item = usize> {
+    let edges = graph.joins.iter().filter(move |(from, _)| usize::from(*from) == parent);
+    edges
+        .map(|(_, to)| usize::from(*to))
+        .filter(move |child| (parent + 1..graph.things.len()).contains(child))
+}
+
+/// Returns the vertices from left to right, with children before their parent.
+fn post_order(graph: &GraphView) -> Vec<usize> {
+    let is_root = |index: &usize| graph.joins.iter().all(|(_, to)| usize::from(*to) != *index);
+    let mut stack: Vec<usize> = (0..graph.things.len()).filter(is_root).collect();
+    // This is a pre-order from right to left, whose reverse is the post-order.
+    let mut order = Vec::new();
+    while let Some(index) = stack.pop() {
+        order.push(index);
+        stack.extend(children(graph, index));
+    }
+    order.reverse();
+    order
+}
+
+/// Puts the vertices on a circle, clockwise from the top.
+fn ring_layout(count: usize) -> GraphLayout {
+    let (middle, angle) = (Point::new(WIDTH / 2.0, RING_HEIGHT / 2.0), TAU / count.max(1) as f64);
+    let center = |index: usize| middle.towards(angle * index as f64 - FRAC_PI_2, RING_HEIGHT / 2.0 - 16.0);
+    let vertex_width_max = if count > 1 { center(0).distance(center(1)) - 4.0 } else { WIDTH };
+    GraphLayout { centers: (0..count).map(center).collect(), height: RING_HEIGHT, vertex_width_max }
 }
 
 #[cfg(test)]
@@ -136,12 +158,12 @@ mod tests {
     use super::*;
     use playground_core::view::{Kept, Tint};
 
-    fn graph(form: GraphForm, count: usize, joins: &[(u16, u16)]) -> GraphView {
+    fn tree(count: usize, joins: &[(u16, u16)]) -> GraphView {
         let thing = Thing { text: "a".into(), detail: String::new(), tint: Tint::Plain };
         GraphView {
             title: "t",
             kept: Kept::Volatile,
-            form,
+            form: GraphForm::Tree,
             things: vec![thing; count],
             joins: joins.into(),
             key: &[],
@@ -149,19 +171,19 @@ mod tests {
     }
 
     #[test]
-    fn a_parent_stands_over_its_children() {
-        let (places, height, room) = tree(&graph(GraphForm::Tree, 5, &[(0, 1), (0, 2), (1, 3), (1, 4)]));
-        let xs: Vec<i32> = places.iter().map(|at| at.x.round() as i32).collect();
+    fn a_parent_is_centred_over_its_children() {
+        let GraphLayout { centers, height, vertex_width_max } =
+            tree_layout(&tree(5, &[(0, 1), (0, 2), (1, 3), (1, 4)]));
+        let xs: Vec<i32> = centers.iter().map(|center| center.x.round() as i32).collect();
         let third = WIDTH / 3.0;
         let expected = [third * 1.75, third, third * 2.5, third * 0.5, third * 1.5].map(|x| x.round() as i32);
         assert_eq!(xs, expected);
-        assert!(places[0].y < places[1].y && places[1].y < places[3].y && places[1].y == places[2].y);
-        assert!(places[3].y + TALL / 2.0 < height && room < third);
+        assert_eq!(centers.iter().map(|center| center.y).collect::<Vec<_>>(), [12.0, 46.0, 46.0, 80.0, 80.0]);
+        assert_eq!((height, vertex_width_max), (94.0, third - 2.0));
     }
 
     #[test]
-    fn joins_that_make_no_tree_end() {
-        let (places, ..) = tree(&graph(GraphForm::Tree, 3, &[(1, 0), (0, 1), (2, 9)]));
-        assert_eq!(places.len(), 3);
+    fn the_layout_terminates_for_edges_that_form_no_tree() {
+        assert_eq!(tree_layout(&tree(3, &[(1, 0), (0, 1), (2, 9)])).centers.len(), 3);
     }
 }

@@ -1,29 +1,108 @@
-//! Charts.
+//! Charts for the panels that protocols describe: curves, time intervals and graphs.
+//!
+//! Each chart comes with a text version for screen readers.
 
+mod graph;
+mod legend;
+mod scale;
+mod series;
+mod spans;
+
+use crate::ui::Section;
+use crate::ui::geometry::{Point, Rect};
+use crate::ui::svg::{PathData, px};
+use playground_core::view::{Panel, SeriesView, Tint};
 use yew::prelude::*;
+
+/// The width of a chart in SVG units. The chart is scaled to the width of its panel.
+const WIDTH: f64 = 280.0;
 
 /// Properties of [`Chart`].
 #[derive(Properties, PartialEq)]
 pub struct ChartProps {
-    /// TODO
-    pub panel: playground_core::view::Panel,
+    /// The panel to show.
+    pub panel: Panel,
 }
 
-/// TODO: old `chart::draw`; renders nothing for a panel that is no chart.
+/// A chart under its heading. Renders nothing for a panel that is no chart.
 #[component]
-pub fn Chart(_props: &ChartProps) -> Html {
-    html! {}
+pub fn Chart(ChartProps { panel }: &ChartProps) -> Html {
+    let (title, figure) = match panel {
+        Panel::Series(view) => (view.title, series::draw(view).render(view.told())),
+        Panel::Spans(view) => (view.title, spans::draw(view).render(view.told())),
+        Panel::Graph(view) => (view.title, graph::draw(view).render(view.told())),
+        _ => return Html::default(),
+    };
+    html! { <Section {title}>{ figure }</Section> }
 }
 
 /// Properties of [`SeriesFigure`].
 #[derive(Properties, PartialEq)]
 pub struct SeriesFigureProps {
-    /// TODO
-    pub series: playground_core::view::SeriesView,
+    /// The curves to show.
+    pub series: SeriesView,
 }
 
-/// TODO: old `chart::figure`.
+/// A line chart without a heading.
 #[component]
-pub fn SeriesFigure(_props: &SeriesFigureProps) -> Html {
-    html! {}
+pub fn SeriesFigure(props: &SeriesFigureProps) -> Html {
+    series::draw(&props.series).render(props.series.told())
+}
+
+/// The visible parts of a chart.
+struct Drawing {
+    /// The height, in SVG units.
+    height: f64,
+    /// The content of the `<svg>`.
+    shapes: Html,
+    /// The legend under it.
+    legend: Html,
+}
+
+impl Drawing {
+    /// Renders the chart, with the lines of `description` for screen readers.
+    fn render(self, description: Vec<String>) -> Html {
+        html! {
+            <>
+                <svg class="chart" viewBox={format!("0 0 {WIDTH} {}", self.height)} aria-hidden="true">
+                    { self.shapes }
+                </svg>
+                <ul class="hidden">
+                    for line in description {
+                        <li>{ line }</li>
+                    }
+                </ul>
+                { self.legend }
+            </>
+        }
+    }
+}
+
+/// Returns the CSS class of a tint.
+const fn tint_class(tint: Tint) -> &'static str {
+    match tint {
+        Tint::Plain => "plain",
+        Tint::Strong => "strong",
+        Tint::Believed => "believed",
+        Tint::Wrong => "wrong",
+    }
+}
+
+/// Renders a text. `anchor` is its `text-anchor`.
+fn label(class: &'static str, at: Point, anchor: Option<&'static str>, text: &str) -> Html {
+    html! { <text {class} x={px(at.x)} y={px(at.y)} text-anchor={anchor}>{ text }</text> }
+}
+
+/// Renders straight lines through the points.
+fn polyline(class: impl Into<Classes>, points: &[Point]) -> Html {
+    html! { <path class={class.into()} d={PathData::polyline(points).0} /> }
+}
+
+/// Renders a line across the chart, from `left` to the right edge.
+fn horizontal_line(class: &'static str, left: f64, y: f64) -> Html {
+    polyline(class, &[Point::new(left, y), Point::new(WIDTH, y)])
+}
+
+fn rounded_rect(class: Classes, area: Rect) -> Html {
+    html! { <rect {class} x={px(area.x)} y={px(area.y)} width={px(area.w)} height={px(area.h)} rx="3" /> }
 }

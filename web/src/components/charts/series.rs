@@ -1,96 +1,116 @@
-//! Curves over one another, with their thresholds and what theory says.
+//! A line chart: measured and theoretical curves, and thresholds.
 
-use super::{Drawing, Scale, WIDTH, sample};
-use crate::stage::shape::Point;
-use crate::stage::svg::{Pen, path, svg, words as text};
-use crate::stage::words::width;
-use crate::tag::div;
+use super::scale::Scale;
+use super::{Drawing, WIDTH, horizontal_line, label, legend, polyline};
+use crate::ui::geometry::Point;
+use crate::ui::svg::px;
+use crate::ui::text::estimated_width;
 use playground_core::view::{Curve, SeriesView};
 use yew::prelude::*;
 
-/// Where the curves are drawn, within the words around them.
+/// The edges of the plot area. All lengths are in SVG units.
 const LEFT: f64 = 4.0;
 const TOP: f64 = 18.0;
-const FLOOR: f64 = 118.0;
+const BOTTOM: f64 = 118.0;
+/// The height of the chart with its axis labels.
 const HEIGHT: f64 = 136.0;
-/// Width of the name of a node, and height of a line.
-const NAME: f64 = 26.0;
-const LINE: f64 = 11.0;
-/// Of so few points each is shown by a dot: they were measured one by one.
+/// The size of a node's name at the end of a curve.
+const NAME_WIDTH: f64 = 26.0;
+const NAME_HEIGHT: f64 = 11.0;
+/// A measured curve with at most this many points has a dot at each.
 const DOTS_MAX: usize = 24;
 
-pub(super) fn draw(series: &SeriesView) -> Drawing {
-    let [along, up] = series.axes;
-    let points = || series.curves.iter().flat_map(|curve| &curve.points);
-    let levels = series.limits.iter().map(|(_, level)| *level);
-    let x = Scale::over(points().map(|point| point.0), (LEFT, WIDTH - 4.0));
-    let heights = || points().map(|point| point.1).chain(levels.clone());
-    // A curve that stays at nothing lies on the floor.
-    let one = heights().all(|height| height == 0).then_some(1_000);
-    let y = Scale::over(heights().chain([0]).chain(one), (FLOOR, TOP));
-    let mut parts = vec![path("axis", &Pen::line(&[Point::new(LEFT, FLOOR), Point::new(WIDTH, FLOOR)]).0)];
-    // Their names stand at the left and in the middle by turns, so that close ones leave each other room.
-    for ((label, level), left) in series.limits.iter().zip([LEFT, WIDTH / 3.0].into_iter().cycle()) {
-        let at = y.place(*level);
-        parts.push(path("limit", &Pen::line(&[Point::new(LEFT, at), Point::new(WIDTH, at)]).0));
-        let above = if at < TOP + 12.0 { at + 12.0 } else { at - 4.0 };
-        parts.push(text("chart-words", Point::new(left, above), None, label));
-    }
-    for (nth, curve) in series.curves.iter().enumerate() {
-        parts.extend(line(curve, &class(&series.curves, nth), x, y));
-    }
-    parts.extend(names(&series.curves, x, y));
-    let (first, last) = x.ends();
-    let (lowest, highest) = y.ends();
-    let word = |x, y, anchor, text_: &str| text("chart-words", Point::new(x, y), Some(anchor), text_);
-    parts.push(word(
-        LEFT,
-        11.0,
-        "start",
-        &["↑ ", up.label, " (", &up.show(lowest), " to ", &up.show(highest), ")"].concat(),
-    ));
-    if last - first > 2 {
-        parts.push(word(LEFT, HEIGHT - 4.0, "start", &along.show(first)));
-        parts.push(word(WIDTH - 2.0, HEIGHT - 4.0, "end", &along.show(last)));
-    }
-    parts.push(word(WIDTH / 2.0, HEIGHT - 4.0, "middle", along.label));
-    let samples = series.curves.iter().enumerate();
-    let samples = samples.map(|(nth, curve)| sample(class(&series.curves, nth), curve.label.clone()));
-    let below = div("ul", "chart-key").set("aria-hidden", "true").all(samples).done();
-    Drawing { height: HEIGHT, parts, below: Some(below) }
+/// Draws the curves, the thresholds and the axes.
+pub(super) fn draw(view: &SeriesView) -> Drawing {
+    let curves = &view.curves;
+    let points = || curves.iter().flat_map(|curve| &curve.points);
+    let y_values = || points().map(|point| point.1).chain(view.limits.iter().map(|(_, level)| *level));
+    // If all values are 0, an upper bound puts them at the bottom and not in the middle.
+    let upper_bound = y_values().all(|value| value == 0).then_some(1_000);
+    let x = Scale::fit(points().map(|point| point.0), (LEFT, WIDTH - 4.0));
+    let y = Scale::fit(y_values().chain([0]).chain(upper_bound), (BOTTOM, TOP));
+    let shapes = html! {
+        <>
+            { horizontal_line("axis", LEFT, BOTTOM) }
+            { thresholds(view, y) }
+            for (index, curve) in curves.iter().enumerate() {
+                { curve_shapes(curve, curve_class(curves, index), x, y) }
+            }
+            { curve_names(curves, x, y) }
+            { axis_labels(view, x, y) }
+        </>
+    };
+    let entries = curves.iter().enumerate().map(|(index, curve)| (curve_class(curves, index), &*curve.label));
+    Drawing { height: HEIGHT, shapes, legend: legend::lines(entries) }
 }
 
-/// Curves are told apart by their strokes, those of theory among themselves: hue means the kind of a message.
-fn class(curves: &[Curve], nth: usize) -> String {
-    let is_theory = curves[nth].is_theory;
-    let before = curves[..nth].iter().filter(|other| other.is_theory == is_theory).count().min(3);
-    [if is_theory { "curve theory theory-" } else { "curve curve-" }, &before.to_string()].concat()
-}
-
-/// Names as short as those of nodes, at the ends of their curves, each where no other stands.
-fn names(curves: &[Curve], x: Scale, y: Scale) -> Vec<Html> {
-    let (mut taken, mut parts) = (Vec::<Point>::new(), Vec::new());
-    for curve in curves.iter().filter(|curve| width(&curve.label) <= NAME) {
-        let Some((along, up)) = curve.points.last() else { continue };
-        let mut at = Point::new(x.place(*along).max(NAME), y.place(*up) - 5.0);
-        let away = if at.y < (TOP + FLOOR) / 2.0 { LINE } else { -LINE };
-        while taken.iter().any(|other| (other.x - at.x).abs() < NAME && (other.y - at.y).abs() < LINE) {
-            at.y += away;
+fn thresholds(view: &SeriesView, y: Scale) -> Html {
+    // Labels alternate between two columns, so that those of close thresholds do not overlap.
+    let columns = [LEFT, WIDTH / 3.0].into_iter().cycle();
+    let thresholds = view.limits.iter().zip(columns).map(|((name, level), label_x)| {
+        let line_y = y.position(*level);
+        let label_y = if line_y < TOP + 12.0 { line_y + 12.0 } else { line_y - 4.0 };
+        html! {
+            <>
+                { horizontal_line("limit", LEFT, line_y) }
+                { label("chart-words", Point::new(label_x, label_y), None, name) }
+            </>
         }
-        parts.push(text("chart-name", at, Some("end"), &curve.label));
-        taken.push(at);
-    }
-    parts
+    });
+    thresholds.collect()
 }
 
-fn line(curve: &Curve, class: &str, x: Scale, y: Scale) -> Vec<Html> {
-    let places: Vec<Point> =
-        curve.points.iter().map(|point| Point::new(x.place(point.0), y.place(point.1))).collect();
-    let d = Pen::line(&places).0;
-    let mut parts = vec![svg!("path", "class" = &class.to_owned(), "d" = &d)];
-    if !curve.is_theory && places.len() <= DOTS_MAX {
-        let dot = |at: &Point| svg!("circle", "class" = "chart-dot", "cx" = at.x, "cy" = at.y, "r" = 2.5);
-        parts.extend(places.iter().map(dot));
+fn axis_labels(view: &SeriesView, x: Scale, y: Scale) -> Html {
+    let [x_axis, y_axis] = view.axes;
+    let ((first, last), (lowest, highest)) = (x.bounds(), y.bounds());
+    let y_label = format!("↑ {} ({} to {})", y_axis.label, y_axis.show(lowest), y_axis.show(highest));
+    let below = |x, anchor, text: &str| label("chart-words", Point::new(x, HEIGHT - 4.0), Some(anchor), text);
+    html! {
+        <>
+            { label("chart-words", Point::new(LEFT, 11.0), Some("start"), &y_label) }
+            if x.has_extent() {
+                { below(LEFT, "start", &x_axis.show(first)) }
+                { below(WIDTH - 2.0, "end", &x_axis.show(last)) }
+            }
+            { below(WIDTH / 2.0, "middle", x_axis.label) }
+        </>
     }
-    parts
+}
+
+/// Returns the classes of a curve. Curves differ by line style, because colours stand for message kinds.
+fn curve_class(curves: &[Curve], index: usize) -> String {
+    let is_theory = curves[index].is_theory;
+    let style = curves[..index].iter().filter(|other| other.is_theory == is_theory).count().min(3);
+    if is_theory { format!("curve theory theory-{style}") } else { format!("curve curve-{style}") }
+}
+
+/// Renders short labels, such as node names, at the ends of their curves, moved apart where they would overlap.
+fn curve_names(curves: &[Curve], x: Scale, y: Scale) -> Html {
+    let mut placed: Vec<(Point, &str)> = Vec::new();
+    for curve in curves.iter().filter(|curve| estimated_width(&curve.label) <= NAME_WIDTH) {
+        let Some(&(last_x, last_y)) = curve.points.last() else { continue };
+        let mut at = Point::new(x.position(last_x).max(NAME_WIDTH), y.position(last_y) - 5.0);
+        let towards_middle = if at.y < (TOP + BOTTOM) / 2.0 { NAME_HEIGHT } else { -NAME_HEIGHT };
+        let overlap = |a: Point, b: Point| (a.x - b.x).abs() < NAME_WIDTH && (a.y - b.y).abs() < NAME_HEIGHT;
+        while placed.iter().any(|(other, _)| overlap(*other, at)) {
+            at.y += towards_middle;
+        }
+        placed.push((at, &curve.label));
+    }
+    placed.into_iter().map(|(at, name)| label("chart-name", at, Some("end"), name)).collect()
+}
+
+fn curve_shapes(curve: &Curve, class: String, x: Scale, y: Scale) -> Html {
+    let points: Vec<Point> =
+        curve.points.iter().map(|point| Point::new(x.position(point.0), y.position(point.1))).collect();
+    html! {
+        <>
+            { polyline(class, &points) }
+            if !curve.is_theory && points.len() <= DOTS_MAX {
+                for point in &points {
+                    <circle class="chart-dot" cx={px(point.x)} cy={px(point.y)} r="2.5" />
+                }
+            }
+        </>
+    }
 }

@@ -1,71 +1,74 @@
-//! Stretches of time, one row for each thing.
+//! A Gantt chart: rows of time intervals.
 
-use super::{Drawing, Scale, WIDTH, key, tinted};
-use crate::stage::shape::{Point, Rect};
-use crate::stage::svg::{Pen, path, svg, words as text};
-use crate::stage::words::width;
+use super::scale::Scale;
+use super::{Drawing, WIDTH, label, legend, polyline, rounded_rect, tint_class};
+use crate::ui::geometry::{Point, Rect};
+use crate::ui::text::estimated_width;
 use playground_core::view::{SpansView, Stretch, Tint};
 use yew::prelude::*;
 
-/// The words before the rows.
-const LABELS: f64 = 74.0;
-const ROW: f64 = 24.0;
+/// The width of the column of row labels. All lengths are in SVG units.
+const LABELS_WIDTH: f64 = 74.0;
+const ROW_HEIGHT: f64 = 24.0;
+/// The margin over the first row.
 const TOP: f64 = 6.0;
-/// So wide at least a stretch is drawn, however short it is.
-const LEAST: f64 = 3.0;
+/// The width of the bar of a very short interval.
+const BAR_WIDTH_MIN: f64 = 3.0;
 
-pub(super) fn draw(spans: &SpansView) -> Drawing {
-    let ends = spans.rows.iter().flat_map(|row| &row.spans).flat_map(|span| [span.from, span.to]);
-    let x = Scale::over(ends.chain(spans.now), (LABELS, WIDTH - 4.0));
-    let floor = TOP + ROW * spans.rows.len() as f64;
-    let mut parts = Vec::new();
-    for (nth, row) in spans.rows.iter().enumerate() {
-        let y = TOP + ROW * nth as f64;
-        parts.push(text("chart-label", Point::new(0.0, y + 15.0), None, &row.label));
-        parts.extend(row.spans.iter().flat_map(|span| stretch(span, x, y)));
-    }
-    if let Some(now) = spans.now {
-        let at = x.place(now);
-        parts.push(path("chart-now", &Pen::line(&[Point::new(at, 0.0), Point::new(at, floor)]).0));
-    }
-    let (first, last) = x.ends();
-    let word = |x, anchor, told: &str| text("chart-words", Point::new(x, floor + 14.0), Some(anchor), told);
-    // Before any time has passed the axis has no length.
-    if last - first > 2 {
-        parts.push(word(LABELS, "start", &spans.axis.show(first)));
-        parts.push(word(WIDTH - 2.0, "end", &spans.axis.show(last)));
-    }
-    parts.push(text("chart-words", Point::new(WIDTH - 2.0, floor + 29.0), Some("end"), spans.axis.label));
-    Drawing { height: floor + 34.0, parts, below: key(&meanings(spans)) }
+/// Draws the rows, the current time and the axis.
+pub(super) fn draw(view: &SpansView) -> Drawing {
+    let times = intervals(view).flat_map(|span| [span.from, span.to]);
+    let scale = Scale::fit(times.chain(view.now), (LABELS_WIDTH, WIDTH - 4.0));
+    let row_top = |index: usize| TOP + ROW_HEIGHT * index as f64;
+    let (bottom, (first, last)) = (row_top(view.rows.len()), scale.bounds());
+    let axis_label =
+        |x, dy, anchor, text: &str| label("chart-words", Point::new(x, bottom + dy), Some(anchor), text);
+    let shapes = html! {
+        <>
+            for (index, row) in view.rows.iter().enumerate() {
+                { label("chart-label", Point::new(0.0, row_top(index) + 15.0), None, &row.label) }
+                { for row.spans.iter().map(|span| bar(span, scale, row_top(index))) }
+            }
+            if let Some(x) = view.now.map(|now| scale.position(now)) {
+                { polyline("chart-now", &[Point::new(x, 0.0), Point::new(x, bottom)]) }
+            }
+            if scale.has_extent() {
+                { axis_label(LABELS_WIDTH, 14.0, "start", &view.axis.show(first)) }
+                { axis_label(WIDTH - 2.0, 14.0, "end", &view.axis.show(last)) }
+            }
+            { axis_label(WIDTH - 2.0, 29.0, "end", view.axis.label) }
+        </>
+    };
+    Drawing { height: bottom + 34.0, shapes, legend: legend::tints(&legend_entries(view)) }
 }
 
-/// The words of the stretches, each once with its tint: a short stretch has no room for its own.
-fn meanings(spans: &SpansView) -> Vec<(Tint, &str)> {
-    let mut meanings = Vec::new();
-    for span in spans.rows.iter().flat_map(|row| &row.spans).filter(|span| !span.text.is_empty()) {
-        if !meanings.contains(&(span.tint, &*span.text)) {
-            meanings.push((span.tint, &*span.text));
+fn intervals(view: &SpansView) -> impl Iterator<Item = &Stretch> {
+    view.rows.iter().flat_map(|row| &row.spans)
+}
+
+/// Returns each distinct label with its tint, because a short bar has no room for its label.
+fn legend_entries(view: &SpansView) -> Vec<(Tint, &str)> {
+    let mut entries = Vec::new();
+    for span in intervals(view).filter(|span| !span.text.is_empty()) {
+        let entry = (span.tint, span.text.as_str());
+        if !entries.contains(&entry) {
+            entries.push(entry);
         }
     }
-    meanings
+    entries
 }
 
-fn stretch(span: &Stretch, x: Scale, y: f64) -> Vec<Html> {
-    let (from, to) = (x.place(span.from), x.place(span.to));
-    let wide = (to - from).max(LEAST);
-    let left = from.min(WIDTH - LEAST);
-    let class = ["stretch ", tinted(span.tint)].concat();
-    let area = Rect { x: left, y: y + 3.0, w: wide, h: ROW - 6.0 };
-    let bar = svg!(
-        "rect",
-        "class" = &class,
-        "x" = area.x,
-        "y" = area.y,
-        "width" = area.w,
-        "height" = area.h,
-        "rx" = 3.0
-    );
-    let fits = !span.text.is_empty() && width(&span.text) + 6.0 <= wide;
-    let told = || text("chart-inside", Point::new(left + wide / 2.0, y + 16.0), Some("middle"), &span.text);
-    std::iter::once(bar).chain(fits.then(told)).collect()
+/// Renders an interval, with its label if that fits.
+fn bar(span: &Stretch, scale: Scale, row_top: f64) -> Html {
+    let (from, to) = (scale.position(span.from), scale.position(span.to));
+    let (left, width) = (from.min(WIDTH - BAR_WIDTH_MIN), (to - from).max(BAR_WIDTH_MIN));
+    let area = Rect { x: left, y: row_top + 3.0, w: width, h: ROW_HEIGHT - 6.0 };
+    html! {
+        <>
+            { rounded_rect(classes!("stretch", tint_class(span.tint)), area) }
+            if !span.text.is_empty() && estimated_width(&span.text) + 6.0 <= width {
+                { label("chart-inside", Point::new(left + width / 2.0, row_top + 16.0), Some("middle"), &span.text) }
+            }
+        </>
+    }
 }

@@ -1,30 +1,53 @@
-//! A system's simplifications and sources.
+//! A protocol's simplifications and sources.
 
-use crate::tag::{div, tag, words};
+use crate::state::use_run;
 use playground_core::protocol::Source;
-use playground_core::registry::Entry;
-use yew::Html;
+use yew::prelude::*;
 
-/// Draws both lists, each under its heading.
-pub(crate) fn draw(entry: &Entry) -> Html {
-    let simplifications = (!entry.simplifications().is_empty()).then(|| {
-        let items = entry.simplifications().iter().map(|text| words("li", *text).done());
-        div("section", "simplifications").put(words("h2", "Simplifications")).put(tag("ul").all(items))
-    });
-    let sources = tag("ul").all(entry.meta.sources.iter().map(source));
-    let sources = div("section", "sources").put(words("h2", "Sources")).put(sources);
-    div("div", "about").put_if(simplifications).put(sources).done()
-}
-
-/// The same, folded, for the margin.
-pub(crate) fn folded(entry: &Entry) -> Html {
-    div("details", "about-fold").put(words("summary", "Simplifications and sources")).put(draw(entry)).done()
-}
-
-fn source(source: &Source) -> Html {
-    if source.url.is_empty() {
-        return words("li", source.title).done();
+/// The current protocol's simplifications and sources, each under a heading.
+#[component]
+pub fn About() -> Html {
+    let entry = use_run().entry;
+    let simplifications = entry.simplifications();
+    html! {
+        <div class="about">
+            if !simplifications.is_empty() {
+                <section class="simplifications">
+                    <h2>{ "Simplifications" }</h2>
+                    <ul>
+                        for text in simplifications {
+                            <li>{ *text }</li>
+                        }
+                    </ul>
+                </section>
+            }
+            <section class="sources">
+                <h2>{ "Sources" }</h2>
+                <ul>{ for entry.meta.sources.iter().map(source_item) }</ul>
+            </section>
+        </div>
     }
-    let link = tag("a").set("href", source.url).set("target", "_blank").set("rel", "noopener noreferrer");
-    tag("li").put(link.text(source.title)).done()
+}
+
+/// [`About`] in a disclosure element, for the margin.
+#[component]
+pub fn FoldedAbout() -> Html {
+    html! {
+        <details class="about-fold">
+            <summary>{ "Simplifications and sources" }</summary>
+            <About />
+        </details>
+    }
+}
+
+fn source_item(source: &Source) -> Html {
+    html! {
+        <li>
+            if source.url.is_empty() {
+                { source.title }
+            } else {
+                <a href={source.url} target="_blank" rel="noopener noreferrer">{ source.title }</a>
+            }
+        </li>
+    }
 }

@@ -1,149 +1,154 @@
-//! The caption of the figure, in the margin or under the stage: what to watch for; at the end of a story, what was decided and what
-//! to try next. Its height never changes, so nothing jumps.
+//! The figure's caption: what to watch for, and at the end of a run its outcome and what to try next.
 
-use crate::app::App;
-use crate::ask::Ask;
-use crate::tag::{button, div, tag};
-use crate::terms;
-use crate::why::main_why;
+use super::terms::with_terms;
+use crate::playback::summary::{describe_idle, main_reason};
+use crate::state::{RunAction, RunState, use_run, use_scene};
 use playground_core::protocol::Meta;
 use playground_core::registry::Entry;
 use playground_core::scenario::Scenario;
 use playground_core::trace::{Mark, MarkKind};
 use yew::prelude::*;
 
-/// The caption, or at the end of a run what it came to.
-pub(crate) fn draw(app: &App) -> Html {
-    if app.playing || !app.run.is_at_end() && app.run.frame.idle.is_none() {
-        let story = story(app);
-        return div("div", "caption").put(div("p", "story").all(terms::taught(&app.scene(), story))).done();
+/// The caption, or the outcome if the run is paused at its end. Both have the same height, so nothing moves.
+#[component]
+pub fn Caption() -> Html {
+    let (run, scene) = (use_run(), use_scene());
+    let has_ended = run.is_at_end || run.frame.idle.is_some();
+    if run.playing || !has_ended {
+        return html! {
+            <div class="caption">
+                <p class="story">{ with_terms(&scene, caption_text(&run)) }</p>
+            </div>
+        };
     }
-    let [counts, ends] = outcome(app);
-    let ends = (!ends.is_empty()).then(|| div("span", "moral").text(ends));
-    let told = tag("p").put(div("span", "counts").text(counts)).put_if(ends);
-    div("div", "caption over").set("role", "status").put(told).put(what_next(app)).done()
+    let dispatcher = &scene.dispatcher;
+    html! {
+        <div class="caption over" role="status">
+            { outcome(&run) }
+            <div class="press-row">
+                <button type="button" class="press" onclick={dispatcher.callback(RunAction::Replay)}>{ "Replay" }</button>
+                if let Some(next) = run.scenario.and_then(|current| next_scenario(run.entry, current)) {
+                    <button
+                        type="button"
+                        class="press next"
+                        title={next.title}
+                        onclick={dispatcher.callback(RunAction::OpenScenario(next.id.into()))}
+                    >
+                        { format!("Next: {}", next.title) }
+                    </button>
+                }
+            </div>
+        </div>
+    }
 }
 
-/// The caption: what to watch for. Before its opening step, and in another future, that of a scenario would be wrong.
-pub(crate) fn story(app: &App) -> &'static str {
-    if app.run.frame.manual {
+/// Returns what to watch for: the scenario's caption where it applies, and else the protocol's summary.
+pub fn caption_text(run: &RunState) -> &'static str {
+    if run.frame.manual {
         return "By hand: tap a message to deliver it. Press longer to read, drop or copy it. Let them all go under Choose, Network.";
     }
-    let is_told =
-        app.run.plot.is_none_or(|(opens_at, _)| app.run.frame.step >= opens_at) && !app.run.is_other_future();
-    app.run.scenario.filter(|_| is_told).map_or(app.run.entry.meta.summary, |scenario| scenario.caption)
+    // Before the scenario's first step, and on another branch, its caption would be wrong.
+    let applies = run.branch == 0 && run.scenario_steps.is_none_or(|steps| run.frame.step >= steps.start);
+    run.scenario.filter(|_| applies).map_or(run.entry.meta.summary, |scenario| scenario.caption)
 }
 
-/// The caption of a scenario that rests at its opening step: where it has no place of its own, it is read there before anything else.
-pub(crate) fn premise(app: &App) -> Option<&'static str> {
-    let opens = app.run.plot.is_some_and(|(opens_at, end)| opens_at == app.run.frame.step && opens_at < end);
-    let is_fresh = opens && !app.playing && !app.run.is_other_future();
-    app.run.scenario.filter(|_| is_fresh).map(|scenario| scenario.caption)
-}
-
-/// Buttons for the end of a run: replay, and the next scenario.
-fn what_next(app: &App) -> Html {
-    let press =
-        |asked: Ask, class, text: &'static str| button(class, Ask::press(&app.ask, asked)).text(text).done();
-    let next = next_of(app.run.entry, app.run.scenario).map(|next| {
-        let on_press = Ask::press(&app.ask, Ask::Scenario(next.id.into()));
-        button("press next", on_press).set("title", next.title).text(["Next: ", next.title].concat()).done()
-    });
-    div("div", "press-row").put(press(Ask::Replay, "press", "Replay")).put_if(next).done()
-}
-
-/// The outcome of a run: why it ended, its marks by number, and what it comes to or else the most important one.
-fn outcome(app: &App) -> [String; 2] {
-    let frame = &app.run.frame;
-    let head = match frame.idle {
-        Some(_) => crate::acts::idle_words(frame.idle),
-        None => "The story ends here.".into(),
-    };
-    let marks = app.run.session.look().marks().to_vec();
-    let seen: Vec<Mark> = marks.into_iter().filter(|mark| mark.step <= frame.step).collect();
-    // Failures come before decisions.
-    let last = [MarkKind::Violation, MarkKind::Lost, MarkKind::Decided]
-        .iter()
-        .find_map(|kind| seen.iter().rev().find(|mark| mark.kind == *kind));
-    let is_its_end = app.run.plot.is_some_and(|(_, end)| end == frame.step) && !app.run.is_other_future();
-    let ends = app.run.scenario.filter(|_| is_its_end).map_or("", |scenario| scenario.ends);
-    if !ends.is_empty() {
-        return [[&head, " ", &counts(app.run.entry.meta, &seen), " "].concat(), ends.into()];
+/// Renders why the run has ended, the counts of its marks, and the scenario's conclusion or else the most important event.
+fn outcome(run: &RunState) -> Html {
+    let step = run.frame.step;
+    let reason = run.frame.idle.map_or_else(|| "The story ends here.".into(), describe_idle);
+    let marks: Vec<Mark> =
+        run.session.borrow().marks().iter().filter(|mark| mark.step <= step).copied().collect();
+    let summary = format!("{reason} {}", count_marks(run.entry.meta, &marks));
+    let is_scenario_end = run.branch == 0 && run.scenario_steps.is_some_and(|steps| steps.end == step);
+    let conclusion =
+        run.scenario.map(|scenario| scenario.ends).filter(|text| is_scenario_end && !text.is_empty());
+    html! {
+        <p>
+            if let Some(conclusion) = conclusion {
+                <span class="counts">{ format!("{summary} ") }</span>
+                <span class="moral">{ conclusion }</span>
+            } else {
+                <span class="counts">{ summary + key_event(run, &marks).as_deref().unwrap_or_default() }</span>
+            }
+        </p>
     }
-    let last = last.and_then(|mark| {
-        let steps = app.run.session.look().steps(mark.step..mark.step + 1);
-        let why = main_why(steps.first()?)?.thought.plain();
-        Some(format!(" At step {}, {why}.", mark.step))
-    });
-    [format!("{head} {}{}", counts(app.run.entry.meta, &seen), last.unwrap_or_default()), String::new()]
 }
 
-/// `In all: 3 commits, 1 loss.`, in the protocol's own words.
-fn counts(meta: &Meta, marks: &[Mark]) -> String {
-    let counted = [MarkKind::Elected, MarkKind::Decided, MarkKind::Lost, MarkKind::Violation];
-    let said = counted.iter().filter_map(|kind| {
-        let [_, one, many] = meta.mark_words(*kind);
+/// Returns a sentence, with a leading space, about the last violation, or else the last loss, or else the last decision.
+fn key_event(run: &RunState, marks: &[Mark]) -> Option<String> {
+    let mark = [MarkKind::Violation, MarkKind::Lost, MarkKind::Decided]
+        .iter()
+        .find_map(|kind| marks.iter().rfind(|mark| mark.kind == *kind))?;
+    let steps = run.session.borrow_mut().steps(mark.step..mark.step + 1);
+    Some(format!(" At step {}, {}.", mark.step, main_reason(steps.first()?)?.thought.plain()))
+}
+
+/// Counts marks in the protocol's own terms: `In all: 3 commits, 1 loss.`
+fn count_marks(meta: &Meta, marks: &[Mark]) -> String {
+    let kinds = [MarkKind::Elected, MarkKind::Decided, MarkKind::Lost, MarkKind::Violation];
+    let counts = kinds.into_iter().filter_map(|kind| {
+        let [_, singular, plural] = meta.mark_words(kind);
         let mut numbers: Vec<u64> =
-            marks.iter().filter(|mark| mark.kind == *kind).map(|mark| mark.number).collect();
-        if meta.shared_marks.contains(kind) {
+            marks.iter().filter(|mark| mark.kind == kind).map(|mark| mark.number).collect();
+        if meta.shared_marks.contains(&kind) {
             numbers.sort_unstable();
             numbers.dedup();
         }
         match numbers.len() {
             0 => None,
-            1 => Some(["1 ", one].concat()),
-            count => Some([&count.to_string(), " ", many].concat()),
+            1 => Some(format!("1 {singular}")),
+            count => Some(format!("{count} {plural}")),
         }
     });
-    let said: Vec<String> = said.collect();
-    match said.is_empty() {
-        false => ["In all: ", &said.join(", "), "."].concat(),
-        true if meta.group == "Consensus" => "Nothing was decided.".into(),
-        // Other systems are not there to decide.
-        true => String::new(),
+    let counts: Vec<String> = counts.collect();
+    if !counts.is_empty() {
+        format!("In all: {}.", counts.join(", "))
+    } else if meta.group == "Consensus" {
+        "Nothing was decided.".into()
+    } else {
+        // Other protocols are not meant to decide anything.
+        String::new()
     }
 }
 
-/// The story that follows from a scenario: the catalogue has them in the order of a course. From a run of one's own none does.
-fn next_of(entry: &Entry, present: Option<&Scenario>) -> Option<&'static Scenario> {
-    let present = present?;
-    entry.scenarios.iter().skip_while(|scenario| scenario.id != present.id).nth(1)
+/// Returns the scenario after `current`. A protocol lists its scenarios in teaching order.
+fn next_scenario(entry: &Entry, current: &Scenario) -> Option<&'static Scenario> {
+    entry.scenarios.iter().skip_while(|scenario| scenario.id != current.id).nth(1)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use playground_core::registry::catalogue;
+    use playground_core::registry::{catalogue, find};
     use playground_core::time::Time;
 
+    fn counted(slug: &str, marks: &[Mark]) -> String {
+        count_marks(find(slug).expect("the protocol exists").meta, marks)
+    }
+
     #[test]
-    fn what_was_decided_is_counted_in_words() {
+    fn marks_are_counted_in_the_terms_of_the_protocol() {
         let mark = |kind| Mark { step: 1, at: Time(0), node: None, kind, number: 0 };
-        let told = |at: usize, marks: &[Mark]| counts(catalogue()[at].meta, marks);
-        assert_eq!(told(0, &[]), "Nothing was decided.");
+        assert_eq!(counted("raft", &[]), "Nothing was decided.");
         let marks = [MarkKind::Decided, MarkKind::Lost, MarkKind::Lost, MarkKind::Fault].map(mark);
-        assert_eq!(told(0, &marks), "In all: 1 commit, 2 losses.");
-        for (at, entry) in catalogue().iter().enumerate().filter(|(_, entry)| entry.meta.slug == "pbft") {
-            let said = told(at, &[mark(MarkKind::Elected), mark(MarkKind::Decided), mark(MarkKind::Decided)]);
-            assert_eq!(said, "In all: 1 new view, 2 executions by replicas.", "{}", entry.meta.title);
-        }
+        assert_eq!(counted("raft", &marks), "In all: 1 commit, 2 losses.");
+        let marks = [MarkKind::Elected, MarkKind::Decided, MarkKind::Decided].map(mark);
+        assert_eq!(counted("pbft", &marks), "In all: 1 new view, 2 executions by replicas.");
     }
 
     #[test]
-    fn a_write_that_four_servers_lose_is_one_write() {
+    fn a_write_that_several_servers_lose_is_counted_once() {
         let lost = |number| Mark { step: 1, at: Time(0), node: None, kind: MarkKind::Lost, number };
-        let entry = catalogue().iter().find(|entry| entry.meta.slug == "partition").expect("it is there");
-        assert_eq!(counts(entry.meta, &[7, 8, 7, 7].map(lost)), "In all: 2 writes lost.");
+        assert_eq!(counted("partition", &[7, 8, 7, 7].map(lost)), "In all: 2 writes lost.");
     }
 
     #[test]
-    fn stories_lead_from_the_first_to_the_last() {
+    fn the_next_button_leads_through_all_scenarios() {
         for entry in catalogue() {
-            let (mut at, mut told) = (entry.scenarios.first(), 0);
-            while let Some(scenario) = at {
-                (at, told) = (next_of(entry, Some(scenario)), told + 1);
-            }
-            assert_eq!(told, entry.scenarios.len(), "{}", entry.meta.slug);
+            let visited =
+                std::iter::successors(entry.scenarios.first(), |current| next_scenario(entry, current));
+            let count = entry.scenarios.len();
+            assert_eq!(visited.take(count + 1).count(), count, "{}", entry.meta.slug);
         }
     }
 }

@@ -1,40 +1,42 @@
-//! The phase ribbon: the paper's phases, the present one marked, a track for each instance in progress.
-//!
-//! One line high, also when empty.
+//! The phase ribbon: the protocol's phases with the current one marked, once for each instance in progress.
 
-use crate::scene::Scene;
-use crate::stage::svg::{literal, svg};
-use crate::terms::taught;
+use super::terms::with_terms;
+use crate::state::{Scene, use_scene};
 use playground_core::view::PhaseTrack;
 use yew::prelude::*;
 
-/// So many instances are shown; more are counted.
+/// At most this many instances are shown. The rest are counted.
 const TRACKS_MAX: usize = 3;
 
-/// The phases.
-pub fn draw(scene: &Scene) -> Html {
+/// The phases of the newest instances. It is one line high even when it is empty.
+#[component]
+pub fn PhaseRibbon() -> Html {
+    let scene = use_scene();
     let tracks = &scene.frame.phases;
     let hidden = tracks.len().saturating_sub(TRACKS_MAX);
-    // The newest instances are the ones in motion.
-    let mut parts: Vec<Html> = tracks.iter().skip(hidden).map(|own| track(scene, own)).collect();
-    if hidden > 0 {
-        parts.push(svg!("span", "class" = "ribbon-more"; vec![literal(&format!("and {hidden} more"))]));
+    html! {
+        <div class="ribbon" role="group" aria-label="Phases">
+            { for tracks[hidden..].iter().map(|track| phase_track(&scene, track)) }
+            if hidden > 0 {
+                <span class="ribbon-more">{ format!("and {hidden} more") }</span>
+            }
+        </div>
     }
-    svg!("div", "class" = "ribbon", "role" = "group", "aria-label" = "Phases"; parts)
 }
 
-fn track(scene: &Scene, track: &PhaseTrack) -> Html {
-    let phase = |(position, phase): (usize, &&'static str)| {
-        let (class, current) = match track.current {
-            Some(current) if current == position => ("phase is-current", Some("step")),
-            Some(current) if position < current => ("phase is-past", None),
+fn phase_track(scene: &Scene, track: &PhaseTrack) -> Html {
+    let phases = track.phases.iter().enumerate().map(|(index, phase)| {
+        let (class, aria_current) = match track.current {
+            Some(current) if index == current => ("phase is-current", Some("step")),
+            Some(current) if index < current => ("phase is-past", None),
             _ => ("phase", None),
         };
-        svg!("li", "aria-current" = current, "class" = class; taught(scene, phase))
-    };
-    let phases = track.phases.iter().enumerate().map(phase).collect();
-    svg!("div", "class" = "track"; vec![
-        svg!("span", "class" = "track-title"; taught(scene, &track.title)),
-        svg!("ol"; phases),
-    ])
+        html! { <li aria-current={aria_current} {class}>{ with_terms(scene, phase) }</li> }
+    });
+    html! {
+        <div class="track">
+            <span class="track-title">{ with_terms(scene, &track.title) }</span>
+            <ol>{ for phases }</ol>
+        </div>
+    }
 }

@@ -1,43 +1,44 @@
-//! The terms of a subject, taught where they stand: whoever touches one reads a sentence that says what it is.
+//! Marks a protocol's technical terms in a text, so that a click shows their definitions.
 
-use crate::scene::{Intent, Scene};
-use crate::stage::svg::literal;
-use crate::tag::{asks, div};
+use crate::state::{NoticeAction, Scene};
 use playground_core::protocol::Term;
-use yew::Html;
+use yew::prelude::*;
 
-/// A text in which the first mention of each term can be touched. For the keyboard, the help lists them all.
-pub(crate) fn taught(scene: &Scene, text: &str) -> Vec<Html> {
-    let draw = |(words, meaning): (&str, Option<&'static str>)| match meaning {
-        Some(meaning) => {
-            let say = asks(&scene.intent, Intent::Say(meaning.into()));
-            div("span", "term").set("title", meaning).on_press(say).put(literal(words)).done()
-        }
-        None => literal(words),
-    };
-    pieces(scene.meta.terms, text).into_iter().map(draw).collect()
+/// Renders a text in which the first mention of each term is clickable. Keyboard users find the terms in the help.
+pub(super) fn with_terms(scene: &Scene, text: &str) -> Html {
+    let parts =
+        split_at_terms(scene.meta.terms, text).into_iter().map(|(part, definition)| match definition {
+            Some(definition) => {
+                let onclick = scene.dispatcher.callback(NoticeAction::hint(definition));
+                html! { <span class="term" title={definition} {onclick}>{ part }</span> }
+            }
+            None => Html::from(part),
+        });
+    parts.collect()
 }
 
-/// A text in pieces, of which terms have their meanings.
-fn pieces<'a>(terms: &[Term], text: &'a str) -> Vec<(&'a str, Option<&'static str>)> {
-    let is_letter =
-        |at: usize| text.as_bytes().get(at).is_some_and(|own| own.is_ascii_alphanumeric() || *own == b'-');
-    let (mut pieces, mut done) = (vec![], 0);
-    for at in (0..text.len()).filter(|at| !is_letter(at.wrapping_sub(1))) {
-        for (forms, meaning) in terms {
-            let stands = |form: &&str| {
-                let end = at + form.len();
-                text.get(at..end).is_some_and(|own| own.eq_ignore_ascii_case(form)) && !is_letter(end)
+/// Splits a text into parts. A part that is the first mention of a term, as a whole word, comes with its definition.
+fn split_at_terms<'a>(terms: &[Term], text: &'a str) -> Vec<(&'a str, Option<&'static str>)> {
+    let is_in_word = |index: usize| {
+        text.as_bytes().get(index).is_some_and(|byte| byte.is_ascii_alphanumeric() || *byte == b'-')
+    };
+    let (mut parts, mut consumed) = (Vec::new(), 0);
+    for start in (0..text.len()).filter(|&start| start == 0 || !is_in_word(start - 1)) {
+        for (forms, definition) in terms {
+            let starts_here = |form: &&str| {
+                let end = start + form.len();
+                text.get(start..end).is_some_and(|word| word.eq_ignore_ascii_case(form)) && !is_in_word(end)
             };
-            let Some(form) = forms.split('|').find(stands) else { continue };
-            if at >= done && pieces.iter().all(|(_, known)| *known != Some(*meaning)) {
-                pieces.extend([(&text[done..at], None), (&text[at..at + form.len()], Some(*meaning))]);
-                done = at + form.len();
+            let Some(form) = forms.split('|').find(starts_here) else { continue };
+            if start >= consumed && parts.iter().all(|(_, earlier)| *earlier != Some(*definition)) {
+                let end = start + form.len();
+                parts.extend([(&text[consumed..start], None), (&text[start..end], Some(*definition))]);
+                consumed = end;
             }
         }
     }
-    pieces.push((&text[done..], None));
-    pieces
+    parts.push((&text[consumed..], None));
+    parts
 }
 
 #[cfg(test)]
@@ -45,12 +46,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_term_is_a_whole_word_and_is_taught_once() {
+    fn only_the_first_whole_word_mention_of_a_term_is_marked() {
         let terms = [("entry|entries", "One command."), ("vote", "A yes.")];
         let text = "A sentry’s pre-vote ← Entries, an entry, a vote";
-        let all = pieces(&terms, text);
-        assert_eq!(all.iter().map(|(words, _)| *words).collect::<String>(), text);
-        let taught: Vec<_> = all.into_iter().filter_map(|(words, meaning)| Some((words, meaning?))).collect();
-        assert_eq!(taught, [("Entries", "One command."), ("vote", "A yes.")]);
+        let parts = split_at_terms(&terms, text);
+        assert_eq!(parts.iter().map(|(part, _)| *part).collect::<String>(), text);
+        let marked: Vec<_> =
+            parts.into_iter().filter_map(|(part, definition)| Some((part, definition?))).collect();
+        assert_eq!(marked, [("Entries", "One command."), ("vote", "A yes.")]);
     }
 }

@@ -1,9 +1,159 @@
-//! The space-time diagram.
+//! The timeline under the stage: a scrubber over the whole run, and a space-time diagram of the time around now.
+//!
+//! The diagram has a row for each node and a slanted line for each message. The page and its style sheets call it "lanes".
 
+mod diagram;
+mod events;
+mod grid;
+mod legend;
+mod mark_shape;
+mod scrubber;
+
+use crate::components::highlight::{Subject, set_highlight};
+use crate::components::tools::{HistoryTool, SketchTool};
+use crate::navigation::query::PanelName;
+use crate::playback::{LARGE_CLUSTER_NODES, Zoom};
+use crate::state::{
+    Action, DialogKind, Dispatcher, LayoutAction, RunAction, Scene, Selection, Tool, use_layout, use_query,
+    use_run, use_scene,
+};
+use crate::ui::geometry::Point;
+use crate::ui::hooks::use_element_size;
+use diagram::{Diagram, Excerpt};
+use grid::Grid;
+use playground_core::trace::Mark;
+use scrubber::Scrubber;
+use std::rc::Rc;
+use web_sys::Element;
 use yew::prelude::*;
 
-/// TODO: old `layout::lanes`: the whole `.lanes-box` with scrubber, diagram, slide, zoom and fold buttons, and `<HistoryTool>` or `<SketchTool>` if `layout.bottom_tool` says so.
+/// The width of the diagram that is exported as a picture, in pixels.
+const SLIDE_WIDTH: f64 = 960.0;
+
+/// The scrubber, and under it the diagram with its buttons or the tool that replaces the diagram.
 #[component]
 pub fn Timeline() -> Html {
-    html! {}
+    let (run, scene) = (use_run(), use_scene());
+    let (layout, query) = (use_layout(), use_query());
+    let excerpt = if layout.bottom_tool.is_some() || run.frame.nodes.len() > LARGE_CLUSTER_NODES {
+        None
+    } else if query.shows(PanelName::Spacetime, !query.embed) {
+        Some(Excerpt { lanes: run.lanes.clone(), window: run.window.range(), is_slide: false })
+    } else if query.shows(PanelName::Timeline, true) {
+        None
+    } else {
+        return Html::default();
+    };
+    let dispatcher = &scene.dispatcher;
+    let slide = excerpt.as_ref().filter(|_| layout.dialog == Some(DialogKind::Share)).map(Excerpt::for_slide);
+    html! {
+        <div class="lanes-box">
+            <ScrubberAndDiagram scene={scene.clone()} excerpt={excerpt.clone()} marks={run.marks.clone()} />
+            // The style sheet hides this copy. The share dialog exports it as a picture.
+            if let Some(excerpt) = slide {
+                <div class="lanes-slide">
+                    <Diagram scene={scene.clone()} {excerpt} width={SLIDE_WIDTH} />
+                </div>
+            }
+            if excerpt.is_some() {
+                <div class="lanes-zoom">
+                    { zoom_button(dispatcher, Zoom::In) }
+                    { zoom_button(dispatcher, Zoom::Out) }
+                </div>
+                if !scene.meta.has_large_lanes && !query.embed {
+                    <button
+                        type="button"
+                        class="quiet lanes-fold"
+                        aria-expanded={layout.is_spacetime_open.to_string()}
+                        onclick={dispatcher.callback(LayoutAction::ToggleSpacetime)}
+                    >
+                        { "Lanes" }
+                    </button>
+                }
+            }
+            if layout.shows(Tool::History) {
+                <HistoryTool />
+            }
+            if layout.shows(Tool::Sketch) {
+                <SketchTool />
+            }
+        </div>
+    }
+}
+
+fn zoom_button(dispatcher: &Dispatcher, zoom: Zoom) -> Html {
+    let (sign, title) = match zoom {
+        Zoom::In => ("+", "Show less time in the lanes, but larger (+)"),
+        Zoom::Out => ("−", "Show more time in the lanes (−)"),
+    };
+    let onclick = dispatcher.callback(RunAction::Zoom(zoom));
+    html! { <button type="button" class="quiet" {title} aria-label={title} {onclick}>{ sign }</button> }
+}
+
+#[derive(Properties, PartialEq)]
+struct ScrubberAndDiagramProps {
+    scene: Scene,
+    /// What the diagram shows; `None` for the scrubber alone.
+    excerpt: Option<Excerpt>,
+    /// The marks of the whole run.
+    marks: Rc<Vec<Mark>>,
+}
+
+/// Measures the width that the scrubber and the diagram share, and handles the pointer in the diagram.
+#[component]
+fn ScrubberAndDiagram(ScrubberAndDiagramProps { scene, excerpt, marks }: &ScrubberAndDiagramProps) -> Html {
+    let (root, figure) = (use_node_ref(), use_node_ref());
+    let width = use_element_size(&root).map_or(0.0, |(width, _)| width);
+    let class = match excerpt {
+        None => "lanes is-bare",
+        Some(_) if scene.meta.has_large_lanes => "lanes is-large",
+        Some(_) => "lanes",
+    };
+    let onclick = {
+        let (scene, excerpt, figure) = (scene.clone(), excerpt.clone(), figure.clone());
+        move |event: MouseEvent| {
+            let (Some(excerpt), Some(figure)) = (&excerpt, figure.cast::<Element>()) else { return };
+            if let Some(action) = click_action(&event, &figure, &scene, excerpt, width) {
+                scene.dispatcher.send(action);
+            }
+        }
+    };
+    html! {
+        <div
+            ref={root}
+            {class}
+            {onclick}
+            onpointerover={|event: PointerEvent| set_highlight(Subject::of(&event))}
+            onpointerleave={|_| set_highlight(None)}
+        >
+            <Scrubber scene={scene.clone()} marks={marks.clone()} {width} />
+            if let Some(excerpt) = excerpt.clone() {
+                <Diagram scene={scene.clone()} {excerpt} {width} figure_ref={figure} />
+            }
+        </div>
+    }
+}
+
+/// Returns what a click in the diagram does: it selects a message or a node, or goes to a step.
+fn click_action(
+    event: &MouseEvent,
+    figure: &Element,
+    scene: &Scene,
+    excerpt: &Excerpt,
+    width: f64,
+) -> Option<Action> {
+    if event.target_dyn_into::<Element>()?.closest(".scrubber").ok().flatten().is_some() {
+        return None;
+    }
+    match Subject::of(event) {
+        Some(Subject::Message(id)) => Some(LayoutAction::Select(Selection::Message(id)).into()),
+        Some(Subject::Node(id)) => Some(LayoutAction::Select(Selection::Node(id)).into()),
+        _ => {
+            let bounds = figure.get_bounding_client_rect();
+            let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));
+            let point = Point::new(x - bounds.left(), y - bounds.top());
+            let step = Grid::new(scene, excerpt, width).step_at(&excerpt.lanes.dots, point)?;
+            Some(RunAction::Seek(step).into())
+        }
+    }
 }

@@ -1,104 +1,172 @@
-//! The scrubber: the whole run on one line, step by step, its interesting steps marked by shape.
+//! The scrubber: a slider over all steps of the run, with its marks.
 
-use super::marks::{shape, thinned};
-use crate::scene::{Intent, Scene};
-use crate::stage::shape::Point;
-use crate::stage::svg::{Pen, keyed, path, svg, tenths, title, translate};
+use super::mark_shape::mark_shape;
+use crate::playback::marks::thinned;
+use crate::state::{RunAction, Scene};
+use crate::ui::geometry::Point;
+use crate::ui::svg::{PathData, px};
 use playground_core::trace::Mark;
-use web_sys::{KeyboardEvent, PointerEvent};
+use std::rc::Rc;
+use web_sys::Element;
 use yew::prelude::*;
 
-/// Where the line begins and how far from the right it ends.
-const EDGE: f64 = 14.0;
-/// A mark takes so much of the line.
-const MARK_PITCH: f64 = 11.0;
-/// A press so near to a mark means the mark.
-const SNAP: f64 = 5.0;
-/// Steps of Page Up and Page Down.
-const PAGE: u64 = 10;
+/// The space left and right of the track, in pixels.
+const MARGIN: f64 = 14.0;
+/// The y coordinates of the track and of the marks over it.
+const TRACK_Y: f64 = 22.0;
+const MARKS_Y: f64 = 8.0;
+/// The width that one mark needs, in pixels.
+const MARK_WIDTH: f64 = 11.0;
+/// A press within this distance of a mark goes to the mark, in pixels.
+const SNAP_DISTANCE: f64 = 5.0;
+/// The number of steps that Page Up and Page Down move.
+const PAGE_STEPS: u64 = 10;
 
-/// The line of a run on a bar of some width.
+/// Properties of [`Scrubber`].
+#[derive(Properties, PartialEq)]
+pub(super) struct ScrubberProps {
+    /// The current frame.
+    pub scene: Scene,
+    /// The marks of the whole run.
+    pub marks: Rc<Vec<Mark>>,
+    /// The width, in pixels.
+    pub width: f64,
+}
+
+/// A slider from step 0 to the last computed step, for pointer and keyboard.
+#[component]
+pub(super) fn Scrubber(ScrubberProps { scene, marks, width }: &ScrubberProps) -> Html {
+    let node = use_node_ref();
+    let is_dragging = use_mut_ref(|| false);
+    let (step, head) = (scene.frame.step, scene.frame.head);
+    let track = Track::new(head, *width);
+
+    let seek_to_pointer = {
+        let (node, marks, dispatcher) = (node.clone(), marks.clone(), scene.dispatcher.clone());
+        move |event: &PointerEvent, snaps: bool| {
+            let Some(element) = node.cast::<Element>() else { return };
+            let x = f64::from(event.client_x()) - element.get_bounding_client_rect().left();
+            let target = track.step_at(x, if snaps { &marks } else { &[] });
+            if target != step {
+                dispatcher.send(RunAction::Seek(target));
+            }
+        }
+    };
+    let onpointerdown = {
+        let (node, is_dragging, seek_to_pointer) =
+            (node.clone(), is_dragging.clone(), seek_to_pointer.clone());
+        move |event: PointerEvent| {
+            is_dragging.replace(true);
+            if let Some(element) = node.cast::<Element>() {
+                let _ = element.set_pointer_capture(event.pointer_id());
+            }
+            seek_to_pointer(&event, true);
+        }
+    };
+    let onpointermove = {
+        let is_dragging = is_dragging.clone();
+        move |event: PointerEvent| {
+            if *is_dragging.borrow() {
+                seek_to_pointer(&event, false);
+            }
+        }
+    };
+    let end_drag = Callback::from(move |_| *is_dragging.borrow_mut() = false);
+    let dispatcher = scene.dispatcher.clone();
+    let onkeydown = move |event: KeyboardEvent| {
+        if let Some(target) = step_for_key(&event, step, head) {
+            event.prevent_default();
+            // The page's shortcuts use the same keys, and would move a second time.
+            event.stop_propagation();
+            dispatcher.send(RunAction::Seek(target));
+        }
+    };
+    html! {
+        <div
+            ref={node}
+            class="scrubber"
+            role="slider"
+            tabindex="0"
+            aria-label="Step of the run"
+            aria-valuemin="0"
+            aria-valuemax={head.to_string()}
+            aria-valuenow={step.to_string()}
+            aria-valuetext={format!("step {step} of {head}, {}", scene.frame.now)}
+            {onkeydown}
+            {onpointerdown}
+            {onpointermove}
+            onpointerup={&end_drag}
+            onpointercancel={&end_drag}
+        >
+            { drawing(scene, marks, track, *width) }
+        </div>
+    }
+}
+
+/// Maps steps to x coordinates, and back.
 #[derive(Debug, Clone, Copy)]
-pub struct Line {
-    head: u64,
+struct Track {
+    /// The step at the right end; at least 1.
+    last_step: u64,
+    /// The length, in pixels.
     length: f64,
 }
 
-impl Line {
-    /// Of a run whose head is at a step.
-    pub fn new(head: u64, width: f64) -> Self {
-        Self { head: head.max(1), length: (width - 2.0 * EDGE).max(1.0) }
+impl Track {
+    fn new(head: u64, width: f64) -> Self {
+        Self { last_step: head.max(1), length: (width - 2.0 * MARGIN).max(1.0) }
     }
 
     fn x(&self, step: u64) -> f64 {
-        EDGE + self.length * step as f64 / self.head as f64
+        MARGIN + self.length * step as f64 / self.last_step as f64
     }
 
-    fn marks(&self, marks: &[Mark]) -> Vec<(f64, Mark)> {
-        thinned(marks, &|mark| self.x(mark.step), MARK_PITCH)
+    /// Returns the marks that fit on the track, with their x coordinates.
+    fn visible_marks(&self, marks: &[Mark]) -> Vec<(f64, Mark)> {
+        thinned(marks, |mark| self.x(mark.step), MARK_WIDTH)
     }
 
-    /// The step at a place; with `snap` a mark draws it on.
-    pub fn step(&self, at: f64, marks: &[Mark], snap: bool) -> u64 {
-        let near = |mark: &&(f64, Mark)| snap && (mark.0 - at).abs() <= SNAP;
-        if let Some((_, mark)) = self.marks(marks).iter().find(near) {
+    /// Returns the step at an x coordinate, or the step of one of `snap_to` if that mark is close.
+    fn step_at(&self, x: f64, snap_to: &[Mark]) -> u64 {
+        let marks = self.visible_marks(snap_to);
+        if let Some((_, mark)) = marks.iter().find(|(mark_x, _)| (mark_x - x).abs() <= SNAP_DISTANCE) {
             return mark.step;
         }
-        let part = ((at - EDGE) / self.length).clamp(0.0, 1.0);
-        (part * self.head as f64 + 0.5).floor() as u64
+        let fraction = ((x - MARGIN) / self.length).clamp(0.0, 1.0);
+        (fraction * self.last_step as f64).round() as u64
     }
 }
 
-/// The whole run from step 0 to its head, with a thumb to drag.
-pub fn draw_scrubber(scene: &Scene, marks: &[Mark], width: f64) -> Html {
-    let frame = &scene.frame;
-    let line = Line::new(frame.head, width);
-    let (begin, here) = (Point::new(EDGE, 22.0), Point::new(line.x(frame.step), 22.0));
-    let whole = Pen::line(&[begin, Point::new(line.x(frame.head), 22.0)]);
-    let past = Pen::line(&[begin, here]);
-    let mut parts = vec![path("scrubber-line", &whole.0), path("scrubber-past", &past.0)];
-    for (x, mark) in line.marks(marks) {
-        let place = translate(Point::new(x, 8.0));
-        let told = format!("{}: step {}, {}", scene.meta.mark_words(mark.kind)[0], mark.step, mark.at);
-        parts.push(svg!("g", "transform" = &place; vec![title(&told), shape(mark.kind)]));
-    }
-    parts.push(svg!("circle", "class" = "scrubber-thumb", "cx" = here.x, "cy" = "22", "r" = "7"));
-    let parts = (0..).zip(parts).map(|(place, part)| keyed(place, part)).collect();
-    let view = ["0 0 ", &tenths(width), " 32"].concat();
-    let drawing =
-        svg!("svg", "width" = width, "height" = "32", "viewBox" = &view, "aria-hidden" = "true"; parts);
-    let (head, step) = (frame.head.to_string(), frame.step.to_string());
-    let text = format!("step {step} of {head}, {}", frame.now);
-    svg!("div", "class" = "scrubber", "role" = "slider", "tabindex" = "0", "aria-label" = "Step of the run",
-        "aria-valuemin" = "0", "aria-valuemax" = &head, "aria-valuenow" = &step, "aria-valuetext" = &text;
-        vec![drawing])
-}
-
-/// Where a press or a drag on the bar leads; `left` is where the bar begins.
-pub fn seek(scene: &Scene, marks: &[Mark], event: &PointerEvent, (left, width): (f64, f64), snap: bool) {
-    let at = f64::from(event.client_x()) - left;
-    let step = Line::new(scene.frame.head, width).step(at, marks, snap);
-    if step != scene.frame.step {
-        scene.intent.emit(Intent::Seek(step));
+/// Renders the track, the marks and the thumb.
+fn drawing(scene: &Scene, marks: &[Mark], track: Track, width: f64) -> Html {
+    let line_to =
+        |step| PathData::polyline(&[Point::new(MARGIN, TRACK_Y), Point::new(track.x(step), TRACK_Y)]).0;
+    let marks = track.visible_marks(marks).into_iter().map(|(x, mark)| {
+        let tooltip = format!("{}: step {}, {}", scene.meta.mark_words(mark.kind)[0], mark.step, mark.at);
+        mark_shape(mark.kind, Point::new(x, MARKS_Y), tooltip)
+    });
+    html! {
+        <svg width={px(width)} height="32" viewBox={format!("0 0 {} 32", px(width))} aria-hidden="true">
+            <path class="scrubber-line" d={line_to(scene.frame.head)} />
+            <path class="scrubber-past" d={line_to(scene.frame.step)} />
+            { for marks }
+            <circle class="scrubber-thumb" cx={px(track.x(scene.frame.step))} cy={px(TRACK_Y)} r="7" />
+        </svg>
     }
 }
 
-/// The keys of a slider; they stay here, so that they don't move time twice.
-pub fn press(scene: &Scene, event: &KeyboardEvent) {
-    let (step, head) = (scene.frame.step, scene.frame.head);
+/// Returns the step to which a key moves the slider; `None` if it is no slider key.
+fn step_for_key(event: &KeyboardEvent, step: u64, head: u64) -> Option<u64> {
     if event.shift_key() || event.ctrl_key() || event.alt_key() || event.meta_key() {
-        return;
+        return None;
     }
-    let to = match event.key().as_str() {
-        "ArrowLeft" | "ArrowDown" => step.saturating_sub(1),
-        "ArrowRight" | "ArrowUp" => step + 1,
-        "PageUp" => step.saturating_add(PAGE).min(head.max(step)),
-        "PageDown" => step.saturating_sub(PAGE),
-        "Home" => 0,
-        "End" => head,
-        _ => return,
-    };
-    event.prevent_default();
-    event.stop_propagation();
-    scene.intent.emit(Intent::Seek(to));
+    match event.key().as_str() {
+        "ArrowLeft" | "ArrowDown" => Some(step.saturating_sub(1)),
+        "ArrowRight" | "ArrowUp" => Some(step + 1),
+        "PageUp" => Some(step.saturating_add(PAGE_STEPS).min(head.max(step))),
+        "PageDown" => Some(step.saturating_sub(PAGE_STEPS)),
+        "Home" => Some(0),
+        "End" => Some(head),
+        _ => None,
+    }
 }

@@ -1,0 +1,50 @@
+//! Announces steps to screen readers.
+
+use super::step_summary::summary_sentence;
+use crate::state::Scene;
+use crate::ui::dom;
+use yew::prelude::*;
+
+/// The minimum time between two announcements during playback, in milliseconds.
+const INTERVAL_MS: f64 = 4_000.0;
+/// The same before a step that has a mark.
+const MARKED_STEP_INTERVAL_MS: f64 = 1_500.0;
+
+/// Properties of [`Announcer`].
+#[derive(Properties, PartialEq)]
+pub struct AnnouncerProps {
+    /// The scene whose narrated step is announced.
+    pub scene: Scene,
+}
+
+/// A live region with the step's summary. It announces every step while the run is paused, and only some during playback.
+#[component]
+pub fn Announcer(AnnouncerProps { scene }: &AnnouncerProps) -> Html {
+    let latest = use_mut_ref(Announcement::default);
+    latest.borrow_mut().update(scene, dom::wall_ms());
+    let text = latest.borrow().text.clone();
+    html! { <p class="unseen" aria-live="polite">{ text }</p> }
+}
+
+/// The latest announcement.
+#[derive(Default)]
+struct Announcement {
+    text: String,
+    step: u64,
+    /// Its wall time in milliseconds, if it was made during playback. The first one after a pause does not wait.
+    at_ms: Option<f64>,
+}
+
+impl Announcement {
+    /// Replaces the announcement if a new one is due.
+    fn update(&mut self, scene: &Scene, now_ms: f64) {
+        let frame = &scene.narrated_frame;
+        let is_marked = frame.last.as_ref().is_some_and(|step| !step.marks.is_empty());
+        let interval_ms = if is_marked { MARKED_STEP_INTERVAL_MS } else { INTERVAL_MS };
+        let is_due = frame.step != self.step && self.at_ms.is_none_or(|at_ms| now_ms - at_ms >= interval_ms);
+        if !scene.playing || is_due {
+            let text = summary_sentence(frame).plain();
+            *self = Self { text, step: frame.step, at_ms: scene.playing.then_some(now_ms) };
+        }
+    }
+}

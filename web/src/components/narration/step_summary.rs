@@ -1,0 +1,239 @@
+//! Explains the latest step: a short sentence, then the rules that fired, their guards, and the section of the paper.
+
+use super::terms::with_terms;
+use crate::playback::summary::{is_routine, main_reason, start_hint};
+use crate::state::{LayoutAction, RunState, Scene, Selection, use_run, use_scene};
+use playground_core::view::{Frame, GuardView, Sentence, Span, StepView};
+use yew::prelude::*;
+
+/// The explanation of the narrated step, under the stage.
+#[component]
+pub fn StepSummary() -> Html {
+    let (run, scene) = (use_run(), use_scene());
+    let frame = &scene.narrated_frame;
+    let reason = frame.last.as_ref().and_then(main_reason);
+    let premise = premise(&run);
+    html! {
+        <section class="why" aria-label="What just happened, and why">
+            <div class="why-words">
+                <p class="why-sentence">
+                    if let Some(label) = twin_label(&frame.twins) {
+                        <span class="why-twin">{ label }</span>
+                        // A screen reader reads the label as a sentence of its own.
+                        <span class="unseen">{ ". " }</span>
+                    }
+                    if let Some(status) = status_text(&run, premise.is_some()) {
+                        { status }
+                    } else {
+                        { for summary_sentence(frame).0.iter().map(|span| sentence_part(&scene, span)) }
+                    }
+                </p>
+                if let Some(step) = frame.last.as_ref().filter(|step| !step.whys.is_empty()) {
+                    { explanation_button(&scene, step) }
+                }
+            </div>
+            <div class="why-grounds">
+                <ul class="why-guards">{ for reason.iter().flat_map(|reason| &reason.guards).map(guard_item) }</ul>
+                <span class="why-section">{ reason.map_or("", |reason| reason.section) }</span>
+            </div>
+            if let Some(premise) = premise {
+                <p class="premise" tabindex="0">{ with_terms(&scene, premise) }</p>
+            }
+        </section>
+    }
+}
+
+/// Returns a frame's step in one sentence: its main reason, or its title if no rule fired.
+pub(super) fn summary_sentence(frame: &Frame) -> Sentence {
+    let Some(step) = &frame.last else {
+        let text = start_hint(frame).unwrap_or("Nothing has happened yet: take a step, or press play.");
+        return Sentence(vec![Span::Text(text.into())]);
+    };
+    let mut spans = main_reason(step).map_or(&step.title, |reason| &reason.thought).0.clone();
+    spans.push(Span::Text(".".into()));
+    Sentence(spans)
+}
+
+/// Returns the scenario's caption while the run is paused at its first step. It is for layouts that hide the caption.
+fn premise(run: &RunState) -> Option<&'static str> {
+    let is_at_start =
+        run.scenario_steps.is_some_and(|steps| steps.start == run.frame.step && steps.start < steps.end);
+    run.scenario.filter(|_| is_at_start && !run.playing && run.branch == 0).map(|scenario| scenario.caption)
+}
+
+/// Returns the text that replaces the summary of an uninteresting step at the start or the end of a run.
+fn status_text(run: &RunState, has_premise: bool) -> Option<&'static str> {
+    let step = run.narrated_frame.last.as_ref();
+    let is_uninteresting =
+        |step: &StepView| is_routine(step) || step.marks.is_empty() && step.step < run.frame.step;
+    if let Some(hint) = start_hint(&run.narrated_frame) {
+        Some(hint)
+    } else if has_premise && step.is_none_or(|step| step.marks.is_empty()) {
+        Some("The story begins here: press play, or take a step.")
+    } else if run.playing && step.is_none() {
+        Some("Time begins to run.")
+    } else if run.is_at_end && step.is_some_and(is_uninteresting) {
+        Some("The story ends here.")
+    } else {
+        None
+    }
+}
+
+/// Returns the label of a run with broken twins. It precedes every summary, because reasons still cite the disabled rules.
+fn twin_label(twins: &[&'static str]) -> Option<String> {
+    match twins {
+        [] => None,
+        [only] => Some(format!("Broken twin: {only}")),
+        several => Some(format!("{} broken twins", several.len())),
+    }
+}
+
+/// Returns the sentences of all rules that fired in a step.
+fn full_explanation(step: &StepView) -> String {
+    let sentences: Vec<String> = step.whys.iter().map(|why| why.sentence.plain()).collect();
+    sentences.join(". ") + "."
+}
+
+/// Renders the full explanation as a button that selects the step.
+fn explanation_button(scene: &Scene, step: &StepView) -> Html {
+    let text = AttrValue::from(full_explanation(step));
+    let onclick = scene.dispatcher.callback(LayoutAction::Select(Selection::Step(step.step)));
+    html! { <button type="button" class="why-full" title={&text} {onclick}>{ &text }</button> }
+}
+
+fn guard_item(guard: &GuardView) -> Html {
+    html! {
+        if guard.holds {
+            <li class="guard holds">
+                <span aria-hidden="true">{ "✓" }</span>
+                <span class="unseen">{ "holds: " }</span>
+                { &guard.text }
+            </li>
+        } else {
+            // The text states a fact, which a cross without "but" would seem to deny.
+            <li class="guard fails">
+                <span aria-hidden="true">{ "✗" }</span>
+                <span>{ "but " }</span>
+                { &guard.text }
+            </li>
+        }
+    }
+}
+
+/// Renders a part of a sentence. A node or a message is a button that selects it.
+fn sentence_part(scene: &Scene, span: &Span) -> Html {
+    let (text, selection) = match span {
+        Span::Text(text) => return with_terms(scene, text),
+        Span::Node(id, name) => (name.clone(), Selection::Node(*id)),
+        Span::Message(id) => (id.to_string(), Selection::Message(*id)),
+    };
+    let onclick = scene.dispatcher.callback(LayoutAction::Select(selection));
+    html! { <button type="button" class="why-link" {onclick}>{ text }</button> }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::playback::summary::append_other_nodes;
+    use playground_core::rule::Weight;
+    use playground_core::time::Time;
+    use playground_core::view::{StepKind, WhyView};
+
+    fn text(content: &str) -> Sentence {
+        Sentence(vec![Span::Text(content.into())])
+    }
+
+    fn frame(whys: &[&str]) -> Frame {
+        let why = |content: &&str| WhyView {
+            rule: "r",
+            weight: Weight::Ordinary,
+            thought: text(content),
+            sentence: text(content),
+            guards: vec![],
+            section: "§1",
+            is_main: false,
+        };
+        let last = StepView {
+            step: 1,
+            at: Time(0),
+            node: None,
+            kind: StepKind::Delivered,
+            title: text("n1 receives Vote from n2"),
+            whys: whys.iter().map(why).collect(),
+            cause: None,
+            message: None,
+            sent: vec![],
+            marks: vec![],
+        };
+        Frame {
+            step: 1,
+            head: 1,
+            now: Time(0),
+            next_at: None,
+            idle: None,
+            manual: false,
+            twins: vec![],
+            nodes: vec![],
+            flights: vec![],
+            cuts: vec![].into(),
+            phases: vec![],
+            overview: vec![],
+            last: Some(last),
+            verdicts: vec![],
+        }
+    }
+
+    fn guard(text: &str, holds: bool) -> GuardView {
+        GuardView { text: text.into(), holds }
+    }
+
+    #[test]
+    fn a_step_without_a_rule_is_summarised_by_its_title() {
+        assert_eq!(summary_sentence(&frame(&[])).plain(), "n1 receives Vote from n2.");
+    }
+
+    #[test]
+    fn the_most_important_reason_is_the_summary_and_the_first_wins_a_tie() {
+        let mut frame = frame(&["n1 joins the move", "n1 sends its view-change", "n1 waits"]);
+        let summary = |frame: &Frame| summary_sentence(frame).plain();
+        assert_eq!(summary(&frame), "n1 joins the move.");
+        let whys = |frame: &mut Frame, change: &dyn Fn(&mut Vec<WhyView>)| {
+            change(&mut frame.last.as_mut().expect("a step").whys);
+        };
+        whys(&mut frame, &|whys| whys[1].guards.push(guard("2 others, 2 needed", true)));
+        assert_eq!(summary(&frame), "n1 sends its view-change.", "it has a guard");
+        whys(&mut frame, &|whys| whys[0].weight = Weight::TurningPoint);
+        assert_eq!(summary(&frame), "n1 joins the move.");
+        whys(&mut frame, &|whys| {
+            (whys[0].is_main, whys[1].is_main) = (true, true);
+            whys[1].weight = Weight::TurningPoint;
+            whys[0].guards.push(guard("a later view", true));
+        });
+        assert_eq!(summary(&frame), "n1 sends its view-change.", "the last of two main reasons");
+        whys(&mut frame, &|whys| whys[2].guards.push(guard("it should wait for 4, not checked", false)));
+        assert_eq!(summary(&frame), "n1 waits.", "it ignored a failed guard");
+        assert_eq!(
+            full_explanation(frame.last.as_ref().expect("a step")),
+            "n1 joins the move. n1 sends its view-change. n1 waits."
+        );
+    }
+
+    #[test]
+    fn nodes_that_did_the_same_are_appended() {
+        let summary = |others: &[&str]| {
+            let mut frame = frame(&["n4 gives up on n1"]);
+            let others: Vec<String> = others.iter().map(|name| (*name).into()).collect();
+            append_other_nodes(frame.last.as_mut().expect("a step"), &others);
+            summary_sentence(&frame).plain()
+        };
+        assert_eq!(summary(&[]), "n4 gives up on n1.");
+        assert_eq!(summary(&["n2"]), "n4 gives up on n1. The same goes for n2.");
+        assert_eq!(summary(&["n2", "n3", "n5"]), "n4 gives up on n1. The same goes for n2, n3 and n5.");
+    }
+
+    #[test]
+    fn one_twin_is_named_and_several_are_counted() {
+        assert_eq!(twin_label(&["No pre-vote"]), Some("Broken twin: No pre-vote".into()));
+        assert_eq!((twin_label(&["a", "b"]), twin_label(&[])), (Some("2 broken twins".into()), None));
+    }
+}
