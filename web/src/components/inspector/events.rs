@@ -1,135 +1,143 @@
-//! The list of events: each step with why, a window of it at a time, so that a run of any length scrolls.
+//! The list of steps. Only the rows near the visible ones are rendered, so that a run of any length scrolls.
 
-use super::message::reason;
-use super::{headed, sentence};
-use crate::ask::Ask;
-use crate::dom;
-use crate::run::Shared;
-use crate::scene::{Intent, Scene};
-use crate::tag::{asks, button, div, tag, words};
+use crate::playback::summary::start_hint;
+use crate::state::{RunAction, Scene, use_layout, use_scene};
+use crate::ui::hooks::{use_element_size, use_latest};
+use gloo_timers::callback::Timeout;
 use playground_core::view::StepView;
 use std::cmp::Ordering;
+use std::ops::Range;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// Height of a row in pixels; `static/controls.css` says the same.
-const ROW_PX: u64 = 44;
-/// Rows drawn beyond what is seen, on either side.
-const SPARE_ROWS: u64 = 6;
-/// Tallest list a browser lays out well; beyond it the list shows the last steps only.
+/// The height of a row. It must match `static/styles/inspector-panels.css`.
+const ROW_HEIGHT_PX: u64 = 44;
+/// How many rows are rendered above and below the visible ones.
+const OVERSCAN_ROWS: u64 = 6;
+/// How many rows are taken to be visible until the list has been measured.
+const INITIAL_ROWS: u64 = 12;
+/// The most rows that browsers lay out reliably. Of a longer run only the last steps are listed.
 const ROWS_MAX: u64 = 200_000;
 
-/// Id of the list's element.
-const ID: &str = "event-list";
+/// The steps of the run. The list scrolls to the current step whenever that changes.
+#[component]
+pub(super) fn EventList() -> Html {
+    let scene = use_scene();
+    let list = use_node_ref();
+    let (visible, onscroll) = use_visible_rows(&list, &scene);
 
-/// The props of the list.
-pub struct Events {
-    /// The picture, for where the run stands.
-    pub scene: Scene,
-    /// The session.
-    pub session: Shared,
-    /// The first row seen, and how many are.
-    pub seen: (u64, u64),
-    /// Told when somebody scrolls.
-    pub ask: Callback<Ask>,
-}
-
-/// The list. It follows the present step ([`follow`]) until somebody scrolls away, and again when the step changes.
-pub(crate) fn draw(props: &Events) -> Html {
-    let frame = &props.scene.frame;
-    let first_row = frame.head.saturating_sub(ROWS_MAX);
-    let rows = frame.head - first_row;
-    let from = props.seen.0.saturating_sub(SPARE_ROWS).min(rows);
-    let to = (props.seen.0 + props.seen.1 + SPARE_ROWS).min(rows);
-    let steps = props.session.look().steps(first_row + from + 1..first_row + to + 1);
-    let on_scroll = props.ask.reform(|_: Event| Ask::Scrolled);
-    let hint = crate::why::first_request(frame)
-        .unwrap_or("Nothing has happened yet. Step makes the first thing happen.");
-    let empty = || div("p", "fine").text(hint).done();
-    let shown =
-        tag("ol").number("start", first_row + from + 1).all(steps.iter().map(|step| row(props, step)));
-    let list = div("div", "event-list")
-        .set("id", ID)
-        .set("tabindex", "0")
-        .set("role", "group")
-        .set("aria-label", "Steps of the run")
-        .on_scroll(on_scroll)
-        .put(spacer(from))
-        .put(shown)
-        .put(spacer(rows - to))
-        .put_if((rows == 0).then(empty));
-    div("section", "events").set("aria-label", "Events").put(words("h2", "Events")).put(list).done()
-}
-
-/// After drawing: brings a step into view, if one is given, and says which rows are seen. `None` while the list is not
-/// shown, as on a phone behind another tab: then the step is still to be brought into view.
-pub(crate) fn follow(step: Option<u64>, head: u64) -> Option<(u64, u64)> {
-    let list = dom::by_id(ID).filter(|list| list.client_height() > 0)?;
-    if let Some(step) = step {
-        keep_in_view(&list, step.saturating_sub(head.saturating_sub(ROWS_MAX) + 1));
+    let row_count = scene.frame.head.min(ROWS_MAX);
+    let start = visible.start.saturating_sub(OVERSCAN_ROWS).min(row_count);
+    let end = (visible.end + OVERSCAN_ROWS).min(row_count);
+    let first_step = first_listed_step(scene.frame.head);
+    let steps = scene.session.borrow_mut().steps(first_step + start..first_step + end);
+    html! {
+        <section class="events" aria-label="Events">
+            <h2>{ "Events" }</h2>
+            <div ref={list} class="event-list" id="event-list" tabindex="0" role="group"
+                aria-label="Steps of the run" {onscroll}>
+                { spacer(start) }
+                <ol start={(first_step + start).to_string()}>
+                    { for steps.iter().map(|step| event_row(&scene, step)) }
+                </ol>
+                { spacer(row_count - end) }
+                if row_count == 0 {
+                    <p class="fine">
+                        { start_hint(&scene.frame).unwrap_or("Nothing has happened yet. Step makes the first thing happen.") }
+                    </p>
+                }
+            </div>
+        </section>
     }
-    let px = |value: i32| u64::try_from(value).unwrap_or(0);
-    Some((px(list.scroll_top()) / ROW_PX, px(list.client_height()) / ROW_PX + 1))
 }
 
-/// Empty room for so many rows. A picture, since its height can stand in an attribute under the page's strict policy.
-fn spacer(rows: u64) -> Html {
-    let svg = div("svg", "spacer").set("width", "1").number("height", rows * ROW_PX);
-    svg.set("aria-hidden", "true").set("focusable", "false").done()
+/// Keeps the current step in view, and returns the visible rows with the list's scroll handler.
+#[hook]
+fn use_visible_rows(list: &NodeRef, scene: &Scene) -> (Range<u64>, Callback<Event>) {
+    let visible = use_state_eq(|| 0..INITIAL_ROWS);
+    let position = use_latest((scene.frame.step, scene.frame.head));
+    // The position that the list last scrolled to. Until the run leaves it, the user may scroll away.
+    let followed = use_mut_ref(|| None);
+    // These two render the list again when it is resized, or uncovered by a change of tab.
+    let _ = (use_element_size(list), use_layout());
+
+    let onscroll = {
+        let set_visible = visible.setter();
+        Callback::from(move |event: Event| set_visible.set(visible_rows(&event.target_unchecked_into())))
+    };
+    let (list, set_visible, playing) = (list.clone(), visible.setter(), scene.playing);
+    let follow = move || {
+        let Some(list) = list.cast::<Element>().filter(|list| list.client_height() > 0) else {
+            // A hidden list cannot scroll, so it catches up when it is shown.
+            followed.replace(None);
+            return;
+        };
+        let (step, head) = *position.borrow();
+        if followed.replace(Some((step, head))) != Some((step, head)) {
+            scroll_to_row(&list, step.saturating_sub(first_listed_step(head)));
+        }
+        set_visible.set(visible_rows(&list));
+    };
+    use_effect(move || {
+        if playing {
+            // Measuring right after a render would force an extra layout at every step. After the paint it costs nothing.
+            Timeout::new(0, follow).forget();
+        } else {
+            follow();
+        }
+    });
+    ((*visible).clone(), onscroll)
 }
 
-/// Scrolls no more than it takes for a row to be seen.
-fn keep_in_view(list: &Element, row: u64) {
+/// Returns the step in the first row, for a branch whose last step is `head`.
+fn first_listed_step(head: u64) -> u64 {
+    head.saturating_sub(ROWS_MAX) + 1
+}
+
+fn visible_rows(list: &Element) -> Range<u64> {
+    let rows = |px: i32| u64::try_from(px).unwrap_or(0) / ROW_HEIGHT_PX;
+    let first = rows(list.scroll_top());
+    first..first + rows(list.client_height()) + 1
+}
+
+/// Scrolls a row to the middle of the list, unless it is fully visible already.
+fn scroll_to_row(list: &Element, row: u64) {
     let (top, height) = (i64::from(list.scroll_top()), i64::from(list.client_height()));
-    let (row_top, row_px) = ((row * ROW_PX) as i64, ROW_PX as i64);
-    if row_top < top || row_top + row_px > top + height {
+    let row_top = (row * ROW_HEIGHT_PX) as i64;
+    if row_top < top || row_top + ROW_HEIGHT_PX as i64 > top + height {
         list.set_scroll_top(i32::try_from((row_top - height / 2).max(0)).unwrap_or(i32::MAX));
     }
 }
 
-fn row(props: &Events, step: &StepView) -> Html {
-    let frame = &props.scene.frame;
+/// Renders empty space in place of rows. It is an SVG, because the content policy forbids `style` attributes.
+fn spacer(rows: u64) -> Html {
+    let height = (rows * ROW_HEIGHT_PX).to_string();
+    html! { <svg class="spacer" width="1" {height} aria-hidden="true" focusable="false" /> }
+}
+
+fn event_row(scene: &Scene, step: &StepView) -> Html {
     let number = step.step;
-    // The main reason for the step, or else its first one.
-    let main = step.whys.iter().rev().find(|why| why.is_main).or(step.whys.first());
-    let why = main.map(|why| why.sentence.plain()).unwrap_or_default();
-    let mark = step
-        .marks
-        .iter()
-        .max()
-        .map(|mark| div("span", "mark").text(props.scene.meta.mark_words(*mark)[0]).done());
-    let class = match number.cmp(&frame.step) {
+    let reason = step.whys.iter().rev().find(|why| why.is_main).or(step.whys.first());
+    let class = match number.cmp(&scene.frame.step) {
         Ordering::Less => "event",
         Ordering::Equal => "event now",
         Ordering::Greater => "event ahead",
     };
-    let cell = |class: &'static str, text: String| div("span", class).text(text).done();
-    let press = button("", asks(&props.scene.intent, Intent::Seek(number)))
-        .set_if(number == frame.step, "aria-current", "step")
-        .set("title", format!("Step {number}, at {}", step.at))
-        .put(cell("number", number.to_string()))
-        .put(cell("title", step.title.plain()))
-        .put_if(mark)
-        .put(cell("because", why));
-    div("li", class).key(number).put(press).done()
-}
-
-/// A step in full: what happened, every rule that fired, its cause.
-pub(super) fn step(scene: &Scene, session: &Shared, number: u64) -> Html {
-    let intent = &scene.intent;
-    let shown = headed(format!("Step {number}"), "", intent);
-    let steps = session.look().steps(number..number + 1);
-    let Some(step) = steps.first() else {
-        return shown.put(words("p", "The run has not come so far.")).done();
-    };
-    let go = |to: u64, words: String| button("press", asks(intent, Intent::Seek(to))).text(words).done();
-    let cause = step.cause.filter(|cause| *cause > 0);
-    let ways = div("div", "press-row")
-        .put_if((number != scene.frame.step).then(|| go(number, "Go there".into())))
-        .put_if(cause.map(|cause| go(cause, format!("Go to its cause, step {cause}"))));
-    shown
-        .put(sentence(&step.title, intent).text(format!(", at {}.", step.at)))
-        .put(ways)
-        .all(step.whys.iter().map(|why| reason(why, intent)))
-        .done()
+    html! {
+        <li key={number} {class}>
+            <button
+                type="button"
+                aria-current={(number == scene.frame.step).then_some("step")}
+                title={format!("Step {number}, at {}", step.at)}
+                onclick={scene.dispatcher.callback(RunAction::Seek(number))}
+            >
+                <span class="number">{ number }</span>
+                <span class="title">{ step.title.plain() }</span>
+                if let Some(mark) = step.marks.iter().max() {
+                    <span class="mark">{ scene.meta.mark_words(*mark)[0] }</span>
+                }
+                <span class="because">{ reason.map(|why| why.sentence.plain()).unwrap_or_default() }</span>
+            </button>
+        </li>
+    }
 }

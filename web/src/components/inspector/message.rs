@@ -1,44 +1,56 @@
-//! A message: what it says, why it was sent, what becomes of it, and what can be done to it.
+//! The details of a selected message.
 
-use super::{fact, headed, name, panel, sentence};
-use crate::panels;
-use crate::run::Shared;
-use crate::scene::{Intent, Scene};
-use crate::tag::{asks, button, div, tag, words};
+use super::buttons::cause_button;
+use super::panels::value;
+use super::selection::DetailsCard;
+use super::sentence::reason;
+use crate::state::Scene;
+use crate::ui::{Fact, Section};
 use playground_core::id::MessageId;
-use playground_core::view::{FlightFate, Loss, MessageView, StrokeEnd, WhyView};
+use playground_core::view::{FlightFate, Loss, MessageView, StrokeEnd};
 use yew::prelude::*;
 
-/// The message.
-pub(super) fn draw(scene: &Scene, session: &Shared, id: MessageId) -> Html {
-    let intent = &scene.intent;
-    let Some(message) = session.look().message(id) else {
-        let text = "At this step the message has not been sent yet.";
-        return headed(id.to_string(), "", intent).put(words("p", text)).done();
-    };
-    let kind = scene.meta.messages.get(usize::from(message.kind));
-    let fields =
-        message.fields.iter().map(|field| fact(field.label, panels::value(scene, &field.value, None)));
-    let to_cause = button("press", asks(intent, Intent::Seek(message.sent_step)));
-    let to_cause = to_cause.text(format!("Go to its cause, step {}", message.sent_step)).done();
-    let way = format!(
-        "{} → {}, sent at {}. {}",
-        name(&scene.frame, message.from),
-        name(&scene.frame, message.to),
-        message.sent_at,
-        end(scene, &message)
-    );
-    let why: Vec<Html> =
-        message.why.iter().map(|why| reason(why, intent)).chain(std::iter::once(to_cause)).collect();
-    headed(kind.map_or("message", |kind| kind.name), id.to_string(), intent)
-        .put(words("p", way))
-        .put(panel("Fields", vec![div("dl", "facts").all(fields).done()]))
-        .put(panel("Why it was sent", why))
-        .done()
+/// Properties of [`MessageDetails`].
+#[derive(Properties, PartialEq)]
+pub(super) struct MessageDetailsProps {
+    /// The current scene.
+    pub scene: Scene,
+    /// The message.
+    pub id: MessageId,
 }
 
-/// The fate of the message.
-fn end(scene: &Scene, message: &MessageView) -> String {
+/// A message's route, fate and fields, and why it was sent.
+#[component]
+pub(super) fn MessageDetails(MessageDetailsProps { scene, id }: &MessageDetailsProps) -> Html {
+    let Some(message) = scene.session.borrow_mut().message(*id) else {
+        return html! {
+            <DetailsCard title={id.to_string()}>
+                <p>{ "At this step the message has not been sent yet." }</p>
+            </DetailsCard>
+        };
+    };
+    let kind = scene.meta.messages.get(usize::from(message.kind)).map_or("message", |kind| kind.name);
+    let (from, to) = (scene.node_name(message.from), scene.node_name(message.to));
+    html! {
+        <DetailsCard title={kind} subtitle={id.to_string()}>
+            <p>{ format!("{from} → {to}, sent at {}. {}", message.sent_at, describe_fate(scene, &message)) }</p>
+            <Section title="Fields">
+                <dl class="facts">
+                    for field in &message.fields {
+                        <Fact label={field.label}>{ value(scene, &field.value, None) }</Fact>
+                    }
+                </dl>
+            </Section>
+            <Section title="Why it was sent">
+                { for message.why.iter().map(|why| reason(why, &scene.dispatcher)) }
+                { cause_button(&scene.dispatcher, message.sent_step) }
+            </Section>
+        </DetailsCard>
+    }
+}
+
+/// Returns a sentence on what has become of a message, or what will.
+fn describe_fate(scene: &Scene, message: &MessageView) -> String {
     match message.end {
         StrokeEnd::Delivered { at, step } => format!("Delivered at {at}, step {step}."),
         StrokeEnd::Lost { at, step, how } => {
@@ -66,25 +78,4 @@ fn end(scene: &Scene, message: &MessageView) -> String {
             }
         }
     }
-}
-
-/// A reason: its sentence, its guards with their values, its section.
-pub(crate) fn reason(why: &WhyView, intent: &Callback<Intent>) -> Html {
-    let guards = why.guards.iter().map(|guard| {
-        let (class, mark, word_class, word) = if guard.holds {
-            ("guard holds", "✓ ", "hidden", "holds: ")
-        } else {
-            ("guard fails", "✗ ", "", "but ")
-        };
-        div("li", class)
-            .put(tag("span").set("aria-hidden", "true").text(mark))
-            .put(div("span", word_class).text(word))
-            .text(guard.text.clone())
-            .done()
-    });
-    div("div", "reason")
-        .put(sentence(&why.sentence, intent).text("."))
-        .put(div("ul", "guards").all(guards))
-        .put(div("p", "fine").text(why.section))
-        .done()
 }

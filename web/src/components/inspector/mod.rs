@@ -1,38 +1,69 @@
-//! The inspector.
+//! The inspector: the properties, the state of the selected thing, and the list of events.
 
+mod buttons;
+mod events;
+mod goals;
+mod message;
+mod node;
+mod node_commands;
+mod operations;
+mod overview;
+mod panels;
+mod properties;
+mod selection;
+mod sentence;
+mod slider;
+mod step;
+
+pub use overview::{OverviewFacts, OverviewPanels};
+pub use slider::{Slider, SliderProps};
+
+use crate::navigation::query::PanelName;
+use crate::state::{LayoutAction, Tool, use_dispatcher, use_query};
+use events::EventList;
+use properties::PropertyList;
+use selection::SelectionDetails;
 use yew::prelude::*;
 
-/// TODO: old `side::inspector`: the children of `<aside class="inspector">` (properties, tool buttons, state, events), as the query asks.
+/// The inspector's panels. The query can choose among them, and an embedded page has only those that it names.
 #[component]
 pub fn Inspector() -> Html {
-    html! {}
+    let query = use_query();
+    let shows = |panel| query.shows(panel, !query.embed);
+    html! {
+        <>
+            if shows(PanelName::Properties) {
+                <PropertyList />
+            }
+            if !query.embed {
+                <ToolButtons />
+            }
+            if shows(PanelName::State) {
+                <SelectionDetails />
+            }
+            if shows(PanelName::Log) {
+                <EventList />
+            }
+        </>
+    }
 }
 
-/// TODO: the `<dl>` in the line over the stage; nothing without facts.
+/// The buttons that open the tools for the run as a whole.
 #[component]
-pub fn OverviewFacts() -> Html {
-    html! {}
-}
-
-/// TODO: old `overview::others`: the panels, without the `.overview` element around them.
-#[component]
-pub fn OverviewPanels() -> Html {
-    html! {}
-}
-
-/// Properties of [`Slider`].
-#[derive(Properties, PartialEq)]
-pub struct SliderProps {
-    /// TODO
-    pub scene: crate::state::Scene,
-    /// TODO
-    pub node: playground_core::id::NodeId,
-    /// TODO
-    pub dial: crate::ui::ByAddress<playground_core::protocol::Dial>,
-}
-
-/// TODO: old `dials::draw`.
-#[component]
-pub fn Slider(_props: &SliderProps) -> Html {
-    html! {}
+fn ToolButtons() -> Html {
+    let dispatcher = use_dispatcher();
+    let tools = [
+        (Tool::History, "What the clients saw"),
+        (Tool::Search, "Find a bad future"),
+        (Tool::Measures, "Measures"),
+    ];
+    html! {
+        <div class="tools">
+            for (tool, label) in tools {
+                <button class="press" type="button" onclick={dispatcher.callback(LayoutAction::ToggleTool(tool))}>
+                    { label }
+                </button>
+            }
+        </div>
+    }
 }

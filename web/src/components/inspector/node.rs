@@ -1,111 +1,173 @@
-//! A node: its role, its state with what is on disk apart, its timers, and what can be done to it.
+//! The details of a selected node: its role, its commands, its volatile state, its timers and its durable state.
 
-use super::{Inspected, fact, headed, panel, verbs};
-use crate::panels;
-use crate::scene::Scene;
-use crate::tag::{div, words};
+use super::node_commands::NodeCommands;
+use super::panels::{self, EMPTY, LogPanel, value};
+use super::selection::DetailsCard;
+use crate::state::{Scene, use_run};
+use crate::ui::{Fact, Section};
+use playground_core::id::NodeId;
 use playground_core::time::Time;
 use playground_core::view::{DiskState, Kept, NodeFrame, Panel, Status};
+use std::rc::Rc;
 use yew::prelude::*;
 
-/// The node.
-pub(super) fn draw(props: &Inspected, node: &NodeFrame) -> Html {
-    let scene = &props.scene;
-    let before = props.before.as_ref().and_then(|frame| frame.nodes.get(node.id.index()));
-    let disk = div("div", "disk")
-        .set("role", "separator")
-        .set("aria-label", "Below: on disk, kept through a crash")
-        .put(words(
-            "span",
-            if node.disk == DiskState::Works { "on disk" } else { "meant for the disk, which fails" },
-        ));
-    headed(node.name.clone(), describe(node), &scene.intent)
-        .put(headline(scene, node, before))
-        .put(verbs::node(scene, node))
-        .all(state(props, node, before, Kept::Volatile))
-        .put_if(timers(scene, node))
-        .put(disk)
-        .all(state(props, node, before, Kept::Durable))
-        .done()
+/// Properties of the components that show one node.
+#[derive(Properties, PartialEq)]
+pub(super) struct NodeProps {
+    /// The current scene.
+    pub scene: Scene,
+    /// The node, with all its panels.
+    pub node: Rc<NodeFrame>,
 }
 
-/// Role and status in words.
-fn describe(node: &NodeFrame) -> String {
-    let status = match node.status {
-        Status::Up => return with_behaviour(node, node.view.role.to_owned()),
-        Status::Paused => "paused",
+/// The page of a log that the user has turned to. Every other log shows its newest entries.
+#[derive(Clone, Copy, PartialEq)]
+struct LogPage {
+    node: NodeId,
+    /// The log's position among the node's logs.
+    log_index: usize,
+    /// The index of the first entry on the page.
+    first_entry: u64,
+}
+
+/// The state of a node, with the changes of the last step highlighted.
+#[component]
+pub(super) fn NodeDetails(NodeProps { scene, node }: &NodeProps) -> Html {
+    let run = use_run();
+    let log_page = use_state_eq(|| None);
+    let set_log_page = log_page.setter();
+    use_effect_with((run.id, node.id), move |_| set_log_page.set(None));
+
+    let previous = run.previous_frame.as_ref().and_then(|frame| frame.nodes.get(node.id.index()));
+    let disk_label =
+        if node.disk == DiskState::Works { "on disk" } else { "meant for the disk, which fails" };
+    html! {
+        <DetailsCard title={node.name.clone()} subtitle={describe_role(node)}>
+            { headline(scene, node, previous) }
+            <NodeCommands scene={scene.clone()} node={node.clone()} />
+            { state_panels(scene, node, previous, Kept::Volatile, &log_page) }
+            if !node.timers.is_empty() {
+                { timers(node, scene.frame.now) }
+            }
+            <div class="disk" role="separator" aria-label="Below: on disk, kept through a crash">
+                <span>{ disk_label }</span>
+            </div>
+            { state_panels(scene, node, previous, Kept::Durable, &log_page) }
+        </DetailsCard>
+    }
+}
+
+/// Returns a node's role, status and Byzantine behaviour: `leader, paused`.
+fn describe_role(node: &NodeFrame) -> String {
+    let role = match node.status {
+        Status::Up => node.view.role.to_owned(),
+        Status::Paused => format!("{}, paused", node.view.role),
         Status::Crashed => return "crashed".into(),
     };
-    with_behaviour(node, format!("{}, {status}", node.view.role))
-}
-
-fn with_behaviour(node: &NodeFrame, words: String) -> String {
-    node.behaviour.map_or(words.clone(), |behaviour| format!("{words}, lies: {behaviour}"))
-}
-
-fn headline<'a>(scene: &Scene, node: &'a NodeFrame, before: Option<&'a NodeFrame>) -> Html {
-    let was =
-        |before: &'a NodeFrame| before.view.headline.as_ref().map_or(&panels::NOTHING, |fact| &fact.value);
-    let told = |value, was| panels::value(scene, value, was);
-    let headline = node.view.headline.as_ref();
-    let shown = headline.map(|shown| fact(shown.label, told(&shown.value, before.map(was))));
-    let error_us = node.clock_error_us;
-    let (sign, error_us) = (if error_us < 0 { "−" } else { "+" }, error_us.unsigned_abs() + 50);
-    let clock = (error_us >= 100).then(|| {
-        let value = format!("{sign}{}.{} ms", error_us / 1_000, error_us % 1_000 / 100);
-        fact("its clock is off by", value.into())
-    });
-    let door = (node.waiting > 0).then(|| fact("messages at its door", node.waiting.into()));
-    let belief = node.view.belief.as_ref();
-    let thinks = belief.map(|belief| fact("believes", told(&belief.thinks, None)));
-    let truth = belief.map(|belief| fact("in truth", told(&belief.truth, None)));
-    let disk = (node.disk != DiskState::Works).then(|| fact("its disk", node.disk.words().into()));
-    div("dl", "facts headline")
-        .put_if(shown)
-        .put_if(thinks)
-        .put_if(truth)
-        .put_if(clock)
-        .put_if(door)
-        .put_if(disk)
-        .done()
-}
-
-fn state(props: &Inspected, node: &NodeFrame, before: Option<&NodeFrame>, wanted: Kept) -> Vec<Html> {
-    let old: &[Panel] = before.map_or(&[], |before| before.view.panels.as_slice());
-    let mut logs = 0;
-    let mut shown = Vec::new();
-    for panel in &node.view.panels {
-        let nth = logs;
-        logs += usize::from(matches!(panel, Panel::Log(_)));
-        if panel.kept() != wanted {
-            continue;
-        }
-        let was = panels::counterpart(panel, old);
-        shown.push(match panel {
-            Panel::Log(log) => {
-                let old = was.and_then(|was| if let Panel::Log(old) = was { Some(old) } else { None });
-                panels::draw_log(props, node.id, nth, log, old)
-            }
-            panel => panels::draw(panel, was.filter(|_| before.is_some()), &props.scene),
-        });
+    match node.behaviour {
+        Some(behaviour) => format!("{role}, lies: {behaviour}"),
+        None => role,
     }
-    if shown.is_empty() {
-        let text = match (wanted, node.status) {
+}
+
+/// Renders a node's main fact, and whatever is unusual about its clock, its inbox or its disk.
+fn headline(scene: &Scene, node: &NodeFrame, previous: Option<&NodeFrame>) -> Html {
+    let previous_value = previous.map(|node| node.view.headline.as_ref().map_or(&EMPTY, |fact| &fact.value));
+    html! {
+        <dl class="facts headline">
+            if let Some(fact) = &node.view.headline {
+                <Fact label={fact.label}>{ value(scene, &fact.value, previous_value) }</Fact>
+            }
+            if let Some(belief) = &node.view.belief {
+                <Fact label="believes">{ value(scene, &belief.thinks, None) }</Fact>
+                <Fact label="in truth">{ value(scene, &belief.truth, None) }</Fact>
+            }
+            if let Some(error) = format_clock_error(node.clock_error_us) {
+                <Fact label="its clock is off by">{ error }</Fact>
+            }
+            if node.waiting > 0 {
+                <Fact label="messages at its door">{ node.waiting.to_string() }</Fact>
+            }
+            if node.disk != DiskState::Works {
+                <Fact label="its disk">{ node.disk.words() }</Fact>
+            }
+        </dl>
+    }
+}
+
+/// Returns a clock's error to a tenth of a millisecond; `None` if that rounds to zero.
+fn format_clock_error(error_us: i64) -> Option<String> {
+    let sign = if error_us < 0 { "−" } else { "+" };
+    let error_ms = (error_us.unsigned_abs() as f64 / 100.0).round() / 10.0;
+    (error_ms > 0.0).then(|| format!("{sign}{error_ms:.1} ms"))
+}
+
+/// Renders a node's volatile or durable panels, or a note that it has none.
+fn state_panels(
+    scene: &Scene,
+    node: &NodeFrame,
+    previous: Option<&NodeFrame>,
+    kept: Kept,
+    log_page: &UseStateHandle<Option<LogPage>>,
+) -> Html {
+    let all = &node.view.panels;
+    if all.iter().all(|panel| panel.kept() != kept) {
+        let note = match (kept, node.status) {
             (Kept::Volatile, Status::Crashed) => "Nothing is left in memory: the crash wiped it.",
             (Kept::Volatile, _) => "Nothing in memory.",
             (Kept::Durable, _) => "Nothing on disk.",
         };
-        shown.push(div("p", "fine").text(text).done());
+        return html! { <p class="fine">{ note }</p> };
     }
-    shown
+    let render = |(position, panel): (usize, &Panel)| {
+        let previous = previous.and_then(|node| panels::find_counterpart(panel, &node.view.panels));
+        let Some(log) = panels::as_log(panel) else { return panels::render(scene, panel, previous) };
+        let (node, log_index) = (node.id, all[..position].iter().filter_map(panels::as_log).count());
+        let page = log_page.filter(|page| (page.node, page.log_index) == (node, log_index));
+        let set_page = log_page.setter();
+        let on_page = move |first_entry: Option<u64>| {
+            set_page.set(first_entry.map(|first_entry| LogPage { node, log_index, first_entry }));
+        };
+        html! {
+            <LogPanel
+                scene={scene.clone()}
+                {node}
+                {log_index}
+                log={log.clone()}
+                previous={previous.and_then(panels::as_log).cloned()}
+                first_entry={page.map(|page| page.first_entry)}
+                {on_page}
+            />
+        }
+    };
+    all.iter().enumerate().filter(|(_, panel)| panel.kept() == kept).map(render).collect()
 }
 
-fn timers(scene: &Scene, node: &NodeFrame) -> Option<Html> {
-    let now = scene.frame.now;
-    let rows = node.timers.iter().map(|timer| {
-        let left = Time(timer.due.since(now));
-        let told = if timer.due < Time::NEVER { format!("in {left}") } else { "stands still".into() };
-        fact(timer.label, told.into())
-    });
-    (!node.timers.is_empty()).then(|| panel("Timers", vec![div("dl", "facts").all(rows).done()]))
+fn timers(node: &NodeFrame, now: Time) -> Html {
+    let remaining = |due: Time| {
+        if due < Time::NEVER { format!("in {}", Time(due.since(now))) } else { "stands still".to_owned() }
+    };
+    html! {
+        <Section title="Timers">
+            <dl class="facts">
+                for timer in &node.timers {
+                    <Fact label={timer.label}>{ remaining(timer.due) }</Fact>
+                }
+            </dl>
+        </Section>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_clock_error_is_rounded_to_a_tenth_of_a_millisecond() {
+        let errors = [49, 50, -1_250, 100_000].map(format_clock_error);
+        assert_eq!(
+            errors.each_ref().map(Option::as_deref),
+            [None, Some("+0.1 ms"), Some("−1.3 ms"), Some("+100.0 ms")]
+        );
+    }
 }

@@ -1,119 +1,118 @@
-//! The list of properties with their verdicts, and the anomalies beside them.
+//! The list of properties with their verdicts, together with anomalies and goals.
 
-use super::goals;
-use super::lamp::Lamp;
-use crate::scene::{Intent, Scene, Selection};
-use crate::stage::counted;
-use crate::tag::{asks, button, div, tag, words};
-use playground_core::view::{AnomalyView, Findings, Frame, GoalView, PropertyView, Standing};
+use super::buttons::seek_button;
+use super::goals::goal_row;
+use crate::components::verdict_icon::{Verdict, VerdictIcon, summarise};
+use crate::state::{Scene, Selection, use_run, use_scene};
+use crate::ui::text::capitalised;
+use playground_core::view::{AnomalyView, PropertyView, Standing};
 use std::cmp::Reverse;
 use yew::prelude::*;
 
-/// Draws the list: broken properties first, then anomalies, then the other properties and the goals.
-pub fn draw(scene: &Scene, findings: &Findings, all_goals: &[GoalView]) -> Html {
+/// A folding list: failed properties first, then anomalies, the other properties and the goals.
+#[component]
+pub(super) fn PropertyList() -> Html {
+    let (scene, run) = (use_scene(), use_run());
+    let findings = &run.findings;
     if findings.properties.is_empty() && findings.anomalies.is_empty() {
         return Html::default();
     }
     let mut properties: Vec<&PropertyView> = findings.properties.iter().collect();
     properties.sort_by_key(|property| Reverse((property.standing(), property.failure.is_some())));
-    let (failed, rest) = properties.split_at(properties.iter().filter(|own| own.failure.is_some()).count());
-    let rows = (failed.iter().map(|property| property_row(scene, property)))
-        .chain(findings.anomalies.iter().map(|anomaly| anomaly_row(scene, anomaly)))
-        .chain(rest.iter().map(|property| property_row(scene, property)));
-    let lamp = Lamp::worst(findings);
-    div("details", "properties")
-        // A selected node needs the room, and the summary still says how things stand.
-        .set_if(lamp != Lamp::Holds && scene.selection == Selection::Nothing, "open", "")
-        .put(tag("summary").put(lamp.draw()).text(summary(findings)))
-        .put(tag("ul").all(rows).all(all_goals.iter().map(goals::row)))
-        .put(div("p", "fine").text(
-            "A property is a guarantee of the system, checked after every step. An anomaly is harm that happened, \
-             whether or not a property forbids it.",
-        ))
-        .done()
-}
-
-/// A property in prose; its id if there is no such property.
-pub fn prose<'a>(frame: &'a Frame, id: &'a str) -> &'a str {
-    frame.verdicts.iter().find(|verdict| verdict.id == id).map_or(id, |verdict| verdict.text)
-}
-
-/// Summarises the findings in a few words: `3 properties hold, 1 anomaly`.
-pub fn summary(findings: &Findings) -> String {
-    let all = findings.properties.len();
-    let count = |standing| findings.properties.iter().filter(|own| own.standing() == standing).count();
-    let of_all = |count: usize| format!("{count} of {}", counted(all, "property"));
-    let properties = match (count(Standing::Broken), count(Standing::NotGuaranteed)) {
-        (0, 0) if all == 1 => "1 property holds".into(),
-        (0, 0) => format!("{all} properties hold"),
-        // The header has no room for more.
-        (0, count) => format!("{count} not guaranteed"),
-        (1, _) => format!("{} is broken", of_all(1)),
-        (count, _) => format!("{} are broken", of_all(count)),
-    };
-    match findings.anomalies.len() {
-        0 => properties,
-        1 => properties + ", 1 anomaly",
-        count => format!("{properties}, {count} anomalies"),
+    let (failed, others): (Vec<_>, Vec<_>) =
+        properties.into_iter().partition(|property| property.failure.is_some());
+    let goals = scene.session.borrow().goals();
+    let verdict = Verdict::worst(findings);
+    // A selection needs the room, and the summary still shows the worst verdict.
+    let is_open = verdict != Verdict::Holds && scene.selection == Selection::Nothing;
+    html! {
+        <details class="properties" open={is_open}>
+            <summary><VerdictIcon {verdict} />{ summarise(findings) }</summary>
+            <ul>
+                { for failed.iter().map(|property| property_row(&scene, property)) }
+                { for findings.anomalies.iter().map(|anomaly| anomaly_row(&scene, anomaly)) }
+                { for others.iter().map(|property| property_row(&scene, property)) }
+                { for goals.iter().map(goal_row) }
+            </ul>
+            <p class="fine">
+                { "A property is a guarantee of the system, checked after every step. An anomaly is harm that happened, \
+                   whether or not a property forbids it." }
+            </p>
+        </details>
     }
 }
 
-fn jump(scene: &Scene, what: &str, step: u64) -> Html {
-    let on_press = asks(&scene.intent, Intent::Seek(step));
-    button("press", on_press).text(format!("{what} at step {step}: go there")).done()
-}
-
 fn property_row(scene: &Scene, property: &PropertyView) -> Html {
-    let lamp = Lamp::of(property);
-    let state = match property.standing() {
-        Standing::Holds => div("span", "hidden").text(" holds: "),
-        Standing::NotGuaranteed => div("span", "goal-state").text("not guaranteed here"),
-        Standing::Broken => div("span", "hidden").text(" is broken: "),
-    };
-    let assumptions = match property.caveat() {
-        Some(caveat) => Some(div("p", "caveat").text(format!("{}.", capitalised(&caveat)))),
-        None if property.assumptions.is_empty() => None,
-        None => {
-            let all: Vec<&str> = property.assumptions.iter().map(|assumption| assumption.text).collect();
-            Some(words("p", format!("It assumes that {}.", all.join(", and that "))))
-        }
+    let verdict = Verdict::of(property);
+    let (standing_class, standing) = match property.standing() {
+        Standing::Holds => ("hidden", " holds: "),
+        Standing::NotGuaranteed => ("goal-state", "not guaranteed here"),
+        Standing::Broken => ("hidden", " is broken: "),
     };
     let witness = property.failure.as_ref().map(|failure| match property.standing() {
         Standing::NotGuaranteed => format!("It did fail: {}", failure.text),
         Standing::Holds | Standing::Broken => failure.text.clone(),
     });
-    // The frame also knows of a failure that lies ahead on this branch.
-    let fails_at =
-        scene.frame.verdicts.iter().find(|own| own.id == property.id).and_then(|own| own.broken_at);
+    // Unlike the findings, the frame also knows of a failure that lies ahead on this branch.
+    let failure_step =
+        scene.frame.verdicts.iter().find(|other| other.id == property.id).and_then(|other| other.broken_at);
     let verb = match (property.standing(), &property.failure) {
         (Standing::Broken, _) => "Broken",
         (_, Some(_)) => "Failed",
         (_, None) => "Fails",
     };
-    let told = tag("div")
-        .put(words("b", property.id))
-        .put(state)
-        .put(words("p", property.text))
-        .put_if(assumptions)
-        .put_if(witness.map(|witness| div("p", "witness").text(witness)))
-        .put_if(fails_at.map(|step| jump(scene, verb, step)));
-    div("li", lamp.class()).put(lamp.draw()).put(told).done()
+    html! {
+        <li class={verdict.class()}>
+            <VerdictIcon {verdict} />
+            <div>
+                <b>{ property.id }</b>
+                <span class={standing_class}>{ standing }</span>
+                <p>{ property.text }</p>
+                { assumptions(property) }
+                if let Some(witness) = witness {
+                    <p class="witness">{ witness }</p>
+                }
+                if let Some(step) = failure_step {
+                    { finding_button(scene, verb, step) }
+                }
+            </div>
+        </li>
+    }
+}
+
+/// Renders which assumption of a property the run has violated, or else what the property assumes.
+fn assumptions(property: &PropertyView) -> Html {
+    let texts: Vec<&str> = property.assumptions.iter().map(|assumption| assumption.text).collect();
+    html! {
+        if let Some(caveat) = property.caveat() {
+            <p class="caveat">{ format!("{}.", capitalised(&caveat)) }</p>
+        } else if !texts.is_empty() {
+            <p>{ format!("It assumes that {}.", texts.join(", and that ")) }</p>
+        }
+    }
 }
 
 fn anomaly_row(scene: &Scene, anomaly: &AnomalyView) -> Html {
     let AnomalyView { kind, note, first, latest, .. } = anomaly;
-    let told = tag("div")
-        .put(words("b", kind.title()))
-        .put(div("span", "goal-state").text("anomaly"))
-        .put(div("p", "witness").text(format!("{}.", latest.text)))
-        .put(words("p", *note))
-        .put_if((first.step < latest.step).then(|| jump(scene, "First", first.step)))
-        .put(jump(scene, if first.step < latest.step { "Latest" } else { "Happened" }, latest.step));
-    div("li", Lamp::Anomaly.class()).put(Lamp::Anomaly.draw()).put(told).done()
+    let is_repeated = first.step < latest.step;
+    html! {
+        <li class={Verdict::Anomaly.class()}>
+            <VerdictIcon verdict={Verdict::Anomaly} />
+            <div>
+                <b>{ kind.title() }</b>
+                <span class="goal-state">{ "anomaly" }</span>
+                <p class="witness">{ format!("{}.", latest.text) }</p>
+                <p>{ *note }</p>
+                if is_repeated {
+                    { finding_button(scene, "First", first.step) }
+                }
+                { finding_button(scene, if is_repeated { "Latest" } else { "Happened" }, latest.step) }
+            </div>
+        </li>
+    }
 }
 
-/// Returns a text with its first letter in upper case.
-pub(crate) fn capitalised(text: &str) -> String {
-    let mut letters = text.chars();
-    letters.next().map(|first| first.to_uppercase().chain(letters).collect()).unwrap_or_default()
+/// Renders a button that goes to the step of a failure or an anomaly.
+fn finding_button(scene: &Scene, prefix: &str, step: u64) -> Html {
+    seek_button(&scene.dispatcher, step, format!("{prefix} at step {step}: go there"))
 }

@@ -1,18 +1,28 @@
-//! Labelled values.
+//! A panel of labelled values.
 
-use super::{NOTHING, value};
-use crate::inspect::{fact, panel};
-use crate::scene::Scene;
-use crate::tag::div;
-use playground_core::view::Fact;
+use super::{EMPTY, value};
+use crate::state::Scene;
+use crate::ui::{Fact, Section};
+use playground_core::view;
 use yew::prelude::*;
 
-pub(super) fn draw(scene: &Scene, title: &'static str, facts: &[Fact], old: Option<&[Fact]>) -> Html {
-    let rows = facts.iter().map(|shown| {
-        let was = old.map(|old| {
-            old.iter().find(|other| other.label == shown.label).map_or(&NOTHING, |other| &other.value)
-        });
-        fact(shown.label, value(scene, &shown.value, was))
-    });
-    panel(title, vec![div("dl", "facts").all(rows).done()])
+/// Renders facts, and highlights those that differ from `previous`.
+pub(super) fn render(
+    scene: &Scene,
+    title: &'static str,
+    facts: &[view::Fact],
+    previous: Option<&[view::Fact]>,
+) -> Html {
+    let previous_value = |label: &str| {
+        previous.map(|facts| facts.iter().find(|fact| fact.label == label).map_or(&EMPTY, |fact| &fact.value))
+    };
+    html! {
+        <Section {title}>
+            <dl class="facts">
+                for fact in facts {
+                    <Fact label={fact.label}>{ value(scene, &fact.value, previous_value(fact.label)) }</Fact>
+                }
+            </dl>
+        </Section>
+    }
 }

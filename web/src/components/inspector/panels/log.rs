@@ -1,86 +1,130 @@
-//! A replicated log as a table, a window of it at a time, so that its length does not matter.
+//! A replicated log as a table, one page at a time.
 
-use super::table;
-use crate::ask::Ask;
-use crate::inspect::{Inspected, panel};
-use crate::stage::counted;
-use crate::tag::{button, div, tag, words};
+use super::as_log;
+use crate::state::Scene;
+use crate::ui::text::counted;
+use crate::ui::{Section, focus};
 use playground_core::id::NodeId;
-use playground_core::view::{CellState, Lens, LogCell, LogView, Panel};
+use playground_core::view::{CellState, Lens, LogCell, LogView};
 use yew::prelude::*;
 
-/// Entries shown at a time.
-const WINDOW: u64 = 12;
+/// How many entries a page has.
+const PAGE_ENTRIES: u64 = 12;
 
-/// A log of a node, the `nth` of those it has, and buttons to go through one that is longer than the window.
-pub(crate) fn draw(
-    props: &Inspected,
-    node: NodeId,
-    nth: usize,
-    log: &LogView,
-    old: Option<&LogView>,
-) -> Html {
-    let last_first = (log.last_index + 1).saturating_sub(WINDOW).max(1);
-    let moved =
-        props.log_from.filter(|(which, from)| *which == nth && *from < last_first).map(|(_, from)| from);
-    let looked = moved.and_then(|first| {
-        let lens = Lens { log_entries_max: WINDOW as usize, log_from: Some(first), panels: false };
-        let panels = props.session.node(node, &lens)?.view.panels.into_iter();
-        let mut logs = panels.filter_map(|panel| if let Panel::Log(log) = panel { Some(log) } else { None });
-        logs.nth(nth)
-    });
-    let shown = looked.as_ref().unwrap_or(log);
-    let first = moved.unwrap_or(last_first);
-    let go = |word: &'static str, to: Option<u64>| {
-        button("quiet", Ask::press(&props.ask, Ask::Log(to.map(|to| (nth, to))))).text(word).done()
+/// Properties of [`LogPanel`].
+#[derive(Properties, PartialEq)]
+pub(crate) struct LogPanelProps {
+    /// The current scene.
+    pub scene: Scene,
+    /// The node that has the log.
+    pub node: NodeId,
+    /// The log's position among the node's logs.
+    pub log_index: usize,
+    /// The log with its newest entries.
+    pub log: LogView,
+    /// The log at the previous step.
+    pub previous: Option<LogView>,
+    /// The index of the first entry to show; `None` for the newest page.
+    pub first_entry: Option<u64>,
+    /// Called with the new `first_entry` when the user turns the page.
+    pub on_page: Callback<Option<u64>>,
+}
+
+/// A page of a log, with buttons for the other pages if there are any.
+#[component]
+pub(crate) fn LogPanel(props: &LogPanelProps) -> Html {
+    let log = &props.log;
+    let newest_page_start = (log.last_index + 1).saturating_sub(PAGE_ENTRIES).max(1);
+    let older_page_start = props.first_entry.filter(|first| *first < newest_page_start);
+    let older_page = older_page_start.and_then(|first| load_page(props, first));
+    let page = older_page.as_ref().unwrap_or(log);
+    let previous = props.previous.as_ref().filter(|_| older_page_start.is_none());
+    let first = older_page_start.unwrap_or(newest_page_start);
+
+    let page_button = |label: &'static str, first_entry: Option<u64>| {
+        let onclick = props.on_page.reform(move |_| {
+            focus::release_after_click();
+            first_entry
+        });
+        html! { <button class="quiet" type="button" {onclick}>{ label }</button> }
     };
-    let mut pager = div("p", "pager");
-    if first > 1 {
-        let earlier = first.saturating_sub(WINDOW).max(1);
-        pager = pager.put(go("First", Some(1))).put(go("Earlier", Some(earlier)));
+    let length = if log.last_index == 0 { "empty".into() } else { counted(log.last_index as usize, "entry") };
+    html! {
+        <Section title={format!("{} · {length}", log.title)}>
+            if !page.cells.is_empty() {
+                { entry_table(page, previous) }
+            }
+            if newest_page_start > 1 {
+                <p class="pager">
+                    if first > 1 {
+                        { page_button("First", Some(1)) }
+                        { page_button("Earlier", Some(first.saturating_sub(PAGE_ENTRIES).max(1))) }
+                    }
+                    if older_page_start.is_some() {
+                        { page_button("Later", Some(first + PAGE_ENTRIES).filter(|next| *next < newest_page_start)) }
+                        { page_button("Newest", None) }
+                    }
+                </p>
+            }
+        </Section>
     }
-    if moved.is_some() {
-        let later = Some(first + WINDOW).filter(|later| *later < last_first);
-        pager = pager.put(go("Later", later)).put(go("Newest", None));
-    }
-    let mut parts = Vec::new();
-    parts.extend(rows(shown, old.filter(|_| moved.is_none())));
-    parts.extend((last_first > 1).then(|| pager.done()));
-    panel(format!("{}{}", log.title, count(log)), parts)
 }
 
-fn count(log: &LogView) -> String {
-    match log.last_index {
-        0 => " · empty".into(),
-        last => [" · ", &counted(last as usize, "entry")].concat(),
+/// Asks the session for the page that starts at an entry.
+fn load_page(props: &LogPanelProps, first_entry: u64) -> Option<LogView> {
+    let lens = Lens { log_entries_max: PAGE_ENTRIES as usize, log_from: Some(first_entry), panels: false };
+    let node = props.scene.session.borrow().node(props.node, &lens)?;
+    node.view.panels.iter().filter_map(as_log).nth(props.log_index).cloned()
+}
+
+fn entry_table(log: &LogView, previous: Option<&LogView>) -> Html {
+    let removed = previous
+        .map_or(0, |previous| previous.cells.iter().filter(|cell| cell.index > log.last_index).count());
+    html! {
+        <div class="scroll" tabindex="0" role="group" aria-label={log.title}>
+            <table class="values log">
+                <thead>
+                    <tr>
+                        for heading in ["index", log.number, "entry", "state"] {
+                            <th scope="col">{ heading }</th>
+                        }
+                    </tr>
+                </thead>
+                <tbody>{ for log.cells.iter().map(|cell| entry_row(log, cell, previous)) }</tbody>
+            </table>
+            if removed > 0 {
+                <p class="lost">{ format!("{removed} of its entries were removed by this step") }</p>
+            }
+        </div>
     }
 }
 
-fn rows(log: &LogView, old: Option<&LogView>) -> Option<Html> {
-    let rows: Vec<Html> = log.cells.iter().map(|cell| row(log, cell, old)).collect();
-    let lost = old.map_or(0, |old| old.cells.iter().filter(|cell| cell.index > log.last_index).count());
-    let gone = || div("p", "lost").text(format!("{lost} of its entries were removed by this step")).done();
-    let is_empty = rows.is_empty();
-    let shown = table(log.title, "values log", (&["index", log.number, "entry", "state"], 0), rows);
-    (!is_empty).then(|| shown.put_if((lost > 0).then(gone)).done())
-}
-
-fn row(log: &LogView, cell: &LogCell, old: Option<&LogView>) -> Html {
-    let class = match cell.state {
+fn entry_row(log: &LogView, cell: &LogCell, previous: Option<&LogView>) -> Html {
+    let state_class = match cell.state {
         CellState::Committed | CellState::Unaware => "committed",
         CellState::Uncommitted => "uncommitted",
         CellState::Doomed | CellState::Betrayed => "doomed",
         CellState::Gap => "gap",
     };
-    let was = old.and_then(|old| old.cells.iter().find(|other| other.index == cell.index));
-    let is_new = old.is_some_and(|old| old.last_index < cell.index || was.is_some_and(|was| was != cell));
-    let flags = log.flags.iter().filter(|flag| flag.index == cell.index);
-    let flags = flags.map(|flag| div("span", "flag").text(flag.label).done());
-    tag("tr")
-        .set("class", if is_new { format!("{class} changed") } else { class.into() })
-        .put(tag("th").set("scope", "row").text(cell.index.to_string()))
-        .put(words("td", if cell.state == CellState::Gap { String::new() } else { cell.term.to_string() }))
-        .put(words("td", cell.text.clone()))
-        .put(tag("td").text(log.meaning(cell.state)).all(flags))
-        .done()
+    let has_changed = previous.is_some_and(|previous| {
+        previous.last_index < cell.index
+            || previous.cells.iter().any(|old| old.index == cell.index && old != cell)
+    });
+    html! {
+        <tr class={classes!(state_class, has_changed.then_some("changed"))}>
+            <th scope="row">{ cell.index }</th>
+            <td>
+                if cell.state != CellState::Gap {
+                    { cell.term }
+                }
+            </td>
+            <td>{ cell.text.clone() }</td>
+            <td>
+                { log.meaning(cell.state) }
+                for flag in log.flags.iter().filter(|flag| flag.index == cell.index) {
+                    <span class="flag">{ flag.label }</span>
+                }
+            </td>
+        </tr>
+    }
 }

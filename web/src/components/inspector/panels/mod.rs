@@ -1,52 +1,59 @@
-//! One renderer for each kind of panel. A new kind is a change of the boundary, made on purpose: this `match` finds it.
+//! Renders the panels that a protocol describes its state with, one module for each kind.
 //!
-//! Each renderer gets the panel as it was one step before, if there was one, and shows what the step changed on a tint
-//! with the old value struck beside it.
+//! A renderer that is also given the panel of the previous step highlights what has changed.
 
 mod facts;
 mod log;
 mod quorum;
 mod table;
 
-pub(crate) use log::draw as draw_log;
+pub(super) use log::LogPanel;
 
-use crate::inspect::told;
-use crate::scene::Scene;
-use crate::shelf;
-use crate::tag::{Tag, div, tag};
+use super::sentence::linked_sentence;
+use crate::components::charts::Chart;
+use crate::state::Scene;
 use playground_core::value::Phrase;
-use playground_core::view::Panel;
+use playground_core::view::{LogView, Panel};
 use std::borrow::Cow;
 use yew::prelude::*;
 
-/// Draws a panel.
-pub fn draw(panel: &Panel, before: Option<&Panel>, scene: &Scene) -> Html {
-    match (panel, before) {
-        (Panel::Facts { title, facts, .. }, before) => {
-            let old = match before {
-                Some(Panel::Facts { facts, .. }) => facts.as_slice(),
-                _ => &[],
+/// The previous value of something that did not exist at the previous step.
+pub(super) static EMPTY: Phrase = Phrase::Text(Cow::Borrowed(""));
+
+/// Renders a panel. A log renders as nothing: it needs its node, so use [`LogPanel`].
+pub(super) fn render(scene: &Scene, panel: &Panel, previous: Option<&Panel>) -> Html {
+    match panel {
+        Panel::Facts { title, facts, .. } => {
+            let previous = match previous {
+                Some(Panel::Facts { facts, .. }) => Some(facts.as_slice()),
+                _ => None,
             };
-            facts::draw(scene, title, facts, before.is_some().then_some(old))
+            facts::render(scene, title, facts, previous)
         }
-        // A log knows its node: see `draw_log`.
-        (Panel::Log(_), _) => Html::default(),
-        (Panel::Quorum(quorum), _) => quorum::draw(quorum, &scene.frame),
-        (Panel::Series(_) | Panel::Spans(_) | Panel::Graph(_), _) => shelf::chart(panel),
-        (Panel::Table { title, columns, rows, leads, .. }, before) => {
-            let old = match before {
-                Some(Panel::Table { rows, .. }) => rows.as_slice(),
-                _ => &[],
+        Panel::Table { title, columns, rows, leads, .. } => {
+            let previous = match previous {
+                Some(Panel::Table { rows, .. }) => Some(rows.as_slice()),
+                _ => None,
             };
-            let own = table::Rows { scene, rows, leads };
-            table::draw(title, columns, own, before.map(|_| old))
+            table::render(scene, &table::Table { title, columns, rows, leads }, previous)
         }
+        Panel::Quorum(quorum) => quorum::render(scene, quorum),
+        Panel::Series(_) | Panel::Spans(_) | Panel::Graph(_) => html! { <Chart panel={panel.clone()} /> },
+        Panel::Log(_) => Html::default(),
     }
 }
 
-/// The panel of a list that is the same thing as this one: same kind, same heading.
-pub fn counterpart<'a>(panel: &Panel, among: &'a [Panel]) -> Option<&'a Panel> {
-    among.iter().find(|other| match (panel, other) {
+/// Returns a panel's log, if it is one.
+pub(super) fn as_log(panel: &Panel) -> Option<&LogView> {
+    match panel {
+        Panel::Log(log) => Some(log),
+        _ => None,
+    }
+}
+
+/// Returns the candidate that has the same kind and title as `panel`.
+pub(super) fn find_counterpart<'a>(panel: &Panel, candidates: &'a [Panel]) -> Option<&'a Panel> {
+    candidates.iter().find(|other| match (panel, other) {
         (Panel::Facts { title: a, .. }, Panel::Facts { title: b, .. })
         | (Panel::Table { title: a, .. }, Panel::Table { title: b, .. }) => a == b,
         (Panel::Log(a), Panel::Log(b)) => a.title == b.title,
@@ -58,39 +65,24 @@ pub fn counterpart<'a>(panel: &Panel, among: &'a [Panel]) -> Option<&'a Panel> {
     })
 }
 
-/// The value of what was not there yet.
-pub static NOTHING: Phrase = Phrase::Text(Cow::Borrowed(""));
-
-/// A value whose nodes are links, and, if it has just changed, the old one struck beside it.
-pub fn value(scene: &Scene, new: &Phrase, old: Option<&Phrase>) -> Html {
-    let told = |tag: Tag, value: &Phrase| match value.sentence(scene.frame.roster()) {
-        empty if empty.plain().is_empty() => tag.text("–"),
-        sentence => told(tag, &sentence, &scene.intent),
+/// Renders a value in which nodes are links. If it differs from `previous`, that is shown struck through beside it.
+pub(super) fn value(scene: &Scene, current: &Phrase, previous: Option<&Phrase>) -> Html {
+    let content = |phrase: &Phrase| {
+        let sentence = phrase.sentence(scene.frame.roster());
+        if sentence.plain().is_empty() { "–".into() } else { linked_sentence(&sentence, &scene.dispatcher) }
     };
-    match old.filter(|old| *old != new) {
-        None => told(div("span", "value"), new).done(),
-        Some(old) => {
-            let was = div("span", "hidden").text("was ").done();
-            // A struck dash would be read as a minus.
-            let is_dash = matches!(old, Phrase::Text(text) if text.is_empty() || text == "–");
-            let struck = (!is_dash).then(|| told(tag("del").put(was), old));
-            div("span", "value changed").put_if(struck).text(" ").put(told(tag("ins"), new)).done()
-        }
+    let Some(previous) = previous.filter(|previous| *previous != current) else {
+        return html! { <span class="value">{ content(current) }</span> };
+    };
+    // A struck-through dash would look like a minus sign.
+    let was_dash = matches!(previous, Phrase::Text(text) if text.is_empty() || text == "–");
+    html! {
+        <span class="value changed">
+            if !was_dash {
+                <del><span class="hidden">{ "was " }</span>{ content(previous) }</del>
+            }
+            { " " }
+            <ins>{ content(current) }</ins>
+        </span>
     }
-}
-
-/// A table under its column headings, which scrolls within its box. Of the bits of `numbers` each is a column of numbers.
-fn table(
-    title: &'static str,
-    class: &'static str,
-    (columns, numbers): (&[&'static str], u32),
-    rows: Vec<Html>,
-) -> Tag {
-    let head = |(at, column): (usize, &&'static str)| {
-        tag("th").set("scope", "col").set_if(numbers >> at & 1 == 1, "class", "number").text(*column).done()
-    };
-    let heads = columns.iter().enumerate().map(head);
-    let head = tag("thead").put(tag("tr").all(heads)).done();
-    let table = div("table", class).put(head).put(tag("tbody").all(rows)).done();
-    div("div", "scroll").set("tabindex", "0").set("role", "group").set("aria-label", title).put(table)
 }

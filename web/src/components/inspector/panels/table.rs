@@ -1,80 +1,104 @@
-//! Rows of values.
+//! A panel with rows of values.
 
-use super::{NOTHING, table, value};
-use crate::inspect::panel;
-use crate::scene::{Intent, Scene, Selection};
-use crate::tag::{asks, button, tag};
+use super::{EMPTY, value};
+use crate::state::{LayoutAction, RunAction, Scene, Selection};
+use crate::ui::Section;
+use playground_core::id::{MessageId, NodeId};
 use playground_core::value::{Phrase, Say};
 use playground_core::view::{Lead, OperationView};
 use yew::prelude::*;
 
-/// Rows, and where they lead to.
-pub(super) struct Rows<'a> {
-    pub(super) scene: &'a Scene,
-    pub(super) rows: &'a [Vec<Phrase>],
-    pub(super) leads: &'a [Lead],
+/// The content of a table panel.
+pub(super) struct Table<'a> {
+    /// The heading.
+    pub title: &'static str,
+    /// The column headings.
+    pub columns: &'a [&'static str],
+    /// The cells. The first of each row names it: a peer, a key or an instance.
+    pub rows: &'a [Vec<Phrase>],
+    /// For each row, the event that a click on its name goes to. It may be empty.
+    pub leads: &'a [Lead],
 }
 
-impl Rows<'_> {
-    /// The operations of the run, if rows lead to any.
-    fn operations(&self) -> Vec<OperationView> {
-        let is_any = self.leads.iter().any(|lead| matches!(lead, Lead::Asked(_)));
-        if is_any { self.scene.session.look().operations() } else { vec![] }
-    }
+/// Renders a table, and highlights the cells that differ from those in the `previous` row of the same name.
+pub(super) fn render(scene: &Scene, table: &Table<'_>, previous: Option<&[Vec<Phrase>]>) -> Html {
+    let &Table { title, columns, rows, leads } = table;
+    let links_to_operations = leads.iter().any(|lead| matches!(lead, Lead::Asked(_)));
+    let operations = if links_to_operations { scene.session.borrow().operations() } else { Vec::new() };
+    let is_numeric =
+        |column| column > 0 && rows.iter().all(|row| row.get(column).is_some_and(Phrase::is_number));
+    let classes: Vec<_> =
+        (0..columns.len()).map(|column: usize| is_numeric(column).then_some("number")).collect();
 
-    /// The name of a row, in its first cell: its peer, key or instance. It leads to where the row does.
-    fn head(&self, at: usize, name: &Phrase, operations: &[OperationView]) -> Html {
-        let head = tag("th").set("scope", "row");
-        let go = match self.leads.get(at) {
-            Some(Lead::Asked(id)) => operations
-                .iter()
-                .find(|operation| operation.id == *id)
-                .map(|operation| asks(&self.scene.intent, Intent::Seek(operation.invoked_step))),
-            Some(Lead::Told { step, to }) => {
-                let (scene, step, to) = (self.scene.clone(), *step, *to);
-                Some(Callback::from(move |_: MouseEvent| {
-                    let message = {
-                        let mut session = scene.session.look();
-                        let sent = session.steps(step..step + 1).pop().map_or(vec![], |step| step.sent);
-                        sent.into_iter().find(|id| session.message(*id).is_some_and(|sent| sent.to == to))
-                    };
-                    scene.intent.emit(Intent::Seek(step));
-                    if let Some(id) = message {
-                        scene.intent.emit(Intent::Select(Selection::Message(id)));
-                    }
-                }))
+    let render_row = |(index, row): (usize, &Vec<Phrase>)| {
+        let previous_row = previous.and_then(|rows| rows.iter().find(|other| other.first() == row.first()));
+        let previous_cell =
+            |column: usize| previous.map(|_| previous_row.and_then(|row| row.get(column)).unwrap_or(&EMPTY));
+        let onclick = leads.get(index).and_then(|lead| go_to_event(scene, lead, &operations));
+        html! {
+            <tr>
+                if let Some(name) = row.first() {
+                    { row_heading(scene, name, onclick) }
+                }
+                for (column, cell) in row.iter().enumerate().skip(1) {
+                    <td class={classes.get(column).copied().flatten()}>{ value(scene, cell, previous_cell(column)) }</td>
+                }
+            </tr>
+        }
+    };
+    html! {
+        <Section {title}>
+            <div class="scroll" tabindex="0" role="group" aria-label={title}>
+                <table class="values">
+                    <thead>
+                        <tr>
+                            for (heading, class) in columns.iter().zip(&classes) {
+                                <th scope="col" class={*class}>{ *heading }</th>
+                            }
+                        </tr>
+                    </thead>
+                    <tbody>{ for rows.iter().enumerate().map(render_row) }</tbody>
+                </table>
+            </div>
+        </Section>
+    }
+}
+
+fn row_heading(scene: &Scene, name: &Phrase, onclick: Option<Callback<MouseEvent>>) -> Html {
+    html! {
+        <th scope="row">
+            if let Some(onclick) = onclick {
+                <button class="name" type="button" {onclick}>{ name.say(scene.frame.roster()) }</button>
+            } else {
+                { value(scene, name, None) }
             }
-            None => None,
-        };
-        match go {
-            Some(go) => head.put(button("name", go).text(name.say(self.scene.frame.roster()))).done(),
-            None => head.put(value(self.scene, name, None)).done(),
+        </th>
+    }
+}
+
+/// Returns a callback that goes to the step at which an operation was invoked or a message was sent, and selects the message.
+fn go_to_event(scene: &Scene, lead: &Lead, operations: &[OperationView]) -> Option<Callback<MouseEvent>> {
+    match *lead {
+        Lead::Asked(id) => {
+            let operation = operations.iter().find(|operation| operation.id == id)?;
+            Some(scene.dispatcher.callback(RunAction::Seek(operation.invoked_step)))
+        }
+        Lead::Told { step, to } => {
+            let scene = scene.clone();
+            Some(Callback::from(move |_| {
+                let message = find_sent_message(&scene, step, to);
+                scene.dispatcher.send(RunAction::Seek(step));
+                if let Some(id) = message {
+                    scene.dispatcher.send(LayoutAction::Select(Selection::Message(id)));
+                }
+            }))
         }
     }
 }
 
-pub(super) fn draw(
-    title: &'static str,
-    columns: &[&'static str],
-    own: Rows<'_>,
-    old: Option<&[Vec<Phrase>]>,
-) -> Html {
-    let operations = own.operations();
-    let is_number = |at: &usize| own.rows.iter().all(|row| row.get(*at).is_some_and(Phrase::is_number));
-    let numbers = (1..columns.len()).filter(is_number).fold(0, |numbers, at| numbers | 1 << at);
-    let body = own.rows.iter().enumerate().map(|(nth, row)| {
-        let was = old.and_then(|old| old.iter().find(|other| other.first() == row.first()));
-        let cells = row.iter().enumerate().map(|(at, cell)| {
-            let was = was.and_then(|was| was.get(at)).unwrap_or(&NOTHING);
-            match at {
-                0 => own.head(nth, cell, &operations),
-                _ => tag("td")
-                    .set_if(numbers >> at & 1 == 1, "class", "number")
-                    .put(value(own.scene, cell, old.map(|_| was)))
-                    .done(),
-            }
-        });
-        tag("tr").all(cells).done()
-    });
-    panel(title, vec![table(title, "values", (columns, numbers), body.collect()).done()])
+/// Returns the first message that a step sent to a node.
+fn find_sent_message(scene: &Scene, step: u64, to: NodeId) -> Option<MessageId> {
+    let mut session = scene.session.borrow_mut();
+    let sent = session.steps(step..step + 1).pop()?.sent;
+    sent.into_iter().find(|id| session.message(*id).is_some_and(|message| message.to == to))
 }

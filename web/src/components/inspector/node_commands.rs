@@ -1,0 +1,117 @@
+//! The less common commands for a node. The common ones are beside the node on the stage, and are not repeated here.
+
+use super::buttons::command_row;
+use super::node::NodeProps;
+use super::operations::Operations;
+use super::slider::Slider;
+use crate::components::commands::{OfferedCommand, TIMERS_ON_STAGE, fault_commands};
+use crate::playback::LARGE_CLUSTER_NODES;
+use crate::state::{RunAction, Scene};
+use crate::ui::ByAddress;
+use playground_core::action::{Command, DiskDeed};
+use playground_core::time::MS;
+use playground_core::toolkit::dials::CLOCK_SPEED;
+use playground_core::view::{Frame, MemberKind, NodeFrame};
+use yew::prelude::*;
+
+/// How many of a node's timers get a button that fires them.
+const TIMERS_MAX: usize = 8;
+/// More clients than this do not fit at the edge of the stage.
+const STAGE_CLIENTS_MAX: usize = 24;
+
+/// The sliders, faults and operations of a node.
+#[component]
+pub(super) fn NodeCommands(NodeProps { scene, node }: &NodeProps) -> Html {
+    let mut faults = fault_commands(scene, node, TIMERS_MAX);
+    // The large-cluster view has no buttons beside its nodes.
+    if !is_large_cluster(&scene.frame) {
+        faults.drain(..fault_commands(scene, node, TIMERS_ON_STAGE).len());
+    }
+    html! {
+        <section class="hands" aria-label={format!("More that can be done to {}", node.name)}>
+            for dial in scene.meta.dials {
+                <Slider scene={scene.clone()} node={node.id} dial={ByAddress(dial)} />
+            }
+            if !faults.is_empty() {
+                { command_row(scene, faults) }
+            }
+            if node.kind == MemberKind::Server && !scene.meta.behaviours.is_empty() {
+                { byzantine_behaviours(scene, node) }
+            }
+            <Operations scene={scene.clone()} node={node.clone()} />
+            { clock_commands(scene, node) }
+            { disk_commands(scene, node) }
+        </section>
+    }
+}
+
+fn is_large_cluster(frame: &Frame) -> bool {
+    frame.nodes.len() > LARGE_CLUSTER_NODES
+        || frame.nodes.iter().filter(|node| node.kind == MemberKind::Client).count() > STAGE_CLIENTS_MAX
+}
+
+/// Renders the choice between honesty and each Byzantine behaviour of the protocol.
+fn byzantine_behaviours(scene: &Scene, node: &NodeFrame) -> Html {
+    let choice = |behaviour: u8, name: &'static str, description: &'static str, is_active: bool| {
+        let onclick =
+            scene.dispatcher.callback(RunAction::command(Command::Byzantine { node: node.id, behaviour }));
+        html! {
+            <li>
+                <button class="press" type="button" aria-pressed={is_active.to_string()} {onclick}>{ name }</button>
+                <p class="fine">{ description }</p>
+            </li>
+        }
+    };
+    html! {
+        <details class="lies">
+            <summary>{ "Make it lie" }</summary>
+            <ul>
+                { choice(0, "honest", "It does what the protocol says.", node.behaviour.is_none()) }
+                for (number, behaviour) in (1..).zip(scene.meta.behaviours) {
+                    { choice(number, behaviour.name, behaviour.text, node.behaviour == Some(behaviour.name)) }
+                }
+            </ul>
+        </details>
+    }
+}
+
+fn clock_commands(scene: &Scene, node: &NodeFrame) -> Html {
+    let jumps = [("Clock +100 ms", 100), ("Clock −100 ms", -100)].map(|(label, by_ms)| OfferedCommand {
+        label: label.into(),
+        description: label.into(),
+        command: Command::ClockJump { node: node.id, by_us: by_ms * MS as i64 },
+    });
+    // A protocol that depends on clock speed lists the slider itself, and then it is already shown above.
+    let is_speed_shown = scene.meta.dials.iter().any(|dial| dial.id == CLOCK_SPEED.id);
+    html! {
+        <details>
+            <summary>{ "Its clock" }</summary>
+            { command_row(scene, jumps) }
+            if !is_speed_shown {
+                <Slider scene={scene.clone()} node={node.id} dial={ByAddress(&CLOCK_SPEED)} />
+            }
+        </details>
+    }
+}
+
+fn disk_commands(scene: &Scene, node: &NodeFrame) -> Html {
+    let commands = [
+        ("Hang", "takes nothing, and messages wait for it", DiskDeed::Hang),
+        ("Forget", "loses in a crash what it gets from now on", DiskDeed::Forget),
+        ("Mend", "works again", DiskDeed::Mend),
+        ("Copy", "is copied, to be restored later", DiskDeed::Copy),
+        ("Restore", "is as it was when it was copied", DiskDeed::Restore),
+        ("Wipe", "is replaced by an empty one", DiskDeed::Wipe),
+    ]
+    .map(|(label, effect, deed)| OfferedCommand {
+        label: label.into(),
+        description: format!("{label}: the disk of {} {effect}", node.name),
+        command: Command::Disk { node: node.id, deed },
+    });
+    html! {
+        <details>
+            <summary>{ "Its disk" }</summary>
+            { command_row(scene, commands) }
+        </details>
+    }
+}

@@ -1,0 +1,155 @@
+//! Forms for the operations of a protocol, generated from their descriptions.
+
+use super::node::NodeProps;
+use crate::components::commands::{argument_choices, default_commands, requester};
+use crate::state::{NoticeAction, RunAction, Scene};
+use crate::ui::{Button, ByAddress, Select, SelectOption};
+use playground_core::action::Command;
+use playground_core::protocol::{ArgSpec, OperationSpec};
+use playground_core::session::Forecast;
+use playground_core::view::{MemberKind, NodeFrame, Status};
+use std::collections::BTreeMap;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+/// The operations that a node performs and, folded, those that other nodes can request from it.
+#[component]
+pub(super) fn Operations(NodeProps { scene, node }: &NodeProps) -> Html {
+    let (mut own, mut requests) = (Vec::new(), Vec::new());
+    for (operation, spec) in (0u8..).zip(scene.meta.operations) {
+        let form = |command: Command, fixed_argument: Option<usize>| {
+            // The key keeps entered arguments from passing to another node, protocol or operation.
+            let key = format!("{}-{}-{operation}", scene.meta.slug, node.id.0);
+            html! { <OperationForm {key} scene={scene.clone()} spec={ByAddress(spec)} {command} {fixed_argument} /> }
+        };
+        if spec.on == node.kind {
+            let command =
+                Command::Operate { node: node.id, operation, args: default_commands(scene, node, spec) };
+            // The run's parameters may exclude the operation.
+            if scene.session.borrow().timeline().misfit(&command).is_none() {
+                own.push(form(command, None));
+            }
+        } else if node.status != Status::Crashed
+            && let Some((_, command)) = requester(scene, node, operation, spec)
+        {
+            requests.push(form(command, spec.at(&node.name).map(|(index, _)| index)));
+        }
+    }
+    html! {
+        <div class="operations">
+            // A server's operations are for administrators, and should not push its state out of view.
+            if node.kind == MemberKind::Server && own.len() > 1 {
+                <details>
+                    <summary>{ "What it can be told" }</summary>
+                    { Html::from_iter(own) }
+                </details>
+            } else {
+                { Html::from_iter(own) }
+            }
+            if !requests.is_empty() {
+                <details>
+                    <summary>{ "What others can ask it" }</summary>
+                    { Html::from_iter(requests) }
+                </details>
+            }
+        </div>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct OperationFormProps {
+    scene: Scene,
+    spec: ByAddress<OperationSpec>,
+    /// The [`Command::Operate`] with the initial arguments.
+    command: Command,
+    /// The index of the argument that names the selected node. It gets no field.
+    fixed_argument: Option<usize>,
+}
+
+/// A button that starts an operation, and a field for each of its arguments.
+#[component]
+fn OperationForm(OperationFormProps { scene, spec, command, fixed_argument }: &OperationFormProps) -> Html {
+    // The texts of the fields that the user has changed, by the index of their argument.
+    let entered = use_state(BTreeMap::<usize, String>::new);
+    let Command::Operate { node, operation, args } = command else { return Html::default() };
+    let Some(performer) = scene.frame.nodes.get(node.index()) else { return Html::default() };
+
+    let (mut args, mut fields) = (args.clone(), Vec::new());
+    for (index, (arg, value)) in spec.0.args.iter().zip(&mut args).enumerate() {
+        if Some(index) == *fixed_argument {
+            continue;
+        }
+        let text = entered.get(&index).cloned().unwrap_or_else(|| value.to_string());
+        // Unreadable text becomes a number out of bounds, so that the refusal says what is allowed.
+        *value = arg.read(text.trim()).unwrap_or(u64::MAX);
+        let entered = entered.clone();
+        let on_change = Callback::from(move |text| {
+            let mut texts = (*entered).clone();
+            texts.insert(index, text);
+            entered.set(texts);
+        });
+        fields.push(argument_field(scene, performer, spec, arg, text, on_change));
+    }
+
+    let label = match fixed_argument {
+        None => spec.title.to_owned(),
+        Some(_) => format!("{} asks: {}", performer.name, spec.title),
+    };
+    // The forecast is for the initial arguments. If they name a node, another choice may succeed, so the button stays enabled.
+    let has_node_argument = spec.args.iter().any(|arg| arg.words.contains(&performer.name.as_str()));
+    let may_succeed = performer.status == Status::Up && has_node_argument;
+    let (disabled_reason, note) = match scene.session.forecast(command, scene.playing) {
+        Forecast::Acts => (None, None),
+        Forecast::Waits(reason) => (None, Some(reason)),
+        Forecast::Fails(reason) => ((!may_succeed).then(|| AttrValue::from(reason.clone())), Some(reason)),
+    };
+    let operate = Command::Operate { node: *node, operation: *operation, args };
+    html! {
+        <div class="operation">
+            <Button
+                {label}
+                {disabled_reason}
+                onclick={scene.dispatcher.callback(RunAction::command(operate))}
+                on_disabled_click={scene.dispatcher.reform(|reason: String| NoticeAction::hint(reason))}
+            />
+            { for fields }
+            if let Some(note) = note {
+                <p class="fine">{ format!("{note}.") }</p>
+            }
+        </div>
+    }
+}
+
+/// Renders the labelled input or drop-down list of an argument. `text` is its current content.
+fn argument_field(
+    scene: &Scene,
+    performer: &NodeFrame,
+    spec: &OperationSpec,
+    arg: &ArgSpec,
+    text: String,
+    on_change: Callback<String>,
+) -> Html {
+    let label = AttrValue::from(format!("{}: {}", spec.id, arg.id));
+    let field = if arg.is_written() {
+        let oninput =
+            on_change.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
+        html! {
+            <input
+                class="arg"
+                type={if arg.words.is_empty() { "number" } else { "text" }}
+                min="0"
+                max={arg.max.to_string()}
+                value={text}
+                aria-label={&label}
+                title={&label}
+                {oninput}
+            />
+        }
+    } else {
+        let choices = argument_choices(scene, performer, arg).into_iter();
+        let options: Vec<_> =
+            choices.map(|value| SelectOption::new(value.to_string(), arg.show(value))).collect();
+        html! { <Select {label} class="arg" {options} value={text} {on_change} /> }
+    };
+    html! { <label><span class="fine">{ arg.id }</span>{ field }</label> }
+}

@@ -1,0 +1,101 @@
+//! Shows the details of whatever is selected.
+
+use super::message::MessageDetails;
+use super::node::NodeDetails;
+use super::overview::OverviewPanels;
+use super::step::StepDetails;
+use crate::components::narration::caption_text;
+use crate::state::{LayoutAction, Scene, Selection, use_dispatcher, use_run, use_scene};
+use crate::ui::{Icon, IconButton};
+use playground_core::id::NodeId;
+use playground_core::view::{Lens, NodeFrame, Panel};
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The details of the selected node, message, link or step.
+#[component]
+pub(super) fn SelectionDetails() -> Html {
+    let scene = use_scene();
+    match scene.selection {
+        Selection::Node(id) => match node_with_panels(&scene, id) {
+            Some(node) => html! { <NodeDetails {scene} node={Rc::new(node)} /> },
+            None => html! { <NothingSelected /> },
+        },
+        Selection::Message(id) => html! { <MessageDetails {scene} {id} /> },
+        Selection::Link(from, to) => link_details(&scene, from, to),
+        Selection::Step(number) => html! { <StepDetails {scene} {number} /> },
+        Selection::Nothing => html! { <NothingSelected /> },
+    }
+}
+
+/// Properties of [`DetailsCard`].
+#[derive(Properties, PartialEq)]
+pub(super) struct DetailsCardProps {
+    /// The name of the selected thing.
+    pub title: AttrValue,
+    /// Smaller text beside the name, such as a node's role.
+    #[prop_or_default]
+    pub subtitle: AttrValue,
+    /// The details.
+    pub children: Html,
+}
+
+/// The details of a selected thing, under a heading with a button that clears the selection.
+#[component]
+pub(super) fn DetailsCard(DetailsCardProps { title, subtitle, children }: &DetailsCardProps) -> Html {
+    let onclick = use_dispatcher().callback(LayoutAction::Select(Selection::Nothing));
+    html! {
+        <div class="inspected">
+            <header class="heading">
+                <h2>
+                    { title }
+                    if !subtitle.is_empty() {
+                        <span class="role">{ subtitle }</span>
+                    }
+                </h2>
+                <IconButton icon={Icon::Close} title="Close: select nothing" {onclick} />
+            </header>
+            { children.clone() }
+        </div>
+    }
+}
+
+/// The run's caption and a hint on how to begin. The overview panels follow, for screens with no room beside the stage.
+#[component]
+fn NothingSelected() -> Html {
+    let run = use_run();
+    html! {
+        <div class="inspected nothing">
+            <p class="story">{ caption_text(&run) }</p>
+            <p>
+                { "Select a node or a message on the stage to see what it holds. \
+                   Draw a line across the stage to cut the network." }
+            </p>
+            <OverviewPanels />
+        </div>
+    }
+}
+
+/// Returns a node with all its panels; `None` if there is no such node.
+fn node_with_panels(scene: &Scene, id: NodeId) -> Option<NodeFrame> {
+    let node = scene.frame.nodes.get(id.index())?;
+    // The frames of a large cluster, and all frames during playback, have no panels but logs.
+    let is_summary = node.view.panels.iter().all(|panel| matches!(panel, Panel::Log(_)));
+    let complete = if is_summary { scene.session.borrow().node(id, &Lens::default()) } else { None };
+    Some(complete.unwrap_or_else(|| node.clone()))
+}
+
+fn link_details(scene: &Scene, from: NodeId, to: NodeId) -> Html {
+    let frame = &scene.frame;
+    let in_flight = frame.flights.iter().filter(|flight| (flight.from, flight.to) == (from, to)).count();
+    let state = match frame.cuts.iter().find(|cut| (cut.from, cut.to) == (from, to)) {
+        None => "The link is open.",
+        Some(cut) if cut.holds => "The link is cut: messages wait at it.",
+        Some(_) => "The link is cut: messages are lost at it.",
+    };
+    html! {
+        <DetailsCard title={format!("{} → {}", scene.node_name(from), scene.node_name(to))}>
+            <p>{ format!("{state} {in_flight} in flight.") }</p>
+        </DetailsCard>
+    }
+}

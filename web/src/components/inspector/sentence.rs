@@ -1,0 +1,42 @@
+//! Sentences in which nodes and messages are links, and the reasons that are made of them.
+
+use crate::state::{Dispatcher, LayoutAction, Selection};
+use playground_core::view::{GuardView, Sentence, Span, WhyView};
+use yew::prelude::*;
+
+/// Renders a sentence as inline content. A click on a node or a message in it selects that.
+pub(super) fn linked_sentence(sentence: &Sentence, dispatcher: &Dispatcher) -> Html {
+    let link = |selection, text: String| {
+        let onclick = dispatcher.callback(LayoutAction::Select(selection));
+        html! { <button class="name" type="button" {onclick}>{ text }</button> }
+    };
+    let spans = sentence.0.iter().map(|span| match span {
+        Span::Text(text) => Html::from(text.clone()),
+        Span::Node(id, name) => link(Selection::Node(*id), name.clone()),
+        Span::Message(id) => link(Selection::Message(*id), id.to_string()),
+    });
+    spans.collect()
+}
+
+/// Renders why a rule fired: its sentence, its guards with their values, and its section in the paper.
+pub(super) fn reason(why: &WhyView, dispatcher: &Dispatcher) -> Html {
+    html! {
+        <div class="reason">
+            <p>{ linked_sentence(&why.sentence, dispatcher) }{ "." }</p>
+            <ul class="guards">{ for why.guards.iter().map(guard) }</ul>
+            <p class="fine">{ why.section }</p>
+        </div>
+    }
+}
+
+fn guard(guard: &GuardView) -> Html {
+    let (class, symbol, prefix) =
+        if guard.holds { ("guard holds", "✓ ", "holds: ") } else { ("guard fails", "✗ ", "but ") };
+    html! {
+        <li {class}>
+            <span aria-hidden="true">{ symbol }</span>
+            <span class={guard.holds.then_some("hidden")}>{ prefix }</span>
+            { &guard.text }
+        </li>
+    }
+}

@@ -1,0 +1,42 @@
+//! The details of a selected step.
+
+use super::buttons::{cause_button, seek_button};
+use super::selection::DetailsCard;
+use super::sentence::{linked_sentence, reason};
+use crate::state::Scene;
+use yew::prelude::*;
+
+/// Properties of [`StepDetails`].
+#[derive(Properties, PartialEq)]
+pub(super) struct StepDetailsProps {
+    /// The current scene.
+    pub scene: Scene,
+    /// The number of the step.
+    pub number: u64,
+}
+
+/// What happened in a step, what caused it, and every rule that fired.
+#[component]
+pub(super) fn StepDetails(props: &StepDetailsProps) -> Html {
+    let (scene, number) = (&props.scene, props.number);
+    let dispatcher = &scene.dispatcher;
+    let step = scene.session.borrow_mut().steps(number..number + 1).pop();
+    html! {
+        <DetailsCard title={format!("Step {number}")}>
+            if let Some(step) = step {
+                <p>{ linked_sentence(&step.title, dispatcher) }{ format!(", at {}.", step.at) }</p>
+                <div class="press-row">
+                    if number != scene.frame.step {
+                        { seek_button(dispatcher, number, "Go there".into()) }
+                    }
+                    if let Some(cause) = step.cause.filter(|cause| *cause > 0) {
+                        { cause_button(dispatcher, cause) }
+                    }
+                </div>
+                { for step.whys.iter().map(|why| reason(why, dispatcher)) }
+            } else {
+                <p>{ "The run has not come so far." }</p>
+            }
+        </DetailsCard>
+    }
+}
