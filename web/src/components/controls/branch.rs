@@ -1,31 +1,23 @@
-//! The futures of a run: a choice among its branches, once there is more than one.
+//! The list of a run's branches.
 
-use crate::ask::Ask;
-use crate::controls::pick::pick;
-use crate::run::Shared;
-use crate::stage::counted;
+use crate::state::{RunAction, use_dispatcher, use_run};
+use crate::ui::text::counted;
+use crate::ui::{Select, SelectOption};
 use yew::prelude::*;
 
-/// The choice of a branch; nothing while there is only one.
-pub(super) fn draw(session: &Shared, ask: &Callback<Ask>) -> Html {
-    let (branches, present) = {
-        let session = session.look();
-        (session.branches(), session.branch())
-    };
+/// A drop-down list that switches between branches. It renders nothing while there is only one.
+#[component]
+pub(super) fn BranchSelect() -> Html {
+    let (run, dispatcher) = (use_run(), use_dispatcher());
+    let branches = run.session.borrow().branches();
     if branches.len() < 2 {
         return Html::default();
     }
-    let options: Vec<(AttrValue, AttrValue)> = branches
-        .iter()
-        .enumerate()
-        .map(|(at, branch)| {
-            let shown = match branch.parent {
-                None => ["First · ", &counted(branch.head as usize, "step")].concat(),
-                Some(_) => format!("{}: at step {}, {}", at + 1, branch.forked_at, branch.title),
-            };
-            (at.to_string().into(), shown.into())
-        })
-        .collect();
-    let on_pick = ask.reform(|at: String| Ask::Branch(at.parse().unwrap_or(0)));
-    pick("Branch".into(), "branch", options, &present.to_string(), &on_pick)
+    let labels = branches.iter().enumerate().map(|(index, branch)| match branch.parent {
+        None => format!("First · {}", counted(branch.head as usize, "step")),
+        Some(_) => format!("{}: at step {}, {}", index + 1, branch.forked_at, branch.title),
+    });
+    let options = SelectOption::numbered(labels);
+    let on_change = dispatcher.reform(|index: String| RunAction::SwitchBranch(index.parse().unwrap_or(0)));
+    html! { <Select label="Branch" class="branch" {options} value={run.branch.to_string()} {on_change} /> }
 }

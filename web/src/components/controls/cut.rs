@@ -1,59 +1,68 @@
-//! Cutting the network by menu: which nodes on which side, which ways, and what becomes of messages there.
-//!
-//! The form is the browser's own: what is chosen is read when it is sent.
+//! The form that partitions the network.
 
-use crate::controls::pick::pick;
-use crate::scene::{Intent, Scene};
-use crate::tag::{button, div, tag, words};
+use crate::state::{NoticeAction, RunAction, use_dispatcher, use_run};
+use crate::ui::{Checkbox, Select, SelectOption};
 use playground_core::action::{Command, CutFate, Ways};
 use playground_core::id::NodeId;
-use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlInputElement, HtmlSelectElement};
+use std::collections::BTreeSet;
 use yew::prelude::*;
 
-/// The form.
-pub(super) fn draw(scene: &Scene) -> Html {
-    let boxes = scene.frame.nodes.iter().map(|node| {
-        let field = tag("input").set("type", "checkbox").done();
-        div("label", "check").put(field).text(node.name.clone()).done()
-    });
-    let on_press = scene.intent.reform(|event: MouseEvent| {
-        let form = event.target_dyn_into::<Element>().and_then(|button| button.closest(".cut-form").ok()?);
-        form.map_or(Intent::Say(String::new()), |form| read(&form))
-    });
-    let choice = |label: &'static str, options: [(&'static str, &'static str); 2]| {
-        let all = options.map(|(value, shown)| (value.into(), shown.into())).to_vec();
-        pick(label.into(), "", all, options[0].0, &Callback::noop())
-    };
-    div("div", "cut-form")
-        .put(div("fieldset", "names").put(words("legend", "One side")).all(boxes))
-        .put(choice("Which ways", [("both", "both ways"), ("forth", "only from this side")]))
-        .put(choice("What becomes of messages", [("lose", "messages are lost"), ("hold", "messages wait")]))
-        .put(button("press", on_press).text("Cut here"))
-        .done()
-}
+/// Chooses the nodes on one side of a cut, its direction, and what happens to messages that reach it.
+#[component]
+pub(super) fn CutForm() -> Html {
+    let (run, dispatcher) = (use_run(), use_dispatcher());
+    let side = use_state(BTreeSet::<NodeId>::new);
+    let ways = use_state(|| Ways::Both);
+    let fate = use_state(|| CutFate::Lose);
 
-/// The cut that the form describes, or a refusal.
-fn read(form: &Element) -> Intent {
-    let nth = |selector: &str| {
-        let found = form.query_selector_all(selector).ok();
-        let count = found.as_ref().map_or(0, |list| list.length());
-        (0..count).filter_map(move |at| found.as_ref()?.item(at)).collect::<Vec<_>>()
+    let checkboxes = run.frame.nodes.iter().enumerate().map(|(index, node)| {
+        let (id, side) = (NodeId::at(index), side.clone());
+        let checked = side.contains(&id);
+        let on_change = move |is_checked| {
+            let mut nodes = (*side).clone();
+            if is_checked {
+                nodes.insert(id);
+            } else {
+                nodes.remove(&id);
+            }
+            side.set(nodes);
+        };
+        html! { <Checkbox label={node.name.clone()} {checked} {on_change} /> }
+    });
+    let on_ways = {
+        let ways = ways.setter();
+        move |value: String| ways.set(if value == "forth" { Ways::Forth } else { Ways::Both })
     };
-    let (mut from, mut to) = (Vec::new(), Vec::new());
-    for (at, field) in nth("input").into_iter().enumerate() {
-        let is_in = field.dyn_into::<HtmlInputElement>().is_ok_and(|field| field.checked());
-        if is_in { &mut from } else { &mut to }.push(NodeId::at(at));
-    }
-    let picked = |word: &str| {
-        nth("select")
-            .into_iter()
-            .any(|field| field.dyn_into::<HtmlSelectElement>().is_ok_and(|field| field.value() == word))
+    let on_fate = {
+        let fate = fate.setter();
+        move |value: String| fate.set(if value == "hold" { CutFate::Hold } else { CutFate::Lose })
     };
-    if from.is_empty() || to.is_empty() {
-        return Intent::Say("A cut needs a node on each side: choose some, not all.".into());
+    let (from, to): (Vec<_>, Vec<_>) =
+        (0..run.frame.nodes.len()).map(NodeId::at).partition(|id| side.contains(id));
+    let onclick = if from.is_empty() || to.is_empty() {
+        dispatcher.callback(NoticeAction::hint("A cut needs a node on each side: choose some, not all."))
+    } else {
+        dispatcher.callback(RunAction::command(Command::Cut { from, to, ways: *ways, fate: *fate }))
+    };
+    html! {
+        <div class="cut-form">
+            <fieldset class="names">
+                <legend>{ "One side" }</legend>
+                { for checkboxes }
+            </fieldset>
+            <Select
+                label="Which ways"
+                options={vec![SelectOption::new("both", "both ways"), SelectOption::new("forth", "only from this side")]}
+                value={if *ways == Ways::Forth { "forth" } else { "both" }}
+                on_change={on_ways}
+            />
+            <Select
+                label="What becomes of messages"
+                options={vec![SelectOption::new("lose", "messages are lost"), SelectOption::new("hold", "messages wait")]}
+                value={if *fate == CutFate::Hold { "hold" } else { "lose" }}
+                on_change={on_fate}
+            />
+            <button type="button" class="press" {onclick}>{ "Cut here" }</button>
+        </div>
     }
-    let ways = if picked("forth") { Ways::Forth } else { Ways::Both };
-    let fate = if picked("hold") { CutFate::Hold } else { CutFate::Lose };
-    Intent::Command(Command::Cut { from, to, ways, fate })
 }

@@ -1,21 +1,12 @@
-//! Controls.
+//! Controls for the run as a whole: playback, and the choice of protocol, scenario, network and parameters.
 
-use yew::prelude::*;
+mod branch;
+mod chooser;
+mod cut;
+mod network;
+mod params;
+mod transport;
 
-/// TODO: old `transport::draw`, with the controls that the query asks for, and its clock animated by the painter.
-#[component]
-pub fn Transport() -> Html {
-    html! {}
-}
-
-/// TODO: old `choice::draw`.
-#[component]
-pub fn Chooser() -> Html {
-    html! {}
-}
-
-/// TODO: old `params::switches`: the children of `.switches`.
-#[component]
-pub fn Switches() -> Html {
-    html! {}
-}
+pub use chooser::Chooser;
+pub use params::Switches;
+pub use transport::Transport;

@@ -1,23 +1,17 @@
-//! The network as a form: how long messages take, how many are lost or doubled, and who delivers them.
+//! The form for the network: latency, loss, duplication, ordering and manual delivery.
 //!
-//! The form keeps nothing: it shows what the run's own commands have made of the network by the present step, so Back
-//! and links show the truth.
+//! The form has no state. It shows the result of the run's commands up to the current step, so it is also right after a step
+//! back or in a run opened from a link.
 
-use crate::controls::pick::{numbered, pick};
-use crate::controls::when;
-use crate::scene::{Intent, Scene};
-use crate::tag::{asks, button, check, div, is_checked, number_field, said, tag, words};
+use crate::state::{RunAction, use_dispatcher, use_run};
+use crate::ui::{Checkbox, CorrectionOutput, NumberField, Select, SelectOption};
 use playground_core::action::Command;
 use playground_core::kernel::{Latency, LinkProfile, Shape};
 use playground_core::recipe::Recipe;
 use playground_core::time::MS;
 use yew::prelude::*;
 
-const fn ms(count: u32) -> u32 {
-    count * MS as u32
-}
-
-/// The latencies one can choose by name.
+/// The latency distributions on offer, with their labels.
 const LATENCIES: [(&str, Shape); 6] = [
     ("10 – 20 ms", Shape::Uniform { min_us: ms(10), max_us: ms(20) }),
     ("15 ms, always", Shape::Constant { us: ms(15) }),
@@ -27,70 +21,101 @@ const LATENCIES: [(&str, Shape); 6] = [
     ("from 10 ms, heavy tail", Shape::Pareto { scale_us: ms(10), alpha_centi: 150 }),
 ];
 
-/// The profile of all links at a step.
-pub(crate) fn profile_at(recipe: &Recipe, step: u64) -> LinkProfile {
-    let done = recipe.commands.iter().rev().filter(|(after, _)| *after < step);
-    let set = done.into_iter().find_map(|(_, command)| match command {
+/// The settings of all links. Each change is a step of the run, so stepping back undoes it.
+#[component]
+pub(super) fn NetworkForm() -> Html {
+    let (run, dispatcher) = (use_run(), use_dispatcher());
+    let profile = profile_at(&run.recipe, run.frame.step);
+    let set_profile =
+        dispatcher.reform(|profile| RunAction::command(Command::Link { from: None, to: None, profile }));
+    let on_latency = edit(&profile, &set_profile, |profile, latency| profile.latency = latency);
+    let on_loss = edit(&profile, &set_profile, |profile, permille| profile.loss_permille = permille);
+    let on_copies = edit(&profile, &set_profile, |profile, permille| profile.duplicate_permille = permille);
+    let on_fifo = edit(&profile, &set_profile, |profile, fifo| profile.fifo = fifo);
+    html! {
+        <div class="network">
+            <Checkbox
+                label="Deliver by hand: tap to deliver, press longer for more"
+                title="Nothing is delivered unless you deliver it"
+                checked={run.frame.manual}
+                on_change={dispatcher.reform(|is_manual| RunAction::command(Command::Manual(is_manual)))}
+            />
+            { latency_row(&profile.latency, on_latency) }
+            { percent_row("Loss", "network-loss", profile.loss_permille, &on_loss) }
+            { percent_row("Copies", "network-copies", profile.duplicate_permille, &on_copies) }
+            <Checkbox label="In order on each link" checked={profile.fifo} on_change={on_fifo} />
+            if !run.frame.cuts.is_empty() {
+                <button type="button" class="press" onclick={dispatcher.callback(RunAction::command(Command::HealAll))}>
+                    { "Heal all" }
+                </button>
+            }
+        </div>
+    }
+}
+
+/// Returns the profile that was last set for all links before `step`.
+fn profile_at(recipe: &Recipe, step: u64) -> LinkProfile {
+    let mut applied = recipe.commands.iter().rev().filter(|(after, _)| *after < step);
+    let latest = applied.find_map(|(_, command)| match command {
         Command::Link { from: None, to: None, profile } => Some(profile.clone()),
         _ => None,
     });
-    set.unwrap_or_default()
+    latest.unwrap_or_default()
 }
 
-/// The form. Each change is a step of the run, so Back undoes it.
-pub(super) fn draw(scene: &Scene, profile: &LinkProfile) -> Html {
-    let intent = &scene.intent;
-    let (manual, any_cut) = (scene.frame.manual, !scene.frame.cuts.is_empty());
-    let on_manual = intent.reform(|event: Event| Intent::Command(Command::Manual(is_checked(&event))));
-    let set = intent
-        .reform(|profile: LinkProfile| Intent::Command(Command::Link { from: None, to: None, profile }));
-    let at = LATENCIES.iter().position(|(_, shape)| profile.latency == Latency(vec![(1, *shape)]));
-    let mut options = numbered(LATENCIES.iter().map(|(words, _)| *words));
-    if at.is_none() {
-        options.insert(0, (AttrValue::default(), "of this scenario".into()));
-    }
-    let base = profile.clone();
-    let on_latency = when(&set, move |text: String| {
-        let (_, shape) = LATENCIES.get(text.parse::<usize>().ok()?)?;
-        Some(LinkProfile { latency: Latency(vec![(1, *shape)]), ..base.clone() })
-    });
-    let base = profile.clone();
-    let on_order = set.reform(move |event: Event| LinkProfile { fifo: is_checked(&event), ..base.clone() });
-    let chosen = at.map(|at| at.to_string()).unwrap_or_default();
-    let by_hand = check("Deliver by hand: tap to deliver, press longer for more", manual, on_manual);
-    let latency = pick("Latency of every link".into(), "", options, &chosen, &on_latency);
-    let heal = || button("press", asks(intent, Intent::Command(Command::HealAll))).text("Heal all").done();
-    div("div", "network")
-        .put(by_hand.set("title", "Nothing is delivered unless you deliver it"))
-        .put(div("div", "row").put(words("span", "Latency")).put(latency))
-        .put(percent(&set, profile, "Loss", "network-loss", |profile| &mut profile.loss_permille))
-        .put(percent(&set, profile, "Copies", "network-copies", |profile| &mut profile.duplicate_permille))
-        .put(check("In order on each link", profile.fifo, on_order))
-        .put_if(any_cut.then(heal))
-        .done()
-}
-
-/// A field for a share of all messages.
-fn percent(
-    set: &Callback<LinkProfile>,
+/// Returns a callback that applies its value to a copy of `profile`, and passes the copy to `on_change`.
+fn edit<T: 'static>(
     profile: &LinkProfile,
-    title: &'static str,
-    id: &'static str,
-    place: fn(&mut LinkProfile) -> &mut u16,
-) -> Html {
-    let mut profile = profile.clone();
-    let value = u64::from(*place(&mut profile) / 10);
-    let on_change = set.reform(move |percent: u64| {
+    on_change: &Callback<LinkProfile>,
+    apply: impl Fn(&mut LinkProfile, T) + 'static,
+) -> Callback<T> {
+    let profile = profile.clone();
+    on_change.reform(move |value| {
         let mut profile = profile.clone();
-        *place(&mut profile) = percent as u16 * 10;
+        apply(&mut profile, value);
         profile
-    });
-    let field = number_field(id.into(), value, (0, 100), on_change).done();
-    div("div", "row")
-        .put(tag("label").set("for", id).text(title))
-        .put(div("span", "measure").put(field).put(div("span", "unit").text("%")))
-        .put(said())
-        .done()
+    })
+}
+
+/// Renders the list of latencies. A latency that is not on offer gets an extra option.
+fn latency_row(latency: &Latency, on_change: Callback<Latency>) -> Html {
+    let selected = LATENCIES.iter().position(|(_, shape)| latency.0 == [(1, *shape)]);
+    let mut options = SelectOption::numbered(LATENCIES.map(|(label, _)| label));
+    if selected.is_none() {
+        options.insert(0, SelectOption::new("", "of this scenario"));
+    }
+    let value = selected.map(|index| index.to_string()).unwrap_or_default();
+    let on_change = move |index: String| {
+        if let Some((_, shape)) = index.parse().ok().and_then(|index: usize| LATENCIES.get(index)) {
+            on_change.emit(Latency(vec![(1, *shape)]));
+        }
+    };
+    html! {
+        <div class="row">
+            <span>{ "Latency" }</span>
+            <Select label="Latency of every link" {options} {value} {on_change} />
+        </div>
+    }
+}
+
+/// Renders a field in percent for a share of messages. `on_change` gets the new share in permille.
+fn percent_row(label: &'static str, id: &'static str, permille: u16, on_change: &Callback<u16>) -> Html {
+    let on_change = on_change.reform(|percent: u64| percent as u16 * 10);
+    html! {
+        <div class="row">
+            <label for={id}>{ label }</label>
+            <span class="measure">
+                <NumberField {id} value={u64::from(permille / 10)} range={0..=100} {on_change} />
+                <span class="unit">{ "%" }</span>
+            </span>
+            <CorrectionOutput />
+        </div>
+    }
+}
+
+/// Converts milliseconds to microseconds.
+const fn ms(count: u32) -> u32 {
+    count * MS as u32
 }
 
 #[cfg(test)]
@@ -98,11 +123,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_form_shows_what_the_run_has_made_of_the_network() {
-        let slow = LinkProfile { loss_permille: 100, ..LinkProfile::default() };
-        let command = Command::Link { from: None, to: None, profile: slow.clone() };
+    fn a_link_profile_applies_from_the_step_after_its_command() {
+        let lossy = LinkProfile { loss_permille: 100, ..LinkProfile::default() };
+        let command = Command::Link { from: None, to: None, profile: lossy.clone() };
         let recipe = Recipe { commands: vec![(4, command)], length: 9, ..Recipe::new("raft") };
         assert_eq!(profile_at(&recipe, 4), LinkProfile::default());
-        assert_eq!(profile_at(&recipe, 5), slow);
+        assert_eq!(profile_at(&recipe, 5), lossy);
     }
 }

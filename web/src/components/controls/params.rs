@@ -1,130 +1,163 @@
-//! Parameters as forms: made from a protocol's description, nothing else.
+//! Fields for a protocol's parameters, generated from their specs. Each change reruns the run.
 
-use crate::controls::pick::{numbered, pick};
-use crate::run::Shared;
-use crate::tag::{check, div, is_checked, number_field, said, tag, words};
+use crate::playback::params::{value_of, with_value};
+use crate::state::{Dispatcher, RunAction, RunState, use_dispatcher, use_run};
+use crate::ui::{Checkbox, CorrectionOutput, Select, SelectOption, focus, read_bounded};
 use playground_core::param::{ParamGroup, ParamKind, ParamSpec};
-use playground_core::protocol::Meta;
+use std::ops::RangeInclusive;
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// Which parameters, and their values.
-pub(super) struct ParamsForm {
-    /// The specs.
-    pub(super) specs: &'static [ParamSpec],
-    /// Values over the defaults.
-    pub(super) changed: Vec<(String, u64)>,
-    /// The session, for what is to be said of them.
-    pub(super) session: Shared,
-    /// Takes all values over the defaults.
-    pub(super) on_change: Callback<Vec<(String, u64)>>,
-}
-
-/// The groups a form shows, in order. Twins have a list of their own.
+/// The groups in the form, in order, with their headings. The parameters of twins have their own list.
 const GROUPS: [(ParamGroup, &str); 3] =
     [(ParamGroup::Cluster, "Cluster"), (ParamGroup::Timing, "Timing"), (ParamGroup::Feature, "Features")];
 
-/// The parameters by group. Each change has the run go by it.
-pub(super) fn draw(props: &ParamsForm) -> Html {
-    let groups = GROUPS.iter().filter_map(|(group, title)| {
-        let specs = props.specs.iter().filter(|spec| spec.group == *group);
-        let rows: Vec<Html> = specs.map(|spec| row(props, spec)).collect();
-        (!rows.is_empty()).then(|| tag("fieldset").put(words("legend", *title)).all(rows).done())
-    });
-    div("div", "params").all(groups).done()
+/// The few parameters that a protocol offers above the stage, each as a check box or a list of its values.
+#[component]
+pub fn Switches() -> Html {
+    let (run, dispatcher) = (use_run(), use_dispatcher());
+    let meta = run.entry.meta;
+    let specs = meta.params.iter().filter(|spec| meta.switches.contains(&spec.id));
+    specs.map(|spec| switch(spec, &run, &dispatcher)).collect()
 }
 
-/// The switches of a protocol, each as a list of its values.
-pub(crate) fn switches(
-    meta: &'static Meta,
-    changed: &[(String, u64)],
-    on_change: &Callback<Vec<(String, u64)>>,
-) -> Vec<Html> {
-    let switch = |spec: &'static ParamSpec| {
-        let taken = |value| bounded(meta.params, spec, changed, value).map_or(value, |(taken, _)| taken);
-        let options = match spec.kind {
-            ParamKind::Flag { .. } => {
-                let is_on = value_of(spec, changed) != 0;
-                let other = with(changed, spec, u64::from(!is_on));
-                return check(spec.title, is_on, on_change.reform(move |_| other.clone()))
-                    .set("title", spec.help)
-                    .done();
-            }
-            ParamKind::Choice { options, .. } => numbered(options.iter().copied()),
-            ParamKind::Number { min, max, .. } => (taken(min)..=taken(max))
-                .map(|value| (value.to_string().into(), value.to_string().into()))
-                .collect(),
-        };
-        let own = changed.to_vec();
-        let on_pick = on_change.reform(move |value: String| with(&own, spec, value.parse().unwrap_or(0)));
-        let list =
-            pick(spec.title.into(), "", options, &taken(value_of(spec, changed)).to_string(), &on_pick);
-        tag("label").set("title", spec.help).text(spec.title).put(list).done()
+/// The protocol's parameters by group.
+#[component]
+pub(super) fn ParamsForm() -> Html {
+    let (run, dispatcher) = (use_run(), use_dispatcher());
+    let groups = GROUPS.into_iter().filter_map(|(group, title)| {
+        let specs = run.entry.meta.params.iter().filter(|spec| spec.group == group);
+        let rows: Vec<Html> = specs.map(|spec| param_row(spec, &run, &dispatcher)).collect();
+        (!rows.is_empty())
+            .then(|| html! { <fieldset key={title}><legend>{ title }</legend>{ for rows }</fieldset> })
+    });
+    html! { <div class="params">{ for groups }</div> }
+}
+
+/// Renders one of the [`Switches`]. A number offers only the values that its bound allows.
+fn switch(spec: &'static ParamSpec, run: &RunState, dispatcher: &Dispatcher) -> Html {
+    let value = value_of(spec, &run.recipe.params);
+    let set_value = value_setter(spec, run, dispatcher);
+    let effective = |value| apply_bound(spec, value, run).map_or(value, |(effective, _)| effective);
+    let options = match spec.kind {
+        ParamKind::Flag { .. } => {
+            let on_change = set_value.reform(|is_on: bool| u64::from(is_on));
+            return html! { <Checkbox label={spec.title} title={spec.help} checked={value != 0} {on_change} /> };
+        }
+        ParamKind::Choice { options, .. } => SelectOption::numbered(options.iter().copied()),
+        ParamKind::Number { min, max, .. } => (effective(min)..=effective(max))
+            .map(|value| SelectOption::new(value.to_string(), value.to_string()))
+            .collect(),
     };
-    meta.params.iter().filter(|spec| meta.switches.contains(&spec.id)).map(switch).collect()
-}
-
-/// The value that is taken for one of a parameter that another bounds, and the title of that other.
-fn bounded(
-    specs: &[ParamSpec],
-    spec: &ParamSpec,
-    changed: &[(String, u64)],
-    value: u64,
-) -> Option<(u64, &'static str)> {
-    let bound = spec.bound?;
-    let other = specs.iter().find(|other| other.id == bound.other())?;
-    Some((bound.taken(value, value_of(other, changed)), other.title))
-}
-
-/// The value of a parameter among those that differ from their defaults.
-pub fn value_of(spec: &ParamSpec, changed: &[(String, u64)]) -> u64 {
-    changed.iter().find(|(id, _)| id == spec.id).map_or(spec.default_value(), |(_, value)| *value)
-}
-
-/// The values with one set: only what differs from its default is kept.
-pub fn with(changed: &[(String, u64)], spec: &ParamSpec, value: u64) -> Vec<(String, u64)> {
-    let mut all: Vec<(String, u64)> = changed.iter().filter(|(id, _)| id != spec.id).cloned().collect();
-    if value != spec.default_value() {
-        all.push((spec.id.into(), value));
+    html! {
+        <label title={spec.help}>
+            { spec.title }
+            { value_select(spec, options, effective(value), &set_value) }
+        </label>
     }
-    all
 }
 
-fn row(props: &ParamsForm, spec: &'static ParamSpec) -> Html {
-    let value = value_of(spec, &props.changed);
-    let (changed, on_change) = (props.changed.clone(), props.on_change.clone());
-    let set = Callback::from(move |value: u64| on_change.emit(with(&changed, spec, value)));
-    let id = format!("param-{}", spec.id);
-    let help = format!("{id}-help");
-    let taken = bounded(props.specs, spec, &props.changed, value).map(|(taken, other)| {
-        let text = if taken == value { String::new() } else { format!("Taken: {taken}, as “{other}”.") };
-        div("output", "said").set("aria-live", "polite").text(text).done()
-    });
-    let more = || div("span", "hidden").set("id", help.clone()).text(spec.help).done();
-    let advice = props.session.look().advice(spec.id);
+/// Renders a parameter's field with its help, the effect of its bound, and the protocol's advice on its value.
+fn param_row(spec: &'static ParamSpec, run: &RunState, dispatcher: &Dispatcher) -> Html {
+    let value = value_of(spec, &run.recipe.params);
+    let set_value = value_setter(spec, run, dispatcher);
+    let id = AttrValue::from(format!("param-{}", spec.id));
+    let help_id = AttrValue::from(format!("{id}-help"));
+    let help = html! { <span class="hidden" id={&help_id}>{ spec.help }</span> };
     let field = match spec.kind {
         ParamKind::Flag { .. } => {
-            let on_change = set.reform(|event: Event| u64::from(is_checked(&event)));
-            return check(spec.title, value != 0, on_change).set("title", spec.help).put(more()).done();
+            let onchange = set_value.reform(|event: Event| {
+                u64::from(event.target_unchecked_into::<HtmlInputElement>().checked())
+            });
+            return html! {
+                <label key={spec.id} class="check" title={spec.help}>
+                    <input type="checkbox" checked={value != 0} {onchange} />
+                    { spec.title }
+                    { help }
+                </label>
+            };
         }
-        ParamKind::Number { min, max, unit, .. } => {
-            let field = number_field(id.clone().into(), value, (min, max), set);
-            let field = field.set("aria-describedby", help.clone()).done();
-            div("span", "measure").put(field).put(div("span", "unit").text(unit)).done()
-        }
+        ParamKind::Number { min, max, unit, .. } => html! {
+            <span class="measure">
+                <DescribedNumberField id={&id} {help_id} {value} range={min..=max} on_change={set_value} />
+                <span class="unit">{ unit }</span>
+            </span>
+        },
         ParamKind::Choice { options, .. } => {
-            let on_pick = set.reform(|at: String| at.parse().unwrap_or(0));
-            let options = numbered(options.iter().copied());
-            pick(spec.title.into(), "", options, &value.to_string(), &on_pick)
+            value_select(spec, SelectOption::numbered(options.iter().copied()), value, &set_value)
         }
     };
-    div("div", "row")
-        .set("title", spec.help)
-        .put(tag("label").set("for", id).text(spec.title))
-        .put(field)
-        .put(more())
-        .put(said())
-        .put_if(taken)
-        // SUBTLE: it leaves its place empty, else all before it would be drawn anew, and what was said be gone.
-        .put(advice.map(|text| div("p", "advice").text(text).done()).unwrap_or_default())
-        .done()
+    let advice = run.session.borrow().advice(spec.id);
+    html! {
+        <div key={spec.id} class="row" title={spec.help}>
+            <label for={id}>{ spec.title }</label>
+            { field }
+            { help }
+            <CorrectionOutput />
+            if let Some((effective, other)) = apply_bound(spec, value, run) {
+                <output class="said" aria-live="polite">
+                    if effective != value {
+                        { format!("Taken: {effective}, as “{other}”.") }
+                    }
+                </output>
+            }
+            if let Some(advice) = advice {
+                <p class="advice">{ advice }</p>
+            }
+        </div>
+    }
+}
+
+/// Renders a list whose options' values are the parameter's values.
+fn value_select(spec: &ParamSpec, options: Vec<SelectOption>, value: u64, on_change: &Callback<u64>) -> Html {
+    let on_change = on_change.reform(|value: String| value.parse().unwrap_or(0));
+    html! { <Select label={spec.title} {options} value={value.to_string()} {on_change} /> }
+}
+
+/// Returns a callback that reruns the run with another value for this parameter.
+fn value_setter(spec: &'static ParamSpec, run: &RunState, dispatcher: &Dispatcher) -> Callback<u64> {
+    let recipe = run.recipe.clone();
+    dispatcher.reform(move |value| RunAction::Rerun(with_value(&recipe.params, spec, value)))
+}
+
+/// If another parameter bounds this one, returns the value that takes effect in place of `value`, and the other's title.
+fn apply_bound(spec: &ParamSpec, value: u64, run: &RunState) -> Option<(u64, &'static str)> {
+    let bound = spec.bound?;
+    let other = run.entry.meta.params.iter().find(|other| other.id == bound.other())?;
+    Some((bound.taken(value, value_of(other, &run.recipe.params)), other.title))
+}
+
+#[derive(Properties, PartialEq)]
+struct DescribedNumberFieldProps {
+    id: AttrValue,
+    /// The id of the element that describes the field.
+    help_id: AttrValue,
+    value: u64,
+    range: RangeInclusive<u64>,
+    on_change: Callback<u64>,
+}
+
+/// Like [`NumberField`](crate::ui::NumberField), with a description for screen readers.
+#[component]
+fn DescribedNumberField(props: &DescribedNumberFieldProps) -> Html {
+    let node = use_node_ref();
+    // The page renders while a run plays, and must not overwrite what the user is typing.
+    let focused =
+        node.cast::<HtmlInputElement>().filter(|input| focus::active_element().as_ref() == Some(input));
+    let (value, range) = (props.value, props.range.clone());
+    let onchange = props
+        .on_change
+        .reform(move |event: Event| read_bounded(&event.target_unchecked_into(), value, &range));
+    html! {
+        <input
+            ref={node}
+            type="number"
+            id={&props.id}
+            value={focused.map_or_else(|| value.to_string(), |input| input.value())}
+            min={props.range.start().to_string()}
+            max={props.range.end().to_string()}
+            aria-describedby={&props.help_id}
+            {onchange}
+        />
+    }
 }

@@ -1,0 +1,189 @@
+//! The form that chooses a run: protocol, scenario, broken twins, network, seed and parameters.
+//!
+//! It is generated from the protocol's registry entry, and knows no protocol's details.
+
+use super::cut::CutForm;
+use super::network::NetworkForm;
+use super::params::ParamsForm;
+use crate::components::narration::About;
+use crate::playback::params::value_of;
+use crate::protocols;
+use crate::state::{
+    DialogKind, Dispatcher, LayoutAction, RunAction, RunState, Tool, TourAction, use_dispatcher, use_run,
+};
+use crate::ui::{CorrectionOutput, NumberField, Select, SelectOption};
+use playground_core::drawing;
+use playground_core::protocol::Twin;
+use playground_core::scenario::{GROUPS, Scenario};
+use playground_core::view::Frame;
+use yew::prelude::*;
+
+/// The form that chooses a run.
+#[component]
+pub fn Chooser() -> Html {
+    let (run, dispatcher) = (use_run(), use_dispatcher());
+    let twins = run.entry.meta.twins;
+    html! {
+        <div class="choice-body">
+            <ProtocolSection />
+            <section>
+                <h2>{ "Scenario" }</h2>
+                <ScenarioList />
+            </section>
+            if !twins.is_empty() {
+                <section>
+                    <h2>{ "Broken twins" }</h2>
+                    <ul class="twins">{ for twins.iter().map(|twin| twin_item(twin, &run, &dispatcher)) }</ul>
+                </section>
+            }
+            <section>
+                <h2>{ "Network" }</h2>
+                <NetworkForm />
+                <details>
+                    <summary>{ "Cut between two sides" }</summary>
+                    <CutForm />
+                </details>
+            </section>
+            <section>
+                <h2>{ "Parameters" }</h2>
+                <SeedRow />
+                <ParamsForm />
+            </section>
+            <About />
+        </div>
+    }
+}
+
+/// The list of the protocols in this build, and a summary of the current one.
+#[component]
+fn ProtocolSection() -> Html {
+    let (meta, dispatcher) = (use_run().entry.meta, use_dispatcher());
+    let options: Vec<_> =
+        protocols::all().iter().map(|entry| SelectOption::new(entry.meta.slug, entry.meta.title)).collect();
+    let open_catalogue = dispatcher.callback(LayoutAction::OpenDialog(DialogKind::Catalogue));
+    let on_change = move |slug: String| {
+        if let Ok(entry) = protocols::find(&slug) {
+            dispatcher.send(RunAction::OpenProtocol(entry.meta.slug));
+        }
+    };
+    html! {
+        <section>
+            <h2>{ "Protocol" }</h2>
+            <Select label="Protocol" {options} value={meta.slug} {on_change} />
+            <p class="fine">{ meta.summary }</p>
+            <button type="button" class="press" onclick={open_catalogue}>{ "All systems" }</button>
+        </section>
+    }
+}
+
+/// The protocol's scenarios by group. The first group starts with the tour and the sketch, if the protocol has them.
+#[component]
+fn ScenarioList() -> Html {
+    let (run, dispatcher) = (use_run(), use_dispatcher());
+    let entry = run.entry;
+    let groups = GROUPS.into_iter().enumerate().filter_map(|(group, title)| {
+        let scenarios: Vec<_> =
+            entry.scenarios.iter().filter(|scenario| entry.group(scenario) == group).collect();
+        (!scenarios.is_empty()).then_some((title, scenarios))
+    });
+    let item = |label: &'static str, onclick: Callback<MouseEvent>| {
+        html! { <li><button type="button" class="item" {onclick}>{ label }</button></li> }
+    };
+    html! {
+        <ul class="scenarios">
+            for (index, (title, scenarios)) in groups.enumerate() {
+                <li><h3>{ title }</h3></li>
+                if index == 0 && entry.tale.is_some() {
+                    { item("The first minute", dispatcher.callback(RunAction::Tour(TourAction::Start))) }
+                }
+                if index == 0 && entry.meta.slug == drawing::SLUG {
+                    { item(
+                        "Draw a run of your own, or fill in its clocks",
+                        dispatcher.callback(LayoutAction::ToggleTool(Tool::Sketch)),
+                    ) }
+                }
+                { for scenarios.into_iter().map(|scenario| scenario_item(scenario, &run, &dispatcher)) }
+            }
+        </ul>
+    }
+}
+
+/// Renders a button that opens a scenario, with its caption if it is open.
+fn scenario_item(scenario: &Scenario, run: &RunState, dispatcher: &Dispatcher) -> Html {
+    let is_open = is_open(scenario, run);
+    let onclick = dispatcher.callback(RunAction::OpenScenario(scenario.id.into()));
+    html! {
+        <li>
+            <button type="button" class="item" aria-pressed={is_open.to_string()} {onclick}>{ scenario.title }</button>
+            if is_open {
+                <p class="fine">{ scenario.caption }</p>
+            }
+        </li>
+    }
+}
+
+/// Renders a check box that reruns the run with a twin's broken rule, and a button for the scenario in which it fails.
+fn twin_item(twin: &'static Twin, run: &RunState, dispatcher: &Dispatcher) -> Html {
+    let overrides = &run.recipe.params;
+    let is_on = twin.params.iter().all(|(id, value)| {
+        run.entry.meta.params.iter().any(|spec| spec.id == *id && value_of(spec, overrides) == *value)
+    });
+    let mut toggled = overrides.clone();
+    toggled.retain(|(id, _)| !twin.params.iter().any(|(twin_id, _)| id == twin_id));
+    if !is_on {
+        toggled.extend(twin.params.iter().map(|(id, value)| ((*id).to_owned(), *value)));
+    }
+    html! {
+        <li>
+            <label class="check">
+                <input type="checkbox" checked={is_on} onchange={dispatcher.callback(RunAction::Rerun(toggled))} />
+                <span>
+                    { twin.title }
+                    <small>{ format!("Breaks: {}", property_text(&run.frame, twin.breaks)) }</small>
+                </span>
+            </label>
+            if let Some(scenario) = run.entry.shows(twin).filter(|scenario| !is_open(scenario, run)) {
+                <button
+                    type="button"
+                    class="quiet"
+                    title={scenario.title}
+                    onclick={dispatcher.callback(RunAction::OpenScenario(scenario.id.into()))}
+                >
+                    { "See it break" }
+                </button>
+            }
+        </li>
+    }
+}
+
+/// The field for the seed, and a button that picks a random one.
+#[component]
+fn SeedRow() -> Html {
+    let (seed, dispatcher) = (use_run().recipe.seed, use_dispatcher());
+    html! {
+        <div class="row">
+            <label for="seed">{ "Seed" }</label>
+            <span class="measure">
+                <NumberField
+                    id="seed"
+                    value={seed}
+                    range={0..=u64::MAX}
+                    on_change={dispatcher.reform(RunAction::RestartWithSeed)}
+                />
+                <button type="button" class="quiet" onclick={dispatcher.callback(RunAction::RestartWithRandomSeed)}>
+                    { "Fresh" }
+                </button>
+            </span>
+            <CorrectionOutput />
+        </div>
+    }
+}
+
+fn is_open(scenario: &Scenario, run: &RunState) -> bool {
+    run.scenario.is_some_and(|open| open.id == scenario.id)
+}
+
+/// Returns the sentence that states a property, or its id if the frame has no such property.
+fn property_text<'a>(frame: &'a Frame, id: &'a str) -> &'a str {
+    frame.verdicts.iter().find(|verdict| verdict.id == id).map_or(id, |verdict| verdict.text)
+}
