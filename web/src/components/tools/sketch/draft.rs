@@ -1,16 +1,48 @@
-//! The drawing as a draft. The answers to an exercise are drafts of their own fields.
+//! Keeps the sketch as a draft. Each answer to an exercise is a separate draft.
 
-use super::Sketch;
-use crate::desk::drafts;
+use super::model::Sketch;
+use crate::state::Drafts;
 use playground_core::drawing::{COLUMNS, Drawing, ROWS, Spot};
 use serde::{Deserialize, Serialize};
 
 const NAME: &str = "sketch";
+const EVENTS_MAX: usize = COLUMNS as usize * ROWS as usize;
+
+/// Returns the sketch that was last saved in this tab, or an empty one.
+pub(super) fn load(drafts: &Drafts) -> Sketch {
+    drafts.load(NAME).and_then(Draft::into_sketch).unwrap_or_default()
+}
+
+/// Saves the sketch if it has changed. Merely opening the tool must not warn that storage is forbidden.
+pub(super) fn save(drafts: &Drafts, sketch: &Sketch) {
+    let draft = Draft::of(sketch);
+    if draft != drafts.load(NAME).unwrap_or_default() {
+        drafts.save(NAME, &draft);
+    }
+}
+
+/// Returns the name of the draft that holds the answer for an event. It is also the id of the answer's field.
+pub(super) fn answer_name(event_index: usize) -> String {
+    format!("clock-{event_index}")
+}
+
+/// Returns the answers in the order of the events. Those not given are empty.
+pub(super) fn answers(drafts: &Drafts) -> Vec<String> {
+    (0..EVENTS_MAX).map(|index| drafts.get(&answer_name(index))).collect()
+}
+
+/// Discards all answers.
+pub(super) fn clear_answers(drafts: &Drafts) {
+    for index in 0..EVENTS_MAX {
+        drafts.set(&answer_name(index), "");
+    }
+}
 
 /// A position as column and row.
 type Position = (u8, u8);
 
-#[derive(Serialize, Deserialize)]
+/// The stored form of a sketch.
+#[derive(PartialEq, Default, Serialize, Deserialize)]
 struct Draft {
     /// Every event, those at the ends of messages included.
     events: Vec<Position>,
@@ -32,13 +64,13 @@ impl Draft {
                 .iter()
                 .map(|(from, to)| (position(*from), position(*to)))
                 .collect(),
-            is_exercise: sketch.asks,
+            is_exercise: sketch.is_exercise,
             seed: sketch.seed,
             is_lamport: sketch.is_lamport,
         }
     }
 
-    /// Returns the sketch; `None` if it could not have been drawn.
+    /// Returns the sketch; `None` if the draft is no valid drawing.
     fn into_sketch(self) -> Option<Sketch> {
         let spot = |(column, row): Position| (column < COLUMNS && row < ROWS).then_some(Spot { column, row });
         let mut drawing = Drawing::default();
@@ -48,19 +80,7 @@ impl Draft {
         for (from, to) in self.messages {
             drawing.connect(spot(from)?, spot(to)?).ok()?;
         }
-        let (asks, seed, is_lamport) = (self.is_exercise, self.seed, self.is_lamport);
-        Some(Sketch { drawing, asks, seed, is_lamport, ..Sketch::default() })
-    }
-}
-
-impl Sketch {
-    /// Returns the sketch that was saved last in this tab, or an empty one.
-    pub(in crate::desk) fn restored() -> Self {
-        drafts::load(NAME).and_then(Draft::into_sketch).unwrap_or_default()
-    }
-
-    /// Saves the sketch as a draft.
-    pub(super) fn save(&self) {
-        drafts::save(NAME, &Draft::of(self));
+        let (is_exercise, seed, is_lamport) = (self.is_exercise, self.seed, self.is_lamport);
+        Some(Sketch { drawing, is_exercise, seed, is_lamport, ..Sketch::default() })
     }
 }
