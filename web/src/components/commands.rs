@@ -7,37 +7,37 @@ use playground_core::protocol::{AT, ArgSpec, OperationSpec, TO};
 use playground_core::session::Forecast;
 use playground_core::view::{MemberKind, NodeFrame, Status};
 
-/// A verb and what it does.
+/// A command with the texts of its button.
 #[derive(Debug, Clone, PartialEq)]
 pub struct OfferedCommand {
-    /// On the button: `Crash`.
+    /// The text on the button: `Crash`.
     pub label: String,
-    /// For a screen reader, where the label alone is too short: `Crash n2`.
+    /// A fuller text, for the tooltip and for screen readers: `Crash n2`.
     pub description: String,
-    /// The command it gives.
+    /// The command that the button applies.
     pub command: Command,
 }
 
-/// Timers of a node that can be fired beside it.
+/// How many of a node's timers get a button on the stage.
 pub const TIMERS_ON_STAGE: usize = 2;
 
-/// How much later a message arrives that is told to, in microseconds: enough to be overtaken.
+/// How long the Delay command holds a message back, in microseconds: enough for others to overtake it.
 const DELAY_US: u64 = 20_000;
 
-/// The verbs that apply to what is selected, in the order of their use.
+/// Returns the commands for the selection, most useful first. A description ends with its shortcut, if it has one.
 pub fn for_selection(scene: &Scene) -> Vec<OfferedCommand> {
-    let mut all = of_selected(scene);
-    // Each letter is that of the first verb it could be meant for.
-    for at in 0..all.len() {
-        let own = shortcut(&all[at].command);
-        if all[..at].iter().all(|verb| shortcut(&verb.command) != own) {
-            all[at].description += &[" (", own, ")"].concat();
+    let mut offers = selection_commands(scene);
+    // Where commands share a letter, it applies the first of them.
+    for index in 0..offers.len() {
+        let letter = shortcut(&offers[index].command);
+        if offers[..index].iter().all(|earlier| shortcut(&earlier.command) != letter) {
+            offers[index].description += &format!(" ({letter})");
         }
     }
-    all
+    offers
 }
 
-/// The key that does a verb while its thing is selected.
+/// Returns the letter that applies a command to the selection; empty if there is none.
 pub const fn shortcut(command: &Command) -> &'static str {
     match command {
         Command::Crash(_) | Command::Restart(_) => "c",
@@ -54,10 +54,10 @@ pub const fn shortcut(command: &Command) -> &'static str {
     }
 }
 
-fn of_selected(scene: &Scene) -> Vec<OfferedCommand> {
+fn selection_commands(scene: &Scene) -> Vec<OfferedCommand> {
     match scene.selection {
         Selection::Node(id) => {
-            scene.frame.nodes.get(id.index()).map_or_else(Vec::new, |node| node_verbs(scene, node))
+            scene.frame.nodes.get(id.index()).map_or_else(Vec::new, |node| node_commands(scene, node))
         }
         Selection::Message(id) => message_verbs(scene, id),
         Selection::Link(from, to) => link_verbs(scene, from, to),
@@ -65,22 +65,22 @@ fn of_selected(scene: &Scene) -> Vec<OfferedCommand> {
     }
 }
 
-fn node_verbs(scene: &Scene, node: &NodeFrame) -> Vec<OfferedCommand> {
+fn node_commands(scene: &Scene, node: &NodeFrame) -> Vec<OfferedCommand> {
     let is_up = node.status == Status::Up;
-    let mut verbs = if is_up { requests(scene, node) } else { vec![] };
-    // Where others ask a node for what it is there for, its own operations are seldom wanted: the inspector has them.
-    if is_up && verbs.is_empty() {
+    let mut offers = if is_up { requests(scene, node) } else { vec![] };
+    // If the node serves requests, its own operations are seldom wanted, and only the inspector offers them.
+    if is_up && offers.is_empty() {
         for (operation, spec) in operations(scene).filter(|(_, spec)| spec.on == node.kind) {
-            let offered = match spec.args {
-                // Of a few ways to steer each is offered.
+            let argument_lists = match spec.args {
+                // A control operation with two or three choices gets a button for each.
                 [only] if !spec.is_command() && (2..=3).contains(&only.words.len()) => {
                     (0..=only.max).map(|value| vec![value]).collect()
                 }
                 _ => vec![default_commands(scene, node, spec)],
             };
-            for args in offered {
-                let label = in_words(spec, &args);
-                verbs.extend(asking(
+            for args in argument_lists {
+                let label = operation_label(spec, &args);
+                offers.extend(offer_operation(
                     scene,
                     label,
                     &node.name,
@@ -89,65 +89,65 @@ fn node_verbs(scene: &Scene, node: &NodeFrame) -> Vec<OfferedCommand> {
             }
         }
     }
-    let asked = verbs.len();
-    verbs.extend(fault_commands(scene, node, TIMERS_ON_STAGE));
-    // A server's first verb crashes it: on a phone only the first few are in sight.
+    let first_fault = offers.len();
+    offers.extend(fault_commands(scene, node, TIMERS_ON_STAGE));
+    // Crashing or restarting a server comes first, because a phone shows only the first few buttons.
     if node.kind == MemberKind::Server {
-        let crash = verbs.remove(asked);
-        verbs.insert(0, crash);
+        let crash = offers.remove(first_fault);
+        offers.insert(0, crash);
     }
-    verbs
+    offers
 }
 
-/// The faults of a node and their repairs. At most `timers_max` of its timers can be fired.
+/// Returns the commands that inject or repair a fault of a node, and those that fire its first `timers_max` timers.
 pub fn fault_commands(scene: &Scene, node: &NodeFrame, timers_max: usize) -> Vec<OfferedCommand> {
     let id = node.id;
-    let verb = |label: &str, rest: &str, command: Command| {
-        let description = [label, " ", &node.name, rest].concat();
+    let offer = |label: &str, suffix: &str, command: Command| {
+        let description = format!("{label} {}{suffix}", node.name);
         OfferedCommand { label: label.into(), description, command }
     };
-    let crash = || verb("Crash", ": only its disk is left", Command::Crash(id));
-    let mut verbs = match node.status {
-        Status::Crashed => vec![verb("Restart", " from its disk", Command::Restart(id))],
-        Status::Paused => vec![verb("Resume", "", Command::Resume(id)), crash()],
-        Status::Up => vec![crash(), verb("Pause", ": messages wait at its door", Command::Pause(id))],
+    let crash = || offer("Crash", ": only its disk is left", Command::Crash(id));
+    let mut offers = match node.status {
+        Status::Crashed => vec![offer("Restart", " from its disk", Command::Restart(id))],
+        Status::Paused => vec![offer("Resume", "", Command::Resume(id)), crash()],
+        Status::Up => vec![crash(), offer("Pause", ": messages wait at its door", Command::Pause(id))],
     };
     let others: Vec<NodeId> =
         scene.frame.nodes.iter().map(|other| other.id).filter(|other| *other != id).collect();
-    let cut = scene.frame.cuts.iter().filter(|cut| cut.from == id || cut.to == id).count();
+    let cut_links = scene.frame.cuts.iter().filter(|cut| cut.from == id || cut.to == id).count();
     let (from, ways) = (vec![id], Ways::Both);
-    if node.status != Status::Crashed && cut < others.len() * 2 {
+    if node.status != Status::Crashed && cut_links < others.len() * 2 {
         let command = Command::Cut { from: from.clone(), to: others.clone(), ways, fate: CutFate::Lose };
-        verbs.push(verb("Isolate", ": cut it off from all others", command));
+        offers.push(offer("Isolate", ": cut it off from all others", command));
     }
-    if cut > 0 {
-        verbs.push(verb("Rejoin", ": heal all its links", Command::Heal { from, to: others, ways }));
+    if cut_links > 0 {
+        offers.push(offer("Rejoin", ": heal all its links", Command::Heal { from, to: others, ways }));
     }
     if node.status == Status::Up {
         for (timer, frame) in (0u8..).zip(&node.timers).take(timers_max) {
             let command = Command::Fire { node: id, timer };
-            let label = ["Fire “", frame.label, "”"].concat();
-            verbs.push(OfferedCommand {
-                description: [&label, " of ", &node.name, " now"].concat(),
+            let label = format!("Fire “{}”", frame.label);
+            offers.push(OfferedCommand {
+                description: format!("{label} of {} now", node.name),
                 label,
                 command,
             });
         }
     }
-    verbs
+    offers
 }
 
-/// The operations of the protocol with their positions.
+/// Returns the protocol's operations with their indices.
 fn operations(scene: &Scene) -> impl Iterator<Item = (u8, &'static OperationSpec)> {
     (0u8..).zip(scene.meta.operations)
 }
 
-/// The initial arguments of a form: each one's default, but another member where the default is the node itself.
+/// Returns the initial arguments of an operation: each one's default, or its first choice if the default is not on offer.
 pub fn default_commands(scene: &Scene, node: &NodeFrame, spec: &OperationSpec) -> Vec<u64> {
     let mut defaults = Vec::new();
     for arg in spec.args {
         let choices = argument_choices(scene, node, arg);
-        // Each node offers a word of its own, so that one sees whose write was kept.
+        // Each node writes a different value, so that the user can see whose write was kept.
         if arg.id == "value" && !choices.is_empty() {
             defaults.push(choices[node.id.index() % choices.len()]);
             continue;
@@ -158,77 +158,85 @@ pub fn default_commands(scene: &Scene, node: &NodeFrame, spec: &OperationSpec) -
     defaults
 }
 
-/// The values that a list offers for an argument with words: of members only those there are, and another one where
-/// another is wanted.
+/// Returns the values to list for an argument; empty if it is typed in.
+///
+/// If the values name nodes, only existing nodes are listed, and `node` is not listed as its own recipient.
 pub fn argument_choices(scene: &Scene, node: &NodeFrame, arg: &ArgSpec) -> Vec<u64> {
-    let is_there = |word: &str| scene.frame.nodes.iter().any(|node| node.name == word);
-    let names_members = arg.words.iter().any(|word| is_there(word));
+    let is_node_name = |word: &str| scene.frame.nodes.iter().any(|node| node.name == word);
+    let names_nodes = arg.words.iter().any(|word| is_node_name(word));
     let mut choices = Vec::new();
     if arg.is_written() {
         return choices;
     }
     for (value, word) in (0..=arg.max).zip(arg.words) {
-        let is_open = arg.id == AT && value == 0;
-        let is_meant = is_there(word) && (arg.id != TO || *word != node.name);
-        if !names_members || is_open || is_meant {
+        let is_any_node = arg.id == AT && value == 0;
+        let is_valid_node = is_node_name(word) && (arg.id != TO || *word != node.name);
+        if !names_nodes || is_any_node || is_valid_node {
             choices.push(value);
         }
     }
     choices
 }
 
-/// An operation as a form begins with it: `Put x 1`.
-fn in_words(operation: &OperationSpec, args: &[u64]) -> String {
-    let said = operation.args.iter().zip(args).filter(|(arg, _)| arg.id != AT);
-    said.fold(operation.title.to_owned(), |said, (arg, value)| said + " " + &arg.show(*value))
+/// Returns the title of an operation with its arguments, except the node that it is sent to: `Put x 1`.
+fn operation_label(operation: &OperationSpec, args: &[u64]) -> String {
+    let shown = operation.args.iter().zip(args).filter(|(arg, _)| arg.id != AT);
+    shown.fold(operation.title.to_owned(), |label, (arg, value)| format!("{label} {}", arg.show(*value)))
 }
 
-/// A verb that asks for something; none where that would be refused. It says so where it would have to wait.
-fn asking(scene: &Scene, label: String, name: &str, command: Command) -> Option<OfferedCommand> {
-    let description = [&label, ": ", name].concat();
+/// Returns the offer of an operation; `None` if it would be refused. If it would have to wait, the texts say so.
+fn offer_operation(
+    scene: &Scene,
+    label: String,
+    node_name: &str,
+    command: Command,
+) -> Option<OfferedCommand> {
+    let description = format!("{label}: {node_name}");
     let (label, description) = match scene.session.forecast(&command, scene.playing) {
         Forecast::Acts => (label, description),
-        Forecast::Waits(why) => ([&label, ", later"].concat(), [&label, ", later: ", &why].concat()),
+        Forecast::Waits(reason) => (format!("{label}, later"), format!("{label}, later: {reason}")),
         Forecast::Fails(_) => return None,
     };
     Some(OfferedCommand { label, description, command })
 }
 
-/// The member that asks for an operation sent to another: the first that runs and is free, or else the first that runs.
+/// Returns the member that would send an operation to `node`, and its command.
+///
+/// That is the first running member that can send it at once, or else the first running member.
 pub fn requester<'a>(
     scene: &'a Scene,
     node: &NodeFrame,
     operation: u8,
     spec: &OperationSpec,
 ) -> Option<(&'a NodeFrame, Command)> {
-    let (at, value) = spec.at(&node.name).filter(|_| spec.on != node.kind)?;
-    let mut first = None;
+    let (target_index, target) = spec.at(&node.name).filter(|_| spec.on != node.kind)?;
+    let mut fallback = None;
     for member in scene.frame.nodes.iter() {
         if member.kind == spec.on && member.status == Status::Up {
             let mut args = default_commands(scene, member, spec);
-            args[at] = value;
+            args[target_index] = target;
             let command = Command::Operate { node: member.id, operation, args };
             if scene.session.forecast(&command, scene.playing) == Forecast::Acts {
                 return Some((member, command));
             }
-            first = first.or(Some((member, command)));
+            fallback = fallback.or(Some((member, command)));
         }
     }
-    first
+    fallback
 }
 
-/// Requests that another member can send to this node: the first two such operations.
+/// Returns the first two operations that another member can send to this node.
 fn requests(scene: &Scene, node: &NodeFrame) -> Vec<OfferedCommand> {
-    let asked = operations(scene).filter_map(|(operation, spec)| {
+    let offers = operations(scene).filter_map(|(operation, spec)| {
         let (member, command) = requester(scene, node, operation, spec)?;
         let Command::Operate { args, .. } = &command else { return None };
-        let label = [&member.name, " asks: ", &in_words(spec, args)].concat();
-        asking(scene, label, &node.name, command)
+        let label = format!("{} asks: {}", member.name, operation_label(spec, args));
+        offer_operation(scene, label, &node.name, command)
     });
-    asked.take(2).collect()
+    offers.take(2).collect()
 }
 
-/// The verbs for a message in flight.
+/// Returns the commands for a message; empty unless it is in flight.
 pub fn message_verbs(scene: &Scene, id: MessageId) -> Vec<OfferedCommand> {
     if !scene.frame.flights.iter().any(|flight| flight.id == id) {
         return Vec::new();
@@ -241,35 +249,35 @@ pub fn message_verbs(scene: &Scene, id: MessageId) -> Vec<OfferedCommand> {
     ]
     .into_iter()
     .map(|(label, command)| {
-        let description = [label, ": message ", &id.to_string()].concat();
+        let description = format!("{label}: message {id}");
         OfferedCommand { label: label.into(), description, command }
     })
     .collect()
 }
 
-/// The verbs for a link: each way as it stands, and both where they stand alike.
+/// Returns the commands that cut or heal each direction of a link, and both at once if they are in the same state.
 pub fn link_verbs(scene: &Scene, from: NodeId, to: NodeId) -> Vec<OfferedCommand> {
     let is_cut = |x, y| scene.frame.cuts.iter().any(|cut| (cut.from, cut.to) == (x, y));
-    let verb = |label: String, command| OfferedCommand { description: label.clone(), label, command };
+    let offer = |label: String, command| OfferedCommand { description: label.clone(), label, command };
     let cut = |x, y, ways, fate| Command::Cut { from: vec![x], to: vec![y], ways, fate };
     let heal = |x, y, ways| Command::Heal { from: vec![x], to: vec![y], ways };
-    let one = |x, y| {
-        let way = [&scene.node_name(x), " → ", &scene.node_name(y)].concat();
+    let toggle = |x, y| {
+        let direction = format!("{} → {}", scene.node_name(x), scene.node_name(y));
         if is_cut(x, y) {
-            verb(["Heal ", &way].concat(), heal(x, y, Ways::Forth))
+            offer(format!("Heal {direction}"), heal(x, y, Ways::Forth))
         } else {
-            verb(["Cut ", &way].concat(), cut(x, y, Ways::Forth, CutFate::Lose))
+            offer(format!("Cut {direction}"), cut(x, y, Ways::Forth, CutFate::Lose))
         }
     };
-    let mut verbs = vec![one(from, to), one(to, from)];
+    let mut offers = vec![toggle(from, to), toggle(to, from)];
     match (is_cut(from, to), is_cut(to, from)) {
         (false, false) => {
-            verbs.push(verb("Cut both ways".into(), cut(from, to, Ways::Both, CutFate::Lose)));
-            verbs.push(verb("Hold messages".into(), cut(from, to, Ways::Both, CutFate::Hold)));
+            offers.push(offer("Cut both ways".into(), cut(from, to, Ways::Both, CutFate::Lose)));
+            offers.push(offer("Hold messages".into(), cut(from, to, Ways::Both, CutFate::Hold)));
         }
-        // First, so that the letter heals both.
-        (true, true) => verbs.insert(0, verb("Heal both ways".into(), heal(from, to, Ways::Both))),
+        // First, so that the shortcut heals both directions.
+        (true, true) => offers.insert(0, offer("Heal both ways".into(), heal(from, to, Ways::Both))),
         _ => {}
     }
-    verbs
+    offers
 }
