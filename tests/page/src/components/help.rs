@@ -1,1 +1,25 @@
-//! Tests of the help components.
+//! Tests of the help dialog's content.
+
+use crate::mount::mount;
+use playground_web::components::help::Help;
+use playground_web::ui::storage::Storage;
+use wasm_bindgen_test::wasm_bindgen_test;
+use yew::prelude::*;
+
+#[wasm_bindgen_test]
+async fn the_help_has_four_parts_and_defines_a_term_once() {
+    let page = mount("#raft", html! { <Help /> }).await;
+    assert_eq!(page.texts("#desk-help h3"), ["How to begin", "What you see", "Words", "Keys"]);
+    assert_eq!(page.count(".signs svg"), 11);
+    assert_eq!(page.texts(".glossary dt").iter().filter(|term| *term == "term").count(), 1);
+}
+
+#[wasm_bindgen_test]
+async fn switching_letters_off_marks_their_rows_and_is_stored() {
+    let page = mount("#raft", html! { <Help /> }).await;
+    assert_eq!((page.count(".keys tr"), page.count(".keys .off")), (27, 0));
+    page.click(".check input").await;
+    assert_eq!(page.count(".keys .off"), 20);
+    assert_eq!(page.text(".keys .off td"), "Show less time in the lanes, but larger (switched off)");
+    assert_eq!(Storage::Local.get("letters").as_deref(), Some("off"));
+}

@@ -1,1 +1,71 @@
-//! Tests of the keyboard components.
+//! Tests of the keyboard shortcuts.
+
+use crate::mount::{Mounted, mount};
+use playground_core::view::Status;
+use playground_web::components::keyboard::use_keyboard_shortcuts;
+use playground_web::state::{SettingsAction, use_layout, use_notices};
+use wasm_bindgen_test::wasm_bindgen_test;
+use web_sys::KeyboardEventInit;
+use yew::prelude::*;
+
+/// Listens to the keyboard, and shows the state that the shortcuts change.
+#[component]
+fn Shortcuts() -> Html {
+    use_keyboard_shortcuts();
+    let (layout, notices) = (use_layout(), use_notices());
+    html! {
+        <main>
+            <input type="text" />
+            <output>{ format!("{:?}", layout.margin_tool) }</output>
+            for notice in &notices.list {
+                <p>{ &notice.text }</p>
+            }
+        </main>
+    }
+}
+
+async fn press(page: &Mounted, selector: &str, key: &str) {
+    let options = KeyboardEventInit::new();
+    options.set_key(key);
+    options.set_bubbles(true);
+    let event = KeyboardEvent::new_with_keyboard_event_init_dict("keydown", &options).unwrap();
+    page.find(selector).dispatch_event(&event).unwrap();
+    yew::scheduler::flush().await;
+}
+
+#[wasm_bindgen_test]
+async fn a_digit_selects_a_node_and_c_crashes_it() {
+    let page = mount("#raft@0", html! { <Shortcuts /> }).await;
+    press(&page, "main", "2").await;
+    press(&page, "main", "c").await;
+    assert_eq!([0, 1].map(|index| page.run().frame.nodes[index].status), [Status::Up, Status::Crashed]);
+}
+
+#[wasm_bindgen_test]
+async fn a_letter_without_a_command_shows_a_hint() {
+    let page = mount("#raft@0", html! { <Shortcuts /> }).await;
+    press(&page, "main", "d").await;
+    assert_eq!(
+        page.texts("p"),
+        ["“d” does nothing here. Select a node by 1 to 9: what can be done stands beside it."]
+    );
+}
+
+#[wasm_bindgen_test]
+async fn escape_closes_the_tool_that_a_letter_opened() {
+    let page = mount("#raft@0", html! { <Shortcuts /> }).await;
+    press(&page, "main", "x").await;
+    assert_eq!(page.text("output"), "Some(Search)");
+    press(&page, "main", "Escape").await;
+    assert_eq!(page.text("output"), "None");
+}
+
+#[wasm_bindgen_test]
+async fn letters_do_nothing_in_a_text_field_or_when_switched_off() {
+    let page = mount("#raft@0", html! { <Shortcuts /> }).await;
+    press(&page, "input", "x").await;
+    assert_eq!(page.text("output"), "None");
+    page.send(SettingsAction::SetLetterKeys(false)).await;
+    press(&page, "main", "x").await;
+    assert_eq!(page.text("output"), "None");
+}
