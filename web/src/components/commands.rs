@@ -59,8 +59,8 @@ fn selection_commands(scene: &Scene) -> Vec<OfferedCommand> {
         Selection::Node(id) => {
             scene.frame.nodes.get(id.index()).map_or_else(Vec::new, |node| node_commands(scene, node))
         }
-        Selection::Message(id) => message_verbs(scene, id),
-        Selection::Link(from, to) => link_verbs(scene, from, to),
+        Selection::Message(id) => message_commands(scene, id),
+        Selection::Link(from, to) => link_commands(scene, from, to),
         Selection::Nothing | Selection::Step(_) => Vec::new(),
     }
 }
@@ -76,7 +76,7 @@ fn node_commands(scene: &Scene, node: &NodeFrame) -> Vec<OfferedCommand> {
                 [only] if !spec.is_command() && (2..=3).contains(&only.words.len()) => {
                     (0..=only.max).map(|value| vec![value]).collect()
                 }
-                _ => vec![default_commands(scene, node, spec)],
+                _ => vec![default_arguments(scene, node, spec)],
             };
             for args in argument_lists {
                 let label = operation_label(spec, &args);
@@ -143,7 +143,7 @@ fn operations(scene: &Scene) -> impl Iterator<Item = (u8, &'static OperationSpec
 }
 
 /// Returns the initial arguments of an operation: each one's default, or its first choice if the default is not on offer.
-pub fn default_commands(scene: &Scene, node: &NodeFrame, spec: &OperationSpec) -> Vec<u64> {
+pub fn default_arguments(scene: &Scene, node: &NodeFrame, spec: &OperationSpec) -> Vec<u64> {
     let mut defaults = Vec::new();
     for arg in spec.args {
         let choices = argument_choices(scene, node, arg);
@@ -213,7 +213,7 @@ pub fn requester<'a>(
     let mut fallback = None;
     for member in scene.frame.nodes.iter() {
         if member.kind == spec.on && member.status == Status::Up {
-            let mut args = default_commands(scene, member, spec);
+            let mut args = default_arguments(scene, member, spec);
             args[target_index] = target;
             let command = Command::Operate { node: member.id, operation, args };
             if scene.session.forecast(&command, scene.playing) == Forecast::Acts {
@@ -237,7 +237,7 @@ fn requests(scene: &Scene, node: &NodeFrame) -> Vec<OfferedCommand> {
 }
 
 /// Returns the commands for a message; empty unless it is in flight.
-pub fn message_verbs(scene: &Scene, id: MessageId) -> Vec<OfferedCommand> {
+pub fn message_commands(scene: &Scene, id: MessageId) -> Vec<OfferedCommand> {
     if !scene.frame.flights.iter().any(|flight| flight.id == id) {
         return Vec::new();
     }
@@ -256,7 +256,7 @@ pub fn message_verbs(scene: &Scene, id: MessageId) -> Vec<OfferedCommand> {
 }
 
 /// Returns the commands that cut or heal each direction of a link, and both at once if they are in the same state.
-pub fn link_verbs(scene: &Scene, from: NodeId, to: NodeId) -> Vec<OfferedCommand> {
+pub fn link_commands(scene: &Scene, from: NodeId, to: NodeId) -> Vec<OfferedCommand> {
     let is_cut = |x, y| scene.frame.cuts.iter().any(|cut| (cut.from, cut.to) == (x, y));
     let offer = |label: String, command| OfferedCommand { description: label.clone(), label, command };
     let cut = |x, y, ways, fate| Command::Cut { from: vec![x], to: vec![y], ways, fate };

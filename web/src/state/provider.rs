@@ -3,7 +3,7 @@
 use super::focus::FocusManager;
 use super::host::use_host;
 use super::layout::{NARROW, SHORT};
-use super::run::{Controller, Outputs, REDUCED_MOTION};
+use super::run::{Controller, Outputs};
 use super::{Dispatcher, Drafts, Layout, LayoutAction, NoticeAction, Notices, RunAction, RunState, Settings};
 use crate::navigation::Opening;
 use crate::navigation::embed::HostReporter;
@@ -177,7 +177,7 @@ fn start_run(
 #[hook]
 fn use_browser_events(dispatcher: &Dispatcher) {
     let (run, layout) = (Callback::from(dispatcher.run.clone()), Callback::from(dispatcher.layout.clone()));
-    use_media_listener(REDUCED_MOTION, run.reform(RunAction::SetReducedMotion));
+    use_media_listener(dom::REDUCED_MOTION, run.reform(RunAction::SetReducedMotion));
     use_media_listener(NARROW, layout.reform(LayoutAction::SetNarrow));
     use_media_listener(SHORT, layout.reform(LayoutAction::SetShort));
     use_effect_with(dispatcher.clone(), move |dispatcher| {

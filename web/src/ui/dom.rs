@@ -3,6 +3,9 @@
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Document, Element, Window};
 
+/// The media query for a user who prefers reduced motion.
+pub const REDUCED_MOTION: &str = "(prefers-reduced-motion: reduce)";
+
 /// Returns the window.
 ///
 /// # Panics

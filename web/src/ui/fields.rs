@@ -49,6 +49,9 @@ pub struct NumberFieldProps {
     /// The accessible name, where no `<label>` gives one.
     #[prop_or_default]
     pub label: Option<AttrValue>,
+    /// The id of an element that describes the field.
+    #[prop_or_default]
+    pub described_by: Option<AttrValue>,
     /// The increment of the arrow keys.
     #[prop_or_default]
     pub step: Option<u64>,
@@ -78,6 +81,7 @@ pub fn NumberField(props: &NumberFieldProps) -> Html {
             max={props.range.end().to_string()}
             step={props.step.map(|step| step.to_string())}
             aria-label={props.label.clone()}
+            aria-describedby={props.described_by.clone()}
             {onchange}
         />
     }

@@ -1,1 +1,88 @@
-//! Tests of the page components.
+//! The whole page: its layout, its notices, and how it opens an address.
+
+use crate::mount::{Mounted, mount};
+use playground_core::recipe::Recipe;
+use playground_web::components::page::Page;
+use playground_web::navigation::query::{Query, QueryError};
+use playground_web::protocols;
+use playground_web::state::{LayoutAction, RunAction};
+use wasm_bindgen_test::wasm_bindgen_test;
+use yew::html;
+
+async fn open(address: &str) -> Mounted {
+    mount(address, html! { <Page /> }).await
+}
+
+#[wasm_bindgen_test]
+async fn a_first_visit_starts_the_tour_and_leaving_it_shows_the_first_scenario() {
+    let page = open("").await;
+    assert_eq!((page.count(".tale"), page.count("header.top")), (1, 0));
+    page.click_button("Open the workshop").await;
+    let first = protocols::first();
+    assert_eq!(page.text("h1"), format!("{} · {}", first.meta.title, first.scenarios[0].title));
+    assert_eq!(page.text(".journey .primary .word"), "Play");
+}
+
+#[wasm_bindgen_test]
+async fn step_goes_one_further_and_back_undoes_it() {
+    let page = open("#raft@40").await;
+    page.click(".journey .step").await;
+    page.wait_until("step 41", || page.text(".readout b") == "41").await;
+    page.click(".journey .back").await;
+    assert_eq!(page.text(".readout b"), "40");
+}
+
+#[wasm_bindgen_test]
+async fn an_invalid_link_opens_the_first_run_and_is_kept_for_a_report() {
+    for link in ["v1.garbage", "v9.AAAA", "%F0%9F", "v1.", "v1z.!!!!"] {
+        let page = open(&format!("#{link}")).await;
+        assert!(page.text(".notice.trouble p").starts_with("This link can't be opened: "), "{link}");
+        assert!(page.text("h1").starts_with("Raft"));
+        assert_eq!(page.count(".notice .exhibit"), 1);
+    }
+}
+
+#[wasm_bindgen_test]
+async fn malformed_parameters_get_one_notice_and_their_defaults() {
+    let page = open("?speed=fast&theme=neon").await;
+    assert_eq!(page.count(".notice.trouble"), 1);
+    let text = page.text(".notice.trouble p");
+    assert!(text.contains("speed=fast (wanted") && text.contains("theme=neon (wanted"), "{text}");
+    assert_eq!(page.text(".speed-pick option:checked"), "Story pace");
+    page.click_button("Close").await;
+    assert_eq!(page.count(".notice"), 0);
+}
+
+#[wasm_bindgen_test]
+fn a_query_is_decoded_as_browsers_decode_it() {
+    let (query, errors) = Query::parse("embed&&host=https%3A%2F%2Fa.b%3A1&question=Who+leads%3F&goal=%FF");
+    assert_eq!((query.embed, query.host.as_deref()), (true, Some("https://a.b:1")));
+    assert_eq!((query.question.as_deref(), query.goal), (Some("Who leads?"), None));
+    assert!(matches!(errors[..], [QueryError::Malformed(_)]), "{errors:?}");
+}
+
+#[wasm_bindgen_test]
+async fn a_link_opens_the_run_at_its_step() {
+    let recipe = Recipe { seed: 7, length: 20, ..Recipe::new("raft") };
+    let page = open(&format!("?step=12#{}", recipe.to_link())).await;
+    assert_eq!(page.text(".readout span:first-child"), "step 12 of 20");
+    assert_eq!(page.text(".origin .seed .word"), "Seed 7");
+}
+
+#[wasm_bindgen_test]
+async fn nothing_has_a_style_attribute() {
+    assert_eq!(open("#raft").await.count("[style]"), 0, "the content policy forbids it");
+}
+
+#[wasm_bindgen_test]
+async fn every_scenario_opens_with_an_inspector_and_an_event_list() {
+    let page = open("#raft").await;
+    page.send(LayoutAction::ToggleInspector).await;
+    for entry in protocols::all() {
+        for scenario in entry.scenarios {
+            page.send(RunAction::OpenFragment(format!("{}/{}", entry.meta.slug, scenario.id))).await;
+            assert_eq!(page.text("h1"), format!("{} · {}", entry.meta.title, scenario.title));
+            assert_eq!((page.count(".inspected"), page.count(".event-list")), (1, 1), "{}", scenario.id);
+        }
+    }
+}

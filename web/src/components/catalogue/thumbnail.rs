@@ -20,7 +20,6 @@ const DURATION_S: f64 = 6.0;
 
 /// The media query for a touch screen. Nothing can be hovered there, so all thumbnails play.
 const TOUCH_SCREEN: &str = "(pointer: coarse)";
-const REDUCED_MOTION: &str = "(prefers-reduced-motion: reduce)";
 
 /// Properties of [`Thumbnail`].
 #[derive(Properties, PartialEq)]
@@ -82,7 +81,7 @@ fn play_target(container: &Element, event: &Event) {
 }
 
 fn update_playback(thumbnail: &SvgsvgElement, is_active: bool) {
-    if (is_active || dom::matches_media(TOUCH_SCREEN)) && !dom::matches_media(REDUCED_MOTION) {
+    if (is_active || dom::matches_media(TOUCH_SCREEN)) && !dom::matches_media(dom::REDUCED_MOTION) {
         thumbnail.unpause_animations();
     } else {
         thumbnail.pause_animations();

@@ -2,10 +2,8 @@
 
 use crate::playback::params::{value_of, with_value};
 use crate::state::{Dispatcher, RunAction, RunState, use_dispatcher, use_run};
-use crate::ui::{Checkbox, CorrectionOutput, Select, SelectOption, focus, read_bounded};
+use crate::ui::{Checkbox, CorrectionOutput, NumberField, Select, SelectOption};
 use playground_core::param::{ParamGroup, ParamKind, ParamSpec};
-use std::ops::RangeInclusive;
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// The groups in the form, in order, with their headings. The parameters of twins have their own list.
@@ -79,7 +77,7 @@ fn param_row(spec: &'static ParamSpec, run: &RunState, dispatcher: &Dispatcher) 
         }
         ParamKind::Number { min, max, unit, .. } => html! {
             <span class="measure">
-                <DescribedNumberField id={&id} {help_id} {value} range={min..=max} on_change={set_value} />
+                <NumberField id={&id} described_by={help_id} {value} range={min..=max} on_change={set_value} />
                 <span class="unit">{ unit }</span>
             </span>
         },
@@ -125,39 +123,4 @@ fn apply_bound(spec: &ParamSpec, value: u64, run: &RunState) -> Option<(u64, &'s
     let bound = spec.bound?;
     let other = run.entry.meta.params.iter().find(|other| other.id == bound.other())?;
     Some((bound.taken(value, value_of(other, &run.recipe.params)), other.title))
-}
-
-#[derive(Properties, PartialEq)]
-struct DescribedNumberFieldProps {
-    id: AttrValue,
-    /// The id of the element that describes the field.
-    help_id: AttrValue,
-    value: u64,
-    range: RangeInclusive<u64>,
-    on_change: Callback<u64>,
-}
-
-/// Like [`NumberField`](crate::ui::NumberField), with a description for screen readers.
-#[component]
-fn DescribedNumberField(props: &DescribedNumberFieldProps) -> Html {
-    let node = use_node_ref();
-    // The page renders while a run plays, and must not overwrite what the user is typing.
-    let focused =
-        node.cast::<HtmlInputElement>().filter(|input| focus::active_element().as_ref() == Some(input));
-    let (value, range) = (props.value, props.range.clone());
-    let onchange = props
-        .on_change
-        .reform(move |event: Event| read_bounded(&event.target_unchecked_into(), value, &range));
-    html! {
-        <input
-            ref={node}
-            type="number"
-            id={&props.id}
-            value={focused.map_or_else(|| value.to_string(), |input| input.value())}
-            min={props.range.start().to_string()}
-            max={props.range.end().to_string()}
-            aria-describedby={&props.help_id}
-            {onchange}
-        />
-    }
 }

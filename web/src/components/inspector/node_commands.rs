@@ -5,26 +5,24 @@ use super::node::NodeProps;
 use super::operations::Operations;
 use super::slider::Slider;
 use crate::components::commands::{OfferedCommand, TIMERS_ON_STAGE, fault_commands};
-use crate::playback::LARGE_CLUSTER_NODES;
+use crate::components::large_cluster;
 use crate::state::{RunAction, Scene};
 use crate::ui::ByAddress;
 use playground_core::action::{Command, DiskDeed};
 use playground_core::time::MS;
 use playground_core::toolkit::dials::CLOCK_SPEED;
-use playground_core::view::{Frame, MemberKind, NodeFrame};
+use playground_core::view::{MemberKind, NodeFrame};
 use yew::prelude::*;
 
 /// How many of a node's timers get a button that fires them.
 const TIMERS_MAX: usize = 8;
-/// More clients than this do not fit at the edge of the stage.
-const STAGE_CLIENTS_MAX: usize = 24;
 
 /// The sliders, faults and operations of a node.
 #[component]
 pub(super) fn NodeCommands(NodeProps { scene, node }: &NodeProps) -> Html {
     let mut faults = fault_commands(scene, node, TIMERS_MAX);
     // The large-cluster view has no buttons beside its nodes.
-    if !is_large_cluster(&scene.frame) {
+    if !large_cluster::is_needed(&scene.frame) {
         faults.drain(..fault_commands(scene, node, TIMERS_ON_STAGE).len());
     }
     html! {
@@ -43,11 +41,6 @@ pub(super) fn NodeCommands(NodeProps { scene, node }: &NodeProps) -> Html {
             { disk_commands(scene, node) }
         </section>
     }
-}
-
-fn is_large_cluster(frame: &Frame) -> bool {
-    frame.nodes.len() > LARGE_CLUSTER_NODES
-        || frame.nodes.iter().filter(|node| node.kind == MemberKind::Client).count() > STAGE_CLIENTS_MAX
 }
 
 /// Renders the choice between honesty and each Byzantine behaviour of the protocol.

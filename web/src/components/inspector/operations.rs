@@ -1,7 +1,7 @@
 //! Forms for the operations of a protocol, generated from their descriptions.
 
 use super::node::NodeProps;
-use crate::components::commands::{argument_choices, default_commands, requester};
+use crate::components::commands::{argument_choices, default_arguments, requester};
 use crate::state::{NoticeAction, RunAction, Scene};
 use crate::ui::{Button, ByAddress, Select, SelectOption};
 use playground_core::action::Command;
@@ -24,7 +24,7 @@ pub(super) fn Operations(NodeProps { scene, node }: &NodeProps) -> Html {
         };
         if spec.on == node.kind {
             let command =
-                Command::Operate { node: node.id, operation, args: default_commands(scene, node, spec) };
+                Command::Operate { node: node.id, operation, args: default_arguments(scene, node, spec) };
             // The run's parameters may exclude the operation.
             if scene.session.borrow().timeline().misfit(&command).is_none() {
                 own.push(form(command, None));

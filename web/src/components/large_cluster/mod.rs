@@ -16,10 +16,11 @@ use legend::{count_roles, describe_roles, legend};
 use markers::Marker;
 use playground_core::id::NodeId;
 use playground_core::protocol::Meta;
-use playground_core::view::NodeFrame;
 use positions::{HEIGHT, Positions, WIDTH};
 use std::collections::BTreeMap;
 use web_sys::Element;
+use crate::playback::LARGE_CLUSTER_NODES;
+use playground_core::view::{Frame, MemberKind, NodeFrame};
 use yew::prelude::*;
 
 /// The side of a square whose markers share paths, in SVG units.
@@ -129,3 +130,12 @@ fn clicked_point(svg: &Element, event: &MouseEvent) -> Point {
     let y = f64::from(event.client_y()) - bounds.top() - bounds.height() / 2.0;
     Point::new(x / scale + WIDTH / 2.0, y / scale + HEIGHT / 2.0)
 }
+
+/// Returns whether a frame has too many nodes or clients for the stage.
+pub fn is_needed(frame: &Frame) -> bool {
+    /// More clients than this do not fit at the edge of the stage.
+    const CLIENTS_MAX: usize = 24;
+    let clients = frame.nodes.iter().filter(|node| node.kind == MemberKind::Client).count();
+    frame.nodes.len() > LARGE_CLUSTER_NODES || clients > CLIENTS_MAX
+}
+

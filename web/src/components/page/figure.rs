@@ -3,21 +3,17 @@
 use super::margin::Notes;
 use crate::components::controls::Switches;
 use crate::components::inspector::{OverviewFacts, OverviewPanels};
-use crate::components::large_cluster::LargeCluster;
+use crate::components::large_cluster::{self, LargeCluster};
 use crate::components::narration::StepSummary;
 use crate::components::spacetime::Timeline;
 use crate::components::stage::Stage;
-use crate::playback::LARGE_CLUSTER_NODES;
 use crate::state::{
     LayoutAction, Tool, use_dispatcher, use_layout, use_query, use_run, use_scene, use_settings,
 };
 use crate::ui::focus::STAGE_ID;
 use playground_core::drawing;
-use playground_core::view::{Frame, MemberKind, Panel};
+use playground_core::view::Panel;
 use yew::prelude::*;
-
-/// More clients than this do not fit at the edge of the stage.
-const STAGE_CLIENTS_MAX: usize = 24;
 
 /// The main column.
 #[component]
@@ -54,7 +50,7 @@ pub(super) fn StageBox(StageBoxProps { side_panels }: &StageBoxProps) -> Html {
     let (layout, run) = (use_layout(), use_run());
     html! {
         <div class="stage-box" id={STAGE_ID} tabindex="-1">
-            if is_large_cluster(&scene.frame) {
+            if large_cluster::is_needed(&scene.frame) {
                 <LargeCluster {scene} />
             } else {
                 <Stage {scene} placement={settings.placement} has_margin={layout.has_margin() && run.tour.is_none()} />
@@ -102,9 +98,4 @@ fn OverviewLine() -> Html {
 
 fn is_facts(panel: &Panel) -> bool {
     matches!(panel, Panel::Facts { .. })
-}
-
-fn is_large_cluster(frame: &Frame) -> bool {
-    frame.nodes.len() > LARGE_CLUSTER_NODES
-        || frame.nodes.iter().filter(|node| node.kind == MemberKind::Client).count() > STAGE_CLIENTS_MAX
 }

@@ -15,9 +15,6 @@ use playground_core::registry::OpenError;
 use playground_core::view::Panel;
 use yew::Callback;
 
-/// The media query for a user who prefers reduced motion.
-pub(in crate::state) const REDUCED_MOTION: &str = "(prefers-reduced-motion: reduce)";
-
 /// The storage key of the playback speed.
 const SPEED_KEY: &str = "tempo";
 /// How long a notice with an offer stays.
@@ -53,7 +50,7 @@ impl Controller {
     /// Starts with the run of the address.
     pub(in crate::state) fn new(opening: Opening, outputs: Outputs) -> Self {
         let Opening { query, run, errors, is_restored, is_substitute } = opening;
-        let reduced_motion = dom::matches_media(REDUCED_MOTION);
+        let reduced_motion = dom::matches_media(dom::REDUCED_MOTION);
         let player =
             Player::new(run, initial_speed(&query), reduced_motion, outputs.run.reform(RunAction::Timer));
         let mut history =

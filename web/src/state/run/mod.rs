@@ -7,7 +7,7 @@ mod action;
 mod controller;
 
 pub use action::{RunAction, TourAction};
-pub(super) use controller::{Controller, Outputs, REDUCED_MOTION};
+pub(super) use controller::{Controller, Outputs};
 
 use crate::navigation::{fragment, location};
 use crate::playback::speed::Speed;
