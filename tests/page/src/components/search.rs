@@ -1,1 +1,40 @@
-//! Tests of the search components.
+//! Tests of the search panel's form.
+
+use crate::mount::{Mounted, mount};
+use playground_web::components::tools::SearchTool;
+use playground_web::state::RunAction;
+use playground_web::ui::storage::Storage;
+use wasm_bindgen::JsCast;
+use wasm_bindgen_test::wasm_bindgen_test;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+fn value(page: &Mounted, selector: &str) -> String {
+    page.find(selector).unchecked_into::<HtmlInputElement>().value()
+}
+
+#[wasm_bindgen_test]
+async fn the_form_starts_with_the_default_bounds() {
+    let page = mount("#raft@0", html! { <SearchTool /> }).await;
+    let names = ["commands", "timeouts", "crashes", "losses", "doubles", "depth", "states", "futures"];
+    let values = names.map(|name| value(&page, &format!("#bound-{name}")));
+    assert_eq!(values, ["1", "2", "1", "0", "0", "", "500000", "500"]);
+}
+
+#[wasm_bindgen_test]
+async fn a_bound_out_of_range_is_corrected_and_stored() {
+    let page = mount("#raft@0", html! { <SearchTool /> }).await;
+    page.enter("#bound-crashes", "99").await;
+    assert_eq!(value(&page, "#bound-crashes"), "20");
+    assert_eq!(page.text("#bound-crashes + .said"), "Wanted: 0 to 20. Taken: 20.");
+    let draft = Storage::Session.get("draft.search-bounds").unwrap();
+    assert!(draft.contains("\"crashes\":20"), "{draft}");
+}
+
+#[wasm_bindgen_test]
+async fn the_introduction_names_the_current_step() {
+    let page = mount("#raft@0", html! { <SearchTool /> }).await;
+    page.send(RunAction::Step).await;
+    let text = page.text(".explore > .fine");
+    assert_eq!(text.split(':').next(), Some("Tries everything that may follow step 1"));
+}

@@ -1,144 +1,147 @@
-//! All events of the run as a space-time diagram: any stretch of it, and what could have caused an event that somebody presses.
+//! The tab with the space-time diagram of the whole run, in which the causes and effects of a selected event are highlighted.
 
-use super::Recounting;
-use super::gestures::Diagram;
-use crate::desk::{Ask, Desk, grouped};
-use crate::dom;
-use crate::late::desk_wire::{HISTORY, Wish, place_of};
-use crate::late::look::{About, Drawn, Look};
-use crate::tag::{Tag, button, div, number_field, tag};
+use super::gestures::use_diagram_gestures;
+use super::state::HistoryAction;
+use crate::state::{Dispatcher, RunAction, use_dispatcher};
+use crate::ui::NumberField;
+use crate::ui::text::grouped;
+use crate::worker::viewport::{About, Drawn, Look, SPAN_MIN_US};
 use playground_core::time::Time;
+use std::rc::Rc;
 use yew::prelude::*;
 
-/// Of a picture that has no room yet.
-const WIDTH: u32 = 960;
-/// Left and right of it.
-const PADDING: u32 = 32;
+/// The classes of events while one is selected, with their meanings.
+const LEGEND: [(&str, &str); 4] = [
+    ("diagram-event is-lit", "this event"),
+    ("diagram-event is-before", "its past"),
+    ("diagram-event is-after", "its future"),
+    ("diagram-event is-apart", "concurrent with it"),
+];
 
-/// Room for the diagram, in pixels.
-pub(super) fn width() -> u32 {
-    let place = dom::by_id(place_of(HISTORY)).map_or(0, |place| place.client_width());
-    u32::try_from(place)
-        .ok()
-        .and_then(|width| width.checked_sub(PADDING))
-        .filter(|width| *width > 0)
-        .unwrap_or(WIDTH)
+#[derive(Properties, PartialEq)]
+pub(super) struct EventsTabProps {
+    pub(super) diagram: Rc<Drawn>,
+    /// The viewport that the user chose last, which may not be drawn yet.
+    pub(super) viewport: Look,
+    pub(super) send: Callback<HistoryAction>,
 }
 
-/// The diagram, and what can be done with it.
-pub(super) fn draw(desk: &Desk) -> Vec<Html> {
-    let Some(drawn) = &desk.history.drawn else { return vec![] };
-    let (look, ask) = (desk.look(drawn), desk.ask.clone());
-    let diagram = html! { <Diagram key={12} drawn={drawn.clone()} {look} {ask} /> };
-    vec![hands(drawn, &desk.ask), told(drawn), diagram, key(drawn)]
+/// The diagram with its controls, caption and legend.
+#[component]
+pub(super) fn EventsTab(EventsTabProps { diagram, viewport, send }: &EventsTabProps) -> Html {
+    let dispatcher = use_dispatcher();
+    let on_change = send.reform(HistoryAction::SetViewport);
+    let frame = use_diagram_gestures(*viewport, diagram.end_us, on_change.clone());
+    html! {
+        <>
+            { controls(diagram, &on_change, &dispatcher) }
+            <p class="because" role="status">{ caption(diagram) }</p>
+            <div class="diagram-frame" ref={frame} tabindex="0" role="group"
+                aria-label="All events: arrows move through time, + and − show less and more of it">
+                { figure(diagram) }
+            </div>
+            <ul class="chart-key diagram-key">
+                if diagram.about.is_some() {
+                    for (class, label) in LEGEND {
+                        <li>
+                            <svg class="diagram-sample" width="14" height="14" aria-hidden="true">
+                                <path {class} d="M7 7h0" />
+                            </svg>
+                            { label }
+                        </li>
+                    }
+                }
+            </ul>
+        </>
+    }
 }
 
-/// The meaning of the tints, while an event is lit.
-fn key(drawn: &Drawn) -> Html {
-    let tints = [
-        ("diagram-event is-lit", "this event"),
-        ("diagram-event is-before", "its past"),
-        ("diagram-event is-after", "its future"),
-        ("diagram-event is-apart", "concurrent with it"),
-    ];
-    let entry = |(class, word): (&'static str, &'static str)| {
-        let sample =
-            number(div("svg", "diagram-sample"), [("width", 14), ("height", 14)]).set("aria-hidden", "true");
-        tag("li").put(sample.put(div("path", class).set("d", "M7 7h0"))).text(word)
-    };
-    div("ul", "chart-key diagram-key")
-        .key(13)
-        .all(tints.into_iter().filter(|_| drawn.about.is_some()).map(entry))
-        .done()
-}
-
-fn look(to: &Callback<Ask>, look: Look) -> Callback<MouseEvent> {
-    Ask::press(to, Ask::History(Recounting::Look(look)))
-}
-
-/// Closer, further away, earlier, later; and the event that is lit.
-fn hands(drawn: &Drawn, ask: &Callback<Ask>) -> Html {
-    let now = drawn.look;
-    let press = |word: &'static str, title: &'static str, wanted: Look, is_possible: bool| {
-        button("press", look(ask, wanted))
-            .set("title", title)
-            .set("aria-label", title)
-            .set_if(!is_possible, "disabled", "")
-            .text(word)
-    };
-    // The lit event stays in the middle.
-    let middle = drawn.about.as_ref().map_or(now.from_us + now.span_us / 2, |about| about.at_us);
-    let around = |span_us: u64| Look { from_us: middle.saturating_sub(span_us / 2), span_us, ..now };
-    let (end, half) = (now.from_us + now.span_us, now.span_us / 2);
-    let on_step =
-        ask.reform(move |about: u64| Ask::History(Recounting::Look(Look { about, other: now.about, ..now })));
-    let step = number_field("event-step".into(), now.about, (0, u64::MAX), on_step).done();
-    let go = (now.about > 0).then(|| button("press", Ask::wish(ask, Wish::Seek(now.about))).text("Go there"));
-    div("div", "press-row")
-        .key(10)
-        .put(press("+", "Closer", around((now.span_us / 4).max(1)), now.span_us > 1_000))
-        .put(press("−", "Further away", around(now.span_us.saturating_mul(4)), now.span_us < drawn.end_us))
-        .put(press(
-            "◂",
-            "Earlier",
-            Look { from_us: now.from_us.saturating_sub(half), ..now },
-            now.from_us > 0,
-        ))
-        .put(press("▸", "Later", Look { from_us: now.from_us + half, ..now }, end < drawn.end_us))
-        .put(div("label", "event-step").text("Step ").put(step))
-        .put_if(go)
-        .done()
-}
-
-/// The caption: the lit event, and how many of its causes and effects are out of sight.
-fn told(drawn: &Drawn) -> Html {
-    let text = match &drawn.about {
-        None if drawn.is_dense => "Press an event to light what could have caused it, and what it could have caused. Drag to move, turn the wheel to come closer: messages are drawn where there are fewer.".into(),
-        None => "Press an event to light what could have caused it, and what it could have caused. Drag to move, turn the wheel to come closer.".into(),
-        Some(About { text, compared, earlier, later, .. }) => {
-            let out = |count: usize, what: &str| match count {
-                0 => String::new(),
-                count => format!(" {} {what}.", grouped(count as u64)),
-            };
-            let [earlier, later] =
-                [out(*earlier, "of its causes lie further left"), out(*later, "of its effects lie further right")];
-            let compared = if compared.is_empty() { "Press another event to compare the two." } else { compared };
-            [text.as_str(), " ", compared, &earlier, &later].concat()
+/// Renders the buttons that zoom and pan, and the step of the selected event.
+fn controls(diagram: &Drawn, on_change: &Callback<Look>, dispatcher: &Dispatcher) -> Html {
+    let viewport = diagram.look;
+    let Look { from_us, span_us, about: selected_step, .. } = viewport;
+    let button = |label: &'static str, title: &'static str, target: Look, is_enabled: bool| {
+        let onclick = on_change.reform(move |_| target);
+        html! {
+            <button type="button" class="press" {title} aria-label={title} disabled={!is_enabled} {onclick}>
+                { label }
+            </button>
         }
     };
-    div("p", "because").key(11).set("role", "status").text(text).done()
+    // Zooming keeps the selected event in the middle.
+    let middle_us = diagram.about.as_ref().map_or(from_us + span_us / 2, |event| event.at_us);
+    let zoomed = |span_us: u64| Look { from_us: middle_us.saturating_sub(span_us / 2), span_us, ..viewport };
+    let panned = |from_us: u64| Look { from_us, ..viewport };
+    let on_step = on_change.reform(move |about| Look { about, other: selected_step, ..viewport });
+    html! {
+        <div class="press-row">
+            { button("+", "Closer", zoomed((span_us / 4).max(1)), span_us > SPAN_MIN_US) }
+            { button("−", "Further away", zoomed(span_us.saturating_mul(4)), span_us < diagram.end_us) }
+            { button("◂", "Earlier", panned(from_us.saturating_sub(span_us / 2)), from_us > 0) }
+            { button("▸", "Later", panned(from_us + span_us / 2), from_us + span_us < diagram.end_us) }
+            <label class="event-step">
+                { "Step " }
+                <NumberField id="event-step" value={selected_step} range={0..=u64::MAX} on_change={on_step} />
+            </label>
+            if selected_step > 0 {
+                <button type="button" class="press" onclick={dispatcher.callback(RunAction::Seek(selected_step))}>
+                    { "Go there" }
+                </button>
+            }
+        </div>
+    }
 }
 
-fn number(tag: Tag, places: [(&'static str, u32); 2]) -> Tag {
-    places.into_iter().fold(tag, |tag, (name, value)| tag.number(name, value.into()))
-}
-
-/// The picture of a stretch.
-pub(super) fn figure(drawn: &Drawn) -> Html {
-    let (now, width, height) = (drawn.look, drawn.look.width, drawn.height);
-    let rows = drawn.rows.iter().map(|(name, y)| {
-        let line = div("path", "row-line").set("d", format!("M48 {y}H{width}"));
-        tag("g").put(line).put(number(tag("text"), [("x", 0), ("y", y + 4)]).text(name.clone()))
-    });
-    let ticks = drawn.ticks.iter().map(|(time, x)| {
-        let line = div("path", "row-line").set("d", format!("M{x} 0V{}", height.saturating_sub(16)));
-        tag("g").put(line).put(number(tag("text"), [("x", x + 3), ("y", height - 3)]).text(time.clone()))
-    });
-    let paths =
-        drawn.paths.iter().map(|(class, way)| tag("path").set("class", class.clone()).set("d", way.clone()));
-    let sign = |is: bool, x: u32, way: &'static str| {
-        is.then(|| div("path", "diagram-sign").set("d", format!("M{x} 2{way}")))
+/// Describes the selected event and how many of its causes and effects are out of view, or else how to use the diagram.
+fn caption(diagram: &Drawn) -> String {
+    let Some(About { text, compared, earlier, later, .. }) = &diagram.about else {
+        let note = if diagram.is_dense { ": messages are drawn where there are fewer" } else { "" };
+        return format!(
+            "Press an event to light what could have caused it, and what it could have caused. \
+             Drag to move, turn the wheel to come closer{note}."
+        );
     };
-    let is_more = (now.from_us > 0, now.from_us + now.span_us < drawn.end_us);
-    let (earlier, later) = drawn.about.as_ref().map_or(is_more, |about| (about.earlier > 0, about.later > 0));
-    let label = format!("All events from {} to {}", Time(now.from_us), Time(now.from_us + now.span_us));
-    let all = number(div("svg", "diagram"), [("width", width), ("height", height)])
-        .set("role", "img")
-        .set("aria-label", label)
-        .all(rows)
-        .all(ticks)
-        .all(paths)
-        .put_if(sign(earlier, 52, "l-8 6l8 6z"))
-        .put_if(sign(later, width.saturating_sub(10), "l8 6l-8 6z"));
-    all.done()
+    let out_of_view = |count: usize, what: &str| match count {
+        0 => String::new(),
+        count => format!(" {} {what}.", grouped(count as u64)),
+    };
+    let causes = out_of_view(*earlier, "of its causes lie further left");
+    let effects = out_of_view(*later, "of its effects lie further right");
+    let comparison = if compared.is_empty() { "Press another event to compare the two." } else { compared };
+    format!("{text} {comparison}{causes}{effects}")
+}
+
+fn figure(diagram: &Drawn) -> Html {
+    let Look { from_us, span_us, width, .. } = diagram.look;
+    let (height, to_us) = (diagram.height, from_us + span_us);
+    let (has_earlier, has_later) = match &diagram.about {
+        Some(event) => (event.earlier > 0, event.later > 0),
+        None => (from_us > 0, to_us < diagram.end_us),
+    };
+    html! {
+        <svg class="diagram" width={width.to_string()} height={height.to_string()} role="img"
+            aria-label={format!("All events from {} to {}", Time(from_us), Time(to_us))}>
+            for (name, y) in &diagram.rows {
+                <g>
+                    <path class="row-line" d={format!("M48 {y}H{width}")} />
+                    <text x="0" y={(y + 4).to_string()}>{ name }</text>
+                </g>
+            }
+            for (time, x) in &diagram.ticks {
+                <g>
+                    <path class="row-line" d={format!("M{x} 0V{}", height.saturating_sub(16))} />
+                    <text x={(x + 3).to_string()} y={(height - 3).to_string()}>{ time }</text>
+                </g>
+            }
+            for (class, data) in &diagram.paths {
+                <path class={class.clone()} d={data.clone()} />
+            }
+            if has_earlier {
+                <path class="diagram-sign" d="M52 2l-8 6l8 6z" />
+            }
+            if has_later {
+                <path class="diagram-sign" d={format!("M{} 2l8 6l-8 6z", width.saturating_sub(10))} />
+            }
+        </svg>
+    }
 }

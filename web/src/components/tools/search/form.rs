@@ -1,202 +1,212 @@
-//! The bounds of a search as a form.
+//! The form for the bounds of a search.
 
-use super::Exploring;
-use crate::controls::when;
-use crate::desk::Ask;
-use crate::dom;
-use crate::tag::{bounded, check, div, is_checked, said, tag, words};
+use crate::ui::{CorrectionOutput, focus, read_bounded};
 use playground_core::explore::{Bounds, NetworkKind};
+use std::ops::RangeInclusive;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-/// States a search may be bounded by: more would take more memory than a browser gives.
+/// More states would take more memory than a browser gives.
 const STATES_MAX: u64 = 2_000_000;
-/// Random futures a search may play.
-const FUTURES_MAX: u64 = 100_000;
-/// Steps a search may be bounded by.
+const RANDOM_RUNS_MAX: u64 = 100_000;
 const DEPTH_MAX: u64 = 10_000;
-/// Commands, losses, doubles, crashes, timeouts.
-const FAULTS_MAX: u64 = 20;
+/// The limit for each of commands, timeouts, crashes, losses and duplicates.
+const EVENTS_MAX: u64 = 20;
 
-/// The networks, and how a reader knows them.
+/// The network models with their labels.
 const NETWORKS: [(NetworkKind, &str); 3] = [
     (NetworkKind::Multiset, "once, in any order"),
     (NetworkKind::Fifo, "once, in order on each link"),
     (NetworkKind::Set, "again and again, in any order"),
 ];
 
-/// A bound that is a number.
-struct Row {
-    id: &'static str,
-    word: &'static str,
-    help: &'static str,
-    least: u64,
-    most: u64,
-    /// Whether the field may be empty, which stands for no limit.
-    may_be_empty: bool,
-    /// Its value in the bounds.
-    get: fn(&Bounds) -> Option<u64>,
-    set: fn(&mut Bounds, Option<u64>),
+#[derive(Properties, PartialEq)]
+pub(super) struct BoundsFormProps {
+    pub(super) bounds: Bounds,
+    /// Whether the protocol has interchangeable nodes, so that symmetry reduction is offered.
+    pub(super) is_symmetric: bool,
+    pub(super) on_change: Callback<Bounds>,
 }
 
-/// A bound on something that may happen so often.
-const FAULT: Row = Row {
-    id: "timeouts",
-    word: "Timeouts",
-    help: "How many timers may fire; empty for any number.",
-    least: 0,
-    most: FAULTS_MAX,
-    may_be_empty: true,
-    get: |bounds| bounds.timers.map(u64::from),
-    set: |bounds, value| bounds.timers = value.map(|value| value as u8),
-};
-
-const ROWS: [Row; 8] = [
-    Row {
-        id: "commands",
-        word: "Commands",
-        help: "How many commands clients may ask for: each a write or a read.",
-        may_be_empty: false,
-        get: |bounds| Some(bounds.commands.into()),
-        set: |bounds, value| bounds.commands = value.unwrap_or(0) as u8,
-        ..FAULT
-    },
-    FAULT,
-    Row {
-        id: "crashes",
-        word: "Crashes",
-        help: "How often a node may crash; it may start again at any time.",
-        may_be_empty: false,
-        get: |bounds| Some(bounds.crashes.into()),
-        set: |bounds, value| bounds.crashes = value.unwrap_or(0) as u8,
-        ..FAULT
-    },
-    Row {
-        id: "losses",
-        word: "Losses",
-        help: "How many messages may be lost; empty for any number.",
-        get: |bounds| bounds.drops.map(u64::from),
-        set: |bounds, value| bounds.drops = value.map(|value| value as u8),
-        ..FAULT
-    },
-    Row {
-        id: "doubles",
-        word: "Doubles",
-        help: "How many messages may arrive twice.",
-        may_be_empty: false,
-        get: |bounds| Some(bounds.duplicates.into()),
-        set: |bounds, value| bounds.duplicates = value.unwrap_or(0) as u8,
-        ..FAULT
-    },
-    Row {
-        id: "depth",
-        word: "Steps ahead",
-        help: "How far to look; empty for no limit.",
-        least: 1,
-        most: DEPTH_MAX,
-        get: |bounds| (bounds.depth_max != u32::MAX).then_some(bounds.depth_max.into()),
-        set: |bounds, value| bounds.depth_max = value.map_or(u32::MAX, |value| value as u32),
-        ..FAULT
-    },
-    Row {
-        id: "states",
-        word: "States",
-        help: "How many different states to look at before giving up.",
-        least: 1_000,
-        most: STATES_MAX,
-        may_be_empty: false,
-        get: |bounds| Some(bounds.states_max),
-        set: |bounds, value| bounds.states_max = value.unwrap_or(1_000),
-    },
-    Row {
-        id: "futures",
-        word: "Random futures",
-        help: "How many random runs to play if nothing was found: they go further, and prove nothing.",
-        most: FUTURES_MAX,
-        may_be_empty: false,
-        get: |bounds| Some(bounds.futures.into()),
-        set: |bounds, value| bounds.futures = value.unwrap_or(0) as u32,
-        ..FAULT
-    },
-];
+/// A field for each bound.
+#[component]
+pub(super) fn BoundsForm(BoundsFormProps { bounds, is_symmetric, on_change }: &BoundsFormProps) -> Html {
+    let on_network = {
+        let bounds = bounds.clone();
+        on_change.reform(move |event: Event| {
+            let index = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
+            let network = NETWORKS.get(index as usize).map_or(bounds.network, |(network, _)| *network);
+            Bounds { network, ..bounds.clone() }
+        })
+    };
+    let on_symmetry = {
+        let bounds = bounds.clone();
+        on_change.reform(move |event: Event| Bounds {
+            symmetry: event.target_unchecked_into::<HtmlInputElement>().checked(),
+            ..bounds.clone()
+        })
+    };
+    html! {
+        <fieldset class="bounds">
+            <legend>{ "At most" }</legend>
+            for limit in Limit::ALL {
+                <LimitField {limit} bounds={bounds.clone()} {on_change} />
+            }
+            <div class="row">
+                <label for="bound-network">{ "Messages arrive" }</label>
+                <select id="bound-network" onchange={on_network}>
+                    for (network, label) in NETWORKS {
+                        <option selected={network == bounds.network}>{ label }</option>
+                    }
+                </select>
+            </div>
+            if *is_symmetric {
+                <label class="check" id="bound-symmetry"
+                    title="States that differ only in the names of nodes that nothing tells apart count as one: an orbit.">
+                    <input type="checkbox" checked={bounds.symmetry} onchange={on_symmetry} />
+                    { "Take interchangeable nodes for one" }
+                </label>
+            }
+        </fieldset>
+    }
+}
 
 /// Returns whether the form could have produced these bounds.
 pub(super) fn is_within_limits(bounds: &Bounds) -> bool {
-    ROWS.iter().all(|row| {
-        (row.get)(bounds).map_or(row.may_be_empty, |value| (row.least..=row.most).contains(&value))
-    })
+    Limit::ALL
+        .into_iter()
+        .all(|limit| limit.value(bounds).map_or(limit.is_optional(), |value| limit.range().contains(&value)))
 }
 
-/// The form.
-pub(super) fn draw(bounds: &Bounds, is_symmetric: bool, ask: &Callback<Ask>) -> Html {
-    div("fieldset", "bounds")
-        .key(3)
-        .put(words("legend", "At most"))
-        .all(ROWS.iter().map(|row| field(row, bounds, ask)))
-        .put(network(bounds, ask))
-        .slot(is_symmetric.then(|| symmetry(bounds, ask)))
-        .done()
+/// One of the numbers in [`Bounds`].
+#[derive(Clone, Copy, PartialEq)]
+enum Limit {
+    Commands,
+    Timeouts,
+    Crashes,
+    Losses,
+    Duplicates,
+    Depth,
+    States,
+    RandomRuns,
 }
 
-/// A label and its field.
-fn field(row: &'static Row, bounds: &Bounds, ask: &Callback<Ask>) -> Html {
-    let id = format!("bound-{}", row.id);
-    let own = bounds.clone();
-    let on_change = when(ask, move |event: Event| {
-        let input = event.target_dyn_into::<HtmlInputElement>()?;
-        let before = (row.get)(&own);
-        let is_open = row.may_be_empty && input.value().trim().is_empty();
-        let value = (!is_open).then(|| bounded(&input, before.unwrap_or(row.most), (row.least, row.most)));
-        let mut bounds = own.clone();
-        (row.set)(&mut bounds, value);
-        Some(Ask::Explore(Exploring::Bounds(bounds)))
-    });
-    let shown = dom::typed_in(&id).or_else(|| Some((row.get)(bounds)?.to_string())).unwrap_or_default();
-    let input = tag("input")
-        .set("id", id.clone())
-        .set("type", "number")
-        .number("min", row.least)
-        .number("max", row.most)
-        .set_if(row.may_be_empty, "placeholder", "any")
-        .value(shown.into())
-        .on_change(on_change)
-        .done();
-    div("div", "row")
-        .set("title", row.help)
-        .put(tag("label").set("for", id).text(row.word).done())
-        .put(input)
-        .put(said())
-        .done()
+impl Limit {
+    const ALL: [Self; 8] = [
+        Self::Commands,
+        Self::Timeouts,
+        Self::Crashes,
+        Self::Losses,
+        Self::Duplicates,
+        Self::Depth,
+        Self::States,
+        Self::RandomRuns,
+    ];
+
+    /// Returns the field's id, label and tooltip.
+    fn texts(self) -> (&'static str, &'static str, &'static str) {
+        match self {
+            Self::Commands => (
+                "bound-commands",
+                "Commands",
+                "How many commands clients may ask for: each a write or a read.",
+            ),
+            Self::Timeouts => {
+                ("bound-timeouts", "Timeouts", "How many timers may fire; empty for any number.")
+            }
+            Self::Crashes => {
+                ("bound-crashes", "Crashes", "How often a node may crash; it may start again at any time.")
+            }
+            Self::Losses => {
+                ("bound-losses", "Losses", "How many messages may be lost; empty for any number.")
+            }
+            Self::Duplicates => ("bound-doubles", "Doubles", "How many messages may arrive twice."),
+            Self::Depth => ("bound-depth", "Steps ahead", "How far to look; empty for no limit."),
+            Self::States => {
+                ("bound-states", "States", "How many different states to look at before giving up.")
+            }
+            Self::RandomRuns => (
+                "bound-futures",
+                "Random futures",
+                "How many random runs to play if nothing was found: they go further, and prove nothing.",
+            ),
+        }
+    }
+
+    fn range(self) -> RangeInclusive<u64> {
+        match self {
+            Self::Depth => 1..=DEPTH_MAX,
+            Self::States => 1_000..=STATES_MAX,
+            Self::RandomRuns => 0..=RANDOM_RUNS_MAX,
+            _ => 0..=EVENTS_MAX,
+        }
+    }
+
+    /// Returns whether the field may be empty, which means no limit.
+    fn is_optional(self) -> bool {
+        matches!(self, Self::Timeouts | Self::Losses | Self::Depth)
+    }
+
+    /// Returns its value; `None` for no limit.
+    fn value(self, bounds: &Bounds) -> Option<u64> {
+        match self {
+            Self::Commands => Some(bounds.commands.into()),
+            Self::Timeouts => bounds.timers.map(u64::from),
+            Self::Crashes => Some(bounds.crashes.into()),
+            Self::Losses => bounds.drops.map(u64::from),
+            Self::Duplicates => Some(bounds.duplicates.into()),
+            Self::Depth => (bounds.depth_max != u32::MAX).then_some(bounds.depth_max.into()),
+            Self::States => Some(bounds.states_max),
+            Self::RandomRuns => Some(bounds.futures.into()),
+        }
+    }
+
+    /// Returns the bounds with another value, which must be within [`Limit::range`].
+    fn with_value(self, mut bounds: Bounds, value: Option<u64>) -> Bounds {
+        let required = value.unwrap_or(*self.range().start());
+        match self {
+            Self::Commands => bounds.commands = required as u8,
+            Self::Timeouts => bounds.timers = value.map(|value| value as u8),
+            Self::Crashes => bounds.crashes = required as u8,
+            Self::Losses => bounds.drops = value.map(|value| value as u8),
+            Self::Duplicates => bounds.duplicates = required as u8,
+            Self::Depth => bounds.depth_max = value.map_or(u32::MAX, |value| value as u32),
+            Self::States => bounds.states_max = required,
+            Self::RandomRuns => bounds.futures = required as u32,
+        }
+        bounds
+    }
 }
 
-/// Whether states that differ only in who is who count as one.
-fn symmetry(bounds: &Bounds, ask: &Callback<Ask>) -> Html {
-    let own = bounds.clone();
-    let on_change = ask.reform(move |event: Event| {
-        Ask::Explore(Exploring::Bounds(Bounds { symmetry: is_checked(&event), ..own.clone() }))
-    });
-    check("Take interchangeable nodes for one", bounds.symmetry, on_change)
-        .set(
-            "title",
-            "States that differ only in the names of nodes that nothing tells apart count as one: an orbit.",
-        )
-        .set("id", "bound-symmetry")
-        .done()
+#[derive(Properties, PartialEq)]
+struct LimitFieldProps {
+    limit: Limit,
+    bounds: Bounds,
+    on_change: Callback<Bounds>,
 }
 
-fn network(bounds: &Bounds, ask: &Callback<Ask>) -> Html {
-    let own = bounds.clone();
-    let on_change = ask.reform(move |event: Event| {
-        let picked = event.target_dyn_into::<HtmlSelectElement>().map_or(0, |select| select.selected_index());
-        let network = NETWORKS.get(picked as usize).map_or(own.network, |(network, _)| *network);
-        Ask::Explore(Exploring::Bounds(Bounds { network, ..own.clone() }))
+#[component]
+fn LimitField(props: &LimitFieldProps) -> Html {
+    let (limit, bounds) = (props.limit, props.bounds.clone());
+    let ((id, label, title), range, value) = (limit.texts(), limit.range(), limit.value(&bounds));
+    let node = use_node_ref();
+    // The page renders while a run plays, and must not overwrite what the user is typing.
+    let text = match node.cast::<HtmlInputElement>() {
+        Some(input) if focus::active_element().as_ref() == Some(&input) => input.value(),
+        _ => value.map(|value| value.to_string()).unwrap_or_default(),
+    };
+    let onchange = props.on_change.reform(move |event: Event| {
+        let (input, range) = (event.target_unchecked_into::<HtmlInputElement>(), limit.range());
+        let is_unlimited = limit.is_optional() && input.value().trim().is_empty();
+        let value = (!is_unlimited).then(|| read_bounded(&input, value.unwrap_or(*range.end()), &range));
+        limit.with_value(bounds.clone(), value)
     });
-    let options = NETWORKS.iter().map(|(network, word)| {
-        tag("option").set_if(*network == bounds.network, "selected", "").text(*word).done()
-    });
-    let select = tag("select").set("id", "bound-network").on_change(on_change).all(options).done();
-    div("div", "row")
-        .put(tag("label").set("for", "bound-network").text("Messages arrive").done())
-        .put(select)
-        .done()
+    html! {
+        <div class="row" {title}>
+            <label for={id}>{ label }</label>
+            <input ref={node} {id} type="number" min={range.start().to_string()} max={range.end().to_string()}
+                placeholder={limit.is_optional().then_some("any")} value={text} {onchange} />
+            <CorrectionOutput />
+        </div>
+    }
 }

@@ -1,0 +1,86 @@
+//! The tab that shows the run's history as text, to be copied or downloaded.
+
+use super::state::{Exported, HistoryAction};
+use crate::state::{Dispatcher, NoticeAction, use_dispatcher};
+use crate::ui::{dom, focus, select_all_text};
+use js_sys::Array;
+use std::rc::Rc;
+use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen_futures::spawn_local;
+use web_sys::{Blob, HtmlAnchorElement, Url};
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub(super) struct ExportTabProps {
+    pub(super) exported: Rc<Exported>,
+    pub(super) send: Callback<HistoryAction>,
+}
+
+/// The text, with a choice of its format.
+#[component]
+pub(super) fn ExportTab(ExportTabProps { exported, send }: &ExportTabProps) -> Html {
+    let dispatcher = use_dispatcher();
+    let on_copy = {
+        let (exported, dispatcher) = (exported.clone(), dispatcher.clone());
+        move |_| {
+            focus::release_after_click();
+            copy(&exported.text, dispatcher.clone());
+        }
+    };
+    let on_download = {
+        let exported = exported.clone();
+        move |_| {
+            focus::release_after_click();
+            let name = if exported.is_json { "history.jsonl" } else { "history.edn" };
+            if download(&exported.text, name).is_err() {
+                dispatcher
+                    .send(NoticeAction::hint("This browser lets the page save no file: copy the text."));
+            }
+        }
+    };
+    html! {
+        <div class="history-import">
+            <div class="press-row">
+                for (as_json, label) in [(false, "EDN"), (true, "JSON lines")] {
+                    <button type="button" class="press" aria-pressed={(exported.is_json == as_json).to_string()}
+                        onclick={send.reform(move |_| HistoryAction::Export { as_json })}>
+                        { label }
+                    </button>
+                }
+                <button type="button" class="press" onclick={on_copy}>{ "Copy" }</button>
+                <button type="button" class="press" onclick={on_download}>{ "Download" }</button>
+            </div>
+            <textarea id="history-written" readonly=true rows="6" aria-label="The history of this run as text"
+                value={exported.text.clone()} onfocus={select_all_text} />
+            if !exported.is_json {
+                <p class="fine">
+                    { "For Knossos, clients are numbered from 0. A value [key value] is a tuple of jepsen.independent, and \
+                       every key begins at 0." }
+                </p>
+            }
+        </div>
+    }
+}
+
+/// Copies the history to the clipboard, and reports the result in a hint.
+fn copy(text: &str, dispatcher: Dispatcher) {
+    let copied = dom::copy_to_clipboard(text);
+    spawn_local(async move {
+        dispatcher.send_background(NoticeAction::hint(if copied.await {
+            "The history is copied."
+        } else {
+            "The browser does not let this page copy: select the text and copy it."
+        }));
+    });
+}
+
+/// Has the browser save a text as a file.
+fn download(text: &str, file_name: &str) -> Result<(), JsValue> {
+    let blob = Blob::new_with_str_sequence(&Array::of1(&text.into()))?;
+    let link: HtmlAnchorElement = dom::document().create_element("a")?.unchecked_into();
+    let url = Url::create_object_url_with_blob(&blob)?;
+    link.set_href(&url);
+    link.set_download(file_name);
+    link.click();
+    Url::revoke_object_url(&url)
+}

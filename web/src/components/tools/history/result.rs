@@ -1,0 +1,68 @@
+//! The result of a consistency check.
+
+use super::operations::{operations_figure, operations_table};
+use crate::state::use_dispatcher;
+use crate::worker::messages::{Judged, Standing, Weaker};
+use std::rc::Rc;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub(super) struct CheckResultProps {
+    pub(super) result: Rc<Judged>,
+}
+
+/// The reason for the verdict, the operations, and the verdicts for weaker consistency models.
+#[component]
+pub(super) fn CheckResult(CheckResultProps { result }: &CheckResultProps) -> Html {
+    let dispatcher = use_dispatcher();
+    let (drawn, (before, after)) = (result.bars.len(), result.left_out);
+    html! {
+        <>
+            <p class="because">{ &result.because }</p>
+            if !result.notes.is_empty() {
+                <p class="fine" id="history-notes">{ result.notes.join(" ") }</p>
+            }
+            if drawn > 0 {
+                <div class="history-body">
+                    { operations_figure(result, &dispatcher) }
+                    if !result.weaker.is_empty() {
+                        <ul class="weaker">{ for result.weaker.iter().map(weaker_model) }</ul>
+                    }
+                </div>
+            }
+            if before + after > 0 {
+                <p class="fine">
+                    { format!("{drawn} operations are drawn; {before} before them and {after} after are not.") }
+                </p>
+            }
+            if drawn > 0 {
+                { operations_table(result, &dispatcher) }
+            }
+        </>
+    }
+}
+
+/// Renders the verdict in a few words, as a live region.
+pub(super) fn verdict(result: Option<&Judged>, is_waiting: bool) -> Html {
+    let class = result.and_then(|result| match result.standing {
+        Standing::Explained => Some("explained"),
+        Standing::Unexplained => Some("unexplained"),
+        Standing::Empty | Standing::Unknown => None,
+    });
+    let text = result.map_or(if is_waiting { "Judging" } else { "" }, |result| &result.verdict);
+    html! { <p class={classes!("verdict", class)} role="status">{ text }</p> }
+}
+
+fn weaker_model(model: &Weaker) -> Html {
+    let (class, sign, verdict) = match model.holds {
+        Some(true) => ("kept", "✓", " holds. "),
+        Some(false) => ("not-kept", "✗", " does not hold. "),
+        None => ("unknown", "?", " is not judged. "),
+    };
+    html! {
+        <li {class}>
+            <span class="sign" aria-hidden="true">{ sign }</span>
+            <p><b>{ &model.name }</b>{ verdict }{ &model.text }</p>
+        </li>
+    }
+}
