@@ -53,6 +53,16 @@ pub fn HistoryTool() -> Html {
         Tab::Import => state.import_result.clone(),
         Tab::Events | Tab::Export => None,
     };
+    let on_tab = {
+        let (send, text_area) = (send.clone(), text_area.clone());
+        Callback::from(move |tab| {
+            send.emit(HistoryAction::SelectTab(tab));
+            // The import tab focuses its text when it opens. This covers a click while it is open already.
+            if let (Tab::Import, Some(area)) = (tab, text_area.cast::<HtmlTextAreaElement>()) {
+                focus::focus(&area);
+            }
+        })
+    };
     let on_close = dispatcher.callback(LayoutAction::ToggleTool(Tool::History));
     html! {
         <ToolPanel id={Tool::History.element_id()} class="history" label="What the clients saw">
@@ -62,7 +72,7 @@ pub fn HistoryTool() -> Html {
                 <div class="press-row">
                     for (tab, label) in TABS {
                         <button type="button" class="press" aria-pressed={(state.tab == tab).to_string()}
-                            onclick={send.reform(move |_| HistoryAction::SelectTab(tab))}>
+                            onclick={on_tab.reform(move |_| tab)}>
                             { label }
                         </button>
                     }

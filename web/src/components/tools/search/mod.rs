@@ -52,7 +52,8 @@ pub fn SearchTool() -> Html {
             <>
                 <p>{ format!("From step {}. {}", state.origin.step, text::describe_bounds(&state.searched)) }</p>
                 <SearchProgress {state} {is_paused} />
-                <div class="press-row">
+                // The keys keep Yew from turning the focused Search button into Cancel, or the reverse.
+                <div key="running" class="press-row">
                     <button type="button" class="press" onclick={on_pause}>
                         { if is_paused { "Go on" } else { "Pause" } }
                     </button>
@@ -77,7 +78,7 @@ pub fn SearchTool() -> Html {
                 <Outcome state={state.clone()} />
                 <p class="fine">{ introduction(run.frame.step) }</p>
                 <BoundsForm bounds={state.bounds.clone()} is_symmetric={state.is_symmetric == Some(true)} {on_change} />
-                <div class="press-row">
+                <div key="idle" class="press-row">
                     <button type="button" class="press primary start" onclick={on_start}>
                         { if state.status == Status::Idle { "Search" } else { "Search again" } }
                     </button>
