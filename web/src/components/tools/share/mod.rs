@@ -1,9 +1,39 @@
-//! Sharing.
+//! The content of the share dialog: the run as a link, as embed code, as text, as images, and with a question.
 
+mod clipboard;
+mod image;
+mod links;
+mod question_form;
+mod run_text;
+
+pub(super) use clipboard::copy_with_notice;
+
+use super::ToolPanel;
+use image::ImageButtons;
+use links::Links;
+use question_form::QuestionForm;
+use run_text::RunText;
 use yew::prelude::*;
 
-/// TODO: the `<section class="run-text">` in the dialog.
+/// The ways to share the run at its current step. Most users want only the link, so the rest appears on request.
 #[component]
 pub fn SharePanel() -> Html {
-    html! {}
+    let is_expanded = use_state(|| false);
+    let set_expanded = is_expanded.setter();
+    html! {
+        <ToolPanel id="desk-text" class="run-text" label="The run to take along">
+            <Links />
+            if *is_expanded {
+                <ImageButtons />
+                <RunText />
+                <QuestionForm />
+            } else {
+                <div class="field">
+                    <button type="button" class="press" onclick={move |_| set_expanded.set(true)}>
+                        { "Text, pictures, a question" }
+                    </button>
+                </div>
+            }
+        </ToolPanel>
+    }
 }

@@ -1,24 +1,21 @@
-//! The form in the share dialog that makes a link with a question. An engine checks the goal before the link is copied.
+//! The form that makes a link with a question. A worker checks the goal before the link is copied.
 
-use super::Asking;
-use crate::desk::history::save::copy;
-use crate::desk::{Ask, Desk, drafts, text};
-use crate::dom;
-use crate::late::line::{Heard, Line, engine_for};
-use crate::late::wire::{Reply, Request};
-use crate::route::QUERY_BYTES_MAX;
-use crate::tag::{Tag, button, div, tag, words};
+use super::copy_with_notice;
+use crate::state::{use_dispatcher, use_drafts, use_run, use_worker};
+use crate::ui::select_all_text;
+use crate::worker::client::WorkerEvent;
+use crate::worker::messages::{Reply, Request};
 use js_sys::encode_uri_component;
 use playground_core::protocol::AnomalyKind;
-use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// Ids of the two fields, and the names of their drafts.
-const QUESTION_FIELD: &str = "question-text";
-const GOAL_FIELD: &str = "question-goal";
-/// Maximum length of the query, in bytes. The page that opens the link appends `&since=STEP`.
-const OWN_QUERY_BYTES_MAX: usize = QUERY_BYTES_MAX - 32;
+/// The id of the question's field, and the name of its draft.
+const QUESTION_ID: &str = "question-text";
+/// The id of the goal's field, and the name of its draft.
+const GOAL_ID: &str = "question-goal";
+/// The maximum length of the query. A page reads 4 KiB of it, and appends `&since=STEP` when it opens the link.
+const QUESTION_BYTES_MAX: usize = 4 * 1024 - 32;
 
 /// The forms of condition that the run language has for every protocol: an example, and what it waits for.
 const CONDITIONS: [(&str, &str); 8] = [
@@ -35,123 +32,157 @@ const CONDITIONS: [(&str, &str); 8] = [
     ("nothing is in flight", "every message is delivered or lost"),
 ];
 
-/// The state of the form. The text of its fields is in their drafts.
-#[derive(Default)]
-pub(in crate::desk) enum Form {
+/// The form, folded under its heading.
+#[component]
+pub(super) fn QuestionForm() -> Html {
+    let (status, on_submit) = use_submission();
+    let anomalies = use_run().session.borrow().anomaly_kinds();
+    let lost_write = AnomalyKind::LostWrite.condition();
+    let (example_question, example_goal) = if anomalies.contains(&AnomalyKind::LostWrite) {
+        ("Can you lose a write that was acknowledged?", lost_write)
+    } else {
+        ("Can you break a property?", "violation")
+    };
+    let help = format!(
+        "The goal is a condition, as after “until” in the text above: for example “violation”, “n3 is leader” or, in a \
+         system that can lose one, “{lost_write}”."
+    );
+    html! {
+        <details class="question-form">
+            <summary>{ "Ask a question with this run" }</summary>
+            <DraftField id={QUESTION_ID} label="Question" placeholder={example_question} />
+            <DraftField id={GOAL_ID} label="Answered once" placeholder={example_goal} />
+            <p class="fine">{ help }</p>
+            { condition_list(&anomalies) }
+            // Above the button, the error appears where the user has just clicked, and so in view.
+            if let Status::Rejected { reason } = &status {
+                <p class="lost" role="alert">{ format!("{reason}.") }</p>
+            }
+            <button type="button" class="press" onclick={on_submit}>{ "Copy link with this question" }</button>
+            if let Status::Accepted { link } = &status {
+                <label class="asked">
+                    { "Link with this question" }
+                    <input id="question-link" readonly=true value={link.clone()} onfocus={select_all_text} />
+                </label>
+            }
+        </details>
+    }
+}
+
+/// The outcome of the last submission.
+#[derive(Clone)]
+enum Status {
     /// Nothing has been submitted.
-    #[default]
     Editing,
-    /// An engine is checking the goal of this link.
-    Checking { link: String, _engine: Line },
+    /// The worker is checking the goal of this link.
+    Checking { link: String },
     /// The link is ready. It is shown too, since the browser may forbid copying.
     Accepted { link: String },
-    /// No link was made, for this reason.
-    Refused { why: String },
+    /// No link was made.
+    Rejected { reason: String },
 }
 
-impl Form {
-    /// Has the goal checked against the run with the link `run`.
-    pub(super) fn submit(&mut self, run: &str, ask: &Callback<Ask>) {
-        let [question, goal] = [QUESTION_FIELD, GOAL_FIELD].map(field_text);
-        *self = match link_with(&text::address(), &question, &goal) {
-            Ok(link) => {
-                let engine =
-                    Line::open(engine_for(run), ask.reform(|heard| Ask::Question(Asking::Checked(heard))));
-                engine.ask(&Request::Reach { link: run.into(), goal, since: 0 });
-                Self::Checking { link, _engine: engine }
+/// Returns the form's status, and a callback that submits the drafts of its fields.
+#[hook]
+fn use_submission() -> (Status, Callback<MouseEvent>) {
+    let (run, dispatcher, drafts) = (use_run(), use_dispatcher(), use_drafts());
+    let handle = use_state(|| Status::Editing);
+    let (status, set_status) = ((*handle).clone(), handle.setter());
+    let worker = use_worker({
+        let (status, set_status) = (status.clone(), set_status.clone());
+        Callback::from(move |event| {
+            let Status::Checking { link } = &status else { return };
+            match event {
+                WorkerEvent::Reply(Reply::Reached(_)) => {
+                    copy_with_notice(&dispatcher, link, "link with the question");
+                    set_status.set(Status::Accepted { link: link.clone() });
+                }
+                WorkerEvent::Reply(Reply::Refused(reason)) | WorkerEvent::Failed(reason) => {
+                    set_status
+                        .set(Status::Rejected { reason: format!("The goal can’t be checked: {reason}") });
+                }
+                WorkerEvent::Reply(_) => {}
             }
-            Err(why) => Self::Refused { why },
-        };
-    }
-
-    /// Handles the engine's answer.
-    pub(super) fn on_checked(&mut self, heard: Heard) {
-        let Self::Checking { link, .. } = self else { return };
-        match heard.unpack() {
-            Ok(Some(Reply::Reached(_))) => {
-                copy(link.clone(), "link with the question");
-                *self = Self::Accepted { link: std::mem::take(link) };
-            }
-            Ok(Some(Reply::Refused(why))) | Err(why) => {
-                *self = Self::Refused { why: format!("The goal can’t be checked: {why}") };
-            }
-            Ok(_) => {}
+        })
+    });
+    let is_checking = matches!(status, Status::Checking { .. });
+    let on_submit = Callback::from(move |_| {
+        if is_checking {
+            worker.cancel();
         }
+        let [question, goal] = [QUESTION_ID, GOAL_ID].map(|name| drafts.get(name).trim().to_owned());
+        set_status.set(match question_link(&run.url(), &question, &goal) {
+            Ok(link) => {
+                worker.send(&Request::Reach {
+                    link: run.session.borrow().recipe_here().to_link(),
+                    goal,
+                    since: 0,
+                });
+                Status::Checking { link }
+            }
+            Err(reason) => Status::Rejected { reason },
+        });
+    });
+    (status, on_submit)
+}
+
+#[derive(Properties, PartialEq)]
+struct DraftFieldProps {
+    /// The field's id, and the name of its draft.
+    id: &'static str,
+    label: &'static str,
+    placeholder: &'static str,
+}
+
+/// A labelled text field that starts with its draft, and saves every change there.
+#[component]
+fn DraftField(&DraftFieldProps { id, label, placeholder }: &DraftFieldProps) -> Html {
+    let drafts = use_drafts();
+    let text = use_state(|| drafts.get(id));
+    let set_text = text.setter();
+    let oninput = move |event: InputEvent| {
+        let text = event.target_unchecked_into::<HtmlInputElement>().value();
+        drafts.set(id, &text);
+        set_text.set(text);
+    };
+    html! {
+        <label class="asked">
+            { label }
+            <input {id} data-draft={id} {placeholder} value={(*text).clone()} {oninput} />
+        </label>
     }
 }
 
-fn field_text(id: &str) -> String {
-    let field = dom::by_id(id).and_then(|field| field.dyn_into::<HtmlInputElement>().ok());
-    field.map(|field| field.value().trim().to_owned()).unwrap_or_default()
-}
-
-/// Returns `address`, which has no query, with a question and its goal; or why they make no link.
-fn link_with(address: &str, question: &str, goal: &str) -> Result<String, String> {
+/// Adds a question and its goal to `url`, which has no query. Fails if one is empty or they are too long.
+fn question_link(url: &str, question: &str, goal: &str) -> Result<String, String> {
     if question.is_empty() || goal.is_empty() {
         return Err("Enter both a question and the condition that answers it".into());
     }
     // Browsers escape an apostrophe in a query, though `encodeURIComponent` does not.
     let encoded = |text: &str| String::from(encode_uri_component(text)).replace('\'', "%27");
     let query = format!("question={}&goal={}", encoded(question), encoded(goal));
-    if query.len() > OWN_QUERY_BYTES_MAX {
+    if query.len() > QUESTION_BYTES_MAX {
         return Err(format!(
-            "The question and its goal take {} characters in a link, and at most {OWN_QUERY_BYTES_MAX} fit: shorten them",
+            "The question and its goal take {} characters in a link, and at most {QUESTION_BYTES_MAX} fit: shorten them",
             query.len()
         ));
     }
-    let (page, run) = address.split_once('#').unwrap_or((address, ""));
-    Ok(format!("{page}?{query}#{run}"))
+    let (page, fragment) = url.split_once('#').unwrap_or((url, ""));
+    Ok(format!("{page}?{query}#{fragment}"))
 }
 
-/// Draws the form.
-pub(in crate::desk) fn draw(desk: &Desk) -> Html {
-    let anomalies = &desk.now.anomalies;
-    let field = |id: &'static str, label: &'static str, example: &'static str| {
-        let field = tag("input").set("id", id).set(drafts::ATTRIBUTE, id).set("placeholder", example);
-        div("label", "asked").text(label).put(field)
-    };
-    let (question, goal) = if anomalies.contains(&AnomalyKind::LostWrite) {
-        ("Can you lose a write that was acknowledged?", AnomalyKind::LostWrite.condition())
-    } else {
-        ("Can you break a property?", "violation")
-    };
-    let (error, link) = match &desk.question_form {
-        Form::Refused { why } => (Some(div("p", "lost").set("role", "alert").text(format!("{why}."))), None),
-        Form::Accepted { link } => {
-            let field =
-                tag("input").set("id", "question-link").set("readonly", "").value(link.clone().into());
-            (None, Some(div("label", "asked").text("Link with this question").put(field.select_all())))
-        }
-        Form::Editing | Form::Checking { .. } => (None, None),
-    };
-    let help = format!(
-        "The goal is a condition, as after “until” in the text above: for example “violation”, “n3 is leader” or, in a system that \
-         can lose one, “{}”.",
-        AnomalyKind::LostWrite.condition()
-    );
-    let submit = button("press", Ask::press(&desk.ask, Ask::Question(Asking::Link)));
-    div("details", "question-form")
-        .key(4)
-        .put(words("summary", "Ask a question with this run"))
-        .put(field(QUESTION_FIELD, "Question", question))
-        .put(field(GOAL_FIELD, "Answered once", goal))
-        .put(div("p", "fine").text(help))
-        .put(conditions(anomalies))
-        // Above the button, the error appears where the reader has just clicked, and so in sight.
-        .slot(error)
-        .put(submit.text("Copy link with this question"))
-        .slot(link)
-        .done()
-}
-
-/// Draws the list of conditions: the protocol's anomalies, then the general forms.
-fn conditions(anomalies: &[AnomalyKind]) -> Tag {
-    let own = anomalies.iter().map(|kind| (kind.condition(), "an anomaly of this system"));
-    let items = own
-        .chain(CONDITIONS)
-        .map(|(example, meaning)| tag("li").put(words("code", example)).text(format!(": {meaning}")));
-    div("details", "conditions").put(words("summary", "List of conditions")).put(tag("ul").all(items)).put(
-        div("p", "fine")
-            .text("Use the names of this system’s nodes, roles and messages. Join conditions with “and”."),
-    )
+/// Renders the list of conditions: the protocol's anomalies, then the general forms.
+fn condition_list(anomalies: &[AnomalyKind]) -> Html {
+    let anomalies = anomalies.iter().map(|kind| (kind.condition(), "an anomaly of this system"));
+    html! {
+        <details class="conditions">
+            <summary>{ "List of conditions" }</summary>
+            <ul>
+                for (example, meaning) in anomalies.chain(CONDITIONS) {
+                    <li><code>{ example }</code>{ format!(": {meaning}") }</li>
+                }
+            </ul>
+            <p class="fine">{ "Use the names of this system’s nodes, roles and messages. Join conditions with “and”." }</p>
+        </details>
+    }
 }

@@ -1,63 +1,84 @@
-//! The values of a sweep as text, to be taken along.
+//! Exports one measure of a sweep as CSV or JSON. Both take the label and the values of each variant.
 
-use super::Sweep;
-use crate::late::wire::SweptMeasure;
-use playground_core::param::ParamSpec;
+use crate::worker::messages::SweptMeasure;
 use playground_core::sweep::Spread;
+use serde::Serialize;
+use serde_json::Number;
 
-/// Every value shown, a line each.
-pub(super) fn csv(own: &Sweep, params: &'static [ParamSpec]) -> String {
+/// Returns a header, and a line for each value.
+pub(super) fn csv(variants: &[(String, &SweptMeasure)]) -> String {
     let mut text = String::from("run,measure,unit,value,seed\n");
-    for (label, own) in own.chosen(params) {
-        for (value, seed) in own.values.iter().zip(&own.seeds) {
-            text += &format!("\"{label}\",{},{},{},{seed}\n", own.id, own.unit.name(), decimal(*value));
+    for (label, measure) in variants {
+        for (value, seed) in measure.values.iter().zip(&measure.seeds) {
+            text +=
+                &format!("\"{label}\",{},{},{},{seed}\n", measure.id, measure.unit.name(), decimal(*value));
         }
     }
     text
 }
 
-/// The same as JSON, with quantiles and what theory says.
-pub(super) fn json(own: &Sweep, params: &'static [ParamSpec]) -> String {
-    let run = |(label, own): &(String, &SweptMeasure)| {
-        let values: Vec<String> = own.values.iter().map(|value| decimal(*value)).collect();
-        let spread = Spread::of(own.values.clone());
-        let [p50, p90, p99, mean, theory] =
-            [spread.quantile(500), spread.quantile(900), spread.quantile(990), spread.mean(), own.theory]
-                .map(|value| value.map_or("null".into(), decimal));
-        format!(
-            r#"{{"run":"{label}","p50":{p50},"p90":{p90},"p99":{p99},"mean":{mean},"theory":{theory},"values":[{}]}}"#,
-            values.join(",")
-        )
+/// Returns the values with their quantiles, their mean and the value that theory gives.
+pub(super) fn json(variants: &[(String, &SweptMeasure)]) -> String {
+    let first = variants.first().map(|(_, measure)| measure);
+    let export = SweepJson {
+        measure: first.map_or("", |measure| &measure.id),
+        unit: first.map_or("", |measure| measure.unit.name()),
+        theory: first.and_then(|measure| measure.theory).map(decimal),
+        runs: variants.iter().map(|(label, measure)| VariantJson::new(label, measure)).collect(),
     };
-    let chosen = own.chosen(params);
-    let runs: Vec<String> = chosen.iter().map(run).collect();
-    let first = chosen.first().map(|(_, own)| own);
-    let theory = first.and_then(|own| own.theory);
-    format!(
-        "{{\"measure\":\"{}\",\"unit\":\"{}\",\"theory\":{},\"runs\":[{}]}}",
-        first.map_or("", |own| &own.id),
-        first.map_or("", |own| own.unit.name()),
-        theory.map_or("null".into(), decimal),
-        runs.join(",")
-    )
+    serde_json::to_string(&export).expect("strings and numbers can be serialised")
 }
 
-/// Thousandths as a number: `12.5`.
-fn decimal(thousandths: u64) -> String {
-    let text = format!("{}.{:03}", thousandths / 1_000, thousandths % 1_000);
-    text.trim_end_matches('0').trim_end_matches('.').into()
+#[derive(Serialize)]
+struct SweepJson<'a> {
+    measure: &'a str,
+    unit: &'a str,
+    theory: Option<Number>,
+    runs: Vec<VariantJson<'a>>,
+}
+
+#[derive(Serialize)]
+struct VariantJson<'a> {
+    run: &'a str,
+    p50: Option<Number>,
+    p90: Option<Number>,
+    p99: Option<Number>,
+    mean: Option<Number>,
+    theory: Option<Number>,
+    values: Vec<Number>,
+}
+
+impl<'a> VariantJson<'a> {
+    fn new(label: &'a str, measure: &SweptMeasure) -> Self {
+        let spread = Spread::of(measure.values.clone());
+        Self {
+            run: label,
+            p50: spread.quantile(500).map(decimal),
+            p90: spread.quantile(900).map(decimal),
+            p99: spread.quantile(990).map(decimal),
+            mean: spread.mean().map(decimal),
+            theory: measure.theory.map(decimal),
+            values: measure.values.iter().copied().map(decimal).collect(),
+        }
+    }
+}
+
+/// Converts thousandths to a number. A whole number prints without a fraction: `12`, but `12.5`.
+fn decimal(thousandths: u64) -> Number {
+    if thousandths.is_multiple_of(1_000) {
+        Number::from(thousandths / 1_000)
+    } else {
+        Number::from_f64(thousandths as f64 / 1_000.0).expect("the quotient is finite")
+    }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::super::Other;
     use super::*;
-    use crate::late::wire::Swept;
     use playground_core::measure::Unit;
-    use playground_core::registry;
 
     #[test]
-    fn what_is_shown_can_be_taken_along() {
+    fn csv_and_json_hold_the_values_of_every_variant() {
         let measure = |values: &[u64]| SweptMeasure {
             id: "recovery".into(),
             title: "Recovery".into(),
@@ -67,21 +88,18 @@ mod tests {
             values: values.into(),
             seeds: vec![1, 3],
         };
-        let swept = |values| Swept { next: 3, left_out: 0, measures: vec![measure(values)] };
-        let params = registry::find("raft").expect("raft is in the catalogue").meta.params;
-        let other = Some(Other { at: 0, now: 5, values: vec![7] });
-        let own = Sweep { swept: vec![swept(&[1_000, 1_250]), swept(&[7])], other, ..Sweep::default() };
-        let as_it_is = [params[0].title, " 5, as it is"].concat();
+        let (five, seven) = (measure(&[1_000, 1_250]), measure(&[7]));
+        let variants = [("Servers 5, as it is".to_owned(), &five), ("Servers 7".to_owned(), &seven)];
         assert_eq!(
-            csv(&own, params).lines().collect::<Vec<_>>(),
+            csv(&variants).lines().collect::<Vec<_>>(),
             [
                 "run,measure,unit,value,seed",
-                &format!("\"{as_it_is}\",recovery,us,1,1"),
-                &format!("\"{as_it_is}\",recovery,us,1.25,3"),
-                &format!("\"{} 7\",recovery,us,0.007,1", params[0].title),
+                "\"Servers 5, as it is\",recovery,us,1,1",
+                "\"Servers 5, as it is\",recovery,us,1.25,3",
+                "\"Servers 7\",recovery,us,0.007,1",
             ]
         );
-        let told: serde_json::Value = serde_json::from_str(&json(&own, params)).expect("it is JSON");
-        assert_eq!((&told["theory"], &told["runs"][0]["values"][1]), (&2.5.into(), &1.25.into()));
+        let parsed: serde_json::Value = serde_json::from_str(&json(&variants)).expect("it is JSON");
+        assert_eq!((&parsed["theory"], &parsed["runs"][0]["values"][1]), (&2.5.into(), &1.25.into()));
     }
 }

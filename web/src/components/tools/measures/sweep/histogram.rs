@@ -1,0 +1,157 @@
+//! Histograms of a measure: one for each variant of a sweep, on a common scale, with markers for quantiles and theory.
+
+use crate::ui::geometry::Point;
+use crate::ui::svg::{PathData, px};
+use crate::worker::jobs::measure::said;
+use playground_core::measure::{Milli, Unit};
+use playground_core::sweep::Spread;
+use yew::prelude::*;
+
+/// The width of the view box, which is scaled to the panel. All lengths here are in its units.
+const WIDTH: f64 = 280.0;
+/// The space left and right of the bars.
+const MARGIN: f64 = 2.0;
+/// The height of the tallest bar if there is one histogram.
+const SINGLE_HEIGHT: f64 = 100.0;
+/// The height of the tallest bar if there are several.
+const STACKED_HEIGHT: f64 = 40.0;
+/// The height of a line of text.
+const LABEL_HEIGHT: f64 = 18.0;
+/// The number of bins in a histogram.
+const BINS: usize = 40;
+/// The quantile at which the scale ends, in per mille. Outliers beyond it would squeeze the other values into a few bins.
+const SCALE_END_PER_MILLE: usize = 995;
+/// The class and the legend text of each marker, in the order of [`Distribution::marker_values`].
+const MARKERS: [(&str, &str); 3] =
+    [("chart-now", "half are below"), ("limit", "9 of 10 are below"), ("curve theory", "theory")];
+
+/// The values of a measure in one variant.
+pub(super) struct Distribution {
+    /// The variant's label.
+    pub(super) label: String,
+    /// The values, in thousandths of the measure's unit.
+    pub(super) spread: Spread,
+    /// The value that theory gives, in thousandths.
+    pub(super) theory: Option<u64>,
+}
+
+impl Distribution {
+    fn marker_values(&self) -> [Option<u64>; 3] {
+        [self.spread.quantile(500), self.spread.quantile(900), self.theory]
+    }
+}
+
+/// Renders the histograms under one another, and their legend. Screen readers get the table of statistics instead.
+pub(super) fn histograms(variants: &[Distribution], unit: Unit) -> Html {
+    let scale = Scale::covering(variants);
+    let is_stacked = variants.len() > 1;
+    let bar_height = if is_stacked { STACKED_HEIGHT } else { SINGLE_HEIGHT };
+    let row_height = LABEL_HEIGHT + bar_height;
+    let bottom = row_height * variants.len() as f64;
+    let axis_label = |x: f64, anchor: &'static str, value: u64| {
+        html! {
+            <text class="chart-words" x={px(x)} y={px(bottom + 14.0)} text-anchor={anchor}>
+                { said(unit, Milli(value)) }
+            </text>
+        }
+    };
+    html! {
+        <>
+            <svg class="chart" viewBox={format!("0 0 {WIDTH} {}", bottom + LABEL_HEIGHT)} aria-hidden="true">
+                for (index, variant) in variants.iter().enumerate() {
+                    { histogram(variant, scale, row_height * (index + 1) as f64, bar_height) }
+                    if is_stacked {
+                        <text class="chart-label" x="0" y={px(row_height * index as f64 + LABEL_HEIGHT - 5.0)}>
+                            { &variant.label }
+                        </text>
+                    }
+                }
+                if scale.min == scale.max {
+                    { axis_label(WIDTH / 2.0, "middle", scale.min) }
+                } else {
+                    { axis_label(0.0, "start", scale.min) }
+                    { axis_label(WIDTH, "end", scale.max) }
+                }
+            </svg>
+            <ul class="hidden" />
+            { legend(variants) }
+        </>
+    }
+}
+
+/// The range of values on the horizontal axis.
+#[derive(Clone, Copy)]
+struct Scale {
+    min: u64,
+    max: u64,
+}
+
+impl Scale {
+    fn covering(variants: &[Distribution]) -> Self {
+        let theories = variants.iter().filter_map(|variant| variant.theory);
+        let starts = variants.iter().filter_map(|variant| variant.spread.values().first().copied());
+        let ends = variants.iter().filter_map(|variant| variant.spread.quantile(SCALE_END_PER_MILLE));
+        Self {
+            min: starts.chain(theories.clone()).min().unwrap_or(0),
+            max: ends.chain(theories).max().unwrap_or(0),
+        }
+    }
+
+    /// Returns the x coordinate of a value. If the range is a single value, that is in the middle.
+    fn x(self, value: u64) -> f64 {
+        if self.min == self.max {
+            return WIDTH / 2.0;
+        }
+        let fraction = (value as f64 - self.min as f64) / (self.max as f64 - self.min as f64);
+        MARGIN + (WIDTH - 2.0 * MARGIN) * fraction.clamp(0.0, 1.0)
+    }
+}
+
+/// Renders one variant's axis, bars and markers. The bars stand on `baseline`, and the tallest is `height` high.
+fn histogram(variant: &Distribution, scale: Scale, baseline: f64, height: f64) -> Html {
+    let counts = variant.spread.cut(scale.min, scale.max, BINS);
+    let count_max = counts.iter().max().copied().unwrap_or(0).max(1) as f64;
+    let bin_width = (WIDTH - 2.0 * MARGIN) / BINS as f64;
+    let bars = counts.into_iter().enumerate().filter(|(_, count)| *count > 0).map(|(bin, count)| {
+        // A single value is in the middle, like its markers.
+        let bin = if scale.min == scale.max { BINS / 2 } else { bin };
+        let bar_height = height * count as f64 / count_max;
+        html! {
+            <rect class="spread-bar" x={px(MARGIN + bin_width * bin as f64)} y={px(baseline - bar_height)}
+                width={px(bin_width - 0.5)} height={px(bar_height)} rx="0" />
+        }
+    });
+    let markers = MARKERS.into_iter().zip(variant.marker_values()).filter_map(|((class, _), value)| {
+        let x = scale.x(value?);
+        Some(line(class, Point::new(x, baseline - height - 2.0), Point::new(x, baseline)))
+    });
+    html! {
+        <>
+            { line("axis", Point::new(0.0, baseline), Point::new(WIDTH, baseline)) }
+            { for bars }
+            { for markers }
+        </>
+    }
+}
+
+fn line(class: &'static str, from: Point, to: Point) -> Html {
+    html! { <path {class} d={PathData::polyline(&[from, to]).0} /> }
+}
+
+/// Renders a sample of each marker that some variant has.
+fn legend(variants: &[Distribution]) -> Html {
+    html! {
+        <ul class="chart-key" aria-hidden="true">
+            for (index, (class, text)) in MARKERS.into_iter().enumerate() {
+                if variants.iter().any(|variant| variant.marker_values()[index].is_some()) {
+                    <li>
+                        <svg class="chart-sample" viewBox="0 0 22 12" aria-hidden="true">
+                            <path {class} d="M0 6H22" />
+                        </svg>
+                        { text }
+                    </li>
+                }
+            }
+        </ul>
+    }
+}

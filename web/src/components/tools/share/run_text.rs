@@ -1,0 +1,255 @@
+//! The run in the run language, to copy, edit or replace. A worker writes the text, and plays what the user has entered.
+
+use super::copy_with_notice;
+use crate::navigation::fragment::split_step;
+use crate::playback::fits_link;
+use crate::state::{
+    Dispatcher, LayoutAction, NoticeAction, RunAction, use_dispatcher, use_drafts, use_run, use_worker,
+};
+use crate::ui::focus;
+use crate::ui::text::{capitalised, grouped};
+use crate::worker::client::WorkerEvent;
+use crate::worker::messages::{Reply, Request};
+use playground_core::recipe::{LINK_CHARS_MAX, Recipe};
+use playground_core::script::{LINES_MAX, TEXT_BYTES_MAX};
+use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use web_sys::{ClipboardEvent, HtmlTextAreaElement};
+use yew::prelude::*;
+
+/// The field's id and the name of its draft. The draft stays after it is played: a run keeps no comments or conditions.
+const FIELD_ID: &str = "run-text";
+const ERROR_ID: &str = "run-text-trouble";
+const HELP: &str = "Paste a run or a link here, or change a line, and play it. Lines for Raft are such as: \
+                    until there is a leader; crash leader; cut n1 | others; run 400 ms; heal.";
+
+/// The text field with its buttons. It starts with the user's draft, or else with the text of the current run.
+#[component]
+pub(super) fn RunText() -> Html {
+    let (dispatcher, drafts) = (use_dispatcher(), use_drafts());
+    let editor = use_reducer(|| Editor::new(drafts.get(FIELD_ID)));
+    use_editor_worker(&editor);
+    use_focus_fallback();
+    let send = Callback::from({
+        let editor = editor.dispatcher();
+        move |action| editor.dispatch(action)
+    });
+    let has_draft = !drafts.get(FIELD_ID).is_empty();
+    let oninput = send.reform({
+        let drafts = drafts.clone();
+        move |event: InputEvent| {
+            let text = event.target_unchecked_into::<HtmlTextAreaElement>().value();
+            drafts.set(FIELD_ID, &text);
+            EditorAction::Edit(text)
+        }
+    });
+    let on_discard = send.reform(move |_| {
+        drafts.set(FIELD_ID, "");
+        EditorAction::Discard
+    });
+    let on_stop = send.reform({
+        let (dispatcher, progress) = (dispatcher.clone(), editor.progress.clone());
+        move |_| {
+            EditorAction::Stop(
+                progress.as_ref().and_then(|(_, fragment)| open_run(&dispatcher, fragment).err()),
+            )
+        }
+    });
+    let text = editor.text.clone();
+    let on_copy = move |_| copy_with_notice(&dispatcher, &text, "run");
+    html! {
+        <>
+            <textarea
+                id={FIELD_ID}
+                data-draft={FIELD_ID}
+                rows="14"
+                spellcheck="false"
+                aria-label="The run as text"
+                aria-describedby={editor.error.is_some().then_some(ERROR_ID)}
+                value={&editor.text}
+                onpaste={send.filter_reform(|event: Event| reject_long_paste(&event))}
+                {oninput}
+            />
+            <div class="press-row">
+                <button type="button" class="press primary" onclick={on_copy}>{ "Copy as text" }</button>
+                if !editor.is_playing() {
+                    { button("Play this text", send.reform(|_| EditorAction::Play)) }
+                }
+                if has_draft {
+                    { button("Back to the run’s own text", on_discard.clone()) }
+                } else if editor.has_write_failed {
+                    { button("Try again", on_discard) }
+                }
+                if let Some(label) = editor.stop_label() {
+                    { button(&label, on_stop) }
+                }
+            </div>
+            if let Some(error) = &editor.error {
+                <p class="lost" role="alert" id={ERROR_ID}>{ format!("{}.", capitalised(error)) }</p>
+            }
+            <p class="fine">{ HELP }</p>
+        </>
+    }
+}
+
+/// The state of the field and of its worker.
+#[derive(Clone, Default)]
+struct Editor {
+    text: AttrValue,
+    /// What the worker is doing.
+    job: Option<Job>,
+    /// The step up to which the text has been played, and the fragment of the run so far. It survives an error in a later line.
+    progress: Option<(u64, String)>,
+    error: Option<String>,
+    /// Whether the run's own text could not be written.
+    has_write_failed: bool,
+}
+
+#[derive(Clone, PartialEq)]
+enum Job {
+    /// Writing the current run as text.
+    Write,
+    /// Playing this text.
+    Play(AttrValue),
+}
+
+enum EditorAction {
+    /// The user has changed the text.
+    Edit(String),
+    /// Replaces the text with that of the current run.
+    Discard,
+    Play,
+    /// Ends playing, with an error if the run could not be opened.
+    Stop(Option<String>),
+    /// The user has tried to paste a text that is too long, with this many lines.
+    RejectPaste(usize),
+    /// The worker has written the current run.
+    Written(String),
+    /// The worker has played up to a step: see [`Editor::progress`].
+    Progress(u64, String),
+    /// The job has failed, for this reason.
+    Fail(String),
+}
+
+impl Editor {
+    fn new(draft: String) -> Self {
+        Self { job: draft.is_empty().then_some(Job::Write), text: draft.into(), ..Self::default() }
+    }
+
+    fn is_playing(&self) -> bool {
+        matches!(self.job, Some(Job::Play(_)))
+    }
+
+    /// Returns the label of the button that stops playing and opens the run so far; `None` if there is no such button.
+    fn stop_label(&self) -> Option<String> {
+        match &self.progress {
+            Some((step, _)) if self.is_playing() => Some(format!("Stop here: step {}", grouped(*step))),
+            Some((step, _)) => Some(format!("Open it up to step {}", grouped(*step))),
+            None => self.is_playing().then(|| "Cancel".into()),
+        }
+    }
+}
+
+impl Reducible for Editor {
+    type Action = EditorAction;
+
+    fn reduce(self: Rc<Self>, action: EditorAction) -> Rc<Self> {
+        let mut next = Rc::unwrap_or_clone(self);
+        match action {
+            EditorAction::Edit(text) => next.text = text.into(),
+            EditorAction::Discard => next = Self::new(String::new()),
+            EditorAction::Play => {
+                next = Self { job: Some(Job::Play(next.text.clone())), text: next.text, ..Self::default() };
+            }
+            EditorAction::Stop(error) => next = Self { error, ..Self::new(next.text.to_string()) },
+            EditorAction::RejectPaste(lines) => {
+                let [lines, lines_max, bytes_max] =
+                    [lines, LINES_MAX, TEXT_BYTES_MAX].map(|count| grouped(count as u64));
+                next.error = Some(format!(
+                    "nothing was pasted: that text has {lines} lines, and a run has at most {lines_max} lines and {bytes_max} bytes"
+                ));
+            }
+            EditorAction::Written(text) => {
+                next.job = None;
+                // What the user has typed in the meantime stays.
+                if next.text.is_empty() {
+                    next.text = text.into();
+                }
+            }
+            EditorAction::Progress(step, fragment) => next.progress = Some((step, fragment)),
+            EditorAction::Fail(reason) => {
+                next.has_write_failed = next.job.take() == Some(Job::Write);
+                next.error = Some(reason);
+            }
+        }
+        Rc::new(next)
+    }
+}
+
+/// Has a worker do the editor's job, and opens the run that a played text results in.
+#[hook]
+fn use_editor_worker(editor: &UseReducerHandle<Editor>) {
+    let (run, dispatcher, editor_dispatcher) = (use_run(), use_dispatcher(), editor.dispatcher());
+    let worker = use_worker(Callback::from(move |event| {
+        editor_dispatcher.dispatch(match event {
+            WorkerEvent::Reply(Reply::Written(text)) => EditorAction::Written(text),
+            WorkerEvent::Reply(Reply::Playing { step, run }) => EditorAction::Progress(step, run),
+            WorkerEvent::Reply(Reply::Played(run)) => EditorAction::Stop(open_run(&dispatcher, &run).err()),
+            WorkerEvent::Reply(Reply::PlayedWithNote { run, note }) => {
+                let opened = open_run(&dispatcher, &run);
+                if opened.is_ok() {
+                    dispatcher.send_background(NoticeAction::hint(note));
+                }
+                EditorAction::Stop(opened.err())
+            }
+            WorkerEvent::Reply(Reply::Refused(reason)) | WorkerEvent::Failed(reason) => {
+                EditorAction::Fail(reason)
+            }
+            WorkerEvent::Reply(_) => return,
+        });
+    }));
+    use_effect_with(editor.job.clone(), move |job| {
+        match job {
+            Some(Job::Write) => worker.send(&Request::Write { run: run.fragment() }),
+            Some(Job::Play(text)) => worker.send(&Request::Play { text: text.to_string() }),
+            None => {}
+        }
+        move || worker.cancel()
+    });
+}
+
+/// Focuses the panel if a render removes the focused button. The panel cannot notice, since it does not render then.
+#[hook]
+fn use_focus_fallback() {
+    let panel = focus::active_element().and_then(|element| element.closest("[data-desk]").ok()?);
+    use_effect(move || {
+        if let Some(panel) = panel.filter(|_| focus::active_element().is_none()) {
+            focus::focus(&panel);
+        }
+    });
+}
+
+fn button(label: &str, onclick: Callback<MouseEvent>) -> Html {
+    html! { <button type="button" class="press" {onclick}>{ label }</button> }
+}
+
+/// Cancels the pasting of a text that is too long for a run, which a browser would take minutes to lay out.
+fn reject_long_paste(event: &Event) -> Option<EditorAction> {
+    let text = event.dyn_ref::<ClipboardEvent>()?.clipboard_data()?.get_data("text").ok()?;
+    let lines = text.lines().count();
+    (text.len() > TEXT_BYTES_MAX || lines > LINES_MAX).then(|| {
+        event.prevent_default();
+        EditorAction::RejectPaste(lines)
+    })
+}
+
+/// Closes the dialog and opens a run. Fails if the run's link is too long, or would become so as the run plays on.
+fn open_run(dispatcher: &Dispatcher, fragment: &str) -> Result<(), String> {
+    let (link, _) = split_step(fragment);
+    if link.len() > LINK_CHARS_MAX || Recipe::from_link(link).is_ok_and(|recipe| !fits_link(&recipe)) {
+        return Err(format!("the run is too long: its link has {} characters", link.len()));
+    }
+    dispatcher.send_background(LayoutAction::CloseDialog);
+    dispatcher.send_background(RunAction::OpenFragment(fragment.into()));
+    Ok(())
+}
