@@ -93,7 +93,7 @@ impl Reducible for Comparison {
 
 /// Holds the comparison. It does not depend on the open run, so it outlives both the run and the panel.
 #[component]
-pub fn MeasuresProvider(props: &ChildrenProps) -> Html {
+pub(crate) fn MeasuresProvider(props: &ChildrenProps) -> Html {
     let comparison = use_reducer(|| Comparison::new(0, 1));
     let dispatcher = comparison.dispatcher();
     use_request(

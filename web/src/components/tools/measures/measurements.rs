@@ -58,10 +58,7 @@ pub(super) fn use_measurements(run: &Rc<RunState>) -> (UseReducerHandle<Measurem
     let worker = use_worker({
         let (measurements, last_request) = (measurements.dispatcher(), last_request.clone());
         Callback::from(move |event| {
-            // After a failure the replies stay outstanding, which blocks further requests.
-            if matches!(event, WorkerEvent::Reply(_)) {
-                last_request.borrow_mut().count_reply();
-            }
+            last_request.borrow_mut().count_reply();
             measurements.dispatch(MeasurementsAction::Worker(event));
         })
     });
@@ -77,8 +74,12 @@ pub(super) fn use_measurements(run: &Rc<RunState>) -> (UseReducerHandle<Measurem
     let on_retry = restart.reform(|_| focus::release_after_click());
     use_effect_with(run.id, move |_| restart.emit(()));
     // Every step and every reply causes a render, so a measurement that was put off is made after a later one.
-    let run = run.clone();
-    use_effect(move || last_request.borrow_mut().renew_if_due(&run, &worker));
+    let (run, has_worker_failed) = (run.clone(), measurements.has_worker_failed);
+    use_effect(move || {
+        if !has_worker_failed {
+            last_request.borrow_mut().renew_if_due(&run, &worker);
+        }
+    });
     (measurements, on_retry)
 }
 

@@ -6,7 +6,7 @@ mod request;
 mod sweep;
 mod tables;
 
-pub use comparison::MeasuresProvider;
+pub(super) use comparison::MeasuresProvider;
 
 use super::ToolPanel;
 use crate::components::charts::SeriesFigure;

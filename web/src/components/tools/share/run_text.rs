@@ -1,18 +1,18 @@
 //! The run in the run language, to copy, edit or replace. A worker writes the text, and plays what the user has entered.
 
 use super::copy_with_notice;
+use super::editor::{Editor, EditorAction, Job};
 use crate::navigation::fragment::split_step;
 use crate::playback::fits_link;
 use crate::state::{
     Dispatcher, LayoutAction, NoticeAction, RunAction, use_dispatcher, use_drafts, use_run, use_worker,
 };
 use crate::ui::focus;
-use crate::ui::text::{capitalised, grouped};
+use crate::ui::text::capitalised;
 use crate::worker::client::WorkerEvent;
 use crate::worker::messages::{Reply, Request};
 use playground_core::recipe::{LINK_CHARS_MAX, Recipe};
 use playground_core::script::{LINES_MAX, TEXT_BYTES_MAX};
-use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{ClipboardEvent, HtmlTextAreaElement};
 use yew::prelude::*;
@@ -55,6 +55,14 @@ pub(super) fn RunText() -> Html {
             )
         }
     });
+    let onpaste = {
+        let send = send.clone();
+        move |event: Event| {
+            if let Some(action) = reject_long_paste(&event) {
+                send.emit(action);
+            }
+        }
+    };
     let text = editor.text.clone();
     let on_copy = move |_| copy_with_notice(&dispatcher, &text, "run");
     html! {
@@ -67,7 +75,7 @@ pub(super) fn RunText() -> Html {
                 aria-label="The run as text"
                 aria-describedby={editor.error.is_some().then_some(ERROR_ID)}
                 value={&editor.text}
-                onpaste={send.filter_reform(|event: Event| reject_long_paste(&event))}
+                {onpaste}
                 {oninput}
             />
             <div class="press-row">
@@ -89,100 +97,6 @@ pub(super) fn RunText() -> Html {
             }
             <p class="fine">{ HELP }</p>
         </>
-    }
-}
-
-/// The state of the field and of its worker.
-#[derive(Clone, Default)]
-struct Editor {
-    text: AttrValue,
-    /// What the worker is doing.
-    job: Option<Job>,
-    /// The step up to which the text has been played, and the fragment of the run so far. It survives an error in a later line.
-    progress: Option<(u64, String)>,
-    error: Option<String>,
-    /// Whether the run's own text could not be written.
-    has_write_failed: bool,
-}
-
-#[derive(Clone, PartialEq)]
-enum Job {
-    /// Writing the current run as text.
-    Write,
-    /// Playing this text.
-    Play(AttrValue),
-}
-
-enum EditorAction {
-    /// The user has changed the text.
-    Edit(String),
-    /// Replaces the text with that of the current run.
-    Discard,
-    Play,
-    /// Ends playing, with an error if the run could not be opened.
-    Stop(Option<String>),
-    /// The user has tried to paste a text that is too long, with this many lines.
-    RejectPaste(usize),
-    /// The worker has written the current run.
-    Written(String),
-    /// The worker has played up to a step: see [`Editor::progress`].
-    Progress(u64, String),
-    /// The job has failed, for this reason.
-    Fail(String),
-}
-
-impl Editor {
-    fn new(draft: String) -> Self {
-        Self { job: draft.is_empty().then_some(Job::Write), text: draft.into(), ..Self::default() }
-    }
-
-    fn is_playing(&self) -> bool {
-        matches!(self.job, Some(Job::Play(_)))
-    }
-
-    /// Returns the label of the button that stops playing and opens the run so far; `None` if there is no such button.
-    fn stop_label(&self) -> Option<String> {
-        match &self.progress {
-            Some((step, _)) if self.is_playing() => Some(format!("Stop here: step {}", grouped(*step))),
-            Some((step, _)) => Some(format!("Open it up to step {}", grouped(*step))),
-            None => self.is_playing().then(|| "Cancel".into()),
-        }
-    }
-}
-
-impl Reducible for Editor {
-    type Action = EditorAction;
-
-    fn reduce(self: Rc<Self>, action: EditorAction) -> Rc<Self> {
-        let mut next = Rc::unwrap_or_clone(self);
-        match action {
-            EditorAction::Edit(text) => next.text = text.into(),
-            EditorAction::Discard => next = Self::new(String::new()),
-            EditorAction::Play => {
-                next = Self { job: Some(Job::Play(next.text.clone())), text: next.text, ..Self::default() };
-            }
-            EditorAction::Stop(error) => next = Self { error, ..Self::new(next.text.to_string()) },
-            EditorAction::RejectPaste(lines) => {
-                let [lines, lines_max, bytes_max] =
-                    [lines, LINES_MAX, TEXT_BYTES_MAX].map(|count| grouped(count as u64));
-                next.error = Some(format!(
-                    "nothing was pasted: that text has {lines} lines, and a run has at most {lines_max} lines and {bytes_max} bytes"
-                ));
-            }
-            EditorAction::Written(text) => {
-                next.job = None;
-                // What the user has typed in the meantime stays.
-                if next.text.is_empty() {
-                    next.text = text.into();
-                }
-            }
-            EditorAction::Progress(step, fragment) => next.progress = Some((step, fragment)),
-            EditorAction::Fail(reason) => {
-                next.has_write_failed = next.job.take() == Some(Job::Write);
-                next.error = Some(reason);
-            }
-        }
-        Rc::new(next)
     }
 }
 
