@@ -1,1 +1,87 @@
-//! Tests of the stage components.
+//! Tests of the stage: its nodes, the toolbar of the selection, cuts, the keyboard and the legend.
+
+use crate::mount::{Mounted, mount};
+use playground_core::id::NodeId;
+use playground_core::view::Status;
+use playground_web::components::stage::{Stage, focus_node};
+use playground_web::state::{LayoutAction, Placement, RunAction, Selection, use_scene};
+use playground_web::ui::dom;
+use wasm_bindgen_test::wasm_bindgen_test;
+use web_sys::{KeyboardEvent, KeyboardEventInit};
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+struct FixtureProps {
+    has_margin: bool,
+}
+
+/// A stage of a fixed size, followed by the element for its legend.
+#[component]
+fn Fixture(props: &FixtureProps) -> Html {
+    html! {
+        <>
+            <style>{ ".stage-figure { width: 1000px; height: 600px; font-size: 13px; overflow: hidden }" }</style>
+            <Stage scene={use_scene()} placement={Placement::Ring} has_margin={props.has_margin} />
+            <div id="legend" />
+        </>
+    }
+}
+
+async fn mount_stage(has_margin: bool) -> Mounted {
+    let page = mount("#raft@174", html! { <Fixture {has_margin} /> }).await;
+    page.wait_until("the run", || page.run().frame.step >= 174).await;
+    page.send(RunAction::Pause).await;
+    page.send(LayoutAction::Select(Selection::Nothing)).await;
+    page.wait_for(".stage-svg").await;
+    page
+}
+
+async fn press(page: &Mounted, selector: &str, key: &str) {
+    let options = KeyboardEventInit::new();
+    options.set_key(key);
+    options.set_bubbles(true);
+    let event = KeyboardEvent::new_with_keyboard_event_init_dict("keydown", &options).unwrap();
+    page.find(selector).dispatch_event(&event).unwrap();
+    yew::scheduler::flush().await;
+}
+
+#[wasm_bindgen_test]
+async fn a_selected_node_can_be_crashed_from_its_toolbar() {
+    let page = mount_stage(false).await;
+    assert_eq!(page.attribute(".stage-svg", "viewBox").as_deref(), Some("0 0 1000 600"));
+    assert_eq!((page.count(".node"), page.count(".verbs")), (page.run().frame.nodes.len(), 0));
+    press(&page, "[data-lit=n1] > [role=button]", "Enter").await;
+    assert_eq!(page.attribute(".verbs", "aria-label").as_deref(), Some("What can be done with n2"));
+    page.click_button("Crash").await;
+    assert_eq!(page.run().frame.nodes[1].status, Status::Crashed);
+    assert_eq!(page.text(".node.is-crashed .node-name"), "n2");
+    assert_eq!(page.text("[data-verb='0']"), "Restart");
+}
+
+#[wasm_bindgen_test]
+async fn enter_on_a_fence_heals_the_partition() {
+    let page = mount_stage(false).await;
+    page.send(LayoutAction::Select(Selection::Node(NodeId(0)))).await;
+    page.click_button("Isolate").await;
+    assert_eq!(page.count(".fence-stop"), 1);
+    press(&page, ".fence-stop", "Enter").await;
+    assert_eq!((page.run().frame.cuts.len(), page.count(".fence-stop")), (0, 0));
+}
+
+#[wasm_bindgen_test]
+async fn the_down_arrow_focuses_the_next_node() {
+    let page = mount_stage(false).await;
+    focus_node(NodeId(0));
+    press(&page, "[data-lit=n0] > [role=button]", "ArrowDown").await;
+    let focused = dom::document().active_element().unwrap().parent_element().unwrap();
+    assert_eq!(focused.get_attribute("data-lit").as_deref(), Some("n1"));
+}
+
+#[wasm_bindgen_test]
+async fn the_legend_goes_into_the_margin_if_there_is_one() {
+    for (has_margin, counts) in [(true, (1, 0)), (false, (0, 1))] {
+        let page = mount_stage(has_margin).await;
+        page.wait_for(".legend").await;
+        assert_eq!((page.count("#legend > .legend"), page.count(".stage > .legend")), counts);
+    }
+}

@@ -1,239 +1,202 @@
-//! The legend, generated from what is visible: the kinds of messages in flight or lately so, and the marks in use.
+//! The legend. It explains only what is visible: the message kinds that are or recently were in flight, and the symbols in use.
 
-use super::flights::{half_width, kind_class, torn_box};
-use super::geometry::{Detail, Geometry};
-use super::moving::BUNDLE;
-use super::node::{activity, has_quorum};
-use super::shape::{Point, Rect};
-use super::svg::{keyed, literal, path, rect, svg, tenths, words as text};
-use super::torn_log::{PENNANTS, STATES, flies, shown};
-use super::words;
-use crate::controls::when;
-use crate::scene::{Intent, Scene};
-use crate::tag::div;
+use super::animation::BUNDLE_PATH;
+use super::cache::Drawing;
+use super::labels;
+use super::layout::geometry::{Detail, Geometry};
+use super::log::{PENNANTS, STATES, is_flag_drawn, visible_cells};
+use super::messages::forged_outline;
+use super::node::{activity_class, has_quorum};
+use super::shapes::{path, rect, text};
+use crate::components::symbols::{BAR, CELL, PENNANT, ROUND, capsule_half_width, message_class};
+use crate::state::{NoticeAction, Scene};
+use crate::ui::geometry::{Point, Rect};
+use crate::ui::svg::px;
+use crate::ui::text::estimated_width;
 use playground_core::view::{Answer, CellState, Frame, LogView, MemberKind};
-use std::cell::Cell;
+use std::collections::BTreeMap;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// For so many steps a kind of message stays in the legend after it was last seen.
+/// How many steps a message kind stays in the legend after it was last in flight.
 const STEPS_KEPT: u64 = 60;
+/// Below this width, in pixels, the legend scrolls and never grows.
+const FIXED_BELOW: f64 = 480.0;
+/// Above this stage width, in pixels, the legend takes a single row if it fits.
+const ONE_ROW_ABOVE: f64 = 1032.0;
+/// The sum of the legend's left and right padding, in pixels.
+const PADDING: f64 = 32.0;
 
-/// The kinds of messages to explain, each with the step it was last seen at.
+/// What the legend remembers between steps.
 #[derive(Default)]
-pub struct Kinds {
-    seen: Vec<(u8, u64)>,
-    /// The most rows the legend had so far, on a stage so wide. It keeps their height, else the nodes would move whenever a
-    /// mark comes or goes.
-    rows: Cell<(f64, usize)>,
+pub(super) struct Legend {
+    /// For each recent message kind, the last step at which one was in flight.
+    last_seen: BTreeMap<u8, u64>,
+    /// The width of the last render, in pixels.
+    width: f64,
+    /// The most rows so far at that width. The legend keeps their height, or the nodes would move whenever an entry comes or goes.
+    rows: usize,
 }
 
-impl Kinds {
-    /// Notes what is in flight now.
-    pub fn note(&mut self, frame: &Frame) {
-        self.seen.retain(|(_, step)| *step <= frame.step && *step + STEPS_KEPT > frame.step);
-        for flight in &frame.flights {
-            let place =
-                self.seen.iter().position(|(kind, _)| *kind >= flight.kind).unwrap_or(self.seen.len());
-            if self.seen.get(place).is_none_or(|(kind, _)| *kind != flight.kind) {
-                self.seen.insert(place, (flight.kind, 0));
+impl Legend {
+    /// Draws the legend. Message kinds that are no longer in flight are listed only if they need no further row.
+    pub(super) fn draw(&mut self, scene: &Scene, drawing: Option<&Drawing>, is_in_margin: bool) -> Html {
+        self.record_kinds(&scene.frame);
+        let notes = drawing.map_or_else(Vec::new, |drawing| folding_notes(scene, drawing));
+        let symbols = symbol_entries(scene, drawing);
+        let width =
+            drawing.filter(|_| !is_in_margin).map_or(f64::INFINITY, |drawing| drawing.geometry.w - PADDING);
+        let (mut kinds, recent): (Vec<u8>, Vec<u8>) = self
+            .last_seen
+            .keys()
+            .partition(|kind| scene.frame.flights.iter().any(|flight| flight.kind == **kind));
+        let needed = |kinds: &[u8]| {
+            let others = notes.iter().chain(&symbols).map(|entry| entry.width);
+            row_count(kinds.iter().map(|kind| kind_width(scene, *kind)).chain(others), width)
+        };
+        let rows = self.reserve_rows(width, needed(&kinds));
+        for kind in recent {
+            let index = kinds.partition_point(|other| *other < kind);
+            kinds.insert(index, kind);
+            if needed(&kinds) > rows {
+                kinds.remove(index);
             }
-            self.seen[place].1 = frame.step;
+        }
+        let kinds = kinds.iter().filter_map(|kind| kind_entry(scene, *kind));
+        let entries = notes.into_iter().chain(kinds).chain(symbols);
+        // A touch screen shows no tooltips, so a click shows the same text as a hint.
+        let dispatcher = scene.dispatcher.clone();
+        let onclick = Callback::from(move |event: MouseEvent| {
+            let entry = event.target_dyn_into::<Element>().and_then(|target| target.closest("li").ok()?);
+            if let Some(tooltip) = entry.and_then(|entry| entry.get_attribute("title")) {
+                dispatcher.send(NoticeAction::hint(tooltip));
+            }
+        });
+        html! {
+            <ul
+                class={classes!("legend", (rows == 2).then_some("is-two"), (rows > 2).then_some("is-three"))}
+                aria-label="Legend"
+                tabindex={(width < FIXED_BELOW || is_in_margin).then_some("0")}
+                {onclick}
+            >
+                for (index, entry) in entries.enumerate() {
+                    <li key={index} class={entry.class} title={entry.tooltip}>{ entry.symbol }{ entry.label }</li>
+                }
+            </ul>
         }
     }
 
-    /// How many rows the legend takes that needs so many.
-    fn rows(&self, width: f64, needed: usize) -> usize {
-        let (before, rows) = self.rows.get();
-        let least = if width + 32.0 > ONE_ROW_ABOVE { 1 } else { 2 };
-        // A phone has no room for more: there the others are scrolled to.
+    fn record_kinds(&mut self, frame: &Frame) {
+        self.last_seen.retain(|_, step| *step <= frame.step && *step + STEPS_KEPT > frame.step);
+        for flight in &frame.flights {
+            self.last_seen.insert(flight.kind, frame.step);
+        }
+    }
+
+    /// Returns how many rows the legend takes if its entries need `needed`.
+    fn reserve_rows(&mut self, width: f64, needed: usize) -> usize {
+        let least = if width + PADDING > ONE_ROW_ABOVE { 1 } else { 2 };
         let needed = if width < FIXED_BELOW { least } else { needed };
-        let rows = needed.max(least).max(if before == width { rows } else { 0 });
-        self.rows.set((width, rows));
-        rows
+        self.rows = needed.max(least).max(if self.width == width { self.rows } else { 0 });
+        self.width = width;
+        self.rows
     }
 }
 
-/// An entry and about how long it is, with the gap before the next.
-type Entry = (f64, Html);
+/// An item of the legend.
+struct Entry {
+    /// Its estimated width with the gap after it, in pixels.
+    width: f64,
+    class: Option<&'static str>,
+    tooltip: Option<String>,
+    symbol: Html,
+    label: String,
+}
 
-/// The legend under the drawing, in as many rows as it needs. So many messages are folded, and so many of them are in so many
-/// bundles; then whether a client stands in a gate of the fence, and whether
-/// single links are cut. Kinds that were in flight lately are told where that
-/// takes no row more; the margin has room for all.
-pub fn draw_legend(
-    scene: &Scene,
-    geometry: Option<&Geometry>,
-    kinds: &Kinds,
-    [folded, bundled, bundles]: [usize; 3],
-    [has_gate, has_tick]: [bool; 2],
-    is_in_margin: bool,
-) -> Html {
-    let mut notes: Vec<Entry> = Vec::new();
-    if bundles > 0 {
-        let [bundled, bundles] = [bundled, bundles].map(|count| count.to_string());
-        let note = [&bundled, " messages, drawn as ", &bundles, " bundles: point at a node"].concat();
-        notes.push((length(&note), entry("bundle-mark", 8.0, 8.0, vec![path("", BUNDLE)], &note)));
+impl Entry {
+    /// Creates an entry without a symbol.
+    fn note(class: Option<&'static str>, label: String) -> Self {
+        Self { width: entry_width(&label), class, tooltip: None, symbol: Html::default(), label }
     }
-    let folded = folded - bundled;
-    if folded > 0 {
-        let how = if scene.playing { "pause or point at a node" } else { "point at a node to read its own" };
-        let many = if folded == 1 { " message as a dot: " } else { " messages as dots: " };
-        let note = [&folded.to_string(), many, how].concat();
-        notes.push((length(&note), svg!("li", "class" = "legend-note"; vec![literal(&note)])));
+
+    /// Creates an entry for a shape around the origin, given half its width and height.
+    fn symbol(class: &str, (half_w, half_h): (f64, f64), shape: Html, label: &str) -> Self {
+        let explanation = EXPLANATIONS
+            .iter()
+            .find(|(key, _)| class.ends_with(key) || label == *key)
+            .map_or(DEFAULT_EXPLANATION, |(_, explanation)| explanation);
+        let (width, height) = (px(half_w * 2.0), px(half_h * 2.0));
+        let view_box = format!("{} {} {width} {height}", px(-half_w), px(-half_h));
+        let symbol = html! {
+            <svg class={classes!("legend-mark", class.to_owned())} {width} {height} viewBox={view_box} aria-hidden="true">
+                { shape }
+            </svg>
+        };
+        Self {
+            tooltip: Some(format!("“{label}”: {explanation}")),
+            symbol,
+            ..Self::note(None, label.to_owned())
+        }
     }
-    let mut told = Vec::new();
+}
+
+/// Returns the notes that say how many messages are drawn as bundles and as dots.
+fn folding_notes(scene: &Scene, drawing: &Drawing) -> Vec<Entry> {
+    let mut notes = Vec::new();
+    let bundled: usize = drawing.bundles.iter().map(|bundle| bundle.count).sum();
+    if !drawing.bundles.is_empty() {
+        let note = format!("{bundled} messages, drawn as {} bundles: point at a node", drawing.bundles.len());
+        notes.push(Entry::symbol("bundle-mark", (8.0, 8.0), path("", BUNDLE_PATH), &note));
+    }
+    let dots = drawing.unfolded.iter().filter(|is_unfolded| !**is_unfolded).count() - bundled;
+    if dots > 0 {
+        let advice =
+            if scene.playing { "pause or point at a node" } else { "point at a node to read its own" };
+        let what = if dots == 1 { "message as a dot" } else { "messages as dots" };
+        notes.push(Entry::note(Some("legend-note"), format!("{dots} {what}: {advice}")));
+    }
+    notes
+}
+
+/// Returns the entries for all symbols in use other than message kinds.
+fn symbol_entries(scene: &Scene, drawing: Option<&Drawing>) -> Vec<Entry> {
+    const GATE: &str = "M-6-5.5H6V5.5H-6ZM0-9V-5.5M0 5.5V9";
+    const CUT_LINK: &str = "M0-8V8M-4-8H4M-4 8H4";
+    let mut entries = Vec::new();
     if scene.frame.flights.iter().any(|flight| flight.forged) {
-        let meaning = "changed by a liar";
-        told.push((length(meaning), entry("", 9.0, 9.0, vec![path("forged", &torn_box(12.0))], meaning)));
-    }
-    if has_gate {
-        const GATE: &str = "M-6-5.5H6V5.5H-6ZM0-9V-5.5M0 5.5V9";
-        let meaning = "reaches both sides of the cut";
-        told.push((length(meaning), entry("notch-mark", 8.0, 9.0, vec![path("", GATE)], meaning)));
-    }
-    if has_tick {
-        let meaning = "cut link";
-        told.push((
-            length(meaning),
-            entry("notch-mark", 8.0, 9.0, vec![path("", "M0-8V8M-4-8H4M-4 8H4")], meaning),
+        entries.push(Entry::symbol(
+            "",
+            (9.0, 9.0),
+            path("forged", &forged_outline(12.0)),
+            "changed by a liar",
         ));
     }
-    if let Some(geometry) = geometry {
-        marks(scene, geometry, &mut told);
+    let Some(Drawing { fences, geometry, .. }) = drawing else { return entries };
+    if fences.enclaves.iter().any(|enclave| enclave.side.is_none()) {
+        entries.push(Entry::symbol(
+            "notch-mark",
+            (8.0, 9.0),
+            path("", GATE),
+            "reaches both sides of the cut",
+        ));
     }
-    let width = geometry.filter(|_| !is_in_margin).map_or(f64::INFINITY, |geometry| geometry.w - 32.0);
-    let (flying, lately): (Vec<u8>, Vec<u8>) = kinds
-        .seen
-        .iter()
-        .map(|(kind, _)| *kind)
-        .partition(|kind| scene.frame.flights.iter().any(|flight| flight.kind == *kind));
-    let mut shown = flying;
-    let needed = |shown: &[u8]| {
-        let kinds = shown.iter().map(|kind| kind_length(scene, *kind));
-        let others = notes.iter().chain(&told).map(|(length, _)| *length);
-        rows_of(kinds.chain(others), width)
-    };
-    let rows = kinds.rows(width, needed(&shown));
-    for kind in lately {
-        let place = shown.iter().position(|other| *other > kind).unwrap_or(shown.len());
-        shown.insert(place, kind);
-        if needed(&shown) > rows {
-            shown.remove(place);
-        }
+    if !fences.ticks.is_empty() {
+        entries.push(Entry::symbol("notch-mark", (8.0, 9.0), path("", CUT_LINK), "cut link"));
     }
-    let scrolls = width < FIXED_BELOW;
-    let kinds = shown.iter().filter_map(|kind| draw_kind(scene, *kind));
-    let entries = notes
-        .into_iter()
-        .map(|(_, entry)| entry)
-        .chain(kinds)
-        .chain(told.into_iter().map(|(_, entry)| entry));
-    let entries: Vec<Html> = (0..).zip(entries).map(|(place, entry)| keyed(place, entry)).collect();
-    let class = ["legend", "legend", "legend is-two", "legend is-three"][rows.min(3)];
-    // Whoever touches a sign wants to know what it means.
-    let explain = when(&scene.intent, |event: MouseEvent| {
-        let sign = event.target_dyn_into::<Element>()?.closest("li").ok()??;
-        Some(Intent::Say(sign.get_attribute("title")?))
-    });
-    div("ul", class)
-        .set("aria-label", "Legend")
-        .set_if(scrolls || is_in_margin, "tabindex", "0")
-        .on_press(explain)
-        .all(entries)
-        .done()
+    push_node_entries(scene, geometry, &mut entries);
+    entries
 }
 
-/// A narrower legend never grows.
-const FIXED_BELOW: f64 = 480.0;
-
-/// A wider stage has its legend in one row, if it fits.
-const ONE_ROW_ABOVE: f64 = 1032.0;
-
-/// How many rows entries of these lengths take.
-fn rows_of(lengths: impl Iterator<Item = f64>, width: f64) -> usize {
-    let (mut rows, mut used) = (1, 0.0);
-    for length in lengths {
-        if used > 0.0 && used + length > width {
-            (rows, used) = (rows + 1, 0.0);
-        }
-        used += length;
-    }
-    rows
-}
-
-/// About how long a text is in the legend, with its mark, and what is between it and the next.
-#[inline(never)]
-fn length(text: &str) -> f64 {
-    text.chars().count() as f64 * 7.0 + 38.0
-}
-
-fn kind_length(scene: &Scene, kind: u8) -> f64 {
-    let spec = scene.meta.messages.get(usize::from(kind));
-    spec.map_or(0.0, |spec| length(spec.name) - 16.0 + half_width(spec.code) * 2.0)
-}
-
-/// A kind of message.
-fn draw_kind(scene: &Scene, kind: u8) -> Option<Html> {
-    let spec = scene.meta.messages.get(usize::from(kind))?;
-    let half = half_width(spec.code);
-    let capsule = vec![
-        rect("body", Rect::around(Point::default(), half * 2.0, 22.0), 11.0),
-        text("", Point::new(0.0, 4.5), None, spec.code),
-    ];
-    Some(entry(kind_class(scene, kind), half + 1.0, 12.0, capsule, spec.name))
-}
-
-/// A mark between `-w` and `w`, `-h` and `h`, and what it means.
-fn entry(class: &str, w: f64, h: f64, mark: Vec<Html>, meaning: &str) -> Html {
-    let class = ["legend-mark ", class].concat();
-    let view = [tenths(-w), tenths(-h), tenths(w * 2.0), tenths(h * 2.0)].join(" ");
-    let mark = svg!("svg", "class" = &class, "width" = w * 2.0, "height" = h * 2.0, "viewBox" = &view,
-        "aria-hidden" = "true"; mark);
-    let told = SENTENCES
-        .iter()
-        .find(|(end, _)| class.ends_with(end) || meaning == *end)
-        .map_or(SIGN, |(_, told)| told);
-    svg!("li", "title" = &["“", meaning, "”: ", told].concat(); vec![mark, literal(meaning)])
-}
-
-/// The sentence for a sign, by its words or the end of its class.
-const SENTENCES: [(&str, &str); 12] = [
-    ("heartbeat", "a message that says no more than: I am still here."),
-    ("no-op", "an entry that writes nothing. A new leader adds one to learn where it stands."),
-    ("refused", "this node has said no."),
-    ("is-request", "a kind of message. Touch one on the stage to read it."),
-    ("is-reply", "a message that answers another. Touch one on the stage to read it."),
-    ("is-yes", "this node has said yes. When the ring is filled past its mark, that is enough."),
-    ("is-awaited", "this node has not answered yet."),
-    ("is-unreachable", "this node is down or cut off, so it can’t answer."),
-    ("is-committed", "enough servers have this entry of the list, so it is there to stay."),
-    ("is-unaware", "this entry is there to stay, but this server has not heard so."),
-    ("is-uncommitted", "too few servers are known to have this entry, so it may still be lost."),
-    ("is-doomed", "the others have agreed on another entry at this place."),
-];
-/// The sentence for a sign whose words say it all.
-const SIGN: &str = "so it is wherever this sign stands on the stage.";
-
-/// The sign of a flag over a log.
-pub const PENNANT: &str = "M4 8V-7L-6-2.5L4 2";
-/// The sign of an answer.
-pub const BAR: &str = "M-7-4H7V4H-7Z";
-/// The sign of an entry.
-pub const CELL: &str = "M-6-6H6V6H-6Z";
-/// The sign of an entry that nobody asked for.
-pub const ROUND: &str = "M-6 0A6 6 0 1 0 6 0A6 6 0 1 0-6 0";
-
-/// The marks in use besides messages.
-fn marks(scene: &Scene, geometry: &Geometry, entries: &mut Vec<Entry>) {
+/// Adds the entries for the symbols on and beside the nodes: answers, activities, log entries and flags.
+fn push_node_entries(scene: &Scene, geometry: &Geometry, entries: &mut Vec<Entry>) {
     const SQUARE_FLAG: &str = "M4 8V-7H-5V1H4";
     const CROSSED: &str = "M-7-4H7V4H-7ZM-3-2.5L3 2.5M3-2.5L-3 2.5";
     let nodes = &scene.frame.nodes;
     let drawn = || nodes.iter().zip(&geometry.spots).filter(|(_, spot)| has_quorum(spot));
     let quorums = || drawn().filter_map(|(node, _)| node.view.quorum.as_ref());
-    let logs = || nodes.iter().filter_map(words::log);
+    let logs = || nodes.iter().filter_map(labels::log);
     let mut push = |class: &str, d, meaning: &str| {
-        entries.push((length(meaning), entry(class, 8.0, 8.0, vec![path("", d)], meaning)))
+        entries.push(Entry::symbol(class, (8.0, 8.0), path("", d), meaning));
     };
     for (answer, class, bar, meaning) in [
         (Answer::Yes, "notch-mark is-yes", BAR, "answer in"),
@@ -247,35 +210,87 @@ fn marks(scene: &Scene, geometry: &Geometry, entries: &mut Vec<Entry>) {
     }
     for (role, _) in scene.meta.activities {
         if let Some(node) = nodes.iter().find(|node| node.view.role == *role) {
-            push(&["notch-mark", activity(scene, node)].concat(), CELL, role);
+            push(&format!("notch-mark {}", activity_class(scene, node)), CELL, role);
         }
     }
     let Detail::Squares(squares) = geometry.detail else {
         let mut servers = geometry.spots.iter().filter(|spot| spot.kind == MemberKind::Server);
         let has_words = servers.any(|spot| spot.block.h > 0.0);
         if let Some(log) = logs().find(|_| has_words) {
-            let meaning = ["3 ✓2: 3 entries, 2 known ", &log.meaning(CellState::Committed)].concat();
-            entries.push((length(&meaning), svg!("li"; vec![literal(&meaning)])));
+            let meaning = format!("3 ✓2: 3 entries, 2 known {}", log.meaning(CellState::Committed));
+            entries.push(Entry::note(None, meaning));
         }
         return;
     };
     for (state, _, class) in STATES {
-        let has = |log: &&LogView| shown(log, squares).iter().any(|cell| cell.state == state);
+        let has = |log: &&LogView| visible_cells(log, squares).iter().any(|cell| cell.state == state);
         if let Some(log) = logs().find(has) {
             push(class, CELL, &log.meaning(state));
         }
     }
-    if logs().any(|log| shown(log, squares).iter().any(|cell| cell.is_no_op())) {
+    if logs().any(|log| visible_cells(log, squares).iter().any(|cell| cell.is_no_op())) {
         push("cell-mark", ROUND, "no-op");
     }
     for (place, class) in PENNANTS.into_iter().enumerate() {
-        let log = logs().filter(|_| geometry.has_flags()).find(|log| flies(log, place));
+        let log = logs().filter(|_| geometry.has_flags()).find(|log| is_flag_drawn(log, place));
         if let Some(flag) = log.map(|log| &log.flags[place]) {
-            // Where squares are called the same, the flag stands at the last of them.
+            // If the entries' state has the same name as the flag, the flag marks the last of them.
             let is_called = logs().any(|log| log.done == flag.label);
             let meaning =
-                if is_called { [flag.label, " up to here"].concat() } else { flag.label.to_owned() };
+                if is_called { format!("{} up to here", flag.label) } else { flag.label.to_owned() };
             push(class, if place < 2 { PENNANT } else { SQUARE_FLAG }, &meaning);
         }
     }
 }
+
+fn kind_entry(scene: &Scene, kind: u8) -> Option<Entry> {
+    let spec = scene.meta.messages.get(usize::from(kind))?;
+    let half = capsule_half_width(spec.code);
+    let capsule = html! {
+        <>
+            { rect("body", Rect::around(Point::default(), half * 2.0, 22.0), 11.0) }
+            { text("", Point::new(0.0, 4.5), None, spec.code) }
+        </>
+    };
+    Some(Entry::symbol(message_class(scene.meta, kind), (half + 1.0, 12.0), capsule, spec.name))
+}
+
+/// Returns how many rows of a given width the entries take.
+fn row_count(entry_widths: impl Iterator<Item = f64>, width: f64) -> usize {
+    let (mut rows, mut used) = (1, 0.0);
+    for entry_width in entry_widths {
+        if used > 0.0 && used + entry_width > width {
+            (rows, used) = (rows + 1, 0.0);
+        }
+        used += entry_width;
+    }
+    rows
+}
+
+/// Estimates the width of an entry with a 16 px symbol and the gap after it, in pixels.
+fn entry_width(label: &str) -> f64 {
+    estimated_width(label) + 38.0
+}
+
+fn kind_width(scene: &Scene, kind: u8) -> f64 {
+    let spec = scene.meta.messages.get(usize::from(kind));
+    spec.map_or(0.0, |spec| entry_width(spec.name) - 16.0 + capsule_half_width(spec.code) * 2.0)
+}
+
+/// The tooltip of each symbol, found by its label or by the end of its class.
+const EXPLANATIONS: [(&str, &str); 12] = [
+    ("heartbeat", "a message that says no more than: I am still here."),
+    ("no-op", "an entry that writes nothing. A new leader adds one to learn where it stands."),
+    ("refused", "this node has said no."),
+    ("is-request", "a kind of message. Touch one on the stage to read it."),
+    ("is-reply", "a message that answers another. Touch one on the stage to read it."),
+    ("is-yes", "this node has said yes. When the ring is filled past its mark, that is enough."),
+    ("is-awaited", "this node has not answered yet."),
+    ("is-unreachable", "this node is down or cut off, so it can’t answer."),
+    ("is-committed", "enough servers have this entry of the list, so it is there to stay."),
+    ("is-unaware", "this entry is there to stay, but this server has not heard so."),
+    ("is-uncommitted", "too few servers are known to have this entry, so it may still be lost."),
+    ("is-doomed", "the others have agreed on another entry at this place."),
+];
+/// The tooltip of a symbol whose label needs no explanation.
+const DEFAULT_EXPLANATION: &str = "so it is wherever this sign stands on the stage.";

@@ -1,20 +1,22 @@
-//! The links between nodes, at rest.
+//! The lines between the nodes.
 
-use super::geometry::{Geometry, Layout};
-use super::lit::Lit;
+use super::curve::Lane;
+use super::layout::geometry::Geometry;
 use super::node::has_rings;
-use super::shape::{self, Point};
-use super::svg::{group, path, svg};
-use crate::scene::{Scene, Selection};
+use super::shapes::{group, path};
+use crate::components::highlight::Subject;
+use crate::state::Placement;
+use crate::state::{Scene, Selection};
+use crate::ui::geometry::Point;
 use playground_core::id::NodeId;
 use playground_core::view::MemberKind;
-use yew::Html;
+use yew::prelude::*;
 
-/// With more members than this links at rest are not drawn.
+/// The most nodes whose links are all drawn.
 const LINKS_SHOWN_MAX: usize = 9;
 
-/// The links at rest, faint, and the selected one.
-pub fn links(scene: &Scene, geometry: &Geometry) -> Html {
+/// Draws all links faintly, and the selected one over them.
+pub(super) fn draw_links(scene: &Scene, geometry: &Geometry) -> Html {
     let count = if geometry.spots.len() <= LINKS_SHOWN_MAX { geometry.spots.len() } else { 0 };
     let is_client = |id: NodeId| geometry.spot(id).is_some_and(|spot| spot.kind == MemberKind::Client);
     let mut parts = Vec::new();
@@ -23,14 +25,15 @@ pub fn links(scene: &Scene, geometry: &Geometry) -> Html {
             continue;
         }
         let line = link_path(scene, geometry, a, b);
-        let lit = Lit::Link(a, b).text();
+        let subject = Subject::Link(a, b).attribute();
         let class = match scene.selection {
             Selection::Node(id) if id == a || id == b => "link is-near",
             _ if is_client(a) || is_client(b) => "link is-outer",
             _ => "link",
         };
-        parts.push(svg!("g", "class" = class, "data-lit" = &lit;
-            vec![path("link-hit", &line), path("link-line", &line)]));
+        parts.push(html! {
+            <g {class} data-lit={subject}>{ path("link-hit", &line) }{ path("link-line", &line) }</g>
+        });
     }
     if let Selection::Link(a, b) = scene.selection {
         parts.push(path("link-selected", &link_path(scene, geometry, a, b)));
@@ -38,17 +41,17 @@ pub fn links(scene: &Scene, geometry: &Geometry) -> Html {
     group("links", parts)
 }
 
-/// A link at rest, led on from where messages leave and land to what is drawn of the nodes.
-pub fn link_path(scene: &Scene, geometry: &Geometry, a: NodeId, b: NodeId) -> String {
-    let shape::Lane { from, bend, to } = geometry.link(a, b);
+/// Returns the path data of a link. Unlike a message's lane it extends to the visible edge of each node.
+pub(super) fn link_path(scene: &Scene, geometry: &Geometry, a: NodeId, b: NodeId) -> String {
+    let Lane { from, bend, to } = geometry.link(a, b);
     let edge = |id: NodeId, rim: Point| {
         let spot = &geometry.spots[id.index()];
         let has_ring = has_rings(spot) && scene.frame.nodes[id.index()].view.quorum.is_some();
         let radius = if has_ring { spot.reach } else { spot.reach.min(spot.radius + 7.0) };
-        // Where it leads around, in the direction in which messages leave.
-        let ahead = if geometry.layout == Layout::Line { rim } else { rim.mix(bend, 0.5) };
+        // A curved link leaves the node in the same direction as its messages.
+        let ahead = if geometry.layout == Placement::Line { rim } else { rim.lerp(bend, 0.5) };
         spot.center.towards(spot.center.angle_to(ahead), radius)
     };
     let (from, to) = (edge(a, from), edge(b, to));
-    shape::Lane { from, bend, to }.path()
+    Lane { from, bend, to }.path()
 }

@@ -1,0 +1,156 @@
+//! Keeps the results of the layout between renders, so that each is computed only when its inputs change.
+
+use super::bundles::Bundle;
+use super::endings::EndingTracker;
+use super::input::Input;
+use super::layout::fences::Fences;
+use super::layout::geometry::{Geometry, Roster};
+use super::layout::is_compact;
+use super::routes::{Attention, Ending, Route, routes, unfolded};
+use crate::state::{Placement, Scene};
+use crate::ui::dom;
+use playground_core::id::{MessageId, NodeId};
+use playground_core::view::{CutLink, Frame};
+use std::rc::Rc;
+use std::sync::Arc;
+use web_sys::Element;
+
+/// The nodes stay where they are until the stage's height grows by more than this factor.
+const HEIGHT_GROWTH_MAX: f64 = 1.1;
+/// The font size that the layout assumes, in pixels.
+const FONT_SIZE: f64 = 13.0;
+
+/// The positions of everything in one frame.
+pub(super) struct Drawing {
+    frame: Rc<Frame>,
+    /// The positions of the nodes.
+    pub geometry: Rc<Geometry>,
+    /// The shapes of the network cuts.
+    pub fences: Rc<Fences>,
+    /// The routes of the messages that are in no bundle.
+    pub routes: Rc<Vec<Route>>,
+    /// The groups of messages that are drawn as one mark.
+    pub bundles: Vec<Bundle>,
+    /// For each message of the frame, whether it is drawn as a capsule.
+    pub unfolded: Vec<bool>,
+    /// The messages that have just arrived or been lost.
+    pub endings: Vec<Ending>,
+}
+
+/// The last [`Drawing`].
+#[derive(Default)]
+pub(super) struct DrawingCache {
+    last: Option<Rc<Drawing>>,
+    tracker: EndingTracker,
+}
+
+impl DrawingCache {
+    /// Returns the drawing of a scene. If the focused message is gone from it, `input` is told to focus its receiver.
+    pub(super) fn drawing(
+        &mut self,
+        scene: &Scene,
+        geometry: Rc<Geometry>,
+        input: &mut Input,
+    ) -> Rc<Drawing> {
+        let frame = &scene.frame;
+        let attended = [input.hovered, input.focused, Attention::of(scene.selection)];
+        let unfolded = unfolded(&frame.flights, scene.playing, &attended);
+        let reusable = self.last.as_ref().filter(|last| Rc::ptr_eq(&last.geometry, &geometry));
+        if let Some(last) =
+            reusable.filter(|last| Rc::ptr_eq(&last.frame, frame) && last.unfolded == unfolded)
+        {
+            return last.clone();
+        }
+        if let Some((last, message)) = self.last.as_ref().zip(input.focused.message)
+            && receiver(frame, message).is_none()
+        {
+            input.receiver_to_focus = receiver(&last.frame, message);
+        }
+        let fences = reusable
+            .filter(|last| last.frame.cuts == frame.cuts)
+            .map_or_else(|| Rc::new(Fences::of(frame, &geometry)), |last| last.fences.clone());
+        let (routes, bundles) = routes(frame, &geometry, &fences, &unfolded);
+        let routes = Rc::new(routes);
+        self.tracker.update(frame, scene.playing, &geometry, &routes);
+        let endings = self.tracker.endings.clone();
+        let drawing = Drawing { frame: frame.clone(), geometry, fences, routes, bundles, unfolded, endings };
+        self.last.insert(Rc::new(drawing)).clone()
+    }
+}
+
+/// The last [`Geometry`].
+#[derive(Default)]
+pub(super) struct GeometryCache {
+    last: Option<(GeometryInputs, Rc<Geometry>)>,
+    placed_for: Option<Space>,
+}
+
+impl GeometryCache {
+    /// Returns the positions of the nodes on a stage of `size` CSS pixels.
+    ///
+    /// When a panel opens beside or under the stage, the nodes stay where they are as long as all remain visible.
+    pub(super) fn geometry(
+        &mut self,
+        root: &Element,
+        frame: &Frame,
+        placement: Placement,
+        size: (f64, f64),
+    ) -> Rc<Geometry> {
+        let inputs = GeometryInputs { roster: Roster::of(frame), placement, size, cuts: frame.cuts.clone() };
+        if let Some((_, geometry)) = self.last.as_ref().filter(|(last, _)| *last == inputs) {
+            return geometry.clone();
+        }
+        let zoom = text_scale(root);
+        let (w, h) = (size.0 / zoom, size.1 / zoom);
+        let page = dom::document().document_element().map(|page| (page.client_width(), page.client_height()));
+        let page = page.unwrap_or_default();
+        let place = |w, h| {
+            Geometry::new(&inputs.roster, placement, w, h, is_compact(w, h))
+                .zoomed(zoom)
+                .with_clients_placed(frame)
+        };
+        let has_same_nodes = self
+            .last
+            .as_ref()
+            .is_some_and(|(last, _)| last.roster == inputs.roster && last.placement == placement);
+        let unmoved = self
+            .placed_for
+            .filter(|old| has_same_nodes && old.page == page && w <= old.w && h <= old.h * HEIGHT_GROWTH_MAX)
+            .and_then(|old| place(old.w, old.h).cropped(w, h));
+        let geometry = unmoved.unwrap_or_else(|| {
+            self.placed_for = Some(Space { w, h, page });
+            place(w, h)
+        });
+        let geometry = Rc::new(geometry.with_ends_apart());
+        self.last = Some((inputs, geometry.clone()));
+        geometry
+    }
+}
+
+#[derive(PartialEq)]
+struct GeometryInputs {
+    roster: Roster,
+    placement: Placement,
+    size: (f64, f64),
+    cuts: Arc<[CutLink]>,
+}
+
+/// The size of the stage in drawing units, and that of the page in CSS pixels, when the nodes were last placed.
+#[derive(Clone, Copy)]
+struct Space {
+    w: f64,
+    h: f64,
+    page: (i32, i32),
+}
+
+fn receiver(frame: &Frame, message: MessageId) -> Option<NodeId> {
+    frame.flights.iter().find(|flight| flight.id == message).map(|flight| flight.to)
+}
+
+/// Returns the factor by which the theme enlarges an element's text.
+fn text_scale(element: &Element) -> f64 {
+    let style = dom::window().get_computed_style(element).ok().flatten();
+    let size = style.and_then(|style| style.get_property_value("font-size").ok());
+    let size = size.and_then(|size| size.strip_suffix("px")?.parse::<f64>().ok());
+    size.filter(|size| *size > 0.0).map_or(1.0, |size| (size / FONT_SIZE).clamp(0.5, 3.0))
+}

@@ -1,0 +1,177 @@
+//! Positions the toolbar of the selection.
+
+use super::curve::Lane;
+use super::layout::geometry::{Geometry, Spot};
+use super::routes::Route;
+use crate::state::{Scene, Selection};
+use crate::ui::geometry::{Point, Rect, clamp_or_low};
+use crate::ui::svg::px;
+use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
+
+/// The position of a toolbar that floats beside the selected element, its anchor, and moves with it.
+pub(super) struct ToolbarPosition {
+    element: HtmlElement,
+    selection: Selection,
+    geometry: Rc<Geometry>,
+    routes: Rc<Vec<Route>>,
+    size: (f64, f64),
+    /// The toolbar's position relative to its anchor.
+    offset: Point,
+}
+
+impl ToolbarPosition {
+    /// Finds a position that covers no node or label. If there is none, it docks the toolbar under the drawing and returns `None`.
+    ///
+    /// The position is chosen once for each step, or the toolbar would jump as messages pass. During playback the size in
+    /// `measured` is reused for the same selection, because measuring forces a layout.
+    pub(super) fn find(
+        root: &Element,
+        scene: &Scene,
+        geometry: &Rc<Geometry>,
+        routes: &Rc<Vec<Route>>,
+        measured: &mut Option<MeasuredToolbar>,
+    ) -> Option<Self> {
+        let row = root.parent_element()?.query_selector(".verbs").ok()??;
+        let element: HtmlElement = row.dyn_into().ok()?;
+        let dock = |is: bool| element.class_list().toggle_with_force(DOCKED, is);
+        let (selection, start) = (scene.selection, scene.displayed_time_us());
+        let anchor = anchor(selection, geometry, routes, start);
+        // During playback a message moves too fast for the toolbar to follow it.
+        let is_passing = scene.playing && matches!(selection, Selection::Message(_));
+        let has_room = !geometry.is_narrow() && !is_passing;
+        let known = measured.filter(|(of, _)| *of == selection && (scene.playing || !has_room));
+        let (_, size) = known.unwrap_or_else(|| {
+            let _ = dock(false);
+            let units = |length: i32| f64::from(length) / geometry.zoom;
+            (selection, (units(element.offset_width()), units(element.offset_height())))
+        });
+        *measured = Some((selection, size));
+        let others = routes.iter().filter(|route| selection != Selection::Message(route.id));
+        let capsule = |route: &Route| (Rect::around(route.at(start), 44.0, 28.0), route.lane);
+        let others: Vec<(Rect, Lane)> = others.take(MESSAGES_AVOIDED_MAX).map(capsule).collect();
+        let found = anchor.filter(|_| has_room).and_then(|anchor| {
+            let at = beside(anchor, size, geometry, &others)?;
+            Some(Point::new(at.x - anchor.x, at.y - anchor.y))
+        });
+        let _ = dock(found.is_none());
+        let Some(offset) = found else {
+            let _ = element.style().remove_property("transform");
+            // A docked toolbar starts under its anchor, as far as it stays fully visible.
+            let under = anchor.map_or(0.0, |anchor| {
+                (anchor.x - DOCKED_WIDTH / 3.0).min(geometry.w - DOCKED_WIDTH).max(0.0)
+            });
+            let _ = element.style().set_property("--under", &(px(under) + "px"));
+            return None;
+        };
+        Some(Self { element, selection, geometry: geometry.clone(), routes: routes.clone(), size, offset })
+    }
+
+    /// Moves the toolbar to its position at a time.
+    pub(super) fn paint(&self, now_us: f64) {
+        let Some(anchor) = anchor(self.selection, &self.geometry, &self.routes, now_us) else { return };
+        let at = Point::new(anchor.x + self.offset.x, anchor.y + self.offset.y);
+        let at = inside(at, self.size, &self.geometry);
+        let zoom = self.geometry.zoom;
+        let transform = format!("translate({}px,{}px)", px((at.x * zoom).floor()), px((at.y * zoom).floor()));
+        let _ = self.element.style().set_property("transform", &transform);
+    }
+}
+
+/// The selection for which the toolbar was last measured, and its width and height.
+pub(super) type MeasuredToolbar = (Selection, (f64, f64));
+
+/// The class of a docked toolbar.
+const DOCKED: &str = "is-docked";
+/// The approximate width of a node's buttons in one line, in pixels.
+const DOCKED_WIDTH: f64 = 640.0;
+/// The greatest gap between the toolbar and its anchor, in pixels.
+const OFFSET_MAX: f64 = 104.0;
+/// The number of positions that are tried in each direction.
+const PLACES: i32 = 16;
+/// The most messages that the toolbar tries not to cover.
+const MESSAGES_AVOIDED_MAX: usize = 40;
+
+/// Returns the bounding box of the selection.
+fn anchor(selection: Selection, geometry: &Geometry, routes: &[Route], now_us: f64) -> Option<Rect> {
+    match selection {
+        Selection::Node(id) => geometry.spot(id).map(Spot::disc),
+        Selection::Message(id) => {
+            let route = routes.iter().find(|route| route.id == id)?;
+            Some(Rect::around(route.at(now_us), 52.0, 32.0))
+        }
+        Selection::Link(from, to) => {
+            let (a, b) = (geometry.spot(from)?.center, geometry.spot(to)?.center);
+            Some(Rect::around(a.lerp(b, 0.5), 24.0, 24.0))
+        }
+        Selection::Nothing | Selection::Step(_) => None,
+    }
+}
+
+/// Returns the nearest position at which a toolbar of this size is wholly on the stage.
+fn inside(at: Point, (w, h): (f64, f64), geometry: &Geometry) -> Point {
+    let fit = |place: f64, length: f64, row: f64| clamp_or_low(place, 4.0, length - row - 4.0);
+    Point::new(fit(at.x, geometry.w, w), fit(at.y, geometry.h, h))
+}
+
+/// Returns a position near the anchor that covers no node or label, and as few as possible of the messages and lanes in `flying`.
+fn beside(anchor: Rect, (w, h): (f64, f64), geometry: &Geometry, flying: &[(Rect, Lane)]) -> Option<Point> {
+    let free = |row: &Rect| {
+        let mut spots = geometry.spots.iter();
+        row.is_inside(geometry.w, geometry.h)
+            && !row.overlaps(&anchor)
+            && spots.all(|spot| !row.overlaps(&spot.disc()) && !row.overlaps(&spot.block))
+    };
+    let mut best = (u64::MAX, None);
+    let middle = Point::new(anchor.x + (anchor.w - w) / 2.0, anchor.y + (anchor.h - h) / 2.0);
+    let places = |reach: f64| {
+        (-PLACES..=PLACES).map(move |at| f64::from(at) * (reach + OFFSET_MAX) / f64::from(PLACES))
+    };
+    for x in places((anchor.w + w) / 2.0) {
+        for y in places((anchor.h + h) / 2.0) {
+            let at = inside(Point::new(middle.x + x, middle.y + y), (w, h), geometry);
+            let (row, offset) = (Rect { x: at.x, y: at.y, w, h }, at.distance(middle) as u64);
+            if offset >= best.0 || !free(&row) {
+                continue;
+            }
+            let ways = flying.iter().filter(|(_, lane)| lane.meets(&row)).count();
+            let covered = flying.iter().filter(|(capsule, _)| row.overlaps(capsule)).count();
+            let cost = covered as u64 * 100 + ways as u64 * 20 + offset;
+            if cost < best.0 {
+                best = (cost, Some(at));
+            }
+        }
+    }
+    best.1
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::components::stage::layout::geometry::Roster;
+    use crate::state::Placement;
+    use playground_core::view::MemberKind;
+
+    #[test]
+    fn the_toolbar_never_covers_a_node() {
+        let mut kinds = vec![MemberKind::Server; 5];
+        kinds.push(MemberKind::Client);
+        let roster = Roster { rows: vec![0; 6], kinds, has_log: true };
+        let found = |w, h, size| {
+            let geometry = Geometry::new(&roster, Placement::Ring, w, h, h < 420.0).with_ends_apart();
+            let rows = geometry.spots.iter().filter_map(|spot| {
+                let at = beside(spot.disc(), size, &geometry, &[])?;
+                Some(Rect { x: at.x, y: at.y, w: size.0, h: size.1 })
+            });
+            let rows: Vec<Rect> = rows.collect();
+            let covers = |row: &Rect| {
+                geometry.spots.iter().any(|spot| row.overlaps(&spot.disc()) || row.overlaps(&spot.block))
+            };
+            assert!(!rows.iter().any(covers));
+            rows.len()
+        };
+        assert_eq!(found(1_440.0, 546.0, (236.0, 76.0)), 6, "a wide stage has room for a small toolbar");
+        assert_eq!(found(728.0, 317.0, (236.0, 290.0)), 0, "a small stage has none for a tall one");
+    }
+}
