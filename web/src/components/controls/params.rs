@@ -4,6 +4,7 @@ use crate::playback::params::{value_of, with_value};
 use crate::state::{Dispatcher, RunAction, RunState, use_dispatcher, use_run};
 use crate::ui::{Checkbox, CorrectionOutput, NumberField, Select, SelectOption};
 use playground_core::param::{ParamGroup, ParamKind, ParamSpec};
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// The groups in the form, in order, with their headings. The parameters of twins have their own list.

@@ -8,6 +8,7 @@ mod legend;
 mod markers;
 mod positions;
 
+use crate::playback::LARGE_CLUSTER_NODES;
 use crate::state::{LayoutAction, Scene, Selection};
 use crate::ui::geometry::Point;
 use crate::ui::svg::px;
@@ -16,11 +17,10 @@ use legend::{count_roles, describe_roles, legend};
 use markers::Marker;
 use playground_core::id::NodeId;
 use playground_core::protocol::Meta;
+use playground_core::view::{Frame, MemberKind, NodeFrame};
 use positions::{HEIGHT, Positions, WIDTH};
 use std::collections::BTreeMap;
 use web_sys::Element;
-use crate::playback::LARGE_CLUSTER_NODES;
-use playground_core::view::{Frame, MemberKind, NodeFrame};
 use yew::prelude::*;
 
 /// The side of a square whose markers share paths, in SVG units.
@@ -138,4 +138,3 @@ pub fn is_needed(frame: &Frame) -> bool {
     let clients = frame.nodes.iter().filter(|node| node.kind == MemberKind::Client).count();
     frame.nodes.len() > LARGE_CLUSTER_NODES || clients > CLIENTS_MAX
 }
-

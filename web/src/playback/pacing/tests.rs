@@ -109,7 +109,7 @@ fn every_scenario_can_be_read_as_a_story() {
                 for other in &narrated.others {
                     let did = |step| {
                         Some(StepSummary::of(step, None))
-                            .is_some_and(|other| other.node == *other && other.action == summary.action)
+                            .is_some_and(|earlier| earlier.node == *other && earlier.action == summary.action)
                     };
                     assert!(
                         before.iter().any(did),

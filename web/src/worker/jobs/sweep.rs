@@ -102,7 +102,8 @@ mod tests {
         };
         let some = swept(&link, None, 5..50, &mut has_time).expect("it plays");
         assert_eq!(some.next, 8, "one, and one for each time that there was time");
-        let recovery = some.measures.iter().find(|measure| measure.id == "recovery").expect("raft measures it");
+        let recovery =
+            some.measures.iter().find(|measure| measure.id == "recovery").expect("raft measures it");
         assert_eq!(recovery.values.len(), 3);
         assert_eq!(some.left_out, 0, "whoever leads can crash");
         let other = Some(("election-timeout-min-ms".to_owned(), 1_000));
