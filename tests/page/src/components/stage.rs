@@ -18,10 +18,11 @@ struct FixtureProps {
 /// A stage of a fixed size, followed by the element for its legend.
 #[component]
 fn Fixture(props: &FixtureProps) -> Html {
+    let scene = use_scene();
     html! {
         <>
             <style>{ ".stage-figure { width: 1000px; height: 600px; font-size: 13px; overflow: hidden }" }</style>
-            <Stage scene={use_scene()} placement={Placement::Ring} has_margin={props.has_margin} />
+            <Stage {scene} placement={Placement::Ring} has_margin={props.has_margin} />
             <div id="legend" />
         </>
     }
