@@ -20,7 +20,7 @@ use crate::chromedriver::Chromedriver;
 /// Flags of every browser under test: quiet, without network, and the same picture each time.
 ///
 /// With the debugging pipe, the browser ends when its driver does.
-const CHROMIUM_FLAGS: [&str; 13] = [
+const CHROMIUM_FLAGS: [&str; 14] = [
     "--headless",
     "--remote-debugging-pipe",
     "--disable-gpu",
@@ -30,6 +30,8 @@ const CHROMIUM_FLAGS: [&str; 13] = [
     "--disable-background-networking",
     "--disable-component-update",
     "--disable-sync",
+    // Each new window would otherwise start a renderer for parts of the toolbar that nobody sees.
+    "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,WebUIOmniboxFullPopup,PreloadTopChromeWebUI",
     "--lang=en-US",
     "--hide-scrollbars",
     "--force-color-profile=srgb",

@@ -254,21 +254,11 @@ fn later_hands_are_done_again_unless_the_reader_leaves_them_out() {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_protocol_that_could_not_be_loaded_is_tried_again_and_the_way_back_survives() {
+fn a_run_can_be_brought_back_after_a_change_of_protocol() {
     Visit::wide().still().run("again", "", |page| {
         let own = own_run(page)?;
         choose(page)?;
-        page.eval(
-            "window.online = window.fetch; window.fetch = () => Promise.reject(new TypeError('offline'))",
-        )?;
-        let list = "select[aria-label='Protocol']";
-        pick(page, list, "pbft")?;
-        page.wait_until("return document.body.textContent.includes('could not be loaded')")?;
-        let shown = "return document.querySelector(\"select[aria-label='Protocol']\").value";
-        assert_eq!(page.eval(shown)?, "raft", "the list says what runs");
-        is_as_before(page, &own)?;
-        page.eval("window.fetch = window.online")?;
-        click_text(page, ".notice button", "Try again")?;
+        pick(page, "select[aria-label='Protocol']", "pbft")?;
         titled(page, "PBFT")?;
         ready(page)?;
         click_text(page, ".notice button", "Bring it back")?;

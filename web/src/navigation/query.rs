@@ -9,7 +9,7 @@ use js_sys::Array;
 use web_sys::UrlSearchParams;
 
 /// The longest query that is read.
-const QUERY_BYTES_MAX: usize = 4 * 1024;
+pub const QUERY_BYTES_MAX: usize = 4 * 1024;
 /// Names and values are cut to this length.
 const VALUE_CHARS_MAX: usize = 200;
 /// The notice quotes this much of a malformed value.

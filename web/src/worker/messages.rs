@@ -1,6 +1,6 @@
 //! The messages between the page and the worker. They are sent as postcard bytes.
 
-use super::viewport::{Drawn, Look};
+use super::viewport::{DiagramDrawing, Viewport};
 use playground_core::chaos::Far;
 use playground_core::explore::{Bounds, Progress};
 use playground_core::history::NilReads;
@@ -28,7 +28,7 @@ pub enum Request {
     /// Resume the search.
     Resume,
     /// Check the clients' history of a run, up to its last step.
-    Judge {
+    CheckHistory {
         /// The run.
         link: String,
     },
@@ -45,7 +45,7 @@ pub enum Request {
         link: String,
     },
     /// Make the curves of a run's gauges.
-    Gauge {
+    Gauges {
         /// The run.
         link: String,
     },
@@ -70,11 +70,11 @@ pub enum Request {
         seed: u64,
     },
     /// Draw a time span of a run as a space-time diagram.
-    Look {
+    DrawDiagram {
         /// The run.
         link: String,
         /// The time span.
-        look: Look,
+        look: Viewport,
     },
     /// Write the history of a run as text.
     Export {
@@ -84,7 +84,7 @@ pub enum Request {
         as_json: bool,
     },
     /// Find the first step of a run at which a condition holds.
-    Reach {
+    FindGoal {
         /// The first step that counts.
         since: u64,
         /// The run.
@@ -121,21 +121,21 @@ pub enum Reply {
         per_second: u64,
     },
     /// A search has ended with a run that breaks a property.
-    Found(Found),
+    Counterexample(Counterexample),
     /// A search has ended without one. If the run has a twin, a scenario shows its effect.
-    Unfound(Option<Shown>),
+    NoCounterexample(Option<TwinScenario>),
     /// The result of checking a history.
-    Judged(Judged),
+    CheckedHistory(CheckedHistory),
     /// The measures of a run.
-    Measured(Measured),
+    RunMeasures(RunMeasures),
     /// The gauges of a run over its time.
-    Gauged(Vec<Gauged>),
+    Gauges(Vec<Gauge>),
     /// The measures of a run under some seeds.
-    Swept(Swept),
+    SweepBatch(SweepBatch),
     /// One row of a comparison.
-    Compared(Compared),
+    ComparisonRow(ComparisonRow),
     /// The drawing of a viewport.
-    Drawn(Drawn),
+    DiagramDrawing(DiagramDrawing),
     /// A history as text.
     Exported {
         /// The text.
@@ -144,7 +144,7 @@ pub enum Reply {
         as_json: bool,
     },
     /// The first step at which a condition holds; `None` if it never is.
-    Reached(Option<u64>),
+    GoalReached(Option<u64>),
     /// A run as text.
     Written(String),
     /// A text is being played.
@@ -169,7 +169,7 @@ pub enum Reply {
 
 /// A counterexample, as a run.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Found {
+pub struct Counterexample {
     /// The property, in prose.
     pub property: String,
     /// The sentence that says how it broke.
@@ -182,7 +182,7 @@ pub struct Found {
 
 /// A scenario that shows a twin's effect.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Shown {
+pub struct TwinScenario {
     /// The name of the rule.
     pub rule: String,
     /// The title of the scenario.
@@ -193,7 +193,7 @@ pub struct Shown {
 
 /// One protocol's formatted results in a comparison.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Compared {
+pub struct ComparisonRow {
     /// Its title.
     pub title: String,
     /// Its values, as `compare::LABELS` names them; empty where there is none.
@@ -206,7 +206,7 @@ pub struct Compared {
 
 /// A gauge over simulated time.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Gauged {
+pub struct Gauge {
     /// Its title.
     pub title: String,
     /// Its unit.
@@ -217,18 +217,18 @@ pub struct Gauged {
 
 /// The measures of a run under some seeds.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
-pub struct Swept {
+pub struct SweepBatch {
     /// The first seed that has not been played.
     pub next: u64,
     /// How many commands of the run could not be done again, under all seeds together.
     pub left_out: u64,
     /// Each measure of the run.
-    pub measures: Vec<SweptMeasure>,
+    pub measures: Vec<SweepMeasure>,
 }
 
 /// A measure under some seeds.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct SweptMeasure {
+pub struct SweepMeasure {
     /// Its stable name.
     pub id: String,
     /// Its title.
@@ -247,18 +247,18 @@ pub struct SweptMeasure {
 
 /// A run's formatted measures.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Measured {
+pub struct RunMeasures {
     /// Its last step.
     pub step: u64,
     /// Its measures.
-    pub rows: Vec<MeasuredRow>,
+    pub rows: Vec<MeasureRow>,
     /// Messages sent, one row for each kind.
     pub sent: Vec<SentRow>,
 }
 
 /// A formatted measure.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct MeasuredRow {
+pub struct MeasureRow {
     /// Its title.
     pub title: String,
     /// Its exact definition.
@@ -308,7 +308,7 @@ pub const NIL_READS: [(NilReads, &str); 3] = [
 
 /// The result of checking a history.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
-pub struct Judged {
+pub struct CheckedHistory {
     /// Names of the processes.
     pub clients: Vec<String>,
     /// The operations drawn, in the order of their invocations.
@@ -318,7 +318,7 @@ pub struct Judged {
     /// Whether the bars' places are steps of the run, or else lines of a text.
     pub is_run: bool,
     /// The verdict.
-    pub standing: Standing,
+    pub standing: HistoryVerdict,
     /// The verdict in a few words.
     pub verdict: String,
     /// The reason for the verdict, in a sentence.
@@ -326,21 +326,21 @@ pub struct Judged {
     /// What the verdict leaves out, reorders or assumes, a sentence each.
     pub notes: Vec<String>,
     /// The weaker kinds of consistency, and whether each holds.
-    pub weaker: Vec<Weaker>,
+    pub weaker: Vec<WeakerModel>,
     /// The layout of the bars.
-    pub picture: Picture,
+    pub picture: HistoryLayout,
 }
 
 /// The layout of a history, in pixels.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
-pub struct Picture {
+pub struct HistoryLayout {
     /// The total width.
     pub width: u32,
     /// The total height.
     pub height: u32,
     /// For each client its name, where that stands, and the line below its rows.
     pub names: Vec<(String, u32, u32)>,
-    /// In the order of [`Judged::bars`].
+    /// In the order of [`CheckedHistory::bars`].
     pub places: Vec<BarPlace>,
     /// The SVG path through the linearization points.
     pub order: String,
@@ -361,21 +361,21 @@ pub struct BarPlace {
 
 /// The verdict on a history.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
-pub enum Standing {
+pub enum HistoryVerdict {
     /// There is nothing to check.
     #[default]
     Empty,
     /// It is linearizable.
-    Explained,
+    Linearizable,
     /// It is not linearizable.
-    Unexplained,
+    NotLinearizable,
     /// Unknown: the check reached its limit, or the model does not fit.
     Unknown,
 }
 
 /// A weaker kind of consistency.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Weaker {
+pub struct WeakerModel {
     /// Its name.
     pub name: String,
     /// Whether it is kept; `None` if nobody knows.
@@ -387,7 +387,7 @@ pub struct Weaker {
 /// An operation as a bar: from one event of the history to another.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct Bar {
-    /// Position in [`Judged::clients`].
+    /// Position in [`CheckedHistory::clients`].
     pub client: u32,
     /// `put x 3`.
     pub words: String,
@@ -437,7 +437,7 @@ mod tests {
         let request = Request::Search { link: "v1.x".into(), bounds: Bounds::default() };
         assert_eq!(unpack::<Request>(&pack(&request)), Some(request));
         let (property, witness, link) = ("a".into(), "b".into(), "v1.x".into());
-        let reply = Reply::Found(Found { property, witness, link, end: 8 });
+        let reply = Reply::Counterexample(Counterexample { property, witness, link, end: 8 });
         assert_eq!(unpack::<Reply>(&pack(&reply)), Some(reply));
         assert_eq!(unpack::<Reply>(&[255, 255]), None);
     }

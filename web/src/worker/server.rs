@@ -74,28 +74,28 @@ impl Server {
             }
             Request::Resume => self.continue_search(),
             Request::Symmetry { link } => self.reply(&search::symmetry(&link)),
-            Request::Judge { link } => self.reply(&history::run(&link)),
+            Request::CheckHistory { link } => self.reply(&history::run(&link)),
             Request::Import { bytes, options } => self.reply(&history::import(&bytes, &options)),
             Request::Export { link, as_json } => self.reply(&history::export(&link, as_json)),
             Request::Measure { link } => self.reply(&measure::run(&link)),
-            Request::Gauge { link } => self.reply(&measure::gauge(&link)),
+            Request::Gauges { link } => self.reply(&measure::gauge(&link)),
             Request::Sweep { link, other, seeds } => {
                 self.reply(&sweep::run(&link, other, seeds, self.slice_ms))
             }
             Request::Compare { script, contestant, faulty, seed } => {
                 self.reply(&compare::run(script, contestant, faulty, seed));
             }
-            Request::Look { link, look } => {
+            Request::DrawDiagram { link, look } => {
                 let cached = self.diagram.take().filter(|diagram| diagram.is_of(&link));
                 match cached.map_or_else(|| Diagram::of(&link), Ok) {
                     Ok(mut diagram) => {
-                        self.reply(&Reply::Drawn(diagram.draw(look)));
+                        self.reply(&Reply::DiagramDrawing(diagram.draw(look)));
                         self.diagram = Some(diagram);
                     }
                     Err(why) => self.reply(&Reply::Refused(why)),
                 }
             }
-            Request::Reach { link, goal, since } => self.reply(&text::reach(&link, &goal, since)),
+            Request::FindGoal { link, goal, since } => self.reply(&text::reach(&link, &goal, since)),
             Request::Write { run } => self.reply(&text::write(&run)),
             Request::Play { text } => {
                 self.reply(&text::play(&text, &mut |step, run| self.reply(&Reply::Playing { step, run })));

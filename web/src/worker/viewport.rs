@@ -13,7 +13,7 @@ const APART_MIN: f64 = 16.0;
 
 /// The time span of a run to draw, and the event whose causes and effects are highlighted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
-pub struct Look {
+pub struct Viewport {
     /// The start, in microseconds.
     pub from_us: u64,
     /// The length in microseconds; 0 for the whole run.
@@ -28,7 +28,7 @@ pub struct Look {
     pub press: Option<(u32, u32)>,
 }
 
-impl Look {
+impl Viewport {
     /// Returns the viewport after fingers have moved from `first` to `now`. One finger pans, and two also zoom.
     #[must_use]
     pub fn dragged(self, first: &[f64], now: &[f64], end_us: u64) -> Self {
@@ -60,9 +60,9 @@ impl Look {
 
 /// The drawing of a viewport.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
-pub struct Drawn {
+pub struct DiagramDrawing {
     /// The viewport that was drawn: clamped to the run, and without the click.
-    pub look: Look,
+    pub look: Viewport,
     /// The length of the run, in microseconds.
     pub end_us: u64,
     /// The height in pixels.
@@ -74,14 +74,14 @@ pub struct Drawn {
     /// SVG paths with their classes.
     pub paths: Vec<(String, String)>,
     /// The highlighted event.
-    pub about: Option<About>,
+    pub about: Option<HighlightedEvent>,
     /// Whether there are too many messages to draw.
     pub is_dense: bool,
 }
 
 /// The highlighted event, and how many of its causes and effects lie outside the viewport.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
-pub struct About {
+pub struct HighlightedEvent {
     /// The event, as a sentence.
     pub text: String,
     /// Its time, in microseconds.
@@ -99,11 +99,11 @@ mod tests {
     use super::*;
 
     /// A thousand pixels for a tenth of a second: a pixel is 100 µs.
-    const LOOK: Look =
-        Look { from_us: 200_000, span_us: 100_000, width: 1_060, about: 7, other: 0, press: None };
+    const LOOK: Viewport =
+        Viewport { from_us: 200_000, span_us: 100_000, width: 1_060, about: 7, other: 0, press: None };
     const END_US: u64 = 1_000_000;
 
-    fn stretch(look: Look) -> (u64, u64) {
+    fn stretch(look: Viewport) -> (u64, u64) {
         (look.from_us, look.span_us)
     }
 

@@ -103,7 +103,7 @@ fn use_goal_check(goal: String) -> (Outcome, Callback<()>) {
         let (outcome, sent) = (outcome.setter(), sent.clone());
         Callback::from(move |event| {
             let answer = match event {
-                WorkerEvent::Reply(Reply::Reached(step)) => {
+                WorkerEvent::Reply(Reply::GoalReached(step)) => {
                     step.map_or(Outcome::NotReached, Outcome::Reached)
                 }
                 WorkerEvent::Reply(Reply::Refused(reason)) => Outcome::Refused(reason),
@@ -144,7 +144,7 @@ fn use_goal_check(goal: String) -> (Outcome, Callback<()>) {
         if in_address.is_none() {
             add_since_to_address(since);
         }
-        worker.send(&Request::Reach { link: recipe.to_link(), goal, since });
+        worker.send(&Request::FindGoal { link: recipe.to_link(), goal, since });
     });
     ((*outcome).clone(), on_retry)
 }

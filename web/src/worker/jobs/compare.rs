@@ -1,9 +1,9 @@
 //! Plays one protocol of a comparison, and formats its results.
 
-use super::measure::said;
+use super::measure::format_value;
 use crate::protocols;
 use crate::ui::text::grouped;
-use crate::worker::messages::{Compared, Reply};
+use crate::worker::messages::{ComparisonRow, Reply};
 use playground_core::compare::{CONTESTANTS, SCRIPTS, compare};
 use playground_core::measure::{Milli, Unit};
 
@@ -46,17 +46,18 @@ pub fn run(script: usize, contestant: usize, faulty: u64, seed: u64) -> Reply {
         Err(error) => return Reply::Refused(error.to_string()),
     };
     let time = |us: Option<u64>| us.map_or_else(String::new, |us| grouped((us + 500) / 1_000) + " ms");
-    let count = |value: Option<Milli>| value.map_or_else(String::new, |value| said(Unit::Count, value));
+    let count =
+        |value: Option<Milli>| value.map_or_else(String::new, |value| format_value(Unit::Count, value));
     let values = [
         grouped(row.servers),
         format!("{}/{}", row.answered, row.asked),
-        row.in_time.map_or_else(String::new, |share| said(Unit::Share, share)),
+        row.in_time.map_or_else(String::new, |share| format_value(Unit::Share, share)),
         count(row.own_messages),
         count(row.messages),
         time(row.latency_p50_us),
         time(row.silence_us),
     ];
-    Reply::Compared(Compared {
+    Reply::ComparisonRow(ComparisonRow {
         title: row.title.into(),
         values: values.into(),
         broken: row.broken.unwrap_or_default().into(),
@@ -70,7 +71,7 @@ mod tests {
 
     #[test]
     fn a_row_has_a_value_for_each_label() {
-        let Reply::Compared(raft) = run(0, 0, 1, 1) else { panic!("Raft takes part") };
+        let Reply::ComparisonRow(raft) = run(0, 0, 1, 1) else { panic!("Raft takes part") };
         assert_eq!((raft.title.as_str(), raft.values.len()), ("Raft", LABELS.len()));
         assert_eq!(&raft.values[..3], ["3", "20/20", "100 %"]);
         assert!(raft.values.iter().all(|value| !value.is_empty()), "{raft:?}");

@@ -4,7 +4,7 @@
 
 use super::history::session_of;
 use crate::ui::time_scale::TimeScale;
-use crate::worker::viewport::{About, Drawn, LEFT, Look, RIGHT, SPAN_MIN_US};
+use crate::worker::viewport::{DiagramDrawing, HighlightedEvent, LEFT, RIGHT, SPAN_MIN_US, Viewport};
 use playground_core::id::NodeId;
 use playground_core::session::Session;
 use playground_core::time::Time;
@@ -80,7 +80,7 @@ impl Diagram {
     }
 
     /// Draws a viewport.
-    pub fn draw(&mut self, mut look: Look) -> Drawn {
+    pub fn draw(&mut self, mut look: Viewport) -> DiagramDrawing {
         let end_us = self.events.last().map_or(0, |event| event.at.us()).max(SPAN_MIN_US);
         look.span_us = if look.span_us == 0 { end_us } else { look.span_us.clamp(SPAN_MIN_US, end_us) };
         look.from_us = look.from_us.min(end_us - look.span_us);
@@ -125,13 +125,19 @@ impl Diagram {
             .collect();
         let height = (self.pitch() * self.names.len() as f64 + AXIS) as u32;
         let about = cone.as_ref().and_then(|cone| self.about(&look, cone, earlier, later));
-        Drawn { look, end_us, height, rows, ticks, paths, about, is_dense }
+        DiagramDrawing { look, end_us, height, rows, ticks, paths, about, is_dense }
     }
 
-    fn about(&mut self, look: &Look, cone: &Cone, earlier: usize, later: usize) -> Option<About> {
+    fn about(
+        &mut self,
+        look: &Viewport,
+        cone: &Cone,
+        earlier: usize,
+        later: usize,
+    ) -> Option<HighlightedEvent> {
         let (step, compared) = (look.about, self.compare(look, cone).unwrap_or_default());
         let told = self.session.steps(step..step + 1).into_iter().next()?;
-        Some(About {
+        Some(HighlightedEvent {
             text: format!("Step {step}: {}.", told.title.plain()),
             at_us: told.at.us(),
             compared,
@@ -141,7 +147,7 @@ impl Diagram {
     }
 
     /// Describes the causal order of the previous and the current highlighted event, by their vector clocks (Mattern 1989).
-    fn compare(&self, look: &Look, cone: &Cone) -> Option<String> {
+    fn compare(&self, look: &Viewport, cone: &Cone) -> Option<String> {
         let now = self.event(look.about)?;
         let before = self.event(look.other).filter(|before| before.step != now.step)?;
         let own = Cone::over(&self.events, before.step)?;
@@ -241,12 +247,12 @@ mod tests {
     #[test]
     fn causes_are_counted_where_they_are_out_of_sight() {
         let mut diagram = diagram(100_000);
-        let whole = diagram.draw(Look { width: 1_000, ..Look::default() });
+        let whole = diagram.draw(Viewport { width: 1_000, ..Viewport::default() });
         assert!(whole.is_dense && whole.about.is_none());
         assert_eq!((whole.look.from_us, whole.look.span_us), (0, whole.end_us));
         assert!(whole.paths.iter().map(|(_, way)| way.len()).sum::<usize>() < 100_000, "few enough to draw");
         let row = whole.rows[2].1;
-        let lit = diagram.draw(Look { press: Some((500, row)), ..whole.look });
+        let lit = diagram.draw(Viewport { press: Some((500, row)), ..whole.look });
         let about = lit.about.clone().unwrap();
         assert_eq!((about.earlier, about.later), (0, 0), "all is in sight");
         let classes: Vec<&str> = lit.paths.iter().map(|(class, _)| class.as_str()).collect();
@@ -254,7 +260,7 @@ mod tests {
             classes[..3],
             ["diagram-event is-lit", "diagram-event is-before", "diagram-event is-after"]
         );
-        let near = diagram.draw(Look { from_us: about.at_us - 50_000, span_us: 100_000, ..lit.look });
+        let near = diagram.draw(Viewport { from_us: about.at_us - 50_000, span_us: 100_000, ..lit.look });
         let about = near.about.unwrap();
         assert!(!near.is_dense && about.earlier > 45_000 && about.later > 45_000, "{about:?}");
         assert!(near.paths.iter().any(|(class, _)| class == "diagram-message is-before"));
@@ -270,7 +276,7 @@ mod tests {
         let is_apart = |own: &&Event| cone.relation_of(own.step, own.node) == Relation::Concurrent;
         let apart = diagram.events.iter().find(is_apart).unwrap().step;
         let mut compared = |other, about| {
-            diagram.draw(Look { width: 900, about, other, ..Look::default() }).about.unwrap().compared
+            diagram.draw(Viewport { width: 900, about, other, ..Viewport::default() }).about.unwrap().compared
         };
         let told = compared(sent, later);
         assert!(
@@ -293,7 +299,7 @@ mod tests {
     #[test]
     fn a_stretch_stays_within_the_run() {
         let mut diagram = diagram(500);
-        let drawn = diagram.draw(Look {
+        let drawn = diagram.draw(Viewport {
             from_us: u64::MAX,
             span_us: 20_000,
             width: 0,

@@ -2,7 +2,7 @@
 
 use super::history::{recipe_of, run_of};
 use crate::ui::text::grouped;
-use crate::worker::messages::{Gauged, Measured, MeasuredRow, Reply, SentRow};
+use crate::worker::messages::{Gauge, MeasureRow, Reply, RunMeasures, SentRow};
 use playground_core::measure::{Milli, Unit};
 use playground_core::protocol::Tone;
 use playground_core::timeline::GaugeView;
@@ -14,12 +14,12 @@ pub fn run(link: &str) -> Reply {
         Err(why) => return Reply::Refused(why),
     };
     let measures = entry.measure(&*session);
-    let rows = measures.values.iter().map(|measure| MeasuredRow {
+    let rows = measures.values.iter().map(|measure| MeasureRow {
         title: measure.title.into(),
         text: measure.text.into(),
-        value: measure.value.map(|value| said(measure.unit, value)).unwrap_or_default(),
+        value: measure.value.map(|value| format_value(measure.unit, value)).unwrap_or_default(),
         formula: measure.formula.into(),
-        theory: measure.theory.map(|theory| said(measure.unit, theory)).unwrap_or_default(),
+        theory: measure.theory.map(|theory| format_value(measure.unit, theory)).unwrap_or_default(),
     });
     let kinds = session.meta().messages.iter().enumerate();
     let sent = kinds.map(|(at, kind)| SentRow {
@@ -35,24 +35,24 @@ pub fn run(link: &str) -> Reply {
         is_reply: kind.reply,
         count: grouped(measures.sent.get(at).copied().unwrap_or(0)),
     });
-    Reply::Measured(Measured { step: session.present(), rows: rows.collect(), sent: sent.collect() })
+    Reply::RunMeasures(RunMeasures { step: session.present(), rows: rows.collect(), sent: sent.collect() })
 }
 
 /// Computes a run's gauges from its start to its last step.
 pub fn gauge(link: &str) -> Reply {
     match recipe_of(link).and_then(|(entry, recipe)| entry.gauges(&recipe).map_err(|error| error.to_string()))
     {
-        Ok(gauges) => Reply::Gauged(gauges.into_iter().map(gauged).collect()),
+        Ok(gauges) => Reply::Gauges(gauges.into_iter().map(gauged).collect()),
         Err(why) => Reply::Refused(why),
     }
 }
 
-fn gauged(GaugeView { title, unit, curves }: GaugeView) -> Gauged {
-    Gauged { title: title.into(), unit, curves }
+fn gauged(GaugeView { title, unit, curves }: GaugeView) -> Gauge {
+    Gauge { title: title.into(), unit, curves }
 }
 
 /// Formats a value with its unit and at most two decimals: times in milliseconds, and shares in per cent.
-pub fn said(unit: Unit, Milli(value): Milli) -> String {
+pub fn format_value(unit: Unit, Milli(value): Milli) -> String {
     match unit {
         Unit::Count => decimal(hundredths(value, 10)),
         Unit::Micros => decimal(hundredths(value, 10_000)) + " ms",
@@ -81,14 +81,14 @@ mod tests {
 
     #[test]
     fn a_value_has_its_unit_and_no_more_digits_than_mean_something() {
-        let count = |milli| said(Unit::Count, Milli(milli));
+        let count = |milli| format_value(Unit::Count, Milli(milli));
         assert_eq!([8_000, 8_250, 8_500, 333, 41_210_000].map(count), ["8", "8.25", "8.5", "0.33", "41,210"]);
-        let time = |us: u64| said(Unit::Micros, Milli::whole(us));
+        let time = |us: u64| format_value(Unit::Micros, Milli::whole(us));
         assert_eq!(
             [15_230, 152_000, 4, 5, 1_234_567].map(time),
             ["15.23 ms", "152 ms", "0 ms", "0.01 ms", "1,234.57 ms"]
         );
-        let share = |milli| said(Unit::Share, Milli(milli));
+        let share = |milli| format_value(Unit::Share, Milli(milli));
         assert_eq!([1_000, 975, 0].map(share), ["100 %", "97.5 %", "0 %"]);
     }
 
@@ -98,7 +98,7 @@ mod tests {
         let mut session =
             entry.open(&playground_core::recipe::Recipe::new("raft")).expect("its plain run opens");
         session.seek(200);
-        let Reply::Measured(measured) = run(&session.recipe_here().to_link()) else {
+        let Reply::RunMeasures(measured) = run(&session.recipe_here().to_link()) else {
             panic!("it is not measured")
         };
         assert_eq!((measured.step, measured.sent.len()), (200, session.meta().messages.len()));

@@ -1,7 +1,7 @@
 //! Searches for a counterexample, in slices of time.
 
 use super::history::recipe_of;
-use crate::worker::messages::{Found, Reply, Shown};
+use crate::worker::messages::{Counterexample, Reply, TwinScenario};
 use js_sys::Date;
 use playground_core::chaos::{BadFuture, Hunt};
 use playground_core::explore::Bounds;
@@ -60,7 +60,7 @@ impl Search {
         let mut replies = vec![self.report()];
         if !self.goes_on {
             replies.push(match self.hunt.found() {
-                Some(BadFuture { text, witness, recipe, .. }) => Reply::Found(Found {
+                Some(BadFuture { text, witness, recipe, .. }) => Reply::Counterexample(Counterexample {
                     property: match self.hunt.caveat() {
                         Some(caveat) => format!("{text} It is not guaranteed here: {caveat}."),
                         None => (*text).into(),
@@ -69,7 +69,7 @@ impl Search {
                     link: recipe.to_link(),
                     end: recipe.length,
                 }),
-                None => Reply::Unfound(self.shown()),
+                None => Reply::NoCounterexample(self.shown()),
             });
         }
         replies
@@ -83,14 +83,14 @@ impl Search {
     }
 
     /// Returns the scenario that shows the effect of the run's first twin.
-    fn shown(&self) -> Option<Shown> {
+    fn shown(&self) -> Option<TwinScenario> {
         let has = |(id, value): &(&str, u64)| {
             self.recipe.params.iter().any(|own| (own.0.as_str(), own.1) == (*id, *value))
         };
         let twin = self.entry.meta.twins.iter().find(|twin| twin.params.iter().all(has))?;
         let scenario = self.entry.shows(twin)?;
         let address = format!("{}/{}", self.entry.meta.slug, scenario.id);
-        Some(Shown { rule: twin.title.into(), title: scenario.title.into(), address })
+        Some(TwinScenario { rule: twin.title.into(), title: scenario.title.into(), address })
     }
 }
 

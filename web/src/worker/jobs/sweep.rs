@@ -2,7 +2,7 @@
 
 use super::history::session_of;
 use crate::protocols;
-use crate::worker::messages::{Reply, Swept, SweptMeasure};
+use crate::worker::messages::{Reply, SweepBatch, SweepMeasure};
 use js_sys::Date;
 use playground_core::measure::Milli;
 use playground_core::recipe::Recipe;
@@ -12,7 +12,7 @@ use playground_core::view::Measures;
 /// Plays seeds from `first` on, at least one, until `slice_ms` have passed or `end` is reached.
 pub fn run(link: &str, other: Option<(String, u64)>, (first, end): (u64, u64), slice_ms: f64) -> Reply {
     match swept(link, other, first..end, &mut time_slice(slice_ms)) {
-        Ok(swept) => Reply::Swept(swept),
+        Ok(swept) => Reply::SweepBatch(swept),
         Err(why) => Reply::Refused(why),
     }
 }
@@ -28,7 +28,7 @@ fn swept(
     other: Option<(String, u64)>,
     seeds: std::ops::Range<u64>,
     has_time: &mut dyn FnMut() -> bool,
-) -> Result<Swept, String> {
+) -> Result<SweepBatch, String> {
     let recipe = session_of(link)?.recipe();
     let entry = protocols::find(&recipe.protocol).map_err(|error| error.to_string())?;
     let interventions = match recipe.length {
@@ -40,7 +40,7 @@ fn swept(
         start.params.retain(|(known, _)| *known != id);
         start.params.push((id, value));
     }
-    let mut swept = Swept { next: seeds.start, left_out: 0, measures: vec![] };
+    let mut swept = SweepBatch { next: seeds.start, left_out: 0, measures: vec![] };
     while swept.next < seeds.end && (swept.next == seeds.start || has_time()) {
         let start = Recipe { seed: swept.next, ..start.clone() };
         let played = interventions.play(entry, &start).map_err(|error| error.to_string())?;
@@ -51,10 +51,10 @@ fn swept(
     Ok(swept)
 }
 
-fn add_measures(swept: &mut Swept, measures: &Measures) {
+fn add_measures(swept: &mut SweepBatch, measures: &Measures) {
     for (at, measure) in measures.values.iter().enumerate() {
         if at == swept.measures.len() {
-            swept.measures.push(SweptMeasure {
+            swept.measures.push(SweepMeasure {
                 id: measure.id.into(),
                 title: measure.title.into(),
                 text: measure.text.into(),

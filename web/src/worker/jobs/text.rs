@@ -25,7 +25,7 @@ pub fn reach(link: &str, goal: &str, since: u64) -> Reply {
         Err(why) => return Reply::Refused(why),
     };
     match script::first_at_which(&mut *session, goal, since) {
-        Ok(step) => Reply::Reached(step),
+        Ok(step) => Reply::GoalReached(step),
         Err(error) => Reply::Refused(error.text),
     }
 }
@@ -105,13 +105,13 @@ mod tests {
             panic!("it is played");
         };
         let (link, _) = split_step(&run);
-        let Reply::Reached(Some(step)) = reach(link, "there is a leader", 0) else {
+        let Reply::GoalReached(Some(step)) = reach(link, "there is a leader", 0) else {
             panic!("somebody leads")
         };
         let mut session = session_of(link).unwrap();
         session.seek(step - 1);
         assert!(session.step() && session.marks().iter().any(|mark| mark.step == step));
-        assert_eq!(reach(link, "violation", 0), Reply::Reached(None));
+        assert_eq!(reach(link, "violation", 0), Reply::GoalReached(None));
         assert!(matches!(reach(link, "happy n1", 0), Reply::Refused(_)));
     }
 

@@ -5,7 +5,7 @@ use super::state::HistoryAction;
 use crate::state::{Dispatcher, RunAction, use_dispatcher};
 use crate::ui::NumberField;
 use crate::ui::text::grouped;
-use crate::worker::viewport::{About, Drawn, Look, SPAN_MIN_US};
+use crate::worker::viewport::{DiagramDrawing, HighlightedEvent, SPAN_MIN_US, Viewport};
 use playground_core::time::Time;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -20,9 +20,9 @@ const LEGEND: [(&str, &str); 4] = [
 
 #[derive(Properties, PartialEq)]
 pub(super) struct EventsTabProps {
-    pub(super) diagram: Rc<Drawn>,
+    pub(super) diagram: Rc<DiagramDrawing>,
     /// The viewport that the user chose last, which may not be drawn yet.
-    pub(super) viewport: Look,
+    pub(super) viewport: Viewport,
     pub(super) send: Callback<HistoryAction>,
 }
 
@@ -57,10 +57,10 @@ pub(super) fn EventsTab(EventsTabProps { diagram, viewport, send }: &EventsTabPr
 }
 
 /// Renders the buttons that zoom and pan, and the step of the selected event.
-fn controls(diagram: &Drawn, on_change: &Callback<Look>, dispatcher: &Dispatcher) -> Html {
+fn controls(diagram: &DiagramDrawing, on_change: &Callback<Viewport>, dispatcher: &Dispatcher) -> Html {
     let viewport = diagram.look;
-    let Look { from_us, span_us, about: selected_step, .. } = viewport;
-    let button = |label: &'static str, title: &'static str, target: Look, is_enabled: bool| {
+    let Viewport { from_us, span_us, about: selected_step, .. } = viewport;
+    let button = |label: &'static str, title: &'static str, target: Viewport, is_enabled: bool| {
         let onclick = on_change.reform(move |_| target);
         html! {
             <button type="button" class="press" {title} aria-label={title} disabled={!is_enabled} {onclick}>
@@ -70,9 +70,10 @@ fn controls(diagram: &Drawn, on_change: &Callback<Look>, dispatcher: &Dispatcher
     };
     // Zooming keeps the selected event in the middle.
     let middle_us = diagram.about.as_ref().map_or(from_us + span_us / 2, |event| event.at_us);
-    let zoomed = |span_us: u64| Look { from_us: middle_us.saturating_sub(span_us / 2), span_us, ..viewport };
-    let panned = |from_us: u64| Look { from_us, ..viewport };
-    let on_step = on_change.reform(move |about| Look { about, other: selected_step, ..viewport });
+    let zoomed =
+        |span_us: u64| Viewport { from_us: middle_us.saturating_sub(span_us / 2), span_us, ..viewport };
+    let panned = |from_us: u64| Viewport { from_us, ..viewport };
+    let on_step = on_change.reform(move |about| Viewport { about, other: selected_step, ..viewport });
     html! {
         <div class="press-row">
             { button("+", "Closer", zoomed((span_us / 4).max(1)), span_us > SPAN_MIN_US) }
@@ -93,8 +94,8 @@ fn controls(diagram: &Drawn, on_change: &Callback<Look>, dispatcher: &Dispatcher
 }
 
 /// Describes the selected event and how many of its causes and effects are out of view, or else how to use the diagram.
-fn caption(diagram: &Drawn) -> String {
-    let Some(About { text, compared, earlier, later, .. }) = &diagram.about else {
+fn caption(diagram: &DiagramDrawing) -> String {
+    let Some(HighlightedEvent { text, compared, earlier, later, .. }) = &diagram.about else {
         let note = if diagram.is_dense { ": messages are drawn where there are fewer" } else { "" };
         return format!(
             "Press an event to light what could have caused it, and what it could have caused. \
@@ -111,8 +112,8 @@ fn caption(diagram: &Drawn) -> String {
     format!("{text} {comparison}{causes}{effects}")
 }
 
-fn figure(diagram: &Drawn) -> Html {
-    let Look { from_us, span_us, width, .. } = diagram.look;
+fn figure(diagram: &DiagramDrawing) -> Html {
+    let Viewport { from_us, span_us, width, .. } = diagram.look;
     let (height, to_us) = (diagram.height, from_us + span_us);
     let (has_earlier, has_later) = match &diagram.about {
         Some(event) => (event.earlier > 0, event.later > 0),

@@ -1,12 +1,12 @@
 //! The tab that shows the run's history as text, to be copied or downloaded.
 
 use super::state::{Exported, HistoryAction};
-use crate::state::{Dispatcher, NoticeAction, use_dispatcher};
+use crate::components::tools::share::copy_with_notice;
+use crate::state::{NoticeAction, use_dispatcher};
 use crate::ui::{dom, focus, select_all_text};
 use js_sys::Array;
 use std::rc::Rc;
 use wasm_bindgen::{JsCast, JsValue};
-use wasm_bindgen_futures::spawn_local;
 use web_sys::{Blob, HtmlAnchorElement, Url};
 use yew::prelude::*;
 
@@ -24,7 +24,7 @@ pub(super) fn ExportTab(ExportTabProps { exported, send }: &ExportTabProps) -> H
         let (exported, dispatcher) = (exported.clone(), dispatcher.clone());
         move |_| {
             focus::release_after_click();
-            copy(&exported.text, dispatcher.clone());
+            copy_with_notice(&dispatcher, &exported.text, "history");
         }
     };
     let on_download = {
@@ -60,18 +60,6 @@ pub(super) fn ExportTab(ExportTabProps { exported, send }: &ExportTabProps) -> H
             }
         </div>
     }
-}
-
-/// Copies the history to the clipboard, and reports the result in a hint.
-fn copy(text: &str, dispatcher: Dispatcher) {
-    let copied = dom::copy_to_clipboard(text);
-    spawn_local(async move {
-        dispatcher.send_background(NoticeAction::hint(if copied.await {
-            "The history is copied."
-        } else {
-            "The browser does not let this page copy: select the text and copy it."
-        }));
-    });
 }
 
 /// Has the browser save a text as a file.

@@ -1,7 +1,7 @@
 //! Input for the diagram of all events: a click selects an event, a drag pans, and a pinch or the wheel zooms. Keys pan and zoom too.
 
 use crate::ui::hooks::use_latest;
-use crate::worker::viewport::Look;
+use crate::worker::viewport::Viewport;
 use gloo_events::{EventListener, EventListenerOptions};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -23,7 +23,11 @@ const EVENTS: [&str; 8] =
 ///
 /// `end_us` is the length of the run.
 #[hook]
-pub(super) fn use_diagram_gestures(viewport: Look, end_us: u64, on_change: Callback<Look>) -> NodeRef {
+pub(super) fn use_diagram_gestures(
+    viewport: Viewport,
+    end_us: u64,
+    on_change: Callback<Viewport>,
+) -> NodeRef {
     let node = use_node_ref();
     let latest = use_latest(Target { viewport, end_us, on_change });
     use_effect_with(node.clone(), move |node| {
@@ -47,14 +51,14 @@ pub(super) fn use_diagram_gestures(viewport: Look, end_us: u64, on_change: Callb
 /// The diagram as of the latest render.
 #[derive(Clone)]
 struct Target {
-    viewport: Look,
+    viewport: Viewport,
     end_us: u64,
-    on_change: Callback<Look>,
+    on_change: Callback<Viewport>,
 }
 
 impl Target {
     /// Reports a viewport if it differs from the current one, and returns whether it does.
-    fn show(&self, viewport: Look) -> bool {
+    fn show(&self, viewport: Viewport) -> bool {
         let has_changed = viewport != self.viewport;
         if has_changed {
             self.on_change.emit(viewport);
@@ -92,7 +96,7 @@ struct Pointer {
 #[derive(Default)]
 struct Gesture {
     pointers: Vec<Pointer>,
-    start_viewport: Look,
+    start_viewport: Viewport,
     has_dragged: bool,
     /// Whether the pointer has moved over the diagram. If scrolling has merely put it there, the wheel goes on scrolling the page.
     owns_wheel: bool,
@@ -119,7 +123,10 @@ impl Gesture {
             }
             // A drag also ends with a click.
             "click" if !std::mem::take(&mut self.has_dragged) => {
-                target.show(Look { press: Some((x.max(0.0) as u32, y.max(0.0) as u32)), ..target.viewport });
+                target.show(Viewport {
+                    press: Some((x.max(0.0) as u32, y.max(0.0) as u32)),
+                    ..target.viewport
+                });
             }
             _ => {}
         }
@@ -139,7 +146,7 @@ impl Gesture {
     }
 
     /// Starts a new gesture from the current positions, after the number of pointers has changed.
-    fn restart(&mut self, viewport: Look) {
+    fn restart(&mut self, viewport: Viewport) {
         self.start_viewport = viewport;
         for pointer in &mut self.pointers {
             pointer.start_x = pointer.x;

@@ -136,8 +136,8 @@ fn use_history_worker(context: &HistoryContext, text_area: &NodeRef) {
         actions.dispatch(HistoryAction::Sent(job.clone()));
         let link = link.to_string();
         worker.send(&match *job {
-            Job::Check(_) => Request::Judge { link },
-            Job::Draw(_, look) => Request::Look { link, look },
+            Job::Check(_) => Request::CheckHistory { link },
+            Job::Draw(_, look) => Request::DrawDiagram { link, look },
             Job::Export { as_json } => Request::Export { link, as_json },
             Job::Import => {
                 let typed = || text_area.cast::<HtmlTextAreaElement>().map(|area| area.value().into_bytes());

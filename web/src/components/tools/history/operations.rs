@@ -2,7 +2,7 @@
 
 use crate::state::{Dispatcher, RunAction};
 use crate::ui::text::counted;
-use crate::worker::messages::{Bar, BarEnd, BarPlace, Judged, Standing};
+use crate::worker::messages::{Bar, BarEnd, BarPlace, CheckedHistory, HistoryVerdict};
 use yew::prelude::*;
 
 const BAR_HEIGHT_PX: u32 = 20;
@@ -10,7 +10,7 @@ const BAR_HEIGHT_PX: u32 = 20;
 const RETURN_WIDTH_PX: u32 = 12;
 
 /// Renders the clients' names, and beside them one or more rows of bars for each client.
-pub(super) fn operations_figure(result: &Judged, dispatcher: &Dispatcher) -> Html {
+pub(super) fn operations_figure(result: &CheckedHistory, dispatcher: &Dispatcher) -> Html {
     let layout = &result.picture;
     let (width, height) = (layout.width, layout.height);
     let longest_name = layout.names.iter().map(|(name, ..)| name.chars().count()).max().unwrap_or(0);
@@ -43,7 +43,7 @@ pub(super) fn operations_figure(result: &Judged, dispatcher: &Dispatcher) -> Htm
 }
 
 /// Renders the operations as a table, with buttons that go to their steps.
-pub(super) fn operations_table(result: &Judged, dispatcher: &Dispatcher) -> Html {
+pub(super) fn operations_table(result: &CheckedHistory, dispatcher: &Dispatcher) -> Html {
     html! {
         <details>
             <summary>{ "As a table" }</summary>
@@ -63,7 +63,7 @@ pub(super) fn operations_table(result: &Judged, dispatcher: &Dispatcher) -> Html
     }
 }
 
-fn operation_bar(bar: &Bar, place: BarPlace, result: &Judged, dispatcher: &Dispatcher) -> Html {
+fn operation_bar(bar: &Bar, place: BarPlace, result: &CheckedHistory, dispatcher: &Dispatcher) -> Html {
     let BarPlace { left, right, top, tick } = place;
     let class = match (bar.is_stuck, bar.end) {
         (true, _) => "op stuck",
@@ -87,7 +87,7 @@ fn operation_bar(bar: &Bar, place: BarPlace, result: &Judged, dispatcher: &Dispa
                 <path class="op-cross" d={format!("M{} {}l9 9m0 -9l-9 9", right + 4, top - 13)} />
                 <text class="op-none" x={left.to_string()} y={(top - 4).to_string()}>
                     // Without a verdict, the marked operation is one that the model does not have.
-                    { if result.standing == Standing::Unexplained { "no place" } else { "not understood" } }
+                    { if result.standing == HistoryVerdict::NotLinearizable { "no place" } else { "not understood" } }
                 </text>
             }
         </g>
@@ -103,7 +103,7 @@ fn operation_bar(bar: &Bar, place: BarPlace, result: &Judged, dispatcher: &Dispa
     }
 }
 
-fn operation_row(bar: &Bar, result: &Judged, dispatcher: &Dispatcher) -> Html {
+fn operation_row(bar: &Bar, result: &CheckedHistory, dispatcher: &Dispatcher) -> Html {
     let step_button = |step: u64| {
         let onclick = dispatcher.callback(RunAction::Seek(step));
         html! { <button type="button" class="name" {onclick}>{ format!("step {step}") }</button> }

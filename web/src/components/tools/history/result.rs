@@ -2,13 +2,13 @@
 
 use super::operations::{operations_figure, operations_table};
 use crate::state::use_dispatcher;
-use crate::worker::messages::{Judged, Standing, Weaker};
+use crate::worker::messages::{CheckedHistory, HistoryVerdict, WeakerModel};
 use std::rc::Rc;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct CheckResultProps {
-    pub(super) result: Rc<Judged>,
+    pub(super) result: Rc<CheckedHistory>,
 }
 
 /// The reason for the verdict, the operations, and the verdicts for weaker consistency models.
@@ -43,17 +43,17 @@ pub(super) fn CheckResult(CheckResultProps { result }: &CheckResultProps) -> Htm
 }
 
 /// Renders the verdict in a few words, as a live region.
-pub(super) fn verdict(result: Option<&Judged>, is_waiting: bool) -> Html {
+pub(super) fn verdict(result: Option<&CheckedHistory>, is_waiting: bool) -> Html {
     let class = result.and_then(|result| match result.standing {
-        Standing::Explained => Some("explained"),
-        Standing::Unexplained => Some("unexplained"),
-        Standing::Empty | Standing::Unknown => None,
+        HistoryVerdict::Linearizable => Some("explained"),
+        HistoryVerdict::NotLinearizable => Some("unexplained"),
+        HistoryVerdict::Empty | HistoryVerdict::Unknown => None,
     });
     let text = result.map_or(if is_waiting { "Judging" } else { "" }, |result| &result.verdict);
     html! { <p class={classes!("verdict", class)} role="status">{ text }</p> }
 }
 
-fn weaker_model(model: &Weaker) -> Html {
+fn weaker_model(model: &WeakerModel) -> Html {
     let (class, sign, verdict) = match model.holds {
         Some(true) => ("kept", "✓", " holds. "),
         Some(false) => ("not-kept", "✗", " does not hold. "),

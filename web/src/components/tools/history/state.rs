@@ -1,8 +1,8 @@
 //! The history tool's reducer, which also decides what the worker does next.
 
 use crate::worker::client::WorkerEvent;
-use crate::worker::messages::{ImportOptions, Judged, Reply};
-use crate::worker::viewport::{Drawn, Look};
+use crate::worker::messages::{CheckedHistory, ImportOptions, Reply};
+use crate::worker::viewport::{DiagramDrawing, Viewport};
 use std::rc::Rc;
 use yew::Reducible;
 
@@ -13,15 +13,15 @@ pub(super) struct HistoryState {
     pub(super) run_id: u32,
     pub(super) tab: Tab,
     /// The check of the run's history.
-    pub(super) run_result: Option<Rc<Judged>>,
+    pub(super) run_result: Option<Rc<CheckedHistory>>,
     /// The check of the imported history.
-    pub(super) import_result: Option<Rc<Judged>>,
+    pub(super) import_result: Option<Rc<CheckedHistory>>,
     pub(super) options: ImportOptions,
     /// The file that is imported in place of the typed text.
     pub(super) file: Option<Rc<HistoryFile>>,
     pub(super) exported: Option<Rc<Exported>>,
     /// The space-time diagram of the run.
-    pub(super) diagram: Option<Rc<Drawn>>,
+    pub(super) diagram: Option<Rc<DiagramDrawing>>,
     /// The message about the last error.
     pub(super) error: Option<String>,
     /// Whether the worker has failed. Nothing is sent until the user acts, so that a failure cannot repeat by itself.
@@ -29,11 +29,11 @@ pub(super) struct HistoryState {
     /// Whether a request is in flight.
     pub(super) is_waiting: bool,
     /// The part of the diagram that the user wants to see.
-    viewport: Look,
+    viewport: Viewport,
     /// The version of the history that was last sent to be checked.
     requested_check: Option<HistoryVersion>,
     /// The link and the viewport that were last sent to be drawn.
-    requested_diagram: Option<(Rc<String>, Look)>,
+    requested_diagram: Option<(Rc<String>, Viewport)>,
     /// Whether the user has had the import checked, so that a change of its options checks it again.
     is_import_active: bool,
     /// Whether the import has yet to be sent.
@@ -86,7 +86,7 @@ pub(super) enum Job {
     /// Check the run's history.
     Check(HistoryVersion),
     /// Draw a part of the run with this link.
-    Draw(Rc<String>, Look),
+    Draw(Rc<String>, Viewport),
     /// Check the file, or else the typed text.
     Import,
     /// Write the run's history as text.
@@ -99,7 +99,7 @@ pub(super) enum HistoryAction {
     /// Opens a tab.
     SelectTab(Tab),
     /// Moves or zooms the diagram, or selects an event in it.
-    SetViewport(Look),
+    SetViewport(Viewport),
     /// Changes how an import is read and checked.
     SetOptions(ImportOptions),
     /// The user is editing the import, so its result is out of date.
@@ -140,7 +140,7 @@ impl HistoryState {
         match self.tab {
             Tab::Run => (self.requested_check != Some(version)).then_some(Job::Check(version)),
             Tab::Events => {
-                let wanted = (link.clone(), Look { width: width_px, ..self.viewport });
+                let wanted = (link.clone(), Viewport { width: width_px, ..self.viewport });
                 (self.requested_diagram.as_ref() != Some(&wanted)).then_some(Job::Draw(wanted.0, wanted.1))
             }
             Tab::Import => self.is_import_due.then_some(Job::Import),
@@ -149,11 +149,11 @@ impl HistoryState {
     }
 
     /// Returns the viewport that the user chose last, which may not be drawn yet; before any choice, the one that is drawn.
-    pub(super) fn latest_viewport(&self, diagram: &Drawn) -> Look {
+    pub(super) fn latest_viewport(&self, diagram: &DiagramDrawing) -> Viewport {
         if self.viewport.span_us == 0 {
             diagram.look
         } else {
-            Look { width: diagram.look.width, press: None, ..self.viewport }
+            Viewport { width: diagram.look.width, press: None, ..self.viewport }
         }
     }
 
@@ -192,13 +192,13 @@ impl HistoryState {
     fn handle_worker_event(&mut self, event: WorkerEvent) {
         self.is_waiting = false;
         match event {
-            WorkerEvent::Reply(Reply::Judged(result)) if result.is_run => {
+            WorkerEvent::Reply(Reply::CheckedHistory(result)) if result.is_run => {
                 self.run_result = Some(Rc::new(result))
             }
             // The user has changed the import since this request was sent.
-            WorkerEvent::Reply(Reply::Judged(_) | Reply::Refused(_)) if self.is_import_due => {}
-            WorkerEvent::Reply(Reply::Judged(result)) => self.import_result = Some(Rc::new(result)),
-            WorkerEvent::Reply(Reply::Drawn(diagram)) => self.show_diagram(diagram),
+            WorkerEvent::Reply(Reply::CheckedHistory(_) | Reply::Refused(_)) if self.is_import_due => {}
+            WorkerEvent::Reply(Reply::CheckedHistory(result)) => self.import_result = Some(Rc::new(result)),
+            WorkerEvent::Reply(Reply::DiagramDrawing(diagram)) => self.show_diagram(diagram),
             WorkerEvent::Reply(Reply::Exported { text, as_json }) => {
                 self.exported = Some(Rc::new(Exported { text, is_json: as_json }));
             }
@@ -213,7 +213,7 @@ impl HistoryState {
         }
     }
 
-    fn show_diagram(&mut self, diagram: Drawn) {
+    fn show_diagram(&mut self, diagram: DiagramDrawing) {
         // The worker has resolved a click to an event, which is known by its step from now on.
         if let Some((_, requested)) = &mut self.requested_diagram
             && requested.press == self.viewport.press
@@ -300,7 +300,10 @@ mod tests {
 
     #[test]
     fn a_changed_history_is_checked_once_the_worker_has_replied() {
-        let reply = WorkerEvent::Reply(Reply::Judged(Judged { is_run: true, ..Judged::default() }));
+        let reply = WorkerEvent::Reply(Reply::CheckedHistory(CheckedHistory {
+            is_run: true,
+            ..CheckedHistory::default()
+        }));
         let actions = [HistoryAction::Sent(Job::Check(VERSION)), HistoryAction::Worker(reply)];
         let later = HistoryVersion { returned: 2, ..VERSION };
         assert!(job_after(&actions[..1], later).is_none());

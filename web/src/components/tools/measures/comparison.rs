@@ -6,7 +6,7 @@ use crate::state::{Dispatcher, RunAction, use_dispatcher};
 use crate::ui::{Fact, Select, SelectOption};
 use crate::worker::client::WorkerEvent;
 use crate::worker::jobs::compare::LABELS;
-use crate::worker::messages::{Compared, Reply, Request};
+use crate::worker::messages::{ComparisonRow, Reply, Request};
 use playground_core::compare::{CONTESTANTS, FAULTY_MAX, SCRIPTS};
 use std::rc::Rc;
 use yew::html::ChildrenProps;
@@ -23,7 +23,7 @@ struct Comparison {
     /// How many faulty servers each cluster must tolerate.
     faulty: u64,
     /// The results so far, in the order of [`included_contestants`].
-    results: Vec<Compared>,
+    results: Vec<ComparisonRow>,
     /// Why the comparison failed, if it did.
     error: Option<String>,
     /// The index in [`CONTESTANTS`] of the protocol that the worker is simulating.
@@ -76,7 +76,7 @@ impl Reducible for Comparison {
             }
             ComparisonAction::Cancel => next.running = None,
             ComparisonAction::Worker(_) if self.running.is_none() => return self,
-            ComparisonAction::Worker(WorkerEvent::Reply(Reply::Compared(result))) => {
+            ComparisonAction::Worker(WorkerEvent::Reply(Reply::ComparisonRow(result))) => {
                 next.results.push(result);
                 next.running = included_contestants().nth(next.results.len());
             }
@@ -163,7 +163,7 @@ fn size_option(faulty: u64) -> SelectOption {
 }
 
 /// Renders a column for each protocol and a row for each measure, with the definitions below.
-fn results_table(results: &[Compared], dispatcher: &Dispatcher) -> Html {
+fn results_table(results: &[ComparisonRow], dispatcher: &Dispatcher) -> Html {
     html! {
         <div class="compared-frame">
             <table class="measured compared">
@@ -194,7 +194,7 @@ fn results_table(results: &[Compared], dispatcher: &Dispatcher) -> Html {
     }
 }
 
-fn column_header(result: &Compared, dispatcher: &Dispatcher) -> Html {
+fn column_header(result: &ComparisonRow, dispatcher: &Dispatcher) -> Html {
     let onclick = dispatcher.callback(RunAction::OpenFragment(result.link.clone()));
     html! {
         <th scope="col">

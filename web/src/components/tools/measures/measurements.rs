@@ -3,7 +3,7 @@
 use crate::state::{RunState, WorkerHandle, use_worker};
 use crate::ui::{dom, focus};
 use crate::worker::client::WorkerEvent;
-use crate::worker::messages::{Gauged, Measured, Reply, Request};
+use crate::worker::messages::{Gauge, Reply, Request, RunMeasures};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -14,9 +14,9 @@ const INTERVAL_MIN_MS: f64 = 500.0;
 #[derive(Clone, Default)]
 pub(super) struct Measurements {
     /// The measures and message counts; `None` until the first reply.
-    pub(super) measured: Option<Measured>,
+    pub(super) measured: Option<RunMeasures>,
     /// The gauges over simulated time.
-    pub(super) gauges: Vec<Gauged>,
+    pub(super) gauges: Vec<Gauge>,
     /// Why the last measurement failed, if it did.
     pub(super) error: Option<String>,
     /// Whether the worker itself failed. Nothing is then measured until the user retries or opens another run.
@@ -38,10 +38,10 @@ impl Reducible for Measurements {
         let MeasurementsAction::Worker(event) = action else { return Rc::default() };
         let mut next = Rc::unwrap_or_clone(self);
         match event {
-            WorkerEvent::Reply(Reply::Measured(measured)) => {
+            WorkerEvent::Reply(Reply::RunMeasures(measured)) => {
                 (next.measured, next.error) = (Some(measured), None)
             }
-            WorkerEvent::Reply(Reply::Gauged(gauges)) => next.gauges = gauges,
+            WorkerEvent::Reply(Reply::Gauges(gauges)) => next.gauges = gauges,
             WorkerEvent::Reply(Reply::Refused(reason)) => next.error = Some(reason),
             WorkerEvent::Reply(_) => {}
             WorkerEvent::Failed(reason) => (next.error, next.has_worker_failed) = (Some(reason), true),
@@ -109,7 +109,7 @@ impl LastRequest {
         if link == self.link {
             return;
         }
-        let requests = [Request::Measure { link: link.clone() }, Request::Gauge { link: link.clone() }];
+        let requests = [Request::Measure { link: link.clone() }, Request::Gauges { link: link.clone() }];
         *self = Self { link, next_due_ms: now_ms + INTERVAL_MIN_MS, outstanding_replies: requests.len() };
         for request in &requests {
             worker.send(request);

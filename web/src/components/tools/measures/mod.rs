@@ -12,7 +12,7 @@ use super::ToolPanel;
 use crate::components::charts::SeriesFigure;
 use crate::state::{LayoutAction, Tool, use_dispatcher, use_run};
 use crate::ui::{Icon, IconImage};
-use crate::worker::messages::Gauged;
+use crate::worker::messages::Gauge;
 use comparison::ComparisonSection;
 use measurements::use_measurements;
 use playground_core::measure::Unit;
@@ -62,7 +62,7 @@ pub fn MeasuresTool() -> Html {
 }
 
 /// Renders a gauge's title and its curves over simulated time.
-fn gauge_chart(gauge: &Gauged) -> Html {
+fn gauge_chart(gauge: &Gauge) -> Html {
     let series = SeriesView {
         title: "",
         kept: Kept::Volatile,

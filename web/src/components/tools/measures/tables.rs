@@ -1,11 +1,11 @@
 //! The tables of a run's measures and of the messages that it sent.
 
 use crate::components::symbols::capsule_half_width;
-use crate::worker::messages::{MeasuredRow, SentRow};
+use crate::worker::messages::{MeasureRow, SentRow};
 use yew::prelude::*;
 
 /// Renders the measures. Under each is a row with its definition and the formula that theory gives.
-pub(super) fn measures_table(rows: &[MeasuredRow]) -> Html {
+pub(super) fn measures_table(rows: &[MeasureRow]) -> Html {
     let has_theory = rows.iter().any(|row| !row.theory.is_empty());
     let columns: &[_] = if has_theory { &["measure", "here", "theory"] } else { &["measure", "here"] };
     html! {

@@ -121,7 +121,7 @@ fn use_search_worker(context: &SearchContext, run: &Rc<RunState>) -> WorkerHandl
         let (dispatcher, actions, Origin { branch, step }) =
             (use_dispatcher(), actions.clone(), state.origin);
         use_worker(Callback::from(move |event| {
-            if let WorkerEvent::Reply(Reply::Found(found)) = &event {
+            if let WorkerEvent::Reply(Reply::Counterexample(found)) = &event {
                 let link = found.link.clone();
                 dispatcher.send_background(RunAction::FollowCounterexample { branch, step, link });
             }

@@ -5,7 +5,7 @@ use super::text::{caveat, describe_bounds, describe_effort, describe_ending, des
 use crate::state::{Dispatcher, RunAction, RunState, use_dispatcher, use_run};
 use crate::ui::focus;
 use crate::ui::text::counted;
-use crate::worker::messages::{Found, Shown};
+use crate::worker::messages::{Counterexample, TwinScenario};
 use playground_core::explore::Ending;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -24,7 +24,7 @@ pub(super) fn Outcome(OutcomeProps { state }: &OutcomeProps) -> Html {
         Status::Failed(reason) => {
             (Some("broken"), html! { <p>{ format!("The search has failed: {reason}.") }</p> })
         }
-        Status::Found(found) => (Some("broken"), counterexample(state, found, &run, &dispatcher)),
+        Status::Counterexample(found) => (Some("broken"), counterexample(state, found, &run, &dispatcher)),
         Status::Ended { was_cancelled, example } => {
             let is_complete = state.progress.ended == Some(Ending::Complete);
             let random_runs = describe_random_runs(state.random_progress);
@@ -49,7 +49,7 @@ pub(super) fn Outcome(OutcomeProps { state }: &OutcomeProps) -> Html {
 }
 
 /// Offers the scenario that shows a twin's failure, which the search has missed.
-fn twin_example(Shown { rule, title, address }: &Shown, dispatcher: &Dispatcher) -> Html {
+fn twin_example(TwinScenario { rule, title, address }: &TwinScenario, dispatcher: &Dispatcher) -> Html {
     let explanation = format!(
         "This run goes by the broken rule “{rule}”, but the search did not come upon what that does. Another run shows it:"
     );
@@ -65,7 +65,12 @@ fn twin_example(Shown { rule, title, address }: &Shown, dispatcher: &Dispatcher)
 }
 
 /// Describes a counterexample, with buttons to step through it.
-fn counterexample(state: &SearchState, found: &Found, run: &Rc<RunState>, dispatcher: &Dispatcher) -> Html {
+fn counterexample(
+    state: &SearchState,
+    found: &Counterexample,
+    run: &Rc<RunState>,
+    dispatcher: &Dispatcher,
+) -> Html {
     let (start, end, step) = (state.origin.step, found.end, run.frame.step);
     let on_copy = {
         let (run, dispatcher) = (run.clone(), dispatcher.clone());

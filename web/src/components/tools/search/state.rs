@@ -1,7 +1,7 @@
 //! The search's reducer.
 
 use crate::worker::client::WorkerEvent;
-use crate::worker::messages::{Found, Reply, Shown};
+use crate::worker::messages::{Counterexample, Reply, TwinScenario};
 use playground_core::chaos::Far;
 use playground_core::explore::{Bounds, NetworkKind, Order, Progress};
 use std::rc::Rc;
@@ -60,9 +60,9 @@ pub(super) enum Status {
     /// The worker is searching, or has been paused.
     Running { is_paused: bool },
     /// It ended without a counterexample. If the run uses a twin, `example` is a scenario that shows the twin's failure.
-    Ended { was_cancelled: bool, example: Option<Shown> },
+    Ended { was_cancelled: bool, example: Option<TwinScenario> },
     /// It found a counterexample.
-    Found(Found),
+    Counterexample(Counterexample),
     /// The worker failed or refused the request, for this reason.
     Failed(String),
 }
@@ -123,8 +123,8 @@ impl SearchState {
                 self.is_symmetric = Some(is_symmetric);
                 self.searched.symmetry &= is_symmetric;
             }
-            Reply::Unfound(example) => self.status = Status::Ended { was_cancelled: false, example },
-            Reply::Found(found) => self.status = Status::Found(found),
+            Reply::NoCounterexample(example) => self.status = Status::Ended { was_cancelled: false, example },
+            Reply::Counterexample(found) => self.status = Status::Counterexample(found),
             Reply::Refused(reason) => self.status = Status::Failed(reason),
             _ => {}
         }

@@ -14,8 +14,8 @@ use yew::prelude::*;
 const QUESTION_ID: &str = "question-text";
 /// The id of the goal's field, and the name of its draft.
 const GOAL_ID: &str = "question-goal";
-/// The maximum length of the query. A page reads 4 KiB of it, and appends `&since=STEP` when it opens the link.
-const QUESTION_BYTES_MAX: usize = 4 * 1024 - 32;
+/// The maximum length of the query. A page appends `&since=STEP` when it opens the link.
+const QUESTION_BYTES_MAX: usize = crate::navigation::query::QUERY_BYTES_MAX - 32;
 
 /// The forms of condition that the run language has for every protocol: an example, and what it waits for.
 const CONDITIONS: [(&str, &str); 8] = [
@@ -93,7 +93,7 @@ fn use_submission() -> (Status, Callback<MouseEvent>) {
         Callback::from(move |event| {
             let Status::Checking { link } = &status else { return };
             match event {
-                WorkerEvent::Reply(Reply::Reached(_)) => {
+                WorkerEvent::Reply(Reply::GoalReached(_)) => {
                     copy_with_notice(&dispatcher, link, "link with the question");
                     set_status.set(Status::Accepted { link: link.clone() });
                 }
@@ -113,7 +113,7 @@ fn use_submission() -> (Status, Callback<MouseEvent>) {
         let [question, goal] = [QUESTION_ID, GOAL_ID].map(|name| drafts.get(name).trim().to_owned());
         set_status.set(match question_link(&run.url(), &question, &goal) {
             Ok(link) => {
-                worker.send(&Request::Reach {
+                worker.send(&Request::FindGoal {
                     link: run.session.borrow().recipe_here().to_link(),
                     goal,
                     since: 0,

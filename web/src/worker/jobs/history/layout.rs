@@ -2,7 +2,7 @@
 //!
 //! Each client has a row, or more if its operations overlap. Events are spaced as their labels need, so distances do not show durations.
 
-use crate::worker::messages::{Bar, BarPlace, Judged, Picture};
+use crate::worker::messages::{Bar, BarPlace, CheckedHistory, HistoryLayout};
 use std::collections::BTreeMap;
 
 /// The least distance between two events, in pixels.
@@ -19,7 +19,7 @@ const ROW: usize = 40;
 const TOP: usize = 17;
 
 /// Lays out the bars.
-pub(super) fn arrange(judged: &Judged) -> Picture {
+pub(super) fn arrange(judged: &CheckedHistory) -> HistoryLayout {
     let at = events(judged);
     let last = at.values().fold(0.0, |most: f64, own| most.max(*own));
     let open = judged.bars.iter().filter(|bar| bar.to.is_none());
@@ -39,11 +39,17 @@ pub(super) fn arrange(judged: &Judged) -> Picture {
     let names = names.map(|(name, (first, count))| {
         (name.clone(), (first * ROW + TOP + 15) as u32, ((first + count) * ROW) as u32)
     });
-    Picture { width: end as u32 + 4, height: (count * ROW) as u32, names: names.collect(), places, order }
+    HistoryLayout {
+        width: end as u32 + 4,
+        height: (count * ROW) as u32,
+        names: names.collect(),
+        places,
+        order,
+    }
 }
 
 /// Returns the path that connects the ticks in their order.
-fn order(judged: &Judged, places: &[BarPlace]) -> String {
+fn order(judged: &CheckedHistory, places: &[BarPlace]) -> String {
     let mut ticks: Vec<(u32, u32, u32)> = vec![];
     for (bar, place) in judged.bars.iter().zip(places) {
         ticks.extend(bar.placed.zip(place.tick).map(|((number, _), tick)| (number, tick, place.top)));
@@ -65,7 +71,7 @@ fn x(at: &BTreeMap<u32, f64>, event: u32) -> f64 {
 }
 
 /// Returns each event's x coordinate, with room for the ticks before it and for its operation's label.
-fn events(judged: &Judged) -> BTreeMap<u32, f64> {
+fn events(judged: &CheckedHistory) -> BTreeMap<u32, f64> {
     let mut wanted: BTreeMap<u32, Option<usize>> = BTreeMap::new();
     for (own, bar) in judged.bars.iter().enumerate() {
         wanted.insert(bar.from, None);
@@ -91,7 +97,7 @@ fn events(judged: &Judged) -> BTreeMap<u32, f64> {
 }
 
 /// Returns the x coordinates of the ticks. Those after the same event stand side by side.
-fn ticks(judged: &Judged, at: &BTreeMap<u32, f64>) -> BTreeMap<usize, f64> {
+fn ticks(judged: &CheckedHistory, at: &BTreeMap<u32, f64>) -> BTreeMap<usize, f64> {
     let mut placed: Vec<(u32, u32, usize)> = vec![];
     for (own, bar) in judged.bars.iter().enumerate() {
         placed.extend(bar.placed.map(|(number, event)| (number, event, own)));
@@ -109,7 +115,7 @@ fn ticks(judged: &Judged, at: &BTreeMap<u32, f64>) -> BTreeMap<usize, f64> {
 }
 
 /// Returns the row of each bar, and the rows of each client. A bar takes the first free row of its client.
-fn rows(judged: &Judged) -> (Vec<usize>, Vec<(usize, usize)>) {
+fn rows(judged: &CheckedHistory) -> (Vec<usize>, Vec<(usize, usize)>) {
     let mut free: Vec<Vec<u32>> = vec![vec![]; judged.clients.len()];
     let mut own_rows = vec![];
     for bar in &judged.bars {
@@ -148,8 +154,8 @@ mod tests {
         Bar { client, words: words.into(), from, to, placed, ..Bar::default() }
     }
 
-    fn judged(bars: Vec<Bar>) -> Judged {
-        Judged { clients: vec!["c1".into(), "c2".into()], bars, ..Judged::default() }
+    fn judged(bars: Vec<Bar>) -> CheckedHistory {
+        CheckedHistory { clients: vec!["c1".into(), "c2".into()], bars, ..CheckedHistory::default() }
     }
 
     #[test]

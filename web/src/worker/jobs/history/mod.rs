@@ -6,7 +6,7 @@ mod tests;
 mod weaker;
 
 use crate::protocols;
-use crate::worker::messages::{Bar, BarEnd, ImportOptions, Judged, NIL_READS, Reply, Standing};
+use crate::worker::messages::{Bar, BarEnd, CheckedHistory, HistoryVerdict, ImportOptions, NIL_READS, Reply};
 use layout::arrange;
 use playground_core::history::{
     self, End, Ends, EventOrder, Format, History, Imported, Note, Operation, RECORDED, Value,
@@ -50,7 +50,7 @@ pub fn run(link: &str) -> Reply {
         let (invoked, returned) = steps.get(&bar.from_at).copied().unwrap_or_default();
         (bar.from_at, bar.to_at) = (invoked, returned);
     }
-    Reply::Judged(judged)
+    Reply::CheckedHistory(judged)
 }
 
 /// Returns whether the requests that a system's clients make by themselves are in its history. They are where the clients
@@ -88,10 +88,10 @@ fn left_out(meta: &Meta, requested: usize, recorded: usize) -> Vec<String> {
 
 /// Reads a history from a text or file, in the format it seems to have, and checks it.
 pub fn import(bytes: &[u8], options: &ImportOptions) -> Reply {
-    imported(bytes, options).map_or_else(Reply::Refused, Reply::Judged)
+    imported(bytes, options).map_or_else(Reply::Refused, Reply::CheckedHistory)
 }
 
-fn imported(bytes: &[u8], options: &ImportOptions) -> Result<Judged, String> {
+fn imported(bytes: &[u8], options: &ImportOptions) -> Result<CheckedHistory, String> {
     let model = ModelKind::ALL.get(options.model).ok_or("no such model")?;
     let (nil_reads, _) = NIL_READS.get(options.nil_reads).ok_or("no such meaning of nil")?;
     let initial = Some(options.initial.trim()).filter(|text| !text.is_empty()).map(|text| {
@@ -166,15 +166,15 @@ fn spec_of(history: &History) -> Spec {
 }
 
 /// Returns the verdict, and what the model ignored or assumed.
-fn judged(history: &History, spec: &Spec) -> Result<(Judged, Vec<Note>), Misfit> {
+fn judged(history: &History, spec: &Spec) -> Result<(CheckedHistory, Vec<Note>), Misfit> {
     let mut checker = Checker::new(history, spec)?;
     checker.run(STEPS_MAX);
     let verdict = checker.verdict().cloned().unwrap_or(Verdict::CutShort);
     let (standing, order, stuck) = match &verdict {
-        Verdict::Explained(_) if history.operations().is_empty() => (Standing::Empty, &[][..], None),
-        Verdict::Explained(order) => (Standing::Explained, &order[..], None),
-        Verdict::Unexplained(stuck) => (Standing::Unexplained, &stuck.order[..], Some(stuck)),
-        Verdict::CutShort => (Standing::Unknown, &[][..], None),
+        Verdict::Linearizable(_) if history.operations().is_empty() => (HistoryVerdict::Empty, &[][..], None),
+        Verdict::Linearizable(order) => (HistoryVerdict::Linearizable, &order[..], None),
+        Verdict::NotLinearizable(stuck) => (HistoryVerdict::NotLinearizable, &stuck.order[..], Some(stuck)),
+        Verdict::CutShort => (HistoryVerdict::Unknown, &[][..], None),
     };
     let places = order.iter().enumerate().map(|(at, own)| (own.operation, (at as u32 + 1, own.after)));
     let mut judged = drawn(history, stuck.map(|stuck| stuck.operation as usize), &places.collect());
@@ -189,16 +189,16 @@ fn judged(history: &History, spec: &Spec) -> Result<(Judged, Vec<Note>), Misfit>
             Hint::OtherType { .. } => "",
         };
     }
-    if standing == Standing::Explained && !checker.has_answers() {
+    if standing == HistoryVerdict::Linearizable && !checker.has_answers() {
         judged.verdict = "Nothing could be wrong".into();
         judged.because =
             "There is no answer that could have been wrong, such as what a read saw. So this says nothing of the system."
                 .into();
     }
-    if standing != Standing::Empty {
+    if standing != HistoryVerdict::Empty {
         judged.because += &ended(history.ends());
     }
-    if standing == Standing::Unexplained {
+    if standing == HistoryVerdict::NotLinearizable {
         judged.weaker = weaker(history, spec);
         if judged.weaker.first().is_some_and(|first| first.holds == Some(true)) {
             judged.verdict = "Sequentially consistent, but not linearizable".into();
@@ -216,9 +216,9 @@ fn ended(ends: Ends) -> String {
 }
 
 /// Returns the bars of a history that does not fit its model, without a verdict.
-fn unjudged(history: &History, misfit: &Misfit) -> Judged {
-    Judged {
-        standing: Standing::Unknown,
+fn unjudged(history: &History, misfit: &Misfit) -> CheckedHistory {
+    CheckedHistory {
+        standing: HistoryVerdict::Unknown,
         verdict: "Not judged".into(),
         because: format!("These operations fit no model: {}.", misfit.wanted),
         ..drawn(history, misfit.operation, &HashMap::new())
@@ -226,20 +226,20 @@ fn unjudged(history: &History, misfit: &Misfit) -> Judged {
 }
 
 /// Returns the bars. If there are too many, it keeps those around operation `about`, or else the last ones.
-fn drawn(history: &History, about: Option<usize>, places: &HashMap<u32, (u32, u32)>) -> Judged {
+fn drawn(history: &History, about: Option<usize>, places: &HashMap<u32, (u32, u32)>) -> CheckedHistory {
     let all = history.operations();
     let Range { start, end } = shown(all.len(), about);
     let bars = (start..end).map(|at| {
         let bar = bar(&all[at], places.get(&(at as u32)).copied());
         Bar { is_stuck: about == Some(at), ..bar }
     });
-    let judged = Judged {
+    let judged = CheckedHistory {
         clients: history.processes().iter().map(client_name).collect(),
         bars: bars.collect(),
         left_out: (start, all.len() - end),
-        ..Judged::default()
+        ..CheckedHistory::default()
     };
-    Judged { picture: arrange(&judged), ..judged }
+    CheckedHistory { picture: arrange(&judged), ..judged }
 }
 
 /// Processes of a text are mostly numbers; those of a run have names.
@@ -275,15 +275,15 @@ fn bar(operation: &Operation, placed: Option<(u32, u32)>) -> Bar {
 }
 
 /// Returns the verdict and its reason, as text.
-fn describe_verdict(history: &History, standing: Standing, stuck: Option<&Stuck>) -> (String, String) {
+fn describe_verdict(history: &History, standing: HistoryVerdict, stuck: Option<&Stuck>) -> (String, String) {
     let told = |verdict: &str, because: &str| (verdict.to_owned(), because.to_owned());
     match (standing, stuck) {
-        (Standing::Explained, _) => told(
+        (HistoryVerdict::Linearizable, _) => told(
             "Linearizable",
             "Each operation takes effect at its tick, in the order of the numbers, and every answer is that of one \
              machine without copies. Whatever is weaker holds too: sequential consistency and all session guarantees.",
         ),
-        (Standing::Unexplained, Some(stuck)) => {
+        (HistoryVerdict::NotLinearizable, Some(stuck)) => {
             let operation = &history.operations()[stuck.operation as usize];
             let client = client_name(&history.processes()[operation.process as usize]);
             let object = match &stuck.key {
@@ -299,7 +299,7 @@ fn describe_verdict(history: &History, standing: Standing, stuck: Option<&Stuck>
             );
             ("Not linearizable".into(), because)
         }
-        (Standing::Empty, _) => told("Nothing to judge", "No operation is recorded up to this step."),
+        (HistoryVerdict::Empty, _) => told("Nothing to judge", "No operation is recorded up to this step."),
         _ => told("Not judged", "There are too many orders: the search was given up."),
     }
 }

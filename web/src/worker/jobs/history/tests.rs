@@ -18,8 +18,8 @@ const STALE: &str = r#"{"process":0,"type":"invoke","f":"write","value":3}
 
 #[test]
 fn a_stale_read_is_not_linearizable_but_sequentially_consistent() {
-    let Reply::Judged(judged) = imported(STALE, ModelKind::Register) else { panic!("it reads well") };
-    assert_eq!(judged.standing, Standing::Unexplained);
+    let Reply::CheckedHistory(judged) = imported(STALE, ModelKind::Register) else { panic!("it reads well") };
+    assert_eq!(judged.standing, HistoryVerdict::NotLinearizable);
     assert_eq!(judged.verdict, "Sequentially consistent, but not linearizable");
     assert!(judged.because.starts_with("process 1’s “read → nil” can’t be placed."), "{}", judged.because);
     let stuck: Vec<bool> = judged.bars.iter().map(|bar| bar.is_stuck).collect();
@@ -41,7 +41,9 @@ fn a_bad_line_is_refused_with_its_number_and_what_was_wanted() {
 #[test]
 fn a_verdict_says_how_operations_ended_and_what_else_may_be_behind_it() {
     let only_write: String = STALE.split_inclusive('\n').take(2).collect();
-    let Reply::Judged(judged) = imported(&only_write, ModelKind::Register) else { panic!("it reads well") };
+    let Reply::CheckedHistory(judged) = imported(&only_write, ModelKind::Register) else {
+        panic!("it reads well")
+    };
     assert_eq!(judged.verdict, "Nothing could be wrong");
     assert_eq!(
         judged.because,
@@ -49,10 +51,10 @@ fn a_verdict_says_how_operations_ended_and_what_else_may_be_behind_it() {
          operation 1 ended well, 0 failed, 0 may yet take effect."
     );
     let began = "0 :invoke :read nil\n0 :ok :read 0";
-    let Reply::Judged(judged) = imported(began, ModelKind::Register) else { panic!("it reads well") };
+    let Reply::CheckedHistory(judged) = imported(began, ModelKind::Register) else { panic!("it reads well") };
     assert!(judged.because.contains("Nobody wrote 0: was it there at first? If so, say what"), "{judged:?}");
-    let Reply::Judged(judged) = with_initial(STALE, " 0 ") else { panic!("it reads well") };
-    assert_eq!(judged.standing, Standing::Explained, "a read of nil says nothing");
+    let Reply::CheckedHistory(judged) = with_initial(STALE, " 0 ") else { panic!("it reads well") };
+    assert_eq!(judged.standing, HistoryVerdict::Linearizable, "a read of nil says nothing");
     assert!(matches!(with_initial(STALE, "0 0"), Reply::Refused(why) if why.starts_with("at first: wanted")));
     assert!(matches!(with_initial("[]", ""), Reply::Refused(why) if why.contains("wanted an operation")));
 }
@@ -69,12 +71,12 @@ fn a_long_history_is_drawn_about_what_went_wrong() {
 fn a_run_without_clients_has_nothing_to_judge() {
     let entry = &protocols::all()[0];
     let link = Recipe { length: 50, ..Recipe::new(entry.meta.slug) }.to_link();
-    let Reply::Judged(judged) = run(&link) else { panic!("the link opens") };
-    assert_eq!(judged.standing, Standing::Empty);
+    let Reply::CheckedHistory(judged) = run(&link) else { panic!("the link opens") };
+    assert_eq!(judged.standing, HistoryVerdict::Empty);
     assert!(matches!(run("v1.garbage"), Reply::Refused(_)));
 }
 
-fn verdict(bytes: &[u8], options: &ImportOptions) -> Judged {
+fn verdict(bytes: &[u8], options: &ImportOptions) -> CheckedHistory {
     super::imported(bytes, options).expect("a history")
 }
 
@@ -87,11 +89,11 @@ fn the_reader_chooses_what_a_read_of_nil_means_and_is_told() {
         );
         (judged.standing, judged.notes)
     };
-    let ignored = (Standing::Explained, vec!["Reads of nil ignored: 1, at line 3.".to_owned()]);
-    assert_eq!(judged("", 0), (Standing::Unexplained, vec![]));
+    let ignored = (HistoryVerdict::Linearizable, vec!["Reads of nil ignored: 1, at line 3.".to_owned()]);
+    assert_eq!(judged("", 0), (HistoryVerdict::NotLinearizable, vec![]));
     assert_eq!(judged("0", 0), ignored);
     assert_eq!(judged("", 1), ignored);
-    assert_eq!(judged("0", 2), (Standing::Unexplained, vec![]));
+    assert_eq!(judged("0", 2), (HistoryVerdict::NotLinearizable, vec![]));
 }
 
 #[test]
@@ -115,7 +117,8 @@ fn no_session_guarantee_is_said_to_hold_for_a_value_that_nobody_wrote() {
 #[test]
 fn a_run_says_which_requests_its_history_leaves_out() {
     let notes = |slug: &str| {
-        let Reply::Judged(judged) = run(&Recipe { length: 200, ..Recipe::new(slug) }.to_link()) else {
+        let Reply::CheckedHistory(judged) = run(&Recipe { length: 200, ..Recipe::new(slug) }.to_link())
+        else {
             panic!("the link opens")
         };
         assert_eq!(judged.because, "No operation is recorded up to this step.", "{slug}");

@@ -1,18 +1,18 @@
 //! The weaker consistency models of a history that is not linearizable.
 
 use super::STEPS_MAX;
-use crate::worker::messages::Weaker;
+use crate::worker::messages::WeakerModel;
 use playground_core::history::History;
 use playground_core::linearizability::{Sequential, Spec, Verdict, guarantees};
 
 /// Sequential consistency and the session guarantees of a history that is not linearizable.
-pub(super) fn weaker(history: &History, spec: &Spec) -> Vec<Weaker> {
+pub(super) fn weaker(history: &History, spec: &Spec) -> Vec<WeakerModel> {
     let mut all = vec![];
     if let Ok(mut judge) = Sequential::new(history, spec) {
         judge.run(STEPS_MAX / 4);
         let holds = match judge.verdict() {
-            Some(Verdict::Explained(_)) => Some(true),
-            Some(Verdict::Unexplained(_)) => Some(false),
+            Some(Verdict::Linearizable(_)) => Some(true),
+            Some(Verdict::NotLinearizable(_)) => Some(false),
             Some(Verdict::CutShort) | None => None,
         };
         let text = match holds {
@@ -23,13 +23,13 @@ pub(super) fn weaker(history: &History, spec: &Spec) -> Vec<Weaker> {
             Some(false) => "Even if only each client’s own order counts, no order explains the answers.",
             None => "There are too many orders: the search was given up.",
         };
-        all.push(Weaker { name: "Sequential consistency".into(), holds, text: text.into() });
+        all.push(WeakerModel { name: "Sequential consistency".into(), holds, text: text.into() });
     }
     let mut kept = vec![];
     let judged = guarantees(history, spec);
     if let Some(misfit) = judged.as_ref().err().filter(|_| spec.model.may_have_keys()) {
         let text = format!("Checking them needs to know which write each read saw: {}.", misfit.wanted);
-        all.push(Weaker { name: "The set of session guarantees".into(), holds: None, text });
+        all.push(WeakerModel { name: "The set of session guarantees".into(), holds: None, text });
     }
     for own in judged.into_iter().flatten() {
         let name = own.kind.id().replace('-', " ");
@@ -37,7 +37,7 @@ pub(super) fn weaker(history: &History, spec: &Spec) -> Vec<Weaker> {
             None => kept.push(name),
             Some(broken) => {
                 let name = name[..1].to_uppercase() + &name[1..];
-                all.push(Weaker { name, holds: Some(false), text: broken.sentence });
+                all.push(WeakerModel { name, holds: Some(false), text: broken.sentence });
             }
         }
     }
@@ -51,7 +51,7 @@ pub(super) fn weaker(history: &History, spec: &Spec) -> Vec<Weaker> {
         } else {
             "What is left of the session guarantees"
         };
-        all.push(Weaker { name: name.into(), holds: Some(true), text });
+        all.push(WeakerModel { name: name.into(), holds: Some(true), text });
     }
     all
 }

@@ -1,12 +1,12 @@
 //! Exports one measure of a sweep as CSV or JSON. Both take the label and the values of each variant.
 
-use crate::worker::messages::SweptMeasure;
+use crate::worker::messages::SweepMeasure;
 use playground_core::sweep::Spread;
 use serde::Serialize;
 use serde_json::Number;
 
 /// Returns a header, and a line for each value.
-pub(super) fn csv(variants: &[(String, &SweptMeasure)]) -> String {
+pub(super) fn csv(variants: &[(String, &SweepMeasure)]) -> String {
     let mut text = String::from("run,measure,unit,value,seed\n");
     for (label, measure) in variants {
         for (value, seed) in measure.values.iter().zip(&measure.seeds) {
@@ -18,7 +18,7 @@ pub(super) fn csv(variants: &[(String, &SweptMeasure)]) -> String {
 }
 
 /// Returns the values with their quantiles, their mean and the value that theory gives.
-pub(super) fn json(variants: &[(String, &SweptMeasure)]) -> String {
+pub(super) fn json(variants: &[(String, &SweepMeasure)]) -> String {
     let first = variants.first().map(|(_, measure)| measure);
     let export = SweepJson {
         measure: first.map_or("", |measure| &measure.id),
@@ -49,7 +49,7 @@ struct VariantJson<'a> {
 }
 
 impl<'a> VariantJson<'a> {
-    fn new(label: &'a str, measure: &SweptMeasure) -> Self {
+    fn new(label: &'a str, measure: &SweepMeasure) -> Self {
         let spread = Spread::of(measure.values.clone());
         Self {
             run: label,
@@ -79,7 +79,7 @@ mod tests {
 
     #[test]
     fn csv_and_json_hold_the_values_of_every_variant() {
-        let measure = |values: &[u64]| SweptMeasure {
+        let measure = |values: &[u64]| SweepMeasure {
             id: "recovery".into(),
             title: "Recovery".into(),
             text: String::new(),

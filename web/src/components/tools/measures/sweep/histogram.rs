@@ -2,7 +2,7 @@
 
 use crate::ui::geometry::Point;
 use crate::ui::svg::{PathData, px};
-use crate::worker::jobs::measure::said;
+use crate::worker::jobs::measure::format_value;
 use playground_core::measure::{Milli, Unit};
 use playground_core::sweep::Spread;
 use yew::prelude::*;
@@ -51,7 +51,7 @@ pub(super) fn histograms(variants: &[Distribution], unit: Unit) -> Html {
     let axis_label = |x: f64, anchor: &'static str, value: u64| {
         html! {
             <text class="chart-words" x={px(x)} y={px(bottom + 14.0)} text-anchor={anchor}>
-                { said(unit, Milli(value)) }
+                { format_value(unit, Milli(value)) }
             </text>
         }
     };

@@ -8,8 +8,8 @@ use crate::components::tools::share::copy_with_notice;
 use crate::state::use_dispatcher;
 use crate::ui::text::grouped;
 use crate::ui::{Select, SelectOption, focus};
-use crate::worker::jobs::measure::said;
-use crate::worker::messages::SweptMeasure;
+use crate::worker::jobs::measure::format_value;
+use crate::worker::messages::SweepMeasure;
 use playground_core::measure::Milli;
 use playground_core::sweep::Spread;
 use yew::prelude::*;
@@ -43,7 +43,7 @@ pub(super) fn SweepResults(SweepResultsProps { sweep, on_select }: &SweepResults
         .map(|(index, measure)| SelectOption::new(index.to_string(), measure.title.clone()))
         .collect();
     let on_change = on_select.reform(|value: String| value.parse().unwrap_or(0));
-    let on_copy = |format_name: &'static str, export: fn(&[(String, &SweptMeasure)]) -> String| {
+    let on_copy = |format_name: &'static str, export: fn(&[(String, &SweepMeasure)]) -> String| {
         let (sweep, dispatcher) = (sweep.clone(), dispatcher.clone());
         Callback::from(move |_| {
             focus::release_after_click();
@@ -78,7 +78,7 @@ pub(super) fn SweepResults(SweepResultsProps { sweep, on_select }: &SweepResults
 
 /// Returns the distribution of the shown measure in each variant.
 fn distributions(sweep: &Sweep) -> Vec<Distribution> {
-    let distribution = |(label, measure): (String, &SweptMeasure)| Distribution {
+    let distribution = |(label, measure): (String, &SweepMeasure)| Distribution {
         label,
         spread: Spread::of(measure.values.clone()),
         theory: measure.theory,
@@ -87,10 +87,11 @@ fn distributions(sweep: &Sweep) -> Vec<Distribution> {
 }
 
 /// Renders a column for each variant. `counts` holds the number of its runs that have a value, and of all its runs.
-fn statistics_table(variants: &[Distribution], counts: &[(u64, u64)], measure: &SweptMeasure) -> Html {
+fn statistics_table(variants: &[Distribution], counts: &[(u64, u64)], measure: &SweepMeasure) -> Html {
     let titles: Vec<_> =
         std::iter::once("").chain(variants.iter().map(|variant| variant.label.as_str())).collect();
-    let text = |value: Option<u64>| value.map_or_else(String::new, |value| said(measure.unit, Milli(value)));
+    let text =
+        |value: Option<u64>| value.map_or_else(String::new, |value| format_value(measure.unit, Milli(value)));
     let counts =
         counts.iter().map(|(with_value, all)| format!("{} of {}", grouped(*with_value), grouped(*all)));
     html! {

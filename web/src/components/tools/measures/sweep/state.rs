@@ -2,7 +2,7 @@
 
 use crate::playback::params::value_of;
 use crate::worker::client::WorkerEvent;
-use crate::worker::messages::{Reply, Request, Swept, SweptMeasure};
+use crate::worker::messages::{Reply, Request, SweepBatch, SweepMeasure};
 use playground_core::param::{ParamKind, ParamSpec};
 use std::rc::Rc;
 use yew::Reducible;
@@ -18,7 +18,7 @@ pub(super) struct Sweep {
     /// The user's settings.
     pub(super) form: SweepForm,
     /// The results so far, by variant.
-    pub(super) results: Rc<Vec<Swept>>,
+    pub(super) results: Rc<Vec<SweepBatch>>,
     /// The request that the worker is answering; `None` while the sweep is not running.
     pub(super) request: Option<Request>,
     /// Why the sweep failed, if it did.
@@ -83,7 +83,7 @@ impl Sweep {
     }
 
     /// Returns the measures that have a value in variant 0, with their indices.
-    pub(super) fn available_measures(&self) -> impl Iterator<Item = (usize, &SweptMeasure)> {
+    pub(super) fn available_measures(&self) -> impl Iterator<Item = (usize, &SweepMeasure)> {
         let measures = self.results.iter().take(1).flat_map(|result| result.measures.iter().enumerate());
         measures.filter(|(_, measure)| !measure.values.is_empty())
     }
@@ -96,7 +96,7 @@ impl Sweep {
     }
 
     /// Returns the label and the shown measure of each variant that has results. The measure may have no values there.
-    pub(super) fn shown_variants(&self) -> Vec<(String, &SweptMeasure)> {
+    pub(super) fn shown_variants(&self) -> Vec<(String, &SweepMeasure)> {
         let Some(index) = self.shown_measure() else { return vec![] };
         let labels = self.form.variation.as_ref().map_or_else(|| vec!["as it is".into()], Variation::labels);
         labels.into_iter().zip(self.results.iter().filter_map(|result| result.measures.get(index))).collect()
@@ -113,13 +113,13 @@ impl Sweep {
 
     fn start(&mut self, link: String) {
         let variants = 1 + self.form.variation.as_ref().map_or(0, |variation| variation.values.len());
-        self.results = Rc::new(vec![Swept { next: 1, ..Swept::default() }; variants]);
+        self.results = Rc::new(vec![SweepBatch { next: 1, ..SweepBatch::default() }; variants]);
         (self.variant, self.error, self.link) = (0, None, link);
         self.request = self.next_request();
     }
 
     /// Adds a batch of seeds to the current variant, and requests the next batch.
-    fn add_batch(&mut self, batch: Swept) {
+    fn add_batch(&mut self, batch: SweepBatch) {
         let result = &mut Rc::make_mut(&mut self.results)[self.variant];
         result.next = batch.next;
         result.left_out += batch.left_out;
@@ -156,7 +156,7 @@ impl Reducible for Sweep {
             SweepAction::Start(link) => next.start(link),
             SweepAction::Cancel => next.request = None,
             SweepAction::Worker(_) if next.request.is_none() => {}
-            SweepAction::Worker(WorkerEvent::Reply(Reply::Swept(batch))) => next.add_batch(batch),
+            SweepAction::Worker(WorkerEvent::Reply(Reply::SweepBatch(batch))) => next.add_batch(batch),
             SweepAction::Worker(WorkerEvent::Reply(Reply::Refused(reason)) | WorkerEvent::Failed(reason)) => {
                 (next.request, next.error) = (None, Some(reason));
             }
@@ -195,7 +195,7 @@ impl Variation {
 }
 
 /// Returns how many seeds of a variant have been simulated. Seeds count from 1.
-pub(super) fn seeds_done(result: &Swept) -> u64 {
+pub(super) fn seeds_done(result: &SweepBatch) -> u64 {
     result.next.saturating_sub(1)
 }
 
