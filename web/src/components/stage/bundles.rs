@@ -13,7 +13,7 @@ pub(super) const UNBUNDLED_MAX: usize = 120;
 /// From this many bundles on, messages of the same sender and kind share one, whenever they were sent.
 const BUNDLES_MAX: usize = 240;
 /// How far a bundle travels, as a fraction of the distance to the centroid of its receivers.
-const PARTS_AT: f64 = 0.62;
+const TRAVEL_FRACTION: f64 = 0.62;
 
 /// Messages drawn as one mark.
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -65,8 +65,8 @@ pub(super) fn bundles(
     }
     for bundle in &mut bundles {
         let FlightFrame { from, to, .. } = flights[bundle.first];
-        let way = bundle.route(from, geometry).lane;
-        bundle.stop = fences.open_part(from, to, &way, geometry).max(0.0);
+        let lane = bundle.route(from, geometry).lane;
+        bundle.stop = fences.open_fraction(from, to, &lane, geometry).max(0.0);
     }
     bundles
 }
@@ -78,7 +78,7 @@ impl Bundle {
         let middle = Point::new(self.sum.x / count, self.sum.y / count);
         let lane = geometry.spot(from).map_or(Lane { from: middle, bend: middle, to: middle }, |spot| {
             let start = spot.center.towards(spot.center.angle_to(middle), spot.rim());
-            let end = spot.center.lerp(middle, PARTS_AT);
+            let end = spot.center.lerp(middle, TRAVEL_FRACTION);
             Lane { from: start, bend: start.lerp(end, 0.5), to: end }
         });
         let mut route = Route::plain(lane, self.sent_us, self.lands_us);

@@ -45,7 +45,7 @@ pub(super) struct DrawingCache {
 }
 
 impl DrawingCache {
-    /// Returns the drawing of a scene. If the focused message is gone from it, `input` is told to focus its receiver.
+    /// Returns the drawing of a scene. If the focused message is gone from it, it sets `input` to focus the receiver.
     pub(super) fn drawing(
         &mut self,
         scene: &Scene,
@@ -121,7 +121,7 @@ impl GeometryCache {
             self.placed_for = Some(Space { w, h, page });
             place(w, h)
         });
-        let geometry = Rc::new(geometry.with_ends_apart());
+        let geometry = Rc::new(geometry.with_spread_ends());
         self.last = Some((inputs, geometry.clone()));
         geometry
     }

@@ -6,11 +6,11 @@ use crate::ui::svg::PathData;
 /// The path of the messages on one directed link: a quadratic Bézier curve between the rims of two nodes.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub(super) struct Lane {
-    /// Where messages leave.
+    /// The start point.
     pub from: Point,
     /// The control point of the curve.
     pub bend: Point,
-    /// Where messages land.
+    /// The end point.
     pub to: Point,
 }
 
@@ -27,7 +27,7 @@ impl Lane {
         let (right_x, right_y) = (-(b.y - a.y) / length, (b.x - a.x) / length);
         let middle = a.lerp(b, part);
         let bend = Point::new(middle.x + right_x * offset * 2.0, middle.y + right_y * offset * 2.0);
-        // Where two discs nearly touch the rims would cross: meet in the middle instead, unless the way leads around.
+        // Where two discs nearly touch the rims would cross: meet in the middle instead, unless the lane curves around them.
         let room = if offset.abs() > length * 0.4 { f64::INFINITY } else { (length / 2.0 - 1.0).max(0.0) };
         Self {
             from: a.towards(a.angle_to(bend), a_rim.min(room)),
@@ -158,7 +158,7 @@ mod tests {
     }
 
     #[test]
-    fn a_lane_leaves_and_lands_on_the_rim() {
+    fn a_lane_starts_and_ends_on_the_rims() {
         let (a, b) = (Point::new(0.0, 0.0), Point::new(200.0, 100.0));
         let lane = Lane::between(a, 50.0, b, 40.0, 12.0);
         assert!((lane.at(0.0).distance(a) - 50.0).abs() < 1e-9);
@@ -166,7 +166,7 @@ mod tests {
     }
 
     #[test]
-    fn a_lane_knows_where_it_crosses_a_fence() {
+    fn crossing_returns_where_a_lane_meets_a_fence() {
         let lane = Lane::between(Point::new(0.0, 0.0), 20.0, Point::new(200.0, 0.0), 20.0, 0.0);
         let fence = [Point::new(100.0, -50.0), Point::new(100.0, 50.0)];
         assert!((lane.crossing(&fence).unwrap() - 0.5).abs() < 0.01);

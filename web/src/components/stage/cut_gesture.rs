@@ -183,7 +183,7 @@ fn commands(pairs: &[(NodeId, NodeId)]) -> Vec<Command> {
     made
 }
 
-/// Whether a pair has one node in each of two sets.
+/// Returns whether a pair has one node in each of two sets.
 fn is_between(from: &[NodeId], to: &[NodeId], (a, b): &(NodeId, NodeId)) -> bool {
     from.contains(a) && to.contains(b) || from.contains(b) && to.contains(a)
 }

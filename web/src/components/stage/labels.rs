@@ -19,7 +19,7 @@ pub(super) fn committed(log: &LogView) -> Option<u64> {
 }
 
 /// Returns a short summary of a log: its length and its commit index.
-pub(super) fn log_word(log: &LogView) -> String {
+pub(super) fn log_summary(log: &LogView) -> String {
     match committed(log) {
         Some(index) => format!("{} ✓{index}", log.last_index),
         // A number alone could mean anything.

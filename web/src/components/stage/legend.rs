@@ -4,7 +4,7 @@ use super::animation::BUNDLE_PATH;
 use super::cache::Drawing;
 use super::labels;
 use super::layout::geometry::{Detail, Geometry};
-use super::log::{PENNANTS, STATES, is_flag_drawn, visible_cells};
+use super::log::{FLAG_CLASSES, STATES, is_flag_drawn, visible_cells};
 use super::messages::forged_outline;
 use super::node::{activity_class, has_quorum};
 use super::shapes::{path, rect, text};
@@ -231,7 +231,7 @@ fn push_node_entries(scene: &Scene, geometry: &Geometry, entries: &mut Vec<Entry
     if logs().any(|log| visible_cells(log, squares).iter().any(|cell| cell.is_no_op())) {
         push("cell-mark", ROUND, "no-op");
     }
-    for (place, class) in PENNANTS.into_iter().enumerate() {
+    for (place, class) in FLAG_CLASSES.into_iter().enumerate() {
         let log = logs().filter(|_| geometry.has_flags()).find(|log| is_flag_drawn(log, place));
         if let Some(flag) = log.map(|log| &log.flags[place]) {
             // If the entries' state has the same name as the flag, the flag marks the last of them.

@@ -1,5 +1,5 @@
 //! A node's log as a row of squares with the values that they write. A line under it marks a log that is on disk, and terms
-//! and flags stand over it.
+//! and flags are drawn above it.
 
 use super::layout::geometry::{Side, Spot};
 use super::layout::node_size::{LINE, LOG, SQUARE};
@@ -66,7 +66,7 @@ pub(super) fn draw_log(
         .filter(|(position, _)| is_flag_drawn(log, *position) && flags_height > 0.0);
     for (position, flag) in flags {
         let x = if flag.index > log.last_index { width } else { edge(flag.index).min(width) };
-        parts.push(pennant(flag.label, flag.index, x, position));
+        parts.push(draw_flag(flag.label, flag.index, x, position));
     }
     let place = translate(Point::new(left, top));
     html! { <g class="log" transform={place}>{ for parts }</g> }
@@ -190,10 +190,10 @@ fn disk(width: f64, y: f64) -> Html {
 }
 
 /// The classes of a log's flags, by their position in its list.
-pub(super) const PENNANTS: [&str; 3] = ["pennant is-solid", "pennant is-hollow", "pennant is-square"];
+pub(super) const FLAG_CLASSES: [&str; 3] = ["pennant is-solid", "pennant is-hollow", "pennant is-square"];
 
-fn pennant(label: &str, index: u64, x: f64, position: usize) -> Html {
-    let class = PENNANTS[position.min(PENNANTS.len() - 1)];
+fn draw_flag(label: &str, index: u64, x: f64, position: usize) -> Html {
+    let class = FLAG_CLASSES[position.min(FLAG_CLASSES.len() - 1)];
     let shape = if position < 2 { "M0 10.5V1L-6.5 3.75L0 6.5" } else { "M0 10.5V1H-6V6H0" };
     let place = translate(Point::new(x - 1.5, 0.0));
     let parts = vec![title(&format!("{label} {index}")), path("", shape)];
@@ -205,7 +205,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn entries_that_write_words_are_fewer_and_wider() {
+    fn entries_with_long_values_are_fewer_and_wider() {
         let log = |value: &str| {
             let text = format!("x ← {value}");
             let cell = |index| LogCell { index, term: 1, text: text.clone(), state: CellState::Committed };

@@ -325,8 +325,8 @@ fn role_line(node: &NodeFrame, spot: &Spot, geometry: &Geometry, letters_max: us
     let is_counting = node.view.quorum.is_some() && !line.contains('·');
     let log = labels::log(node).filter(|_| node.status == Status::Up && !is_counting);
     match (geometry.detail, log) {
-        (Detail::Words | Detail::Bead, Some(log)) => {
-            role_with_value(node, line, &labels::log_word(log), letters_max)
+        (Detail::Label | Detail::SmallDisc, Some(log)) => {
+            role_with_value(node, line, &labels::log_summary(log), letters_max)
         }
         _ => line,
     }
@@ -367,7 +367,7 @@ fn block(scene: &Scene, node: &NodeFrame, spot: &Spot, geometry: &Geometry) -> H
         && node.status == Status::Up
         && node.behaviour.is_none()
         && labels::log(node).is_none();
-    if spot.block.h == 0.0 || (geometry.detail == Detail::Bead && is_common) {
+    if spot.block.h == 0.0 || (geometry.detail == Detail::SmallDisc && is_common) {
         return Html::default();
     }
     let (x, anchor) = match spot.side {

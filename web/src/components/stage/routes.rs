@@ -69,7 +69,7 @@ pub(super) fn routes(
         // Messages that would overlap fly side by side.
         let before = if frame.flights.len() > CAPSULES_PAUSED_MAX { &[] } else { &frame.flights[..index] };
         let beside = before.iter().filter(|other| is_near(other, flight, lane.length())).count();
-        // On the side where the stage has room for it.
+        // Shift it to the side on which the stage has room.
         let [right, left] = [1.0, -1.0].map(|side| lane.aside(side * beside as f64 * CAPSULE_PITCH));
         let has_room = |lane: &Lane| lane.is_inside(geometry.w, geometry.h, CAPSULE_PITCH / 2.0);
         let fits = has_room(&right) || !has_room(&left);
@@ -112,7 +112,7 @@ fn route(
     let (from, to) = (flight.from, flight.to);
     let (sent_us, arrives_us) = (flight.sent_at.us() as f64, flight.arrives_at.us() as f64);
     // A message that was sent before the cut also stops at the fence, and waits there until it is lost.
-    let mut stop = fences.open_part(from, to, &lane, geometry);
+    let mut stop = fences.open_fraction(from, to, &lane, geometry);
     let (mut end_us, mut covers) = (arrives_us, 1.0);
     match flight.fate {
         FlightFate::Arrives => {}
@@ -185,7 +185,7 @@ pub(super) fn unfolded(flights: &[FlightFrame], playing: bool, attended: &[Atten
 /// The arrival or loss of a message that the previous frame showed.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub(super) struct Ending {
-    /// Which message.
+    /// The id of the message.
     pub id: MessageId,
     /// The step after which it was gone.
     pub step: u64,
@@ -266,7 +266,7 @@ mod tests {
     }
 
     #[test]
-    fn a_message_flies_evenly_and_stays_where_it_lands() {
+    fn a_message_moves_at_constant_speed_and_stops_at_its_receiver() {
         let route =
             Route { id: MessageId(1), lane: lane(), sent_us: 0.0, end_us: 10.0, covers: 1.0, stop: 1.0 };
         let xs = [-5.0, 0.0, 2.5, 5.0, 10.0, 90.0].map(|now| route.at(now).x);
@@ -274,7 +274,7 @@ mod tests {
     }
 
     #[test]
-    fn a_message_that_dies_stops_where_it_died() {
+    fn a_lost_message_stops_where_it_was_lost() {
         let route =
             Route { id: MessageId(1), lane: lane(), sent_us: 0.0, end_us: 4.0, covers: 0.4, stop: 1.0 };
         assert_eq!([2.0, 4.0, 10.0].map(|now| route.at(now).x.round()), [20.0, 40.0, 40.0]);

@@ -135,9 +135,9 @@ fn beside(anchor: Rect, (w, h): (f64, f64), geometry: &Geometry, flying: &[(Rect
             if offset >= best.0 || !free(&row) {
                 continue;
             }
-            let ways = flying.iter().filter(|(_, lane)| lane.meets(&row)).count();
+            let lanes_crossed = flying.iter().filter(|(_, lane)| lane.meets(&row)).count();
             let covered = flying.iter().filter(|(capsule, _)| row.overlaps(capsule)).count();
-            let cost = covered as u64 * 100 + ways as u64 * 20 + offset;
+            let cost = covered as u64 * 100 + lanes_crossed as u64 * 20 + offset;
             if cost < best.0 {
                 best = (cost, Some(at));
             }
@@ -159,7 +159,7 @@ mod tests {
         kinds.push(MemberKind::Client);
         let roster = Roster { rows: vec![0; 6], kinds, has_log: true };
         let found = |w, h, size| {
-            let geometry = Geometry::new(&roster, Placement::Ring, w, h, h < 420.0).with_ends_apart();
+            let geometry = Geometry::new(&roster, Placement::Ring, w, h, h < 420.0).with_spread_ends();
             let rows = geometry.spots.iter().filter_map(|spot| {
                 let at = beside(spot.disc(), size, &geometry, &[])?;
                 Some(Rect { x: at.x, y: at.y, w: size.0, h: size.1 })

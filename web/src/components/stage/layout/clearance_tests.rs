@@ -2,7 +2,7 @@
 
 use super::fences::{FenceSegment, Fences};
 use super::geometry::{Geometry, Roster, Spot};
-use super::spokes::{IN_GATE, meets};
+use super::spokes::{GATE_DISTANCE, meets};
 use crate::components::stage::curve::{Lane, crossing};
 use crate::playback::LARGE_CLUSTER_NODES;
 use crate::state::Placement;
@@ -14,15 +14,15 @@ use playground_core::view::{CutLink, Frame, Lens, MemberKind};
 
 /// Sizes of the stage in windows of 1440×900, 1366×657 and 1024×768.
 const DESKS: [(f64, f64); 3] = [(1440.0, 542.0), (1366.0, 301.0), (1024.0, 379.0)];
-/// And on a phone of 390×664.
+/// The size of the stage on a phone of 390×664.
 const PHONE: (f64, f64) = (390.0, 213.0);
 
 fn plan(frame: &Frame, (w, h): (f64, f64)) -> Geometry {
     Geometry::new(&Roster::of(frame), Placement::Ring, w, h, super::is_compact(w, h))
 }
 
-/// The nodes whose labels or discs a path leads through.
-fn in_the_way(geometry: &Geometry, path: &Lane, ends: [NodeId; 2]) -> Vec<NodeId> {
+/// Returns the nodes whose labels or discs a path crosses.
+fn crossed_nodes(geometry: &Geometry, path: &Lane, ends: [NodeId; 2]) -> Vec<NodeId> {
     let is_met = |(index, spot): &(usize, &Spot)| {
         let is_end = ends.contains(&NodeId::at(*index));
         path.meets(&spot.block) || !is_end && path.clearance(spot.center) < spot.radius
@@ -30,18 +30,18 @@ fn in_the_way(geometry: &Geometry, path: &Lane, ends: [NodeId; 2]) -> Vec<NodeId
     geometry.spots.iter().enumerate().filter(is_met).map(|(index, _)| NodeId::at(index)).collect()
 }
 
-/// The paths and links of a stage that lead through somebody.
+/// Returns the lanes and links that cross a node or a label.
 fn obstructed(geometry: &Geometry) -> Vec<(NodeId, NodeId, Vec<NodeId>)> {
     let ids = || (0..geometry.spots.len()).map(NodeId::at);
     let pairs =
         ids().flat_map(|a| ids().map(move |b| (a, b))).filter(|(a, b)| a != b && geometry.is_linked(*a, *b));
     let all = pairs.flat_map(|(a, b)| [(a, b, geometry.lane(a, b)), (a, b, geometry.link(a, b))]);
-    let met = all.map(|(a, b, path)| (a, b, in_the_way(geometry, &path, [a, b])));
+    let met = all.map(|(a, b, path)| (a, b, crossed_nodes(geometry, &path, [a, b])));
     met.filter(|(.., met)| !met.is_empty()).collect()
 }
 
 #[test]
-fn no_path_leads_through_the_words_of_a_node() {
+fn no_lane_crosses_a_label() {
     let (mut rosters, mut on_low): (Vec<Roster>, usize) = (Vec::new(), 0);
     for entry in catalogue() {
         for scenario in entry.scenarios {
@@ -54,12 +54,12 @@ fn no_path_leads_through_the_words_of_a_node() {
                 continue;
             }
             for size in [DESKS[0], DESKS[2]] {
-                let met = obstructed(&plan(&frame, size).with_clients_placed(&frame).with_ends_apart());
-                // A client that was moved to where it can talk may have its own words in the way.
+                let met = obstructed(&plan(&frame, size).with_clients_placed(&frame).with_spread_ends());
+                // The lanes of a client that was moved to its side may cross its own label.
                 let is_own =
                     |(a, b, met): &(NodeId, NodeId, Vec<NodeId>)| met.iter().all(|id| id == a || id == b);
-                // Where clients outnumber servers, they stand close, and two of them may have another's words in the way. And so
-                // may servers in rows of their own.
+                // If clients outnumber servers they are close together, and two of them may have lanes that cross a label. The
+                // same holds for servers in separate rows.
                 let count = |kind| frame.nodes.iter().filter(|node| node.kind == kind).count();
                 let is_crowded = count(MemberKind::Client) > count(MemberKind::Server) && met.len() <= 4
                     || roster.is_banded() && met.len() <= 8;
@@ -67,9 +67,9 @@ fn no_path_leads_through_the_words_of_a_node() {
                     met.is_empty() || is_crowded || !frame.cuts.is_empty() && met.iter().all(is_own);
                 assert!(is_clear, "{}/{} on {size:?}: {met:?}", entry.meta.slug, scenario.id);
             }
-            // On the lowest stages there is not always a way around.
+            // On the lowest stages a clear route does not always exist.
             let low =
-                |size| obstructed(&plan(&frame, size).with_clients_placed(&frame).with_ends_apart()).len();
+                |size| obstructed(&plan(&frame, size).with_clients_placed(&frame).with_spread_ends()).len();
             on_low += low(DESKS[1]) + low(PHONE);
             rosters.push(roster);
         }
@@ -78,13 +78,13 @@ fn no_path_leads_through_the_words_of_a_node() {
 }
 
 #[test]
-fn no_message_between_servers_takes_a_way_around() {
+fn lanes_between_servers_take_no_detour() {
     for n in [3_u16, 4, 5] {
         let recipe =
             Recipe { params: vec![("n".into(), n.into()), ("clients".into(), 0)], ..Recipe::new("raft") };
         let frame = find("raft").unwrap().open(&recipe).unwrap().frame(&Lens::default());
         for size in [DESKS[0], DESKS[1], DESKS[2], PHONE, (390.0, 313.0)] {
-            let geometry = plan(&frame, size).with_ends_apart();
+            let geometry = plan(&frame, size).with_spread_ends();
             let ids = || (0..n.into()).map(NodeId::at);
             for (a, b) in ids().flat_map(|a| ids().map(move |b| (a, b))).filter(|(a, b)| a != b) {
                 for Lane { from, bend, to } in [geometry.lane(a, b), geometry.link(a, b)] {
@@ -96,13 +96,13 @@ fn no_message_between_servers_takes_a_way_around() {
     }
 }
 
-/// Every way to part so many nodes in two, and one each to part them in three and four.
+/// Returns every partition of `count` nodes into two sides, and one each into three and four.
 fn partitions(count: u16) -> Vec<Vec<u16>> {
     let halves = (1..1_u16 << (count - 1)).map(|mask| (0..count).map(|at| mask >> at & 1).collect());
     halves.chain([3, 4].map(|sides| (0..count).map(|at| at * sides / count).collect())).collect()
 }
 
-/// The cuts between nodes of different sides. Those without a side reach everybody.
+/// Returns the cuts between nodes of different sides. Nodes without a side keep all their links.
 fn cuts(sides: &[u16]) -> Vec<CutLink> {
     let ids = || (0..sides.len()).map(NodeId::at);
     let pairs = ids().flat_map(|from| ids().map(move |to| (from, to)));
@@ -110,8 +110,8 @@ fn cuts(sides: &[u16]) -> Vec<CutLink> {
     apart.map(|(from, to)| CutLink { from, to, holds: false }).collect()
 }
 
-/// Whether pieces of the fence cross where they can be seen.
-fn is_tangled(fences: &Fences, geometry: &Geometry) -> bool {
+/// Returns whether fence segments cross within the visible area.
+fn has_crossing_segments(fences: &Fences, geometry: &Geometry) -> bool {
     let pieces: Vec<&[Point]> = fences.segments.iter().flat_map(|segment| segment.line.windows(2)).collect();
     let is_seen = |at: Point| (0.0..geometry.w).contains(&at.x) && (0.0..geometry.h).contains(&at.y);
     pieces.iter().enumerate().any(|(index, a)| {
@@ -123,7 +123,7 @@ fn is_tangled(fences: &Fences, geometry: &Geometry) -> bool {
 }
 
 #[test]
-fn a_fence_keeps_off_nodes_and_words_and_clients_stand_where_they_can_talk() {
+fn fences_avoid_nodes_and_labels_and_clients_are_on_their_side() {
     for n in [2_u16, 3, 4, 5] {
         let recipe = Recipe { params: vec![("n".into(), n.into())], ..Recipe::new("raft") };
         let mut frame = find("raft").unwrap().open(&recipe).unwrap().frame(&Lens::default());
@@ -141,8 +141,8 @@ fn a_fence_keeps_off_nodes_and_words_and_clients_stand_where_they_can_talk() {
             frame.cuts = cuts(&sides).into();
             let geometry = plan.clone().with_clients_placed(&frame);
             let fences = Fences::of(&frame, &geometry);
-            let told = format!("{parted:?} on {size:?}, clients {with_clients}");
-            assert!(!is_tangled(&fences, &geometry), "{told}");
+            let context = format!("{parted:?} on {size:?}, clients {with_clients}");
+            assert!(!has_crossing_segments(&fences, &geometry), "{context}");
             let meets =
                 |segment: &FenceSegment, spot: &Spot| spot.block.h > 0.0 && meets(&segment.line, &spot.block);
             for (index, spot) in geometry.spots.iter().enumerate() {
@@ -154,19 +154,19 @@ fn a_fence_keeps_off_nodes_and_words_and_clients_stand_where_they_can_talk() {
                     .fold(f64::INFINITY, f64::min);
                 match fences.sides.side(id) {
                     _ if spot.kind == MemberKind::Server => {
-                        assert!(to_fence >= spot.reach, "{told}: the fence runs through {id}");
-                        // On the lowest stage words leave no way between some neighbours.
+                        assert!(to_fence >= spot.reach, "{context}: the fence runs through {id}");
+                        // On the lowest stage, labels leave no gap between some neighbours.
                         let is_met = fences.segments.iter().any(|segment| meets(segment, spot));
                         assert!(
                             !is_met || *size == DESKS[1],
-                            "{told}: the fence runs through the words of {id}"
+                            "{context}: the fence runs through the words of {id}"
                         );
                     }
-                    // Where there is no room it has a ground of its own, or a gate without a fence.
+                    // A client that cannot be moved gets an enclave or a free-standing gate.
                     _ if *size == PHONE => {}
                     None if *size == DESKS[1] => {}
-                    None => assert!(to_fence < IN_GATE, "{told}: {id} is {to_fence} off"),
-                    side => assert_eq!(fences.ground_at(spot.center), side, "{told}: {id}"),
+                    None => assert!(to_fence < GATE_DISTANCE, "{context}: {id} is {to_fence} off"),
+                    side => assert_eq!(fences.ground_at(spot.center), side, "{context}: {id}"),
                 }
             }
         }

@@ -3,50 +3,49 @@
 
 use super::fences::Fences;
 use super::geometry::Geometry;
-use super::spokes::{IN_GATE, meets};
+use super::spokes::{GATE_DISTANCE, meets};
 use crate::state::Placement;
 use crate::ui::geometry::{Point, Rect};
 use playground_core::id::NodeId;
 use playground_core::view::{Frame, MemberKind};
 
-/// With more nodes than this clients stay where they are.
-const SETTLED_MAX: usize = 15;
-/// So often everybody is looked at.
-const ROUNDS: usize = 3;
-/// Places are looked for every so many pixels.
+/// The most nodes among which clients are moved.
+const NODES_MAX: usize = 15;
+/// The number of passes over all clients.
+const PASSES: usize = 3;
+/// The distance between candidate positions, in pixels.
 const PITCH: f64 = 12.0;
-/// Air between a client and the fence, and between it and everything else.
-const AIR: f64 = 10.0;
+/// The margin around a client and its label, in pixels.
+const MARGIN: f64 = 10.0;
 
 impl Geometry {
-    /// The same plan for a frame with cuts: clients that stand where they can't talk to anybody, or on one of the several sides
-    /// they reach, move to the nearest free place where they belong. Those for which there is none stay, and so do those of a
-    /// line, which stand apart from all servers.
+    /// Returns the layout with each misplaced client moved to the nearest free position on its side, or on the fence if it
+    /// reaches several sides. A client stays if there is no such position, and always in the line layout.
     #[must_use]
     pub(crate) fn with_clients_placed(mut self, frame: &Frame) -> Self {
-        if frame.cuts.is_empty() || self.spots.len() > SETTLED_MAX || self.layout == Placement::Line {
+        if frame.cuts.is_empty() || self.spots.len() > NODES_MAX || self.layout == Placement::Line {
             return self;
         }
         let clients = frame.nodes.iter().filter(|node| node.kind == MemberKind::Client).map(|node| node.id);
-        // The fence gives way to whoever moved, and may then be in the way of another.
-        for client in std::iter::repeat_n(clients, ROUNDS).flatten() {
+        // Moving a client can move the fence, which can misplace another client.
+        for client in std::iter::repeat_n(clients, PASSES).flatten() {
             let fences = Fences::of(frame, &self);
-            if !fences.sides.are_parted || is_home(&fences, client, &self) {
+            if !fences.sides.is_partitioned || is_well_placed(&fences, client, &self) {
                 continue;
             }
             let here = self.spots[client.index()].center;
-            // Near to where it was, and with its own words out of its messages' way.
-            let words = self.spots[client.index()].block;
-            let away = |at: &Point| {
-                let words = Rect { x: words.x + at.x - here.x, y: words.y + at.y - here.y, ..words };
+            // Prefer a nearby position at which the client's label does not block its own lanes.
+            let label = self.spots[client.index()].block;
+            let cost = |at: &Point| {
+                let label = Rect { x: label.x + at.x - here.x, y: label.y + at.y - here.y, ..label };
                 let servers = self.spots.iter().filter(|spot| spot.kind == MemberKind::Server);
-                let hidden = servers.filter(|spot| meets(&[*at, spot.center], &words)).count();
+                let hidden = servers.filter(|spot| meets(&[*at, spot.center], &label)).count();
                 at.distance(here) + 200.0 * hidden as f64
             };
-            let nearest = homes(&fences, client, &self).min_by(|a, b| away(a).total_cmp(&away(b)));
+            let nearest = valid_positions(&fences, client, &self).min_by(|a, b| cost(a).total_cmp(&cost(b)));
             match nearest {
                 Some(at) => self = self.moved(client, at),
-                // The next round looks for a place without its words.
+                // Drop the label, so that the next pass needs less space.
                 None if self.compact => self.spots[client.index()].block = Rect::around(here, 0.0, 0.0),
                 None => {}
             }
@@ -54,10 +53,10 @@ impl Geometry {
         self
     }
 
-    /// Whether a box is on the stage and clear of nodes, of their words and of the straight ways between servers. One node may
-    /// be left out: the one that is to stand there.
-    pub(crate) fn is_free(&self, area: &Rect, but: Option<NodeId>) -> bool {
-        let others = || self.spots.iter().enumerate().filter(|(index, _)| but != Some(NodeId::at(*index)));
+    /// Returns whether a rectangle is on the stage and clear of nodes, labels and the straight lines between servers. The node
+    /// `except` is ignored.
+    pub(crate) fn is_free(&self, area: &Rect, except: Option<NodeId>) -> bool {
+        let others = || self.spots.iter().enumerate().filter(|(index, _)| except != Some(NodeId::at(*index)));
         let servers = || others().filter(|(_, spot)| spot.kind == MemberKind::Server);
         let middle = Point::new(area.x + area.w / 2.0, area.y + area.h / 2.0);
         let half = area.w.min(area.h) / 2.0;
@@ -73,16 +72,16 @@ impl Geometry {
     }
 }
 
-/// Whether a client stands where it belongs.
-fn is_home(fences: &Fences, client: NodeId, geometry: &Geometry) -> bool {
+/// Returns whether a client is on its side's ground, or on the fence if it reaches several sides.
+fn is_well_placed(fences: &Fences, client: NodeId, geometry: &Geometry) -> bool {
     let at = geometry.spots[client.index()].center;
     match fences.sides.side(client) {
         Some(side) => fences.ground_at(at) == Some(side) || fences.sides.members(side).len() == 1,
-        None => gates(fences, client).any(|line| at.distance_to_polyline(line) < IN_GATE),
+        None => gates(fences, client).any(|line| at.distance_to_polyline(line) < GATE_DISTANCE),
     }
 }
 
-/// The fences between two sides that a client reaches.
+/// Returns the fence segments between sides that a client can both reach.
 fn gates(fences: &Fences, client: NodeId) -> impl Iterator<Item = &[Point]> {
     let reaches = move |side| fences.sides.reaches(client, side);
     fences
@@ -92,8 +91,8 @@ fn gates(fences: &Fences, client: NodeId) -> impl Iterator<Item = &[Point]> {
         .map(|segment| &segment.line[..])
 }
 
-/// The free places where a client belongs.
-fn homes<'a>(
+/// Returns the free positions at which a client would be correctly placed.
+fn valid_positions<'a>(
     fences: &'a Fences,
     client: NodeId,
     geometry: &'a Geometry,
@@ -102,7 +101,7 @@ fn homes<'a>(
     let area = move |at: Point| {
         let whole = spot.whole();
         Rect { x: whole.x + at.x - spot.center.x, y: whole.y + at.y - spot.center.y, ..whole }
-            .grown(if spot.block.h > 0.0 { AIR } else { 0.0 })
+            .grown(if spot.block.h > 0.0 { MARGIN } else { 0.0 })
     };
     let is_free = move |at: &Point| geometry.is_free(&area(*at), Some(client));
     let Some(side) = fences.sides.side(client) else {

@@ -28,10 +28,10 @@ const SIZES: [(f64, f64); 8] = [
 
 fn stage(frame: &Frame, (w, h): (f64, f64)) -> Geometry {
     let plan = Geometry::new(&Roster::of(frame), Placement::Ring, w, h, super::is_compact(w, h));
-    plan.with_clients_placed(frame).with_ends_apart()
+    plan.with_clients_placed(frame).with_spread_ends()
 }
 
-/// The edge of a capsule, point by point.
+/// Returns points on the outline of a capsule.
 fn edge((at, half): Placed) -> impl Iterator<Item = Point> {
     (0..24).map(move |point| {
         let (y, x) = f64::sin_cos(std::f64::consts::TAU * f64::from(point) / 24.0);
@@ -47,13 +47,13 @@ fn contains(area: &Rect, at: Point) -> bool {
     (area.x..area.x + area.w).contains(&at.x) && (area.y..area.y + area.h).contains(&at.y)
 }
 
-/// Whether a capsule lies on a node's disc, its name and its number, or on its words.
-fn lies_on(capsule: Placed, spot: &Spot) -> bool {
+/// Returns whether a capsule overlaps a node's disc or block.
+fn overlaps_node(capsule: Placed, spot: &Spot) -> bool {
     edge(capsule).any(|at| at.distance(spot.center) < spot.radius || contains(&spot.block, at))
 }
 
-/// How many messages are drawn as capsules and as dots, over some steps of a run on a stage. All of them are looked at.
-fn survey(name: &str, session: &mut dyn Session, steps: u64, size: (f64, f64)) -> (usize, usize) {
+/// Checks every message over some steps of a run, and returns how many were capsules and how many dots.
+fn check_run(name: &str, session: &mut dyn Session, steps: u64, size: (f64, f64)) -> (usize, usize) {
     let meta = session.meta();
     let (mut capsules, mut dots) = (0, 0);
     let mut made: Option<(Roster, Arc<[CutLink]>, Geometry)> = None;
@@ -71,7 +71,7 @@ fn survey(name: &str, session: &mut dyn Session, steps: u64, size: (f64, f64)) -
         let now = frame.now.us() as f64;
         let next = frame.next_at.map_or(now, |next| next.us() as f64);
         for at in [now, (now + next) / 2.0] {
-            // Of more messages than are drawn one by one only some have ways of their own.
+            // Bundled messages have no route of their own.
             let placed = |route: &crate::components::stage::routes::Route| {
                 let flight = frame.flights.iter().find(|flight| flight.id == route.id).expect("a message");
                 on_stage(
@@ -91,11 +91,11 @@ fn survey(name: &str, session: &mut dyn Session, steps: u64, size: (f64, f64)) -
                     && y >= CAPSULE_HALF_HEIGHT
                     && y + CAPSULE_HALF_HEIGHT <= geometry.h;
                 assert!(is_inside, "{name} on {size:?}, step {step}: {capsule:?} is cut off");
-                let node = geometry.spots.iter().position(|spot| lies_on(*capsule, spot));
+                let node = geometry.spots.iter().position(|spot| overlaps_node(*capsule, spot));
                 assert_eq!(node, None, "{name} on {size:?}, step {step}: {capsule:?} lies on a node");
                 for other in &drawn[..index] {
                     let (dx, dy) = ((capsule.0.x - other.0.x).abs(), (capsule.0.y - other.0.y).abs());
-                    // The straight parts alone; the round ends are tested where they are made.
+                    // Compare only the straight parts of the capsules, not their round ends.
                     let is_clear = dy >= CAPSULE_HALF_HEIGHT * 2.0 - 0.01
                         || dx >= capsule.1 + other.1 - CAPSULE_HALF_HEIGHT * 2.0;
                     assert!(is_clear, "{name} on {size:?}, step {step}: {capsule:?} lies on {other:?}");
@@ -117,7 +117,7 @@ fn survey(name: &str, session: &mut dyn Session, steps: u64, size: (f64, f64)) -
 }
 
 #[test]
-fn no_capsule_lies_on_a_node_or_on_another_message() {
+fn no_capsule_overlaps_a_node_or_another_message() {
     for (slug, id) in [
         ("raft", "partitioned-leader"),
         ("raft", "split-vote"),
@@ -127,7 +127,7 @@ fn no_capsule_lies_on_a_node_or_on_another_message() {
     ] {
         let mut session = find(slug).unwrap().scenario(id).unwrap().session;
         for size in SIZES {
-            let (capsules, _) = survey(id, &mut *session, 60, size);
+            let (capsules, _) = check_run(id, &mut *session, 60, size);
             assert!(capsules > 50, "{id} on {size:?}: {capsules}");
         }
     }
@@ -137,7 +137,7 @@ fn no_capsule_lies_on_a_node_or_on_another_message() {
         let recipe = Recipe { params, ..Recipe::new(slug) };
         let mut session = find(slug).unwrap().open(&recipe).unwrap();
         for size in SIZES {
-            let (capsules, dots) = survey(slug, &mut *session, 25, size);
+            let (capsules, dots) = check_run(slug, &mut *session, 25, size);
             assert!(capsules + dots > 0, "{slug} of {n}");
         }
     }
@@ -153,7 +153,7 @@ fn where_there_is_room_messages_stay_capsules() {
         ("first-election", SIZES[0], 10),
     ] {
         let mut session = find("raft").unwrap().scenario(id).unwrap().session;
-        let (capsules, dots) = survey(id, &mut *session, 150, size);
+        let (capsules, dots) = check_run(id, &mut *session, 150, size);
         assert!(capsules > 900 && dots <= dots_max, "{id} on {size:?}: {capsules} capsules, {dots} dots");
     }
 }
@@ -174,7 +174,7 @@ fn small_frames_keep_roles_numbers_and_a_short_log() {
         }
         let (detail, radius) = detail(slug, id, (400.0, 200.0));
         assert!(
-            matches!(detail, Detail::Squares(_) | Detail::Words) && radius >= 20.0,
+            matches!(detail, Detail::Squares(_) | Detail::Label) && radius >= 20.0,
             "{id}: {detail:?} {radius}"
         );
     }

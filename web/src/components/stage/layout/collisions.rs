@@ -4,42 +4,42 @@ use super::geometry::Spot;
 use crate::components::symbols::CAPSULE_HALF_HEIGHT;
 use crate::ui::geometry::{Point, clamp_or_low};
 
-/// Half the edge of a dot, and of what a capsule leaves free around one.
+/// The radius of a message's dot, in pixels.
 pub(crate) const DOT: f64 = 4.5;
 /// The width of a node's outline beyond the edge of its disc.
-const RIM: f64 = 0.5;
+const OUTLINE: f64 = 0.5;
 
-/// A message: where it is, and half the width it has as a capsule.
+/// A message's position and half the width of its capsule.
 pub(crate) type Placed = (Point, f64);
 
-/// A capsule at a point of its path, and so that none of it is beyond an edge of a stage so wide and high, not even the
-/// teeth of one that is forged.
+/// Moves a capsule so that it is fully on a stage of size `(w, h)`, including the jagged outline of a forged message.
 pub(crate) fn on_stage(at: Point, half: f64, (w, h): (f64, f64)) -> Placed {
     let inside = |at: f64, edge: f64, length: f64| clamp_or_low(at, edge, (length - edge).max(edge));
-    (Point::new(inside(at.x, half + 1.0, w), inside(at.y, CAPSULE_HALF_HEIGHT + TEETH, h)), half)
+    (Point::new(inside(at.x, half + 1.0, w), inside(at.y, CAPSULE_HALF_HEIGHT + JAG_HEIGHT, h)), half)
 }
 
-/// How far the teeth of a forged message stand out.
-const TEETH: f64 = 3.0;
+/// How far the jagged outline of a forged message extends beyond its capsule, in pixels.
+const JAG_HEIGHT: f64 = 3.0;
 
-/// Which of some messages are dots. The earlier ones have the right of way, and `first` before all of them.
+/// Returns for each message whether it is folded to a dot. The one at index `first` has priority, then the earlier ones.
 pub(crate) fn folded(placed: &[Placed], spots: &[Spot], first: Option<usize>) -> Vec<bool> {
     let mut dots = vec![true; placed.len()];
     for index in first.into_iter().chain(0..placed.len()) {
-        let Some(mine) = placed.get(index).filter(|_| dots[index]) else { continue };
-        let meets = placed.iter().zip(&dots).any(|(other, is_dot)| !*is_dot && touch(mine, other));
-        dots[index] = meets || spots.iter().any(|spot| covers(mine, spot));
+        let Some(capsule) = placed.get(index).filter(|_| dots[index]) else { continue };
+        let meets = placed.iter().zip(&dots).any(|(other, is_dot)| !*is_dot && overlap(capsule, other));
+        dots[index] = meets || spots.iter().any(|spot| covers(capsule, spot));
     }
-    // Nor does a capsule lie on a dot: then both are. A new dot is where its capsule was, and so on nobody else's.
+    // A capsule that covers a dot is folded too. The new dot lies within its former capsule, so it overlaps no other capsule.
     for index in 0..placed.len() {
-        let lies = |(other, is_dot): (&Placed, &bool)| *is_dot && touch(&placed[index], &(other.0, DOT));
-        dots[index] = dots[index] || placed.iter().zip(&dots).any(lies);
+        let covers_dot =
+            |(other, is_dot): (&Placed, &bool)| *is_dot && overlap(&placed[index], &(other.0, DOT));
+        dots[index] = dots[index] || placed.iter().zip(&dots).any(covers_dot);
     }
     dots
 }
 
-/// Whether two capsules touch. One is a line with a round pen; less than so high, it is a dot.
-fn touch(a: &Placed, b: &Placed) -> bool {
+/// Returns whether two capsules overlap. Each is a horizontal segment with a radius; a dot's segment has no length.
+fn overlap(a: &Placed, b: &Placed) -> bool {
     let [(flat_a, round_a), (flat_b, round_b)] =
         [a.1, b.1].map(|half| (half - half.min(CAPSULE_HALF_HEIGHT), half.min(CAPSULE_HALF_HEIGHT)));
     let along = ((a.0.x - b.0.x).abs() - flat_a - flat_b).max(0.0);
@@ -48,12 +48,12 @@ fn touch(a: &Placed, b: &Placed) -> bool {
     along * along + up * up < apart * apart
 }
 
-/// Whether a capsule lies on a node's disc or on its words.
+/// Returns whether a capsule overlaps a node's disc or block.
 pub(crate) fn covers(capsule: &Placed, spot: &Spot) -> bool {
     let (at, half) = *capsule;
     let flat = half - CAPSULE_HALF_HEIGHT;
     let along = ((at.x - spot.center.x).abs() - flat).max(0.0);
-    let (up, apart) = (at.y - spot.center.y, CAPSULE_HALF_HEIGHT + spot.radius + RIM);
+    let (up, apart) = (at.y - spot.center.y, CAPSULE_HALF_HEIGHT + spot.radius + OUTLINE);
     if along * along + up * up < apart * apart {
         return true;
     }

@@ -17,31 +17,31 @@ use playground_core::session::Session;
 use playground_core::view::{CutLink, FlightFate, Frame, Lens, MemberKind};
 use std::rc::Rc;
 
-/// A plain random number below a bound.
-struct Dice(u64);
+/// A simple seeded random number generator.
+struct Rng(u64);
 
-impl Dice {
-    fn roll(&mut self, below: u64) -> u64 {
+impl Rng {
+    fn next_below(&mut self, below: u64) -> u64 {
         self.0 = self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
         (self.0 >> 33) % below
     }
 }
 
-/// Cuts between up to four sides, with or without the clients, and a few single links cut or healed.
-fn cuts(dice: &mut Dice, frame: &Frame) -> Vec<CutLink> {
-    let sides = 1 + dice.roll(4);
-    let with_clients = dice.roll(3);
+/// Returns a random partition into up to four sides, with or without the clients, with a few single links cut or healed.
+fn cuts(rng: &mut Rng, frame: &Frame) -> Vec<CutLink> {
+    let sides = 1 + rng.next_below(4);
+    let with_clients = rng.next_below(3);
     let mut side = |is_client: bool| {
-        let is_out = is_client && (with_clients == 0 || with_clients == 1 && dice.roll(2) == 0);
-        (!is_out).then(|| dice.roll(sides))
+        let is_out = is_client && (with_clients == 0 || with_clients == 1 && rng.next_below(2) == 0);
+        (!is_out).then(|| rng.next_below(sides))
     };
     let of: Vec<Option<u64>> = frame.nodes.iter().map(|node| side(node.kind == MemberKind::Client)).collect();
-    let noise = [0, 0, 40, 8, 3][dice.roll(5) as usize];
+    let noise = [0, 0, 40, 8, 3][rng.next_below(5) as usize];
     let ids = || frame.nodes.iter().map(|node| node.id);
     let mut cuts = Vec::new();
     for (from, to) in ids().flat_map(|a| ids().map(move |b| (a, b))).filter(|(a, b)| a != b) {
         let parts = matches!((of[from.index()], of[to.index()]), (Some(a), Some(b)) if a != b);
-        if parts != (noise > 0 && dice.roll(noise) == 0) {
+        if parts != (noise > 0 && rng.next_below(noise) == 0) {
             cuts.push(CutLink { from, to, holds: false });
         }
     }
@@ -52,13 +52,13 @@ fn lies_in(area: &Rect, at: Point) -> bool {
     (area.x..area.x + area.w).contains(&at.x) && (area.y..area.y + area.h).contains(&at.y)
 }
 
-/// The ground a node is seen on: of a side, of none, or no ground at all where nothing is parted.
+/// Returns the side whose ground is at a point: `Some(None)` in a gate, and `None` without a partition.
 fn ground(fences: &Fences, at: Point) -> Option<Option<usize>> {
     let enclave = fences.enclaves.iter().find(|enclave| lies_in(&enclave.area, at));
     enclave.map(|enclave| enclave.side).or_else(|| fences.ground_at(at).map(Some))
 }
 
-fn check(frame: &Frame, geometry: &Geometry, told: &str) -> usize {
+fn check(frame: &Frame, geometry: &Geometry, context: &str) -> usize {
     let fences = Fences::of(frame, geometry);
     let has = |from, to| frame.cuts.iter().any(|cut| (cut.from, cut.to) == (from, to));
     let center = |id: NodeId| geometry.spots[id.index()].center;
@@ -68,10 +68,10 @@ fn check(frame: &Frame, geometry: &Geometry, told: &str) -> usize {
     for (a, b) in ids().flat_map(|a| ids().map(move |b| (a, b))).filter(|(a, b)| a < b) {
         let grounds = [ground(&fences, center(a)), ground(&fences, center(b))];
         let is_apart = matches!(grounds, [Some(Some(x)), Some(Some(y))] if x != y);
-        // Clients don't talk to each other.
+        // Clients have no links to each other.
         if is_apart && !(is_client(a) && is_client(b)) {
             apart += 1;
-            assert!(has(a, b) && has(b, a), "{told}: {a:?} and {b:?} stand apart: {:?}", frame.cuts);
+            assert!(has(a, b) && has(b, a), "{context}: {a:?} and {b:?} stand apart: {:?}", frame.cuts);
         }
         if !has(a, b) && !has(b, a) {
             continue;
@@ -92,14 +92,18 @@ fn check(frame: &Frame, geometry: &Geometry, told: &str) -> usize {
         };
         let is_ticked =
             fences.ticks.iter().any(|tick| tick.one_way == one_way && tick.at.distance(at) < 0.01);
-        assert!(is_fenced || is_ticked, "{told}: the cut of {a:?} and {b:?} has no mark: {:?}", frame.cuts);
+        assert!(
+            is_fenced || is_ticked,
+            "{context}: the cut of {a:?} and {b:?} has no mark: {:?}",
+            frame.cuts
+        );
     }
     apart
 }
 
 #[test]
-fn the_fence_claims_every_cut_and_no_other() {
-    let mut dice = Dice(11);
+fn fences_and_ticks_mark_exactly_the_cut_links() {
+    let mut rng = Rng(11);
     for (slug, n) in [("raft", 2), ("raft", 3), ("raft", 5), ("raft", 7), ("multi-paxos", 0)] {
         let params = if n > 0 { vec![("n".into(), n)] } else { Vec::new() };
         let recipe = Recipe { params, ..Recipe::new(slug) };
@@ -115,7 +119,7 @@ fn the_fence_claims_every_cut_and_no_other() {
             let plan = Geometry::new(&roster, layout, w, h, super::is_compact(w, h));
             let mut apart = 0;
             for round in 0..150 {
-                frame.cuts = cuts(&mut dice, &frame).into();
+                frame.cuts = cuts(&mut rng, &frame).into();
                 let geometry = plan.clone().with_clients_placed(&frame);
                 apart +=
                     check(&frame, &geometry, &format!("{slug} of {n}, {layout:?} on {w}×{h}, round {round}"));
@@ -125,8 +129,8 @@ fn the_fence_claims_every_cut_and_no_other() {
     }
 }
 
-/// How far a point is from the nearest piece of a fence, an enclosure or a tick.
-fn to_fence(fences: &Fences, at: Point) -> f64 {
+/// Returns the distance from a point to the nearest fence, enclave or tick.
+fn distance_to_fence(fences: &Fences, at: Point) -> f64 {
     let lines = fences.segments.iter().map(|segment| at.distance_to_polyline(&segment.line));
     let walls = fences.enclaves.iter().map(|Enclave { area, .. }| {
         let (right, low) = (area.x + area.w, area.y + area.h);
@@ -136,20 +140,20 @@ fn to_fence(fences: &Fences, at: Point) -> f64 {
     lines.chain(walls).chain(ticks).fold(f64::INFINITY, f64::min)
 }
 
-fn ways(frame: &Frame, geometry: &Geometry) -> (Fences, Vec<Route>) {
+fn fences_and_routes(frame: &Frame, geometry: &Geometry) -> (Fences, Vec<Route>) {
     let fences = Fences::of(frame, geometry);
-    let ways = routes(frame, geometry, &fences, &vec![true; frame.flights.len()]).0;
-    (fences, ways)
+    let all_routes = routes(frame, geometry, &fences, &vec![true; frame.flights.len()]).0;
+    (fences, all_routes)
 }
 
 fn stage(frame: &Frame, layout: Placement, w: f64, h: f64) -> Rc<Geometry> {
     let plan = Geometry::new(&Roster::of(frame), layout, w, h, super::is_compact(w, h));
-    Rc::new(plan.with_clients_placed(frame).with_ends_apart())
+    Rc::new(plan.with_clients_placed(frame).with_spread_ends())
 }
 
 #[test]
 fn a_message_of_a_cut_link_stops_on_its_senders_side_of_the_fence() {
-    let mut dice = Dice(5);
+    let mut rng = Rng(5);
     let (mut all, mut exact) = (0, 0);
     for (slug, n) in [("raft", 2), ("raft", 3), ("raft", 5), ("raft", 7), ("multi-paxos", 0)] {
         let params = if n > 0 { vec![("n".into(), n)] } else { Vec::new() };
@@ -163,25 +167,25 @@ fn a_message_of_a_cut_link_stops_on_its_senders_side_of_the_fence() {
         ] {
             let plan = Geometry::new(&Roster::of(&frame), layout, w, h, super::is_compact(w, h));
             for round in 0..100 {
-                frame.cuts = cuts(&mut dice, &frame).into();
-                let geometry = plan.clone().with_clients_placed(&frame).with_ends_apart();
+                frame.cuts = cuts(&mut rng, &frame).into();
+                let geometry = plan.clone().with_clients_placed(&frame).with_spread_ends();
                 let center = |id: NodeId| geometry.spots[id.index()].center;
                 let fences = Fences::of(&frame, &geometry);
                 for CutLink { from, to, .. } in frame.cuts.iter().copied() {
                     let lane = geometry.lane(from, to);
                     let part = fences.part(from, to, &lane, &geometry);
-                    assert_eq!(fences.open_part(from, to, &lane, &geometry), part);
+                    assert_eq!(fences.open_fraction(from, to, &lane, &geometry), part);
                     let at = lane.at(part);
                     let ground = |at: Point| ground(&fences, at).flatten();
                     let mine = ground(center(from));
                     if mine.is_none() || ground(center(to)).is_none_or(|other| Some(other) == mine) {
                         continue;
                     }
-                    // A fence may run through the very rim of a node.
-                    let (is_mine, off) = (ground(at) == mine, to_fence(&fences, at));
-                    let told =
+                    // A fence may touch the rim of a node.
+                    let (is_mine, off) = (ground(at) == mine, distance_to_fence(&fences, at));
+                    let context =
                         format!("{slug} of {n}, {layout:?} on {w}×{h}, round {round}: {from:?} to {to:?}");
-                    assert!(is_mine && off < 60.0 || off < 24.0, "{told}: {off} off, {is_mine}");
+                    assert!(is_mine && off < 60.0 || off < 24.0, "{context}: {off} off, {is_mine}");
                     all += 1;
                     exact += usize::from(is_mine && off < 32.0);
                 }
@@ -191,8 +195,8 @@ fn a_message_of_a_cut_link_stops_on_its_senders_side_of_the_fence() {
     assert!(all > 5_000 && exact * 100 > all * 98, "{exact} of {all}");
 }
 
-/// The opening scene, cut by a line across the stage, and the stage.
-fn cut_open(layout: Placement) -> (Box<dyn Session>, Rc<Geometry>) {
+/// Returns the opening scene, partitioned by a line across the stage, and its layout.
+fn partitioned_opening(layout: Placement) -> (Box<dyn Session>, Rc<Geometry>) {
     let mut session = find("raft").unwrap().scenario("partitioned-leader").unwrap().session;
     let frame = session.frame(&Lens::default());
     let ring = stage(&frame, Placement::Ring, 1440.0, 546.0);
@@ -232,7 +236,7 @@ fn a_fence_heals_what_it_cuts_and_nothing_else() {
     assert!(two.segments.iter().all(|segment| segment.subject() == Subject::Partition(0, 1)));
     assert!(frame.cuts.iter().all(|cut| cut.from == NodeId(0) || cut.to == NodeId(0)), "n1 is still alone");
     session.command(two.heal(two.segments[0].subject()).unwrap()).unwrap();
-    // One link, one way.
+    // Cut one direction of one link.
     let one =
         Command::Cut { from: vec![NodeId(3)], to: vec![NodeId(1)], ways: Ways::Forth, fate: CutFate::Lose };
     session.command(one).unwrap();
@@ -245,30 +249,34 @@ fn a_fence_heals_what_it_cuts_and_nothing_else() {
 }
 
 #[test]
-fn what_was_under_way_when_the_fence_was_drawn_breaks_on_it_too() {
+fn a_message_sent_before_the_cut_also_stops_at_the_fence() {
     for layout in [Placement::Ring, Placement::Line] {
-        let (mut session, geometry) = cut_open(layout);
+        let (mut session, geometry) = partitioned_opening(layout);
         let (mut ends, mut broken) = (EndingTracker::default(), 0);
         for _ in 0..40 {
             let frame = Rc::new(session.frame(&Lens::default()));
-            let (fences, ways) = ways(&frame, &geometry);
-            let ways = Rc::new(ways);
+            let (fences, routes) = fences_and_routes(&frame, &geometry);
+            let routes = Rc::new(routes);
             let side = |id: NodeId| ground(&fences, geometry.spots[id.index()].center).flatten();
-            for (flight, way) in frame.flights.iter().zip(ways.iter()) {
+            for (flight, route) in frame.flights.iter().zip(routes.iter()) {
                 let is_cut = frame.cuts.iter().any(|cut| (cut.from, cut.to) == (flight.from, flight.to));
                 assert_eq!(is_cut, flight.fate != FlightFate::Arrives, "{flight:?}");
                 for part in 0..=20 {
                     let (sent, lands) = (flight.sent_at.us() as f64, flight.arrives_at.us() as f64);
-                    let at = way.at(sent + (lands - sent) * f64::from(part) / 20.0);
+                    let at = route.at(sent + (lands - sent) * f64::from(part) / 20.0);
                     assert!(
                         !is_cut || ground(&fences, at).flatten() == side(flight.from),
                         "{flight:?} at {at:?}"
                     );
                 }
             }
-            ends.update(&frame, false, &geometry, &ways);
+            ends.update(&frame, false, &geometry, &routes);
             for at in ends.endings.iter().filter_map(|ending| ending.died) {
-                assert!(to_fence(&fences, at) < 20.0, "{at:?} is {} off", to_fence(&fences, at));
+                assert!(
+                    distance_to_fence(&fences, at) < 20.0,
+                    "{at:?} is {} off",
+                    distance_to_fence(&fences, at)
+                );
                 broken += 1;
             }
             session.step();
@@ -279,12 +287,12 @@ fn what_was_under_way_when_the_fence_was_drawn_breaks_on_it_too() {
 
 #[test]
 fn endings_move_with_the_nodes() {
-    let (mut session, ring) = cut_open(Placement::Ring);
+    let (mut session, ring) = partitioned_opening(Placement::Ring);
     let mut ends = EndingTracker::default();
     let mut note = |session: &dyn Session, shown: Option<&Rc<Frame>>, geometry: &Rc<Geometry>| {
         let frame = shown.cloned().unwrap_or_else(|| Rc::new(session.frame(&Lens::default())));
-        let ways = Rc::new(ways(&frame, geometry).1);
-        ends.update(&frame, false, geometry, &ways);
+        let routes = Rc::new(fences_and_routes(&frame, geometry).1);
+        ends.update(&frame, false, geometry, &routes);
         let died: Vec<Point> = ends.endings.iter().filter_map(|ending| ending.died).collect();
         (frame, died)
     };
@@ -299,7 +307,7 @@ fn endings_move_with_the_nodes() {
     let (_, moved) = note(&*session, Some(&frame), &line);
     let fences = Fences::of(&frame, &line);
     assert_eq!(moved.len(), died.len());
-    assert!(moved.iter().all(|at| to_fence(&fences, *at) < 20.0), "{moved:?}");
+    assert!(moved.iter().all(|at| distance_to_fence(&fences, *at) < 20.0), "{moved:?}");
     assert_ne!(moved, died);
     assert_eq!(note(&*session, Some(&frame), &ring).1, died, "and back");
 }
@@ -326,11 +334,14 @@ fn a_bundle_of_messages_of_cut_links_stops_at_the_fence() {
         for bundle in &bundles {
             let first = &frame.flights[bundle.first];
             let is_cut = frame.cuts.iter().any(|cut| (cut.from, cut.to) == (first.from, first.to));
-            let way = bundle.route(first.from, &geometry);
-            let end = way.at(f64::INFINITY);
+            let route = bundle.route(first.from, &geometry);
+            let end = route.at(f64::INFINITY);
             let side = |at: Point| ground(&fences, at).flatten();
             let is_home = side(end) == side(geometry.spots[first.from.index()].center);
-            assert!(!is_cut || is_home || to_fence(&fences, end) < 20.0, "{bundle:?} ends at {end:?}");
+            assert!(
+                !is_cut || is_home || distance_to_fence(&fences, end) < 20.0,
+                "{bundle:?} ends at {end:?}"
+            );
             (marks, stopped) = (marks + 1, stopped + usize::from(is_cut));
         }
         session.step();

@@ -5,7 +5,7 @@
 use super::geometry::{Geometry, Spot};
 use super::rows::fence_rows;
 use super::sides::Sides;
-use super::spokes::{Spoke, Stand, sort, spoke_between};
+use super::spokes::{PolarPosition, Spoke, sort, spoke_between};
 use crate::components::highlight::Subject;
 use crate::components::stage::curve::{Lane, crossing};
 use crate::components::stage::cuts::signs;
@@ -57,7 +57,7 @@ pub(crate) struct Fences {
     pub segments: Vec<FenceSegment>,
     /// The marks of single cut links.
     pub ticks: Vec<Tick>,
-    /// Clients on ground that is not theirs: those that reach several sides, and those for which there is no room elsewhere.
+    /// The clients on another side's ground, because they reach several sides or there is no room on their own.
     pub enclaves: Vec<Enclave>,
     /// The groups of nodes that can still talk to each other.
     pub sides: Sides,
@@ -85,7 +85,7 @@ impl Fences {
         let mut fences = Self { sides: Sides::of(frame), ..Self::default() };
         let of =
             |kind: MemberKind| frame.nodes.iter().filter(move |node| node.kind == kind).map(|node| node.id);
-        if fences.sides.are_parted {
+        if fences.sides.is_partitioned {
             let servers: Vec<NodeId> = of(MemberKind::Server).collect();
             let sides: Vec<usize> = servers.iter().filter_map(|id| fences.sides.side(*id)).collect();
             match geometry.layout {
@@ -121,13 +121,13 @@ impl Fences {
         }
     }
 
-    /// Whether what is sent from one node to another is lost or held on its way.
+    /// Returns whether the link from one node to another is cut.
     pub(crate) fn is_cut(&self, from: NodeId, to: NodeId) -> bool {
         self.sides.has_cut(from, to)
     }
 
     /// Returns the fraction of its lane that a message covers: 1, unless its link is cut.
-    pub(crate) fn open_part(&self, from: NodeId, to: NodeId, lane: &Lane, geometry: &Geometry) -> f64 {
+    pub(crate) fn open_fraction(&self, from: NodeId, to: NodeId, lane: &Lane, geometry: &Geometry) -> f64 {
         if self.is_cut(from, to) { self.part(from, to, lane, geometry) } else { 1.0 }
     }
 
@@ -148,7 +148,7 @@ impl Fences {
                 } else if let Some(part) = behind {
                     (-part * stub / length).max(BEHIND_MAX)
                 } else {
-                    // Where no line is crossed there is one around the receiver.
+                    // If the lane crosses no fence, the receiver is in an enclave.
                     self.segments
                         .iter()
                         .filter_map(|segment| lane.crossing(&segment.line))
@@ -168,8 +168,9 @@ impl Fences {
         geometry: &Geometry,
     ) {
         let center = geometry.center;
-        let stand = |(id, side): (&NodeId, &usize)| Some(Stand::of(center, geometry.spot(*id)?, *side));
-        let mut around: Vec<Stand> = servers.iter().zip(sides).filter_map(stand).collect();
+        let polar =
+            |(id, side): (&NodeId, &usize)| Some(PolarPosition::of(center, geometry.spot(*id)?, *side));
+        let mut around: Vec<PolarPosition> = servers.iter().zip(sides).filter_map(polar).collect();
         sort(&mut around);
         let clients: Vec<(&Spot, Option<usize>)> =
             clients.iter().filter_map(|(id, side)| Some((geometry.spot(*id)?, *side))).collect();
@@ -178,7 +179,7 @@ impl Fences {
         for (index, from) in around.iter().enumerate() {
             let to = around[(index + 1) % around.len()];
             if from.side != to.side {
-                let to = if index + 1 == around.len() { to.a_turn_on() } else { to };
+                let to = if index + 1 == around.len() { to.plus_full_turn() } else { to };
                 spokes.push((spoke_between((*from, to), geometry, &clients, &spokes), to.side));
             }
         }
@@ -191,7 +192,7 @@ impl Fences {
                 _ => vec![end, knee, center, other_knee, other_end],
             };
             let line = if spokes.len() == 2 { outline.clone() } else { vec![center, knee, end] };
-            // Two spokes are one line.
+            // Two spokes form a single line, which is added once.
             if spokes.len() != 2 || index == 0 {
                 self.segments.push(FenceSegment { parts: (before, *side), line });
             }
@@ -214,11 +215,11 @@ impl Fences {
         let at =
             |along: f64, across: f64| if row { Point::new(along, across) } else { Point::new(across, along) };
         // The order on the stage can differ from that of the roster.
-        let mut stands: Vec<(f64, usize)> = servers.iter().map(place).zip(sides.iter().copied()).collect();
-        stands.sort_by(|a, b| a.0.total_cmp(&b.0));
+        let mut positions: Vec<(f64, usize)> = servers.iter().map(place).zip(sides.iter().copied()).collect();
+        positions.sort_by(|a, b| a.0.total_cmp(&b.0));
         let mut begin = 0.0;
-        for (index, (here, side)) in stands.iter().enumerate() {
-            let next = stands.get(index + 1);
+        for (index, (here, side)) in positions.iter().enumerate() {
+            let next = positions.get(index + 1);
             if next.is_some_and(|(_, other)| side == other) {
                 continue;
             }
@@ -273,7 +274,7 @@ fn arc(center: Point, from: f64, to: f64, far: f64) -> Vec<Point> {
         .collect()
 }
 
-/// Whether a point lies within an outline.
+/// Returns whether a point is inside a polygon.
 pub(super) fn contains(outline: &[Point], point: Point) -> bool {
     let edges = outline.iter().zip(outline.iter().cycle().skip(1));
     let crossed = edges.filter(|(a, b)| {

@@ -1,38 +1,37 @@
 //! Tries layouts from the most detailed to the least, and takes the first in which nothing overlaps.
 
-use super::arrangement::{Area, Arrangement, Rim, arrange};
+use super::arrangement::{Area, Arrangement, ClientPosition, arrange};
 use super::geometry::{Detail, Roster, Spot};
-use super::node_size::{NodeSize, is_crowd};
+use super::node_size::{NodeSize, is_crowded};
 use crate::components::stage::curve::Lane;
 use crate::state::Placement;
 use playground_core::view::MemberKind;
 
-/// Above so many nodes there are only dots.
-const BEADS_MAX: usize = 40;
-/// Above so many servers there are no logs on the stage.
+/// The most servers that are drawn larger than dots.
+const DISCS_MAX: usize = 40;
+/// The most servers whose logs are drawn.
 const LOGS_MAX: usize = 15;
-/// Above so many they are short.
+/// The most servers whose logs are drawn at full length.
 const LONG_LOGS_MAX: usize = 9;
 
-/// The first draft in which nothing touches, and the place of each node.
+/// Returns the highest level of detail at which nothing overlaps, and the position of each node.
 pub(crate) fn plan(roster: &Roster, layout: Placement, w: f64, h: f64, compact: bool) -> (Detail, Vec<Spot>) {
     let area = Area { w, h, compact };
-    let is_narrow = w < h * WIDE;
-    let drafts = drafts(roster, compact, h, is_narrow);
-    let places = places(layout, roster, is_narrow && (compact || !roster.is_banded()));
-    // Details from the most generous; within one the plan that leaves messages the most room, as far as it does not
-    // cost too much of the nodes.
-    for rung in drafts.chunk_by(|a, b| rung(a.detail) == rung(b.detail)) {
+    let is_narrow = w < h * WIDE_ASPECT;
+    let candidate_sizes = candidate_sizes(roster, compact, h, is_narrow);
+    let arrangements = arrangements(layout, roster, is_narrow && (compact || !roster.is_banded()));
+    // Try the tiers from the most detailed down. Within a tier, the layout with the best score wins.
+    for tier in candidate_sizes.chunk_by(|a, b| tier(a.detail) == tier(b.detail)) {
         let mut best: Option<(f64, Detail, Vec<Spot>)> = None;
-        for draft in rung {
-            for &place in &places {
-                let spots = arrange(roster, area, draft, place);
-                if !is_clear(&spots, w, h) || !is_roomy(&spots, draft, place) {
+        for size in tier {
+            for &arrangement in &arrangements {
+                let spots = arrange(roster, area, size, arrangement);
+                if !is_clear(&spots, w, h) || !has_room_for_messages(&spots, size, arrangement) {
                     continue;
                 }
-                let worth = worth(draft, place, &spots);
-                if best.as_ref().is_none_or(|best| worth > best.0 + 1e-6) {
-                    best = Some((worth, draft.detail, spots));
+                let score = score(size, arrangement, &spots);
+                if best.as_ref().is_none_or(|best| score > best.0 + 1e-6) {
+                    best = Some((score, size.detail, spots));
                 }
             }
         }
@@ -40,64 +39,66 @@ pub(crate) fn plan(roster: &Roster, layout: Placement, w: f64, h: f64, compact: 
             return (detail, spots);
         }
     }
-    let last = drafts.last().copied().unwrap_or(NodeSize::of(Detail::Dot, 3.0, roster, compact));
-    (last.detail, arrange(roster, area, &last, places[0]))
+    let last = candidate_sizes.last().copied().unwrap_or(NodeSize::of(Detail::Dot, 3.0, roster, compact));
+    (last.detail, arrange(roster, area, &last, arrangements[0]))
 }
 
-/// Details of one rung compete; a higher rung always wins.
-fn rung(detail: Detail) -> u8 {
+/// Returns the tier of a level of detail. A layout of a lower tier always wins, whatever its score.
+fn tier(detail: Detail) -> u8 {
     match detail {
         Detail::Squares(_) => 0,
-        Detail::Words => 1,
-        Detail::Bead => 2,
+        Detail::Label => 1,
+        Detail::SmallDisc => 2,
         Detail::Dot => 3,
     }
 }
 
-/// How good a plan is: room between neighbours, in pixels, against the size of discs and logs, and against clients whose
-/// messages lead past others.
-fn worth(draft: &NodeSize, place: Arrangement, spots: &[Spot]) -> f64 {
-    let squares = if let Detail::Squares(count) = draft.detail { count } else { 0 };
-    let nearest = match place {
-        // Messages fly between the rows; more room than for a few capsules is better spent on the discs.
+/// Scores a layout; higher is better. Space between servers, large discs and long logs add to the score, and obstructed client
+/// links subtract from it.
+fn score(size: &NodeSize, arrangement: Arrangement, spots: &[Spot]) -> f64 {
+    let squares = if let Detail::Squares(count) = size.detail { count } else { 0 };
+    let nearest = match arrangement {
+        // Messages fly between the rows. Space beyond a few capsules is better spent on larger discs.
         Arrangement::Rows { beside, left } => {
-            let words = match beside {
-                _ if draft.block_h == 0.0 => 0.0,
+            let label = match beside {
+                _ if size.block_h == 0.0 => 0.0,
                 true => 160.0,
                 false => 120.0,
             };
-            rows_gap(spots).min(80.0) * 2.0 + words + if left { 40.0 } else { 0.0 }
+            rows_gap(spots).min(80.0) * 2.0 + label + if left { 40.0 } else { 0.0 }
         }
-        _ if spots.len() > BEADS_MAX => 0.0,
-        _ => nearest_servers(spots),
+        _ if spots.len() > DISCS_MAX => 0.0,
+        _ => least_server_distance(spots),
     };
-    // The gap is a last resort: there everything is obstructed.
-    let is_gap = matches!(place, Arrangement::Ring { clients: Rim::Gap, .. });
-    let each = if matches!(draft.detail, Detail::Squares(_)) { 8.0 } else { 2.0 };
-    let lost = if is_gap { 30.0 } else { obstructed(spots) as f64 * each };
-    let lost = if draft.radius < 24.0 && draft.detail != Detail::Bead { lost + 80.0 } else { lost };
-    nearest.min(240.0) + draft.radius * 4.0 + squares as f64 * 8.0 - lost
+    // Clients in the gap are a last resort. All their links are obstructed, so the penalty is fixed.
+    let is_gap = matches!(arrangement, Arrangement::Ring { clients: ClientPosition::Gap, .. });
+    let each = if matches!(size.detail, Detail::Squares(_)) { 8.0 } else { 2.0 };
+    let penalty = if is_gap { 30.0 } else { obstructed_link_count(spots) as f64 * each };
+    let penalty =
+        if size.radius < 24.0 && size.detail != Detail::SmallDisc { penalty + 80.0 } else { penalty };
+    nearest.min(240.0) + size.radius * 4.0 + squares as f64 * 8.0 - penalty
 }
 
-/// How many straight ways between a client and a server lead over another's disc or words.
-fn obstructed(spots: &[Spot]) -> usize {
-    if is_crowd(spots.iter().map(|spot| &spot.kind)) {
+/// Returns how many straight lines from a client to a server cross a server's label or another server's disc.
+fn obstructed_link_count(spots: &[Spot]) -> usize {
+    if is_crowded(spots.iter().map(|spot| &spot.kind)) {
         return 0;
     }
     let ends = |kind| spots.iter().filter(move |spot| spot.kind == kind);
-    let ways = ends(MemberKind::Client)
+    let candidates = ends(MemberKind::Client)
         .flat_map(|client| ends(MemberKind::Server).map(move |server| (client, server)));
-    ways.filter(|(client, server)| {
-        let way = Lane::between(client.center, client.reach, server.center, server.reach, 0.0);
-        ends(MemberKind::Server).any(|other| {
-            let is_end = other.center == server.center;
-            way.meets(&other.block) || (!is_end && way.clearance(other.center) < other.reach)
+    candidates
+        .filter(|(client, server)| {
+            let path = Lane::between(client.center, client.reach, server.center, server.reach, 0.0);
+            ends(MemberKind::Server).any(|other| {
+                let is_end = other.center == server.center;
+                path.meets(&other.block) || (!is_end && path.clearance(other.center) < other.reach)
+            })
         })
-    })
-    .count()
+        .count()
 }
 
-fn nearest_servers(spots: &[Spot]) -> f64 {
+fn least_server_distance(spots: &[Spot]) -> f64 {
     let servers: Vec<&Spot> = spots.iter().filter(|spot| spot.kind == MemberKind::Server).collect();
     let pairs = servers.iter().enumerate().flat_map(|(index, spot)| {
         servers[index + 1..].iter().map(move |other| spot.center.distance(other.center))
@@ -105,7 +106,7 @@ fn nearest_servers(spots: &[Spot]) -> f64 {
     pairs.fold(240.0, f64::min)
 }
 
-/// The least room between rims of servers of different rows; less than nothing if those overlap in height.
+/// Returns the least vertical gap between servers of different rows; negative if the rows overlap.
 fn rows_gap(spots: &[Spot]) -> f64 {
     let mut least = 200.0_f64;
     for a in spots.iter().filter(|a| a.kind == MemberKind::Server) {
@@ -116,14 +117,14 @@ fn rows_gap(spots: &[Spot]) -> f64 {
     least
 }
 
-/// Whether no box touches another and all are on the stage.
+/// Returns whether all nodes and labels are on the stage and none overlap.
 pub(crate) fn is_clear(spots: &[Spot], w: f64, h: f64) -> bool {
     let boxes = |spot: &Spot| [spot.disc(), spot.block];
     spots.iter().enumerate().all(|(index, spot)| {
         let mine = boxes(spot);
-        let words_fit = spot.block.h == 0.0 || mine[1].is_inside(w, h);
+        let label_fits = spot.block.h == 0.0 || mine[1].is_inside(w, h);
         mine[0].is_inside(w, h)
-            && words_fit
+            && label_fits
             && spots[index + 1..].iter().all(|other| {
                 let apart = spot.center.distance(other.center) >= spot.reach + other.reach;
                 let theirs = boxes(other);
@@ -135,47 +136,47 @@ pub(crate) fn is_clear(spots: &[Spot], w: f64, h: f64) -> bool {
     })
 }
 
-/// On a stage so much wider than high clients find room beside the ring.
-const WIDE: f64 = 1.25;
+/// From this aspect ratio on, clients fit beside the ring.
+const WIDE_ASPECT: f64 = 1.25;
 
-fn places(layout: Placement, roster: &Roster, is_narrow: bool) -> Vec<Arrangement> {
-    let rims: &[Rim] = match is_narrow {
-        _ if roster.kinds.iter().all(|kind| *kind == MemberKind::Server) => &[Rim::Below],
-        true => &[Rim::Below, Rim::Corners, Rim::Gap],
-        false => &[Rim::Below, Rim::Left, Rim::Sides],
+fn arrangements(layout: Placement, roster: &Roster, is_narrow: bool) -> Vec<Arrangement> {
+    let positions: &[ClientPosition] = match is_narrow {
+        _ if roster.kinds.iter().all(|kind| *kind == MemberKind::Server) => &[ClientPosition::Below],
+        true => &[ClientPosition::Below, ClientPosition::Corners, ClientPosition::Gap],
+        false => &[ClientPosition::Below, ClientPosition::Left, ClientPosition::Sides],
     };
-    // From the left, the ways of several clients to a row of several servers would lead through each other's words.
+    // With several clients on the left, their lanes to a row of several servers would cross labels.
     let servers = roster.servers().count();
-    let has_free_ways =
+    let has_clear_lanes =
         roster.kinds.len() <= servers + 1 || roster.servers().any(|row| usize::from(row) + 1 == servers);
     let steeps = [0.3, 0.5, 0.8, 1.1];
     match layout {
         Placement::Line => vec![Arrangement::Line],
         Placement::Ring if roster.is_banded() => [(true, true), (true, false), (false, true), (false, false)]
-            .map(|(beside, left)| Arrangement::Rows { beside, left: left && !is_narrow && has_free_ways })
+            .map(|(beside, left)| Arrangement::Rows { beside, left: left && !is_narrow && has_clear_lanes })
             .into(),
         Placement::Ring => steeps
             .into_iter()
-            .flat_map(|steep| rims.iter().map(move |&clients| Arrangement::Ring { steep, clients }))
+            .flat_map(|steep| positions.iter().map(move |&clients| Arrangement::Ring { steep, clients }))
             .collect(),
     }
 }
 
-/// On a lower stage discs may be smaller than a thumb, rather than without their words.
-const LOW: f64 = 300.0;
+/// Below this stage height, in pixels, discs may shrink under the touch target size to keep their labels.
+const SMALL_DISCS_BELOW: f64 = 300.0;
 
-/// And on one lower still they go without their rings.
-const LOWEST: f64 = 230.0;
+/// Below this stage height, in pixels, the rings around the discs may be dropped too.
+const NO_RINGS_BELOW: f64 = 230.0;
 
-fn drafts(roster: &Roster, compact: bool, h: f64, is_narrow: bool) -> Vec<NodeSize> {
+fn candidate_sizes(roster: &Roster, compact: bool, h: f64, is_narrow: bool) -> Vec<NodeSize> {
     let servers = roster.kinds.iter().filter(|kind| **kind == MemberKind::Server).count();
-    let mut drafts = Vec::new();
-    let push = |drafts: &mut Vec<NodeSize>, detail, radius| {
-        drafts.push(NodeSize::of(detail, radius, roster, compact));
+    let mut candidate_sizes = Vec::new();
+    let push = |candidate_sizes: &mut Vec<NodeSize>, detail, radius| {
+        candidate_sizes.push(NodeSize::of(detail, radius, roster, compact));
     };
-    if servers <= BEADS_MAX {
+    if servers <= DISCS_MAX {
         let radii: &[f64] = match compact {
-            true if h < LOW => &[36.0, 32.0, 28.0, 24.0, 20.0],
+            true if h < SMALL_DISCS_BELOW => &[36.0, 32.0, 28.0, 24.0, 20.0],
             true => &[36.0, 32.0, 28.0, 24.0],
             false => &[48.0, 44.0, 40.0, 36.0, 32.0, 28.0],
         };
@@ -183,64 +184,71 @@ fn drafts(roster: &Roster, compact: bool, h: f64, is_narrow: bool) -> Vec<NodeSi
             let is_short = compact || servers > LONG_LOGS_MAX;
             let counts = if is_short { [5, 4, 3] } else { [8, 6, 5] };
             for &radius in radii {
-                counts.into_iter().for_each(|count| push(&mut drafts, Detail::Squares(count), radius));
+                counts
+                    .into_iter()
+                    .for_each(|count| push(&mut candidate_sizes, Detail::Squares(count), radius));
             }
-            // Without flags and with smaller discs, rather than without logs.
+            // Prefer smaller discs and no flags to dropping the logs.
             for radius in [32.0, 28.0, 24.0].into_iter().filter(|_| !compact) {
                 [5, 4, 3].into_iter().for_each(|count| {
-                    drafts.push(NodeSize::of(Detail::Squares(count), radius, roster, true));
+                    candidate_sizes.push(NodeSize::of(Detail::Squares(count), radius, roster, true));
                 });
             }
         }
-        radii.iter().for_each(|&radius| push(&mut drafts, Detail::Words, radius));
+        radii.iter().for_each(|&radius| push(&mut candidate_sizes, Detail::Label, radius));
         if !is_narrow && servers > LONG_LOGS_MAX || is_narrow && servers > 5 {
-            [24.0, 20.0].into_iter().for_each(|radius| push(&mut drafts, Detail::Words, radius));
+            [24.0, 20.0].into_iter().for_each(|radius| push(&mut candidate_sizes, Detail::Label, radius));
         }
-        if h < LOWEST {
-            drafts.push(NodeSize { rings: 6.0, ..NodeSize::of(Detail::Words, 20.0, roster, compact) });
+        if h < NO_RINGS_BELOW {
+            candidate_sizes
+                .push(NodeSize { rings: 6.0, ..NodeSize::of(Detail::Label, 20.0, roster, compact) });
         }
-        [28.0, 24.0, 20.0, 18.0, 16.0].into_iter().for_each(|radius| push(&mut drafts, Detail::Bead, radius));
+        [28.0, 24.0, 20.0, 18.0, 16.0]
+            .into_iter()
+            .for_each(|radius| push(&mut candidate_sizes, Detail::SmallDisc, radius));
     }
-    [7.0, 5.0, 4.0, 3.0, 2.0, 1.0].into_iter().for_each(|radius| push(&mut drafts, Detail::Dot, radius));
-    drafts
+    [7.0, 5.0, 4.0, 3.0, 2.0, 1.0]
+        .into_iter()
+        .for_each(|radius| push(&mut candidate_sizes, Detail::Dot, radius));
+    candidate_sizes
 }
 
-/// Rows of a full anatomy leave at least so much room for messages between them.
+/// The least gap for messages between rows of full-size nodes, in pixels.
 const ROWS_GAP_MIN: f64 = 40.0;
 
-/// Whether messages have room to fly.
-fn is_roomy(spots: &[Spot], draft: &NodeSize, place: Arrangement) -> bool {
-    let full = matches!(draft.detail, Detail::Squares(_) | Detail::Words);
-    if !full || place == Arrangement::Line {
+/// Returns whether there is enough space between the nodes for messages.
+fn has_room_for_messages(spots: &[Spot], size: &NodeSize, arrangement: Arrangement) -> bool {
+    let full = matches!(size.detail, Detail::Squares(_) | Detail::Label);
+    if !full || arrangement == Arrangement::Line {
         return true;
     }
-    if let Arrangement::Rows { .. } = place {
+    if let Arrangement::Rows { .. } = arrangement {
         return rows_gap(spots) >= ROWS_GAP_MIN;
     }
-    // A small ring of large nodes leaves no way to see messages on.
+    // In a small ring of large nodes, the lanes are too short to show messages.
     let servers = || spots.iter().filter(|spot| spot.kind == MemberKind::Server);
     let widest = servers().flat_map(|a| servers().map(|b| a.center.distance(b.center))).fold(0.0, f64::max);
-    if servers().count() > 2 && widest < draft.reach() * if draft.radius < 24.0 { 4.0 } else { 5.0 } {
+    if servers().count() > 2 && widest < size.reach() * if size.radius < 24.0 { 4.0 } else { 5.0 } {
         return false;
     }
-    let is_crowd = is_crowd(spots.iter().map(|spot| &spot.kind));
+    let is_crowded = is_crowded(spots.iter().map(|spot| &spot.kind));
     let nearest = spots
         .iter()
         .enumerate()
         .flat_map(|(index, spot)| {
             spots[index + 1..].iter().map(move |other| {
                 let least = match (spot.kind, other.kind) {
-                    _ if is_crowd => 4.0,
+                    _ if is_crowded => 4.0,
                     (MemberKind::Server, MemberKind::Server) => {
-                        if draft.rings < 20.0 {
+                        if size.rings < 20.0 {
                             10.0
                         } else {
                             24.0
                         }
                     }
                     (MemberKind::Client, MemberKind::Client) => 4.0,
-                    // A message between a client in the gap and its neighbour.
-                    _ if draft.radius < 30.0 => 4.0,
+                    // Allows for a client in the gap between two servers.
+                    _ if size.radius < 30.0 => 4.0,
                     _ => 40.0,
                 };
                 spot.center.distance(other.center) - spot.reach - other.reach - least
@@ -271,7 +279,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_touches_and_nothing_leaves_the_stage() {
+    fn nodes_do_not_overlap_or_leave_the_stage() {
         for layout in [Placement::Ring, Placement::Line] {
             for servers in [1, 2, 3, 4, 5, 6, 7, 9, 15, 40] {
                 for clients in 0..=5 {
@@ -289,7 +297,7 @@ mod tests {
     }
 
     #[test]
-    fn bands_stand_in_rows_with_room_between() {
+    fn bands_form_rows_with_gaps_between_them() {
         for bands in [&[1, 3][..], &[2, 3, 1], &[2, 5, 2], &[1, 4, 3], &[3, 7, 3]] {
             let servers: usize = bands.iter().sum();
             for clients in [0, 1, 2] {
@@ -308,8 +316,8 @@ mod tests {
                     let (detail, spots) = plan(&roster, Placement::Ring, w, h, compact);
                     let gap = rows_gap(&spots[..servers]);
                     assert!(gap > 12.0, "{bands:?}+{clients} on {w}×{h}: {detail:?} {gap}");
-                    let stands: Vec<_> = roster.rows.iter().zip(&spots[..servers]).collect();
-                    for pair in stands.windows(2) {
+                    let placed: Vec<_> = roster.rows.iter().zip(&spots[..servers]).collect();
+                    for pair in placed.windows(2) {
                         assert!(pair[0].0 == pair[1].0 || pair[0].1.center.y < pair[1].1.center.y);
                     }
                 }
@@ -318,7 +326,7 @@ mod tests {
     }
 
     #[test]
-    fn up_to_seven_nodes_on_a_desk_show_their_logs() {
+    fn up_to_seven_nodes_on_a_desktop_show_their_logs() {
         for servers in [3, 5, 7] {
             for clients in [0, 1, 2, 3, 5] {
                 for (w, h) in [(860.0, 560.0), (1040.0, 660.0)] {
@@ -350,7 +358,7 @@ mod tests {
     }
 
     #[test]
-    fn fifteen_nodes_keep_the_full_anatomy_on_a_desk() {
+    fn fifteen_nodes_on_a_desktop_keep_full_detail() {
         // The last is the stage of a window of 1440×900.
         for (w, h) in [(1040.0, 660.0), (1100.0, 570.0), (1440.0, 534.0)] {
             for (servers, clients) in [10, 11, 12, 13, 14, 15].into_iter().flat_map(|n| [(n, 0), (n, 2)]) {
@@ -362,13 +370,13 @@ mod tests {
     }
 
     #[test]
-    fn fifteen_nodes_on_a_low_desk_tell_their_logs_in_words() {
+    fn fifteen_nodes_in_a_low_window_keep_their_labels() {
         // The stages of windows of 1366×768 and 1280×800.
         for (w, h, compact) in [(1366.0, 401.0, true), (1280.0, 433.0, false)] {
             for (servers, clients) in [9, 11, 13, 15].into_iter().flat_map(|n| [(n, 0), (n, 2)]) {
                 let (detail, spots) = plan(&roster(servers, clients), Placement::Ring, w, h, compact);
                 assert!(
-                    matches!(detail, Detail::Words | Detail::Squares(_)),
+                    matches!(detail, Detail::Label | Detail::Squares(_)),
                     "{servers}+{clients} on {w}×{h}: {detail:?}"
                 );
                 assert!(spots[0].radius >= 20.0);
@@ -377,13 +385,13 @@ mod tests {
     }
 
     #[test]
-    fn forty_nodes_on_a_desk_keep_their_names() {
+    fn forty_nodes_on_a_desktop_keep_their_names() {
         let (detail, _) = plan(&roster(40, 0), Placement::Ring, 860.0, 540.0, false);
-        assert_eq!(detail, Detail::Bead);
+        assert_eq!(detail, Detail::SmallDisc);
     }
 
     #[test]
-    fn thousands_of_nodes_still_find_a_place() {
+    fn thousands_of_nodes_are_placed_as_dots() {
         let (detail, spots) = plan(&roster(3_000, 0), Placement::Ring, 860.0, 620.0, false);
         assert_eq!((detail, spots.len()), (Detail::Dot, 3_000));
     }

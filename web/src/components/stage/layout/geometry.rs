@@ -5,7 +5,7 @@
 
 use super::fitting;
 use super::node_size::NodeSize;
-use super::paths::LANES_CHECKED_MAX;
+use super::paths::ROUTED_NODES_MAX;
 use crate::components::stage::curve::Lane;
 use crate::ui::geometry::{Point, Rect};
 use playground_core::id::NodeId;
@@ -55,12 +55,12 @@ impl Roster {
 /// How much of each node is drawn.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Detail {
-    /// Disc, ring, role and a log of so many squares.
+    /// Disc, rings, role and a log of this many squares.
     Squares(usize),
     /// Disc, ring and role.
-    Words,
+    Label,
     /// A small disc with its name.
-    Bead,
+    SmallDisc,
     /// A dot.
     Dot,
 }
@@ -68,13 +68,13 @@ pub(crate) enum Detail {
 /// The side of a node on which its label and log are.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Side {
-    /// Over it.
+    /// Above the node.
     Above,
-    /// Under it.
+    /// Below the node.
     Below,
-    /// To its left, flush right.
+    /// Left of the node, right-aligned.
     Left,
-    /// To its right, flush left.
+    /// Right of the node, left-aligned.
     Right,
 }
 
@@ -146,13 +146,13 @@ pub(crate) struct Geometry {
     pub compact: bool,
     /// Screen pixels in a unit: more than 1 where a theme wants larger text.
     pub zoom: f64,
-    /// Ring or line; a line runs downwards where the stage is taller than wide.
+    /// Ring or line. A line is vertical if the stage is taller than wide.
     pub layout: Placement,
-    /// The row of each node, where servers stand in rows, one for each band; else 0.
+    /// The row of each node; all 0 if the servers are in a single band.
     rows: Vec<u8>,
-    /// Middle of the ring.
+    /// The centroid of the servers.
     pub center: Point,
-    /// The place of each node, in roster order.
+    /// The position of each node, in roster order.
     pub spots: Vec<Spot>,
     /// A cache of the lane for each ordered pair of nodes. It is empty for a large cluster.
     pub(super) lanes: RefCell<Vec<Option<Lane>>>,
@@ -177,7 +177,7 @@ impl Geometry {
         let sum = servers()
             .fold(Point::default(), |sum, spot| Point::new(sum.x + spot.center.x, sum.y + spot.center.y));
         let center = Point::new(sum.x / count, sum.y / count);
-        let pairs = if spots.len() > LANES_CHECKED_MAX { 0 } else { spots.len() * spots.len() };
+        let pairs = if spots.len() > ROUTED_NODES_MAX { 0 } else { spots.len() * spots.len() };
         let lanes = RefCell::new(vec![None; pairs]);
         let rows = roster.rows.clone();
         let links = lanes.clone();
@@ -206,12 +206,13 @@ impl Geometry {
         self
     }
 
-    /// Whether servers stand in rows, one for each band.
+    /// Returns whether the servers are in several rows, one for each band.
     pub(crate) fn is_banded(&self) -> bool {
         self.rows.iter().any(|row| *row > 0)
     }
 
-    /// Whether two nodes are likely to talk: servers of one band, or of bands next to each other.
+    /// Returns whether two nodes are expected to exchange messages: a client and a server, or two servers. With several bands,
+    /// the servers must be in adjacent rows.
     pub(crate) fn is_linked(&self, a: NodeId, b: NodeId) -> bool {
         let kind = |id: NodeId| self.spots[id.index()].kind;
         let apart = self.rows[a.index()].abs_diff(self.rows[b.index()]);
@@ -222,7 +223,7 @@ impl Geometry {
         }
     }
 
-    /// Whether there is room for flags over logs.
+    /// Returns whether there is room for flags above the logs.
     pub(crate) fn has_flags(&self) -> bool {
         self.spots.iter().any(|spot| NodeSize::flags(spot.block.h) > 0.0)
     }
@@ -232,7 +233,7 @@ impl Geometry {
         self.spots.get(id.index())
     }
 
-    /// Whether nodes stand in a row rather than in a column, in the line layout.
+    /// Returns whether the line layout is horizontal.
     pub(crate) fn is_row(&self) -> bool {
         self.w >= self.h
     }

@@ -4,57 +4,57 @@ use super::geometry::{Detail, Roster, Side, Spot};
 use crate::ui::geometry::{Point, Rect};
 use playground_core::view::MemberKind;
 
-/// Height of a line of words.
+/// The height of a line of text, in pixels.
 pub(crate) const LINE: f64 = 18.0;
-/// Edge of a log square, gap included.
+/// The side of a log square including its gap, in pixels.
 pub(crate) const SQUARE: f64 = 17.0;
-/// Height of the flags over a log; where space is scarce there are none, since squares tell what is committed.
+/// The height of the flags above a log, in pixels. Tight layouts omit them, because the squares also show what is committed.
 pub(crate) const FLAGS: f64 = 11.0;
-/// Height of the log under its flags: squares, disk line.
+/// The height of a log's squares and its disk line, in pixels.
 pub(crate) const LOG: f64 = 23.0;
-/// Air between a node's rings and its words.
+/// The gap between a node's rings and its block, in pixels.
 pub(crate) const GAP: f64 = 7.0;
-/// Above so many members, or so many servers, rings and words are drawn closer.
-pub(crate) const ROOMY_MAX: usize = 12;
-/// The servers.
-pub(crate) const ROOMY_SERVERS_MAX: usize = 8;
+/// The most nodes that are drawn with normal spacing.
+pub(crate) const UNCROWDED_NODES_MAX: usize = 12;
+/// The most servers that are drawn with normal spacing.
+pub(crate) const UNCROWDED_SERVERS_MAX: usize = 8;
 
-/// Whether there are so many that all is drawn closer.
-pub(crate) fn is_crowd<'a>(kinds: impl Iterator<Item = &'a MemberKind>) -> bool {
+/// Returns whether the cluster is so large that rings and labels are drawn tighter.
+pub(crate) fn is_crowded<'a>(kinds: impl Iterator<Item = &'a MemberKind>) -> bool {
     let (mut members, mut servers) = (0, 0);
     for kind in kinds {
         members += 1;
         servers += usize::from(*kind == MemberKind::Server);
     }
-    members > ROOMY_MAX || servers > ROOMY_SERVERS_MAX
+    members > UNCROWDED_NODES_MAX || servers > UNCROWDED_SERVERS_MAX
 }
 
-/// One way of drawing the nodes.
+/// The dimensions of a node at one level of detail, in pixels.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct NodeSize {
     /// How much is drawn.
     pub detail: Detail,
     /// Radius of a disc.
     pub radius: f64,
-    /// From the disc's edge to the outermost ring.
+    /// The distance from the disc's edge to the outermost ring.
     pub rings: f64,
-    /// Width of the words and the log beside a node.
+    /// The width of the block.
     pub block_w: f64,
-    /// Their height; 0 if there are none.
+    /// The height of the block; 0 if there is none.
     pub block_h: f64,
 }
 
 impl NodeSize {
-    /// The draft with discs of a radius.
+    /// Returns the dimensions for a level of detail and a disc radius.
     pub(crate) fn of(detail: Detail, radius: f64, roster: &Roster, compact: bool) -> Self {
-        let tight = compact || is_crowd(roster.kinds.iter());
+        let tight = compact || is_crowded(roster.kinds.iter());
         let rings = match radius {
             _ if !tight => 22.0,
             small if small < 24.0 => 14.0,
             _ => 16.0,
         };
-        let words_w: f64 = match tight {
-            // A value with its ballot.
+        let label_w: f64 = match tight {
+            // Wide enough for a value and its ballot.
             true if roster.is_banded() => 92.0,
             true if radius < 24.0 => 64.0,
             true => 80.0,
@@ -64,29 +64,29 @@ impl NodeSize {
         let (block_w, block_h) = match detail {
             Detail::Squares(count) => {
                 let flags = if tight { 0.0 } else { FLAGS };
-                (words_w.max(count as f64 * SQUARE + 16.0), LINE + flags + LOG + 2.0)
+                (label_w.max(count as f64 * SQUARE + 16.0), LINE + flags + LOG + 2.0)
             }
-            Detail::Words => (words_w, LINE),
-            // Room for the role of the few that have an uncommon one.
-            Detail::Bead if radius >= 20.0 && roster.is_banded() => (words_w, LINE - 3.0),
-            Detail::Bead if radius >= 20.0 && !compact => (64.0, LINE - 3.0),
-            Detail::Bead | Detail::Dot => (0.0, 0.0),
+            Detail::Label => (label_w, LINE),
+            // Leave room for a label, which only nodes with an uncommon role show.
+            Detail::SmallDisc if radius >= 20.0 && roster.is_banded() => (label_w, LINE - 3.0),
+            Detail::SmallDisc if radius >= 20.0 && !compact => (64.0, LINE - 3.0),
+            Detail::SmallDisc | Detail::Dot => (0.0, 0.0),
         };
         let rings = match detail {
-            Detail::Bead if radius >= 20.0 => 14.0,
-            Detail::Bead => 4.0,
+            Detail::SmallDisc if radius >= 20.0 => 14.0,
+            Detail::SmallDisc => 4.0,
             Detail::Dot => 2.0,
             _ => rings,
         };
         Self { detail, radius, rings, block_w, block_h }
     }
 
-    /// Radius of all that is drawn around a disc.
+    /// Returns the radius including the rings.
     pub(crate) fn reach(&self) -> f64 {
         self.radius + self.rings
     }
 
-    /// How far a node reaches up, right, down and left of its middle.
+    /// Returns how far a node and its block extend from the centre: up, right, down and left.
     pub(crate) fn extents(&self, side: Side) -> [f64; 4] {
         let reach = self.reach();
         let (wide, high) = (reach.max(self.block_w / 2.0), reach.max(self.block_h / 2.0));
@@ -101,12 +101,12 @@ impl NodeSize {
         }
     }
 
-    /// The room over a log for its flags, in a block of a height.
+    /// Returns the height that a block of this height leaves for flags.
     pub(crate) fn flags(block_h: f64) -> f64 {
         (block_h - LINE - LOG - 2.0).max(0.0)
     }
 
-    /// The place of a node at a centre.
+    /// Returns a node of this size at `center`, with its block on `side`.
     pub(crate) fn spot(&self, center: Point, side: Side, kind: MemberKind) -> Spot {
         let away = self.reach() + GAP;
         let (w, h) = (self.block_w, self.block_h);

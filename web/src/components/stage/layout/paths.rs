@@ -9,53 +9,55 @@ use playground_core::view::MemberKind;
 use std::f64::consts::TAU;
 
 impl Geometry {
-    /// Shares out the rims among the paths that leave and land there, so that capsules don't lie on one another.
+    /// Spreads the ends of the lanes around each server, so that capsules do not overlap there.
     #[must_use]
-    pub(crate) fn with_ends_apart(self) -> Self {
+    pub(crate) fn with_spread_ends(self) -> Self {
         let count = self.spots.len();
-        if count > ENDS_APART_MAX || self.layout == Placement::Line {
+        if count > SPREAD_NODES_MAX || self.layout == Placement::Line {
             return self;
         }
-        for (me, spot) in self.spots.iter().enumerate().filter(|(_, spot)| spot.kind == MemberKind::Server) {
+        for (node, spot) in self.spots.iter().enumerate().filter(|(_, spot)| spot.kind == MemberKind::Server)
+        {
             let inwards = spot.center.angle_to(self.center);
-            // The angle of each end, and which path it is of: one that leaves, or one that lands.
+            // For each end: its angle, the index of its lane, and whether the lane starts here.
             let mut ends: Vec<(f64, usize, bool)> = Vec::new();
-            // The short ways to close neighbours stay as they are.
+            // Short lanes to close neighbours are left unchanged.
             let others = (0..count).filter(|other| {
-                self.is_linked(NodeId::at(me), NodeId::at(*other))
+                self.is_linked(NodeId::at(node), NodeId::at(*other))
                     && !self.are_close(spot, &self.spots[*other])
             });
-            for (other, leaves) in others.flat_map(|other| [(other, true), (other, false)]) {
-                let (from, to) = if leaves { (me, other) } else { (other, me) };
+            for (other, is_start) in others.flat_map(|other| [(other, true), (other, false)]) {
+                let (from, to) = if is_start { (node, other) } else { (other, node) };
                 let lane = self.lane(NodeId::at(from), NodeId::at(to));
-                let turn = spot.center.angle_to(if leaves { lane.from } else { lane.to }) - inwards;
+                let turn = spot.center.angle_to(if is_start { lane.from } else { lane.to }) - inwards;
                 let turn = turn - TAU * (turn / TAU + 0.5).floor();
                 let place = ends.iter().position(|(angle, ..)| *angle > turn).unwrap_or(ends.len());
-                ends.insert(place, (turn, from * count + to, leaves));
+                ends.insert(place, (turn, from * count + to, is_start));
             }
             let at = |turn: f64| spot.center.towards(inwards + turn, spot.rim());
             let is_free = |(turn, ..): &(f64, usize, bool)| {
                 let capsule = Rect::around(at(*turn), CAPSULE_HALF * 2.0, CAPSULE_HALF * 2.0);
-                let mut others = self.spots.iter().enumerate().filter(|(other, _)| *other != me);
+                let mut others = self.spots.iter().enumerate().filter(|(other, _)| *other != node);
                 capsule.is_inside(self.w, self.h)
                     && others
                         .all(|(_, other)| !capsule.overlaps(&other.disc()) && !capsule.overlaps(&other.block))
             };
-            // As far apart as there is room for.
-            let apart = (END / spot.rim()).min(ENDS_SPAN / ends.len() as f64);
+            // Use the widest spacing that fits.
+            let apart = (END_SPACING / spot.rim()).min(ENDS_SPAN / ends.len() as f64);
             let tries = [1.0, 0.8, 0.6, 0.4].map(|part| push_apart(&ends, apart * part));
             let Some(ends) = tries.into_iter().find(|ends| ends.iter().all(is_free)) else { continue };
-            for (turn, path, leaves) in ends {
+            for (turn, path, is_start) in ends {
                 let (from, to) = (NodeId::at(path / count), NodeId::at(path % count));
                 let (old, after) = (self.lane(from, to), at(turn));
                 let mut lane = old;
-                let end = if leaves { &mut lane.from } else { &mut lane.to };
+                let end = if is_start { &mut lane.from } else { &mut lane.to };
                 let before = std::mem::replace(end, after);
                 lane.bend.x += (after.x - before.x) / 2.0;
                 lane.bend.y += (after.y - before.y) / 2.0;
                 lane.stay_inside(self.w, self.h, CAPSULE_HALF);
-                // Not through somebody's words, or under a node.
-                if self.obstacles(&lane, from, to) < self.obstacles(&old, from, to) + NODE / 2.0 {
+                // Keep the old lane if the new one would cross a label or a node.
+                if self.obstacle_cost(&lane, from, to) < self.obstacle_cost(&old, from, to) + NODE_COST / 2.0
+                {
                     self.lanes.borrow_mut()[path] = Some(lane);
                 }
             }
@@ -63,51 +65,51 @@ impl Geometry {
         self
     }
 
-    /// The path of messages from one node to another; remembered, since it takes some looking for.
+    /// Returns the lane from one node to another. It is cached, because finding it takes a search.
     pub(crate) fn lane(&self, from: NodeId, to: NodeId) -> Lane {
         let place = from.index() * self.spots.len() + to.index();
         if let Some(Some(lane)) = self.lanes.borrow().get(place) {
             return *lane;
         }
         let lane = self.find_lane(from, to);
-        if let Some(kept) = self.lanes.borrow_mut().get_mut(place) {
-            *kept = Some(lane);
+        if let Some(cached) = self.lanes.borrow_mut().get_mut(place) {
+            *cached = Some(lane);
         }
         lane
     }
 
-    /// A link at rest: between the paths forth and back, or one of them if that keeps off words where the middle does not. Over a
-    /// line it is the path forth.
+    /// Returns the line of the link between two nodes: midway between its two lanes, or one of them if that avoids a label. In
+    /// the line layout it is the lane from `a` to `b`.
     pub(crate) fn link(&self, a: NodeId, b: NodeId) -> Lane {
         let place = a.index() * self.spots.len() + b.index();
         if let Some(Some(link)) = self.links.borrow().get(place) {
             return *link;
         }
-        let (forth, back) = (self.lane(a, b), self.lane(b, a));
+        let (forward, back) = (self.lane(a, b), self.lane(b, a));
         let back = Lane { from: back.to, bend: back.bend, to: back.from };
         let middle = Lane {
-            from: forth.from.lerp(back.from, 0.5),
-            bend: forth.bend.lerp(back.bend, 0.5),
-            to: forth.to.lerp(back.to, 0.5),
+            from: forward.from.lerp(back.from, 0.5),
+            bend: forward.bend.lerp(back.bend, 0.5),
+            to: forward.to.lerp(back.to, 0.5),
         };
-        let mut best = if self.layout == Placement::Line { forth } else { middle };
-        if self.layout == Placement::Ring && self.spots.len() <= LANES_CHECKED_MAX {
-            for other in [forth, back] {
-                if self.obstacles(&other, a, b) + WORDS_AIR < self.obstacles(&best, a, b) {
+        let mut best = if self.layout == Placement::Line { forward } else { middle };
+        if self.layout == Placement::Ring && self.spots.len() <= ROUTED_NODES_MAX {
+            for other in [forward, back] {
+                if self.obstacle_cost(&other, a, b) + LABEL_MARGIN < self.obstacle_cost(&best, a, b) {
                     best = other;
                 }
             }
         }
-        if let Some(kept) = self.links.borrow_mut().get_mut(place) {
-            *kept = Some(best);
+        if let Some(cached) = self.links.borrow_mut().get_mut(place) {
+            *cached = Some(best);
         }
         best
     }
 
-    /// Whether two nodes stand so close that a capsule has no room between their rims.
+    /// Returns whether two nodes are too close for a capsule to fit between them.
     fn are_close(&self, a: &Spot, b: &Spot) -> bool {
-        let is_checked = self.spots.len() <= LANES_CHECKED_MAX;
-        is_checked && a.center.distance(b.center) < a.rim() + b.rim() + CAPSULE_HALF
+        let is_routed = self.spots.len() <= ROUTED_NODES_MAX;
+        is_routed && a.center.distance(b.center) < a.rim() + b.rim() + CAPSULE_HALF
     }
 
     fn find_lane(&self, from: NodeId, to: NodeId) -> Lane {
@@ -119,31 +121,31 @@ impl Geometry {
             return self.arch(a, b);
         }
         let distance = a.center.distance(b.center);
-        let is_checked = self.spots.len() <= LANES_CHECKED_MAX;
-        // So far apart that capsules pass each other.
-        let base = clamp_or_low(distance * 0.05, if is_checked { 12.0 } else { 6.0 }, 18.0);
+        let is_routed = self.spots.len() <= ROUTED_NODES_MAX;
+        // This offset lets capsules in opposite directions pass each other.
+        let base = clamp_or_low(distance * 0.05, if is_routed { 12.0 } else { 6.0 }, 18.0);
         let between = |offset| Lane::between(a.center, a.rim(), b.center, b.rim(), offset);
         let plain = between(base);
-        if !is_checked {
+        if !is_routed {
             return plain;
         }
         if self.are_close(a, b) {
-            return short(a, b);
+            return short_lane(a, b);
         }
-        // Past the others, not under them: bent further until clear, in the middle or nearer to one end.
+        // Try ever stronger bends to avoid other nodes, first in the middle and then nearer to one end.
         let factors = [1.0, 2.5, 4.5, -2.5, 7.0, -4.5, 10.0, -7.0, -10.0, 0.0];
-        let mut ways: Vec<Lane> = factors.map(|factor| between(base * factor)).into();
+        let mut candidates: Vec<Lane> = factors.map(|factor| between(base * factor)).into();
         for (part, factor) in
             [0.25, 0.75, 0.1, 0.9].into_iter().flat_map(|part| factors.map(|factor| (part, factor)))
         {
-            ways.push(Lane::bent(a.center, a.rim(), b.center, b.rim(), part, base * factor));
+            candidates.push(Lane::bent(a.center, a.rim(), b.center, b.rim(), part, base * factor));
         }
-        // The first of those that are least in the way.
+        // Take the first candidate with the lowest cost.
         let mut best = (f64::INFINITY, plain);
-        for way in ways {
-            let cost = self.obstacles(&way, from, to);
+        for path in candidates {
+            let cost = self.obstacle_cost(&path, from, to);
             if cost < best.0 {
-                best = (cost, way);
+                best = (cost, path);
             }
             if cost == 0.0 {
                 break;
@@ -152,25 +154,25 @@ impl Geometry {
         best.1
     }
 
-    /// How much is in the way of messages on a path: words most of all, then nodes, then the edge of the stage.
-    fn obstacles(&self, lane: &Lane, from: NodeId, to: NodeId) -> f64 {
+    /// Returns the cost of what obstructs a lane. Labels cost most, then nodes, then nearness to the edge of the stage.
+    fn obstacle_cost(&self, lane: &Lane, from: NodeId, to: NodeId) -> f64 {
         let mut cost = if lane.is_inside(self.w, self.h, CAPSULE_HALF) { 0.0 } else { 30.0 };
         // A path that leaves the stage is worse than any on it.
         cost += if lane.is_inside(self.w, self.h, 0.0) { 0.0 } else { 1_000.0 };
         for (index, spot) in self.spots.iter().enumerate() {
             let is_end = index == from.index() || index == to.index();
-            if spot.block.h > 0.0 && lane.meets(&spot.block.grown(WORDS_AIR)) {
+            if spot.block.h > 0.0 && lane.meets(&spot.block.grown(LABEL_MARGIN)) {
                 cost += if lane.meets(&spot.block) { 100.0 } else { 10.0 };
             }
             if !is_end {
-                let lacks = spot.radius + CAPSULE_HALF - lane.clearance(spot.center);
-                cost += if lacks > CAPSULE_HALF { NODE } else { lacks.max(0.0) };
+                let shortfall = spot.radius + CAPSULE_HALF - lane.clearance(spot.center);
+                cost += if shortfall > CAPSULE_HALF { NODE_COST } else { shortfall.max(0.0) };
             }
         }
         cost
     }
 
-    /// How far down and to the right the clients of the line layout reach.
+    /// Returns the bottom right corner of the clients' bounding box.
     fn clients_end(&self) -> Point {
         let clients = self.spots.iter().filter(|spot| spot.kind == MemberKind::Client);
         clients.fold(Point::default(), |end, spot| {
@@ -179,21 +181,24 @@ impl Geometry {
         })
     }
 
-    /// In the line layout messages fly in arches over the row, the way back under the way forth.
+    /// Returns a lane of the line layout: an arch, which is lower in the backward direction.
     fn arch(&self, a: &Spot, b: &Spot) -> Lane {
         let distance = a.center.distance(b.center);
-        let forth = if self.is_row() { b.center.x > a.center.x } else { b.center.y > a.center.y };
+        let forward = if self.is_row() { b.center.x > a.center.x } else { b.center.y > a.center.y };
         let (start, taken) = if self.is_row() {
             (a.center.y, self.clients_end().y)
         } else {
             (a.center.x, self.clients_end().x)
         };
-        // A lane leaves from the rim, so that its middle is half of it nearer to the edge.
+        // A lane starts at the rim, which moves its middle half that distance towards the edge.
         let room = (start - taken - CAPSULE_HALF - 6.0 - a.rim() / 2.0).max(20.0);
-        let height =
-            if forth { (distance * 0.32 + 44.0).min(room) } else { (distance * 0.2 + 20.0).min(room * 0.64) };
-        // Forth runs to the right or downwards: its own right is under or left of it. Back is the other way round.
-        let offset = match (forth, self.is_row()) {
+        let height = if forward {
+            (distance * 0.32 + 44.0).min(room)
+        } else {
+            (distance * 0.2 + 20.0).min(room * 0.64)
+        };
+        // The offset is to the right of the direction of travel, so its sign depends on the direction and the orientation.
+        let offset = match (forward, self.is_row()) {
             (true, true) | (false, false) => -height,
             _ => height,
         };
@@ -201,48 +206,48 @@ impl Geometry {
     }
 }
 
-/// The path between two nodes that nearly touch: straight across the gap, and long enough to be seen, so it begins and ends on their
-/// rings. A way around would tell of a detour that no message takes.
-fn short(a: &Spot, b: &Spot) -> Lane {
+/// Returns the lane between two nodes that nearly touch. It starts and ends on their rings, to be long enough to see. It is
+/// nearly straight, because a curve would suggest a detour.
+fn short_lane(a: &Spot, b: &Spot) -> Lane {
     let distance = a.center.distance(b.center);
-    let part = ((distance - SHORT) / (a.rim() + b.rim())).min(1.0);
+    let part = ((distance - SHORT_LANE_LENGTH) / (a.rim() + b.rim())).min(1.0);
     let end = |spot: &Spot| (spot.rim() * part).max(spot.radius + DOT_HALF);
-    Lane::between(a.center, end(a), b.center, end(b), SHORT_APART)
+    Lane::between(a.center, end(a), b.center, end(b), SHORT_LANE_OFFSET)
 }
 
-/// So long the path between two close nodes is, if their discs leave room for it.
-const SHORT: f64 = 44.0;
-/// How far it bends to its right, so that the ways forth and back lie apart.
-const SHORT_APART: f64 = 6.0;
-/// Half a message that is drawn as a dot, and a little air.
+/// The preferred length of a lane between close nodes, in pixels.
+const SHORT_LANE_LENGTH: f64 = 44.0;
+/// How far such a lane bends to its right, in pixels, to separate the two directions.
+const SHORT_LANE_OFFSET: f64 = 6.0;
+/// The radius of a message's dot plus a margin, in pixels.
 const DOT_HALF: f64 = 6.0;
-/// With more nodes than this the ends of paths are not shared out.
-const ENDS_APART_MAX: usize = 9;
-/// Room for an end on a rim.
-const END: f64 = 32.0;
-/// All ends of a node together take no more of its rim, in radians.
+/// The most nodes for which lane ends are spread.
+const SPREAD_NODES_MAX: usize = 9;
+/// The preferred distance between lane ends, in pixels.
+const END_SPACING: f64 = 32.0;
+/// The greatest angle over which a node's lane ends are spread, in radians.
 const ENDS_SPAN: f64 = 3.6;
-/// So often neighbours push each other apart.
-const ENDS_ROUNDS: usize = 24;
+/// The number of iterations in [`push_apart`].
+const SPREAD_ITERATIONS: usize = 24;
 
-/// Pushes ends apart that are nearer to each other than an angle.
+/// Pushes apart neighbouring ends that are less than `apart` radians from each other.
 fn push_apart(ends: &[(f64, usize, bool)], apart: f64) -> Vec<(f64, usize, bool)> {
     let mut ends = ends.to_vec();
-    for _ in 0..ENDS_ROUNDS {
+    for _ in 0..SPREAD_ITERATIONS {
         for index in 1..ends.len() {
-            let lacks = (apart - ends[index].0 + ends[index - 1].0).max(0.0) / 2.0;
-            ends[index - 1].0 -= lacks;
-            ends[index].0 += lacks;
+            let shortfall = (apart - ends[index].0 + ends[index - 1].0).max(0.0) / 2.0;
+            ends[index - 1].0 -= shortfall;
+            ends[index].0 += shortfall;
         }
     }
     ends
 }
 
-/// Half the height of a capsule and a little air.
+/// Half the height of a capsule plus a margin, in pixels.
 const CAPSULE_HALF: f64 = 16.0;
-/// How much worse a path is that leads under a node; one through words is worse still.
-const NODE: f64 = 60.0;
-/// Air between a path and words.
-const WORDS_AIR: f64 = 5.0;
-/// With more nodes than this paths are not bent around others.
-pub(crate) const LANES_CHECKED_MAX: usize = 40;
+/// The cost of a lane that crosses a node. Crossing a label costs more.
+const NODE_COST: f64 = 60.0;
+/// The preferred gap between a lane and a label, in pixels.
+const LABEL_MARGIN: f64 = 5.0;
+/// The most nodes for which lanes are routed around obstacles.
+pub(crate) const ROUTED_NODES_MAX: usize = 40;

@@ -8,53 +8,53 @@ use crate::ui::geometry::{Point, Rect};
 use playground_core::id::NodeId;
 use playground_core::view::MemberKind;
 
-/// Neighbours in a row are no further apart.
+/// The greatest distance between neighbours in a row, in pixels, unless their labels need more.
 const PITCH_MAX: f64 = 340.0;
-/// And neither are rows.
+/// The greatest distance between rows, in pixels.
 const ROWS_APART_MAX: f64 = 230.0;
 
-/// Servers in their rows, in roster order. Words stand over the first row and under the last; `beside` says whether they
-/// stand beside the nodes between, and beside one that is alone in its row, or under them.
-pub(crate) fn row_spots(rows: &[u8], area: Area, draft: &NodeSize, beside: bool) -> Vec<Spot> {
+/// Returns the positions of the servers, in roster order. Labels are above the first row and below the others. With `beside`,
+/// they are to the right in the inner rows and in rows with a single node.
+pub(crate) fn row_spots(rows: &[u8], area: Area, size: &NodeSize, beside: bool) -> Vec<Spot> {
     let last = rows.iter().copied().max().unwrap_or(0);
     let is_alone = |row: u8| rows.iter().filter(|other| **other == row).count() == 1;
     let side = |row: u8| match row {
-        // Over or under it they would stand between two rows.
+        // Above or below the node, the label would be between two rows.
         _ if beside && is_alone(row) => Side::Right,
         0 => Side::Above,
         _ if row == last => Side::Below,
         _ if beside => Side::Right,
         _ => Side::Below,
     };
-    let (before, after) = (draft.extents(side(0))[0], draft.extents(side(last))[2]);
+    let (before, after) = (size.extents(side(0))[0], size.extents(side(last))[2]);
     let free = area.h - 2.0 * PAD - before - after;
     let apart = (free / f64::from(last.max(1))).min(ROWS_APART_MAX);
     let top = PAD + before + (free - apart * f64::from(last)) / 2.0;
     let mut taken = [0_u16; 256];
     let spot = |row: &u8| {
         let count = rows.iter().filter(|other| *other == row).count();
-        let [_, right, _, left] = draft.extents(side(*row));
+        let [_, right, _, left] = size.extents(side(*row));
         let length = area.w - 2.0 * PAD - left - right;
         let pitch = (length / (count.max(2) - 1) as f64).min(PITCH_MAX.max(left + right + 24.0));
         let first = PAD + left + (length - pitch * (count - 1) as f64) / 2.0;
         let place = &mut taken[usize::from(*row)];
         *place += 1;
         let center = Point::new(first + pitch * f64::from(*place - 1), top + apart * f64::from(*row));
-        draft.spot(center, side(*row), MemberKind::Server)
+        size.spot(center, side(*row), MemberKind::Server)
     };
     rows.iter().map(spot).collect()
 }
 
-/// The cell of a node in a row: half way to its neighbours, and to the rows above and below.
+/// The rectangle around a node that extends halfway to its neighbours and to the adjacent rows.
 struct Cell {
     side: usize,
     area: Rect,
 }
 
-/// The grounds of the sides of a cut, and the fence between cells of different sides.
+/// Adds each cell as a ground of its side, and a fence segment between adjacent cells of different sides.
 pub(crate) fn fence_rows(fences: &mut Fences, servers: &[NodeId], sides: &[usize], geometry: &Geometry) {
     let center = |id: &NodeId| geometry.spot(*id).map_or(Point::default(), |spot| spot.center);
-    // From one edge to the next place of a node in a direction, or to the end of the stage.
+    // A cell ends halfway to the next node, or at the edge of the stage if there is none.
     let until =
         |at: f64, next: f64, end: f64| if next.is_finite() { ((at + next) / 2.0).floor() } else { end };
     let cell = |(id, side): (&NodeId, &usize)| {
