@@ -4,7 +4,7 @@ use super::draft;
 use super::model::{Sketch, SketchAction};
 use crate::state::{Drafts, use_drafts};
 use crate::ui::focus;
-use playground_core::drawing::{COLUMNS, DiagramDrawing, ROWS, Spot};
+use playground_core::drawing::{COLUMNS, Drawn, ROWS, Spot};
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
@@ -88,7 +88,7 @@ fn circle(class: &'static str, radius: &'static str, centre: Spot) -> Html {
 }
 
 /// Renders the area that takes input for a spot. Only the first is a tab stop: the arrow keys reach the others.
-fn cell(spot: Spot, sketch: &Sketch, events: &[DiagramDrawing], on_action: &Callback<SketchAction>) -> Html {
+fn cell(spot: Spot, sketch: &Sketch, events: &[Drawn], on_action: &Callback<SketchAction>) -> Html {
     let content = match events.iter().find(|event| event.at == spot) {
         Some(_) if sketch.is_exercise => "an event".into(),
         Some(event) => sketch.clock(event),

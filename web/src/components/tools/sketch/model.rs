@@ -1,7 +1,7 @@
 //! The state of the sketch, and the marking of an exercise.
 
 use crate::ui::text::counted;
-use playground_core::drawing::{DiagramDrawing, Drawing, ROWS, Spot};
+use playground_core::drawing::{Drawing, Drawn, ROWS, Spot};
 use playground_core::id::NodeId;
 use std::rc::Rc;
 use yew::Reducible;
@@ -60,7 +60,7 @@ impl Sketch {
     }
 
     /// Returns an event's clock as text: `2,0,1` or `3`.
-    pub(super) fn clock(&self, event: &DiagramDrawing) -> String {
+    pub(super) fn clock(&self, event: &Drawn) -> String {
         if self.is_lamport {
             return event.lamport.to_string();
         }
@@ -108,7 +108,7 @@ impl Sketch {
     }
 
     /// Returns the rule that gives the clock of the event at `index`.
-    fn explain(&self, events: &[DiagramDrawing], index: usize) -> String {
+    fn explain(&self, events: &[Drawn], index: usize) -> String {
         let event = &events[index];
         let process = event.at.row + 1;
         let ordinal = events[..index].iter().filter(|other| other.at.row == event.at.row).count() + 1;

@@ -171,9 +171,9 @@ fn judged(history: &History, spec: &Spec) -> Result<(CheckedHistory, Vec<Note>),
     checker.run(STEPS_MAX);
     let verdict = checker.verdict().cloned().unwrap_or(Verdict::CutShort);
     let (standing, order, stuck) = match &verdict {
-        Verdict::Linearizable(_) if history.operations().is_empty() => (HistoryVerdict::Empty, &[][..], None),
-        Verdict::Linearizable(order) => (HistoryVerdict::Linearizable, &order[..], None),
-        Verdict::NotLinearizable(stuck) => (HistoryVerdict::NotLinearizable, &stuck.order[..], Some(stuck)),
+        Verdict::Explained(_) if history.operations().is_empty() => (HistoryVerdict::Empty, &[][..], None),
+        Verdict::Explained(order) => (HistoryVerdict::Linearizable, &order[..], None),
+        Verdict::Unexplained(stuck) => (HistoryVerdict::NotLinearizable, &stuck.order[..], Some(stuck)),
         Verdict::CutShort => (HistoryVerdict::Unknown, &[][..], None),
     };
     let places = order.iter().enumerate().map(|(at, own)| (own.operation, (at as u32 + 1, own.after)));

@@ -11,8 +11,8 @@ pub(super) fn weaker(history: &History, spec: &Spec) -> Vec<WeakerModel> {
     if let Ok(mut judge) = Sequential::new(history, spec) {
         judge.run(STEPS_MAX / 4);
         let holds = match judge.verdict() {
-            Some(Verdict::Linearizable(_)) => Some(true),
-            Some(Verdict::NotLinearizable(_)) => Some(false),
+            Some(Verdict::Explained(_)) => Some(true),
+            Some(Verdict::Unexplained(_)) => Some(false),
             Some(Verdict::CutShort) | None => None,
         };
         let text = match holds {
