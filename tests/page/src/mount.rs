@@ -27,7 +27,7 @@ type Probed = Rc<RefCell<Option<(Dispatcher, Rc<RunState>)>>>;
 
 /// Renders `content` as a page that was opened at `address`, such as `?embed=1#raft@40`, with empty storage.
 ///
-/// No style sheet is loaded.
+/// No style sheet is loaded, and every worker fails to load.
 pub(crate) async fn mount(address: &str, content: Html) -> Mounted {
     // A failed test leaves its content behind, and the one before this may still be unmounting.
     TimeoutFuture::new(0).await;
@@ -37,6 +37,7 @@ pub(crate) async fn mount(address: &str, content: Html) -> Mounted {
     for storage in [dom::window().local_storage(), dom::window().session_storage()] {
         storage.unwrap().unwrap().clear().unwrap();
     }
+    install_failing_loader();
     set_address(address).await;
     let root = dom::document().create_element("div").unwrap();
     root.set_id("mounted");
@@ -148,6 +149,15 @@ impl Drop for Mounted {
             app.destroy();
         }
     }
+}
+
+/// Stands in for `static/loader.js`. The test page has no worker files, so both ways to start a worker fail.
+fn install_failing_loader() {
+    let source = "globalThis.playgroundLoader = {
+        workerUrl() { throw new Error('no worker'); },
+        async serveInPage() { throw new Error('no worker'); },
+    }";
+    js_sys::eval(source).unwrap();
 }
 
 /// Writes the address bar. Chromium ignores more than 200 writes in ten seconds, so this waits until one has taken effect.

@@ -144,7 +144,7 @@ fn what_is_found_in_the_past_of_a_run_is_a_branch_of_its_own() {
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn every_tool_says_that_the_worker_could_not_be_loaded_and_tries_again() {
     for (key, tool, result) in [
-        ("x", ".explore", ".explore .start"),
+        ("x", ".explore", ".explore .outcome:is(.complete, .cut-short)"),
         ("h", ".history", ".verdict.explained"),
         ("m", ".measures", ".measured"),
     ] {

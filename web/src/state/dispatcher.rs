@@ -1,6 +1,6 @@
 //! Routes actions to their reducers, and holds the rules that involve more than one reducer.
 
-use super::focus::FocusManager;
+use super::focus::FocusTracker;
 use super::{
     Action, DialogKind, Layout, LayoutAction, NoticeAction, Notices, RunAction, RunState, Settings,
     TourAction,
@@ -17,7 +17,7 @@ pub struct Dispatcher {
     pub(super) layout: UseReducerDispatcher<Layout>,
     pub(super) settings: UseReducerDispatcher<Settings>,
     pub(super) notices: UseReducerDispatcher<Notices>,
-    pub(super) focus: Rc<RefCell<FocusManager>>,
+    pub(super) focus: Rc<RefCell<FocusTracker>>,
 }
 
 impl Dispatcher {

@@ -9,7 +9,7 @@ use web_sys::Element;
 
 /// Tracks the open layers from one render to the next.
 #[derive(Default)]
-pub(super) struct FocusManager {
+pub(super) struct FocusTracker {
     /// The layers that were open at the last render.
     open: Vec<Layer>,
     /// Those of them that the user opened, in order, each with the element that had the focus then.
@@ -35,7 +35,7 @@ struct FocusSnapshot {
     is_by_keyboard: bool,
 }
 
-impl FocusManager {
+impl FocusTracker {
     /// Records where the focus is. Call it before a user's action.
     pub(super) fn before_action(&mut self, is_by_keyboard: bool) {
         let layers = self.open.iter().copied().filter(|layer| layer.has_focus()).collect();

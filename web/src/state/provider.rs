@@ -1,6 +1,6 @@
 //! The component that owns the state, and the hooks that read it.
 
-use super::focus::FocusManager;
+use super::focus::FocusTracker;
 use super::host::use_host;
 use super::layout::{NARROW, SHORT};
 use super::run::{Controller, Outputs};
@@ -49,7 +49,7 @@ pub fn StateProvider(props: &ChildrenProps) -> Html {
         layout: layout.dispatcher(),
         settings: settings.dispatcher(),
         notices: notices.dispatcher(),
-        focus: use_mut_ref(FocusManager::default),
+        focus: use_mut_ref(FocusTracker::default),
     };
     let drafts = use_memo(dispatcher.clone(), |dispatcher| {
         let notices = dispatcher.notices.clone();
@@ -67,10 +67,10 @@ pub fn StateProvider(props: &ChildrenProps) -> Html {
     use_effect_with((), |()| show_page());
     use_host(startup.host_reporter.clone(), query.host.clone(), &run, &dispatcher);
     {
-        let (manager, layout) = (dispatcher.focus.clone(), layout.clone());
+        let (tracker, layout) = (dispatcher.focus.clone(), layout.clone());
         use_effect(move || {
-            let target = manager.borrow_mut().after_render(&layout);
-            // The focus event can send an action, which borrows the manager again.
+            let target = tracker.borrow_mut().after_render(&layout);
+            // The focus event can send an action, which borrows the tracker again.
             if let Some(target) = target {
                 focus::focus(&target);
             }

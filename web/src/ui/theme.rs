@@ -58,7 +58,7 @@ mod tests {
     const TOKENS: &str = include_str!("../../../static/styles/tokens.css");
     const SURFACES: [&str; 5] = ["surface-0", "surface-1", "surface-2", "side-a", "side-b"];
 
-    /// The colours a rule sets, by name.
+    /// Returns the colours that a CSS rule sets, by name.
     fn colours(head: &str) -> Vec<(String, String)> {
         let rule = TOKENS.split(&format!("{head} {{")).nth(1).expect("the rule stands").split('}').next();
         let lines = rule.expect("a rule ends").lines().filter_map(|line| line.trim().split_once(": "));

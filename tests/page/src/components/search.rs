@@ -34,7 +34,7 @@ async fn a_bound_out_of_range_is_corrected_and_stored() {
 #[wasm_bindgen_test]
 async fn the_introduction_names_the_current_step() {
     let page = mount("#raft@0", html! { <SearchTool /> }).await;
-    page.send(RunAction::Step).await;
+    page.send(RunAction::Seek(1)).await;
     let text = page.text(".explore > .fine");
     assert_eq!(text.split(':').next(), Some("Tries everything that may follow step 1"));
 }

@@ -90,7 +90,7 @@ fn every_scenario_can_be_read_as_a_story() {
     let mut gathered = 0;
     for entry in catalogue() {
         for (at, scenario) in entry.scenarios.iter().enumerate() {
-            let name = [entry.meta.slug, "/", scenario.id].concat();
+            let name = format!("{}/{}", entry.meta.slug, scenario.id);
             let mut session = entry.scenario(scenario.id).expect("a scenario").session;
             if session.frame(&Lens::default()).nodes.len() > LARGE_CLUSTER_NODES {
                 // Time runs by the clock there.

@@ -44,7 +44,7 @@ pub struct Run {
     pub entry: &'static Entry,
     /// The scenario that the run is, if it is one.
     pub scenario: Option<&'static Scenario>,
-    /// Where that scenario opens and ends. A link to it may open and end elsewhere.
+    /// The steps at which that scenario opens and ends. A link to it may open and end elsewhere.
     pub scenario_steps: Option<StepRange>,
     /// From the step at which the run was opened to its end; `None` if it was opened at its end. Playback pauses at the end.
     pub story: Option<StepRange>,

@@ -31,7 +31,7 @@ pub struct RunState {
     pub entry: &'static Entry,
     /// The scenario that the run is, if it is one.
     pub scenario: Option<&'static Scenario>,
-    /// Where that scenario opens and ends.
+    /// The steps at which that scenario opens and ends.
     pub scenario_steps: Option<StepRange>,
     /// The recipe of the current branch, as of the last command or pause.
     pub recipe: Rc<Recipe>,

@@ -101,7 +101,7 @@ impl NodeSize {
         }
     }
 
-    /// Returns the height that a block of this height leaves for flags.
+    /// Returns the pixels left for the flags over a log, if a node's label and log together may be `block_h` high.
     pub(crate) fn flags(block_h: f64) -> f64 {
         (block_h - LINE - LOG - 2.0).max(0.0)
     }

@@ -73,6 +73,11 @@ pub fn SearchTool() -> Html {
             dispatcher.send(RunAction::Pause);
             SearchAction::RequestStart
         });
+        let start_label = match state.status {
+            Status::Idle => "Search",
+            Status::Failed(_) => "Try again",
+            _ => "Search again",
+        };
         html! {
             <>
                 <Outcome state={state.clone()} />
@@ -80,7 +85,7 @@ pub fn SearchTool() -> Html {
                 <BoundsForm bounds={state.bounds.clone()} is_symmetric={state.is_symmetric == Some(true)} {on_change} />
                 <div key="idle" class="press-row">
                     <button type="button" class="press primary start" onclick={on_start}>
-                        { if state.status == Status::Idle { "Search" } else { "Search again" } }
+                        { start_label }
                     </button>
                 </div>
             </>
