@@ -3,7 +3,9 @@
 use gloo_timers::future::TimeoutFuture;
 use playground_web::components::tools::ToolProviders;
 use playground_web::navigation::location;
-use playground_web::state::{Action, Dispatcher, RunState, StateProvider, use_dispatcher, use_run};
+use playground_web::state::{
+    Action, Dispatcher, RunAction, RunState, StateProvider, use_dispatcher, use_run,
+};
 use playground_web::ui::dom;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -65,6 +67,13 @@ impl Mounted {
         let dispatcher = self.probe.borrow().as_ref().unwrap().0.clone();
         dispatcher.send(action);
         yew::scheduler::flush().await;
+    }
+
+    /// Takes one step, and waits until its animation has ended.
+    pub(crate) async fn step(&self) {
+        let next = self.run().frame.step + 1;
+        self.send(RunAction::Step).await;
+        self.wait_until("the next step", || self.run().frame.step >= next).await;
     }
 
     /// Returns the first element that matches.

@@ -16,7 +16,7 @@ async fn back_is_disabled_until_a_step_is_taken() {
     assert_eq!(page.texts(".journey .word"), ["Start", "Back", "Play", "Step", "Previous", "Next event"]);
     assert_eq!(page.attribute(".back", "title").unwrap(), "Back: undo one step (←): this is the beginning");
     page.click(".step").await;
-    assert_eq!(page.text(".readout b"), "1");
+    page.wait_until("step 1", || page.text(".readout b") == "1").await;
     assert_eq!(page.attribute(".back", "aria-disabled"), None);
 }
 

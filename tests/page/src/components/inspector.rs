@@ -37,9 +37,7 @@ async fn a_selected_link_is_described_until_it_is_closed() {
 #[wasm_bindgen_test]
 async fn a_click_on_an_event_goes_to_its_step() {
     let page = mount_at_start().await;
-    for _ in 0..3 {
-        page.send(RunAction::Step).await;
-    }
+    page.send(RunAction::Seek(3)).await;
     assert_eq!(page.text(".event.now .number"), "3");
     page.click(".event button").await;
     page.wait_until("step 1", || page.run().frame.step == 1).await;
@@ -54,7 +52,7 @@ async fn a_slider_changes_only_the_node_at_which_it_was_moved() {
     let untouched = field_value(&page, CLOCK_SLIDER);
     select_node(&page, 0).await;
     page.enter(CLOCK_SLIDER, "50").await;
-    page.send(RunAction::Step).await;
+    page.step().await;
     assert_eq!(field_value(&page, CLOCK_SLIDER), "50");
     select_node(&page, 1).await;
     assert_eq!(field_value(&page, CLOCK_SLIDER), untouched);
@@ -68,7 +66,7 @@ async fn a_chosen_argument_survives_a_step_but_not_a_change_of_node() {
     select_node(&page, 1).await;
     assert_eq!(field_value(&page, TRANSFER_TARGET), "0");
     page.enter(TRANSFER_TARGET, "2").await;
-    page.send(RunAction::Step).await;
+    page.step().await;
     assert_eq!(field_value(&page, TRANSFER_TARGET), "2");
     select_node(&page, 0).await;
     assert_eq!(field_value(&page, TRANSFER_TARGET), "1");

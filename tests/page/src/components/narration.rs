@@ -2,7 +2,6 @@
 
 use crate::mount::mount;
 use playground_web::components::narration::{Caption, Caveats, StepSummary};
-use playground_web::state::RunAction;
 use wasm_bindgen_test::wasm_bindgen_test;
 use yew::prelude::*;
 
@@ -12,7 +11,7 @@ async fn a_scenario_opens_with_its_caption() {
     page.wait_for(".premise").await;
     let caption = page.run().scenario.unwrap().caption;
     assert_eq!([page.text(".story"), page.text(".premise")], [caption, caption]);
-    page.send(RunAction::Step).await;
+    page.step().await;
     assert_eq!(page.count(".premise"), 0);
 }
 
@@ -30,9 +29,9 @@ async fn the_end_of_a_scenario_offers_the_next_one() {
 async fn an_anomaly_links_to_its_step() {
     let page = mount("#primary-backup@70", html! { <Caveats /> }).await;
     page.wait_for(".caveats").await;
-    assert_eq!(page.text(".caveats b"), "Stale read");
+    assert_eq!(page.text(".caveats b"), "Lost acknowledged write");
     let step = page.run().findings.anomalies[0].latest.step;
-    page.send(RunAction::Step).await;
+    page.step().await;
     page.click_button(&format!("step {step}")).await;
     assert_eq!(page.run().frame.step, step);
 }

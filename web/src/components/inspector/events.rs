@@ -58,8 +58,9 @@ fn use_visible_rows(list: &NodeRef, scene: &Scene) -> (Range<u64>, Callback<Even
     let position = use_latest((scene.frame.step, scene.frame.head));
     // The position that the list last scrolled to. Until the run leaves it, the user may scroll away.
     let followed = use_mut_ref(|| None);
-    // These two render the list again when it is resized, or uncovered by a change of tab.
-    let _ = (use_element_size(list), use_layout());
+    // The list is measured again when the run moves, when it is resized, and when a change of tab uncovers it. A new range of
+    // visible rows is no reason: where no style sheet limits the list's height, that would never end.
+    let reasons = (scene.clone(), use_element_size(list), use_layout());
 
     let onscroll = {
         let set_visible = visible.setter();
@@ -78,7 +79,7 @@ fn use_visible_rows(list: &NodeRef, scene: &Scene) -> (Range<u64>, Callback<Even
         }
         set_visible.set(visible_rows(&list));
     };
-    use_effect(move || {
+    use_effect_with(reasons, move |_| {
         if playing {
             // Measuring right after a render would force an extra layout at every step. After the paint it costs nothing.
             Timeout::new(0, follow).forget();
