@@ -1,4 +1,4 @@
-//! The shelf, and what somebody meets who knows the page.
+//! The catalogue, and the page as a returning visitor sees it.
 
 use crate::steps::{axe, click_text, place, ready, step, until_gone};
 use anyhow::Result;

@@ -1,4 +1,4 @@
-//! The workshop as somebody meets it who has unfolded nothing: a large stage, and notes in its margin.
+//! The main view with nothing unfolded: a large stage, and notes in its margin.
 
 use crate::steps::{at_step, axe, choose, click_text, place, ready, step, until_gone};
 use anyhow::Result;

@@ -1,4 +1,4 @@
-//! Hands: crash, cut, drop and deliver, by mouse, by touch and by keyboard. Back undoes each.
+//! Crash, cut, drop and deliver, by mouse, touch and keyboard. Back undoes each.
 
 use crate::steps::{choose, click_text, flights, labels, place, ready, step, until_gone, until_label};
 use playground_tests::Visit;

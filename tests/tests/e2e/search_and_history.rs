@@ -1,4 +1,4 @@
-//! Truth on request: a search of bad futures, and what the clients saw.
+//! The search for counterexamples, and the check of the clients' history.
 
 use crate::steps::{axe, click_text, history_tab, ready};
 use anyhow::Result;

@@ -1,4 +1,4 @@
-//! Steps that the stories share: where things are on the page, and how a reader does this or that.
+//! Steps that the tests share: selectors, and common user actions.
 
 use anyhow::{Context, Result, bail, ensure};
 use playground_tests::Page;

@@ -1,4 +1,4 @@
-//! Material for teachers: pictures, questions in links, runs drawn by hand, tales at an address.
+//! Material for teachers: pictures, questions in links, drawn runs, tours at an address.
 
 use crate::steps::{at_step, axe, choose, click_text, ready, texts};
 use crate::tour::hears;

@@ -1,4 +1,4 @@
-//! The first minute, as somebody meets it who comes without a link.
+//! The tour of a first visit.
 
 use crate::steps::place;
 use anyhow::Result;

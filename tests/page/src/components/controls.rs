@@ -4,7 +4,6 @@ use crate::mount::mount;
 use playground_core::action::{Command, CutFate, Ways};
 use playground_core::id::NodeId;
 use playground_web::components::controls::{Chooser, Transport};
-use playground_web::state::RunAction;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_test::wasm_bindgen_test;
 use web_sys::HtmlInputElement;
@@ -49,7 +48,7 @@ async fn a_number_that_is_being_typed_survives_a_step() {
         let field: HtmlInputElement = page.find(selector).unchecked_into();
         field.focus().unwrap();
         field.set_value("77");
-        page.send(RunAction::Step).await;
+        page.step().await;
         assert_eq!(field.value(), "77", "{selector}");
     }
 }
