@@ -52,9 +52,6 @@ pub struct NumberFieldProps {
     /// The id of an element that describes the field.
     #[prop_or_default]
     pub described_by: Option<AttrValue>,
-    /// The increment of the arrow keys.
-    #[prop_or_default]
-    pub step: Option<u64>,
     /// Called with the new number, which is within the range.
     pub on_change: Callback<u64>,
 }
@@ -79,7 +76,6 @@ pub fn NumberField(props: &NumberFieldProps) -> Html {
             value={text}
             min={props.range.start().to_string()}
             max={props.range.end().to_string()}
-            step={props.step.map(|step| step.to_string())}
             aria-label={props.label.clone()}
             aria-describedby={props.described_by.clone()}
             {onchange}
