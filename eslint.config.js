@@ -9,6 +9,6 @@ export default [
   { files: ["static/start-worker.js"], languageOptions: { globals: globals.worker } },
   { files: ["static/inline.js"], languageOptions: { sourceType: "script" } },
   { files: ["static/element/**/*.js"], ignores: ["static/element/fetch-once.js"], languageOptions: { sourceType: "script" } },
-  { files: ["web/engine/package/**/*.js", "web/engine/tests/{page,worker}.js"], languageOptions: { globals: globals.browser } },
-  { files: ["web/engine/tests/{*.test,serve}.js"], languageOptions: { globals: globals.nodeBuiltin } },
+  { files: ["web/npm/package/**/*.js", "web/npm/tests/{page,worker}.js"], languageOptions: { globals: globals.browser } },
+  { files: ["web/npm/tests/{*.test,serve}.js"], languageOptions: { globals: globals.nodeBuiltin } },
 ];

@@ -129,13 +129,13 @@ fn run_steps(steps: &[Step]) -> Report {
 
 /// Selects every package but the page and the JavaScript package.
 const NATIVE_PACKAGES: [&str; 5] =
-    ["--workspace", "--exclude", "playground-web", "--exclude", "playground-engine"];
+    ["--workspace", "--exclude", "playground-web", "--exclude", "playground-npm"];
 /// Selects the page, its tests in Chromium and the JavaScript package, as wasm.
 const WASM_PACKAGES: [&str; 8] = [
     "--package",
     "playground-web",
     "--package",
-    "playground-engine",
+    "playground-npm",
     "--package",
     "playground-page-tests",
     "--target",

@@ -119,7 +119,7 @@ mod tests {
 
     #[test]
     fn the_notices_name_the_linked_crates_with_their_licence_texts() -> Result<()> {
-        let notices = of("playground-engine")?;
+        let notices = of("playground-npm")?;
         let lists = |name: &str| notices.lines().any(|line| line.starts_with(&format!("{name} ")));
         assert!(lists("serde") && lists("curve25519-dalek"), "direct and indirect dependencies");
         for name in ["playground-core", "serde_derive", "proptest", "yew"] {

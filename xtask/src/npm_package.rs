@@ -1,4 +1,4 @@
-//! The engine as an npm tarball: the files of `web/engine/package/`, wasm-bindgen's output, and the licences.
+//! The engine as an npm tarball: the files of `web/npm/package/`, wasm-bindgen's output, and the licences.
 //!
 //! It needs no Node.js. The tarball is reproducible: entries are sorted by name, and have fixed permissions, owner and time.
 
@@ -25,7 +25,7 @@ pub(crate) const RELEASE_PROFILE: &str = "wasm";
 /// The cargo profile of `cargo xtask serve`.
 pub(crate) const DEBUG_PROFILE: &str = "serve";
 
-/// The folder of wasm-bindgen's output in the package. `web/engine/package/loader.js` says why it has this name.
+/// The folder of wasm-bindgen's output in the package. `web/npm/package/loader.js` says why it has this name.
 const BINDINGS_FOLDER: &str = "quorum-playground";
 /// The first declaration of wasm-bindgen's own loader, which the package does not export.
 const LOADER_DECLARATIONS: &str = "export type InitInput";
@@ -47,7 +47,7 @@ pub(crate) fn build(
         fs::remove_file(&path)?;
     }
     // Selecting the page too gives the core's dependencies the features that they have in the site, so its core is reused.
-    let packages = ["--package", "playground-engine", "--package", "playground-web", "--lib"];
+    let packages = ["--package", "playground-npm", "--package", "playground-web", "--lib"];
     run(cargo().args(["build", "--profile", profile, "--target", WASM_TARGET]).args(packages))?;
 
     let bindings = target_folder().join("engine-bindings");
@@ -60,7 +60,7 @@ pub(crate) fn build(
         "--omit-default-module-path",
         "--remove-name-section",
     ]);
-    bindgen.arg(target_folder().join(WASM_TARGET).join(profile).join("playground_engine.wasm"));
+    bindgen.arg(target_folder().join(WASM_TARGET).join(profile).join("playground_npm.wasm"));
     run(toolbox.equip(bindgen.arg("--out-dir").arg(&bindings)))?;
 
     fs::write(&path, tarball(&files(&bindings)?)?)
@@ -90,7 +90,7 @@ fn files(bindings: &Path) -> Result<Files> {
     }
     let declarations = String::from_utf8(read(&bindings.join("engine.d.ts"))?)?;
     files.insert("index.d.ts".into(), public_declarations(&declarations)?.into());
-    files.insert(notices::FILE_NAME.into(), notices::of("playground-engine")?.into());
+    files.insert(notices::FILE_NAME.into(), notices::of("playground-npm")?.into());
 
     // Edited as text, because `serde_json` would sort the conditions of `exports`, whose order matters.
     let manifest = String::from_utf8(read(&source.join("package.json"))?)?;

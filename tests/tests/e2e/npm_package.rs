@@ -1,4 +1,4 @@
-//! The npm tarball, installed into a copy of the project `web/engine/tests/` and used from Node.js, TypeScript, Vite and a plain page.
+//! The npm tarball, installed into a copy of the project `web/npm/tests/` and used from Node.js, TypeScript, Vite and a plain page.
 
 use anyhow::{Context, Result, ensure};
 use playground_tests::{Page, Visit, target_folder};
@@ -32,7 +32,7 @@ fn install() -> Result<PathBuf> {
         fs::remove_dir_all(&folder)?;
     }
     fs::create_dir_all(&folder)?;
-    for file in fs::read_dir(repository().join("web/engine/tests"))? {
+    for file in fs::read_dir(repository().join("web/npm/tests"))? {
         let file = file?;
         fs::copy(file.path(), folder.join(file.file_name()))?;
     }
