@@ -31,6 +31,11 @@ pub trait Exploration {
     fn bytes_per_state(&self) -> u64;
     /// Returns the number of renamings under which states are merged; 1 without symmetry.
     fn renamings(&self) -> usize;
+    /// Returns whether some outcomes of a handler's random choices were left out. A search that ends with
+    /// [`Ending::Complete`](crate::explore::Ending::Complete) then proves nothing.
+    fn has_skipped_choices(&self) -> bool {
+        false
+    }
 }
 
 /// A function that starts a search from the last step of a recipe, for one protocol.
@@ -78,6 +83,10 @@ impl<P: Protocol> Exploration for Explorer<P> {
 
     fn renamings(&self) -> usize {
         Self::renamings(self)
+    }
+
+    fn has_skipped_choices(&self) -> bool {
+        self.known.table.has_skipped_choices
     }
 }
 
