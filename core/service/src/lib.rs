@@ -1,0 +1,18 @@
+//! The tools of Quorum Playground, shared by the page, `quorum` and the npm package.
+//!
+//! Each tool is a module with a request, a [`Task`] and a report. The report holds the verdict and the sentence that states it, so a
+//! front end never decides what was found or proved. A front end reads options, schedules the slices, and renders the report.
+//!
+//! The crate does no I/O and reads no clock. It is internal to the three front ends, and its Rust API may change.
+
+pub mod compare;
+pub mod explore;
+pub mod find;
+pub mod grade;
+pub mod history;
+pub mod likelihood;
+pub mod shorten;
+pub mod sweep;
+mod task;
+
+pub use task::{Status, Task};

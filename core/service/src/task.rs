@@ -1,0 +1,54 @@
+//! The interface of all long work.
+
+use playground_core::registry::Entry;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+
+/// Long work that runs in short slices. Threads, workers, time limits and cancelling are the caller's business: to cancel a task,
+/// stop advancing it.
+///
+/// Requests, progress and reports are plain data, which can be sent to and from a worker. The final report depends only on the request.
+pub trait Task: Sized {
+    /// What the task is asked to do.
+    type Request: Serialize + DeserializeOwned;
+    /// Why a request is refused.
+    type Error: std::fmt::Display;
+    /// How far the task is.
+    type Progress: Serialize + DeserializeOwned;
+    /// The result, with its verdict.
+    type Report: Serialize + DeserializeOwned;
+
+    /// Checks a request and prepares the task. `protocols` are those that the program links.
+    ///
+    /// # Errors
+    /// The request is invalid.
+    fn start(protocols: &'static [Entry], request: Self::Request) -> Result<Self, Self::Error>;
+
+    /// Does one slice of the work, which takes a few milliseconds. Does nothing once the task is finished.
+    fn advance(&mut self) -> Status;
+
+    /// Returns the progress so far. This is cheap enough to call after every slice.
+    fn progress(&self) -> Self::Progress;
+
+    /// Returns the result. Until the task is finished the result is partial, and claims only what is already certain.
+    fn report(&self) -> Self::Report;
+
+    /// Advances until the task is finished or `should_stop` returns `true`. That is asked after each slice but the last.
+    fn advance_until(&mut self, mut should_stop: impl FnMut(&Self) -> bool) -> Status {
+        loop {
+            let status = self.advance();
+            if status == Status::Finished || should_stop(self) {
+                return status;
+            }
+        }
+    }
+}
+
+/// Whether a task has work left.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Status {
+    /// It has.
+    Running,
+    /// Its report is final.
+    Finished,
+}
