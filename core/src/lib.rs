@@ -84,99 +84,34 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 
-// The layers, from the bottom. Each imports only those before it: `core/tests/all/layers.rs` checks that.
-mod base;
-
-pub mod history;
-
-pub mod view;
-
-mod spec;
-
-pub mod kernel;
-
-mod run;
-
-mod language;
-
-pub mod protocol;
-
-pub mod world;
-
-pub mod toolkit;
-
-pub mod protocols;
-
-mod checker;
-
-pub mod registry;
-
+// This crate adds the catalogue and the tools that run it. The rest is in `playground-engine` and the crates of protocols.
 mod analysis;
-
-// Not layers.
 mod deprecated;
 pub mod guide;
-#[cfg(test)]
-mod mutation;
+pub mod protocols;
+pub mod registry;
 
-// The other public modules. Their paths do not depend on the layer that defines an item.
 pub use analysis::{chaos, compare, drawing, search, sweep, workload};
-pub use base::{action, fingerprint, id, time, value};
-#[allow(deprecated, reason = "the released path")]
-pub use deprecated::tale;
-pub use history::linearizability;
-pub use kernel::trace;
-pub use run::{measure, recipe, session, timeline, tour};
-pub use spec::rule;
+pub use playground_engine::{
+    action, ctx, fingerprint, history, id, kernel, lie, linearizability, measure, nodes, param, prelude,
+    protocol, recipe, rule, scenario, session, time, timeline, toolkit, tour, trace, value, view, world,
+};
+#[allow(deprecated, reason = "the released paths")]
+pub use playground_engine::{beats, tale};
+pub use playground_engine::{
+    measures, messages, params, parts, properties, rules, scenarios, timers, tour_steps, words,
+};
 
-/// The context that a protocol's handlers act through.
-pub mod ctx {
-    pub use crate::protocol::Ctx;
-}
-
+/// The model checker: explores every execution of a run within bounds. [`Explorer`](explore::Explorer) says how.
 pub mod explore {
-    #![doc = include_str!("checker/about.md")]
-
-    pub use crate::checker::{
-        Bounds, Counterexample, Ending, Exploration, Explore, Explorer, Job, Move, MoveKind, NetworkKind,
-        NoSymmetry, Order, Progress, explore_recipe,
-    };
     pub use crate::registry::catalogue::explore;
-}
-
-/// Byzantine behaviour: what a faulty node sends in place of a correct message.
-pub mod lie {
-    pub use crate::protocol::{Lie, Told};
-}
-
-/// Read access to the state of all nodes, for properties and views.
-pub mod nodes {
-    pub use crate::protocol::{Cell, DiskLoss, Nodes};
-}
-
-/// A protocol's parameters: their declarations, values and validation.
-pub mod param {
-    pub use crate::run::advice::Advice;
-    pub use crate::spec::param::*;
-}
-
-pub use protocol::prelude;
-
-/// Scenarios: named runs of a protocol, written in the run language.
-pub mod scenario {
-    pub use crate::language::Director;
-    pub use crate::run::scenario::*;
+    pub use playground_engine::explore::*;
 }
 
 /// The run language: parses and plays a run written as text, and writes a recipe as text.
 ///
 /// `docs/run-language.md` in the repository describes the language.
 pub mod script {
-    pub use crate::base::suggest::did_you_mean;
-    pub use crate::language::{
-        Aliases, LINES_MAX, Note, Predicate, STEPS_MAX, ScriptError, TEXT_BYTES_MAX, WAIT_STEPS_MAX, Watch,
-        first_at_which, play_on, play_what_fits,
-    };
-    pub use crate::registry::run_header::{protocol_of, protocol_slug, set_params};
-    pub use crate::registry::run_text::{Script, tell, write, write_for_any_seed};
+    pub use crate::registry::script::{Script, tell};
+    pub use playground_engine::script::*;
 }

@@ -1,54 +1,48 @@
 //! The protocols that this build includes: one for each cargo feature that is on.
 
-use playground_core::registry::{Entry, OpenError, entries, find_among, titles};
+use playground_core::registry::{Entry, OpenError, entries, entries_without_checker, find_among, titles};
 use std::sync::LazyLock;
 
-static INCLUDED: LazyLock<Vec<Entry>> = LazyLock::new(|| {
-    vec![
-        #[cfg(feature = "raft")]
-        *entries::raft(),
-        #[cfg(feature = "paxos")]
-        *entries::paxos(),
-        #[cfg(feature = "multi-paxos")]
-        *entries::multi_paxos(),
-        #[cfg(feature = "two-phase-commit")]
-        *entries::two_phase_commit(),
-        #[cfg(feature = "pbft")]
-        *entries::pbft(),
-        #[cfg(feature = "primary-backup")]
-        *entries::primary_backup(),
-        #[cfg(feature = "quorum")]
-        *entries::quorum(),
-        #[cfg(feature = "partition")]
-        *entries::partition(),
-        #[cfg(feature = "anti-entropy")]
-        *entries::anti_entropy(),
-        #[cfg(feature = "gossip")]
-        *entries::gossip(),
-        #[cfg(feature = "crdt")]
-        *entries::crdt(),
-        #[cfg(feature = "clocks")]
-        *entries::clocks(),
-        #[cfg(feature = "clock-sync")]
-        *entries::clock_sync(),
-        #[cfg(feature = "failure-detector")]
-        *entries::failure_detector(),
-        #[cfg(feature = "leader-election")]
-        *entries::leader_election(),
-        #[cfg(feature = "lock")]
-        *entries::lock(),
-        #[cfg(feature = "retry")]
-        *entries::retry(),
-        #[cfg(feature = "circuit-breaker")]
-        *entries::circuit_breaker(),
-        #[cfg(feature = "ping-pong")]
-        *entries::ping_pong(),
-    ]
-});
+/// Declares the lists of entries. Each protocol is given as its cargo feature and the function that returns its entry.
+macro_rules! included {
+    ($($feature:literal => $entry:ident,)*) => {
+        static WITHOUT_CHECKERS: LazyLock<Vec<Entry>> =
+            LazyLock::new(|| vec![$(#[cfg(feature = $feature)] *entries_without_checker::$entry()),*]);
+        static WITH_CHECKERS: LazyLock<Vec<Entry>> =
+            LazyLock::new(|| vec![$(#[cfg(feature = $feature)] *entries::$entry()),*]);
+    };
+}
 
-/// Returns the included protocols, in the order of the catalogue.
+included! {
+    "raft" => raft,
+    "paxos" => paxos,
+    "multi-paxos" => multi_paxos,
+    "two-phase-commit" => two_phase_commit,
+    "pbft" => pbft,
+    "primary-backup" => primary_backup,
+    "quorum" => quorum,
+    "partition" => partition,
+    "anti-entropy" => anti_entropy,
+    "gossip" => gossip,
+    "crdt" => crdt,
+    "clocks" => clocks,
+    "clock-sync" => clock_sync,
+    "failure-detector" => failure_detector,
+    "leader-election" => leader_election,
+    "lock" => lock,
+    "retry" => retry,
+    "circuit-breaker" => circuit_breaker,
+    "ping-pong" => ping_pong,
+}
+
+/// Returns the included protocols, in the order of the catalogue. They play runs, and refuse searches.
 pub fn all() -> &'static [Entry] {
-    &INCLUDED
+    &WITHOUT_CHECKERS
+}
+
+/// Returns the included protocols with their model checkers. Only the worker calls this, so the page's module links no checker.
+pub fn with_checkers() -> &'static [Entry] {
+    &WITH_CHECKERS
 }
 
 /// Returns the protocol that opens when the address names none.

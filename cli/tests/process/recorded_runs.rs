@@ -123,7 +123,7 @@ fn a_closed_pipe_does_not_hide_a_failure() {
 
 #[test]
 fn the_recorded_runs_of_a_protocol_pass() {
-    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../core/src/protocols/paxos/testdata");
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../core/protocols/consensus/src/paxos/testdata");
     let files = std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path().display().to_string());
     let files: Vec<String> = files.filter(|file| !file.ends_with("_table.txt")).collect();
     let (status, out, errors) =

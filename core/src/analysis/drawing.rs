@@ -1,16 +1,16 @@
 //! A space-time diagram drawn by the user: events on process lines, and messages between the lines. It converts to an ordinary run.
 //! Its logical clocks can also be computed from the drawing alone, so it can serve as an exercise.
 
-use crate::base::action::Command;
-use crate::base::id::NodeId;
-use crate::base::random::Stream;
-use crate::base::time::{MS, Time};
+use crate::action::Command;
+use crate::id::NodeId;
 use crate::protocols::clocks::Clocks;
-use crate::run::recipe::Recipe;
-use crate::run::session::Session;
-use crate::run::timeline::Timeline;
+use crate::recipe::Recipe;
+use crate::session::Session;
+use crate::time::{MS, Time};
+use crate::timeline::Timeline;
 use crate::toolkit::vector_clock::VectorClock;
 use crate::view::Lens;
+use playground_engine::internal::Stream;
 
 /// Slug of the protocol that plays drawings.
 pub const SLUG: &str = "clocks";

@@ -1,32 +1,29 @@
 //! The list of all protocols, and the functions that look one up by its slug.
 
-use super::entry::shortened;
-use super::{Card, Entry, Form, Title, thumbnails};
-use crate::checker::{Bounds, Exploration};
+use super::{Card, Entry, Form, Title, find_among, thumbnails};
+use crate::explore::{Bounds, Exploration};
 use crate::protocols;
-use crate::run::open::OpenError;
-use crate::run::recipe::Recipe;
-use crate::run::session::Session;
+use crate::recipe::Recipe;
+use crate::registry::OpenError;
+use crate::session::Session;
 use crate::view::Measures;
-use std::fmt;
+use std::sync::LazyLock;
 
 /// Declares the catalogue: the protocols, in this order.
 macro_rules! protocols {
-    ($($module:ident :: $protocol:ident,)*) => {
+    ($($package:ident :: $module:ident :: $protocol:ident,)*) => {
         /// Every protocol, in the order of the catalogue.
-        static ALL: &[Entry] = &[$(Entry::of::<protocols::$module::$protocol>()),*];
+        static ALL: LazyLock<Vec<Entry>> = LazyLock::new(|| vec![$(*entries::$module()),*]);
 
         /// The entry of each protocol. A program that calls one of these functions links only that protocol.
         pub mod entries {
-            use super::*;
+            $(pub use $package::entries::$module;)*
+        }
 
-            $(
-                /// Returns the entry of this protocol.
-                pub fn $module() -> &'static Entry {
-                    static ENTRY: Entry = Entry::of::<protocols::$module::$protocol>();
-                    &ENTRY
-                }
-            )*
+        /// The same for the page's module, which plays runs and leaves searches to its worker.
+        #[doc(hidden)]
+        pub mod entries_without_checker {
+            $(pub use $package::entries_without_checker::$module;)*
         }
 
         // These lists are separate from `ALL` so that a program can describe protocols that it does not link.
@@ -37,31 +34,31 @@ macro_rules! protocols {
 }
 
 protocols! {
-    raft::Raft,
-    paxos::Paxos,
-    multi_paxos::MultiPaxos,
-    two_phase_commit::TwoPhaseCommit,
-    pbft::Pbft,
-    primary_backup::PrimaryBackup,
-    quorum::Quorum,
-    partition::Partition,
-    anti_entropy::AntiEntropy,
-    gossip::Gossip,
-    crdt::Crdt,
-    clocks::Clocks,
-    clock_sync::ClockSync,
-    failure_detector::FailureDetector,
-    leader_election::LeaderElection,
-    lock::Lock,
-    retry::Retry,
-    circuit_breaker::CircuitBreaker,
-    ping_pong::PingPong,
+    playground_consensus::raft::Raft,
+    playground_consensus::paxos::Paxos,
+    playground_consensus::multi_paxos::MultiPaxos,
+    playground_consensus::two_phase_commit::TwoPhaseCommit,
+    playground_byzantine::pbft::Pbft,
+    playground_replication::primary_backup::PrimaryBackup,
+    playground_replication::quorum::Quorum,
+    playground_replication::partition::Partition,
+    playground_replication::anti_entropy::AntiEntropy,
+    playground_replication::gossip::Gossip,
+    playground_replication::crdt::Crdt,
+    playground_coordination::clocks::Clocks,
+    playground_coordination::clock_sync::ClockSync,
+    playground_coordination::failure_detector::FailureDetector,
+    playground_coordination::leader_election::LeaderElection,
+    playground_coordination::lock::Lock,
+    playground_coordination::retry::Retry,
+    playground_coordination::circuit_breaker::CircuitBreaker,
+    playground_coordination::ping_pong::PingPong,
 }
 
 /// Returns every protocol, in catalogue order. Calling this, [`find`], [`open`] or [`measure`] links all of them into the
 /// program; [`entries`] links one at a time.
 pub fn catalogue() -> &'static [Entry] {
-    ALL
+    &ALL
 }
 
 /// Returns the names of every protocol, in catalogue order.
@@ -75,6 +72,7 @@ pub fn cards() -> &'static [Card] {
 }
 
 /// Returns the parameters and twins of a protocol. Calling this links no protocol into the program.
+#[deprecated(note = "use `registry::find`, and the entry's `meta`")]
 pub fn form(slug: &str) -> Option<&'static Form> {
     FORMS.iter().find(|form| form.slug == slug)
 }
@@ -85,15 +83,6 @@ pub fn form(slug: &str) -> Option<&'static Form> {
 /// There is no such protocol.
 pub fn find(slug: &str) -> Result<&'static Entry, OpenError> {
     find_among(catalogue(), slug)
-}
-
-/// Returns the entry of a protocol among `entries`. Unlike [`find`], this does not link the whole catalogue.
-///
-/// # Errors
-/// There is no such protocol.
-pub fn find_among(entries: &'static [Entry], slug: &str) -> Result<&'static Entry, OpenError> {
-    let entry = entries.iter().find(|entry| entry.meta.slug == slug);
-    entry.ok_or_else(|| OpenError::UnknownProtocol { slug: shortened(slug) })
 }
 
 /// Computes the measures of a run, up to its current step.
@@ -120,20 +109,13 @@ pub fn explore(recipe: &Recipe, bounds: Bounds) -> Result<Box<dyn Exploration>, 
     find(&recipe.protocol)?.explore(recipe, bounds)
 }
 
-impl fmt::Display for OpenError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::UnknownProtocol { slug } => {
-                let known: Vec<_> = titles().iter().map(|title| title.slug).collect();
-                write!(f, "there is no protocol “{slug}”: wanted one of {}", known.join(", "))
-            }
-            Self::Param(error) => error.fmt(f),
-            Self::Command { position, step, why } => write!(f, "command {position}, at step {step}: {why}"),
-            Self::UnknownScenario { id } => write!(f, "there is no scenario “{id}”"),
-            Self::Unplayable { id, why } => write!(f, "scenario “{id}”, {why}"),
-            Self::Unexplorable { why } => f.write_str(why),
-        }
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_engine_knows_the_name_of_every_protocol() {
+        let names: Vec<_> = titles().iter().map(|title| (title.slug, title.title)).collect();
+        assert_eq!(names, playground_engine::internal::PROTOCOL_NAMES);
     }
 }
-
-impl std::error::Error for OpenError {}

@@ -1,8 +1,8 @@
 //! Descriptions of a protocol that a program can show without linking the protocol itself.
 
+use crate::param::{ParamSpec, Twin};
 use crate::protocol::Protocol;
-use crate::spec::message::is_same;
-use crate::spec::param::{ParamSpec, Twin};
+use playground_engine::internal::is_same;
 
 /// The names of a protocol.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

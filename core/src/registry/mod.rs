@@ -2,14 +2,13 @@
 
 pub(crate) mod catalogue;
 mod description;
-mod entry;
-pub(crate) mod run_header;
-pub(crate) mod run_text;
+pub(crate) mod script;
 mod thumbnails;
 
 #[allow(deprecated, reason = "the released paths")]
 pub use crate::deprecated::{Glimpse, KeptRun, Shelf, engines, pages};
-pub use crate::run::open::{OpenError, Opened};
-pub use catalogue::{cards, catalogue, entries, find, find_among, form, measure, open, titles};
+#[allow(deprecated, reason = "the released path")]
+pub use catalogue::form;
+pub use catalogue::{cards, catalogue, entries, entries_without_checker, find, measure, open, titles};
 pub use description::{Card, Form, Thumbnail, Title};
-pub use entry::Entry;
+pub use playground_engine::entry::{Entry, OpenError, Opened, find_among};

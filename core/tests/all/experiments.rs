@@ -1,7 +1,7 @@
 //! Plays the run that follows each item under "What to try" in a protocol's `about.md`. The run's `until` lines and recorded
 //! `>` lines check the outcome that the item describes.
 //!
-//! To update the `>` lines, run `UPDATE_EXPECT=1 cargo test -p playground-core --test all experiments`.
+//! To update the `>` lines, run `UPDATE_EXPECT=1 cargo test -p playground-core-tests --test all experiments`.
 
 use crate::support::entries;
 use expect_test::expect_file;
@@ -48,11 +48,10 @@ fn check(path: &Path) -> Result<(), String> {
 
 #[test]
 fn everything_to_try_has_a_run_with_the_recorded_outcome() {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/protocols");
     let problems: Vec<String> = entries()
         .filter(|entry| entry.meta.group != "Examples")
         .filter_map(|entry| {
-            let path = folder.join(entry.meta.slug.replace('-', "_")).join("about.md");
+            let path = crate::support::protocol_folder(entry.meta.slug).join("about.md");
             check(&path).err().map(|problem| format!("{}: {problem}", entry.meta.slug))
         })
         .collect();

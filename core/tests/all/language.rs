@@ -1,7 +1,7 @@
 //! Tests of the run language: the examples in its manual produce their recorded output, any run can be written as text, and
 //! invalid text gets an error with its position.
 //!
-//! To update the examples' output, run `UPDATE_EXPECT=1 cargo test -p playground-core --test all language`.
+//! To update the examples' output, run `UPDATE_EXPECT=1 cargo test -p playground-core-tests --test all language`.
 
 use crate::support::{Chance, random_command};
 use expect_test::expect_file;
@@ -15,7 +15,7 @@ use playground_core::script::{LINES_MAX, Script, TEXT_BYTES_MAX, tell, write};
 use playground_core::session::Session;
 use playground_core::view::Lens;
 
-const MANUAL_PATH: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/run-language.md");
+const MANUAL_PATH: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/run-language.md");
 const OPENS: &str = "```text\n";
 
 /// Returns the text of the manual. It lies outside the package, so it cannot be compiled in.

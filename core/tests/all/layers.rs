@@ -1,23 +1,12 @@
-//! The folders of `core/src` are layers: each imports only those before it in [`LAYERS`], so there is no cycle between them.
+//! The folders of `core/engine/src` are layers: each imports only those before it in [`LAYERS`], so there is no cycle between them.
 
+use crate::support::{core_folder, protocol_folders};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-const LAYERS: [&str; 14] = [
-    "base",
-    "history",
-    "view",
-    "spec",
-    "kernel",
-    "run",
-    "language",
-    "protocol",
-    "world",
-    "toolkit",
-    "protocols",
-    "checker",
-    "registry",
-    "analysis",
+const LAYERS: [&str; 12] = [
+    "base", "history", "view", "spec", "kernel", "run", "language", "protocol", "world", "toolkit",
+    "checker", "entry",
 ];
 
 /// The layer of each name that `lib.rs` exports besides the layers themselves: for a module of several layers, the highest.
@@ -32,7 +21,7 @@ const EXPORTS: [(&str, &[&str]); 7] = [
 ];
 
 fn source_folder() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("src")
+    core_folder().join("engine/src")
 }
 
 /// Returns the Rust files of a folder, each with the number of `super::` that lead from it to the crate's root.
@@ -88,19 +77,20 @@ fn each_layer_imports_only_lower_layers() {
 }
 
 #[test]
-fn no_protocol_imports_another() {
-    for entry in fs::read_dir(source_folder().join("protocols")).unwrap() {
-        let folder = entry.unwrap().path();
-        if !folder.is_dir() {
-            continue;
-        }
-        let own = format!("{}::", folder.file_name().unwrap().display());
-        for (file, _) in files_of(&folder, 2) {
+fn no_protocol_imports_another_or_an_internal_item_of_the_engine() {
+    for folder in protocol_folders() {
+        let own = folder.file_name().unwrap().to_str().unwrap();
+        for (file, depth) in files_of(&folder, 1) {
             let source = fs::read_to_string(&file).unwrap();
-            let code = source.lines().filter(|line| !line.trim_start().starts_with("//"));
-            for path in code.flat_map(|line| line.split("protocols::").skip(1)) {
-                assert!(path.starts_with(&own), "{} imports `protocols::{path}`", file.display());
+            for import in root_imports(&source, depth) {
+                assert_eq!(import, own, "{} imports another protocol", file.display());
             }
+            let code = source.split("#[cfg(test)]\nmod tests {").next().unwrap();
+            assert!(
+                !code.contains("playground_engine::internal"),
+                "{} uses an internal item",
+                file.display()
+            );
         }
     }
 }
@@ -109,7 +99,7 @@ fn no_protocol_imports_another() {
 fn every_folder_is_a_layer() {
     let entries = fs::read_dir(source_folder()).unwrap().map(|entry| entry.unwrap().file_name());
     let mut found: Vec<_> = entries.map(|name| name.into_string().unwrap()).collect();
-    let mut expected = [&LAYERS[..], &["deprecated.rs", "guide.rs", "lib.rs", "mutation.rs"]].concat();
+    let mut expected = [&LAYERS[..], &["deprecated.rs", "lib.rs", "mutation.rs"]].concat();
     found.sort();
     expected.sort_unstable();
     assert_eq!(found, expected);

@@ -1,5 +1,5 @@
 //! All native tests of the core in one program, which is linked once. What every protocol must satisfy stands beside this
-//! file; what is said of one protocol stands in the folder of its name. `cargo test -p playground-core --test all raft::`
+//! file; what is said of one protocol stands in the folder of its name. `cargo test -p playground-core-tests --test all raft::`
 //! runs one folder. Tests that must also pass as wasm and in release are in `../portable`.
 
 mod anti_entropy;

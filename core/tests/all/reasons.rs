@@ -5,7 +5,7 @@
 //!   ignored guard is not marked “not checked”.
 //!
 //! Each protocol's rule texts are also compared with its `testdata/rules_table.txt`. To update those files, run
-//! `UPDATE_EXPECT=1 cargo test -p playground-core --test all reasons`.
+//! `UPDATE_EXPECT=1 cargo test -p playground-core-tests --test all reasons`.
 
 use crate::support::{Chance, is_small, random_command};
 use expect_test::expect_file;
@@ -18,7 +18,6 @@ use playground_core::view::{GuardView, Lens, StepKind, StepView, WhyView};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 use std::fs;
-use std::path::Path;
 
 /// Runs led by chance for each protocol.
 const SEEDS: u64 = 48;
@@ -196,9 +195,7 @@ fn table(entry: &Entry) -> String {
 #[test]
 fn rules_read_as_they_are_written_down() {
     for entry in catalogue() {
-        let folder = entry.meta.slug.replace('-', "_");
-        let file = format!("src/protocols/{folder}/testdata/rules_table.txt");
-        let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(file);
+        let file = crate::support::protocol_folder(entry.meta.slug).join("testdata/rules_table.txt");
         // A new protocol has no `testdata` folder yet, and an update does not create one.
         fs::create_dir_all(file.parent().unwrap()).unwrap();
         expect_file![file].assert_eq(&table(entry));

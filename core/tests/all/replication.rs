@@ -101,7 +101,7 @@ fn reads_of_turned_clients_are_stale_only_while_r_and_w_are_1() {
 
 #[test]
 fn a_read_that_misses_a_write_with_a_lower_w_is_marked() {
-    let text = include_str!("../../src/protocols/quorum/testdata/writers_w.txt");
+    let text = include_str!("../../protocols/replication/src/quorum/testdata/writers_w.txt");
     let mut session = Script::parse(text).unwrap().play().unwrap().session;
     let last = session.length();
     assert_eq!(session.steps(last..last + 1)[0].marks, [MarkKind::Lost]);

@@ -3,17 +3,17 @@
 //! A file may hold several runs, each starting with a `protocol` line. Files named `*_table.txt` are not scripts: other tests
 //! read them.
 //!
-//! To update the output, run `UPDATE_EXPECT=1 cargo test -p playground-core --test all scripts`, and review the diff.
+//! To update the output, run `UPDATE_EXPECT=1 cargo test -p playground-core-tests --test all scripts`, and review the diff.
 
+use crate::support::protocol_folders;
 use expect_test::expect_file;
 use playground_core::script::tell;
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 /// The scripts of every protocol, in the order of their paths.
 fn scripts() -> Vec<PathBuf> {
-    let protocols = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/protocols");
-    let folders = fs::read_dir(protocols).unwrap().map(|entry| entry.unwrap().path().join("testdata"));
+    let folders = protocol_folders().into_iter().map(|folder| folder.join("testdata"));
     let files = folders.filter(|folder| folder.is_dir()).flat_map(|folder| fs::read_dir(folder).unwrap());
     let mut files: Vec<PathBuf> = files.map(|file| file.unwrap().path()).collect();
     files.retain(|file| !file.to_string_lossy().ends_with("_table.txt"));

@@ -1,6 +1,6 @@
 //! Checks that the catalogue's thumbnails, in `src/registry/thumbnails.rs`, match the start of each protocol's first run.
 //!
-//! To regenerate them, run `UPDATE_EXPECT=1 cargo test -p playground-core --test all thumbnails`.
+//! To regenerate them, run `UPDATE_EXPECT=1 cargo test -p playground-core-tests --test all thumbnails`.
 
 use crate::tours::tell;
 use expect_test::expect_file;
@@ -12,7 +12,7 @@ use playground_core::trace::MarkKind;
 use playground_core::view::{Lens, MemberKind, Stroke, StrokeEnd};
 use std::fmt::Write;
 
-const SOURCE_PATH: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/src/registry/thumbnails.rs");
+const SOURCE_PATH: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../src/registry/thumbnails.rs");
 /// Messages of a moment, at most: so many are told apart in a picture as small as a stamp.
 const FLIGHTS_MAX: usize = 16;
 /// Where nothing flies, time passes no longer than this.

@@ -1,7 +1,7 @@
 //! Tests of the guided tours: each produces its recorded text, and reaches its end under other seeds and after unexpected
 //! user commands.
 //!
-//! To update the recorded texts, run `UPDATE_EXPECT=1 cargo test -p playground-core --test all tour`.
+//! To update the recorded texts, run `UPDATE_EXPECT=1 cargo test -p playground-core-tests --test all tour`.
 
 use crate::support::LoopBound;
 use crate::support::{Chance, random_command};
@@ -106,8 +106,7 @@ fn every_system_has_a_tour() {
 fn each_tour_reads_as_it_is_written_down() {
     for (entry, tour) in tours() {
         let (told, session) = tell(entry, tour, tour.seed, &mut |_| ());
-        let folder = entry.meta.slug.replace('-', "_");
-        let file = format!("{}/src/protocols/{folder}/testdata/tour_table.txt", env!("CARGO_MANIFEST_DIR"));
+        let file = crate::support::protocol_folder(entry.meta.slug).join("testdata/tour_table.txt");
         expect_file![file].assert_eq(&told);
         let properties = session.findings().properties.into_iter();
         let broken: Vec<&str> =

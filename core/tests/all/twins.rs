@@ -1,5 +1,5 @@
 //! The twin table: every rule that can be switched off, the property it protects, and who finds the break. The same
-//! searches find nothing with the rule in place. `cargo test -p playground-core --test all twins -- --nocapture` prints it.
+//! searches find nothing with the rule in place. `cargo test -p playground-core-tests --test all twins -- --nocapture` prints it.
 
 use playground_core::chaos::{self, Plan};
 use playground_core::explore::{Bounds, Ending, explore};

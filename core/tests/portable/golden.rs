@@ -2,7 +2,7 @@
 //! optimisation level. The test runs natively and as wasm.
 //!
 //! A changed fingerprint can mean that existing links now open different runs. If the change is intended, run
-//! `UPDATE_EXPECT=1 cargo test -p playground-core --test portable golden`, and give the reason in the commit.
+//! `UPDATE_EXPECT=1 cargo test -p playground-core-tests --test portable golden`, and give the reason in the commit.
 
 use playground_core::registry::{Entry, catalogue};
 use playground_core::view::Lens;
@@ -45,8 +45,7 @@ fn all_ends() -> String {
 fn scenarios_end_in_the_same_state_everywhere() {
     let found = all_ends();
     #[cfg(not(target_family = "wasm"))]
-    expect_test::expect_file![concat!(env!("CARGO_MANIFEST_DIR"), "/tests/portable/golden.txt")]
-        .assert_eq(&found);
+    expect_test::expect_file![concat!(env!("CARGO_MANIFEST_DIR"), "/portable/golden.txt")].assert_eq(&found);
     // A browser has no file system, so the snapshot is compiled in.
     #[cfg(target_family = "wasm")]
     assert_eq!(found, include_str!("golden.txt"), "runs changed");

@@ -1,14 +1,14 @@
 //! Every label that a released run text can use to name something still names it.
 //!
 //! `labels.txt` lists the labels of the release, and is never rewritten. A label that has changed needs a line in
-//! `core/src/base/renamed_labels.txt`, which the run language applies to values, timers, parameters, operations and marks.
+//! `core/engine/src/base/renamed_labels.txt`, which the run language applies to values, timers, parameters, operations and marks.
 
 use playground_core::registry::{Entry, catalogue};
 use playground_core::view::{Lens, Panel};
 use std::collections::BTreeSet;
 
 const RELEASED: &str = include_str!("labels.txt");
-const RENAMED: &str = include_str!("../../src/base/renamed_labels.txt");
+const RENAMED: &str = include_str!("../../engine/src/base/renamed_labels.txt");
 
 /// Returns each label of a protocol with its kind. Those of values and timers are collected from its scenarios.
 fn labels(entry: &Entry) -> BTreeSet<(&'static str, &'static str)> {

@@ -6,6 +6,8 @@
 mod commands;
 mod deprecated;
 mod labels;
+mod members;
+mod paths;
 mod renamed;
 mod scenarios;
 

@@ -82,7 +82,7 @@ fn failures(session: &dyn Session) -> String {
 
 /// The content of a protocol's file in a folder; empty if there is none.
 fn read(folder: &str, slug: &str) -> String {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("tests/released/{folder}/{slug}.txt"));
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("released/{folder}/{slug}.txt"));
     fs::read_to_string(path).unwrap_or_default()
 }
 

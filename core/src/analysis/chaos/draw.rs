@@ -1,14 +1,14 @@
 //! Random choice of the next fault or client operation.
 
 use super::{Plan, cut};
-use crate::base::action::{Command, CutFate, Ways};
-use crate::base::id::NodeId;
-use crate::base::member::MemberKind;
-use crate::base::random::Stream;
-use crate::base::time::MS;
-use crate::run::session::Session;
-use crate::spec::operation::{ArgSpec, TO};
+use crate::action::{Command, CutFate, Ways};
+use crate::id::NodeId;
+use crate::protocol::{ArgSpec, TO};
+use crate::session::Session;
+use crate::time::MS;
+use crate::view::MemberKind;
 use crate::view::{Frame, Lens, NodeFrame, Rank, Status};
+use playground_engine::internal::Stream;
 
 /// Returns a random command, or `None` if the chosen kind of command has no target.
 pub(super) fn command(session: &dyn Session, plan: &Plan, random: &mut Stream) -> Option<Command> {

@@ -1,11 +1,11 @@
 //! Faults beyond those of a [`Plan`](super::Plan): at any node, clients included.
 
 use super::draw::pick;
-use crate::base::action::{Command, DiskDeed};
-use crate::base::random::Stream;
-use crate::base::time::S;
-use crate::run::session::Session;
+use crate::action::{Command, DiskDeed};
+use crate::session::Session;
+use crate::time::S;
 use crate::view::{DiskState, Lens, NodeFrame, Status};
+use playground_engine::internal::Stream;
 
 /// The additional faults of a random run. Each level includes the one before.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

@@ -15,18 +15,18 @@ pub use extra::ExtraFaults;
 pub use search::{Counterexample, Search, SearchProgress};
 pub use shrink::{Shrunk, shrink};
 
-use crate::base::action::{Command, CutFate, DiskDeed, Ways};
-use crate::base::id::NodeId;
-use crate::base::link::{Latency, LinkProfile, Shape};
-use crate::base::random::Stream;
-use crate::base::time::{MS, Time};
+use crate::action::{Command, CutFate, DiskDeed, Ways};
 use crate::history::Value;
-use crate::history::linearizability::{Checker, Spec, Verdict};
+use crate::id::NodeId;
+use crate::kernel::{Latency, LinkProfile, Shape};
+use crate::linearizability::{Checker, Spec, Verdict};
+use crate::recipe::Recipe;
 use crate::registry::Entry;
-use crate::run::open::OpenError;
-use crate::run::recipe::Recipe;
-use crate::run::session::{Ran, Session};
+use crate::registry::OpenError;
+use crate::session::{Ran, Session};
+use crate::time::{MS, Time};
 use crate::view::{DiskState, Lens, Status};
+use playground_engine::internal::Stream;
 
 /// The faults that a chaos run may have, and its length.
 #[derive(Debug, Clone, PartialEq, Eq)]

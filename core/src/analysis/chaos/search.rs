@@ -5,13 +5,13 @@
 
 use super::shrink::{Shrinking, truncated};
 use super::{ExtraFaults, Plan, broken_after, inject_faults};
-use crate::base::random::Stream;
-use crate::checker::{Bounds, Ending, Exploration, Job, Progress};
+use crate::explore::{Bounds, Ending, Exploration, Job, Progress};
+use crate::recipe::Recipe;
 use crate::registry::Entry;
-use crate::run::open::OpenError;
-use crate::run::recipe::Recipe;
-use crate::run::session::Session;
+use crate::registry::OpenError;
+use crate::session::Session;
 use crate::view::Lens;
+use playground_engine::internal::Stream;
 use serde::{Deserialize, Serialize};
 
 /// Maximum number of rejected model checker paths before the search moves on to random runs.

@@ -1,12 +1,12 @@
 //! Shrinking: removes the commands that a failing run does not need.
 
 use super::broken_after;
-use crate::base::action::Command;
-use crate::base::time::Time;
+use crate::action::Command;
+use crate::recipe::Recipe;
 use crate::registry::Entry;
-use crate::run::open::OpenError;
-use crate::run::recipe::Recipe;
-use crate::run::session::{Ran, Session};
+use crate::registry::OpenError;
+use crate::session::{Ran, Session};
+use crate::time::Time;
 
 /// A smaller run that breaks the same property.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -9,14 +9,14 @@ mod script;
 
 pub use script::{CONTESTANTS, Contestant, SCRIPTS, Script};
 
-pub use crate::run::measure::PATIENCE_US;
+pub use crate::measure::PATIENCE_US;
 
-use crate::base::quantity::Milli;
-use crate::base::time::MS;
+use crate::measure::Milli;
+use crate::recipe::Recipe;
 use crate::registry::Entry;
-use crate::run::open::OpenError;
-use crate::run::recipe::Recipe;
-use crate::run::session::Session;
+use crate::registry::OpenError;
+use crate::session::Session;
+use crate::time::MS;
 use crate::view::{Lens, OperationView};
 use play::{Request, play};
 use script::REQUEST_TIMEOUT_MS;

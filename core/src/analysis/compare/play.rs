@@ -1,13 +1,14 @@
 //! Plays a comparison script on one protocol by translating it to the run language.
 
 use super::script::{Contestant, Script};
-use crate::base::duration::time_text;
-use crate::language::{operation_text, play_what_fits};
+use crate::protocol::Meta;
+use crate::recipe::Recipe;
 use crate::registry::Entry;
-use crate::run::meta::Meta;
-use crate::run::open::OpenError;
-use crate::run::recipe::Recipe;
-use crate::run::session::Session;
+use crate::registry::OpenError;
+use crate::script::play_what_fits;
+use crate::session::Session;
+use playground_engine::internal::operation_text;
+use playground_engine::internal::time_text;
 
 /// A request to execute one command of the script.
 pub(super) struct Request {

@@ -1,6 +1,6 @@
 //! The scripts and the protocols of a comparison.
 
-use crate::base::time::MS;
+use crate::time::MS;
 
 /// A script that every contestant plays.
 #[derive(Debug)]

@@ -3,11 +3,11 @@
 //! Step numbers, message ids and timer positions mean nothing there. So an action is a command with its simulated time, and it
 //! names a message or a timer as the run language does.
 
-use crate::base::action::Command;
-use crate::base::id::{MessageId, NodeId};
-use crate::base::time::Time;
-use crate::language::Predicate;
-use crate::run::session::Session;
+use crate::action::Command;
+use crate::id::{MessageId, NodeId};
+use crate::script::Predicate;
+use crate::session::Session;
+use crate::time::Time;
 use crate::view::Lens;
 
 /// A command that can be repeated in another run.
@@ -78,11 +78,7 @@ pub(super) fn message_of(command: &Command) -> Option<MessageId> {
 
 /// Returns the messages in flight, oldest first.
 pub(super) fn flights(session: &dyn Session) -> Vec<(MessageId, MessageSort)> {
-    let kernel = session.timeline().any_world().kernel();
-    let mut flights: Vec<_> =
-        kernel.flights().map(|(_, own)| (own.id, (own.from, own.to, own.kind))).collect();
-    flights.sort_unstable_by_key(|(id, _)| id.0);
-    flights
+    session.timeline().messages_in_flight()
 }
 
 fn timer_labels(session: &dyn Session, node: NodeId) -> Vec<&'static str> {

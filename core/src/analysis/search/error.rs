@@ -1,7 +1,7 @@
 //! Why a search cannot begin.
 
-use crate::language::ScriptError;
-use crate::run::open::OpenError;
+use crate::registry::OpenError;
+use crate::script::ScriptError;
 use std::fmt;
 
 /// Why a search cannot begin.

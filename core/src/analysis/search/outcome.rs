@@ -2,10 +2,10 @@
 
 use super::RUN_STEPS_MAX;
 use super::error::{SearchError, at_most};
-use crate::language::Predicate;
+use crate::recipe::Recipe;
 use crate::registry::Entry;
-use crate::run::recipe::Recipe;
-use crate::run::session::Session;
+use crate::script::Predicate;
+use crate::session::Session;
 use crate::view::{AnomalyKind, Findings, Standing};
 use serde::{Deserialize, Serialize};
 

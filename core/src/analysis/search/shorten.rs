@@ -3,11 +3,11 @@
 use super::actions::{TimedAction, Trial, TrialEnd, actions_of};
 use super::error::SearchError;
 use super::outcome::{BadRun, Outcome};
-use crate::base::time::MS;
-use crate::language::Predicate;
+use crate::recipe::Recipe;
 use crate::registry::Entry;
-use crate::run::recipe::Recipe;
-use crate::run::session::Session;
+use crate::script::Predicate;
+use crate::session::Session;
+use crate::time::MS;
 use serde::{Deserialize, Serialize};
 
 /// A shorter run may reach its outcome this much later than the original, or by a quarter of its time if that is more.

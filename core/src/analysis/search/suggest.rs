@@ -1,7 +1,7 @@
 //! Conditions that are worth searching for in a system.
 
-use crate::language::Predicate;
-use crate::run::session::Session;
+use crate::script::Predicate;
+use crate::session::Session;
 use crate::view::Lens;
 
 /// A condition to offer to a user.

@@ -1,13 +1,14 @@
 //! The commands of a run, translated to the run language so that they can be repeated under another seed.
 
 use super::SweepError;
-use crate::language::{play_what_fits, play_within};
+use crate::recipe::Recipe;
 use crate::registry::Entry;
-use crate::registry::run_text::write_for_any_seed;
-use crate::run::open::OpenError;
-use crate::run::recipe::Recipe;
-use crate::run::scenario::Scenario;
-use crate::run::session::Session;
+use crate::registry::OpenError;
+use crate::scenario::Scenario;
+use crate::script::play_what_fits;
+use crate::script::write_for_any_seed;
+use crate::session::Session;
+use playground_engine::internal::play_within;
 
 /// The user commands of a run, each with its time, and the time at which the run ended.
 ///

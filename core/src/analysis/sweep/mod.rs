@@ -3,7 +3,7 @@
 mod interventions;
 mod spread;
 
-use crate::run::open::OpenError;
+use crate::registry::OpenError;
 pub use interventions::{Interventions, Played};
 pub use spread::{Bucket, Spread};
 use std::fmt;

@@ -1,7 +1,7 @@
 //! Commit throughput workload: busy clients on a cluster without faults.
 
 use super::{Load, world};
-use crate::base::id::NodeId;
+use crate::id::NodeId;
 use crate::protocol::Protocol;
 use crate::protocols::multi_paxos::MultiPaxos;
 use crate::protocols::multi_paxos::state::Node as PaxosNode;
@@ -53,7 +53,7 @@ fn running<P: Protocol>(params: &[(&str, u64)], done: fn(&World<P>) -> u64) -> C
             (0..steps).for_each(|_| assert!(world.advance(), "a client always has a timer running"));
             reached = done(&world);
         }
-        (reached - start, world.kernel().sent().iter().map(|sent| u64::from(*sent)).sum::<u64>())
+        (reached - start, world.messages_sent())
     };
     let warm = if params[0].1 > 10 { 1 } else { 100 };
     let (_, before) = commit(warm);

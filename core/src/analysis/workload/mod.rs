@@ -2,31 +2,32 @@
 //! clock is read here: the caller measures the time.
 
 mod commands;
-pub mod histories;
+
 mod paxos_register;
 
 pub use commands::{Commands, commands};
 pub use paxos_register::PaxosRegister;
 
-use crate::base::action::{Action, Command};
-use crate::base::id::NodeId;
-use crate::base::link::{Latency, LinkProfile, Shape};
-use crate::base::operation::Operation;
-use crate::base::time::{MS, S, Time};
-use crate::checker::{Bounds, Explorer};
+use crate::action::{Action, Command};
+use crate::explore::{Bounds, Explorer};
 use crate::history::History;
-use crate::history::linearizability::{Checker, ModelKind, Spec};
-use crate::kernel::trace::Trigger;
+use crate::id::NodeId;
+use crate::kernel::{Latency, LinkProfile, Shape};
+use crate::linearizability::{Checker, ModelKind, Spec};
+use crate::param::Params;
+use crate::protocol::MessageKind;
+use crate::protocol::Meta;
+use crate::protocol::Operation;
+use crate::protocol::{Cast, Role};
 use crate::protocol::{Ctx, Nodes, Protocol};
 use crate::protocols::gossip::Gossip;
-use crate::run::meta::Meta;
-use crate::run::recipe::Recipe;
-use crate::spec::cast::{Cast, Role};
-use crate::spec::message::MessageKind;
-use crate::spec::param::Params;
+use crate::recipe::Recipe;
+use crate::time::{MS, S, Time};
 use crate::view::Tone;
 use crate::view::{Lens, NodeView, Rank};
 use crate::world::World;
+#[doc(inline)]
+pub use playground_engine::{history::generated as histories, internal::run_steps};
 
 /// Every node sends to every other node once a round.
 #[derive(Debug, Clone)]
@@ -118,26 +119,7 @@ pub fn world<P: Protocol>(params: &[(&str, u64)], recording: bool) -> World<P> {
 /// Returns a gossip world with `nodes` nodes, which may exceed the limit of the protocol's parameter.
 pub fn gossip(nodes: usize) -> World<Gossip> {
     let usual = Gossip::open(&Params::defaults(Gossip::META.params));
-    World::new(Gossip { n: nodes, ..usual }, 1)
-}
-
-/// Runs up to `steps` steps and returns the number of deliveries. If the world is recording, keeps the records as a timeline does.
-pub fn run_steps<P: Protocol>(world: &mut World<P>, steps: u64) -> u64 {
-    let mut kept = crate::run::timeline::Keeper::default();
-    let mut deliveries = 0;
-    for _ in 0..steps {
-        if !world.advance() {
-            break;
-        }
-        deliveries += u64::from(matches!(
-            world.log().record.map(|record| record.trigger),
-            Some(Trigger::Delivered { .. })
-        ));
-        if world.kernel().is_recording() {
-            kept.keep(world);
-        }
-    }
-    deliveries
+    World::new(usual.with_nodes(nodes), 1)
 }
 
 /// Runs for `us` microseconds of simulated time and returns the number of steps taken.

@@ -2,13 +2,13 @@
 //! and recorded history, so that state counts can be compared. With three servers it has 16,668 states for two clients and
 //! 1,194,428 for three.
 
-use crate::base::id::NodeId;
-use crate::base::operation::Operation;
+use crate::id::NodeId;
+use crate::param::{ParamGroup, ParamKind, ParamSpec, Params};
+use crate::protocol::Meta;
+use crate::protocol::Operation;
+use crate::protocol::{Cast, Role};
 use crate::protocol::{Ctx, Nodes, Protocol};
-use crate::run::meta::Meta;
-use crate::spec::cast::{Cast, Role};
-use crate::spec::message::{Message, MessageKind};
-use crate::spec::param::{ParamGroup, ParamKind, ParamSpec, Params};
+use crate::protocol::{Message, MessageKind};
 use crate::view::Tone;
 use crate::view::{Lens, NodeView, Rank};
 use std::collections::{BTreeMap, BTreeSet};

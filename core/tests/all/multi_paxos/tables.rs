@@ -2,7 +2,7 @@
 //! propose, and the slots that the window allows.
 //! Each line of a table is a case, with its expected result after `=>`.
 //!
-//! To update the results, run `UPDATE_EXPECT=1 cargo test -p playground-core --test all multi_paxos::tables`.
+//! To update the results, run `UPDATE_EXPECT=1 cargo test -p playground-core-tests --test all multi_paxos::tables`.
 
 use crate::support::check_table;
 use playground_core::id::NodeId;

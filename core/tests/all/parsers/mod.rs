@@ -2,7 +2,7 @@
 //! panics on arbitrary or damaged input.
 //!
 //! The seed is fixed, so every run tries the same cases. For a wider search, set the seed and the number of cases:
-//! `PROPTEST_RNG_SEED=7 PROPTEST_CASES=10000 cargo test -p playground-core --test all parsers`.
+//! `PROPTEST_RNG_SEED=7 PROPTEST_CASES=10000 cargo test -p playground-core-tests --test all parsers`.
 
 mod histories;
 mod links;

@@ -1,7 +1,7 @@
 //! Table tests of Paxos's rules: when an acceptor promises, when it accepts, and which value a proposer must propose.
 //! Each line of a table is a case, with its expected result after `=>`.
 //!
-//! To update the results, run `UPDATE_EXPECT=1 cargo test -p playground-core --test all paxos::tables`.
+//! To update the results, run `UPDATE_EXPECT=1 cargo test -p playground-core-tests --test all paxos::tables`.
 
 use crate::support::check_table;
 use playground_core::id::NodeId;

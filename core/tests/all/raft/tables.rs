@@ -1,7 +1,7 @@
 //! Table tests of Raft's rules: when a server grants a vote, and when it accepts entries.
 //! Each line of a table is a case, with its expected result after `=>`.
 //!
-//! To update the results, run `UPDATE_EXPECT=1 cargo test -p playground-core --test all raft::tables`.
+//! To update the results, run `UPDATE_EXPECT=1 cargo test -p playground-core-tests --test all raft::tables`.
 
 use crate::support::check_table;
 use playground_core::id::NodeId;

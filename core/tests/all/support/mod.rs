@@ -2,6 +2,7 @@
 
 mod bound;
 mod chance;
+mod folders;
 pub(crate) mod probe;
 pub(crate) mod storm;
 mod table;
@@ -9,6 +10,7 @@ pub(crate) mod two_phase;
 
 pub(crate) use bound::LoopBound;
 pub(crate) use chance::Chance;
+pub(crate) use folders::{core_folder, protocol_folder, protocol_folders};
 use playground_core::action::{Command, CutFate, DiskDeed, Ways};
 use playground_core::id::{MessageId, NodeId};
 use playground_core::kernel::{Latency, LinkProfile, Shape};
@@ -22,7 +24,7 @@ const DISK_DEEDS: [DiskDeed; 6] =
     [DiskDeed::Hang, DiskDeed::Forget, DiskDeed::Mend, DiskDeed::Wipe, DiskDeed::Copy, DiskDeed::Restore];
 
 /// Seeds that a search by chance goes through: a few, which tell within seconds whether a change broke something, or as many
-/// as `CHAOS_SEEDS=100000 cargo test --release -p playground-core --test all chaos` says.
+/// as `CHAOS_SEEDS=100000 cargo test --release -p playground-core-tests --test all chaos` says.
 pub(crate) fn seeds(few: u64) -> std::ops::Range<u64> {
     let wanted = std::env::var("CHAOS_SEEDS").ok().and_then(|seeds| seeds.parse().ok());
     0..wanted.unwrap_or(few)

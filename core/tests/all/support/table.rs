@@ -2,13 +2,13 @@
 
 use expect_test::expect_file;
 
-/// Checks that `answer` returns the recorded result for each case in `src/protocols/{folder}/testdata/{file}`.
+/// Checks that `answer` returns the recorded result for each case in `testdata/{file}` of a protocol's folder.
 pub(crate) fn check_table(folder: &str, file: &str, answer: impl Fn(&str) -> String) {
-    let path = format!("{}/src/protocols/{folder}/testdata/{file}", env!("CARGO_MANIFEST_DIR"));
+    let path = super::protocol_folder(folder).join("testdata").join(file);
     let snapshot = expect_file![&path];
     let table = snapshot.data();
     // A missing file reads as an empty table, which would pass.
-    assert!(!table.is_empty(), "{path} is missing or empty");
+    assert!(!table.is_empty(), "{} is missing or empty", path.display());
     let mut actual = String::new();
     for line in table.lines() {
         let case = line.split("=>").next().unwrap_or_default().trim_end();

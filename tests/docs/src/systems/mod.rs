@@ -88,7 +88,13 @@ fn write_example(out: &mut Markdown, meta: &Meta) {
 /// Returns sentences that say where to find a system in the page, in run texts and in the code.
 fn locations(meta: &Meta) -> String {
     let slug = meta.slug;
-    let folder = format!("core/src/protocols/{}/", slug.replace('-', "_"));
+    let repository = crate::page::root();
+    let packages =
+        std::fs::read_dir(repository.join("core/protocols")).unwrap().map(|entry| entry.unwrap().file_name());
+    let mut folders = packages
+        .map(|package| format!("core/protocols/{}/src/{}/", package.display(), slug.replace('-', "_")));
+    let folder =
+        folders.find(|folder| repository.join(folder).is_dir()).expect("every protocol has a folder");
     format!("Address: `#{slug}`. In a run text: `protocol {slug}`. Code: [`{folder}`](../{folder}).")
 }
 

@@ -3,14 +3,16 @@
 //! The checker's states are not runs, and a condition reads a run. So each transition is replayed on a session.
 
 use super::{FaultKind, FindQuery, NoProof};
-use crate::checker::{Bounds, Ending, Enumeration, Move, MoveKind, Wanted};
-use crate::language::{Dependence, Predicate};
+use crate::explore::{Bounds, Ending, Move, MoveKind};
+use crate::protocol::Meta;
+use crate::protocol::OperationKind;
+use crate::recipe::Recipe;
 use crate::registry::Entry;
-use crate::run::meta::Meta;
-use crate::run::open::OpenError;
-use crate::run::recipe::Recipe;
-use crate::run::session::Session;
-use crate::spec::operation::OperationKind;
+use crate::registry::OpenError;
+use crate::script::Predicate;
+use crate::session::Session;
+use playground_engine::internal::Dependence;
+use playground_engine::internal::{Enumeration, Wanted};
 
 /// The result of [`Exhaustive::advance`].
 pub(super) enum Step {
@@ -60,7 +62,7 @@ impl Exhaustive {
             timers: Some(query.timers),
             ..Bounds::default()
         };
-        let enumeration = (entry.enumerate)(start, bounds, wanted)?;
+        let enumeration = entry.enumerate(start, bounds, wanted)?;
         Ok(Self {
             enumeration,
             dependence,

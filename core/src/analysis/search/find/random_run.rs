@@ -1,16 +1,16 @@
 //! A random continuation of a run within a budget of faults and operations.
 
 use super::{FaultKind, FindQuery};
+use crate::action::{Command, CutFate, Ways};
 use crate::analysis::search::actions::flights;
-use crate::base::action::{Command, CutFate, Ways};
-use crate::base::id::NodeId;
-use crate::base::member::MemberKind;
-use crate::base::random::Stream;
-use crate::base::time::MS;
-use crate::language::Predicate;
-use crate::run::session::Session;
-use crate::spec::operation::{ArgSpec, OperationKind, TO};
+use crate::id::NodeId;
+use crate::protocol::{ArgSpec, OperationKind, TO};
+use crate::script::Predicate;
+use crate::session::Session;
+use crate::time::MS;
+use crate::view::MemberKind;
 use crate::view::{Frame, Lens, MarkKind, NodeFrame, Rank, Status};
+use playground_engine::internal::Stream;
 
 #[derive(Clone, Copy)]
 enum Kind {
@@ -32,7 +32,7 @@ pub(super) fn play(session: &mut dyn Session, query: &FindQuery, predicate: &Pre
         random: Stream::new(number.into(), 0xf1_0d00),
         operations: 0,
     };
-    let is_manual = run.session.timeline().any_world().kernel().is_manual();
+    let is_manual = run.session.timeline().holds_messages();
     let mut first = is_manual
         .then_some(Command::Manual(false))
         .into_iter()
@@ -82,9 +82,7 @@ impl RandomRun<'_> {
             .copied();
         let magnitude = self.random.below(9);
         let steps = if awaited.is_some() { 150 } else { self.random.below(1 << magnitude).into() };
-        self.run_on(steps, |session| {
-            session.timeline().any_world().log().marks.iter().any(|(kind, ..)| Some(*kind) == awaited)
-        })
+        self.run_on(steps, |session| awaited.is_some_and(|kind| session.timeline().is_marked(kind)))
     }
 
     fn run_on(&mut self, steps_max: u64, stops: impl Fn(&dyn Session) -> bool) -> bool {

@@ -1,10 +1,10 @@
 //! Tells runs apart by what happens in them, whatever the nodes are called and whenever it happens.
 
+use crate::action::Command;
 use crate::analysis::search::actions::{actions_of, flights, message_of};
-use crate::base::action::Command;
-use crate::base::fingerprint::Fingerprint;
-use crate::base::id::NodeId;
-use crate::run::session::Session;
+use crate::fingerprint::Fingerprint;
+use crate::id::NodeId;
+use crate::session::Session;
 use crate::view::{Lens, MarkKind};
 use std::mem::discriminant;
 

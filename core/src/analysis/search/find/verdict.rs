@@ -1,7 +1,7 @@
 //! The answers of a search.
 
-use crate::base::action::Command;
-use crate::run::recipe::Recipe;
+use crate::action::Command;
+use crate::recipe::Recipe;
 use serde::{Deserialize, Serialize};
 
 /// The answer of a [`Finder`](super::Finder).

@@ -1,15 +1,15 @@
 //! Plays continuations of a run under other seeds.
 
 use super::curve::Point;
+use crate::action::Command;
 use crate::analysis::search::actions::{TimedAction, Trial, TrialEnd, actions_of};
 use crate::analysis::search::error::SearchError;
 use crate::analysis::search::outcome::{BadRun, Outcome};
-use crate::base::action::Command;
-use crate::base::link::LinkProfile;
-use crate::base::time::{MS, Time};
+use crate::kernel::LinkProfile;
+use crate::recipe::Recipe;
 use crate::registry::Entry;
-use crate::run::recipe::Recipe;
-use crate::run::session::Session;
+use crate::session::Session;
+use crate::time::{MS, Time};
 use serde::{Deserialize, Serialize};
 
 /// By default a continuation may reach the outcome this much later than the run did, or by half its time if that is more.
@@ -177,7 +177,7 @@ impl Sampler {
         }
         let (session, later) = (&mut *self.session, self.experiment.later);
         // Without the later deliveries, held messages would wait for ever.
-        let releases = later != LaterActions::All && session.timeline().any_world().kernel().is_manual();
+        let releases = later != LaterActions::All && session.timeline().holds_messages();
         for command in [Command::reseed(seed)].into_iter().chain(releases.then_some(Command::Manual(false))) {
             if session.command(command).is_err() {
                 return TrialEnd::OutOfSteps;

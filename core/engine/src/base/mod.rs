@@ -1,0 +1,20 @@
+//! Small types that every other layer uses: ids, time, values, commands, link profiles, random streams and fingerprints.
+
+pub mod action;
+pub(crate) mod choice;
+pub(crate) mod duration;
+pub mod fingerprint;
+pub mod id;
+pub(crate) mod link;
+pub(crate) mod member;
+pub(crate) mod operation;
+pub(crate) mod protocol_names;
+pub(crate) mod quantity;
+pub(crate) mod random;
+pub(crate) mod register;
+pub(crate) mod renamed_labels;
+pub(crate) mod sentence;
+pub mod shown;
+pub(crate) mod suggest;
+pub mod time;
+pub mod value;

@@ -1,0 +1,116 @@
+//! Lists the transitions that the model checker takes, so that a caller can test a condition of its own after each.
+
+use super::bounds::Bounds;
+use super::explorer::Explorer;
+use super::report::{Ending, Progress};
+use super::search::Search;
+use super::trail::{Move, Step};
+use crate::protocol::Protocol;
+use crate::run::open::OpenError;
+use crate::run::recipe::Recipe;
+use crate::run::timeline::Timeline;
+
+/// The transitions that an [`Enumeration`] lists.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Wanted {
+    /// All, also those to a state that is already known.
+    All,
+    /// One to each state.
+    ToNewStates,
+    /// One to each state that violates a property. Such a state is not expanded.
+    ToViolations,
+}
+
+/// Some transitions from one state.
+pub struct Transitions {
+    /// The path from the initial state to that state.
+    pub path: Vec<Move>,
+    /// The transitions.
+    pub moves: Vec<Move>,
+}
+
+/// A search with its protocol's type erased.
+pub trait Enumeration {
+    /// Expands the next state. Returns `None` if it has no wanted transition, or the search has ended.
+    fn expand_next(&mut self) -> Option<Transitions>;
+    /// Returns the progress so far.
+    fn progress(&self) -> Progress;
+    /// Returns whether some outcomes of a handler's random choices were left out.
+    fn has_skipped_choices(&self) -> bool;
+    /// Returns whether a handler would have acted differently at a later time. The search keeps all clocks still.
+    fn depends_on_clocks(&self) -> bool;
+}
+
+/// A function that starts an enumeration from the last step of a recipe, for one protocol.
+pub(crate) type Enumerate = fn(&Recipe, Bounds, Wanted) -> Result<Box<dyn Enumeration>, OpenError>;
+
+/// Starts an enumeration. It uses no symmetry, because a condition may name nodes.
+pub(crate) fn enumerate_recipe<P: Protocol>(
+    recipe: &Recipe,
+    bounds: Bounds,
+    wanted: Wanted,
+) -> Result<Box<dyn Enumeration>, OpenError> {
+    let timeline = Timeline::open::<P>(recipe)?;
+    let world = timeline.world::<P>().expect("a timeline holds the world it was opened with");
+    let search = Explorer::new(world, Bounds { symmetry: false, ..bounds }).search;
+    Ok(Enumerator::start(search, wanted))
+}
+
+struct Enumerator {
+    search: Search,
+    wanted: Wanted,
+}
+
+impl Enumerator {
+    fn start(mut search: Search, wanted: Wanted) -> Box<dyn Enumeration> {
+        // A property may have failed before the search.
+        search.pass_over();
+        search.known.table.depends_on_clocks = Some(false);
+        search.known.checks_properties = wanted == Wanted::ToViolations;
+        search.scratch.transitions = (wanted == Wanted::All).then(Vec::new);
+        Box::new(Self { search, wanted })
+    }
+}
+
+impl Enumeration for Enumerator {
+    fn expand_next(&mut self) -> Option<Transitions> {
+        let search = &mut self.search;
+        if search.progress.ended.is_some() {
+            return None;
+        }
+        let Some(state) = search.frontier.pop() else {
+            search.end_of_frontier();
+            return None;
+        };
+        let known_before = search.trail.len();
+        if !search.visit(&state) {
+            search.frontier.put_back(state.clone());
+        }
+        let steps: Vec<Step> = match self.wanted {
+            Wanted::All => {
+                let transitions = search.scratch.transitions.iter_mut().flat_map(std::mem::take);
+                transitions.map(|(act, outcome)| Step { parent: state.trail, act, outcome }).collect()
+            }
+            Wanted::ToNewStates => search.trail[known_before..].to_vec(),
+            Wanted::ToViolations if search.progress.ended == Some(Ending::Violation) => {
+                search.pass_over();
+                search.trail.last().copied().into_iter().collect()
+            }
+            Wanted::ToViolations => vec![],
+        };
+        let moves: Vec<Move> = steps.into_iter().map(|step| search.move_of(step)).collect();
+        (!moves.is_empty()).then(|| Transitions { path: search.moves_to(state.trail), moves })
+    }
+
+    fn progress(&self) -> Progress {
+        self.search.progress()
+    }
+
+    fn has_skipped_choices(&self) -> bool {
+        self.search.known.table.has_skipped_choices
+    }
+
+    fn depends_on_clocks(&self) -> bool {
+        self.search.known.table.depends_on_clocks == Some(true)
+    }
+}

@@ -1,0 +1,31 @@
+//! The model checker. `about.md` says how it works.
+
+mod bounds;
+mod enumerate;
+mod equivariance;
+mod expand;
+mod explorer;
+mod follow;
+mod frontier;
+mod model;
+mod network;
+mod operations;
+mod parts;
+mod report;
+mod search;
+mod state;
+mod successor;
+mod symmetry;
+mod table;
+mod trail;
+mod typed;
+
+pub use bounds::{Bounds, NetworkKind, Order};
+pub(crate) use enumerate::{Enumerate, enumerate_recipe};
+pub use enumerate::{Enumeration, Transitions, Wanted};
+pub use explorer::Explorer;
+pub use follow::{Exploration, Explore, explore_recipe};
+pub use report::{Counterexample, Ending, Progress};
+pub use search::Job;
+pub use symmetry::NoSymmetry;
+pub use trail::{Move, MoveKind};

@@ -1,0 +1,157 @@
+//! Memoises the outcomes of handlers.
+
+use super::model::{Call, Model, Returned};
+use super::parts::{EnvelopeId, Keyed, LocalId, Parts};
+use super::{network, operations};
+use crate::base::id::NodeId;
+use crate::base::operation::Operation;
+use crate::run::meta::Meta;
+
+/// An event at a node, as part of a key.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Event {
+    Message(EnvelopeId),
+    Timer(u32),
+    Crash,
+    Restart,
+    /// A client operation: its index in the protocol's operations, and the number invoked before it on the path.
+    Ask(u8, u8),
+}
+
+impl Event {
+    fn key(self) -> u64 {
+        match self {
+            Self::Message(id) => u64::from(id),
+            Self::Timer(at) => 1 << 31 | u64::from(at),
+            Self::Crash => 1 << 30 | 1 << 31,
+            Self::Restart => 1 << 30 | 1 << 31 | 1,
+            Self::Ask(operation, nth) => 1 << 29 | 1 << 31 | u64::from(operation) << 8 | u64::from(nth),
+        }
+    }
+}
+
+/// The result of a handler for one combination of choices.
+#[derive(Debug, Clone)]
+pub(super) struct Outcome {
+    pub(super) local: LocalId,
+    /// The messages that it sends, in order.
+    pub(super) sent: Box<[EnvelopeId]>,
+    /// Sum of the shares of the sent messages.
+    pub(super) sent_share: u64,
+    /// Whether it changes nothing and sends nothing.
+    pub(super) is_idle: bool,
+    /// Answers to its choices.
+    pub(super) answers: Box<[u32]>,
+}
+
+/// Maximum number of choice combinations tried for one handler. Further ones are not explored.
+pub(super) const ANSWERS_MAX: usize = 256;
+
+/// How much later a clock is set to test whether a handler reads it: longer than any lease or timeout.
+const CLOCK_SHIFT_US: i64 = 3_600_000_123;
+
+/// The interned parts, and the memoised outcomes of handlers.
+pub(super) struct Table {
+    pub(super) meta: &'static Meta,
+    pub(super) model: Box<dyn Model>,
+    pub(super) parts: Parts,
+    /// Id of the first client operation that the search invokes.
+    operation_first: u64,
+    outcomes: Vec<Outcome>,
+    /// By local state and event: the start and length of its range in `outcomes`.
+    known: Keyed<(u32, u32)>,
+    /// Whether a handler had more than [`ANSWERS_MAX`] combinations of choices.
+    pub(super) has_skipped_choices: bool,
+    /// Whether a handler has acted differently with a later clock; `None` unless that is tested.
+    pub(super) depends_on_clocks: Option<bool>,
+}
+
+impl Table {
+    /// Creates an empty table and reserves ids for `commands` client operations.
+    pub(super) fn new(meta: &'static Meta, mut model: Box<dyn Model>, parts: Parts, commands: u8) -> Self {
+        let operation_first = model.operation_next();
+        model.count_operations_from(operation_first + u64::from(commands));
+        Self {
+            meta,
+            model,
+            parts,
+            operation_first,
+            outcomes: vec![],
+            known: Keyed::default(),
+            has_skipped_choices: false,
+            depends_on_clocks: None,
+        }
+    }
+
+    /// Returns a handler's outcomes as a range of indices for [`Table::outcome`], or `None` if it has not been run.
+    pub(super) fn outcomes(&self, local: LocalId, event: Event) -> Option<std::ops::Range<u32>> {
+        let (start, count) = self.known.get(&key(local, event))?;
+        Some(*start..start + count)
+    }
+
+    /// Runs a handler and stores its outcomes, unless they are already known.
+    pub(super) fn learn(&mut self, node: NodeId, local: LocalId, event: Event) {
+        let key = key(local, event);
+        if !self.known.contains_key(&key) {
+            let operation_first = self.model.operation_next();
+            let known = self.attempt_all(node, local, event);
+            self.known.insert(key, known);
+            if cfg!(debug_assertions) && self.parts.renamed.is_enabled() {
+                self.assert_equivariant((node, local, event), known, operation_first);
+            }
+        }
+    }
+
+    /// Returns the client operation that an event invokes, if any.
+    pub(super) fn command(&self, event: Event) -> Option<Operation> {
+        let Event::Ask(operation, nth) = event else { return None };
+        Some(operations::command(self.meta.operations, operation, nth, self.operation_first))
+    }
+
+    pub(super) fn outcome(&self, at: u32) -> &Outcome {
+        &self.outcomes[at as usize]
+    }
+
+    /// Runs a handler once for each combination of choices. Returns the start and length of the range of outcomes.
+    fn attempt_all(&mut self, node: NodeId, local: LocalId, event: Event) -> (u32, u32) {
+        let start = self.outcomes.len() as u32;
+        let mut answers: Vec<u32> = vec![];
+        let command = self.command(event);
+        loop {
+            let call = Call { node, local, event, command: command.as_ref(), answers: &answers };
+            let returned = self.model.call(call, &mut self.parts);
+            if self.depends_on_clocks == Some(false) {
+                self.depends_on_clocks =
+                    Some(self.model.reads_clock(call, &returned, CLOCK_SHIFT_US, &self.parts));
+            }
+            let Returned { local: after, sent, asked } = returned;
+            let share = |sum: u64, id: &EnvelopeId| sum.wrapping_add(network::share(*id, &self.parts));
+            let sent_share = sent.iter().fold(0, share);
+            answers.resize(asked.len(), 0);
+            let is_idle = after == local && sent.is_empty();
+            let given = answers.clone().into_boxed_slice();
+            self.outcomes.push(Outcome { local: after, sent, sent_share, is_idle, answers: given });
+            let tried = self.outcomes.len() - start as usize;
+            let has_more = next_answers(&mut answers, &asked);
+            if !has_more || tried >= ANSWERS_MAX {
+                self.has_skipped_choices |= has_more;
+                return (start, tried as u32);
+            }
+        }
+    }
+}
+
+fn key(local: LocalId, event: Event) -> u64 {
+    u64::from(local) << 32 | event.key()
+}
+
+/// Advances to the next combination of choices, varying the last fastest. Returns `false` after the last combination.
+pub(super) fn next_answers(answers: &mut Vec<u32>, asked: &[u32]) -> bool {
+    while let Some(last) = answers.pop() {
+        if last + 1 < asked[answers.len()] {
+            answers.push(last + 1);
+            return true;
+        }
+    }
+    false
+}

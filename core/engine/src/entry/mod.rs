@@ -1,0 +1,227 @@
+//! One protocol with its type erased, and whole run texts, whose header names a protocol.
+
+pub(crate) mod run_header;
+pub(crate) mod run_text;
+
+use crate::checker::{
+    Bounds, Enumerate, Enumeration, Exploration, Explore, Wanted, enumerate_recipe, explore_recipe,
+};
+use crate::language::play_on;
+use crate::protocol::Protocol;
+use crate::run::measure::Measure;
+use crate::run::meta::Meta;
+pub use crate::run::open::{OpenError, Opened};
+use crate::run::recipe::Recipe;
+use crate::run::scenario::Scenario;
+use crate::run::session::Session;
+use crate::run::timeline::Timeline;
+use crate::run::tour::Tour;
+use crate::spec::param::Twin;
+use crate::view::{GaugeView, Measures};
+
+/// One protocol of the catalogue, with its type erased.
+#[derive(Clone, Copy)]
+pub struct Entry {
+    /// Its description.
+    pub meta: &'static Meta,
+    /// Its scenarios. The first is the default.
+    pub scenarios: &'static [Scenario],
+    /// The ids of the introductory scenarios and of those about membership: see [`Protocol::GROUPS`].
+    pub named: [&'static [&'static str]; 2],
+    /// Its guided tour, if it has one.
+    pub tour: Option<&'static Tour>,
+    /// The released name of `tour`.
+    #[deprecated(note = "use `tour`")]
+    pub tale: Option<&'static Tour>,
+    simplifications: &'static [&'static str],
+    keywords: &'static [&'static str],
+    begin: Begin,
+    explore: Explore,
+    enumerate: Enumerate,
+}
+
+/// Opens a recipe at step 0.
+type Begin = fn(&Recipe) -> Result<Timeline, OpenError>;
+
+impl Entry {
+    /// Creates the entry of a protocol. Other crates can use this to build their own catalogue.
+    pub const fn of<P: Protocol>() -> Self {
+        Self {
+            explore: explore_recipe::<P>,
+            enumerate: enumerate_recipe::<P>,
+            ..Self::without_checker::<P>()
+        }
+    }
+
+    /// Creates an entry that links no model checker, for a program that only plays runs. Searches with it are refused.
+    #[doc(hidden)]
+    #[allow(deprecated, reason = "it fills the released field too")]
+    pub const fn without_checker<P: Protocol>() -> Self {
+        Self {
+            meta: const { &P::META },
+            scenarios: P::SCENARIOS,
+            named: P::GROUPS,
+            tour: P::TOUR,
+            tale: P::TOUR,
+            simplifications: P::SIMPLIFICATIONS,
+            keywords: P::KEYWORDS,
+            begin: Timeline::begin::<P>,
+            explore: |_, _| Err(no_checker()),
+            enumerate: |_, _, _| Err(no_checker()),
+        }
+    }
+
+    /// Opens a recipe of this protocol and runs it to its length.
+    ///
+    /// # Errors
+    /// A parameter is invalid, or a command is refused.
+    pub fn open(&self, recipe: &Recipe) -> Result<Box<dyn Session>, OpenError> {
+        let mut session = self.begin(recipe)?;
+        session.approach(recipe.length, u64::MAX)?;
+        Ok(session)
+    }
+
+    /// Opens a recipe of this protocol at step 0. Run it incrementally with [`Session::approach`].
+    ///
+    /// # Errors
+    /// A parameter is invalid.
+    pub fn begin(&self, recipe: &Recipe) -> Result<Box<dyn Session>, OpenError> {
+        Ok(Box::new((self.begin)(recipe)?))
+    }
+
+    /// Creates a model checker that starts from a recipe's last step.
+    ///
+    /// # Errors
+    /// The recipe can't be opened, or the bounds ask for a symmetry the protocol does not have.
+    pub fn explore(&self, recipe: &Recipe, bounds: Bounds) -> Result<Box<dyn Exploration>, OpenError> {
+        (self.explore)(recipe, bounds)
+    }
+
+    /// Starts listing the model checker's transitions from a recipe's last step.
+    #[doc(hidden)]
+    pub fn enumerate(
+        &self,
+        recipe: &Recipe,
+        bounds: Bounds,
+        wanted: Wanted,
+    ) -> Result<Box<dyn Enumeration>, OpenError> {
+        (self.enumerate)(recipe, bounds, wanted)
+    }
+
+    /// Returns whether [`Bounds::symmetry`] can be used under a recipe's parameters. That requires the protocol to declare
+    /// interchangeable nodes, and not too many.
+    pub fn is_symmetric(&self, recipe: &Recipe) -> bool {
+        let beginning = Recipe { commands: vec![], length: 0, ..recipe.clone() };
+        self.explore(&beginning, Bounds { symmetry: true, ..Bounds::default() }).is_ok()
+    }
+
+    /// Returns the ways in which the simulation differs from its sources or from real systems.
+    pub fn simplifications(&self) -> &'static [&'static str] {
+        self.simplifications
+    }
+
+    /// Returns the terms under which a search should find the system.
+    pub fn keywords(&self) -> &'static [&'static str] {
+        self.keywords
+    }
+
+    /// Returns the protocol's own measures, without [`crate::measure::common()`].
+    pub fn measures(&self) -> &'static [Measure] {
+        self.meta.measures
+    }
+
+    /// Computes the measures of a run of this protocol, up to its current step.
+    pub fn measure(&self, session: &dyn Session) -> Measures {
+        session.timeline().measured(self.measures())
+    }
+
+    /// Returns the gauges of a run over simulated time; empty if the protocol has none.
+    ///
+    /// # Errors
+    /// The recipe can't be opened.
+    pub fn gauges(&self, recipe: &Recipe) -> Result<Vec<GaugeView>, OpenError> {
+        Ok(self.open(recipe)?.timeline_mut().gauge_views())
+    }
+
+    /// Returns the scenario that demonstrates a twin. Among those that enable the twin, it is the one with the twin's id, or else
+    /// the last.
+    pub fn shows(&self, twin: &Twin) -> Option<&'static Scenario> {
+        let enables_twin = |own: &&Scenario| twin.params.iter().all(|param| own.params.contains(param));
+        let all = || self.scenarios.iter().filter(enables_twin);
+        all().find(|own| own.id == twin.id).or_else(|| all().next_back())
+    }
+
+    /// Returns the index of a scenario's group in [`GROUPS`](crate::scenario::GROUPS).
+    pub fn group(&self, scenario: &Scenario) -> usize {
+        let enables_twin = |twin: &Twin| twin.params.iter().all(|param| scenario.params.contains(param));
+        let [basics, members] = self.named.map(|names| names.contains(&scenario.id));
+        match () {
+            () if self.meta.twins.iter().any(enables_twin) => 3,
+            () if members => 2,
+            () => usize::from(!basics && !self.named[0].is_empty()),
+        }
+    }
+
+    /// Plays a scenario to its end, then seeks to the step at which it opens.
+    ///
+    /// # Errors
+    /// There is no such scenario, or its text can't be played.
+    pub fn scenario(&self, id: &str) -> Result<Opened, OpenError> {
+        let scenario = self.scenarios.iter().find(|scenario| scenario.id == id);
+        let scenario = scenario.ok_or_else(|| OpenError::UnknownScenario { id: shortened(id) })?;
+        let mut session = self.open(&scenario.begins(self.meta.slug))?;
+        let opens_at = play_on(&mut *session, scenario.text)
+            .map_err(|error| OpenError::Unplayable { id: id.into(), why: error.to_string() })?
+            .unwrap_or(0);
+        session.seek(opens_at);
+        Ok(Opened { session, opens_at })
+    }
+}
+
+/// Returns the entry of a protocol among `entries`. Unlike `registry::find`, this does not link the whole catalogue.
+///
+/// # Errors
+/// There is no such protocol.
+pub fn find_among(entries: &'static [Entry], slug: &str) -> Result<&'static Entry, OpenError> {
+    let entry = entries.iter().find(|entry| entry.meta.slug == slug);
+    entry.ok_or_else(|| OpenError::UnknownProtocol { slug: shortened(slug) })
+}
+
+/// Declares the modules `entries` and `entries_without_checker`, with a function for each protocol of a crate that returns its [`Entry`].
+#[doc(hidden)]
+#[macro_export]
+macro_rules! entries {
+    ($($module:ident :: $protocol:ident,)*) => {
+        /// The entry of each protocol.
+        pub mod entries {
+            $(
+                /// Returns the entry of this protocol.
+                // Not inlined, so that the simulator's code for this protocol is compiled here once, and not by each caller.
+                #[inline(never)]
+                pub fn $module() -> &'static $crate::entry::Entry {
+                    const { &$crate::entry::Entry::of::<super::$module::$protocol>() }
+                }
+            )*
+        }
+
+        /// The entry of each protocol, without its model checker.
+        pub mod entries_without_checker {
+            $(
+                /// Returns the entry of this protocol.
+                #[inline(never)]
+                pub fn $module() -> &'static $crate::entry::Entry {
+                    const { &$crate::entry::Entry::without_checker::<super::$module::$protocol>() }
+                }
+            )*
+        }
+    };
+}
+
+fn no_checker() -> OpenError {
+    OpenError::Unexplorable { why: "this program was built without the model checker".into() }
+}
+
+/// Truncates an untrusted name for use in an error message.
+fn shortened(name: &str) -> String {
+    name.chars().take(64).collect()
+}

@@ -1,0 +1,212 @@
+//! The lines that begin a run: `protocol`, then `with` and `seed` in any order.
+
+use super::{Entry, find_among};
+use crate::base::protocol_names::{PROTOCOL_NAMES, slugs};
+use crate::base::renamed_labels::is_released_name;
+use crate::base::suggest::{did_you_mean, folded, suggestion};
+use crate::language::{Place, ScriptError, Source, Words, cleaned, is_among, lines_of, quoted};
+use crate::run::recipe::Recipe;
+use crate::spec::param::{ParamKind, ParamSpec, Params};
+
+/// The most words in the name or the value of a parameter.
+const PHRASE_WORDS_MAX: usize = 8;
+/// Common and released names of protocols besides their slug and title, normalized by [`folded`].
+const PROTOCOL_SYNONYMS: [(&str, &str); 6] = [
+    ("2pc", "two-phase-commit"),
+    ("2phasecommit", "two-phase-commit"),
+    ("replicateddatatypes", "crdt"),
+    ("quorumstorage", "quorum"),
+    ("primaryandbackups", "primary-backup"),
+    ("clocksynchronization", "clock-sync"),
+];
+
+/// The protocol, parameters and seed of a run.
+pub(super) struct Header<'a> {
+    /// Where the protocol is named.
+    pub(super) place: Place,
+    pub(super) entry: &'static Entry,
+    params: Params,
+    /// The last line that sets parameters, or else the one that names the protocol.
+    pub(super) params_line: u32,
+    seed: u64,
+    /// The first line after the header.
+    pub(super) next: Option<Source<'a>>,
+}
+
+impl<'a> Header<'a> {
+    pub(super) fn read(
+        entries: &'static [Entry],
+        lines: &mut impl Iterator<Item = Source<'a>>,
+    ) -> Result<Self, ScriptError> {
+        let nothing = || {
+            Place { line: 1, column: 1 }
+                .error("there is no run here: it begins with its protocol, such as “protocol raft”")
+        };
+        let mut words = lines.next().ok_or_else(nothing)??;
+        let (place, name) = protocol_name(&mut words)?;
+        let entry = find_among(entries, protocol_slug(&name).unwrap_or(&name))
+            .map_err(|error| place.error(format!("{error}{}", did_you_mean(&name, slugs()))))?;
+        let params = Params::defaults(entry.meta.params);
+        let mut this = Self { place, entry, params, params_line: place.line, seed: 1, next: None };
+        words.takes(",");
+        this.settings(&mut words)?;
+        words.end()?;
+        for words in lines {
+            let mut words = words?;
+            if !this.settings(&mut words)? {
+                this.next = Some(Ok(words));
+                break;
+            }
+        }
+        Ok(this)
+    }
+
+    /// Reads a line that sets the seed or parameters, and returns whether it is one.
+    fn settings(&mut self, words: &mut Words<'_>) -> Result<bool, ScriptError> {
+        let is_assignment = words.peek_at(1) == "=" || words.is_at(0, &["seed", "seed:"]);
+        if !is_assignment && !words.takes_any(&["with", "with:", "set"]) {
+            return Ok(false);
+        }
+        loop {
+            if words.takes_any(&["seed", "seed:"]) {
+                words.takes("=");
+                self.seed = words.number("a seed", 0, u64::MAX)?;
+            } else {
+                self.params_line = words.place().line;
+                setting(&mut self.params, words)?;
+            }
+            words.takes_any(&[", and", ",", "and", "with"]);
+            if words.is_at_end() {
+                return Ok(true);
+            }
+        }
+    }
+
+    pub(super) fn recipe(&self) -> Recipe {
+        let params = self.params.changed().map(|(spec, value)| (spec.id.into(), value)).collect();
+        Recipe { params, seed: self.seed, ..Recipe::new(self.entry.meta.slug) }
+    }
+}
+
+/// Reads `protocol NAME`, and returns the name as it is written.
+fn protocol_name(words: &mut Words<'_>) -> Result<(Place, String), ScriptError> {
+    if !words.takes_any(&["protocol", "protocol:"]) {
+        let hint = match protocol_slug(words.peek()) {
+            Some(slug) => suggestion(&format!("protocol {slug}")),
+            None => did_you_mean(words.peek(), ["protocol"]),
+        };
+        return Err(words.wanted("the protocol first, such as “protocol raft”").with_hint(&hint));
+    }
+    words.takes("=");
+    Ok((words.place(), words.take_until(&["with", "seed", ","])))
+}
+
+/// Returns the slug of the protocol that a name means: its slug or its title in any spelling, such as `Two Phase Commit`.
+pub fn protocol_slug(name: &str) -> Option<&'static str> {
+    let name = folded(name);
+    let names = PROTOCOL_NAMES.iter().flat_map(|&(slug, title)| [(slug, slug), (title, slug)]);
+    names.chain(PROTOCOL_SYNONYMS).find(|(known, _)| folded(known) == name).map(|(_, slug)| slug)
+}
+
+/// Returns the slug of the protocol that a run's text names. Calling this links no protocol into the program.
+pub fn protocol_of(text: &str) -> Option<&'static str> {
+    let text = cleaned(text).ok()?;
+    let mut words = lines_of(&text).next()?.ok()?;
+    protocol_slug(&protocol_name(&mut words).ok()?.1)
+}
+
+/// Sets parameters from what may follow `with`, such as `n=3, pre-vote on`. Returns the ids of those that were set.
+///
+/// # Errors
+/// There is no such parameter, or it does not take the value.
+pub fn set_params(params: &mut Params, text: &str) -> Result<Vec<&'static str>, ScriptError> {
+    let mut words = Words::new(text, 1)?;
+    let mut ids = vec![];
+    loop {
+        ids.push(setting(params, &mut words)?.id);
+        words.takes_any(&[", and", ",", "and"]);
+        if words.is_at_end() {
+            return Ok(ids);
+        }
+    }
+}
+
+const NODE_WORDS: [&str; 4] = ["nodes", "servers", "replicas", "processes"];
+
+/// Reads and sets one parameter: `n 3`, `n=3`, `3 servers`, `pre-vote`, `heartbeat 20 ms`.
+fn setting(params: &mut Params, words: &mut Words<'_>) -> Result<&'static ParamSpec, ScriptError> {
+    let specs: Vec<_> = params.iter().map(|(spec, _)| spec).collect();
+    let count = words.peek().parse::<u64>().is_ok().then(|| (words.place(), words.take().to_owned()));
+    let (place, name) = (words.place(), words.peek());
+    // `3 servers` sets the size whichever of these words the protocol uses for its nodes.
+    let size = specs
+        .iter()
+        .copied()
+        .find(|spec| spec.id == "n" && is_among(spec.title.trim_start_matches("N: "), &NODE_WORDS));
+    let size = |words: &mut Words<'_>| size.filter(|_| count.is_some() && words.takes_any(&NODE_WORDS));
+    let Some(spec) = parameter(&specs, words).or_else(|| size(words)) else {
+        let ids = || specs.iter().map(|spec| spec.id);
+        let by_title = || specs.iter().find(|spec| !did_you_mean(name, [spec.title]).is_empty());
+        let hint = Some(did_you_mean(name, ids())).filter(|hint| !hint.is_empty());
+        let is_size = is_among(name, &["nodes", "servers", "replicas", "participants", "size"])
+            && ids().any(|id| id == "n");
+        let hint = hint.or_else(|| is_size.then(|| suggestion("n")));
+        let hint = hint.or_else(|| by_title().map(|spec| suggestion(spec.id))).unwrap_or_default();
+        let known = ids().collect::<Vec<_>>().join(", ");
+        return Err(
+            place.error(format!("there is no parameter {}: wanted one of {known}{hint}", quoted(name)))
+        );
+    };
+    let (place, value) = count.unwrap_or_else(|| {
+        words.takes_any(&["=", ":", "is", "to"]);
+        (words.place(), value(&specs, spec, words))
+    });
+    let is_time = matches!(spec.kind, ParamKind::Number { unit: "ms", .. });
+    if is_time && folded(name) != folded(spec.id) && value.parse::<u64>().is_ok() {
+        let hint = suggestion(&format!("{} {value}", spec.id));
+        return Err(place.error(format!("wanted a unit after {}, such as ms or s{hint}", quoted(&value))));
+    }
+    params.set_text(spec.id, &value).map_err(|error| place.error(error.to_string()))?;
+    Ok(spec)
+}
+
+/// Takes the name of a parameter: its id, its id without `-ms`, or its title.
+fn parameter(specs: &[&'static ParamSpec], words: &mut Words<'_>) -> Option<&'static ParamSpec> {
+    let by = |words: &mut Words<'_>, words_max: usize, is_named: fn(&ParamSpec, &str) -> bool| {
+        words.take_span(words_max, |text, _| {
+            let is_name = |spec: &&ParamSpec| is_named(spec, text);
+            specs
+                .iter()
+                .copied()
+                .find(is_name)
+                .filter(|_| text.ends_with(|last: char| last.is_alphanumeric() || last == ':'))
+        })
+    };
+    // An id as it is listed comes first, whatever follows it.
+    by(words, 1, |spec, text| folded(spec.id) == folded(text))
+        .or_else(|| by(words, PHRASE_WORDS_MAX, |spec, text| folded(spec.id) == folded(text)))
+        .or_else(|| {
+            by(words, PHRASE_WORDS_MAX, |spec, text| folded(spec.id.trim_end_matches("-ms")) == folded(text))
+        })
+        .or_else(|| {
+            by(words, PHRASE_WORDS_MAX, |spec, text| {
+                folded(spec.title) == folded(text) || is_released_name(text, spec.title)
+            })
+        })
+}
+
+/// Takes the longest sequence of words that is a valid value, which may contain a comma. Otherwise takes all words up to a comma.
+fn value(specs: &[&'static ParamSpec], spec: &'static ParamSpec, words: &mut Words<'_>) -> String {
+    let is_over = |next: &str| {
+        let is_id = specs.iter().any(|spec| folded(spec.id) == folded(next));
+        is_id || ["", ",", "and", "seed"].iter().any(|word| word.eq_ignore_ascii_case(next))
+    };
+    let found = words.take_span(PHRASE_WORDS_MAX, |text, next| {
+        (is_over(next) && !text.ends_with(',') && spec.parse(text).is_ok()).then(|| text.to_owned())
+    });
+    match found {
+        Some(text) => text,
+        None if matches!(spec.kind, ParamKind::Flag { .. }) && is_over(words.peek()) => "on".into(),
+        None => words.take_until(&[","]),
+    }
+}

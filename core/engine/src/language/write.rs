@@ -1,0 +1,227 @@
+//! Formats a recipe as text. The output of [`write_recipe`] plays back to the same recipe, whatever commands it has.
+
+use super::faults::DISK_COMMANDS;
+use super::links;
+use super::messages::ordinal_text;
+use super::operations::{preposition, verb};
+use super::resolve::{bare_frame, leader};
+use super::selector::Cast;
+use crate::base::action::{CLOCK_SPEED_MAX_PERCENT, Command, CutFate, Ways};
+use crate::base::duration::time_text;
+use crate::base::id::{MessageId, NodeId};
+use crate::run::open::OpenError;
+use crate::run::recipe::Recipe;
+use crate::run::session::Session;
+use crate::spec::operation::OperationSpec;
+
+/// Writes a recipe as a whole run text. `session` is the same run at step 0, without commands.
+pub(crate) fn write_recipe(
+    mut session: Box<dyn Session>,
+    recipe: &Recipe,
+    opens_at: u64,
+) -> Result<String, OpenError> {
+    let begins = session.recipe();
+    let mut writer = Writer::new(&*session);
+    writer.line(&format!("protocol {}", begins.protocol));
+    let params = session.meta().params.iter().filter_map(|spec| {
+        let (id, value) = begins.params.iter().find(|(id, _)| id == spec.id)?;
+        let value = spec.show(*value);
+        // A comma separates parameters, so a value that contains one is quoted.
+        Some(if value.contains(',') { format!("{id} \"{value}\"") } else { format!("{id} {value}") })
+    });
+    let params: Vec<_> = params.collect();
+    if !params.is_empty() {
+        writer.line(&format!("with {}", params.join(", ")));
+    }
+    if begins.seed != 1 {
+        writer.line(&format!("seed {}", begins.seed));
+    }
+    let mut opens_at = Some(opens_at).filter(|step| *step > 0 && *step <= recipe.length);
+    for (at, (step, command)) in recipe.commands.iter().enumerate() {
+        if let Some(opens_at) = opens_at.take_if(|opens_at| *opens_at <= *step) {
+            writer.run_to(&mut *session, opens_at);
+            writer.line("open here");
+        }
+        writer.run_to(&mut *session, *step);
+        let line = writer.command(&*session, command);
+        writer.line(&line);
+        repeat(&mut *session, at, command)?;
+    }
+    if let Some(opens_at) = opens_at {
+        writer.run_to(&mut *session, opens_at);
+        writer.line("open here");
+    }
+    writer.run_to(&mut *session, recipe.length);
+    Ok(writer.text)
+}
+
+/// Writes each command of a recipe with its time, which makes waits redundant. `session` is the same run at step 0, without commands.
+pub(crate) fn write_timed_commands(
+    mut session: Box<dyn Session>,
+    recipe: &Recipe,
+) -> Result<String, OpenError> {
+    let mut writer = Writer::new(&*session);
+    for (at, (step, command)) in recipe.commands.iter().enumerate() {
+        while session.present() < *step && session.step() {}
+        if !matches!(command, Command::Wait { .. }) {
+            let now = time_text(session.now().us());
+            if let Some(leader) = leader(&*session, &bare_frame(&*session)) {
+                writer.line(&format!("at {now} call the leader {}", writer.cast.name(leader)));
+            }
+            writer.line(&format!("at {now} {}", writer.command(&*session, command)));
+        }
+        repeat(&mut *session, at, command)?;
+    }
+    while session.present() < recipe.length && session.step() {}
+    writer.line(&format!("until at most {}", time_text(session.now().us())));
+    Ok(writer.text)
+}
+
+/// Applies the command at index `at` of a recipe.
+fn repeat(session: &mut dyn Session, at: usize, command: &Command) -> Result<(), OpenError> {
+    let step = session.present();
+    let done = session.command(command.clone());
+    done.map_err(|refusal| OpenError::Command { position: at + 1, step, why: refusal.to_string() })
+}
+
+struct Writer {
+    cast: Cast,
+    text: String,
+}
+
+impl Writer {
+    fn new(session: &dyn Session) -> Self {
+        Self { cast: Cast::new(session), text: String::new() }
+    }
+
+    fn line(&mut self, line: &str) {
+        self.text += line;
+        self.text += "\n";
+    }
+
+    /// Runs to a step and writes an `until` line. It gives the time, which is easier to read, unless that is ambiguous.
+    fn run_to(&mut self, session: &mut dyn Session, step: u64) {
+        if session.present() >= step {
+            return;
+        }
+        while session.present() < step && session.step() {}
+        let now = session.now();
+        let is_last_then = session.next_at().is_none_or(|next| now < next);
+        self.line(&if is_last_then {
+            format!("until {}", time_text(now.us()))
+        } else {
+            format!("until step {step}")
+        });
+    }
+
+    fn names(&self, nodes: &[NodeId]) -> String {
+        let names: Vec<_> = nodes.iter().map(|node| self.cast.name(*node)).collect();
+        if names.is_empty() { "nobody".into() } else { names.join(", ") }
+    }
+
+    fn command(&self, session: &dyn Session, command: &Command) -> String {
+        let name = |node: &NodeId| self.cast.name(*node);
+        match command {
+            Command::Deliver(id) => format!("deliver {}", self.message(session, *id)),
+            Command::Drop(id) => format!("drop {}", self.message(session, *id)),
+            Command::Duplicate(id) => format!("copy {}", self.message(session, *id)),
+            Command::Delay { message, by_us } => {
+                format!("delay {} by {}", self.message(session, *message), time_text(*by_us))
+            }
+            Command::Fire { node, timer } => {
+                let frame = bare_frame(session);
+                let timers = frame.nodes.get(node.index()).map_or(&[][..], |node| &node.timers);
+                let label = timers.get(usize::from(*timer)).map(|timer| timer.label);
+                let first = timers.iter().position(|timer| Some(timer.label) == label);
+                match label.filter(|_| first == Some(usize::from(*timer))) {
+                    Some(label) => format!("fire {} {label}", name(node)),
+                    None => format!("fire {} timer {}", name(node), u16::from(*timer) + 1),
+                }
+            }
+            Command::Crash(node) => format!("crash {}", name(node)),
+            Command::Restart(node) => format!("restart {}", name(node)),
+            Command::Pause(node) => format!("pause {}", name(node)),
+            Command::Resume(node) => format!("resume {}", name(node)),
+            Command::Cut { from, to, ways, fate } => {
+                let holding = if *fate == CutFate::Hold { " holding messages" } else { "" };
+                format!("cut {}{holding}", self.sides(from, to, *ways))
+            }
+            Command::Heal { from, to, ways } => format!("heal {}", self.sides(from, to, *ways)),
+            Command::HealAll => "heal".into(),
+            Command::Wait { by_us } => format!("wait {}", time_text(*by_us)),
+            Command::Link { from, to, profile } => {
+                let end = |word: &str, node: &Option<NodeId>| {
+                    node.map(|node| format!("{word} {} ", self.cast.name(node))).unwrap_or_default()
+                };
+                format!("links {}{}{}", end("from", from), end("to", to), links::text(profile))
+            }
+            Command::ClockJump { node, by_us } => {
+                let back = if *by_us < 0 { "back " } else { "" };
+                format!("clock of {} jumps {back}{}", name(node), time_text(by_us.unsigned_abs()))
+            }
+            // The kernel clamps a higher speed, which the parser would refuse.
+            Command::ClockSpeed { node, percent } => {
+                format!("clock of {} runs at {} %", name(node), CLOCK_SPEED_MAX_PERCENT.min(*percent))
+            }
+            Command::ClockDrift { node, ppm: 0 } => format!("clock of {} runs right", name(node)),
+            Command::ClockDrift { node, ppm } => {
+                let how = if *ppm < 0 { "slow" } else { "fast" };
+                format!("clock of {} runs {} ppm {how}", name(node), ppm.saturating_abs())
+            }
+            Command::Byzantine { node, behaviour } => {
+                let behaviours = session.meta().behaviours;
+                let behaviour = usize::from(*behaviour).checked_sub(1).and_then(|at| behaviours.get(at));
+                format!("{} now {}", name(node), behaviour.map_or("honest", |behaviour| behaviour.name))
+            }
+            Command::Disk { node, deed } => {
+                let text = DISK_COMMANDS.iter().find(|(_, known)| known == deed).map_or("", |(text, _)| text);
+                format!("disk of {} {text}", name(node))
+            }
+            Command::Manual(true) => "by hand".into(),
+            Command::Manual(false) => "by itself".into(),
+            Command::Operate { node, operation, args } => {
+                let spec = session.meta().operations.get(usize::from(*operation));
+                spec.map(|spec| format!("{} {}", name(node), operation_text(spec, args))).unwrap_or_default()
+            }
+            Command::Answer { node, answers } => {
+                if let Some(seed) = command.new_seed() {
+                    return format!("reseed {seed}");
+                }
+                let answers: Vec<_> = answers.iter().map(u32::to_string).collect();
+                format!("{} will choose {}", name(node), answers.join(", ")).trim_end().into()
+            }
+        }
+    }
+
+    fn sides(&self, from: &[NodeId], to: &[NodeId], ways: Ways) -> String {
+        let arrow = if ways == Ways::Both { "|" } else { "->" };
+        format!("{} {arrow} {}", self.names(from), self.names(to))
+    }
+
+    /// Formats a message in flight by its link and kind, with an ordinal if it is not the oldest such message.
+    fn message(&self, session: &dyn Session, id: MessageId) -> String {
+        let frame = bare_frame(session);
+        let Some(flight) = frame.flights.iter().find(|flight| flight.id == id) else {
+            return format!("message {}", id.0);
+        };
+        let what = (flight.from, flight.to, flight.kind);
+        let alike = frame.flights.iter().filter(|other| (other.from, other.to, other.kind) == what);
+        let place = match alike.take_while(|other| other.id != id).count() {
+            0 => String::new(),
+            nth => ordinal_text(nth) + " ",
+        };
+        let kind = session.meta().messages[usize::from(flight.kind)].code;
+        format!("{place}{} -> {} {kind}", self.cast.name(flight.from), self.cast.name(flight.to))
+    }
+}
+
+/// Formats an operation with its arguments: `puts x 3 via n2`.
+pub fn operation_text(spec: &OperationSpec, args: &[u64]) -> String {
+    let args = spec.args.iter().zip(args).map(|(arg, value)| {
+        let name = preposition(arg);
+        // Other argument names would not read as a sentence.
+        let name = if ["via", "to", "by"].contains(&name) { format!("{name} ") } else { String::new() };
+        format!(" {name}{}", arg.show(*value))
+    });
+    verb(spec) + &args.collect::<String>()
+}

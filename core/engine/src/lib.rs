@@ -1,0 +1,106 @@
+//! The simulator and the checkers of Quorum Playground, without any protocol.
+//!
+//! Programs use `playground-core`, which re-exports this crate under the same paths and adds the protocols. The examples here
+//! name that crate.
+
+// The layers, from the bottom. Each imports only those before it: `core/tests/all/layers.rs` checks that.
+mod base;
+
+pub mod history;
+
+pub mod view;
+
+mod spec;
+
+pub mod kernel;
+
+mod run;
+
+mod language;
+
+pub mod protocol;
+
+pub mod world;
+
+pub mod toolkit;
+
+mod checker;
+
+pub mod entry;
+
+// Not layers.
+mod deprecated;
+#[cfg(feature = "testing")]
+pub mod mutation;
+
+// The other public modules. Their paths do not depend on the layer that defines an item.
+pub use base::{action, fingerprint, id, time, value};
+#[allow(deprecated, reason = "the released path")]
+pub use deprecated::tale;
+pub use history::linearizability;
+pub use kernel::trace;
+pub use run::{measure, recipe, session, timeline, tour};
+pub use spec::rule;
+
+/// The context that a protocol's handlers act through.
+pub mod ctx {
+    pub use crate::protocol::Ctx;
+}
+
+/// The model checker.
+pub mod explore {
+    pub use crate::checker::{
+        Bounds, Counterexample, Ending, Exploration, Explore, Explorer, Job, Move, MoveKind, NetworkKind,
+        NoSymmetry, Order, Progress, explore_recipe,
+    };
+}
+
+/// Byzantine behaviour: what a faulty node sends in place of a correct message.
+pub mod lie {
+    pub use crate::protocol::{Lie, Told};
+}
+
+/// Read access to the state of all nodes, for properties and views.
+pub mod nodes {
+    pub use crate::protocol::{Cell, DiskLoss, Nodes};
+}
+
+/// A protocol's parameters: their declarations, values and validation.
+pub mod param {
+    pub use crate::run::advice::Advice;
+    pub use crate::spec::param::*;
+}
+
+pub use protocol::prelude;
+
+/// Scenarios: named runs of a protocol, written in the run language.
+pub mod scenario {
+    pub use crate::language::Director;
+    pub use crate::run::scenario::*;
+}
+
+/// The run language: parses and plays a run written as text, and writes a recipe as text.
+///
+/// `docs/run-language.md` in the repository describes the language.
+pub mod script {
+    pub use crate::base::suggest::did_you_mean;
+    pub use crate::entry::run_header::{protocol_of, protocol_slug, set_params};
+    pub use crate::entry::run_text::{write, write_for_any_seed};
+    pub use crate::language::{
+        Aliases, LINES_MAX, Note, Predicate, STEPS_MAX, ScriptError, TEXT_BYTES_MAX, WAIT_STEPS_MAX, Watch,
+        first_at_which, play_on, play_what_fits,
+    };
+}
+
+/// What the project's other crates need besides the public API. It may change in any release.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::base::duration::time_text;
+    pub use crate::base::protocol_names::PROTOCOL_NAMES;
+    pub use crate::base::random::Stream;
+    pub use crate::checker::{Enumeration, Transitions, Wanted};
+    pub use crate::entry::run_text::{RunText, annotate};
+    pub use crate::language::{Dependence, operation_text, play_within};
+    pub use crate::spec::message::is_same;
+    pub use crate::world::timeline::run_steps;
+}

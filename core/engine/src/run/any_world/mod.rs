@@ -1,0 +1,170 @@
+//! A world with its protocol's type erased: the interface that the timeline uses.
+//!
+//! Architecture invariant: `World<P>` is the only part of a run that is compiled again for each protocol. The timeline and the
+//! session use this trait, and are compiled once.
+
+mod check;
+mod frame;
+
+use super::measure::Disturbances;
+use super::meta::Meta;
+use super::refusal::Refusal;
+use super::so_far::SoFar;
+use crate::base::action::{Action, Command};
+use crate::base::id::{MessageId, NodeId};
+use crate::base::member::Member;
+use crate::base::quantity::{Milli, Unit};
+use crate::base::time::Time;
+use crate::kernel::{Flight, Kernel, StepLog};
+use crate::view::figure::Figure;
+use crate::view::{AnomalyKind, CutLink, DiskState, Fact, GoalView, Idle, Lens, NodeView, Panel, PhaseTrack};
+use std::any::Any;
+use std::sync::Arc;
+
+/// A world of some protocol.
+pub(crate) trait AnyWorld: Send + Sync {
+    fn meta(&self) -> &'static Meta;
+    fn roster(&self) -> &[Member];
+    fn shared_roster(&self) -> Arc<[Member]>;
+    fn kernel(&self) -> &Kernel;
+    fn snapshot(&self) -> Box<dyn AnyWorld>;
+    fn as_any(&self) -> &dyn Any;
+    #[cfg(feature = "testing")]
+    fn as_any_mut(&mut self) -> &mut dyn Any;
+    fn set_recording(&mut self, recording: bool);
+    fn apply(&mut self, action: &Action, position: u32) -> Result<(), Refusal>;
+    fn actor(&self) -> Option<NodeId>;
+    /// Makes nodes share the memory of equal data.
+    fn share(&mut self);
+    fn bytes(&self) -> usize;
+    /// Returns the id and description of each property.
+    fn properties(&self) -> Vec<(&'static str, &'static str)>;
+    /// Checks the property with this index after `actor` has acted. The error describes the violation.
+    fn judge(&self, property: usize, actor: NodeId) -> Result<(), String>;
+    fn assumptions(&self) -> Vec<AssumptionSpec>;
+    /// Describes how the last step violates the assumption with this index, if it does.
+    fn check_assumption(&self, assumption: usize, command: Option<&Command>) -> Option<String>;
+    /// Returns the kind and note of each anomaly detector.
+    fn anomalies(&self) -> Vec<(AnomalyKind, &'static str)>;
+    /// Describes the anomaly that the detector with this index finds in the last step, if any.
+    fn detect_anomaly(&self, anomaly: usize, command: Option<&Command>) -> Option<String>;
+    fn goals(&self) -> Vec<GoalView>;
+    /// Returns the protocol's view of a node, with what the ghost adds.
+    fn node_view(&self, node: NodeId, lens: &Lens) -> NodeView;
+    /// Returns the label and the slot of each running timer of a node.
+    fn timers(&self, node: NodeId) -> Vec<(&'static str, u32)>;
+    fn disk_state(&self, node: NodeId) -> DiskState;
+    fn has_disk_copy(&self, node: NodeId) -> bool;
+    /// Returns the summary of the message in a slot; empty if there is none.
+    fn message_summary(&self, slot: u32) -> String;
+    fn phases(&self) -> Vec<PhaseTrack>;
+    /// Returns the panels about the whole run.
+    fn overview(&self, so_far: SoFar<'_>) -> Vec<Panel>;
+    fn level(&self) -> u64;
+    /// Returns how many of the last steps the protocol's figures need.
+    fn figure_steps(&self) -> u64;
+    /// Returns a recorder whose first step is the one after the current step.
+    fn figure_recorder(&self) -> Box<dyn FigureRecorder>;
+    fn theory_applies(&self, id: &str, disturbances: &Disturbances) -> bool;
+    fn gauge_specs(&self) -> Vec<GaugeSpec>;
+    /// Returns the current value of the gauge with this index at a node, if the node has it.
+    fn gauge(&self, gauge: usize, node: NodeId) -> Option<Milli>;
+    /// See [`Protocol::expected`](crate::protocol::Protocol::expected).
+    fn expected(&self, gauge: &str, after_us: u64) -> Option<Milli>;
+    /// Returns this world's equivalent of an operation that was given under other parameters.
+    fn translate(&self, operation: u8, args: &[u64]) -> Option<(u8, Vec<u64>)>;
+    /// Returns a message in flight, with its fields.
+    fn flight(&self, id: MessageId) -> Option<(&Flight, Vec<Fact>)>;
+    fn next(&self) -> Option<Next>;
+    fn fingerprint(&self) -> u64;
+    /// Finds the message with this fingerprint among those in flight between two nodes.
+    fn message_like(&self, from: NodeId, to: NodeId, fingerprint: u64) -> Option<MessageId>;
+    /// Returns the index, among a node's running timers, of the one with this fingerprint.
+    fn timer_like(&self, node: NodeId, fingerprint: u64) -> Option<u8>;
+}
+
+impl dyn AnyWorld + '_ {
+    /// Returns the number of steps taken.
+    pub(crate) fn step(&self) -> u64 {
+        self.kernel().step()
+    }
+
+    /// Returns the simulated time of the last step.
+    pub(crate) fn now(&self) -> Time {
+        self.kernel().now()
+    }
+
+    /// Returns the time of the next scheduled event.
+    pub(crate) fn next_at(&self) -> Option<Time> {
+        self.kernel().next_at()
+    }
+
+    /// Returns the effects of the last step.
+    pub(crate) fn log(&self) -> &StepLog {
+        self.kernel().log()
+    }
+
+    /// Applies the next scheduled event. Returns `false` if there is none.
+    pub(crate) fn advance(&mut self) -> bool {
+        self.apply(&Action::Next, 0).is_ok()
+    }
+
+    /// Returns why no event is scheduled, or `None` if one is.
+    pub(crate) fn idle(&self) -> Option<Idle> {
+        if self.next_at().is_some() {
+            return None;
+        }
+        let messages = self.kernel().flights().count();
+        Some(if messages == 0 { Idle::NothingPending } else { Idle::Held { messages } })
+    }
+
+    /// Returns the directed links that are cut.
+    pub(crate) fn cut_links(&self) -> Arc<[CutLink]> {
+        self.kernel().cuts()
+    }
+}
+
+impl dyn AnyWorld + '_ {
+    /// Returns the current value of each gauge at each node that has it.
+    pub(crate) fn gauges(&self) -> Vec<(&'static str, NodeId, Milli)> {
+        let mut values = vec![];
+        for (at, spec) in self.gauge_specs().into_iter().enumerate() {
+            let nodes = (0..self.roster().len()).map(NodeId::at);
+            values.extend(nodes.filter_map(|node| Some((spec.id, node, self.gauge(at, node)?))));
+        }
+        values
+    }
+}
+
+/// A [`Gauge`](crate::protocol::Gauge) without its function.
+pub(crate) struct GaugeSpec {
+    pub(crate) id: &'static str,
+    pub(crate) title: &'static str,
+    pub(crate) unit: Unit,
+}
+
+/// An [`Assumption`](crate::protocol::Assumption) without its check.
+pub(crate) struct AssumptionSpec {
+    pub(crate) id: &'static str,
+    pub(crate) text: &'static str,
+    pub(crate) properties: &'static [&'static str],
+}
+
+/// The next scheduled event, if it is a successful delivery or a timer.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Next {
+    /// This message is delivered.
+    Message(MessageId),
+    /// The timer at this index of the node's list fires.
+    Timer(NodeId, u8),
+}
+
+/// Records consecutive steps of one protocol's run, and draws its figures from them.
+pub(crate) trait FigureRecorder: Send {
+    /// Records the step that `world` has just taken.
+    fn record(&mut self, world: &dyn AnyWorld, command: Option<&Command>);
+    /// Forgets the steps up to and including `step`.
+    fn forget_until(&mut self, step: u64);
+    /// Returns the figures of `world`, from the recorded steps after step `since` and up to the world's own.
+    fn figures(&self, world: &dyn AnyWorld, since: u64) -> Vec<Figure>;
+}

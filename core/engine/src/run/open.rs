@@ -1,0 +1,69 @@
+//! The result of opening a run.
+
+use super::session::Session;
+use crate::base::protocol_names;
+use std::fmt;
+
+/// A scenario or run text that has been played to its end.
+pub struct Opened {
+    /// The run, with `opens_at` as its current step.
+    pub session: Box<dyn Session>,
+    /// The step to show first.
+    pub opens_at: u64,
+}
+
+/// Why a recipe cannot be opened.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum OpenError {
+    /// No protocol has this slug.
+    UnknownProtocol {
+        /// The slug asked for.
+        slug: String,
+    },
+    /// A parameter is unknown or out of its bounds.
+    Param(crate::spec::param::ParamError),
+    /// A command is refused at its step.
+    Command {
+        /// Its position in the recipe's commands, counted from 1.
+        position: usize,
+        /// The step after which it was given.
+        step: u64,
+        /// The reason for the refusal.
+        why: String,
+    },
+    /// The protocol has no scenario with this id.
+    UnknownScenario {
+        /// The id asked for.
+        id: String,
+    },
+    /// A scenario can't be played.
+    Unplayable {
+        /// The scenario's id.
+        id: String,
+        /// The line, and what is wrong with it.
+        why: String,
+    },
+    /// The run cannot be model-checked with the given bounds.
+    Unexplorable {
+        /// The reason.
+        why: String,
+    },
+}
+
+impl fmt::Display for OpenError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::UnknownProtocol { slug } => {
+                let known: Vec<_> = protocol_names::slugs().collect();
+                write!(f, "there is no protocol “{slug}”: wanted one of {}", known.join(", "))
+            }
+            Self::Param(error) => error.fmt(f),
+            Self::Command { position, step, why } => write!(f, "command {position}, at step {step}: {why}"),
+            Self::UnknownScenario { id } => write!(f, "there is no scenario “{id}”"),
+            Self::Unplayable { id, why } => write!(f, "scenario “{id}”, {why}"),
+            Self::Unexplorable { why } => f.write_str(why),
+        }
+    }
+}
+
+impl std::error::Error for OpenError {}

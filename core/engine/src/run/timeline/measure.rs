@@ -1,0 +1,85 @@
+//! Computes a run's measures at its current step.
+
+use super::Timeline;
+use crate::base::id::NodeId;
+use crate::base::member::MemberKind;
+use crate::base::operation::Outcome;
+use crate::run::measure::{Asked, Disturbances, Evidence, Measure, Setting, common};
+use crate::spec::operation::OperationKind;
+use crate::view::{Lens, MeasureView, Measures, NodeFrame, Rank};
+
+impl Timeline {
+    /// Returns the protocol's own measures and the common ones.
+    pub(in crate::run) fn all_measures(&self) -> Measures {
+        self.measured(self.world.meta().measures)
+    }
+
+    /// Evaluates the measures in `own`, followed by the common ones.
+    #[doc(hidden)]
+    pub fn measured(&self, own: &'static [Measure]) -> Measures {
+        let (branch, present) = (self.current_branch(), self.world.step());
+        let meta = self.world.meta();
+        let mut sent: Vec<u64> = self.world.kernel().sent().iter().copied().map(u64::from).collect();
+        sent.truncate(meta.messages.len());
+        let asked = branch.operations.iter().take_while(|entry| entry.step <= present);
+        // Only client commands are measured. Other operations are filtered out here and nowhere else.
+        let kind_of = |at: u8| meta.operations.get(usize::from(at)).filter(|spec| spec.is_command());
+        let operations: Vec<Asked> = asked
+            .filter_map(|entry| {
+                let operation = entry.operation.operation;
+                let reads = kind_of(operation)?.kind == OperationKind::Read;
+                let returned = entry.returned.as_ref().filter(|(_, step, _)| *step <= present);
+                let ended = returned.map(|(at, _, outcome)| (*at, matches!(outcome, Outcome::Ok(_))));
+                Some(Asked { node: entry.node, operation, reads, at: entry.at, ended })
+            })
+            .collect();
+        let evidence = Evidence {
+            params: &self.params,
+            now: self.world.now(),
+            sent: &sent,
+            marks: &branch.marks[..branch.marks.partition_point(|mark| mark.step <= present)],
+            milestones: &branch.milestones
+                [..branch.milestones.partition_point(|passed| passed.step <= present)],
+            operations: &operations,
+            commands: &branch.commands,
+            roster: self.world.roster(),
+            leads_first: self.leads_first(),
+            gauges: &self.world.gauges(),
+        };
+        let is_steered = branch.operations.partition_point(|entry| entry.step <= present) > operations.len();
+        let setting = Setting { is_steered, ..self.setting() };
+        let disturbances = self.disturbances();
+        let view = |measure: &Measure| MeasureView {
+            id: measure.id,
+            title: measure.title,
+            unit: measure.unit,
+            text: measure.text,
+            value: (measure.value)(&evidence),
+            formula: measure.theory.map_or("", |theory| theory.formula),
+            theory: (measure.theory.filter(|_| self.world.theory_applies(measure.id, &disturbances)))
+                .and_then(|theory| (theory.value)(&setting)),
+        };
+        let values = own.iter().chain(common(meta)).map(view).collect();
+        Measures { values, sent }
+    }
+
+    /// Returns the twins and faults of the run up to the current step.
+    pub(crate) fn disturbances(&self) -> Disturbances {
+        let commands = &self.current_branch().commands;
+        let done = commands.partition_point(|(step, _)| *step < self.world.step());
+        Disturbances::of(&self.params, &commands[..done], self.world.kernel().sent())
+    }
+
+    /// Returns the inputs of formulas and advice at the current step.
+    pub(crate) fn setting(&self) -> Setting<'_> {
+        Setting { params: &self.params, latency: self.world.kernel().latency(), is_steered: false }
+    }
+
+    /// Returns the server that is the leader at step 0, if any.
+    fn leads_first(&self) -> Option<NodeId> {
+        let first = self.current_branch().before(0);
+        let frames = first.node_frames(&Lens::BARE);
+        let leads = |node: &&NodeFrame| node.kind == MemberKind::Server && node.view.rank == Rank::Leads;
+        frames.iter().find(leads).filter(|_| first.step() == 0).map(|node| node.id)
+    }
+}

@@ -1,0 +1,112 @@
+//! The figures of a busy server: its queue, and its load against its goodput.
+
+use super::{BusyServer, Capacity, Job, Trouble};
+use crate::base::id::NodeId;
+use crate::base::quantity::Unit;
+use crate::base::time::{S, Time};
+use crate::protocol::{Past, Protocol};
+use crate::toolkit::load::{Sample, TICK_US};
+use crate::view::Axis;
+use crate::view::Tone;
+use crate::view::figure::plot::{self, LineKind, Plot};
+use crate::view::figure::queue::{Queue, QueuedRequest};
+use crate::view::figure::{Figure, FigureBody};
+
+const SERVER: NodeId = NodeId(0);
+/// The least time that the load's axis covers, in microseconds.
+const AXIS_MIN_US: u64 = 4 * S;
+
+/// Returns the figure of the queue. `server` is `None` after a crash, and `is_awaited` tells whether a job's client still waits.
+pub fn queue_figure<P: Protocol>(
+    past: &Past<'_, P>,
+    server: Option<&BusyServer>,
+    can: &Capacity,
+    is_awaited: impl Fn(&Job) -> bool,
+) -> Figure {
+    let name = past.name(SERVER);
+    let (title, mut queue) = (format!("The request queue of {name}"), Queue::new(&name, can.line_max));
+    let Some(server) = server else {
+        (queue.server_state, queue.is_impaired) = (vec!["crashed".into()], true);
+        return Figure::new(title, FigureBody::Queue(queue))
+            .warning(format!("{name} has crashed and lost its queue."));
+    };
+    let service_us = can.service_us(server.trouble);
+    let health = match server.trouble {
+        Trouble::Well => "healthy",
+        Trouble::Slow => "slow",
+        Trouble::Broken => "failing",
+    };
+    queue.server_state = vec![health.into(), format!("{} each", Time(service_us))];
+    queue.server_state.extend(server.sheds.then(|| "sheds load".into()));
+    queue.is_impaired = server.trouble != Trouble::Well;
+    let request = |job: &Job| {
+        QueuedRequest::new(past.name(job.client)).retried(job.attempt > 1).abandoned(!is_awaited(job))
+    };
+    queue.requests = server.line.iter().map(request).collect();
+    let in_time = (can.patience_us / service_us) as usize;
+    queue.threshold = (1..can.line_max)
+        .contains(&in_time)
+        .then(|| (in_time, format!("wait exceeds the {} timeout", Time(can.patience_us))));
+    let ([_, _, abandoned], length) = (queue.counts(), server.line.len());
+    let backlog = Time(length as u64 * service_us);
+    let figure = Figure::new(title, FigureBody::Queue(queue));
+    let timeout = Time(can.patience_us);
+    match server.line.front() {
+        None if server.trouble == Trouble::Broken => figure.warning(format!("{name} answers every request with an error.")),
+        None => figure.concluding(format!("The queue is empty: {name} is idle.")),
+        Some(job) if !is_awaited(job) => figure.warning(format!(
+            "{name} is doing wasted work: nobody waits for {abandoned} of the {length} in its queue, including the one in service."
+        )),
+        Some(_) => figure.concluding(format!("The queue holds about {backlog} of work. Clients time out after {timeout}.")),
+    }
+}
+
+/// Returns the figure of load, goodput and capacity in the last seconds. `server` is `None` after a crash.
+pub fn load_figure<P: Protocol>(past: &Past<'_, P>, server: Option<&BusyServer>, can: &Capacity) -> Figure {
+    let samples = server.map_or(vec![], |server| server.tally.samples());
+    // The samples carry no time. They are one tick apart, and the last is less than a tick old.
+    let last_us = past.now.us() / TICK_US * TICK_US;
+    let time = |sample: &Sample| Time(last_us.saturating_sub(sample.ticks_ago * TICK_US));
+    let points =
+        |value: &dyn Fn(&Sample) -> i64| samples.iter().map(|it| (plot::time(time(it)), value(it))).collect();
+    let capacity =
+        |trouble| if trouble == Trouble::Broken { 0 } else { (1_000 * S / can.service_us(trouble)) as i64 };
+    // Load and goodput are counted over the last second, so capacity is averaged over it too. Otherwise goodput could exceed it.
+    let mean_capacity = samples.iter().enumerate().map(|(index, sample)| {
+        let second = &samples[(index + 1).saturating_sub((S / TICK_US) as usize)..=index];
+        let sum: i64 = second.iter().map(|tick| capacity(tick.trouble)).sum();
+        (plot::time(time(sample)), sum / second.len() as i64)
+    });
+    let from = samples.first().map_or(Time(last_us), time);
+    let from = if from.us() <= TICK_US { Time(0) } else { from };
+    let mut plot =
+        Plot::over_time(from, from.after(AXIS_MIN_US), Axis::new("requests per second", Unit::Count))
+            .including(plot::time(from), capacity(Trouble::Well))
+            .line("goodput", LineKind::Measured, points(&|it| plot::count(it.in_time.into())))
+            .line("load", LineKind::Toned(Tone::A), points(&|it| plot::count(it.requests.into())))
+            .line("capacity", LineKind::Theory, mean_capacity.collect());
+    for period in samples.chunk_by(|a, b| a.trouble == b.trouble) {
+        let (first, last) = (&period[0], &period[period.len() - 1]);
+        let label = match first.trouble {
+            Trouble::Well => continue,
+            Trouble::Slow => "server slow",
+            Trouble::Broken => "server failing",
+        };
+        plot = plot.period(label, plot::time(time(first)), plot::time(time(last)));
+    }
+    let figure = Figure::new("Load and goodput (answers in time)", FigureBody::Plot(plot));
+    let name = past.name(SERVER);
+    let Some(&Sample { requests, in_time, .. }) = samples.last() else {
+        return figure.concluding(format!(
+            "Load counts the requests that reach {name}. Goodput counts those that it answers in time."
+        ));
+    };
+    let sentence = format!("In the last second measured, the load was {requests} and the goodput {in_time}.");
+    if server.is_some_and(|server| server.trouble == Trouble::Well && server.tally.is_overloaded())
+        && in_time == 0
+    {
+        return figure
+            .warning(format!("{name} runs at full speed, but its load is {requests} and its goodput 0."));
+    }
+    figure.concluding(sentence)
+}

@@ -1,0 +1,205 @@
+//! Implements the type-erased [`AnyWorld`] for the world of each protocol.
+
+use super::World;
+use super::recorder::Recorder;
+use crate::base::action::{Action, Command};
+use crate::base::id::{MessageId, NodeId};
+use crate::base::member::Member;
+use crate::base::quantity::Milli;
+use crate::kernel::{Flight, Kernel};
+use crate::protocol::{Observation, Protocol};
+use crate::run::any_world::{AnyWorld, AssumptionSpec, FigureRecorder, GaugeSpec, Next};
+use crate::run::measure::Disturbances;
+use crate::run::meta::Meta;
+use crate::run::refusal::Refusal;
+use crate::run::so_far::SoFar;
+use crate::view::{AnomalyKind, DiskState, Fact, GoalView, Lens, NodeView, Panel, PhaseTrack};
+use std::any::Any;
+use std::sync::Arc;
+
+impl<P: Protocol> World<P> {
+    fn observation<'a>(&'a self, command: Option<&'a Command>) -> Observation<'a, P> {
+        let Self { protocol, ghost, nodes, kernel, actor, .. } = self;
+        Observation { protocol, ghost, nodes, actor: *actor, command, kernel }
+    }
+}
+
+impl<P: Protocol> AnyWorld for World<P> {
+    fn meta(&self) -> &'static Meta {
+        const { &P::META }
+    }
+
+    fn roster(&self) -> &[Member] {
+        &self.roster
+    }
+
+    fn shared_roster(&self) -> Arc<[Member]> {
+        Arc::clone(&self.roster)
+    }
+
+    fn kernel(&self) -> &Kernel {
+        &self.kernel
+    }
+
+    fn snapshot(&self) -> Box<dyn AnyWorld> {
+        Box::new(self.clone())
+    }
+
+    fn as_any(&self) -> &dyn Any {
+        self
+    }
+
+    #[cfg(feature = "testing")]
+    fn as_any_mut(&mut self) -> &mut dyn Any {
+        self
+    }
+
+    fn set_recording(&mut self, recording: bool) {
+        self.kernel.set_recording(recording);
+    }
+
+    fn apply(&mut self, action: &Action, position: u32) -> Result<(), Refusal> {
+        Self::apply(self, action, position)
+    }
+
+    fn actor(&self) -> Option<NodeId> {
+        self.actor
+    }
+
+    fn share(&mut self) {
+        Self::share(self);
+    }
+
+    fn bytes(&self) -> usize {
+        Self::bytes(self)
+    }
+
+    fn properties(&self) -> Vec<(&'static str, &'static str)> {
+        self.protocol.properties().iter().map(|property| (property.id, property.text)).collect()
+    }
+
+    fn judge(&self, property: usize, actor: NodeId) -> Result<(), String> {
+        (self.protocol.properties()[property].check)(&self.protocol, &self.ghost, &self.nodes, actor)
+    }
+
+    fn assumptions(&self) -> Vec<AssumptionSpec> {
+        let all = P::ASSUMPTIONS.iter();
+        all.map(|own| AssumptionSpec { id: own.id, text: own.text, properties: own.properties }).collect()
+    }
+
+    fn check_assumption(&self, assumption: usize, command: Option<&Command>) -> Option<String> {
+        (P::ASSUMPTIONS[assumption].violated)(&self.observation(command))
+    }
+
+    fn anomalies(&self) -> Vec<(AnomalyKind, &'static str)> {
+        P::ANOMALIES.iter().map(|anomaly| (anomaly.kind, anomaly.note)).collect()
+    }
+
+    fn detect_anomaly(&self, anomaly: usize, command: Option<&Command>) -> Option<String> {
+        (P::ANOMALIES[anomaly].detect)(&self.observation(command))
+    }
+
+    fn goals(&self) -> Vec<GoalView> {
+        let goals = self.protocol.goals().iter();
+        goals
+            .map(|goal| GoalView {
+                id: goal.id,
+                text: goal.text,
+                within_us: goal.within_us,
+                reached: (goal.is_reached)(&self.protocol, &self.nodes),
+            })
+            .collect()
+    }
+
+    fn node_view(&self, node: NodeId, lens: &Lens) -> NodeView {
+        let mut view = self.protocol.view(&self.nodes, node, lens);
+        self.protocol.witness(&self.ghost, &mut view);
+        view
+    }
+
+    fn timers(&self, node: NodeId) -> Vec<(&'static str, u32)> {
+        self.payloads
+            .timers(node)
+            .iter()
+            .map(|(timer, slot)| (self.protocol.timer_label(*timer), *slot))
+            .collect()
+    }
+
+    fn disk_state(&self, node: NodeId) -> DiskState {
+        self.disks.state(node)
+    }
+
+    fn has_disk_copy(&self, node: NodeId) -> bool {
+        self.disks.has_copy(node)
+    }
+
+    fn message_summary(&self, slot: u32) -> String {
+        self.payloads.message(slot).map(|msg| self.protocol.summary(msg, &self.roster)).unwrap_or_default()
+    }
+
+    fn phases(&self) -> Vec<PhaseTrack> {
+        self.protocol.phases(&self.nodes)
+    }
+
+    fn figure_steps(&self) -> u64 {
+        self.protocol.figure_steps()
+    }
+
+    fn figure_recorder(&self) -> Box<dyn FigureRecorder> {
+        Box::new(Recorder::new(self))
+    }
+
+    fn overview(&self, so_far: SoFar<'_>) -> Vec<Panel> {
+        let mut panels = self.protocol.overview(&self.nodes, so_far);
+        panels.extend(self.protocol.witness_run(&self.ghost));
+        panels
+    }
+
+    fn gauge_specs(&self) -> Vec<GaugeSpec> {
+        P::GAUGES
+            .iter()
+            .map(|gauge| GaugeSpec { id: gauge.id, title: gauge.title, unit: gauge.unit })
+            .collect()
+    }
+
+    fn gauge(&self, gauge: usize, node: NodeId) -> Option<Milli> {
+        (P::GAUGES[gauge].value)(&self.protocol, &self.nodes, node)
+    }
+
+    fn expected(&self, gauge: &str, after_us: u64) -> Option<Milli> {
+        self.protocol.expected(gauge, after_us)
+    }
+
+    fn theory_applies(&self, id: &str, disturbances: &Disturbances) -> bool {
+        self.protocol.theory_applies(id, disturbances)
+    }
+
+    fn level(&self) -> u64 {
+        self.protocol.level(&self.nodes)
+    }
+
+    fn translate(&self, operation: u8, args: &[u64]) -> Option<(u8, Vec<u64>)> {
+        self.protocol.translate(operation, args)
+    }
+
+    fn flight(&self, id: MessageId) -> Option<(&Flight, Vec<Fact>)> {
+        let (slot, flight) = self.kernel.find_flight(id)?;
+        Some((flight, self.protocol.fields(self.payloads.message(slot)?)))
+    }
+
+    fn next(&self) -> Option<Next> {
+        Self::next(self)
+    }
+
+    fn fingerprint(&self) -> u64 {
+        Self::fingerprint(self)
+    }
+
+    fn message_like(&self, from: NodeId, to: NodeId, fingerprint: u64) -> Option<MessageId> {
+        Self::message_like(self, from, to, fingerprint)
+    }
+
+    fn timer_like(&self, node: NodeId, fingerprint: u64) -> Option<u8> {
+        Self::timer_like(self, node, fingerprint)
+    }
+}

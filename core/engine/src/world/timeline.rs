@@ -1,0 +1,54 @@
+//! The parts of a [`Timeline`] that are generic over the protocol.
+
+use super::World;
+use crate::kernel::trace::Trigger;
+use crate::protocol::Protocol;
+use crate::run::open::OpenError;
+use crate::run::recipe::Recipe;
+use crate::run::timeline::{Keeper, Timeline, params_of};
+
+impl Timeline {
+    /// Opens a recipe of a protocol and runs it to its length.
+    ///
+    /// # Errors
+    /// A parameter is invalid or a command is refused.
+    pub fn open<P: Protocol>(recipe: &Recipe) -> Result<Self, OpenError> {
+        let mut timeline = Self::begin::<P>(recipe)?;
+        timeline.approach(recipe.length, u64::MAX)?;
+        Ok(timeline)
+    }
+
+    /// Opens a recipe at step 0 without running it: see [`crate::session::Session::approach`].
+    ///
+    /// # Errors
+    /// A parameter is invalid.
+    pub fn begin<P: Protocol>(recipe: &Recipe) -> Result<Self, OpenError> {
+        let params = params_of(recipe, P::META.params)?;
+        let world = World::new(P::open(&params), recipe.seed);
+        Ok(Self::new(recipe, params, Box::new(world)))
+    }
+
+    /// Returns the world at the current step, or `None` if its protocol is not `P`.
+    pub fn world<P: Protocol>(&self) -> Option<&World<P>> {
+        self.any_world().as_any().downcast_ref()
+    }
+}
+
+/// Runs up to `steps` steps and returns the number of deliveries. If the world is recording, keeps the records as a timeline does.
+pub fn run_steps<P: Protocol>(world: &mut World<P>, steps: u64) -> u64 {
+    let mut kept = Keeper::default();
+    let mut deliveries = 0;
+    for _ in 0..steps {
+        if !world.advance() {
+            break;
+        }
+        deliveries += u64::from(matches!(
+            world.log().record.map(|record| record.trigger),
+            Some(Trigger::Delivered { .. })
+        ));
+        if world.kernel().is_recording() {
+            kept.keep(world);
+        }
+    }
+    deliveries
+}

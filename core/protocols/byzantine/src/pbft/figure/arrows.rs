@@ -1,0 +1,159 @@
+//! Sorts the round's messages into phases.
+
+use super::round::{Round, id_of};
+use super::{Builder, Part, Subject};
+use crate::pbft::message::{Msg, Request};
+use crate::pbft::signing::{Digest, Signed};
+use crate::pbft::state::View;
+use playground_engine::id::NodeId;
+use playground_engine::protocol::PastMessage;
+use playground_engine::view::figure::sequence::{Arrow, Fate};
+use std::collections::BTreeMap;
+
+impl Builder<'_> {
+    /// Returns the arrows of a phase, by sender. Copies of a message make one arrow, with the best fate of any.
+    pub(super) fn arrows(&mut self, part: Part) -> Vec<Arrow> {
+        let round = self.round;
+        let mut arrows: BTreeMap<(usize, usize, Option<usize>, bool), Arrow> = BTreeMap::new();
+        for message in round.past.messages.iter().filter(|message| round.belongs(message, part)) {
+            let Some((from, to)) = self.rows_between(message.from, message.to) else { continue };
+            let value = round.subject_of(&message.msg).map(|subject| self.value(subject));
+            let fate = match message.end {
+                None => Fate::InFlight,
+                Some(end) if end.is_lost => Fate::Lost,
+                Some(_) => Fate::Delivered,
+            };
+            let is_current = message.end.is_some_and(|end| end.step == round.past.step);
+            let new = Arrow { from, to, fate, value, is_forged: message.is_forged, is_current };
+            let arrow = arrows.entry((from, to, value, new.is_forged)).or_insert(new);
+            (arrow.fate, arrow.is_current) = (arrow.fate.max(fate), arrow.is_current || is_current);
+        }
+        let mut arrows: Vec<Arrow> = arrows.into_values().collect();
+        if round.is_partly_inferred() {
+            self.add_inferred(part, &mut arrows);
+        }
+        arrows.sort_by_key(|arrow| (arrow.from, arrow.is_forged, arrow.value, arrow.fate, arrow.to));
+        arrows
+    }
+
+    fn rows_between(&self, from: NodeId, to: NodeId) -> Option<(usize, usize)> {
+        self.row_of(from).zip(self.row_of(to)).filter(|(from, to)| from != to)
+    }
+
+    /// Adds an arrow for each signed message that a node holds but that is older than the recent steps.
+    fn add_inferred(&mut self, part: Part, arrows: &mut Vec<Arrow>) {
+        let round = self.round;
+        let receivers: Vec<NodeId> = self.shown.iter().chain(self.grouped.first()).copied().collect();
+        for receiver in receivers {
+            for (sender, digest) in round.held(receiver, part) {
+                let Some((from, to)) = self.rows_between(sender, receiver) else { continue };
+                if let Some(arrow) = arrows.iter_mut().find(|arrow| (arrow.from, arrow.to) == (from, to)) {
+                    arrow.fate = Fate::Delivered;
+                    continue;
+                }
+                let is_forged = digest.is_some_and(|digest| round.contradicts_own_log(sender, part, digest));
+                let value = digest.map(|digest| self.value(round.subject(digest)));
+                arrows.push(Arrow { from, to, fate: Fate::Delivered, value, is_forged, is_current: false });
+            }
+        }
+    }
+}
+
+impl Round<'_> {
+    fn belongs(&self, message: &PastMessage<Msg>, part: Part) -> bool {
+        match (part, &*message.msg) {
+            (Part::Request | Part::Relay, Msg::Request(request)) => {
+                self.pbft.is_replica(message.from) == (part == Part::Relay)
+                    && self.asked.contains(&id_of(request))
+                    && !self.was_proposed_by(request, message.sent_step)
+            }
+            (Part::PrePrepare(view), Msg::PrePrepare(proposal)) if proposal.pre_prepare.view == view => {
+                let is_asked =
+                    proposal.request.as_ref().is_some_and(|request| self.asked.contains(&id_of(request)));
+                Some(proposal.pre_prepare.seq) == self.seq
+                    || (message.is_forged && is_asked && !self.was_sent_pre_prepare(message.to, view))
+            }
+            (Part::Vote(phase, view), Msg::Vote(vote)) => {
+                (vote.phase, vote.view, Some(vote.seq)) == (phase, view, self.seq)
+            }
+            (Part::Reply(view), Msg::Reply(reply)) => {
+                let shown_in = if reply.view > self.view { self.current_view() } else { self.view };
+                shown_in == view && self.has_executed(message.from, (reply.client, reply.timestamp))
+            }
+            (Part::ViewChange(view), Msg::ViewChange(change)) => change.view == view,
+            (Part::NewView(view), Msg::NewView(new_view)) => new_view.view == view,
+            (Part::Checkpoint, Msg::Checkpoint(checkpoint)) => Some(checkpoint.seq) == self.seq,
+            _ => false,
+        }
+    }
+
+    /// Returns whether a request's pre-prepare was sent by a step. Later copies of the request would only crowd the picture.
+    fn was_proposed_by(&self, request: &Signed<Request>, step: u64) -> bool {
+        let mut earlier = self.past.messages.iter().take_while(|message| message.sent_step <= step);
+        earlier.any(|message| matches!(&*message.msg, Msg::PrePrepare(sent) if sent.request.as_ref() == Some(request)))
+    }
+
+    /// Returns whether a replica was sent a pre-prepare for the sequence number in a view.
+    fn was_sent_pre_prepare(&self, id: NodeId, view: View) -> bool {
+        self.past.messages.iter().any(|message| match &*message.msg {
+            Msg::PrePrepare(sent) => {
+                (message.to, sent.pre_prepare.view, Some(sent.pre_prepare.seq)) == (id, view, self.seq)
+            }
+            _ => false,
+        })
+    }
+
+    fn subject_of(&self, msg: &Msg) -> Option<Subject> {
+        match msg {
+            Msg::PrePrepare(proposal) if Some(proposal.pre_prepare.seq) != self.seq => {
+                Some(Subject::Renumbered(proposal.pre_prepare.seq))
+            }
+            Msg::PrePrepare(proposal) => Some(self.subject(proposal.pre_prepare.digest)),
+            Msg::Vote(vote) => Some(self.subject(vote.digest)),
+            Msg::Request(request) => {
+                Some(self.subject(request.digest())).filter(|known| *known != Subject::Unknown)
+            }
+            _ => None,
+        }
+    }
+
+    /// Returns the signers of the messages of a phase that a node holds, each with the digest that it names.
+    fn held(&self, id: NodeId, part: Part) -> Vec<(NodeId, Option<Digest>)> {
+        let new_view = |view| self.disk(id)?.new_view.as_ref().filter(|new_view| new_view.view == view);
+        match part {
+            Part::Request if id == self.pbft.primary(self.view) => {
+                let request = self.accepted(id, self.view).and_then(|proposal| proposal.request.as_ref());
+                request.iter().map(|request| (request.signer(), None)).collect()
+            }
+            Part::PrePrepare(view) => {
+                let signed = self.accepted(id, view).map(|proposal| &proposal.pre_prepare);
+                signed.iter().map(|signed| (signed.signer(), Some(signed.digest))).collect()
+            }
+            Part::Vote(phase, view) => {
+                let slot = self.disk_during(id, view).zip(self.seq).and_then(|(disk, seq)| disk.slot(seq));
+                let votes = slot.into_iter().flat_map(|slot| slot.votes(phase));
+                let genuine = votes.filter(|vote| vote.view == view && vote.is_genuine(&self.pbft.keys));
+                genuine.map(|vote| (vote.signer(), Some(vote.digest))).collect()
+            }
+            Part::Reply(view) if view == self.current_view() => {
+                let Some(client) = self.client(id) else { return vec![] };
+                let senders = client.replies().iter().map(|(sender, ..)| *sender);
+                let here = senders.filter(|sender| self.has_executed(*sender, (id, client.asks.sequence)));
+                here.map(|sender| (sender, None)).collect()
+            }
+            Part::ViewChange(view) if id == self.pbft.primary(view) => {
+                let changes = new_view(view).into_iter().flat_map(|new_view| new_view.view_changes.iter());
+                changes.map(|change| (change.signer(), None)).collect()
+            }
+            Part::NewView(view) => new_view(view).iter().map(|new_view| (new_view.signer(), None)).collect(),
+            _ => vec![],
+        }
+    }
+
+    /// Returns whether a Byzantine replica signed a digest other than the one in its own log.
+    fn contradicts_own_log(&self, signer: NodeId, part: Part, digest: Digest) -> bool {
+        let (Part::PrePrepare(view) | Part::Vote(_, view)) = part else { return false };
+        !self.past.nodes.is_correct(signer)
+            && self.accepted(signer, view).is_some_and(|own| own.pre_prepare.digest != digest)
+    }
+}

@@ -1,0 +1,152 @@
+//! The figure of Multi-Paxos: what each acceptor has accepted in each slot, above the log of chosen commands.
+
+use super::message::Command;
+use super::state::{Role, Slot};
+use super::{MultiPaxos, server_of};
+use playground_engine::id::NodeId;
+use playground_engine::protocol::{Past, Tone};
+use playground_engine::view::figure::grid::{Grid, GridCell, Heading, Layout, Look, Row};
+use playground_engine::view::figure::{Figure, FigureBody};
+
+/// The least number of slots drawn.
+const SLOTS_MIN: u64 = 5;
+/// The number of latest slots drawn.
+const SLOTS_MAX: u64 = 12;
+
+/// A slot that the figure shows.
+struct Column {
+    slot: Slot,
+    /// The commands chosen in it: at most one, unless agreement is broken.
+    chosen: Vec<Command>,
+}
+
+impl MultiPaxos {
+    /// Returns the slots of all acceptors.
+    pub(super) fn slot_board(&self, past: &Past<'_, Self>) -> Figure {
+        let ends = self.servers().filter_map(|id| Some(self.disk(past.nodes, id)?.log.last_index()));
+        let last = ends.max().unwrap_or(0).max(past.ghost.chosen().last_index());
+        let first = last.saturating_sub(SLOTS_MAX) + 1;
+        let column = |slot| Column { slot, chosen: past.ghost.chosen_in(slot, self.majority()) };
+        let columns: Vec<_> = (first..=last).map(column).collect();
+
+        let mut rows: Vec<_> = self.servers().map(|id| self.acceptor_row(past, id, &columns)).collect();
+        rows.push(chosen_row(&columns, format!("by {} of {}", self.majority(), self.n)));
+        let headings = (first..=last.max(SLOTS_MIN)).map(|slot| Heading::new(slot.to_string(), ""));
+        let mut grid = Grid::new(Layout::Tiles, "slot", headings.collect(), rows);
+        grid.legend = vec![
+            GridCell::new(Look::Outline, "accepted").toned(Tone::B),
+            GridCell::new(Look::Solid, "accepted and chosen").toned(Tone::B),
+            GridCell::new(Look::Struck, "another was chosen"),
+        ];
+        if first > 1 {
+            grid.omitted = format!("Shown from slot {first} on.");
+        }
+        let figure = Figure::new("One instance of Paxos for each slot of the log", FigureBody::Grid(grid));
+        match self.harm(past, &columns) {
+            Some(harm) => figure.warning(harm),
+            None => {
+                let progress = progress(past.ghost.chosen().last_index(), last, &columns);
+                figure.concluding(progress + &self.leaders_knowledge(past).unwrap_or_default())
+            }
+        }
+    }
+
+    fn acceptor_row(&self, past: &Past<'_, Self>, id: NodeId, columns: &[Column]) -> Row {
+        let disk = self.disk(past.nodes, id);
+        let role = match server_of(past.nodes, id).map(|server| &server.role) {
+            None => " crashed",
+            Some(Role::Leader(_)) => " leader",
+            Some(_) => "",
+        };
+        let note = match disk.map_or(0, |disk| disk.promised.0) {
+            0 => "no promise".to_owned(),
+            ballot => format!("promised {ballot}"),
+        };
+        let cells = columns.iter().enumerate().filter_map(|(index, column)| {
+            let accepted = disk?.accepted(column.slot)?;
+            let text = accepted.command.to_string();
+            let cell = match () {
+                () if column.chosen.contains(&accepted.command) => {
+                    GridCell::new(Look::Solid, text).toned(Tone::B)
+                }
+                () if is_mistaken(past, id, column) => GridCell::new(Look::Harm, text),
+                () if column.chosen.is_empty() => GridCell::new(Look::Outline, text).toned(Tone::B),
+                () => GridCell::new(Look::Struck, text),
+            };
+            Some((index, cell.noting(format!("ballot {}", accepted.ballot))))
+        });
+        Row::new(Heading::new(past.name(id) + role, note), cells)
+    }
+
+    /// Says so if the latest leader does not yet know of a slot that is chosen.
+    fn leaders_knowledge(&self, past: &Past<'_, Self>) -> Option<String> {
+        let servers = self.servers().filter_map(|id| Some((id, server_of(past.nodes, id)?)));
+        let leaders = servers.filter(|(_, server)| matches!(server.role, Role::Leader(_)));
+        let (id, leader) = leaders.max_by_key(|(_, server)| server.ballot())?;
+        let unknown = Some(leader.chosen + 1).filter(|slot| *slot <= past.ghost.chosen().last_index())?;
+        Some(format!(" The leader {} does not yet know that slot {unknown} is chosen.", past.name(id)))
+    }
+
+    /// Describes a violation of safety in the slots shown.
+    fn harm(&self, past: &Past<'_, Self>, columns: &[Column]) -> Option<String> {
+        let split = columns.iter().find_map(|Column { slot, chosen }| match chosen[..] {
+            [one, other, ..] => Some(format!("Two commands are chosen in slot {slot}: {one} and {other}.")),
+            _ => None,
+        });
+        split.or_else(|| {
+            self.servers().find_map(|id| {
+                let (name, server) = (past.name(id), server_of(past.nodes, id)?);
+                if let Some(Column { slot, .. }) = columns.iter().find(|column| is_mistaken(past, id, column))
+                {
+                    return Some(format!(
+                        "{name} believes its command in slot {slot} is chosen, but it is not."
+                    ));
+                }
+                let (early, skipped) = (server.early.first()?, server.last_applied + 1);
+                Some(format!("{name} has applied slot {early} before slot {skipped}."))
+            })
+        })
+    }
+}
+
+/// Returns whether a server treats a command as chosen that is not.
+fn is_mistaken(past: &Past<'_, MultiPaxos>, id: NodeId, column: &Column) -> bool {
+    let server = server_of(past.nodes, id).filter(|server| server.chosen >= column.slot);
+    let accepted = server.and_then(|server| server.disk.accepted(column.slot));
+    accepted.is_some_and(|accepted| !column.chosen.contains(&accepted.command))
+}
+
+fn chosen_row(columns: &[Column], note: String) -> Row {
+    let last_chosen = columns.iter().rposition(|column| !column.chosen.is_empty());
+    let cells = columns.iter().enumerate().map(|(index, column)| {
+        let cell = match column.chosen[..] {
+            [] if Some(index) < last_chosen => GridCell::new(Look::Pending, "gap"),
+            [] => GridCell::new(Look::Pending, "open"),
+            [command] => GridCell::new(Look::Solid, command.to_string()),
+            [one, other, ..] => GridCell::new(Look::Harm, one.to_string()).noting(format!("& {other}")),
+        };
+        (index, cell)
+    });
+    let mut row = Row::new(Heading::new("chosen", note), cells);
+    row.is_highlighted = true;
+    row
+}
+
+/// Says how far the log is chosen: without a gap up to `prefix`, of `last` slots in use.
+fn progress(prefix: Slot, last: Slot, columns: &[Column]) -> String {
+    let next = prefix + 1;
+    let ahead = columns.iter().find(|column| column.slot > next && !column.chosen.is_empty());
+    match (ahead, prefix) {
+        (Some(Column { slot, .. }), _) => {
+            format!("Slot {slot} is chosen, but must not be applied until the gap at slot {next} is filled.")
+        }
+        _ if last == 0 => {
+            "The log is empty. A leader runs phase 1 once, and then only phase 2 for each slot.".into()
+        }
+        _ if last > prefix => {
+            format!("Slot {next} is open: no majority has accepted a command there in one ballot.")
+        }
+        (None, 1) => "Slot 1 is chosen: a majority accepted it.".into(),
+        (None, _) => format!("Slots 1 to {prefix} are chosen, with no gap."),
+    }
+}

@@ -1,0 +1,36 @@
+//! Clauses of properties that no twin breaks: each fails once a node's state is corrupted.
+
+use super::MultiPaxos;
+use super::machine::Call;
+use super::state::Node;
+use playground_engine::mutation::Mutant;
+
+#[test]
+fn a_command_that_takes_effect_twice_is_not_linearizable() {
+    let add_again = |node: &mut Node| {
+        let Node::Server(server) = node else { panic!("it is a server") };
+        // As another client's command, which the session does not filter out.
+        server.machine.apply(4, 1, Call::Add { key: 0, by: 5 });
+    };
+    let mutant =
+        Mutant::<MultiPaxos>::after("until there is a leader\nc1 adds x by 5\nuntil committed everywhere");
+    let mutant = ["n1", "n2", "n3"].into_iter().fold(mutant, |mutant, name| mutant.mutate(name, add_again));
+    assert_eq!(
+        mutant.then("c1 adds x by 1\nuntil c1 is answered").broken(),
+        [
+            "linearizable-history: c1 is answered “11” to “x + 1”: in whatever order, one machine would have answered 6"
+        ]
+    );
+}
+
+#[test]
+fn a_slot_in_which_nothing_is_chosen_must_not_be_learned() {
+    let mutant = Mutant::<MultiPaxos>::after("until there is a leader").mutate("n2", |node| {
+        let Node::Server(server) = node else { panic!("it is a server") };
+        server.chosen = 1;
+    });
+    assert_eq!(
+        mutant.broken(),
+        ["learned-is-chosen: n2 has learned “nothing” in slot 1, but nothing is chosen there"]
+    );
+}

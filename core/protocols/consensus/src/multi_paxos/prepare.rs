@@ -1,0 +1,228 @@
+//! Phase 1, once for all slots: ballots, promises, taking over, and being pre-empted (Lamport 2001 §2.2, §3).
+
+use super::message::{List, Msg, Promise};
+use super::state::{
+    Ballot, Candidate, Leader, Role, Server, ServerDisk, ServerSet, Slot, Timer, pop_front_if,
+};
+use super::{MultiPaxos, rules};
+use playground_engine::id::NodeId;
+use playground_engine::protocol::Ctx;
+use playground_engine::toolkit::log::Tally;
+use playground_engine::toolkit::shown::Shown;
+use playground_engine::trace::MarkKind;
+use std::collections::VecDeque;
+
+impl MultiPaxos {
+    /// A server starts with what is on its disk. It knows nothing to be chosen: that comes back from a leader, or by
+    /// choosing it again.
+    pub(super) fn start_server(&self, ctx: &mut Ctx<'_, Self>, disk: ServerDisk) -> Server {
+        let is_bound = disk.promised > Ballot::default();
+        match is_bound {
+            true => ctx.why(&rules::START, [], disk.promised),
+            false => ctx.why(&rules::START_WITHOUT_PROMISE, [], ()),
+        }
+        self.set_election_timer(ctx);
+        Server {
+            disk,
+            chosen: 0,
+            last_applied: 0,
+            early: Vec::new(),
+            applied: Tally::default(),
+            leader: None,
+            told: 0,
+            role: Role::Follower,
+            machine: super::machine::Machine::default(),
+        }
+    }
+
+    /// No leader was heard for a while, or phase 1 came to nothing: begin a ballot of its own above all it has seen.
+    pub(super) fn on_election_timeout(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server) {
+        let me = ctx.me();
+        let before = s.disk.promised.max(s.disk.used);
+        let ballot = before.next_of(me, self.n);
+        ctx.why(&rules::BEGIN_BALLOT, [true, !ctx.is_early()], (ballot, before, s.chosen + 1));
+        ctx.mark(MarkKind::NewTerm);
+        let from = s.chosen + 1;
+        s.disk.used = ballot;
+        s.disk.promised = ballot;
+        s.leader = None;
+        let mut candidate =
+            Candidate { ballot, promises: ServerSet::only(me), adopted: Vec::new(), chosen: s.chosen };
+        // Its own promise needs no message.
+        candidate.take_in(s.disk.votes_from(from));
+        s.role = Role::Candidate(candidate);
+        self.set_election_timer(ctx);
+        if self.skips_phase_1 {
+            ctx.why(&rules::SKIP_PHASE_1, [false], (ballot, 1, self.majority()));
+            return self.become_leader(ctx, s);
+        }
+        for peer in self.peers(me) {
+            ctx.send(peer, Msg::Prepare { ballot, from });
+        }
+        self.count_promises(ctx, s);
+    }
+
+    /// Phase 1a, receiver: promises, unless it has promised a higher ballot (§2.2). The promise tells all it has accepted
+    /// from the slot asked for on, in one message for all of them (§3).
+    pub(super) fn on_prepare(
+        &self,
+        ctx: &mut Ctx<'_, Self>,
+        s: &mut Server,
+        from: NodeId,
+        ballot: Ballot,
+        first: Slot,
+    ) {
+        let before = s.disk.promised;
+        if !s.disk.may_answer(ballot) {
+            let values = (from, ballot, before);
+            ctx.why(&rules::REFUSE_PREPARE, [false], values);
+            return Self::refuse(ctx, s, from, ballot);
+        }
+        if ballot > before {
+            self.give_way(ctx, s, from, ballot);
+            s.leader = None;
+        }
+        let votes: List<_> = s.disk.votes_from(first).collect();
+        let values = (from, ballot, before, first);
+        let rule = if votes.is_empty() { &rules::PROMISE_NOTHING } else { &rules::PROMISE };
+        ctx.why(rule, [true], values);
+        if !matches!(s.role, Role::Leader(_)) {
+            self.set_election_timer(ctx);
+        }
+        ctx.send(from, Msg::Promise(Promise { ballot, chosen: s.chosen, votes }));
+    }
+
+    /// Phase 1b arrives at the candidate.
+    pub(super) fn on_promise(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server, from: NodeId, msg: &Promise) {
+        let said = (from, msg.ballot);
+        let candidate = match &mut s.role {
+            Role::Candidate(candidate) if candidate.ballot == msg.ballot => candidate,
+            _ => return ctx.why(&rules::IGNORE_LATE_PROMISE, [false], said),
+        };
+        if candidate.promises.has(from) {
+            return ctx.why(&rules::IGNORE_PROMISE, [true, false], said);
+        }
+        candidate.promises.insert(from);
+        candidate.chosen = candidate.chosen.max(msg.chosen);
+        candidate.take_in(msg.votes.iter().copied());
+        self.count_promises(ctx, s);
+    }
+
+    fn count_promises(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server) {
+        let Role::Candidate(candidate) = &s.role else { return };
+        let (count, majority) = (candidate.promises.count(), self.majority());
+        let values = (count, self.n, candidate.ballot, majority, candidate.promises);
+        if count >= majority {
+            ctx.why(&rules::ELECTED, [true], values);
+            self.become_leader(ctx, s);
+        } else if count > 1 {
+            ctx.why(&rules::COUNT_PROMISE, [], values);
+        }
+    }
+
+    /// Takes the lead: a majority has promised, so nothing can be chosen at a lower ballot any more, except what the
+    /// promises tell of (§2.2). The commands they tell of are bound to their slots, and gaps between them will be
+    /// filled with no-ops (§3).
+    fn become_leader(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server) {
+        let role = std::mem::replace(&mut s.role, Role::Follower);
+        let Role::Candidate(Candidate { ballot, adopted, chosen, promises, .. }) = role else { return };
+        ctx.mark(MarkKind::Elected);
+        ctx.cancel_timer(Timer::Election);
+        ctx.set_timer(Timer::Heartbeat, self.heartbeat_us, self.heartbeat_us);
+        s.leader = Some(ctx.me());
+        let mut adopted = VecDeque::from(adopted);
+        let before = s.chosen;
+        while let Some(vote) = pop_front_if(&mut adopted, |vote| vote.slot <= chosen) {
+            // SUBTLE: in a slot that a promiser knows to be chosen, the command of the highest ballot is the chosen one.
+            // This server may take it as accepted at its own ballot: nothing else can be proposed there at that ballot.
+            s.disk.accept(vote.slot, ballot, vote.command);
+            s.chosen = s.chosen.max(vote.slot);
+        }
+        if s.chosen > before {
+            ctx.why(&rules::LEARN_FROM_PROMISES, [], s.chosen);
+        }
+        s.role = Role::Leader(Leader {
+            ballot,
+            adopted,
+            next_slot: s.chosen + 1,
+            open: VecDeque::new(),
+            waiting: VecDeque::new(),
+            reached: Shown(None),
+        });
+        self.apply_chosen(ctx, s);
+        self.propose_all(ctx, s);
+        if let Role::Leader(leader) = &mut s.role {
+            leader.reached.0 = Some((None, promises));
+        }
+        self.send_heartbeats(ctx, s);
+    }
+
+    /// A higher ballot than its own promise: promise it, and stop leading or standing for a lower one.
+    pub(super) fn give_way(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server, from: NodeId, ballot: Ballot) {
+        let was = s.disk.promised;
+        s.disk.promised = ballot;
+        s.told = 0;
+        let values = (from, ballot, was);
+        match std::mem::replace(&mut s.role, Role::Follower) {
+            Role::Follower => {}
+            Role::Candidate(_) => {
+                ctx.why(&rules::CANDIDATE_GIVES_WAY, [true], values);
+                self.set_election_timer(ctx);
+            }
+            Role::Leader(_) => {
+                ctx.why(&rules::LEADER_GIVES_WAY, [true], values);
+                ctx.mark(MarkKind::Lost);
+                ctx.cancel_timer(Timer::Heartbeat);
+                s.leader = None;
+                self.set_election_timer(ctx);
+            }
+        }
+    }
+
+    /// Tells a proposer that a higher ballot was promised, so that it need not wait for an answer (§2.2).
+    pub(super) fn refuse(ctx: &mut Ctx<'_, Self>, s: &Server, to: NodeId, ballot: Ballot) {
+        ctx.send(to, Msg::Refused { ballot, promised: s.disk.promised });
+    }
+
+    /// A refusal arrives.
+    pub(super) fn on_refused(
+        &self,
+        ctx: &mut Ctx<'_, Self>,
+        s: &mut Server,
+        from: NodeId,
+        ballot: Ballot,
+        promised: Ballot,
+    ) {
+        let holds = [!matches!(s.role, Role::Follower), promised > s.disk.promised];
+        if holds != [true, true] {
+            return ctx.why(&rules::IGNORE_REFUSAL, holds, (from, ballot, promised, s.disk.promised));
+        }
+        self.give_way(ctx, s, from, promised);
+    }
+
+    /// Somebody leads a ballot: follow it. `false` if the ballot is below the promise.
+    pub(super) fn follow(
+        &self,
+        ctx: &mut Ctx<'_, Self>,
+        s: &mut Server,
+        from: NodeId,
+        ballot: Ballot,
+    ) -> bool {
+        if !s.disk.may_answer(ballot) {
+            return false;
+        }
+        if ballot > s.disk.promised {
+            self.give_way(ctx, s, from, ballot);
+        }
+        if s.leader != Some(from) {
+            s.leader = Some(from);
+            s.told = 0;
+        }
+        self.set_election_timer(ctx);
+        true
+    }
+
+    fn set_election_timer(&self, ctx: &mut Ctx<'_, Self>) {
+        ctx.set_timer(Timer::Election, self.election_timeout_min_us, self.election_timeout_max_us);
+    }
+}

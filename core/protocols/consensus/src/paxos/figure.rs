@@ -1,0 +1,191 @@
+//! The figure of Paxos: a board of ballots and acceptors, with a row for each phase of a ballot.
+
+use super::Paxos;
+use super::message::{Ballot, Msg, Proposal};
+use playground_engine::id::NodeId;
+use playground_engine::protocol::{Past, Tone};
+use playground_engine::toolkit::role_set::RoleSet;
+use playground_engine::view::Status;
+use playground_engine::view::figure::grid::{Grid, GridCell, Heading, Layout, Look, Row};
+use playground_engine::view::figure::{Figure, FigureBody};
+use std::collections::BTreeMap;
+
+/// The steps from which promises and refusals are read. Acceptances come from the ghost.
+pub(super) const STEPS: u64 = 600;
+/// The ballots that the board shows.
+const BALLOTS_MAX: usize = 3;
+/// The least number of rows, so that the board keeps its size through the first two ballots.
+const ROWS_MIN: usize = 4;
+
+/// What has happened in one ballot. Acceptors are identified by their index among the acceptors.
+#[derive(Default)]
+struct Attempt {
+    /// The acceptors that promised, each with the proposal that it reported.
+    promises: BTreeMap<usize, Option<Proposal>>,
+    /// The acceptors that refused the prepare request, each with the ballot that it had promised.
+    refused_prepare: BTreeMap<usize, Ballot>,
+    /// The same for the accept request.
+    refused_accept: BTreeMap<usize, Ballot>,
+    /// Its proposal and the acceptors that have accepted it. Only a twin or a lost disk makes more than one.
+    proposals: Vec<(Proposal, RoleSet)>,
+    /// Whether it began within the known steps, so that all its promises are known.
+    has_known_start: bool,
+}
+
+impl Paxos {
+    /// Returns the board.
+    pub(super) fn board(&self, past: &Past<'_, Self>) -> Figure {
+        let attempts = self.attempts(past);
+        let mut shown: Vec<Ballot> = past.ghost.chosen.iter().map(|chosen| chosen.ballot).take(2).collect();
+        shown.dedup();
+        let latest: Vec<_> =
+            attempts.keys().rev().filter(|ballot| !shown.contains(ballot)).take(BALLOTS_MAX).collect();
+        shown.extend(latest);
+        shown.truncate(BALLOTS_MAX);
+
+        let mut rows = vec![];
+        for (ballot, attempt) in attempts.iter().filter(|(ballot, _)| shown.contains(ballot)) {
+            if attempt.has_known_start {
+                rows.push(self.prepare_row(past, *ballot, attempt));
+            }
+            rows.extend(attempt.proposals.iter().map(|(own, by)| self.accept_row(past, attempt, *own, *by)));
+        }
+        if rows.is_empty() {
+            rows.extend(
+                [("phase 1", "prepare"), ("phase 2", "accept")]
+                    .map(|(phase, name)| Row::new(Heading::new(phase, name), [])),
+            );
+        }
+        rows.resize(rows.len().max(ROWS_MIN), Row::default());
+        let column = |id: NodeId| {
+            Heading::new(
+                past.name(id),
+                if past.statuses[id.index()] == Status::Crashed { "crashed" } else { "" },
+            )
+        };
+        let mut grid = Grid::new(Layout::Board, "acceptor", self.acceptors().map(column).collect(), rows);
+        if attempts.len() > shown.len() {
+            grid.omitted = "Other ballots are not shown.".into();
+        }
+        let title = format!("Ballots and acceptors: a majority is {} of {}", self.majority(), self.n);
+        self.conclude(Figure::new(title, FigureBody::Grid(grid)), past, &attempts)
+    }
+
+    /// Collects what is known of each ballot.
+    fn attempts(&self, past: &Past<'_, Self>) -> BTreeMap<Ballot, Attempt> {
+        let mut attempts: BTreeMap<Ballot, Attempt> = BTreeMap::new();
+        for (proposal, by) in past.ghost.proposals() {
+            attempts.entry(proposal.ballot).or_default().proposals.push((*proposal, *by));
+        }
+        for message in past.messages.iter().filter(|message| !message.is_duplicate) {
+            match (*message.msg, self.acceptor_number(message.from)) {
+                (Msg::Prepare { ballot }, _) => attempts.entry(ballot).or_default().has_known_start = true,
+                (Msg::Promise { ballot, accepted }, Some(acceptor)) => {
+                    attempts.entry(ballot).or_default().promises.entry(acceptor).or_insert(accepted);
+                }
+                (Msg::Refused { ballot, promised }, Some(acceptor)) => {
+                    let step = past.steps.iter().rfind(|step| step.step == message.sent_step);
+                    let attempt = attempts.entry(ballot).or_default();
+                    if step.is_some_and(|step| step.rules.contains(&"refuse-accept")) {
+                        attempt.refused_accept.insert(acceptor, promised);
+                    } else {
+                        attempt.refused_prepare.insert(acceptor, promised);
+                    }
+                }
+                _ => {}
+            }
+        }
+        attempts
+    }
+
+    fn prepare_row(&self, past: &Past<'_, Self>, ballot: Ballot, attempt: &Attempt) -> Row {
+        let cell = |acceptor: usize| {
+            let Some(reported) = attempt.promises.get(&acceptor) else {
+                return attempt.refused_prepare.get(&acceptor).map(|promised| refusal(past, *promised));
+            };
+            let note = reported.map_or_else(String::new, |had| {
+                format!("had {}, {}", past.nodes.say(had.value), past.nodes.say(had.ballot))
+            });
+            Some(GridCell::new(Look::Outline, "promised").toned(Tone::A).noting(note))
+        };
+        let cells = (0..self.n).filter_map(|acceptor| Some((acceptor, cell(acceptor)?)));
+        let mut row = Row::new(Heading::new(past.nodes.say(ballot), "prepare"), cells).starting_group();
+        let count = format!("{} of {}", attempt.promises.len(), self.n);
+        row.result = Some(GridCell::new(Look::Text, count).noting("promised"));
+        row
+    }
+
+    fn accept_row(&self, past: &Past<'_, Self>, attempt: &Attempt, proposal: Proposal, by: RoleSet) -> Row {
+        let value = past.nodes.say(proposal.value);
+        let cell = |acceptor: usize| match by.has(acceptor) {
+            true => Some(GridCell::new(Look::Solid, &value).toned(Tone::B).noting("accepted")),
+            false => attempt.refused_accept.get(&acceptor).map(|promised| refusal(past, *promised)),
+        };
+        let cells = (0..self.n).filter_map(|acceptor| Some((acceptor, cell(acceptor)?)));
+        let heading = Heading::new(past.nodes.say(proposal.ballot), format!("accept, {value}"));
+        let mut row = Row::new(heading, cells);
+        let count = format!("{} of {}", by.count(), self.n);
+        let is_rival = past.ghost.chosen.first().is_some_and(|first| first.value != proposal.value);
+        row.is_highlighted = by.count() >= self.majority();
+        row.result = Some(match (row.is_highlighted, is_rival) {
+            (true, false) => GridCell::new(Look::Solid, "chosen").noting(count),
+            (true, true) => GridCell::new(Look::Harm, "chosen too").noting(count),
+            (false, _) => GridCell::new(Look::Text, count).noting("accepted"),
+        });
+        row
+    }
+
+    fn conclude(
+        &self,
+        figure: Figure,
+        past: &Past<'_, Self>,
+        attempts: &BTreeMap<Ballot, Attempt>,
+    ) -> Figure {
+        let words = |proposal: Proposal| (past.nodes.say(proposal.value), past.nodes.say(proposal.ballot));
+        if let [one, other, ..] = past.ghost.chosen[..] {
+            let ((one, first), (other, second)) = (words(one), words(other));
+            return figure.warning(format!(
+                "Two values are chosen: {one} in ballot {first} and {other} in ballot {second}."
+            ));
+        }
+        if let Some((chosen, other)) = past.ghost.strayed() {
+            let ((value, first), (other, second)) = (words(chosen), words(other));
+            return figure
+                .warning(format!("Ballot {first} chose {value}, yet ballot {second} proposes {other}."));
+        }
+        let Some((ballot, latest)) = attempts.last_key_value() else {
+            return figure.concluding(
+                "No ballot has begun. A value is chosen once a majority accepts it in one ballot.",
+            );
+        };
+        let (name, majority) = (past.nodes.say(*ballot), self.majority());
+        let sentence = match (past.ghost.chosen.first(), latest.proposals.last()) {
+            (Some(chosen), Some(_)) if chosen.ballot < *ballot => {
+                let (value, first) = words(*chosen);
+                format!(
+                    "Ballot {first} chose {value}. Ballot {name} found it in a promise, and had to propose it too."
+                )
+            }
+            (Some(chosen), _) => {
+                let (value, first) = words(*chosen);
+                format!(
+                    "A majority accepted {value} in ballot {first}, so it is chosen, whether or not anyone knows."
+                )
+            }
+            (None, Some((proposal, by))) => format!(
+                "Nothing is chosen yet. Ballot {name} proposes {}: {} accepted, {majority} needed.",
+                past.nodes.say(proposal.value),
+                by.count()
+            ),
+            (None, None) => format!(
+                "Nothing is chosen yet. Ballot {name} is in phase 1: {} promised, {majority} needed.",
+                latest.promises.len()
+            ),
+        };
+        figure.concluding(sentence)
+    }
+}
+
+fn refusal(past: &Past<'_, Paxos>, promised: Ballot) -> GridCell {
+    GridCell::new(Look::Pending, "refused").toned(Tone::D).noting(format!("saw {}", past.nodes.say(promised)))
+}

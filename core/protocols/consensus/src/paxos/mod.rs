@@ -1,0 +1,221 @@
+//! Paxos: consensus on one value, by Leslie Lamport, *The Part-Time Parliament* (1998), told as in *Paxos Made Simple*
+//! (2001).
+//!
+//! # The problem
+//!
+//! Processes propose values, and one of the proposed values is to be *chosen*: only a single one, and a process never
+//! learns that a value was chosen unless it was (2001 §2.1). Processes crash and restart, messages are lost, doubled and
+//! late. Three kinds of agents take part: *proposers* propose, *acceptors* accept, *learners* learn. One process may play
+//! several parts; here each part is a node of its own, so that who does what can be seen.
+//!
+//! # Choosing
+//!
+//! A value is chosen once a majority of the acceptors has accepted it in the same proposal. Two majorities share an
+//! acceptor; if each acceptor accepted one value only, at most one value would be chosen. But then a crash or a split
+//! could leave none with a majority for ever. So an acceptor may accept more than one proposal, and proposals are
+//! numbered. Several proposals may be chosen, but all of them must have the same value (2001 §2.2, P2).
+//!
+//! # Ballots
+//!
+//! The number of a proposal, its *ballot*, is a round and the proposer it belongs to, so no two proposers ever use the
+//! same one. A proposer keeps on disk which rounds it has used.
+//!
+//! # The two phases
+//!
+//! *Phase 1.* A proposer picks a ballot above all it knows of and asks the acceptors to *prepare* for it. An acceptor
+//! that has promised nothing higher *promises*: it will accept nothing below this ballot; and it reports the
+//! highest-numbered proposal it has accepted.
+//!
+//! *Phase 2.* With promises of a majority the proposer asks the acceptors to *accept* a proposal. Its value is no free
+//! choice. If promises report accepted proposals, it is the value of the highest-numbered of them; only if none does, it
+//! is the proposer's own. An acceptor accepts unless it has promised a higher ballot since.
+//!
+//! Why this is safe: suppose a value was chosen in a lower ballot. Every majority has an acceptor that accepted it, so
+//! some promise reports it or something later, and by induction everything later carries the same value. And what has
+//! not been accepted in a lower ballot by now cannot be chosen there any more, because a majority has promised.
+//!
+//! # Learning
+//!
+//! Acceptors tell every learner what they accept, and the proposer, which learns the outcome of its own ballot (2001
+//! §2.3). Messages may be lost, and the acceptors' answers alone may not settle whether something was chosen. So a
+//! learner that has heard nothing for a while has a proposer issue a proposal: by the rule above it carries the chosen
+//! value, if there is one.
+//!
+//! # Progress
+//!
+//! Two proposers can outbid each other for ever (2001 §2.4). No deterministic rule cures this, since consensus without
+//! timing can't be certain to end (Fischer, Lynch, Paterson 1985). Here a proposer whose ballot came to nothing waits a
+//! random time, longer after each failure. An acceptor that refuses says so, which saves waiting (2001 §2.2).
+//!
+//! # Where to read on
+//!
+//! [`state`] has the agents and the acceptor's two rules, [`message`] ballots and messages; `proposer`, `acceptor` and
+//! `learner` are the handlers, [`mod@rules`] says each rule in a sentence, `properties` are what §2.1 asks for, and P2b.
+//! `SIMPLIFICATIONS` in `meta` lists where the simulation differs from its sources.
+#![doc = include_str!("about.md")]
+
+mod acceptor;
+mod anomalies;
+mod figure;
+mod ghost;
+mod learner;
+pub mod message;
+mod meta;
+#[cfg(test)]
+mod mutation_tests;
+mod properties;
+mod proposer;
+pub mod rules;
+mod scenarios;
+pub mod state;
+mod tour;
+mod view;
+
+use ghost::Ghost;
+use message::Msg;
+pub use meta::Paxos;
+use playground_engine::prelude::*;
+use playground_engine::protocol::{Part, Past, Renaming};
+use playground_engine::toolkit::role_set::RoleSet;
+use playground_engine::view::figure::Figure;
+use state::{AcceptorDisk, Learner, Phase, Proposer, Timer};
+
+const PROPOSER: Role = Role::server("p");
+const ACCEPTOR: Role = Role::server("a").in_band(1);
+const LEARNER: Role = Role::server("l").in_band(2);
+
+parts! { Paxos: Agent, Disk;
+    /// Proposes values.
+    Proposer(Proposer) = PROPOSER;
+    /// Promises and accepts.
+    Acceptor(AcceptorDisk) = ACCEPTOR;
+    /// Learns what is chosen.
+    Learner(Learner) = LEARNER without disk;
+}
+
+impl Paxos {
+    /// Acceptors that make a majority.
+    const fn majority(&self) -> usize {
+        self.n / 2 + 1
+    }
+
+    /// The acceptors: they come after the proposers.
+    fn acceptors(&self) -> impl Iterator<Item = NodeId> + use<> {
+        (self.proposers..self.proposers + self.n).map(NodeId::at)
+    }
+
+    /// The learners: they come last.
+    fn learners(&self) -> impl Iterator<Item = NodeId> + use<> {
+        let first = self.proposers + self.n;
+        (first..first + self.learners).map(NodeId::at)
+    }
+
+    /// Which acceptor a node is, from 0.
+    fn acceptor_number(&self, id: NodeId) -> Option<usize> {
+        id.index().checked_sub(self.proposers).filter(|number| *number < self.n)
+    }
+
+    /// The acceptor of a node, also while it is down.
+    fn acceptor_of<'a>(&self, nodes: &'a Nodes<Self>, id: NodeId) -> Option<&'a AcceptorDisk> {
+        match nodes.cell(id) {
+            Cell::Up(Agent::Acceptor(acceptor)) | Cell::Down(Disk::Acceptor(acceptor)) => Some(acceptor),
+            _ => None,
+        }
+    }
+}
+
+impl Protocol for Paxos {
+    const META: Meta = meta::META;
+    const SCENARIOS: &'static [Scenario] = scenarios::ALL;
+    const GROUPS: [&'static [&'static str]; 2] = [&["normal-case", "duel", "duel-back-off"], &[]];
+    const TOUR: Option<&'static Tour> = Some(&tour::TOUR);
+    const TALE: Option<&'static Tour> = Self::TOUR;
+    const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
+    const ASSUMPTIONS: &'static [Assumption<Self>] = properties::ASSUMPTIONS;
+    const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
+    const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
+    const KEYWORDS: &'static [&'static str] = &[
+        "consensus",
+        "agreement",
+        "single-decree Paxos",
+        "Synod",
+        "Lamport",
+        "ballot",
+        "proposal number",
+        "proposer",
+        "acceptor",
+        "learner",
+        "majority",
+        "quorum",
+        "livelock",
+        "duelling proposers",
+        "FLP",
+        "Cassandra",
+        "lightweight transactions",
+    ];
+    const GOALS: &'static [Goal<Self>] = properties::GOALS;
+    type Msg = Msg;
+    type Timer = Timer;
+    type Ghost = Ghost;
+    handlers!();
+
+    fn open(params: &Params) -> Self {
+        Self::read(params)
+    }
+
+    fn cast(&self) -> Cast {
+        Cast::new([(PROPOSER, self.proposers), (ACCEPTOR, self.n), (LEARNER, self.learners)])
+    }
+
+    fn observe(&self, ghost: &mut Ghost, nodes: &Nodes<Self>, actor: NodeId) {
+        ghost.observe(self, nodes, actor);
+    }
+
+    /// One acceptor is as good as another, and so is one learner. Not proposers: their ballots are compared by whose they
+    /// are, and each wants a value of its own.
+    fn symmetric(&self) -> Vec<Vec<NodeId>> {
+        vec![self.acceptors().collect(), self.learners().collect()]
+    }
+
+    /// Nobody remembers learners, no message names either, and disks hold ballots only.
+    fn rename(&self, part: Part<'_, Self>, names: &Renaming) {
+        let rename = |set: &mut RoleSet| *set = set.renamed(self.proposers, names);
+        match part {
+            Part::State(Agent::Proposer(proposer)) => match &mut proposer.phase {
+                Phase::Idle => {}
+                Phase::Preparing { promises: yes, refusals: no, .. }
+                | Phase::Proposing { accepted: yes, refusals: no, .. } => {
+                    [yes, no].into_iter().for_each(rename)
+                }
+                Phase::Succeeded { accepted, .. } => rename(accepted),
+            },
+            Part::State(Agent::Learner(learner)) => names.reorder(self.proposers, &mut learner.votes),
+            Part::Ghost(ghost) => ghost.accepted_mut().for_each(rename),
+            Part::State(Agent::Acceptor(_)) | Part::Durable(_) | Part::Msg(_) | Part::Timer(_) => {}
+        }
+    }
+
+    fn theory_applies(&self, _: &str, disturbances: &Disturbances) -> bool {
+        disturbances.is_none()
+    }
+
+    fn view(&self, nodes: &Nodes<Self>, id: NodeId, _: &Lens) -> NodeView {
+        self.agent_view(nodes, id)
+    }
+
+    fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {
+        vec![self.board(past)]
+    }
+
+    fn figure_steps(&self) -> u64 {
+        figure::STEPS
+    }
+
+    fn phases(&self, nodes: &Nodes<Self>) -> Vec<PhaseTrack> {
+        self.phase_tracks(nodes)
+    }
+
+    fn heap_bytes(&self, state: &Agent) -> usize {
+        if let Agent::Learner(learner) = state { size_of_val(&learner.votes[..]) } else { 0 }
+    }
+}

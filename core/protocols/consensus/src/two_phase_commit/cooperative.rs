@@ -1,0 +1,51 @@
+//! The cooperative termination protocol (Bernstein, Hadzilacos and Goodman 1987 §7.4): a manager in doubt asks the other managers.
+//!
+//! It needs no assumption about time, since a manager only passes on an outcome that is certain. It still blocks if everybody who
+//! answers is in doubt.
+
+use super::{Manager, Msg, Record, Standing, Timer, TwoPhaseCommit, rules};
+use playground_engine::prelude::*;
+use std::cmp::Ordering;
+
+impl TwoPhaseCommit {
+    /// Whether managers in doubt ask each other. With a third phase they decide without asking.
+    pub(super) const fn asks_peers(&self) -> bool {
+        self.cooperates && !self.has_third_phase
+    }
+
+    /// Asks the other managers for the outcome, and waits one patience for it.
+    pub(super) fn ask_peers(&self, ctx: &mut Ctx<'_, Self>, transaction: u32) {
+        ctx.why(&rules::ASKS_PEERS, [], transaction);
+        self.tell_others(ctx, Msg::Ask { transaction });
+        ctx.set_timer(Timer::Patience, self.patience_us, self.patience_us);
+    }
+
+    /// Another manager asks how a transaction ended.
+    pub(super) fn on_ask(&self, ctx: &mut Ctx<'_, Self>, m: &mut Manager, from: NodeId, transaction: u32) {
+        let values = (transaction, from);
+        let (rule, answer) = match (m.record.transaction.cmp(&transaction), m.record.standing) {
+            (Ordering::Less, standing) => {
+                if standing.is_open() {
+                    ctx.why(&rules::FINDS_ABORTED, [], m.record.transaction);
+                }
+                // Without its vote there is no commit, and from now on it can't vote yes.
+                m.record = Record { transaction, standing: Standing::None };
+                self.settle(ctx, m, Standing::Aborted);
+                (&rules::ABORTS_UNVOTED, Msg::Abort { transaction })
+            }
+            (Ordering::Greater, _) => (&rules::HAS_MOVED_ON, Msg::Abort { transaction }),
+            (Ordering::Equal, Standing::Committed) => (&rules::SHARES_COMMIT, Msg::Commit { transaction }),
+            (Ordering::Equal, Standing::Aborted) => (&rules::SHARES_ABORT, Msg::Abort { transaction }),
+            (Ordering::Equal, _) => (&rules::SHARES_DOUBT, Msg::Uncertain { transaction }),
+        };
+        ctx.why(rule, [], values);
+        ctx.send(from, answer);
+    }
+
+    /// Stops waiting for the answers of other managers.
+    pub(super) fn stop_asking_peers(&self, ctx: &mut Ctx<'_, Self>) {
+        if self.asks_peers() {
+            ctx.cancel_timer(Timer::Patience);
+        }
+    }
+}

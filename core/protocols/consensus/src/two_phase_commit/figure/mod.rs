@@ -1,0 +1,216 @@
+//! The figure of two-phase commit: the coordinator's decision and votes, above each participant's log and time in doubt.
+
+mod history;
+
+use super::{COORDINATOR, Msg, Standing, TwoPhaseCommit};
+use history::{Decision, Participant, Transaction, Vote};
+use playground_engine::protocol::{Past, Tone};
+use playground_engine::time::MS;
+use playground_engine::view::Status;
+use playground_engine::view::figure::grid::{Grid, GridCell, Heading, Layout, Look, Row};
+use playground_engine::view::figure::{Figure, FigureBody};
+
+/// The steps from which the transaction is reconstructed.
+pub(super) const STEPS: u64 = 1_000;
+
+/// The latest transaction, with what is needed to draw it.
+struct Drawing<'a> {
+    protocol: &'a TwoPhaseCommit,
+    past: &'a Past<'a, TwoPhaseCommit>,
+    transaction: Transaction,
+}
+
+impl TwoPhaseCommit {
+    /// Returns the figure of the latest transaction.
+    pub(super) fn ledger(&self, past: &Past<'_, Self>) -> Figure {
+        Drawing { protocol: self, past, transaction: Transaction::latest(self, past) }.figure()
+    }
+}
+
+impl Drawing<'_> {
+    fn figure(&self) -> Figure {
+        let Transaction { number, participants, .. } = &self.transaction;
+        let records = if self.protocol.has_third_phase { 3 } else { 2 };
+        let mut rows = vec![self.decision_row(), self.vote_row()];
+        rows.extend((0..records).map(|index| self.log_row(index)));
+        rows.push(self.time_row());
+        let column = |own: &Participant| {
+            let note = match () {
+                () if self.past.statuses[own.id.index()] == Status::Crashed => "crashed",
+                () if self.is_blocked(own) => "blocked",
+                () => "",
+            };
+            Heading::new(self.past.name(own.id), note)
+        };
+        let columns = participants.iter().map(column).collect();
+        let mut grid = Grid::new(Layout::Cards { rows_above: 2 }, "participant", columns, rows);
+        if !self.shows_start() {
+            grid.omitted = "Votes and times from long ago are not shown.".into();
+        }
+        let name = if self.protocol.has_third_phase { "Three-phase commit" } else { "Two-phase commit" };
+        let title = if *number == 0 { name.to_owned() } else { format!("{name} of transaction {number}") };
+        self.conclude(Figure::new(title, FigureBody::Grid(grid)))
+    }
+
+    /// Returns whether the known steps reach back to before the participants voted.
+    fn shows_start(&self) -> bool {
+        !self.transaction.participants.iter().any(|own| own.was_in_doubt_before)
+    }
+
+    fn is_coordinator_down(&self) -> bool {
+        self.past.statuses[COORDINATOR.index()] == Status::Crashed
+    }
+
+    /// Returns whether a participant is in doubt and has nobody to learn the outcome from until the coordinator restarts.
+    fn is_blocked(&self, own: &Participant) -> bool {
+        let is_outcome_coming = || {
+            let mut coming =
+                self.past.messages.iter().filter(|message| message.to == own.id && message.end.is_none());
+            coming.any(|message| matches!(*message.msg, Msg::Commit { .. } | Msg::Abort { .. }))
+        };
+        let can_ask_peer =
+            self.protocol.asks_peers() && !self.transaction.participants.iter().all(is_in_doubt);
+        is_in_doubt(own)
+            && self.is_coordinator_down()
+            && !self.protocol.has_third_phase
+            && !can_ask_peer
+            && !is_outcome_coming()
+    }
+
+    /// Returns the names of the participants that pass a test, as a list; `None` if none does.
+    fn names(&self, passes: impl Fn(&Participant) -> bool) -> Option<String> {
+        let passing = self.transaction.participants.iter().filter(|own| passes(own));
+        let names: Vec<_> = passing.map(|own| self.past.name(own.id)).collect();
+        Some(match names.split_last()? {
+            (last, []) => last.clone(),
+            (_, others) if others.len() > 3 => format!("{} participants", names.len()),
+            (last, others) => format!("{} and {last}", others.join(", ")),
+        })
+    }
+
+    fn row(&self, heading: Heading, cell: impl Fn(&Participant) -> Option<GridCell>) -> Row {
+        let participants = self.transaction.participants.iter().enumerate();
+        Row::new(heading, participants.filter_map(|(index, own)| Some((index, cell(own)?))))
+    }
+
+    fn decision_row(&self) -> Row {
+        let is_down = self.is_coordinator_down();
+        let cell = match self.transaction.decision {
+            _ if self.transaction.number == 0 => GridCell::new(Look::Pending, "no transaction yet"),
+            Decision::Voting => GridCell::new(Look::Pending, "undecided").noting("collecting votes"),
+            Decision::PreCommit => GridCell::new(Look::Outline, "pre-commit").toned(Tone::B),
+            Decision::Commit => GridCell::new(Look::Solid, "decision: commit").toned(Tone::C),
+            Decision::Abort => GridCell::new(Look::Solid, "decision: abort").toned(Tone::D),
+            Decision::NoRecord if is_down => GridCell::new(Look::Pending, "no decision in its log"),
+            Decision::NoRecord => GridCell::new(Look::Solid, "presumed abort")
+                .toned(Tone::D)
+                .noting("no commit record in its log"),
+            Decision::Forgotten => GridCell::new(Look::Harm, "commit decision lost").noting("not in its log"),
+        };
+        let note = if is_down { "crashed, coordinator" } else { "coordinator" };
+        Row::new(Heading::new(self.past.name(COORDINATOR), note), [(0, cell.spanning(self.protocol.n))])
+    }
+
+    fn vote_row(&self) -> Row {
+        self.row(Heading::new("votes", "received"), |own| match own.vote {
+            Some(Vote { is_yes, is_late }) => {
+                let (text, tone) = if is_yes { ("✓ yes", Tone::A) } else { ("✗ no", Tone::D) };
+                Some(GridCell::new(Look::Outline, text).toned(tone).noting(if is_late {
+                    "too late"
+                } else {
+                    ""
+                }))
+            }
+            None if self.transaction.number == 0 || !self.shows_start() => None,
+            None if self.transaction.decision == Decision::Voting => {
+                Some(GridCell::new(Look::Pending, "awaited"))
+            }
+            None => Some(GridCell::new(Look::Pending, "none")),
+        })
+    }
+
+    /// Returns the row with each participant's log record of this index.
+    fn log_row(&self, index: usize) -> Row {
+        let is_split = self.names(|own| has(own, Standing::Committed)).is_some();
+        self.row(Heading::new("log", format!("record {}", index + 1)), |own| {
+            Some(match own.log.get(index) {
+                Some(Standing::Prepared) => GridCell::new(Look::Solid, "prepared").toned(Tone::A),
+                Some(Standing::AllReady) => GridCell::new(Look::Solid, "pre-commit").toned(Tone::B),
+                Some(Standing::Committed) => GridCell::new(Look::Solid, "committed").toned(Tone::C),
+                Some(Standing::Aborted) if is_split => GridCell::new(Look::Harm, "aborted"),
+                Some(Standing::Aborted) => GridCell::new(Look::Solid, "aborted").toned(Tone::D),
+                None if index == own.log.len() && is_in_doubt(own) => {
+                    let is_other = own.record.transaction != self.transaction.number;
+                    let note = if is_other {
+                        format!("on txn {}", own.record.transaction)
+                    } else {
+                        "no record".into()
+                    };
+                    GridCell::new(Look::Pending, "in doubt").noting(note)
+                }
+                Some(Standing::None) | None => return None,
+            })
+        })
+    }
+
+    fn time_row(&self) -> Row {
+        // A full bar is at least the longest timeout of a participant, so that an ordinary wait looks short.
+        let times = self.transaction.participants.iter().map(|own| own.in_doubt_us);
+        let full_us = times.fold(3 * self.protocol.patience_us, u64::max).max(1);
+        self.row(Heading::new("time", "in doubt"), |own| {
+            let at_least = if own.was_in_doubt_before { "≥ " } else { "" };
+            let text = match own.in_doubt_us / MS {
+                ms @ ..10_000 => format!("{at_least}{ms} ms"),
+                ms => format!("{at_least}{} s", ms / 1_000),
+            };
+            Some(GridCell::new(Look::Bar((own.in_doubt_us * 100 / full_us) as u8), text))
+        })
+    }
+
+    fn conclude(&self, figure: Figure) -> Figure {
+        let coordinator = self.past.name(COORDINATOR);
+        let [committed, aborted] =
+            [Standing::Committed, Standing::Aborted].map(|standing| self.names(|own| has(own, standing)));
+        if let (Some(committed), Some(aborted)) = (&committed, &aborted) {
+            return figure
+                .warning(format!("Atomicity is broken: {committed} committed, but {aborted} aborted."));
+        }
+        if let Some(blocked) = self.names(|own| self.is_blocked(own)) {
+            return figure.warning(format!(
+                "Blocked: {blocked} voted yes, and can neither commit nor abort while {coordinator} is down."
+            ));
+        }
+        let all = |standing| self.transaction.participants.iter().all(|own| has(own, standing));
+        figure.concluding(match (self.transaction.decision, self.names(is_in_doubt)) {
+            _ if self.transaction.number == 0 => {
+                "A transaction commits only if every participant votes yes.".into()
+            }
+            _ if all(Standing::Committed) => "Every participant has committed.".into(),
+            _ if all(Standing::Aborted) => {
+                "Every participant has aborted, so nothing is left half done.".into()
+            }
+            (Decision::Voting, _) => {
+                format!("Phase 1: {coordinator} has sent prepare, and is collecting votes.")
+            }
+            (Decision::PreCommit, _) => {
+                format!("{coordinator} announces the votes with a pre-commit before it commits.")
+            }
+            (Decision::Commit, Some(waiting)) => {
+                format!("{coordinator} has decided to commit. Still in doubt: {waiting}.")
+            }
+            (Decision::Abort, Some(waiting)) => {
+                format!("{coordinator} has decided to abort. Still in doubt: {waiting}.")
+            }
+            (_, Some(waiting)) => format!("{coordinator} has no commit record. Still in doubt: {waiting}."),
+            (_, None) => "No participant is in doubt, but some have no record of this transaction.".into(),
+        })
+    }
+}
+
+const fn is_in_doubt(participant: &Participant) -> bool {
+    participant.record.standing.is_open()
+}
+
+fn has(participant: &Participant, standing: Standing) -> bool {
+    participant.log.last() == Some(&standing)
+}

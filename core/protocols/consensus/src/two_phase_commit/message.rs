@@ -1,0 +1,50 @@
+//! The messages. Each carries the number of its transaction.
+
+use playground_engine::messages;
+
+messages! { list MESSAGES;
+    /// The messages.
+    #[derive(Copy)]
+    pub enum Msg;
+    /// Coordinator to manager: can you commit?
+    Prepare { transaction: u32 }: A "PREP" "prepare", "transaction {transaction}";
+    /// Manager to coordinator: yes, whatever happens from now on.
+    Yes { transaction: u32 }: A reply "YES" "yes", "transaction {transaction}";
+    /// Manager to coordinator: no.
+    No { transaction: u32 }: D reply "NO" "no", "transaction {transaction}";
+    /// Coordinator to manager, in the third phase: all voted yes.
+    AllReady { transaction: u32 }: B "RDY" "all ready", "transaction {transaction}";
+    /// Manager to coordinator: I know that.
+    Noted { transaction: u32 }: B reply "OK" "noted", "transaction {transaction}";
+    /// Coordinator, or a manager that knows the outcome, to manager: commit.
+    Commit { transaction: u32 }: C "COM" "commit", "transaction {transaction}";
+    /// Coordinator, or a manager that knows the outcome, to manager: abort.
+    Abort { transaction: u32 }: D "ABRT" "abort", "transaction {transaction}";
+    /// Manager to coordinator: I have heard that it is committed.
+    Done { transaction: u32 }: C reply "DONE" "done", "transaction {transaction}";
+    /// Manager to coordinator, and with cooperative termination to the other managers: how did it end?
+    Ask { transaction: u32 }: E "ASK" "ask", "transaction {transaction}";
+    /// Backup coordinator to manager: take my state, in which it is known that all voted yes, or is not.
+    Adopt { transaction: u32, is_all_ready: bool }: B "TAKE" "take my state", "transaction {transaction}, all ready: {is_all_ready}";
+    /// Manager to a manager that asked: I am in doubt too.
+    Uncertain { transaction: u32 }: E reply "UNC" "uncertain", "transaction {transaction}";
+}
+
+impl Msg {
+    /// Number of the transaction.
+    pub const fn transaction(self) -> u32 {
+        match self {
+            Self::Prepare { transaction }
+            | Self::Yes { transaction }
+            | Self::No { transaction }
+            | Self::AllReady { transaction }
+            | Self::Noted { transaction }
+            | Self::Commit { transaction }
+            | Self::Abort { transaction }
+            | Self::Done { transaction }
+            | Self::Adopt { transaction, .. }
+            | Self::Uncertain { transaction }
+            | Self::Ask { transaction } => transaction,
+        }
+    }
+}

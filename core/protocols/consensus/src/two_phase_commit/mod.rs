@@ -1,0 +1,244 @@
+//! Atomic commit in two phases: Gray, *Notes on Data Base Operating Systems* (1978); Mohan, Lindsay and Obermarck,
+//! *Transaction management in R\** (1986), for presumed abort; Skeen, *Nonblocking commit protocols* (1981), for the third
+//! phase.
+//!
+//! # The problem
+//!
+//! A transaction changes data at several *resource managers*. Either all of them commit it or all abort it, whatever crashes
+//! in between.
+//!
+//! # Two phases
+//!
+//! *Phase 1.* The *coordinator* asks everybody to *prepare*. A manager that can do its part writes that to disk and votes yes:
+//! from then on it must be able to commit, and may not abort by itself. One that can't votes no and aborts at once.
+//!
+//! *Phase 2.* If all voted yes, the coordinator writes *commit* to disk, and tells everybody. That write is the moment of
+//! decision. If one voted no, or a vote does not come in time, it tells everybody to abort.
+//!
+//! # Presumed abort
+//!
+//! The coordinator writes only commits to disk (1986). If it is asked about a transaction that it does not know, that was
+//! never committed, so the answer is *abort*. It may forget a commit once everybody has confirmed it.
+//!
+//! # Blocking
+//!
+//! A manager that voted yes and hears nothing is *in doubt*. It can't commit, since another may have voted no; it can't abort,
+//! since the coordinator may have decided to commit. If the coordinator crashes between the phases, everybody waits, with
+//! their locks held, until it returns.
+//!
+//! With *cooperative termination* a manager in doubt also asks the other managers (Bernstein, Hadzilacos and Goodman 1987 §7.4).
+//! One that knows the outcome tells it, and one that has not voted aborts. If all that answer are in doubt, they are still blocked.
+//!
+//! # A third phase
+//!
+//! With another round before the commit, nobody is in doubt while somebody else has committed (1981). So whoever loses
+//! patience may decide alone: abort if it only voted, commit if it has heard that all did (Skeen and Stonebraker 1983). That holds
+//! only if the coordinator's last word reached all or none, and if the coordinator does not restart and presume abort. The
+//! *termination protocol* (`termination`) bears any crash, as long as messages come in time and whoever crashes stays down. If the
+//! network can be cut, two sides may decide differently either way.
+//!
+//! [`Protocol::SIMPLIFICATIONS`] lists where the simulation departs from its sources.
+#![doc = include_str!("about.md")]
+
+mod anomalies;
+mod assumptions;
+mod cooperative;
+mod coordinator;
+mod figure;
+mod manager;
+pub mod message;
+mod meta;
+mod properties;
+pub mod rules;
+mod scenarios;
+mod termination;
+mod tour;
+mod view;
+
+use message::Msg;
+pub use meta::TwoPhaseCommit;
+use playground_engine::prelude::*;
+use playground_engine::protocol::Past;
+use playground_engine::toolkit::role_set::RoleSet;
+use playground_engine::view::figure::Figure;
+use properties::Ghost;
+
+/// The coordinator. The managers come after it.
+const COORDINATOR: NodeId = NodeId(0);
+const DECIDER: Role = Role::server("t");
+const MANAGER: Role = Role::server("r").in_band(1);
+
+parts! { TwoPhaseCommit: Part, Disk;
+    /// It decides.
+    Coordinator(Coordinator) = DECIDER;
+    /// It votes.
+    Manager(Manager) = MANAGER;
+}
+
+/// The coordinator.
+#[derive(Debug, Clone, Copy, Hash)]
+pub struct Coordinator {
+    /// Number of the last transaction, from 1; 0 before the first.
+    pub transaction: u32,
+    /// How far it is.
+    pub stage: Phase,
+    /// The operation that asked for it.
+    pub operation: Option<OperationId>,
+}
+
+/// How far the coordinator is with a transaction.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub enum Phase {
+    /// It is over, or there was none.
+    Over,
+    /// Phase 1: votes come in.
+    Voting {
+        /// The managers that voted yes.
+        yes: RoleSet,
+    },
+    /// The third phase: everybody is told that all voted yes.
+    Telling {
+        /// The managers that have confirmed that.
+        told: RoleSet,
+    },
+    /// Phase 2: it is committed, and not everybody has confirmed that.
+    Committed {
+        /// The managers that have done so.
+        done: RoleSet,
+    },
+}
+
+/// A resource manager. All of it is on disk but what it will vote next.
+#[derive(Debug, Clone, Copy, Default, Hash)]
+pub struct Manager {
+    /// Its last transaction, and how that stands.
+    pub record: Record,
+    /// Whether it votes no the next time.
+    pub refuses: bool,
+}
+
+/// The disk of a manager.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash)]
+pub struct Record {
+    /// Number of the transaction.
+    pub transaction: u32,
+    /// How it stands.
+    pub standing: Standing,
+}
+
+/// How a transaction stands at a manager.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash)]
+pub enum Standing {
+    /// It has had none.
+    #[default]
+    None,
+    /// It voted yes: it is in doubt.
+    Prepared,
+    /// It knows that all voted yes: the third phase.
+    AllReady,
+    /// Committed.
+    Committed,
+    /// Aborted.
+    Aborted,
+}
+
+impl Standing {
+    /// Whether the manager voted yes and does not know the outcome.
+    pub const fn is_open(self) -> bool {
+        matches!(self, Self::Prepared | Self::AllReady)
+    }
+}
+
+timers! { Timer;
+    /// When it fires, the coordinator begins a transaction nobody asked for.
+    Begin = "next transaction";
+    /// When it fires, the coordinator, a manager in its place, or one that asks its peers has waited long enough for answers.
+    Patience = "reply timeout";
+    /// When it fires, a manager in doubt asks how the transaction ended.
+    Doubt = "in doubt";
+}
+
+impl TwoPhaseCommit {
+    /// The managers.
+    fn managers(&self) -> impl Iterator<Item = NodeId> + use<> {
+        self.cast().of(MANAGER)
+    }
+
+    /// All managers.
+    const fn everybody(&self) -> RoleSet {
+        RoleSet::first(self.n)
+    }
+}
+
+impl Protocol for TwoPhaseCommit {
+    const META: Meta = meta::META;
+    const SCENARIOS: &'static [Scenario] = scenarios::ALL;
+    const GROUPS: [&'static [&'static str]; 2] = [&["normal-case", "one-no"], &[]];
+    const TOUR: Option<&'static Tour> = Some(&tour::TOUR);
+    const TALE: Option<&'static Tour> = Self::TOUR;
+    const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
+    const ASSUMPTIONS: &'static [Assumption<Self>] = assumptions::ASSUMPTIONS;
+    const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
+    const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
+    const KEYWORDS: &'static [&'static str] = &[
+        "2PC",
+        "3PC",
+        "three-phase commit",
+        "atomic commit",
+        "atomicity",
+        "ACID",
+        "distributed transaction",
+        "coordinator",
+        "participant",
+        "resource manager",
+        "blocking",
+        "in doubt",
+        "presumed abort",
+        "write-ahead log",
+        "termination protocol",
+        "XA",
+        "PostgreSQL",
+        "MySQL",
+        "Spanner",
+    ];
+    const GOALS: &'static [Goal<Self>] = properties::GOALS;
+    type Msg = Msg;
+    type Timer = Timer;
+    type Ghost = Ghost;
+    handlers!();
+
+    fn open(params: &Params) -> Self {
+        Self::read(params)
+    }
+
+    fn cast(&self) -> Cast {
+        Cast::new([(DECIDER, 1), (MANAGER, self.n)])
+    }
+
+    fn observe(&self, ghost: &mut Ghost, nodes: &Nodes<Self>, actor: NodeId) {
+        ghost.observe(nodes, actor);
+    }
+
+    /// The count of messages allows for no fault. Its formula knows the twins.
+    fn theory_applies(&self, _: &str, disturbances: &Disturbances) -> bool {
+        let mut faults = *disturbances;
+        faults.has_twin = false;
+        faults.is_none()
+    }
+
+    fn view(&self, nodes: &Nodes<Self>, id: NodeId, _: &Lens) -> NodeView {
+        self.view_of(nodes, id)
+    }
+
+    fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {
+        vec![self.ledger(past)]
+    }
+
+    fn figure_steps(&self) -> u64 {
+        figure::STEPS
+    }
+
+    fn phases(&self, nodes: &Nodes<Self>) -> Vec<PhaseTrack> {
+        self.phase_track(nodes)
+    }
+}

@@ -1,0 +1,80 @@
+//! The figures of the circuit breaker: its state diagram, and the server's load or queue.
+
+use super::breaker::Phase;
+use super::properties::client;
+use super::view::{is_awaited, position};
+use super::{CircuitBreaker, SERVER};
+use playground_engine::id::NodeId;
+use playground_engine::protocol::Past;
+use playground_engine::time::Time;
+use playground_engine::toolkit::busy_server::{Busy, Trouble, load_figure, queue_figure};
+use playground_engine::view::figure::states::States;
+use playground_engine::view::figure::{Figure, FigureBody};
+
+/// The indices of the states in the diagram, as [`position`] gives them.
+const CLOSED: usize = 0;
+const OPEN: usize = 1;
+const HALF_OPEN: usize = 2;
+
+impl CircuitBreaker {
+    pub(super) fn figures_of(&self, past: &Past<'_, Self>) -> Vec<Figure> {
+        let (server, can) = (past.nodes.state(SERVER).and_then(Self::server), self.capacity());
+        // A rate says little about single calls.
+        let second = match self.think_us {
+            0 => queue_figure(past, server, &can, |job| is_awaited(past.nodes, job)),
+            _ => load_figure(past, server, &can),
+        };
+        vec![self.breakers(past, server.map(|server| server.trouble)), second]
+    }
+
+    /// Returns the state diagram with each running client that uses a breaker. `health` is `None` if the server has crashed.
+    fn breakers(&self, past: &Past<'_, Self>, health: Option<Trouble>) -> Figure {
+        let mut diagram = self.diagram();
+        for id in (1..past.nodes.len()).map(NodeId::at) {
+            let Some(client) = client(past.nodes, id).filter(|client| client.has_breaker) else { continue };
+            let detail = match (client.breaker.phase, client.breaker.failures(self.counted_calls())) {
+                (Phase::Closed, 0) | (Phase::Open, _) => String::new(),
+                (Phase::Closed, failures) => format!("{failures} failed"),
+                (Phase::HalfOpen { successes, .. }, _) => format!("{successes} ok"),
+            };
+            diagram.place(position(client.breaker.phase), past.name(id), detail);
+        }
+        let counts = [CLOSED, OPEN, HALF_OPEN].map(|state| diagram.states[state].members.len());
+        let server = past.name(SERVER);
+        let conclusion = match counts {
+            [0, 0, 0] => "No running client uses a circuit breaker.".into(),
+            [_, 0, 0] => format!("No breaker is open: calls go through to {server}."),
+            [_, 0, _] => format!(
+                "A half-open breaker lets trial calls through, to test whether {server} has recovered."
+            ),
+            _ if health == Some(Trouble::Well) => {
+                format!("An open breaker makes calls fail fast, even though {server} is healthy now.")
+            }
+            _ => format!("An open breaker makes calls fail fast, which keeps load away from {server}."),
+        };
+        Figure::new("The state of each client’s circuit breaker", FigureBody::States(diagram))
+            .concluding(conclusion)
+    }
+
+    /// Returns how many of the last calls a closed breaker counts failures in.
+    const fn counted_calls(&self) -> u32 {
+        if self.never_forgets { u64::BITS } else { self.window as u32 }
+    }
+
+    fn diagram(&self) -> States {
+        let successes = match (self.successes, self.counts_late) {
+            (1, false) => "a trial call succeeds".into(),
+            (1, true) => "any call succeeds, even an old one".into(),
+            (count, false) => format!("{count} trial calls succeed"),
+            (count, true) => format!("{count} calls succeed, even old ones"),
+        };
+        States::default()
+            .state("closed", "calls go through")
+            .state("open", if self.retries_pass { "only retries pass" } else { "calls fail fast" })
+            .state("half-open", if self.lets_all_try { "all calls pass" } else { "trial calls only" })
+            .transition(CLOSED, OPEN, format!("{} of the last {} fail", self.failures, self.counted_calls()))
+            .transition(OPEN, HALF_OPEN, format!("after {}", Time(self.recovery_us)))
+            .transition(HALF_OPEN, OPEN, "a trial fails")
+            .transition(HALF_OPEN, CLOSED, successes)
+    }
+}

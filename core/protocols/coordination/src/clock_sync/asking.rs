@@ -1,0 +1,107 @@
+//! Reading other clocks: requests, answers, and rounds of them.
+
+use super::message::Msg;
+use super::rules::{self, Side};
+use super::state::{Peer, State, Timer};
+use super::{Algorithm, ClockSync};
+use playground_engine::id::NodeId;
+use playground_engine::protocol::Ctx;
+use playground_engine::time::LocalTime;
+use playground_engine::toolkit::servers::ServerSet;
+use playground_engine::toolkit::time_exchange::Exchange;
+use std::time::Duration;
+
+impl ClockSync {
+    /// Whether each clock is asked several times before anybody decides.
+    pub(super) fn compares(&self) -> bool {
+        self.algorithm != Algorithm::Cristian && self.samples > 1
+    }
+
+    pub(super) fn begin_round(&self, ctx: &mut Ctx<'_, Self>, s: &mut State) {
+        s.effects.begins = true;
+        s.asked = 0;
+        s.peers.iter_mut().for_each(|peer| peer.samples.clear());
+        self.ask(ctx, s);
+    }
+
+    /// Asks everybody at once. Whatever has no answer yet gets none: its T1 is forgotten.
+    fn ask(&self, ctx: &mut Ctx<'_, Self>, s: &mut State) {
+        s.asked += 1;
+        let clocks = s.peers.iter().map(|peer| peer.node).fold(ServerSet::default(), ServerSet::with);
+        match s.asked {
+            1 => ctx.why(&rules::ASKS, [], clocks),
+            nth if self.compares() => ctx.why(&rules::ASKS_MORE, [], (clocks, nth)),
+            nth => ctx.why(&rules::TRIES_AGAIN, [], (clocks, nth)),
+        }
+        let t1 = ctx.clock();
+        s.asked_at = t1;
+        for peer in &mut s.peers {
+            peer.sent = Some(t1);
+            ctx.send(peer.node, Msg::Request { t1 });
+        }
+        ctx.set_timer(Timer::Patience, self.patience_us, self.patience_us);
+    }
+
+    /// Somebody wants to know the time. It takes no time to answer, so T2 and T3 are equal.
+    pub(super) fn on_request(&self, ctx: &mut Ctx<'_, Self>, s: &mut State, from: NodeId, t1: LocalTime) {
+        if self.algorithm == Algorithm::Berkeley {
+            s.awaits = Some(t1);
+        }
+        ctx.why(if self.compares() { &rules::ANSWERS_MORE } else { &rules::ANSWERS }, [], from);
+        let now = ctx.clock();
+        ctx.send(from, Msg::Reply { t1, t2: now, t3: now });
+    }
+
+    /// RFC 5905 §8: an answer counts if it brings back the T1 of the request that is open, and only once.
+    pub(super) fn on_reply(
+        &self,
+        ctx: &mut Ctx<'_, Self>,
+        s: &mut State,
+        from: NodeId,
+        [t1, t2, t3]: [LocalTime; 3],
+    ) {
+        let is_open = |peer: &&mut Peer| peer.node == from && peer.sent == Some(t1);
+        let Some(peer) = s.peers.iter_mut().find(is_open) else {
+            return ctx.why(&rules::IGNORES, [false], from);
+        };
+        let exchange = Exchange { t1, t2, t3, t4: ctx.clock() };
+        let (sample, (there, back)) = (exchange.sample(), exchange.legs());
+        peer.sent = None;
+        peer.samples.push(sample);
+        s.exchange = Some((from, exchange));
+        let place = if sample.offset.0 < 0 { Side::Behind } else { Side::Ahead };
+        let delay = Duration::from_micros(sample.delay_us);
+        let rule = if self.compares() { &rules::SAMPLES } else { &rules::READS };
+        ctx.why(rule, [], (from, sample.offset.about(), place, there, back, delay));
+        if s.peers.iter().all(|peer| peer.sent.is_none()) {
+            self.go_on(ctx, s);
+        }
+    }
+
+    /// Some answers did not come in time.
+    pub(super) fn on_silence(&self, ctx: &mut Ctx<'_, Self>, s: &mut State) {
+        let silent = s.peers.iter().filter(|peer| peer.sent.is_some()).map(|peer| peer.node);
+        let silent = silent.fold(ServerSet::default(), ServerSet::with);
+        ctx.why(&rules::WAITS_NO_LONGER, [!ctx.is_early()], silent);
+        self.go_on(ctx, s);
+    }
+
+    /// Asks once more, or decides.
+    fn go_on(&self, ctx: &mut Ctx<'_, Self>, s: &mut State) {
+        ctx.cancel_timer(Timer::Patience);
+        let is_enough = !self.compares() && s.peers.iter().any(|peer| !peer.samples.is_empty());
+        if s.asked < self.samples && !is_enough {
+            return self.ask(ctx, s);
+        }
+        s.asked = 0;
+        s.effects.ends = true;
+        s.peers.iter_mut().for_each(|peer| peer.sent = None);
+        self.judge(ctx, s);
+        if self.every_us > 0 {
+            // While a clock is slewed it is of no use to measure how wrong it is.
+            let slewing_us = s.correction.map_or(0, |correction| self.slewing_us(correction));
+            let pause_us = self.every_us.max(slewing_us);
+            ctx.set_timer(Timer::Round, pause_us, pause_us + self.every_us / 10);
+        }
+    }
+}

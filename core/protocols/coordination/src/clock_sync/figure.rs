@@ -1,0 +1,323 @@
+//! The figures: the latest exchange with its four timestamps, and each clock's error over true time.
+
+use super::message::Msg;
+use super::state::{Disk, Reading, Round, State};
+use super::view::signed;
+use super::{Algorithm, ClockSync, rules};
+use playground_engine::action::Command;
+use playground_engine::id::NodeId;
+use playground_engine::measure::Unit;
+use playground_engine::protocol::{Cell, Message, Past, PastMessage, PastStep, Protocol};
+use playground_engine::time::{LocalTime, MS, Time};
+use playground_engine::toolkit::servers::ServerSet;
+use playground_engine::toolkit::time_exchange::{Exchange, Offset, Sample};
+use playground_engine::view::Axis;
+use playground_engine::view::figure::plot::{self, LineKind, Plot};
+use playground_engine::view::figure::stamped::{Arrival, Stamped, StampedEvent, StampedMessage};
+use playground_engine::view::figure::{Figure, FigureBody};
+
+/// The number of steps that the figures look back.
+pub(super) const STEPS: u64 = 600;
+/// The least time and the least error that the plot's axes span, in microseconds.
+const SPAN_MIN_US: u64 = 100 * MS;
+const ERROR_MIN_US: u64 = 10 * MS;
+
+/// A request, and what has become of it.
+struct Progress<'a> {
+    request: &'a PastMessage<Msg>,
+    reply: Option<&'a PastMessage<Msg>>,
+    /// The four timestamps, once the reply has been accepted.
+    exchange: Option<Exchange>,
+}
+
+impl ClockSync {
+    /// Returns the figure of the latest exchange.
+    pub(super) fn exchange_figure(&self, past: &Past<'_, Self>) -> Figure {
+        let progress = past.steps.iter().rev().find_map(|step| progress_at(past, step));
+        let first_pair = past.nodes.iter().find_map(|(id, _)| Some((id, self.peers(id).next()?)));
+        let pair = progress.as_ref().map(|it| (it.request.from, it.request.to)).or(first_pair);
+        let (asker, other) = pair.map_or_else(Default::default, |(a, b)| (past.name(a), past.name(b)));
+        let mut diagram = Stamped::new(vec![other.clone(), asker.clone()], 4);
+        let sample = progress.as_ref().and_then(|it| it.exchange).map(|exchange| exchange.sample());
+        diagram.formulas = self.formulas(past, sample);
+        if let Some(progress) = &progress {
+            draw_exchange(&mut diagram, progress);
+        }
+        let conclusion = match (&progress, sample) {
+            (_, Some(sample)) => {
+                let side = if sample.offset.0 < 0 { "behind" } else { "ahead" };
+                let (size, bound) = (tenths(sample.offset.0.unsigned_abs()), tenths(sample.bound_us()));
+                let between_rounds =
+                    pair.map(|(id, _)| id).filter(|id| past.nodes.state(*id).is_some_and(|it| it.asked == 0));
+                let outvoted = between_rounds.and_then(|id| self.outvoted(past, id));
+                let verdict =
+                    outvoted.map(|names| format!(" The majority outvotes {names}.")).unwrap_or_default();
+                format!(
+                    "{asker} estimates that {other} is {size} {side}, give or take δ/2 = {bound}.{verdict}"
+                )
+            }
+            (None, _) => format!("{asker} will read {other}’s clock with one request and its reply."),
+            (Some(Progress { request, reply, .. }), _) => match (reply, reply.unwrap_or(request).end) {
+                (None, None) => format!("{asker} sends a request at T1, by its own clock."),
+                (Some(_), None) => format!("{other} replies with T2 and T3, by its own clock."),
+                (_, Some(end)) if end.is_lost => {
+                    "The message is lost, so this exchange gives no sample.".into()
+                }
+                (_, Some(_)) => format!("{asker} ignores the reply: it no longer waits for it."),
+            },
+        };
+        let title = match self.algorithm {
+            Algorithm::Ntp => "NTP: the latest exchange",
+            Algorithm::Cristian => "Cristian’s algorithm: the latest exchange",
+            Algorithm::Berkeley => "Berkeley algorithm: the master reads a clock",
+        };
+        Figure::new(title, FigureBody::Stamped(diagram)).concluding(conclusion)
+    }
+
+    /// Returns the formulas of delay and offset. Cristian's are NTP's for T2 = T3.
+    fn formulas(&self, past: &Past<'_, Self>, sample: Option<Sample>) -> Vec<(String, String)> {
+        let [delay, offset] = match self.algorithm {
+            Algorithm::Ntp => ["delay δ = (T4 − T1) − (T3 − T2)", "offset θ = ((T2 − T1) + (T3 − T4)) / 2"],
+            Algorithm::Cristian | Algorithm::Berkeley => {
+                ["round trip δ = T4 − T1", "offset θ = T3 + δ/2 − T4"]
+            }
+        };
+        let results = sample.map(|it| [tenths(it.delay_us).to_string(), past.nodes.say(signed(it.offset.0))]);
+        [delay, offset]
+            .map(String::from)
+            .into_iter()
+            .zip(results.unwrap_or_else(|| ["?".into(), "?".into()]))
+            .collect()
+    }
+
+    /// Returns the plot of the clocks' errors.
+    pub(super) fn error_figure(&self, past: &Past<'_, Self>) -> Figure {
+        let skipped = steps_to_skip(past);
+        let since = skipped.checked_sub(1).map_or(past.since(), |last| past.steps[last].at);
+        let until = past.now.max(since.after(SPAN_MIN_US));
+        let mut plot = Plot::over_time(since, until, Axis::new("clock error", Unit::Micros))
+            .including(plot::time(until), plot::count(ERROR_MIN_US));
+        for (id, _) in past.nodes.iter() {
+            let points = errors(past, id, skipped);
+            let is_reference = self.is_server(id) && self.algorithm != Algorithm::Berkeley;
+            if !is_reference {
+                plot = plot.line(past.name(id), LineKind::Measured, points);
+            } else if points.iter().any(|(_, error)| *error != 0) {
+                plot = plot.line(past.name(id), LineKind::Harmful, points);
+            }
+        }
+        let true_time = vec![(plot::time(since), 0), (plot::time(until), 0)];
+        plot = plot.line("true time", LineKind::Theory, true_time);
+        let band = error_band(past, since);
+        if !band.is_empty() {
+            plot = plot.band("±δ/2", band);
+        }
+        let title = if skipped > 0 {
+            "Each clock against true time, after a large correction"
+        } else {
+            "Each clock against true time"
+        };
+        self.conclude_errors(past, Figure::new(title, FigureBody::Plot(plot)))
+    }
+
+    /// Adds the sentence under the plot, about the worst clock. It is a warning if that node followed a falseticker.
+    fn conclude_errors(&self, past: &Past<'_, Self>, figure: Figure) -> Figure {
+        let error = |id| past.nodes.clock_error_us(id);
+        if self.algorithm == Algorithm::Berkeley {
+            let errors = || past.nodes.iter().map(|(id, _)| error(id));
+            let (low, high) = (errors().min().unwrap_or(0), errors().max().unwrap_or(0));
+            let spread = tenths(high.abs_diff(low));
+            return figure.concluding(format!(
+                "The clocks are within {spread} of each other. No node knows the true time."
+            ));
+        }
+        let id = self.cast().of(super::NODE).max_by_key(|id| error(*id).unsigned_abs()).unwrap_or_default();
+        let (name, left_us) = (past.name(id), past.nodes.slew_left_us(id));
+        let mut text = format!("{name} is {}", distance(error(id)));
+        if left_us != 0 {
+            text += &format!(", and slews to {}", past.nodes.say(signed(error(id) + left_us)));
+        }
+        let Some(round) = past.nodes.state(id).and_then(|state| state.round.as_ref()) else {
+            return figure.concluding(text + ".");
+        };
+        if round.offset.is_none() {
+            return figure.concluding(text + ". It found no majority of servers that agree.");
+        }
+        let misleading = servers(round, |it| it.counts && self.is_false(it.node) && error(it.node) != 0);
+        if !misleading.is_empty() {
+            return figure
+                .warning(format!("{text}. It took a wrong time from {}.", past.nodes.say(misleading)));
+        }
+        if let Some(outvoted) = self.outvoted(past, id) {
+            text += &format!(". The majority of servers outvoted {outvoted}");
+        }
+        figure.concluding(text + ".")
+    }
+
+    /// Returns the names of the servers that NTP's majority outvoted in a node's last round, if there are any.
+    fn outvoted(&self, past: &Past<'_, Self>, id: NodeId) -> Option<String> {
+        let round = past.nodes.state(id)?.round.as_ref()?;
+        let has_majority = self.algorithm == Algorithm::Ntp && !self.trusts_first && round.offset.is_some();
+        let rejected = servers(round, |reading| !reading.counts);
+        (has_majority && !rejected.is_empty()).then(|| past.nodes.say(rejected))
+    }
+}
+
+/// Returns the servers whose readings in a round meet a condition.
+fn servers(round: &Round, is_wanted: impl Fn(&Reading) -> bool) -> ServerSet {
+    let wanted = round.readings.iter().filter(|reading| is_wanted(reading));
+    wanted.map(|reading| reading.node).fold(ServerSet::default(), ServerSet::with)
+}
+
+/// Rounds microseconds to a tenth of a millisecond.
+const fn tenths(us: u64) -> Time {
+    Time(us.saturating_add(50) / 100 * 100)
+}
+
+/// Formats a clock reading in milliseconds, so that readings can be subtracted as they stand: `1412.3 ms`.
+fn reading(time: LocalTime) -> String {
+    let tenths = tenths(time.0).us() / 100;
+    format!("{}.{} ms", tenths / 10, tenths % 10)
+}
+
+/// Describes a clock's error: `25 ms ahead of true time`.
+fn distance(error_us: i64) -> String {
+    match Offset(error_us).about().as_micros() as u64 {
+        0 => "on true time".into(),
+        us if error_us < 0 => format!("{} behind true time", Time(us)),
+        us => format!("{} ahead of true time", Time(us)),
+    }
+}
+
+fn running(cell: &Cell<State, Disk>) -> Option<&State> {
+    match cell {
+        Cell::Up(state) => Some(state),
+        Cell::Down(_) => None,
+    }
+}
+
+/// Returns the exchange that a step advanced: by accepting a reply, answering a request, or sending one.
+fn progress_at<'a>(past: &'a Past<'_, ClockSync>, step: &PastStep<ClockSync>) -> Option<Progress<'a>> {
+    let sent_in = |step: u64| past.messages.iter().filter(move |message| message.sent_step == step);
+    let delivered = step.delivered.and_then(|id| past.message(id));
+    match delivered.map(|message| (message, *message.msg)) {
+        Some((request, Msg::Request { .. })) => {
+            Some(Progress { request, reply: sent_in(step.step).next(), exchange: None })
+        }
+        Some((reply, Msg::Reply { t1, .. })) if !step.rules.contains(&rules::IGNORES.words.id) => {
+            let (_, exchange) = running(&step.change.as_ref()?.after)?.exchange?;
+            let request = past.messages.iter().rev().find(|request| {
+                (request.from, request.to) == (reply.to, reply.from)
+                    && matches!(*request.msg, Msg::Request { t1: sent } if sent == t1)
+                    && request.end.is_some_and(|end| !end.is_lost && end.step <= reply.sent_step)
+            })?;
+            Some(Progress { request, reply: Some(reply), exchange: Some(exchange) })
+        }
+        _ => {
+            let request =
+                sent_in(step.step).find(|it| matches!(*it.msg, Msg::Request { .. }) && !it.is_duplicate)?;
+            Some(Progress { request, reply: None, exchange: None })
+        }
+    }
+}
+
+/// Adds the timestamps and the messages of an exchange. Row 0 is the clock that is read, and row 1 the node that asks.
+fn draw_exchange(diagram: &mut Stamped, Progress { request, reply, exchange }: &Progress<'_>) {
+    let mut stamps = match *reply.unwrap_or(request).msg {
+        Msg::Reply { t1, t2, t3 } => vec![t1, t2, t3],
+        Msg::Request { t1 } | Msg::Adjust { t1, .. } => vec![t1],
+    };
+    stamps.extend(exchange.map(|exchange| exchange.t4));
+    for ((badge, row), time) in [("T1", 1), ("T2", 0), ("T3", 0), ("T4", 1)].into_iter().zip(stamps) {
+        diagram.events.push(StampedEvent::new(row, badge, vec![reading(time)]));
+    }
+    let legs = [(Some(*request), "request", 0, 0), (*reply, "reply", 2, 1)];
+    for (message, name, sent, to) in legs {
+        let Some(message) = message else { continue };
+        let (arrival, label) = match message.end {
+            None => (Arrival::InFlight, name.into()),
+            Some(end) if sent + 1 < diagram.events.len() => {
+                (Arrival::Received(sent + 1), format!("{name}, {}", tenths(end.at.since(message.sent_at))))
+            }
+            Some(end) if end.is_lost => (Arrival::Lost, name.into()),
+            Some(_) => (Arrival::Lost, format!("{name}, ignored")),
+        };
+        diagram.messages.push(StampedMessage::new(sent, to, arrival, message.msg.kind(), label));
+    }
+}
+
+/// Returns how many steps the plot leaves out: those up to an early correction of an error so large that it would flatten
+/// everything since.
+fn steps_to_skip(past: &Past<'_, ClockSync>) -> usize {
+    const RATIO: u64 = 4;
+    let is_early_correction = |step: &PastStep<ClockSync>| {
+        step.rules.contains(&rules::STEPS.words.id)
+            && step.at.since(past.since()) < past.now.since(past.since()) / RATIO
+    };
+    let Some(index) = past.steps.iter().rposition(is_early_correction) else { return 0 };
+    let peak_us = |steps: &[PastStep<ClockSync>]| {
+        steps
+            .iter()
+            .flat_map(|step| &step.clock_errors_us)
+            .map(|error| error.unsigned_abs())
+            .max()
+            .unwrap_or(0)
+    };
+    let (before, after) = past.steps.split_at(index);
+    if peak_us(before) / RATIO > peak_us(after) { index + 1 } else { 0 }
+}
+
+/// Returns the points of a clock's error over time, after `skipped` steps. A step of the clock is two points at one time.
+fn errors(past: &Past<'_, ClockSync>, id: NodeId, skipped: usize) -> Vec<(i64, i64)> {
+    let mut points: Vec<(i64, i64)> = vec![];
+    let mut add = |at: Time, error_us: i64| {
+        let point = (plot::time(at), error_us.saturating_mul(1_000));
+        match &mut points[..] {
+            [.., last] if *last == point => {}
+            [.., before, last] if before.1 == point.1 && last.1 == point.1 => *last = point,
+            _ => points.push(point),
+        }
+    };
+    for (index, step) in past.steps.iter().enumerate().skip(skipped.saturating_sub(1)) {
+        let Some(&error_us) = step.clock_errors_us.get(id.index()) else { continue };
+        let change = step.change.as_ref().filter(|change| change.node == id);
+        let jump_us = match step.command {
+            Some(Command::ClockJump { node, by_us }) if node == id => by_us,
+            _ if step.rules.contains(&rules::STEPS.words.id) => {
+                change.and_then(|change| running(&change.after)).map_or(0, |state| state.effects.moved_us)
+            }
+            _ => 0,
+        };
+        let before_us = error_us.saturating_sub(jump_us);
+        if index == 0 && skipped == 0 {
+            add(past.since(), before_us);
+        }
+        if index >= skipped {
+            add(step.at, before_us);
+        }
+        add(step.at, error_us);
+    }
+    add(past.now, past.nodes.clock_error_us(id));
+    points
+}
+
+/// Returns the band of ±δ/2 around true time, for the first node: from each of its rounds on, the error bound of the samples
+/// that it used. A Berkeley master gives no bound.
+fn error_band(past: &Past<'_, ClockSync>, since: Time) -> Vec<(i64, i64, i64)> {
+    let bound_us = |round: &Round| {
+        let used = round.readings.iter().filter(|reading| reading.counts && round.within.is_some());
+        used.map(|reading| reading.sample.bound_us()).max()
+    };
+    let point =
+        |at: Time, bound_us| (plot::time(at.max(since)), -plot::count(bound_us), plot::count(bound_us));
+    let (mut points, mut current) = (vec![], None);
+    for (at, cell) in past.states(NodeId(0)) {
+        let bound = running(cell).and_then(|state| bound_us(state.round.as_ref()?));
+        if bound.is_some() && bound != current {
+            points.extend([current, bound].into_iter().flatten().map(|bound_us| point(at, bound_us)));
+            current = bound;
+        }
+    }
+    points.extend(current.map(|bound_us| point(past.now, bound_us)));
+    points
+}

@@ -1,0 +1,105 @@
+//! The memory of nodes and servers.
+
+use playground_engine::id::NodeId;
+use playground_engine::time::LocalTime;
+use playground_engine::timers;
+use playground_engine::toolkit::intersection::Interval;
+use playground_engine::toolkit::time_exchange::{Exchange, Offset, Sample};
+
+timers! { Timer;
+    /// When it fires, a node asks for the time again.
+    Round = "next round";
+    /// When it fires, a clock that was slewed is right, as far as its node knows.
+    MadeUp = "end of slew";
+    /// When it fires, whatever has not been answered comes too late.
+    Patience = "reply timeout";
+}
+
+/// A node's disk: all that a crash leaves.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash)]
+pub struct Disk {
+    /// The node has run before: its clock, which runs on while the node is down, was wrong from the start and is not made
+    /// wrong again.
+    pub has_run: bool,
+}
+
+/// A node or a server.
+#[derive(Debug, Clone, Default, Hash)]
+pub struct State {
+    /// The clocks that this node reads. Empty where it only answers.
+    pub peers: Vec<Peer>,
+    /// Requests that each was sent in this round; 0 between rounds.
+    pub asked: u64,
+    /// T1 of the last requests.
+    pub asked_at: LocalTime,
+    /// The last answer that came in time, and whose it was.
+    pub exchange: Option<(NodeId, Exchange)>,
+    /// The result of the last round.
+    pub round: Option<Round>,
+    /// How the clock was corrected after that round.
+    pub correction: Option<Correction>,
+    /// At a slave: T1 of the master's last request, until the adjustment for it comes.
+    pub awaits: Option<LocalTime>,
+    /// Effects of the step just taken: properties look at them.
+    pub effects: StepEffects,
+}
+
+/// A clock that is read.
+#[derive(Debug, Clone, Hash)]
+pub struct Peer {
+    /// Whose.
+    pub node: NodeId,
+    /// T1 of the request that has no answer yet (`xmt` in RFC 5905 §8).
+    pub sent: Option<LocalTime>,
+    /// The samples of this round.
+    pub samples: Vec<Sample>,
+}
+
+/// The result of a round.
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+pub struct Round {
+    /// The reading of each clock.
+    pub readings: Vec<Reading>,
+    /// Where the right time lies, counted from the node's own clock, if the node has an opinion.
+    pub within: Option<Interval>,
+    /// By how much the clock is to be corrected.
+    pub offset: Option<Offset>,
+}
+
+/// The reading of one clock, from its samples.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub struct Reading {
+    /// The node whose clock was read.
+    pub node: NodeId,
+    /// Offset and delay.
+    pub sample: Sample,
+    /// Whether it counted.
+    pub counts: bool,
+}
+
+impl Reading {
+    /// Where the time of that clock lies, counted from the node's own.
+    pub const fn interval(&self) -> Interval {
+        Interval::around(self.sample.offset.0, self.sample.bound_us())
+    }
+}
+
+/// A correction of the own clock.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub struct Correction {
+    /// By how much.
+    pub by: Offset,
+    /// Whether it was set at once.
+    pub is_step: bool,
+}
+
+/// Effects of one step on the node that took it.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash)]
+pub struct StepEffects {
+    /// It began a round.
+    pub begins: bool,
+    /// It ended one.
+    pub ends: bool,
+    /// By how much the clock moved at once, in microseconds.
+    pub moved_us: i64,
+}

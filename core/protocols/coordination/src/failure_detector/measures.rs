@@ -1,0 +1,120 @@
+//! The quality of each detector (Chen, Toueg and Aguilera 2002): detection time, mistake rate and mistake duration.
+
+use super::FailureDetector;
+use super::state::Detector;
+use super::watching::about;
+use playground_engine::action::Command;
+use playground_engine::id::NodeId;
+use playground_engine::measure::{Evidence, Measure, Milli, Setting, Theory, Unit};
+use playground_engine::time::{S, Time};
+use playground_engine::toolkit::delay_range::delay_range_us;
+use playground_engine::toolkit::phi::Phi;
+use playground_engine::trace::{Mark, MarkKind};
+
+pub(super) const MEASURES: &[Measure] = &[
+    Measure {
+        theory: Some(Theory {
+            formula: "timeout + delay − heartbeat / 2 + check interval / 2",
+            value: |setting| noticed_in_theory(setting, FailureDetector::read(setting).timeout_us),
+        }),
+        ..time("detection-by-timeout", "Detection time, timeout", NOTICED, |run| {
+            noticed(run, Detector::Timeout)
+        })
+    },
+    Measure {
+        theory: Some(Theory {
+            formula: "silence at the phi threshold + delay − heartbeat / 2 + check interval / 2",
+            value: phi_in_theory,
+        }),
+        ..time("detection-by-phi", "Detection time, phi", NOTICED_BY_PHI, |run| noticed(run, Detector::Phi))
+    },
+    rate("mistakes-by-timeout", "Mistakes per minute, timeout", |run| mistakes(run, Detector::Timeout)),
+    rate("mistakes-by-phi", "Mistakes per minute, phi", |run| mistakes(run, Detector::Phi)),
+    time("mistake-duration-by-timeout", "Mistake duration, timeout", WRONG_FOR, |run| {
+        wrong_for(run, Detector::Timeout)
+    }),
+    time("mistake-duration-by-phi", "Mistake duration, phi", WRONG_FOR, |run| wrong_for(run, Detector::Phi)),
+];
+const NOTICED: &str = "The mean time from a crash until a node that was running then suspected it. The theory holds until a mistake makes the timeout longer.";
+const NOTICED_BY_PHI: &str = "The mean time from a crash until a node that was running then suspected it. The theory holds for heartbeats so regular that phi uses its minimum deviation.";
+const WRONG_FOR: &str =
+    "The mean time from a suspicion until a heartbeat from the same incarnation ended it.";
+
+type Value = fn(&Evidence<'_>) -> Option<Milli>;
+
+const fn time(id: &'static str, title: &'static str, text: &'static str, value: Value) -> Measure {
+    Measure { id, title, unit: Unit::Micros, text, value, theory: None }
+}
+
+const fn rate(id: &'static str, title: &'static str, value: Value) -> Measure {
+    let text = "How many suspicions per minute were withdrawn because a heartbeat from the same incarnation arrived. Compare detectors only at equal detection time.";
+    Measure { id, title, unit: Unit::Count, text, value, theory: None }
+}
+
+/// How long after a crash a silence is found to be longer than this: the last heartbeat was under way, and was sent somewhat before
+/// the crash, and a node does not look all the time. `None` where a running node can be silent that long: then it may be a suspect
+/// before it crashes, and the timeout grows.
+fn noticed_in_theory(setting: &Setting<'_>, silence_us: u64) -> Option<Milli> {
+    let FailureDetector { beat_us, look_us, .. } = FailureDetector::read(setting);
+    let (_, delay_max_us) = delay_range_us(setting)?;
+    let latest_us = silence_us + setting.delay_us()? + look_us / 2;
+    (beat_us + delay_max_us <= silence_us).then(|| Milli::whole(latest_us - beat_us / 2))
+}
+
+/// The same for phi. `None` unless it learns from every interval, and they vary by no more than the least deviation. That includes
+/// the two made-up intervals, which are a quarter of the heartbeat interval off.
+fn phi_in_theory(setting: &Setting<'_>) -> Option<Milli> {
+    let FailureDetector { beat_us, deviation_us, longest_us, pause_us, threshold, .. } =
+        FailureDetector::read(setting);
+    let jitter_us = delay_range_us(setting).map(|(min_us, max_us)| max_us - min_us)?;
+    if jitter_us > deviation_us || beat_us > 5 * deviation_us || beat_us + jitter_us > longest_us {
+        return None;
+    }
+    noticed_in_theory(setting, Phi::whole(threshold).silence_us(beat_us + pause_us, deviation_us))
+}
+
+/// The mean of some times.
+fn mean(times_us: impl Iterator<Item = u64>) -> Option<Milli> {
+    let (count, sum) = times_us.fold((0, 0), |(count, sum), us| (count + 1, sum + us));
+    Milli::ratio(sum, count)
+}
+
+/// Marks of a kind that one of the detectors made, with the node that they are about.
+fn made<'a>(run: &Evidence<'a>, kind: MarkKind, by: Detector) -> impl Iterator<Item = (&'a Mark, NodeId)> {
+    let marks = run.marks.iter().filter(move |mark| mark.kind == kind);
+    marks
+        .map(|mark| (mark, NodeId((mark.number / 2) as u16)))
+        .filter(move |(mark, node)| mark.number == about(*node, by))
+}
+
+/// How long it took to notice crashes: from each to the next suspicion by every other node, if neither has restarted in between.
+fn noticed(run: &Evidence<'_>, by: Detector) -> Option<Milli> {
+    let crashed_at = |node: NodeId, suspicion: &Mark| -> Option<Time> {
+        let matters = |command: &Command| match command {
+            Command::Crash(id) => *id == node,
+            Command::Restart(id) => *id == node || Some(*id) == suspicion.node,
+            _ => false,
+        };
+        let (after, command) =
+            run.commands.iter().rfind(|(after, command)| *after < suspicion.step && matters(command))?;
+        let fault = run.marks.iter().find(|mark| mark.step == after + 1)?;
+        matches!(command, Command::Crash(_)).then_some(fault.at)
+    };
+    mean(
+        made(run, MarkKind::Lost, by).filter_map(|(mark, node)| Some(mark.at.since(crashed_at(node, mark)?))),
+    )
+}
+
+fn mistakes(run: &Evidence<'_>, by: Detector) -> Option<Milli> {
+    let count = made(run, MarkKind::NewTerm, by).count() as u64;
+    Milli::ratio(count * 60 * S, run.now.us())
+}
+
+fn wrong_for(run: &Evidence<'_>, by: Detector) -> Option<Milli> {
+    let began = |end: &Mark| {
+        let mut begins =
+            run.marks.iter().rev().filter(|mark| mark.kind == MarkKind::Lost && mark.step < end.step);
+        begins.find(|mark| mark.node == end.node && mark.number == end.number)
+    };
+    mean(made(run, MarkKind::NewTerm, by).filter_map(|(end, _)| Some(end.at.since(began(end)?.at))))
+}

@@ -1,0 +1,232 @@
+//! Failure detection: Chandra and Toueg, *Unreliable failure detectors for reliable distributed systems* (1996); Chen, Toueg and
+//! Aguilera, *On the quality of service of failure detectors* (2002); Hayashibara et al., *The φ accrual failure detector* (2004).
+//!
+//! # The problem
+//!
+//! Every node tells all others again and again that it is alive: a *heartbeat*. When none comes, its sender has crashed, or it
+//! is paused, or the network is slow. From outside these look alike. So a detector can only *suspect*, and it is wrong at times.
+//!
+//! # Two ways to judge a silence
+//!
+//! A *timeout* suspects whoever is silent for longer than a given time. If the suspect is heard after all, the timeout was too short,
+//! and is a little longer from then on (1996, Figure 10). So on the same network it is wrong less often, and slower to notice a crash.
+//!
+//! *Phi* remembers the last intervals between heartbeats. The longer a silence is compared with them, the less likely it is that the
+//! next heartbeat still comes, and the higher is φ (2004). It is a level of suspicion, not a verdict: somebody has to say from which
+//! level on to act. A silence of 200 ms means much where heartbeats are very regular, and little where they don't. Both detectors
+//! judge the same heartbeats here, and `acts-on` says which of them the node believes.
+//!
+//! # Comparing them
+//!
+//! Any detector makes fewer mistakes if it waits longer, so mistakes can only be compared at equal detection time (2002). On a network that
+//! does not change, phi is no better here than a fixed timeout that is as slow. Its use is that it follows a network that does: it waits
+//! long while heartbeats are irregular, and is fast again when they are not.
+//!
+//! # What is promised
+//!
+//! Whoever has crashed ends up suspected by all that run: *strong completeness*. For that phi must not learn from outages, or one long
+//! silence would make the next seem normal. That nobody else is suspected can't be promised; it is measured (2002): how soon a crash is
+//! noticed, how often a detector is wrong, and for how long.
+//!
+//! # Coming back
+//!
+//! A suspect is sent no writes, so it misses some. Its heartbeat tells how new its data are. Whoever hears one that lacks something sends
+//! it, and takes the node back once a heartbeat shows that nothing is missing. Each life of a node has a name, the time at which it
+//! began: so it comes out in the end who had crashed and who had only been slow. A disk that forgets in a crash can still make a node
+//! lack what its last heartbeat promised.
+//!
+//! [`state`] has what a node remembers; `watching` has the detectors, and what happens when a node returns. [`Protocol::SIMPLIFICATIONS`] lists
+//! where the simulation differs from its sources.
+
+#![doc = include_str!("about.md")]
+
+mod anomalies;
+mod figure;
+mod measures;
+pub mod message;
+mod meta;
+#[cfg(test)]
+mod mutation_tests;
+mod properties;
+pub mod rules;
+mod scenarios;
+pub mod state;
+mod tour;
+mod view;
+mod watching;
+
+use anomalies::Ghost;
+use message::Msg;
+pub use meta::FailureDetector;
+use playground_engine::id::NodeId;
+use playground_engine::measure::Disturbances;
+use playground_engine::param::{Choice, Params};
+use playground_engine::protocol::{
+    Anomaly, Assumption, Cast, Ctx, Gauge, Goal, Meta, Nodes, Operation, Outcome, Past, Property, Protocol,
+    Role, SoFar,
+};
+use playground_engine::scenario::Scenario;
+use playground_engine::time::LocalTime;
+use playground_engine::toolkit::phi::{Arrivals, Phi};
+use playground_engine::toolkit::servers::ServerSet;
+use playground_engine::toolkit::shown::Shown;
+use playground_engine::tour::Tour;
+use playground_engine::view::figure::Figure;
+use playground_engine::view::{Lens, NodeView, Panel};
+use state::{Disk, Entry, Key, Node, Pair, Peer, Timer, Version, Word};
+
+impl FailureDetector {
+    /// Returns φ for a silence of a peer.
+    fn phi_after(&self, peer: &Peer, silence_us: u64) -> Phi {
+        peer.arrivals.phi_with_pause(silence_us, self.deviation_us, self.pause_us)
+    }
+
+    fn watched(&self, node: NodeId, now: LocalTime) -> Peer {
+        Peer {
+            node,
+            newest: None,
+            heard: now,
+            arrivals: Arrivals::expected(self.beat_us),
+            timeout_us: self.timeout_us,
+            too_short_us: 0,
+            suspected: [false; 2],
+            returns: false,
+            was_told: false,
+        }
+    }
+}
+
+impl Protocol for FailureDetector {
+    const META: Meta = meta::META;
+    const SCENARIOS: &'static [Scenario] = scenarios::ALL;
+    const TOUR: Option<&'static Tour> = Some(&tour::TOUR);
+    const TALE: Option<&'static Tour> = Self::TOUR;
+    const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
+    const ASSUMPTIONS: &'static [Assumption<Self>] = properties::ASSUMPTIONS;
+    const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
+    const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
+    const KEYWORDS: &'static [&'static str] = &[
+        "failure detector",
+        "heartbeat",
+        "timeout",
+        "phi accrual",
+        "suspicion",
+        "false positive",
+        "completeness",
+        "accuracy",
+        "eventually perfect",
+        "jitter",
+        "Cassandra",
+        "Akka",
+    ];
+    const GOALS: &'static [Goal<Self>] = properties::GOALS;
+    const GROUPS: [&'static [&'static str]; 2] =
+        [&["slow-or-dead", "fixed-timeout", "equal-detection-time", "jitter"], &[]];
+    const GAUGES: &'static [Gauge<Self>] = &view::GAUGES;
+    type State = Node;
+    type Msg = Msg;
+    type Timer = Timer;
+    type Durable = Disk;
+    type Ghost = Shown<Ghost>;
+
+    fn open(params: &Params) -> Self {
+        Self::read(params)
+    }
+
+    fn cast(&self) -> Cast {
+        Cast::new([(Role::server("n"), self.n)])
+    }
+
+    /// A new life has a later name than any before it, even where the clock was set back meanwhile.
+    fn on_start(&self, ctx: &mut Ctx<'_, Self>, Disk { started, data }: Disk) -> Node {
+        let (me, now) = (ctx.me(), ctx.clock());
+        if started.is_some() {
+            ctx.why(&rules::STARTS_AGAIN, [], ());
+        }
+        ctx.set_timer(Timer::Beat, 0, self.beat_us);
+        ctx.set_timer(Timer::Look, self.look_us, self.look_us);
+        let others = (0..self.n).map(NodeId::at).filter(|other| *other != me);
+        Node {
+            started: started.map_or(now, |last| now.max(LocalTime(last.0.saturating_add(1)))),
+            data,
+            beats: 0,
+            looked_at: now,
+            peers: others.map(|other| self.watched(other, now)).collect(),
+            taken_back: None,
+            last_write: Shown(None),
+        }
+    }
+
+    fn durable(&self, node: &Node) -> Disk {
+        Disk { started: Some(node.started), data: node.data }
+    }
+
+    fn on_message(&self, ctx: &mut Ctx<'_, Self>, node: &mut Node, from: NodeId, msg: Msg) {
+        node.taken_back = None;
+        match msg {
+            Msg::Heartbeat { started, number, versions } => {
+                self.on_heartbeat(ctx, node, from, (started, number), &versions);
+            }
+            Msg::Data { pairs } => self.on_data(ctx, node, from, pairs),
+        }
+    }
+
+    fn on_timer(&self, ctx: &mut Ctx<'_, Self>, node: &mut Node, timer: Timer) {
+        node.taken_back = None;
+        match timer {
+            Timer::Beat => self.beat(ctx, node),
+            Timer::Look => self.look(ctx, node),
+        }
+    }
+
+    /// Somebody orders something. Suspects are not told: they hear of it when they are back.
+    fn on_operation(&self, ctx: &mut Ctx<'_, Self>, node: &mut Node, operation: &Operation) {
+        node.taken_back = None;
+        let arg = |at: usize| operation.args.get(at).copied().unwrap_or(0);
+        let (key, value) = (Key::at(arg(0)), Word::at(arg(1)));
+        let count = node.data.get(key).map_or(0, |entry| entry.version.count).saturating_add(1);
+        let pair = Pair(key, Entry { version: Version { count, by: ctx.me() }, value });
+        node.data.take(pair);
+        node.last_write = Shown(Some(pair));
+        let alive = || node.peers.iter().filter(|peer| !peer.is_suspected(self.acts_on));
+        let told = alive().map(|peer| peer.node).fold(ServerSet::default(), ServerSet::with);
+        ctx.why(&rules::PUTS, [], (key, value, (!told.is_empty()).then_some(told).into()));
+        for peer in node.peers.iter_mut().filter(|peer| told.has(peer.node)) {
+            peer.was_told = true;
+            ctx.send(peer.node, Msg::Data { pairs: vec![pair] });
+        }
+        ctx.returned(operation.id, Outcome::Ok(vec![]));
+    }
+
+    fn view(&self, nodes: &Nodes<Self>, id: NodeId, lens: &Lens) -> NodeView {
+        self.view_of(nodes, id, lens)
+    }
+
+    fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {
+        vec![figure::figure(self, past)]
+    }
+
+    fn figure_steps(&self) -> u64 {
+        figure::steps(self)
+    }
+
+    fn overview(&self, nodes: &Nodes<Self>, _: SoFar<'_>) -> Vec<Panel> {
+        self.overview_of(nodes)
+    }
+
+    fn observe(&self, Shown(ghost): &mut Shown<Ghost>, nodes: &Nodes<Self>, actor: NodeId) {
+        ghost.observe(nodes, actor);
+    }
+
+    fn witness_run(&self, Shown(ghost): &Shown<Ghost>) -> Option<Panel> {
+        Some(view::false_suspicions(ghost))
+    }
+
+    fn theory_applies(&self, _: &str, disturbances: &Disturbances) -> bool {
+        disturbances.is_only_crashes()
+    }
+
+    fn timer_label(&self, timer: Timer) -> &'static str {
+        timer.label()
+    }
+}

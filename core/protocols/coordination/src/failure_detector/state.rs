@@ -1,0 +1,169 @@
+//! The memory of a node: its data, and of every other node when it was heard.
+
+use playground_engine::id::NodeId;
+use playground_engine::time::LocalTime;
+use playground_engine::timers;
+use playground_engine::toolkit::phi::Arrivals;
+use playground_engine::toolkit::shown::Shown;
+use playground_engine::value::{Phrase, Say, Value};
+use playground_engine::words;
+
+words! {
+    /// Those who order something: the keys.
+    pub enum Key { Ada = "ada", Grace = "grace", Jim = "jim" }
+}
+
+words! {
+    /// The values: an order each.
+    pub enum Word { Tea = "tea", Coffee = "coffee", Milk = "milk", Juice = "juice", Water = "water" }
+}
+
+words! {
+    /// Two ways to judge the same heartbeats.
+    pub enum Detector {
+        /// A silence that is longer than a given time means a crash.
+        Timeout = "timeout",
+        /// A silence that is too unlikely means a crash.
+        Phi = "phi",
+    }
+}
+
+timers! { Timer;
+    /// When it fires, a node sends its heartbeats.
+    Beat = "next heartbeat";
+    /// When it fires, a node looks how long the others have been silent.
+    Look = "next check";
+}
+
+/// Which of two writes of a key is newer: the count decides, and of equal ones the name.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Version {
+    /// One more than the highest that the writer knew.
+    pub count: u32,
+    /// The node that was asked to write.
+    pub by: NodeId,
+}
+
+impl From<Version> for Value {
+    fn from(version: Version) -> Self {
+        Self::Ballot(version.count, Some(version.by))
+    }
+}
+
+/// The entry of a key.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub struct Entry {
+    /// How new it is.
+    pub version: Version,
+    /// The value.
+    pub value: Word,
+}
+
+/// A key with what stands for it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub struct Pair(pub Key, pub Entry);
+
+impl Say for Pair {
+    fn phrase(&self) -> Phrase {
+        let Self(key, Entry { version, value }) = *self;
+        (key, " ← ", value, ", version ", version).phrase()
+    }
+}
+
+/// The replicated data: all of it on disk.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash)]
+pub struct Data([Option<Entry>; Key::ALL.len()]);
+
+impl Data {
+    /// The entry of a key.
+    pub fn get(&self, key: Key) -> Option<Entry> {
+        self.0[key as usize]
+    }
+
+    /// How new each key is.
+    pub fn versions(&self) -> Vec<Option<Version>> {
+        self.0.iter().map(|entry| entry.map(|entry| entry.version)).collect()
+    }
+
+    /// Takes what is newer than the own; says whether it was.
+    pub fn take(&mut self, Pair(key, entry): Pair) -> bool {
+        let own = &mut self.0[key as usize];
+        let is_newer = own.is_none_or(|own| own.version < entry.version);
+        if is_newer {
+            *own = Some(entry);
+        }
+        is_newer
+    }
+
+    /// All that somebody with these versions lacks.
+    pub fn lacking(&self, versions: &[Option<Version>]) -> Vec<Pair> {
+        let newer = |(key, had): (&Key, &Option<Version>)| {
+            let entry = self.get(*key).filter(|entry| Some(entry.version) > *had)?;
+            Some(Pair(*key, entry))
+        };
+        Key::ALL.iter().zip(versions).filter_map(newer).collect()
+    }
+}
+
+/// A node's disk: all that a crash leaves.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash)]
+pub struct Disk {
+    /// When the last life began; `None` before the first.
+    pub started: Option<LocalTime>,
+    /// The data.
+    pub data: Data,
+}
+
+/// A node.
+#[derive(Debug, Clone, Hash)]
+pub struct Node {
+    /// When this life began, by the node's own clock: later than any life before it, so it is its name.
+    pub started: LocalTime,
+    /// The data.
+    pub data: Data,
+    /// Heartbeats sent in this life.
+    pub beats: u64,
+    /// When it last looked at the others.
+    pub looked_at: LocalTime,
+    /// The others.
+    pub peers: Vec<Peer>,
+    /// The node that was taken back in the step just taken: a property looks at it.
+    pub taken_back: Option<NodeId>,
+    /// The last write that it acknowledged in this life. Only the detector of lost writes reads it.
+    pub last_write: Shown<Option<Pair>>,
+}
+
+/// Another node, as its heartbeats show it.
+#[derive(Debug, Clone, Hash)]
+pub struct Peer {
+    /// Which.
+    pub node: NodeId,
+    /// The life and the number of its newest heartbeat.
+    pub newest: Option<(LocalTime, u64)>,
+    /// When that came; before any, when the watching began.
+    pub heard: LocalTime,
+    /// For phi: the intervals between its heartbeats.
+    pub arrivals: Arrivals,
+    /// For the timeout: how long it may be silent. Microseconds.
+    pub timeout_us: u64,
+    /// The timeout with which it was last suspected wrongly; 0 if it never was. Microseconds.
+    pub too_short_us: u64,
+    /// Which detectors suspect it, by [`Detector`].
+    pub suspected: [bool; 2],
+    /// It is back, and has not shown yet that it has all data.
+    pub returns: bool,
+    /// It was sent data since the last heartbeat that this node sent.
+    pub was_told: bool,
+}
+
+impl Peer {
+    /// How long it had been silent at some time, in microseconds.
+    pub const fn silence_us(&self, at: LocalTime) -> u64 {
+        at.0.saturating_sub(self.heard.0)
+    }
+
+    /// Whether one of the two suspects it.
+    pub const fn is_suspected(&self, by: Detector) -> bool {
+        self.suspected[by as usize]
+    }
+}

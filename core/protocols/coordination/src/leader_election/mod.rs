@@ -1,0 +1,240 @@
+//! Leader election: Gray and Cheriton, *Leases* (1989); Kubernetes, *client-go/leaderelection*; Garcia-Molina, *Elections in a
+//! distributed computing system* (1982); Chang and Roberts, *An improved algorithm for decentralized extrema-finding* (1979).
+//!
+//! # The problem
+//!
+//! Some work must be done by one node and not by two. So the nodes choose a leader, and another if that one fails. A leader that
+//! crashed says nothing, and neither does one that is slow, paused or cut off.
+//!
+//! # A lease
+//!
+//! A *store* gives the lead to one node at a time, and only for a while. A node writes its name there if no name stands there
+//! (*set if absent*), with a time after which the name is gone. The leader renews its lease before that; the store compares
+//! names first, since the lease may be another's by now. A leader that gives the lease back must be its owner, too.
+//!
+//! # Two clocks
+//!
+//! The store ends the lease by its own clock, the leader by its own. They need not show the same time, since both only count
+//! how much has passed, and the leader begins to count before the store does: when it asks. But they must run about equally fast.
+//! So the leader leaves a *margin* of its lease unused. There is one leader at a time as long as
+//!
+//! *speed of the leader's clock ÷ speed of the store's clock ≥ (lease − margin) ÷ lease*
+//!
+//! With a lease of 1 s and a margin of 200 ms that is 0.8. If the leader's clock runs slower, the store lets another node lead
+//! while the first still does. Nothing that a node can see tells it so. A clock that is set back during a lease does the same.
+//!
+//! That holds whatever becomes of messages. While they arrive quickly, a slower clock is still safe: a leader renews after 7/8 of its
+//! time, and does so or is refused. So there are two leaders only from 7/8 of that bound downwards, here 0.7.
+//!
+//! # Fencing
+//!
+//! All this says who considers itself the leader. A leader can still be paused between looking at its clock and acting, or its
+//! request can be slow, and then it acts after its lease is over. Only a fencing token stops that: see [`super::lock`].
+//!
+//! # Bully
+//!
+//! Without a store the node with the largest number that is up leads (1982). A node that hears no leader asks all that are larger
+//! whether they are up. If one answers, it takes over the election; if none does in time, the node leads, and tells all others.
+//! A node that comes back begins an election at once, and wins if it is the largest: hence the name. This assumes
+//! that no message is lost, and that whoever is up answers in time; otherwise several lead.
+//!
+//! # Ring
+//!
+//! In an election each node sends only to its neighbour (1979). A node sends its number round. Whoever gets a
+//! larger number than its own passes it on; a smaller one goes no further. A number that comes back to its node is the largest.
+//! That takes n(n + 1) / 2 messages at worst, and n · H(n) on average, where H(n) is 1 + 1/2 + … + 1/n. A node that
+//! restarts follows the leader that it hears, even a smaller one: the largest wins only among those that take part.
+//!
+//! [`state`] has the nodes' state; `holder` and `store` are the two sides of a lease, `election` is bully and ring.
+//! [`Protocol::SIMPLIFICATIONS`] lists where the simulation departs from its sources.
+
+#![doc = include_str!("about.md")]
+
+mod anomalies;
+mod assumptions;
+mod election;
+mod figure;
+mod holder;
+pub mod message;
+mod meta;
+mod properties;
+pub mod rules;
+mod scenarios;
+pub mod state;
+mod store;
+mod tour;
+mod view;
+
+use message::Msg;
+pub use meta::{Algorithm, LeaderElection, Numbers};
+use playground_engine::id::NodeId;
+use playground_engine::measure::{Disturbances, Milli, Unit};
+use playground_engine::param::Params;
+use playground_engine::parts;
+use playground_engine::protocol::{
+    Anomaly, Assumption, Cast, Ctx, Gauge, Goal, Meta, Nodes, Operation, Past, Plays, Property, Protocol,
+    Role, SoFar,
+};
+use playground_engine::scenario::Scenario;
+use playground_engine::tour::Tour;
+use playground_engine::view::figure::Figure;
+use playground_engine::view::{Lens, NodeView, Panel};
+use properties::Ghost;
+use state::{Node, Store, Timer};
+
+const NODE: Role = Role::server("n");
+const STORE: Role = Role::server("s").in_band(1);
+
+parts! { LeaderElection: State, Disk;
+    /// It can lead.
+    Node(Node) = NODE;
+    /// It gives the lease.
+    Store(Store) = STORE;
+}
+
+impl LeaderElection {
+    /// The store, where there is one.
+    fn store(&self) -> NodeId {
+        NodeId::at(self.nodes)
+    }
+}
+
+impl Plays<Node> for LeaderElection {
+    /// Its claims so far, so that none comes twice, and its number, which never changes.
+    type Disk = (u32, u32);
+
+    fn on_start(&self, ctx: &mut Ctx<'_, Self>, (claim, number): (u32, u32)) -> Node {
+        let number = if claim == 0 { self.number(ctx) } else { number };
+        match self.algorithm {
+            Algorithm::Lease => ctx.set_timer(Timer::Ask, 0, self.lease_us / 20),
+            Algorithm::Ring if claim > 0 => self.expect_leader(ctx),
+            Algorithm::Bully | Algorithm::Ring => ctx.set_timer(Timer::Silence, 0, 0),
+        }
+        Node { now: ctx.clock(), number, claim: claim.saturating_add(1), ..Node::default() }
+    }
+
+    fn durable(&self, s: &Node) -> (u32, u32) {
+        (s.claim, s.number)
+    }
+
+    fn on_message(&self, ctx: &mut Ctx<'_, Self>, s: &mut Node, from: NodeId, msg: Msg) {
+        self.look_at_clock(ctx, s);
+        match msg {
+            Msg::Granted { claim, asked, until } if s.waits_for(claim, asked) => {
+                self.on_granted(ctx, s, [asked, until])
+            }
+            Msg::Taken { claim, asked, leader } if s.waits_for(claim, asked) => self.on_taken(ctx, s, leader),
+            Msg::Free => self.on_free(ctx, s),
+            Msg::Election { number } => self.on_election(ctx, s, from, number),
+            Msg::Answer { number } => self.on_answer(ctx, s, from, number),
+            Msg::Coordinator { leader, number } => self.on_coordinator(ctx, s, from, leader, number),
+            Msg::Beat { number } => self.on_leader(ctx, s, from, number),
+            // An answer that comes too late to matter.
+            _ => {}
+        }
+    }
+
+    fn on_timer(&self, ctx: &mut Ctx<'_, Self>, s: &mut Node, timer: Timer) {
+        if self.look_at_clock(ctx, s) {
+            return;
+        }
+        match timer {
+            Timer::Ask => self.ask(ctx, s),
+            Timer::Stop => self.on_stop(ctx, s),
+            Timer::Silence => {
+                ctx.why(&rules::SILENCE, [!ctx.is_early()], ());
+                self.begin(ctx, s);
+            }
+            Timer::Patience => self.on_patience(ctx, s),
+            Timer::Beat => self.on_beat_timer(ctx, s),
+            Timer::Lease => {}
+        }
+    }
+
+    fn on_operation(&self, ctx: &mut Ctx<'_, Self>, s: &mut Node, operation: &Operation) {
+        self.look_at_clock(ctx, s);
+        let outcome = self.transfer(ctx, s);
+        ctx.returned(operation.id, outcome);
+    }
+}
+
+impl Protocol for LeaderElection {
+    const META: Meta = meta::META;
+    const SEES_CLOCKS: bool = true;
+    const SCENARIOS: &'static [Scenario] = scenarios::ALL;
+    const GROUPS: [&'static [&'static str]; 2] = [&["slow-clock", "bully", "ring"], &[]];
+    const TOUR: Option<&'static Tour> = Some(&tour::TOUR);
+    const TALE: Option<&'static Tour> = Self::TOUR;
+    const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
+    const ASSUMPTIONS: &'static [Assumption<Self>] = assumptions::ASSUMPTIONS;
+    const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
+    const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
+    const KEYWORDS: &'static [&'static str] = &[
+        "lease",
+        "split brain",
+        "bully algorithm",
+        "ring election",
+        "Chang-Roberts",
+        "coordinator",
+        "failover",
+        "clock drift",
+        "Kubernetes",
+        "etcd",
+    ];
+    const GOALS: &'static [Goal<Self>] = properties::GOALS;
+    const GAUGES: &'static [Gauge<Self>] = &[Gauge {
+        id: "leaders",
+        title: "Nodes acting as leader",
+        unit: Unit::Count,
+        value: |own, nodes, id| {
+            (id.index() == 0).then(|| Milli::whole(properties::acting(own, nodes).count() as u64))
+        },
+    }];
+    type Msg = Msg;
+    type Timer = Timer;
+    type Ghost = Ghost;
+    handlers!();
+
+    fn open(params: &Params) -> Self {
+        Self::read(params)
+    }
+
+    fn cast(&self) -> Cast {
+        Cast::new([(NODE, self.nodes), (STORE, usize::from(self.algorithm == Algorithm::Lease))])
+    }
+
+    fn observe(&self, ghost: &mut Ghost, nodes: &Nodes<Self>, _: NodeId) {
+        ghost.observe(self, nodes);
+    }
+
+    /// The time to a new leader allows for the one crash or pause that it measures; the count of messages for no fault.
+    fn theory_applies(&self, id: &str, disturbances: &Disturbances) -> bool {
+        let mut others = *disturbances;
+        others.pauses = 0;
+        match id {
+            "takeover" => others.is_only_crashes() && disturbances.crashes + disturbances.pauses <= 1,
+            _ => disturbances.is_none(),
+        }
+    }
+
+    /// A bit for each node that takes itself for the leader.
+    fn level(&self, nodes: &Nodes<Self>) -> u64 {
+        properties::acting(self, nodes).map(|id| 1 << id.index()).sum()
+    }
+
+    fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {
+        vec![figure::figure(self, past)]
+    }
+
+    fn figure_steps(&self) -> u64 {
+        figure::STEPS
+    }
+
+    fn overview(&self, nodes: &Nodes<Self>, so_far: SoFar<'_>) -> Vec<Panel> {
+        vec![self.leaders(nodes), self.terms(nodes, so_far)]
+    }
+
+    fn view(&self, nodes: &Nodes<Self>, id: NodeId, _: &Lens) -> NodeView {
+        self.view_of(nodes, id)
+    }
+}

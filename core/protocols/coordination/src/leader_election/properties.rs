@@ -1,0 +1,158 @@
+//! The property of a leader, checked after every step against all clocks.
+//!
+//! A leader leads while its own clock has advanced by less than *lease − margin* since it asked. The store gives the lease to
+//! nobody else before its clock has advanced by *lease* since. So there are two leaders only if the clock of one has advanced
+//! by less than *(lease − margin) / lease* of what the store's has: it ran too slow, or somebody set one of the two.
+
+use super::meta::{Algorithm, LeaderElection};
+use super::state::{Given, Lease, Node, Part};
+use super::{Disk, State};
+use playground_engine::prelude::*;
+use playground_engine::toolkit::shown::Shown;
+
+type Nodes = playground_engine::protocol::Nodes<LeaderElection>;
+
+properties! { LeaderElection;
+    "one-leader" = "At most one node leads at a time. A node with a lease counts as leader until that lease has expired by its own clock (Gray and Cheriton 1989 §5; Garcia-Molina 1982).",
+        |own, _, nodes, _| several_leaders(own, nodes).map_or(Ok(()), Err);
+    goal "somebody-leads" = "Once faults have ended, one node leads.",
+        within 30 * S, |own, nodes| acting(own, nodes).count() == 1;
+}
+
+/// The nodes that take themselves for the leader.
+pub(super) fn leading(nodes: &Nodes) -> impl Iterator<Item = (NodeId, &Node)> {
+    nodes.up().filter_map(|(id, state)| match state {
+        State::Node(node) if node.part == Part::Leads => Some((id, node)),
+        _ => None,
+    })
+}
+
+/// Those of them that would act so: not a paused one whose own clock says that its lease is over.
+pub(super) fn acting<'a>(protocol: &'a LeaderElection, nodes: &'a Nodes) -> impl Iterator<Item = NodeId> {
+    let moment = Moment::last(protocol, nodes);
+    let is_over =
+        move |id, lease: Lease| moment.as_ref().is_some_and(|moment| moment.since(id, lease.until) >= 0);
+    leading(nodes)
+        .filter(move |(id, node)| !node.lease.is_some_and(|lease| is_over(*id, lease)))
+        .map(|(id, _)| id)
+}
+
+/// Names the leaders if there is more than one.
+pub(super) fn several_leaders(protocol: &LeaderElection, nodes: &Nodes) -> Option<String> {
+    acting(protocol, nodes).nth(1)?;
+    Some(format!("{} lead at the same time", nodes.say(acting(protocol, nodes).collect::<Vec<_>>())))
+}
+
+/// The store's lease, in memory or on its disk.
+pub(super) fn given(protocol: &LeaderElection, nodes: &Nodes) -> Option<Given> {
+    match nodes.cell(protocol.store()) {
+        Cell::Up(State::Store(store)) => store.lease,
+        Cell::Down(Disk::Store(lease)) => *lease,
+        _ => None,
+    }
+}
+
+/// What the assumption about clocks needs of the past.
+#[derive(Debug, Clone, Default, Hash)]
+pub struct Ghost {
+    /// For each node the lease during which a clock left the bound, if one did: when the node asked for it.
+    beyond_bound: Vec<Option<LocalTime>>,
+    /// The store's lease after its last step.
+    given: Shown<Option<Given>>,
+    /// For each node the latest end of a lease that has expired at the store. It stays expired if the store's clock is set back.
+    expired: Shown<Vec<Option<LocalTime>>>,
+}
+
+impl Ghost {
+    pub(super) fn observe(&mut self, protocol: &LeaderElection, nodes: &Nodes) {
+        let Some(moment) = Moment::last(protocol, nodes) else { return };
+        self.beyond_bound.resize(protocol.nodes, None);
+        self.expired.0.resize(protocol.nodes, None);
+        let present = given(protocol, nodes);
+        let before = std::mem::replace(&mut self.given.0, present).filter(|old| Some(*old) != present);
+        if let Some(old) = before.filter(|old| moment.since(protocol.store(), old.until) >= 0) {
+            let expired = &mut self.expired.0[old.node.index()];
+            *expired = Some(old.until).max(*expired);
+        }
+        for (id, node) in leading(nodes) {
+            let Some(lease) = node.lease else { continue };
+            let [own_us, store_us] = self.passed_us(&moment, id, lease);
+            if own_us.saturating_mul(protocol.lease_us) < store_us.saturating_mul(protocol.acts_us()) {
+                self.beyond_bound[id.index()] = Some(lease.asked);
+            }
+        }
+    }
+
+    /// Like [`Moment::passed_us`], but a lease that has expired at the store has passed there in full.
+    fn passed_us(&self, moment: &Moment<'_>, id: NodeId, lease: Lease) -> [u64; 2] {
+        let [own_us, store_us] = moment.passed_us(id, lease);
+        let has_expired = self.expired.0[id.index()] >= Some(lease.given_until)
+            && self.given.0.is_none_or(|given| given.node != id);
+        [own_us, if has_expired { store_us.max(moment.protocol.lease_us) } else { store_us }]
+    }
+
+    /// A leader whose clock has left the bound, with how much of its lease has passed by its clock and by the store's.
+    pub(super) fn slow_leader(&self, protocol: &LeaderElection, nodes: &Nodes) -> Option<(NodeId, [u64; 2])> {
+        leading(nodes).find_map(|(id, node)| {
+            let lease = node.lease.filter(|lease| self.beyond_bound[id.index()] == Some(lease.asked))?;
+            Some((id, self.passed_us(&Moment::last(protocol, nodes)?, id, lease)))
+        })
+    }
+}
+
+/// A moment of a run with leases, at which every clock can be read.
+pub(super) struct Moment<'a> {
+    protocol: &'a LeaderElection,
+    nodes: &'a Nodes,
+    /// True time, in microseconds.
+    now_us: i64,
+}
+
+impl<'a> Moment<'a> {
+    /// The moment of the last step. An exploration has no time: there it is the latest at which a node read its clock.
+    pub(super) fn last(protocol: &'a LeaderElection, nodes: &'a Nodes) -> Option<Self> {
+        if protocol.algorithm != Algorithm::Lease {
+            return None;
+        }
+        let read_at = |(id, state): (NodeId, &State)| {
+            let shown = match state {
+                State::Node(node) => node.now,
+                State::Store(store) => store.now,
+            };
+            shown.0.cast_signed() - nodes.clock_error_us(id)
+        };
+        let now_us =
+            nodes.now().map(|now| now.us().cast_signed()).or_else(|| nodes.up().map(read_at).max())?;
+        Some(Self { protocol, nodes, now_us })
+    }
+
+    /// How much of a lease has passed by its holder's clock, and by that of the store. Microseconds.
+    pub(super) fn passed_us(&self, id: NodeId, lease: Lease) -> [u64; 2] {
+        let store_us =
+            self.since(self.protocol.store(), lease.given_until) + self.protocol.lease_us.cast_signed();
+        [self.since(id, lease.asked), store_us].map(|us| us.max(0).cast_unsigned())
+    }
+
+    /// The time since an earlier one, both by a node's own clock. A clock never shows less than 0.
+    fn since(&self, id: NodeId, earlier: LocalTime) -> i64 {
+        (self.now_us + self.nodes.clock_error_us(id)).max(0) - earlier.0.cast_signed()
+    }
+}
+
+#[cfg(test)]
+mod mutation_tests {
+    use super::{LeaderElection, Part, State};
+    use playground_engine::mutation::Mutant;
+
+    #[test]
+    fn a_node_that_leads_unelected_breaks_one_leader_in_bully_and_ring() {
+        for algorithm in ["bully", "ring"] {
+            let run = format!("with algorithm {algorithm}, numbers rising\nuntil n3 is leader\nrun 100 ms");
+            let mutant = Mutant::<LeaderElection>::after(&run).mutate("n1", |state| {
+                let State::Node(node) = state else { unreachable!() };
+                node.part = Part::Leads;
+            });
+            assert_eq!(mutant.broken(), ["one-leader: n1, n3 lead at the same time"], "{algorithm}");
+        }
+    }
+}

@@ -1,0 +1,95 @@
+//! The memory of nodes and the store.
+
+use super::message::Msg;
+use playground_engine::id::NodeId;
+use playground_engine::time::LocalTime;
+use playground_engine::timers;
+use playground_engine::toolkit::servers::ServerSet;
+
+timers! { Timer;
+    /// When it fires, a node asks the store for the lease, or to renew it.
+    Ask = "ask again";
+    /// When it fires, a leader's lease may be over by its own clock.
+    Stop = "stop leading";
+    /// When it fires, the lease may be over by the store's clock.
+    Lease = "lease over";
+    /// When it fires, a node has heard no leader for too long.
+    Silence = "no leader heard";
+    /// When it fires, whoever has not answered is down.
+    Patience = "answer timeout";
+    /// When it fires, the leader says that it is still there.
+    Beat = "heartbeat";
+}
+
+/// The role that a node believes it has.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash)]
+pub enum Part {
+    /// It does not lead.
+    #[default]
+    Follows,
+    /// It does not know who leads, and takes part in finding out.
+    Stands,
+    /// It leads.
+    Leads,
+}
+
+/// A node.
+#[derive(Debug, Clone, Default, Hash)]
+pub struct Node {
+    /// The time that its own clock showed in its last step.
+    pub now: LocalTime,
+    /// Its number: the largest leads, in bully and ring.
+    pub number: u32,
+    /// Under which number it claims the lease: another one after each crash, and each time that it gave the lease back.
+    pub claim: u32,
+    /// The role that it believes it has.
+    pub part: Part,
+    /// The node that it takes for the leader.
+    pub leader: Option<NodeId>,
+    /// When it began to lead, by its own clock.
+    pub since: LocalTime,
+    /// The last lease that it got. It is forgotten once the store says that it is another's.
+    pub lease: Option<Lease>,
+    /// In the ring: what it sent, and to whom, until that is answered.
+    pub passed: Vec<(NodeId, Msg)>,
+}
+
+impl Node {
+    /// Whether an answer is to its present claim, and to no older question than the one that got it its lease.
+    pub(super) fn waits_for(&self, claim: u32, asked: LocalTime) -> bool {
+        claim == self.claim && self.lease.is_none_or(|lease| asked >= lease.asked)
+    }
+}
+
+/// A lease as its holder knows it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub struct Lease {
+    /// When it asked, by its own clock.
+    pub asked: LocalTime,
+    /// When it stops leading, by its own clock.
+    pub until: LocalTime,
+    /// When the lease is over by the store's clock. The holder makes no use of it; properties do.
+    pub given_until: LocalTime,
+}
+
+/// The store.
+#[derive(Debug, Clone, Default, Hash)]
+pub struct Store {
+    /// The time that its own clock showed in its last step.
+    pub now: LocalTime,
+    /// The lease, if somebody has it.
+    pub lease: Option<Given>,
+    /// Nodes that were refused: they are told when nobody leads.
+    pub waits: ServerSet,
+}
+
+/// A lease as the store knows it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub struct Given {
+    /// Its owner is a node,
+    pub node: NodeId,
+    /// and one of its claims.
+    pub claim: u32,
+    /// When it is over, by the store's clock.
+    pub until: LocalTime,
+}

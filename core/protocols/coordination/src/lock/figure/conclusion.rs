@@ -1,0 +1,114 @@
+//! The sentence under the lock's figure.
+
+use super::writes::Write;
+use super::{Belief, Chart};
+use crate::lock::message::Msg;
+use crate::lock::rules;
+use crate::lock::state::{Item, Word};
+use playground_engine::prelude::*;
+use playground_engine::toolkit::timeline::names;
+use playground_engine::view::figure::Figure;
+use playground_engine::view::figure::intervals::Fate;
+
+impl Chart<'_, '_> {
+    /// Adds the conclusion: a stale write or a deadlock since the last grant, else a false belief, else who holds the locks.
+    pub(super) fn conclude(&self, figure: Figure, writes: &[Write]) -> Figure {
+        let leases = self
+            .locks
+            .iter()
+            .flat_map(|&lock| self.timeline.periods(move |snapshot| self.grant(snapshot, lock)));
+        let granted = leases.map(|lease| lease.from).max().unwrap_or_default();
+        let arrived = writes
+            .iter()
+            .filter(|write| write.ended >= granted && !matches!(write.fate, Fate::InFlight | Fate::Lost));
+        if let Some(write) = arrived.max_by_key(|write| write.ended) {
+            let [storage, client] =
+                [self.protocol.storage(), write.owner.client].map(|id| self.past.name(id));
+            let (value, token, fence) = (Word::WORDS[write.value as usize], write.token, write.found.fence);
+            match (write.fate, write.found.value) {
+                (Fate::Rejected, _) => {
+                    return figure.concluding(format!(
+                        "Fencing: {storage} rejected {client}’s write of {value} with token {token}, having already seen token {fence}."
+                    ));
+                }
+                (Fate::WronglyAccepted, Some((lost, later))) => {
+                    let (lost, later) = (Word::WORDS[lost as usize], self.past.name(later.client));
+                    return figure.warning(format!(
+                        "{storage} accepted {client}’s stale write of {value}, which overwrote {lost} from the later holder {later}."
+                    ));
+                }
+                _ => {}
+            }
+        }
+        if let Some(warning) = self.locks.iter().find_map(|&lock| self.false_belief(lock)) {
+            return figure.warning(warning);
+        }
+        let states: Vec<String> = self.locks.iter().map(|&lock| self.state_of(lock)).collect();
+        let conclusion =
+            self.deadlock_since(granted).unwrap_or_else(|| format!("Lock {}.", states.join("; lock ")));
+        figure.concluding(conclusion)
+    }
+
+    fn false_belief(&self, lock: Item) -> Option<String> {
+        let current = self.timeline.current();
+        let stale = self.clients().find(|id| self.belief(current, *id, lock) == Some(Belief::Stale))?;
+        let truth = match self.grant(current, lock) {
+            Some((owner, _)) if owner.client != stale => {
+                format!("it is now granted to {}", self.past.name(owner.client))
+            }
+            _ if self.protocol.has_tokens() => "its lease has ended".to_owned(),
+            _ => "it has no majority".to_owned(),
+        };
+        Some(format!(
+            "{} still believes that it holds lock {}, but {truth}.",
+            self.past.name(stale),
+            Item::WORDS[lock as usize]
+        ))
+    }
+
+    fn deadlock_since(&self, time: Time) -> Option<String> {
+        let refusal = self
+            .timeline
+            .0
+            .iter()
+            .rfind(|snapshot| snapshot.at >= time && snapshot.has_fired(rules::DEADLOCK.words.id))?;
+        let request = self.past.message(refusal.step?.delivered?)?;
+        let Msg::Acquire { lock, .. } = *request.msg else { return None };
+        let [service, client] = [request.to, request.from].map(|id| self.past.name(id));
+        Some(format!(
+            "{service} refused {client}’s request for lock {}: waiting would have caused a deadlock.",
+            Item::WORDS[lock as usize]
+        ))
+    }
+
+    /// Returns who holds a lock and who waits for it: `x is granted to c1 with token 1, and c2 is waiting`.
+    fn state_of(&self, lock: Item) -> String {
+        let current = self.timeline.current();
+        let state = match self.grant(current, lock) {
+            Some((owner, token)) if self.protocol.has_tokens() => {
+                format!("is granted to {} with token {token}", self.past.name(owner.client))
+            }
+            Some((owner, _)) => {
+                let (count, all) = (self.grant_count(current, lock, owner), self.protocol.services);
+                format!(
+                    "is granted to {} by {count} of {all} services, a majority",
+                    self.past.name(owner.client)
+                )
+            }
+            None if self.protocol.has_tokens() => "is free".to_owned(),
+            None => format!(
+                "has no holder: it takes {} of {} services",
+                self.protocol.majority(),
+                self.protocol.services
+            ),
+        };
+        let waits = |id: &NodeId| matches!(self.belief(current, *id, lock), Some(Belief::Waits(Some(_))));
+        let waiting: Vec<NodeId> = self.clients().filter(waits).collect();
+        let queue = match waiting.len() {
+            0 => String::new(),
+            1 => format!(", and {} is waiting", names(self.past, &waiting)),
+            count => format!(", and {count} clients are waiting"),
+        };
+        format!("{} {state}{queue}", Item::WORDS[lock as usize])
+    }
+}

@@ -1,0 +1,179 @@
+//! A distributed lock with a lease: Gray and Cheriton, *Leases* (1989); Burrows, *The Chubby lock service* (2006);
+//! Kleppmann, *How to do distributed locking* (2016); Redis, *Distributed locks* (Redlock).
+//!
+//! # The problem
+//!
+//! Clients share something that only one of them may change at a time. A *lock service* says whose turn it is. A client that
+//! crashes would keep the lock forever, so it is granted for a limited time: a *lease* (1989 §2). The holder extends its lease
+//! while it works; once a lease has expired, another client may get the lock.
+//!
+//! # The trap
+//!
+//! A client can be paused, by its garbage collector or by its host, for longer than its lease. It does not notice. When it
+//! resumes, it believes that it still holds the lock, and writes, while somebody else writes too. No check of a clock
+//! prevents this: the pause, or a slow network, may come after the check (2016).
+//!
+//! # Fencing
+//!
+//! Each grant of the lock comes with a *fencing token*, a number that increases. The client sends the token with
+//! each write, and the storage rejects a token lower than the highest it has seen (2006 §2.4, "sequencer"; 2016). So once a
+//! later holder has written, the storage keeps out the writes of earlier ones, whatever clients believe. Until then it has seen no
+//! higher token, and stores a write whose lease is over.
+//!
+//! # Owners
+//!
+//! Each request for a lock has a number of its own, and with the client's name that number is the *owner*. The service
+//! releases and extends a lock only for its owner: a release that comes late must not take the lock from whoever has it by
+//! then (Redis, "compare and delete").
+//!
+//! # Several locks, several services
+//!
+//! With one service, clients wait in a queue. The service keeps a wait-for graph over all locks, and a request that would close a
+//! cycle is refused at once, since that would be a deadlock. With several services (*Redlock*) a client must get the
+//! lock from a majority of them before part of its lease has passed; otherwise it gives back what it has and tries again
+//! later. Their tokens don't grow together, so a storage can't compare them.
+//!
+//! [`state`] has the nodes' state; `client`, `service` and `storage` are the handlers. `redlock` is what it takes to ask
+//! several services. [`Protocol::SIMPLIFICATIONS`] lists where the simulation departs from its sources.
+
+#![doc = include_str!("about.md")]
+
+mod anomalies;
+mod client;
+mod figure;
+mod ghost;
+pub mod message;
+mod meta;
+mod properties;
+mod redlock;
+pub mod rules;
+mod scenarios;
+mod service;
+pub mod state;
+mod storage;
+mod tour;
+mod view;
+
+use ghost::Ghost;
+use message::Msg;
+pub use meta::Lock;
+use playground_engine::prelude::*;
+use playground_engine::protocol::Past;
+use playground_engine::view::figure::Figure;
+use state::{Client, Service, Storage, Timer};
+
+const CLIENT: Role = Role::client("c");
+const SERVICE: Role = Role::server("l");
+const STORAGE: Role = Role::server("s").in_band(1);
+
+parts! { Lock: Part, Disk;
+    /// Wants locks and writes.
+    Client(Client) = CLIENT;
+    /// Gives locks.
+    Service(Service) = SERVICE;
+    /// Keeps what is written.
+    Storage(Storage) = STORAGE;
+}
+
+impl Lock {
+    /// The lock services.
+    fn services(&self) -> impl Iterator<Item = NodeId> + use<> {
+        self.cast().of(SERVICE)
+    }
+
+    fn is_service(&self, id: NodeId) -> bool {
+        (self.clients..self.clients + self.services).contains(&id.index())
+    }
+
+    /// How long a client relies on a lease: its length, less what clocks may differ by (Redlock: a hundredth and 2 ms).
+    const fn valid_us(&self) -> u64 {
+        self.lease_us.saturating_sub(self.lease_us / 100 + 2 * MS)
+    }
+
+    fn storage(&self) -> NodeId {
+        NodeId::at(self.clients + self.services)
+    }
+}
+
+impl Protocol for Lock {
+    const META: Meta = meta::META;
+    const SCENARIOS: &'static [Scenario] = scenarios::ALL;
+    const GROUPS: [&'static [&'static str]; 2] = [&["late-writer", "turns", "deadlock"], &[]];
+    const TOUR: Option<&'static Tour> = Some(&tour::TOUR);
+    const TALE: Option<&'static Tour> = Self::TOUR;
+    const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
+    const ASSUMPTIONS: &'static [Assumption<Self>] = properties::ASSUMPTIONS;
+    const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
+    const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
+    const KEYWORDS: &'static [&'static str] = &[
+        "mutual exclusion",
+        "mutex",
+        "lease",
+        "fencing token",
+        "sequencer",
+        "lock service",
+        "process pause",
+        "GC pause",
+        "deadlock",
+        "wait-for graph",
+        "Redlock",
+        "Redis",
+        "Chubby",
+        "ZooKeeper",
+        "etcd",
+    ];
+    const GOALS: &'static [Goal<Self>] = properties::GOALS;
+    const GAUGES: &'static [Gauge<Self>] = &[Gauge {
+        id: "waiting",
+        title: "Clients waiting for a lock",
+        unit: Unit::Count,
+        value: |_, nodes, id| Some(Milli::whole(service::waits_for(nodes.playing(id)?).len() as u64)),
+    }];
+    type Msg = Msg;
+    type Timer = Timer;
+    type Ghost = Ghost;
+    handlers!();
+
+    fn open(params: &Params) -> Self {
+        Self::read(params)
+    }
+
+    fn cast(&self) -> Cast {
+        Cast::new([(CLIENT, self.clients), (SERVICE, self.services), (STORAGE, 1)])
+    }
+
+    fn observe(&self, ghost: &mut Ghost, nodes: &Nodes<Self>, actor: NodeId) {
+        ghost.observe(self, nodes, actor);
+    }
+
+    fn refresh(&self, ghost: &mut Ghost, nodes: &Nodes<Self>) {
+        ghost.refresh(self, nodes);
+    }
+
+    fn view(&self, nodes: &Nodes<Self>, id: NodeId, _: &Lens) -> NodeView {
+        self.view_of(nodes, id)
+    }
+
+    fn phases(&self, nodes: &Nodes<Self>) -> Vec<PhaseTrack> {
+        self.cast().of(CLIENT).filter_map(|id| view::track(nodes, id)).collect()
+    }
+
+    fn level(&self, nodes: &Nodes<Self>) -> u64 {
+        self.standings(nodes)
+    }
+
+    fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {
+        vec![figure::figure(self, past)]
+    }
+
+    fn figure_steps(&self) -> u64 {
+        figure::STEPS
+    }
+
+    fn overview(&self, nodes: &Nodes<Self>, so_far: SoFar<'_>) -> Vec<Panel> {
+        let clients = self.cast().of(CLIENT).map(|id| nodes.say(id)).collect();
+        vec![so_far.spans("Who holds the lock on x", clients, &|at, level| {
+            view::STANDINGS[(level >> (2 * at) & 3) as usize]
+        })]
+    }
+}

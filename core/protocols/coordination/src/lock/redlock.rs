@@ -1,0 +1,61 @@
+//! Redlock: a lock that has to be had from a majority of several services (Redis, distributed locks).
+
+use super::client::become_asking;
+use super::message::Msg;
+use super::state::{Client, Hold, Item, Timer};
+use super::{Lock, rules};
+use playground_engine::prelude::*;
+use playground_engine::toolkit::role_set::{RoleSet, answers};
+use playground_engine::view::QuorumView;
+
+impl Lock {
+    /// Services that make a majority.
+    pub(super) const fn majority(&self) -> usize {
+        self.services / 2 + 1
+    }
+
+    /// Whether tokens can be compared: only one service makes them grow.
+    pub(super) const fn has_tokens(&self) -> bool {
+        self.services == 1
+    }
+
+    /// The place of a service among them.
+    pub(super) const fn place(&self, service: NodeId) -> usize {
+        service.index() - self.clients
+    }
+
+    /// Whether so many refuse that the others are no majority.
+    pub(super) const fn are_too_many(&self, refused: RoleSet) -> bool {
+        refused.count() + self.majority() > self.services
+    }
+
+    /// It did not get enough services in time: it gives back what it has, and tries again later as another owner.
+    pub(super) fn give_up(&self, ctx: &mut Ctx<'_, Self>, c: &mut Client, lock: Item) {
+        let Hold::Asking { owner, wish, .. } = c.holds[lock as usize] else { return };
+        self.services().for_each(|id| ctx.send(id, Msg::Release { lock, owner }));
+        become_asking(ctx, c, lock, wish);
+        // At random, so that clients that got in each other's way do not do so again.
+        ctx.set_timer(Timer::Retry, self.retry_us / 2, self.retry_us * 2);
+    }
+
+    /// Gives up whatever several services have answered in part: that is out of date by now. Whether there was anything.
+    pub(super) fn gives_up_parts(&self, ctx: &mut Ctx<'_, Self>, c: &mut Client) -> bool {
+        let mut gave_up = false;
+        for &lock in Item::ALL {
+            let Hold::Asking { given, refused, .. } = c.holds[lock as usize] else { continue };
+            if self.services > 1 && given.count() + refused.count() > 0 {
+                ctx.why(&rules::GIVES_UP, [], (lock, refused.count()));
+                self.give_up(ctx, c, lock);
+                gave_up = true;
+            }
+        }
+        gave_up
+    }
+
+    /// The grants that a client collects.
+    pub(super) fn grants(&self, hold: &Hold, lock: &str) -> Option<QuorumView> {
+        let Hold::Asking { given, refused, .. } = hold else { return None };
+        let purpose = format!("grants of the lock on {lock}");
+        (self.services > 1).then(|| answers(purpose, self.services(), *given, *refused, self.majority()))
+    }
+}

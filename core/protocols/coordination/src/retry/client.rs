@@ -1,0 +1,195 @@
+//! A client: it orders, waits, and orders again.
+
+use super::state::{Client, Mood, OPEN_MAX, Order, Timer};
+use super::{Retry, SERVER, rules};
+use playground_engine::id::{NodeId, OperationId};
+use playground_engine::protocol::{Ctx, Operation, Outcome, Plays};
+use playground_engine::rule::Rule;
+use playground_engine::time::S;
+use playground_engine::toolkit::backoff::{Backoff, DRAWS, Jitter};
+use playground_engine::toolkit::budget::Budget;
+use playground_engine::toolkit::busy_server::{Cause, Defence, Msg};
+use playground_engine::toolkit::load::Load;
+use playground_engine::toolkit::shown::Shown;
+use std::time::Duration;
+
+/// The longest wait of the twin that knows no limits, in microseconds.
+const FOR_EVER_US: u64 = 3_600 * S;
+
+impl Plays<Client> for Retry {
+    /// How many orders it has made, so that no key comes twice.
+    type Disk = u32;
+
+    fn on_start(&self, ctx: &mut Ctx<'_, Self>, orders: u32) -> Client {
+        if self.think_us > 0 {
+            let first_us = if self.is_together { self.think_us } else { 0 };
+            ctx.set_timer(Timer::Next, first_us, self.think_us);
+        }
+        let (has_budget, budget) = (self.has_budget, Budget::default());
+        Client {
+            orders,
+            open: vec![],
+            tickets: 0,
+            given_up: 0,
+            has_budget,
+            budget,
+            mood: Mood::Fine,
+            last_ticket: Shown(None),
+        }
+    }
+
+    fn durable(&self, c: &Client) -> u32 {
+        c.orders
+    }
+
+    /// The server answers, or turns the client away.
+    fn on_message(&self, ctx: &mut Ctx<'_, Self>, c: &mut Client, _: NodeId, msg: Msg) {
+        if let Msg::Advice { defence } = msg {
+            ctx.why(&rules::HEEDS, [], defence);
+            (c.has_budget, c.budget, c.mood) = (defence != Defence::Nothing, Budget::default(), Mood::Fine);
+        }
+        let Some(([number, attempt], cause)) = msg.ends() else { return };
+        // An attempt that was given up is over: nobody listens to its answer.
+        let is_awaited = |order: &Order| order.number == number && order.attempt == attempt && order.is_sent;
+        match (c.open.iter().position(is_awaited), cause) {
+            (None, _) => ctx.why(&rules::TOO_LATE, [false], (number, attempt)),
+            (Some(at), Some(cause)) => self.fail(ctx, c, at, cause),
+            (Some(at), None) => self.succeed(ctx, c, at),
+        }
+    }
+
+    fn on_timer(&self, ctx: &mut Ctx<'_, Self>, c: &mut Client, timer: Timer) {
+        let find = |c: &Client, number| c.open.iter().position(|order| order.number == number);
+        match timer {
+            Timer::Next => {
+                if self.load != Load::Closed {
+                    self.think(ctx);
+                }
+                self.order(ctx, c, None);
+            }
+            Timer::Patience(number) => {
+                let cause = if ctx.is_early() { Cause::Early } else { Cause::Silence };
+                if let Some(at) = find(c, number) {
+                    self.fail(ctx, c, at, cause);
+                }
+            }
+            Timer::Again(number) => {
+                if let Some(at) = find(c, number) {
+                    ctx.why(&rules::SENDS_AGAIN, [], (number, c.open[at].attempt.saturating_add(1)));
+                    self.send(ctx, c, at);
+                }
+            }
+            Timer::Server(_) => {}
+        }
+    }
+
+    fn on_operation(&self, ctx: &mut Ctx<'_, Self>, c: &mut Client, operation: &Operation) {
+        self.order(ctx, c, Some(operation.id));
+    }
+}
+
+impl Retry {
+    /// How long it waits between attempts (Brooker 2015).
+    pub(super) const fn backoff(&self) -> Backoff {
+        let cap_us = if self.is_unlimited { FOR_EVER_US } else { self.cap_us };
+        Backoff { base_us: self.base_us, cap_us, jitter: self.jitter }
+    }
+
+    fn think(&self, ctx: &mut Ctx<'_, Self>) {
+        if self.think_us > 0 {
+            let (least_us, most_us) = match self.is_together {
+                true => (self.think_us, self.think_us),
+                false => self.load.next_us(self.think_us, |count| ctx.choose(count)),
+            };
+            ctx.set_timer(Timer::Next, least_us, most_us);
+        }
+    }
+
+    /// Orders a ticket: somebody asked for it, or the client does by itself.
+    fn order(&self, ctx: &mut Ctx<'_, Self>, c: &mut Client, operation: Option<OperationId>) {
+        if c.open.len() >= OPEN_MAX {
+            ctx.why(&rules::TOO_MANY, [false], OPEN_MAX);
+            return self.end(ctx, operation, false);
+        }
+        c.orders = c.orders.wrapping_add(1);
+        let number = c.orders;
+        ctx.why(if operation.is_some() { &rules::ORDERS } else { &rules::ORDERS_TOO }, [], number);
+        ctx.proposed(key(ctx, number), &number);
+        c.open.push(Order { number, attempt: 0, is_sent: false, waited_us: 0, operation });
+        self.send(ctx, c, c.open.len() - 1);
+    }
+
+    /// Sends an order, for the first time or again. Its key stays the same.
+    fn send(&self, ctx: &mut Ctx<'_, Self>, c: &mut Client, at: usize) {
+        let order = &mut c.open[at];
+        order.attempt = order.attempt.saturating_add(1);
+        order.is_sent = true;
+        let Order { number, attempt, .. } = *order;
+        ctx.send(SERVER, Msg::Request { number, attempt });
+        ctx.set_timer(Timer::Patience(number), self.patience_us, self.patience_us);
+    }
+
+    fn succeed(&self, ctx: &mut Ctx<'_, Self>, c: &mut Client, at: usize) {
+        let Order { number, operation, .. } = c.open.remove(at);
+        ctx.cancel_timer(Timer::Patience(number));
+        let rule = match (operation, c.mood) {
+            (_, Mood::GaveUp) => &rules::GETS_AGAIN,
+            (Some(_), _) => &rules::GETS,
+            _ => &rules::GETS_TOO,
+        };
+        ctx.why(rule, [], number);
+        ctx.decided(key(ctx, number), &number);
+        c.tickets = c.tickets.saturating_add(1);
+        c.last_ticket = Shown(Some(number));
+        c.mood = Mood::Fine;
+        c.budget.earn(self.budget_per_cent);
+        self.end(ctx, operation, true);
+    }
+
+    /// An attempt came to nothing. The order is sent again if there are attempts left and the budget pays for it.
+    fn fail(&self, ctx: &mut Ctx<'_, Self>, c: &mut Client, at: usize, cause: Cause) {
+        let Order { number, attempt, waited_us, operation, .. } = c.open[at];
+        ctx.cancel_timer(Timer::Patience(number));
+        let holds = [u64::from(attempt) < self.attempts, !c.has_budget || c.budget.has_token()];
+        let goes_on = (holds[0] || self.is_unlimited) && (holds[1] || self.is_overdrawn);
+        if !goes_on {
+            let (first, more): (&Rule<1, _>, _) = if holds[0] {
+                (&rules::SPARES, &rules::SPARES_TOO)
+            } else {
+                (&rules::GIVES_UP, &rules::GIVES_UP_TOO)
+            };
+            ctx.why(if c.mood < Mood::GaveUp { first } else { more }, [false], (number, cause, attempt));
+            c.mood = Mood::GaveUp;
+            c.given_up = c.given_up.saturating_add(1);
+            c.open.remove(at);
+            return self.end(ctx, operation, false);
+        }
+        let drawn = if self.jitter == Jitter::No { 0 } else { ctx.choose(DRAWS) };
+        let wait_us = self.backoff().wait_us(attempt.saturating_sub(1), waited_us, drawn);
+        let values = (number, cause, attempt, Duration::from_micros(wait_us));
+        match holds {
+            [true, true] if c.mood == Mood::Fine => ctx.why(&rules::ASKS_AGAIN, holds, values),
+            [true, true] => ctx.why(&rules::ASKS_AGAIN_TOO, holds, values),
+            _ => ctx.why(&rules::ASKS_ANYWAY, holds, values),
+        }
+        c.mood = c.mood.max(Mood::AsksAgain);
+        if c.has_budget {
+            c.budget.spend();
+        }
+        c.open[at] = Order { is_sent: false, waited_us: wait_us, ..c.open[at] };
+        ctx.set_timer(Timer::Again(number), wait_us, wait_us);
+    }
+
+    /// An order has ended. With closed load the client thinks of the next only now.
+    fn end(&self, ctx: &mut Ctx<'_, Self>, operation: Option<OperationId>, is_ok: bool) {
+        ctx.returned(operation, if is_ok { Outcome::Ok(vec![]) } else { Outcome::Fail });
+        if self.load == Load::Closed {
+            self.think(ctx);
+        }
+    }
+}
+
+/// An order's number among those of all clients, for measures.
+fn key(ctx: &Ctx<'_, Retry>, number: u32) -> u64 {
+    u64::from(ctx.me().0) << 24 | u64::from(number & 0xff_ffff)
+}

@@ -1,0 +1,232 @@
+//! Retries: Brooker, *Exponential backoff and jitter* (2015), *What is backoff for?* and *Fixing retries with token buckets and
+//! circuit breakers* (2022); Bronson et al., *Metastable failures in distributed systems* (2021); Leach, *Designing robust and
+//! predictable APIs with idempotency* (2017).
+//!
+//! # The problem
+//!
+//! Clients order tickets from a server. An answer may be lost or late, so a client *times out* and sends the order again. It cannot
+//! know whether the first attempt took effect.
+//!
+//! # Idempotency keys
+//!
+//! Each order has an *idempotency key*, which is the same in every attempt. The server records the key in the same write as the sale,
+//! and so sells nothing twice (2017). It checks the key at the end of its work, as a unique index does, so a duplicate costs as much
+//! as the first attempt.
+//!
+//! # Backoff and jitter
+//!
+//! A client waits before it retries, twice as long each time (*exponential backoff*). The wait is randomised (*jitter*), because clients
+//! that failed together would otherwise retry together (2015). Backoff lowers the load only if a waiting client sends nothing new
+//! (*closed-loop* load). If new orders keep arriving (*open-loop* load), the same attempts are made, only later.
+//!
+//! # Retry storms
+//!
+//! While the server is slow, the wait in its queue exceeds the timeout. Clients retry, and the load rises to several times its usual
+//! level. After it recovers, the server works on requests that have timed out, and answers none in time. So every order is retried,
+//! which keeps the queue long: the storm outlives its cause. This is a *metastable failure* (2021).
+//!
+//! # Limits
+//!
+//! A limit on attempts ends the storm only if the server can handle that many attempts of every order. A *retry budget* allows far
+//! fewer: each retry takes a token from a bucket, and only successes refill it (2022). Alternatively the server *sheds load*: it drops
+//! requests that have waited too long, and serves the clients that are still waiting.
+//!
+//! `client` sends and retries orders; the server is [`playground_engine::toolkit::busy_server`], and its keys are [`playground_engine::toolkit::keys`].
+//! [`Protocol::SIMPLIFICATIONS`] lists where the simulation differs from its sources.
+
+#![doc = include_str!("about.md")]
+
+mod anomalies;
+mod client;
+mod figure;
+mod ghost;
+mod meta;
+#[cfg(test)]
+mod mutation_tests;
+mod properties;
+pub mod rules;
+mod scenarios;
+pub mod state;
+mod tour;
+mod view;
+
+use ghost::Ghost;
+pub use meta::Retry;
+use playground_engine::id::NodeId;
+use playground_engine::param::Params;
+use playground_engine::parts;
+use playground_engine::protocol::{
+    Anomaly, Cast, Ctx, Gauge, Goal, Meta, Nodes, Operation, Past, Plays, Property, Protocol, Role, SoFar,
+};
+use playground_engine::scenario::Scenario;
+use playground_engine::toolkit::busy_server::{Busy, BusyServer, Capacity, Job, Msg, gauges, load_chart};
+use playground_engine::toolkit::keys::Keys;
+use playground_engine::toolkit::shown::Shown;
+use playground_engine::tour::Tour;
+use playground_engine::view::figure::Figure;
+use playground_engine::view::{Lens, NodeView, Panel};
+use state::{Client, Server, Timer};
+
+const SERVER: NodeId = NodeId(0);
+const SELLER: Role = Role::server("s");
+const CLIENT: Role = Role::client("c");
+
+parts! { Retry: Part, Disk;
+    /// Orders tickets.
+    Client(Client) = CLIENT;
+    /// Sells them.
+    Server(Server) = SELLER;
+}
+
+impl Plays<Server> for Retry {
+    /// The keys of what it sold, and how much that is, in one write.
+    type Disk = (Keys, u32);
+
+    fn on_start(&self, ctx: &mut Ctx<'_, Self>, (keys, sold): (Keys, u32)) -> Server {
+        Server { busy: BusyServer::start(ctx), keys, sold, sold_twice: None }
+    }
+
+    fn durable(&self, s: &Server) -> (Keys, u32) {
+        (s.keys.clone(), s.sold)
+    }
+
+    fn on_message(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server, from: NodeId, msg: Msg) {
+        if let Msg::Request { number, attempt } = msg {
+            s.busy.on_request(ctx, &self.capacity(), from, [number, attempt]);
+        }
+    }
+
+    fn on_timer(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server, timer: Timer) {
+        let Timer::Server(timer) = timer else { return };
+        if let Some(job) = s.busy.on_timer(ctx, &self.capacity(), timer) {
+            self.sell(ctx, s, job);
+        }
+    }
+
+    fn on_operation(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server, operation: &Operation) {
+        s.busy.on_operation(ctx, &self.capacity(), operation);
+    }
+}
+
+impl Retry {
+    const fn capacity(&self) -> Capacity {
+        let (work_us, slow_by, patience_us) = (self.work_us, self.slow_by, self.patience_us);
+        Capacity { work_us, slow_by, line_max: self.line_max as usize, patience_us }
+    }
+
+    /// The server has worked for an order: it sells a ticket, unless it has done so before (Leach 2017).
+    fn sell(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server, job: Job) {
+        let (client, number) = (job.client, job.number);
+        let is_new = !s.keys.has(client, number);
+        let values = (client, number);
+        match is_new {
+            true => ctx.why(&rules::SELLS, [true], values),
+            false if self.ignores_keys => {
+                ctx.why(&rules::SELLS_TWICE, [false], values);
+                s.sold_twice = Some(values);
+            }
+            // In a storm nearly everything comes twice.
+            false if s.busy.line.is_empty() => ctx.why(&rules::KNOWS, [false], values),
+            false => ctx.why(&rules::KNOWS_TOO, [false], values),
+        }
+        if is_new || self.ignores_keys {
+            s.sold = s.sold.saturating_add(1);
+        }
+        s.keys.note(client, number);
+        ctx.send(client, Msg::Answer { number, attempt: job.attempt });
+        s.busy.begin(ctx, &self.capacity());
+    }
+}
+
+impl Busy for Retry {
+    fn server(state: &Part) -> Option<&BusyServer> {
+        match state {
+            Part::Server(server) => Some(&server.busy),
+            Part::Client(_) => None,
+        }
+    }
+}
+
+impl Protocol for Retry {
+    const META: Meta = meta::META;
+    const SCENARIOS: &'static [Scenario] = scenarios::ALL;
+    const GROUPS: [&'static [&'static str]; 2] = [&["storm", "shedding", "budget"], &[]];
+    const TOUR: Option<&'static Tour> = Some(&tour::TOUR);
+    const TALE: Option<&'static Tour> = Self::TOUR;
+    const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
+    const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
+    const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
+    const KEYWORDS: &'static [&'static str] = &[
+        "retry storm",
+        "exponential backoff",
+        "jitter",
+        "timeout",
+        "retry budget",
+        "token bucket",
+        "metastable failure",
+        "thundering herd",
+        "load shedding",
+        "goodput",
+        "overload",
+        "queueing",
+        "idempotency key",
+        "idempotence",
+        "at-least-once",
+        "deduplication",
+        "AWS SDK",
+        "gRPC",
+        "Envoy",
+        "Finagle",
+        "Stripe",
+    ];
+    const GOALS: &'static [Goal<Self>] = properties::GOALS;
+    const GAUGES: &'static [Gauge<Self>] = &gauges::<Self>();
+    type Msg = Msg;
+    type Timer = Timer;
+    type Ghost = Shown<Ghost>;
+    handlers!();
+
+    fn open(params: &Params) -> Self {
+        Self::read(params)
+    }
+
+    fn cast(&self) -> Cast {
+        Cast::new([(SELLER, 1), (CLIENT, self.clients)])
+    }
+
+    fn observe(&self, Shown(ghost): &mut Shown<Ghost>, nodes: &Nodes<Self>, actor: NodeId) {
+        ghost.observe(nodes, actor);
+    }
+
+    fn refresh(&self, Shown(ghost): &mut Shown<Ghost>, nodes: &Nodes<Self>) {
+        ghost.refresh(nodes);
+    }
+
+    /// Orders at the server, where all come at once: the mean of a second would hide their waves.
+    fn level(&self, nodes: &Nodes<Self>) -> u64 {
+        match nodes.state(SERVER) {
+            Some(Part::Server(server)) if self.is_together => server.busy.line.len() as u64,
+            _ => 0,
+        }
+    }
+
+    fn overview(&self, nodes: &Nodes<Self>, so_far: SoFar<'_>) -> Vec<Panel> {
+        vec![if self.is_together {
+            view::waves(so_far)
+        } else {
+            load_chart::<Self>(nodes.state(SERVER), &self.capacity())
+        }]
+    }
+
+    fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {
+        self.figures_of(past)
+    }
+
+    fn figure_steps(&self) -> u64 {
+        if self.is_together { figure::BURST_STEPS } else { 0 }
+    }
+
+    fn view(&self, nodes: &Nodes<Self>, id: NodeId, lens: &Lens) -> NodeView {
+        self.view_of(nodes, id, lens)
+    }
+}

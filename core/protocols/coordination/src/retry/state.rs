@@ -1,0 +1,89 @@
+//! The memory of clients and the server.
+
+use playground_engine::id::{NodeId, OperationId};
+use playground_engine::timers;
+use playground_engine::toolkit::budget::Budget;
+use playground_engine::toolkit::busy_server::{BusyServer, ServerTimer};
+use playground_engine::toolkit::keys::Keys;
+use playground_engine::toolkit::shown::Shown;
+
+/// Orders of one client that may be open at a time.
+pub const OPEN_MAX: usize = 16;
+
+timers! { Timer;
+    /// When it fires, a client orders by itself.
+    Next = "next order";
+    /// When it fires, a client waits no longer for an answer to this order.
+    Patience(number: u32) = "timeout";
+    /// When it fires, a client sends this order again.
+    Again(number: u32) = "back-off";
+    /// One of the server's.
+    Server(timer: ServerTimer) = timer.label();
+}
+
+impl From<ServerTimer> for Timer {
+    fn from(timer: ServerTimer) -> Self {
+        Self::Server(timer)
+    }
+}
+
+/// A client.
+#[derive(Debug, Clone, Hash)]
+pub struct Client {
+    /// Orders so far. The number of an order is its key.
+    pub orders: u32,
+    /// Those that have not ended.
+    pub open: Vec<Order>,
+    /// Tickets it got.
+    pub tickets: u32,
+    /// Orders it gave up.
+    pub given_up: u32,
+    /// Whether it sends nothing again that its budget does not pay for.
+    pub has_budget: bool,
+    /// Its budget.
+    pub budget: Budget,
+    /// How it went lately, to be told once and not again for each order.
+    pub mood: Mood,
+    /// The number of the last order that was answered in this life. Only the detector of lost writes reads it.
+    pub last_ticket: Shown<Option<u32>>,
+}
+
+/// How it went lately.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Mood {
+    /// The last answer came in time.
+    #[default]
+    Fine,
+    /// It has had to ask again since.
+    AsksAgain,
+    /// It has given up an order since.
+    GaveUp,
+}
+
+/// An order that has not ended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub struct Order {
+    /// Its number, which is its key.
+    pub number: u32,
+    /// How often it was sent.
+    pub attempt: u32,
+    /// Whether an answer to the last attempt is awaited; if not, the next attempt is.
+    pub is_sent: bool,
+    /// How long the client waited before the last retry, or is waiting. Microseconds.
+    pub waited_us: u64,
+    /// The operation that asked for it.
+    pub operation: Option<OperationId>,
+}
+
+/// The server.
+#[derive(Debug, Clone, Hash)]
+pub struct Server {
+    /// Its line, and how it is.
+    pub busy: BusyServer,
+    /// The keys of all orders that took effect.
+    pub keys: Keys,
+    /// Tickets sold.
+    pub sold: u32,
+    /// The last order that got a second ticket: whose, and its number.
+    pub sold_twice: Option<(NodeId, u32)>,
+}

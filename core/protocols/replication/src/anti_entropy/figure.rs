@@ -1,0 +1,213 @@
+//! The figure: the Merkle trees of the two replicas that compared last, with the path of that comparison.
+
+use super::AntiEntropy;
+use super::message::Msg;
+use super::properties::store;
+use super::rules;
+use super::state::{Entry, Key, Pair, RANGES, Store, Walk};
+use playground_engine::id::NodeId;
+use playground_engine::protocol::{Cell, Past, StateChange};
+use playground_engine::value::or;
+use playground_engine::view::figure::trees::{LeafEntry, Transfer, TreeNode, Trees, Visit};
+use playground_engine::view::figure::{Figure, FigureBody};
+
+/// The number of past steps that are searched for the last comparison.
+pub(super) const STEPS: u64 = 300;
+
+/// A comparison, and what it has sent so far.
+struct Comparison<'a> {
+    initiator: NodeId,
+    walk: &'a Walk,
+    hashes: usize,
+    /// Each key that was sent, with its receiver; no transfer if the message was lost.
+    keys: Vec<(NodeId, Key, Option<Transfer>)>,
+    /// Whether it has ended, and one of its replicas has changed since.
+    is_outdated: bool,
+}
+
+pub(super) fn figure(protocol: &AntiEntropy, past: &Past<'_, AntiEntropy>) -> Figure {
+    let comparison = last_comparison(past);
+    let ids = comparison.as_ref().map_or([NodeId(0), NodeId(1)], |found| {
+        [found.initiator.min(found.walk.peer), found.initiator.max(found.walk.peer)]
+    });
+    let comparison = comparison.filter(|found| !found.is_outdated);
+    let stores = ids.map(|id| store(past.nodes, id));
+    let entry = |key: &Key| leaf_entry(past, comparison.as_ref(), ids, *key);
+    let trees = Trees {
+        names: ids.map(|id| past.name(id)),
+        nodes: tree_nodes(past, stores, comparison.as_ref().map(|found| found.walk)),
+        leaves: Key::ALL
+            .chunks(Key::ALL.len() / RANGES)
+            .map(|keys| keys.iter().map(entry).collect())
+            .collect(),
+    };
+    let [one, other] = &trees.names;
+    let title = format!("Merkle trees of {one} and {other}");
+    let conclusion = progress(past, &trees, stores, comparison.as_ref());
+    let has_missed = protocol.looks_once
+        && stores[0].entries != stores[1].entries
+        && comparison.is_some_and(|found| found.walk.open.is_empty());
+    let figure = Figure::new(title, FigureBody::Trees(trees));
+    match regression(past, ids) {
+        Some(harm) => figure.warning(harm),
+        None if has_missed => figure.warning(conclusion),
+        None => figure.concluding(conclusion),
+    }
+}
+
+/// Returns the comparison that began last, of those that their initiators still remember.
+fn last_comparison<'a>(past: &Past<'a, AntiEntropy>) -> Option<Comparison<'a>> {
+    let nodes = past.nodes;
+    let mut starts = past.steps.iter().rev().filter(|step| step.rules.contains(&rules::BEGINS.words.id));
+    let (initiator, walk) = starts.find_map(|step| {
+        let node = step.change.as_ref()?.node;
+        Some((node, nodes.state(node)?.walk.as_ref()?))
+    })?;
+    let (mut hashes, mut keys) = (0, vec![]);
+    for message in past.messages.iter().filter(|message| !message.is_duplicate) {
+        let is_request = (message.from, message.to) == (initiator, walk.peer);
+        let is_reply = (message.to, message.from) == (initiator, walk.peer);
+        let pairs: &[Pair] = match &*message.msg {
+            Msg::Ask { walk: number, .. } if is_request && *number == walk.number => {
+                hashes += 1;
+                continue;
+            }
+            Msg::Below { walk: number, .. } if is_reply && *number == walk.number => {
+                hashes += 2;
+                continue;
+            }
+            Msg::Give { walk: number, pairs, .. } if is_request && *number == walk.number => pairs,
+            Msg::Return { walk: number, pairs, .. } if is_reply && *number == walk.number => pairs,
+            _ => continue,
+        };
+        let transfer = if message.is_delivered() { Transfer::Delivered } else { Transfer::InFlight };
+        keys.extend(pairs.iter().map(|pair| (message.to, pair.0, (!message.is_lost()).then_some(transfer))));
+    }
+    let is_outdated = walk.open.is_empty() && has_changed_since_walk(past, initiator, walk.peer);
+    Some(Comparison { initiator, walk, hashes, keys, is_outdated })
+}
+
+/// Returns whether one of two replicas has changed an entry since the last step of the initiator's comparison.
+fn has_changed_since_walk(past: &Past<'_, AntiEntropy>, initiator: NodeId, peer: NodeId) -> bool {
+    let advances = |change: &StateChange<AntiEntropy>| {
+        change.node == initiator
+            && matches!((&*change.before, &*change.after), (Cell::Up(old), Cell::Up(new)) if old.walk != new.walk)
+    };
+    let changes = past.steps.iter().rev().filter_map(|step| step.change.as_ref());
+    changes.take_while(|change| !advances(change)).any(|change| {
+        let [before, after] = [&*change.before, &*change.after].map(|cell| match cell {
+            Cell::Up(replica) => &replica.store.entries,
+            Cell::Down(disk) => &disk.entries,
+        });
+        [initiator, peer].contains(&change.node) && before != after
+    })
+}
+
+fn tree_nodes(past: &Past<'_, AntiEntropy>, stores: [&Store; 2], walk: Option<&Walk>) -> Vec<TreeNode> {
+    let trees = stores.map(Store::tree);
+    let mut nodes: Vec<TreeNode> = vec![];
+    for place in 1..2 * RANGES {
+        let hashes = [trees[0].at(place), trees[1].at(place)];
+        let differs = hashes[0] != hashes[1];
+        let is_open = walk.is_some_and(|walk| walk.open.contains(&(place as u8)));
+        let found_different =
+            walk.and_then(|walk| walk.seen.iter().find(|seen| usize::from(seen.0) == place));
+        let parent = (place / 2).checked_sub(1).map(|index| nodes[index].visit);
+        let visit = match (found_different.map(|seen| seen.1), parent) {
+            _ if is_open => Visit::Frontier,
+            (Some(true), _) => Visit::Followed,
+            _ if differs => Visit::NotVisited,
+            // A reply carries the hashes of both children, so the initiator matches one without asking for it.
+            (Some(false), _) | (None, Some(Visit::Followed)) => Visit::Matched,
+            (None, Some(Visit::Matched | Visit::Skipped)) => Visit::Skipped,
+            (None, _) => Visit::NotVisited,
+        };
+        let labels = hashes.map(|hash| hash.map(|hash| past.nodes.say(hash)).unwrap_or_default());
+        nodes.push(TreeNode { labels, differs, visit });
+    }
+    nodes
+}
+
+fn leaf_entry(
+    past: &Past<'_, AntiEntropy>,
+    comparison: Option<&Comparison<'_>>,
+    ids: [NodeId; 2],
+    key: Key,
+) -> LeafEntry {
+    let entries = ids.map(|id| store(past.nodes, id).get(key));
+    let differs = entries[0] != entries[1];
+    // Equal values that differ in their versions would otherwise look the same.
+    let needs_version = differs && matches!(entries, [Some(one), Some(other)] if one.value == other.value);
+    let text = |entry: Entry| {
+        let value = past.nodes.say(or(entry.value, "deleted"));
+        if needs_version { format!("{value} {}", past.nodes.say(entry.version)) } else { value }
+    };
+    let incoming = |id: NodeId| comparison?.keys.iter().find(|sent| (sent.0, sent.1) == (id, key))?.2;
+    LeafEntry {
+        key: past.nodes.say(key),
+        values: entries.map(|entry| entry.map(text)),
+        differs,
+        incoming: ids.map(incoming),
+        is_harmful: ids.map(|id| newer_entry(past, id, key).is_some()),
+    }
+}
+
+/// Returns the entry that a replica once had for a key, if it has an older version now.
+fn newer_entry(past: &Past<'_, AntiEntropy>, id: NodeId, key: Key) -> Option<Entry> {
+    let now = store(past.nodes, id).get(key)?;
+    past.ghost.newest(id, key).filter(|newest| newest.version > now.version)
+}
+
+/// Returns a sentence about a replica that has gone back to an older version.
+fn regression(past: &Past<'_, AntiEntropy>, ids: [NodeId; 2]) -> Option<String> {
+    ids.into_iter().flat_map(|id| Key::ALL.iter().map(move |key| (id, *key))).find_map(|(id, key)| {
+        let was_deleted = newer_entry(past, id, key)?.value.is_none();
+        let has_value = store(past.nodes, id).get(key)?.value.is_some();
+        let (node, key) = (past.name(id), past.nodes.say(key));
+        Some(if was_deleted && has_value {
+            format!("The deleted key {key} is back on {node}, with a version older than its tombstone.")
+        } else {
+            format!("{node} has gone back to an older version of {key}.")
+        })
+    })
+}
+
+/// Returns a sentence about the state of the comparison.
+fn progress(
+    past: &Past<'_, AntiEntropy>,
+    trees: &Trees,
+    stores: [&Store; 2],
+    comparison: Option<&Comparison<'_>>,
+) -> String {
+    let keys = |count: usize| format!("{count} key{}", if count == 1 { "" } else { "s" });
+    let [one, other] = &trees.names;
+    let different = trees.leaves.iter().flatten().filter(|entry| entry.differs).count();
+    let Some(Comparison { initiator, walk, hashes, keys: sent, .. }) = comparison else {
+        return match different {
+            0 => format!("The root hashes are equal, so {one} and {other} hold the same data."),
+            _ => {
+                format!("The root hashes differ, because {one} and {other} disagree on {}.", keys(different))
+            }
+        };
+    };
+    let (initiator, peer) = (past.name(*initiator), past.name(walk.peer));
+    match walk.open[..] {
+        [] if different > 0 => {
+            format!("The comparison has ended, but {one} and {other} still disagree on {}.", keys(different))
+        }
+        [] if *hashes == 1 => {
+            format!("The roots match: one hash showed that {one} and {other} hold the same data.")
+        }
+        [] => {
+            let held = keys(stores[0].entries.iter().flatten().count());
+            format!("In sync after {hashes} hashes and {}; a full copy has {held}.", keys(sent.len()))
+        }
+        [1] => format!("{initiator} starts at the root: if {peer} has the same hash there, nothing differs."),
+        _ if walk.open.iter().all(|place| usize::from(*place) >= RANGES) => {
+            format!(
+                "At the leaves, {initiator} and {peer} exchange only the key ranges whose hashes differed."
+            )
+        }
+        _ => format!("{initiator} descends only where the hashes differ, and skips equal subtrees."),
+    }
+}

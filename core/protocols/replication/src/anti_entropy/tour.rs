@@ -1,0 +1,111 @@
+//! The guided tour of anti-entropy, for beginners.
+
+use super::state::{Key, Timer, Word};
+use playground_engine::action::Command;
+use playground_engine::id::NodeId;
+use playground_engine::tour::{Tour, TourContext, ask, cut_off};
+use playground_engine::tour_steps;
+use playground_engine::value::{Phrase, Say};
+
+/// In the tour, a replica misses a write and the two replicas locate the difference. Then a deleted key reappears.
+pub(super) static TOUR: Tour = Tour {
+    // Periodic comparison recovers from lost messages. The second half of the tour needs the twin that drops tombstones.
+    params: &[("compare-ms", 1_000), ("write-ms", 0), ("twin-drop-tombstones", 1)],
+    seed: 1,
+    tempo: 15,
+    ..Tour::of(STEPS)
+};
+
+/// The two replicas.
+const ONE: NodeId = NodeId(0);
+const OTHER: NodeId = NodeId(1);
+
+/// Indices of the operations.
+const PUT: u8 = 0;
+const DELETE: u8 = 1;
+const COMPARE: u8 = 2;
+
+/// Indices of the message kinds.
+const DIFFERS: u8 = 2;
+const KEYS: u8 = 3;
+const WRITE: u8 = 5;
+
+tour_steps! { list STEPS;
+    |_| Some(ONE) =>
+        "Anti-entropy repairs replicas, or copies, that have drifted apart. {who} records who drinks what, and sends each write to r2.", does |_| {
+            let lines = [
+                (Key::Ada, Word::Tea),
+                (Key::Donald, Word::Coffee),
+                (Key::Ivan, Word::Milk),
+                (Key::Radia, Word::Water),
+            ];
+            lines.map(|(key, word)| put(key, word)).into()
+        };
+    |seen| Some(ONE).filter(|_| seen.shows(ONE, "4") && seen.shows(OTHER, "4")) =>
+        "Both replicas hold the same four keys. Your turn: cut the network between them.",
+        turn "Cut the network", |seen| cut_off(seen.frame, &[ONE]);
+    |seen| Some(ONE).filter(|_| !seen.are_joined(ONE, OTHER)) =>
+        "{who} records that Grace drinks juice. The write cannot reach r2.", does |_| vec![put(Key::Grace, Word::Juice)];
+    |seen| Some(OTHER).filter(|_| differ(seen) && !is_in_flight(seen, WRITE)) =>
+        "Now {who} is missing a key, and does not know it. Heal the network.",
+        turn "Heal the network", |_| vec![Command::HealAll];
+    |seen| Some(ONE).filter(|_| seen.frame.cuts.is_empty()) =>
+        "Sending all the data would be expensive. Instead {who} sends one hash, a short fingerprint of all its keys.",
+        does |_| vec![ask(ONE, COMPARE, &[u64::from(OTHER.0)])];
+    |seen| Some(OTHER).filter(|_| is_in_flight(seen, DIFFERS) || !differ(seen)) =>
+        "The hash at {who} differs, so it replies with a hash for each half. This tree of hashes is a Merkle tree.";
+    |seen| Some(ONE).filter(|_| is_in_flight(seen, KEYS) || !differ(seen)) =>
+        "They skip equal halves and descend to the leaf that differs. {who} sends only that leaf’s keys.";
+    |seen| Some(OTHER).filter(|_| !differ(seen)) =>
+        "{who} has the juice too. Only the range that differed was sent.";
+    |_| Some(ONE) =>
+        "What if a key is deleted? Cut the network once more.",
+        turn "Cut the network", |seen| cut_off(seen.frame, &[ONE]);
+    |seen| Some(ONE).filter(|_| !seen.are_joined(ONE, OTHER)) =>
+        "{who} deletes Ada’s tea, and leaves a marker in its place: a tombstone.",
+        does |_| vec![ask(ONE, DELETE, &[Key::Ada as u64])];
+    |seen| Some(ONE).filter(|_| !has_tea(seen)) =>
+        "To save space, {who} drops the tombstone before r2 has seen it. Heal the network.",
+        does drop_tombstones, turn "Heal the network", heal;
+    |seen| Some(ONE).filter(|_| seen.frame.cuts.is_empty()) =>
+        "They compare their trees again. r2 still has the tea, and {who} has no record of deleting it.",
+        does |_| vec![ask(ONE, COMPARE, &[u64::from(OTHER.0)])];
+    |seen| Some(ONE).filter(|_| has_tea(seen)) =>
+        "The deleted key is back: {who} mistook it for a write that it had missed.";
+    |_| Some(ONE) =>
+        "Anti-entropy compares Merkle trees and sends only the ranges that differ. A tombstone must be kept until every replica has seen it.";
+}
+
+/// Returns whether the first replica has the entry that the tour deletes.
+fn has_tea(seen: &TourContext<'_>) -> bool {
+    let is_it = |row: &Vec<Phrase>| row[0] == Key::Ada.phrase() && row[1] == Word::Tea.phrase();
+    seen.rows(ONE, "Keys").iter().any(is_it)
+}
+
+/// Heals the partition, and drops the first replica's messages that are still in flight.
+fn heal(seen: &TourContext<'_>) -> Vec<Command> {
+    let late = seen.frame.flights.iter().filter(|flight| flight.from == ONE);
+    late.map(|flight| Command::Drop(flight.id)).chain([Command::HealAll]).collect()
+}
+
+/// Makes the first replica drop its tombstones now, unless it has already done so.
+fn drop_tombstones(seen: &TourContext<'_>) -> Vec<Command> {
+    let timers = seen.node(ONE).map_or(&[][..], |node| &node.timers);
+    let drops = timers.iter().position(|timer| timer.label == Timer::Drop.label());
+    drops.map(|timer| Command::Fire { node: ONE, timer: timer as u8 }).into_iter().collect()
+}
+
+fn put(key: Key, word: Word) -> Command {
+    ask(ONE, PUT, &[key as u64, word as u64])
+}
+
+/// Returns whether one replica has the entry that the other has missed.
+fn differ(seen: &TourContext<'_>) -> bool {
+    let has = |id| seen.rows(id, "Keys").iter().any(|row| row[0] == Key::Grace.phrase());
+    has(ONE) && !has(OTHER)
+}
+
+/// Returns whether a message of this kind is in flight.
+fn is_in_flight(seen: &TourContext<'_>, kind: u8) -> bool {
+    seen.frame.flights.iter().any(|flight| flight.kind == kind)
+}

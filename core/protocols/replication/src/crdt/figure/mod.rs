@@ -1,0 +1,195 @@
+//! The figure: a card for each replica, with its value, its metadata and its last change.
+
+mod history;
+mod shape;
+
+use super::data::{Data, Kind};
+use super::properties::replica;
+use super::{Crdt, Way};
+use history::LastChange;
+use playground_engine::id::NodeId;
+use playground_engine::protocol::Past;
+use playground_engine::toolkit::vector_clock::VectorClock;
+use playground_engine::view::Status;
+use playground_engine::view::figure::cards::{Card, Cards, Divider, Item, Look, Mood, Row};
+use playground_engine::view::figure::{Figure, FigureBody};
+
+/// The number of past steps that are searched for each replica's last change.
+pub(super) const STEPS: u64 = 300;
+/// The most items that a row shows.
+const ITEMS_MAX: usize = 8;
+
+/// A replica as the figure shows it.
+struct Snapshot<'a> {
+    id: NodeId,
+    /// Its state; empty if its disk was wiped.
+    data: Data,
+    updates: &'a VectorClock,
+    last: Option<LastChange<'a>>,
+}
+
+pub(super) fn figure(protocol: &Crdt, past: &Past<'_, Crdt>) -> Figure {
+    let writes = history::register_writes(past);
+    let snapshot = |id: NodeId| {
+        let now = replica(past.nodes, id);
+        let data = now.data.clone().unwrap_or_else(|| Data::of(protocol.kind));
+        Snapshot { id, data, updates: &now.updates, last: history::last_change(protocol, past, &writes, id) }
+    };
+    let replicas: Vec<Snapshot<'_>> = (0..protocol.n).map(NodeId::at).map(snapshot).collect();
+    let cards = replicas.iter().map(|own| card(protocol, past, &replicas, own)).collect();
+    let (title, rule) = shape::title_and_rule(protocol.kind);
+    let has_other_rule = protocol.adds_up || protocol.keeps_own || protocol.way == Way::Operations;
+    let footnote = if has_other_rule { "" } else { rule }.into();
+    let figure = Figure::new(title, FigureBody::Cards(Cards { cards, footnote }));
+    match harm(protocol, past, &replicas) {
+        Some(harm) => figure.warning(harm),
+        None => figure.concluding(progress(past, &replicas)),
+    }
+}
+
+fn card(protocol: &Crdt, past: &Past<'_, Crdt>, replicas: &[Snapshot<'_>], own: &Snapshot<'_>) -> Card {
+    let (condition, mood) = match missing_updates(replicas, own) {
+        _ if replicas.iter().any(|other| have_diverged(own, other)) => ("diverged".into(), Mood::Harmful),
+        _ if have_converged(replicas) => ("converged".into(), Mood::Good),
+        0 => ("has every update".into(), Mood::Neutral),
+        count => (format!("lacks {}", updates(count)), Mood::Limited),
+    };
+    let badge = match past.statuses[own.id.index()] {
+        Status::Crashed => format!("crashed, {condition}"),
+        Status::Paused => format!("paused, {condition}"),
+        Status::Up => condition,
+    };
+    let previous = own.id.index().checked_sub(1).map(|index| &replicas[index]);
+    let divider = previous.map(|other| Divider {
+        sign: if other.data == own.data { "=" } else { "≠" }.into(),
+        is_cut: past
+            .cuts
+            .iter()
+            .any(|cut| [(own.id, other.id), (other.id, own.id)].contains(&(cut.from, cut.to))),
+    });
+    Card {
+        title: past.name(own.id),
+        badge,
+        headline: shape::value(past.nodes, &own.data),
+        mood,
+        note: own.last.as_ref().map(|last| last.note(protocol, past)).unwrap_or_default(),
+        rows: rows(protocol, past, own),
+        divider: divider.unwrap_or_default(),
+    }
+}
+
+/// Returns the metadata of a replica, with its last change marked.
+fn rows(protocol: &Crdt, past: &Past<'_, Crdt>, own: &Snapshot<'_>) -> Vec<Row> {
+    let mut rows = shape::rows(past.nodes, &own.data);
+    if let Some(last) = &own.last {
+        let empty = Data::of(protocol.kind);
+        let before = shape::rows(past.nodes, last.before.data.as_ref().unwrap_or(&empty));
+        let lost: Vec<Item> = last
+            .lost
+            .iter()
+            .filter_map(|write| shape::register(past.nodes, write.key, &write.register))
+            .collect();
+        let (look, remark) = match last.from {
+            Some(from) => (Look::Arrived, format!("from {}", past.name(from))),
+            None => (Look::Changed, "new".into()),
+        };
+        for (row, old) in rows.iter_mut().zip(before) {
+            let mut gone = dropped_items(protocol.kind, &old, row);
+            gone.retain(|item| {
+                !lost.iter().any(|lost| (&lost.text, &lost.detail) == (&item.text, &item.detail))
+            });
+            for item in row.items.iter_mut().filter(|item| !old.items.contains(item)) {
+                item.remark.clone_from(&remark);
+                item.look = if item.look == Look::Plain { look } else { item.look };
+            }
+            row.items.extend(gone);
+        }
+        if let Some(row) = rows.first_mut() {
+            row.items.extend(lost.into_iter().map(|item| item.marked(Look::Lost, "lost")));
+        }
+    }
+    if protocol.way == Way::Operations {
+        let early = replica(past.nodes, own.id).bits.early.iter().map(|told| {
+            Item::new(past.nodes.say(told.op.clone()), format!("{}:{}", past.name(told.by), told.number()))
+                .marked(Look::Faint, "")
+        });
+        rows.push(Row::new("Hold-back queue", early));
+    }
+    for row in &mut rows {
+        let marked = row.items.iter().position(|item| !item.remark.is_empty());
+        row.shorten(ITEMS_MAX, marked.unwrap_or(0));
+    }
+    rows
+}
+
+/// Returns the items of `old` that have left no trace in `new`, marked as gone.
+fn dropped_items(kind: Kind, old: &Row, new: &Row) -> Vec<Item> {
+    let remark = match kind {
+        Kind::OrSet | Kind::GSet => "removed",
+        Kind::Lww | Kind::LwwMap | Kind::Mv => "replaced",
+        Kind::TwoPhaseSet | Kind::GCounter | Kind::PnCounter | Kind::Text => return vec![],
+    };
+    let is_gone = |item: &&Item| !old.is_vector && new.items.iter().all(|kept| kept.text != item.text);
+    old.items.iter().filter(is_gone).map(|item| item.clone().marked(Look::Removed, remark)).collect()
+}
+
+fn have_converged(replicas: &[Snapshot<'_>]) -> bool {
+    replicas.iter().all(|own| own.data == replicas[0].data)
+}
+
+/// Returns whether two replicas differ although they have the same updates.
+fn have_diverged(one: &Snapshot<'_>, other: &Snapshot<'_>) -> bool {
+    one.updates == other.updates && one.data != other.data
+}
+
+/// Returns how many updates some other replica has and `own` lacks.
+fn missing_updates(replicas: &[Snapshot<'_>], own: &Snapshot<'_>) -> u64 {
+    let mut all = VectorClock::default();
+    replicas.iter().for_each(|other| all.merge(other.updates));
+    all.iter().map(|(by, count)| u64::from(count.saturating_sub(own.updates.get(by)))).sum()
+}
+
+fn updates(count: u64) -> String {
+    format!("{count} update{}", if count == 1 { "" } else { "s" })
+}
+
+/// Returns a sentence about replicas that have diverged, a counter that is too high, or a write that the last change has lost.
+fn harm(protocol: &Crdt, past: &Past<'_, Crdt>, replicas: &[Snapshot<'_>]) -> Option<String> {
+    let mut pairs = replicas.iter().flat_map(|one| replicas.iter().map(move |other| (one, other)));
+    if let Some((one, other)) = pairs.find(|(one, other)| have_diverged(one, other)) {
+        let [one, other] = [one.id, other.id].map(|id| past.name(id));
+        return Some(format!("{one} and {other} have received the same updates, but their states differ."));
+    }
+    for own in replicas.iter().filter(|_| protocol.adds_up || protocol.does_at_once) {
+        let made: i64 = own.updates.iter().map(|(_, count)| i64::from(count)).sum();
+        if matches!(&own.data, Data::GCounter(counter) if counter.value() > made) {
+            return Some(format!("{} has counted an increment more than once.", past.name(own.id)));
+        }
+    }
+    let last = replicas.iter().filter_map(|own| own.last.as_ref()).max_by_key(|last| last.step)?;
+    let word = past.nodes.say(last.lost.first()?.register.value?);
+    let start = if have_converged(replicas) { "The replicas have converged, but the" } else { "The" };
+    Some(format!("{start} write of {word} is lost: only the highest timestamp survives."))
+}
+
+/// Returns a sentence about how far the replicas have converged.
+fn progress(past: &Past<'_, Crdt>, replicas: &[Snapshot<'_>]) -> String {
+    if replicas.iter().all(|own| own.updates.iter().next().is_none()) {
+        return "No replica has an update yet; each can make one without asking the others.".into();
+    }
+    if have_converged(replicas) {
+        let has_siblings = matches!(&replicas[0].data, Data::Mv(register) if register.versions().len() > 1);
+        let end = if has_siblings { ", and keep the concurrent writes as siblings" } else { "" };
+        return format!("Converged: all replicas have the same state{end}.");
+    }
+    let behind = replicas.iter().filter_map(|own| {
+        let count = missing_updates(replicas, own);
+        (count > 0).then(|| format!("{} lacks {}", past.name(own.id), updates(count)))
+    });
+    match &behind.collect::<Vec<_>>()[..] {
+        [] => "Not converged yet.".into(),
+        [only] => format!("Not converged yet: {only}."),
+        [one, other] => format!("Not converged yet: {one}, and {other}."),
+        many => format!("Not converged yet: {} replicas lack updates.", many.len()),
+    }
+}

@@ -1,0 +1,178 @@
+//! A change as it travels: what others can't know of it, its source has found out.
+
+use super::data::{Change, Data, Kind, Word};
+use playground_engine::id::NodeId;
+use playground_engine::toolkit::crdt::{Join, LwwRegister, MvRegister, OrSet, Piece, Tag};
+use playground_engine::value::{Phrase, Say, or};
+
+/// An operation that every replica does once, after all that its source had seen (Shapiro et al. 2011 §2.2.2).
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+#[allow(missing_docs, reason = "each says what it does")]
+pub enum Op {
+    /// Under a tag of its own.
+    Add(Word, Tag),
+    /// With the tags that its source has seen.
+    Remove(Word, Vec<Tag>),
+    Up,
+    Down,
+    Write(LwwRegister<Word>),
+    /// The new value, in place of all that its source has seen.
+    Replace(MvRegister<Word>),
+    Map(Word, LwwRegister<Word>),
+    Insert(Piece<Word>),
+    Erase(Piece<Word>),
+}
+
+impl Data {
+    /// The operation for a change, as the `count`-th update of a node whose clock shows `clock_us`; `None` if this type
+    /// has no such change, or if it would change nothing.
+    pub fn operation(&self, change: Change, node: NodeId, count: u32, clock_us: u64) -> Option<Op> {
+        let written = |word| LwwRegister { at: (clock_us, node), value: Some(word) };
+        Some(match (self, change) {
+            (Self::OrSet(_), Change::Add(word)) => Op::Add(word, (count, node)),
+            (Self::OrSet(set), Change::Remove(word)) => Op::Remove(word, set.tags(word)),
+            (Self::GSet(set), Change::Add(word)) if !set.contains(&word) => Op::Add(word, (count, node)),
+            (Self::TwoPhaseSet(set), Change::Add(word)) if !set.added.contains(&word) => {
+                Op::Add(word, (count, node))
+            }
+            (Self::TwoPhaseSet(set), Change::Remove(word)) if set.iter().any(|own| *own == word) => {
+                Op::Remove(word, vec![])
+            }
+            (Self::GCounter(_) | Self::PnCounter(_), Change::Up) => Op::Up,
+            (Self::PnCounter(_), Change::Down) => Op::Down,
+            (Self::Lww(_), Change::Write(word)) => Op::Write(written(word)),
+            (Self::Mv(register), Change::Write(word)) => Op::Replace(register.written(word, node)),
+            (Self::LwwMap(_), Change::Map(key, word)) => Op::Map(key, written(word)),
+            (Self::Text(text), Change::Insert(word, place)) => Op::Insert(text.piece(place, word, node)),
+            (Self::Text(text), Change::Erase(place)) => Op::Erase(text.erased(place)?),
+            _ => return None,
+        })
+    }
+
+    /// Does an operation of a node.
+    pub fn take(&mut self, op: &Op, by: NodeId) {
+        match (self, op) {
+            (Self::OrSet(set), Op::Add(word, tag)) => set.add(*word, *tag),
+            (Self::OrSet(set), Op::Remove(_, tags)) => set.remove_tags(tags),
+            (Self::GSet(set), Op::Add(word, _)) => _ = set.insert(*word),
+            (Self::TwoPhaseSet(set), Op::Add(word, _)) => _ = set.added.insert(*word),
+            (Self::TwoPhaseSet(set), Op::Remove(word, _)) => _ = set.removed.insert(*word),
+            (Self::GCounter(counter), _) => counter.up(by),
+            (Self::PnCounter(counter), Op::Down) => counter.down.up(by),
+            (Self::PnCounter(counter), _) => counter.up.up(by),
+            (Self::Lww(register), Op::Write(written)) => register.join(written),
+            (Self::Mv(register), Op::Replace(written)) => register.join(written),
+            (Self::LwwMap(map), Op::Map(key, written)) => map.entry(*key).or_default().join(written),
+            (Self::Text(text), Op::Insert(piece) | Op::Erase(piece)) => text.take(*piece),
+            _ => {}
+        }
+    }
+
+    /// The delta of an operation that was just done here: a small state that others can join (Almeida et al. 2018, definition 1).
+    #[must_use]
+    pub fn delta(&self, kind: Kind, op: &Op, by: NodeId) -> Self {
+        let mut delta = Self::of(kind);
+        match (self, &mut delta) {
+            // Joining takes the greater count, and does not add: so a delta says how many there are.
+            (Self::GCounter(all), Self::GCounter(delta)) => *delta = all.delta(by),
+            (Self::PnCounter(all), Self::PnCounter(delta)) => {
+                (delta.up, delta.down) = (all.up.delta(by), all.down.delta(by));
+            }
+            (_, Self::OrSet(set)) => {
+                *set = OrSet::delta();
+                delta.take(op, by);
+            }
+            _ => delta.take(op, by),
+        }
+        delta
+    }
+
+    /// How many parts it has: elements, counts, pieces.
+    pub fn parts(&self) -> usize {
+        match self {
+            Self::OrSet(set) => set.parts(),
+            Self::GSet(set) => set.len(),
+            Self::TwoPhaseSet(set) => set.added.len() + set.removed.len(),
+            Self::GCounter(counter) => counter.parts(),
+            Self::PnCounter(counter) => counter.up.parts() + counter.down.parts(),
+            Self::Lww(_) => 1,
+            Self::Mv(register) => register.values().count(),
+            Self::LwwMap(map) => map.len(),
+            Self::Text(text) => text.parts(),
+        }
+    }
+}
+
+impl Say for Op {
+    fn phrase(&self) -> Phrase {
+        match self {
+            Self::Add(word, _) => ("add ", *word).phrase(),
+            Self::Remove(word, _) => ("remove ", *word).phrase(),
+            Self::Up => "count up".phrase(),
+            Self::Down => "count down".phrase(),
+            Self::Write(LwwRegister { value, .. }) => ("write ", or(*value, "")).phrase(),
+            Self::Replace(register) => ("write ", register.values().collect::<Vec<_>>()).phrase(),
+            Self::Map(key, LwwRegister { value, .. }) => (*key, ": ", or(*value, "")).phrase(),
+            Self::Insert(piece) => ("type ", piece.value).phrase(),
+            Self::Erase(piece) => ("erase ", piece.value).phrase(),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use playground_engine::internal::Stream;
+
+    fn any_change(random: &mut Stream) -> Change {
+        let (word, place) = (Word::ALL[random.below(5) as usize], random.below(4) as usize);
+        match random.below(8) {
+            0 => Change::Add(word),
+            1 => Change::Remove(word),
+            2 => Change::Up,
+            3 => Change::Down,
+            4 => Change::Write(word),
+            5 => Change::Map(Word::ALL[place], word),
+            6 => Change::Insert(word, place),
+            _ => Change::Erase(place),
+        }
+    }
+
+    fn joined(a: &Data, b: &Data) -> Data {
+        let mut both = a.clone();
+        both.join(b);
+        both
+    }
+
+    /// Three copies of each type are changed and joined as chance has it.
+    #[test]
+    fn every_type_keeps_the_laws_and_a_delta_tells_what_was_done() {
+        for kind in Kind::ALL {
+            let mut random = Stream::new(11, *kind as u64);
+            let (mut copies, mut counts) = (vec![Data::of(*kind); 3], [0; 3]);
+            for round in 0..600 {
+                let (at, other) = (random.below(3) as usize, random.below(3) as usize);
+                let node = NodeId::at(at);
+                let change = any_change(&mut random);
+                match copies[at].operation(change, node, counts[at] + 1, round / 7) {
+                    Some(op) => {
+                        counts[at] += 1;
+                        let before = copies[at].clone();
+                        copies[at].take(&op, node);
+                        assert_eq!(
+                            joined(&before, &copies[at].delta(*kind, &op, node)),
+                            copies[at],
+                            "{kind:?} {op:?}"
+                        );
+                    }
+                    None => copies[at] = joined(&copies[at], &copies[other]),
+                }
+                let [a, b, c] = &copies[..] else { unreachable!("there are three") };
+                assert_eq!(joined(a, a), *a, "{kind:?}");
+                assert_eq!(joined(a, b), joined(b, a), "{kind:?}");
+                assert_eq!(joined(&joined(a, b), c), joined(a, &joined(b, c)), "{kind:?}");
+            }
+            assert!(counts.iter().sum::<u32>() >= 5, "{kind:?}: {counts:?}");
+        }
+    }
+}

@@ -1,0 +1,29 @@
+//! The rules a step can be explained with. "1987" is Demers et al.
+
+use super::state::{News, Topic};
+use playground_engine::id::NodeId;
+use playground_engine::rules;
+
+rules! { list RULES;
+    HAS_NEWS = "has-news", TurningPoint, (topic: Topic, news: News, version: u32),
+        "{me} gets an update: {topic}, {news}", "{me} gets an update on {topic}: {news}, version {version}", "Demers et al. 1987 §1.2";
+    TELLS = "tells", Background, (count: u32),
+        "{me} pushes its updates", "{me} pushes its updates to {count:peer}, chosen at random", "Demers et al. 1987 §1.3, push";
+    ASKS = "asks", Background, (count: u32),
+        "{me} asks for updates", "{me} asks {count:peer}, chosen at random, for newer versions", "Demers et al. 1987 §1.3, pull";
+    HEARS = "hears", Ordinary, (news: News, topic: Topic, from: NodeId, version: u32),
+        "{me} is infected by {from}: {news}", "{me} accepts an update on {topic} from {from}: {news}",
+        ["version {version} is newer than its own" / "version {version} is older than its own: not checked"], "Demers et al. 1987 §1.2";
+    KNOWS = "knows", Background, (topic: Topic, from: NodeId),
+        "{me} gets a redundant update", "{me} ignores the update on {topic} from {from}",
+        ["it is newer than its own" / "it is no newer than its own"], "Demers et al. 1987 §1.4";
+    ANSWERS = "answers", Background, (from: NodeId, count: u32),
+        "{me} sends {from} what it lacks", "{me} sends {from} {count:update} that it lacks", "Demers et al. 1987 §1.3, pull";
+    LOSES_INTEREST = "loses-interest", Ordinary, (topic: Topic, rebuffs: u8),
+        "{me} stops spreading the rumour", "{me} loses interest in {topic} after {rebuffs:rebuff}",
+        ["it has had enough “I know” replies" / "it has not had enough “I know” replies: not checked"], "Demers et al. 1987 §1.4, feedback and counter";
+    TIRES = "tires", Ordinary, (topic: Topic),
+        "{me} stops spreading the rumour", "{me} loses interest in {topic}, by a coin toss or because it has sent it often enough", "Demers et al. 1987 §1.4, blind, coin";
+    ASKS_BACK = "asks-back", Background, (from: NodeId),
+        "{me} asks {from} in return", "{me} sees that {from} has a newer version, and asks for it", "Demers et al. 1987 §1.3, push-pull";
+}

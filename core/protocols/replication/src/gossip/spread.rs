@@ -1,0 +1,101 @@
+//! The spread of the newest update: the number of nodes that have it over time, beside the theory.
+
+use super::Gossip;
+use super::state::{Mode, Node};
+use super::theory::default_delay_us;
+use playground_engine::measure::{Milli, Unit};
+use playground_engine::protocol::{Cell, Nodes};
+use playground_engine::time::Time;
+use playground_engine::trace::{Mark, MarkKind};
+use playground_engine::view::{Axis, Curve, Fact, Kept, Panel, SeriesView};
+
+/// Points of a curve: of more infections every so many is drawn.
+const POINTS_MAX: usize = 120;
+/// Points of the formula.
+const LOOKS: u64 = 40;
+
+/// The newest update, as the marks record it.
+struct Newest {
+    /// Their number among the marks.
+    number: u64,
+    /// When somebody first knew.
+    began: Time,
+    /// When each node heard them, in this order.
+    heard: Vec<Time>,
+}
+
+impl Newest {
+    fn of(own: &Gossip, marks: &[Mark]) -> Option<Self> {
+        let news = marks.iter().rfind(|mark| mark.kind == MarkKind::NewTerm);
+        // News that the first node has from the beginning have no mark: they are the first version of the first topic.
+        let number = news.map_or(1, |mark| mark.number);
+        let knew = (news.is_none() && own.begins).then_some(Time(0));
+        let hears = |mark: &&Mark| {
+            mark.number == number && matches!(mark.kind, MarkKind::NewTerm | MarkKind::Decided)
+        };
+        let heard: Vec<Time> =
+            knew.into_iter().chain(marks.iter().filter(hears).map(|mark| mark.at)).collect();
+        Some(Self { number, began: *heard.first()?, heard })
+    }
+
+    /// Returns how many nodes have the update. Marks cannot tell, because those of a very long run are thinned.
+    fn known_by(&self, nodes: &Nodes<Gossip>) -> usize {
+        let (topic, version) = ((self.number >> 32) as usize, self.number as u32);
+        let knows = |id| match nodes.cell(id) {
+            Cell::Up(Node { known, .. }) | Cell::Down(known) => known[topic].version >= version,
+        };
+        nodes.iter().filter(|(id, _)| knows(*id)).count()
+    }
+
+    /// Nodes that know, at each of so many times since the first of them did.
+    fn points(&self, now: Time, end_us: u64) -> Vec<(i64, i64)> {
+        let point = |at: Time, count: usize| {
+            let Milli(after) = Milli::whole(at.since(self.began).min(end_us));
+            (after as i64, count as i64 * 1_000)
+        };
+        let every = self.heard.len().div_ceil(POINTS_MAX);
+        let heard = self.heard.iter().enumerate().step_by(every).map(|(at, time)| point(*time, at + 1));
+        heard.chain([point(now, self.heard.len())]).collect()
+    }
+}
+
+impl Gossip {
+    /// Returns how far the newest update has spread, in numbers and as a curve.
+    pub(super) fn spread(&self, nodes: &Nodes<Self>, marks: &[Mark], now: Time) -> Vec<Panel> {
+        let newest = Newest::of(self, marks);
+        let know = newest.as_ref().map_or(0, |newest| newest.known_by(nodes));
+        let in_vain: u64 = nodes.up().map(|(_, node)| u64::from(node.in_vain.0)).sum();
+        let facts = [
+            Fact::new("reached", format!("{know} of {}", self.n)),
+            Fact::new("redundant deliveries", in_vain),
+        ];
+        // Spreading has usually ended by then.
+        let each_round = if self.mode == Mode::Both { 2 * self.fanout } else { self.fanout };
+        let rounds = (3.0 * libm::log(self.n as f64) + 4.0) / each_round as f64;
+        let formula_us = (rounds * self.round_us as f64) as u64;
+        let last = newest.as_ref().and_then(|own| Some(own.heard.last()?.since(own.began)));
+        let end_us = formula_us.max(last.unwrap_or(0));
+        let run = newest.map_or(vec![], |newest| newest.points(now, end_us));
+        let mut curves = vec![Curve { label: "this run".into(), is_theory: false, points: run }];
+        let expected = |look: u64| {
+            let after_us = end_us * look / LOOKS;
+            Some((Milli::whole(after_us).0 as i64, self.epidemic(after_us)?.0 as i64))
+        };
+        // Every fault leaves a mark, and so does every change to the links.
+        let is_undisturbed = !(self.stops_at_once || self.takes_older || self.claims_early)
+            && marks.iter().all(|mark| mark.kind != MarkKind::Fault);
+        if is_undisturbed && self.push_rate().is_some() {
+            let label = "logistic model".into();
+            curves.push(Curve { label, is_theory: true, points: (0..=LOOKS).filter_map(expected).collect() });
+        }
+        let mut limits = vec![("all nodes", self.n as i64 * 1_000)];
+        if let Some(residue) = self.expected_residue(default_delay_us()).filter(|_| is_undisturbed) {
+            let hear = self.n as f64 * (1.0 - residue);
+            limits.push(("final reach in theory", (hear * 1_000.0) as i64));
+        }
+        let axes =
+            [Axis::new("time since the update", Unit::Micros), Axis::new("nodes reached", Unit::Count)];
+        let curve = SeriesView { title: "Spread of the update", kept: Kept::Volatile, axes, curves, limits };
+        vec![Panel::facts("The newest update", Kept::Volatile, facts), Panel::Series(curve)]
+    }
+}

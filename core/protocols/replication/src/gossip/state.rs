@@ -1,0 +1,115 @@
+//! The memory of a node.
+
+use playground_engine::value::{Phrase, Say};
+use playground_engine::words;
+use std::hash::{Hash, Hasher};
+
+words! {
+    /// The topics of news.
+    pub enum Topic { Weather = "weather", Train = "train", Cat = "cat" }
+}
+
+words! {
+    /// The news of all topics.
+    pub enum News { Rain = "rain", Sun = "sun", Late = "late", Home = "home", Gone = "gone" }
+}
+
+words! {
+    /// How news travel.
+    pub enum Mode {
+        Push = "push",
+        Pull = "pull",
+        Both = "push-pull",
+        Rumour = "rumour mongering",
+    }
+}
+
+words! {
+    /// When a node stops telling a rumour (1987 §1.4).
+    pub enum Interest {
+        /// After so many rebuffs.
+        FeedbackCounter = "feedback, counter",
+        /// At each rebuff, by lot: one time in so many.
+        FeedbackCoin = "feedback, coin",
+        /// After telling it so many times, whoever knew.
+        BlindCounter = "blind, counter",
+        /// Each time that it tells it, by lot.
+        BlindCoin = "blind, coin",
+    }
+}
+
+impl Interest {
+    /// Whether it does not matter if others knew.
+    pub const fn is_blind(self) -> bool {
+        matches!(self, Self::BlindCounter | Self::BlindCoin)
+    }
+
+    /// Whether the lot decides.
+    pub const fn is_coin(self) -> bool {
+        matches!(self, Self::FeedbackCoin | Self::BlindCoin)
+    }
+}
+
+/// The knowledge of a node about a topic.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash)]
+pub struct Known {
+    /// 0 before the first news; each newer one has a higher number.
+    pub version: u32,
+    /// The news.
+    pub news: Option<News>,
+    /// Whether it is still interested in telling others: for rumours.
+    pub is_hot: bool,
+    /// How often it was told that somebody knows already; where feedback does not count, how often it has told it.
+    pub rebuffs: u8,
+}
+
+/// A node.
+#[derive(Debug, Clone, Default, Hash)]
+pub struct Node {
+    /// Its knowledge of each topic: on disk.
+    pub known: [Known; 3],
+    /// The versions that it says it has.
+    pub claims: [u32; 3],
+    /// How often it heard what it knew.
+    pub in_vain: InVain,
+}
+
+/// News that came in vain. Nothing is decided by it, so it hashes to nothing.
+#[derive(Debug, Clone, Copy, Default)]
+pub struct InVain(pub u32);
+
+impl Hash for InVain {
+    fn hash<H: Hasher>(&self, _: &mut H) {}
+}
+
+impl Node {
+    /// Takes news, and is interested in telling them.
+    pub fn learn(&mut self, Item { topic, version, news }: Item) {
+        self.known[topic as usize] = Known { version, news: Some(news), is_hot: true, rebuffs: 0 };
+        self.claims[topic as usize] = version;
+    }
+}
+
+/// News on their way.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub struct Item {
+    /// The topic.
+    pub topic: Topic,
+    /// Which version.
+    pub version: u32,
+    /// What.
+    pub news: News,
+}
+
+impl Item {
+    /// Its number among the marks of a run: the version, apart for each topic.
+    pub fn number(self) -> u64 {
+        u64::from(self.version) + ((self.topic as u64) << 32)
+    }
+}
+
+impl Say for Item {
+    fn phrase(&self) -> Phrase {
+        (self.topic, ": ", self.news).phrase()
+    }
+}

@@ -1,0 +1,220 @@
+//! The figure: a card for each side of the partition, with its nodes and the writes that it handled.
+//!
+//! After the network has healed, the cards of the last partition stay, so that a write is lost where it was accepted.
+
+mod sides;
+
+use super::message::Msg;
+use super::properties::disk_of;
+use super::state::{Answer, Client, Server, Wish};
+use super::{Disk, Part, Partition, Policy};
+use playground_engine::id::NodeId;
+use playground_engine::protocol::{Cell, Past};
+use playground_engine::toolkit::servers::ServerSet;
+use playground_engine::view::Status;
+use playground_engine::view::figure::cards::{Card, Cards, Divider, Item, Look, Mood, Row};
+use playground_engine::view::figure::{Figure, FigureBody};
+use sides::{Cluster, Cuts};
+
+/// The number of past steps that are searched for the last partition.
+pub(super) const STEPS: u64 = 1_000;
+/// The most writes that a card shows.
+const WRITES_MAX: usize = 5;
+
+/// A client's write, and the server at whose side it is shown.
+struct PlacedWrite {
+    server: NodeId,
+    item: Item,
+    is_in_conflict: bool,
+}
+
+pub(super) fn figure(protocol: &Partition, past: &Past<'_, Partition>) -> Figure {
+    let cluster = Cluster { protocol, past, cuts: Cuts::current(past) };
+    let shown = if past.cuts.is_empty() { Cuts::last(past) } else { Cuts::current(past) };
+    let (sides, writes) = (shown.sides(protocol.servers()), writes(&cluster, &shown));
+    let firsts: Vec<NodeId> = sides.iter().filter_map(|side| side.iter().next()).collect();
+    let cards = sides.iter().zip('A'..='Z').enumerate().map(|(index, (side, letter))| {
+        let availability = cluster.availability(*side);
+        let own = writes.iter().filter(|write| side.has(write.server));
+        let mut handled = Row::new("Writes", own.map(|write| write.item.clone()));
+        let lost = handled.items.iter().rposition(|item| item.look == Look::Lost);
+        handled.shorten(WRITES_MAX, lost.unwrap_or(handled.items.len()));
+        let (title, badge) = match (sides.len(), past.cuts.is_empty()) {
+            (1, _) => ("All servers".into(), "connected".into()),
+            (_, true) => (format!("Side {letter}"), "reconnected".into()),
+            (_, false) => (format!("Side {letter}"), unreachable_sides(&cluster, &firsts, index)),
+        };
+        let is_cut = index > 0 && !cluster.cuts.connects(firsts[index - 1], firsts[index]);
+        Card {
+            title,
+            badge,
+            headline: availability.headline.into(),
+            mood: if availability.is_available { Mood::Good } else { Mood::Limited },
+            note: availability.reason,
+            rows: vec![handled, Row::new("Nodes and stored values", members(&cluster, &shown, *side))],
+            divider: Divider { sign: String::new(), is_cut },
+        }
+    });
+    let title = match protocol.policy {
+        Policy::EverySide => "CAP in a partition: availability first",
+        Policy::Majority | Policy::Witness | Policy::Fencing => "CAP in a partition: consistency first",
+    };
+    let figure =
+        Figure::new(title, FigureBody::Cards(Cards { cards: cards.collect(), footnote: String::new() }));
+    match harm(&cluster, &writes) {
+        Some(harm) => figure.warning(harm),
+        None => figure.concluding(summary(&cluster, &sides, &writes)),
+    }
+}
+
+/// Returns a few words on the sides that side `index` is cut off from, given the first server of each side.
+fn unreachable_sides(cluster: &Cluster<'_>, firsts: &[NodeId], index: usize) -> String {
+    let cut_off = firsts.iter().zip('A'..='Z').filter(|(id, _)| !cluster.cuts.connects(firsts[index], **id));
+    let letters: Vec<String> = cut_off.map(|(_, letter)| letter.to_string()).collect();
+    match letters.len() {
+        0 => "reaches all sides".into(),
+        1 | 2 => format!("cut off from {}", list(letters.into_iter())),
+        count => format!("cut off from {count} sides"),
+    }
+}
+
+/// Returns the clients, each with its writes.
+fn clients<'a>(past: &Past<'a, Partition>) -> Vec<(NodeId, &'a Vec<Wish>)> {
+    let nodes = past.nodes;
+    let clients = nodes.iter().filter_map(|(id, cell)| match cell {
+        Cell::Up(Part::Client(Client { wishes, .. })) | Cell::Down(Disk::Client(wishes)) => {
+            Some((id, wishes))
+        }
+        _ => None,
+    });
+    clients.collect()
+}
+
+/// Returns the server at whose side a client stands: the one that it asks, or else the first that it reaches.
+fn server_of(cluster: &Cluster<'_>, shown: &Cuts, client: NodeId) -> NodeId {
+    let moves = cluster.past.nodes.playing::<Client>(client).map_or(0, |client| client.moves);
+    let home = cluster.protocol.home(client, moves);
+    [home]
+        .into_iter()
+        .chain(cluster.protocol.servers().iter())
+        .find(|id| shown.connects(client, *id))
+        .unwrap_or(home)
+}
+
+/// Returns the servers of a side, the witness or storage if the side reaches it, and its clients.
+fn members(cluster: &Cluster<'_>, shown: &Cuts, side: ServerSet) -> Vec<Item> {
+    let (protocol, past) = (cluster.protocol, cluster.past);
+    let reaches = |id: &NodeId| side.iter().any(|server| shown.connects(server, *id));
+    let helpers = protocol.members().minus(protocol.servers()).iter().filter(reaches);
+    let clients =
+        clients(past).into_iter().map(|(id, _)| id).filter(|id| side.has(server_of(cluster, shown, *id)));
+    let item = |id: NodeId| {
+        let (detail, role) = match disk_of(past.nodes, id).filter(|_| protocol.members().has(id)) {
+            None => (
+                "client".into(),
+                if side.iter().any(|own| cluster.cuts.connects(own, id)) { "" } else { "cut off" },
+            ),
+            Some(_) if protocol.is_witness(id) => ("witness".into(), ""),
+            Some(disk) => {
+                let values: Vec<String> =
+                    disk.writes.kept().map(|write| past.nodes.say(write.dish)).collect();
+                let value = if values.is_empty() { "–".into() } else { values.join(", ") };
+                (value, if side.has(id) { "" } else { "storage" })
+            }
+        };
+        let (look, remark) = match past.statuses[id.index()] {
+            Status::Crashed => (Look::Faint, "crashed"),
+            Status::Paused => (Look::Faint, "paused"),
+            Status::Up if cluster.running(id).is_some_and(Server::leads) => (Look::Strong, "leader"),
+            Status::Up => (Look::Plain, role),
+        };
+        Item::new(past.name(id), detail).marked(look, remark)
+    };
+    side.iter().chain(helpers).chain(clients).map(item).collect()
+}
+
+/// Returns the writes of all clients in order, each at the server that answered it, or else at its client's side.
+fn writes(cluster: &Cluster<'_>, shown: &Cuts) -> Vec<PlacedWrite> {
+    let (past, truth) = (cluster.past, cluster.protocol.truth(cluster.past.nodes));
+    let mut wishes: Vec<(NodeId, &Wish)> = clients(past)
+        .into_iter()
+        .flat_map(|(id, wishes)| wishes.iter().map(move |wish| (id, wish)))
+        .collect();
+    wishes.sort_by_key(|(_, wish)| wish.operation);
+    let place = |(client, wish): (NodeId, &Wish)| {
+        let own_side = server_of(cluster, shown, client);
+        let (server, look, remark) = match wish.answer {
+            Answer::None => (own_side, Look::Faint, "no answer"),
+            Answer::Refused => {
+                let refuses =
+                    |msg: &Msg| matches!(msg, Msg::Refused { number } if *number == wish.operation.0);
+                let refusal = past.messages.iter().rfind(|message| refuses(&message.msg));
+                (refusal.map_or(own_side, |message| message.from), Look::Limited, "refused")
+            }
+            Answer::Accepted(dot) => match truth.fate(dot) {
+                "lost" => (dot.by, Look::Lost, "accepted, lost"),
+                "replaced" => (dot.by, Look::Plain, "overwritten"),
+                _ => (dot.by, Look::Good, "accepted"),
+            },
+        };
+        let is_in_conflict = matches!(wish.answer, Answer::Accepted(dot) if truth.fate(dot) == "in conflict");
+        let item = Item::new(past.nodes.say(wish.dish), format!("from {}", past.name(client)));
+        PlacedWrite { server, item: item.marked(look, remark), is_in_conflict }
+    };
+    wishes.into_iter().map(place).collect()
+}
+
+/// Returns `a`, `a and b`, or `a, b and c`.
+fn list(names: impl Iterator<Item = String>) -> String {
+    match &names.collect::<Vec<_>>()[..] {
+        [] => String::new(),
+        [only] => only.clone(),
+        [rest @ .., last] => format!("{} and {last}", rest.join(", ")),
+    }
+}
+
+/// Returns the values of the writes that are in conflict, if there are at least two.
+fn conflict(writes: &[PlacedWrite]) -> Option<String> {
+    let values = || writes.iter().filter(|write| write.is_in_conflict).map(|write| write.item.text.clone());
+    (values().count() > 1).then(|| list(values()))
+}
+
+/// Returns a sentence about split brain, or about acknowledged writes that are lost.
+fn harm(cluster: &Cluster<'_>, writes: &[PlacedWrite]) -> Option<String> {
+    let lost: Vec<&PlacedWrite> = writes.iter().filter(|write| write.item.look == Look::Lost).collect();
+    let loss = match lost[..] {
+        [] => None,
+        [only] => Some(format!("the acknowledged write of {} is lost", only.item.text)),
+        _ => Some(format!("{} acknowledged writes are lost", lost.len())),
+    };
+    let writers = cluster.writers();
+    if writers.count() < 2 {
+        return loss.map(|loss| format!("Not consistent: {loss}."));
+    }
+    let leaders = list(writers.iter().map(|id| cluster.past.name(id)));
+    let outcome = loss.or_else(|| conflict(writes).map(|values| format!("{values} are in conflict")));
+    let outcome = outcome.map(|outcome| format!("; {outcome}")).unwrap_or_default();
+    Some(format!("Split brain: {leaders} each lead and accept writes{outcome}."))
+}
+
+/// Returns a sentence about where the store is available.
+fn summary(cluster: &Cluster<'_>, sides: &[ServerSet], writes: &[PlacedWrite]) -> String {
+    if let Some(values) = conflict(writes) {
+        return format!("Conflict: {values} were accepted concurrently.");
+    }
+    let available = sides.iter().filter(|side| cluster.availability(**side).is_available).count();
+    let protocol = cluster.protocol;
+    let is_consistent = protocol.policy != Policy::EverySide && !protocol.takes_half && !protocol.is_unfenced;
+    let sentence = match (sides.len(), cluster.past.cuts.is_empty()) {
+        (1, true) => "There is no partition; the CAP theorem forces a choice only during one.",
+        (1, false) => "Some links are cut, but all servers still reach each other.",
+        (_, true) => "The partition has healed, and all servers reach each other again.",
+        _ if available == sides.len() => "Links are cut, but writes are available on every side.",
+        _ if available == 0 => "No side can complete a write, so the store is unavailable.",
+        _ if is_consistent => {
+            "Only one leader can write: the store stays consistent, but is not available on every side."
+        }
+        _ => "At the moment, writes are not available on every side.",
+    };
+    sentence.into()
+}

@@ -1,0 +1,186 @@
+//! Finds the sides of a partition, and whether each can have a write accepted.
+
+use crate::partition::properties::disk_of;
+use crate::partition::state::Server;
+use crate::partition::{Partition, Policy};
+use playground_engine::action::{Command, Ways};
+use playground_engine::id::NodeId;
+use playground_engine::protocol::Past;
+use playground_engine::toolkit::servers::ServerSet;
+use playground_engine::view::Status;
+use std::collections::BTreeSet;
+
+/// A set of directed links that are cut.
+#[derive(Default)]
+pub(super) struct Cuts(BTreeSet<(NodeId, NodeId)>);
+
+impl Cuts {
+    /// Returns the links that are cut now.
+    pub(super) fn current(past: &Past<'_, Partition>) -> Self {
+        Self(past.cuts.iter().map(|cut| (cut.from, cut.to)).collect())
+    }
+
+    /// Returns the links that were cut after the last cut command of the known steps.
+    pub(super) fn last(past: &Past<'_, Partition>) -> Self {
+        let (mut cuts, mut last) = (BTreeSet::new(), BTreeSet::new());
+        for command in past.steps.iter().filter_map(|step| step.command.as_ref()) {
+            match command {
+                Command::Cut { from, to, ways, .. } => {
+                    cuts.extend(links(from, to, *ways));
+                    last.clone_from(&cuts);
+                }
+                Command::Heal { from, to, ways } => {
+                    let healed = links(from, to, *ways);
+                    cuts.retain(|link| !healed.contains(link));
+                }
+                Command::HealAll => cuts.clear(),
+                _ => {}
+            }
+        }
+        Self(last)
+    }
+
+    /// Returns whether messages get through in both directions.
+    pub(super) fn connects(&self, one: NodeId, other: NodeId) -> bool {
+        one == other || !(self.0.contains(&(one, other)) || self.0.contains(&(other, one)))
+    }
+
+    /// Groups the servers that reach the same servers. A bridge between two sides is a group of its own.
+    pub(super) fn sides(&self, servers: ServerSet) -> Vec<ServerSet> {
+        let reach = |id: NodeId| subset(servers, |other| self.connects(id, other));
+        let mut sides: Vec<ServerSet> = vec![];
+        for id in servers.iter() {
+            if !sides.iter().any(|side| side.has(id)) {
+                sides.push(subset(servers, |other| reach(other) == reach(id)));
+            }
+        }
+        sides
+    }
+}
+
+fn links(from: &[NodeId], to: &[NodeId], ways: Ways) -> Vec<(NodeId, NodeId)> {
+    let forward = from.iter().flat_map(|from| to.iter().map(move |to| (*from, *to)));
+    let backward = forward.clone().filter(|_| ways == Ways::Both).map(|(from, to)| (to, from));
+    forward.chain(backward).collect()
+}
+
+fn subset(set: ServerSet, keeps: impl Fn(NodeId) -> bool) -> ServerSet {
+    set.iter().filter(|id| keeps(*id)).fold(ServerSet::default(), ServerSet::with)
+}
+
+/// What a side does with a write that arrives now.
+pub(super) struct Availability {
+    /// Whether the write is accepted, here or by a leader elsewhere.
+    pub(super) is_available: bool,
+    pub(super) headline: &'static str,
+    pub(super) reason: String,
+}
+
+/// The cluster as it really is, whatever its servers have noticed so far.
+pub(super) struct Cluster<'a> {
+    pub(super) protocol: &'a Partition,
+    pub(super) past: &'a Past<'a, Partition>,
+    pub(super) cuts: Cuts,
+}
+
+impl Cluster<'_> {
+    /// Returns a server, the witness or the storage, unless it is crashed or paused.
+    pub(super) fn running(&self, id: NodeId) -> Option<&Server> {
+        let server = self.past.nodes.playing::<Box<Server>>(id)?;
+        (self.past.statuses[id.index()] == Status::Up).then_some(&**server)
+    }
+
+    fn reachable_voters(&self, id: NodeId) -> ServerSet {
+        subset(self.protocol.voters(), |voter| self.cuts.connects(id, voter) && self.running(voter).is_some())
+    }
+
+    /// Returns how many voters would store a write of this leader.
+    fn votes(&self, leader: NodeId) -> usize {
+        let epoch = |id: NodeId| disk_of(self.past.nodes, id).map(|disk| disk.epoch);
+        let obeys = |voter: NodeId| self.protocol.is_unfenced || epoch(voter) <= epoch(leader);
+        subset(self.reachable_voters(leader), obeys).count()
+    }
+
+    /// Returns the leaders that can have a write accepted.
+    pub(super) fn writers(&self) -> ServerSet {
+        subset(self.protocol.servers(), |id| {
+            self.running(id).is_some_and(Server::leads) && self.votes(id) >= self.protocol.needed()
+        })
+    }
+
+    pub(super) fn availability(&self, side: ServerSet) -> Availability {
+        let available = |headline, reason| Availability { is_available: true, headline, reason };
+        let unavailable = |headline, reason| Availability { is_available: false, headline, reason };
+        let running = subset(side, |id| self.running(id).is_some());
+        let Some(first) = running.iter().next() else {
+            return unavailable("Down", "No server here is running.".into());
+        };
+        if self.protocol.writes_locally && self.protocol.policy == Policy::EverySide {
+            return available("Accepts writes", "Any server accepts a write by itself.".into());
+        }
+        let writers = self.writers();
+        if let Some(leader) = writers.and(side).iter().next() {
+            return available("Accepts writes", self.why_accepted(leader));
+        }
+        let followed: Vec<(NodeId, NodeId)> =
+            running.iter().filter_map(|id| Some((id, self.running(id)?.leader(id)?))).collect();
+        let works =
+            |(id, leader): &&(NodeId, NodeId)| writers.has(*leader) && self.cuts.connects(*id, *leader);
+        if let Some((_, leader)) = followed.iter().find(works) {
+            return available(
+                "Forwards writes",
+                format!("Its leader {} accepts them.", self.past.name(*leader)),
+            );
+        }
+        match followed.first() {
+            Some((id, leader)) => unavailable("Cannot write", self.why_stuck(*id, *leader)),
+            None => unavailable("Refuses writes", self.why_leaderless(first)),
+        }
+    }
+
+    fn why_accepted(&self, leader: NodeId) -> String {
+        let name = self.past.name(leader);
+        match self.protocol.policy {
+            Policy::EverySide => format!("Its leader {name} needs no quorum."),
+            Policy::Fencing if self.protocol.is_unfenced => {
+                format!("The storage obeys {name}, or any leader.")
+            }
+            Policy::Fencing => format!("{name} has the newest fencing token."),
+            Policy::Majority | Policy::Witness => format!("{name} has {}.", self.tally(self.votes(leader))),
+        }
+    }
+
+    /// Explains why the writes that a server passes to its leader, or to itself, are not accepted.
+    fn why_stuck(&self, id: NodeId, leader: NodeId) -> String {
+        let name = self.past.name(leader);
+        let Some(server) = self.running(leader).filter(|_| self.cuts.connects(id, leader)) else {
+            return format!("It still follows {name}, which it cannot reach.");
+        };
+        match self.protocol.policy {
+            _ if !server.leads() => format!("It still follows {name}, which has stepped down."),
+            Policy::Fencing if self.reachable_voters(leader).is_empty() => {
+                format!("{name} cannot reach the storage.")
+            }
+            Policy::Fencing => format!("{name} is fenced off: its token is too old."),
+            _ => format!("{name} has only {}.", self.tally(self.votes(leader))),
+        }
+    }
+
+    fn why_leaderless(&self, id: NodeId) -> String {
+        let voters = self.reachable_voters(id);
+        let is_taken = |voter: NodeId| {
+            let leader = self.running(voter).and_then(|server| server.leader(voter));
+            self.protocol.is_witness(voter) && leader.is_some_and(|leader| !self.cuts.connects(id, leader))
+        };
+        match (self.protocol.policy, voters.count() < self.protocol.needed()) {
+            (Policy::Fencing, true) => "It cannot reach the storage.".into(),
+            (_, true) => format!("No quorum: {}.", self.tally(voters.count())),
+            _ if voters.iter().any(is_taken) => "No leader: the witness backs the other side.".into(),
+            _ => "It has no leader yet.".into(),
+        }
+    }
+
+    fn tally(&self, votes: usize) -> String {
+        format!("{votes} of {} votes, {} needed", self.protocol.voters().count(), self.protocol.needed())
+    }
+}

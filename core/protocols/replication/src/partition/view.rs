@@ -1,0 +1,152 @@
+//! The panels of servers and clients, with the answer to each write and its outcome.
+
+use super::properties::disk_of;
+use super::state::{Answer, Client, Office, Server, ServerDisk};
+use super::writes::{Dish, Write, Writes};
+use super::{Disk, Part, Partition, Policy};
+use playground_engine::id::{NodeId, OperationId};
+use playground_engine::protocol::{Cell, Nodes};
+use playground_engine::trace::{Mark, MarkKind};
+use playground_engine::value::Say;
+use playground_engine::view::{self, Fact, Kept, Lead, NodeView, Notch, Panel, QuorumView, Rank, Threshold};
+
+/// Words counted side by side, of the answers and of what became of writes.
+const COUNTED: [&str; 5] = ["accepted", "refused", "lost", "in conflict", "no answer"];
+
+/// A client's write: the dish, the client, the answer, and the fate of the write.
+type Wish = (Dish, NodeId, &'static str, &'static str);
+
+impl Partition {
+    /// All copies joined, as nobody sees them.
+    pub(super) fn truth(&self, nodes: &Nodes<Self>) -> Writes {
+        let mut all = Writes::default();
+        for id in self.voters().iter().filter(|id| !self.is_witness(*id)) {
+            let Some(ServerDisk { writes, .. }) = disk_of(nodes, id) else { continue };
+            if self.policy == Policy::EverySide {
+                all.join(writes, false);
+            } else if writes.version > all.version {
+                all = writes.clone();
+            }
+        }
+        all
+    }
+
+    /// Clients' writes, in order.
+    fn wishes(&self, nodes: &Nodes<Self>) -> Vec<((OperationId, Answer), Wish)> {
+        let (truth, mut rows) = (self.truth(nodes), vec![]);
+        for (id, cell) in nodes.iter() {
+            let (Cell::Up(Part::Client(Client { wishes, .. })) | Cell::Down(Disk::Client(wishes))) = cell
+            else {
+                continue;
+            };
+            for wish in wishes {
+                let (answer, fate) = match wish.answer {
+                    Answer::None => ("no answer", "nobody can say"),
+                    Answer::Refused => ("refused", "never written"),
+                    Answer::Accepted(dot) => ("accepted", truth.fate(dot)),
+                };
+                let row = (wish.dish, id, answer, fate);
+                rows.push(((wish.operation, wish.answer), row));
+            }
+        }
+        rows.sort_by_key(|((operation, _), _)| *operation);
+        rows
+    }
+
+    /// Whichever client one looks at: the writes of all of them.
+    fn client_view(&self, nodes: &Nodes<Self>, id: NodeId) -> NodeView {
+        let wishes = self.wishes(nodes);
+        let mut view = NodeView::new("client");
+        if let Some(&(_, (dish, _, _, fate))) = wishes.iter().rfind(|(_, (_, by, ..))| *by == id) {
+            view = view.headline("wants", dish);
+            if fate == "lost" {
+                view = view.believes(("lunch will be ", dish), (dish, " is lost"));
+            }
+        }
+        view.panels.extend(self.writes(nodes, &[]));
+        view
+    }
+
+    /// The writes of all clients: counted, and one by one. Each leads to the step at which it was lost, else to where it was asked for.
+    pub(super) fn writes(&self, nodes: &Nodes<Self>, marks: &[Mark]) -> Vec<Panel> {
+        let wishes = self.wishes(nodes);
+        let count = |word: &'static str| {
+            let is_it = |(_, (.., answer, fate)): &&(_, Wish)| *answer == word || *fate == word;
+            Fact::new(word, wishes.iter().filter(is_it).count())
+        };
+        let (counts, columns) = (COUNTED.map(count), ["write", "by", "answer", "outcome"]);
+        let lead = |&((asked, answer), (_, to, ..)): &(_, Wish)| {
+            let is_loss = |mark: &&Mark| {
+                mark.kind == MarkKind::Lost
+                    && matches!(answer, Answer::Accepted(dot) if dot.number() == mark.number)
+            };
+            marks.iter().find(is_loss).map_or(Lead::Asked(asked), |mark| Lead::Told { step: mark.step, to })
+        };
+        let writes = Panel::table("Writes", Kept::Durable, columns, wishes.iter().map(|(_, row)| *row))
+            .leading(wishes.iter().map(lead));
+        let aim = Fact::new(
+            "aims to be",
+            if self.policy == Policy::EverySide { "available" } else { "consistent" },
+        );
+        vec![Panel::facts("Write totals", Kept::Durable, counts.into_iter().chain([aim])), writes]
+    }
+
+    pub(super) fn view_of(&self, nodes: &Nodes<Self>, id: NodeId) -> NodeView {
+        let Some(disk) = disk_of(nodes, id).filter(|_| self.members().has(id)) else {
+            return self.client_view(nodes, id);
+        };
+        let server = if let Some(Part::Server(server)) = nodes.state(id) { Some(&**server) } else { None };
+        let (role, rank) = match server {
+            _ if self.is_witness(id) => ("witness", Rank::Plain),
+            _ if !self.servers().has(id) => ("storage", Rank::Plain),
+            Some(Server { office: Office::Leads { .. }, .. }) => ("leader", Rank::Leads),
+            Some(Server { office: Office::Asks { .. }, .. }) => ("candidate", Rank::Tries),
+            Some(server) if server.leader(id).is_none() => ("leaderless", Rank::Plain),
+            _ => ("follower", Rank::Plain),
+        };
+        let mut view = NodeView::new(role).ranked(rank);
+        view = if self.is_witness(id) {
+            view.headline("epoch", disk.epoch)
+        } else {
+            view.headline("lunch", disk.writes.phrase())
+        };
+        if let Some(server) = server {
+            let facts = [
+                Fact::new("hears", server.side),
+                Fact::new("leader", server.leader(id)),
+                Fact::new("epoch", disk.epoch),
+            ];
+            view = view.with(Panel::facts("Connectivity", Kept::Volatile, facts));
+            if let Some(votes) = self.votes(server) {
+                view = view.with(Panel::Quorum(votes));
+            }
+            let leads =
+                |other: &NodeId| matches!(nodes.state(*other), Some(Part::Server(server)) if server.leads());
+            let other = self.servers().without(id).iter().find(leads);
+            if let Some(other) = other.filter(|_| server.leads()) {
+                view = view.believes("I am the only leader", (other, " is also a leader"));
+            }
+        }
+        let row = |write: Write| (write.dish, write.dot.by, write.at, disk.writes.fate(write.dot));
+        let columns = ["write", "leader", "timestamp", "status"];
+        view.with(Panel::table(
+            "Stored writes",
+            Kept::Durable,
+            columns,
+            disk.writes.register.values().map(row),
+        ))
+    }
+
+    /// The answers that a server collects: votes, or who has stored its oldest write.
+    fn votes(&self, server: &Server) -> Option<QuorumView> {
+        let (purpose, yes) = match &server.office {
+            Office::Asks { yes, .. } => ("votes", *yes),
+            Office::Leads { pending, .. } => ("write stored", pending.first()?.stored),
+            Office::None => return None,
+        };
+        let answer = |node| if yes.has(node) { view::Answer::Yes } else { view::Answer::Awaited };
+        let notch = |node| Notch { node, answer: answer(node) };
+        let (notches, threshold) = (self.voters().iter().map(notch).collect(), Threshold::Of(self.needed()));
+        Some(QuorumView { purpose: purpose.into(), kept: Kept::Volatile, notches, threshold })
+    }
+}

@@ -1,0 +1,165 @@
+//! The figure of primary-backup: the servers' logs aligned, with each backup's lag, the acknowledged position and lost writes.
+
+use super::state::{LOST_MAX, Store, Update};
+use super::{Mode, Node, PrimaryBackup};
+use playground_engine::id::NodeId;
+use playground_engine::protocol::Past;
+use playground_engine::toolkit::registers::{Call, KEYS};
+use playground_engine::view::figure::grid::{Grid, GridCell, Heading, Layout, Look, Marker, Row};
+use playground_engine::view::figure::{Figure, FigureBody};
+use std::collections::BTreeMap;
+
+/// The least number of log positions drawn.
+const ENTRIES_MIN: u64 = 5;
+/// The number of latest log positions drawn.
+const ENTRIES_MAX: u64 = 16;
+
+impl PrimaryBackup {
+    /// Returns the logs of all servers.
+    pub(super) fn aligned_logs(&self, past: &Past<'_, Self>) -> Figure {
+        let acknowledged = past.ghost.tracker.0.acknowledged().last_index();
+        let lost = self.lost_by_position(past);
+        let ends = self.servers().iter().filter_map(|id| Some(self.store(past.nodes, id)?.log.last_index()));
+        let last = ends.chain(lost.keys().copied()).fold(acknowledged, u64::max);
+        let first = last.saturating_sub(ENTRIES_MAX) + 1;
+
+        let mut rows: Vec<_> = self.servers().iter().map(|id| self.log_row(past, id, first)).collect();
+        let lost_cells = lost.range(first..).map(|(position, update)| {
+            ((position - first) as usize, GridCell::new(Look::Harm, update.call.to_string()).noting("lost"))
+        });
+        let lost_count = past.ghost.tracker.0.lost_count();
+        if lost_count > 0 {
+            rows.push(
+                Row::new(Heading::new("lost", count(lost_count, "write", "writes")), lost_cells)
+                    .starting_group(),
+            );
+        }
+        let headings = (first..=last.max(ENTRIES_MIN)).map(|position| Heading::new(position.to_string(), ""));
+        let mut grid = Grid::new(Layout::Strips, "entry", headings.collect(), rows);
+        let label =
+            if acknowledged > 0 { format!("acknowledged up to entry {acknowledged}") } else { String::new() };
+        grid.marker = Some(Marker { after: (acknowledged + 1).saturating_sub(first) as usize, label });
+        grid.legend = vec![
+            GridCell::new(Look::Solid, "acknowledged"),
+            GridCell::new(Look::Outline, "not acknowledged"),
+            GridCell::new(Look::Struck, "to be discarded"),
+        ];
+        if first > 1 {
+            grid.omitted = format!("Shown from entry {first} on.");
+        }
+        let title = match self.mode {
+            Mode::Sync => "The logs under synchronous replication",
+            Mode::SemiSync => "The logs under semi-synchronous replication",
+            Mode::Async => "The logs under asynchronous replication",
+        };
+        let figure = Figure::new(title, FigureBody::Grid(grid));
+        match (lost_count, lost.values().next().filter(|_| lost.len() == 1)) {
+            (0, _) => figure.concluding(self.replication_status(past)),
+            (1, Some(Update { call, client, .. })) => figure.warning(format!(
+                "The write {call} was acknowledged to {}, and is lost.",
+                past.name(*client)
+            )),
+            _ => figure.warning(format!(
+                "{} lost.",
+                count(lost_count, "acknowledged write is", "acknowledged writes are")
+            )),
+        }
+    }
+
+    /// Returns the lost writes that a disk still holds or has recorded, by their positions in the log.
+    fn lost_by_position(&self, past: &Past<'_, Self>) -> BTreeMap<u64, Update> {
+        let mut lost = BTreeMap::new();
+        for (id, store) in self.servers().iter().filter_map(|id| Some((id, self.store(past.nodes, id)?))) {
+            lost.extend(store.lost.iter().copied());
+            lost.extend(
+                self.doomed(past.nodes, id, store)
+                    .take(LOST_MAX)
+                    .map(|(position, update)| (position, *update)),
+            );
+        }
+        lost
+    }
+
+    /// Returns the primary of the current view and its disk, unless that has lost the view.
+    fn current_primary<'a>(&self, past: &Past<'a, Self>) -> Option<(NodeId, &'a Store)> {
+        let view = self.in_force(past.nodes);
+        let store = self.store(past.nodes, view.primary)?;
+        (view.number > 0 && store.view.number >= view.number).then_some((view.primary, store))
+    }
+
+    /// Returns the row of a server, from the log position `first` on.
+    fn log_row(&self, past: &Past<'_, Self>, id: NodeId, first: u64) -> Row {
+        let empty = Store::default();
+        let store = self.store(past.nodes, id).unwrap_or(&empty);
+        let kept = self.kept(past.nodes, store);
+        let acknowledged = store.log.common_prefix(past.ghost.tracker.0.acknowledged());
+        let is_lost = |position| self.doomed(past.nodes, id, store).any(|(doomed, _)| doomed == position);
+        let entries = store.log.iter_from(first).map(|(position, update)| {
+            let text = match update.call {
+                Call::Get { key } => format!("read {}", KEYS[usize::from(key)]),
+                write => write.to_string(),
+            };
+            let cell = match () {
+                () if position <= acknowledged => GridCell::new(Look::Solid, text),
+                () if position <= kept => GridCell::new(Look::Outline, text),
+                () if is_lost(position) => GridCell::new(Look::Harm, text).noting("lost"),
+                () => GridCell::new(Look::Struck, text),
+            };
+            ((position - first) as usize, cell)
+        });
+        let lag = self.current_primary(past).and_then(|(_, primary)| {
+            let (from, end) = (first.max(store.log.last_index() + 1), primary.log.last_index());
+            let lag = end - store.log.common_prefix(&primary.log);
+            let span = (end + 1).checked_sub(from).filter(|span| *span > 0)?;
+            let cell = GridCell::new(Look::Distance, format!("lag {lag}")).spanning(span as usize);
+            Some(((from - first) as usize, cell))
+        });
+        let is_primary = self.current_primary(past).is_some_and(|(primary, _)| primary == id);
+        let role = match past.nodes.state(id).and_then(Node::server) {
+            None if is_primary => "crashed, primary",
+            None => "crashed",
+            Some(server) if server.leads && store.view.number < self.in_force(past.nodes).number => {
+                "old primary"
+            }
+            Some(server) if server.leads || is_primary => "primary",
+            Some(_) if store.view.number > 0 && store.view.number >= self.in_force(past.nodes).number => {
+                "backup"
+            }
+            Some(_) => "not in view",
+        };
+        Row::new(Heading::new(past.name(id), role), entries.chain(lag))
+    }
+
+    /// Says how far the backups are behind, and what a failover would lose.
+    fn replication_status(&self, past: &Past<'_, Self>) -> String {
+        let Some((id, primary)) = self.current_primary(past) else {
+            return "No primary has the current log: the monitor must first set up a view.".into();
+        };
+        let (name, last) = (past.name(id), primary.log.last_index());
+        let copied = |other: NodeId| {
+            self.store(past.nodes, other).map_or(0, |store| store.log.common_prefix(&primary.log))
+        };
+        let others = || self.servers().without(id).iter();
+        let acknowledged = primary.log.common_prefix(past.ghost.tracker.0.acknowledged());
+        let exposed = acknowledged.saturating_sub(others().map(copied).max().unwrap_or(0));
+        match others().min_by_key(|other| copied(*other)).filter(|slowest| copied(*slowest) < last) {
+            _ if last == 0 => format!(
+                "The primary {name} has an empty log. It appends each command, and copies it to its backups."
+            ),
+            _ if exposed > 0 => format!(
+                "{} only on {name}, and would be lost with it.",
+                count(exposed, "acknowledged entry is", "acknowledged entries are")
+            ),
+            Some(slowest) => {
+                let lag = count(last - copied(slowest), "entry", "entries");
+                format!("{} lags {lag} behind the primary {name}.", past.name(slowest))
+            }
+            None => format!("Every server has all of the log of the primary {name}: there is no lag."),
+        }
+    }
+}
+
+/// Formats a count with the singular or the plural.
+fn count(count: u64, one: &str, many: &str) -> String {
+    format!("{count} {}", if count == 1 { one } else { many })
+}

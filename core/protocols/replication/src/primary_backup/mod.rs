@@ -1,0 +1,300 @@
+//! Primary and backups: Alsberg and Day, *A Principle for Resilient Sharing of Distributed Resources* (1976); Budhiraja, Marzullo,
+//! Schneider and Toueg, *The Primary-Backup Approach* (1993).
+//!
+//! # The idea
+//!
+//! One server, the *primary*, takes all commands, gives each a number, and sends it to the others, the *backups* (1976). If it
+//! dies, a backup takes its place. All depends on when the primary says ok:
+//!
+//! - `sync`: once every backup has the update. Whoever takes over has it, too.
+//! - `semi-sync`: once some backups have it. Then one of those must take over.
+//! - `async`: at once; the backups hear of it later. That is quick, and what they have not heard of when the primary dies is
+//!   lost, although somebody was told ok.
+//!
+//! # Views
+//!
+//! Only one primary may acknowledge updates (1993), and who is silent may only be slow. So a *monitor* decides. A *view* has a number, a
+//! primary, and members that have all that was said ok to. Whenever the monitor misses a member or hears somebody new,
+//! it begins the next view (after Liskov and Cowling 2012, *Viewstamped Replication Revisited*, and Lamport, Malkhi and Zhou
+//! 2009, *Vertical Paxos and Primary-Backup Replication*):
+//!
+//! 1. It asks all it hears how much they have. Whoever answers takes nothing of an older view any more. That is the *fence*: an
+//!    old primary that is still alive can't get its updates to enough backups, so it can't say ok, except under `async`.
+//! 2. It makes the one with the most updates primary: those of the latest view count first, then their number.
+//! 3. The new primary gives a copy of its log to all members: state transfer. What they have and it has not is thrown away.
+//! 4. Once all have it, the monitor writes the view down and declares it in force. Only then the primary takes commands.
+//!
+//! # Enough to know
+//!
+//! Step 2 needs answers from enough members of the last view in force, so that at least one has everything. Its primary alone is
+//! enough. If `k` backups had to have an update before the ok, then all but `k` of the members are: a single one under `sync`,
+//! and more where fewer copies were asked for. If the monitor hears fewer it waits, and nobody answers clients: better no answer
+//! than a wrong one. Under `async` that would always mean to wait for the dead primary, so there any member will do.
+//!
+//! # A minimum of copies
+//!
+//! A view can shrink to its primary alone, and then an ok rests on one disk. With `min-copies`, a primary whose view has fewer
+//! backups logs commands but acknowledges none until a later view has enough.
+//!
+//! [`Protocol::SIMPLIFICATIONS`] lists what is left out.
+//!
+//! [`state`] has what everybody holds. `primary` serves clients, `backup` follows, `monitor` decides who does which.
+#![doc = include_str!("about.md")]
+
+mod anomalies;
+mod backup;
+mod figure;
+pub mod message;
+mod meta;
+mod monitor;
+#[cfg(test)]
+mod mutation_tests;
+mod primary;
+mod properties;
+mod resync;
+pub mod rules;
+mod scenarios;
+mod stale_reads;
+pub mod state;
+mod tour;
+mod view;
+
+use message::{Asked, Msg};
+pub use meta::{Mode, PrimaryBackup};
+use playground_engine::id::NodeId;
+use playground_engine::measure::{Disturbances, Milli, Unit};
+use playground_engine::param::Params;
+use playground_engine::parts;
+use playground_engine::protocol::{
+    Anomaly, Assumption, Cast, Cell, Gauge, Goal, Meta, Nodes, Past, Property, Protocol, Role, SoFar,
+};
+use playground_engine::scenario::Scenario;
+use playground_engine::toolkit::client::{
+    Client, ClientReply, ClientRequest, ClientTimer, Clients, Hires, Serves,
+};
+use playground_engine::toolkit::log::Log;
+use playground_engine::toolkit::servers::ServerSet;
+use playground_engine::tour::Tour;
+use playground_engine::view::figure::Figure;
+use playground_engine::view::{Fact, Kept, Lens, NodeView, Panel, PhaseTrack};
+use properties::Ghost;
+use state::{Monitor, Server, Store, Timer, Update, View};
+
+const SERVER: Role = Role::server("n");
+const CLIENT: Role = Role::client("c");
+const MONITOR: Role = Role::server("m").in_band(1);
+
+parts! { PrimaryBackup: Node, Disk;
+    /// The primary or a backup.
+    Server(Server) = SERVER;
+    /// It says who is the primary.
+    Monitor(Monitor) = MONITOR;
+    /// It asks for commands.
+    Client(Client) = CLIENT;
+}
+
+impl Node {
+    /// The server that it is, if it is one.
+    const fn server(&self) -> Option<&Server> {
+        if let Self::Server(server) = self { Some(server) } else { None }
+    }
+}
+
+impl PrimaryBackup {
+    fn servers(&self) -> ServerSet {
+        ServerSet::range(0, self.n)
+    }
+
+    fn monitor(&self) -> NodeId {
+        NodeId::at(self.n + self.clients)
+    }
+
+    /// Position of a client among the clients.
+    fn client_position(&self, client: NodeId) -> usize {
+        client.index().saturating_sub(self.n)
+    }
+
+    /// How many backups of a view must have an update before the primary says ok.
+    fn copies(&self, view: View) -> usize {
+        let backups = view.members.count().saturating_sub(1);
+        match self.mode {
+            Mode::Sync => backups,
+            Mode::SemiSync => backups.min(self.copies.max(self.copies_min)),
+            Mode::Async => 0,
+        }
+    }
+
+    /// The disk of a server, also while it is down.
+    fn store<'a>(&self, nodes: &'a Nodes<Self>, id: NodeId) -> Option<&'a Store> {
+        match nodes.cell(id) {
+            Cell::Up(Node::Server(server)) => Some(&server.store),
+            Cell::Down(Disk::Server(store)) => Some(store),
+            _ => None,
+        }
+    }
+
+    /// Returns up to which number of a log some server's disk records the updates as acknowledged.
+    fn acknowledged_on_disks(&self, nodes: &Nodes<Self>, log: &Log<Update>) -> u64 {
+        let stores = self.servers().iter().filter_map(|id| self.store(nodes, id));
+        stores.map(|store| store.acknowledged.min(store.log.common_prefix(log))).max().unwrap_or(0)
+    }
+
+    /// The view in force, as the monitor has it on disk.
+    fn in_force(&self, nodes: &Nodes<Self>) -> View {
+        match nodes.cell(self.monitor()) {
+            Cell::Up(Node::Monitor(monitor)) => monitor.book.in_force,
+            Cell::Down(Disk::Monitor(book)) => book.in_force,
+            _ => View::default(),
+        }
+    }
+
+    /// The primary of the view in force, once it takes commands.
+    fn leader<'a>(&self, nodes: &'a Nodes<Self>) -> Option<&'a Server> {
+        let view = self.in_force(nodes);
+        let server = nodes.state(view.primary).and_then(Node::server);
+        server.filter(|server| server.leads && server.store.view.number == view.number)
+    }
+
+    /// How many updates a server lacks of those that the primary of the view in force has.
+    fn lag(&self, nodes: &Nodes<Self>, id: NodeId) -> Option<Milli> {
+        let view = self.in_force(nodes);
+        let primary = self.store(nodes, view.primary).filter(|_| view.number > 0 && view.primary != id)?;
+        let common = self.store(nodes, id)?.log.common_prefix(&primary.log);
+        Some(Milli::whole(primary.log.last_index() - common))
+    }
+}
+
+impl Serves for PrimaryBackup {
+    fn client_request(&self, _: NodeId, request: ClientRequest) -> Msg {
+        Msg::Request { command: Asked(request) }
+    }
+
+    fn client_timer(timer: ClientTimer) -> Timer {
+        match timer {
+            ClientTimer::Request => Timer::Request,
+            ClientTimer::Load => Timer::Load,
+        }
+    }
+}
+
+impl Hires for PrimaryBackup {
+    fn asking(&self) -> Clients {
+        Clients {
+            servers: self.n,
+            request_timeout_us: self.patience_us,
+            load_us: self.load_us,
+            load: self.load,
+            rules: &rules::CLIENT,
+        }
+    }
+
+    fn client_reply(msg: Msg) -> Option<ClientReply> {
+        if let Msg::Reply { answer } = msg { Some(answer.0) } else { None }
+    }
+}
+
+impl Protocol for PrimaryBackup {
+    const META: Meta = meta::META;
+    const SCENARIOS: &'static [Scenario] = scenarios::ALL;
+    const GROUPS: [&'static [&'static str]; 2] = [&["ok-and-lost", "ok-and-kept", "lag"], &[]];
+    const TOUR: Option<&'static Tour> = Some(&tour::TOUR);
+    const TALE: Option<&'static Tour> = Self::TOUR;
+    const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
+    const ASSUMPTIONS: &'static [Assumption<Self>] = properties::ASSUMPTIONS;
+    const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
+    const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
+    const KEYWORDS: &'static [&'static str] = &[
+        "leader-follower",
+        "master-slave",
+        "single-leader replication",
+        "passive replication",
+        "synchronous replication",
+        "asynchronous replication",
+        "semi-synchronous",
+        "replication lag",
+        "log shipping",
+        "failover",
+        "view change",
+        "split brain",
+        "fencing",
+        "lost write",
+        "stale read",
+        "durability",
+        "PostgreSQL",
+        "Patroni",
+        "MySQL",
+        "Redis",
+        "Sentinel",
+    ];
+    const GOALS: &'static [Goal<Self>] = properties::GOALS;
+    const GAUGES: &'static [Gauge<Self>] = &[
+        Gauge { id: "lag", title: "Updates behind the primary", unit: Unit::Count, value: Self::lag },
+        Gauge {
+            id: "doomed",
+            title: "Acknowledged writes that a former primary will discard",
+            unit: Unit::Count,
+            value: Self::doomed_in_all,
+        },
+    ];
+    type Msg = Msg;
+    type Timer = Timer;
+    type Ghost = Ghost;
+    handlers!();
+
+    fn open(params: &Params) -> Self {
+        Self::read(params)
+    }
+
+    fn cast(&self) -> Cast {
+        Cast::new([(SERVER, self.n), (CLIENT, self.clients), (MONITOR, 1)])
+    }
+
+    fn observe(&self, ghost: &mut Ghost, nodes: &Nodes<Self>, actor: NodeId) {
+        ghost.observe(self, nodes, actor);
+    }
+
+    fn refresh(&self, ghost: &mut Ghost, nodes: &Nodes<Self>) {
+        ghost.refresh(self, nodes);
+    }
+
+    fn theory_applies(&self, id: &str, disturbances: &Disturbances) -> bool {
+        match id {
+            "answer-time" => disturbances.is_none(),
+            "lost-writes" => !disturbances.has_twin && disturbances.disk_faults == 0,
+            _ => true,
+        }
+    }
+
+    fn witness_run(&self, ghost: &Ghost) -> Option<Panel> {
+        let lost = Fact::new("acknowledged writes lost", ghost.tracker.0.lost_count());
+        Some(Panel::facts("Losses", Kept::Durable, [lost]))
+    }
+
+    fn view(&self, nodes: &Nodes<Self>, id: NodeId, lens: &Lens) -> NodeView {
+        self.view_of(nodes, id, lens)
+    }
+
+    fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {
+        vec![self.aligned_logs(past)]
+    }
+
+    fn phases(&self, nodes: &Nodes<Self>) -> Vec<PhaseTrack> {
+        self.phase_track(nodes)
+    }
+
+    fn overview(&self, nodes: &Nodes<Self>, so_far: SoFar<'_>) -> Vec<Panel> {
+        let mut panels = self.lost_writes(nodes, so_far.marks);
+        panels.push(view::lag_curve(so_far));
+        panels
+    }
+
+    /// How many updates the slowest backup is behind.
+    fn level(&self, nodes: &Nodes<Self>) -> u64 {
+        let lags = self.in_force(nodes).members.iter().filter_map(|id| self.lag(nodes, id));
+        lags.map(|Milli(lag)| lag / 1_000).max().unwrap_or(0)
+    }
+
+    fn heap_bytes(&self, state: &Node) -> usize {
+        state.server().map_or(0, |server| server.store.log.heap_bytes() + size_of_val(&server.has[..]))
+    }
+}

@@ -1,0 +1,177 @@
+//! The figure: a write quorum and a read quorum as two sets over the replicas.
+
+mod pair;
+mod rounds;
+
+use super::state::{Held, Replica, TOMBSTONE, Version};
+use super::{Disk, Part, Quorum};
+use pair::{Harm, Pair};
+use playground_engine::id::NodeId;
+use playground_engine::protocol::{Cell, Past, Tone};
+use playground_engine::value::Say;
+use playground_engine::view::Status;
+use playground_engine::view::figure::sets::{Element, Set, SetMember, Sets, SizeRule};
+use playground_engine::view::figure::{Figure, FigureBody};
+use rounds::{PastRound, clients};
+
+/// The steps in which the figure looks for rounds.
+pub(super) const STEPS: u64 = 500;
+
+/// Returns the values of a copy, with `separator` between siblings.
+fn values(held: &Held, separator: &str) -> String {
+    let name =
+        |(value, _): &(u32, Version)| if *value == TOMBSTONE { "deleted".into() } else { value.to_string() };
+    if held.0.is_empty() {
+        "0".into()
+    } else {
+        held.0.iter().map(name).collect::<Vec<String>>().join(separator)
+    }
+}
+
+fn version_name(past: &Past<'_, Quorum>, version: &Version) -> String {
+    match version.plain() {
+        Version::At(time, _) => format!("t={}", past.nodes.say(*time)),
+        Version::Count(count, writer) => format!("v{count} by {}", past.name(*writer)),
+        vector => format!("[{}]", past.nodes.say(vector.phrase())),
+    }
+}
+
+fn members(round: Option<&PastRound>) -> Vec<SetMember> {
+    let Some(round) = round else { return vec![] };
+    let member = |(from, held): &(NodeId, Held)| {
+        let (note, short_note) = if round.stores {
+            ("acknowledged".into(), "ack".into())
+        } else {
+            (format!("replied {}", values(held, ", ")), values(held, ","))
+        };
+        SetMember { element: from.index(), note, short_note }
+    };
+    let mut members: Vec<_> = round.replies.iter().map(member).collect();
+    members.sort_by_key(|member| member.element);
+    members
+}
+
+fn write_set(past: &Past<'_, Quorum>, pair: &Pair<'_>, w: u8) -> Set {
+    let purpose = pair.write.map(|write| {
+        let (client, value) = (past.name(write.client), values(&write.held, ", "));
+        match (write.is_of_read, write.held.is_deleted()) {
+            (true, true) => format!("{client} writes back a tombstone"),
+            (true, false) => format!("{client} writes back {value}"),
+            (false, true) => format!("{client} deletes x"),
+            (false, false) => format!("{client} writes {value}"),
+        }
+    });
+    Set {
+        name: "Write quorum".into(),
+        purpose: purpose
+            .unwrap_or_else(|| if past.is_whole_run() { "no write yet" } else { "no recent write" }.into()),
+        tone: Tone::B,
+        symbol: "W".into(),
+        needed: w.into(),
+        members: members(pair.write),
+        harm: matches!(pair.harm, Some(Harm::Lost(_))).then(|| "lost write".into()),
+    }
+}
+
+fn read_set(past: &Past<'_, Quorum>, pair: &Pair<'_>, r: u8) -> Set {
+    let purpose = pair.read.map(|read| {
+        let client = past.name(read.client);
+        match (read.is_of_read, read.is_complete) {
+            (true, true) => format!("{client} reads {}", values(&read.held, ", ")),
+            (true, false) => format!("{client} is reading"),
+            (false, _) => format!("{client} queries versions"),
+        }
+    });
+    let harm = match pair.harm {
+        Some(Harm::Missed(_) | Harm::Misordered) => Some("stale read".into()),
+        Some(Harm::WentBack(_)) => Some("not linearizable".into()),
+        Some(Harm::Lost(_)) | None => None,
+    };
+    Set {
+        name: "Read quorum".into(),
+        purpose: purpose.unwrap_or_else(|| "the next read".into()),
+        tone: Tone::A,
+        symbol: "R".into(),
+        needed: r.into(),
+        members: members(pair.read),
+        harm,
+    }
+}
+
+impl Quorum {
+    pub(super) fn figure(&self, past: &Past<'_, Self>) -> Figure {
+        let rounds = rounds::recent(past);
+        let pair = Pair::choose(self, past, &rounds);
+        // The numbers of the rounds shown, or else the smallest that a client would use.
+        let clients = clients(past);
+        let r = pair.read.map(|read| read.needed).or(clients.iter().map(|(_, client)| client.r).min());
+        let w = pair.write.map(|write| write.needed).or(clients.iter().map(|(_, client)| client.w).min());
+        let (r, w) = (r.unwrap_or(self.r as u8), w.unwrap_or(self.w as u8));
+        let mut newest = Held::default();
+        self.stores(past.nodes).for_each(|held| newest.merge(held));
+        let servers = (0..self.n).map(NodeId::at).chain(self.stand_ins());
+        let sets = Sets {
+            rule: self.size_rule(past, &pair, [r, w]),
+            elements: servers.map(|id| self.element(past, id, &newest)).collect(),
+            sets: [write_set(past, &pair, w), read_set(past, &pair, r)],
+        };
+        let replicas = if self.n == 1 { "replica" } else { "replicas" };
+        let figure =
+            Figure::new(format!("Quorums over N = {} {replicas} of x", self.n), FigureBody::Sets(sets));
+        let conclusion = pair.conclusion(self, past, [r, w]);
+        if pair.harm.is_some() { figure.warning(conclusion) } else { figure.concluding(conclusion) }
+    }
+
+    fn size_rule(&self, past: &Past<'_, Self>, pair: &Pair<'_>, [r, w]: [u8; 2]) -> SizeRule {
+        let (sign, meaning) = match (self.meet(r, w), self.stand_ins().next()) {
+            (true, None) => (">", "overlap is guaranteed"),
+            (true, Some(_)) => (">", "but quorums may be sloppy"),
+            (false, _) => ("≤", "overlap not guaranteed"),
+        };
+        let mut remarks: Vec<String> = self.changed_quorums(past.nodes).into_iter().collect();
+        let has_other_w =
+            |write: &PastRound| clients(past).iter().any(|(id, own)| *id == write.client && own.w != w);
+        if pair.write.is_some_and(has_other_w) {
+            remarks.push(format!("this write used W = {w}"));
+        }
+        SizeRule {
+            formula: format!("R + W {sign} N"),
+            numbers: format!("{r} + {w} {sign} {}", self.n),
+            meaning: meaning.into(),
+            remark: remarks.join("; "),
+        }
+    }
+
+    fn element(&self, past: &Past<'_, Self>, id: NodeId, newest: &Held) -> Element {
+        let held = self.store(past.nodes, id);
+        let is_replica = self.is_home(id);
+        // An empty replica may have purged a tombstone that was newer than anything left.
+        let may_have_purged = self.purge_us > 0 && held.0.is_empty();
+        let is_behind = is_replica && !held.covers(newest) && !may_have_purged;
+        let hint = match past.nodes.cell(id) {
+            Cell::Up(Part::Replica(Replica { owes, .. }))
+            | Cell::Down(Disk::Replica(Replica { owes, .. })) => Some(*owes).filter(|owes| !owes.is_empty()),
+            _ => None,
+        };
+        let state = past.statuses.get(id.index()).copied().unwrap_or(Status::Up);
+        let status = match (state, hint) {
+            (Status::Crashed, _) => "crashed".into(),
+            (Status::Paused, _) => "paused".into(),
+            (_, Some(owes)) => format!("hint for {}", past.nodes.say(owes)),
+            _ if !is_replica => "stand-in".into(),
+            _ if is_behind => "out of date".into(),
+            _ if held.0.len() > 1 => "siblings".into(),
+            _ if held.is_deleted() => "tombstone".into(),
+            _ => String::new(),
+        };
+        let versions: Vec<_> = held.0.iter().map(|(_, version)| version_name(past, version)).collect();
+        Element {
+            name: past.name(id),
+            value: if is_replica || !held.0.is_empty() { values(held, ", ") } else { "–".into() },
+            detail: if is_replica && versions.is_empty() { "no version".into() } else { versions.join(" ") },
+            status,
+            is_behind,
+            is_down: state == Status::Crashed,
+        }
+    }
+}

@@ -1,0 +1,138 @@
+//! The clients' recent rounds, reconstructed from the steps of a run.
+
+use super::super::message::Msg;
+use super::super::state::{Client, Held, Round};
+use super::super::{Part, Quorum};
+use playground_engine::id::{NodeId, OperationId};
+use playground_engine::protocol::{Cell, Past, PastStep};
+use playground_engine::toolkit::registers::Call;
+
+/// A round with the replies that counted towards its quorum. Late replies are left out.
+pub(super) struct PastRound {
+    pub(super) client: NodeId,
+    pub(super) operation: OperationId,
+    /// Whether the operation is a read. In ABD, reads and writes each have a query round and a store round.
+    pub(super) is_of_read: bool,
+    pub(super) stores: bool,
+    /// What it stores, or the newest versions among its replies.
+    pub(super) held: Held,
+    pub(super) replies: Vec<(NodeId, Held)>,
+    /// The client's W or R.
+    pub(super) needed: u8,
+    /// The step at which it began; 0 if that is before the known steps.
+    pub(super) began: u64,
+    /// The last step at which it began or counted a reply.
+    pub(super) active: u64,
+    /// Whether it had its quorum at that step.
+    pub(super) is_complete: bool,
+    /// Whether the operation returned at that step.
+    pub(super) has_returned: bool,
+}
+
+impl PastRound {
+    fn new(id: NodeId, client: &Client, round: &Round, began: u64) -> Self {
+        let mut new = Self {
+            client: id,
+            operation: round.wish.0,
+            is_of_read: matches!(round.wish.1, Call::Get { .. }),
+            stores: round.stores,
+            held: round.held.clone(),
+            replies: vec![],
+            needed: if round.stores { client.w } else { client.r },
+            began,
+            active: began,
+            is_complete: false,
+            has_returned: false,
+        };
+        round.answers.iter().for_each(|reply| new.count(reply.clone(), began));
+        new
+    }
+
+    fn count(&mut self, reply: (NodeId, Held), step: u64) {
+        self.held.merge(&reply.1);
+        self.replies.push(reply);
+        self.active = step;
+    }
+
+    fn is(&self, round: &Round) -> bool {
+        (self.operation, self.stores) == (round.wish.0, round.stores)
+    }
+
+    pub(super) fn has(&self, node: NodeId) -> bool {
+        self.replies.iter().any(|(from, _)| *from == node)
+    }
+
+    /// Returns whether it was complete before the other began. A client may begin a round in the step that ends its last.
+    pub(super) fn precedes(&self, other: &Self) -> bool {
+        self.is_complete && self.active <= other.began
+    }
+
+    /// Returns whether it is the store round of a write or a delete, and not a write-back.
+    pub(super) const fn is_write(&self) -> bool {
+        self.stores && !self.is_of_read
+    }
+}
+
+fn client_in<D>(cell: &Cell<Part, D>) -> Option<&Client> {
+    if let Cell::Up(Part::Client(client)) = cell { Some(&**client) } else { None }
+}
+
+/// Returns the running clients.
+pub(super) fn clients<'a>(past: &Past<'a, Quorum>) -> Vec<(NodeId, &'a Client)> {
+    past.nodes.iter().filter_map(|(id, cell)| Some((id, client_in(cell)?))).collect()
+}
+
+/// Returns the rounds that are complete or still open, oldest first. A round that a crash ended is left out.
+pub(super) fn recent(past: &Past<'_, Quorum>) -> Vec<PastRound> {
+    let mut rounds = vec![];
+    past.steps.iter().for_each(|step| follow(&mut rounds, past, step));
+    let clients = clients(past);
+    let open = || clients.iter().filter_map(|(id, client)| Some((*id, *client, client.round.as_ref()?)));
+    rounds.retain(|known| known.is_complete || open().any(|(_, _, round)| known.is(round)));
+    for (id, client, round) in open() {
+        if !rounds.iter().any(|known| known.is(round)) {
+            rounds.insert(0, PastRound::new(id, client, round, 0));
+        }
+    }
+    rounds
+}
+
+/// Updates the rounds with one step.
+fn follow(rounds: &mut Vec<PastRound>, past: &Past<'_, Quorum>, step: &PastStep<Quorum>) {
+    let Some(change) = &step.change else { return };
+    let Some(client) = client_in(&*change.after) else { return };
+    let before = client_in(&*change.before).and_then(|client| client.round.as_ref());
+    if let Some(round) = before {
+        let index = rounds.iter().rposition(|known| known.is(round)).unwrap_or_else(|| {
+            rounds.push(PastRound::new(change.node, client, round, 0));
+            rounds.len() - 1
+        });
+        let known = &mut rounds[index];
+        known.needed = if round.stores { client.w } else { client.r };
+        if let Some(open) = client.round.as_ref().filter(|open| known.is(open)) {
+            if let Some(reply) = open.answers.get(known.replies.len()) {
+                known.count(reply.clone(), step.step);
+            }
+        } else {
+            let done = client.done.as_ref().filter(|done| known.is(done));
+            // The message comes first, because read repair has already changed the replies in the client's state.
+            if let Some(reply) = delivered_reply(past, step).or_else(|| done?.answers.last().cloned()) {
+                known.count(reply, step.step);
+                (known.is_complete, known.has_returned) = (true, done.is_some());
+            }
+        }
+    }
+    let is_new = |round: &&Round| before.is_none_or(|before| before.number != round.number);
+    if let Some(round) = client.round.as_ref().filter(is_new) {
+        rounds.push(PastRound::new(change.node, client, round, step.step));
+    }
+}
+
+fn delivered_reply(past: &Past<'_, Quorum>, step: &PastStep<Quorum>) -> Option<(NodeId, Held)> {
+    let message = past.message(step.delivered?)?;
+    match &*message.msg {
+        Msg::Tell { held, .. } => Some((message.from, held.clone())),
+        Msg::Stored { .. } => Some((message.from, Held::default())),
+        _ => None,
+    }
+}

@@ -1,0 +1,243 @@
+//! The ghost: the past as properties need it, and how old reads were: no client can know.
+
+use super::anomalies::Tracker;
+use super::staleness::{BEHIND_MAX, Reads};
+use super::state::{Client, Held, Round, name};
+use super::view::OPERATION;
+use super::{Part, Quorum, Versions};
+use playground_engine::id::{NodeId, OperationId};
+use playground_engine::protocol::Nodes;
+use playground_engine::toolkit::client_history::ClientHistory;
+use playground_engine::toolkit::pbs;
+use playground_engine::toolkit::registers::{CLIENTS_MAX, Call};
+use playground_engine::toolkit::shown::Shown;
+use playground_engine::value::{Phrase, Say};
+use playground_engine::view::{Belief, Fact, NodeView, Panel};
+use std::collections::VecDeque;
+use std::hash::{Hash, Hasher};
+
+/// Writes remembered. What a read misses that is older does not count.
+const WRITES_MAX: usize = 32;
+/// One, in the unit in which chances are added up.
+const MILLION: f64 = 1e6;
+
+/// The past of a cluster.
+#[derive(Debug, Clone, Default, Hash)]
+pub struct Ghost {
+    /// The last writes that ended, in that order, with how many replicas had confirmed each.
+    writes: VecDeque<(Held, u8)>,
+    /// How many have ended.
+    ended: u32,
+    clients: [Seen; CLIENTS_MAX],
+    /// The store of each replica.
+    homes: Vec<Held>,
+    reads: Reads,
+    /// The least R and the least W that any client had.
+    pub(super) least: Option<[u8; 2]>,
+    /// The answers that clients of the ABD register got.
+    pub(super) history: ClientHistory,
+    /// A read that missed what it had to see: its value, and a newer one with how many had confirmed it.
+    pub(super) missed: Option<[u32; 3]>,
+    /// A replica that went back: from which value to which.
+    pub(super) went_back: Option<[u32; 2]>,
+    tombstones: Tombstones,
+    /// Whether a disk has lost data.
+    has_lost_data: Shown<bool>,
+    /// Whether the last write was at more or fewer than W replicas when some operation began.
+    has_spread: Shown<bool>,
+    pub(super) tracker: Shown<Tracker>,
+}
+
+/// A client, as it was last seen.
+#[derive(Debug, Clone, Default, Hash)]
+struct Seen {
+    /// The operation that began last, how many writes had ended by then, and how likely a read was to miss the last ones, as far as
+    /// they had spread: the last, the last two, and so on, in millionths.
+    begun: (OperationId, u32, [u32; BEHIND_MAX]),
+    ended: OperationId,
+    /// Its last read that was old, with the value it missed.
+    old: Option<(OperationId, u32)>,
+}
+
+/// The newest tombstones that replicas have stored. A run without deletes has none, and then they add nothing to a fingerprint.
+#[derive(Debug, Clone, Default)]
+struct Tombstones(Held);
+
+impl Hash for Tombstones {
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        self.0.0.iter().for_each(|tombstone| tombstone.hash(hasher));
+    }
+}
+
+impl Ghost {
+    /// Looks at the node that just acted.
+    pub(super) fn observe(&mut self, quorum: &Quorum, nodes: &Nodes<Quorum>, actor: NodeId) {
+        self.history.forget_news();
+        (self.missed, self.went_back) = (None, None);
+        self.tracker.0.begin_step();
+        self.has_lost_data.0 |= nodes.disk_loss().is_some();
+        if let Some(at) = quorum.client_at(actor) {
+            let state = nodes.state(actor);
+            let client =
+                state.and_then(|part| if let Part::Client(client) = part { Some(&**client) } else { None });
+            if quorum.versions == Versions::Abd {
+                self.history.observe(at, client.map(Client::seen));
+            }
+            if let Some(client) = client {
+                self.observe_client(quorum, nodes, (actor, at), client);
+            }
+        } else {
+            self.observe_replica(quorum, nodes, actor);
+            self.tracker.0.on_store(quorum, nodes, actor);
+        }
+        self.tracker.0.end_step(quorum, nodes);
+    }
+
+    fn observe_replica(&mut self, quorum: &Quorum, nodes: &Nodes<Quorum>, actor: NodeId) {
+        let Some(held) = quorum.homes(nodes).nth(actor.index()) else { return };
+        self.homes.resize(quorum.n, Held::default());
+        let before = &mut self.homes[actor.index()];
+        if nodes.disk_loss().is_some() {
+            before.clone_from(held);
+        } else if before != held {
+            // A purge is no step back, but the tombstone is remembered: an older value after it is one.
+            let now = if quorum.purge_us > 0 { held.with_tombstones_of(before) } else { held.clone() };
+            if now != *held {
+                self.tracker.0.purged_by = Some(actor);
+            }
+            self.went_back = (!now.covers(before)).then(|| [before.shown(), held.shown()]);
+            *before = now;
+            self.tombstones.0.merge(&held.tombstones());
+        }
+    }
+
+    fn observe_client(
+        &mut self,
+        quorum: &Quorum,
+        nodes: &Nodes<Quorum>,
+        (id, at): (NodeId, usize),
+        client: &Client,
+    ) {
+        let least = self.least.unwrap_or([client.r, client.w]);
+        self.least = Some([least[0].min(client.r), least[1].min(client.w)]);
+        if let Some(done) = client.done.as_ref().filter(|done| done.wish.0 != self.clients[at].ended) {
+            self.clients[at].ended = done.wish.0;
+            if done.answers.iter().any(|(from, _)| !quorum.is_home(*from)) {
+                self.tracker.0.sloppy.get_or_insert(id);
+            }
+            match done.wish.1 {
+                Call::Get { .. } => self.observe_read(quorum, nodes, (id, at), done, [client.r, client.w]),
+                _ => {
+                    self.observe_write(quorum, nodes, done);
+                    self.tracker.0.on_written(quorum, nodes, (id, at), &done.held);
+                }
+            }
+        }
+        if let Some(round) = client.round.as_ref().filter(|round| round.wish.0 != self.clients[at].begun.0) {
+            let mut chances = [0; BEHIND_MAX];
+            let copies = |held: &Held| self.homes.iter().filter(|home| home.covers(held)).count();
+            for ((held, _), chance) in self.writes.iter().rev().zip(&mut chances) {
+                *chance = (pbs::missed(quorum.n, copies(held), client.r.into()) * MILLION) as u32;
+            }
+            self.has_spread.0 |=
+                self.writes.back().is_some_and(|(held, _)| copies(held) != usize::from(client.w));
+            self.clients[at].begun = (round.wish.0, self.ended, chances);
+            self.tracker.0.on_begin(at, round.wish.1);
+        }
+    }
+
+    fn observe_write(&mut self, quorum: &Quorum, nodes: &Nodes<Quorum>, done: &Round) {
+        // Once all tombstones are purged, versions may start again below them.
+        let Tombstones(tombstones) = &self.tombstones;
+        if quorum.purge_us > 0
+            && tombstones.covers(&done.held)
+            && !quorum.stores(nodes).any(Held::has_tombstone)
+        {
+            self.writes.retain(|(held, _)| !tombstones.covers(held));
+        }
+        self.ended += 1;
+        self.writes.push_back((done.held.clone(), done.sure));
+        self.writes.drain(..self.writes.len().saturating_sub(WRITES_MAX));
+    }
+
+    /// A read ended. Only writes that had ended when it began can be missing.
+    fn observe_read(
+        &mut self,
+        quorum: &Quorum,
+        nodes: &Nodes<Quorum>,
+        (id, at): (NodeId, usize),
+        done: &Round,
+        quorums: [u8; 2],
+    ) {
+        let (_, before, chances) = self.clients[at].begun;
+        let since = (self.ended - before) as usize;
+        let known = self.writes.len().saturating_sub(since);
+        let may_lack_tombstones = quorum.purge_us > 0 || done.held.0.is_empty();
+        let read = if may_lack_tombstones {
+            done.held.with_tombstones_of(&self.tombstones.0)
+        } else {
+            done.held.clone()
+        };
+        let missed = || self.writes.iter().take(known).filter(|(held, _)| !read.covers(held));
+        self.missed = missed()
+            .find(|(_, sure)| quorum.meet(done.sure, *sure))
+            .map(|(held, sure)| [done.held.shown(), held.shown(), u32::from(*sure)]);
+        let last_missed = missed().next_back().map(|(held, _)| held);
+        if let Some(held) = last_missed {
+            self.clients[at].old = Some((done.wish.0, held.shown()));
+        }
+        self.tracker.0.on_read(quorum, nodes, (id, at), done, last_missed);
+        self.reads.count(quorums, missed().count(), &chances[..known.min(BEHIND_MAX)]);
+    }
+
+    /// Returns the value of the write that a read missed, if it is its client's last read to miss one.
+    pub(super) fn missed_by(&self, read: OperationId) -> Option<u32> {
+        self.clients.iter().filter_map(|seen| seen.old).find(|(id, _)| *id == read).map(|(_, value)| value)
+    }
+
+    /// Whether every read met every write so far, whatever clients were turned to.
+    pub(super) fn was_strict(&self, quorum: &Quorum) -> bool {
+        self.least.is_none_or(|[r, w]| quorum.meet(r, w))
+    }
+
+    /// Adds to a client whether its last read was old, and how old reads are.
+    pub(super) fn witness(&self, quorum: &Quorum, view: &mut NodeView) {
+        let facts = view.panels.iter().filter_map(|panel| match panel {
+            Panel::Facts { facts, .. } => Some(facts),
+            _ => None,
+        });
+        let Some(last) = facts.flatten().find(|fact| fact.label == OPERATION) else { return };
+        let old = self.clients.iter().filter_map(|seen| seen.old).find(|(id, _)| id.phrase() == last.value);
+        if let (Some((_, missed)), Some(Fact { value: Phrase::Parts(parts), .. })) = (old, &view.headline) {
+            let (thinks, truth) =
+                (("x is ", parts[0].clone()).phrase(), (name(missed), " had already been written").phrase());
+            view.belief = Some(Belief { thinks, truth });
+        }
+        if !self.reads.is_empty() {
+            view.panels.insert(0, self.staleness(quorum));
+        }
+    }
+
+    /// How old reads are.
+    pub(super) fn staleness(&self, quorum: &Quorum) -> Panel {
+        let is_misordered = self.tracker.0.has_misordered_versions;
+        let mut series = self.reads.series(quorum, !is_misordered && self.has_theory(quorum));
+        if is_misordered {
+            for curve in &mut series.curves {
+                curve.label += " by version only";
+            }
+        }
+        Panel::Series(series)
+    }
+
+    /// Whether the formulas hold: quorums overlap, or one client's writes have stayed at W replicas drawn at random.
+    fn has_theory(&self, quorum: &Quorum) -> bool {
+        let has_twin = quorum.trusts_first || quorum.takes_any || quorum.skips_write_back;
+        let is_plain = !has_twin
+            && !self.has_lost_data.0
+            && quorum.stand_ins().next().is_none()
+            && self.tombstones.0.0.is_empty();
+        let is_random = quorum.writes_few && quorum.versions != Versions::Abd && quorum.clients == 1;
+        is_plain && (self.was_strict(quorum) || (is_random && !quorum.repairs && !self.has_spread.0))
+    }
+}

@@ -1,0 +1,247 @@
+//! Quorum storage: Gifford, *Weighted voting for replicated data* (1979); DeCandia et al., *Dynamo* (2007); Attiya, Bar-Noy and
+//! Dolev, *Sharing memory robustly in message-passing systems* (1995), the ABD register.
+//!
+//! # The idea
+//!
+//! N replicas keep a value x. A write goes to all of them, and is complete when W have acknowledged it. A read asks all of them, and is
+//! complete when R have replied. If R + W > N, any R replicas overlap any W, so a read sees the last completed write (1979).
+//! There is no leader, and a few replicas may be down.
+//!
+//! # Which value is newer
+//!
+//! A read receives old and new values, so each has a version. It may be the time of its writer's clock; then a clock that is wrong
+//! makes a write vanish. Or it says which writes its writer knew, a version vector. If two writers knew nothing of each other,
+//! both values stay, as *siblings*, until somebody reads both and writes again (2007 §4.4).
+//!
+//! # Read repair and hinted handoff
+//!
+//! A reader that receives an old value sends that replica the new one: *read repair* (2007 §5). If replicas are silent, *stand-ins*
+//! may take a write for them and hand it over later: *hinted handoff*. Such a quorum is *sloppy*: a later read need not overlap it
+//! (2007 §4.6).
+//!
+//! # Deletes
+//!
+//! A delete writes a *tombstone*: a version without a value, which is stored, repaired and handed over like any other. Without it, a
+//! replica that missed the delete would seem to have the newest value. Real systems purge tombstones after a grace period; a hint or
+//! a replica that returns later than that resurrects the value.
+//!
+//! # The ABD register
+//!
+//! With R + W > N alone, a write under way may be seen by one read and missed by the next. So in the ABD register a reader stores
+//! what it has found at W replicas before returning it (1995). So that several clients can write, a writer first asks for the
+//! highest version (Lynch and Shvartsman 1997). It is *linearizable*: it looks as if there were one copy.
+//!
+//! # Less than a quorum
+//!
+//! With R + W ≤ N operations are faster, and a read may be stale. How often is known: see [`playground_engine::toolkit::pbs`].
+//!
+//! [`Protocol::SIMPLIFICATIONS`] lists what is left out.
+//!
+//! [`state`] has the nodes' state, `client` and `replica` the handlers, and `figure` the picture of the two quorums.
+
+#![doc = include_str!("about.md")]
+
+mod anomalies;
+mod client;
+mod figure;
+mod ghost;
+pub mod message;
+mod meta;
+#[cfg(test)]
+mod mutation_tests;
+mod properties;
+mod replica;
+pub mod rules;
+mod scenarios;
+mod staleness;
+pub mod state;
+mod tour;
+mod view;
+
+use ghost::Ghost;
+use message::Msg;
+pub use meta::{Quorum, Versions};
+use playground_engine::id::NodeId;
+use playground_engine::measure::{Disturbances, Milli, Unit};
+use playground_engine::param::Params;
+use playground_engine::parts;
+use playground_engine::protocol::{
+    Anomaly, Assumption, Cast, Cell, Gauge, Goal, Meta, Nodes, Past, Property, Protocol, Role, SoFar,
+};
+use playground_engine::scenario::Scenario;
+use playground_engine::tour::Tour;
+use playground_engine::view::figure::Figure;
+use playground_engine::view::{Lens, NodeView, Panel, PhaseTrack};
+use state::{Client, Held, Replica, Timer, Version};
+
+const REPLICA: Role = Role::server("n");
+const STAND_IN: Role = Role::server("s").in_band(1);
+const CLIENT: Role = Role::client("c");
+
+parts! { Quorum: Part, Disk;
+    /// A replica, or a stand-in.
+    Replica(Replica) = REPLICA | STAND_IN;
+    /// Reads and writes.
+    Client(Box<Client>) = CLIENT;
+}
+
+impl Quorum {
+    /// Whether a node is one of the N replicas.
+    const fn is_home(&self, id: NodeId) -> bool {
+        id.index() < self.n
+    }
+
+    fn stand_ins(&self) -> impl Iterator<Item = NodeId> + use<> {
+        self.cast().of(STAND_IN)
+    }
+
+    /// The position of a client among the clients.
+    fn client_at(&self, id: NodeId) -> Option<usize> {
+        self.cast().role(id).filter(|(role, _)| *role == CLIENT).map(|(_, at)| at)
+    }
+
+    /// Clamps R or W to the range from 1 to N.
+    fn count(&self, wanted: u64) -> u8 {
+        wanted.clamp(1, self.n as u64) as u8
+    }
+
+    /// Whether any R replicas overlap any W.
+    fn meet(&self, r: u8, w: u8) -> bool {
+        usize::from(r) + usize::from(w) > self.n
+    }
+
+    /// Returns the W with which a version was written.
+    const fn w_of(&self, version: &Version) -> u8 {
+        if let Version::Turned(_, w) = version { *w } else { self.w as u8 }
+    }
+
+    /// The copy of x at a replica or a stand-in, down or not.
+    fn store<'a>(&self, nodes: &'a Nodes<Self>, id: NodeId) -> &'a Held {
+        store(nodes, id.index())
+    }
+
+    /// The copies of x at the N replicas, down or not.
+    fn homes<'a>(&self, nodes: &'a Nodes<Self>) -> impl Iterator<Item = &'a Held> + Clone + use<'a> {
+        (0..self.n.min(nodes.len())).map(|at| store(nodes, at))
+    }
+
+    /// The copies of x at the replicas and the stand-ins.
+    fn stores<'a>(&self, nodes: &'a Nodes<Self>) -> impl Iterator<Item = &'a Held> + use<'a> {
+        (0..nodes.len().saturating_sub(self.clients)).map(|at| store(nodes, at))
+    }
+}
+
+fn store(nodes: &Nodes<Quorum>, at: usize) -> &Held {
+    const NOTHING: &Held = &Held(vec![]);
+    match nodes.cell(NodeId::at(at)) {
+        Cell::Up(Part::Replica(replica)) | Cell::Down(Disk::Replica(replica)) => &replica.held,
+        _ => NOTHING,
+    }
+}
+
+impl Protocol for Quorum {
+    const META: Meta = meta::META;
+    const SCENARIOS: &'static [Scenario] = scenarios::ALL;
+    const GROUPS: [&'static [&'static str]; 2] =
+        [&["one-in-common", "old-read", "how-old", "turned", "abd"], &[]];
+    const TOUR: Option<&'static Tour> = Some(&tour::TOUR);
+    const TALE: Option<&'static Tour> = Self::TOUR;
+    const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
+    const ASSUMPTIONS: &'static [Assumption<Self>] = properties::ASSUMPTIONS;
+    const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
+    const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
+    const KEYWORDS: &'static [&'static str] = &[
+        "quorum",
+        "Cassandra",
+        "read quorum",
+        "write quorum",
+        "quorum intersection",
+        "R + W > N",
+        "leaderless replication",
+        "tunable consistency",
+        "eventual consistency",
+        "stale read",
+        "read repair",
+        "sloppy quorum",
+        "hinted handoff",
+        "version vector",
+        "siblings",
+        "last write wins",
+        "LWW",
+        "tombstone",
+        "ABD",
+        "atomic register",
+        "linearizability",
+        "PBS",
+        "Dynamo",
+        "ScyllaDB",
+        "Riak",
+        "Voldemort",
+    ];
+    const GOALS: &'static [Goal<Self>] = properties::GOALS;
+    const GAUGES: &'static [Gauge<Self>] = &[Gauge {
+        id: "replicas-up-to-date",
+        title: "Replicas that have the newest value",
+        unit: Unit::Count,
+        value: |quorum, nodes, id| {
+            let homes = quorum.homes(nodes);
+            let is_newest = |own: &&Held| homes.clone().all(|other| own.covers(other));
+            (id == NodeId(0)).then(|| Milli::whole(homes.clone().filter(is_newest).count() as u64))
+        },
+    }];
+    type Msg = Msg;
+    type Timer = Timer;
+    type Ghost = Ghost;
+    handlers!();
+
+    fn open(params: &Params) -> Self {
+        Self::read(params)
+    }
+
+    fn cast(&self) -> Cast {
+        let stand_ins = if self.versions == Versions::Abd { 0 } else { self.stand_ins };
+        Cast::new([(REPLICA, self.n), (STAND_IN, stand_ins), (CLIENT, self.clients)])
+    }
+
+    fn observe(&self, ghost: &mut Ghost, nodes: &Nodes<Self>, actor: NodeId) {
+        ghost.observe(self, nodes, actor);
+    }
+
+    fn theory_applies(&self, _: &str, disturbances: &Disturbances) -> bool {
+        disturbances.is_none()
+    }
+
+    fn view(&self, nodes: &Nodes<Self>, id: NodeId, _: &Lens) -> NodeView {
+        self.view_of(nodes, id)
+    }
+
+    fn witness(&self, ghost: &Ghost, view: &mut NodeView) {
+        ghost.witness(self, view);
+    }
+
+    fn witness_run(&self, ghost: &Ghost) -> Option<Panel> {
+        (self.load_us > 0 && self.reads_after_us == 0).then(|| ghost.staleness(self))
+    }
+
+    fn translate(&self, operation: u8, args: &[u64]) -> Option<(u8, Vec<u64>)> {
+        let taken =
+            |wanted: &u64| if operation == client::TURN { u64::from(self.count(*wanted)) } else { *wanted };
+        Some((operation, args.iter().map(taken).collect()))
+    }
+
+    fn phases(&self, nodes: &Nodes<Self>) -> Vec<PhaseTrack> {
+        self.phase_tracks(nodes)
+    }
+
+    fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {
+        vec![self.figure(past)]
+    }
+
+    fn figure_steps(&self) -> u64 {
+        figure::STEPS
+    }
+
+    fn overview(&self, nodes: &Nodes<Self>, so_far: SoFar<'_>) -> Vec<Panel> {
+        vec![self.rule(nodes, so_far.cuts)]
+    }
+}

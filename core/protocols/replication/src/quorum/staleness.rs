@@ -1,0 +1,70 @@
+//! How many versions behind reads were, beside what theory expects (Bailis et al. 2012).
+
+use super::Quorum;
+use playground_engine::measure::Unit;
+use playground_engine::toolkit::pbs;
+use playground_engine::view::{Axis, Curve, Kept, SeriesView};
+
+/// Reads are told apart by how many versions they are behind, up to this.
+pub(super) const BEHIND_MAX: usize = 4;
+
+/// How old reads were under the present R and W.
+#[derive(Debug, Clone, Default, Hash)]
+pub(super) struct Reads {
+    quorums: [u8; 2],
+    /// For each number of versions, from 1: reads before which as many had been written, and how many of them were that far behind.
+    counts: [[u32; 2]; BEHIND_MAX],
+    /// How many of them were to be expected, in millionths.
+    expected: [u64; BEHIND_MAX],
+}
+
+impl Reads {
+    /// Counts a read under these R and W that was `behind` versions behind. `chances` has, for each number of versions that it could
+    /// have missed, how likely that was, in millionths.
+    pub(super) fn count(&mut self, quorums: [u8; 2], behind: usize, chances: &[u32]) {
+        if self.quorums != quorums {
+            *self = Self { quorums, ..Self::default() };
+        }
+        for (at, chance) in chances.iter().enumerate() {
+            self.counts[at][0] += 1;
+            self.counts[at][1] += u32::from(behind > at);
+            self.expected[at] += u64::from(*chance);
+        }
+    }
+
+    /// Whether no read after a write has been counted.
+    pub(super) const fn is_empty(&self) -> bool {
+        self.counts[0][0] == 0
+    }
+
+    /// How many reads were how far behind, with the curves of theory if it applies.
+    pub(super) fn series(&self, quorum: &Quorum, has_theory: bool) -> SeriesView {
+        let [r, w] = self.quorums.map(usize::from);
+        let curve = |label: &str, is_theory, share: &dyn Fn(usize) -> u64| Curve {
+            label: label.into(),
+            is_theory,
+            points: (0..BEHIND_MAX)
+                .filter(|at| self.counts[*at][0] > 0)
+                .map(|at| (1_000 * (at as i64 + 1), share(at).cast_signed()))
+                .collect(),
+        };
+        let measured = |at: usize| 1_000 * u64::from(self.counts[at][1]) / u64::from(self.counts[at][0]);
+        let spread = |at: usize| self.expected[at] / u64::from(self.counts[at][0]) / 1_000;
+        let closed = |at: usize| (pbs::missed_all(quorum.n, w, r, at + 1) * 1_000.0) as u64;
+        let mut curves = vec![curve("measured", false, &measured)];
+        if has_theory {
+            curves.push(curve("theory, if writes spread no further during a read", true, &spread));
+            curves.push(curve("theory, if they stay at W replicas", true, &closed));
+        }
+        SeriesView {
+            title: "Stale reads",
+            kept: Kept::Volatile,
+            axes: [
+                Axis::new("versions behind (at least)", Unit::Count),
+                Axis::new("reads with this R and W", Unit::Share),
+            ],
+            curves,
+            limits: vec![],
+        }
+    }
+}

@@ -1,0 +1,271 @@
+//! The memory of clients and replicas.
+
+use super::message::Msg;
+use playground_engine::id::{NodeId, OperationId};
+use playground_engine::time::LocalTime;
+use playground_engine::timers;
+use playground_engine::toolkit::client_history::ClientSeen;
+use playground_engine::toolkit::registers::{Answer, Call};
+use playground_engine::toolkit::servers::ServerSet;
+use playground_engine::toolkit::vector_clock::{Relation, VectorClock};
+use playground_engine::value::{Phrase, Say, Value};
+use std::collections::VecDeque;
+use std::hash::{Hash, Hasher};
+
+/// The value that a delete writes. It has a version like any other, and reads as 0, as x does before its first write.
+pub const TOMBSTONE: u32 = u32::MAX;
+
+/// Returns a stored value as a sentence names it: `20`, `a tombstone`.
+pub(super) fn name(value: u32) -> String {
+    if value == TOMBSTONE { "a tombstone".into() } else { value.to_string() }
+}
+
+/// Commands a client keeps for later.
+pub const QUEUE_MAX: usize = 8;
+/// Values that stand side by side at most. Each client has one among them at most, unless its disk has forgotten what it wrote.
+const SIBLINGS_MAX: usize = 8;
+
+timers! { Timer;
+    /// When it fires, a client reads or writes something by itself.
+    Load = "next read or write";
+    /// When it fires, a client has waited long enough for answers.
+    Patience = "request timeout";
+    /// When it fires, a stand-in tries to hand over what it keeps for others.
+    Hand = "handoff";
+    /// When it fires, a replica removes its tombstones.
+    Purge = "purge";
+}
+
+/// How new a value is.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Version {
+    /// When it was written, by the clock of whoever wrote it.
+    At(LocalTime, NodeId),
+    /// One more than the highest that its writer found.
+    Count(u32, NodeId),
+    /// The writes that its writer knew, and this one.
+    Vector(VectorClock),
+    /// One of the others, by a writer that was turned to this W. The W only decides how a reader explains a late answer.
+    Turned(Box<Self>, u8),
+}
+
+/// A writer's W changes no state, so it is left out.
+impl Hash for Version {
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        std::mem::discriminant(self.plain()).hash(hasher);
+        match self.plain() {
+            Self::At(time, by) => (time, by).hash(hasher),
+            Self::Count(count, by) => (count, by).hash(hasher),
+            Self::Vector(clock) => clock.hash(hasher),
+            Self::Turned(..) => {}
+        }
+    }
+}
+
+impl Version {
+    /// Returns it without its writer's W.
+    pub(super) const fn plain(&self) -> &Self {
+        if let Self::Turned(version, _) = self { version } else { self }
+    }
+
+    /// Whether it is that one, or newer.
+    pub fn covers(&self, other: &Self) -> bool {
+        match (self.plain(), other.plain()) {
+            (Self::At(time, by), Self::At(other, other_by)) => (time, by) >= (other, other_by),
+            (Self::Count(count, by), Self::Count(other, other_by)) => (count, by) >= (other, other_by),
+            (Self::Vector(own), Self::Vector(other)) => {
+                matches!(own.compare(other), Relation::After | Relation::Equal)
+            }
+            _ => false,
+        }
+    }
+
+    /// Its count, if it has one.
+    pub const fn count(&self) -> u32 {
+        if let Self::Count(count, _) = self.plain() { *count } else { 0 }
+    }
+}
+
+impl Say for Version {
+    fn phrase(&self) -> Phrase {
+        match self {
+            Self::At(time, by) => (*by, " at ", *time).phrase(),
+            Self::Count(count, by) => Value::Ballot(*count, Some(*by)).phrase(),
+            Self::Vector(clock) => clock.phrase(),
+            Self::Turned(version, _) => version.phrase(),
+        }
+    }
+}
+
+/// A copy of x: the newest value with its version. There are several, *siblings*, where none is the newest.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
+pub struct Held(pub Vec<(u32, Version)>);
+
+impl Held {
+    /// Whether it has everything that the other has, or something newer.
+    pub fn covers(&self, other: &Self) -> bool {
+        other.0.iter().all(|(_, version)| self.has(version))
+    }
+
+    /// Whether it has this version or a newer one.
+    pub(super) fn has(&self, version: &Version) -> bool {
+        self.0.iter().any(|(_, own)| own.covers(version))
+    }
+
+    /// Takes what is newer from another.
+    pub fn merge(&mut self, other: &Self) {
+        for (value, version) in &other.0 {
+            if !self.has(version) {
+                self.0.retain(|(_, own)| !version.covers(own));
+                let at = self.0.partition_point(|(own, _)| own < value);
+                self.0.insert(at, (*value, version.clone()));
+                self.0.truncate(SIBLINGS_MAX);
+            }
+        }
+    }
+
+    /// The value; x is 0 at first and after a delete. Of siblings it is the highest.
+    pub fn value(&self) -> u32 {
+        self.0.iter().map(|(value, _)| *value).rfind(|value| *value != TOMBSTONE).unwrap_or(0)
+    }
+
+    /// All values, as they are answered.
+    pub fn values(&self) -> Vec<u64> {
+        let answered = |(value, _): &(u32, Version)| if *value == TOMBSTONE { 0 } else { u64::from(*value) };
+        if self.0.is_empty() { vec![0] } else { self.0.iter().map(answered).collect() }
+    }
+
+    /// Whether it holds tombstones and nothing else.
+    pub(super) fn is_deleted(&self) -> bool {
+        self.0.first().is_some_and(|(value, _)| *value == TOMBSTONE)
+    }
+
+    /// Whether it holds a tombstone, perhaps beside a value.
+    pub(super) fn has_tombstone(&self) -> bool {
+        self.0.last().is_some_and(|(value, _)| *value == TOMBSTONE)
+    }
+
+    /// Returns its tombstones.
+    pub(super) fn tombstones(&self) -> Self {
+        Self(self.0.iter().filter(|(value, _)| *value == TOMBSTONE).cloned().collect())
+    }
+
+    /// Returns the value, or [`TOMBSTONE`] if x is deleted.
+    pub(super) fn shown(&self) -> u32 {
+        if self.is_deleted() { TOMBSTONE } else { self.value() }
+    }
+
+    /// Returns a copy with each tombstone of `other` that removes nothing from it. Lacking such a tombstone is as good as having it.
+    pub(super) fn with_tombstones_of(&self, other: &Self) -> Self {
+        let mut agreeing = other.tombstones();
+        agreeing.0.retain(|(_, tombstone)| {
+            !self.0.iter().any(|(value, own)| *value != TOMBSTONE && tombstone.covers(own))
+        });
+        let mut all = self.clone();
+        all.merge(&agreeing);
+        all
+    }
+}
+
+/// Returns a stored value as a panel shows it: `20`, `deleted`.
+pub(super) fn value_phrase(value: u32) -> Phrase {
+    if value == TOMBSTONE { "deleted".phrase() } else { value.phrase() }
+}
+
+impl Say for Held {
+    fn phrase(&self) -> Phrase {
+        if self.0.is_empty() {
+            return "nothing yet".phrase();
+        }
+        let told =
+            |(value, version): &(u32, Version)| (value_phrase(*value), " (", version.phrase(), ")").phrase();
+        Phrase::joined(self.0.iter().map(told), " and ")
+    }
+}
+
+/// A replica, or a stand-in. All of it is on disk.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
+pub struct Replica {
+    /// Its store.
+    pub held: Held,
+    /// The replicas that a stand-in keeps it for.
+    pub owes: ServerSet,
+}
+
+/// The disk of a client.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
+pub struct Memory {
+    /// Rounds begun so far.
+    pub rounds: u32,
+    /// The time or the count in its last version.
+    pub stamp: u64,
+    /// All writes that it knows of: those it read, and its own.
+    pub knows: VectorClock,
+}
+
+/// A requested operation: its id and its call.
+pub type Wish = (OperationId, Call);
+
+/// A client. It coordinates its reads and writes itself.
+#[derive(Debug, Clone, Hash)]
+pub struct Client {
+    /// Its disk.
+    pub memory: Memory,
+    /// R: replicas that must answer a question.
+    pub r: u8,
+    /// W: replicas that must confirm a write.
+    pub w: u8,
+    /// The round under way.
+    pub round: Option<Round>,
+    /// The next operation.
+    pub queue: VecDeque<Wish>,
+    /// The last round of the last operation that ended.
+    pub done: Option<Round>,
+}
+
+/// A question to the replicas, or something that they are to store.
+#[derive(Debug, Clone, Hash)]
+pub struct Round {
+    /// Its purpose.
+    pub wish: Wish,
+    /// Its number.
+    pub number: u32,
+    /// Whether something is to be stored.
+    pub stores: bool,
+    /// The value to be stored; the value read, once the operation has ended.
+    pub held: Held,
+    /// Replicas that have answered, with the versions they hold if that was asked.
+    pub answers: Vec<(NodeId, Held)>,
+    /// How many replicas had answered the operation, as far as the client believes, when the round before this one ended or the
+    /// operation did.
+    pub sure: u8,
+}
+
+impl Round {
+    /// The request to a replica, or to the one that stands in for it.
+    pub fn message(&self, home: NodeId) -> Msg {
+        let number = self.number;
+        if self.stores { Msg::Store { number, home, held: self.held.clone() } } else { Msg::Ask { number } }
+    }
+
+    /// Whether somebody has answered.
+    pub fn has_heard(&self, id: NodeId) -> bool {
+        self.answers.iter().any(|(from, _)| *from == id)
+    }
+}
+
+impl Client {
+    /// As [`playground_engine::toolkit::client_history`] wants to know it.
+    pub fn seen(&self) -> ClientSeen {
+        let answer = self.done.as_ref().map(|done| match done.wish.1 {
+            Call::Get { .. } => Answer::Value(done.held.value()),
+            _ => Answer::Done,
+        });
+        let as_put = |call| match call {
+            Call::Put { key, value: TOMBSTONE } => Call::Put { key, value: 0 },
+            call => call,
+        };
+        let waits = self.round.as_ref().map(|round| (round.wish.0.0 as u32, as_put(round.wish.1)));
+        ClientSeen { waits, answer }
+    }
+}

@@ -1,0 +1,88 @@
+//! The guided tour of quorum storage, for beginners.
+
+use playground_engine::action::Command;
+use playground_engine::id::NodeId;
+use playground_engine::tour::{Tour, TourContext, ask};
+use playground_engine::tour_steps;
+use playground_engine::view::{MemberKind, Status};
+
+/// In the tour, one of three replicas misses a write. A read of two replicas still returns it; a read of one may not.
+pub(super) static TOUR: Tour = Tour {
+    // Read repair is off, so that the stale replica stays stale.
+    params: &[("load-ms", 0), ("read-repair", 0)],
+    seed: 1,
+    tempo: 15,
+    ..Tour::of(STEPS)
+};
+
+/// Indices of the tour steps at which one replica misses the write and at which another is crashed.
+const MISSES: usize = 1;
+const KNOWS: usize = 4;
+
+/// Indices of the operations.
+const PUT: u8 = 0;
+const GET: u8 = 1;
+const TURN: u8 = 2;
+
+/// The price before and after.
+const OLD: &str = "20";
+const NEW: &str = "25";
+
+tour_steps! { list STEPS;
+    |_| Some(NodeId(0)) =>
+        "In quorum replication, several servers each keep a copy of the data. These N = 3 replicas store a ticket price, x.",
+        does |seen| ask_client(seen, 0, PUT, &[0, 20]);
+    |seen| with(seen, OLD).last().filter(|_| with(seen, OLD).count() == 3) =>
+        "All three replicas store 20. Your turn: crash {who}, so that it misses the next write.",
+        turn "Crash {who}", |seen| vec![Command::Crash(seen.who(MISSES))];
+    |seen| crashed(seen).next() =>
+        "Now client c1 writes 25. It waits for W = 2 replicas to acknowledge it. {who} is down and misses it.", does |seen| ask_client(seen, 0, PUT, &[0, 25]);
+    |seen| crashed(seen).next().filter(|_| with(seen, NEW).count() == 2 && is_answered(seen, 0)) =>
+        "Two replicas have acknowledged 25. They form a write quorum, so the write is complete. Now {who} restarts.",
+        does |seen| crashed(seen).map(Command::Restart).collect();
+    |seen| with(seen, NEW).next().filter(|_| with(seen, OLD).count() == 1) =>
+        "{old} still has 20. Make it harder: crash {who}, which has the new price.",
+        turn "Crash {who}", |seen| vec![Command::Crash(seen.who(KNOWS))];
+    |seen| {
+        with(seen, NEW).next().filter(|_| with(seen, OLD).count() == 1 && crashed(seen).count() == 1)
+    } =>
+        "Of the running replicas, only {who} has 25. Client c2 reads, and waits for R = 2 replies: a read quorum.",
+        does |seen| ask_client(seen, 1, GET, &[0]);
+    |seen| client(seen, 1).filter(|id| seen.shows(*id, NEW)) =>
+        "{who} receives 20 and 25. Each value carries a version, here a timestamp, so {who} returns the newer one.";
+    |seen| with(seen, NEW).next() =>
+        "That was no accident. Two groups of two out of three always overlap, so one reply had the latest write. What if R = 1?",
+        does |seen| ask_client(seen, 1, TURN, &[1, 2]);
+    |seen| with(seen, NEW).next() =>
+        "c2 now uses R = 1 and trusts the first reply, which is faster. Crash {who}, which has the new price.",
+        turn "Crash {who}", |seen| with(seen, NEW).map(Command::Crash).collect();
+    |seen| with(seen, OLD).next().filter(|_| with(seen, NEW).next().is_none()) =>
+        "Only {who} is still running, and it has the old price. c2 reads again.", does |seen| ask_client(seen, 1, GET, &[0]);
+    |seen| client(seen, 1).filter(|id| seen.shows(*id, OLD)) =>
+        "{who} returns 20, although the write of 25 is complete. This is a stale read: the two quorums do not overlap.";
+    |seen| client(seen, 1) =>
+        "The rule: if R + W > N, every read quorum overlaps every write quorum, so a read sees the latest completed write. \
+         Otherwise it may be stale.";
+}
+
+/// Returns the running replicas that show this price.
+fn with<'a>(seen: &'a TourContext<'_>, price: &'static str) -> impl Iterator<Item = NodeId> + 'a {
+    seen.servers().map(|node| node.id).filter(move |id| seen.shows(*id, price))
+}
+
+fn crashed(seen: &TourContext<'_>) -> impl Iterator<Item = NodeId> {
+    seen.frame.nodes.iter().filter(|node| node.status == Status::Crashed).map(|node| node.id)
+}
+
+/// Returns the client with this index.
+fn client(seen: &TourContext<'_>, at: usize) -> Option<NodeId> {
+    seen.frame.nodes.iter().filter(|node| node.kind == MemberKind::Client).nth(at).map(|node| node.id)
+}
+
+fn ask_client(seen: &TourContext<'_>, at: usize, operation: u8, args: &[u64]) -> Vec<Command> {
+    client(seen, at).map(|client| ask(client, operation, args)).into_iter().collect()
+}
+
+fn is_answered(seen: &TourContext<'_>, at: usize) -> bool {
+    client(seen, at).is_some_and(|client| seen.is_answered(client))
+}
