@@ -17,7 +17,7 @@ use crate::install::Sudo;
 use crate::report::{Outcome, Report};
 use crate::test_output::TestResults;
 use crate::tools::{Tool, Toolbox};
-use crate::{imports, npm_package, site};
+use crate::{imports, npm_package, site, size};
 
 /// The options of `test`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -92,7 +92,7 @@ const FAST_STEPS: [Step; 2] = [
 const NATIVE_STEPS: [Step; 5] = [
     Step::new("formatting", &[Tool::Linters], formatting),
     Step::new("clippy", &[Tool::Linters, Tool::WasmTarget], clippy),
-    Step::new("rustdoc", &[Tool::WasmTarget], rustdoc),
+    Step::new("rustdoc", &[], rustdoc),
     Step::new("native tests", &[], native_tests),
     Step::new("examples in the docs", &[], doc_tests),
 ];
@@ -103,7 +103,7 @@ const BROWSER_STEPS: [Step; 7] = [
     Step::new("npm package", &npm_package::TOOLS, npm_tarball),
     Step::new("core imports nothing", &[Tool::WasmTarget], core_imports),
     Step::new("page in Chromium", &[Tool::WasmTarget, Tool::WasmBindgen, Tool::Chromium], page_tests),
-    Step::new("size budget", &[], size_budget).on_site(),
+    Step::new("size budget", &size::TOOLS, size_budget).on_site(),
     Step::new("end to end in Chromium", &[Tool::Chromium, Tool::Node, Tool::NodePackages], end_to_end)
         .on_site(),
 ];
@@ -180,9 +180,7 @@ fn clippy(_: &Toolbox, log: &Log) -> Result<Outcome> {
 }
 
 fn rustdoc(_: &Toolbox, log: &Log) -> Result<Outcome> {
-    for packages in [&NATIVE_PACKAGES[..], &WASM_PACKAGES] {
-        log.run(cargo().args(["doc", "--no-deps"]).args(packages).env("RUSTDOCFLAGS", "--deny warnings"))?;
-    }
+    log.run(cargo().args(["doc", "--no-deps", "--workspace"]).env("RUSTDOCFLAGS", "--deny warnings"))?;
     Ok(Outcome::pass())
 }
 
@@ -235,7 +233,8 @@ fn page_tests(toolbox: &Toolbox, log: &Log) -> Result<Outcome> {
         "--profile=wasm",
         "--package",
         "playground-page-tests",
-        "--lib",
+        "--tests",
+        "--no-fail-fast",
         "--target",
         WASM_TARGET,
     ]);
@@ -253,13 +252,15 @@ fn page_tests(toolbox: &Toolbox, log: &Log) -> Result<Outcome> {
     run_tests(toolbox.equip(&mut command), log)
 }
 
-fn size_budget(_: &Toolbox, log: &Log) -> Result<Outcome> {
-    log.run(&mut site::size_command())?;
-    let summary = log.text()?.lines().last().unwrap_or_default().to_owned();
-    Ok(Outcome { note: summary, ..Outcome::pass() })
+fn size_budget(toolbox: &Toolbox, log: &Log) -> Result<Outcome> {
+    let sizes = size::Sizes::of(toolbox, &site::dist())?;
+    log.write(&sizes.table()?)?;
+    Ok(Outcome { note: sizes.check()?, ..Outcome::pass() })
 }
 
 fn end_to_end(toolbox: &Toolbox, log: &Log) -> Result<Outcome> {
+    // Builds `quorum`, whose verdicts a test compares with the page's, as the native tests do.
+    log.run(cargo().args(["test", "--workspace", "--test", CLI_TESTS, "--no-run"]))?;
     let mut command = cargo();
     command.args(["test", "--workspace", "--test", "e2e", "--", "--include-ignored"]);
     // One more than the cores, since part of a test is waiting for the browser.
@@ -287,7 +288,7 @@ fn outcome_of(is_success: bool, results: &TestResults) -> Outcome {
 mod tests {
     use super::*;
 
-    /// Returns the sorted names of the test programs that cargo finds in a folder: `NAME.rs` and `NAME/main.rs`.
+    /// Returns the sorted names of the test programs in a folder: `NAME.rs` and `NAME/main.rs`.
     fn test_programs(folder: &str) -> Vec<String> {
         let paths = fs::read_dir(root().join(folder)).unwrap().map(|entry| entry.unwrap().path());
         let programs =

@@ -3,6 +3,7 @@
 use std::env;
 use std::ffi::OsStr;
 use std::fs::{self, File};
+use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
@@ -41,6 +42,11 @@ impl Log {
     /// As [`run`], with the output in the log.
     pub(crate) fn run(&self, command: &mut Command) -> Result<()> {
         run(self.capture(command)?)
+    }
+
+    /// Appends a text.
+    pub(crate) fn write(&self, text: &str) -> Result<()> {
+        Ok((&self.file).write_all(text.as_bytes())?)
     }
 
     /// Returns everything that was logged.

@@ -4,7 +4,7 @@
 //! links all of the core as the release build compiled it, including what the page never calls.
 
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::process::Stdio;
 
 use anyhow::{Context, Result, ensure};
@@ -13,8 +13,15 @@ use wasmparser::{Parser, Payload};
 
 use crate::command::{Log, WASM_TARGET, cargo, program, target_folder};
 
-/// The core's crate name, as it occurs in mangled function names.
-const MANGLED_CRATE_NAME: &[u8] = b"15playground_core";
+/// The crates of the core.
+const CRATES: [&str; 6] = [
+    "playground_core",
+    "playground_engine",
+    "playground_byzantine",
+    "playground_consensus",
+    "playground_coordination",
+    "playground_replication",
+];
 
 /// Links the core as a module of its own, and fails if that imports anything.
 pub(crate) fn check(log: &Log) -> Result<()> {
@@ -25,8 +32,8 @@ pub(crate) fn check(log: &Log) -> Result<()> {
     Ok(())
 }
 
-/// Returns the core's library. It is built as a dependency of the page, so that the release build's is reused.
-fn compile(log: &Log) -> Result<PathBuf> {
+/// Returns the libraries of [`CRATES`]. They are built as dependencies of the page, so that the release build's are reused.
+fn compile(log: &Log) -> Result<Vec<PathBuf>> {
     let mut command = cargo();
     command.args([
         "build",
@@ -42,16 +49,23 @@ fn compile(log: &Log) -> Result<PathBuf> {
         .stdout(Stdio::piped())
         .output()?;
     ensure!(output.status.success(), "the page does not compile");
-    let mut messages = serde_json::Deserializer::from_slice(&output.stdout).into_iter::<Value>().flatten();
-    let core =
-        messages.find(|m| m["reason"] == "compiler-artifact" && m["target"]["name"] == "playground_core");
-    let core = core.context("cargo did not report the core")?;
-    let mut files = core["filenames"].as_array().into_iter().flatten().filter_map(Value::as_str);
-    Ok(files.find(|file| file.ends_with(".rlib")).context("cargo reported no library of the core")?.into())
+    let messages: Vec<Value> =
+        serde_json::Deserializer::from_slice(&output.stdout).into_iter().flatten().collect();
+    let library = |name: &str| {
+        let artifact =
+            messages.iter().find(|m| m["reason"] == "compiler-artifact" && m["target"]["name"] == name)?;
+        let mut files = artifact["filenames"].as_array()?.iter().filter_map(Value::as_str);
+        files.find(|file| file.ends_with(".rlib")).map(PathBuf::from)
+    };
+    CRATES
+        .iter()
+        .map(|name| library(name).with_context(|| format!("cargo reported no library {name}")))
+        .collect()
 }
 
-/// Links every function of the library, with what it uses of its dependencies, and returns the module's path.
-fn link(library: &Path, log: &Log) -> Result<PathBuf> {
+/// Links every function of the libraries, with what they use of their dependencies, and returns the module's path.
+fn link(libraries: &[PathBuf], log: &Log) -> Result<PathBuf> {
+    let library = &libraries[0];
     let folder = target_folder().join("core-imports");
     fs::create_dir_all(&folder)?;
     let (source, module) = (folder.join("whole_core.rs"), folder.join("whole_core.wasm"));
@@ -64,12 +78,13 @@ fn link(library: &Path, log: &Log) -> Result<PathBuf> {
     for dependencies in [library.with_file_name(""), target_folder().join("wasm").join("deps")] {
         command.arg(format!("-Ldependency={}", dependencies.display()));
     }
-    let library = library.to_string_lossy();
-    // rustc has already named the library, and the linker may have taken some of its objects from there.
-    let keep_all = ["--no-gc-sections", "--allow-multiple-definition"];
-    for argument in keep_all.into_iter().chain(["--whole-archive", &library, "--no-whole-archive"]) {
-        command.arg(format!("-Clink-arg={argument}"));
-    }
+    // rustc has already named the libraries, and the linker may have taken some of their objects from there.
+    command.args(
+        ["--no-gc-sections", "--allow-multiple-definition", "--whole-archive"]
+            .map(|flag| format!("-Clink-arg={flag}")),
+    );
+    command.args(libraries.iter().map(|library| format!("-Clink-arg={}", library.display())));
+    command.arg("-Clink-arg=--no-whole-archive");
     log.run(&mut command)?;
     Ok(module)
 }
@@ -79,7 +94,7 @@ fn link(library: &Path, log: &Log) -> Result<PathBuf> {
 struct Contents {
     /// Each import, as `module.name`.
     imports: Vec<String>,
-    /// Whether any function's name is one of the core.
+    /// Whether each of [`CRATES`] occurs in the name of a function.
     names_core: bool,
 }
 
@@ -95,8 +110,8 @@ impl Contents {
                     }
                 }
                 Payload::CustomSection(section) if section.name() == "name" => {
-                    let mut windows = section.data().windows(MANGLED_CRATE_NAME.len());
-                    contents.names_core = windows.any(|window| window == MANGLED_CRATE_NAME);
+                    let names = String::from_utf8_lossy(section.data());
+                    contents.names_core = CRATES.iter().all(|name| names.contains(name));
                 }
                 _ => {}
             }

@@ -34,7 +34,16 @@ pub(crate) fn install(tool: Tool, sudo: Sudo) -> Result<()> {
         Tool::WasmBindgen => {
             let version = tools::wasm_bindgen_version()?;
             // Not `--locked`: its lock file names a yanked crate.
-            rust_program("wasm-bindgen-cli", &version, &[], "to generate JavaScript bindings", "two minutes")
+            let optimised = WASM_BINDGEN_HOT_CRATES
+                .map(|name| format!("--config=profile.dev.package.{name}.opt-level=1"));
+            let options = optimised.each_ref().map(String::as_str);
+            rust_program(
+                "wasm-bindgen-cli",
+                &version,
+                &options,
+                "to generate JavaScript bindings",
+                "two minutes",
+            )
         }
         Tool::Node => apt(&["nodejs", "npm"], "to check the JavaScript", sudo).with_context(|| {
             format!("install Node.js {} or newer with npm (https://nodejs.org)", tools::NODE_VERSION_MIN)
@@ -57,6 +66,10 @@ pub(crate) fn install(tool: Tool, sudo: Sudo) -> Result<()> {
     }
 }
 
+/// Where wasm-bindgen spends its time. It runs after every edit, so these are worth optimising.
+const WASM_BINDGEN_HOT_CRATES: [&str; 6] =
+    ["walrus", "wasmparser", "wasm-encoder", "leb128fmt", "rustc-demangle", "wasm-bindgen-cli-support"];
+
 const NPM_OPTIONS: [&str; 4] = ["--no-audit", "--no-fund", "--ignore-scripts", "--loglevel=error"];
 
 fn announce(what: &str, why: &str, duration: &str) {
@@ -70,8 +83,8 @@ fn rustup(arguments: &[&str], why: &str) -> Result<()> {
     run(program("rustup").args(arguments)).context(by_hand)
 }
 
-/// Installs a program of crates.io: prebuilt if possible, else compiled. It is not optimised, which would take longer than it
-/// saves.
+/// Installs a program of crates.io: prebuilt if possible, else compiled. It is not optimised unless `options` say so, which
+/// would take longer than it saves.
 fn rust_program(name: &str, version: &str, options: &[&str], why: &str, duration: &str) -> Result<()> {
     announce(&format!("{name} {version}"), why, &format!("{duration} if it has to be compiled"));
     into_cache(name, version, |folder| {
@@ -82,6 +95,9 @@ fn rust_program(name: &str, version: &str, options: &[&str], why: &str, duration
         let mut command = cargo();
         command.args(["install", &package, "--quiet", "--debug", "--no-default-features"]).args(options);
         command.arg("--root").arg(folder).env("CARGO_PROFILE_DEV_DEBUG", "0");
+        command
+            .env("CARGO_PROFILE_DEV_DEBUG_ASSERTIONS", "false")
+            .env("CARGO_PROFILE_DEV_OVERFLOW_CHECKS", "false");
         // A build folder of its own, since the workspace's may be locked meanwhile.
         command.arg("--target-dir").arg(target_folder().join("tools"));
         run(&mut command).with_context(|| format!("try `cargo install {package}`"))

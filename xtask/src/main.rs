@@ -8,10 +8,11 @@
 //! | [`tools`], [`browser`] | find the tools |
 //! | [`install`] | install them with rustup, cargo, micromamba, npm or apt |
 //! | [`site`] | run Trunk |
+//! | [`size`] | measure the compressed site |
 //! | [`package`] | write the site as a zip archive |
 //! | [`npm_package`] | write the engine as an npm tarball |
 //! | [`notices`] | collect the licences of third-party crates |
-//! | [`post_build`] | Trunk's hook: the hashes of the worker and of the inline script |
+//! | [`post_build`] | Trunk's hook: joins the style sheets, and adds hashes |
 //! | [`checks`] | the steps of `test` |
 //! | [`imports`] | check that the core's wasm imports nothing |
 //! | [`test_output`], [`report`] | count test results, and print the summary |
@@ -28,6 +29,7 @@ mod package;
 mod post_build;
 mod report;
 mod site;
+mod size;
 mod test_output;
 mod tools;
 
@@ -104,7 +106,11 @@ fn perform(task: Task) -> Result<ExitCode> {
         Task::Serve(options) => site::serve(&options)?,
         Task::Build(protocols) => site::build(&protocols)?,
         Task::Package(options) => package::run(&options)?,
-        Task::Size => command::run(&mut site::size_command())?,
+        Task::Size => {
+            let sizes = size::Sizes::of(&Toolbox::gather_all(&size::TOOLS)?, &site::dist())?;
+            print!("{}", sizes.table()?);
+            println!("{}", sizes.check()?);
+        }
         Task::Test(options) => {
             return Ok(if checks::run(options) { ExitCode::SUCCESS } else { ExitCode::FAILURE });
         }

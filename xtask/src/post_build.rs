@@ -1,4 +1,4 @@
-//! Trunk's hook. It adds hashes to the built site.
+//! Trunk's hook. It joins the style sheets, so that a visitor makes one request for them, and adds hashes to the built site.
 //!
 //! **Those of two folders.** Trunk puts a hash into the name of every file but a worker's and those that it copies. The hook
 //! puts one into the names of the folders `worker` and `standalone`, and writes those names into the page. A page therefore
@@ -46,7 +46,7 @@ pub(crate) fn run() -> Result<()> {
 }
 
 fn complete(site: &Path) -> Result<()> {
-    let mut page = fs::read_to_string(site.join(PAGE))?;
+    let mut page = join_style_sheets(site, &fs::read_to_string(site.join(PAGE))?)?;
     for (name, placeholder) in HASHED_FOLDERS {
         let folder = site.join(name);
         let hash = folder_hash(&folder).with_context(|| format!("Trunk built no folder {name}"))?;
@@ -61,6 +61,30 @@ fn complete(site: &Path) -> Result<()> {
     }
     fs::write(site.join(PAGE), &page)?;
     describe_build(site, &page)
+}
+
+/// Replaces the style sheets that a page links to by one file with all of them, in their order. Returns the changed page.
+fn join_style_sheets(site: &Path, page: &str) -> Result<String> {
+    let tags = page.match_indices("<link ").filter_map(|(at, _)| page[at..].split_inclusive('>').next());
+    let tags: Vec<&str> = tags.filter(|tag| tag.contains("stylesheet")).collect();
+    let Some((first, others)) = tags.split_first() else { return Ok(page.to_owned()) };
+    let mut joined = String::new();
+    for tag in &tags {
+        let path = site.join(style_sheet_name(tag)?);
+        joined += &fs::read_to_string(&path).with_context(|| format!("cannot read {}", path.display()))?;
+        joined += "\n";
+        fs::remove_file(path)?;
+    }
+    let name = format!("styles-{}.css", &sha256(joined.as_bytes())[..16]);
+    fs::write(site.join(&name), joined)?;
+    let page = page.replace(style_sheet_name(first)?, &name);
+    Ok(others.iter().fold(page, |page, tag| page.replace(tag, "")))
+}
+
+/// Returns the file name in a `<link>` tag, whose attributes may have lost their quotes to the minifier.
+fn style_sheet_name(tag: &str) -> Result<&str> {
+    let name = tag.split(['"', '\'', ' ', '=', '/', '>']).find(|word| word.ends_with(".css"));
+    name.with_context(|| format!("{tag} names no style sheet"))
 }
 
 /// Writes the build's hash into the page, and that hash and the list of files into the service worker.
@@ -180,6 +204,20 @@ mod tests {
         );
         assert_eq!(build["files"].as_object().context("files")?.len(), 4, "{build}");
         assert!(!completed("abd", "")?.0.contains(hash), "a changed lesson makes another build");
+        Ok(())
+    }
+
+    #[test]
+    fn style_sheets_are_joined_in_the_order_of_the_page() -> Result<()> {
+        let site = tempfile::tempdir()?;
+        fs::write(site.path().join("z-1.css"), "p{}")?;
+        fs::write(site.path().join("a-2.css"), "b{}")?;
+        let page = r#"<link rel="stylesheet" href="./z-1.css"/><link rel=icon href=i.svg><link href=./a-2.css rel=stylesheet>"#;
+        let page = join_style_sheets(site.path(), page)?;
+        let names: Vec<_> = file_hashes(site.path())?.into_keys().collect();
+        let [name] = &names[..] else { panic!("{names:?}") };
+        assert_eq!(page, format!(r#"<link rel="stylesheet" href="./{name}"/><link rel=icon href=i.svg>"#));
+        assert_eq!(fs::read_to_string(site.path().join(name))?, "p{}\nb{}\n");
         Ok(())
     }
 

@@ -5,10 +5,11 @@ use std::num::NonZeroU16;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::str::FromStr;
+use std::thread;
 
 use anyhow::{Context, Result, bail};
 
-use crate::command::{cargo, program, root, run, target_folder};
+use crate::command::{WASM_TARGET, cargo, program, root, run, target_folder};
 use crate::tools::{Tool, Toolbox};
 
 /// The tools of a release build.
@@ -40,6 +41,16 @@ pub(crate) enum Protocols {
     Only(Vec<String>),
 }
 
+impl Protocols {
+    /// Returns the arguments that select these protocols, for cargo and for Trunk.
+    fn arguments(&self) -> Vec<String> {
+        match self {
+            Self::All => vec![],
+            Self::Only(slugs) => vec!["--no-default-features".into(), "--features".into(), slugs.join(",")],
+        }
+    }
+}
+
 impl FromStr for Protocols {
     type Err = &'static str;
 
@@ -63,7 +74,11 @@ pub(crate) fn serve(options: &ServeOptions) -> Result<()> {
             )
         })?,
     };
-    let toolbox = Toolbox::gather_all(if options.is_release { &RELEASE_TOOLS } else { &DEVELOPMENT_TOOLS })?;
+    let toolbox = if options.is_release {
+        gather_while_compiling(&RELEASE_TOOLS, "wasm", &options.protocols)?
+    } else {
+        gather_while_compiling(&DEVELOPMENT_TOOLS, "serve", &options.protocols)?
+    };
     // A folder of its own, so that a running server and `cargo xtask build` do not overwrite each other's files.
     let mut command = trunk(&toolbox, "serve", &target_folder().join("served"), &options.protocols);
     command.args(["--port", &port.to_string()]);
@@ -74,22 +89,29 @@ pub(crate) fn serve(options: &ServeOptions) -> Result<()> {
 
 /// Builds the site in `dist/`.
 pub(crate) fn build(protocols: &Protocols) -> Result<()> {
-    run(&mut release_command(&Toolbox::gather_all(&RELEASE_TOOLS)?, protocols))?;
+    run(&mut release_command(&gather_while_compiling(&RELEASE_TOOLS, "wasm", protocols)?, protocols))?;
     println!("dist/ is ready; `cargo xtask size` prints what a visitor loads");
     Ok(())
+}
+
+/// Gathers the tools, and meanwhile compiles the page and the worker, which Trunk then finds done. Installing a tool may mean
+/// compiling it, and neither of the two jobs keeps all cores busy.
+fn gather_while_compiling(tools: &[Tool], profile: &str, protocols: &Protocols) -> Result<Toolbox> {
+    Toolbox::gather_all(&[Tool::WasmTarget])?;
+    let mut compile = cargo();
+    compile.args(["build", "--package", "playground-web", "--target", WASM_TARGET, "--profile", profile]);
+    compile.args(["--bin", "playground-web", "--bin", "worker"]).args(protocols.arguments());
+    thread::scope(|scope| {
+        // Trunk reports a failure again, and `serve` must go on after one.
+        scope.spawn(|| compile.status());
+        Toolbox::gather_all(tools)
+    })
 }
 
 /// Returns the command that builds the site in `dist/`.
 pub(crate) fn release_command(toolbox: &Toolbox, protocols: &Protocols) -> Command {
     let mut command = trunk(toolbox, "build", &dist(), protocols);
     command.arg("--release");
-    command
-}
-
-/// Returns the command that prints the sizes of the site in `dist/`, and fails if they exceed the budget.
-pub(crate) fn size_command() -> Command {
-    let mut command = cargo();
-    command.args(["run", "--quiet", "--package", "playground-size", "--"]).arg(dist());
     command
 }
 
@@ -118,10 +140,7 @@ pub(crate) fn bench_page() -> Result<()> {
 
 fn trunk(toolbox: &Toolbox, action: &str, output: &Path, protocols: &Protocols) -> Command {
     let mut command = program("trunk");
-    toolbox.equip(command.arg(action).arg("--dist").arg(output));
-    if let Protocols::Only(slugs) = protocols {
-        command.args(["--no-default-features", "--features", &slugs.join(",")]);
-    }
+    toolbox.equip(command.arg(action).arg("--dist").arg(output).args(protocols.arguments()));
     command
 }
 

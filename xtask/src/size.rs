@@ -1,0 +1,146 @@
+//! Prints the compressed sizes of a built site, and fails if they exceed `tests/budget.toml`.
+
+use std::fmt::Write;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::{fs, thread};
+
+use anyhow::{Context, Result, ensure};
+
+use crate::command::{output_of, program, root};
+use crate::tools::{Tool, Toolbox};
+
+/// Node.js compresses, because it has an optimised brotli. Compiling one would take longer than measuring.
+pub(crate) const TOOLS: [Tool; 1] = [Tool::Node];
+
+/// Prints the total size of the files that are its arguments: raw, after gzip at level 6, which web servers use for compressing on
+/// the fly, and after brotli at quality 11, which hosts use for compressing in advance.
+const SCRIPT: &str = "
+    const files = process.argv.slice(1).map((path) => fs.readFileSync(path));
+    const total = (compress) => files.reduce((sum, file) => sum + compress(file).length, 0);
+    console.log([(file) => file, zlib.gzipSync, zlib.brotliCompressSync].map(total).join(' '));";
+
+/// The total size of some files, each compressed by itself.
+#[derive(Clone, Copy, Debug)]
+struct Size {
+    raw_bytes: u64,
+    gzip_bytes: u64,
+    brotli_bytes: u64,
+}
+
+/// The sizes of a site.
+#[derive(Debug)]
+pub(crate) struct Sizes {
+    page: Size,
+    worker: Size,
+    /// What else the service worker stores.
+    rest: Size,
+    budget: toml::Table,
+}
+
+impl Sizes {
+    /// Measures the site in a folder.
+    pub(crate) fn of(toolbox: &Toolbox, site: &Path) -> Result<Self> {
+        let is_worker = |path: &PathBuf| path.join("worker_bg.wasm").is_file();
+        let worker_folder = entries(site)?.into_iter().find(is_worker).context("the site has no worker")?;
+        let service_worker = site.join("service-worker.js");
+        let mut page_files = files(site)?;
+        page_files.retain(|path| *path != service_worker);
+        let mut other_files = vec![service_worker];
+        // The service worker stores neither `hosts/` nor the subfolder with the element's posters.
+        let is_stored =
+            |path: &&PathBuf| path.is_dir() && **path != worker_folder && !path.ends_with("hosts");
+        for folder in entries(site)?.iter().filter(is_stored) {
+            other_files.extend(files(folder)?);
+        }
+        let measure = |paths: &[PathBuf]| measure(toolbox.equip(&mut program("node")), paths);
+        let (page, worker) = thread::scope(|scope| {
+            let worker = scope.spawn(|| measure(&files(&worker_folder)?));
+            (measure(&page_files), worker.join().expect("measuring does not panic"))
+        });
+        let budget = fs::read_to_string(root().join("tests/budget.toml"))?.parse()?;
+        Ok(Self { page: page?, worker: worker?, rest: measure(&other_files)?, budget })
+    }
+
+    /// Returns each part with its size and its ceiling in bytes.
+    fn parts(&self) -> Result<Vec<(&'static str, Size, u64)>> {
+        let with_ceiling = |(name, size)| {
+            let key = format!("{name}_brotli_bytes_max");
+            let bytes_max = self.budget.get(&key).and_then(toml::Value::as_integer);
+            Ok((name, size, bytes_max.with_context(|| format!("tests/budget.toml lacks {key}"))?.try_into()?))
+        };
+        [("page", self.page), ("worker", self.worker), ("rest", self.rest)]
+            .into_iter()
+            .map(with_ceiling)
+            .collect()
+    }
+
+    /// Returns a table of the sizes and the ceilings, in thousands of bytes.
+    pub(crate) fn table(&self) -> Result<String> {
+        let mut table = format!("{:<8}{:>10}{:>10}{:>10}{:>10}\n", "KB", "raw", "gzip", "brotli", "budget");
+        for (name, size, bytes_max) in self.parts()? {
+            let [raw, gzip, brotli, limit] =
+                [size.raw_bytes, size.gzip_bytes, size.brotli_bytes, bytes_max].map(kilobytes);
+            writeln!(table, "{name:<8}{raw:>10}{gzip:>10}{brotli:>10}{limit:>10}")?;
+        }
+        Ok(table)
+    }
+
+    /// Fails if a part exceeds its ceiling. Otherwise returns a summary in one line.
+    pub(crate) fn check(&self) -> Result<String> {
+        let parts = self.parts()?.into_iter();
+        let over: Vec<_> =
+            parts.filter(|(_, size, max)| size.brotli_bytes > *max).map(|(name, ..)| name).collect();
+        ensure!(over.is_empty(), "larger than tests/budget.toml allows: {}", over.join(" and "));
+        let [page, worker] = [self.page, self.worker].map(|size| kilobytes(size.brotli_bytes));
+        Ok(format!("page {page} KB, worker {worker} KB (brotli)"))
+    }
+}
+
+fn measure(node: &mut Command, paths: &[PathBuf]) -> Result<Size> {
+    let output = output_of(node.args(["--input-type=commonjs", "--eval", SCRIPT, "--"]).args(paths));
+    let output = output.context("node could not compress the site's files")?;
+    let sizes: Vec<u64> = output.split(' ').map(str::parse).collect::<Result<_, _>>()?;
+    let [raw_bytes, gzip_bytes, brotli_bytes] =
+        sizes.try_into().ok().context("node printed no three sizes")?;
+    Ok(Size { raw_bytes, gzip_bytes, brotli_bytes })
+}
+
+/// Returns the files directly in a folder.
+fn files(folder: &Path) -> Result<Vec<PathBuf>> {
+    Ok(entries(folder)?.into_iter().filter(|path| path.is_file()).collect())
+}
+
+fn entries(folder: &Path) -> Result<Vec<PathBuf>> {
+    let entries = fs::read_dir(folder)
+        .with_context(|| format!("cannot read {}: build the site first", folder.display()))?;
+    entries.map(|entry| Ok(entry?.path())).collect()
+}
+
+/// Converts to thousands of bytes, rounding up.
+fn kilobytes(bytes: u64) -> u64 {
+    bytes.div_ceil(1000)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_part_may_reach_its_ceiling_but_not_exceed_it() {
+        let check = |page, worker| {
+            let size = |brotli_bytes| Size { raw_bytes: 0, gzip_bytes: 0, brotli_bytes };
+            let budget =
+                "page_brotli_bytes_max = 2000\nworker_brotli_bytes_max = 1500\nrest_brotli_bytes_max = 1";
+            let sizes = Sizes {
+                page: size(page),
+                worker: size(worker),
+                rest: size(1),
+                budget: budget.parse().unwrap(),
+            };
+            sizes.check().unwrap_or_else(|error| error.to_string())
+        };
+        assert_eq!(check(2_000, 1_001), "page 2 KB, worker 2 KB (brotli)");
+        assert_eq!(check(2_000, 1_501), "larger than tests/budget.toml allows: worker");
+    }
+}
