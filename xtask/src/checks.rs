@@ -12,7 +12,7 @@ use std::{fs, thread};
 use anyhow::{Result, anyhow};
 
 use crate::browser::Browser;
-use crate::command::{Log, WASM_TARGET, cargo, npm, root, target_folder};
+use crate::command::{self, Log, WASM_TARGET, npm, root, target_folder};
 use crate::install::Sudo;
 use crate::report::{Outcome, Report};
 use crate::test_output::TestResults;
@@ -147,6 +147,9 @@ const CORE_TESTS: [&str; 3] = ["all", "portable", "released"];
 /// The test program of `quorum-cli`. It runs the binary, also on the `console` blocks of the manual.
 const CLI_TESTS: &str = "process";
 
+/// The test program of `playground-service`.
+const SERVICE_TESTS: &str = "searches";
+
 /// Parts of the names of the core's tests that search for long, or play the whole catalogue.
 const SLOW_TESTS: [&str; 13] = [
     "chaos",
@@ -189,21 +192,33 @@ fn javascript(_: &Toolbox, log: &Log) -> Result<Outcome> {
     lint.and(typecheck).map(|()| Outcome::pass())
 }
 
-/// Returns the command that runs the core's test programs.
-fn core_tests() -> Command {
-    let mut command = cargo();
+/// Returns a cargo command that keeps no incremental state, which would make a build from nothing slower and much larger.
+fn cargo() -> Command {
+    let mut command = command::cargo();
+    command.env("CARGO_INCREMENTAL", "0");
+    command
+}
+
+/// Adds the arguments that run the core's test programs to a cargo command.
+fn core_tests(mut command: Command) -> Command {
     command.args(["test", "--no-fail-fast", "--workspace"]);
     command.args(CORE_TESTS.into_iter().flat_map(|name| ["--test", name]));
     command
 }
 
 fn quick_tests(_: &Toolbox, log: &Log) -> Result<Outcome> {
-    run_tests(core_tests().arg("--").args(SLOW_TESTS.into_iter().flat_map(|name| ["--skip", name])), log)
+    run_tests(
+        core_tests(command::cargo()).arg("--").args(SLOW_TESTS.into_iter().flat_map(|name| ["--skip", name])),
+        log,
+    )
 }
 
-/// Runs the test programs of the core and the command, and all unit tests, which include the checks of the manual.
+/// Runs the test programs of the core, the service and the command, and all unit tests, which include the checks of the manual.
 fn native_tests(_: &Toolbox, log: &Log) -> Result<Outcome> {
-    run_tests(core_tests().args(["--test", CLI_TESTS, "--lib", "--bin", "xtask"]), log)
+    run_tests(
+        core_tests(cargo()).args(["--test", CLI_TESTS, "--test", SERVICE_TESTS, "--lib", "--bin", "xtask"]),
+        log,
+    )
 }
 
 /// Runs the examples in doc comments, and the `rust` blocks of the manual.
@@ -307,6 +322,11 @@ mod tests {
     #[test]
     fn every_test_program_of_the_command_is_run() {
         assert_eq!(test_programs("cli/tests"), [CLI_TESTS]);
+    }
+
+    #[test]
+    fn every_test_program_of_the_service_is_run() {
+        assert_eq!(test_programs("core/service/tests"), [SERVICE_TESTS]);
     }
 
     #[test]

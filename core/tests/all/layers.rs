@@ -46,7 +46,8 @@ fn root_imports(source: &str, depth: usize) -> Vec<String> {
     let lines =
         lines.filter(|line| !line.starts_with("//") && !line.starts_with("pub use crate::deprecated::"));
     let code = lines.collect::<Vec<_>>().join("\n");
-    let code = code.replace("$crate::", "").replace(&"super::".repeat(depth), "crate::");
+    let code =
+        code.replace("$crate::", "").replace("super::$", "").replace(&"super::".repeat(depth), "crate::");
     let first_segment = |path: &str| -> String {
         path.trim_start().chars().take_while(|c| c.is_alphanumeric() || *c == '_').collect()
     };
