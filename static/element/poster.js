@@ -112,7 +112,7 @@
     const left = 12 + 8 * Math.max(...nodes.map((name) => name.length));
     const x = (/** @type {number} */ step) => left + 8 + ((width - left - 16) * step) / Math.max(steps, 1);
     const y = (/** @type {number} */ row) => (height * (row + 0.5)) / nodes.length;
-    const lanes = nodes.flatMap((name, row) => [
+    const rows = nodes.flatMap((name, row) => [
       svg("text", { x: 0, y: y(row) }, name),
       svg("path", { class: "lane", d: `M${left} ${y(row)}H${width}` }),
     ]);
@@ -129,7 +129,7 @@
       const ending = isLost ? { class: "lost", d: `${tip}m-4 -4l8 8m0 -8l-8 8` } : { class: tone, d: barb(0.35) + barb(-0.35) };
       return [svg("path", { class: tone, d: `M${x(start)} ${y(from)}l${dx} ${dy}` }), svg("path", ending)];
     });
-    return [...lanes, ...gaps, ...arrows];
+    return [...rows, ...gaps, ...arrows];
   }
 
   /**

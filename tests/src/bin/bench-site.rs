@@ -55,11 +55,11 @@ const TIMES_AFTER_CLICK: &str = "const [button, selectors] = arguments; return (
 })()";
 
 /// The button that plays and pauses.
-const PLAY_BUTTON: &str = ".journey .primary";
+const PLAY_BUTTON: &str = ".playback-buttons .primary";
 
 /// Sets `usableMs` to the time of the first frame that has the nodes and the play button.
 const RECORD_USABLE: &str = "new MutationObserver((_, observer) => {
-    if (!document.querySelector('.stage-svg .node') || !document.querySelector('.journey .primary')) return;
+    if (!document.querySelector('.stage-svg .node') || !document.querySelector('.playback-buttons .primary')) return;
     observer.disconnect();
     requestAnimationFrame(() => { self.usableMs = performance.now(); });
 }).observe(document, { childList: true, subtree: true })";
@@ -169,9 +169,9 @@ fn likelihood(server: &Server) -> Result<Value> {
 /// Measures the shortening of a run of 100 actions, including the start of the worker that is left.
 fn shortening(server: &Server) -> Result<Value> {
     let page = open_search(server, HUNDRED_ACTIONS, "shorten")?;
-    page.wait_for(".condition-line .press")?;
+    page.wait_for(".condition-line .button")?;
     let times_ms =
-        page.eval_with(TIMES_AFTER_CLICK, &[json!(".condition-line .press"), json!([".is-found"])])?;
+        page.eval_with(TIMES_AFTER_CLICK, &[json!(".condition-line .button"), json!([".is-found"])])?;
     page.close();
     Ok(json!({ "bench": "shortening 100 actions", "done_ms": times_ms[0] }))
 }

@@ -6,25 +6,25 @@ use playground_tests::{Page, Visit};
 
 fn opened(page: &Page) -> Result<()> {
     click_text(page, ".top-left button", "All systems")?;
-    page.wait_for(".card .glimpse")
+    page.wait_for(".card .thumbnail")
 }
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn a_system_is_found_by_a_word_and_begins_with_its_first_story() {
-    Visit::wide().still().run("shelf", "", |page| {
+    Visit::wide().still().run("catalogue", "", |page| {
         ready(page)?;
         opened(page)?;
         assert_eq!(page.count(".card")?, 19);
         axe(page)?;
-        page.screenshot("shelf")?;
-        page.click("#shelf-search")?;
+        page.screenshot("catalogue")?;
+        page.click("#catalogue-search")?;
         page.type_text("primary backups")?;
         page.wait_until("return document.querySelector('.card b')?.textContent.startsWith('Primary')")?;
         assert!(page.text(".card")?.contains("The problem: "));
         axe(page)?;
         page.click(".card")?;
-        page.wait_for(".tale p")?;
+        page.wait_for(".tour p")?;
         page.wait_until("return location.hash === '#primary-backup/first-minute'")
     });
 }
@@ -38,7 +38,7 @@ fn a_browser_that_remembers_nothing_is_told_of() {
             "Object.defineProperty(window, 'localStorage', { get() { throw new DOMException('no', 'SecurityError') } })",
         )?;
         opened(page)?;
-        assert!(page.text("#desk-shelf [role=status]")?.contains("blocks storage"));
+        assert!(page.text("#catalogue [role=status]")?.contains("blocks storage"));
         Ok(())
     });
 }
@@ -46,19 +46,19 @@ fn a_browser_that_remembers_nothing_is_told_of() {
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn a_picture_moves_while_it_is_looked_at() {
-    Visit::wide().run("shelf-alive", "", |page| {
+    Visit::wide().run("catalogue-alive", "", |page| {
         ready(page)?;
         opened(page)?;
-        let time = |page: &Page| page.eval("return document.querySelector('.glimpse').getCurrentTime()");
-        page.hover("#shelf-search")?;
-        let is_paused = "return document.querySelector('.glimpse').animationsPaused()";
+        let time = |page: &Page| page.eval("return document.querySelector('.thumbnail').getCurrentTime()");
+        page.hover("#catalogue-search")?;
+        let is_paused = "return document.querySelector('.thumbnail').animationsPaused()";
         page.wait_until(is_paused)?;
         let before = time(page)?;
         page.hover(".card")?;
         page.wait_until(&format!(
-            "return document.querySelector('.glimpse').getCurrentTime() > {before} + 0.2"
+            "return document.querySelector('.thumbnail').getCurrentTime() > {before} + 0.2"
         ))?;
-        page.hover("#shelf-search")?;
+        page.hover("#catalogue-search")?;
         page.wait_until(is_paused)
     });
 }
@@ -91,8 +91,8 @@ fn nothing_moves_when_a_node_is_selected() {
             page.key("4")?;
             page.wait_for(".inspected .heading")?;
             assert_eq!(place(page, "[data-lit=n3] .disc")?[..2], before[..2]);
-            // The verbs stand beside the node, and nowhere else.
-            assert!(page.text(".verbs")?.contains("Crash"));
+            // The buttons stand beside the node, and nowhere else.
+            assert!(page.text(".toolbar")?.contains("Crash"));
             assert!(!page.text(".inspector")?.contains("Crash"));
             page.key("Escape")?;
             until_gone(page, ".inspector")?;
@@ -109,11 +109,11 @@ fn a_slide_has_its_title_whole_and_nothing_beside_the_story() {
         ready(page)?;
         let is_whole = "const e = document.querySelector('h1'); return e.scrollWidth <= e.clientWidth";
         assert_eq!(page.eval(is_whole)?, true);
-        for hidden in [".top-left", ".origin", ".lanes-figure"] {
+        for hidden in [".top-left", ".origin", ".spacetime-figure"] {
             let is_shown = format!("return !!document.querySelector('{hidden}')?.getClientRects().length");
             assert_eq!(page.eval(&is_shown)?, false, "{hidden}");
         }
-        page.click(".journey .step")?;
+        page.click(".playback-buttons .step")?;
         page.wait_until("return document.querySelector('.readout b').textContent === '175'")?;
         // The way back to the workshop is in sight.
         page.click(".wide + .quiet")?;

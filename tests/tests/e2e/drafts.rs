@@ -262,7 +262,7 @@ fn the_forms_of_search_sweep_and_systems_survive_a_reload() {
         fill(page, parameter, "1")?;
         fill(page, "#sweep-value", "7")?;
         page.click(".top .systems button")?;
-        fill(page, "#shelf-search", "no such system")?;
+        fill(page, "#catalogue-search", "no such system")?;
         page.reload()?;
         ready(page)?;
         page.key("x")?;
@@ -271,7 +271,7 @@ fn the_forms_of_search_sweep_and_systems_survive_a_reload() {
         until_value(page, parameter, "1")?;
         until_value(page, "#sweep-value", "7")?;
         page.click(".top .systems button")?;
-        until_value(page, "#shelf-search", "no such system")?;
+        until_value(page, "#catalogue-search", "no such system")?;
         assert_eq!(page.count(".card")?, 0);
         Ok(())
     });
@@ -296,7 +296,7 @@ fn a_pasted_history_and_its_options_survive_an_error_closing_and_a_reload() {
         fill(page, "#history-text", history)?;
         fill(page, "#history-initial", "7")?;
         fill(page, "#history-model", "cas-register")?;
-        page.click(".history .judge")?;
+        page.click(".history .check-history")?;
         page.wait_for(".history-trouble")?;
         until_draft(page)?;
         click_text(page, ".top button", "History")?;

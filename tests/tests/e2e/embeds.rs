@@ -15,7 +15,7 @@ fn an_embed_shows_stage_why_line_and_a_short_transport() {
         for absent in [".top", ".inspector", ".choice", ".tabs", ".origin"] {
             assert_eq!(page.count(absent)?, 0, "{absent}");
         }
-        assert_eq!(page.count(".journey .press")?, 4);
+        assert_eq!(page.count(".playback-buttons .button")?, 4);
         let address = page.attribute(".full", "href")?.unwrap_or_default();
         assert!(address.contains("/#v1.") && address.ends_with("@174"), "{address}");
         page.screenshot("embed")
@@ -27,9 +27,11 @@ fn an_embed_shows_stage_why_line_and_a_short_transport() {
 fn pause_stays_even_without_controls() {
     FRAME.run("embed-none", "?embed=1&controls=none", |page| {
         ready(page)?;
-        assert_eq!(page.count(".journey .press")?, 1);
+        assert_eq!(page.count(".playback-buttons .button")?, 1);
         page.click(TOGGLE)?;
-        page.wait_until("return document.querySelector('.journey .primary').textContent === 'Pause'")?;
+        page.wait_until(
+            "return document.querySelector('.playback-buttons .primary').textContent === 'Pause'",
+        )?;
         page.wait_for(".full")
     });
 }

@@ -25,7 +25,7 @@ fn in_a_frame_without_an_origin_it_works_and_stores_nothing() {
         let storage = "try { localStorage; return 'allowed' } catch (e) { return e.name }";
         assert_eq!(page.eval(storage)?, "SecurityError");
         let opened = step(page)?;
-        page.click(".journey .step")?;
+        page.click(".playback-buttons .step")?;
         page.wait_until(&format!(
             "return document.querySelector('.readout b').textContent === '{}'",
             opened + 1

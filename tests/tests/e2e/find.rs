@@ -40,7 +40,7 @@ fn a_condition_is_completed_and_gets_each_of_the_three_verdicts() {
         page.key("Enter")?;
         page.key("Enter")?;
         says(page, ".is-found", "Found a run")?;
-        click_text(page, ".is-found .press", "Another")?;
+        click_text(page, ".is-found .button", "Another")?;
         says(page, ".is-found", "Found run 2")?;
         page.click(".find-open")?;
         says(page, ".notice", "Restore previous run")?;
@@ -56,11 +56,11 @@ fn a_condition_is_completed_and_gets_each_of_the_three_verdicts() {
             fill(page, id, "0")?;
         }
         fill(page, "find-timers", "1")?;
-        page.click(".condition-line .press")?;
+        page.click(".condition-line .button")?;
         says(page, ".is-impossible", "0 crashes, 0 operations and 1 timeout")?;
         fill(page, "find-states", "0")?;
         fill(page, "find-runs", "1")?;
-        page.click(".condition-line .press")?;
+        page.click(".condition-line .button")?;
         says(page, ".is-unknown", "This is no proof: only random runs were tried.")
     });
 }
@@ -69,14 +69,14 @@ fn a_condition_is_completed_and_gets_each_of_the_three_verdicts() {
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn an_anomaly_offers_to_shorten_its_run_and_a_good_run_is_refused() {
     Visit::wide().still().run("shorten", "#primary-backup/ok-and-lost@9999", |page| {
-        click_text(page, ".outcome-offers .press", "Shorten")?;
-        page.click(".condition-line .press")?;
+        click_text(page, ".outcome-offers .button", "Shorten")?;
+        page.click(".condition-line .button")?;
         says(page, ".is-found", "an acknowledged write is lost")?;
         says(page, ".is-found pre", "protocol primary-backup")?;
         axe(page)?;
         open_empty_raft_run(page)?;
         page.wait_until("return !document.querySelector('.find-verdict')")?;
-        page.click(".condition-line .press")?;
+        page.click(".condition-line .button")?;
         says(page, ".find-refused", "Nothing goes wrong in this run so far")
     });
 }

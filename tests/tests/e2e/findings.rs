@@ -8,7 +8,7 @@ use playground_tests::Visit;
 fn a_lost_write_is_shown_beside_the_properties_and_goes_when_stepping_back() {
     Visit::wide().still().run("anomaly", "#primary-backup@97", |page| {
         ready(page)?;
-        page.wait_for(".top .lamp.anomaly")?;
+        page.wait_for(".top .verdict-icon.anomaly")?;
         assert!(page.text(".caveats")?.contains("Lost acknowledged write"));
         page.key("Escape")?;
         page.click(".top .inspect")?;
@@ -19,7 +19,7 @@ fn a_lost_write_is_shown_beside_the_properties_and_goes_when_stepping_back() {
         axe(page)?;
         page.key("Home")?;
         at_step(page, 0)?;
-        assert_eq!(page.count(".lamp.anomaly")?, 0);
+        assert_eq!(page.count(".verdict-icon.anomaly")?, 0);
         Ok(())
     });
 }
@@ -30,7 +30,7 @@ fn a_failure_with_too_many_liars_is_not_called_a_broken_property() {
     Visit::wide().still().run("not-guaranteed", "#pbft/too-many-traitors@54", |page| {
         ready(page)?;
         assert!(page.text(".alarm")?.starts_with("Not guaranteed here"));
-        assert_eq!((page.count(".top .lamp.failed")?, page.count(".lamp.broken")?), (1, 0));
+        assert_eq!((page.count(".top .verdict-icon.failed")?, page.count(".verdict-icon.broken")?), (1, 0));
         page.click(".top .inspect")?;
         assert!(page.text(".properties li.failed")?.contains("It did fail: "));
         axe(page)
@@ -46,7 +46,7 @@ fn a_frame_and_a_phone_show_that_there_is_an_anomaly() {
         axe(page)
     });
     Visit::phone().sized(390, 664).dark().still().run("anomaly-phone", "#primary-backup@70", |page| {
-        page.tap(".tabs .lamp.anomaly")?;
+        page.tap(".tabs .verdict-icon.anomaly")?;
         page.wait_for(".properties li.anomaly")?;
         page.screenshot("anomaly-phone")
     });

@@ -160,7 +160,9 @@ fn a_slide_that_starts_before_the_program_runs_plays() {
                 page.wait_until("return received.some(message => message.playing)")?;
             } else {
                 assert_eq!(
-                    page.eval("return box.contentDocument.querySelector('.journey .primary').textContent")?,
+                    page.eval(
+                        "return box.contentDocument.querySelector('.playback-buttons .primary').textContent"
+                    )?,
                     "Play"
                 );
             }

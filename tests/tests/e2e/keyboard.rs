@@ -27,7 +27,7 @@ fn tab_to(page: &Page, words: &str) -> Result<()> {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_node_keeps_the_focus_when_the_inspector_opens_and_verbs_give_it_back() {
+fn a_node_keeps_the_focus_when_the_inspector_opens_and_buttons_give_it_back() {
     Visit::wide().still().run("focus-stays", "", |page| {
         ready(page)?;
         tab_to(page, "n1, ")?;
@@ -35,9 +35,9 @@ fn a_node_keeps_the_focus_when_the_inspector_opens_and_verbs_give_it_back() {
         page.key("Enter")?;
         page.wait_for(".inspected .heading")?;
         until_focused(page, "n1, ")?;
-        // Once more goes to what can be done, and a verb that is gone gives the focus back.
+        // Once more goes to what can be done, and a button that is gone gives the focus back.
         page.key("Enter")?;
-        page.wait_until("return document.activeElement.closest('.verbs')")?;
+        page.wait_until("return document.activeElement.closest('.toolbar')")?;
         for _ in 0..8 {
             if page.eval(FOCUSED)?.as_str().unwrap_or_default().starts_with("Crash") {
                 break;
@@ -93,11 +93,11 @@ fn links_are_named_stops_and_are_cut_and_healed_by_keyboard() {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn every_verb_of_what_is_selected_has_a_letter() {
+fn every_command_of_what_is_selected_has_a_letter() {
     Visit::wide().still().run("letters", "#raft/leader-crash", |page| {
         ready(page)?;
         page.key("1")?;
-        page.wait_for(".verbs")?;
+        page.wait_for(".toolbar")?;
         page.key("z")?;
         until_label(page, 0, "paused")?;
         page.key("z")?;
@@ -150,18 +150,20 @@ fn links_come_after_their_node_in_the_order_of_tab() {
 
 fn playing(page: &Page, is_playing: bool) -> Result<()> {
     let word = if is_playing { "Pause" } else { "Play" };
-    page.wait_until(&format!("return document.querySelector('.journey .primary').textContent === '{word}'"))
-        .with_context(|| format!("the button says {word}"))
+    page.wait_until(&format!(
+        "return document.querySelector('.playback-buttons .primary').textContent === '{word}'"
+    ))
+    .with_context(|| format!("the button says {word}"))
 }
 
-/// Space plays and pauses, arrows step, wherever the focus is: on a node, on a verb, on a button, a check box, a list.
+/// Space plays and pauses, arrows step, wherever the focus is: on a node, on a button, on a button, a check box, a list.
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn keys_of_time_do_the_same_wherever_the_focus_is() {
     Visit::wide().still().manual_clock().run("same-keys", "?speed=0.001", |page| {
         ready(page)?;
         page.key("1")?;
-        page.wait_for(".verbs")?;
+        page.wait_for(".toolbar")?;
         choose(page)?;
         // Whatever Space could do by pressing what has the focus.
         let pressed = "return JSON.stringify([document.querySelectorAll('.branch option').length, \
@@ -170,8 +172,8 @@ fn keys_of_time_do_the_same_wherever_the_focus_is() {
         let before = page.eval(pressed)?;
         for place in [
             ".node [tabindex='0']",
-            ".verbs button",
-            ".journey .next",
+            ".toolbar button",
+            ".playback-buttons .next",
             ".top .inspect",
             ".twins input",
             ".network input[type=checkbox]",
@@ -185,7 +187,7 @@ fn keys_of_time_do_the_same_wherever_the_focus_is() {
             page.key("Space")?;
             playing(page, false).context(place)?;
             assert_eq!(page.eval(pressed)?, before, "{place}: Space did something else, too");
-            page.wait_for(".verbs")?;
+            page.wait_for(".toolbar")?;
             page.eval(&focus)?;
             let at = step(page)?;
             if place != ".scenario-pick" {
@@ -236,11 +238,11 @@ fn a_panel_opened_by_key_takes_the_focus_and_escape_gives_it_back() {
             until_focused(page, "n2, ")?;
             page.key(key)?;
             until_focused(page, panel)?;
-            page.wait_until("return document.querySelector('[data-desk] button')")?;
+            page.wait_until("return document.querySelector('[data-tool-panel] button')")?;
             page.key("Tab")?;
-            page.wait_until("return document.activeElement.closest('[data-desk] *')")?;
+            page.wait_until("return document.activeElement.closest('[data-tool-panel] *')")?;
             page.key("Escape")?;
-            until_gone(page, "[data-desk]")?;
+            until_gone(page, "[data-tool-panel]")?;
             until_focused(page, "n2, ")?;
             // Once more lets go of the node.
             page.wait_for(".node.is-selected")?;
@@ -258,11 +260,11 @@ fn inspect_opens_though_another_panel_is_in_its_place() {
         ready(page)?;
         for key in ["m", "x"] {
             page.key(key)?;
-            page.wait_for("[data-desk]")?;
+            page.wait_for("[data-tool-panel]")?;
             assert_eq!(page.attribute(".top .inspect", "aria-expanded")?.as_deref(), Some("false"));
             page.click(".top .inspect")?;
             page.wait_for(".inspected")?;
-            assert_eq!(page.count("[data-desk]")?, 0);
+            assert_eq!(page.count("[data-tool-panel]")?, 0);
             assert_eq!(page.attribute(".top .inspect", "aria-expanded")?.as_deref(), Some("true"));
         }
         page.click(".top .inspect")?;
@@ -285,7 +287,7 @@ fn the_time_shown_runs_on_between_two_events() {
         assert_eq!(later[0], first[0], "the step is the same");
         assert_ne!(later[1], first[1], "the time is not");
         // At rest it is the time at which the picture stands.
-        click_text(page, ".journey .press", "Step")?;
+        click_text(page, ".playback-buttons .button", "Step")?;
         page.advance_until(&format!("return document.querySelector('.readout b').textContent !== {}", first[0]))
     });
 }

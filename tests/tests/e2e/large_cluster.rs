@@ -6,7 +6,7 @@ use playground_tests::{Page, Visit};
 
 /// How many nodes know the news.
 fn infected(page: &Page) -> Result<u64> {
-    let told = page.text(".crowd-told")?;
+    let told = page.text(".large-cluster-counts")?;
     let count = told.split(' ').zip(told.split(' ').skip(1)).find(|(_, role)| role.starts_with("infected"));
     Ok(count.map_or(0, |(count, _)| count.parse().unwrap_or(0)))
 }
@@ -14,35 +14,35 @@ fn infected(page: &Page) -> Result<u64> {
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn a_thousand_nodes_hear_the_news_and_a_cut_parts_them() {
-    Visit::wide().manual_clock().run("crowd", "#gossip/thousand", |page| {
-        page.wait_for(".crowd-dots")?;
-        assert_eq!(page.text(".crowd-told")?, "1 infected, 999 susceptible; 0 messages in flight");
+    Visit::wide().manual_clock().run("large-cluster", "#gossip/thousand", |page| {
+        page.wait_for(".large-cluster-dots")?;
+        assert_eq!(page.text(".large-cluster-counts")?, "1 infected, 999 susceptible; 0 messages in flight");
         page.key("Space")?;
         page.advance_until(
-            "return /(\\d+) infected/.exec(document.querySelector('.crowd-told').textContent)?.[1] > 100",
+            "return /(\\d+) infected/.exec(document.querySelector('.large-cluster-counts').textContent)?.[1] > 100",
         )?;
         page.key("Space")?;
         let before = infected(page)?;
         assert!((100..1_000).contains(&before), "{before}");
         axe(page)?;
-        page.screenshot("crowd")?;
+        page.screenshot("large-cluster")?;
         // A dot is a node like any other.
-        page.eval("const e = document.querySelector('#crowd-node'); e.focus(); e.select()")?;
+        page.eval("const e = document.querySelector('#large-cluster-node'); e.focus(); e.select()")?;
         page.type_text("500")?;
         page.key("Enter")?;
         page.wait_until("return document.querySelector('.inspected h2')?.textContent.startsWith('g500')")?;
         assert!(page.text(".inspected")?.contains("What it knows"));
-        page.eval("[...document.querySelectorAll('.crowd-legend button')].pop().click()")?;
+        page.eval("[...document.querySelectorAll('.large-cluster-legend button')].pop().click()")?;
         page.wait_until(
-            "return document.querySelector('.crowd-legend').textContent.includes('Heal the partition')",
+            "return document.querySelector('.large-cluster-legend').textContent.includes('Heal the partition')",
         )?;
-        let way = page.eval("return [...document.querySelectorAll('.stage-svg .crowd-dots')].map((dots) => dots.getAttribute('d')).join('')")?;
+        let way = page.eval("return [...document.querySelectorAll('.stage-svg .large-cluster-dots')].map((dots) => dots.getAttribute('d')).join('')")?;
         let way = way.as_str().context("a path")?;
         let across = way.split('M').filter_map(|dot| dot.split(' ').next()?.parse().ok());
         assert!(
             !across.into_iter().any(|x: u32| (495..505).contains(&x)),
             "nobody stands between the halves"
         );
-        page.screenshot("crowd-cut")
+        page.screenshot("large-cluster-cut")
     });
 }

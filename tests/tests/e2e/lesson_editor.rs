@@ -97,8 +97,8 @@ fn the_index_opens_a_built_in_lesson_and_a_file_and_shows_the_progress() {
 fn on_a_phone_the_catalogue_finds_a_lesson_and_the_editor_has_two_tabs() {
     Visit::phone().still().run("course-phone", "#raft", |page| {
         click_text(page, ".tabs button", "Systems")?;
-        fill(page, "#shelf-search", "raft")?;
-        says(page, ".shelf .course-lesson", "Raft")?;
+        fill(page, "#catalogue-search", "raft")?;
+        says(page, ".catalogue .course-lesson", "Raft")?;
         page.click("dialog [aria-label=Close]")?;
         click_text(page, ".tabs button", "Course")?;
         click_text(page, ".course button", "Write a lesson")?;
@@ -139,7 +139,7 @@ fn a_lesson_is_previewed_corrected_and_played() {
         assert_eq!(source(page)?, LESSON);
         says(page, ".editor-status", "No errors · 2 warnings · 2 pages")?;
 
-        page.click(".preview-page:nth-child(2) .press")?;
+        page.click(".preview-page:nth-child(2) .button")?;
         until_gone(page, "dialog")?;
         says(page, "body", "The second page.")?;
         open_editor(page)?;

@@ -5,7 +5,7 @@ use anyhow::Result;
 use playground_tests::{Page, Visit};
 use serde_json::json;
 
-const MAIN: &str = ".guide-buttons .press";
+const MAIN: &str = ".guide-buttons .button";
 
 const LESSON: &str = "# Losing the <b>leader</b>
 
@@ -100,7 +100,7 @@ fn a_lesson_is_played_to_its_end_and_its_task_handed_in() {
         click_text(page, ".lesson-details button", "Crash")?;
         shows(page, ".task-status", "Solved at step")?;
         axe(page)?;
-        page.click(".tale-share button")?;
+        page.click(".guide-share button")?;
         page.wait_for("#share-link")?;
         let link = page.eval("return document.querySelector('#share-link').value")?;
         let link = link.as_str().unwrap_or_default().to_owned();

@@ -37,7 +37,7 @@ fn the_jump_leads_to_the_crash_and_to_two_continuations() {
         page.click(".likelihood .is-good .open")?;
         page.wait_for(".likelihood-other-run")?;
         assert_eq!(page.count(".scrubber-curve")?, 0, "the curve is not this run's");
-        click_text(page, ".likelihood-other-run .press", "Go back")?;
+        click_text(page, ".likelihood-other-run .button", "Go back")?;
         at_step(page, 39)?;
         page.wait_for(".scrubber-curve")
     });

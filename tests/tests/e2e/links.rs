@@ -90,8 +90,8 @@ fn a_bad_link_opens_the_first_run_and_says_why() {
         }
         // It covers nothing, and is not about the next run.
         let [_, y, _, h] = place(page, ".notice.trouble")?;
-        let [_, lanes, _, lanes_h] = place(page, ".lanes-box")?;
-        assert!(lanes + lanes_h <= y + 0.5 && y + h <= place(page, ".transport")?[1] + 0.5);
+        let [_, diagram, _, diagram_h] = place(page, ".spacetime-box")?;
+        assert!(diagram + diagram_h <= y + 0.5 && y + h <= place(page, ".transport")?[1] + 0.5);
         let pick = "const e = document.querySelector('.scenario-pick'); e.value = 'first-election'; \
                     e.dispatchEvent(new Event('change', {bubbles: true}))";
         page.eval(pick)?;

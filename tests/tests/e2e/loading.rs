@@ -100,7 +100,7 @@ fn in_a_frame_without_an_origin_the_worker_runs_in_the_pages_thread() {
         ready(page)?;
         page.eval("location.hash = 'pbft'")?;
         page.wait_until("return document.title.includes('PBFT')")?;
-        page.click(".journey .step")?;
+        page.click(".playback-buttons .step")?;
         // Keys reach the frame only once the click has given it the focus.
         page.wait_until("return document.hasFocus()")?;
         page.key("x")?;

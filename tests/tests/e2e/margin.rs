@@ -45,11 +45,12 @@ fn the_nodes_take_most_of_the_window_and_move_only_for_a_tool() {
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn what_an_expert_unfolds_stays_open() {
     Visit::wide().plain().still().run("unfolded", "#raft", |page| {
-        let shown = |page: &Page| anyhow::Ok([is_shown(page, ".seed")?, is_shown(page, ".lanes-figure")?]);
+        let shown =
+            |page: &Page| anyhow::Ok([is_shown(page, ".seed")?, is_shown(page, ".spacetime-figure")?]);
         ready(page)?;
         assert_eq!(shown(page)?, [false; 2]);
         page.click(".unfold")?;
-        page.click(".lanes-fold")?;
+        page.click(".spacetime-fold")?;
         page.reload()?;
         ready(page)?;
         assert_eq!(shown(page)?, [true; 2]);
@@ -66,7 +67,7 @@ fn a_phone_reads_the_premise_first_and_its_terms_explain_themselves() {
         axe(page)?;
         click_text(page, ".premise .term", "majority")?;
         assert!(page.text(".notice")?.contains("more than half"));
-        page.tap(".journey .step")?;
+        page.tap(".playback-buttons .step")?;
         until_gone(page, ".premise")?;
         assert_eq!(place(page, "[data-lit=n3] .disc")?, before);
         Ok(())
@@ -79,7 +80,7 @@ fn next_tells_once_what_two_servers_do() {
     Visit::wide().plain().still().run("next-once", "", |page| {
         ready(page)?;
         assert_eq!(page.text(".square.is-doomed text")?, "x=7");
-        page.click(".journey .next")?;
+        page.click(".playback-buttons .next")?;
         at_step(page, 176)?;
         assert!(page.text(".why-sentence")?.ends_with("The same goes for n2."));
         Ok(())
@@ -112,13 +113,13 @@ fn the_ring_of_replies_stands_filled_and_replay_keeps_the_focus() {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_frame_shows_the_lanes_alone() {
+fn a_frame_shows_the_diagram_alone() {
     Visit::wide().still().sized(700, 500).run(
-        "lanes-alone",
+        "spacetime-alone",
         "?embed=1&panel=spacetime#paxos/duel@40",
         |page| {
-            page.wait_for(".lanes-figure .stroke")?;
-            assert!(place(page, ".lanes-figure")?[3] > 250.0 && !is_shown(page, ".stage-figure")?);
+            page.wait_for(".spacetime-figure .stroke")?;
+            assert!(place(page, ".spacetime-figure")?[3] > 250.0 && !is_shown(page, ".stage-figure")?);
             axe(page)
         },
     );

@@ -87,7 +87,7 @@ fn a_thousand_pasted_rows_fit_a_phone_and_stay_text() {
         choose_file(page, "marking-lesson", "week1.md", LESSON)?;
         page.wait_until("return document.querySelector('.marking-task')?.textContent.startsWith('Lose a write')")?;
         // The second click comes before any reply of the worker can.
-        page.eval("const button = document.querySelector('.marking-controls .press'); \
+        page.eval("const button = document.querySelector('.marking-controls .button'); \
                    new MutationObserver((_, observer) => { observer.disconnect(); window.label = button.textContent; button.click() }) \
                    .observe(button, { subtree: true, characterData: true, childList: true }); button.click()")?;
         page.wait_until("return window.label === 'Cancel'")?;

@@ -1,4 +1,4 @@
-//! Words of the page that fit the run: verbs that can act, the protocol's own terms, nothing cut off.
+//! Words of the page that fit the run: buttons that can act, the protocol's own terms, nothing cut off.
 
 use crate::steps::{axe, click_text, place, ready, texts, until_gone, until_label};
 use anyhow::{Context, Result, ensure};
@@ -9,25 +9,25 @@ fn opened(page: &Page, protocol: &str) -> Result<()> {
     ready(page)
 }
 
-/// The verbs beside what is selected.
-fn verbs(page: &Page) -> Result<Vec<String>> {
-    texts(page, "return [...document.querySelectorAll('.verbs button')].map(e => e.textContent)")
+/// The buttons beside what is selected.
+fn buttons(page: &Page) -> Result<Vec<String>> {
+    texts(page, "return [...document.querySelectorAll('.toolbar button')].map(e => e.textContent)")
 }
 
 fn select(page: &Page, digit: &str) -> Result<Vec<String>> {
     page.key("Escape")?;
-    until_gone(page, ".verbs")?;
+    until_gone(page, ".toolbar")?;
     page.key(digit)?;
-    page.wait_for(".verbs button")?;
-    verbs(page)
+    page.wait_for(".toolbar button")?;
+    buttons(page)
 }
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn verbs_that_would_be_refused_are_not_offered_beside_the_thing() {
-    Visit::wide().still().run("fitting-verbs", "", |page| {
+fn buttons_that_would_be_refused_are_not_offered_beside_the_thing() {
+    Visit::wide().still().run("fitting-buttons", "", |page| {
         ready(page)?;
-        let hands_over = |verbs: &[String]| verbs.iter().any(|verb| verb.starts_with("Hand over"));
+        let hands_over = |buttons: &[String]| buttons.iter().any(|button| button.starts_with("Hand over"));
         let (leader, follower) = (select(page, "3")?, select(page, "4")?);
         assert_eq!(leader, ["Crash", "c2 asks: Put x 1", "c2 asks: Get x", "Pause", "Isolate", "Fire “heartbeat” timer"]);
         assert!(!hands_over(&follower), "{follower:?}");
@@ -40,9 +40,9 @@ fn verbs_that_would_be_refused_are_not_offered_beside_the_thing() {
         // A crashed node is asked for nothing.
         page.key("c")?;
         until_label(page, 3, "crashed")?;
-        let crashed = verbs(page)?;
-        assert!(crashed.iter().all(|verb| ["Restart", "Rejoin"].contains(&verb.as_str())), "{crashed:?}");
-        let enabled = "return document.querySelectorAll('.operation .press:not([aria-disabled=true])').length";
+        let crashed = buttons(page)?;
+        assert!(crashed.iter().all(|button| ["Restart", "Rejoin"].contains(&button.as_str())), "{crashed:?}");
+        let enabled = "return document.querySelectorAll('.operation .button:not([aria-disabled=true])').length";
         assert_eq!(page.eval(enabled)?, 0);
         Ok(())
     });
@@ -56,10 +56,10 @@ fn only_proposers_are_asked_to_propose() {
         let names =
             texts(page, "return [...document.querySelectorAll('.node-name')].map(e => e.textContent)")?;
         for (at, name) in names.iter().enumerate().take(9) {
-            let verbs = select(page, &(at + 1).to_string())?;
-            let proposes = verbs.iter().any(|verb| verb.starts_with("Propose"));
-            ensure!(proposes == name.starts_with('p'), "{name}: {verbs:?}");
-            let refusal = "return document.querySelector('.operation .press').title";
+            let buttons = select(page, &(at + 1).to_string())?;
+            let proposes = buttons.iter().any(|button| button.starts_with("Propose"));
+            ensure!(proposes == name.starts_with('p'), "{name}: {buttons:?}");
+            let refusal = "return document.querySelector('.operation .button').title";
             let why = page.eval(refusal)?;
             ensure!(
                 proposes || why.as_str().is_some_and(|why| why.len() > "Propose: ".len()),
@@ -75,13 +75,13 @@ fn only_proposers_are_asked_to_propose() {
 fn what_a_busy_client_is_asked_is_said_to_wait() {
     Visit::wide().still().run("busy-client", "#pbft", |page| {
         opened(page, "PBFT")?;
-        let verbs = select(page, "2")?;
-        assert!(verbs.iter().any(|verb| verb == "c1 asks: Put x 1 (queued)"), "{verbs:?}");
+        let buttons = select(page, "2")?;
+        assert!(buttons.iter().any(|button| button == "c1 asks: Put x 1 (queued)"), "{buttons:?}");
         click_text(page, ".operations summary", "Client requests")?;
         assert!(page.text(".operation p.fine")?.contains("queues"));
         page.screenshot("busy-client")?;
         // The form stands at the server: the client asks that one, whichever it is.
-        click_text(page, ".operation .press", "c1 asks: Put")?;
+        click_text(page, ".operation .button", "c1 asks: Put")?;
         page.wait_until("return document.querySelector('.why').textContent.includes('queues')")?;
         page.wait_until(
             "return [...document.querySelectorAll('.event .title')].some(e => e.textContent.includes('n2'))",
@@ -101,12 +101,12 @@ fn a_replica_is_made_to_lie_under_a_heading_of_its_own() {
         let told = texts(page, "return [...document.querySelectorAll('.lies li')].map(e => e.innerText)")?;
         assert_eq!(told.len(), 11);
         assert!(told.iter().all(|told| told.trim().ends_with('.')), "{told:?}");
-        click_text(page, ".lies .press", "equivocates")?;
+        click_text(page, ".lies .button", "equivocates")?;
         until_label(page, 1, "Byzantine: equivocates")?;
         page.wait_until(
             "return document.querySelector('.lies [aria-pressed=true]').textContent === 'equivocates'",
         )?;
-        click_text(page, ".lies .press", "honest")?;
+        click_text(page, ".lies .button", "honest")?;
         page.wait_until("return !document.querySelector('.node.is-lying')")
     });
 }
@@ -157,7 +157,7 @@ fn a_sign_of_the_legend_says_what_it_is_and_the_help_has_all_of_them() {
             ensure!(said.contains("”: a kind of message."), "{said}");
             page.key("?")?;
             page.wait_for("dialog .signs li")?;
-            let told = page.text("#desk-help")?;
+            let told = page.text("#tool-help")?;
             for word in ["Getting started", "it will be lost", "heartbeat", "faulty variant", "seed"] {
                 ensure!(told.contains(word), "nothing is said of “{word}”");
             }

@@ -9,13 +9,13 @@ fn a_node_is_crashed_and_started_by_mouse() {
     Visit::wide().still().run("crash-mouse", "", |page| {
         ready(page)?;
         page.click("[data-lit=n1] > [role=button]")?;
-        page.wait_for(".verbs")?;
+        page.wait_for(".toolbar")?;
         assert!(page.text(".inspected .heading")?.starts_with("n2"));
         let opened = step(page)?;
-        click_text(page, "[data-verb]", "Crash")?;
+        click_text(page, "[data-command]", "Crash")?;
         until_label(page, 1, "crashed")?;
         assert!(page.text(".inspected")?.contains("the crash wiped it"));
-        click_text(page, "[data-verb]", "Restart")?;
+        click_text(page, "[data-command]", "Restart")?;
         until_label(page, 1, "follower")?;
         page.key("ArrowLeft")?;
         until_label(page, 1, "crashed")?;
@@ -48,15 +48,15 @@ fn a_cut_is_chosen_in_the_menu_and_healed() {
         ready(page)?;
         choose(page)?;
         click_text(page, "summary", "Partition the network")?;
-        click_text(page, ".cut-form .press", "Create partition")?;
+        click_text(page, ".cut-form .button", "Create partition")?;
         page.wait_until(
             "return document.querySelector('.notice')?.textContent.includes('a node on each side')",
         )?;
         click_text(page, ".cut-form .check", "n1")?;
         click_text(page, ".cut-form .check", "n2")?;
-        click_text(page, ".cut-form .press", "Create partition")?;
+        click_text(page, ".cut-form .button", "Create partition")?;
         page.wait_for(".fence")?;
-        click_text(page, ".network .press", "Heal all")?;
+        click_text(page, ".network .button", "Heal all")?;
         until_gone(page, ".fence")
     });
 }
@@ -159,7 +159,7 @@ fn in_manual_mode_nothing_arrives_but_by_hand() {
             assert!(flights(page)?.contains(id), "{id} waits");
         }
         page.eval("document.querySelector('.flight > [role=button]').dispatchEvent(new MouseEvent('contextmenu', {bubbles: true}))")?;
-        assert!(page.text(".verbs")?.contains("Drop") && page.text(".inspected")?.contains("until you deliver it"));
+        assert!(page.text(".toolbar")?.contains("Drop") && page.text(".inspected")?.contains("until you deliver it"));
         // One tap.
         page.click(&format!("[data-lit=m{}] > [role=button]", held[0]))?;
         until_gone(page, &format!("[data-lit=m{}].flight", held[0]))?;
@@ -170,28 +170,28 @@ fn in_manual_mode_nothing_arrives_but_by_hand() {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn on_a_phone_the_verbs_under_the_figure_do_what_they_say() {
-    Visit::phone().still().run("docked-verbs", "", |page| {
+fn on_a_phone_the_buttons_under_the_figure_do_what_they_say() {
+    Visit::phone().still().run("docked-buttons", "", |page| {
         crate::steps::ready(page)?;
         page.eval(
             "document.querySelector('.node[data-lit=n3]').dispatchEvent(new MouseEvent('click', {bubbles: true}))",
         )?;
-        page.wait_for(".verbs.is-docked button")?;
-        crate::steps::click_text(page, ".verbs.is-docked button", "Crash")?;
+        page.wait_for(".toolbar.is-docked button")?;
+        crate::steps::click_text(page, ".toolbar.is-docked button", "Crash")?;
         crate::steps::until_label(page, 3, "crashed")
     });
 }
 
-/// Whether the row of verbs lies on nothing that must be read.
-const CLEAR: &str = "const of = e => e.getBoundingClientRect(); const row = of(document.querySelector('.verbs')); \
+/// Whether the row of buttons lies on nothing that must be read.
+const CLEAR: &str = "const of = e => e.getBoundingClientRect(); const row = of(document.querySelector('.toolbar')); \
     const things = document.querySelectorAll('.node .disc, .node .role, .node .log'); \
     return row.width > 0 && ![...things].some(e => { const r = of(e); return r.left < row.right - 1 \
         && row.left < r.right - 1 && r.top < row.bottom - 1 && row.top < r.bottom - 1 })";
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn the_row_of_verbs_covers_no_node_and_no_words() {
-    Visit::wide().still().run("verbs-clear", "", |page| {
+fn the_row_of_buttons_covers_no_node_and_no_words() {
+    Visit::wide().still().run("buttons-clear", "", |page| {
         ready(page)?;
         for width in [1440, 1024, 768] {
             page.become_viewer(&Visit::wide().still().sized(width, 800))?;

@@ -32,13 +32,13 @@ fn one_switch_plays_the_same_cut_under_another_design_and_gives_the_run_back() {
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn events_stay_at_their_times_when_the_run_is_played() {
-    Visit::wide().manual_clock().run("lanes-played", "#paxos", |page| {
+    Visit::wide().manual_clock().run("spacetime-played", "#paxos", |page| {
         ready(page)?;
         for word in ["Pause", "Play"] {
             page.key("Space")?;
             page.advance(400)?;
-            says(page, ".journey .primary", word)?;
-            assert_eq!(page.count(".lane-dots:not([transform])")?, 1);
+            says(page, ".playback-buttons .primary", word)?;
+            assert_eq!(page.count(".spacetime-dots:not([transform])")?, 1);
         }
         Ok(())
     });
@@ -46,7 +46,7 @@ fn events_stay_at_their_times_when_the_run_is_played() {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn on_a_laptop_the_lanes_come_when_asked_for_and_a_banner_moves_nothing() {
+fn on_a_laptop_the_diagram_comes_when_asked_for_and_a_banner_moves_nothing() {
     Visit::wide().sized(1366, 657).plain().still().run("banner", "#pbft/too-many-traitors@53", |page| {
         ready(page)?;
         let before = place(page, ".stage-box")?;
@@ -54,10 +54,10 @@ fn on_a_laptop_the_lanes_come_when_asked_for_and_a_banner_moves_nothing() {
         page.wait_for(".alarm ~ .plate .story")?;
         assert_eq!(place(page, ".stage-box")?, before);
         axe(page)?;
-        let has_lanes = "return document.querySelector('.lanes-figure').offsetHeight > 0";
-        assert_eq!(page.eval(has_lanes)?, false);
-        page.click(".lanes-fold")?;
-        page.wait_until(has_lanes)
+        let has_diagram = "return document.querySelector('.spacetime-figure').offsetHeight > 0";
+        assert_eq!(page.eval(has_diagram)?, false);
+        page.click(".spacetime-fold")?;
+        page.wait_until(has_diagram)
     });
 }
 
@@ -103,7 +103,7 @@ fn on_a_phone_nothing_pushes_play_out_of_sight() {
             ready(page)?;
             page.wait_for(".overview-line .picture-choice")?;
             page.wait_until(
-                "return document.querySelector('.journey').getBoundingClientRect().bottom <= innerHeight",
+                "return document.querySelector('.playback-buttons').getBoundingClientRect().bottom <= innerHeight",
             )
         });
     }
@@ -129,10 +129,10 @@ fn next_leads_to_the_last_card_and_the_stage_keeps_its_size() {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_node_that_the_page_selected_shows_its_verbs_once_it_is_pressed() {
+fn a_node_that_the_page_selected_shows_its_toolbar_once_it_is_pressed() {
     Visit::wide().still().run("unasked", "#leader-election", |page| {
         ready(page)?;
-        let shown = "return getComputedStyle(document.querySelector('.verbs')).visibility === 'visible'";
+        let shown = "return getComputedStyle(document.querySelector('.toolbar')).visibility === 'visible'";
         assert_eq!(page.eval(shown)?, false);
         page.eval("document.querySelector('.node [role=button]').focus()")?;
         page.key("Enter")?;

@@ -33,11 +33,11 @@ fn finds_two_leaders(page: &mut Page) -> Result<()> {
         "{said}"
     );
     assert_eq!(page.text(".readout b")?, "0", "it is stepped through from where the search began");
-    assert_eq!(page.count(".top .lamp.broken")?, 0);
+    assert_eq!(page.count(".top .verdict-icon.broken")?, 0);
     for _ in 0..8 {
         page.key("ArrowRight")?;
     }
-    page.wait_for(".top .lamp.broken")
+    page.wait_for(".top .verdict-icon.broken")
 }
 
 #[test]
@@ -52,10 +52,10 @@ fn causes_are_lit_in_the_whole_run() {
         page.wait_for(".diagram-event.is-before")?;
         assert!(page.text(".history .because")?.starts_with("Step 40: "));
         page.screenshot("events")?;
-        click_text(page, ".history .press", "+")?;
+        click_text(page, ".history .button", "+")?;
         page.wait_until("return document.querySelector('.history .because').textContent.includes('further left')")?;
         axe(page)?;
-        click_text(page, ".history .press", "Go there")?;
+        click_text(page, ".history .button", "Go there")?;
         page.wait_until("return document.querySelector('.readout b').textContent === '40'")
     });
 }
@@ -140,7 +140,7 @@ fn random_futures_go_further_and_else_another_run_shows_the_broken_rule() {
         page.wait_for(".outcome.broken")?;
         let said = page.text(".outcome.broken")?;
         assert!(said.contains("was found in random run "), "{said}");
-        click_text(page, ".explore .press", "Go to the violation")?;
+        click_text(page, ".explore .button", "Go to the violation")?;
         page.wait_for(".caption.alarm")?;
         page.key("Escape")?;
         page.eval("location.hash = '#gossip/twin-claim-early@0'")?;
@@ -153,7 +153,7 @@ fn random_futures_go_further_and_else_another_run_shows_the_broken_rule() {
         }
         page.click(".explore .start")?;
         page.wait_for(".shown-by")?;
-        click_text(page, ".shown-by .press", "Open “Twin: record versions early”")
+        click_text(page, ".shown-by .button", "Open “Twin: record versions early”")
     });
 }
 
@@ -166,10 +166,10 @@ fn a_search_pauses_goes_on_and_ends_at_once() {
         bound(page, "states", "2000000")?;
         page.click(".explore .start")?;
         page.wait_until("return /[1-9]/.test(document.querySelector('.under-way dd')?.textContent)")?;
-        click_text(page, ".explore .press", "Pause")?;
+        click_text(page, ".explore .button", "Pause")?;
         page.wait_until("return document.querySelector('.under-way b').textContent === 'Paused'")?;
-        click_text(page, ".explore .press", "Resume")?;
-        click_text(page, ".explore .press", "Cancel")?;
+        click_text(page, ".explore .button", "Resume")?;
+        click_text(page, ".explore .button", "Cancel")?;
         page.wait_for(".outcome.cut-short")?;
         let said = page.text(".outcome.cut-short")?;
         assert!(
@@ -195,7 +195,7 @@ fn what_clients_saw_is_drawn_and_judged_step_by_step() {
         assert_eq!(page.text(".verdict")?, "Trivially linearizable");
         for _ in 0..30 {
             page.key("ArrowRight")?;
-            if page.count(".lamp.broken")? > 0 {
+            if page.count(".verdict-icon.broken")? > 0 {
                 break;
             }
         }
@@ -220,7 +220,7 @@ fn a_history_goes_out_and_comes_in_and_a_bad_line_is_told() {
         page.key("h")?;
         history_tab(page, "Export")?;
         page.wait_until("return document.querySelector('#history-written')?.value.startsWith('{:process')")?;
-        click_text(page, ".history .press", "JSON lines")?;
+        click_text(page, ".history .button", "JSON lines")?;
         page.wait_until("return document.querySelector('#history-written').value.startsWith('{\"process')")?;
         let text = page.eval("return document.querySelector('#history-written').value")?;
         history_tab(page, "Import")?;
@@ -231,7 +231,7 @@ fn a_history_goes_out_and_comes_in_and_a_bad_line_is_told() {
         )?;
         let paste = "document.querySelector('#history-text').value = arguments[0]";
         page.eval_with(paste, &[text])?;
-        page.click(".history .judge")?;
+        page.click(".history .check-history")?;
         page.wait_for(".verdict.explained")?;
         page.wait_for(".op")?;
         // The verdict is of the text that was judged.
@@ -241,7 +241,7 @@ fn a_history_goes_out_and_comes_in_and_a_bad_line_is_told() {
         page.wait_until("return !document.querySelector('.history .verdict.explained')")?;
         let bad = "{:process 0, :type :invoke, :f :put, :value [x 1]}\n{:process 0, :type :okay, :f :put}";
         page.eval_with(paste, &[bad.into()])?;
-        page.click(".history .judge")?;
+        page.click(".history .check-history")?;
         page.wait_for(".history-trouble")?;
         let said = page.text(".history-trouble")?;
         assert!(said.starts_with("line 2, column ") && said.contains("wanted "), "{said}");
@@ -280,13 +280,13 @@ fn a_file_is_judged_as_what_is_chosen_now_and_stays_until_it_is_put_away() {
              e.dispatchEvent(new Event('change', {bubbles: true}))",
         )?;
         page.wait_for(".verdict.explained")?;
-        page.click(".history .judge")?;
+        page.click(".history .check-history")?;
         page.wait_for(".verdict.explained")?;
         assert!(
             page.text(".history .because")?
                 .ends_with("Of 1 operation, 1 succeeded, 0 failed and 0 may still take effect.")
         );
-        click_text(page, ".history .press", "Paste text instead")?;
+        click_text(page, ".history .button", "Paste text instead")?;
         page.wait_until("return !document.querySelector('.history-shown')")?;
         assert_eq!(page.eval("return document.querySelector('#history-text').value")?, "mine");
         Ok(())
@@ -341,7 +341,7 @@ fn a_typed_history_outlasts_an_error_and_another_side_of_the_panel() {
         history_tab(page, "Import")?;
         page.wait_until("return document.activeElement.id === 'history-text'")?;
         page.type_text("{:process 0")?;
-        page.click(".history .judge")?;
+        page.click(".history .check-history")?;
         page.wait_for(".history-trouble")?;
         page.wait_until(TYPED)?;
         history_tab(page, "Export")?;

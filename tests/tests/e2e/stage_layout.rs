@@ -76,7 +76,7 @@ fn a_phone_on_its_side_keeps_the_stage_and_play_in_sight() {
     };
     visit().run("phone-side", "", |page| {
         ready(page)?;
-        [".stage-box", ".why-sentence", ".journey .primary"]
+        [".stage-box", ".why-sentence", ".playback-buttons .primary"]
             .iter()
             .try_for_each(|part| in_sight(page, part))?;
         ensure!(
@@ -86,11 +86,11 @@ fn a_phone_on_its_side_keeps_the_stage_and_play_in_sight() {
         );
         page.screenshot("phone-side")
     });
-    visit().new().run("phone-side-tale", "", |page| {
-        page.wait_until("return document.querySelector('.tale p')?.textContent.length > 9")?;
-        [".stage-box", ".tale p", ".tale .press"].iter().try_for_each(|part| in_sight(page, part))?;
-        ensure!(place(page, ".tale")?[1] > place(page, ".stage-box")?[1], "it is told under the stage");
-        page.screenshot("phone-side-tale")
+    visit().new().run("phone-side-tour", "", |page| {
+        page.wait_until("return document.querySelector('.tour p')?.textContent.length > 9")?;
+        [".stage-box", ".tour p", ".tour .button"].iter().try_for_each(|part| in_sight(page, part))?;
+        ensure!(place(page, ".tour")?[1] > place(page, ".stage-box")?[1], "it is told under the stage");
+        page.screenshot("phone-side-tour")
     });
 }
 
@@ -124,15 +124,15 @@ fn bands_stand_apart_so_that_messages_flow_down() {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_phone_shows_logs_and_roles_and_keeps_the_verbs_off_the_stage() {
+fn a_phone_shows_logs_and_roles_and_keeps_the_buttons_off_the_stage() {
     Visit::phone().still().run("phone-truth", "", |page| {
         ready(page)?;
         assert_eq!(page.count(".node .log")?, 5);
         assert!(page.count(".node .role")? >= 5, "each server says its role");
         page.tap("[data-lit=n2] > [role=button]")?;
-        page.wait_for(".verbs")?;
+        page.wait_for(".toolbar")?;
         let [_, y, _, h] = place(page, ".stage-figure")?;
-        assert!(place(page, ".verbs")?[1] >= y + h - 0.5);
+        assert!(place(page, ".toolbar")?[1] >= y + h - 0.5);
         Ok(())
     });
 }
@@ -205,7 +205,7 @@ fn the_page_is_accessible() {
         ready(page)?;
         axe(page)?;
         page.key("1")?;
-        page.wait_for(".verbs")?;
+        page.wait_for(".toolbar")?;
         axe(page)?;
         choose(page)?;
         axe(page)?;

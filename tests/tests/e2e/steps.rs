@@ -5,7 +5,7 @@ use playground_tests::Page;
 use serde_json::json;
 
 /// The button that plays and pauses.
-pub(crate) const TOGGLE: &str = ".journey .primary";
+pub(crate) const TOGGLE: &str = ".playback-buttons .primary";
 
 /// Waits until the topology is drawn, or the figure that a narrow screen shows in its place.
 pub(crate) fn ready(page: &Page) -> Result<()> {
@@ -86,7 +86,7 @@ pub(crate) fn click_text(page: &Page, selector: &str, words: &str) -> Result<()>
 /// Chooses a tab of the history panel. The panel grows when the worker's verdict arrives, so a mouse click at the tab's position
 /// could miss: the tab is found and activated in one script.
 pub(crate) fn history_tab(page: &Page, name: &str) -> Result<()> {
-    let activate = "const tab = [...document.querySelectorAll('.history-head .press')].find(e => e.textContent === arguments[0]); \
+    let activate = "const tab = [...document.querySelectorAll('.history-head .button')].find(e => e.textContent === arguments[0]); \
                     tab?.click(); return !!tab";
     page.wait_until_with(activate, &[json!(name)])?;
     page.wait_until_with(

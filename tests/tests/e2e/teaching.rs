@@ -129,31 +129,31 @@ fn a_run_is_drawn_on_lines_and_its_clocks_are_filled_in() {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_tale_has_an_address_and_leads_to_the_next() {
-    Visit::wide().manual_clock().run("tale-of-lock", "#lock/first-minute", |page| {
+fn a_tour_has_an_address_and_leads_to_the_next() {
+    Visit::wide().manual_clock().run("tour-of-lock", "#lock/first-minute", |page| {
         hears(page, "both want to write x")?;
         page.advance_until(
-            "return document.querySelector('.verbs.is-turn button')?.textContent.startsWith('Pause c1')",
+            "return document.querySelector('.toolbar.is-turn button')?.textContent.startsWith('Pause c1')",
         )?;
-        page.click(".verbs.is-turn button")?;
+        page.click(".toolbar.is-turn button")?;
         hears(page, "Resume c1")?;
-        page.click(".verbs.is-turn button")?;
+        page.click(".toolbar.is-turn button")?;
         page.advance_until(
-            "return document.querySelector('.tale .primary')?.textContent.startsWith('Next: ')",
+            "return document.querySelector('.tour .primary')?.textContent.startsWith('Next: ')",
         )?;
-        page.click(".tale .primary")?;
+        page.click(".tour .primary")?;
         // The next system has to be loaded first.
-        page.wait_until("return document.querySelector('.tale p')?.textContent.includes('tickets')")
+        page.wait_until("return document.querySelector('.tour p')?.textContent.includes('tickets')")
     });
 }
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn lanes_show_more_time_or_less() {
+fn the_diagram_shows_more_time_or_less() {
     Visit::wide().still().run("zoom", "", |page| {
         ready(page)?;
         let at = crate::steps::step(page)?;
-        let label = "return document.querySelector('.lanes-figure svg').getAttribute('aria-label')";
+        let label = "return document.querySelector('.spacetime-figure svg').getAttribute('aria-label')";
         let before = page.eval(label)?;
         page.key("-")?;
         page.wait_until(&format!("return (() => {{ {label} }})() !== {before}"))?;

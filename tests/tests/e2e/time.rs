@@ -88,13 +88,15 @@ fn a_turning_point_can_be_read_by_the_clock_too() {
 fn space_plays_after_a_button_was_used_by_mouse() {
     Visit::wide().manual_clock().run("space", "", |page| {
         ready(page)?;
-        page.click(".journey .step")?;
+        page.click(".playback-buttons .step")?;
         page.advance(1_000)?;
         at_step(page, 175)?;
         page.key("Space")?;
-        page.wait_until("return document.querySelector('.journey .primary').textContent === 'Pause'")?;
+        page.wait_until(
+            "return document.querySelector('.playback-buttons .primary').textContent === 'Pause'",
+        )?;
         page.key("Space")?;
-        page.wait_until("return document.querySelector('.journey .primary').textContent === 'Play'")
+        page.wait_until("return document.querySelector('.playback-buttons .primary').textContent === 'Play'")
     });
 }
 
@@ -106,13 +108,13 @@ fn enter_presses_a_button_reached_by_keyboard_and_space_plays() {
         page.eval("document.querySelector('.scrubber').focus()")?;
         for _ in 0..40 {
             page.key("Tab")?;
-            if page.eval("return document.activeElement.matches('.journey .step')")? == true {
+            if page.eval("return document.activeElement.matches('.playback-buttons .step')")? == true {
                 page.key("Enter")?;
                 at_step(page, 175)?;
                 assert_eq!(page.text(TOGGLE)?, "Play");
                 page.key("Space")?;
                 return page.wait_until(
-                    "return document.querySelector('.journey .primary').textContent === 'Pause'",
+                    "return document.querySelector('.playback-buttons .primary').textContent === 'Pause'",
                 );
             }
         }
@@ -138,8 +140,8 @@ fn keys_step_and_go_back_and_find_what_matters() {
         assert!(step(page)? > mark);
         page.key("Home")?;
         at_step(page, 0)?;
-        assert_eq!(page.attribute(".journey .back", "aria-disabled")?.as_deref(), Some("true"));
-        page.click(".journey .back")?;
+        assert_eq!(page.attribute(".playback-buttons .back", "aria-disabled")?.as_deref(), Some("true"));
+        page.click(".playback-buttons .back")?;
         page.wait_until("return document.querySelector('.notice')?.textContent.includes('beginning')")
     });
 }
@@ -180,7 +182,7 @@ fn a_story_ends_with_what_was_decided_and_what_to_try() {
         at_step(page, 254)?;
         let said = page.text(".caption")?;
         assert!(said.contains("The run ends here.") && said.contains("4 commits"), "{said}");
-        page.click(".caption .press:first-child")?;
+        page.click(".caption .button:first-child")?;
         page.wait_until("return document.querySelector('.readout b').textContent < 254")?;
         page.advance_until(IS_OVER)?;
         let next = page.text(".caption .next")?;

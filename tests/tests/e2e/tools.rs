@@ -20,7 +20,7 @@ fn is_expanded(page: &Page, word: &str) -> Result<bool> {
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn a_panel_opens_and_closes_and_opens_again_as_it_was_left() {
-    Visit::wide().still().run("desk", "", |page| {
+    Visit::wide().still().run("tools", "", |page| {
         ready(page)?;
         click_text(page, ".top-left button", "Search")?;
         page.wait_for(".explore .start")?;
@@ -39,9 +39,9 @@ fn a_panel_opens_and_closes_and_opens_again_as_it_was_left() {
         page.key("h")?;
         page.wait_for(".verdict.explained")?;
         let before = step(page)?;
-        click_text(page, ".history .press", "Import")?;
+        click_text(page, ".history .button", "Import")?;
         page.wait_for("#history-text")?;
-        page.click(".journey .step")?;
+        page.click(".playback-buttons .step")?;
         page.wait_until(&format!(
             "return document.querySelector('.readout b').textContent === '{}'",
             before + 1
@@ -98,7 +98,7 @@ fn measures_are_those_of_the_present_step_with_theory_beside_them() {
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn an_open_tool_follows_a_change_of_protocol() {
-    Visit::wide().still().run("desk-taken-over", "", |page| {
+    Visit::wide().still().run("tool-taken-over", "", |page| {
         ready(page)?;
         page.key("h")?;
         page.wait_for(".verdict.explained")?;
@@ -134,8 +134,8 @@ fn what_is_found_in_the_past_of_a_run_is_a_branch_of_its_own() {
         page.wait_for(".outcome.broken")?;
         page.wait_for(".branch")?;
         assert_eq!(step(page)?, 1);
-        click_text(page, ".outcome .press", "Go to the violation")?;
-        page.wait_for(".top .lamp.broken")?;
+        click_text(page, ".outcome .button", "Go to the violation")?;
+        page.wait_for(".top .verdict-icon.broken")?;
         page.wait_for(".caption.alarm")
     });
 }

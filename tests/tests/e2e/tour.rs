@@ -5,18 +5,18 @@ use anyhow::Result;
 use playground_tests::{Page, Visit};
 
 /// The button of the viewer's turn: beside its node.
-const TURN: &str = ".verbs.is-turn button";
+const TURN: &str = ".toolbar.is-turn button";
 
 /// Lets the page's time pass until the tour says something with these words.
 pub(crate) fn hears(page: &Page, words: &str) -> Result<()> {
-    page.wait_for("[data-tale] .node")?;
-    page.advance_until(&format!("return document.querySelector('.tale p')?.textContent.includes({words:?})"))
+    page.wait_for("[data-tour] .node")?;
+    page.advance_until(&format!("return document.querySelector('.tour p')?.textContent.includes({words:?})"))
 }
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn the_first_minute_is_told_and_led() {
-    Visit::wide().new().manual_clock().run("tale", "", |page| {
+    Visit::wide().new().manual_clock().run("tour", "", |page| {
         hears(page, "Five computers must keep the same list")?;
         hears(page, "times out first")?;
         hears(page, "More than half")?;
@@ -35,7 +35,7 @@ fn the_first_minute_is_told_and_led() {
         hears(page, "cat was never committed")?;
         hears(page, "every later leader has every committed entry")?;
         // The workshop goes on with the same run, and the next visit begins there.
-        page.click(".tale .quiet:last-child")?;
+        page.click(".tour .quiet:last-child")?;
         page.wait_for(".transport")?;
         Ok(())
     });
@@ -43,29 +43,29 @@ fn the_first_minute_is_told_and_led() {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn who_wants_the_workshop_has_it_at_once_and_finds_the_tale_again() {
-    Visit::phone().new().run("tale-left", "", |page| {
-        page.wait_for(".tale")?;
-        page.click(".tale .quiet:last-child")?;
+fn who_wants_the_workshop_has_it_at_once_and_finds_the_tour_again() {
+    Visit::phone().new().run("tour-left", "", |page| {
+        page.wait_for(".tour")?;
+        page.click(".tour .quiet:last-child")?;
         page.wait_for(".transport")?;
         page.wait_until("return document.querySelector('.readout').textContent.includes('step 0 of 2')")?;
         page.reload()?;
         page.wait_for(".transport")?;
-        assert_eq!(page.count(".tale")?, 0);
+        assert_eq!(page.count(".tour")?, 0);
         Ok(())
     });
 }
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_tale_stands_still_when_it_is_asked_to_and_survives_a_reload() {
-    Visit::wide().new().manual_clock().run("tale-held", "", |page| {
-        let button = "return document.querySelector('.tale button').textContent";
+fn a_tour_stands_still_when_it_is_asked_to_and_survives_a_reload() {
+    Visit::wide().new().manual_clock().run("tour-held", "", |page| {
+        let button = "return document.querySelector('.tour button').textContent";
         hears(page, "Five computers must keep the same list")?;
         page.key("Space")?;
         page.wait_until(&format!("{button} === 'Continue'"))?;
         page.advance(6_000)?;
-        assert!(page.text(".tale p")?.contains("Five computers must keep the same list"));
+        assert!(page.text(".tour p")?.contains("Five computers must keep the same list"));
         page.key("Space")?;
         hears(page, "times out first")?;
         hears(page, "Your turn")?;
@@ -74,7 +74,7 @@ fn a_tale_stands_still_when_it_is_asked_to_and_survives_a_reload() {
         let crashed = "return document.querySelectorAll('.node > [role=button][aria-label*=crashed]').length";
         assert_eq!(page.eval(crashed)?, 1);
         page.reload()?;
-        page.wait_for("[data-tale] .node")?;
+        page.wait_for("[data-tour] .node")?;
         assert_eq!(page.eval(crashed)?, 1, "who was crashed is so still");
         page.key("Space")?;
         hears(page, "comes back, and follows")
@@ -84,14 +84,14 @@ fn a_tale_stands_still_when_it_is_asked_to_and_survives_a_reload() {
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn on_a_phone_the_stage_stays_still_whatever_buttons_there_are() {
-    Visit::phone().new().sized(390, 664).manual_clock().run("tale-still", "", |page| {
+    Visit::phone().new().sized(390, 664).manual_clock().run("tour-still", "", |page| {
         hears(page, "Five computers must keep the same list")?;
         let before = place(page, ".stage-box")?;
         for words in ["times out first", "Your turn"] {
             hears(page, words)?;
             assert_eq!(place(page, ".stage-box")?, before, "while it says “{words}”");
         }
-        page.tap(".tale .primary")?;
+        page.tap(".tour .primary")?;
         hears(page, "Nobody hears from")?;
         assert_eq!(place(page, ".stage-box")?, before);
         Ok(())
@@ -101,22 +101,22 @@ fn on_a_phone_the_stage_stays_still_whatever_buttons_there_are() {
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn back_shows_earlier_sentences_and_continue_returns_without_repeating_the_action() {
-    Visit::wide().new().manual_clock().run("tale-back", "", |page| {
+    Visit::wide().new().manual_clock().run("tour-back", "", |page| {
         let crashed = "return document.querySelectorAll('.node > [role=button][aria-label*=crashed]').length";
-        page.wait_for("[data-tale] .node")?;
+        page.wait_for("[data-tour] .node")?;
         assert_eq!(page.text("h1")?, "Raft");
-        page.advance_until("return !!document.querySelector('.verbs.is-turn button')")?;
-        let (request, place) = (page.text(".tale p")?, page.text(".tale-place")?);
+        page.advance_until("return !!document.querySelector('.toolbar.is-turn button')")?;
+        let (request, place) = (page.text(".tour p")?, page.text(".guide-place")?);
         page.click(TURN)?;
         page.advance_until(&format!(
-            "return document.querySelector('.tale-place').textContent !== {place:?}"
+            "return document.querySelector('.guide-place').textContent !== {place:?}"
         ))?;
-        let latest = page.text(".tale p")?;
+        let latest = page.text(".tour p")?;
         page.key("ArrowLeft")?;
-        assert_eq!(page.text(".tale p")?, request);
+        assert_eq!(page.text(".tour p")?, request);
         assert_eq!(page.eval(crashed)?, 0);
-        page.click(".tale .press")?;
-        assert_eq!(page.text(".tale p")?, latest);
+        page.click(".tour .button")?;
+        assert_eq!(page.text(".tour p")?, latest);
         assert_eq!(page.eval(crashed)?, 1);
         Ok(())
     });

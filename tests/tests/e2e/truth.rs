@@ -94,7 +94,7 @@ fn a_broken_property_is_said_where_it_breaks() {
         };
         assert_eq!(texts(page, &states(0))?[..2], ["is-unaware", "is-unaware"]);
         assert_eq!(texts(page, &states(4))?[1], "is-uncommitted");
-        assert_eq!(page.count(".inspect .lamp.broken")?, 1);
+        assert_eq!(page.count(".inspect .verdict-icon.broken")?, 1);
         let broken = step(page)?;
         page.key("ArrowRight")?;
         page.click(".caption .danger")?;

@@ -145,7 +145,7 @@ const STAGE_NOTE: &str = "In the topology, Tab reaches the nodes, links and mess
 pub fn Help() -> Html {
     let (run, settings, dispatcher) = (use_run(), use_settings(), use_dispatcher());
     html! {
-        <ToolPanel id="desk-help" class="help" label="Help">
+        <ToolPanel id="tool-help" class="help" label="Help">
             <section>
                 <h3>{ "Getting started" }</h3>
                 <p>{ INTRODUCTION }</p>

@@ -68,11 +68,11 @@ pub fn VerdictIcon(&VerdictIconProps { verdict }: &VerdictIconProps) -> Html {
         Verdict::Failed | Verdict::Broken => Some((DIAMOND, CROSS)),
     };
     html! {
-        <svg class={classes!("lamp", verdict.class())} viewBox="0 0 14 14" width="14" height="14"
+        <svg class={classes!("verdict-icon", verdict.class())} viewBox="0 0 14 14" width="14" height="14"
             aria-hidden="true" focusable="false">
             if let Some((outline, sign)) = paths {
-                <path class="lamp-outline" d={outline} />
-                <path class="lamp-sign" d={sign} />
+                <path class="verdict-icon-outline" d={outline} />
+                <path class="verdict-icon-sign" d={sign} />
             } else {
                 <circle cx="7" cy="7" r="5" />
             }

@@ -350,10 +350,10 @@ impl Tool {
     /// Returns the id of the tool's root element.
     pub const fn element_id(self) -> &'static str {
         match self {
-            Self::Search => "desk-search",
-            Self::Measures => "desk-measures",
-            Self::History => "desk-history",
-            Self::Sketch => "desk-sketch",
+            Self::Search => "tool-search",
+            Self::Measures => "tool-measures",
+            Self::History => "tool-history",
+            Self::Sketch => "tool-sketch",
         }
     }
 }

@@ -14,7 +14,7 @@ pub struct ButtonProps {
     /// An icon before the label.
     #[prop_or_default]
     pub icon: Option<Icon>,
-    /// Classes beside `press`.
+    /// Classes beside `button`.
     #[prop_or_default]
     pub class: Classes,
     /// Called on a click while the button is enabled.
@@ -46,7 +46,7 @@ pub fn Button(props: &ButtonProps) -> Html {
     html! {
         <button
             type="button"
-            class={classes!("press", props.class.clone())}
+            class={classes!("button", props.class.clone())}
             {title}
             aria-label={(name != props.label || props.icon.is_some()).then_some(name)}
             aria-disabled={props.disabled_reason.is_some().then_some("true")}

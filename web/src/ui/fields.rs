@@ -125,7 +125,7 @@ fn parse_bounded(text: &str, range: &RangeInclusive<u64>) -> Option<u64> {
 }
 
 fn correction_output(input: &HtmlInputElement) -> Option<Element> {
-    input.closest(".row, .crowd-legend").ok()??.query_selector(".said").ok()?
+    input.closest(".row, .large-cluster-legend").ok()??.query_selector(".said").ok()?
 }
 
 #[cfg(test)]

@@ -40,7 +40,7 @@ pub fn TextFileButton(props: &TextFileButtonProps) -> Html {
         input.set_value("");
     };
     html! {
-        <label class="press file-button">
+        <label class="button file-button">
             { &props.label }
             <input type="file" id={&props.id} accept={&props.accept} {onchange} />
         </label>

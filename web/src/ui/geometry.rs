@@ -90,13 +90,6 @@ impl Rect {
         Self { x: self.x - margin, y: self.y - margin, w: self.w + margin * 2.0, h: self.h + margin * 2.0 }
     }
 
-    /// Returns the area that two rectangles share.
-    pub fn overlap_area(&self, other: &Self) -> f64 {
-        let w = (self.x + self.w).min(other.x + other.w) - self.x.max(other.x);
-        let h = (self.y + self.h).min(other.y + other.h) - self.y.max(other.y);
-        w.max(0.0) * h.max(0.0)
-    }
-
     /// Returns whether the rectangle lies inside a drawing of this width and height.
     pub fn is_inside(&self, w: f64, h: f64) -> bool {
         self.x >= -0.01 && self.y >= -0.01 && self.x + self.w <= w + 0.01 && self.y + self.h <= h + 0.01

@@ -25,7 +25,7 @@ pub struct Viewport {
     /// The step of the previously highlighted event, to compare the two; 0 for none.
     pub other: u64,
     /// The position of a click. The nearest event is highlighted.
-    pub press: Option<(u32, u32)>,
+    pub click: Option<(u32, u32)>,
 }
 
 impl Viewport {
@@ -54,7 +54,7 @@ impl Viewport {
         let time = self.from_us as f64 + (before - LEFT) * self.span_us as f64 / width;
         let span_us = (span as u64).clamp(SPAN_MIN_US, end_us);
         let from_us = (time - (now - LEFT) * span_us as f64 / width).max(0.0) as u64;
-        Self { from_us: from_us.min(end_us - span_us), span_us, press: None, ..self }
+        Self { from_us: from_us.min(end_us - span_us), span_us, click: None, ..self }
     }
 }
 
@@ -100,7 +100,7 @@ mod tests {
 
     /// A thousand pixels for a tenth of a second: a pixel is 100 µs.
     const LOOK: Viewport =
-        Viewport { from_us: 200_000, span_us: 100_000, width: 1_060, about: 7, other: 0, press: None };
+        Viewport { from_us: 200_000, span_us: 100_000, width: 1_060, about: 7, other: 0, click: None };
     const END_US: u64 = 1_000_000;
 
     fn stretch(look: Viewport) -> (u64, u64) {

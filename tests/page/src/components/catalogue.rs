@@ -15,13 +15,13 @@ async fn every_included_protocol_has_a_card_with_a_thumbnail() {
     titles.sort_unstable();
     shown.sort_unstable();
     assert_eq!(shown, titles);
-    assert_eq!(page.count(".card .glimpse"), titles.len());
+    assert_eq!(page.count(".card .thumbnail"), titles.len());
 }
 
 #[wasm_bindgen_test]
 async fn a_search_without_a_match_says_so_and_is_kept_as_a_draft() {
     let page = mount("#raft", html! { <Catalogue /> }).await;
-    page.enter("#shelf-search", "xylophone").await;
+    page.enter("#catalogue-search", "xylophone").await;
     assert_eq!(page.count(".card"), 0);
     assert!(page.text("[role=status]").starts_with("No system or scenario matches."));
     assert_eq!(Storage::Session.get("draft.shelf-search").as_deref(), Some("xylophone"));
@@ -30,7 +30,7 @@ async fn a_search_without_a_match_says_so_and_is_kept_as_a_draft() {
 #[wasm_bindgen_test]
 async fn a_card_opens_its_tour_and_discards_the_search() {
     let page = mount("#raft", html! { <Catalogue /> }).await;
-    page.enter("#shelf-search", "pbft").await;
+    page.enter("#catalogue-search", "pbft").await;
     page.click(".card").await;
     assert_eq!((page.run().entry.meta.slug, page.run().tour.is_some()), ("pbft", true));
     assert_eq!(Storage::Session.get("draft.shelf-search"), None);
@@ -39,7 +39,7 @@ async fn a_card_opens_its_tour_and_discards_the_search() {
 #[wasm_bindgen_test]
 async fn a_search_links_to_scenarios() {
     let page = mount("#pbft", html! { <Catalogue /> }).await;
-    page.enter("#shelf-search", "raft figure 8").await;
-    page.click(".shelf-scenarios a[href='#raft/figure-8']").await;
+    page.enter("#catalogue-search", "raft figure 8").await;
+    page.click(".catalogue-scenarios a[href='#raft/figure-8']").await;
     assert_eq!(page.run().scenario.unwrap().id, "figure-8");
 }

@@ -12,7 +12,10 @@ use yew::prelude::*;
 #[wasm_bindgen_test]
 async fn back_is_disabled_until_a_step_is_taken() {
     let page = mount("#raft/first-election@0", html! { <Transport /> }).await;
-    assert_eq!(page.texts(".journey .word"), ["Start", "Back", "Play", "Step", "Previous", "Next event"]);
+    assert_eq!(
+        page.texts(".playback-buttons .word"),
+        ["Start", "Back", "Play", "Step", "Previous", "Next event"]
+    );
     assert_eq!(
         page.attribute(".back", "title").unwrap(),
         "Back: undo one step (←): already at the beginning"
@@ -25,7 +28,7 @@ async fn back_is_disabled_until_a_step_is_taken() {
 #[wasm_bindgen_test]
 async fn a_frame_has_the_main_buttons_and_a_clock_that_follows_the_painter() {
     let page = mount("?embed=1#raft/first-election@0", html! { <Transport /> }).await;
-    assert_eq!(page.texts(".journey .word"), ["Back", "Play", "Step", "Next event"]);
+    assert_eq!(page.texts(".playback-buttons .word"), ["Back", "Play", "Step", "Next event"]);
     assert_eq!(page.count(".origin"), 0);
     page.run().painter.paint(12_345.0);
     assert_eq!(page.text("#when"), playground_core::time::Time(12_000).to_string());

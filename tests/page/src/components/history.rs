@@ -12,7 +12,7 @@ use yew::prelude::*;
 #[wasm_bindgen_test]
 async fn a_tab_changes_the_heading() {
     let page = mount("#raft@0", html! { <HistoryTool /> }).await;
-    assert_eq!(page.texts(".history-head .press"), ["This run", "All events", "Import", "Export"]);
+    assert_eq!(page.texts(".history-head .button"), ["This run", "All events", "Import", "Export"]);
     assert_eq!(page.text("h2"), "Client history");
     page.click_button("All events").await;
     assert_eq!(page.texts(".history-head [aria-pressed=true]"), ["All events"]);

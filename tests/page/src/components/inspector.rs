@@ -7,7 +7,7 @@ use playground_web::state::{LayoutAction, RunAction, Selection};
 use wasm_bindgen_test::wasm_bindgen_test;
 use yew::prelude::*;
 
-const CLOCK_SLIDER: &str = "#dial-clock-speed";
+const CLOCK_SLIDER: &str = "#slider-clock-speed";
 const TRANSFER_TARGET: &str = "select[aria-label='transfer: to']";
 
 async fn mount_at_start() -> Mounted {

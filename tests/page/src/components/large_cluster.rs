@@ -19,15 +19,15 @@ async fn mount_thousand_nodes() -> Mounted {
 #[wasm_bindgen_test]
 async fn the_legend_counts_the_nodes_in_each_role() {
     let page = mount_thousand_nodes().await;
-    assert_eq!(page.text(".crowd-told"), "1 infected, 999 susceptible; 0 messages in flight");
-    assert_eq!(page.count(".crowd-sample"), 2);
+    assert_eq!(page.text(".large-cluster-counts"), "1 infected, 999 susceptible; 0 messages in flight");
+    assert_eq!(page.count(".large-cluster-sample"), 2);
 }
 
 #[wasm_bindgen_test]
 async fn the_number_field_selects_a_node() {
     let page = mount_thousand_nodes().await;
-    page.enter("#crowd-node", "500").await;
-    assert_eq!(page.text(".crowd-selected"), "g500");
+    page.enter("#large-cluster-node", "500").await;
+    assert_eq!(page.text(".large-cluster-selected"), "g500");
 }
 
 #[wasm_bindgen_test]

@@ -16,19 +16,19 @@ async fn open(address: &str) -> Mounted {
 #[wasm_bindgen_test]
 async fn a_first_visit_starts_the_tour_and_leaving_it_shows_the_first_scenario() {
     let page = open("").await;
-    assert_eq!((page.count(".tale"), page.count("header.top")), (1, 0));
+    assert_eq!((page.count(".tour"), page.count("header.top")), (1, 0));
     page.click_button("Explore freely").await;
     let first = protocols::first();
     assert_eq!(page.text("h1"), format!("{} · {}", first.meta.title, first.scenarios[0].title));
-    assert_eq!(page.text(".journey .primary .word"), "Play");
+    assert_eq!(page.text(".playback-buttons .primary .word"), "Play");
 }
 
 #[wasm_bindgen_test]
 async fn step_goes_one_further_and_back_undoes_it() {
     let page = open("#raft@40").await;
-    page.click(".journey .step").await;
+    page.click(".playback-buttons .step").await;
     page.wait_until("step 41", || page.text(".readout b") == "41").await;
-    page.click(".journey .back").await;
+    page.click(".playback-buttons .back").await;
     assert_eq!(page.text(".readout b"), "40");
 }
 

@@ -28,13 +28,13 @@ async fn keys_move_the_scrubber() {
 #[wasm_bindgen_test]
 async fn the_fold_button_toggles_the_diagram() {
     let page = mount("#raft@40", html! { <Timeline /> }).await;
-    assert_eq!(page.attribute(".lanes-fold", "aria-expanded").as_deref(), Some("false"));
-    page.click(".lanes-fold").await;
-    assert_eq!(page.attribute(".lanes-fold", "aria-expanded").as_deref(), Some("true"));
+    assert_eq!(page.attribute(".spacetime-fold", "aria-expanded").as_deref(), Some("false"));
+    page.click(".spacetime-fold").await;
+    assert_eq!(page.attribute(".spacetime-fold", "aria-expanded").as_deref(), Some("true"));
 }
 
 #[wasm_bindgen_test]
 async fn an_embedded_page_has_only_the_scrubber() {
     let page = mount("?embed=1#raft@40", html! { <Timeline /> }).await;
-    assert_eq!([".is-bare .scrubber", ".lanes-figure", "button"].map(|part| page.count(part)), [1, 0, 0]);
+    assert_eq!([".is-bare .scrubber", ".spacetime-figure", "button"].map(|part| page.count(part)), [1, 0, 0]);
 }

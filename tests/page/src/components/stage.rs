@@ -50,13 +50,13 @@ async fn press(page: &Mounted, selector: &str, key: &str) {
 async fn a_selected_node_can_be_crashed_from_its_toolbar() {
     let page = mount_stage(false).await;
     assert_eq!(page.attribute(".stage-svg", "viewBox").as_deref(), Some("0 0 1000 600"));
-    assert_eq!((page.count(".node"), page.count(".verbs")), (page.run().frame.nodes.len(), 0));
+    assert_eq!((page.count(".node"), page.count(".toolbar")), (page.run().frame.nodes.len(), 0));
     press(&page, "[data-lit=n1] > [role=button]", "Enter").await;
-    assert_eq!(page.attribute(".verbs", "aria-label").as_deref(), Some("Actions for n2"));
+    assert_eq!(page.attribute(".toolbar", "aria-label").as_deref(), Some("Actions for n2"));
     page.click_button("Crash").await;
     assert_eq!(page.run().frame.nodes[1].status, Status::Crashed);
     assert_eq!(page.text(".node.is-crashed .node-name"), "n2");
-    assert_eq!(page.text("[data-verb='0']"), "Restart");
+    assert_eq!(page.text("[data-command='0']"), "Restart");
 }
 
 #[wasm_bindgen_test]

@@ -21,9 +21,11 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// The id of the root element.
-const PANEL_ID: &str = "desk-shelf";
+const PANEL_ID: &str = "catalogue";
 /// The id of the search field, and the name of its draft.
-const SEARCH_ID: &str = "shelf-search";
+const SEARCH_ID: &str = "catalogue-search";
+/// The name of the draft that holds the search. Released pages have stored it under this name.
+const SEARCH_DRAFT: &str = "shelf-search";
 
 /// The headings in the order of a course, each with the protocols' groups under it. The last takes every other group.
 const SECTIONS: [(&str, &[&str]); 6] = [
@@ -49,20 +51,20 @@ const NO_STORAGE: &str =
 #[component]
 pub fn Catalogue() -> Html {
     let (dispatcher, drafts) = (use_dispatcher(), use_drafts());
-    let search = use_state(|| drafts.get(SEARCH_ID));
+    let search = use_state(|| drafts.get(SEARCH_DRAFT));
     use_thumbnail_playback(PANEL_ID);
     let oninput = {
         let (drafts, set_search) = (drafts.clone(), search.setter());
         move |event: InputEvent| {
             let text = event.target_unchecked_into::<HtmlInputElement>().value();
-            drafts.set(SEARCH_ID, &text);
+            drafts.set(SEARCH_DRAFT, &text);
             set_search.set(text);
         }
     };
     let on_open = {
         let dispatcher = dispatcher.clone();
         Callback::from(move |fragment: String| {
-            drafts.set(SEARCH_ID, "");
+            drafts.set(SEARCH_DRAFT, "");
             dispatcher.send(LayoutAction::CloseDialog);
             dispatcher.send(LayoutAction::CloseTab);
             dispatcher.send(RunAction::OpenFragment(fragment));
@@ -80,18 +82,18 @@ pub fn Catalogue() -> Html {
         .unwrap_or_default();
     let sections: Vec<_> = sections.into_iter().filter(|(_, entries)| !entries.is_empty()).collect();
     html! {
-        <ToolPanel id={PANEL_ID} class="shelf" label="All systems">
-            <div class="shelf-find">
+        <ToolPanel id={PANEL_ID} class="catalogue" label="All systems">
+            <div class="catalogue-find">
                 <input
                     type="search"
                     id={SEARCH_ID}
-                    data-draft={SEARCH_ID}
+                    data-draft={SEARCH_DRAFT}
                     placeholder="Search: vector clock, 2PC, split brain, etcd"
                     aria-label="Search systems, lessons and scenarios"
                     value={(*search).clone()}
                     {oninput}
                 />
-                <button type="button" class="press" onclick={dispatcher.callback(LayoutAction::OpenDialog(DialogKind::Course))}>
+                <button type="button" class="button" onclick={dispatcher.callback(LayoutAction::OpenDialog(DialogKind::Course))}>
                     <IconImage icon={Icon::Course} />{ "Take the course" }
                 </button>
             </div>
@@ -200,7 +202,7 @@ fn scenario_results(found: &[(&Entry, &Scenario)], on_open: &Callback<String>) -
     html! {
         <section>
             <h3>{ "Scenarios" }</h3>
-            <ul class="shelf-scenarios">{ for found.iter().take(SCENARIOS_MAX).map(link) }</ul>
+            <ul class="catalogue-scenarios">{ for found.iter().take(SCENARIOS_MAX).map(link) }</ul>
             if found.len() > SCENARIOS_MAX {
                 <p class="fine">{ format!("Showing {SCENARIOS_MAX} of {}. Add a word to narrow the search.", found.len()) }</p>
             }

@@ -42,7 +42,7 @@ pub(super) fn Thumbnail(&ThumbnailProps { clip }: &ThumbnailProps) -> Html {
     let positions = node_positions(clip.members);
     let server_radius = if positions.len() > 10 { "3.5" } else { "7" };
     html! {
-        <svg ref={svg} class="glimpse" viewBox={format!("0 0 {WIDTH} {HEIGHT}")} data-at={start_s.to_string()} aria-hidden="true">
+        <svg ref={svg} class="thumbnail" viewBox={format!("0 0 {WIDTH} {HEIGHT}")} data-at={start_s.to_string()} aria-hidden="true">
             for (kind, center) in clip.members.chars().zip(&positions) {
                 if kind == 's' {
                     <circle class="node" cx={px(center.x)} cy={px(center.y)} r={server_radius} />
@@ -73,7 +73,7 @@ pub(super) fn use_thumbnail_playback(container_id: &'static str) {
 /// Plays the thumbnail of the card around an event's target, and pauses the others in `container`.
 fn play_target(container: &Element, event: &Event) {
     let card = event.target_dyn_into::<Element>().and_then(|target| target.closest(".card").ok()?);
-    let Ok(thumbnails) = container.query_selector_all(".glimpse") else { return };
+    let Ok(thumbnails) = container.query_selector_all(".thumbnail") else { return };
     for thumbnail in (0..thumbnails.length()).filter_map(|index| thumbnails.get(index)) {
         let is_active = card.as_ref().is_some_and(|card| card.contains(Some(&thumbnail)));
         update_playback(thumbnail.unchecked_ref(), is_active);

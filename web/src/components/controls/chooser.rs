@@ -69,7 +69,7 @@ fn ProtocolSection() -> Html {
             <h2>{ "System" }</h2>
             <Select label="System" {options} value={meta.slug} {on_change} />
             <p class="fine">{ meta.summary }</p>
-            <button type="button" class="press" onclick={open_catalogue}>{ "All systems" }</button>
+            <button type="button" class="button" onclick={open_catalogue}>{ "All systems" }</button>
         </section>
     }
 }

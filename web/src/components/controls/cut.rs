@@ -64,7 +64,7 @@ pub fn CutForm() -> Html {
                 value={if *fate == CutFate::Hold { "hold" } else { "lose" }}
                 on_change={on_fate}
             />
-            <button type="button" class="press" {onclick}>{ "Create partition" }</button>
+            <button type="button" class="button" {onclick}>{ "Create partition" }</button>
         </div>
     }
 }

@@ -45,7 +45,7 @@ pub fn NetworkForm() -> Html {
             { percent_row("Duplicates", "network-copies", profile.duplicate_permille, &on_copies) }
             <Checkbox label="FIFO links (no reordering)" checked={profile.fifo} on_change={on_fifo} />
             if !run.frame.cuts.is_empty() {
-                <button type="button" class="press" onclick={dispatcher.callback(RunAction::command(Command::HealAll))}>
+                <button type="button" class="button" onclick={dispatcher.callback(RunAction::command(Command::HealAll))}>
                     { "Heal all" }
                 </button>
             }

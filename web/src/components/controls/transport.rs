@@ -90,7 +90,7 @@ fn PlaybackButtons(&PlaybackButtonsProps { controls }: &PlaybackButtonsProps) ->
         (RunAction::Step, "Step: take one step (→)")
     };
     html! {
-        <div class="journey">
+        <div class="playback-buttons">
             if controls == Controls::Full {
                 { button("start", Icon::Start, "Start", "Start: go to step 0 (Home)", RunAction::Seek(0)) }
             }
@@ -212,7 +212,7 @@ fn RunControls() -> Html {
             />
             <button
                 type="button"
-                class="press unfold"
+                class="button unfold"
                 title="Start, previous event, speed, scenario and seed"
                 aria-expanded={shows_all.to_string()}
                 onclick={dispatcher.callback(LayoutAction::ToggleAllControls)}

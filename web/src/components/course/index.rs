@@ -103,11 +103,11 @@ pub fn CourseIndex() -> Html {
                 if let Some(message) = &*error {
                     <p class="course-error" role="alert">{ message }</p>
                 }
-                <div class="press-row">
+                <div class="button-row">
                     <TextFileButton id="lesson-file" label="Open a lesson file" accept={LESSON_FILES}
                         bytes_max={LESSON_BYTES_MAX} {on_read} />
-                    <button type="button" class="press" onclick={open(DialogKind::LessonEditor)}>{ "Write a lesson" }</button>
-                    <button type="button" class="press" onclick={open(DialogKind::Marking)}>{ "Mark homework" }</button>
+                    <button type="button" class="button" onclick={open(DialogKind::LessonEditor)}>{ "Write a lesson" }</button>
+                    <button type="button" class="button" onclick={open(DialogKind::Marking)}>{ "Mark homework" }</button>
                 </div>
             </div>
         </ToolPanel>

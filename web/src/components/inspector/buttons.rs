@@ -8,7 +8,7 @@ use yew::prelude::*;
 /// Renders a row with a button for each command. The button of a command that is not possible now says why.
 pub fn command_row(scene: &Scene, commands: impl IntoIterator<Item = OfferedCommand>) -> Html {
     html! {
-        <div class="press-row">
+        <div class="button-row">
             for offered in commands {
                 <Button
                     label={offered.label}
@@ -25,7 +25,7 @@ pub fn command_row(scene: &Scene, commands: impl IntoIterator<Item = OfferedComm
 /// Renders a button that goes to a step.
 pub(super) fn seek_button(dispatcher: &Dispatcher, step: u64, label: String) -> Html {
     html! {
-        <button class="press" type="button" onclick={dispatcher.callback(RunAction::Seek(step))}>{ label }</button>
+        <button class="button" type="button" onclick={dispatcher.callback(RunAction::Seek(step))}>{ label }</button>
     }
 }
 

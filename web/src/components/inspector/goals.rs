@@ -9,7 +9,7 @@ pub(super) fn goal_row(goal: &GoalView) -> Html {
     html! {
         <li class={classes!("goal", goal.reached.then_some("reached"))}>
             // A ring, so that its shape differs from a property's disc.
-            <svg class="lamp aim" viewBox="0 0 14 14" width="14" height="14" aria-hidden="true" focusable="false">
+            <svg class="verdict-icon aim" viewBox="0 0 14 14" width="14" height="14" aria-hidden="true" focusable="false">
                 <circle cx="7" cy="7" r="5.500" />
                 if goal.reached {
                     <circle class="hit" cx="7" cy="7" r="2.500" />

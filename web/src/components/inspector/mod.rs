@@ -57,7 +57,7 @@ fn ToolButtons() -> Html {
     html! {
         <div class="tools">
             for (tool, label) in tools {
-                <button class="press" type="button" onclick={dispatcher.callback(LayoutAction::ToggleTool(tool))}>
+                <button class="button" type="button" onclick={dispatcher.callback(LayoutAction::ToggleTool(tool))}>
                     { label }
                 </button>
             }

@@ -34,8 +34,8 @@ pub(super) fn NodeCommands(NodeProps { scene, node }: &NodeProps) -> Html {
     let allows = |kind| scene.permissions.allows_kind(kind);
     html! {
         <section class="hands" aria-label={format!("More actions for {}", node.name)}>
-            for dial in scene.meta.dials {
-                <Slider scene={scene.clone()} node={node.id} dial={ByAddress(dial)} />
+            for slider in scene.meta.dials {
+                <Slider scene={scene.clone()} node={node.id} slider={ByAddress(slider)} />
             }
             if !faults.is_empty() {
                 { command_row(scene, faults) }
@@ -61,7 +61,7 @@ fn byzantine_behaviours(scene: &Scene, node: &NodeFrame) -> Html {
             scene.dispatcher.callback(RunAction::command(Command::Byzantine { node: node.id, behaviour }));
         html! {
             <li>
-                <button class="press" type="button" aria-pressed={is_active.to_string()} {onclick}>{ name }</button>
+                <button class="button" type="button" aria-pressed={is_active.to_string()} {onclick}>{ name }</button>
                 <p class="fine">{ description }</p>
             </li>
         }
@@ -86,13 +86,13 @@ fn clock_commands(scene: &Scene, node: &NodeFrame) -> Html {
         command: Command::ClockJump { node: node.id, by_us: by_ms * MS as i64 },
     });
     // A protocol that depends on clock speed lists the slider itself, and then it is already shown above.
-    let is_speed_shown = scene.meta.dials.iter().any(|dial| dial.id == CLOCK_SPEED.id);
+    let is_speed_shown = scene.meta.dials.iter().any(|slider| slider.id == CLOCK_SPEED.id);
     html! {
         <details>
             <summary>{ "Clock faults" }</summary>
             { command_row(scene, jumps) }
             if !is_speed_shown {
-                <Slider scene={scene.clone()} node={node.id} dial={ByAddress(&CLOCK_SPEED)} />
+                <Slider scene={scene.clone()} node={node.id} slider={ByAddress(&CLOCK_SPEED)} />
             }
         </details>
     }

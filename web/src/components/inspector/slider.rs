@@ -22,24 +22,24 @@ pub struct SliderProps {
     /// The node whose value is shown and changed.
     pub node: NodeId,
     /// The slider's description.
-    pub dial: ByAddress<protocol::Slider>,
+    pub slider: ByAddress<protocol::Slider>,
 }
 
 /// A labelled slider that changes the run by a command.
 #[component]
 pub fn Slider(props: &SliderProps) -> Html {
     // The key keeps a position that the user has set from passing to another node, protocol or slider.
-    let key = format!("{}-{}-{}", props.scene.meta.slug, props.node.0, props.dial.id);
+    let key = format!("{}-{}-{}", props.scene.meta.slug, props.node.0, props.slider.id);
     html! { <SliderField {key} ..props.clone() /> }
 }
 
 #[component]
-fn SliderField(SliderProps { scene, node, dial }: &SliderProps) -> Html {
+fn SliderField(SliderProps { scene, node, slider }: &SliderProps) -> Html {
     let input = use_node_ref();
     let unsent_value = use_mut_ref(|| None::<u64>);
     let rerender = use_force_update();
     let onchange = {
-        let (scene, node, dial, unsent_value) = (scene.clone(), *node, *dial, unsent_value.clone());
+        let (scene, node, slider, unsent_value) = (scene.clone(), *node, *slider, unsent_value.clone());
         move |event: Event| {
             let Ok(value) = event.target_unchecked_into::<HtmlInputElement>().value().parse() else { return };
             unsent_value.replace(Some(value));
@@ -49,7 +49,7 @@ fn SliderField(SliderProps { scene, node, dial }: &SliderProps) -> Html {
                 if unsent_value.borrow_mut().take_if(|latest| *latest == value).is_none() {
                     return;
                 }
-                if let Some(command) = command_for(&scene.session, node, &dial, value) {
+                if let Some(command) = command_for(&scene.session, node, &slider, value) {
                     scene.dispatcher.send(RunAction::command(command));
                 }
                 // If the command is refused, the slider must return to the run's value.
@@ -61,30 +61,30 @@ fn SliderField(SliderProps { scene, node, dial }: &SliderProps) -> Html {
     };
 
     let Some(node) = scene.frame.nodes.get(node.index()) else { return Html::default() };
-    let value = (dial.value)(&*scene.session.borrow(), node);
+    let value = (slider.value)(&*scene.session.borrow(), node);
     // A playing run renders at every step, which must not move a slider that the user is dragging.
     let dragged = input
         .cast::<HtmlInputElement>()
         .filter(|input| scene.playing && focus::active_element().as_ref() == Some(input));
     let position = match dragged {
         Some(input) => input.value(),
-        None => unsent_value.borrow().or(value).unwrap_or(dial.range.0).to_string(),
+        None => unsent_value.borrow().or(value).unwrap_or(slider.range.0).to_string(),
     };
     html! {
-        <label class="dial" title={dial.help}>
-            <span>{ dial.title }</span>
+        <label class="slider" title={slider.help}>
+            <span>{ slider.title }</span>
             <input
                 ref={input}
-                id={format!("dial-{}", dial.id)}
+                id={format!("slider-{}", slider.id)}
                 type="range"
-                step={dial.step.to_string()}
-                min={dial.range.0.to_string()}
-                max={dial.range.1.to_string()}
+                step={slider.step.to_string()}
+                min={slider.range.0.to_string()}
+                max={slider.range.1.to_string()}
                 value={position}
                 {onchange}
             />
             <span class="value">
-                { value.map_or("set by the scenario".to_owned(), |value| format!("{value} {}", dial.unit)) }
+                { value.map_or("set by the scenario".to_owned(), |value| format!("{value} {}", slider.unit)) }
             </span>
         </label>
     }
@@ -94,10 +94,10 @@ fn SliderField(SliderProps { scene, node, dial }: &SliderProps) -> Html {
 fn command_for(
     session: &SharedSession,
     node: NodeId,
-    dial: &protocol::Slider,
+    slider: &protocol::Slider,
     value: u64,
 ) -> Option<Command> {
     let session = session.borrow();
     let node = session.node(node, &Lens::default())?;
-    ((dial.value)(&*session, &node) != Some(value)).then(|| (dial.command)(&*session, &node, value))
+    ((slider.value)(&*session, &node) != Some(value)).then(|| (slider.command)(&*session, &node, value))
 }

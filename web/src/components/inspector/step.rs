@@ -25,7 +25,7 @@ pub(super) fn StepDetails(props: &StepDetailsProps) -> Html {
         <DetailsCard title={format!("Step {number}")}>
             if let Some(step) = step {
                 <p>{ linked_sentence(&step.title, dispatcher) }{ format!(", at {}.", step.at) }</p>
-                <div class="press-row">
+                <div class="button-row">
                     if number != scene.frame.step {
                         { seek_button(dispatcher, number, "Go there".into()) }
                     }

@@ -28,8 +28,8 @@ pub(super) fn use_flight_paths(scene: &Scene, positions: &Positions) -> Html {
         });
     }
     let class = |kind: u8| match usize::from(kind) < scene.meta.messages.len() {
-        true => classes!("crowd-flights", message_class(scene.meta, kind)),
-        false => classes!("crowd-redundant"),
+        true => classes!("large-cluster-flights", message_class(scene.meta, kind)),
+        false => classes!("large-cluster-redundant"),
     };
     html! {
         for (kind, path) in (0_u8..).zip(paths.iter()) {

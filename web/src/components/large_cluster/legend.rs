@@ -66,8 +66,8 @@ pub(super) fn legend(scene: &Scene, counts: &[RoleCount], positions: &Positions)
         RunAction::command(if has_cuts { Command::HealAll } else { cut_in_halves(node_count) })
     });
     html! {
-        <div class="crowd-legend">
-            <p class="crowd-told">
+        <div class="large-cluster-legend">
+            <p class="large-cluster-counts">
                 for (index, count) in counts.iter().enumerate() {
                     if !is_hub_role(count.role) {
                         { count.marker.sample() }
@@ -81,10 +81,10 @@ pub(super) fn legend(scene: &Scene, counts: &[RoleCount], positions: &Positions)
             </p>
             <label class="asked">
                 { "Node" }
-                <NumberField id="crowd-node" value={selected_number} range={1..=node_count as u64} on_change={on_number} />
+                <NumberField id="large-cluster-node" value={selected_number} range={1..=node_count as u64} on_change={on_number} />
             </label>
             <CorrectionOutput />
-            <button type="button" class="press" onclick={toggle_partition}>
+            <button type="button" class="button" onclick={toggle_partition}>
                 { if has_cuts { "Heal the partition" } else { "Partition in half" } }
             </button>
         </div>

@@ -91,8 +91,8 @@ impl Marker {
         let mut path = String::new();
         self.push_shape(&mut path, Point::new(8.0, 8.0), 14.0);
         html! {
-            <svg class="crowd-sample" viewBox="0 0 16 16" aria-hidden="true">
-                <path class={classes!("crowd-dots", self.class())} d={path} stroke-width={px(self.stroke_width(12.0))} />
+            <svg class="large-cluster-sample" viewBox="0 0 16 16" aria-hidden="true">
+                <path class={classes!("large-cluster-dots", self.class())} d={path} stroke-width={px(self.stroke_width(12.0))} />
             </svg>
         }
     }

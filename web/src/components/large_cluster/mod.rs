@@ -49,7 +49,7 @@ pub fn LargeCluster(LargeClusterProps { scene }: &LargeClusterProps) -> Html {
     };
     let role_counts = count_roles(meta, frame);
     html! {
-        <div class="stage crowd">
+        <div class="stage large-cluster">
             <div class="stage-figure">
                 <svg
                     ref={svg}
@@ -91,7 +91,7 @@ fn marker_paths(scene: &Scene, positions: &Positions) -> Html {
         for ((tile, marker), data) in paths {
             <path
                 key={format!("{tile} {marker:?}")}
-                class={classes!("crowd-dots", marker.class())}
+                class={classes!("large-cluster-dots", marker.class())}
                 d={data}
                 stroke-width={px(marker.stroke_width(diameter))}
             />
@@ -103,7 +103,7 @@ fn marker_paths(scene: &Scene, positions: &Positions) -> Html {
 fn hub(meta: &Meta, node: &NodeFrame, positions: &Positions) -> Html {
     let (Point { x, y }, spacing) = (positions.center(node.id), positions.spacing);
     html! {
-        <g class={classes!("crowd-hub", Marker::of(meta, node).class())} font-size={px(spacing * 1.7)}>
+        <g class={classes!("large-cluster-hub", Marker::of(meta, node).class())} font-size={px(spacing * 1.7)}>
             <circle cx={px(x)} cy={px(y)} r={px(spacing * 3.4)} />
             <text x={px(x)} y={px(y - 2.0)}>{ &node.name }</text>
             <text class="small" x={px(x)} y={px(y + spacing * 1.8)}>{ node.headline() }</text>
@@ -115,7 +115,7 @@ fn hub(meta: &Meta, node: &NodeFrame, positions: &Positions) -> Html {
 fn selection_ring(scene: &Scene, id: NodeId, positions: &Positions) -> Html {
     let Point { x, y } = positions.center(id);
     html! {
-        <g class="crowd-selected">
+        <g class="large-cluster-selected">
             <circle cx={px(x)} cy={px(y)} r={px(positions.spacing + 5.0)} />
             <text x={px(x)} y={px(y - positions.spacing - 10.0)}>{ scene.node_name(id) }</text>
         </g>

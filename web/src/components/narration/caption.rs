@@ -24,8 +24,8 @@ pub fn Caption() -> Html {
     html! {
         <div class="caption over" role="status">
             { outcome(&run) }
-            <div class="press-row" role="group" aria-label="What to try next">
-                <button type="button" class="press" onclick={dispatcher.callback(RunAction::Replay)}>{ "Replay" }</button>
+            <div class="button-row" role="group" aria-label="What to try next">
+                <button type="button" class="button" onclick={dispatcher.callback(RunAction::Replay)}>{ "Replay" }</button>
                 { suggestion_buttons(&run, dispatcher) }
             </div>
         </div>

@@ -30,7 +30,7 @@ pub fn FailureBanner() -> Html {
         <div class="caption alarm" role="alert">
             { failure_text(property, failure, failure.step == step) }
             if failure.step != step {
-                <button type="button" class="press danger" onclick={dispatcher.callback(RunAction::Seek(failure.step))}>
+                <button type="button" class="button danger" onclick={dispatcher.callback(RunAction::Seek(failure.step))}>
                     { format!("Go to step {}", failure.step) }
                 </button>
             }
@@ -47,9 +47,9 @@ fn OutcomeOffers() -> Html {
     let offers = [(SearchTab::Shorten, "Shorten"), (SearchTab::Likelihood, "When did it go wrong?")];
     html! {
         if layout.has_margin() && !is_guided && !layout.shows(Tool::Search) {
-            <div class="press-row outcome-offers">
+            <div class="button-row outcome-offers">
                 for (tab, label) in offers {
-                    <button type="button" class="press" onclick={dispatcher.callback(LayoutAction::OpenSearch(tab))}>
+                    <button type="button" class="button" onclick={dispatcher.callback(LayoutAction::OpenSearch(tab))}>
                         { label }
                     </button>
                 }

@@ -21,7 +21,7 @@ struct Suggestion {
 /// Renders a button for each thing to try after this run.
 pub fn suggestion_buttons(run: &RunState, dispatcher: &Dispatcher) -> Html {
     let button = |Suggestion { label, action, is_next }| {
-        let class = classes!("press", "suggestion", is_next.then_some("next"));
+        let class = classes!("button", "suggestion", is_next.then_some("next"));
         html! { <button type="button" {class} title={label.clone()} onclick={dispatcher.callback(action)}>{ label }</button> }
     };
     suggestions(run.entry, run.scenario, &run.recipe.params).into_iter().map(button).collect()

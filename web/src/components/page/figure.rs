@@ -106,7 +106,7 @@ pub(super) fn OverviewLine() -> Html {
                     <Switches />
                 }
                 if has_sketch {
-                    <button type="button" class="press" onclick={dispatcher.callback(LayoutAction::ToggleTool(Tool::Sketch))}>
+                    <button type="button" class="button" onclick={dispatcher.callback(LayoutAction::ToggleTool(Tool::Sketch))}>
                         { "Draw a run, or practise clocks" }
                     </button>
                 }

@@ -35,7 +35,7 @@ fn SeekProgress() -> Html {
         <div class="notice way">
             <p>{ format!("{activity}: step {step} of {end}") }</p>
             <progress class="way-bar" max={end.max(1).to_string()} value={step.to_string()} aria-label={activity} />
-            <button type="button" class="press" onclick={dispatcher.callback(RunAction::CancelSeek)}>{ "Stop here" }</button>
+            <button type="button" class="button" onclick={dispatcher.callback(RunAction::CancelSeek)}>{ "Stop here" }</button>
         </div>
     }
 }

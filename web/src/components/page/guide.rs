@@ -18,10 +18,10 @@ pub(super) fn GuideHeader() -> Html {
     let (run, query, dispatcher) = (use_run(), use_query(), use_dispatcher());
     let Some(guide) = run.guide() else { return Html::default() };
     html! {
-        <header class="tale-head">
+        <header class="guide-head">
             <h1 title={guide.title.clone()}>{ &guide.title }</h1>
-            <span class="tale-question">{ guide.subtitle }</span>
-            <span class="tale-place">{ format!("{} of {}", guide.place.0, guide.place.1) }</span>
+            <span class="guide-question">{ guide.subtitle }</span>
+            <span class="guide-place">{ format!("{} of {}", guide.place.0, guide.place.1) }</span>
             if run.tour.is_some() {
                 <button type="button" class="quiet" onclick={dispatcher.callback(OPEN_CATALOGUE)}>{ "All systems" }</button>
             }
@@ -30,7 +30,7 @@ pub(super) fn GuideHeader() -> Html {
                     onclick={dispatcher.callback(OPEN_COURSE)}>
                     { "Course" }
                 </button>
-                <span class="tale-share">
+                <span class="guide-share">
                     <IconButton icon={Icon::Share} title="Share"
                         onclick={dispatcher.callback(LayoutAction::OpenDialog(DialogKind::Share))} />
                 </span>
@@ -50,12 +50,12 @@ pub(super) struct MainButton {
 impl MainButton {
     /// Creates a button for the step that the guide recommends.
     pub(super) fn primary(label: impl Into<String>, action: impl Into<Action>) -> Self {
-        Self { class: "press primary", label: label.into(), action: action.into() }
+        Self { class: "button primary", label: label.into(), action: action.into() }
     }
 
     /// Creates a button that does not draw attention.
     pub(super) fn plain(label: impl Into<String>, action: impl Into<Action>) -> Self {
-        Self { class: "press", ..Self::primary(label, action) }
+        Self { class: "button", ..Self::primary(label, action) }
     }
 }
 
@@ -85,7 +85,7 @@ pub(super) fn GuideCard(GuideCardProps { class, label, main, on_main, children }
     html! {
         <section class={*class} aria-label={*label}>
             { children.clone() }
-            <div class="press-row guide-buttons">
+            <div class="button-row guide-buttons">
                 <button type="button" class={main.class} {onclick}>
                     { &main.label }
                 </button>
@@ -115,7 +115,7 @@ pub(super) fn LessonReturn() -> Html {
                 <b>{ &state.lesson.title }</b>
                 { format!(" waits at page {}. What you do here does not change it.", state.progress.page + 1) }
             </p>
-            <button type="button" class="press primary" onclick={dispatcher.callback(LessonAction::Return)}>
+            <button type="button" class="button primary" onclick={dispatcher.callback(LessonAction::Return)}>
                 { "Return to the lesson" }
             </button>
             if !query.embed {

@@ -16,7 +16,7 @@ pub(super) fn NoticeList() -> Html {
                         <input class="exhibit" readonly=true value={link.clone()} aria-label="The link, for a bug report" />
                     }
                     if let Some(offer) = &notice.offer {
-                        <button type="button" class="press" onclick={dispatcher.callback(offer.action.clone())}>
+                        <button type="button" class="button" onclick={dispatcher.callback(offer.action.clone())}>
                             { offer.label }
                         </button>
                     }

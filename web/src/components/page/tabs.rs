@@ -42,7 +42,7 @@ pub(super) fn tab_name(tab: Tab) -> &'static str {
     match tab {
         Tab::Inspect => "inspect",
         Tab::Events => "events",
-        Tab::Spacetime => "lanes",
+        Tab::Spacetime => "spacetime",
         Tab::Choose => "choose",
     }
 }

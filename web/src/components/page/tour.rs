@@ -22,7 +22,7 @@ pub(super) fn TourPage() -> Html {
         tour.charts_in(&run.frame).map(|panel| html! { <Chart panel={panel.clone()} /> }).collect::<Html>()
     });
     html! {
-        <div class="layout" data-tale="">
+        <div class="layout" data-tour="">
             <main class="figure">
                 <LessonReturn />
                 <GuideHeader />
@@ -41,13 +41,13 @@ fn TourCard() -> Html {
     let (run, scene) = (use_run(), use_scene());
     let Some(tour) = &run.tour else { return Html::default() };
     html! {
-        <GuideCard class="tale" label="Guided tour" main={main_button(tour, &scene)}>
+        <GuideCard class="tour" label="Guided tour" main={main_button(tour, &scene)}>
             <p role="status" aria-live="polite">{ &tour.sentence }</p>
-            if let Some(dial) = tour.slider {
-                <Slider scene={scene.clone()} node={tour.node} dial={ByAddress(dial)} />
+            if let Some(slider) = tour.slider {
+                <Slider scene={scene.clone()} node={tour.node} slider={ByAddress(slider)} />
             }
             if tour.is_finished {
-                <div class="tale-try" role="group" aria-label="What to try next">
+                <div class="tour-try" role="group" aria-label="What to try next">
                     { suggestion_buttons(&run, &scene.dispatcher) }
                 </div>
             }
@@ -58,7 +58,7 @@ fn TourCard() -> Html {
 fn main_button(tour: &TourView, scene: &Scene) -> MainButton {
     if let Some(label) = &tour.action {
         // The stage has the same button beside the node. The style sheet shows whichever fits the screen.
-        let class = if scene.tour_action.is_some() { "press primary is-turn" } else { "press primary" };
+        let class = if scene.tour_action.is_some() { "button primary is-turn" } else { "button primary" };
         MainButton { class, ..MainButton::primary(label, TourAction::Act) }
     } else if tour.is_finished {
         let protocols = protocols::all().iter().map(|entry| entry.meta);

@@ -24,7 +24,7 @@ const LEGEND_HEIGHT: f64 = 22.0;
 #[derive(Clone, PartialEq)]
 pub(super) struct Excerpt {
     /// The events in the window.
-    pub lanes: Rc<SpaceTime>,
+    pub spacetime: Rc<SpaceTime>,
     /// The times at the left and the right edge.
     pub window: (Time, Time),
 }
@@ -33,10 +33,10 @@ impl Excerpt {
     /// Returns the diagram's accessible name.
     fn label(&self) -> String {
         let (from, to) = self.window;
-        let omitted = if self.lanes.cut_short { ", the oldest left out" } else { "" };
+        let omitted = if self.spacetime.cut_short { ", the oldest left out" } else { "" };
         format!(
             "Space-time diagram from {from} to {to}: {}{omitted}",
-            counted(self.lanes.strokes.len(), "message")
+            counted(self.spacetime.strokes.len(), "message")
         )
     }
 }
@@ -67,24 +67,24 @@ pub(super) fn Diagram(DiagramProps { scene, excerpt, width, figure_ref }: &Diagr
             move || drop(guard)
         });
     }
-    let (lanes, is_large, bottom) = (&*excerpt.lanes, scene.meta.has_large_lanes, grid.bottom());
+    let (spacetime, is_large, bottom) = (&*excerpt.spacetime, scene.meta.has_large_lanes, grid.bottom());
     let height = bottom + AXIS_HEIGHT + if is_large { LEGEND_HEIGHT } else { 0.0 };
     let legend_y = bottom + AXIS_HEIGHT + LEGEND_HEIGHT / 2.0;
     let view_box = format!("0 0 {} {}", px(*width), px(height));
     html! {
-        <div class="lanes-figure" ref={figure_ref}>
+        <div class="spacetime-figure" ref={figure_ref}>
             <svg width={px(*width)} height={px(height)} viewBox={view_box} role="img" aria-label={excerpt.label()}>
                 { definitions(&grid, height) }
                 { rows(scene, &grid) }
-                <g clip-path="url(#lanes-clip)">
-                    { downtimes(scene, lanes, &grid) }
-                    { time_axis(&grid, lanes.cut_short) }
-                    { events::messages(scene, lanes, &grid) }
-                    <g class="lanes-ahead" ref={now_line}>
-                        { rect(Some("lanes-future"), Rect { w: *width, h: bottom, ..Rect::default() }) }
-                        <path class="lanes-now" d={format!("M0 0L0 {}", px(bottom + 4.0))} />
+                <g clip-path="url(#spacetime-clip)">
+                    { downtimes(scene, spacetime, &grid) }
+                    { time_axis(&grid, spacetime.cut_short) }
+                    { events::messages(scene, spacetime, &grid) }
+                    <g class="spacetime-ahead" ref={now_line}>
+                        { rect(Some("spacetime-future"), Rect { w: *width, h: bottom, ..Rect::default() }) }
+                        <path class="spacetime-now" d={format!("M0 0L0 {}", px(bottom + 4.0))} />
                     </g>
-                    { events::steps(scene, lanes, &grid) }
+                    { events::steps(scene, spacetime, &grid) }
                 </g>
                 if is_large && !scene.playing {
                     { legend::causality(legend_y) }
@@ -109,11 +109,11 @@ fn definitions(grid: &Grid, height: f64) -> Html {
     let visible = Rect { x: GUTTER - 8.0, y: 0.0, w: grid.scale.right - GUTTER + 16.0, h: height };
     html! {
         <defs>
-            <clipPath id="lanes-clip">{ rect(None, visible) }</clipPath>
-            <pattern id="lanes-hatch" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+            <clipPath id="spacetime-clip">{ rect(None, visible) }</clipPath>
+            <pattern id="spacetime-hatch" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
                 <path class="hatch-line" d="M0 0V6" />
             </pattern>
-            <pattern id="lanes-bars" width="12" height="24" patternUnits="userSpaceOnUse">
+            <pattern id="spacetime-bars" width="12" height="24" patternUnits="userSpaceOnUse">
                 <path class="hatch-line" d="M2 0V24M5 0V24" />
             </pattern>
         </defs>
@@ -172,8 +172,8 @@ fn time_axis(grid: &Grid, is_truncated: bool) -> Html {
 }
 
 /// Renders a bar for each interval in which a node was crashed or paused.
-fn downtimes(scene: &Scene, lanes: &SpaceTime, grid: &Grid) -> Html {
-    let bars = lanes.spans.iter().filter(|span| span.status != Status::Up).map(|span| {
+fn downtimes(scene: &Scene, spacetime: &SpaceTime, grid: &Grid) -> Html {
+    let bars = spacetime.spans.iter().filter(|span| span.status != Status::Up).map(|span| {
         let from = grid.position(span.from, span.node);
         let until = grid.position(span.until.unwrap_or(scene.frame.now), span.node);
         let (class, status) = match span.status {

@@ -17,25 +17,26 @@ const SEPARATE_MESSAGES_MAX: usize = 240;
 const LOST_FRACTION: f64 = 0.62;
 /// The classes of a step's dot, by its causal relation to the current step.
 const DOT_CLASSES: [(Relation, &str); 4] = [
-    (Relation::Equal, "lane-dot"),
-    (Relation::Before, "lane-dot is-before"),
-    (Relation::After, "lane-dot is-after"),
-    (Relation::Concurrent, "lane-dot is-apart"),
+    (Relation::Equal, "spacetime-dot"),
+    (Relation::Before, "spacetime-dot is-before"),
+    (Relation::After, "spacetime-dot is-after"),
+    (Relation::Concurrent, "spacetime-dot is-apart"),
 ];
 
 /// Renders the messages, a cross for each lost one, and the highlight of the selected one.
-pub(super) fn messages(scene: &Scene, lanes: &SpaceTime, grid: &Grid) -> Html {
-    let lines = if lanes.strokes.len() <= SEPARATE_MESSAGES_MAX {
-        separate_lines(scene, lanes, grid)
+pub(super) fn messages(scene: &Scene, spacetime: &SpaceTime, grid: &Grid) -> Html {
+    let lines = if spacetime.strokes.len() <= SEPARATE_MESSAGES_MAX {
+        separate_lines(scene, spacetime, grid)
     } else {
-        lines_by_kind(scene, lanes, grid)
+        lines_by_kind(scene, spacetime, grid)
     };
     let mut crosses = PathData::default();
-    for stroke in lanes.strokes.iter().filter(|stroke| matches!(stroke.end, StrokeEnd::Lost { .. })) {
+    for stroke in spacetime.strokes.iter().filter(|stroke| matches!(stroke.end, StrokeEnd::Lost { .. })) {
         let [_, end] = endpoints(stroke, grid);
         crosses.push('M', Point::new(end.x - 3.5, end.y - 3.5)).push_str("l7 7m0-7l-7 7");
     }
-    let selected = lanes.strokes.iter().find(|stroke| scene.selection == Selection::Message(stroke.message));
+    let selected =
+        spacetime.strokes.iter().find(|stroke| scene.selection == Selection::Message(stroke.message));
     html! {
         <>
             <g class="strokes">{ lines }</g>
@@ -50,9 +51,9 @@ pub(super) fn messages(scene: &Scene, lanes: &SpaceTime, grid: &Grid) -> Html {
 /// Renders the steps, their marks, and a ring around the current one.
 ///
 /// While the run is paused, dots show their causal relation to the current step. While it plays, future steps are hidden.
-pub(super) fn steps(scene: &Scene, lanes: &SpaceTime, grid: &Grid) -> Html {
+pub(super) fn steps(scene: &Scene, spacetime: &SpaceTime, grid: &Grid) -> Html {
     let (current_step, is_large) = (scene.frame.step, scene.meta.has_large_lanes);
-    let cone = if scene.playing { None } else { Cone::of(lanes, current_step) };
+    let cone = if scene.playing { None } else { Cone::of(spacetime, current_step) };
     let (radius, circle, ring_radius) = if is_large {
         (6.0, "a6 6 0 1 0 12 0a6 6 0 1 0-12 0", "10")
     } else {
@@ -60,7 +61,7 @@ pub(super) fn steps(scene: &Scene, lanes: &SpaceTime, grid: &Grid) -> Html {
     };
     // A mark replaces its dot, unless the diagram has room for both and the dot shows a relation.
     let is_mark_above = is_large && cone.is_some();
-    let visible = || lanes.dots.iter().filter(|dot| !scene.playing || dot.step <= current_step);
+    let visible = || spacetime.dots.iter().filter(|dot| !scene.playing || dot.step <= current_step);
     let mut paths = DOT_CLASSES.map(|(relation, class)| (relation, class, PathData::default()));
     for dot in visible().filter(|dot| dot.mark.is_none() || is_mark_above) {
         let relation = cone.as_ref().map_or(Relation::Equal, |cone| cone.relation(dot));
@@ -74,22 +75,22 @@ pub(super) fn steps(scene: &Scene, lanes: &SpaceTime, grid: &Grid) -> Html {
         let position = if is_mark_above { Point::new(center.x, center.y - 15.0) } else { center };
         Some(mark_shape(kind, position, format!("step {}: {}", dot.step, scene.meta.mark_words(kind)[0])))
     });
-    let current = lanes.dots.iter().find(|dot| dot.step == current_step);
+    let current = spacetime.dots.iter().find(|dot| dot.step == current_step);
     html! {
-        <g class="lane-dots">
+        <g class="spacetime-dots">
             for (_, class, path) in paths {
                 <path {class} d={path.0} />
             }
             { for marks }
             if let Some(center) = current.map(|dot| grid.position(dot.at, dot.node)) {
-                <circle class="lane-here" r={ring_radius} cx={px(center.x)} cy={px(center.y)} />
+                <circle class="spacetime-current" r={ring_radius} cx={px(center.x)} cy={px(center.y)} />
             }
         </g>
     }
 }
 
-fn separate_lines(scene: &Scene, lanes: &SpaceTime, grid: &Grid) -> Html {
-    let lines = lanes.strokes.iter().map(|stroke| {
+fn separate_lines(scene: &Scene, spacetime: &SpaceTime, grid: &Grid) -> Html {
+    let lines = spacetime.strokes.iter().map(|stroke| {
         let path = AttrValue::from(line(stroke, grid));
         html! {
             <g
@@ -105,9 +106,9 @@ fn separate_lines(scene: &Scene, lanes: &SpaceTime, grid: &Grid) -> Html {
     lines.collect()
 }
 
-fn lines_by_kind(scene: &Scene, lanes: &SpaceTime, grid: &Grid) -> Html {
+fn lines_by_kind(scene: &Scene, spacetime: &SpaceTime, grid: &Grid) -> Html {
     let kinds = (0..).zip(scene.meta.messages).map(|(kind, _)| {
-        let strokes = lanes.strokes.iter().filter(|stroke| stroke.kind == kind);
+        let strokes = spacetime.strokes.iter().filter(|stroke| stroke.kind == kind);
         html! {
             <g key={kind} class={format!("stroke {}", message_class(scene.meta, kind))}>
                 <path class="stroke-line" d={strokes.map(|stroke| line(stroke, grid)).collect::<String>()} />

@@ -11,9 +11,9 @@ const ENTRY_PADDING: f64 = 36.0;
 /// Renders the legend of the dots: how each is causally related to the current step.
 pub(super) fn causality(y: f64) -> Html {
     let relations = [
-        ("lane-dot is-before", "happened before this step"),
-        ("lane-dot is-after", "happened after it"),
-        ("lane-dot is-apart", "concurrent with it"),
+        ("spacetime-dot is-before", "happened before this step"),
+        ("spacetime-dot is-after", "happened after it"),
+        ("spacetime-dot is-apart", "concurrent with it"),
     ];
     let (mut x, mut entries) = (GUTTER, Vec::new());
     for (class, label) in relations {
@@ -25,5 +25,5 @@ pub(super) fn causality(y: f64) -> Html {
         });
         x += ENTRY_PADDING + estimated_width(label);
     }
-    html! { <g class="lanes-key">{ for entries }</g> }
+    html! { <g class="spacetime-key">{ for entries }</g> }
 }

@@ -1,6 +1,6 @@
 //! The timeline under the stage: a scrubber over the whole run, and a space-time diagram of the time around now.
 //!
-//! The diagram has a row for each node and a slanted line for each message. Its classes and storage key are called "lanes".
+//! The diagram has a row for each node and a slanted line for each message.
 //! [`FullDiagram`] is the same diagram as the main picture.
 
 pub(crate) mod arrows;
@@ -41,7 +41,7 @@ pub fn Timeline() -> Html {
     let excerpt = if layout.bottom_tool.is_some() || run.frame.nodes.len() > LARGE_CLUSTER_NODES {
         None
     } else if query.shows(PanelName::Spacetime, !query.embed) {
-        Some(Excerpt { lanes: run.lanes.clone(), window: run.window.range() })
+        Some(Excerpt { spacetime: run.spacetime.clone(), window: run.window.range() })
     } else if query.shows(PanelName::Timeline, true) {
         None
     } else {
@@ -49,17 +49,17 @@ pub fn Timeline() -> Html {
     };
     let dispatcher = &scene.dispatcher;
     html! {
-        <div class="lanes-box">
+        <div class="spacetime-box">
             <ScrubberAndDiagram scene={scene.clone()} excerpt={excerpt.clone()} marks={run.marks.clone()} />
             if excerpt.is_some() {
-                <div class="lanes-zoom">
+                <div class="spacetime-zoom">
                     { zoom_button(dispatcher, Zoom::In) }
                     { zoom_button(dispatcher, Zoom::Out) }
                 </div>
                 if !scene.meta.has_large_lanes && !query.embed {
                     <button
                         type="button"
-                        class="quiet lanes-fold"
+                        class="quiet spacetime-fold"
                         aria-expanded={layout.is_spacetime_open.to_string()}
                         onclick={dispatcher.callback(LayoutAction::ToggleSpacetime)}
                     >
@@ -101,9 +101,9 @@ fn ScrubberAndDiagram(ScrubberAndDiagramProps { scene, excerpt, marks }: &Scrubb
     let (root, figure) = (use_node_ref(), use_node_ref());
     let width = use_element_size(&root).map_or(0.0, |(width, _)| width);
     let class = match excerpt {
-        None => "lanes is-bare",
-        Some(_) if scene.meta.has_large_lanes => "lanes is-large",
-        Some(_) => "lanes",
+        None => "spacetime is-bare",
+        Some(_) if scene.meta.has_large_lanes => "spacetime is-large",
+        Some(_) => "spacetime",
     };
     let onclick = {
         let (scene, excerpt, figure) = (scene.clone(), excerpt.clone(), figure.clone());
@@ -148,7 +148,7 @@ fn click_action(
             let bounds = figure.get_bounding_client_rect();
             let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));
             let point = Point::new(x - bounds.left(), y - bounds.top());
-            let step = Grid::new(scene, excerpt, width).step_at(&excerpt.lanes.dots, point)?;
+            let step = Grid::new(scene, excerpt, width).step_at(&excerpt.spacetime.dots, point)?;
             Some(RunAction::Seek(step).into())
         }
     }

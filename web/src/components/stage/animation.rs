@@ -256,7 +256,7 @@ impl Traffic<'_> {
                         Annotation::of(&element, ".rival", &["n0"]),
                         Annotation::of(
                             &element,
-                            ".flight-told",
+                            ".flight-label",
                             &annotation_lines(&self.scene.frame, flight),
                         ),
                     ],

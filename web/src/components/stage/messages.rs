@@ -157,7 +157,7 @@ fn capsule(
                 { text("rival", line_at(0), None, &rival.name) }
             }
             if !lines.is_empty() {
-                <g class={classes!("flight-told", (scene.frame.flights.len() > ANNOTATED_MAX).then_some("is-lie"))}>
+                <g class={classes!("flight-label", (scene.frame.flights.len() > ANNOTATED_MAX).then_some("is-lie"))}>
                     { for lines.iter().enumerate().map(|(index, line)| text("", line_at(index), None, line)) }
                 </g>
             }

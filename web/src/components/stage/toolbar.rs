@@ -23,8 +23,8 @@ pub(super) fn draw_toolbar(scene: &Scene, input: &Rc<RefCell<Input>>) -> Html {
     };
     if let Some(label) = &scene.tour_action {
         return html! {
-            <div class="verbs is-turn">
-                <button type="button" data-verb="0" onclick={send(TourAction::Act.into())}>{ label }</button>
+            <div class="toolbar is-turn">
+                <button type="button" data-command="0" onclick={send(TourAction::Act.into())}>{ label }</button>
             </div>
         };
     }
@@ -41,13 +41,13 @@ pub(super) fn draw_toolbar(scene: &Scene, input: &Rc<RefCell<Input>>) -> Html {
     let buttons = offered.into_iter().enumerate().map(|(index, offer)| {
         let onclick = send(RunAction::command(offer.command).into());
         html! {
-            <button key={offer.label.as_str()} type="button" aria-label={offer.description} data-verb={index.to_string()} {onclick}>
+            <button key={offer.label.as_str()} type="button" aria-label={offer.description} data-command={index.to_string()} {onclick}>
                 { &offer.label }
             </button>
         }
     });
     let label = format!("Actions for {name}");
-    html! { <div class="verbs" role="toolbar" aria-label={label} data-of={name}>{ for buttons }</div> }
+    html! { <div class="toolbar" role="toolbar" aria-label={label} data-of={name}>{ for buttons }</div> }
 }
 
 /// Returns what gets the focus if a button disappears because it was pressed.

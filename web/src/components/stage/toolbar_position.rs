@@ -33,7 +33,7 @@ impl ToolbarPosition {
         routes: &Rc<Vec<Route>>,
         measured: &mut Option<MeasuredToolbar>,
     ) -> Option<Self> {
-        let row = root.parent_element()?.query_selector(".verbs").ok()??;
+        let row = root.parent_element()?.query_selector(".toolbar").ok()??;
         let element: HtmlElement = row.dyn_into().ok()?;
         let dock = |is: bool| element.class_list().toggle_with_force(DOCKED, is);
         let (selection, start) = (scene.selection, scene.displayed_time_us());

@@ -28,7 +28,7 @@ pub fn ToolPanel(ToolPanelProps { id, class, label, children }: &ToolPanelProps)
         }
     });
     html! {
-        <section ref={node} {id} class={class.clone()} data-desk="" tabindex="-1" aria-label={label}>
+        <section ref={node} {id} class={class.clone()} data-tool-panel="" tabindex="-1" aria-label={label}>
             { children.clone() }
         </section>
     }
@@ -49,7 +49,7 @@ pub fn WorkerFailure(WorkerFailureProps { reason, on_retry }: &WorkerFailureProp
     html! {
         <div class="worker-failure" role="alert">
             <p>{ format!("This could not be computed: {reason}. Your run is unchanged.") }</p>
-            <button type="button" class="press" onclick={on_retry.reform(|_| ())}>{ "Try again" }</button>
+            <button type="button" class="button" onclick={on_retry.reform(|_| ())}>{ "Try again" }</button>
         </div>
     }
 }

@@ -30,7 +30,7 @@ pub fn Question() -> Html {
         }
     };
     let button = |label: &'static str, action: RunAction| {
-        html! { <button type="button" class="press" onclick={dispatcher.callback(action)}>{ label }</button> }
+        html! { <button type="button" class="button" onclick={dispatcher.callback(action)}>{ label }</button> }
     };
     let offer = match outcome {
         Outcome::Reached(step) => button("Show it", RunAction::Seek(step)),
@@ -39,7 +39,7 @@ pub fn Question() -> Html {
         _ => Html::default(),
     };
     html! {
-        <ToolPanel id="desk-question" class="question" label="Question">
+        <ToolPanel id="tool-question" class="question" label="Question">
             <p>{ query.question.clone().unwrap_or_default() }</p>
             <p class={classes!("verdict", class)} role="status" aria-live="polite">{ verdict }</p>
             { offer }

@@ -31,7 +31,7 @@ pub(super) fn content_height_px() -> Option<i32> {
     if layout.client_width() == 0 {
         return None;
     }
-    if !layout.has_attribute("data-embed") && !layout.has_attribute("data-tale") {
+    if !layout.has_attribute("data-embed") && !layout.has_attribute("data-tour") {
         return Some(FULL_PAGE_PX);
     }
     if layout.has_attribute("data-lesson") && window_width_px() >= WIDE_LESSON_FROM_PX {

@@ -57,7 +57,7 @@ impl Run {
     pub fn capture_progress_frame(&mut self) {
         self.replace_frame(true);
         self.previous_frame = None;
-        self.lanes = Rc::default();
+        self.spacetime = Rc::default();
     }
 
     /// Turns the simplified frames of a tour on or off.
@@ -82,8 +82,8 @@ impl Run {
             self.previous_frame = (replaced.step + 1 == self.frame.step).then_some(replaced);
         }
         self.figures = Rc::new(self.session.borrow_mut().figures());
-        // The lanes of a large cluster would be one dark stripe.
-        self.lanes = if self.is_large_cluster() {
+        // The diagram of a large cluster would be one dark stripe.
+        self.spacetime = if self.is_large_cluster() {
             Rc::default()
         } else {
             let (start, end) = self.window.range();

@@ -70,7 +70,7 @@ pub struct Run {
     /// The time window of the space-time diagram.
     pub window: TimeWindow,
     /// The events in that window.
-    pub lanes: Rc<SpaceTime>,
+    pub spacetime: Rc<SpaceTime>,
     /// The system's own figures at the step of `frame`.
     pub figures: Rc<Vec<Figure>>,
     /// The seek that goes on in the background, if any.
@@ -167,7 +167,7 @@ impl Run {
             session: SharedSession::new(session),
             marks: Rc::default(),
             window: TimeWindow::default(),
-            lanes: Rc::default(),
+            spacetime: Rc::default(),
             figures: Rc::default(),
             pending_seek,
             open_error: None,

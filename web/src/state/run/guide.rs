@@ -47,11 +47,6 @@ impl RunState {
         })
     }
 
-    /// Returns whether a tour or lesson is on the screen and has a next page.
-    pub fn has_next_page(&self) -> bool {
-        self.guide().is_some_and(|guide| guide.has_next)
-    }
-
     /// Returns whether a tour or lesson is on the screen and has a previous page.
     pub fn has_previous_page(&self) -> bool {
         self.guide().is_some_and(|guide| guide.has_previous)

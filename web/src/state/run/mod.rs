@@ -58,7 +58,7 @@ pub struct RunState {
     /// The time window of the space-time diagram.
     pub window: TimeWindow,
     /// The events in that window.
-    pub lanes: Rc<SpaceTime>,
+    pub spacetime: Rc<SpaceTime>,
     /// The system's own figures at the step of `frame`.
     pub figures: Rc<Vec<Figure>>,
     /// Whether the run stands at the end of its story.
@@ -130,7 +130,7 @@ impl RunState {
             findings: run.findings.clone(),
             marks: run.marks.clone(),
             window: run.window,
-            lanes: run.lanes.clone(),
+            spacetime: run.spacetime.clone(),
             figures: run.figures.clone(),
             is_at_end: run.is_at_end(),
             pending_seek: run.pending_seek.clone(),

@@ -88,7 +88,7 @@ impl Diagram {
         let scale =
             TimeScale::new((Time(look.from_us), Time(to_us)), LEFT, f64::from(look.width.max(120)) - RIGHT);
         let shown = self.between(look.from_us, to_us);
-        if let Some((x, y)) = look.press.take() {
+        if let Some((x, y)) = look.click.take() {
             let about = self.nearest(shown, &scale, (x.into(), y.into()));
             if about != look.about {
                 (look.about, look.other) = (about, look.about);
@@ -252,7 +252,7 @@ mod tests {
         assert_eq!((whole.look.from_us, whole.look.span_us), (0, whole.end_us));
         assert!(whole.paths.iter().map(|(_, way)| way.len()).sum::<usize>() < 100_000, "few enough to draw");
         let row = whole.rows[2].1;
-        let lit = diagram.draw(Viewport { press: Some((500, row)), ..whole.look });
+        let lit = diagram.draw(Viewport { click: Some((500, row)), ..whole.look });
         let about = lit.about.clone().unwrap();
         assert_eq!((about.earlier, about.later), (0, 0), "all is in sight");
         let classes: Vec<&str> = lit.paths.iter().map(|(class, _)| class.as_str()).collect();
@@ -305,7 +305,7 @@ mod tests {
             width: 0,
             about: 9_999,
             other: 0,
-            press: Some((9, 9_000)),
+            click: Some((9, 9_000)),
         });
         assert_eq!(
             (drawn.look.from_us + drawn.look.span_us, drawn.look.about, drawn.about),

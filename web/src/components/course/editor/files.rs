@@ -61,7 +61,7 @@ pub(super) fn FileBar(FileBarProps { draft, passed, is_current }: &FileBarProps)
     };
     html! {
         <div class="editor-files">
-            <div class="press-row">
+            <div class="button-row">
                 <Select label="Start from another lesson" options={start_options(&draft.earlier)} value=""
                     on_change={start_from(&draft.earlier, &on_replace)} />
                 <TextFileButton id="editor-file" label="Open a file" accept={LESSON_FILES} bytes_max={LESSON_BYTES_MAX}

@@ -56,7 +56,7 @@ pub(super) fn InsertBar(InsertBarProps { area, on_edit }: &InsertBarProps) -> Ht
     let slug = run.entry.meta.slug;
     let open_run = format!("a link to {}, step {}", run.title(), run.frame.step);
     html! {
-        <div class="press-row editor-insert" role="group" aria-label="Insert a block">
+        <div class="button-row editor-insert" role="group" aria-label="Insert a block">
             <span class="fine">{ "Insert" }</span>
             <Button label="Run" description="start another run, written in the run language"
                 onclick={on_insert.reform(move |_| format!("```run\nprotocol {slug}\nrun 1 s\n```"))} />

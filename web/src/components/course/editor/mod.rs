@@ -39,7 +39,7 @@ pub fn LessonEditor() -> Html {
     let tab = |own: Pane, label: &'static str| {
         let set_pane = pane.setter();
         html! {
-            <button type="button" class="press" aria-pressed={(*pane == own).to_string()} onclick={move |_| set_pane.set(own)}>
+            <button type="button" class="button" aria-pressed={(*pane == own).to_string()} onclick={move |_| set_pane.set(own)}>
                 { label }
             </button>
         }

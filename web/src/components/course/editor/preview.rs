@@ -37,7 +37,7 @@ pub(super) fn Preview(PreviewProps { passed, has_errors, on_go_to }: &PreviewPro
                         onclick={on_go_to.reform(move |_| (line, 1))}>
                         { format!("Line {line}") }
                     </button>
-                    <button type="button" class="press" onclick={on_play}>{ "Play from here" }</button>
+                    <button type="button" class="button" onclick={on_play}>{ "Play from here" }</button>
                 </div>
                 <div class="prose">{ prose_html(&page.prose, None) }</div>
                 <Snapshot run={page.run.clone()} />

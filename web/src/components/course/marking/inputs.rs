@@ -114,7 +114,7 @@ pub(super) fn answers(state: &MarkingState, send: &Callback<MarkingAction>) -> H
         <fieldset>
             <legend>{ "Answers" }</legend>
             <div class="marking-row">
-                <label class="press file-button">
+                <label class="button file-button">
                     { "Open a CSV file" }
                     <input type="file" id="marking-answers" accept=".csv,.tsv,.txt" {onchange} />
                 </label>

@@ -68,9 +68,9 @@ pub(super) fn ResultTable(ResultTableProps { results }: &ResultTableProps) -> Ht
                         { format!("{} of {} passed", grouped(totals.passed as u64), grouped(totals.answers as u64)) }
                     </span>
                 </h3>
-                <div class="press-row" role="group" aria-label="Filter">
+                <div class="button-row" role="group" aria-label="Filter">
                     for (own, label, count) in filters {
-                        <button type="button" class="press" aria-pressed={(own == filter).to_string()} onclick={show(own, FIRST_ROWS)}>
+                        <button type="button" class="button" aria-pressed={(own == filter).to_string()} onclick={show(own, FIRST_ROWS)}>
                             { format!("{label} ({})", grouped(count as u64)) }
                         </button>
                     }

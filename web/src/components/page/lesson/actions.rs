@@ -19,13 +19,13 @@ pub(super) fn TaskActions() -> Html {
     html! {
         <div class="task-actions">
             <p class="fine">{ "Select something to act on it, here or on the stage. Press Play to let time pass." }</p>
-            <div class="press-row" role="group" aria-label="Nodes">
+            <div class="button-row" role="group" aria-label="Nodes">
                 { for nodes.map(|node| select_button(&scene, Selection::Node(node.id), node.name.clone())) }
             </div>
             if allows(&[ActionKind::Drop, ActionKind::Copy, ActionKind::Delay, ActionKind::Deliver]) {
                 <details>
                     <summary>{ format!("Messages in flight: {}", scene.frame.flights.len()) }</summary>
-                    <div class="press-row">
+                    <div class="button-row">
                         for flight in scene.frame.flights.iter().take(LISTED_MAX) {
                             { select_button(&scene, Selection::Message(flight.id), format!(
                                 "{} {} → {}", flight.id, scene.node_name(flight.from), scene.node_name(flight.to)
@@ -69,5 +69,5 @@ fn select_button(scene: &Scene, selection: Selection, label: String) -> Html {
     } else {
         selection
     }));
-    html! { <button type="button" class="press" aria-pressed={is_selected.to_string()} {onclick}>{ label }</button> }
+    html! { <button type="button" class="button" aria-pressed={is_selected.to_string()} {onclick}>{ label }</button> }
 }

@@ -34,16 +34,16 @@ pub(in crate::components::page) fn LoadingPage() -> Html {
         },
     };
     html! {
-        <div class="layout" data-tale="">
+        <div class="layout" data-tour="">
             <main class={classes!("lesson-loading", has_failed.then_some("has-failed"))}>
                 <h1>{ if has_failed { "This lesson can't be opened" } else { "Opening the lesson" } }</h1>
                 { content }
-                <div class="press-row">
-                    <button type="button" class="press" onclick={dispatcher.callback(LessonAction::CancelLoading)}>
+                <div class="button-row">
+                    <button type="button" class="button" onclick={dispatcher.callback(LessonAction::CancelLoading)}>
                         { if has_failed { "Close" } else { "Cancel" } }
                     </button>
                     if has_failed && !query.embed {
-                        <button type="button" class="press" onclick={dispatcher.callback(OPEN_COURSE)}>{ "Choose another lesson" }</button>
+                        <button type="button" class="button" onclick={dispatcher.callback(OPEN_COURSE)}>{ "Choose another lesson" }</button>
                     }
                 </div>
             </main>

@@ -38,7 +38,7 @@ pub(super) fn Summary() -> Html {
             </dl>
             <ul>{ for rows }</ul>
             if !query.embed {
-                <div class="press-row"><SaveAsHtml lesson={Some(file)} /></div>
+                <div class="button-row"><SaveAsHtml lesson={Some(file)} /></div>
             }
         </div>
     }

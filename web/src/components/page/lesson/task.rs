@@ -39,7 +39,7 @@ pub(super) fn TaskBox() -> Html {
             if let Some(solution) = solution {
                 <p class="task-status">{ "A sample solution:" }</p>
                 <pre tabindex="0">{ solution.text.trim() }</pre>
-                <div class="press-row">{ button(&dispatcher, "Back to my attempt", GuideAction::Back) }</div>
+                <div class="button-row">{ button(&dispatcher, "Back to my attempt", GuideAction::Back) }</div>
             } else {
                 <p class="task-status" role="status">{ state.grade.as_ref().map(|grade| status(grade, best_known)).unwrap_or_default() }</p>
                 if state.mode == Mode::HandedIn {
@@ -69,7 +69,7 @@ fn attempt_controls(state: &LessonState, task: &Task, run: &RunState, dispatcher
                     <li>{ hint }</li>
                 }
             </ol>
-            <div class="press-row">
+            <div class="button-row">
                 if progress.hints < task.hints.len() && !passes {
                     { button(dispatcher, if progress.hints == 0 { "Show a hint" } else { "Show another hint" }, LessonAction::Hint) }
                 }
@@ -80,7 +80,7 @@ fn attempt_controls(state: &LessonState, task: &Task, run: &RunState, dispatcher
                 if task.solution.is_some() {
                     { button(dispatcher, "Watch the solution", LessonAction::WatchSolution) }
                 }
-                <button type="button" class="press hand-in" title="Copies a link to the run on the screen" onclick={on_copy}>
+                <button type="button" class="button hand-in" title="Copies a link to the run on the screen" onclick={on_copy}>
                     { if passes { "Copy link to hand in" } else { "Copy link to hand in (unsolved)" } }
                 </button>
             </div>
@@ -89,7 +89,7 @@ fn attempt_controls(state: &LessonState, task: &Task, run: &RunState, dispatcher
 }
 
 fn button(dispatcher: &Dispatcher, label: &'static str, action: impl Into<Action>) -> Html {
-    html! { <button type="button" class="press" onclick={dispatcher.callback(action)}>{ label }</button> }
+    html! { <button type="button" class="button" onclick={dispatcher.callback(action)}>{ label }</button> }
 }
 
 /// Returns the allowed actions, so that they complete “You may”.

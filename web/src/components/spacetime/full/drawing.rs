@@ -93,7 +93,7 @@ pub(super) fn Drawing(&DrawingProps { size, stamps, is_to_scale }: &DrawingProps
     });
     let current =
         layout.events.iter().filter(|(event_step, ..)| *event_step == step).map(|(_, center, _)| {
-            html! { <circle class="lane-here" r="9" cx={px(center.x)} cy={px(center.y)} /> }
+            html! { <circle class="spacetime-current" r="9" cx={px(center.x)} cy={px(center.y)} /> }
         });
     let (width, height, area) = (px(size.0), px(layout.height), layout.area);
     html! {

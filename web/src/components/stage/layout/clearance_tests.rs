@@ -13,7 +13,7 @@ use playground_core::registry::{catalogue, find};
 use playground_core::view::{CutLink, Frame, Lens, MemberKind};
 
 /// Sizes of the stage in windows of 1440×900, 1366×657 and 1024×768.
-const DESKS: [(f64, f64); 3] = [(1440.0, 542.0), (1366.0, 301.0), (1024.0, 379.0)];
+const DESKTOPS: [(f64, f64); 3] = [(1440.0, 542.0), (1366.0, 301.0), (1024.0, 379.0)];
 /// The size of the stage on a phone of 390×664.
 const PHONE: (f64, f64) = (390.0, 213.0);
 
@@ -53,7 +53,7 @@ fn no_lane_crosses_a_label() {
             if frame.cuts.is_empty() && rosters.contains(&roster) {
                 continue;
             }
-            for size in [DESKS[0], DESKS[2]] {
+            for size in [DESKTOPS[0], DESKTOPS[2]] {
                 let met = obstructed(&plan(&frame, size).with_clients_placed(&frame).with_spread_ends());
                 // The lanes of a client that was moved to its side may cross its own label.
                 let is_own =
@@ -70,7 +70,7 @@ fn no_lane_crosses_a_label() {
             // On the lowest stages a clear route does not always exist.
             let low =
                 |size| obstructed(&plan(&frame, size).with_clients_placed(&frame).with_spread_ends()).len();
-            on_low += low(DESKS[1]) + low(PHONE);
+            on_low += low(DESKTOPS[1]) + low(PHONE);
             rosters.push(roster);
         }
     }
@@ -83,7 +83,7 @@ fn lanes_between_servers_take_no_detour() {
         let recipe =
             Recipe { params: vec![("n".into(), n.into()), ("clients".into(), 0)], ..Recipe::new("raft") };
         let frame = find("raft").unwrap().open(&recipe).unwrap().frame(&Lens::default());
-        for size in [DESKS[0], DESKS[1], DESKS[2], PHONE, (390.0, 313.0)] {
+        for size in [DESKTOPS[0], DESKTOPS[1], DESKTOPS[2], PHONE, (390.0, 313.0)] {
             let geometry = plan(&frame, size).with_spread_ends();
             let ids = || (0..n.into()).map(NodeId::at);
             for (a, b) in ids().flat_map(|a| ids().map(move |b| (a, b))).filter(|(a, b)| a != b) {
@@ -128,7 +128,7 @@ fn fences_avoid_nodes_and_labels_and_clients_are_on_their_side() {
         let recipe = Recipe { params: vec![("n".into(), n.into())], ..Recipe::new("raft") };
         let mut frame = find("raft").unwrap().open(&recipe).unwrap().frame(&Lens::default());
         let count = frame.nodes.len();
-        let plans = [DESKS[0], DESKS[1], DESKS[2], PHONE].map(|size| (size, plan(&frame, size)));
+        let plans = [DESKTOPS[0], DESKTOPS[1], DESKTOPS[2], PHONE].map(|size| (size, plan(&frame, size)));
         for ((size, plan), parted, with_clients) in plans
             .iter()
             .flat_map(|plan| partitions(n).into_iter().map(move |parted| (plan, parted)))
@@ -158,13 +158,13 @@ fn fences_avoid_nodes_and_labels_and_clients_are_on_their_side() {
                         // On the lowest stage, labels leave no gap between some neighbours.
                         let is_met = fences.segments.iter().any(|segment| meets(segment, spot));
                         assert!(
-                            !is_met || *size == DESKS[1],
+                            !is_met || *size == DESKTOPS[1],
                             "{context}: the fence runs through the words of {id}"
                         );
                     }
                     // A client that cannot be moved gets an enclave or a free-standing gate.
                     _ if *size == PHONE => {}
-                    None if *size == DESKS[1] => {}
+                    None if *size == DESKTOPS[1] => {}
                     None => assert!(to_fence < GATE_DISTANCE, "{context}: {id} is {to_fence} off"),
                     side => assert_eq!(fences.ground_at(spot.center), side, "{context}: {id}"),
                 }

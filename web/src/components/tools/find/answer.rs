@@ -40,9 +40,9 @@ pub(super) fn run_card(recipe: &Recipe, text: &str, dispatcher: &Dispatcher, mor
     let on_open = dispatcher.reform(move |_: MouseEvent| RunAction::OpenAnswer(fragment_at_end(&to_open)));
     html! {
         <>
-            <div class="press-row">
-                <button type="button" class="press primary find-open" onclick={on_open}>{ "Open this run" }</button>
-                <button type="button" class="press" onclick={move |_| copy_link(&to_copy, &copier)}>{ "Copy link" }</button>
+            <div class="button-row">
+                <button type="button" class="button primary find-open" onclick={on_open}>{ "Open this run" }</button>
+                <button type="button" class="button" onclick={move |_| copy_link(&to_copy, &copier)}>{ "Copy link" }</button>
                 { more_buttons }
             </div>
             <pre tabindex="0" role="group" aria-label="The run as text">{ text.trim() }</pre>

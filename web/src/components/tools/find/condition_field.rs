@@ -93,7 +93,7 @@ pub(super) fn ConditionField(props: &ConditionFieldProps) -> Html {
                     aria-invalid={(props.problem.is_some() && !is_open).to_string()} {oninput} {onkeydown}
                     onclick={set_list.reform(|_| List::Open(None))} onfocus={set_list.reform(|_| List::Open(None))}
                     onblur={set_list.reform(|_| List::Closed)} />
-                <button type="submit" class="press primary">{ &props.submit_label }</button>
+                <button type="submit" class="button primary">{ &props.submit_label }</button>
                 // A press on the list must not take the focus from the field, which would close the list.
                 <ul id={LIST_ID} role="listbox" tabindex="-1" aria-label="Conditions" hidden={!is_open}
                     onmousedown={|event: MouseEvent| event.prevent_default()}>

@@ -135,7 +135,7 @@ fn examples(vocabulary: &Vocabulary, on_pick: &Callback<String>) -> Html {
             focus::focus_id(FIELD_ID);
             text.clone()
         });
-        html! { <button type="button" class="press" {onclick}>{ &suggestion.text }</button> }
+        html! { <button type="button" class="button" {onclick}>{ &suggestion.text }</button> }
     });
     html! { <div class="find-examples" role="group" aria-label="Suggested conditions">{ for buttons }</div> }
 }
@@ -179,7 +179,7 @@ fn answers(job: &Job, run: &RunState, dispatcher: &Dispatcher) -> Html {
     };
     let another = html! {
         if matches!(job.reply(), Some(Reply::Found(..))) {
-            <button type="button" class="press" title="Find a run that differs in more than names and timing"
+            <button type="button" class="button" title="Find a run that differs in more than names and timing"
                 onclick={job.callback::<MouseEvent>(Job::find_another)}>
                 { "Another" }
             </button>

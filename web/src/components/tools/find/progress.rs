@@ -53,7 +53,7 @@ fn running(job: &Job, progress: Option<Progress>) -> Html {
     html! {
         <div class="under-way find-progress">
             <p><b role="status">{ phase }</b><span class="fine">{ counts }</span></p>
-            <button type="button" class="press" onclick={job.callback::<MouseEvent>(Job::cancel)}>{ "Cancel" }</button>
+            <button type="button" class="button" onclick={job.callback::<MouseEvent>(Job::cancel)}>{ "Cancel" }</button>
             if let Some((value, max)) = bar {
                 <progress key="known" aria-label={phase} max={max.max(1).to_string()} value={value.min(max).to_string()} />
             } else {

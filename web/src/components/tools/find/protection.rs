@@ -43,8 +43,8 @@ pub fn ProtectionSearch(ProtectionSearchProps { task }: &ProtectionSearchProps) 
         <div class="lesson-box find protection" ref={node}>
             <h2>{ "With the protecting rule on" }</h2>
             <p>{ "Can this challenge still be won with " }<code>{ &protection.settings }</code>{ "?" }</p>
-            <div class="press-row">
-                <button type="button" class="press" {onclick}>{ "Search for a winning play" }</button>
+            <div class="button-row">
+                <button type="button" class="button" {onclick}>{ "Search for a winning play" }</button>
             </div>
             <div>{ job_status(&job) }</div>
             <div class="find-answers" aria-live="polite">
@@ -73,7 +73,7 @@ fn protection_verdict(verdict: &ProtectionVerdict, progress: &FindProgress, disp
             let details = html! {
                 <>
                     <p>{ "The rule does not protect against this goal. The play may need another seed or order of delivery." }</p>
-                    <div class="press-row"><button type="button" class="press" {onclick}>{ "Open this run" }</button></div>
+                    <div class="button-row"><button type="button" class="button" {onclick}>{ "Open this run" }</button></div>
                 </>
             };
             (VerdictKind::Found, "A play still wins", details)

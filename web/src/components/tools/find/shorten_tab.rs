@@ -124,7 +124,7 @@ fn shortened_box(
     let change = |before: u64, after: u64| format!("{} → {}", grouped(before), grouped(after));
     let runs = [("Original".into(), question.run.to_link()), ("Shortened".into(), recipe.to_link())];
     let onclick = on_compare.reform(move |_: MouseEvent| RunPair { runs: runs.clone(), step: None });
-    let compare = html! { <button type="button" class="press" {onclick}>{ "Side by side" }</button> };
+    let compare = html! { <button type="button" class="button" {onclick}>{ "Side by side" }</button> };
     let details = html! {
         <>
             <p>{ conclusion }</p>

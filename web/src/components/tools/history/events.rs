@@ -63,7 +63,7 @@ fn controls(diagram: &DiagramDrawing, on_change: &Callback<Viewport>, dispatcher
     let button = |label: &'static str, title: &'static str, target: Viewport, is_enabled: bool| {
         let onclick = on_change.reform(move |_| target);
         html! {
-            <button type="button" class="press" {title} aria-label={title} disabled={!is_enabled} {onclick}>
+            <button type="button" class="button" {title} aria-label={title} disabled={!is_enabled} {onclick}>
                 { label }
             </button>
         }
@@ -75,7 +75,7 @@ fn controls(diagram: &DiagramDrawing, on_change: &Callback<Viewport>, dispatcher
     let panned = |from_us: u64| Viewport { from_us, ..viewport };
     let on_step = on_change.reform(move |about| Viewport { about, other: selected_step, ..viewport });
     html! {
-        <div class="press-row">
+        <div class="button-row">
             { button("+", "Zoom in", zoomed((span_us / 4).max(1)), span_us > SPAN_MIN_US) }
             { button("−", "Zoom out", zoomed(span_us.saturating_mul(4)), span_us < diagram.end_us) }
             { button("◂", "Earlier", panned(from_us.saturating_sub(span_us / 2)), from_us > 0) }
@@ -85,7 +85,7 @@ fn controls(diagram: &DiagramDrawing, on_change: &Callback<Viewport>, dispatcher
                 <NumberField id="event-step" value={selected_step} range={0..=u64::MAX} on_change={on_step} />
             </label>
             if selected_step > 0 {
-                <button type="button" class="press" onclick={dispatcher.callback(RunAction::Seek(selected_step))}>
+                <button type="button" class="button" onclick={dispatcher.callback(RunAction::Seek(selected_step))}>
                     { "Go there" }
                 </button>
             }

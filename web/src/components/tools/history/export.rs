@@ -38,15 +38,15 @@ pub(super) fn ExportTab(ExportTabProps { exported, send }: &ExportTabProps) -> H
     };
     html! {
         <div class="history-import">
-            <div class="press-row">
+            <div class="button-row">
                 for (as_json, label) in [(false, "EDN"), (true, "JSON lines")] {
-                    <button type="button" class="press" aria-pressed={(exported.is_json == as_json).to_string()}
+                    <button type="button" class="button" aria-pressed={(exported.is_json == as_json).to_string()}
                         onclick={send.reform(move |_| HistoryAction::Export { as_json })}>
                         { label }
                     </button>
                 }
-                <button type="button" class="press" onclick={on_copy}>{ "Copy" }</button>
-                <button type="button" class="press" onclick={on_download}>{ "Download" }</button>
+                <button type="button" class="button" onclick={on_copy}>{ "Copy" }</button>
+                <button type="button" class="button" onclick={on_download}>{ "Download" }</button>
             </div>
             <textarea id="history-written" readonly=true rows="6" aria-label="The history of this run as text"
                 value={exported.text.clone()} onfocus={select_all_text} />

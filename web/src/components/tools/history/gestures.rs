@@ -124,7 +124,7 @@ impl Gesture {
             // A drag also ends with a click.
             "click" if !std::mem::take(&mut self.has_dragged) => {
                 target.show(Viewport {
-                    press: Some((x.max(0.0) as u32, y.max(0.0) as u32)),
+                    click: Some((x.max(0.0) as u32, y.max(0.0) as u32)),
                     ..target.viewport
                 });
             }

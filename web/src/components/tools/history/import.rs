@@ -105,22 +105,22 @@ fn OptionsForm(OptionsFormProps { options, send }: &OptionsFormProps) -> Html {
     };
     html! {
         <>
-            <div class="press-row">
+            <div class="button-row">
                 <label for="history-model">{ "Data type" }</label>
                 { index_select("history-model", &ModelKind::ALL.map(ModelKind::id), options.model, &on_model) }
                 <label for="history-initial">{ "Initial value" }</label>
                 <input ref={initial_field} id="history-initial" type="text" size="6" placeholder="nothing"
                     title="The object’s value before the first operation, such as 0" value={initial}
                     oninput={send.reform(|_| HistoryAction::EditImport)} onchange={on_initial} />
-                <button type="button" class="press primary judge" onclick={send.reform(|_| HistoryAction::CheckImport)}>
+                <button type="button" class="button primary check-history" onclick={send.reform(|_| HistoryAction::CheckImport)}>
                     { "Check" }
                 </button>
-                <label class="press file">
+                <label class="button file">
                     { "Choose a file" }
                     <input type="file" id="history-file" accept=".edn,.jsonl,.json,.txt,.log" onchange={on_file} />
                 </label>
             </div>
-            <div class="press-row">
+            <div class="button-row">
                 <label for="history-nil-reads">{ "Reads of nil" }</label>
                 { index_select("history-nil-reads", &NIL_READS.map(|(_, label)| label), options.nil_reads, &on_nil_reads) }
                 <Checkbox label="Order by lines, not timestamps" checked={options.ignores_times} on_change={on_order} />
@@ -143,7 +143,7 @@ fn ChosenFile(ChosenFileProps { file, send }: &ChosenFileProps) -> Html {
         <p class="history-shown">
             <b>{ &file.name }</b>
             <span>{ if lines == 1 { "1 line".to_owned() } else { format!("{} lines", grouped(lines as u64)) } }</span>
-            <button type="button" class="press" onclick={send.reform(|_| HistoryAction::RemoveFile)}>
+            <button type="button" class="button" onclick={send.reform(|_| HistoryAction::RemoveFile)}>
                 { "Paste text instead" }
             </button>
         </p>

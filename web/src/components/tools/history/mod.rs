@@ -69,9 +69,9 @@ pub fn HistoryTool() -> Html {
             <header class="history-head">
                 <h2>{ if state.tab == Tab::Events { "All events of the run" } else { "Client history" } }</h2>
                 { verdict(result.as_deref(), state.is_waiting) }
-                <div class="press-row">
+                <div class="button-row">
                     for (tab, label) in TABS {
-                        <button type="button" class="press" aria-pressed={(state.tab == tab).to_string()}
+                        <button type="button" class="button" aria-pressed={(state.tab == tab).to_string()}
                             onclick={on_tab.reform(move |_| tab)}>
                             { label }
                         </button>
@@ -167,8 +167,8 @@ fn error_message(state: &HistoryState, send: &Callback<HistoryAction>) -> Html {
         if let Some(error) = &state.error {
             <p class="history-trouble" role="alert" id="history-trouble">{ error }</p>
             if state.has_worker_failed {
-                <div class="press-row">
-                    <button type="button" class="press" onclick={send.reform(|_| HistoryAction::Retry)}>
+                <div class="button-row">
+                    <button type="button" class="button" onclick={send.reform(|_| HistoryAction::Retry)}>
                         { "Try again" }
                     </button>
                 </div>

@@ -153,7 +153,7 @@ impl HistoryState {
         if self.viewport.span_us == 0 {
             diagram.look
         } else {
-            Viewport { width: diagram.look.width, press: None, ..self.viewport }
+            Viewport { width: diagram.look.width, click: None, ..self.viewport }
         }
     }
 
@@ -216,11 +216,11 @@ impl HistoryState {
     fn show_diagram(&mut self, diagram: DiagramDrawing) {
         // The worker has resolved a click to an event, which is known by its step from now on.
         if let Some((_, requested)) = &mut self.requested_diagram
-            && requested.press == self.viewport.press
+            && requested.click == self.viewport.click
         {
             for viewport in [requested, &mut self.viewport] {
                 viewport.about = diagram.look.about;
-                viewport.press = None;
+                viewport.click = None;
             }
         }
         self.diagram = Some(Rc::new(diagram));

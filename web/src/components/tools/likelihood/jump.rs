@@ -31,12 +31,12 @@ pub(super) fn JumpDetails(JumpDetailsProps { explanation, step, on_step }: &Jump
     html! {
         <>
             <ul class="likelihood-steps">{ for steps.iter().map(|text| step_item(text, steps.len() > 1)) }</ul>
-            <div class="press-row">
-                <button type="button" class="press primary show-jump" onclick={on_step.reform(move |_| step)}>
+            <div class="button-row">
+                <button type="button" class="button primary show-jump" onclick={on_step.reform(move |_| step)}>
                     { format!("Show step {step}") }
                 </button>
                 if let Some(onclick) = on_compare {
-                    <button type="button" class="press compare-continuations" {onclick}
+                    <button type="button" class="button compare-continuations" {onclick}
                         title="Shows the two continuations below side by side">{ "Side by side" }</button>
                 }
             </div>
@@ -76,9 +76,9 @@ fn continuation(
     html! {
         <li {class}>
             <p><b>{ title }</b><span class="fine">{ format!("continued from step {}", own.step) }</span></p>
-            <button type="button" class="press open" aria-label={format!("Open: {title}")}
+            <button type="button" class="button open" aria-label={format!("Open: {title}")}
                 onclick={dispatcher.callback(RunAction::OpenFragment(fragment))}>{ "Open" }</button>
-            <button type="button" class="press" aria-label={format!("Copy link: {title}")} onclick={on_copy}>
+            <button type="button" class="button" aria-label={format!("Copy link: {title}")} onclick={on_copy}>
                 { "Copy link" }
             </button>
         </li>

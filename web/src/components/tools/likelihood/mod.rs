@@ -167,7 +167,7 @@ fn controls(context: &LikelihoodContext, run: &RunState, on_start: &Callback<()>
         };
         return html! {
             <div class="likelihood-controls">
-                <button type="button" class="press cancel" {onclick}>{ "Cancel" }</button>
+                <button type="button" class="button cancel" {onclick}>{ "Cancel" }</button>
                 <progress aria-label="Continuations played" max={total.to_string()} value={done.to_string()} />
                 <span class="fine">{ format!("{} of {}", grouped(done.into()), grouped(total.into())) }</span>
             </div>
@@ -178,7 +178,7 @@ fn controls(context: &LikelihoodContext, run: &RunState, on_start: &Callback<()>
     // It is the same element as Cancel, so the keyboard focus stays on it.
     html! {
         <div class="likelihood-controls">
-            <button type="button" class={classes!("press", "measure", (!is_measured).then_some("primary"))}
+            <button type="button" class={classes!("button", "measure", (!is_measured).then_some("primary"))}
                 onclick={on_start.reform(|_| ())}>
                 { if is_measured { "Measure again" } else { "Show when it went wrong" } }
             </button>

@@ -32,7 +32,7 @@ pub(super) fn CurveResult(CurveResultProps { measurement }: &CurveResultProps) -
             if !is_open {
                 <div class="likelihood-other-run">
                     <p>{ format!("This curve is not of the open run, but of “{}”.", subject.title) }</p>
-                    <button type="button" class="press" onclick={on_step.reform(move |_| jump_step)}>
+                    <button type="button" class="button" onclick={on_step.reform(move |_| jump_step)}>
                         { "Go back to that run" }
                     </button>
                 </div>

@@ -39,7 +39,7 @@ pub fn MeasuresTool() -> Html {
                 <p class="lost" role="alert">{ format!("The run could not be measured: {reason}.") }</p>
             }
             if measurements.has_worker_failed {
-                <button type="button" class="press" onclick={on_retry}>{ "Try again" }</button>
+                <button type="button" class="button" onclick={on_retry}>{ "Try again" }</button>
             }
             if let Some(measured) = &measurements.measured {
                 <p class="fine">{ format!("Measured from the start of this run to step {}.", measured.step) }</p>

@@ -32,8 +32,8 @@ pub(super) fn start_or_cancel_button(
     onclick: Callback<MouseEvent>,
 ) -> Html {
     html! {
-        <div class="press-row">
-            <button type="button" class={classes!("press", (!is_running).then_some("primary"))} {onclick}>
+        <div class="button-row">
+            <button type="button" class={classes!("button", (!is_running).then_some("primary"))} {onclick}>
                 { if is_running { "Cancel" } else { start_label } }
             </button>
         </div>

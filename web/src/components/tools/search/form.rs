@@ -120,13 +120,13 @@ impl Limit {
             Self::Losses => {
                 ("bound-losses", "Losses", "How many messages may be lost; empty for any number.")
             }
-            Self::Duplicates => ("bound-doubles", "Duplicates", "How many messages may arrive twice."),
+            Self::Duplicates => ("bound-duplicates", "Duplicates", "How many messages may arrive twice."),
             Self::Depth => ("bound-depth", "Depth", "How many steps ahead to search; empty for no limit."),
             Self::States => {
                 ("bound-states", "States", "How many distinct states to explore before stopping.")
             }
             Self::RandomRuns => (
-                "bound-futures",
+                "bound-random-runs",
                 "Random runs",
                 "How many random runs to try if the search finds nothing. They go deeper, but prove nothing.",
             ),

@@ -54,11 +54,11 @@ fn CheckTab() -> Html {
                 <p>{ format!("From step {}. {}", state.origin.step, text::describe_bounds(&state.searched)) }</p>
                 <SearchProgress {state} {is_paused} />
                 // The keys keep Yew from turning the focused Search button into Cancel, or the reverse.
-                <div key="running" class="press-row">
-                    <button type="button" class="press" onclick={on_pause}>
+                <div key="running" class="button-row">
+                    <button type="button" class="button" onclick={on_pause}>
                         { if is_paused { "Resume" } else { "Pause" } }
                     </button>
-                    <button type="button" class="press" onclick={send.reform(|_| SearchAction::Cancel)}>
+                    <button type="button" class="button" onclick={send.reform(|_| SearchAction::Cancel)}>
                         { "Cancel" }
                     </button>
                 </div>
@@ -84,8 +84,8 @@ fn CheckTab() -> Html {
                 <Outcome state={state.clone()} />
                 <p class="fine">{ introduction(run.frame.step) }</p>
                 <BoundsForm bounds={state.bounds.clone()} is_symmetric={state.is_symmetric == Some(true)} {on_change} />
-                <div key="idle" class="press-row">
-                    <button type="button" class="press primary start" onclick={on_start}>
+                <div key="idle" class="button-row">
+                    <button type="button" class="button primary start" onclick={on_start}>
                         { start_label }
                     </button>
                 </div>

@@ -57,8 +57,8 @@ fn twin_example(TwinScenario { rule, title, address }: &TwinScenario, dispatcher
     html! {
         <div class="shown-by">
             <p>{ explanation }</p>
-            <div class="press-row">
-                <button type="button" class="press" {onclick}>{ format!("Open “{title}”") }</button>
+            <div class="button-row">
+                <button type="button" class="button" {onclick}>{ format!("Open “{title}”") }</button>
             </div>
         </div>
     }
@@ -87,21 +87,21 @@ fn counterexample(
                 <span class="witness">{ format!("{}.", found.witness) }</span>
             </p>
             <p>{ format!("It runs from step {start} to step {end}. Step through it or share it like any other run.") }</p>
-            <div class="press-row">
-                <button type="button" class="press primary through" onclick={dispatcher.callback(RunAction::Step)}>
+            <div class="button-row">
+                <button type="button" class="button primary through" onclick={dispatcher.callback(RunAction::Step)}>
                     { "Step" }
                 </button>
                 if step != start {
-                    <button type="button" class="press" onclick={dispatcher.callback(RunAction::Seek(start))}>
+                    <button type="button" class="button" onclick={dispatcher.callback(RunAction::Seek(start))}>
                         { "Go to its start" }
                     </button>
                 }
                 if step != end {
-                    <button type="button" class="press" onclick={dispatcher.callback(RunAction::Seek(end))}>
+                    <button type="button" class="button" onclick={dispatcher.callback(RunAction::Seek(end))}>
                         { "Go to the violation" }
                     </button>
                 }
-                <button type="button" class="press" onclick={on_copy}>{ "Copy its link" }</button>
+                <button type="button" class="button" onclick={on_copy}>{ "Copy its link" }</button>
             </div>
             <p class="fine">{ describe_effort(&state.progress, state.random_progress, &state.searched) }</p>
         </>

@@ -40,7 +40,7 @@ pub fn SearchTool() -> Html {
             </header>
             <div class="search-tabs" role="group" aria-label="Kind of search">
                 for (tab, id, label) in TABS {
-                    <button type="button" {id} class="press" aria-pressed={(open_tab == tab).to_string()}
+                    <button type="button" {id} class="button" aria-pressed={(open_tab == tab).to_string()}
                         onclick={dispatcher.callback(LayoutAction::OpenSearch(tab))}>
                         { label }
                     </button>

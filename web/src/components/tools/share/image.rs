@@ -73,7 +73,7 @@ pub(super) fn ImageButtons() -> Html {
             worker.send(&Request::ExportRun(export::Request { link, options: options.clone() }));
         };
         html! {
-            <button type="button" class="press" aria-label={format!("{subject} as {}", file.format)} {onclick}>
+            <button type="button" class="button" aria-label={format!("{subject} as {}", file.format)} {onclick}>
                 { file.format }
             </button>
         }
@@ -82,9 +82,9 @@ pub(super) fn ImageButtons() -> Html {
     html! {
         <div class="exports" role="group" aria-label="Figures and logs">
             <span>{ format!("Stage at step {}", run.frame.step) }</span>
-            <div class="press-row">{ for STAGE_FILES.map(|file| button(file, "Stage")) }</div>
+            <div class="button-row">{ for STAGE_FILES.map(|file| button(file, "Stage")) }</div>
             <span>{ "Space-time diagram" }</span>
-            <div class="press-row">{ for DIAGRAM_FILES.map(|file| button(file, "Space-time diagram")) }</div>
+            <div class="button-row">{ for DIAGRAM_FILES.map(|file| button(file, "Space-time diagram")) }</div>
             <div class="row export-steps">
                 { "from step" }
                 <NumberField id="export-first" label="First step of the diagram" value={*first} range={steps.clone()}

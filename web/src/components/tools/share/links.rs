@@ -24,7 +24,7 @@ pub(super) fn Links() -> Html {
             <label for="share-link">{ "Link" }</label>
             <div class="field">
                 <input id="share-link" readonly=true value={url.clone()} onfocus={select_all_text} />
-                <button type="button" class="press primary" onclick={on_copy(&url, "link")}>{ "Copy link" }</button>
+                <button type="button" class="button primary" onclick={on_copy(&url, "link")}>{ "Copy link" }</button>
             </div>
             <p class="fine">
                 { "The whole run is in the link, after “#”: nothing is stored anywhere, and no server sees it. " }
@@ -34,7 +34,7 @@ pub(super) fn Links() -> Html {
             <SnippetForm snippet={(*snippet).clone()} on_change={move |changed| set_snippet.set(changed)} />
             <div class="field">
                 <textarea id="share-code" rows="4" readonly=true value={code.clone()} onfocus={select_all_text} />
-                <button type="button" class="press" onclick={on_copy(&code, "embed code")}>{ "Copy embed code" }</button>
+                <button type="button" class="button" onclick={on_copy(&code, "embed code")}>{ "Copy embed code" }</button>
             </div>
             <p class="fine">{ snippet.format.advice() }</p>
         </>

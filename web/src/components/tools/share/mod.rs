@@ -26,7 +26,7 @@ pub fn SharePanel() -> Html {
     let is_expanded = use_state(|| false);
     let set_expanded = is_expanded.setter();
     html! {
-        <ToolPanel id="desk-text" class="run-text" label="Export the run">
+        <ToolPanel id="tool-export" class="run-text" label="Export the run">
             <Links />
             if *is_expanded {
                 <ImageButtons />
@@ -35,7 +35,7 @@ pub fn SharePanel() -> Html {
                 <QuestionForm />
             } else {
                 <div class="field">
-                    <button type="button" class="press" onclick={move |_| set_expanded.set(true)}>
+                    <button type="button" class="button" onclick={move |_| set_expanded.set(true)}>
                         { "Export text or images, or set a question" }
                     </button>
                 </div>

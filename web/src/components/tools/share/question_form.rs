@@ -68,7 +68,7 @@ pub(super) fn QuestionForm() -> Html {
             if let Status::Accepted { is_already_true: true, .. } = &status {
                 <p class="lost" role="alert">{ ALREADY_TRUE }</p>
             }
-            <button type="button" class="press" onclick={on_submit.reform(|_| ())}>{ "Copy link with this question" }</button>
+            <button type="button" class="button" onclick={on_submit.reform(|_| ())}>{ "Copy link with this question" }</button>
             if let Status::Accepted { link, .. } = &status {
                 <label class="asked">
                     { "Link with this question" }

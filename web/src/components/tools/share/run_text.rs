@@ -78,8 +78,8 @@ pub(super) fn RunText() -> Html {
                 {onpaste}
                 {oninput}
             />
-            <div class="press-row">
-                <button type="button" class="press primary" onclick={on_copy}>{ "Copy as text" }</button>
+            <div class="button-row">
+                <button type="button" class="button primary" onclick={on_copy}>{ "Copy as text" }</button>
                 if !editor.is_playing() {
                     { button("Play this text", send.reform(|_| EditorAction::Play)) }
                 }
@@ -135,7 +135,7 @@ fn use_editor_worker(editor: &UseReducerHandle<Editor>) {
 /// Focuses the panel if a render removes the focused button. The panel cannot notice, since it does not render then.
 #[hook]
 fn use_focus_fallback() {
-    let panel = focus::active_element().and_then(|element| element.closest("[data-desk]").ok()?);
+    let panel = focus::active_element().and_then(|element| element.closest("[data-tool-panel]").ok()?);
     use_effect(move || {
         if let Some(panel) = panel.filter(|_| focus::active_element().is_none()) {
             focus::focus(&panel);
@@ -144,7 +144,7 @@ fn use_focus_fallback() {
 }
 
 fn button(label: &str, onclick: Callback<MouseEvent>) -> Html {
-    html! { <button type="button" class="press" {onclick}>{ label }</button> }
+    html! { <button type="button" class="button" {onclick}>{ label }</button> }
 }
 
 /// Cancels the pasting of a text that is too long for a run, which a browser would take minutes to lay out.

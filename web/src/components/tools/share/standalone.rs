@@ -43,7 +43,7 @@ pub fn SaveAsHtml(props: &SaveAsHtmlProps) -> Html {
     html! {
         <div class="save-as-html">
             // A disabled button would lose the focus.
-            <button type="button" class="press" aria-disabled={is_saving.then_some("true")} {onclick}>
+            <button type="button" class="button" aria-disabled={is_saving.then_some("true")} {onclick}>
                 { "Save as one HTML file" }
             </button>
             <span class="fine" role="status">{ message }</span>

@@ -50,7 +50,7 @@ pub fn CompareTab() -> Html {
     };
     let button = |(label, other): (String, Other)| {
         let onclick = compare.reform(move |_: MouseEvent| other.clone());
-        html! { <li><button type="button" class="press" {onclick}>{ label }</button></li> }
+        html! { <li><button type="button" class="button" {onclick}>{ label }</button></li> }
     };
     let (branches, twins) = (branch_choices(&run), twin_choices(&run));
     html! {
@@ -71,7 +71,7 @@ pub fn CompareTab() -> Html {
                 <h3><label for="compare-link">{ "With a link" }</label></h3>
                 <div class="field">
                     <input id="compare-link" ref={field} placeholder="Paste the link of a run" autocomplete="off" spellcheck="false" />
-                    <button type="submit" class="press">{ "Compare" }</button>
+                    <button type="submit" class="button">{ "Compare" }</button>
                 </div>
             </form>
             if let Some((_, message)) = error.as_ref().filter(|(id, _)| *id == run.id) {

@@ -84,7 +84,7 @@ fn Content(ContentProps { pair, on_close }: &ContentProps) -> Html {
             <div class="side-by-side-loading">
                 <label for="side-by-side-progress">{ "Playing both runs…" }</label>
                 <progress id="side-by-side-progress" value={share.to_string()} />
-                <button type="button" class="press" onclick={on_close.reform(|_| ())}>{ "Cancel" }</button>
+                <button type="button" class="button" onclick={on_close.reform(|_| ())}>{ "Cancel" }</button>
             </div>
         },
         Loading::Failed(reason) => html! {

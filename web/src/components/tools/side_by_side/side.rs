@@ -178,8 +178,8 @@ fn RunButtons(RunButtonsProps { fragment, on_close }: &RunButtonsProps) -> Html 
             <span class="fine" role="status">
                 { is_allowed.map(|is_allowed| if is_allowed { "Copied." } else { "Copy it from the field:" }) }
             </span>
-            <button type="button" class="press" onclick={on_open}>{ "Open this run" }</button>
-            <button type="button" class="press" onclick={on_copy}>{ "Copy link" }</button>
+            <button type="button" class="button" onclick={on_open}>{ "Open this run" }</button>
+            <button type="button" class="button" onclick={on_copy}>{ "Copy link" }</button>
             if is_allowed == Some(false) {
                 <input readonly=true aria-label="Link" value={url} onfocus={select_all_text} />
             }

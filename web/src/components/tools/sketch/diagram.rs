@@ -43,9 +43,9 @@ pub(super) fn Diagram(DiagramProps { sketch, on_action }: &DiagramProps) -> Html
                 <g aria-hidden="true">
                     { for (0..ROWS).map(process_line) }
                     { for sketch.drawing.messages().iter().map(|&(from, to)| message(from, to)) }
-                    { for events.iter().map(|event| circle("lane-dot", "6", event.at)) }
+                    { for events.iter().map(|event| circle("spacetime-dot", "6", event.at)) }
                     if let Some(start) = sketch.message_start {
-                        { circle("lane-here", "10", start) }
+                        { circle("spacetime-current", "10", start) }
                     }
                 </g>
                 <g role="grid" aria-label="Process timelines">

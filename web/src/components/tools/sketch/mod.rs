@@ -47,13 +47,13 @@ pub fn SketchTool() -> Html {
     };
     html! {
         <ToolPanel id={Tool::Sketch.element_id()} class="sketch" label="A run of your own">
-            <div class="press-row">
+            <div class="button-row">
                 if sketch.is_exercise {
-                    <button type="button" class="press" onclick={on_check}>{ "Check" }</button>
+                    <button type="button" class="button" onclick={on_check}>{ "Check" }</button>
                 }
-                <button type="button" class="press" onclick={on_play}>{ "Play it" }</button>
-                <button type="button" class="press" onclick={on_exercise}>{ "Give me an exercise" }</button>
-                <button type="button" class="press" onclick={on_action.reform(|_| SketchAction::Clear)}>
+                <button type="button" class="button" onclick={on_play}>{ "Play it" }</button>
+                <button type="button" class="button" onclick={on_exercise}>{ "Give me an exercise" }</button>
+                <button type="button" class="button" onclick={on_action.reform(|_| SketchAction::Clear)}>
                     { "Clear" }
                 </button>
                 <Checkbox
@@ -61,7 +61,7 @@ pub fn SketchTool() -> Html {
                     checked={!sketch.is_lamport}
                     on_change={on_action.reform(SketchAction::UseVectorClocks)}
                 />
-                <button type="button" class="press" onclick={dispatcher.callback(LayoutAction::ToggleTool(Tool::Sketch))}>
+                <button type="button" class="button" onclick={dispatcher.callback(LayoutAction::ToggleTool(Tool::Sketch))}>
                     { "Close" }
                 </button>
             </div>

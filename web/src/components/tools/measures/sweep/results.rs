@@ -67,9 +67,9 @@ pub(super) fn SweepResults(SweepResultsProps { sweep, on_select }: &SweepResults
                     { format!("Commands that were impossible with another seed: {}.", grouped(skipped_commands)) }
                 </p>
             }
-            <div class="press-row">
-                <button type="button" class="press" onclick={on_copy("CSV", export::csv)}>{ "Copy as CSV" }</button>
-                <button type="button" class="press" onclick={on_copy("JSON", export::json)}>{ "Copy as JSON" }</button>
+            <div class="button-row">
+                <button type="button" class="button" onclick={on_copy("CSV", export::csv)}>{ "Copy as CSV" }</button>
+                <button type="button" class="button" onclick={on_copy("JSON", export::json)}>{ "Copy as JSON" }</button>
             </div>
         </div>
     }
