@@ -14,7 +14,7 @@ use std::fs;
 
 /// Has the worker search so many thousand states, without random runs.
 pub(crate) fn search(page: &mut Page, thousands: u32) -> Result<()> {
-    for (id, value) in [("states", format!("{thousands}000")), ("futures", "0".into())] {
+    for (id, value) in [("states", format!("{thousands}000")), ("random-runs", "0".into())] {
         bound(page, id, &value)?;
     }
     page.click(".explore .start")?;

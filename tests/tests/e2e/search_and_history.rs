@@ -131,8 +131,8 @@ fn what_an_object_held_at_first_is_typed_and_counts() {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn random_futures_go_further_and_else_another_run_shows_the_broken_rule() {
-    Visit::wide().still().run("random-future", "#lock/twin-no-fencing@0", |page| {
+fn random_runs_go_further_and_else_another_run_shows_the_broken_rule() {
+    Visit::wide().still().run("random-run", "#lock/twin-no-fencing@0", |page| {
         ready(page)?;
         page.key("x")?;
         bound(page, "states", "5000")?;
@@ -148,7 +148,7 @@ fn random_futures_go_further_and_else_another_run_shows_the_broken_rule() {
             "return document.querySelector('h1')?.textContent.includes('record versions early')",
         )?;
         page.key("x")?;
-        for (id, value) in [("states", "1000"), ("commands", "0"), ("timeouts", "0"), ("futures", "0")] {
+        for (id, value) in [("states", "1000"), ("commands", "0"), ("timeouts", "0"), ("random-runs", "0")] {
             bound(page, id, value)?;
         }
         page.click(".explore .start")?;

@@ -16,7 +16,7 @@ fn value(page: &Mounted, selector: &str) -> String {
 #[wasm_bindgen_test]
 async fn the_form_starts_with_the_default_bounds() {
     let page = mount("#raft@0", html! { <SearchTool /> }).await;
-    let names = ["commands", "timeouts", "crashes", "losses", "doubles", "depth", "states", "futures"];
+    let names = ["commands", "timeouts", "crashes", "losses", "duplicates", "depth", "states", "random-runs"];
     let values = names.map(|name| value(&page, &format!("#bound-{name}")));
     assert_eq!(values, ["1", "2", "1", "0", "0", "", "500000", "500"]);
 }
