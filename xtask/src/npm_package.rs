@@ -75,7 +75,7 @@ fn read(path: &Path) -> Result<Vec<u8>> {
 /// Returns the files of the package. `bindings` is wasm-bindgen's output folder.
 fn files(bindings: &Path) -> Result<Files> {
     let mut files = Files::new();
-    let source = root().join("web").join("engine").join("package");
+    let source = root().join("web").join("npm").join("package");
     for entry in WalkDir::new(&source) {
         let path = entry?.into_path();
         if path.is_file() {
