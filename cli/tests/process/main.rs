@@ -11,6 +11,7 @@ mod linearizable;
 mod manual;
 mod merge;
 mod recorded_runs;
+mod released;
 mod search;
 mod summaries;
 mod support;
