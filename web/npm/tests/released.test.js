@@ -1,0 +1,52 @@
+// The package answers as that of commit `2f9cfc85` did: see docs/compatibility.md.
+// `released-results.json` holds what `released-program.js` returned there, and is never edited.
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import { exact, growing, searches } from "./released-program.js";
+
+const RESULTS = JSON.parse(readFileSync("released-results.json", "utf8"));
+
+/** The fields whose strings are sentences, which may be reworded. */
+const SENTENCES = [
+  "bounds", "caption", "caveat", "effect", "help", "hint", "note", "notes", "purpose", "reason", "simplifications", "summary", "text",
+  "title", "violation",
+];
+/** The fields of a search's result that do not depend on its random draws. */
+const VERDICTS = ["actionsBefore", "cancelled", "condition", "horizonUs", "later", "minimal", "outcome", "verdict"];
+
+const kind = (value) => (value === null ? "null" : Array.isArray(value) ? "array" : typeof value);
+
+/**
+ * Returns how `current` differs from `released`, apart from added fields and wording, or nothing if it does not.
+ * `rule` is the group of the program's part. `field` is the name of the field that holds the values.
+ */
+function difference(current, released, rule, path, field) {
+  const within = (found, value, step, name) => difference(found, value, rule, `${path}${step}`, name);
+  const changed = `${path} is ${JSON.stringify(current)}, released ${JSON.stringify(released)}`;
+  if (kind(current) !== kind(released)) return changed;
+  if (kind(released) === "object") {
+    return Object.entries(released).map(([name, value]) => within(current[name], value, `.${name}`, name)).find(Boolean);
+  }
+  if (kind(released) !== "array") {
+    const mayChange = (SENTENCES.includes(field) && kind(released) === "string") || (rule === "searches" && !VERDICTS.includes(field));
+    return mayChange || current === released ? undefined : changed;
+  }
+  const item = (found, index) => within(found, released[index], `[${index}]`, field);
+  if (rule === "growing") {
+    const lost = released.findIndex((_, index) => current.every((found) => item(found, index)));
+    return lost < 0 ? undefined : item(current[lost], lost);
+  }
+  // A search decides how many runs or points it lists.
+  if (rule === "searches" && field && current.length && released.length) return current.map((found) => item(found, 0)).find(Boolean);
+  return current.length === released.length ? current.map(item).find(Boolean) : changed;
+}
+
+for (const [rule, parts] of Object.entries({ exact, growing, searches })) {
+  for (const [name, part] of Object.entries(parts)) {
+    test(`${name} returns what the release did`, async () => {
+      assert.equal(difference(await part(), RESULTS[name], rule, name), undefined);
+    });
+  }
+}
