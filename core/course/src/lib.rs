@@ -2,12 +2,14 @@
 //!
 //! | module | job |
 //! |---|---|
+//! | [`address`] | parses and opens the address of a run: a link or a scenario, and a step |
 //! | [`lesson`] | reads a lesson's Markdown, plays its runs, and grades one answer to a task |
 //! | [`homework`] | reads a list of answers, grades them all, and writes the results |
 //! | [`export`] | writes a run as a Mermaid diagram, a ShiViz log or a figure for print |
 //! | [`side_by_side`] | keeps two runs in step, and finds their first difference |
 //! | [`text`] | decodes a file as editors and spreadsheets save it |
 
+pub mod address;
 pub mod export;
 pub mod homework;
 pub mod lesson;

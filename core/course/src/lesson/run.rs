@@ -7,10 +7,11 @@ use super::fields::{Field, Fields};
 use super::grader::{GoalStatus, Grader, truncated};
 use super::task::{self, Solution, Task};
 use super::{OPTIONS_MAX, Prediction, RUN_STEPS_MAX};
+use crate::address::{Address, Target};
 use playground_core::param::Params;
 use playground_core::recipe::{LINK_CHARS_MAX, Recipe};
-use playground_core::registry::{Entry, find_among};
-use playground_core::script::{Aliases, Predicate, Script, did_you_mean, set_params};
+use playground_core::registry::{Entry, Opened, find_among};
+use playground_core::script::{Aliases, Predicate, Script, set_params};
 use playground_core::session::Session;
 
 /// A run is continued for this many steps to see whether it reaches a task's goal by itself, or after the sample solution.
@@ -276,39 +277,28 @@ impl<'a> PredictionOption<'a> {
 }
 
 fn open_recipe(entries: &'static [Entry], recipe: &Recipe) -> Result<Box<dyn Session>, String> {
-    if recipe.length > RUN_STEPS_MAX {
-        return Err(format!("the run takes more than {RUN_STEPS_MAX} steps"));
-    }
+    check_length(recipe)?;
     find_among(entries, &recipe.protocol)
         .and_then(|entry| entry.open(recipe))
         .map_err(|error| error.to_string())
 }
 
-/// Opens `raft/figure-8` or a link, alone or in an address of the page, and goes to its `@STEP` if it has one.
-fn open_address(entries: &'static [Entry], address: &str) -> Result<Box<dyn Session>, String> {
-    let fragment = address.rsplit('#').next().unwrap_or(address).trim_end_matches('!');
-    let (name, step) = fragment.split_once('@').map_or((fragment, None), |(name, step)| (name, Some(step)));
-    let parse_step = |step: &str| {
-        step.parse::<u64>().map_err(|_| format!("wanted a step after “@”, not {}", quoted(step)))
-    };
-    let step = step.map(parse_step).transpose()?;
-    let mut session = if name.contains('.') {
-        open_recipe(entries, &Recipe::from_link(name).map_err(|error| error.to_string())?)?
-    } else {
-        let (slug, id) = name.split_once('/').map_or((name, None), |(slug, id)| (slug, Some(id)));
-        let entry = find_among(entries, slug).map_err(|error| error.to_string())?;
-        let ids = || entry.scenarios.iter().map(|scenario| scenario.id);
-        let id = id.or(ids().next()).unwrap_or_default();
-        entry.scenario(id).map_err(|error| format!("{error}{}", did_you_mean(id, ids())))?.session
-    };
-    match step {
-        Some(step) if step > session.length() => {
-            Err(format!("the run ends at step {}, before step {step}", session.length()))
-        }
-        Some(step) => {
-            session.seek(step);
-            Ok(session)
-        }
-        None => Ok(session),
+/// Opens an address. Its step must be within its run.
+fn open_address(entries: &'static [Entry], text: &str) -> Result<Box<dyn Session>, String> {
+    let address = Address::parse(text).map_err(|error| error.to_string())?;
+    if let Target::Link { recipe, .. } = &address.target {
+        check_length(recipe)?;
     }
+    let Opened { session, opens_at } = address.open(entries).map_err(|error| error.to_string())?;
+    match address.step {
+        Some(step) if step > opens_at => Err(format!("the run ends at step {opens_at}, before step {step}")),
+        _ => Ok(session),
+    }
+}
+
+fn check_length(recipe: &Recipe) -> Result<(), String> {
+    if recipe.length > RUN_STEPS_MAX {
+        return Err(format!("the run takes more than {RUN_STEPS_MAX} steps"));
+    }
+    Ok(())
 }

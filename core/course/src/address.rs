@@ -1,0 +1,263 @@
+//! The address of a run: a link or a scenario's name, then optionally `@STEP`, then optionally `!` for a tour.
+//!
+//! It may stand alone, or after the `#` of a URL. The page, `quorum`, the npm package and lessons all read it here.
+
+use percent_encoding::percent_decode_str;
+use playground_core::recipe::{LINK_CHARS_MAX, LinkError, Recipe};
+use playground_core::registry::{Entry, OpenError, Opened, find_among};
+use playground_core::script::{did_you_mean, protocol_slug};
+use std::fmt;
+use std::num::IntErrorKind;
+
+/// The last character of an address whose run is shown with its tour.
+pub const TOUR_SUFFIX: char = '!';
+/// The name of a protocol's tour, in the place of a scenario's id: `raft/first-minute`.
+pub const TOUR_NAME: &str = "first-minute";
+
+/// A run, and the step at which to open it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Address {
+    /// The run.
+    pub target: Target,
+    /// The step to open at, if not the run's own. It may lie beyond the run's end.
+    pub step: Option<u64>,
+    /// Whether the address ends in [`TOUR_SUFFIX`]. Only the page shows tours.
+    pub has_tour: bool,
+}
+
+/// What an address names.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Target {
+    /// A run, by its link. It opens at its last step.
+    Link {
+        /// The link alone: `v1.…`.
+        link: String,
+        /// Its content.
+        recipe: Recipe,
+    },
+    /// A scenario or a tour: `raft/figure-8`. It opens at the step that it names.
+    Named {
+        /// The protocol's slug or title.
+        protocol: String,
+        /// The scenario's id, or [`TOUR_NAME`]; `None` for the first scenario.
+        scenario: Option<String>,
+    },
+}
+
+impl Address {
+    /// Parses an address. It may be percent-encoded, as mail and chat programs leave it. As on the page, `step=` in a URL's query
+    /// overrides `@STEP`.
+    ///
+    /// # Errors
+    /// The text names no run, its step is no number, or its link is damaged.
+    pub fn parse(text: &str) -> Result<Self, AddressError> {
+        let text = text.trim();
+        let (page, fragment) = text.rsplit_once('#').unwrap_or(("", text));
+        let fragment = percent_decode_str(fragment).decode_utf8_lossy();
+        let has_tour = fragment.ends_with(TOUR_SUFFIX);
+        let (name, own_step) = split(fragment.trim_end_matches(TOUR_SUFFIX), '@');
+        if name.is_empty() || name.contains("://") {
+            return Err(AddressError::NoRun);
+        }
+        let query_step = page.split(['?', '&']).find_map(|part| part.strip_prefix("step="));
+        let [query_step, own_step] = [query_step, own_step]
+            .map(|step| step.map(|step| parse_step(step).ok_or(AddressError::Step)).transpose());
+        // No name of a protocol or scenario has a dot.
+        let target = if name.contains('.') || name.len() > LINK_CHARS_MAX {
+            Target::Link { recipe: Recipe::from_link(name).map_err(AddressError::Link)?, link: name.into() }
+        } else {
+            let (protocol, scenario) = split(name, '/');
+            Target::Named { protocol: protocol.into(), scenario: scenario.map(Into::into) }
+        };
+        Ok(Self { target, step: query_step?.or(own_step?), has_tour })
+    }
+
+    /// Returns the run's protocol.
+    ///
+    /// # Errors
+    /// It is not among `entries`.
+    pub fn entry(&self, entries: &'static [Entry]) -> Result<&'static Entry, AddressError> {
+        match &self.target {
+            Target::Link { recipe, .. } => Ok(find_among(entries, &recipe.protocol)?),
+            Target::Named { protocol, .. } => find_protocol(entries, protocol),
+        }
+    }
+
+    /// Plays the whole run, and leaves it at the address's step, or at its end if that comes first.
+    ///
+    /// # Errors
+    /// The protocol or the scenario is unknown, or the run cannot be played.
+    pub fn open(&self, entries: &'static [Entry]) -> Result<Opened, AddressError> {
+        let entry = self.entry(entries)?;
+        let mut opened = match &self.target {
+            Target::Link { recipe, .. } => open_recipe(entry, recipe)?,
+            Target::Named { scenario, .. } => open_scenario(entry, scenario.as_deref())?,
+        };
+        if let Some(step) = self.step {
+            opened.opens_at = opened.session.seek(step.min(opened.session.length()));
+        }
+        Ok(opened)
+    }
+}
+
+/// Why an address cannot be read or opened. It is displayed as a clause.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum AddressError {
+    /// It is empty, or a URL without a fragment.
+    NoRun,
+    /// Its step is not a whole number.
+    Step,
+    /// Its link is damaged.
+    Link(LinkError),
+    /// Its run cannot be opened.
+    Open {
+        /// The reason.
+        error: OpenError,
+        /// ` (did you mean “…”?)` after a misspelt name, or else empty.
+        suggestion: String,
+    },
+}
+
+impl fmt::Display for AddressError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::NoRun => f.write_str("the address names no run: wanted a link or a scenario after “#”"),
+            Self::Step => f.write_str("the step in the address is not a whole number"),
+            Self::Link(error) => error.fmt(f),
+            Self::Open { error, suggestion } => write!(f, "{error}{suggestion}"),
+        }
+    }
+}
+
+impl std::error::Error for AddressError {}
+
+impl From<OpenError> for AddressError {
+    fn from(error: OpenError) -> Self {
+        Self::Open { error, suggestion: String::new() }
+    }
+}
+
+/// Finds a protocol by its slug or its title, in any letter case.
+///
+/// # Errors
+/// It is not among `entries`.
+pub fn find_protocol(entries: &'static [Entry], name: &str) -> Result<&'static Entry, AddressError> {
+    let slugs = entries.iter().map(|entry| entry.meta.slug);
+    find_among(entries, name)
+        .or_else(|error| protocol_slug(name).map_or(Err(error), |slug| find_among(entries, slug)))
+        .map_err(|error| AddressError::Open { error, suggestion: did_you_mean(name, slugs) })
+}
+
+/// Parses a step number. One that is too large for `u64` is beyond the end of every run, and no error.
+pub fn parse_step(text: &str) -> Option<u64> {
+    let is_digits = text.bytes().all(|byte| byte.is_ascii_digit());
+    match text.parse::<u64>() {
+        Ok(step) => Some(step),
+        Err(error) => (is_digits && *error.kind() == IntErrorKind::PosOverflow).then_some(u64::MAX),
+    }
+}
+
+fn split(text: &str, separator: char) -> (&str, Option<&str>) {
+    text.split_once(separator).map_or((text, None), |(before, after)| (before, Some(after)))
+}
+
+fn open_recipe(entry: &Entry, recipe: &Recipe) -> Result<Opened, AddressError> {
+    let session = entry.open(recipe)?;
+    Ok(Opened { opens_at: session.present(), session })
+}
+
+fn open_scenario(entry: &Entry, id: Option<&str>) -> Result<Opened, AddressError> {
+    if let (Some(TOUR_NAME), Some(tour)) = (id, entry.tour) {
+        let params = tour.params.iter().map(|(id, value)| ((*id).into(), *value)).collect();
+        return open_recipe(entry, &Recipe { params, seed: tour.seed, ..Recipe::new(entry.meta.slug) });
+    }
+    let ids = || entry.scenarios.iter().map(|scenario| scenario.id);
+    // The first scenario stands in for a missing tour.
+    let Some(id) = id.filter(|id| *id != TOUR_NAME).or_else(|| ids().next()) else {
+        return open_recipe(entry, &Recipe::new(entry.meta.slug));
+    };
+    entry.scenario(id).map_err(|error| match error {
+        OpenError::UnknownScenario { .. } => {
+            AddressError::Open { error, suggestion: did_you_mean(id, ids()) }
+        }
+        _ => error.into(),
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use playground_core::registry::catalogue;
+
+    fn link() -> String {
+        Recipe { length: 120, ..Recipe::new("raft") }.to_link()
+    }
+
+    fn opens_at(text: &str) -> Result<u64, String> {
+        let opened = Address::parse(text).and_then(|address| address.open(catalogue()));
+        let Opened { session, opens_at } = opened.map_err(|error| error.to_string())?;
+        assert_eq!(session.present(), opens_at);
+        Ok(opens_at)
+    }
+
+    #[test]
+    fn every_spelling_of_a_step_is_read() {
+        for form in [
+            "LINK@94",
+            "#LINK@94",
+            " LINK@94!\n",
+            "LINK%4094",
+            "LINK%4094%21",
+            "https://user@example.org/play/?theme=dark#LINK@94",
+            "https://example.org/?step=94#LINK",
+            "https://example.org/?theme=dark&step=94#LINK@3",
+            "raft/figure-8@94",
+            "#raft%2Ffigure-8%4094",
+            "Raft/figure-8@94!",
+        ] {
+            assert_eq!(opens_at(&form.replace("LINK", &link())), Ok(94), "{form}");
+        }
+    }
+
+    #[test]
+    fn an_address_keeps_its_link_and_its_tour() {
+        let Address { target, step, has_tour } = Address::parse(&format!("#{}@0!", link())).unwrap();
+        assert!(matches!(target, Target::Link { link: own, .. } if own == link()));
+        assert_eq!((step, has_tour), (Some(0), true));
+        assert!(!Address::parse("raft").unwrap().has_tour);
+    }
+
+    #[test]
+    fn a_link_opens_at_its_end_at_the_latest() {
+        for step in ["", "@121", "@99999999999999999999"] {
+            assert_eq!(opens_at(&(link() + step)), Ok(120), "{step}");
+        }
+    }
+
+    #[test]
+    fn a_tour_opens_at_the_start_of_its_run() {
+        let address = Address::parse("raft/first-minute").unwrap();
+        let recipe = address.open(catalogue()).unwrap().session.recipe();
+        let tour = address.entry(catalogue()).unwrap().tour.unwrap();
+        assert_eq!((recipe.seed, recipe.length), (tour.seed, 0));
+    }
+
+    #[test]
+    fn nothing_is_ignored() {
+        for text in
+            ["raft@", "raft@-1", "raft@9x", "raft@1@2", "raft@99999999999999999999x", "?step=x#raft@1"]
+        {
+            assert_eq!(Address::parse(text), Err(AddressError::Step), "{text}");
+        }
+        for text in ["", "#", "#@3", "https://example.org/", "https://example.org/?step=3#"] {
+            assert_eq!(Address::parse(text), Err(AddressError::NoRun), "{text}");
+        }
+        assert!(matches!(Address::parse("v1.abc"), Err(AddressError::Link(_))));
+    }
+
+    #[test]
+    fn a_misspelt_name_gets_a_suggestion() {
+        assert!(opens_at("raft/figure8").unwrap_err().ends_with("(did you mean “figure-8”?)"));
+        assert!(opens_at("paxso").unwrap_err().ends_with("(did you mean “paxos”?)"));
+    }
+}
