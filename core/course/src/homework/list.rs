@@ -116,7 +116,7 @@ pub fn read(entries: &[Entry], bytes: &[u8]) -> Result<AnswerList, String> {
     Ok(list)
 }
 
-/// Returns the one of the first rows that has the most known headings.
+/// Returns the header: the row with the most known column headings among the first [`HEADER_ROWS_MAX`], if any has one.
 fn find_header<'a>(entries: &[Entry], rows: &'a [Row]) -> Option<&'a Row> {
     let (mut header, mut most, mut is_below_link) = (None, 0, false);
     for row in rows.iter().take(HEADER_ROWS_MAX) {
