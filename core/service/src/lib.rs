@@ -14,5 +14,7 @@ pub mod likelihood;
 pub mod shorten;
 pub mod sweep;
 mod task;
+pub mod text;
 
+pub use playground_course::address;
 pub use task::{Status, Task};

@@ -33,6 +33,12 @@ pub trait Task: Sized {
     /// Returns the result. Until the task is finished the result is partial, and claims only what is already certain.
     fn report(&self) -> Self::Report;
 
+    /// Returns whether the task has found something, and needs only a few more slices to report it. A caller that can wait should
+    /// not stop it now.
+    fn is_finishing(&self) -> bool {
+        false
+    }
+
     /// Advances until the task is finished or `should_stop` returns `true`. That is asked after each slice but the last.
     fn advance_until(&mut self, mut should_stop: impl FnMut(&Self) -> bool) -> Status {
         loop {

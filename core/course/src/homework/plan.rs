@@ -78,8 +78,8 @@ impl Plan {
     }
 
     /// Returns what one thread needs to do replays.
-    pub fn replayer(&self) -> Replayer<'_> {
-        Replayer { plan: self, graders: self.tasks.iter().map(|_| None).collect() }
+    pub fn replayer(&self) -> Replayer {
+        Replayer { graders: self.tasks.iter().map(|_| None).collect() }
     }
 
     /// Returns the results, given the grade of each replay. An answer that lacks one is reported as not graded.
@@ -92,26 +92,25 @@ impl Plan {
         let (mut replayer, total) = (self.replayer(), self.replay_count());
         let grades = (0..total).map(|done| {
             on_progress(Progress { done, total });
-            Some(replayer.grade(done))
+            Some(replayer.grade(self, done))
         });
         self.results(&grades.collect::<Vec<_>>())
     }
 }
 
 /// Does replays of a [`Plan`], in any order.
-pub struct Replayer<'a> {
-    plan: &'a Plan,
+pub struct Replayer {
     /// The grader of each task, once it has been needed.
     graders: Vec<Option<Grader>>,
 }
 
-impl Replayer<'_> {
-    /// Does one replay.
+impl Replayer {
+    /// Does one replay of `plan`, which must be the plan that made this replayer.
     ///
     /// # Panics
     /// If `index` is not below [`Plan::replay_count`].
-    pub fn grade(&mut self, index: usize) -> Grade {
-        let Plan { entries, tasks, replays, .. } = self.plan;
+    pub fn grade(&mut self, plan: &Plan, index: usize) -> Grade {
+        let Plan { entries, tasks, replays, .. } = plan;
         let (task, run) = &replays[index];
         let create = || Grader::new(entries, &tasks[*task]).expect("the plan has found the protocol");
         self.graders[*task].get_or_insert_with(create).grade(run)

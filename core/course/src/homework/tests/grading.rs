@@ -111,7 +111,7 @@ fn equal_links_are_replayed_once_and_in_any_order() {
     let plan = Plan::new(catalogue(), &tasks(EXAMPLE), None, list).unwrap();
     assert_eq!(plan.replay_count(), 3);
     let mut replayer = plan.replayer();
-    let mut grades = [2, 1, 0].map(|index| Some(replayer.grade(index)));
+    let mut grades = [2, 1, 0].map(|index| Some(replayer.grade(&plan, index)));
     grades.reverse();
     assert_eq!(plan.results(&grades), plan.grade(&mut |_| ()));
     grades[1] = None;

@@ -1,0 +1,89 @@
+//! Tests of what a check claims.
+
+use super::*;
+use playground_core::history::{EventOrder, Format, NilReads};
+use playground_core::linearizability::ModelKind;
+use playground_core::registry::catalogue;
+use playground_core::script::Script;
+
+const WRITE: &str = "0 :invoke :write 1\n0 :ok :write 1\n";
+
+fn then_read(value: &str) -> String {
+    format!("{WRITE}1 :invoke :read nil\n1 :ok :read {value}\n")
+}
+
+fn text(text: &str, options: Options) -> Source {
+    Source::Text { bytes: text.into(), options }
+}
+
+fn register(history: &str) -> Source {
+    text(history, Options::new(ModelKind::Register))
+}
+
+fn finish(source: Source, steps_max: u64) -> Report {
+    let mut check = Check::start(catalogue(), Request { source, steps_max }).unwrap();
+    check.advance_until(|_| false);
+    let report = check.report();
+    assert_eq!(postcard::from_bytes(&postcard::to_allocvec(&report).unwrap()).as_ref(), Ok(&report));
+    report
+}
+
+fn sentence(source: Source) -> String {
+    finish(source, u64::MAX).sentence
+}
+
+#[test]
+fn a_read_is_explained_or_not() {
+    assert_eq!(sentence(register(&then_read("1"))), "Linearizable.");
+    assert_eq!(sentence(register(&then_read("nil"))), "Not linearizable: no order explains “read → nil”.");
+}
+
+#[test]
+fn a_history_without_an_answer_is_not_called_linearizable() {
+    let ignoring = Options { nil_reads: NilReads::Unknown, ..Options::new(ModelKind::Register) };
+    let empty_run = Source::Run(playground_core::recipe::Recipe::new("raft"));
+    for source in [register(WRITE), text(&then_read("nil"), ignoring), empty_run] {
+        assert_eq!(finish(source, u64::MAX).verdict, Verdict::NothingToCheck);
+    }
+}
+
+#[test]
+fn a_check_that_is_stopped_or_out_of_steps_has_no_verdict() {
+    let long = then_read("1").repeat(100);
+    let check = Check::start(catalogue(), Request { source: register(&long), steps_max: 1 }).unwrap();
+    assert_eq!(check.report().verdict, Verdict::Unknown(NoVerdict::Unfinished));
+    assert_eq!(finish(register(&long), 1).verdict, Verdict::Unknown(NoVerdict::Steps));
+}
+
+#[test]
+fn a_hint_says_whether_an_initial_value_would_hide_reads_of_nil() {
+    let kind =
+        |history: &str| Some(finish(register(history), u64::MAX).verdict.violation()?.hint.as_ref()?.kind);
+    let never_written = "0 :invoke :read nil\n0 :ok :read 0\n";
+    assert_eq!(kind(never_written), Some(HintKind::NeverWritten { hides_nil_reads: false }));
+    let and_nil = format!("{never_written}0 :invoke :read nil\n0 :ok :read nil\n");
+    assert_eq!(kind(&and_nil), Some(HintKind::NeverWritten { hides_nil_reads: true }));
+}
+
+#[test]
+fn a_run_is_checked_against_its_own_model_or_an_inferred_one() {
+    for (lines, model) in
+        [("protocol raft", ModelKind::Kv), ("protocol lock\nc1 locks x\nrun 1 s", ModelKind::Mutex)]
+    {
+        let source = Source::Run(Script::parse(lines).unwrap().play().unwrap().session.recipe());
+        assert_eq!(source.read(catalogue()).unwrap().spec.model, model);
+    }
+}
+
+#[test]
+fn a_request_reaches_a_worker_unchanged() {
+    let (nil_reads, order, format) = (NilReads::Value, EventOrder::Lines, Some(Format::JsonLines));
+    for model in ModelKind::ALL {
+        for options in
+            [Options::new(model), Options { model, initial: Some("0".into()), nil_reads, order, format }]
+        {
+            let request = Request { source: text(WRITE, options), steps_max: 7 };
+            assert_eq!(postcard::from_bytes(&postcard::to_allocvec(&request).unwrap()), Ok(request));
+        }
+    }
+}
