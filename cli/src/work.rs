@@ -4,6 +4,8 @@ use crate::args::values;
 use crate::error::Status;
 use crate::output::Environment;
 use indicatif::{ProgressBar, ProgressStyle};
+use playground_core::explore::Job;
+use playground_service::Task;
 use serde::{Deserialize, Serialize};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
@@ -60,6 +62,33 @@ impl Partial {
 /// Returns the exit status of a command that has printed its result.
 pub(crate) fn status(partial: Option<Partial>) -> Status {
     if partial == Some(Partial::Interrupted) { Status::Interrupted } else { Status::Success }
+}
+
+/// Advances a task until it is finished, or until Ctrl-C or the time limit stops it. Returns why it was stopped.
+///
+/// `advance` does one slice: [`Task::advance`], or a method that uses threads. `show` updates the progress bar after it.
+pub(crate) fn drive<T: Task>(
+    task: &mut T,
+    monitor: &Monitor,
+    mut advance: impl FnMut(&mut T) -> playground_service::Status,
+    mut show: impl FnMut(T::Progress),
+) -> Option<Partial> {
+    while advance(task) == playground_service::Status::Running {
+        show(task.progress());
+        if let Some(partial) = monitor.stop().filter(|_| !task.is_finishing()) {
+            return Some(partial);
+        }
+    }
+    None
+}
+
+/// Runs each job on a thread of its own, and waits for all.
+pub(crate) fn run_jobs(jobs: Vec<Job<'_>>) {
+    std::thread::scope(|scope| {
+        for job in jobs {
+            scope.spawn(job);
+        }
+    });
 }
 
 /// Watches one piece of work. Dropping it removes the progress bar.

@@ -3,9 +3,9 @@
 use super::file::read_text;
 use crate::error::{Result, error};
 use crate::output::Console;
-use playground_core::recipe::Recipe;
-use playground_core::registry::{Entry, Opened, find, titles};
-use playground_core::script::{Script, TEXT_BYTES_MAX, did_you_mean, protocol_slug};
+use playground_core::registry::{Entry, Opened, catalogue};
+use playground_core::script::{Script, TEXT_BYTES_MAX};
+use playground_service::address::{Address, Target, find_protocol};
 use std::path::Path;
 
 /// The help of the argument `RUN`, after its first line.
@@ -17,18 +17,7 @@ my-run.txt      a file in the run language, or - for standard input";
 
 /// A run that was named, and not yet played.
 pub(crate) enum Run {
-    /// `replay` plays its first scenario; `explore` and `sweep` begin with its defaults.
-    Protocol(&'static Entry),
-    /// `step` is the step to open at, if not the scenario's own.
-    Scenario {
-        entry: &'static Entry,
-        id: String,
-        step: Option<u64>,
-    },
-    Link {
-        recipe: Recipe,
-        opens_at: u64,
-    },
+    Address(Address),
     /// `name` is what errors call the text.
     Text {
         text: String,
@@ -37,79 +26,51 @@ pub(crate) enum Run {
 }
 
 impl Run {
-    /// Finds out what a word names, and reads it if it is a file.
+    /// Finds out whether a word is an address or a file, and reads it.
     pub(crate) fn named(word: &str, console: &mut Console<'_>) -> Result<Self> {
-        let (address, fragment) = word.rsplit_once('#').unwrap_or(("", word));
-        let is_address = fragment.len() < word.len();
-        // The page writes its step after the run. Older addresses have it in the query.
-        let (run, step) = fragment.rsplit_once('@').map_or((fragment, None), |(run, step)| (run, Some(step)));
-        let step = step.or_else(|| address.split(['?', '&']).find_map(|part| part.strip_prefix("step=")));
-        let step = step.and_then(|step| step.parse::<u64>().ok());
-        if run.starts_with("v1.") || is_address && run.contains('.') {
-            let recipe = Recipe::from_link(run)?;
-            let opens_at = step.unwrap_or(recipe.length).min(recipe.length);
-            return Ok(Self::Link { recipe, opens_at });
+        if word.contains('#') || word.starts_with("v1.") {
+            return Ok(Self::Address(Address::parse(word)?));
         }
         let path = Path::new(word);
-        if !is_address && (word == "-" || path.exists() && !path.is_dir()) {
+        if word == "-" || path.exists() && !path.is_dir() {
             let (text, _) = read_text(path, console.input, TEXT_BYTES_MAX, "a run")?;
             return Ok(Self::Text { text, name: word.into() });
         }
-        let is_folder = !is_address && path.is_dir();
-        let no_file = || {
-            if is_folder {
-                error!("“{word}” is a directory: wanted a file with a run")
-            } else {
-                error!("there is no file “{word}”")
-            }
+        let no_file = if path.is_dir() {
+            error!("“{word}” is a directory: wanted a file with a run")
+        } else {
+            error!("there is no file “{word}”")
         };
         // No name of a protocol or scenario has a dot.
-        if !is_address && run.contains('.') {
-            return Err(no_file());
+        if word.contains('.') || path.is_dir() && word.ends_with('/') {
+            return Err(no_file);
         }
-        match run.split_once('/') {
-            Some((_, "")) if is_folder => Err(no_file()),
-            Some((slug, id)) => match protocol(slug) {
-                Ok(entry) => Ok(Self::Scenario { entry, id: id.into(), step }),
-                Err(error) if is_address => Err(error),
-                // A slash after an unknown name is more likely a path.
-                Err(_) => Err(no_file()),
-            },
-            None => {
-                let entry = protocol(run).map_err(|error| if is_folder { no_file() } else { error })?;
-                // As on the page, `raft@130` is a step of the first scenario.
-                Ok(match entry.scenarios.first().filter(|_| step.is_some()) {
-                    Some(first) => Self::Scenario { entry, id: first.id.into(), step },
-                    None => Self::Protocol(entry),
-                })
-            }
+        match Address::parse(word).map(|address| (address.entry(catalogue()), address)) {
+            Ok((Ok(_), address)) => Ok(Self::Address(address)),
+            // A slash after an unknown name is more likely a path.
+            Ok((Err(_), _)) if path.is_dir() || word.contains('/') => Err(no_file),
+            Ok((Err(error), _)) | Err(error) => Err(error.into()),
         }
+    }
+
+    /// Returns whether this names only a protocol. `replay` plays its first scenario; `explore` and `sweep` begin with its defaults.
+    pub(crate) fn is_protocol(&self) -> bool {
+        matches!(
+            self,
+            Self::Address(Address { target: Target::Named { scenario: None, .. }, step: None, .. })
+        )
     }
 
     /// Plays the whole run, and leaves the session at the step where the run opens.
     pub(crate) fn open(&self, console: &mut Console<'_>) -> Result<Opened> {
         match self {
-            Self::Protocol(entry) => {
-                let first = entry.scenarios.first();
-                let first = first.ok_or_else(|| error!("“{}” has no scenarios", entry.meta.slug))?;
-                Ok(entry.scenario(first.id)?)
-            }
-            Self::Scenario { entry, id, step } => {
-                let mut opened = entry.scenario(id).map_err(|error| {
-                    let ids = entry.scenarios.iter().map(|scenario| scenario.id);
-                    let is_known = ids.clone().any(|known| known == id);
-                    error!("{error}{}", if is_known { String::new() } else { did_you_mean(id, ids) })
-                })?;
-                if let Some(step) = step {
-                    let length = opened.session.recipe().length;
-                    opened.opens_at = opened.session.seek(length.min(*step));
+            Self::Address(address) => {
+                let opened = address.open(catalogue())?;
+                if address.step.is_some_and(|step| step > opened.opens_at) {
+                    let end = opened.opens_at;
+                    console.note(format!("the run ends at step {end}, before the step in its address"));
                 }
                 Ok(opened)
-            }
-            Self::Link { recipe, opens_at } => {
-                let mut session = find(&recipe.protocol)?.open(recipe)?;
-                session.seek(*opens_at);
-                Ok(Opened { session, opens_at: *opens_at })
             }
             Self::Text { text, name } => {
                 let played = Script::parse(text).and_then(|script| script.play_with_notes(&mut |_| ()));
@@ -123,6 +84,5 @@ impl Run {
 
 /// Finds a protocol by its slug or its title, in any letter case.
 pub(crate) fn protocol(name: &str) -> Result<&'static Entry> {
-    find(protocol_slug(name).unwrap_or(name))
-        .map_err(|error| error!("{error}{}", did_you_mean(name, titles().iter().map(|title| title.slug))))
+    Ok(find_protocol(catalogue(), name)?)
 }

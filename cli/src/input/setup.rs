@@ -5,8 +5,9 @@ use crate::error::{Error, Result, error};
 use crate::output::Console;
 use playground_core::param::Params;
 use playground_core::recipe::Recipe;
-use playground_core::registry::{Entry, Opened, find};
+use playground_core::registry::{Entry, Opened, catalogue, find};
 use playground_core::script::{Script, did_you_mean, set_params};
+use playground_service::address::{Address, Target};
 
 /// A protocol or a run, and overridden parameters.
 pub(crate) struct Setup {
@@ -23,17 +24,18 @@ impl Setup {
     pub(crate) fn new(word: &str, scenario: Option<&str>, console: &mut Console<'_>) -> Result<Self> {
         let run = Run::named(word, console)?;
         let entry = match &run {
-            Run::Protocol(entry) | Run::Scenario { entry, .. } => entry,
-            Run::Link { recipe, .. } => find(&recipe.protocol)?,
+            Run::Address(address) => address.entry(catalogue())?,
             Run::Text { text, name } => {
                 let script = Script::parse(text).map_err(|error| error!("{name}, {error}"))?;
                 find(&script.begins().protocol)?
             }
         };
-        let run = match (scenario, run) {
-            (Some(id), _) => Some(Run::Scenario { entry, id: id.into(), step: None }),
-            (None, Run::Protocol(_)) => None,
-            (None, run) => Some(run),
+        let run = match scenario {
+            Some(id) => {
+                let target = Target::Named { protocol: entry.meta.slug.into(), scenario: Some(id.into()) };
+                Some(Run::Address(Address { target, step: None, has_tour: false }))
+            }
+            None => Some(run).filter(|run| !run.is_protocol()),
         };
         Ok(Self { entry, run, params: Params::defaults(entry.meta.params), given: vec![] })
     }

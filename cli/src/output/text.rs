@@ -1,5 +1,7 @@
 //! Numbers and user text, formatted for a reader.
 
+pub(crate) use playground_service::text::{counted, grouped};
+
 /// Whether a character could control a terminal, or reorder the text around it.
 fn is_unsafe(letter: char) -> bool {
     letter.is_control() && letter != '\t'
@@ -28,16 +30,6 @@ pub(crate) fn printable_json(json: String) -> String {
     let escaped =
         |letter| if needs_escape(letter) { format!("\\u{:04x}", letter as u32) } else { letter.into() };
     json.chars().map(escaped).collect()
-}
-
-/// Returns a number with thousands separators: `8,811`.
-pub(crate) fn grouped(number: u64) -> String {
-    indicatif::HumanCount(number).to_string()
-}
-
-/// Returns a number with a regular noun: `1 step`, `1,200 steps`.
-pub(crate) fn counted(number: u64, noun: &str) -> String {
-    format!("{} {noun}{}", grouped(number), if number == 1 { "" } else { "s" })
 }
 
 /// Returns alternatives as `a, b or c`.

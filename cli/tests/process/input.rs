@@ -38,6 +38,13 @@ fn a_directory_is_called_a_directory() {
 }
 
 #[test]
+fn the_step_of_an_address_is_never_ignored() {
+    assert_eq!(refusal("replay", &["raft@x"], b""), "the step in the address is not a whole number");
+    let (status, _, error) = run("replay", &["v1.BHJhZnQAAQB4XqU@999"], b"");
+    assert_eq!((status, &*error), (0, "note: the run ends at step 120, before the step in its address\n"));
+}
+
+#[test]
 fn notes_go_to_standard_error_once() {
     let text = format!("{RUN}heal\n");
     for (command, words, place) in [

@@ -21,7 +21,7 @@ pub(super) struct BoundOptions {
     #[arg(long, value_name = "N", default_value = "0", value_parser = within(0, u8::MAX))]
     crashes: u8,
     /// Writes and reads that clients may ask for
-    #[arg(long, value_name = "N", default_value = "0", value_parser = within(0, u8::MAX))]
+    #[arg(long, visible_alias = "operations", value_name = "N", default_value = "0", value_parser = within(0, u8::MAX))]
     commands: u8,
     /// How the network delivers messages
     #[arg(long, value_name = "KIND", default_value = "multiset", value_parser = network())]
@@ -39,8 +39,8 @@ pub(super) struct BoundOptions {
     #[arg(long, help_heading = "Search")]
     symmetry: bool,
     /// If that finds nothing, play this many random runs, with crashes, cut links and skewed clocks
-    #[arg(long, value_name = "N", default_value = "0", value_parser = within(0, u32::MAX), help_heading = "Search")]
-    futures: u32,
+    #[arg(long, alias = "futures", value_name = "N", default_value = "0", value_parser = within(0, u32::MAX), help_heading = "Search")]
+    random_runs: u32,
 }
 
 impl BoundOptions {
@@ -56,7 +56,7 @@ impl BoundOptions {
             network: self.network,
             order: self.order,
             symmetry: self.symmetry,
-            futures: self.futures,
+            futures: self.random_runs,
         }
     }
 }

@@ -1,24 +1,36 @@
 //! `quorum explore`.
 
 mod bounds;
-mod search;
+mod json;
 mod summary;
 
 use crate::error::{Result, Status};
 use crate::input::run::RUN_FORMS;
 use crate::input::setup::Setup;
 use crate::output::{Console, FormatOptions};
-use crate::work::{self, Monitor, Threads, TimeLimit};
+use crate::work::{self, Monitor, Partial, Threads, TimeLimit};
 use bounds::BoundOptions;
 use clap::ArgMatches;
-use playground_core::explore::NetworkKind;
-use search::Search;
+use playground_core::explore::{Bounds, NetworkKind};
+use playground_core::recipe::Recipe;
+use playground_core::registry::{Entry, catalogue};
+use playground_service::Task;
+use playground_service::explore::{self, Progress, Report, Request};
+
+/// The states that each thread expands between two checks for Ctrl-C and the time limit.
+const SLICE_STATES: u64 = 2_048;
+/// Caps a slice, in case there are far more threads than cores.
+const SLICE_STATES_MAX: u64 = 32 * SLICE_STATES;
+
+/// The bar shows the share of `--max-states`. The search may end at any time before that, so there is no estimate of the time.
+const STATES_BAR: &str = "Exploring [{bar:20}] {human_pos} states{msg}, {elapsed}";
+const RANDOM_RUNS_BAR: &str = "Random runs [{bar:20}] {human_pos}/{human_len}{msg}, {elapsed}";
 
 const EXAMPLES: &str = "\
 Examples:
   quorum explore paxos --timers 1 --symmetry
   quorum explore raft --set n=3 --twin twin-forget-vote --timers 2 --crashes 1
-  quorum explore raft/figure-8 --max-states 50000 --futures 1000 --time-limit 1m";
+  quorum explore raft/figure-8 --max-states 50000 --random-runs 1000 --time-limit 1m";
 
 /// Model-check a protocol: search for a run that breaks a safety property
 ///
@@ -85,12 +97,52 @@ impl Explore {
         }
         let start = setup.start(console)?;
         let monitor = Monitor::start(console.environment, &self.time_limit);
-        let search = Search::run(setup.entry, start, bounds, self.threads.count(), monitor)?;
+        let search = Search::run(setup.entry, start, &bounds, self.threads.count(), monitor)?;
         if self.format.wants_summary(console) {
             summary::print(console, &search)?;
         } else {
-            console.print_json(search.to_json())?;
+            console.print_json(json::result(&search))?;
         }
         Ok(work::status(search.partial))
+    }
+}
+
+/// A search that has ended or was stopped.
+struct Search {
+    entry: &'static Entry,
+    /// The run up to the step from which the search began.
+    start: Recipe,
+    report: Report,
+    seconds: f64,
+    partial: Option<Partial>,
+}
+
+impl Search {
+    fn run(
+        entry: &'static Entry,
+        start: Recipe,
+        bounds: &Bounds,
+        threads: usize,
+        monitor: Monitor,
+    ) -> Result<Self> {
+        let request = Request { start: start.clone(), bounds: bounds.clone(), is_symmetry_optional: false };
+        let mut task = explore::Explore::start(catalogue(), request)?;
+        let slice = monitor.slice((SLICE_STATES * threads as u64).min(SLICE_STATES_MAX));
+        monitor.phase(STATES_BAR);
+        let mut is_random = false;
+        let show = |progress: Progress| {
+            if progress.random_runs == 0 {
+                return monitor
+                    .show(progress.states, bounds.states_max, || format!(", depth {}", progress.depth));
+            }
+            if !std::mem::replace(&mut is_random, true) {
+                monitor.phase(RANDOM_RUNS_BAR);
+            }
+            let activity = if progress.is_shortening { ", shortening a counterexample" } else { "" };
+            monitor.show(progress.random_runs.into(), bounds.futures.into(), || activity.into());
+        };
+        let partial =
+            work::drive(&mut task, &monitor, |task| task.advance_on(slice, threads, &work::run_jobs), show);
+        Ok(Self { entry, start, report: task.report(), seconds: monitor.elapsed().as_secs_f64(), partial })
     }
 }

@@ -1,53 +1,54 @@
 //! The result of a search for a reader.
 
-use super::search::Search;
+use super::Search;
 use crate::commands::steps;
 use crate::error::Result;
 use crate::input::setup::title;
 use crate::output::Console;
 use crate::output::report::{BAD, FAINT, GOOD, LITERAL, PLAIN, Report, STRONG, WARNING};
 use crate::output::text::{counted, grouped};
-use playground_core::chaos::Counterexample;
-use playground_core::explore::{Bounds, Ending, NetworkKind};
-use playground_core::view::{Findings, StepView};
+use playground_core::explore::{Bounds, NetworkKind};
+use playground_core::view::StepView;
+use playground_service::explore::{Counterexample, Verdict, Wording};
+
+const WORDING: Wording = Wording { states_max: "--max-states", depth_max: "--max-depth", ..Wording::PLAIN };
 
 pub(super) fn print(console: &mut Console<'_>, search: &Search) -> Result<()> {
-    let Some(found) = search.checker.found() else {
-        let findings = search.entry.open(&search.start)?.findings();
+    let Some(found) = search.report.verdict.counterexample() else {
         return console.report(|report| {
             statistics(report, search);
-            no_counterexample(report, search, &findings);
+            no_counterexample(report, search);
         });
     };
     let steps = search.entry.open(&found.recipe)?.steps(search.start.length + 1..found.recipe.length + 1);
     console.report(|report| {
         statistics(report, search);
-        counterexample(report, search, found, &steps);
+        counterexample(report, &search.report.verdict, found, &steps);
     })
 }
 
 fn statistics(report: &mut Report, search: &Search) {
-    let (progress, far) = (search.checker.progress(), search.checker.far());
+    let progress = search.report.progress;
     let from = match search.start.length {
         0 => String::new(),
         step => format!(", from step {step}"),
     };
     report.paragraph(STRONG, &(title(search.entry, &search.start.params) + &from));
     let (states, transitions) =
-        (counted(progress.distinct, "state"), counted(progress.transitions, "transition"));
+        (counted(progress.states, "state"), counted(progress.transitions, "transition"));
     let mut facts = vec![
-        ("bounds", bounds(&search.bounds)),
+        ("bounds", bounds(&search.report.bounds)),
         ("searched", format!("{states}, {transitions}, depth {}", progress.depth)),
     ];
-    if search.bounds.symmetry {
-        let renamings = counted(search.checker.exploration().renamings() as u64, "renaming");
+    if search.report.bounds.symmetry {
+        let renamings = counted(search.report.renamings, "renaming");
         facts.push(("symmetry", format!("each state stands for its {renamings} of the nodes")));
     }
-    if far.futures > 0 {
-        facts.push(("random runs", grouped(far.futures.into())));
+    if progress.random_runs > 0 {
+        facts.push(("random runs", grouped(progress.random_runs.into())));
     }
-    if far.passed_over > 0 {
-        let paths = counted(far.passed_over.into(), "path");
+    if progress.discarded_paths > 0 {
+        let paths = counted(progress.discarded_paths.into(), "path");
         facts.push((
             "discarded",
             format!("{paths} to a failure, ruled out by timing or by an assumption of the property"),
@@ -72,21 +73,9 @@ fn bounds(bounds: &Bounds) -> String {
     )
 }
 
-fn counterexample(report: &mut Report, search: &Search, found: &Counterexample, steps: &[StepView]) {
-    let when = match steps.len() {
-        0 => "where the search begins".into(),
-        count => format!("after {}", counted(count as u64, "step")),
-    };
-    match search.checker.caveat() {
-        None => report.paragraph(BAD, &format!("Counterexample: {} is broken {when}.", found.property)),
-        Some(caveat) => {
-            report.paragraph(
-                WARNING,
-                &format!("{} fails {when}, but is not guaranteed here: {caveat}.", found.property),
-            );
-        }
-    }
-    report.facts([("property", found.text.into()), ("violation", found.witness.clone())]);
+fn counterexample(report: &mut Report, verdict: &Verdict, found: &Counterexample, steps: &[StepView]) {
+    report.paragraph(if verdict.caveat().is_some() { WARNING } else { BAD }, &verdict.sentence(&WORDING));
+    report.facts([("property", found.text.clone()), ("violation", found.witness.clone())]);
     if !steps.is_empty() {
         report.blank();
         steps::table(report, steps);
@@ -96,39 +85,18 @@ fn counterexample(report: &mut Report, search: &Search, found: &Counterexample, 
     report.line(&[(FAINT, "  Pass it to “quorum replay”, or put it after # in the page's address.")]);
 }
 
-/// Says how much the absence of a counterexample proves. `findings` are those of the run before the search.
-fn no_counterexample(report: &mut Report, search: &Search, findings: &Findings) {
+fn no_counterexample(report: &mut Report, search: &Search) {
     if let Some(partial) = search.partial {
         report.paragraph(WARNING, partial.notice());
     }
-    if findings.properties.is_empty() {
-        return report.paragraph(
-            WARNING,
-            "Nothing was checked: with these parameters the protocol has no safety property.",
-        );
+    let (verdict, failed_before) = (&search.report.verdict, search.report.failed_before_sentence());
+    if let Some(sentence) = &failed_before {
+        report.paragraph(WARNING, sentence);
     }
-    let failed: Vec<_> =
-        findings.properties.iter().filter(|own| own.failure.is_some()).map(|own| own.id).collect();
-    if !failed.is_empty() {
-        report.paragraph(WARNING, &format!("Failed before the search began: {}.", failed.join(", ")));
+    if *verdict != Verdict::Proved {
+        return report.paragraph(WARNING, &verdict.sentence(&WORDING));
     }
-    let reason = match search.checker.progress().ended {
-        Some(Ending::Complete) if search.checker.progress().transitions == 0 => {
-            "no event can happen within these bounds"
-        }
-        Some(Ending::Complete) if search.checker.far().passed_over == 0 => {
-            let style = if failed.is_empty() { GOOD } else { PLAIN };
-            report.paragraph(style, "No counterexample: every state within these bounds was checked.");
-            return report.paragraph(
-                FAINT,
-                "Clocks stand still in this search. In random runs (--futures), time passes.",
-            );
-        }
-        Some(Ending::Complete) => "the states after the discarded paths were not checked",
-        Some(Ending::Violation) => "the search gave up after too many discarded paths",
-        Some(Ending::States) => "the search stopped at --max-states",
-        Some(Ending::Depth) => "there are states beyond --max-depth",
-        None => "the search did not finish",
-    };
-    report.paragraph(WARNING, &format!("No counterexample found, but this is no proof: {reason}."));
+    report.paragraph(if failed_before.is_none() { GOOD } else { PLAIN }, &verdict.sentence(&WORDING));
+    report
+        .paragraph(FAINT, &format!("{} In random runs (--random-runs), time passes.", Verdict::PROOF_CAVEAT));
 }

@@ -7,12 +7,12 @@ use crate::input::file::read_bytes;
 use crate::output::{Console, FormatOptions};
 use crate::work::{self, Monitor, Threads, TimeLimit};
 use playground_core::registry::catalogue;
-use playground_course::homework::{self, AnswerList, LIST_BYTES_MAX, Plan};
+use playground_course::homework::LIST_BYTES_MAX;
 use playground_course::lesson::{self, Lesson, Severity};
+use playground_service::Task;
+use playground_service::grade::{Grading, Progress, Request, Verdict};
 use report::Outcome;
 use std::path::{Path, PathBuf};
-use std::sync::atomic::{AtomicUsize, Ordering};
-use std::sync::mpsc;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -52,15 +52,20 @@ impl Grade {
             return Err(error!("only one of the lesson and the answers can be standard input"));
         }
         let lesson = read_lesson(&self.lesson, console)?;
-        let list = read_answers(&self.answers, console)?;
-        let tasks: Vec<_> = lesson.tasks().cloned().collect();
-        let plan =
-            Plan::new(catalogue(), &tasks, self.task.as_deref(), list).map_err(|why| error!("{why}"))?;
+        let request = Request {
+            tasks: lesson.tasks().cloned().collect(),
+            selected: self.task.clone(),
+            name: format!("“{}”", self.answers.display()),
+            bytes: read_answers(&self.answers, console)?,
+        };
+        let grading = Grading::start(catalogue(), request).map_err(|why| error!("{why}"))?;
         let monitor = Monitor::start(console.environment, &self.time_limit);
-        let grades = replay(&plan, self.threads.count(), &monitor)?;
-        let partial = monitor.stop().filter(|_| grades.contains(&None));
+        replay(&grading, self.threads.count(), &monitor)?;
+        let report = grading.report();
+        let partial = monitor.stop().filter(|_| report.verdict == Verdict::Partial);
         drop(monitor);
-        let outcome = Outcome { title: lesson.title, results: plan.results(&grades), partial };
+        let outcome =
+            Outcome { title: lesson.title, results: report.results, sentence: report.sentence, partial };
         if self.csv {
             console.print_user_text(&outcome.results.to_csv(""))?;
             let notes =
@@ -84,40 +89,27 @@ fn read_lesson(file: &Path, console: &mut Console<'_>) -> Result<Lesson> {
     })
 }
 
-fn read_answers(file: &Path, console: &mut Console<'_>) -> Result<AnswerList> {
+fn read_answers(file: &Path, console: &mut Console<'_>) -> Result<Vec<u8>> {
     let name = file.display();
-    let bytes = read_bytes(file, console.input, LIST_BYTES_MAX).map_err(|error| match error.kind() {
+    read_bytes(file, console.input, LIST_BYTES_MAX).map_err(|error| match error.kind() {
         std::io::ErrorKind::NotFound => error!("there is no file “{name}”"),
         _ => error!("“{name}” can't be read: {error}"),
-    })?;
-    homework::read(catalogue(), &bytes).map_err(|why| error!("“{name}” {why}"))
+    })
 }
 
-/// Does the replays of a plan until all are done or the monitor says to stop. Returns their grades in the plan's order.
-fn replay(plan: &Plan, threads: usize, monitor: &Monitor) -> Result<Vec<Option<lesson::Grade>>> {
-    let (total, next) = (plan.replay_count(), &AtomicUsize::new(0));
+/// Replays the links on several threads, until all are done or the monitor says to stop.
+fn replay(grading: &Grading, threads: usize, monitor: &Monitor) -> Result<()> {
     monitor.phase("Grading [{bar:30}] {human_pos}/{human_len} links, {eta} left");
+    let should_stop = |Progress { done, total }| {
+        monitor.show(done as u64, total as u64, String::new);
+        monitor.stop().is_some()
+    };
     std::thread::scope(|scope| {
-        let (sender, receiver) = mpsc::channel();
-        for _ in 0..threads.min(total) {
-            let sender = sender.clone();
-            let work = move || {
-                let mut replayer = plan.replayer();
-                let indices = std::iter::repeat_with(|| next.fetch_add(1, Ordering::Relaxed));
-                indices
-                    .take_while(|index| *index < total && monitor.stop().is_none())
-                    .all(|index| sender.send((index, replayer.grade(index))).is_ok())
-            };
+        for job in grading.jobs(threads, &should_stop) {
             std::thread::Builder::new()
-                .spawn_scoped(scope, work)
+                .spawn_scoped(scope, job)
                 .map_err(|error| error!("a thread can't be started: {error}; try fewer --threads"))?;
         }
-        drop(sender);
-        let mut grades = vec![None; total];
-        for (done, (index, grade)) in (1..).zip(receiver) {
-            grades[index] = Some(grade);
-            monitor.show(done, total as u64, String::new);
-        }
-        Ok(grades)
+        Ok(())
     })
 }

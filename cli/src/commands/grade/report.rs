@@ -1,9 +1,8 @@
 //! The summary and the JSON of `quorum grade`.
 
 use crate::output::report::{BAD, FAINT, GOOD, PLAIN, Report, STRONG, WARNING, cell, number_cell};
-use crate::output::text::{counted, grouped};
 use crate::work::Partial;
-use playground_course::homework::{Answer, Results, Totals, Verdict};
+use playground_course::homework::{Answer, Results, Verdict};
 use serde_json::{Value, json};
 
 /// The greatest width of a name in the summary, in characters.
@@ -14,6 +13,8 @@ pub(super) struct Outcome {
     /// The title of the lesson.
     pub(super) title: String,
     pub(super) results: Results,
+    /// The totals as a sentence.
+    pub(super) sentence: String,
     pub(super) partial: Option<Partial>,
 }
 
@@ -43,13 +44,7 @@ impl Outcome {
         });
         report.table(std::iter::once(header).chain(rows));
         report.blank();
-        let Totals { answers, passed, failed, identical } = self.results.totals();
-        let [passed, failed, identical] = [passed, failed, identical].map(|count| grouped(count as u64));
-        let answers = counted(answers as u64, "answer");
-        report.paragraph(
-            STRONG,
-            &format!("{answers}: {passed} passed, {failed} failed, {identical} identical to another."),
-        );
+        report.paragraph(STRONG, &self.sentence);
         if let Some(partial) = self.partial {
             report.paragraph(WARNING, partial.notice());
         }

@@ -4,44 +4,44 @@
 //! which would sort the former and round the latter.
 
 use super::check::Check;
-use playground_core::history::{Ends, Note, NoteKind, Value};
-use playground_core::linearizability::{Stuck, Verdict};
+use playground_core::history::{NoteKind, Value};
+use playground_service::history::{Note, Verdict, Violation};
 
 pub(super) fn result(check: &Check) -> String {
-    let (linearizable, stuck) = match check.checker.verdict() {
-        Some(Verdict::Explained(_)) => ("true", "null".into()),
-        Some(Verdict::Unexplained(found)) => ("false", stuck(check, found)),
-        Some(Verdict::CutShort) | None => ("null", "null".into()),
+    let report = &check.report;
+    let (linearizable, stuck) = match &report.verdict {
+        Verdict::Linearizable(_) => ("true", "null".into()),
+        Verdict::NotLinearizable(violation) => ("false", stuck(check, violation)),
+        Verdict::NothingToCheck | Verdict::Unknown(_) => ("null", "null".into()),
     };
-    let Ends { ok, failed, open } = check.history.ends();
-    let notes: Vec<String> = check.notes.iter().map(note).collect();
+    let notes: Vec<String> = report.notes.iter().map(note).collect();
     let mut fields = vec![
         ("linearizable", linearizable.into()),
-        ("operations", check.history.operations().len().to_string()),
-        ("ok", ok.to_string()),
-        ("failed", failed.to_string()),
-        ("open", open.to_string()),
+        ("operations", report.operations().to_string()),
+        ("ok", report.ok.to_string()),
+        ("failed", report.failed.to_string()),
+        ("open", report.open.to_string()),
         ("seconds", format!("{:.6}", check.seconds)),
         ("stuck", stuck),
-        ("skipped_lines", check.count(NoteKind::SkippedLines).to_string()),
-        ("reordered_events", check.count(NoteKind::ReorderedEvents).to_string()),
-        ("ignored_nil_reads", check.count(NoteKind::NilReads).to_string()),
+        ("skipped_lines", report.count(NoteKind::SkippedLines).to_string()),
+        ("reordered_events", report.count(NoteKind::ReorderedEvents).to_string()),
+        ("ignored_nil_reads", report.count(NoteKind::NilReads).to_string()),
         ("notes", format!("[{}]", notes.join(","))),
     ];
     fields.extend(check.partial.map(|partial| ("partial", serde_json::json!(partial).to_string())));
     object(&fields)
 }
 
-fn stuck(check: &Check, stuck: &Stuck) -> String {
-    let operation = &check.history.operations()[stuck.operation as usize];
+fn stuck(check: &Check, stuck: &Violation) -> String {
+    let operation = &check.task.history().operations()[stuck.operation as usize];
     object(&[
         ("operation", (stuck.operation + 1).to_string()),
         ("line", operation.source.to_string()),
-        ("process", check.history.processes()[operation.process as usize].to_json()),
+        ("process", check.task.history().processes()[operation.process as usize].to_json()),
         ("f", string(&operation.f)),
         ("value", operation.output().unwrap_or(&operation.input).to_json()),
-        ("text", string(&operation.to_string())),
-        ("key", stuck.key.to_json()),
+        ("text", string(&stuck.text)),
+        ("key", stuck.key_json.clone()),
         ("state", string(&stuck.state)),
         ("placed", stuck.order.len().to_string()),
         ("hint", check.hint(stuck).map_or("null".into(), |hint| string(&hint))),
@@ -50,10 +50,10 @@ fn stuck(check: &Check, stuck: &Stuck) -> String {
 
 fn note(note: &Note) -> String {
     object(&[
-        ("id", string(note.kind.id())),
+        ("id", string(&note.id)),
         ("count", note.count.to_string()),
         ("line", note.line.to_string()),
-        ("text", string(&note.to_string())),
+        ("text", string(&note.text)),
     ])
 }
 

@@ -10,8 +10,9 @@ use crate::input::file::read_bytes;
 use crate::output::{Console, FormatOptions};
 use crate::work::{self, TimeLimit};
 use check::Check;
-use playground_core::history::{EventOrder, Format, INPUT_BYTES_MAX, Imported, NilReads, Value, import};
-use playground_core::linearizability::{ModelKind, Spec};
+use playground_core::history::{EventOrder, Format, INPUT_BYTES_MAX, NilReads};
+use playground_core::linearizability::ModelKind;
+use playground_service::history::{Input, Options};
 use std::path::PathBuf;
 
 const EXAMPLES: &str = "\
@@ -47,7 +48,7 @@ pub(crate) struct Linearizable {
     /// The initial value, in EDN: 0, '"a"', '[1 2]', or held for a lock [default: nil, 0 for a counter, an empty queue or set, a
     /// free lock]
     #[arg(long, value_name = "VALUE", value_parser = options::initial_value)]
-    init: Option<Value>,
+    init: Option<String>,
     /// What a successful read of nil means
     #[arg(long, value_name = "MODE", default_value = "auto", value_parser = options::nil_reads())]
     nil_reads: NilReads,
@@ -65,11 +66,9 @@ pub(crate) struct Linearizable {
 
 impl Linearizable {
     pub(super) fn run(&self, console: &mut Console<'_>) -> Result<Status> {
-        let Imported { history, notes, .. } = self.import(console)?;
-        let spec = Spec { initial: self.init.clone(), ..Spec::new(self.model) };
-        let name = self.file.display().to_string();
-        let mut check = Check::new(name, history.with_nil_reads(self.nil_reads), spec, notes)?;
-        check.run(work::Monitor::start(console.environment, &self.time_limit));
+        let input = self.import(console)?;
+        let check =
+            Check::run(self.file.display().to_string(), input, console.environment, &self.time_limit)?;
         if self.output.wants_summary(console) {
             console.report(|report| summary::write(report, &check))?;
         } else {
@@ -78,7 +77,7 @@ impl Linearizable {
         Ok(work::status(check.partial))
     }
 
-    fn import(&self, console: &mut Console<'_>) -> Result<Imported> {
+    fn import(&self, console: &mut Console<'_>) -> Result<Input> {
         let name = self.file.display();
         let bytes = read_bytes(&self.file, console.input, INPUT_BYTES_MAX)
             .map_err(|error| error!("{name}: wanted a readable file, found: {error}"))?;
@@ -90,7 +89,13 @@ impl Linearizable {
             "jsonl" | "json" | "ndjson" => Some(Format::JsonLines),
             _ => None,
         };
-        import(&bytes, self.format.or_else(by_extension), self.order)
-            .map_err(|error| error!("{name}: {error}"))
+        let options = Options {
+            model: self.model,
+            initial: self.init.clone(),
+            nil_reads: self.nil_reads,
+            order: self.order,
+            format: self.format.or_else(by_extension),
+        };
+        Input::of_text(&bytes, &options).map_err(|error| error!("{name}: {error}"))
     }
 }

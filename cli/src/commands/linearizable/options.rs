@@ -2,7 +2,7 @@
 
 use crate::args::values::choice;
 use clap::builder::TypedValueParser;
-use playground_core::history::{EventOrder, Format, NilReads, Value, read_value};
+use playground_core::history::{EventOrder, Format, NilReads, read_value};
 use playground_core::linearizability::ModelKind;
 
 pub(super) fn model() -> impl TypedValueParser<Value = ModelKind> {
@@ -27,8 +27,8 @@ fn model_help(model: ModelKind) -> &'static str {
     }
 }
 
-pub(super) fn initial_value(text: &str) -> Result<Value, String> {
-    read_value(text).map_err(|error| format!("a value in EDN: {error}"))
+pub(super) fn initial_value(text: &str) -> Result<String, String> {
+    read_value(text).map(|_| text.into()).map_err(|error| format!("a value in EDN: {error}"))
 }
 
 pub(super) fn nil_reads() -> impl TypedValueParser<Value = NilReads> {

@@ -3,44 +3,37 @@
 use super::check::Check;
 use crate::output::report::{BAD, FAINT, GOOD, PLAIN, Report, STRONG, WARNING, cell, number_cell};
 use crate::output::text::counted;
-use playground_core::history::{Ends, Value};
-use playground_core::linearizability::{Stuck, Verdict};
+use playground_service::history::{self, Verdict, Violation};
 
 /// The most operations that are listed before the one that can't be placed.
 const LISTED_MAX: usize = 8;
 
 pub(super) fn write(report: &mut Report, check: &Check) {
-    let Ends { ok, failed, open } = check.history.ends();
+    let history::Report { verdict, sentence, ok, failed, open, notes } = &check.report;
     report.paragraph(STRONG, if check.name == "-" { "Standard input" } else { &check.name });
     let mut facts = vec![
-        ("model", check.spec.model.id().into()),
-        (
-            "operations",
-            format!("{} ({ok} ok, {failed} failed, {open} open)", check.history.operations().len()),
-        ),
+        ("model", check.task.spec().model.id().into()),
+        ("operations", format!("{} ({ok} ok, {failed} failed, {open} open)", check.report.operations())),
         ("time", format!("{:.2} s", check.seconds)),
     ];
-    facts.extend(check.notes.iter().map(|note| ("note", note.to_string())));
+    facts.extend(notes.iter().map(|note| ("note", note.text.clone())));
     report.facts(facts);
     report.blank();
-    match (check.checker.verdict(), check.partial) {
-        (Some(Verdict::Explained(_)), _) => report.paragraph(GOOD, "Linearizable."),
-        (Some(Verdict::Unexplained(stuck)), _) => violation(report, check, stuck),
-        (Some(Verdict::CutShort), _) => {
-            report.paragraph(WARNING, "No verdict: the search reached its memory limit.")
-        }
-        (None, Some(partial)) => {
+    match (verdict, check.partial) {
+        (Verdict::Linearizable(_), _) => report.paragraph(GOOD, sentence),
+        (Verdict::NotLinearizable(stuck), _) => violation(report, check, stuck),
+        (_, Some(partial)) => {
             report.paragraph(WARNING, &format!("{} There is no verdict.", partial.notice()))
         }
-        (None, None) => report.paragraph(WARNING, "No verdict: the search reached its limit of steps."),
+        (_, None) => report.paragraph(WARNING, sentence),
     }
 }
 
-fn violation(report: &mut Report, check: &Check, stuck: &Stuck) {
-    let operation = |position: u32| &check.history.operations()[position as usize];
+fn violation(report: &mut Report, check: &Check, stuck: &Violation) {
+    let operation = |position: u32| &check.task.history().operations()[position as usize];
     let line = operation(stuck.operation).source;
     report.paragraph(BAD, &format!("Not linearizable: no order explains the operation at line {line}."));
-    let of_key = if stuck.key == Value::Nil { String::new() } else { format!(" on key {}", stuck.key) };
+    let of_key = stuck.key.as_ref().map(|key| format!(" on key {key}")).unwrap_or_default();
     let (placed, skipped) =
         (counted(stuck.order.len() as u64, "operation"), stuck.order.len().saturating_sub(LISTED_MAX));
     let state = &stuck.state;
@@ -48,7 +41,7 @@ fn violation(report: &mut Report, check: &Check, stuck: &Stuck) {
     report.blank();
     let row = |style, position: u32, remark: &str| {
         let operation = operation(position);
-        let process = &check.history.processes()[operation.process as usize];
+        let process = &check.task.history().processes()[operation.process as usize];
         let text = format!("{operation}{remark}");
         [
             number_cell(style, operation.source.to_string()),
