@@ -1,10 +1,11 @@
 //! The exception that JavaScript receives.
 
-use playground_core::history::Unreadable;
 use playground_core::recipe::LinkError;
 use playground_core::registry::OpenError;
 use playground_core::script::ScriptError;
 use playground_core::search::SearchError;
+use playground_service::address::AddressError;
+use playground_service::history;
 use wasm_bindgen::prelude::*;
 
 #[wasm_bindgen(raw_module = "../error.js")]
@@ -54,9 +55,22 @@ impl From<SearchError> for Error {
     }
 }
 
-impl From<Unreadable> for Error {
-    fn from(error: Unreadable) -> Self {
-        Self::at(&error.to_string(), Some(error.line), Some(error.column))
+impl From<history::Error> for Error {
+    fn from(error: history::Error) -> Self {
+        match error {
+            history::Error::Run(error) => error.into(),
+            history::Error::Text(error) => Self::at(&error.to_string(), Some(error.line), Some(error.column)),
+            history::Error::Initial(error) => Self::new(format!("option initial: {error}")),
+            history::Error::Misfit(misfit) => {
+                Self::at(&misfit.to_string(), misfit.operation.and(misfit.source.try_into().ok()), None)
+            }
+        }
+    }
+}
+
+impl From<AddressError> for Error {
+    fn from(error: AddressError) -> Self {
+        Self::new(error.to_string())
     }
 }
 

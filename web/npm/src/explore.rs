@@ -4,9 +4,11 @@ use crate::arguments::{self, Callback, Whole, checked, wanted, whole_within};
 use crate::data::to_js;
 use crate::error::Result;
 use crate::run::Run;
-use playground_core::chaos::Search;
-use playground_core::explore::{Bounds, Ending, NetworkKind, Order};
-use playground_core::view::Findings;
+use crate::task::drive;
+use playground_core::explore::{Bounds, NetworkKind, Order};
+use playground_core::registry::catalogue;
+use playground_service::Task;
+use playground_service::explore::{Explore, Progress, Report, Request, Verdict, Wording};
 use serde::{Deserialize, Deserializer, Serialize};
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
@@ -15,8 +17,8 @@ use wasm_bindgen::prelude::*;
 const STATES: u64 = 100_000;
 /// The most states that a search may be asked for, since wasm has at most 4 GB of memory.
 const STATES_MAX: u64 = 1_000_000;
-/// The states that are expanded between two calls of `onProgress`.
-const SLICE_STATES: u64 = 512;
+
+const WORDING: Wording = Wording { states_max: "maxStates", depth_max: "maxDepth", stopped: "was cancelled" };
 
 /// The bounds of a search. Counts apply to each path.
 #[derive(Default, Deserialize, Tsify)]
@@ -120,7 +122,7 @@ pub struct Exploration {
     /// The run that it found, if `outcome` is `counterexample` or `not-guaranteed`.
     counterexample: Option<Counterexample>,
     /// The ids of the properties that had failed before the search began.
-    failed_before: Vec<&'static str>,
+    failed_before: Vec<String>,
     /// How far it came.
     progress: ExploreProgress,
 }
@@ -147,9 +149,9 @@ enum ExploreOutcome {
 #[serde(rename_all = "camelCase")]
 struct Counterexample {
     /// The id of the property.
-    property: &'static str,
+    property: String,
     /// The property in prose.
-    text: &'static str,
+    text: String,
     /// How it fails.
     violation: String,
     /// The number of steps from where the search began.
@@ -164,27 +166,12 @@ impl Run {
     /// faults within bounds. It blocks until it ends, and does not change the run.
     pub fn explore(&self, options: Option<Ts<ExploreOptions>>) -> Result<Ts<Exploration>> {
         let options = arguments::options(options)?;
-        let (start, findings) = (self.session.borrow().recipe_here(), self.session.borrow().findings());
-        let mut search = Search::open(self.entry, &start, options.bounds())?;
-        let is_cancelled = advance(&mut search, options.on_progress.as_ref())?;
-        let counterexample = search.found().map(|found| Counterexample {
-            property: found.property,
-            text: found.text,
-            violation: found.witness.clone(),
-            steps: found.recipe.length - start.length,
-            link: found.recipe.to_link(),
-        });
-        let (outcome, summary) = match &counterexample {
-            Some(found) => with_counterexample(found, search.caveat()),
-            None => without_counterexample(&search, &findings, is_cancelled),
-        };
-        let failed = findings.properties.iter().filter(|own| own.failure.is_some());
-        let failed_before: Vec<_> = failed.map(|own| own.id).collect();
-        let summary = match &failed_before[..] {
-            [] => summary,
-            ids => format!("Failed before the search began: {}. {summary}", ids.join(", ")),
-        };
-        to_js(&Exploration { outcome, summary, counterexample, failed_before, progress: progress(&search) })
+        let start = self.session.borrow().recipe_here();
+        let request = Request { start, bounds: options.bounds(), is_symmetry_optional: false };
+        let mut task = Explore::start(catalogue(), request)?;
+        let convert = |progress: Progress| Ok(to_js(&ExploreProgress::from(progress))?.into());
+        let is_cancelled = drive(&mut task, options.on_progress.as_ref(), convert)?;
+        to_js(&Exploration::new(task.report(), is_cancelled))
     }
 }
 
@@ -216,75 +203,38 @@ impl ExploreOptions {
     }
 }
 
-/// Runs a search to its end, and returns whether it was cancelled before.
-fn advance(search: &mut Search, on_progress: Option<&Callback>) -> Result<bool> {
-    loop {
-        let had_ended = search.progress().ended.is_some();
-        if !search.run(SLICE_STATES) {
-            return Ok(false);
-        }
-        // One more slice turns an ending into a result, and shrinking soon ends with one. Cancelling there would lose it.
-        let is_finishing = !had_ended && search.progress().ended.is_some() || search.far().is_shrinking;
-        if let Some(callback) = on_progress
-            && !is_finishing
-            && callback.cancels(&to_js(&progress(search))?.into())?
-        {
-            return Ok(true);
+impl Exploration {
+    fn new(report: Report, is_cancelled: bool) -> Self {
+        let verdict = &report.verdict;
+        let outcome = match verdict {
+            Verdict::Counterexample(_) => ExploreOutcome::Counterexample,
+            Verdict::NotGuaranteed { .. } => ExploreOutcome::NotGuaranteed,
+            _ if is_cancelled => ExploreOutcome::Cancelled,
+            Verdict::Proved => ExploreOutcome::Exhausted,
+            Verdict::NoProof(_) => ExploreOutcome::Inconclusive,
+        };
+        let caveat = (*verdict == Verdict::Proved).then(|| Verdict::PROOF_CAVEAT.into());
+        let sentences = [report.failed_before_sentence(), Some(verdict.sentence(&WORDING)), caveat];
+        let counterexample = verdict.counterexample().cloned().map(|found| Counterexample {
+            property: found.property,
+            text: found.text,
+            violation: found.witness,
+            steps: found.steps,
+            link: found.recipe.to_link(),
+        });
+        Self {
+            outcome,
+            summary: sentences.into_iter().flatten().collect::<Vec<_>>().join(" "),
+            counterexample,
+            failed_before: report.failed_before,
+            progress: report.progress.into(),
         }
     }
 }
 
-fn progress(search: &Search) -> ExploreProgress {
-    let (checker, random) = (search.progress(), search.far());
-    ExploreProgress {
-        states: checker.distinct,
-        transitions: checker.transitions,
-        depth: checker.depth,
-        random_runs: random.futures,
-        discarded_paths: random.passed_over,
+impl From<Progress> for ExploreProgress {
+    fn from(progress: Progress) -> Self {
+        let Progress { states, transitions, depth, random_runs, discarded_paths, .. } = progress;
+        Self { states, transitions, depth, random_runs, discarded_paths }
     }
-}
-
-fn with_counterexample(found: &Counterexample, caveat: Option<String>) -> (ExploreOutcome, String) {
-    let when = match found.steps {
-        0 => "where the search begins".into(),
-        1 => "after 1 step".into(),
-        steps => format!("after {steps} steps"),
-    };
-    let property = found.property;
-    match caveat {
-        None => (ExploreOutcome::Counterexample, format!("Counterexample: {property} is broken {when}.")),
-        Some(caveat) => (
-            ExploreOutcome::NotGuaranteed,
-            format!("{property} fails {when}, but is not guaranteed here: {caveat}."),
-        ),
-    }
-}
-
-/// Says how much the absence of a counterexample proves. `findings` are those of the run before the search.
-fn without_counterexample(
-    search: &Search,
-    findings: &Findings,
-    is_cancelled: bool,
-) -> (ExploreOutcome, String) {
-    if findings.properties.is_empty() {
-        let summary = "Nothing was checked: with these parameters the protocol has no safety property.";
-        return (ExploreOutcome::Inconclusive, summary.into());
-    }
-    let no_proof = |reason| format!("No counterexample found, but this is no proof: {reason}.");
-    let reason = match search.progress().ended.filter(|_| !is_cancelled) {
-        None => return (ExploreOutcome::Cancelled, no_proof("the search was cancelled")),
-        Some(Ending::Complete) if search.progress().transitions == 0 => {
-            "no event can happen within these bounds"
-        }
-        Some(Ending::Complete) if search.far().passed_over == 0 => {
-            let summary = "No counterexample: every state within these bounds was checked. Clocks stand still in this search.";
-            return (ExploreOutcome::Exhausted, summary.into());
-        }
-        Some(Ending::Complete) => "the states after the discarded paths were not checked",
-        Some(Ending::Violation) => "the search gave up after too many discarded paths",
-        Some(Ending::States) => "the search stopped at maxStates",
-        Some(Ending::Depth) => "there are states beyond maxDepth",
-    };
-    (ExploreOutcome::Inconclusive, no_proof(reason))
 }

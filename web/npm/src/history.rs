@@ -5,17 +5,19 @@ use crate::data::{string_union, to_js};
 use crate::error::{Error, Result};
 use crate::open::SAFE_INTEGER_MAX;
 use crate::run::Run;
+use crate::task::drive;
 use js_sys::Uint8Array;
-use playground_core::history::{self, EventOrder, Format, History, INPUT_BYTES_MAX, Note, Value};
-use playground_core::linearizability::{Checker, ModelKind, Placed, Spec, Verdict, hint};
+use playground_core::history::{self, EventOrder, Format, INPUT_BYTES_MAX, Value};
+use playground_core::linearizability::ModelKind;
+use playground_core::registry::catalogue;
+use playground_service::Task;
+use playground_service::history::{Check, Input, Options, Request, Source, Verdict};
 use serde::{Deserialize, Serialize};
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
 
 /// The steps after which a check gives up by default: some seconds.
 const STEPS: u64 = 50_000_000;
-/// The steps between two calls of `onProgress`.
-const SLICE_STEPS: u64 = 50_000;
 
 string_union! {
     /// The object that the clients of a history used.
@@ -163,24 +165,19 @@ pub fn check_history(
     let model: Model = arguments::choice("model", model)?;
     let model =
         ModelKind::ALL.into_iter().find(|kind| Model::from(*kind) == model).expect("every model is listed");
-    let options = arguments::options(options)?;
-    let initial = options.initial.as_deref().map(history::read_value).transpose();
-    let initial = initial.map_err(|error| Error::new(format!("option initial: {error}")))?;
-    let order = match options.order {
-        Some(HistoryOrder::Time) | None => EventOrder::Time,
-        Some(HistoryOrder::Lines) => EventOrder::Lines,
-    };
-    let imported = history::import(&bytes, None, order)?;
-    let history = imported.history.with_nil_reads(match options.nil_reads {
+    let CheckOptions { initial, nil_reads, order, max_steps, on_progress } = arguments::options(options)?;
+    let nil_reads = match nil_reads {
         Some(NilReads::Auto) | None => history::NilReads::Auto,
         Some(NilReads::Unknown) => history::NilReads::Unknown,
         Some(NilReads::Value) => history::NilReads::Value,
-    });
-    let spec = Spec { initial, ..Spec::new(model) };
-    let checker = Checker::new(&history, &spec).map_err(|misfit| {
-        Error::at(&misfit.to_string(), misfit.operation.and(misfit.source.try_into().ok()), None)
-    })?;
-    to_js(&check(checker, &history, &spec, &imported.notes, &options)?)
+    };
+    let order = match order {
+        Some(HistoryOrder::Time) | None => EventOrder::Time,
+        Some(HistoryOrder::Lines) => EventOrder::Lines,
+    };
+    let source = Source::Text { bytes, options: Options { model, initial, nil_reads, order, format: None } };
+    let request = Request { source, steps_max: max_steps.map_or(STEPS, |steps| steps.0) };
+    finish(Check::start(catalogue(), request)?, on_progress.as_ref())
 }
 
 #[wasm_bindgen]
@@ -198,26 +195,21 @@ impl Run {
     #[wasm_bindgen(js_name = checkHistory)]
     pub fn check_history(&self) -> Result<Ts<HistoryCheck>> {
         let meta = self.entry.meta;
-        let no_model = || {
-            format!("{} has no model of its own: pass run.history() and a model to checkHistory", meta.slug)
-        };
-        let objects = meta.objects.ok_or_else(|| Error::new(no_model()))?;
-        let spec = Spec { initial: Some(Value::Int(objects.initial)), ..Spec::new(objects.model) };
-        let history = self.session.borrow().history();
-        let checker = Checker::new(&history, &spec).map_err(|misfit| Error::new(misfit.wanted))?;
-        to_js(&check(checker, &history, &spec, &[], &CheckOptions::default())?)
+        if meta.objects.is_none() {
+            return Err(Error::new(format!(
+                "{} has no model of its own: pass run.history() and a model to checkHistory",
+                meta.slug
+            )));
+        }
+        let input = Input::of_session(&**self.session.borrow());
+        finish(Check::new(input, STEPS).map_err(|misfit| Error::new(misfit.wanted))?, None)
     }
 }
 
-/// Runs a checker within the limits of `options`. `notes` are those of the import.
-fn check(
-    mut checker: Checker,
-    history: &History,
-    spec: &Spec,
-    notes: &[Note],
-    options: &CheckOptions,
-) -> Result<HistoryCheck> {
-    let stopped = advance(&mut checker, options)?;
+/// Runs a check to its end, and converts its report.
+fn finish(mut check: Check, on_progress: Option<&Callback>) -> Result<Ts<HistoryCheck>> {
+    drive(&mut check, on_progress, |progress| Ok((progress.steps as f64).into()))?;
+    let (report, history) = (check.report(), check.history());
     let operation = |index: u32| {
         let operation = &history.operations()[index as usize];
         let process = match &history.processes()[operation.process as usize] {
@@ -226,57 +218,22 @@ fn check(
         };
         HistoryOperation { source: operation.source, process, text: operation.to_string() }
     };
-    let (verdict, summary, order, violation): (_, String, &[Placed], _) = match checker.verdict() {
-        _ if !checker.has_answers() => {
-            let summary = "Nothing was checked: the history has no answer that could be wrong, such as what a read saw.";
-            (HistoryVerdict::NothingToCheck, summary.into(), &[], None)
-        }
-        Some(Verdict::Explained(order)) => {
-            (HistoryVerdict::Linearizable, "Linearizable.".into(), order, None)
-        }
-        Some(Verdict::Unexplained(stuck)) => {
-            let operation = operation(stuck.operation);
-            let summary = format!("Not linearizable: no order explains “{}”.", operation.text);
-            let hint = hint(history, spec, stuck).map(|hint| hint.to_string());
-            let violation = HistoryViolation { operation, state: stuck.state.clone(), hint };
-            (HistoryVerdict::NotLinearizable, summary, &stuck.order, Some(violation))
-        }
-        Some(Verdict::CutShort) => {
-            (HistoryVerdict::Unknown, "No verdict: the search reached its memory limit.".into(), &[], None)
-        }
-        None => (
-            HistoryVerdict::Unknown,
-            format!("No verdict: the search {}.", stopped.unwrap_or_default()),
-            &[],
-            None,
-        ),
-    };
-    Ok(HistoryCheck {
-        verdict,
-        summary,
-        model: spec.model.into(),
-        operations: history.operations().len(),
-        order: order.iter().map(|placed| operation(placed.operation)).collect(),
-        violation,
-        notes: notes.iter().chain(checker.notes()).map(ToString::to_string).collect(),
+    to_js(&HistoryCheck {
+        verdict: match report.verdict {
+            Verdict::Linearizable(_) => HistoryVerdict::Linearizable,
+            Verdict::NotLinearizable(_) => HistoryVerdict::NotLinearizable,
+            Verdict::NothingToCheck => HistoryVerdict::NothingToCheck,
+            Verdict::Unknown(_) => HistoryVerdict::Unknown,
+        },
+        model: check.spec().model.into(),
+        operations: report.operations(),
+        order: report.verdict.order().iter().map(|placed| operation(placed.operation)).collect(),
+        violation: report.verdict.violation().map(|violation| HistoryViolation {
+            operation: operation(violation.operation),
+            state: violation.state.clone(),
+            hint: violation.hint.as_ref().map(|hint| hint.text.clone()),
+        }),
+        notes: report.notes.into_iter().map(|note| note.text).collect(),
+        summary: report.sentence,
     })
-}
-
-/// Searches for a verdict. If it stops without one, returns why, as the end of “the search …”.
-fn advance(checker: &mut Checker, options: &CheckOptions) -> Result<Option<&'static str>> {
-    let steps_max = options.max_steps.map_or(STEPS, |steps| steps.0);
-    loop {
-        let progress = checker.run(SLICE_STEPS.min(steps_max));
-        if progress.is_done {
-            return Ok(None);
-        }
-        if progress.steps >= steps_max {
-            return Ok(Some("reached its limit of steps"));
-        }
-        if let Some(callback) = &options.on_progress
-            && callback.cancels(&(progress.steps as f64).into())?
-        {
-            return Ok(Some("was cancelled"));
-        }
-    }
 }

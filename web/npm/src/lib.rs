@@ -10,6 +10,7 @@
 //! | `explore` | the model checker |
 //! | `search` | finding a run, shortening it, and the likelihood of its outcome |
 //! | `history` | the linearizability checker |
+//! | `task` | runs a task of `playground_service`, with a progress callback |
 //! | `data` | the plain objects that describe a run |
 //! | `arguments`, `error` | check arguments, and throw |
 //!
@@ -26,6 +27,7 @@ mod inspect;
 mod open;
 mod run;
 mod search;
+mod task;
 
 pub use catalogue::catalogue;
 pub use history::check_history;

@@ -5,8 +5,9 @@ use crate::error::{Error, Result};
 use crate::run::Run;
 use playground_core::param::Params;
 use playground_core::recipe::Recipe;
-use playground_core::registry::{self, Entry};
-use playground_core::script::{Aliases, STEPS_MAX, Script, did_you_mean, protocol_slug};
+use playground_core::registry::{Entry, catalogue};
+use playground_core::script::{Aliases, STEPS_MAX, Script};
+use playground_service::address::{Address, find_protocol};
 use serde::{Deserialize, Deserializer};
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
@@ -18,46 +19,17 @@ pub(crate) const SAFE_INTEGER_MAX: u64 = (1 << 53) - 1;
 ///
 /// - `raft/figure-8` is a scenario, and `raft` the protocol's first. It opens at the same step as on the page.
 /// - `v1.…` is a link. It opens at its last step.
-/// - Either may end in `@STEP`, and may follow the `#` of a whole URL.
+/// - Either may end in `@STEP` and in a tour's `!`, and may follow the `#` of a whole URL.
 /// - Anything with a space or a line break inside is a run text. It opens at `open here`, or else at its last step.
 #[wasm_bindgen]
 pub fn open(#[wasm_bindgen(unchecked_param_type = "string")] source: &JsValue) -> Result<Run> {
     let source = arguments::text("source", source)?;
     let trimmed = source.trim_start_matches('\u{feff}').trim();
     if !trimmed.is_empty() && !trimmed.contains(char::is_whitespace) {
-        return open_address(trimmed);
+        return Run::new(Address::parse(trimmed)?.open(catalogue())?.session, Aliases::default());
     }
     let (opened, aliases) = Script::parse(&source)?.play_with_aliases(STEPS_MAX)?;
     Run::new(opened.session, aliases)
-}
-
-fn open_address(address: &str) -> Result<Run> {
-    let (page, fragment) = address.rsplit_once('#').unwrap_or(("", address));
-    if fragment.is_empty() || fragment.contains("://") {
-        return Err(Error::new("the address names no run: wanted a link or a scenario after “#”"));
-    }
-    // Mail and chat programs escape `@` and `/`.
-    let fragment = js_sys::decode_uri_component(fragment).map_or_else(|_| fragment.into(), String::from);
-    let (name, step) =
-        fragment.rsplit_once('@').map_or((&*fragment, None), |(name, step)| (name, Some(step)));
-    // Older addresses have the step in the query.
-    let step = step.or_else(|| page.split(['?', '&']).find_map(|part| part.strip_prefix("step=")));
-    let step = step.map(str::parse::<u64>).transpose();
-    let step = step.map_err(|_| Error::new("the step in the address is not a whole number"))?;
-    // No name of a protocol or scenario has a dot.
-    let mut session = if name.contains('.') {
-        registry::open(&Recipe::from_link(name)?)?
-    } else {
-        let (slug, id) = name.split_once('/').map_or((name, None), |(slug, id)| (slug, Some(id)));
-        let entry = protocol(slug)?;
-        let ids = || entry.scenarios.iter().map(|scenario| scenario.id);
-        let id = id.or_else(|| ids().next()).unwrap_or_default();
-        entry.scenario(id).map_err(|error| Error::new(format!("{error}{}", did_you_mean(id, ids()))))?.session
-    };
-    if let Some(step) = step {
-        session.seek(step.min(session.length()));
-    }
-    Run::new(session, Aliases::default())
 }
 
 /// The settings of a new run.
@@ -78,7 +50,7 @@ pub fn start(
     #[wasm_bindgen(js_name = protocol, unchecked_param_type = "string")] name: &JsValue,
     options: Option<Ts<StartOptions>>,
 ) -> Result<Run> {
-    let entry = protocol(&arguments::text("protocol", name)?)?;
+    let entry = find_protocol(catalogue(), &arguments::text("protocol", name)?)?;
     let options = arguments::options(options)?;
     let mut recipe = Recipe::new(entry.meta.slug);
     if let Some(Seed(seed)) = options.seed {
@@ -88,13 +60,6 @@ pub fn start(
         recipe.params = changed_params(entry, &given)?;
     }
     Run::new(entry.open(&recipe)?, Aliases::default())
-}
-
-/// Finds a protocol by its slug or its title.
-fn protocol(name: &str) -> Result<&'static Entry> {
-    let slugs = registry::titles().iter().map(|title| title.slug);
-    registry::find(protocol_slug(name).unwrap_or(name))
-        .map_err(|error| Error::new(format!("{error}{}", did_you_mean(name, slugs))))
 }
 
 /// Returns the parameters that differ from their defaults, in the order that a run text gives them.
