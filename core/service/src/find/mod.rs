@@ -1,1 +1,163 @@
-//! The find tool.
+//! Finds runs in which a condition becomes true, or proves that none exists within the bounds.
+
+use crate::text::counted;
+use crate::{Status, Task};
+use playground_core::recipe::Recipe;
+use playground_core::registry::{Entry, find_among};
+use playground_core::script::{self, Aliases};
+use playground_core::search::{FindProgress, FindQuery, FindVerdict, Finder, Found, NoProof, SearchError};
+use serde::{Deserialize, Serialize};
+
+/// What to find.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Request {
+    /// The run to continue from its last step.
+    pub start: Recipe,
+    /// The condition and the bounds.
+    pub query: FindQuery,
+    /// The names that the condition may use for nodes.
+    pub aliases: Aliases,
+    /// How many runs to find that differ in more than names and timing; at least one is searched for.
+    pub count: usize,
+}
+
+impl Request {
+    /// Returns a request for one run.
+    pub fn new(start: Recipe, query: FindQuery) -> Self {
+        Self { start, query, aliases: Aliases::default(), count: 1 }
+    }
+}
+
+/// The search. A slice is one random run, one state of the model checker, or one attempt to shorten.
+pub struct Find {
+    entry: &'static Entry,
+    finder: Finder,
+    start_step: u64,
+    count: usize,
+    found: Vec<FoundRun>,
+}
+
+impl Find {
+    /// Asks for one run more than have been found. The search goes on from where it stopped.
+    pub fn find_another(&mut self) {
+        self.count = self.count.max(self.found.len() + 1);
+        self.finder.find_another();
+    }
+
+    fn describe(&self, found: Found) -> FoundRun {
+        let Found { recipe, faults, early_timers, operations, .. } = found;
+        let mut parts = vec![counted(faults.into(), "fault"), counted(operations.into(), "operation")];
+        parts.extend((early_timers > 0).then(|| counted(early_timers.into(), "early timeout")));
+        let sentence = format!("Found at step {}: {}.", recipe.length, parts.join(", "));
+        let text = script::write(self.entry, &recipe, self.start_step);
+        let text = text.expect("the search has played this run");
+        FoundRun { recipe, text, faults, early_timers, operations, sentence }
+    }
+}
+
+impl Task for Find {
+    type Request = Request;
+    type Error = SearchError;
+    type Progress = FindProgress;
+    type Report = Report;
+
+    fn start(protocols: &'static [Entry], request: Request) -> Result<Self, SearchError> {
+        let Request { start, query, aliases, count } = request;
+        let entry = find_among(protocols, &start.protocol)?;
+        let finder = Finder::with_aliases(entry, &start, query, &aliases)?;
+        Ok(Self { entry, finder, start_step: start.length, count: count.max(1), found: vec![] })
+    }
+
+    fn advance(&mut self) -> Status {
+        if self.found.len() == self.count {
+            return Status::Finished;
+        }
+        if self.finder.advance() {
+            return Status::Running;
+        }
+        let FindVerdict::Found(found) = self.finder.verdict() else { return Status::Finished };
+        self.found.push(self.describe(found));
+        if self.found.len() == self.count {
+            return Status::Finished;
+        }
+        self.finder.find_another();
+        Status::Running
+    }
+
+    fn progress(&self) -> FindProgress {
+        self.finder.progress()
+    }
+
+    fn report(&self) -> Report {
+        let (verdict, headline, sentence, no_proof) = match (self.finder.verdict(), self.found.last()) {
+            (FindVerdict::Impossible, _) => {
+                (Verdict::Impossible, "Impossible within these bounds", self.finder.proof_bounds(), None)
+            }
+            (FindVerdict::NotFound(why), None) => (Verdict::NotFound, "Not found", caveat(why), Some(why)),
+            (FindVerdict::NotFound(why), _) => (Verdict::Found, "No other run found", caveat(why), Some(why)),
+            (FindVerdict::Found(_), last) => {
+                let last = last.expect("every run that the finder gives is recorded");
+                (Verdict::Found, "Found a run", last.sentence.clone(), None)
+            }
+        };
+        let (found, progress) = (self.found.clone(), self.progress());
+        Report { verdict, headline: headline.into(), sentence, no_proof, found, progress }
+    }
+}
+
+/// The result of a search.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Report {
+    /// Whether a run reaches the condition.
+    pub verdict: Verdict,
+    /// How the search ended, in a few words and without a full stop.
+    pub headline: String,
+    /// What follows the headline: the last run found, the bounds of the proof, or why there is no proof.
+    pub sentence: String,
+    /// If fewer runs were found than asked for: why that is no proof.
+    pub no_proof: Option<NoProof>,
+    /// The runs, oldest first.
+    pub found: Vec<FoundRun>,
+    /// The work done.
+    pub progress: FindProgress,
+}
+
+impl Report {
+    /// Returns what the proof covers, if there is one.
+    pub fn proof_bounds(&self) -> Option<&str> {
+        (self.verdict == Verdict::Impossible).then_some(&self.sentence)
+    }
+}
+
+/// Whether a run reaches the condition. Its JSON is `found`, `impossible` or `not-found`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Verdict {
+    /// At least one does.
+    Found,
+    /// None within the bounds does. That is proved.
+    Impossible,
+    /// None was found, but one may exist.
+    NotFound,
+}
+
+/// A run that reaches the condition, shortened.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FoundRun {
+    /// The run. The condition holds at its last step.
+    pub recipe: Recipe,
+    /// The run in the run language. It opens at the step where the search began.
+    pub text: String,
+    /// The number of faults that the search added, without early timers.
+    pub faults: u32,
+    /// The number of timers that it fired before they were due.
+    pub early_timers: u32,
+    /// The number of operations that it added.
+    pub operations: u32,
+    /// The step and those numbers, as a sentence.
+    pub sentence: String,
+}
+
+fn caveat(why: NoProof) -> String {
+    format!("This is no proof: {}. Such a run may still exist.", why.reason())
+}

@@ -1,1 +1,139 @@
-//! The likelihood tool.
+//! Measures from which step on a run's bad outcome was likely, by continuing many steps under other seeds.
+//!
+//! [`Task::advance`] does all of the work on one thread. To spread it, start a further task from [`Likelihood::sampler_request`] on
+//! each thread, hand out the first task's [batches](Likelihood::next_batch), [play](Likelihood::sample) them there, and
+//! [add](Likelihood::add) the tallies to the first task in any order. The report is the same.
+
+mod report;
+
+pub use report::{Continuation, Report, Verdict, describe_jump, percent};
+
+use crate::{Status, Task};
+use playground_core::recipe::Recipe;
+use playground_core::registry::{Entry, find_among};
+use playground_core::search::{
+    Batch, Curve, Estimator, Experiment, Jump, LaterActions, Outcome, Sampler, SearchError, Tally,
+};
+use playground_core::session::Session;
+use playground_core::time::Time;
+use playground_core::view::StepView;
+use serde::{Deserialize, Serialize};
+use std::cell::RefCell;
+
+/// The default number of continuations.
+pub const SAMPLES_DEFAULT: u32 = 2_000;
+/// The steps of a jump are listed if they are at most this many.
+const JUMP_STEPS_MAX: u64 = 5;
+
+/// What to measure.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Request {
+    /// The whole run.
+    pub run: Recipe,
+    /// What makes a continuation bad; `None` for the worst thing in the run.
+    pub outcome: Option<Outcome>,
+    /// What continuations do with the run's later actions; `None` for the first choice that leaves the outcome open at step 0.
+    pub later: Option<LaterActions>,
+    /// The simulated time at which a continuation ends; `None` for a while after the run went bad.
+    pub horizon: Option<Time>,
+    /// The number of continuations in all.
+    pub samples: u32,
+}
+
+/// The measurement of one curve. A slice is one batch of continuations.
+pub struct Likelihood {
+    entry: &'static Entry,
+    run: Recipe,
+    samples: u32,
+    /// A report replays two continuations. That moves the sampler's session, but changes none of its results.
+    sampler: RefCell<Sampler>,
+    estimator: Estimator,
+}
+
+impl Likelihood {
+    /// Returns what is measured, with every default resolved.
+    pub fn experiment(&self) -> Experiment {
+        self.sampler.borrow().experiment().clone()
+    }
+
+    /// Returns the request for a task that samples as this one does, without choosing the defaults again.
+    pub fn sampler_request(&self) -> Request {
+        let Experiment { outcome, later, until, .. } = self.experiment();
+        let (run, samples) = (self.run.clone(), self.samples);
+        Request { run, outcome: Some(outcome), later: Some(later), horizon: Some(until), samples }
+    }
+
+    /// Hands out a batch. Returns `None` while a round waits for its tallies, and when the curve is done.
+    pub fn next_batch(&mut self) -> Option<Batch> {
+        self.estimator.next_batch()
+    }
+
+    /// Plays a batch, or a part of one.
+    pub fn sample(&mut self, batch: Batch) -> Tally {
+        self.sampler.get_mut().sample(batch)
+    }
+
+    /// Adds the results of a batch, or of a part of one.
+    pub fn add(&mut self, tally: Tally) {
+        self.estimator.add(tally);
+    }
+
+    /// Returns whether every continuation has been added.
+    pub fn is_done(&self) -> bool {
+        self.estimator.is_done()
+    }
+
+    /// Returns the steps across the jump; none if there is no jump, or if they are too many to list.
+    pub fn jump_steps(&self) -> Vec<StepView> {
+        let steps = self.progress().jump.map(|jump| jump.before.step + 1..jump.after.step + 1);
+        let few = steps.filter(|steps| steps.end - steps.start <= JUMP_STEPS_MAX);
+        few.map_or(vec![], |steps| self.open().steps(steps))
+    }
+
+    fn open(&self) -> Box<dyn Session> {
+        self.entry.open(&self.run).expect("the sampler has opened this run")
+    }
+}
+
+impl Task for Likelihood {
+    type Request = Request;
+    type Error = SearchError;
+    type Progress = Curve;
+    type Report = Report;
+
+    fn start(protocols: &'static [Entry], request: Request) -> Result<Self, SearchError> {
+        let Request { run, outcome, later, horizon, samples } = request;
+        let entry = find_among(protocols, &run.protocol)?;
+        let sampler = Sampler::new(entry, &run, outcome, later, horizon)?;
+        let estimator = Estimator::new(&sampler, samples)?;
+        Ok(Self { entry, run, samples, sampler: sampler.into(), estimator })
+    }
+
+    fn advance(&mut self) -> Status {
+        if let Some(batch) = self.next_batch() {
+            let tally = self.sample(batch);
+            self.add(tally);
+        }
+        if self.is_done() { Status::Finished } else { Status::Running }
+    }
+
+    fn progress(&self) -> Curve {
+        self.estimator.curve()
+    }
+
+    fn report(&self) -> Report {
+        let (curve, mut session) = (self.progress(), self.open());
+        let times = curve.points.iter().map(|point| session.time_of(point.step)).collect();
+        let [bad, good] = [Jump::bad, Jump::good].map(|pick| {
+            let (step, seed) = pick(curve.jump.as_ref()?)?;
+            Some(Continuation { step, link: self.sampler.borrow_mut().continuation(step, seed).to_link() })
+        });
+        let verdict = match curve.jump {
+            _ if !self.is_done() => Verdict::Unfinished,
+            Some(_) => Verdict::Jump,
+            None => Verdict::NoJump,
+        };
+        let (sentence, caveat) = (describe_jump(&curve, self.is_done()), report::caveat(&curve));
+        Report { verdict, sentence, caveat, experiment: self.experiment(), curve, times, bad, good }
+    }
+}

@@ -1,1 +1,104 @@
-//! The shorten tool.
+//! Removes the actions that a run does not need for its outcome.
+
+use crate::text::counted;
+use crate::{Status, Task};
+use playground_core::recipe::Recipe;
+use playground_core::registry::{Entry, find_among};
+use playground_core::script;
+use playground_core::search::{Outcome, SearchError, ShortenProgress, Shortened, Shortener};
+use serde::{Deserialize, Serialize};
+
+/// What to shorten.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Request {
+    /// The whole run.
+    pub run: Recipe,
+    /// What it must keep; `None` for the worst thing in it.
+    pub outcome: Option<Outcome>,
+}
+
+/// The shortening of one run. A slice is one attempt.
+pub struct Shorten {
+    entry: &'static Entry,
+    shortener: Shortener,
+    steps_before: u64,
+}
+
+impl Task for Shorten {
+    type Request = Request;
+    type Error = SearchError;
+    type Progress = ShortenProgress;
+    type Report = Report;
+
+    fn start(protocols: &'static [Entry], Request { run, outcome }: Request) -> Result<Self, SearchError> {
+        let entry = find_among(protocols, &run.protocol)?;
+        Ok(Self { entry, shortener: Shortener::new(entry, &run, outcome)?, steps_before: run.length })
+    }
+
+    fn advance(&mut self) -> Status {
+        if self.shortener.advance() { Status::Running } else { Status::Finished }
+    }
+
+    fn progress(&self) -> ShortenProgress {
+        self.shortener.progress()
+    }
+
+    fn report(&self) -> Report {
+        let Shortened { recipe, outcome, progress, .. } = self.shortener.best();
+        let verdict = if progress.is_minimal { Verdict::Minimal } else { Verdict::Unfinished };
+        let headline = if progress.actions < progress.actions_before {
+            let before = counted(progress.actions_before as u64, "action");
+            format!("Shortened from {before} to {}", progress.actions)
+        } else if progress.is_minimal {
+            "No action can be removed".into()
+        } else {
+            "No action has been removed".into()
+        };
+        let kept = describe_outcome(&outcome);
+        let sentence = match (verdict, progress.actions) {
+            (Verdict::Unfinished, _) => format!("The run reaches {kept}, but may need fewer actions."),
+            (Verdict::Minimal, 0) => format!("The run needs no action to reach {kept}."),
+            (Verdict::Minimal, _) => {
+                format!("Without any single one of these actions, the run no longer reaches {kept}.")
+            }
+        };
+        let text = script::write(self.entry, &recipe, 0).expect("the shortener has played this run");
+        let steps_before = self.steps_before;
+        Report { verdict, headline, sentence, recipe, text, outcome, steps_before, progress }
+    }
+}
+
+/// The shortest run so far.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Report {
+    /// Whether a further action can be removed.
+    pub verdict: Verdict,
+    /// How many actions were removed, without a full stop.
+    pub headline: String,
+    /// The verdict as a sentence.
+    pub sentence: String,
+    /// The run. Its last step has the outcome.
+    pub recipe: Recipe,
+    /// The run in the run language.
+    pub text: String,
+    /// The outcome that it keeps.
+    pub outcome: Outcome,
+    /// The length of the original run, in steps.
+    pub steps_before: u64,
+    /// The numbers of actions and attempts.
+    pub progress: ShortenProgress,
+}
+
+/// Whether a further action can be removed.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Verdict {
+    /// No single one can.
+    Minimal,
+    /// Some have not been tried.
+    Unfinished,
+}
+
+/// Returns an outcome's condition in quotation marks, and when it must hold.
+pub fn describe_outcome(Outcome { condition, at_end }: &Outcome) -> String {
+    format!("“{condition}”{}", if *at_end { " at the end" } else { "" })
+}

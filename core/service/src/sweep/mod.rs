@@ -1,1 +1,73 @@
-//! The sweep tool.
+//! Plays a run under many seeds, and collects its measures.
+//!
+//! [`Sweep`] plays a range of seeds in order. To spread the work, let threads share its [`Plan`], or give workers disjoint ranges,
+//! and [merge](Report::merge) their reports in any order. The measures have the same values for the same seeds.
+
+mod plan;
+mod report;
+mod tally;
+
+pub use plan::{Plan, Source};
+pub use report::{Measure, Report, Verdict};
+pub use tally::Tally;
+
+use crate::{Status, Task};
+use playground_core::recipe::Recipe;
+use playground_core::registry::{Entry, find_among};
+use serde::{Deserialize, Serialize};
+use std::ops::Range;
+
+/// What to play.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Request {
+    /// The run whose commands are repeated. If it has no steps, its protocol runs by itself for ten seconds.
+    pub run: Recipe,
+    /// Parameters that replace those of the run, by id.
+    pub overrides: Vec<(String, u64)>,
+    /// The seeds.
+    pub seeds: Range<u64>,
+}
+
+/// A sweep of all measures. A slice is one seed, and the progress is the number of seeds played.
+pub struct Sweep {
+    plan: Plan,
+    /// The seeds that have not been played.
+    seeds: Range<u64>,
+    report: Report,
+}
+
+impl Task for Sweep {
+    type Request = Request;
+    type Error = String;
+    type Progress = u64;
+    type Report = Report;
+
+    fn start(protocols: &'static [Entry], request: Request) -> Result<Self, String> {
+        let Request { run, overrides, seeds } = request;
+        let entry = find_among(protocols, &run.protocol).map_err(|error| error.to_string())?;
+        let source = if run.length == 0 { Source::idle() } else { Source::commands(entry, &run)? };
+        let mut params = run.params;
+        params.retain(|(id, _)| overrides.iter().all(|(other, _)| other != id));
+        params.extend(overrides);
+        let plan = Plan::new(entry, params, source, None)?;
+        let report = plan.empty_report(seeds.end.saturating_sub(seeds.start));
+        Ok(Self { plan, seeds, report })
+    }
+
+    fn advance(&mut self) -> Status {
+        if self.report.verdict() == Verdict::Unfinished
+            && let Some(seed) = self.seeds.next()
+        {
+            self.plan.play(seed, &mut self.report);
+        }
+        if self.report.verdict() == Verdict::Unfinished { Status::Running } else { Status::Finished }
+    }
+
+    fn progress(&self) -> u64 {
+        self.report.runs
+    }
+
+    fn report(&self) -> Report {
+        self.report.clone()
+    }
+}

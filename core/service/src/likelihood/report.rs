@@ -1,0 +1,85 @@
+//! The result of a measurement, and the sentences about its curve.
+
+use crate::text::counted;
+use playground_core::search::{Curve, Experiment, Jump};
+use playground_core::time::Time;
+use serde::{Deserialize, Serialize};
+
+/// A curve, and what it shows.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Report {
+    /// Whether the curve rises clearly.
+    pub verdict: Verdict,
+    /// Where it rises most, as a sentence.
+    pub sentence: String,
+    /// A sentence about the continuations that reached the step limit, if any did.
+    pub caveat: Option<String>,
+    /// What was measured.
+    pub experiment: Experiment,
+    /// The points and the jump.
+    pub curve: Curve,
+    /// The simulated time of each point.
+    pub times: Vec<Time>,
+    /// A continuation from the jump that has the outcome.
+    pub bad: Option<Continuation>,
+    /// A continuation from the jump that ends without it.
+    pub good: Option<Continuation>,
+}
+
+/// Whether a curve rises clearly.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Verdict {
+    /// It does, at [`Curve::jump`].
+    Jump,
+    /// It does not.
+    NoJump,
+    /// Some continuations have not been played, so a jump may still appear or move.
+    Unfinished,
+}
+
+/// One continuation, as an ordinary run.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Continuation {
+    /// The last step that it shares with the measured run.
+    pub step: u64,
+    /// Its link, without a step.
+    pub link: String,
+}
+
+impl Continuation {
+    /// Returns the link that opens it at [`Continuation::step`].
+    pub fn address(&self) -> String {
+        format!("{}@{}", self.link, self.step)
+    }
+}
+
+/// Says where a curve rises most. `is_done` is whether it has all of its continuations.
+pub fn describe_jump(curve: &Curve, is_done: bool) -> String {
+    let so_far = if is_done { "" } else { " so far" };
+    let Some(Jump { before, after, .. }) = curve.jump else {
+        return format!("No step stands out{so_far}: the share has no clear jump.");
+    };
+    let place = match before.step + 1 {
+        first if first == after.step => format!("at step {first}"),
+        first => format!("over steps {first} to {}", after.step),
+    };
+    let (before, after) = (percent(before.share()), percent(after.share()));
+    format!("The steepest clear rise{so_far} is {place}: from {before} to {after}.")
+}
+
+/// Returns a share in whole per cent. Only none is 0 %, and only all are 100 %.
+pub fn percent(share: f64) -> String {
+    match (share * 100.0).round() as u32 {
+        0 if share > 0.0 => "<1 %".into(),
+        100 if share < 1.0 => ">99 %".into(),
+        rounded => format!("{rounded} %"),
+    }
+}
+
+pub(super) fn caveat(curve: &Curve) -> Option<String> {
+    let count: u32 = curve.points.iter().map(|point| point.undecided).sum();
+    (count > 0).then(|| {
+        let continuations = counted(count.into(), "continuation");
+        format!("Undecided: {continuations} reached the step limit first. Undecided ones count as not bad.")
+    })
+}

@@ -1,0 +1,111 @@
+//! What a sweep plays under each seed, and what it measures.
+
+use super::report::{Measure, Report};
+use playground_core::recipe::Recipe;
+use playground_core::registry::Entry;
+use playground_core::script::{Note, Script, did_you_mean};
+use playground_core::sweep::{Interventions, Played};
+use playground_core::view::MeasureView;
+
+/// The run of a sweep and its measures. Threads can share it.
+pub struct Plan {
+    entry: &'static Entry,
+    params: Vec<(String, u64)>,
+    source: Source,
+    measures: Vec<MeasureView>,
+}
+
+impl Plan {
+    /// Plans runs with these parameters. `measure` is the id of the only measure to keep; `None` keeps all.
+    ///
+    /// # Errors
+    /// A parameter is invalid, or the protocol has no such measure with these parameters. The error is a clause.
+    pub fn new(
+        entry: &'static Entry,
+        params: Vec<(String, u64)>,
+        source: Source,
+        measure: Option<&str>,
+    ) -> Result<Self, String> {
+        let slug = entry.meta.slug;
+        let session = entry.open(&Recipe { params: params.clone(), ..Recipe::new(slug) });
+        let mut measures = entry.measure(&*session.map_err(|error| error.to_string())?).values;
+        if let Some(id) = measure {
+            let known: Vec<_> = measures.iter().map(|measure| measure.id).collect();
+            if known.is_empty() {
+                return Err(format!("“{slug}” has no measures"));
+            }
+            let index = known.iter().position(|known| *known == id).ok_or_else(|| {
+                let hint = did_you_mean(id, known.iter().copied());
+                format!("there is no measure “{id}”: wanted one of {}{hint}", known.join(", "))
+            })?;
+            measures = vec![measures.swap_remove(index)];
+        }
+        Ok(Self { entry, params, source, measures })
+    }
+
+    /// Returns the report before the first of `runs_planned` runs.
+    pub fn empty_report(&self, runs_planned: u64) -> Report {
+        Report::new(runs_planned, self.measures.iter().map(Measure::new).collect())
+    }
+
+    /// Plays one seed, and adds it to a report of this plan.
+    pub fn play(&self, seed: u64, report: &mut Report) {
+        let start = Recipe { params: self.params.clone(), seed, ..Recipe::new(self.entry.meta.slug) };
+        match (self.source.play)(self.entry, start) {
+            Ok((Played { session, left_out }, notes)) => {
+                report.add_run(seed, &self.entry.measure(&*session).values, left_out);
+                for note in notes {
+                    report.add_note(note.line, seed, format!("{}, seed {seed}, {note}", self.source.name));
+                }
+            }
+            Err(reason) => report.add_failure(seed, reason),
+        }
+    }
+}
+
+/// What happens in each run.
+pub struct Source {
+    /// What notes call it.
+    name: String,
+    // A closure rather than an enum, because playing a run text links every protocol into the program.
+    play: Box<Play>,
+}
+
+/// Plays on the run that a recipe without commands begins. An error is a clause that names the seed.
+type Play = dyn Fn(&Entry, Recipe) -> Result<(Played, Vec<Note>), String> + Send + Sync;
+
+impl Source {
+    /// The protocol runs by itself for ten seconds.
+    pub fn idle() -> Self {
+        Self::repeating(Interventions::none())
+    }
+
+    /// The commands of a run are repeated: see [`Interventions`].
+    ///
+    /// # Errors
+    /// The run cannot be opened.
+    pub fn commands(entry: &Entry, run: &Recipe) -> Result<Self, String> {
+        Interventions::of(entry, run).map(Self::repeating).map_err(|error| error.to_string())
+    }
+
+    /// A run text is played as it is written. `name` is what errors and notes call it.
+    pub fn text(text: String, name: String) -> Self {
+        let own_name = name.clone();
+        let play = move |_: &Entry, start: Recipe| {
+            let seed = start.seed;
+            let played = Script::parse_as(&text, start).and_then(|own| own.play_with_notes(&mut |_| ()));
+            let (opened, notes) = played.map_err(|error| format!("{own_name}, seed {seed}, {error}"))?;
+            let mut session = opened.session;
+            session.seek(session.recipe().length);
+            Ok((Played { session, left_out: 0 }, notes))
+        };
+        Self { name, play: Box::new(play) }
+    }
+
+    fn repeating(commands: Interventions) -> Self {
+        let play = move |entry: &Entry, start: Recipe| {
+            commands.play(entry, &start).map(|played| (played, vec![])).map_err(|error| error.to_string())
+        };
+        Self { name: String::new(), play: Box::new(play) }
+    }
+}

@@ -1,0 +1,126 @@
+//! The results of some seeds of a sweep.
+
+use super::tally::Tally;
+use crate::text::{counted, grouped};
+use playground_core::measure::Unit;
+use playground_core::view::MeasureView;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+
+/// The results of some seeds. Reports merge, so the verdict and the sentence are computed from the counts.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Report {
+    /// The number of seeds that were asked for.
+    pub runs_planned: u64,
+    /// The number of seeds played.
+    pub runs: u64,
+    /// The measures, in the protocol's order.
+    pub measures: Vec<Measure>,
+    /// For each line of a run text that has a note: the least seed with one, and the note.
+    notes: BTreeMap<u32, (u64, String)>,
+    /// The least seed that could not be played, and why.
+    failure: Option<(u64, String)>,
+}
+
+impl Report {
+    pub(super) fn new(runs_planned: u64, measures: Vec<Measure>) -> Self {
+        Self { runs_planned, runs: 0, measures, notes: BTreeMap::new(), failure: None }
+    }
+
+    /// Returns whether every seed has been played.
+    pub fn verdict(&self) -> Verdict {
+        match self.failure {
+            Some(_) => Verdict::Failed,
+            None if self.runs < self.runs_planned => Verdict::Unfinished,
+            None => Verdict::Complete,
+        }
+    }
+
+    /// Returns the verdict as a sentence.
+    pub fn sentence(&self) -> String {
+        match self.failure() {
+            Some(reason) => format!("The sweep failed: {reason}."),
+            None => format!("Played {} of {}.", grouped(self.runs), counted(self.runs_planned, "run")),
+        }
+    }
+
+    /// Returns why a seed could not be played, as a clause. Of several such seeds, it is about the least.
+    pub fn failure(&self) -> Option<&str> {
+        self.failure.as_ref().map(|(_, reason)| reason.as_str())
+    }
+
+    /// Returns one note for each line of the run text that did less than it says under some seed.
+    pub fn notes(&self) -> impl Iterator<Item = &str> {
+        self.notes.values().map(|(_, note)| note.as_str())
+    }
+
+    /// Adds the report of other seeds under the same plan. Only the order of the values depends on the order of merging.
+    pub fn merge(&mut self, other: Self) {
+        self.runs_planned += other.runs_planned;
+        self.runs += other.runs;
+        for (own, other) in self.measures.iter_mut().zip(other.measures) {
+            own.tally.add(other.tally);
+            own.seeds.extend(other.seeds);
+        }
+        other.notes.into_iter().for_each(|(line, (seed, note))| self.add_note(line, seed, note));
+        if let Some((seed, reason)) = other.failure {
+            self.add_failure(seed, reason);
+        }
+    }
+
+    pub(super) fn add_run(&mut self, seed: u64, measured: &[MeasureView], left_out: u64) {
+        self.runs += 1;
+        for measure in &mut self.measures {
+            let view = measured.iter().find(|view| view.id == measure.id);
+            measure.tally.record(seed, view, left_out);
+            measure.seeds.extend(view.and_then(|view| view.value).map(|_| seed));
+        }
+    }
+
+    pub(super) fn add_note(&mut self, line: u32, seed: u64, note: String) {
+        if self.notes.get(&line).is_none_or(|(known, _)| seed < *known) {
+            self.notes.insert(line, (seed, note));
+        }
+    }
+
+    pub(super) fn add_failure(&mut self, seed: u64, reason: String) {
+        if self.failure.as_ref().is_none_or(|(known, _)| seed < *known) {
+            self.failure = Some((seed, reason));
+        }
+    }
+}
+
+/// Whether every seed of a sweep has been played.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Verdict {
+    /// It has.
+    Complete,
+    /// Some are still to be played.
+    Unfinished,
+    /// One cannot be played.
+    Failed,
+}
+
+/// One measure over the runs of a sweep.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Measure {
+    /// Its stable name.
+    pub id: String,
+    /// Its display name.
+    pub title: String,
+    /// The sentence that defines it.
+    pub text: String,
+    /// Its unit.
+    pub unit: Unit,
+    /// Its values, and what theory predicts.
+    pub tally: Tally,
+    /// The seed of each of the tally's values.
+    pub seeds: Vec<u64>,
+}
+
+impl Measure {
+    pub(super) fn new(view: &MeasureView) -> Self {
+        let (id, title, text) = (view.id.into(), view.title.into(), view.text.into());
+        Self { id, title, text, unit: view.unit, tally: Tally::default(), seeds: vec![] }
+    }
+}

@@ -1,0 +1,47 @@
+//! Finding a run.
+
+use crate::{finish, start};
+use playground_core::recipe::Recipe;
+use playground_core::search::{FindQuery, NoProof};
+use playground_service::Task;
+use playground_service::find::{Find, Request, Verdict};
+
+fn two_leaders() -> Request {
+    Request::new(Recipe::new("raft"), FindQuery::new("there are two leaders"))
+}
+
+#[test]
+fn asking_for_another_run_gives_what_a_higher_count_gives() {
+    let mut task: Find = start(two_leaders());
+    let first = finish(&mut task);
+    assert_eq!((first.verdict, first.found.len(), first.no_proof), (Verdict::Found, 1, None));
+    task.find_another();
+    let both = finish(&mut task);
+    assert_ne!(both.found[0].recipe, both.found[1].recipe);
+    assert_eq!(both, finish(&mut start::<Find>(Request { count: 2, ..two_leaders() })));
+}
+
+#[test]
+fn a_search_that_stops_right_after_one_of_two_runs_says_that_it_stopped() {
+    let mut task: Find = start(Request { count: 2, ..two_leaders() });
+    task.advance_until(|task| !task.report().found.is_empty());
+    let report = task.report();
+    assert_eq!((report.verdict, report.no_proof), (Verdict::Found, Some(NoProof::Unfinished)));
+    assert_eq!(report.headline, "No other run found");
+}
+
+#[test]
+fn only_the_finished_search_claims_a_proof() {
+    let three_servers = Recipe { params: vec![("n".into(), 3)], ..Recipe::new("raft") };
+    let query = FindQuery { faults: 0, operations: 0, runs: 5, timers: 1, ..FindQuery::new("two leaders") };
+    let mut task: Find = start(Request::new(three_servers, query));
+    task.advance_until(|task| {
+        let report = task.report();
+        assert_eq!((report.verdict, report.proof_bounds()), (Verdict::NotFound, None));
+        assert_eq!(report.sentence, "This is no proof: the search was stopped. Such a run may still exist.");
+        false
+    });
+    let report = finish(&mut task);
+    assert_eq!((report.verdict, report.no_proof), (Verdict::Impossible, None));
+    assert!(report.proof_bounds().unwrap().contains("0 crashes, 0 operations and 1 timeout"));
+}

@@ -1,0 +1,38 @@
+//! Tests of the tasks that find, shorten, measure and compare runs.
+
+mod compare;
+mod find;
+mod likelihood;
+mod shorten;
+mod sweep;
+
+use playground_core::recipe::Recipe;
+use playground_core::registry::{self, catalogue};
+use playground_service::{Status, Task};
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+
+/// Returns the whole run of a scenario.
+fn scenario(slug: &str, id: &str) -> Recipe {
+    registry::find(slug).unwrap().scenario(id).unwrap().session.recipe()
+}
+
+/// Returns a value as it arrives in a worker, or back from one.
+fn sent<T: Serialize + DeserializeOwned>(value: &T) -> T {
+    postcard::from_bytes(&postcard::to_allocvec(value).unwrap()).unwrap()
+}
+
+/// Starts a task from a request that must be valid.
+fn start<T: Task>(request: T::Request) -> T {
+    T::start(catalogue(), sent(&request)).unwrap_or_else(|error| panic!("{error}"))
+}
+
+/// Advances a task to its end, checks that it stays there, and returns its report.
+fn finish<T: Task<Report: PartialEq + std::fmt::Debug>>(task: &mut T) -> T::Report {
+    task.advance_until(|_| false);
+    let report = task.report();
+    assert_eq!(task.advance(), Status::Finished);
+    assert_eq!(sent(&task.report()), report);
+    sent(&task.progress());
+    report
+}
