@@ -1,11 +1,14 @@
 //! `quorum compare`.
 
 use super::steps;
-use crate::error::{Result, Status};
+use crate::error::{Error, Result, Status};
 use crate::input::run::{RUN_FORMS, Run};
 use crate::output::report::{PLAIN, Report, STRONG};
 use crate::output::{Console, FormatOptions};
-use playground_course::side_by_side::{Alignment, Difference, align};
+use playground_core::registry::catalogue;
+use playground_course::side_by_side::Alignment;
+use playground_service::Task;
+use playground_service::compare::difference::{Difference, Event, FirstDifference, Request};
 use serde_json::{Value, json};
 
 const EXAMPLES: &str = "\
@@ -32,31 +35,36 @@ pub(crate) struct Compare {
 
 impl Compare {
     pub(super) fn run(&self, console: &mut Console<'_>) -> Result<Status> {
-        let mut open = |word: &str| Run::named(word, console)?.open(console).map(|opened| opened.session);
-        let alignment = align(&mut [open(&self.first)?, open(&self.second)?])?;
+        let mut open = |word: &str| Run::named(word, console)?.open(console).map(|own| own.session.recipe());
+        let request = Request { runs: [open(&self.first)?, open(&self.second)?] };
+        let mut task = FirstDifference::start(catalogue(), request).map_err(Error::Message)?;
+        task.advance_until(|_| false);
+        let result = task.report();
+        let difference = result.difference().map_err(|reason| Error::Message(reason.into()))?;
         if self.format.wants_summary(console) {
-            console.report(|report| summarize(report, &alignment))?;
+            let (_, alignment) = task.into_aligned_runs().expect("the runs have been compared");
+            console.report(|report| {
+                report.paragraph(STRONG, &format!("{} {}", result.headline, result.sentence));
+                add_details(report, &alignment);
+            })?;
         } else {
             console.print_json(json!({
-                "difference": alignment.difference.as_ref().map(difference_json),
-                "end_times_us": alignment.end_times.map(|time| time.us()),
+                "difference": difference.map(difference_json),
+                "end_times_us": result.end_times.map(|time| time.us()),
             }))?;
         }
         Ok(Status::Success)
     }
 }
 
-fn summarize(report: &mut Report, alignment: &Alignment) {
+/// Adds the differing event of each run, or else which run ends earlier.
+fn add_details(report: &mut Report, alignment: &Alignment) {
     let Some(difference) = &alignment.difference else {
-        let ending = alignment
-            .ends_first
-            .map(|side| format!(" The {} run ends earlier, at {}.", SIDES[side], alignment.end_times[side]));
-        return report.paragraph(
-            STRONG,
-            &format!("No difference for as long as both runs last.{}", ending.unwrap_or_default()),
-        );
+        if let Some(side) = alignment.ends_first {
+            report.paragraph(PLAIN, &format!("The {} run ends earlier.", SIDES[side]));
+        }
+        return;
     };
-    report.paragraph(STRONG, &format!("The runs first differ in an event's {}.", difference.kind.id()));
     for (side, event) in difference.events.iter().enumerate() {
         report.heading(&format!("In the {} run", SIDES[side]));
         match event {
@@ -69,10 +77,7 @@ fn summarize(report: &mut Report, alignment: &Alignment) {
     }
 }
 
-fn difference_json(difference: &Difference) -> Value {
-    let events = difference.events.iter().enumerate().map(|(side, event)| {
-        let event = event.as_ref()?;
-        Some(json!({ "step": event.step, "time_us": event.at.us(), "text": event.title.plain(), "effect": difference.kind.effect(side) }))
-    });
-    json!({ "kind": difference.kind.id(), "events": events.collect::<Vec<_>>() })
+fn difference_json(Difference { kind, events }: &Difference) -> Value {
+    let event = |Event { step, at, text, effect }: &Event| json!({ "step": step, "time_us": at.us(), "text": text, "effect": effect });
+    json!({ "kind": kind, "events": events.each_ref().map(|own| own.as_ref().map(event)) })
 }

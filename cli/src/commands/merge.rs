@@ -1,10 +1,11 @@
 //! `quorum merge`.
 
-use super::sweep::{Outcome, Shard, ShardRecord, Tally};
+use super::sweep::{Outcome, Shard, ShardRecord};
 use crate::error::{Result, Status, error};
 use crate::input::file::read_text;
 use crate::output::{Console, FormatOptions};
 use crate::work::Partial;
+use playground_service::sweep::Tally;
 use serde_json::error::Category;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};

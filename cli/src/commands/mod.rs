@@ -25,7 +25,8 @@ pub(crate) enum Command {
     Replay(replay::Replay),
     Explore(explore::Explore),
     Find(search::Find),
-    Shrink(search::Shrink),
+    #[command(visible_alias = "shrink")]
+    Shorten(search::Shorten),
     Likelihood(search::Likelihood),
     Compare(compare::Compare),
     Sweep(sweep::Sweep),
@@ -45,7 +46,7 @@ impl Command {
             Self::Replay(command) => command.run(console),
             Self::Explore(command) => command.run(console),
             Self::Find(command) => command.run(console),
-            Self::Shrink(command) => command.run(console),
+            Self::Shorten(command) => command.run(console),
             Self::Likelihood(command) => command.run(console),
             Self::Compare(command) => command.run(console),
             Self::Sweep(command) => command.run(console),

@@ -8,7 +8,7 @@ const SUBCOMMANDS: [&str; 15] = [
     "replay",
     "explore",
     "find",
-    "shrink",
+    "shorten",
     "likelihood",
     "compare",
     "sweep",
@@ -27,7 +27,7 @@ fn every_mistake_in_the_arguments_is_one_line() {
     for (line, wanted) in [
         (
             "explor",
-            "there is no command “explor”: wanted catalogue, replay, explore, find, shrink, likelihood, compare, sweep, merge, linearizable, test, export, lesson, grade or completions (did you mean “explore”?)",
+            "there is no command “explor”: wanted catalogue, replay, explore, find, shorten, likelihood, compare, sweep, merge, linearizable, test, export, lesson, grade or completions (did you mean “explore”?)",
         ),
         ("--fast", "there is no option “--fast”: “quorum --help” lists them"),
         (
@@ -64,6 +64,24 @@ fn the_last_of_a_repeated_option_counts_in_either_spelling() {
     assert_eq!(json("explore raft --max-states 7 --max-states=9", "")["distinct"], 9);
     assert_eq!(json("explore --max-states 7 raft --text --json", "")["distinct"], 7);
     assert_eq!(output("replay raft --past 5", ""), output("replay raft --past=5", ""));
+}
+
+#[test]
+fn older_names_are_synonyms() {
+    let bad_run = "primary-backup/ok-and-lost";
+    assert_eq!(output(&format!("shrink {bad_run}"), ""), output(&format!("shorten {bad_run}"), ""));
+    for option in ["--random-runs", "--futures"] {
+        assert_eq!(json(&format!("explore raft --max-states 1 {option} 3"), "")["futures"], 3, "{option}");
+    }
+    for option in ["--random-runs", "--runs"] {
+        let words = ["raft", "--until", "election-safety is broken", "--max-states", "0", option, "3"];
+        let found: serde_json::Value = serde_json::from_str(&run("find", &words, b"").1).unwrap();
+        assert_eq!(found["runs"], 3, "{option}");
+    }
+    let states =
+        |options| json(&format!("explore primary-backup --timers 0 {options}"), "")["distinct"].clone();
+    assert_eq!(states("--operations 1"), states("--commands 1"));
+    assert_ne!(states("--operations 1"), states(""));
 }
 
 #[test]

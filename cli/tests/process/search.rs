@@ -1,4 +1,4 @@
-//! `quorum find`, `quorum shrink`, `quorum likelihood` and `quorum compare`.
+//! `quorum find`, `quorum shorten`, `quorum likelihood` and `quorum compare`.
 
 use crate::support::{json, output, run, run_line};
 use serde_json::{Value, json};
@@ -39,7 +39,7 @@ fn a_proof_is_told_from_a_search_that_stopped() {
         "0",
         "--operations",
         "0",
-        "--runs",
+        "--random-runs",
         "5",
         "--timers",
         "1",
@@ -54,13 +54,14 @@ fn a_proof_is_told_from_a_search_that_stopped() {
         (&sampled["verdict"], &sampled["reason"]),
         (&json!("not-found"), &json!("only random runs were tried"))
     );
-    let stopped = answer("find", &[&words[..], &["--runs", "4000000000", "--time-limit", "50ms"]].concat());
+    let stopped =
+        answer("find", &[&words[..], &["--random-runs", "4000000000", "--time-limit", "50ms"]].concat());
     assert_eq!((&stopped["verdict"], &stopped["partial"]), (&json!("not-found"), &json!("time-limit")));
 }
 
 #[test]
 fn a_shortened_run_is_a_link_and_a_text_that_agree() {
-    let short = json("shrink primary-backup/ok-and-lost", "");
+    let short = json("shorten primary-backup/ok-and-lost", "");
     assert_eq!(
         [&short["actions_before"], &short["actions"], &short["minimal"]],
         [&json!(4), &json!(2), &json!(true)]
@@ -93,7 +94,7 @@ fn bad_input_gets_one_line() {
             "--until, column 1: wanted somebody: n1 to n5, c1, or a role such as leader, not “n9”",
         ),
         (
-            &["shrink", "raft/first-election"],
+            &["shorten", "raft/first-election"],
             "no property fails in this run, and it has no anomaly: give a condition with --until",
         ),
         (&["likelihood", "raft", "--until", "n1 is paused"], "the condition is true at no step of this run"),

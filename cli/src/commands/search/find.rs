@@ -6,13 +6,13 @@ use crate::error::{Result, Status};
 use crate::input::run::RUN_FORMS;
 use crate::input::setup::{Setup, title};
 use crate::output::report::{FAINT, GOOD, Report, STRONG, WARNING};
-use crate::output::text::{counted, grouped};
+use crate::output::text::grouped;
 use crate::output::{Console, FormatOptions};
 use crate::work::{self, Monitor, Partial, TimeLimit};
-use playground_core::script;
-use playground_core::search::{
-    FaultKind, FindPhase, FindQuery, FindVerdict, Finder, Found, NoProof, STATES_MAX,
-};
+use playground_core::registry::catalogue;
+use playground_core::search::{FaultKind, FindPhase, FindQuery, NoProof, STATES_MAX};
+use playground_service::Task;
+use playground_service::find::{self, FoundRun, Request, Verdict};
 use serde_json::{Value, json};
 
 const EXAMPLES: &str = "\
@@ -66,8 +66,8 @@ struct FindBounds {
     #[arg(long, value_name = "N", default_value_t = defaults().timers, value_parser = within(0_u8, 255), help_heading = "Bounds")]
     timers: u8,
     /// Random runs
-    #[arg(long, value_name = "N", default_value_t = defaults().runs, value_parser = within(0, u32::MAX), help_heading = "Bounds")]
-    runs: u32,
+    #[arg(long, alias = "runs", value_name = "N", default_value_t = defaults().runs, value_parser = within(0, u32::MAX), help_heading = "Bounds")]
+    random_runs: u32,
     /// Steps in one random run
     #[arg(long, value_name = "N", default_value_t = defaults().steps, value_parser = within(1, u64::MAX), help_heading = "Bounds")]
     steps: u64,
@@ -80,127 +80,86 @@ fn defaults() -> FindQuery {
     FindQuery::new("")
 }
 
-/// The result of the command.
-struct Answer {
-    finder: Finder,
-    /// The runs found, each with its text.
-    found: Vec<(Found, String)>,
-    partial: Option<Partial>,
-}
-
 impl Find {
     pub(in crate::commands) fn run(&self, console: &mut Console<'_>) -> Result<Status> {
         let mut setup = Setup::new(&self.run, None, console)?;
         self.twin.iter().try_for_each(|id| setup.twin(id))?;
         self.set.iter().try_for_each(|text| setup.set(text))?;
         let start = setup.start(console)?;
-        let FindBounds { faults, ref allow, operations, timers, runs, steps, max_states: states } =
-            self.bounds;
-        let kinds = if allow.is_empty() { defaults().kinds } else { allow.clone() };
-        let query = FindQuery {
-            condition: self.until.clone(),
-            faults,
-            kinds,
-            operations,
-            timers,
-            runs,
-            steps,
-            states,
-        };
-        let finder = Finder::new(setup.entry, &start, query).map_err(explain)?;
-        let mut answer = Answer { finder, found: vec![], partial: None };
+        let heading =
+            format!("{}, from step {}: “{}”", title(setup.entry, &start.params), start.length, self.until);
+        let request = Request { count: self.count, ..Request::new(start, self.bounds.query(&self.until)) };
+        let mut task = find::Find::start(catalogue(), request).map_err(explain)?;
         let monitor = Monitor::start(console.environment, &self.time_limit);
         monitor.phase("{msg} [{bar:30}] {human_pos}/{human_len}");
-        while answer.found.len() < self.count {
-            answer.finder.find_another();
-            answer.partial = self.search(&mut answer.finder, &monitor);
-            let FindVerdict::Found(found) = answer.finder.verdict() else { break };
-            let text = script::write(setup.entry, &found.recipe, start.length)?;
-            answer.found.push((found, text));
-        }
+        let partial = work::drive(&mut task, &monitor, Task::advance, |progress| match progress.phase {
+            FindPhase::Checking => monitor.show(progress.states, self.bounds.max_states, || "states".into()),
+            _ => monitor.show(progress.runs.into(), self.bounds.random_runs.into(), || "random runs".into()),
+        });
         drop(monitor);
+        let result = task.report();
         if self.format.wants_summary(console) {
-            let heading = format!(
-                "{}, from step {}: “{}”",
-                title(setup.entry, &start.params),
-                start.length,
-                self.until
-            );
-            console.report(|report| answer.summarize(report, &heading))?;
+            console.report(|report| summarize(report, &heading, &result, partial))?;
         } else {
-            console.print_json(answer.json(&self.until))?;
+            console.print_json(to_json(&self.until, &result, partial))?;
         }
-        Ok(work::status(answer.partial))
-    }
-
-    fn search(&self, finder: &mut Finder, monitor: &Monitor) -> Option<Partial> {
-        while finder.advance() {
-            if let Some(partial) = monitor.stop() {
-                return Some(partial);
-            }
-            let progress = finder.progress();
-            match progress.phase {
-                FindPhase::Checking => {
-                    monitor.show(progress.states, self.bounds.max_states, || "states".into())
-                }
-                _ => monitor.show(progress.runs.into(), self.bounds.runs.into(), || "random runs".into()),
-            }
-        }
-        None
+        Ok(work::status(partial))
     }
 }
 
-impl Answer {
-    /// Returns why the search found no further run, if that is no proof.
-    fn no_proof(&self) -> Option<NoProof> {
-        if let FindVerdict::NotFound(why) = self.finder.verdict() { Some(why) } else { None }
-    }
-
-    fn summarize(&self, report: &mut Report, heading: &str) {
-        report.paragraph(STRONG, heading);
-        let progress = self.finder.progress();
-        report.facts([("random runs", grouped(progress.runs.into())), ("states", grouped(progress.states))]);
-        for (found, text) in &self.found {
-            let mut parts =
-                vec![counted(found.faults.into(), "fault"), counted(found.operations.into(), "operation")];
-            parts.extend((found.early_timers > 0).then(|| counted(found.early_timers.into(), "early timer")));
-            report.blank();
-            report.paragraph(GOOD, &format!("Found at step {}: {}.", found.recipe.length, parts.join(", ")));
-            print_run(report, text, &found.recipe);
-        }
-        if self.finder.verdict() == FindVerdict::Impossible {
-            report.blank();
-            report.paragraph(GOOD, "Impossible within these bounds.");
-            report.paragraph(FAINT, &self.finder.proof_bounds());
-        } else if let Some(why) = self.no_proof() {
-            let what = if self.found.is_empty() { "Not found" } else { "No other run found" };
-            report.blank();
-            report.paragraph(WARNING, &format!("{what}, but this is no proof: {}.", why.reason()));
-        }
-        if let Some(partial) = self.partial {
-            report.paragraph(WARNING, partial.notice());
+impl FindBounds {
+    fn query(&self, condition: &str) -> FindQuery {
+        FindQuery {
+            condition: condition.into(),
+            faults: self.faults,
+            kinds: if self.allow.is_empty() { defaults().kinds } else { self.allow.clone() },
+            operations: self.operations,
+            timers: self.timers,
+            runs: self.random_runs,
+            steps: self.steps,
+            states: self.max_states,
         }
     }
+}
 
-    fn json(&self, condition: &str) -> Value {
-        let run = |(found, text): &(Found, String)| {
-            json!({
-                "link": found.recipe.to_link(), "step": found.recipe.length, "text": text,
-                "faults": found.faults, "operations": found.operations, "early_timers": found.early_timers,
-            })
-        };
-        let is_impossible = self.finder.verdict() == FindVerdict::Impossible;
-        let progress = self.finder.progress();
+fn summarize(report: &mut Report, heading: &str, result: &find::Report, partial: Option<Partial>) {
+    let find::Report { verdict, headline, sentence, no_proof, found, progress } = result;
+    report.paragraph(STRONG, heading);
+    report.facts([("random runs", grouped(progress.runs.into())), ("states", grouped(progress.states))]);
+    for run in found {
+        report.blank();
+        report.paragraph(GOOD, &run.sentence);
+        print_run(report, &run.text, &run.recipe);
+    }
+    if *verdict == Verdict::Impossible {
+        report.blank();
+        report.paragraph(GOOD, &format!("{headline}."));
+        report.paragraph(FAINT, sentence);
+    } else if no_proof.is_some() {
+        report.blank();
+        report.paragraph(WARNING, &format!("{headline}. {sentence}"));
+    }
+    if let Some(partial) = partial {
+        report.paragraph(WARNING, partial.notice());
+    }
+}
+
+fn to_json(condition: &str, result: &find::Report, partial: Option<Partial>) -> Value {
+    let run = |run: &FoundRun| {
         json!({
-            "condition": condition,
-            "verdict": if is_impossible { "impossible" } else if self.found.is_empty() { "not-found" } else { "found" },
-            "link": self.found.first().map(|(found, _)| found.recipe.to_link()),
-            "found": self.found.iter().map(run).collect::<Value>(),
-            "bounds": is_impossible.then(|| self.finder.proof_bounds()),
-            "reason": self.no_proof().map(NoProof::reason),
-            "runs": progress.runs,
-            "states": progress.states,
-            "partial": self.partial,
+            "link": run.recipe.to_link(), "step": run.recipe.length, "text": run.text,
+            "faults": run.faults, "operations": run.operations, "early_timers": run.early_timers,
         })
-    }
+    };
+    json!({
+        "condition": condition,
+        "verdict": result.verdict,
+        "link": result.found.first().map(|run| run.recipe.to_link()),
+        "found": result.found.iter().map(run).collect::<Value>(),
+        "bounds": result.proof_bounds(),
+        "reason": result.no_proof.map(NoProof::reason),
+        "runs": result.progress.runs,
+        "states": result.progress.states,
+        "partial": partial,
+    })
 }

@@ -1,19 +1,18 @@
-//! `quorum find`, `quorum shrink` and `quorum likelihood`.
+//! `quorum find`, `quorum shorten` and `quorum likelihood`.
 
 mod find;
 mod likelihood;
-mod shrink;
+mod shorten;
 
 pub(super) use find::Find;
 pub(super) use likelihood::Likelihood;
-pub(super) use shrink::Shrink;
+pub(super) use shorten::Shorten;
 
 use crate::error::{Error, Result, error};
 use crate::input::run::{RUN_FORMS, Run};
 use crate::output::Console;
 use crate::output::report::{LITERAL, PLAIN, Report};
 use playground_core::recipe::Recipe;
-use playground_core::registry::{Entry, find};
 use playground_core::search::{Outcome, SearchError};
 
 /// The arguments that name a run and what is bad about it.
@@ -30,9 +29,8 @@ struct BadRun {
 }
 
 impl BadRun {
-    fn open(&self, console: &mut Console<'_>) -> Result<(&'static Entry, Recipe)> {
-        let recipe = Run::named(&self.run, console)?.open(console)?.session.recipe();
-        Ok((find(&recipe.protocol)?, recipe))
+    fn open(&self, console: &mut Console<'_>) -> Result<Recipe> {
+        Ok(Run::named(&self.run, console)?.open(console)?.session.recipe())
     }
 
     fn outcome(&self) -> Option<Outcome> {
@@ -47,11 +45,6 @@ fn explain(error: SearchError) -> Error {
         SearchError::NothingBad => error!("{error} with --until"),
         _ => error.into(),
     }
-}
-
-/// Describes an outcome so that it completes “a run in which …”.
-fn outcome_text(outcome: &Outcome) -> String {
-    format!("“{}”{}", outcome.condition, if outcome.at_end { " at the end" } else { "" })
 }
 
 /// Adds a run as text, and its link.

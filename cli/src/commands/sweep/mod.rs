@@ -1,21 +1,20 @@
 //! `quorum sweep`.
 
 mod outcome;
-mod plan;
+mod play;
 mod seeds;
 mod summary;
-mod tally;
 
 pub(super) use outcome::{Outcome, ShardRecord};
 pub(super) use seeds::Shard;
-pub(super) use tally::Tally;
 
-use crate::error::{Result, Status, error};
+use crate::error::{Error, Result, Status, error};
 use crate::input::run::RUN_FORMS;
-use crate::input::setup::Setup;
+use crate::input::setup::{Setup, title};
 use crate::output::{Console, FormatOptions};
 use crate::work::{self, Monitor, Threads, TimeLimit};
-use plan::Plan;
+use outcome::Identity;
+use playground_service::sweep::{Measure, Plan, Verdict};
 use seeds::Seeds;
 
 const EXAMPLES: &str = "\
@@ -65,15 +64,22 @@ impl Sweep {
         self.set.iter().try_for_each(|text| setup.set(text))?;
         let seeds = self.seeds.ok_or_else(|| error!("sweep wants --seeds A..B"))?;
         let measure = self.measure.as_deref().ok_or_else(|| error!("sweep wants --measure ID"))?;
-        let plan = Plan::new(&setup, measure, console)?;
+        let (params, source, source_hash) = play::source(&setup, console)?;
+        let system = title(setup.entry, &params);
+        let plan = Plan::new(setup.entry, params, source, Some(measure)).map_err(Error::Message)?;
         let shard = self.shard.unwrap_or(Shard::WHOLE);
         let monitor = Monitor::start(console.environment, &self.time_limit);
-        let (tally, notes) = plan.play(seeds, shard, self.threads.count(), &monitor)?;
-        let runs_planned = seeds.count(shard);
-        let partial = monitor.stop().filter(|_| tally.runs < runs_planned);
+        let mut report = play::on_threads(&plan, seeds, shard, self.threads.count(), &monitor);
+        let partial = monitor.stop().filter(|_| report.verdict() == Verdict::Unfinished);
         drop(monitor);
-        notes.into_iter().for_each(|note| console.note(note));
-        let outcome = Outcome { sweep: plan.identity(seeds), shard: self.shard, tally, partial };
+        if let Some(reason) = report.failure() {
+            return Err(Error::Message(reason.into()));
+        }
+        report.notes().for_each(|note| console.note(note.into()));
+        let Measure { id, text, unit, tally, .. } = report.measures.remove(0);
+        let (version, run) = (env!("CARGO_PKG_VERSION").into(), format!("{source_hash:016x}"));
+        let sweep = Identity { version, system, run, seeds, measure: id, measure_text: text, unit };
+        let outcome = Outcome { sweep, shard: self.shard, tally, partial };
         outcome.print(console, &self.format)?;
         Ok(work::status(partial))
     }

@@ -2,12 +2,12 @@
 
 use super::seeds::{Seeds, Shard};
 use super::summary;
-use super::tally::Tally;
 use crate::error::Result;
 use crate::output::{Console, FormatOptions};
 use crate::work::Partial;
 use playground_core::measure::Unit;
 use playground_core::sweep::{Bucket, Spread};
+use playground_service::sweep::Tally;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 

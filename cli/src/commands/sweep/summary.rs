@@ -28,9 +28,8 @@ pub(super) fn write(report: &mut Report, outcome: &Outcome, spread: &Spread) {
             &format!("{} It covers {} of {planned}.", partial.notice(), grouped(tally.runs)),
         );
     }
-    if tally.left_out > 0 {
-        let commands = counted(tally.left_out, "command");
-        report.paragraph(WARNING, &format!("Left out, as impossible under their seeds: {commands}."));
+    if let Some(caveat) = tally.caveat() {
+        report.paragraph(WARNING, &caveat);
     }
     let (Some(&min), Some(&max)) = (spread.values().first(), spread.values().last()) else {
         return report.paragraph(WARNING, "No run had anything to measure.");

@@ -7,11 +7,11 @@ use crate::args::values::{self, choice, within};
 use crate::error::{Result, Status};
 use crate::output::{Console, FormatOptions};
 use crate::work::{self, Monitor, Partial, Threads, TimeLimit};
-use playground_core::recipe::Recipe;
-use playground_core::registry::Entry;
-use playground_core::search::{Batch, Estimator, Experiment, LaterActions, SAMPLES_MAX, Sampler};
+use playground_core::registry::{catalogue, find};
+use playground_core::search::{Batch, LaterActions, SAMPLES_MAX};
 use playground_core::time::Time;
-use report::Answer;
+use playground_service::Task;
+use playground_service::likelihood::{self, Request, SAMPLES_DEFAULT};
 use std::sync::{Mutex, mpsc};
 use std::time::Duration;
 
@@ -43,7 +43,7 @@ pub(crate) struct Likelihood {
     #[arg(long, value_name = "TIME", value_parser = values::duration)]
     horizon: Option<Duration>,
     /// Continuations in all
-    #[arg(long, value_name = "N", default_value_t = 2_000, value_parser = within(100, SAMPLES_MAX))]
+    #[arg(long, value_name = "N", default_value_t = SAMPLES_DEFAULT, value_parser = within(100, SAMPLES_MAX))]
     samples: u32,
     #[command(flatten)]
     threads: Threads,
@@ -55,46 +55,34 @@ pub(crate) struct Likelihood {
 
 impl Likelihood {
     pub(in crate::commands) fn run(&self, console: &mut Console<'_>) -> Result<Status> {
-        let (entry, recipe) = self.bad_run.open(console)?;
+        let run = self.bad_run.open(console)?;
         let horizon =
             self.horizon.map(|horizon| Time(horizon.as_micros().min(Time::NEVER.us().into()) as u64));
-        let mut sampler =
-            Sampler::new(entry, &recipe, self.bad_run.outcome(), self.later, horizon).map_err(explain)?;
-        let mut estimator = Estimator::new(&sampler, self.samples)?;
-        let monitor = Monitor::start(console.environment, &self.time_limit);
-        let partial = self.sample(entry, &recipe, sampler.experiment(), &mut estimator, monitor);
-        let answer = Answer::new(entry, &recipe, &mut sampler, estimator.curve(), partial)?;
+        let (outcome, later, samples) = (self.bad_run.outcome(), self.later, self.samples);
+        let request = Request { run: run.clone(), outcome, later, horizon, samples };
+        let mut task = likelihood::Likelihood::start(catalogue(), request).map_err(explain)?;
+        let partial = self.sample(&mut task, Monitor::start(console.environment, &self.time_limit));
+        let result = task.report();
         if self.format.wants_summary(console) {
-            console.report(|report| answer.summarize(report))?;
+            let title = find(&run.protocol)?.meta.title;
+            console.report(|out| report::summarize(out, title, &result, &task.jump_steps(), partial))?;
         } else {
-            console.print_json(answer.json())?;
+            console.print_json(report::to_json(&run, &result, partial))?;
         }
         Ok(work::status(partial))
     }
 
-    /// Plays the estimator's batches on worker threads, each with a sampler of its own.
-    fn sample(
-        &self,
-        entry: &Entry,
-        recipe: &Recipe,
-        experiment: &Experiment,
-        estimator: &mut Estimator,
-        monitor: Monitor,
-    ) -> Option<Partial> {
+    /// Plays the task's batches on worker threads, each with a sampler of its own.
+    fn sample(&self, task: &mut likelihood::Likelihood, monitor: Monitor) -> Option<Partial> {
         let ((batch_sender, batches), (tally_sender, tallies)) = (mpsc::channel::<Batch>(), mpsc::channel());
         let (batches, threads) = (Mutex::new(batches), self.threads.count());
         let next_batch = || batches.lock().ok()?.recv().ok();
         monitor.phase("continuations [{bar:30}] {human_pos}/{human_len}, {eta} left");
         std::thread::scope(|scope| {
             for tally_sender in std::iter::repeat_n(tally_sender, threads) {
+                let request = task.sampler_request();
                 scope.spawn(move || {
-                    let sampler = Sampler::new(
-                        entry,
-                        recipe,
-                        Some(experiment.outcome.clone()),
-                        Some(experiment.later),
-                        Some(experiment.until),
-                    );
+                    let sampler = likelihood::Likelihood::start(catalogue(), request);
                     let mut sampler = sampler.expect("the command has opened the same run");
                     while next_batch().is_some_and(|batch| tally_sender.send(sampler.sample(batch)).is_ok()) {
                     }
@@ -102,15 +90,15 @@ impl Likelihood {
             }
             // Dropping it at the end of this closure ends the threads.
             let (batch_sender, mut pending) = (batch_sender, 0);
-            while !estimator.is_done() && monitor.stop().is_none() {
-                for batch in std::iter::from_fn(|| estimator.next_batch()).take(threads - pending) {
+            while !task.is_done() && monitor.stop().is_none() {
+                for batch in std::iter::from_fn(|| task.next_batch()).take(threads - pending) {
                     pending += usize::from(batch_sender.send(batch).is_ok());
                 }
-                estimator.add(tallies.recv().expect("a thread ends only when there are no more batches"));
+                task.add(tallies.recv().expect("a thread ends only when there are no more batches"));
                 pending -= 1;
-                monitor.show(estimator.curve().samples().into(), self.samples.into(), String::new);
+                monitor.show(task.progress().samples().into(), self.samples.into(), String::new);
             }
         });
-        monitor.stop().filter(|_| !estimator.is_done())
+        monitor.stop().filter(|_| !task.is_done())
     }
 }

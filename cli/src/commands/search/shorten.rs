@@ -1,19 +1,20 @@
-//! `quorum shrink`.
+//! `quorum shorten`.
 
-use super::{BadRun, explain, outcome_text, print_run};
+use super::{BadRun, explain, print_run};
 use crate::error::{Result, Status};
 use crate::output::report::{GOOD, STRONG, WARNING};
 use crate::output::text::{counted, grouped};
 use crate::output::{Console, FormatOptions};
 use crate::work::{self, Monitor, TimeLimit};
-use playground_core::script;
-use playground_core::search::{Shortened, Shortener};
+use playground_core::registry::{catalogue, find};
+use playground_service::Task;
+use playground_service::shorten::{self, Request, describe_outcome};
 use serde_json::json;
 
 const EXAMPLES: &str = "\
 Examples:
-  quorum shrink primary-backup/ok-and-lost
-  quorum shrink my-run.txt --until 'n3 is leader'";
+  quorum shorten primary-backup/ok-and-lost
+  quorum shorten my-run.txt --until 'n3 is leader'";
 
 /// Shorten a run until no single action can be removed
 ///
@@ -21,7 +22,7 @@ Examples:
 /// The other actions keep their simulated times. Prints what is left as a run text, and its link.
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
-pub(crate) struct Shrink {
+pub(crate) struct Shorten {
     #[command(flatten)]
     bad_run: BadRun,
     #[command(flatten)]
@@ -30,38 +31,31 @@ pub(crate) struct Shrink {
     format: FormatOptions,
 }
 
-impl Shrink {
+impl Shorten {
     pub(in crate::commands) fn run(&self, console: &mut Console<'_>) -> Result<Status> {
-        let (entry, original) = self.bad_run.open(console)?;
-        let mut shortener = Shortener::new(entry, &original, self.bad_run.outcome()).map_err(explain)?;
+        let request = Request { run: self.bad_run.open(console)?, outcome: self.bad_run.outcome() };
+        let title = find(&request.run.protocol)?.meta.title;
+        let mut task = shorten::Shorten::start(catalogue(), request).map_err(explain)?;
         let monitor = Monitor::start(console.environment, &self.time_limit);
         monitor.phase("{human_pos} of {human_len} actions left, {msg}");
-        let mut partial = None;
-        while partial.is_none() && shortener.advance() {
-            let progress = shortener.progress();
-            monitor.show(progress.actions as u64, progress.actions_before as u64, || {
-                counted(progress.attempts.into(), "attempt")
-            });
-            partial = monitor.stop();
-        }
+        let partial = work::drive(&mut task, &monitor, Task::advance, |progress| {
+            let attempts = || counted(progress.attempts.into(), "attempt");
+            monitor.show(progress.actions as u64, progress.actions_before as u64, attempts);
+        });
         drop(monitor);
-        let Shortened { recipe, outcome, progress, .. } = shortener.best();
-        let text = script::write(entry, &recipe, 0)?;
+        let shorten::Report { sentence, recipe, text, outcome, steps_before, progress, .. } = task.report();
         if self.format.wants_summary(console) {
             console.report(|report| {
-                report.paragraph(STRONG, &format!("{}: {}", entry.meta.title, outcome_text(&outcome)));
+                report.paragraph(STRONG, &format!("{title}: {}", describe_outcome(&outcome)));
                 let change = |before: u64, after: u64| format!("{} → {}", grouped(before), grouped(after));
                 report.facts([
                     ("actions", change(progress.actions_before as u64, progress.actions as u64)),
-                    ("steps", change(original.length, recipe.length)),
+                    ("steps", change(steps_before, recipe.length)),
                 ]);
                 report.blank();
                 match partial {
-                    Some(partial) => report.paragraph(WARNING, partial.notice()),
-                    None if progress.actions == 0 => {
-                        report.paragraph(GOOD, "The run needs no action for that.")
-                    }
-                    None => report.paragraph(GOOD, "No single action can be removed."),
+                    Some(partial) => report.paragraph(WARNING, &format!("{} {sentence}", partial.notice())),
+                    None => report.paragraph(GOOD, &sentence),
                 }
                 print_run(report, &text, &recipe);
             })?;
@@ -70,7 +64,7 @@ impl Shrink {
                 "condition": outcome.condition, "at_end": outcome.at_end,
                 "link": recipe.to_link(), "text": text,
                 "actions_before": progress.actions_before, "actions": progress.actions,
-                "steps_before": original.length, "steps": recipe.length,
+                "steps_before": steps_before, "steps": recipe.length,
                 "attempts": progress.attempts, "minimal": progress.is_minimal, "partial": partial,
             }))?;
         }
