@@ -140,13 +140,21 @@ test("a found run shortens to itself, and its likelihood has a jump with two con
   const lost = "an acknowledged write is lost";
   const { verdict, found } = start("primary-backup", { params: { mode: "async" } }).find(lost, { allow: ["crash"], faults: 1 });
   assert.deepEqual([verdict, found[0].faults, found[0].operations], ["found", 1, 1]);
-  const short = open(found[0].link).shrink();
+  assert.equal(found[0].step, open(found[0].link).length);
+  const short = open(found[0].link).shorten();
   assert.deepEqual([short.condition, short.minimal, short.link], [lost, true, found[0].link]);
   const { jump } = open("primary-backup/ok-and-lost").likelihood({ samples: 500 });
   const endsBadly = (link) => open(link.split("@")[0]).holds(lost);
   assert.deepEqual([jump.after.step, endsBadly(jump.bad), endsBadly(jump.good)], [39, true, false]);
   const { kind, first } = open(jump.bad).compare(open(jump.good)).difference;
   assert.deepEqual([kind, first.step], ["content", 39]);
+});
+
+test("older names are synonyms", () => {
+  const run = open("primary-backup/ok-and-lost");
+  assert.deepEqual(run.shrink(), run.shorten());
+  const played = (options) => start("raft").find("election-safety is broken", { maxStates: 0, ...options }).progress.runs;
+  assert.deepEqual([played({ randomRuns: 3 }), played({ runs: 3 })], [3, 3]);
 });
 
 test("a search can be cancelled, and then proves nothing", () => {

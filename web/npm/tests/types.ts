@@ -1,7 +1,7 @@
 // Only type-checked. Each `@ts-expect-error` fails if the types become looser.
 
 import { EngineError, Run, catalogue, checkHistory, init, open, start } from "quorum-playground";
-import type { Frame, NodeStatus } from "quorum-playground";
+import type { Frame, NodeStatus, ShortenResult, ShrinkOptions, ShrinkProgress, ShrinkResult } from "quorum-playground";
 
 await init();
 const run: Run = start("raft", { seed: 1n, params: { n: 3, "pre-vote": true } });
@@ -14,6 +14,9 @@ export const line = (error: unknown): number | null => (error instanceof EngineE
 export const limits: number[] = catalogue()
   .flatMap((protocol) => protocol.params)
   .map(({ values }) => (values.kind === "number" ? values.max : 0));
+export const foundSteps: number[] = run.find("two leaders", { randomRuns: 9 }).found.map((found) => found.step);
+const olderOptions: ShrinkOptions = { onProgress: (progress: ShrinkProgress) => progress.attempts < 9 };
+export const shortened: [ShortenResult, ShrinkResult] = [run.shrink(olderOptions), run.shorten(olderOptions)];
 
 // @ts-expect-error: the source is a string
 open(3);

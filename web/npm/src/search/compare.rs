@@ -3,7 +3,9 @@
 use crate::data::{micros, to_js};
 use crate::error::{Error, Result};
 use crate::run::Run;
-use playground_course::side_by_side::align;
+use playground_core::registry::catalogue;
+use playground_service::Task;
+use playground_service::compare::difference::{Event, FirstDifference, Request};
 use serde::Serialize;
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
@@ -22,7 +24,7 @@ pub struct Comparison {
 struct Difference {
     /// What differs: what happens, when it happens, or what it does.
     #[tsify(type = "\"content\" | \"time\" | \"effect\"")]
-    kind: &'static str,
+    kind: String,
     /// The event in this run; `null` if nothing more happens there.
     first: Option<DifferingEvent>,
     /// The event in the other run.
@@ -48,21 +50,14 @@ struct DifferingEvent {
 impl Run {
     /// Finds the first event in which this whole run and another differ. Waiting and changing the seed are no events.
     pub fn compare(&self, other: &Run) -> Result<Ts<Comparison>> {
-        let begin = |run: &Run| run.entry.begin(&run.session.borrow().recipe());
-        let alignment =
-            align(&mut [begin(self)?, begin(other)?]).map_err(|error| Error::new(error.to_string()))?;
-        let difference = alignment.difference.map(|difference| {
-            let [first, second] = [0, 1].map(|side| {
-                let (event, effect) =
-                    (difference.events[side].as_ref()?, difference.kind.effect(side).map(String::from));
-                Some(DifferingEvent {
-                    step: event.step,
-                    time_us: micros(event.at),
-                    text: event.title.plain(),
-                    effect,
-                })
-            });
-            Difference { kind: difference.kind.id(), first, second }
+        let runs = [self, other].map(|run| run.session.borrow().recipe());
+        let mut task = FirstDifference::start(catalogue(), Request { runs }).map_err(Error::new)?;
+        task.advance_until(|_| false);
+        let difference = task.report().difference().map_err(Error::new)?.cloned().map(|difference| {
+            let event =
+                |Event { step, at, text, effect }| DifferingEvent { step, time_us: micros(at), text, effect };
+            let [first, second] = difference.events.map(|own| own.map(event));
+            Difference { kind: difference.kind, first, second }
         });
         to_js(&Comparison { difference })
     }

@@ -2,11 +2,13 @@
 
 use super::is_cancelled;
 use crate::arguments::{self, Callback, Whole};
-use crate::data::to_js;
+use crate::data::{string_union, to_js};
 use crate::error::Result;
 use crate::run::Run;
-use playground_core::script;
-use playground_core::search::{FaultKind, FindQuery, FindVerdict, Finder};
+use playground_core::registry::catalogue;
+use playground_core::search::{FaultKind, FindQuery, NoProof};
+use playground_service::find::{self, Find, Request, Verdict};
+use playground_service::{Status, Task};
 use serde::{Deserialize, Serialize};
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
@@ -31,6 +33,9 @@ pub struct FindOptions {
     #[tsify(optional, type = "number")]
     timers: Option<Whole<0, 255>>,
     /// Random runs. The default is 2,000.
+    #[tsify(optional, type = "number")]
+    random_runs: Option<Whole<0, 1_000_000>>,
+    /// @deprecated Use `randomRuns`.
     #[tsify(optional, type = "number")]
     runs: Option<Whole<0, 1_000_000>>,
     /// Steps in one random run. The default is 1,000.
@@ -86,13 +91,13 @@ pub struct FindResult {
     progress: FindProgress,
 }
 
-/// The verdict of `Run.find`.
-#[derive(Serialize, Tsify)]
-#[serde(rename_all = "kebab-case")]
-enum FindOutcome {
-    Found,
-    Impossible,
-    NotFound,
+string_union! {
+    /// The verdict of `Run.find`.
+    FindOutcome from Verdict {
+        Found => "found",
+        Impossible => "impossible",
+        NotFound => "not-found",
+    }
 }
 
 /// A run that reaches the condition at its last step.
@@ -101,6 +106,8 @@ enum FindOutcome {
 struct FoundRun {
     /// The run, for `open`.
     link: String,
+    /// Its last step, at which the condition holds.
+    step: u64,
     /// The run in the run language.
     text: String,
     /// The faults that the search added, without early timers.
@@ -121,32 +128,20 @@ impl Run {
     ) -> Result<Ts<FindResult>> {
         let (condition, options) = (arguments::text("condition", condition)?, arguments::options(options)?);
         let (start, aliases) = (self.session.borrow().recipe_here(), self.aliases.borrow().clone());
-        let mut finder = Finder::with_aliases(self.entry, &start, options.query(&condition), &aliases)?;
-        let mut found = vec![];
-        while (found.len() as u64) < options.count.map_or(1, |count| count.0) {
-            finder.find_another();
-            while (0..SLICE).all(|_| finder.advance())
-                && !is_cancelled(options.on_progress.as_ref(), || progress(&finder))?
-            {}
-            let FindVerdict::Found(run) = finder.verdict() else { break };
-            let (link, text) = (run.recipe.to_link(), script::write(self.entry, &run.recipe, start.length)?);
-            found.push(FoundRun {
-                link,
-                text,
-                faults: run.faults,
-                early_timers: run.early_timers,
-                operations: run.operations,
-            });
-        }
-        let (verdict, bounds, reason) = match finder.verdict() {
-            FindVerdict::Found(_) => (FindOutcome::Found, None, None),
-            FindVerdict::Impossible => (FindOutcome::Impossible, Some(finder.proof_bounds()), None),
-            FindVerdict::NotFound(why) if found.is_empty() => {
-                (FindOutcome::NotFound, None, Some(why.reason()))
-            }
-            FindVerdict::NotFound(why) => (FindOutcome::Found, None, Some(why.reason())),
-        };
-        to_js(&FindResult { verdict, found, bounds, reason, progress: progress(&finder) })
+        let count = options.count.map_or(1, |count| count.0 as usize);
+        let request = Request { start, query: options.query(&condition), aliases, count };
+        let mut task = Find::start(catalogue(), request)?;
+        while (0..SLICE).all(|_| task.advance() == Status::Running)
+            && !is_cancelled(options.on_progress.as_ref(), || progress(&task))?
+        {}
+        let report = task.report();
+        to_js(&FindResult {
+            verdict: report.verdict.into(),
+            bounds: report.proof_bounds().map(String::from),
+            reason: report.no_proof.map(NoProof::reason),
+            found: report.found.into_iter().map(found_run).collect(),
+            progress: progress(&task),
+        })
     }
 }
 
@@ -162,7 +157,7 @@ impl FindOptions {
                 .map_or(default.kinds, |faults| faults.iter().map(|fault| fault.kind()).collect()),
             operations: count(self.operations, default.operations),
             timers: count(self.timers, default.timers),
-            runs: self.runs.map_or(default.runs, |runs| runs.0 as u32),
+            runs: self.random_runs.or(self.runs).map_or(default.runs, |runs| runs.0 as u32),
             steps: self.steps.map_or(default.steps, |steps| steps.0),
             states: self.max_states.map_or(default.states, |states| states.0),
             condition: default.condition,
@@ -185,7 +180,13 @@ impl Fault {
     }
 }
 
-fn progress(finder: &Finder) -> FindProgress {
-    let progress = finder.progress();
+fn found_run(
+    find::FoundRun { recipe, text, faults, early_timers, operations, .. }: find::FoundRun,
+) -> FoundRun {
+    FoundRun { link: recipe.to_link(), step: recipe.length, text, faults, early_timers, operations }
+}
+
+fn progress(task: &Find) -> FindProgress {
+    let progress = task.progress();
     FindProgress { runs: progress.runs, states: progress.states }
 }

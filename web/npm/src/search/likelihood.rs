@@ -2,18 +2,18 @@
 
 use super::{is_cancelled, outcome};
 use crate::arguments::{self, Callback, Whole};
-use crate::data::{micros, to_js};
+use crate::data::{micros, string_union, to_js};
 use crate::error::Result;
 use crate::open::SAFE_INTEGER_MAX;
 use crate::run::Run;
-use playground_core::search::{Curve, Estimator, Jump, LaterActions, Point, Sampler};
+use playground_core::registry::catalogue;
+use playground_core::search::{Curve, LaterActions, Point};
 use playground_core::time::Time;
+use playground_service::likelihood::{self, Continuation, Report, Request, SAMPLES_DEFAULT, Verdict};
+use playground_service::{Status, Task};
 use serde::{Deserialize, Serialize};
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
-
-/// The default number of continuations.
-const SAMPLES: u32 = 2_000;
 
 /// The options of `Run.likelihood`.
 #[derive(Default, Deserialize, Tsify)]
@@ -39,19 +39,19 @@ pub struct LikelihoodOptions {
     on_progress: Option<Callback>,
 }
 
-/// Which of the run's later actions a continuation repeats: all, only operations and repairs, or none.
-#[derive(Clone, Copy, Serialize, Deserialize, Tsify)]
-#[serde(rename_all = "kebab-case")]
-enum Later {
-    All,
-    NoFaults,
-    None,
+string_union! {
+    /// Which of the run's later actions a continuation repeats: all, only operations and repairs, or none.
+    Later from LaterActions {
+        All => "all",
+        NoFaults => "no-faults",
+        None => "none",
+    }
 }
 
-/// The continuations from one step.
+/// A point of the curve: how many of the continuations that start at one step of the run end badly.
 #[derive(Serialize, Tsify)]
 struct LikelihoodPoint {
-    /// The step.
+    /// The step of the run at which the continuations start.
     step: u64,
     /// The number of continuations.
     samples: u32,
@@ -115,45 +115,43 @@ impl Run {
     pub fn likelihood(&self, options: Option<Ts<LikelihoodOptions>>) -> Result<Ts<Likelihood>> {
         let LikelihoodOptions { until, at_end, later, horizon_us, samples, on_progress } =
             arguments::options(options)?;
-        let (recipe, horizon) = (self.session.borrow().recipe(), horizon_us.map(|us| Time(us.0)));
-        let mut sampler =
-            Sampler::new(self.entry, &recipe, outcome(until, at_end)?, later.map(Later::to_core), horizon)?;
-        let mut estimator = Estimator::new(&sampler, samples.map_or(SAMPLES, |samples| samples.0 as u32))?;
-        while let Some(batch) = estimator.next_batch() {
-            estimator.add(sampler.sample(batch));
-            if is_cancelled(on_progress.as_ref(), || progress(&estimator.curve()))? {
+        let request = Request {
+            run: self.session.borrow().recipe(),
+            outcome: outcome(until, at_end)?,
+            later: later.map(Later::to_core),
+            horizon: horizon_us.map(|us| Time(us.0)),
+            samples: samples.map_or(SAMPLES_DEFAULT, |samples| samples.0 as u32),
+        };
+        let mut task = likelihood::Likelihood::start(catalogue(), request)?;
+        loop {
+            // The callback also gets the finished curve.
+            let status = task.advance();
+            if is_cancelled(on_progress.as_ref(), || progress(&task.progress()))?
+                || status == Status::Finished
+            {
                 break;
             }
         }
-        let curve = estimator.curve();
-        let jump = curve.jump.map(|jump| {
-            let [bad, good] = [Jump::bad, Jump::good].map(|pick| {
-                pick(&jump)
-                    .map(|(step, seed)| format!("{}@{step}", sampler.continuation(step, seed).to_link()))
-            });
-            LikelihoodJump { before: point(&jump.before), after: point(&jump.after), bad, good }
+        let Report { verdict, experiment, curve, bad, good, .. } = task.report();
+        let [bad, good] = [bad, good].map(|own| own.as_ref().map(Continuation::address));
+        let jump = curve.jump.map(|jump| LikelihoodJump {
+            before: point(&jump.before),
+            after: point(&jump.after),
+            bad,
+            good,
         });
-        let experiment = sampler.experiment();
         to_js(&Likelihood {
-            condition: experiment.outcome.condition.clone(),
-            later: Later::of(experiment.later),
+            condition: experiment.outcome.condition,
+            later: experiment.later.into(),
             horizon_us: micros(experiment.until),
             points: progress(&curve).points,
             jump,
-            cancelled: !estimator.is_done(),
+            cancelled: verdict == Verdict::Unfinished,
         })
     }
 }
 
 impl Later {
-    const fn of(later: LaterActions) -> Self {
-        match later {
-            LaterActions::All => Self::All,
-            LaterActions::NoFaults => Self::NoFaults,
-            LaterActions::None => Self::None,
-        }
-    }
-
     const fn to_core(self) -> LaterActions {
         match self {
             Self::All => LaterActions::All,

@@ -3,7 +3,7 @@
 mod compare;
 mod find;
 mod likelihood;
-mod shrink;
+mod shorten;
 
 use crate::arguments::Callback;
 use crate::data::to_js;
