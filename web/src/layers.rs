@@ -1,4 +1,4 @@
-//! Checks that the top-level modules have no import cycle: each may import only those before it in [`LAYERS`].
+//! Checks that neither the top-level modules nor the components have an import cycle: each may import only those before it in its list.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -6,11 +6,36 @@ use std::path::{Path, PathBuf};
 const LAYERS: [&str; 8] =
     ["protocols", "ui", "playback", "navigation", "worker", "state", "components", "app"];
 
+const COMPONENTS: [&str; 22] = [
+    "arrows",
+    "commands",
+    "highlight",
+    "mark_shape",
+    "panel",
+    "symbols",
+    "thumbnail",
+    "verdict_icon",
+    "charts",
+    "figures",
+    "narration",
+    "controls",
+    "stage",
+    "large_cluster",
+    "inspector",
+    "keyboard",
+    "help",
+    "tools",
+    "spacetime",
+    "course",
+    "catalogue",
+    "page",
+];
+
 fn source_folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("src")
 }
 
-/// Returns the Rust files of a module, each with the number of `super::` that lead from it to the crate's root.
+/// Returns the Rust files of a module, each with the number of `super::` that lead from it to the module's parent.
 fn files_of(module: &Path, depth: usize) -> Vec<(PathBuf, usize)> {
     let Ok(entries) = fs::read_dir(module) else { return vec![(module.with_extension("rs"), depth)] };
     let paths = entries.map(|entry| entry.unwrap().path());
@@ -21,40 +46,49 @@ fn files_of(module: &Path, depth: usize) -> Vec<(PathBuf, usize)> {
     files.collect()
 }
 
-/// Returns the first segment of each path in `source` that starts at the crate's root. A group, `crate::{…}`, gives an empty one.
-fn root_imports(source: &str, depth: usize) -> Vec<&str> {
+/// Returns the first segment after `parent` of each path in `source`, also where `depth` times `super::` stands for `parent`.
+/// A group, `crate::{…}`, gives an empty one.
+fn imports_from<'a>(parent: &str, source: &'a str, depth: usize) -> Vec<&'a str> {
     let by_super = "super::".repeat(depth);
     let code = source.lines().filter(|line| !line.trim_start().starts_with("//"));
-    let paths = code.flat_map(|line| line.split("crate::").skip(1).chain(line.split(&by_super).skip(1)));
+    let paths = code.flat_map(|line| line.split(parent).skip(1).chain(line.split(&by_super).skip(1)));
     let segments =
         paths.filter_map(|path| path.split(|c: char| !c.is_alphanumeric() && c != '_' && c != '*').next());
     // `use super::*` is how a file's test module imports that file.
     segments.filter(|segment| *segment != "*").collect()
 }
 
-#[test]
-fn each_module_imports_only_lower_layers() {
-    for (index, layer) in LAYERS.into_iter().enumerate() {
-        for (file, depth) in files_of(&source_folder().join(layer), 1) {
-            for import in root_imports(&fs::read_to_string(&file).unwrap(), depth) {
-                assert!(LAYERS[..=index].contains(&import), "{} imports `crate::{import}`", file.display());
+/// Asserts that `layers` are all the modules that `parent_file` declares, and that each imports only those before it.
+fn assert_layered(parent: &str, parent_file: &str, layers: &[&str]) {
+    let parent_file = source_folder().join(parent_file);
+    for (index, layer) in layers.iter().enumerate() {
+        for (file, depth) in files_of(&parent_file.with_file_name(layer), 1) {
+            for import in imports_from(parent, &fs::read_to_string(&file).unwrap(), depth) {
+                assert!(layers[..=index].contains(&import), "{} imports `{parent}{import}`", file.display());
             }
         }
     }
+    let source = fs::read_to_string(&parent_file).unwrap();
+    let declared = source
+        .lines()
+        .filter_map(|line| line.trim_start_matches("pub ").strip_prefix("mod ")?.strip_suffix(';'));
+    let mut layers = layers.to_vec();
+    layers.sort_unstable();
+    assert_eq!(declared.filter(|module| *module != "layers").collect::<Vec<_>>(), layers);
 }
 
 #[test]
-fn every_top_level_module_is_a_layer() {
-    let root = fs::read_to_string(source_folder().join("lib.rs")).unwrap();
-    let modules: Vec<_> =
-        root.lines().filter_map(|line| line.strip_prefix("pub mod ")?.strip_suffix(';')).collect();
-    let mut layers = LAYERS;
-    layers.sort_unstable();
-    assert_eq!(modules, layers);
+fn each_module_imports_only_lower_layers() {
+    assert_layered("crate::", "lib.rs", &LAYERS);
+}
+
+#[test]
+fn each_component_imports_only_lower_components() {
+    assert_layered("crate::components::", "components/mod.rs", &COMPONENTS);
 }
 
 #[test]
 fn imports_are_found_by_crate_and_by_super() {
     let source = "use crate::app::App;\n// crate::ui\nuse super::sibling;\nlet x = super::super::state::f();\nuse crate::{a, b};";
-    assert_eq!(root_imports(source, 2), ["app", "state", ""]);
+    assert_eq!(imports_from("crate::", source, 2), ["app", "state", ""]);
 }

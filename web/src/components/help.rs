@@ -1,7 +1,7 @@
 //! The help: how to begin, the symbols of the stage, a glossary, and the keyboard shortcuts.
 
 use super::symbols::{BAR, CELL, PENNANT, ROUND};
-use super::tools::ToolPanel;
+use crate::components::panel::ToolPanel;
 use crate::state::{SettingsAction, use_dispatcher, use_run, use_settings};
 use crate::ui::Checkbox;
 use playground_core::protocol::Term;

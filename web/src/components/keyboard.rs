@@ -3,7 +3,8 @@
 //! A key does the same wherever the focus is, except that text fields, lists, sliders and dialogs keep the keys that they need.
 //! Enter is no shortcut: it activates the focused element, as usual. Single letters and digits can be switched off.
 
-use super::{commands, stage};
+use super::commands;
+use super::stage;
 use crate::playback::Zoom;
 use crate::state::{
     DialogKind, LayoutAction, NoticeAction, RunAction, RunState, Scene, Selection, Tool, use_run, use_scene,

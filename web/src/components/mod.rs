@@ -1,5 +1,6 @@
 //! Everything on the screen. [`page::Page`] is the root; each folder is one area of it.
 
+mod arrows;
 pub mod catalogue;
 pub mod charts;
 pub mod commands;
@@ -11,10 +12,13 @@ pub mod highlight;
 pub mod inspector;
 pub mod keyboard;
 pub mod large_cluster;
+mod mark_shape;
 pub mod narration;
 pub mod page;
+pub mod panel;
 pub mod spacetime;
 pub mod stage;
 pub mod symbols;
+mod thumbnail;
 pub mod tools;
 pub mod verdict_icon;

@@ -1,12 +1,10 @@
 //! The catalogue: the systems in this build, grouped as in a course, and a search for systems, lessons and scenarios.
 
 mod search;
-mod thumbnail;
-
-pub(crate) use thumbnail::node_positions;
 
 use super::course::lesson_list;
-use super::tools::ToolPanel;
+use super::thumbnail::{Thumbnail, use_thumbnail_playback};
+use crate::components::panel::ToolPanel;
 use crate::navigation::location;
 use crate::playback::tour;
 use crate::protocols;
@@ -16,7 +14,6 @@ use crate::ui::{ByAddress, Icon, IconImage};
 use playground_core::registry::{Entry, cards};
 use playground_core::scenario::Scenario;
 use search::Query;
-use thumbnail::{Thumbnail, use_thumbnail_playback};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! The index of the built-in course, and the ways to a teacher's own lessons.
 
-use crate::components::tools::ToolPanel;
+use crate::components::panel::ToolPanel;
 use crate::navigation::location;
 use crate::protocols;
 use crate::state::{DialogKind, Dispatcher, LayoutAction, LessonSource, RunAction, use_dispatcher};

@@ -1,7 +1,7 @@
 //! A space-time diagram with a stamp on each event.
 
 use super::Canvas;
-use crate::components::spacetime::arrows::{Arrow, Labels, places_around};
+use crate::components::arrows::{Arrow, Labels, places_around};
 use crate::components::symbols::message_class;
 use crate::ui::geometry::{Point, Rect};
 use crate::ui::svg::{PathData, px};

@@ -1,8 +1,8 @@
 //! The events in the space-time diagram: a line for each message and a dot for each step.
 
 use super::grid::Grid;
-use super::mark_shape::mark_shape;
 use crate::components::highlight::Subject;
+use crate::components::mark_shape::mark_shape;
 use crate::components::symbols::message_class;
 use crate::state::{Scene, Selection};
 use crate::ui::geometry::Point;

@@ -3,17 +3,14 @@
 //! The diagram has a row for each node and a slanted line for each message.
 //! [`FullDiagram`] is the same diagram as the main picture.
 
-pub(crate) mod arrows;
 mod diagram;
 mod events;
 mod full;
 mod grid;
 mod legend;
-mod mark_shape;
 mod scrubber;
 
 pub use full::FullDiagram;
-pub(crate) use mark_shape::mark_shape;
 
 use crate::components::highlight::{Subject, set_highlight};
 use crate::components::tools::{HistoryTool, SketchTool};

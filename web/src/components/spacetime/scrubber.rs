@@ -1,6 +1,6 @@
 //! The scrubber: a slider over all steps of the run, with its marks.
 
-use super::mark_shape::mark_shape;
+use crate::components::mark_shape::mark_shape;
 use crate::components::tools::likelihood::ScrubberCurve;
 use crate::playback::marks::thinned;
 use crate::state::{RunAction, Scene};

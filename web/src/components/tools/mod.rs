@@ -4,7 +4,6 @@ pub mod find;
 mod history;
 pub mod likelihood;
 mod measures;
-mod panel;
 mod question;
 mod search;
 mod share;
@@ -13,7 +12,6 @@ mod sketch;
 
 pub use history::HistoryTool;
 pub use measures::MeasuresTool;
-pub use panel::{ToolPanel, WorkerFailure};
 pub use question::Question;
 pub use search::SearchTool;
 pub use share::{SaveAsHtml, SharePanel};

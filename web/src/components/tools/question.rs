@@ -3,7 +3,7 @@
 //! The goal is a condition of the run language, as after `until`: `violation`, `n3 is leader`. The question belongs to the run with
 //! which the page opened. While another run is shown, the address has no question, so a reload or a link cannot attach it to that run.
 
-use super::{ToolPanel, WorkerFailure};
+use crate::components::panel::{ToolPanel, WorkerFailure};
 use crate::navigation::embed::{self, PageMessage, ReaderResult};
 use crate::navigation::location;
 use crate::navigation::query::Query;

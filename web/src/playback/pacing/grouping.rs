@@ -5,7 +5,8 @@ use super::{LookAhead, StepSummary};
 /// The turning points that are narrated together.
 #[derive(Debug, Default)]
 pub(crate) struct SummaryGroup {
-    /// Turning points that are not narrated yet. They have one rule but may differ in action, as when replicas commit two requests.
+    /// The turning points whose sentence is put off, in case another node does the same. The same rule fired in all of them, but
+    /// their actions can differ: two replicas may commit different requests.
     waiting: Vec<StepSummary>,
     /// The earlier turning points that the current sentence covers.
     others: Vec<StepSummary>,

@@ -10,15 +10,15 @@ use playground_core::view::Lens;
 
 /// An animation frame.
 const FRAME_MS: f64 = 16.0;
-/// Time that goes on by less than this is not seen to, in simulated microseconds.
+/// If simulated time advances by less than this, the picture counts as still. In microseconds.
 const STILL_US: f64 = 400.0;
-/// A story that takes longer never ends.
+/// Playback that takes longer than this counts as endless.
 const STORY_MS_MAX: f64 = 600_000.0;
 
 /// A sentence, and how long it could be read.
 struct Narration {
     step: u64,
-    /// Nodes that are said to have done the same before.
+    /// The other nodes that the sentence names, because they took the same action at earlier steps.
     others: Vec<String>,
     stood_ms: f64,
 }

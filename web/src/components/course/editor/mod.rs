@@ -8,7 +8,7 @@ mod preview;
 mod snapshot;
 mod source;
 
-use crate::components::tools::{ToolPanel, WorkerFailure};
+use crate::components::panel::{ToolPanel, WorkerFailure};
 use crate::ui::text::counted;
 use check::{Check, use_check};
 use draft::{DraftAction, use_draft};

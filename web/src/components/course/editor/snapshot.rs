@@ -1,6 +1,6 @@
 //! A small picture of a run's last step, with the nodes' roles in words.
 
-use crate::components::catalogue::node_positions;
+use crate::components::thumbnail::node_positions;
 use crate::protocols;
 use crate::ui::dom;
 use crate::ui::geometry::Point;

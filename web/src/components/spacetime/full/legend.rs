@@ -3,8 +3,8 @@
 use super::backdrop::downtime_class;
 use super::messages::{Styles, duplicate_sign, held_sign};
 use super::order::Ordered;
-use crate::components::spacetime::arrows::Arrow;
-use crate::components::spacetime::mark_shape::mark_shape;
+use crate::components::arrows::Arrow;
+use crate::components::mark_shape::mark_shape;
 use crate::ui::geometry::Point;
 use crate::ui::svg::translate;
 use crate::ui::text::estimated_width;

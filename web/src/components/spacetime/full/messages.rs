@@ -2,7 +2,7 @@
 
 use super::order::end_step;
 use super::page::Page;
-use crate::components::spacetime::arrows::{Arrow, Labels};
+use crate::components::arrows::{Arrow, Labels};
 use crate::components::symbols::message_class;
 use crate::state::Scene;
 use crate::ui::geometry::{Point, Rect};

@@ -1,7 +1,7 @@
 //! The progress of a job, and the ways in which it can end without an answer.
 
 use super::job::{Job, Status};
-use crate::components::tools::WorkerFailure;
+use crate::components::panel::WorkerFailure;
 use crate::ui::text::{capitalised, grouped};
 use crate::worker::jobs::find::{Progress, Reply, Request};
 use playground_core::search::{FindPhase, FindProgress, FindQuery};

@@ -8,7 +8,7 @@ mod operations;
 mod result;
 mod state;
 
-use super::ToolPanel;
+use crate::components::panel::ToolPanel;
 use crate::state::{LayoutAction, RunState, Tool, use_dispatcher, use_drafts, use_run, use_worker};
 use crate::ui::{Icon, IconImage, dom, focus};
 use crate::worker::messages::Request;

@@ -3,7 +3,7 @@
 use super::plot::Scale;
 use super::text;
 use crate::components::charts::ticks;
-use crate::components::spacetime::mark_shape;
+use crate::components::mark_shape::mark_shape;
 use crate::playback::marks::thinned;
 use crate::ui::geometry::{Point as Position, clamp_or_low};
 use crate::ui::hooks::use_element_size;

@@ -10,7 +10,7 @@ mod result;
 mod state;
 mod text;
 
-use super::WorkerFailure;
+use crate::components::panel::WorkerFailure;
 use crate::state::{RunAction, RunState, use_dispatcher, use_run};
 use crate::ui::focus;
 use crate::ui::geometry::Point;

@@ -8,8 +8,8 @@ mod tables;
 
 pub(super) use comparison::MeasuresProvider;
 
-use super::ToolPanel;
 use crate::components::charts::SeriesFigure;
+use crate::components::panel::ToolPanel;
 use crate::state::{LayoutAction, Tool, use_dispatcher, use_run};
 use crate::ui::{Icon, IconImage};
 use crate::worker::messages::Gauge;

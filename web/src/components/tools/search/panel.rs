@@ -1,7 +1,7 @@
 //! The search panel's heading and tabs.
 
 use super::CheckTab;
-use crate::components::tools::ToolPanel;
+use crate::components::panel::ToolPanel;
 use crate::components::tools::find::{FindTab, ShortenTab};
 use crate::components::tools::likelihood::LikelihoodTab;
 use crate::components::tools::side_by_side::CompareTab;

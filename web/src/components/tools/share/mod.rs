@@ -13,7 +13,7 @@ mod standalone;
 pub(crate) use clipboard::copy_with_notice;
 pub use standalone::SaveAsHtml;
 
-use super::ToolPanel;
+use crate::components::panel::ToolPanel;
 use image::ImageButtons;
 use links::Links;
 use question_form::QuestionForm;

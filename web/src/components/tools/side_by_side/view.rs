@@ -18,15 +18,15 @@ const ROUTINE_MS: u32 = 100;
 /// Playback skips moments so that it shows at most about this many.
 const PLAYED_MOMENTS_MAX: usize = 1_000;
 
-/// The position in the two runs.
+/// The position in the two runs. A *moment* is a pair of steps, one of each run, that are shown together.
 #[derive(Clone, Copy, PartialEq)]
 struct Playback {
-    /// The index of the moment on the screen.
+    /// The moment on the screen, as an index into the alignment's moments.
     moment: usize,
     is_playing: bool,
-    /// The index of the last moment.
+    /// The largest such index: the moment at which both runs have ended.
     last: usize,
-    /// The index of the first difference.
+    /// The index of the first moment at which the runs differ.
     difference: Option<usize>,
 }
 

@@ -6,7 +6,7 @@ mod diagram;
 mod draft;
 mod model;
 
-use super::ToolPanel;
+use crate::components::panel::ToolPanel;
 use crate::navigation::fragment;
 use crate::state::{LayoutAction, RunAction, Tool, use_dispatcher, use_drafts};
 use crate::ui::Checkbox;

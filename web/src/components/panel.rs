@@ -1,4 +1,4 @@
-//! The parts that all tool panels share.
+//! The parts that the panels of tools and dialogs share.
 
 use crate::ui::focus;
 use web_sys::Element;
