@@ -107,7 +107,7 @@ impl Run {
     pub fn play(&self, #[wasm_bindgen(unchecked_param_type = "string")] lines: &JsValue) -> Result<f64> {
         let lines = arguments::text("lines", lines)?;
         let (recipe, step) = (self.session.borrow().recipe(), self.session.borrow().present());
-        // The session keeps each replaced future as a branch, up to a limit. The package has no use for them.
+        // The session keeps the steps that a command replaces as a branch, up to a limit. The package has no use for them.
         if self.session.borrow().branches().len() >= BRANCHES_MAX {
             self.reopen(&recipe, step)?;
         }
