@@ -1,0 +1,141 @@
+//! The page opens all that the released page has stored.
+//!
+//! Each file of `stored/` is a tab as a user left it: its address, its `history.state`, and all of local and session storage.
+
+use super::controls::{press, says, until, until_expanded, until_option, until_values};
+use super::{IDLE_PAGE, mount_folders};
+use anyhow::Result;
+use playground_tests::{Page, Visit};
+use serde_json::json;
+
+/// Runs a test after a reload of a recorded tab.
+fn after_reload(name: &str, tab: &str, test: impl FnOnce(&mut Page) -> Result<()>) {
+    Visit::wide().new().still().run(&format!("released-{name}"), IDLE_PAGE, |page| {
+        mount_folders(page);
+        let restore = "const tab = JSON.parse(arguments[0]); \
+                       Object.assign(localStorage, tab.local); Object.assign(sessionStorage, tab.session); \
+                       history.replaceState(tab.history_state, '', location.pathname + tab.address)";
+        page.eval_with(restore, &[json!(tab)])?;
+        page.reload()?;
+        test(page)
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn settings_branches_position_and_drafts_come_back() {
+    after_reload("tools", include_str!("stored/tools.json"), |page| {
+        // The address is two steps behind the stored position.
+        until_values(page, &[("Step of the run", "15"), ("Branch", "2: at step 10, crash p2")])?;
+        until_option(page, "Branch", "33 steps")?;
+        has_its_settings(page)?;
+        has_the_drafts_of_its_panels(page)?;
+        has_the_drafts_of_its_dialogs(page)?;
+        has_the_lesson_being_written(page)?;
+
+        // A new tab has only local storage. A first visit would begin with the tour, which has no such button.
+        page.eval("sessionStorage.clear()")?;
+        page.goto(&page.server().url(""))?;
+        until_expanded(page, "Setup", false)?;
+        has_the_lesson_being_written(page)
+    });
+}
+
+fn has_its_settings(page: &Page) -> Result<()> {
+    assert_eq!(page.attribute("html", "data-theme")?.as_deref(), Some("dark"));
+    until_values(page, &[("Speed", "Guided, faster")])?;
+    for name in ["Fewer controls", "Space-time diagram", "Setup"] {
+        until_expanded(page, name, true)?;
+    }
+    // Its fields have names like those of the search.
+    press(page, "Setup")?;
+    until_expanded(page, "Setup", false)?;
+    press(page, "Help")?;
+    until_values(page, &[("Use letters and digits", "false")])?;
+    close_dialog(page)
+}
+
+fn has_the_drafts_of_its_panels(page: &Page) -> Result<()> {
+    press(page, "Search:")?;
+    until_values(page, &[("Commands", "2"), ("Timeouts", "3"), ("Crashes", "4"), ("Losses", "5")])?;
+    until_values(page, &[("Duplicates", "6"), ("Depth", "7"), ("States", "1234"), ("Random runs", "8")])?;
+    until_values(page, &[("Messages arrive", "once, in order on each link"), ("Symmetry", "true")])?;
+    press(page, "Metrics")?;
+    until_values(page, &[("Number of seeds", "1,000 seeds"), ("Parameter to vary", "vary: Acceptors")])?;
+    until_values(page, &[("Acceptors", "4")])?;
+    press(page, "History")?;
+    press(page, "Import")?;
+    until_values(page, &[("A history as text", "0 :invoke :add 1"), ("Data type", "counter")])?;
+    until_values(page, &[("Initial value", "7"), ("Reads of nil", "ignore, as Knossos does")])?;
+    until_values(page, &[("Order by lines", "true")])
+}
+
+fn has_the_drafts_of_its_dialogs(page: &Page) -> Result<()> {
+    press(page, "All systems")?;
+    until_values(page, &[("Search systems", "2PC")])?;
+    says(page, "tour done")?;
+    close_dialog(page)?;
+    for name in ["Share", "Export text", "Ask a question"] {
+        press(page, name)?;
+    }
+    until_values(page, &[("The run as text", "protocol paxos\n# my notes")])?;
+    until_values(page, &[("Question", "Why?"), ("Success condition", "violation")])?;
+    close_dialog(page)
+}
+
+fn has_the_lesson_being_written(page: &Page) -> Result<()> {
+    press(page, "Course")?;
+    says(page, "Started")?;
+    press(page, "Write a lesson")?;
+    until_values(page, &[("The lesson in Markdown", "# Second draft\n")])?;
+    until_option(page, "Start from another lesson", "First draft")
+}
+
+fn close_dialog(page: &Page) -> Result<()> {
+    press(page, "Close")?;
+    page.wait_until("return !document.querySelector('dialog[open]')")
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_sketch_and_the_answers_to_it_come_back() {
+    /// The run that the release made of this sketch.
+    const PLAYED: &str = "#v1.BmNsb2NrcwEHd2hpbS1tcwABDQARAgAAARTAuAICEQAAAAMRAgEBAAQDAbS9BgUUwLgCBhECAQEBBwMCsIgEChTAqQcLEQABAQIMAwPcywEOEQEBAQIPAwSOgQQR33w@17";
+    after_reload("sketch", include_str!("stored/sketch.json"), |page| {
+        until_values(page, &[("Vector clocks", "false"), ("Clock of the event of p3 at time 1", "1")])?;
+        press(page, "Play it")?;
+        until(page, "the address", "location.hash === wanted", PLAYED)
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_lesson_file_comes_back_with_its_answer_hint_attempt_and_passing_run() {
+    after_reload("lesson-file", include_str!("stored/lesson-file.json"), |page| {
+        press(page, "Return to the lesson")?;
+        for words in ["Your answerNobody", "Who sends the heartbeats?", "1 of 1 used", "Goal not reached yet"]
+        {
+            says(page, words)?;
+        }
+        press(page, "Show my passing run")?;
+        says(page, "Solved at step 27, with 1 fault")
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_finished_lesson_keeps_its_results_and_its_hand_in_links_open() {
+    /// The run that the release's page handed in, which follows either kind of query.
+    const ANSWER: &str = "#v1.BHJhZnQBAW4DBwMEEQMAAgADEwUAGgUCGxrz@27";
+    after_reload("lesson-address", include_str!("stored/lesson-address.json"), |page| {
+        says(page, "Predictions right1 of 2Tasks solved1 of 3")?;
+        page.goto(&page.server().url(&format!("?lesson=lessons/constructs.md&task=no-leader{ANSWER}")))?;
+        says(page, "a handed-in answer")?;
+        says(page, "Solved at step 27, with 1 fault")?;
+        let question =
+            "?question=Leave%20the%20cluster%20without%20a%20leader.&goal=there%20is%20no%20leader&since=26";
+        page.goto(&page.server().url(&format!("{question}{ANSWER}")))?;
+        says(page, "Leave the cluster without a leader.")?;
+        says(page, "Yes, at step 27")
+    });
+}
