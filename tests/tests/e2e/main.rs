@@ -26,6 +26,8 @@ mod npm_package;
 mod offline;
 mod pointer_input;
 mod protocols;
+mod released;
+mod same_verdicts;
 mod scenes;
 mod search_and_history;
 mod side_by_side;
