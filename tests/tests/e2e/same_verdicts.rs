@@ -1,7 +1,7 @@
 //! Gives the same questions to `quorum`, the npm package and the page, and requires the same verdicts.
 
 use crate::npm_package::node;
-use crate::steps::{at_step, history_tab, ready};
+use crate::steps::{at_step, click_text, history_tab, ready};
 use anyhow::{Context, Result, bail, ensure};
 use playground_tests::{Page, Visit};
 use serde_json::{Value, json};
@@ -96,8 +96,14 @@ fn the_page_gives_the_verdicts() {
             Question::Explore { run, .. } | Question::Open(run) => run,
             Question::History { .. } | Question::Find { .. } => RAFT,
         };
-        Visit::wide().still().run("same-verdicts", &format!("#{address}"), |page| {
+        // A tour plays by itself, and does not show the step.
+        let has_tour = address.ends_with('!');
+        let visit = if has_tour { Visit::wide().manual_clock() } else { Visit::wide() };
+        visit.still().run("same-verdicts", &format!("#{address}"), |page| {
             ready(page)?;
+            if has_tour {
+                click_text(page, ".tour button", "Explore freely")?;
+            }
             let answer = match question {
                 Question::Explore { timers, .. } => explore_on_page(page, timers)?,
                 Question::History { read } => check_on_page(page, &history(read))?,
