@@ -232,10 +232,10 @@ fn interchangeable_nodes_are_taken_for_one_where_there_are_any() {
         let counted = |page: &Page, what: &str| -> Result<u64> {
             page.click(".explore .start")?;
             page.wait_until(&format!(
-                "return document.querySelector('.outcome p')?.textContent.match('searched: .* {what}')"
+                "return document.querySelector('.outcome.complete .search-work')?.textContent.match('^Reached [0-9,]* {what}')"
             ))?;
-            let said = page.text(".outcome p")?;
-            let number = said.split_once("searched: ").and_then(|(_, counted)| counted.split(' ').next());
+            let said = page.text(".search-work")?;
+            let number = said.split(' ').nth(1);
             let number = number.with_context(|| format!("no number in “{said}”"))?;
             Ok(number.replace(',', "").parse()?)
         };

@@ -1,6 +1,6 @@
 //! The search for counterexamples, and the check of the clients' history.
 
-use crate::steps::{axe, click_text, history_tab, ready};
+use crate::steps::{axe, click_text, history_tab, ready, until_gone};
 use anyhow::Result;
 use playground_tests::{Page, Visit};
 
@@ -27,8 +27,8 @@ fn finds_two_leaders(page: &mut Page) -> Result<()> {
     let said = page.text(".outcome.broken")?;
     assert!(
         said.starts_with(
-            "Counterexample in 8 steps. Violated: At most one leader is elected in a term (Raft Figure 3, §5.2). \
-             n1 and n2 were both elected in term 1."
+            "Counterexample: election-safety is broken after 8 steps. At most one leader is elected in a term \
+             (Raft Figure 3, §5.2). n1 and n2 were both elected in term 1."
         ),
         "{said}"
     );
@@ -62,11 +62,11 @@ fn causes_are_lit_in_the_whole_run() {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_bad_future_is_found_stepped_through_and_shared() {
-    Visit::wide().still().run("bad-future", FORGETFUL, |page| {
+fn a_counterexample_is_found_stepped_through_and_shared() {
+    Visit::wide().still().run("counterexample", FORGETFUL, |page| {
         ready(page)?;
         finds_two_leaders(page)?;
-        page.screenshot("bad-future")?;
+        page.screenshot("counterexample")?;
         page.wait_until("return location.hash.endsWith('@8')")?;
         // Whoever opens the link sees the same step break the same property.
         page.reload()?;
@@ -81,7 +81,7 @@ fn a_bad_future_is_found_stepped_through_and_shared() {
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn without_workers_the_page_searches_in_slices() {
-    Visit::wide().still().run("bad-future-slices", FORGETFUL, |page| {
+    Visit::wide().still().run("counterexample-slices", FORGETFUL, |page| {
         ready(page)?;
         page.eval(NO_WORKER)?;
         finds_two_leaders(page)
@@ -90,8 +90,8 @@ fn without_workers_the_page_searches_in_slices() {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn every_future_of_the_correct_protocol_is_searched() {
-    Visit::phone().still().run("no-bad-future", CORRECT, |page| {
+fn a_complete_search_of_the_correct_protocol_is_a_proof() {
+    Visit::phone().still().run("no-counterexample", CORRECT, |page| {
         ready(page)?;
         page.key("x")?;
         bound(page, "timeouts", "1")?;
@@ -99,14 +99,17 @@ fn every_future_of_the_correct_protocol_is_searched() {
         page.click(".explore .start")?;
         page.wait_for(".outcome.complete")?;
         let said = page.text(".outcome.complete")?;
-        assert!(said.starts_with("Every execution with at most 1 command, 1 timeout, no crash,"), "{said}");
-        assert!(said.contains(" states. No violation found."), "{said}");
+        assert!(
+            said.starts_with("No counterexample: every state within these bounds was checked."),
+            "{said}"
+        );
+        assert!(said.contains("Clocks stand still in this search."), "{said}");
         assert!(
             said.contains("At most 1 command, 1 timeout, no crash, no loss, no duplicate, 500,000 states."),
             "{said}"
         );
         assert_eq!(page.eval("return document.documentElement.scrollWidth")?, 390);
-        page.screenshot("no-bad-future-phone")
+        page.screenshot("no-counterexample-phone")
     });
 }
 
@@ -173,7 +176,8 @@ fn a_search_pauses_goes_on_and_ends_at_once() {
         page.wait_for(".outcome.cut-short")?;
         let said = page.text(".outcome.cut-short")?;
         assert!(
-            said.starts_with("Cancelled at ") && said.contains(" more were found but not explored."),
+            said.starts_with("No counterexample found, but this is no proof: the search did not finish.")
+                && said.contains(" were not explored further."),
             "{said}"
         );
         Ok(())
@@ -182,7 +186,40 @@ fn a_search_pauses_goes_on_and_ends_at_once() {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn what_clients_saw_is_drawn_and_judged_step_by_step() {
+fn closing_discards_an_unfinished_search_and_another_run_a_finished_one() {
+    let reopen = |page: &mut Page| {
+        page.click(".explore .heading button")?;
+        until_gone(page, ".explore")?;
+        page.key("x")?;
+        page.wait_for(".explore .start")
+    };
+    Visit::wide().still().run("search-kept", CORRECT, |page| {
+        ready(page)?;
+        page.key("x")?;
+        for (id, value) in [("timeouts", "1"), ("crashes", "0"), ("random-runs", "0")] {
+            bound(page, id, value)?;
+        }
+        page.click(".explore .start")?;
+        page.wait_for(".outcome.complete")?;
+        reopen(page)?;
+        assert_eq!(page.count(".outcome.complete")?, 1);
+        page.eval("location.hash = '#paxos'")?;
+        page.wait_until("return document.querySelector('.explore .outcome:empty')")?;
+
+        // A worker that never answers keeps the search unfinished.
+        page.eval("window.Worker = class extends EventTarget { postMessage() {} terminate() {} }")?;
+        reopen(page)?;
+        page.click(".explore .start")?;
+        page.wait_for(".under-way")?;
+        reopen(page)?;
+        assert_eq!((page.text(".explore .start")?.as_str(), page.count(".outcome:empty")?), ("Search", 1));
+        Ok(())
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn what_clients_saw_is_drawn_and_checked_step_by_step() {
     Visit::wide().still().run("history", "", |page| {
         ready(page)?;
         page.eval(
@@ -191,8 +228,11 @@ fn what_clients_saw_is_drawn_and_judged_step_by_step() {
         )?;
         page.wait_until("return document.querySelector('h1').textContent.includes('read locally')")?;
         page.key("h")?;
-        page.wait_for(".verdict.explained")?;
-        assert_eq!(page.text(".verdict")?, "Trivially linearizable");
+        page.wait_for(".history .because")?;
+        assert_eq!(
+            (page.text(".verdict")?.as_str(), page.count(".verdict.explained")?),
+            ("Nothing was checked", 0)
+        );
         for _ in 0..30 {
             page.key("ArrowRight")?;
             if page.count(".verdict-icon.broken")? > 0 {
@@ -232,13 +272,13 @@ fn a_history_goes_out_and_comes_in_and_a_bad_line_is_told() {
         let paste = "document.querySelector('#history-text').value = arguments[0]";
         page.eval_with(paste, &[text])?;
         page.click(".history .check-history")?;
-        page.wait_for(".verdict.explained")?;
         page.wait_for(".op")?;
-        // The verdict is of the text that was judged.
+        assert_eq!(page.text(".history .verdict")?, "Nothing was checked", "the run has only written");
+        // The verdict is of the text that was checked.
         page.eval(
             "document.querySelector('#history-text').dispatchEvent(new InputEvent('input', {bubbles: true}))",
         )?;
-        page.wait_until("return !document.querySelector('.history .verdict.explained')")?;
+        page.wait_until("return document.querySelector('.history .verdict').textContent === ''")?;
         let bad = "{:process 0, :type :invoke, :f :put, :value [x 1]}\n{:process 0, :type :okay, :f :put}";
         page.eval_with(paste, &[bad.into()])?;
         page.click(".history .check-history")?;
@@ -251,7 +291,7 @@ fn a_history_goes_out_and_comes_in_and_a_bad_line_is_told() {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_file_is_judged_as_what_is_chosen_now_and_stays_until_it_is_put_away() {
+fn a_file_is_checked_as_what_is_chosen_now_and_stays_until_it_is_put_away() {
     const CHOOSE: &str = "const data = new DataTransfer(); data.items.add(new File([arguments[0]], 'swaps.edn')); \
                           const input = document.querySelector('#history-file'); input.files = data.files; \
                           input.dispatchEvent(new Event('change', {bubbles: true}))";
@@ -261,7 +301,7 @@ fn a_file_is_judged_as_what_is_chosen_now_and_stays_until_it_is_put_away() {
         ready(page)?;
         page.key("h")?;
         // The panel grows when its verdict comes, and its buttons move.
-        page.wait_for(".history .verdict.explained")?;
+        page.wait_for(".history .because")?;
         history_tab(page, "Import")?;
         page.wait_for("#history-text")?;
         page.eval("document.querySelector('#history-text').value = 'mine'")?;
@@ -295,7 +335,7 @@ fn a_file_is_judged_as_what_is_chosen_now_and_stays_until_it_is_put_away() {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_log_that_is_not_utf8_is_judged_with_what_was_skipped_and_ignored() {
+fn a_log_that_is_not_utf8_is_checked_with_what_was_skipped_and_ignored() {
     const CHOOSE: &str = "const data = new DataTransfer(); \
                           data.items.add(new File(['WARN ', new Uint8Array([0xb4, 0xed]), arguments[0]], 'jepsen.log')); \
                           const input = document.querySelector('#history-file'); input.files = data.files; \
@@ -312,7 +352,7 @@ fn a_log_that_is_not_utf8_is_judged_with_what_was_skipped_and_ignored() {
     Visit::wide().still().run("history-log", "", |page| {
         ready(page)?;
         page.key("h")?;
-        page.wait_for(".history .verdict.explained")?;
+        page.wait_for(".history .because")?;
         history_tab(page, "Import")?;
         page.wait_for("#history-text")?;
         page.eval_with(CHOOSE, &[log.as_str().into()])?;
@@ -337,7 +377,7 @@ fn a_typed_history_outlasts_an_error_and_another_side_of_the_panel() {
     Visit::wide().still().run("history-draft", "", |page| {
         ready(page)?;
         page.key("h")?;
-        page.wait_for(".history .verdict.explained")?;
+        page.wait_for(".history .because")?;
         history_tab(page, "Import")?;
         page.wait_until("return document.activeElement.id === 'history-text'")?;
         page.type_text("{:process 0")?;
@@ -358,7 +398,8 @@ fn the_history_of_a_retry_storm_says_that_it_leaves_the_requests_out() {
         ready(page)?;
         page.key("h")?;
         page.wait_for("#history-notes")?;
-        assert_eq!(page.text(".history .because")?, "No operation is recorded up to this step.");
+        assert_eq!(page.text(".history .verdict")?, "Nothing was checked");
+        assert!(page.text(".history .because")?.ends_with(". No operation is recorded up to this step."));
         assert!(page.text("#history-notes")?.contains("all its requests are left out"));
         Ok(())
     });

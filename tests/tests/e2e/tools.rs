@@ -37,7 +37,7 @@ fn a_panel_opens_and_closes_and_opens_again_as_it_was_left() {
         assert_eq!(page.eval("return document.getElementById('bound-crashes').value")?, "3");
         // Two open tools both follow the run.
         page.key("h")?;
-        page.wait_for(".verdict.explained")?;
+        page.wait_for(".history .because")?;
         let before = step(page)?;
         click_text(page, ".history .button", "Import")?;
         page.wait_for("#history-text")?;
@@ -101,7 +101,7 @@ fn an_open_tool_follows_a_change_of_protocol() {
     Visit::wide().still().run("tool-taken-over", "", |page| {
         ready(page)?;
         page.key("h")?;
-        page.wait_for(".verdict.explained")?;
+        page.wait_for(".history .because")?;
         page.eval("location.hash = '#paxos'")?;
         page.wait_until("return document.querySelector('h1').textContent.startsWith('Paxos')")?;
         page.wait_for(".history .verdict")?;
@@ -120,7 +120,7 @@ fn an_open_tool_follows_a_change_of_protocol() {
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn what_is_found_in_the_past_of_a_run_is_a_branch_of_its_own() {
-    Visit::wide().still().run("bad-future-of-the-past", FORGETFUL, |page| {
+    Visit::wide().still().run("counterexample-of-the-past", FORGETFUL, |page| {
         ready(page)?;
         for _ in 0..3 {
             page.key("ArrowRight")?;
@@ -145,7 +145,7 @@ fn what_is_found_in_the_past_of_a_run_is_a_branch_of_its_own() {
 fn every_tool_says_that_the_worker_could_not_be_loaded_and_tries_again() {
     for (key, tool, result) in [
         ("x", ".explore", ".explore .outcome:is(.complete, .cut-short)"),
-        ("h", ".history", ".verdict.explained"),
+        ("h", ".history", ".history .because"),
         ("m", ".measures", ".measured"),
     ] {
         Visit::wide().still().run("worker-missing", "", |page| {

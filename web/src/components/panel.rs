@@ -37,7 +37,7 @@ pub fn ToolPanel(ToolPanelProps { id, class, label, children }: &ToolPanelProps)
 /// Properties of [`WorkerFailure`].
 #[derive(Properties, PartialEq)]
 pub struct WorkerFailureProps {
-    /// The reason from [`WorkerEvent::Failed`](crate::worker::client::WorkerEvent::Failed).
+    /// The reason from [`Phase::Failed`](crate::state::Phase::Failed).
     pub reason: AttrValue,
     /// Sends the request again.
     pub on_retry: Callback<()>,

@@ -1,35 +1,32 @@
-//! The fragment of an address: a link or a scenario's name, then optionally `@STEP`, then optionally `!` for a tour.
-//!
-//! A fragment never reaches a server.
+//! The fragment of the page's address. It never reaches a server.
 
-use playground_core::recipe::Recipe;
 use playground_core::session::Session;
+use playground_service::address::{Address, Target};
 
-/// The last character of a fragment whose run is shown with its tour.
-pub const TOUR_SUFFIX: char = '!';
 /// The longest fragment that is read.
 pub const FRAGMENT_BYTES_MAX: usize = 32 * 1024;
+/// The longest name of a protocol or scenario. An error repeats an unknown name, so that must be short.
+const NAME_BYTES_MAX: usize = 64;
 
-/// What a fragment names.
-pub enum Target {
-    /// Nothing: the fragment is empty.
-    Nothing,
-    /// A run, by its link.
-    Run(Box<Recipe>),
-    /// A protocol and perhaps one of its scenarios: `raft/figure-8`.
-    Named {
-        /// The protocol's slug.
-        slug: String,
-        /// The scenario's id; `None` means the first.
-        scenario: Option<String>,
-    },
-    /// Something that cannot be read.
-    Invalid {
-        /// The text, for a bug report.
-        link: String,
-        /// What is wrong with it.
-        reason: String,
-    },
+/// Parses a fragment or a whole URL.
+///
+/// # Errors
+/// It is too long, or no address. The error is a clause.
+pub fn parse(text: &str) -> Result<Address, String> {
+    // The limit is that of a link, so the step does not count.
+    let bytes = text.rsplit('#').next().and_then(|fragment| fragment.split('@').next()).map_or(0, str::len);
+    if bytes > FRAGMENT_BYTES_MAX {
+        return Err(format!("it is {bytes} bytes long, and at most {FRAGMENT_BYTES_MAX} are read"));
+    }
+    let address = Address::parse(text).map_err(|error| error.to_string())?;
+    match &address.target {
+        Target::Named { protocol, scenario }
+            if scenario.iter().chain([protocol]).any(|name| name.len() > NAME_BYTES_MAX) =>
+        {
+            Err("it is neither a link nor the name of a scenario".into())
+        }
+        _ => Ok(address),
+    }
 }
 
 /// Returns the fragment of a run at a step: `v1.…@94`.
@@ -44,62 +41,21 @@ pub fn of_session(session: &dyn Session, step: u64) -> String {
     with_step(&recipe.to_link(), step)
 }
 
-/// Splits a fragment into its target and its step. A leading `#` and the tour suffix are ignored.
-pub fn split_step(fragment: &str) -> (&str, Option<u64>) {
-    let fragment = fragment.trim_start_matches('#').trim_end_matches(TOUR_SUFFIX);
-    let split = fragment.rsplit_once('@').and_then(|(target, step)| Some((target, Some(parse_step(step)?))));
-    split.unwrap_or((fragment, None))
-}
-
-/// Parses a step number. One that is too large for `u64` is beyond the end of every run, and no error.
-pub(super) fn parse_step(text: &str) -> Option<u64> {
-    let is_number = !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
-    is_number.then(|| text.parse().unwrap_or(u64::MAX))
-}
-
-/// Parses the target of a fragment, as [`split_step`] returns it.
-pub fn parse_target(text: &str) -> Target {
-    let link = text.trim_start_matches('#');
-    if link.is_empty() {
-        return Target::Nothing;
-    }
-    let invalid =
-        |reason| Target::Invalid { link: link.chars().take(2 * FRAGMENT_BYTES_MAX).collect(), reason };
-    if link.len() > FRAGMENT_BYTES_MAX {
-        return invalid(format!(
-            "it is {} bytes long, and at most {FRAGMENT_BYTES_MAX} are read",
-            link.len()
-        ));
-    }
-    let (slug, scenario) = link.split_once('/').map_or((link, None), |(slug, id)| (slug, Some(id)));
-    if is_name(slug) && scenario.is_none_or(is_name) {
-        return Target::Named { slug: slug.into(), scenario: scenario.map(Into::into) };
-    }
-    match Recipe::from_link(link) {
-        Ok(recipe) => Target::Run(Box::new(recipe)),
-        Err(error) => invalid(error.to_string()),
-    }
-}
-
-/// Returns whether a word could be a protocol's slug or a scenario's id. A link cannot, since it contains a dot.
-fn is_name(word: &str) -> bool {
-    (1..=64).contains(&word.len())
-        && word.bytes().all(|byte| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-')
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
     fn a_fragment_carries_its_own_step() {
-        assert_eq!(with_step("v1.abc", 94), "v1.abc@94");
-        assert_eq!(split_step("#v1.abc@94"), ("v1.abc", Some(94)));
-        assert_eq!(split_step("#v1.abc@94!"), ("v1.abc", Some(94)));
-        assert_eq!(split_step("#raft/figure-8@0"), ("raft/figure-8", Some(0)));
-        assert_eq!(split_step("raft@99999999999999999999"), ("raft", Some(u64::MAX)));
-        for without in ["raft/figure-8", "v1.abc", "v1.abc@", "v1.abc@-1", "v1.abc@9x", ""] {
-            assert_eq!(split_step(without), (without, None));
-        }
+        assert_eq!(with_step("raft/figure-8", 94), "raft/figure-8@94");
+        assert_eq!(parse(&with_step("#raft/figure-8", 94)).unwrap().step, Some(94));
+    }
+
+    #[test]
+    fn a_fragment_that_is_too_long_is_not_read() {
+        let error = parse(&format!("#{}@7", "a".repeat(FRAGMENT_BYTES_MAX + 1))).unwrap_err();
+        assert_eq!(error, "it is 32769 bytes long, and at most 32768 are read");
+        let error = parse(&format!("raft/{}", "a".repeat(NAME_BYTES_MAX + 1))).unwrap_err();
+        assert_eq!(error, "it is neither a link nor the name of a scenario");
     }
 }

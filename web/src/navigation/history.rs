@@ -3,13 +3,14 @@
 //! Each run that was shown has its own history entry, so Back and Forward go through the runs. The last few stay in memory with
 //! all their branches; an older one is opened again from its address.
 
-use super::fragment::{self, TOUR_SUFFIX, split_step};
+use super::fragment;
 use super::opening::{AddressError, default_run, open_fragment};
 use super::rate_limit::{self, RateLimit};
 use super::{location, saved_branches, saved_position};
-use crate::playback::{Player, Run, tour};
+use crate::playback::{Player, Run};
 use crate::ui::{dom, panic};
 use gloo_timers::callback::Timeout;
+use playground_service::address::{Address, TOUR_NAME, TOUR_SUFFIX, Target};
 use yew::Callback;
 
 /// The most earlier runs that stay in memory.
@@ -204,8 +205,10 @@ impl BrowserHistory {
     /// Reads the address bar after Back, Forward or a typed fragment. An invalid address is undone or kept as it should be.
     pub fn read_address(&mut self, player: &Player) -> AddressChange {
         let (entry_id, fragment, run) = (location::entry_id(), location::fragment(), player.run());
-        let (link, step) = split_step(&fragment);
-        let is_same_link = link == run.link();
+        let (is_same_link, step) = match fragment::parse(&fragment) {
+            Ok(Address { target: Target::Link { link, .. }, step, .. }) => (link == run.link(), step),
+            _ => (false, None),
+        };
         if entry_id == Some(self.id) || (entry_id.is_none() && is_same_link) {
             return AddressChange::SameRun(step.filter(|step| is_same_link && *step != run.frame.step));
         }
@@ -267,7 +270,7 @@ impl BrowserHistory {
 fn address_fragment(player: &Player) -> String {
     let (run, session) = (player.run(), player.run().session.borrow());
     if run.has_tour && session.present() == 0 {
-        return format!("{}/{}", run.entry.meta.slug, tour::NAME);
+        return format!("{}/{}", run.entry.meta.slug, TOUR_NAME);
     }
     let fragment = fragment::of_session(&*session, player.target_step());
     if run.has_tour { format!("{fragment}{TOUR_SUFFIX}") } else { fragment }

@@ -14,4 +14,4 @@ mod saved_branches;
 mod saved_position;
 
 pub use history::{AddressChange, BrowserHistory, EarlierRun};
-pub use opening::{AddressError, Opening, open_fragment};
+pub use opening::{AddressError, Opening, open_fragment, protocol_of};

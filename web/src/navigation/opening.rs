@@ -1,6 +1,6 @@
 //! Opens the run that an address names.
 
-use super::fragment::{TOUR_SUFFIX, Target, parse_target, split_step};
+use super::fragment::{self, FRAGMENT_BYTES_MAX};
 use super::query::{Query, QueryError, describe_malformed};
 use super::{lesson, location, saved_branches, saved_position};
 use crate::playback::{Run, tour};
@@ -8,7 +8,8 @@ use crate::protocols;
 use crate::ui::dom;
 use crate::ui::text::counted;
 use playground_core::recipe::Recipe;
-use playground_core::registry::OpenError;
+use playground_core::registry::{Entry, OpenError};
+use playground_service::address::{self, Address, TOUR_NAME, Target, find_protocol};
 
 /// What the page starts with.
 pub struct Opening {
@@ -43,7 +44,7 @@ impl Opening {
         let opened = open_fragment(&fragment, query.step);
         let is_substitute = opened.is_err();
         // The step belongs to the link, not to its substitute.
-        let step = query.step.or(split_step(&fragment).1).filter(|_| !is_substitute);
+        let step = query.step.or_else(|| fragment::parse(&fragment).ok()?.step).filter(|_| !is_substitute);
         let is_bare_address =
             location::query().is_empty() && fragment.is_empty() && lesson::in_document().is_none();
         let run = match opened {
@@ -74,20 +75,39 @@ impl Opening {
 /// # Errors
 /// The fragment cannot be opened. The error's text is the reason, as a clause.
 pub fn open_fragment(fragment: &str, step: Option<u64>) -> Result<Option<Run>, AddressError> {
-    let (link, own_step) = split_step(fragment);
-    let step = step.or(own_step);
-    let run = match parse_target(link) {
-        Target::Nothing => return Ok(None),
-        Target::Invalid { link, reason } => return Err(AddressError { text: reason, link: Some(link) }),
-        Target::Run(recipe) => open_link(link, &recipe, step, fragment.ends_with(TOUR_SUFFIX)),
-        Target::Named { slug, scenario } => open_named(&slug, scenario.as_deref(), step),
+    let text = fragment.trim_start_matches('#');
+    if text.is_empty() || text.starts_with('@') {
+        return Ok(None);
+    }
+    // A report of the error needs the link without its step.
+    let link = text.rsplit_once('@').map_or(text, |(link, _)| link);
+    let invalid = |reason| AddressError {
+        text: reason,
+        link: Some(link.chars().take(2 * FRAGMENT_BYTES_MAX).collect()),
     };
-    run.map(Some).map_err(|error| AddressError { text: protocols::describe(&error), link: Some(link.into()) })
+    let address = fragment::parse(text).map_err(invalid)?;
+    let (step, entry) = (step.or(address.step), protocol_of(&address).map_err(invalid)?);
+    let run = match &address.target {
+        Target::Link { link, recipe } => open_link(link, recipe, step, address.has_tour),
+        Target::Named { scenario, .. } => open_named(entry, scenario.as_deref(), step),
+    };
+    run.map(Some).map_err(|error| invalid(error.to_string()))
+}
+
+/// Returns the protocol of an address.
+///
+/// # Errors
+/// This build does not include it. The error is a clause that lists those that it does.
+pub fn protocol_of(address: &Address) -> Result<&'static Entry, String> {
+    address.entry(protocols::all()).map_err(|error| match error {
+        address::AddressError::Open { error, suggestion } => protocols::describe(&error) + &suggestion,
+        error => error.to_string(),
+    })
 }
 
 /// Opens the run of an empty address.
 pub(super) fn default_run(step: Option<u64>) -> Run {
-    open_named(protocols::first().meta.slug, None, step).expect("every protocol's first scenario opens")
+    open_named(protocols::first(), None, step).expect("every protocol's first scenario opens")
 }
 
 fn read_query() -> (Query, Vec<AddressError>) {
@@ -116,10 +136,9 @@ fn open_link(link: &str, recipe: &Recipe, step: Option<u64>, has_tour: bool) -> 
     Ok(run)
 }
 
-fn open_named(slug: &str, scenario: Option<&str>, step: Option<u64>) -> Result<Run, OpenError> {
-    let entry = protocols::find(slug)?;
+fn open_named(entry: &'static Entry, scenario: Option<&str>, step: Option<u64>) -> Result<Run, OpenError> {
     let mut run = match scenario {
-        Some(tour::NAME) => return tour::open(entry),
+        Some(TOUR_NAME) => return tour::open(entry),
         Some(id) => Run::scenario(entry, id)?,
         None => Run::first(entry)?,
     };
@@ -130,6 +149,6 @@ fn open_named(slug: &str, scenario: Option<&str>, step: Option<u64>) -> Result<R
 }
 
 fn first_run_of_named_protocol(fragment: &str) -> Option<Run> {
-    let Target::Named { slug, .. } = parse_target(split_step(fragment).0) else { return None };
-    open_named(&slug, None, None).ok()
+    let Target::Named { protocol, .. } = fragment::parse(fragment).ok()?.target else { return None };
+    open_named(find_protocol(protocols::all(), &protocol).ok()?, None, None).ok()
 }

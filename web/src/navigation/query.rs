@@ -2,10 +2,10 @@
 //!
 //! An unknown parameter is ignored with a warning in the console. A malformed value gives the default and a notice.
 
-use super::fragment::parse_step;
 use crate::playback::speed::Speed;
 use crate::ui::theme::Theme;
 use js_sys::Array;
+use playground_service::address::parse_step;
 use web_sys::UrlSearchParams;
 
 /// The longest query that is read.

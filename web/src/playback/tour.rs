@@ -16,9 +16,6 @@ use playground_core::tour::{TourProgress, TourStep};
 use playground_core::view::{CutLink, Frame, Lens};
 use std::rc::Rc;
 
-/// The name of a tour in an address, in the place of a scenario's id: `#raft/first-minute`.
-pub const NAME: &str = "first-minute";
-
 /// The storage key that is set once a user has finished or left a tour.
 const VISITED_KEY: &str = "met";
 /// If the next tour step has not come after this many seconds of watching, the run has gone another way.

@@ -20,7 +20,7 @@ mod provider;
 mod run;
 mod scene;
 mod settings;
-mod worker;
+mod task;
 
 pub use action::Action;
 pub use dispatcher::Dispatcher;
@@ -36,4 +36,4 @@ pub use run::{
 };
 pub use scene::{Scene, use_scene};
 pub use settings::{Placement, Settings, SettingsAction};
-pub use worker::{WorkerHandle, use_worker};
+pub use task::{Phase, TaskHandle, use_task, use_task_for};

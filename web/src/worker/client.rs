@@ -4,7 +4,7 @@
 //! Either way the two sides talk through a message channel. gloo-worker and yew-agent do not fit: they have no such fallback,
 //! and do not report a worker that fails to load.
 
-use super::messages::{Reply, Request, pack, unpack};
+use super::messages::{Reply, Request, Update, pack, unpack};
 use gloo_events::EventListener;
 use js_sys::{Array, Uint8Array};
 use std::cell::RefCell;
@@ -35,6 +35,11 @@ impl WorkerClient {
         state.flush();
     }
 
+    /// Sends the worker's events to another callback from now on.
+    pub fn redirect(&self, on_event: Callback<WorkerEvent>) {
+        self.0.borrow_mut().on_event = on_event;
+    }
+
     /// Returns whether the worker has a thread of its own. One that fails to load moves into the page's thread later.
     pub fn has_thread(&self) -> bool {
         self.0.borrow().connection.as_ref().is_some_and(|connection| connection.thread.is_some())
@@ -51,8 +56,10 @@ impl Drop for WorkerClient {
 /// What a worker reports.
 #[derive(Debug, Clone, PartialEq)]
 pub enum WorkerEvent {
-    /// A reply to a request. `Reply::Ready` is never passed on.
-    Reply(Reply),
+    /// A job has got further, or has finished.
+    Update(Update),
+    /// A job cannot be done. The reason is a clause.
+    Refused(String),
     /// The worker could not be loaded or has stopped. The reason is a clause, such as “the simulator could not be loaded”.
     Failed(String),
 }
@@ -168,7 +175,8 @@ fn on_message(state: &Rc<RefCell<State>>, event: &Event) {
             state.is_ready = true;
             state.flush();
         }
-        Some(reply) => emit(state, WorkerEvent::Reply(reply)),
+        Some(Reply::Update(update)) => emit(state, WorkerEvent::Update(update)),
+        Some(Reply::Refused(reason)) => emit(state, WorkerEvent::Refused(reason)),
         None => {}
     }
 }

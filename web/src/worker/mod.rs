@@ -3,9 +3,9 @@
 //! | module | runs in | job |
 //! |---|---|---|
 //! | [`messages`], [`viewport`] | both | the requests and replies |
+//! | [`jobs`] | both | the list of jobs, and the computations that are no task of the service |
 //! | [`client`] | the page | starts a worker, sends requests, and cancels |
-//! | [`server`] | the worker | reads requests, and calls the jobs |
-//! | [`jobs`] | the worker | the computations |
+//! | [`server`] | the worker | reads requests, and runs tasks in slices |
 
 pub mod client;
 pub mod jobs;

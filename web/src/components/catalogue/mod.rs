@@ -13,6 +13,7 @@ use crate::ui::storage::Storage;
 use crate::ui::{ByAddress, Icon, IconImage};
 use playground_core::registry::{Entry, cards};
 use playground_core::scenario::Scenario;
+use playground_service::address::TOUR_NAME;
 use search::Query;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -136,7 +137,7 @@ fn card(entry: &Entry, query: Option<&Query>, on_open: &Callback<String>) -> Opt
     let meta = entry.meta;
     let clip = cards().iter().find(|card| card.title.slug == meta.slug)?.thumbnail();
     let fragment = match entry.tour {
-        Some(_) => format!("#{}/{}", meta.slug, tour::NAME),
+        Some(_) => format!("#{}/{}", meta.slug, TOUR_NAME),
         None => format!("#{}", meta.slug),
     };
     Some(html! {

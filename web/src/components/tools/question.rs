@@ -7,9 +7,9 @@ use crate::components::panel::{ToolPanel, WorkerFailure};
 use crate::navigation::embed::{self, PageMessage, ReaderResult};
 use crate::navigation::location;
 use crate::navigation::query::Query;
-use crate::state::{RunAction, RunState, use_dispatcher, use_query, use_run, use_worker};
-use crate::worker::client::WorkerEvent;
-use crate::worker::messages::{Reply, Request};
+use crate::state::{RunAction, RunState, use_dispatcher, use_query, use_run, use_task};
+use crate::worker::jobs::FindGoal;
+use crate::worker::jobs::text::Goal;
 use playground_core::recipe::Recipe;
 use yew::html::ChildrenProps;
 use yew::prelude::*;
@@ -159,52 +159,28 @@ impl RunVersion {
     }
 }
 
-/// The latest check.
-struct LastCheck {
-    version: RunVersion,
-    /// The address of the run, until the worker has answered. It stays after a failure, so that only a retry or another run starts
-    /// a new worker.
-    unanswered_url: Option<String>,
-}
-
 /// Checks the goal whenever the run changes, one request at a time. The host is told the first time that it is reached.
 #[hook]
 fn use_goal_check() -> GoalCheck {
-    let (run, query) = (use_run(), use_query());
-    // An outcome is kept with the id of its run, so that it is never shown for another.
-    let outcome = use_state(|| (run.id, Outcome::Pending));
-    let (last, asked) = (use_mut_ref(|| None::<LastCheck>), use_mut_ref(|| None));
-    let is_reported = use_mut_ref(|| false);
-    let worker = use_worker({
-        let (outcome, last) = (outcome.setter(), last.clone());
-        Callback::from(move |event| {
-            let Some(run_id) = last.borrow().as_ref().map(|last| last.version.run_id) else { return };
-            let answer = match event {
-                WorkerEvent::Reply(Reply::GoalReached(step)) => {
-                    step.map_or(Outcome::NotReached, Outcome::Reached)
-                }
-                WorkerEvent::Reply(Reply::Refused(reason)) => Outcome::Refused(reason),
-                WorkerEvent::Reply(_) => return,
-                WorkerEvent::Failed(reason) => return outcome.set((run_id, Outcome::Failed(reason))),
-            };
-            let url = last.borrow_mut().as_mut().and_then(|last| last.unanswered_url.take());
-            if let (&Outcome::Reached(step), Some(link)) = (&answer, url)
-                && !is_reported.replace(true)
-            {
-                embed::post(&PageMessage::Result(ReaderResult::Goal { step, link }));
-            }
-            outcome.set((run_id, answer));
-        })
+    let (run, query, task) = (use_run(), use_query(), use_task::<FindGoal>());
+    // The version of the run that was checked last, with its outcome if that needed no worker.
+    let last = use_mut_ref(|| None::<(RunVersion, Option<Outcome>)>);
+    let (asked, is_reported) = (use_mut_ref(|| None), use_mut_ref(|| false));
+    let on_retry = use_callback((), {
+        let task = task.clone();
+        move |(), ()| task.retry()
     });
-    let on_retry = use_callback(run.id, {
-        let (outcome, last, worker) = (outcome.setter(), last.clone(), worker.clone());
-        move |(), run_id| {
-            worker.cancel();
-            last.take();
-            outcome.set((*run_id, Outcome::Pending));
-        }
-    });
-    let shown = if outcome.0 == run.id { outcome.1.clone() } else { Outcome::Pending };
+    let outcome =
+        match (last.borrow().clone().filter(|(version, _)| version.run_id == run.id), task.phase().error()) {
+            (None, _) => Outcome::Pending,
+            (Some((_, Some(known))), _) => known,
+            (_, Some(reason)) => Outcome::Failed(reason),
+            (_, None) => match task.result().as_deref() {
+                None => Outcome::Pending,
+                Some(Ok(step)) => step.map_or(Outcome::NotReached, Outcome::Reached),
+                Some(Err(reason)) => Outcome::Refused(reason.clone()),
+            },
+        };
     // This runs after a reply too, and catches up with changes made while the worker was busy.
     use_effect(move || {
         // A run that is still loading has not reached the step at which the question is asked.
@@ -212,25 +188,34 @@ fn use_goal_check() -> GoalCheck {
             return;
         }
         let version = RunVersion::of(&run);
-        match last.borrow().as_ref().map(|last| (last.version, last.unanswered_url.is_some())) {
-            Some((previous, _)) if previous == version => return,
-            Some((previous, true)) if previous.run_id == run.id => return,
-            Some((_, true)) => worker.cancel(),
-            _ => {}
+        match last
+            .borrow()
+            .as_ref()
+            .map(|(previous, _)| *previous)
+            .filter(|previous| previous.run_id == run.id)
+        {
+            Some(previous) if previous == version || !task.phase().is_ready() => return,
+            Some(_) => {}
+            None => task.clear(),
         }
-        let request =
+        let goal =
             goal_request(asked.borrow_mut().get_or_insert_with(|| AskedRun::new(&run, &query)), &run, &query);
-        last.replace(Some(LastCheck { version, unanswered_url: request.is_ok().then(|| run.url()) }));
-        match request {
-            Ok(request) => worker.send(&request),
-            Err(known) => outcome.set((run.id, known)),
-        }
+        last.replace(Some((version, goal.clone().err())));
+        let Ok(goal) = goal else { return task.clear() };
+        let link = run.url();
+        task.refresh_then(goal, move |report| {
+            if let Ok(&Ok(Some(step))) = report.as_deref()
+                && !is_reported.replace(true)
+            {
+                embed::post(&PageMessage::Result(ReaderResult::Goal { step, link: link.clone() }));
+            }
+        });
     });
-    GoalCheck { outcome: shown, on_retry }
+    GoalCheck { outcome, on_retry }
 }
 
 /// Puts the question in the address or takes it out. Returns the request that checks the run, or the outcome if it needs none.
-fn goal_request(asked: &mut AskedRun, run: &RunState, query: &Query) -> Result<Request, Outcome> {
+fn goal_request(asked: &mut AskedRun, run: &RunState, query: &Query) -> Result<Goal, Outcome> {
     if !asked.is_continued_by(run) {
         location::set_question_query("");
         return Err(Outcome::OtherRun(asked.fragment.clone()));
@@ -240,5 +225,5 @@ fn goal_request(asked: &mut AskedRun, run: &RunState, query: &Query) -> Result<R
     if recipe.length < since {
         return Err(Outcome::NotReached);
     }
-    Ok(Request::FindGoal { link: recipe.to_link(), goal: query.goal.clone().unwrap_or_default(), since })
+    Ok(Goal { link: recipe.to_link(), condition: query.goal.clone().unwrap_or_default(), since })
 }

@@ -4,9 +4,10 @@ mod keys;
 mod lines;
 mod queue;
 
-use super::{Dispatcher, RunState, use_worker};
+use super::{Dispatcher, RunState, TaskHandle, use_task};
 use crate::navigation::embed::{self, HostMessage, HostReporter, PageMessage};
 use crate::ui::dom;
+use crate::worker::jobs::PlayText;
 use gloo_events::EventListener;
 use keys::HostKeys;
 use queue::CommandQueue;
@@ -28,13 +29,17 @@ pub(super) fn use_host(
     // The queue moves on only after a render, when it can see what its last action did.
     let render = use_force_update();
     let queue = use_mut_ref(CommandQueue::default);
-    let worker = use_worker(Callback::from({
-        let (queue, render) = (queue.clone(), render.clone());
-        move |event| {
-            queue.borrow_mut().on_worker_event(event);
-            render.force_update();
+    let task = use_task::<PlayText>();
+    use_effect_with(task.clone(), TaskHandle::end_idle_worker);
+    let play = Callback::from({
+        let queue = queue.clone();
+        move |text| {
+            let queue = queue.clone();
+            task.start_then(text, move |played| {
+                queue.borrow_mut().on_played(played.map(|own| own.address.clone()))
+            });
         }
-    }));
+    });
     use_effect_with((), {
         let (reporter, queue, render, dispatcher) =
             (reporter.clone(), queue.clone(), render.clone(), dispatcher.clone());
@@ -55,7 +60,7 @@ pub(super) fn use_host(
         if queue.borrow().sent_actions() != rendered_actions {
             return;
         }
-        let actions = queue.borrow_mut().advance(&run, &worker);
+        let actions = queue.borrow_mut().advance(&run, &play);
         if !actions.is_empty() {
             actions.into_iter().for_each(|action| dispatcher.send_background(action));
             render.force_update();

@@ -3,13 +3,12 @@
 use super::lines::{self, Plan};
 use crate::navigation::embed::{self, HostCommand, PageMessage, Snapshot};
 use crate::state::{
-    Action, GuideAction, LessonLoading, LessonSource, Notice, NoticeAction, RunAction, RunState, WorkerHandle,
+    Action, GuideAction, LessonLoading, LessonSource, Notice, NoticeAction, RunAction, RunState,
 };
 use crate::ui::text::capitalised;
-use crate::worker::client::WorkerEvent;
-use crate::worker::messages::{Reply, Request};
 use playground_core::recipe::Recipe;
 use std::collections::VecDeque;
+use yew::Callback;
 
 /// Who has sent a command.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -78,8 +77,8 @@ impl CommandQueue {
         self.sent_actions
     }
 
-    /// Ends what has ended, and returns the actions to send now. Call it after each render.
-    pub(super) fn advance(&mut self, run: &RunState, worker: &WorkerHandle) -> Vec<Action> {
+    /// Ends what has ended, and returns the actions to send now. Call it after each render. `play` has a worker play a text.
+    pub(super) fn advance(&mut self, run: &RunState, play: &Callback<String>) -> Vec<Action> {
         let is_busy = run.pending_seek.is_some() || is_loading_lesson(run);
         if !is_busy && self.opening.is_none_or(|(id, _)| id != run.id) {
             self.opening = Some((run.id, run.frame.step));
@@ -92,7 +91,7 @@ impl CommandQueue {
                     return Vec::new();
                 }
                 let next = self.waiting.pop_front();
-                self.current = next.and_then(|(command, sender)| self.start(command, sender, run, worker));
+                self.current = next.and_then(|(command, sender)| self.start(command, sender, run, play));
                 continue;
             };
             if is_busy && (job.sender != Sender::Host(None) || matches!(job.end, End::Reaches(_))) {
@@ -105,24 +104,20 @@ impl CommandQueue {
             let Some(ok) = job.end.outcome(run) else { return Vec::new() };
             job.sender.answer(ok);
             self.current = None;
-            worker.cancel();
         }
     }
 
-    /// Takes the worker's reply to the current command.
-    pub(super) fn on_worker_event(&mut self, event: WorkerEvent) {
+    /// Takes the address of the run that the current command's text results in, or why there is none.
+    pub(super) fn on_played(&mut self, played: Result<String, String>) {
         let Some(job) = &mut self.current else { return };
         let End::Worker(run_id) = job.end else { return };
-        let (action, end) = match event {
-            WorkerEvent::Reply(Reply::Played(run) | Reply::PlayedWithNote { run, .. }) => {
-                (RunAction::OpenFragment(run).into(), End::Replaced(run_id))
-            }
-            WorkerEvent::Reply(Reply::Refused(reason)) | WorkerEvent::Failed(reason) => {
+        let (action, end) = match played {
+            Ok(run) => (RunAction::OpenFragment(run).into(), End::Replaced(run_id)),
+            Err(reason) => {
                 let notice = Notice::error(format!("{}.", capitalised(&reason)));
                 embed::post(&PageMessage::Error { text: reason });
                 (NoticeAction::Show(notice).into(), End::Known(false))
             }
-            WorkerEvent::Reply(_) => return,
         };
         job.groups.push_back(vec![action]);
         job.end = end;
@@ -134,7 +129,7 @@ impl CommandQueue {
         command: HostCommand,
         sender: Sender,
         run: &RunState,
-        worker: &WorkerHandle,
+        play: &Callback<String>,
     ) -> Option<Job> {
         let done = |action| (vec![vec![action]], End::Known(true));
         let moved = |action: Option<RunAction>| action.map_or((vec![], End::Known(false)), done);
@@ -153,7 +148,7 @@ impl CommandQueue {
                 (vec![vec![RunAction::OpenFragment(fragment_of(&link).into())]], End::Replaced(run.id))
             }
             HostCommand::LoadText { text } => {
-                worker.send(&Request::Play { text });
+                play.emit(text);
                 (vec![], End::Worker(run.id))
             }
             HostCommand::LoadLesson { text, address } => {

@@ -3,7 +3,8 @@
 use super::{LessonSource, RunAction};
 use crate::navigation::lesson::{fetch_text, resolve};
 use crate::worker::client::{WorkerClient, WorkerEvent};
-use crate::worker::messages::{Reply, Request};
+use crate::worker::jobs::CheckLesson;
+use crate::worker::messages::Request;
 use playground_course::lesson::{Checked, Diagnostic, Lesson, Severity};
 use std::rc::Rc;
 use yew::Callback;
@@ -89,7 +90,7 @@ impl Loader {
     /// Starts checking a lesson.
     pub(super) fn check(&mut self, source: LessonSource) {
         let worker = WorkerClient::start(self.on_event.reform(|event| LoadEvent::Worker(Box::new(event))));
-        worker.send(&Request::CheckLesson { markdown: source.markdown.to_string() });
+        worker.send(&Request::start::<CheckLesson>(&source.markdown.to_string()));
         self.check = Some((source, worker));
     }
 
@@ -111,21 +112,21 @@ impl Loader {
                 }
             }
             LoadEvent::Worker(event) => match *event {
-                WorkerEvent::Reply(Reply::LessonProgress { done, total }) => {
-                    self.status = LessonLoading::Checking { done, total };
-                }
-                WorkerEvent::Reply(Reply::CheckedLesson(Checked { lesson: Some(lesson), .. })) => {
-                    return self.check.take().map(|(source, _)| (lesson, source));
-                }
-                WorkerEvent::Reply(Reply::CheckedLesson(Checked { mut diagnostics, .. })) => {
+                WorkerEvent::Update(update) => {
+                    if let Some((done, total)) = update.progress::<CheckLesson>() {
+                        self.status = LessonLoading::Checking { done, total };
+                    }
+                    let Checked { lesson, mut diagnostics } = update.report::<CheckLesson>()?;
+                    if let Some(lesson) = lesson {
+                        return self.check.take().map(|(source, _)| (lesson, source));
+                    }
                     diagnostics.retain(|diagnostic| diagnostic.severity == Severity::Error);
                     let count = if diagnostics.len() == 1 { "a mistake" } else { "mistakes" };
                     self.fail(format!("Its text has {count}."), diagnostics);
                 }
-                WorkerEvent::Reply(Reply::Refused(reason)) | WorkerEvent::Failed(reason) => {
+                WorkerEvent::Refused(reason) | WorkerEvent::Failed(reason) => {
                     self.fail(format!("It could not be checked: {reason}."), vec![]);
                 }
-                WorkerEvent::Reply(_) => {}
             },
         }
         None

@@ -2,7 +2,7 @@
 //!
 //! The run's events are collected once, so that each further drawing is quick.
 
-use super::history::session_of;
+use super::session_of;
 use crate::ui::time_scale::TimeScale;
 use crate::worker::viewport::{DiagramDrawing, HighlightedEvent, LEFT, RIGHT, SPAN_MIN_US, Viewport};
 use playground_core::id::NodeId;
@@ -21,6 +21,12 @@ const REACH: f64 = 14.0;
 const MESSAGES_MAX: usize = 1_200;
 /// With more events than this, overlapping ones are drawn once.
 const EVENTS_MAX: usize = 2_000;
+
+/// Draws a viewport of a run. `last` keeps the run's events for the next request about it.
+pub(super) fn draw(last: &mut Option<Diagram>, link: &str, look: Viewport) -> Result<DiagramDrawing, String> {
+    let cached = last.take().filter(|diagram| diagram.link == link);
+    Ok(last.insert(cached.map_or_else(|| Diagram::of(link), Ok)?).draw(look))
+}
 
 /// A run with all its events.
 pub struct Diagram {
@@ -58,11 +64,6 @@ impl Diagram {
         let nodes = session.frame(&Lens::BARE).nodes;
         let names = nodes.into_iter().map(|node| node.name).collect();
         Ok(Self { link: link.to_owned(), session, events, names })
-    }
-
-    /// Returns whether this is the diagram of a link.
-    pub fn is_of(&self, link: &str) -> bool {
-        self.link == link
     }
 
     fn row(&self, node: NodeId) -> f64 {

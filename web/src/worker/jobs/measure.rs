@@ -1,18 +1,71 @@
 //! Computes and formats a run's measures.
 
-use super::history::{recipe_of, run_of};
+use super::recipe_of;
 use crate::ui::text::grouped;
-use crate::worker::messages::{Gauge, MeasureRow, Reply, RunMeasures, SentRow};
 use playground_core::measure::{Milli, Unit};
 use playground_core::protocol::Tone;
 use playground_core::timeline::GaugeView;
+use playground_core::view::Curve;
+use serde::{Deserialize, Serialize};
+
+/// A run's formatted measures.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RunMeasures {
+    /// Its last step.
+    pub step: u64,
+    /// Its measures.
+    pub rows: Vec<MeasureRow>,
+    /// Messages sent, one row for each kind.
+    pub sent: Vec<SentRow>,
+    /// Its gauges.
+    pub gauges: Vec<Gauge>,
+}
+
+/// A formatted measure.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct MeasureRow {
+    /// Its title.
+    pub title: String,
+    /// Its exact definition.
+    pub text: String,
+    /// Its value with its unit; empty while there is nothing to measure.
+    pub value: String,
+    /// The formula that theory gives, as the source writes it; empty if there is none.
+    pub formula: String,
+    /// The same as a number with its unit; empty where it does not apply.
+    pub theory: String,
+}
+
+/// How many messages of a kind were sent.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SentRow {
+    /// The code on its capsules.
+    pub code: String,
+    /// Its name.
+    pub name: String,
+    /// Its hue, from `a` to `e`.
+    pub tone: char,
+    /// Whether it is a reply, which is drawn hollow.
+    pub is_reply: bool,
+    /// The number sent.
+    pub count: String,
+}
+
+/// A gauge over simulated time.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Gauge {
+    /// Its title.
+    pub title: String,
+    /// Its unit.
+    pub unit: Unit,
+    /// Its curves.
+    pub curves: Vec<Curve>,
+}
 
 /// Measures a run up to its last step.
-pub fn run(link: &str) -> Reply {
-    let (entry, session) = match run_of(link) {
-        Ok(run) => run,
-        Err(why) => return Reply::Refused(why),
-    };
+pub(super) fn run(link: &str) -> Result<RunMeasures, String> {
+    let (entry, recipe) = recipe_of(link)?;
+    let session = entry.open(&recipe).map_err(|error| error.to_string())?;
     let measures = entry.measure(&*session);
     let rows = measures.values.iter().map(|measure| MeasureRow {
         title: measure.title.into(),
@@ -35,20 +88,14 @@ pub fn run(link: &str) -> Reply {
         is_reply: kind.reply,
         count: grouped(measures.sent.get(at).copied().unwrap_or(0)),
     });
-    Reply::RunMeasures(RunMeasures { step: session.present(), rows: rows.collect(), sent: sent.collect() })
-}
-
-/// Computes a run's gauges from its start to its last step.
-pub fn gauge(link: &str) -> Reply {
-    match recipe_of(link).and_then(|(entry, recipe)| entry.gauges(&recipe).map_err(|error| error.to_string()))
-    {
-        Ok(gauges) => Reply::Gauges(gauges.into_iter().map(gauged).collect()),
-        Err(why) => Reply::Refused(why),
-    }
-}
-
-fn gauged(GaugeView { title, unit, curves }: GaugeView) -> Gauge {
-    Gauge { title: title.into(), unit, curves }
+    let gauges = entry.gauges(&recipe).map_err(|error| error.to_string())?.into_iter();
+    let gauges = gauges.map(|GaugeView { title, unit, curves }| Gauge { title: title.into(), unit, curves });
+    Ok(RunMeasures {
+        step: session.present(),
+        rows: rows.collect(),
+        sent: sent.collect(),
+        gauges: gauges.collect(),
+    })
 }
 
 /// Formats a value with its unit and at most two decimals: times in milliseconds, and shares in per cent.
@@ -98,12 +145,10 @@ mod tests {
         let mut session =
             entry.open(&playground_core::recipe::Recipe::new("raft")).expect("its plain run opens");
         session.seek(200);
-        let Reply::RunMeasures(measured) = run(&session.recipe_here().to_link()) else {
-            panic!("it is not measured")
-        };
+        let measured = run(&session.recipe_here().to_link()).unwrap();
         assert_eq!((measured.step, measured.sent.len()), (200, session.meta().messages.len()));
-        let told: Vec<String> = entry.measure(&*session).sent.iter().map(|count| grouped(*count)).collect();
-        assert_eq!(measured.sent.iter().map(|row| row.count.clone()).collect::<Vec<_>>(), told);
-        assert!(told.iter().any(|count| count != "0") && !measured.rows.is_empty());
+        let sent: Vec<String> = entry.measure(&*session).sent.iter().map(|count| grouped(*count)).collect();
+        assert_eq!(measured.sent.iter().map(|row| row.count.clone()).collect::<Vec<_>>(), sent);
+        assert!(sent.iter().any(|count| count != "0") && !measured.rows.is_empty());
     }
 }

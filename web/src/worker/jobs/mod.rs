@@ -1,13 +1,131 @@
-//! The computations that the worker does, one module for each kind of request.
+//! Everything that the worker can do. A *task* runs in slices, and can be paused. A *call* is answered in one go.
 
-pub mod compare;
 pub mod diagram;
-pub mod export;
-pub mod find;
 pub mod history;
-pub mod homework;
 pub mod likelihood;
 pub mod measure;
-pub mod search;
+pub mod protection;
 pub mod sweep;
 pub mod text;
+
+pub use history::CheckHistory;
+pub use playground_service::compare::protocols::CompareProtocols;
+pub use playground_service::explore::Explore;
+pub use playground_service::find::Find;
+pub use playground_service::grade::Grading;
+pub use playground_service::shorten::Shorten;
+pub use protection::CheckProtection;
+pub use sweep::SweepVariants;
+
+use super::messages::Job;
+use super::server::Server;
+use super::viewport::{DiagramDrawing, Viewport};
+use crate::protocols;
+use playground_core::recipe::Recipe;
+use playground_core::registry::Entry;
+use playground_core::session::Session;
+use playground_course::export::{self, Export};
+use playground_course::lesson::{self, Checked};
+use playground_service::Task;
+
+/// Implements [`Job`] for each task, declares a job for each call, and generates [`start`].
+///
+/// After `then` comes the method that gives a finished task more work. A call is `Name(Request) -> Report, Progress = function`.
+macro_rules! jobs {
+    (
+        tasks { $($task:ident $(then $extend:path)?;)* }
+        calls { $(#[$doc:meta] $call:ident($request:ty) -> $report:ty, $progress:ty = $answer:expr;)* }
+    ) => {
+        $(impl Job for $task {
+            const NAME: &'static str = stringify!($task);
+            type Request = <Self as Task>::Request;
+            type Progress = <Self as Task>::Progress;
+            type Report = <Self as Task>::Report;
+        })*
+        $(#[$doc] pub struct $call;
+        impl Job for $call {
+            const NAME: &'static str = stringify!($call);
+            type Request = $request;
+            type Progress = $progress;
+            type Report = $report;
+        })*
+
+        /// Has the server start the job with this name.
+        pub(super) fn start(server: &mut Server, name: &str, request: &[u8]) -> Result<(), String> {
+            match name {
+                $(stringify!($task) => server.start_task::<$task>(request, None $(.or(Some($extend as fn(&mut $task))))?),)*
+                $(stringify!($call) => server.call::<$call>(request, $answer),)*
+                _ => Err(format!("the worker has no job “{name}”")),
+            }
+        }
+    };
+}
+
+jobs! {
+    tasks {
+        CheckHistory;
+        CheckProtection;
+        CompareProtocols;
+        Explore;
+        Find then Find::find_another;
+        Grading;
+        Shorten;
+        SweepVariants;
+    }
+    calls {
+        /// Reads a lesson's Markdown and plays its blocks. The progress is the number of blocks played, and their total.
+        CheckLesson(String) -> Checked, (usize, usize) = |markdown, call| {
+            Ok(lesson::check(protocols::all(), &markdown, &mut |own| (call.on_progress)((own.done, own.total))))
+        };
+        /// Draws a time span of a run as a space-time diagram.
+        DrawDiagram((String, Viewport)) -> DiagramDrawing, () =
+            |(link, look), call| diagram::draw(&mut call.cache.diagram, &link, look);
+        /// Writes the history of a run: as JSON lines if the flag is set, or else as EDN.
+        ExportHistory((String, bool)) -> history::Exported, () = |(link, as_json), _| history::export(&link, as_json);
+        /// Writes a run in a format for other programs or for print.
+        ExportRun((String, export::Options)) -> Export, () =
+            |(link, options), _| export::export(&mut *session_of(&link)?, &options).map_err(|error| error.to_string());
+        /// Finds the first step at which a goal holds. The report is that step, or why the goal cannot be checked.
+        FindGoal(text::Goal) -> Result<Option<u64>, String>, () = |goal, _| Ok(text::reach(&goal));
+        /// Tells whether a run's protocol has interchangeable nodes.
+        IsSymmetric(String) -> bool, () = |link, _| recipe_of(&link).map(|(entry, recipe)| entry.is_symmetric(&recipe));
+        /// Measures a run up to its last step.
+        Measure(String) -> measure::RunMeasures, () = |link, _| measure::run(&link);
+        /// Plays a run text or an address. The progress is a step, and the address of the run up to there.
+        PlayText(String) -> text::Played, (u64, String) = |text, call| text::play(&text, call.on_progress);
+        /// Does one worker's share of a likelihood curve.
+        SampleCurve(likelihood::Request) -> likelihood::Reply, () =
+            |request, call| call.cache.likelihood.handle(request, call.slice_ms);
+        /// Writes the run with an address in the run language.
+        WriteRun(String) -> String, () = |address, _| text::write(&address);
+    }
+}
+
+/// What calls keep from one request to the next.
+#[derive(Default)]
+pub(super) struct Cache {
+    /// The run that was drawn last.
+    diagram: Option<diagram::Diagram>,
+    likelihood: likelihood::Share,
+}
+
+/// Returns a link's protocol and recipe.
+fn recipe_of(link: &str) -> Result<(&'static Entry, Recipe), String> {
+    let recipe = Recipe::from_link(link).map_err(|error| error.to_string())?;
+    let entry = protocols::find(&recipe.protocol).map_err(|error| error.to_string())?;
+    Ok((entry, recipe))
+}
+
+/// Returns the session of a run, at its last step.
+fn session_of(link: &str) -> Result<Box<dyn Session>, String> {
+    let (entry, recipe) = recipe_of(link)?;
+    entry.open(&recipe).map_err(|error| error.to_string())
+}
+
+/// Returns the final report of a task.
+#[cfg(test)]
+fn finish<T: Task>(request: T::Request) -> Result<T::Report, String> {
+    let mut task = T::start(protocols::all(), request).map_err(|error| error.to_string())?;
+    task.advance_until(|_| false);
+    Ok(task.report())
+}

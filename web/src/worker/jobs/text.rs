@@ -1,80 +1,76 @@
 //! Converts between links and texts in the run language, and evaluates goals.
 
-use super::history::{recipe_of, session_of};
-use crate::navigation::fragment::{Target, parse_target, split_step, with_step};
+use super::session_of;
+use crate::navigation::fragment::{self, with_step};
 use crate::protocols;
-use crate::worker::messages::Reply;
 use playground_core::recipe::LINK_CHARS_MAX;
 use playground_core::script::{self, Script};
 use playground_core::session::Session;
-
-/// Writes a run, given as `LINK@STEP`, as text.
-pub fn write(run: &str) -> Reply {
-    let (link, step) = split_step(run);
-    let written = recipe_of(link).and_then(|(entry, recipe)| {
-        let step = step.unwrap_or(0).min(recipe.length);
-        script::write(entry, &recipe, step).map_err(|error| error.to_string())
-    });
-    written.map_or_else(Reply::Refused, Reply::Written)
-}
-
-/// Finds the first step from `since` on at which a condition holds.
-pub fn reach(link: &str, goal: &str, since: u64) -> Reply {
-    let mut session = match session_of(link) {
-        Ok(session) => session,
-        Err(why) => return Reply::Refused(why),
-    };
-    match script::first_at_which(&mut *session, goal, since) {
-        Ok(step) => Reply::GoalReached(step),
-        Err(error) => Reply::Refused(error.text),
-    }
-}
+use playground_service::address::Target;
+use serde::{Deserialize, Serialize};
 
 /// The number of steps between two progress reports.
 const PROGRESS_STEPS: u64 = 50_000;
 
-/// Plays a text or a link. For a long run it calls `on_progress` with the step and the run so far.
-pub fn play(text: &str, on_progress: &mut dyn FnMut(u64, String)) -> Reply {
-    let mut told = 0;
+/// A condition to look for in a run.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Goal {
+    /// The run.
+    pub link: String,
+    /// The condition, as after `until` in the run language.
+    pub condition: String,
+    /// The first step that counts.
+    pub since: u64,
+}
+
+/// The result of playing a text.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Played {
+    /// The address of the run.
+    pub address: String,
+    /// A sentence for the reader, if a line did less than it seems to say.
+    pub note: Option<String>,
+}
+
+/// Writes a run, given as `LINK@STEP`, as text.
+pub(super) fn write(address: &str) -> Result<String, String> {
+    let address = fragment::parse(address)?;
+    let Target::Link { recipe, .. } = &address.target else { return Err("the run has no link".into()) };
+    let entry = protocols::find(&recipe.protocol).map_err(|error| error.to_string())?;
+    script::write(entry, recipe, address.step.unwrap_or(0).min(recipe.length))
+        .map_err(|error| error.to_string())
+}
+
+/// Finds the first step at which a goal holds.
+pub(super) fn reach(Goal { link, condition, since }: &Goal) -> Result<Option<u64>, String> {
+    script::first_at_which(&mut *session_of(link)?, condition, *since).map_err(|error| error.text)
+}
+
+/// Plays a text or an address. For a long run it calls `on_progress` with the step and the run so far.
+pub(super) fn play(text: &str, on_progress: &mut dyn FnMut((u64, String))) -> Result<Played, String> {
+    if let [word] = text.split_whitespace().collect::<Vec<_>>()[..] {
+        return fragment::parse(word).map(|_| Played { address: word.into(), note: None });
+    }
+    let mut reported = 0;
     let mut watch = |session: &dyn Session| {
         let step = session.present();
-        if step >= told + PROGRESS_STEPS {
-            told = step;
-            on_progress(step, with_step(&session.recipe().to_link(), step));
+        if step >= reported + PROGRESS_STEPS {
+            reported = step;
+            on_progress((step, with_step(&session.recipe().to_link(), step)));
         }
     };
-    match text.split_whitespace().collect::<Vec<_>>()[..] {
-        [word] => {
-            let fragment = word.rsplit_once('#').map_or(word, |(_, fragment)| fragment);
-            match parse_target(split_step(fragment).0) {
-                Target::Invalid { reason: why, .. } => Reply::Refused(why),
-                _ => Reply::Played(fragment.into()),
-            }
-        }
-        _ => match Script::parse_among(protocols::all(), text)
-            .and_then(|script| script.play_with_notes(&mut watch))
-        {
-            Ok((opened, notes)) => {
-                let link = opened.session.recipe().to_link();
-                if link.len() > LINK_CHARS_MAX {
-                    return Reply::Refused(format!(
-                        "the run is too long: its link has {} characters",
-                        link.len()
-                    ));
-                }
-                let run = with_step(&link, opened.opens_at);
-                match &notes[..] {
-                    [] => Reply::Played(run),
-                    [first] => Reply::PlayedWithNote { run, note: format!("Note on {first}.") },
-                    [first, ..] => Reply::PlayedWithNote {
-                        run,
-                        note: format!("First of {} notes, on {first}.", notes.len()),
-                    },
-                }
-            }
-            Err(error) => Reply::Refused(error.to_string()),
-        },
+    let played =
+        Script::parse_among(protocols::all(), text).and_then(|script| script.play_with_notes(&mut watch));
+    let (opened, notes) = played.map_err(|error| error.to_string())?;
+    let link = opened.session.recipe().to_link();
+    if link.len() > LINK_CHARS_MAX {
+        return Err(format!("the run is too long: its link has {} characters", link.len()));
     }
+    let note = notes.first().map(|first| match notes.len() {
+        1 => format!("Note on {first}."),
+        count => format!("First of {count} notes, on {first}."),
+    });
+    Ok(Played { address: with_step(&link, opened.opens_at), note })
 }
 
 #[cfg(test)]
@@ -82,58 +78,53 @@ mod tests {
     use super::*;
     use playground_core::recipe::Recipe;
 
-    fn play(text: &str) -> Reply {
-        super::play(text, &mut |_, _| ())
+    fn play(text: &str) -> Result<String, String> {
+        super::play(text, &mut |_| ()).map(|played| played.address)
     }
 
     #[test]
     fn a_text_is_played_to_the_run_it_was_written_from() {
-        let Reply::Played(run) =
-            play("protocol raft\nuntil there is a leader\nopen here\nc1 puts x 3\nrun 1 s")
-        else {
-            panic!("it is played");
-        };
-        let Reply::Written(text) = write(&run) else { panic!("it is written") };
+        let run = play("protocol raft\nuntil there is a leader\nopen here\nc1 puts x 3\nrun 1 s").unwrap();
+        let text = write(&run).unwrap();
         assert!(text.contains("\nopen here\nc1 puts x 3\n"), "{text}");
-        assert_eq!(play(&text), Reply::Played(run.clone()));
-        assert_eq!(play(&format!(" https://a.b/?embed=1#{run}\n")), Reply::Played(run), "a link is one word");
+        assert_eq!(play(&text), Ok(run.clone()));
+        let pasted = play(&format!(" https://a.b/?embed=1#{run}\n")).unwrap();
+        assert_eq!(fragment::parse(&pasted), fragment::parse(&run), "a link is one word");
     }
 
     #[test]
     fn a_question_is_answered_by_the_first_step_at_which_it_is_so() {
-        let Reply::Played(run) = play("protocol raft\nwith n 3\nuntil there is a leader\nrun 1 s") else {
-            panic!("it is played");
-        };
-        let (link, _) = split_step(&run);
-        let Reply::GoalReached(Some(step)) = reach(link, "there is a leader", 0) else {
-            panic!("somebody leads")
-        };
+        let run = play("protocol raft\nwith n 3\nuntil there is a leader\nrun 1 s").unwrap();
+        let (link, _) = run.split_once('@').unwrap();
+        let reach =
+            |condition: &str| reach(&Goal { link: link.into(), condition: condition.into(), since: 0 });
+        let step = reach("there is a leader").unwrap().unwrap();
         let mut session = session_of(link).unwrap();
         session.seek(step - 1);
         assert!(session.step() && session.marks().iter().any(|mark| mark.step == step));
-        assert_eq!(reach(link, "violation", 0), Reply::GoalReached(None));
-        assert!(matches!(reach(link, "happy n1", 0), Reply::Refused(_)));
+        assert_eq!(reach("violation"), Ok(None));
+        assert!(reach("happy n1").is_err());
     }
 
     #[test]
-    fn a_slip_is_said_with_its_place() {
-        assert_eq!(play("protocol raft\ncrash"), Reply::Refused(
-            "line 2, column 6: wanted somebody: n1 to n5, c1, or a role such as leader, not the end of the line".into(),
-        ));
-        assert!(matches!(play("v1.AAAA"), Reply::Refused(_)));
+    fn an_error_names_its_line_and_column() {
+        assert_eq!(
+            play("protocol raft\ncrash").unwrap_err(),
+            "line 2, column 6: wanted somebody: n1 to n5, c1, or a role such as leader, not the end of the line"
+        );
+        assert!(play("v1.AAAA").is_err());
     }
 
     #[test]
     fn a_long_run_says_how_far_it_is() {
-        let mut told = vec![];
+        let mut reports = vec![];
         let text = "protocol raft\nc1 puts x 3\nuntil step 200000\nresume n1";
-        let played = super::play(text, &mut |step, run| told.push((step, run)));
-        assert!(matches!(played, Reply::Refused(_)), "the last line is a slip");
-        assert!(told.len() >= 3 && told.is_sorted() && told[0].0 >= PROGRESS_STEPS, "{told:?}");
-        // Whoever leaves off there has a run with all that was done so far.
-        let (step, run) = &told[1];
-        let (link, opens_at) = split_step(run);
+        assert!(super::play(text, &mut |report| reports.push(report)).is_err(), "the last line is wrong");
+        assert!(reports.len() >= 3 && reports.is_sorted() && reports[0].0 >= PROGRESS_STEPS, "{reports:?}");
+        // A user who stops there has a run with all that was done so far.
+        let (step, run) = &reports[1];
+        let (link, opens_at) = run.split_once('@').unwrap();
         let recipe = Recipe::from_link(link).unwrap();
-        assert_eq!((opens_at, recipe.length, recipe.commands.len()), (Some(*step), *step, 1));
+        assert_eq!((opens_at.parse(), recipe.length, recipe.commands.len()), (Ok(*step), *step, 1));
     }
 }

@@ -9,6 +9,7 @@ mod snapshot;
 mod source;
 
 use crate::components::panel::{ToolPanel, WorkerFailure};
+use crate::state::TaskHandle;
 use crate::ui::text::counted;
 use check::{Check, use_check};
 use draft::{DraftAction, use_draft};
@@ -32,7 +33,7 @@ pub fn LessonEditor() -> Html {
     let area = use_node_ref();
     let draft = use_draft();
     let on_edit = use_callback(draft.dispatcher(), |text, draft| draft.dispatch(DraftAction::Edit(text)));
-    let (check, on_retry) = use_check(draft.text.clone());
+    let (check, task) = use_check(draft.text.clone());
     let pane = use_state_eq(|| Pane::Source);
     let on_go_to = use_go_to(&area, pane.setter());
     let is_current = check.passed.as_ref().is_some_and(|passed| passed.markdown == draft.text);
@@ -53,10 +54,10 @@ pub fn LessonEditor() -> Html {
                 <InsertBar area={&area} on_edit={&on_edit} />
                 <Source area={&area} text={draft.text.clone()} diagnostics={check.diagnostics.clone()} on_edit={&on_edit} />
                 { diagnostic_list(&check.diagnostics, &on_go_to) }
-                if let Some(reason) = check.failure.clone() {
-                    <WorkerFailure {reason} {on_retry} />
+                if let Some(reason) = task.phase().error() {
+                    <WorkerFailure {reason} on_retry={task.callback::<()>(TaskHandle::retry)} />
                 } else {
-                    { status(&check, check.markdown.as_ref() == Some(&draft.text)) }
+                    { status(&check, check.markdown.as_ref() == Some(&draft.text), task.progress().map(|own| *own)) }
                 }
             </div>
             <Preview passed={check.passed.clone()} has_errors={check.count(Severity::Error) > 0} {on_go_to} />
@@ -100,7 +101,7 @@ fn diagnostic_list(diagnostics: &[Diagnostic], on_go_to: &Callback<(u32, u32)>) 
 }
 
 /// Renders the result of the check, or its progress if it has not reached the current text.
-fn status(check: &Check, is_done: bool) -> Html {
+fn status(check: &Check, is_done: bool, progress: Option<(usize, usize)>) -> Html {
     let (errors, warnings) = (check.count(Severity::Error), check.count(Severity::Warning));
     let mut parts = vec![if errors == 0 { "No errors".to_owned() } else { counted(errors, "error") }];
     parts.extend((warnings > 0).then(|| counted(warnings, "warning")));
@@ -116,7 +117,7 @@ fn status(check: &Check, is_done: bool) -> Html {
                 { parts.join(" · ") }
             } else {
                 { "Checking…" }
-                if let Some((done, total)) = check.progress {
+                if let Some((done, total)) = progress {
                     <progress aria-label="Blocks played" value={done.to_string()} max={total.to_string()} />
                 }
             }

@@ -2,10 +2,10 @@
 
 use super::state::{AnswerFile, ChosenLesson, MarkingAction, MarkingState};
 use crate::components::course::index::{BuiltInLesson, LESSON_FILES};
-use crate::state::WorkerHandle;
+use crate::state::TaskHandle;
 use crate::ui::file::{TextFileButton, fetch_text};
 use crate::ui::{Button, Select, SelectOption};
-use crate::worker::messages::Request;
+use crate::worker::jobs::CheckLesson;
 use js_sys::Uint8Array;
 use playground_course::homework::LIST_BYTES_MAX;
 use playground_course::lesson::LESSON_BYTES_MAX;
@@ -19,19 +19,25 @@ use yew::prelude::*;
 pub(super) fn lesson(
     state: &MarkingState,
     send: &Callback<MarkingAction>,
-    worker: &WorkerHandle,
+    check: &TaskHandle<CheckLesson>,
     choices: Rc<RefCell<u32>>,
 ) -> Html {
     let begin = {
-        let (send, worker) = (send.clone(), worker.clone());
+        let (send, check) = (send.clone(), check.clone());
         Callback::from(move |address| {
             let choice = choices.replace_with(|count| *count + 1) + 1;
-            worker.cancel();
+            check.clear();
             send.emit(MarkingAction::LoadLesson(address));
-            let (send, worker, choices) = (send.clone(), worker.clone(), choices.clone());
+            let (send, check, choices) = (send.clone(), check.clone(), choices.clone());
             Callback::from(move |text: Result<String, String>| match text {
                 _ if *choices.borrow() != choice => {}
-                Ok(markdown) => worker.send(&Request::CheckLesson { markdown }),
+                Ok(markdown) => {
+                    let send = send.clone();
+                    let stopped = |why| MarkingAction::ShowError(format!("The work stopped: {why}."));
+                    check.start_then(markdown, move |checked| {
+                        send.emit(checked.map_or_else(stopped, MarkingAction::Checked))
+                    });
+                }
                 Err(why) => send.emit(MarkingAction::ShowError(why)),
             })
         })

@@ -4,9 +4,11 @@ mod inputs;
 mod state;
 mod table;
 
-use crate::state::{WorkerHandle, use_worker};
+use crate::state::{TaskHandle, use_task};
 use crate::ui::Button;
-use crate::ui::text::grouped;
+use crate::ui::text::{capitalised, grouped};
+use crate::worker::jobs::{CheckLesson, Grading};
+use playground_service::grade::Progress;
 use state::{MarkingAction, MarkingState, Work};
 use table::ResultTable;
 use yew::prelude::*;
@@ -16,12 +18,18 @@ use yew::prelude::*;
 pub fn Marking() -> Html {
     let state = use_reducer(MarkingState::restored);
     let send = Callback::from(state.dispatcher());
-    let worker = use_worker(send.reform(MarkingAction::Worker));
+    let (check, grading) = (use_task::<CheckLesson>(), use_task::<Grading>());
     let choices = use_mut_ref(|| 0);
-    // Editing an input ends the grading too, and the worker holds nothing worth keeping.
-    use_effect_with((state.work.is_none(), worker.clone()), |(is_idle, worker)| {
-        if *is_idle {
-            worker.cancel();
+    // Editing an input ends the grading too.
+    let tasks = (check.clone(), grading.clone(), choices.clone());
+    use_effect_with(state.work, move |work| {
+        let (check, grading, choices) = tasks;
+        if *work != Some(Work::Lesson) {
+            *choices.borrow_mut() += 1;
+            check.clear();
+        }
+        if *work != Some(Work::Grading) {
+            grading.clear();
         }
     });
     html! {
@@ -30,10 +38,10 @@ pub fn Marking() -> Html {
                 { "Each student’s link is replayed against your lesson. The answers stay in this browser." }
             </p>
             <div class="marking-inputs">
-                { inputs::lesson(&state, &send, &worker, choices) }
+                { inputs::lesson(&state, &send, &check, choices) }
                 { inputs::answers(&state, &send) }
             </div>
-            { controls(&state, &send, worker) }
+            { controls(&state, &send, &grading) }
             if let Some(error) = &state.error {
                 <p class="marking-error" role="alert">{ error }</p>
             }
@@ -45,13 +53,20 @@ pub fn Marking() -> Html {
 }
 
 /// Returns the button that starts and cancels the work, with its progress.
-fn controls(state: &MarkingState, send: &Callback<MarkingAction>, worker: WorkerHandle) -> Html {
+fn controls(state: &MarkingState, send: &Callback<MarkingAction>, grading: &TaskHandle<Grading>) -> Html {
     let (label, onclick, disabled_reason) = match (state.work, state.request()) {
         (Some(_), _) => ("Cancel", send.reform(|_| MarkingAction::Cancel), None),
         (None, Err(missing)) => ("Grade", Callback::noop(), Some(AttrValue::from(missing))),
         (None, Ok(request)) => {
+            let (grading, on_end) = (grading.clone(), send.clone());
             let grade = move |_: MouseEvent| {
-                worker.send(&request());
+                let on_end = on_end.clone();
+                grading.start_then(request(), move |report| {
+                    on_end.emit(match report {
+                        Ok(report) => MarkingAction::Graded(report.results.clone()),
+                        Err(why) => MarkingAction::ShowError(format!("{}.", capitalised(&why))),
+                    });
+                });
                 MarkingAction::Grade
             };
             ("Grade", send.reform(grade), None)
@@ -59,7 +74,7 @@ fn controls(state: &MarkingState, send: &Callback<MarkingAction>, worker: Worker
     };
     let status = match state.work {
         Some(Work::Lesson) => "Checking the lesson…".into(),
-        Some(Work::Grading { .. }) => "Grading…".into(),
+        Some(Work::Grading) => "Grading…".into(),
         None => disabled_reason.clone().unwrap_or_default(),
     };
     let class = classes!((state.work.is_none() && state.results.is_none()).then_some("primary"));
@@ -67,7 +82,7 @@ fn controls(state: &MarkingState, send: &Callback<MarkingAction>, worker: Worker
         <div class="marking-controls">
             <Button {label} {class} {onclick} {disabled_reason} />
             <span class="fine" role="status">{ status }</span>
-            if let Some(Work::Grading { done, total: total @ 1.. }) = state.work {
+            if let Some(&Progress { done, total: total @ 1.. }) = grading.progress().as_deref() {
                 <progress aria-label="Links replayed" value={done.to_string()} max={total.to_string()} />
                 <span class="fine">{ format!("{} of {}", grouped(done as u64), grouped(total as u64)) }</span>
             }

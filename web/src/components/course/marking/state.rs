@@ -1,10 +1,8 @@
 //! The inputs and the results of the marking view.
 
-use crate::worker::client::WorkerEvent;
-use crate::worker::jobs::homework;
-use crate::worker::messages::{Reply, Request};
 use playground_course::homework::Results;
 use playground_course::lesson::{Checked, Severity, Task};
+use playground_service::grade::Request;
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -30,7 +28,7 @@ pub(super) struct AnswerFile {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Work {
     Lesson,
-    Grading { done: usize, total: usize },
+    Grading,
 }
 
 #[derive(Clone, Default)]
@@ -59,7 +57,9 @@ pub(super) enum MarkingAction {
     Grade,
     Cancel,
     ShowError(String),
-    Worker(WorkerEvent),
+    /// The lesson has been checked.
+    Checked(Rc<Checked>),
+    Graded(Results),
 }
 
 impl MarkingState {
@@ -83,7 +83,7 @@ impl MarkingState {
                 None => ("The pasted text".into(), pasted.as_bytes().to_vec()),
             };
             let selected = Some(task.clone()).filter(|id| !id.is_empty());
-            Request::Homework(homework::Request { tasks: lesson.tasks.clone(), selected, name, bytes })
+            Request { tasks: lesson.tasks.clone(), selected, name, bytes }
         })
     }
 
@@ -105,7 +105,7 @@ impl MarkingState {
         self.work = self.work.filter(|work| *work == Work::Lesson);
     }
 
-    fn on_checked(&mut self, Checked { lesson, diagnostics }: Checked) {
+    fn on_checked(&mut self, Checked { lesson, diagnostics }: &Checked) {
         let Some(lesson) = lesson else {
             let first = diagnostics.iter().find(|own| own.severity == Severity::Error);
             let mistake =
@@ -116,25 +116,7 @@ impl MarkingState {
         if tasks.is_empty() {
             return self.fail("The lesson has no task, and only tasks are graded.".into());
         }
-        (self.lesson, self.work) = (Some(Rc::new(ChosenLesson { title: lesson.title, tasks })), None);
-    }
-
-    /// Takes an event of the worker, unless it belongs to work that is no longer awaited.
-    fn on_event(&mut self, event: WorkerEvent) {
-        match (self.work, event) {
-            (Some(_), WorkerEvent::Failed(why)) => self.fail(format!("The work stopped: {why}.")),
-            (Some(Work::Lesson), WorkerEvent::Reply(Reply::CheckedLesson(checked))) => {
-                self.on_checked(checked)
-            }
-            (Some(Work::Grading { .. }), WorkerEvent::Reply(Reply::Homework(reply))) => match reply {
-                homework::Reply::Progress { done, total } => self.work = Some(Work::Grading { done, total }),
-                homework::Reply::Graded(results) => {
-                    (self.results, self.work) = (Some(Rc::new(results)), None)
-                }
-                homework::Reply::Refused(why) => self.fail(format!("{why}.")),
-            },
-            _ => {}
-        }
+        (self.lesson, self.work) = (Some(Rc::new(ChosenLesson { title: lesson.title.clone(), tasks })), None);
     }
 }
 
@@ -143,7 +125,7 @@ impl Reducible for MarkingState {
 
     fn reduce(self: Rc<Self>, action: MarkingAction) -> Rc<Self> {
         let mut state = Rc::unwrap_or_clone(self);
-        if !matches!(action, MarkingAction::Worker(_) | MarkingAction::Cancel | MarkingAction::ShowError(_)) {
+        if !matches!(action, MarkingAction::Cancel | MarkingAction::ShowError(_)) {
             state.on_edit();
         }
         match action {
@@ -154,10 +136,11 @@ impl Reducible for MarkingState {
             MarkingAction::SetTask(task) => state.task = task,
             MarkingAction::SetFile(file) => state.file = file.map(Rc::new),
             MarkingAction::SetPasted(text) => state.pasted = text.into(),
-            MarkingAction::Grade => state.work = Some(Work::Grading { done: 0, total: 0 }),
+            MarkingAction::Grade => state.work = Some(Work::Grading),
             MarkingAction::Cancel => state.stop(),
             MarkingAction::ShowError(error) => state.fail(error),
-            MarkingAction::Worker(event) => state.on_event(event),
+            MarkingAction::Checked(checked) => state.on_checked(&checked),
+            MarkingAction::Graded(results) => state.results = Some(Rc::new(results)),
         }
         KEPT.set(state.clone());
         Rc::new(state)

@@ -1,6 +1,6 @@
 //! The parts that the answers of finding and shortening share.
 
-use super::job::Question;
+use super::Subject;
 use crate::navigation::fragment::with_step;
 use crate::navigation::location;
 use crate::state::{Dispatcher, NoticeAction, RunAction, RunState};
@@ -52,7 +52,7 @@ pub(super) fn run_card(recipe: &Recipe, text: &str, dispatcher: &Dispatcher, mor
 
 /// Renders a warning if the open run is neither the one that was asked about, nor one of the answers.
 pub(super) fn other_run_note<'a>(
-    question: &'a Question,
+    subject: &'a Subject,
     answers: impl IntoIterator<Item = &'a Recipe>,
     run: &RunState,
 ) -> Html {
@@ -61,11 +61,11 @@ pub(super) fn other_run_note<'a>(
         let open = &run.recipe;
         (recipe.seed, &recipe.params, &recipe.commands) == (open.seed, &open.params, &open.commands)
     };
-    let is_current = is_open(&question.run) || answers.into_iter().any(is_open);
+    let is_current = is_open(&subject.run) || answers.into_iter().any(is_open);
     html! {
         if !is_current {
             <p class="find-other-run">
-                { format!("This is about an earlier run ({}), not the one that is open now.", question.title) }
+                { format!("This is about an earlier run ({}), not the one that is open now.", subject.title) }
             </p>
         }
     }

@@ -1,20 +1,19 @@
 //! The tab that finds a run in which a condition becomes true.
 
-use super::TabContext;
 use super::answer::{VerdictKind, other_run_note, run_card, verdict_box};
 use super::bounds::FindBounds;
 use super::completion::Vocabulary;
 use super::condition_field::{ConditionField, FIELD_ID, parse_condition};
-use super::job::{Job, Status, use_job_of_protocol};
-use super::progress::{effort, job_status};
+use super::progress::{Activity, effort, task_status};
 use super::start::use_start_session;
-use crate::state::{Dispatcher, RunAction, RunState, use_dispatcher, use_run};
+use super::{TabContext, use_tab};
+use crate::state::{Dispatcher, Phase, RunAction, RunState, TaskHandle, use_dispatcher, use_run};
 use crate::ui::focus;
 use crate::ui::text::counted;
-use crate::worker::jobs::find::{Reply, Request};
-use playground_core::recipe::Recipe;
-use playground_core::search::{FindProgress, FindQuery, Found, NoProof};
+use crate::worker::jobs::Find;
+use playground_core::search::FindQuery;
 use playground_core::session::Session;
+use playground_service::find::{FoundRun, Report, Request, Verdict};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -47,10 +46,9 @@ impl FindForm {
 /// The search for a run in which a condition becomes true.
 #[component]
 pub fn FindTab() -> Html {
-    let TabContext { form: stored, job } =
-        use_context::<TabContext<FindForm>>().expect("the tab is inside a FindProvider");
     let (run, dispatcher) = (use_run(), use_dispatcher());
-    use_job_of_protocol(&job, run.entry.meta.slug);
+    let tab = use_tab::<FindForm, Find>(run.entry.meta.slug);
+    let TabContext { form: stored, task, .. } = &tab;
     let form = stored.for_protocol(run.entry.meta.slug);
     let origin =
         Origin { start: use_start_session(&run), run: run.clone(), is_present: form.is_from_present };
@@ -72,18 +70,21 @@ pub fn FindTab() -> Html {
         on_query.reform(move |condition| FindQuery { condition, ..query.clone() })
     };
     let onsubmit = {
-        let (job, query, dispatcher) = (job.clone(), form.query.clone(), dispatcher.clone());
+        let (tab, query, dispatcher) = (tab.clone(), form.query.clone(), dispatcher.clone());
         let is_valid = problem.is_none() && !condition.trim().is_empty();
         move |event: SubmitEvent| {
             event.prevent_default();
             if !is_valid {
                 return focus::focus_id(FIELD_ID);
             }
-            let link = origin.read(|session| session.recipe_here().to_link());
-            job.start(Request::Find { link, query: query.clone() }, &origin.run);
+            tab.start(Request::new(origin.read(|session| session.recipe_here()), query.clone()), &origin.run);
             dispatcher.send(RunAction::Pause);
         }
     };
+    let activity = task
+        .progress()
+        .zip(task.request())
+        .map(|(progress, request)| Activity::of_search(&progress, &request.query));
     html! {
         <div class="find">
             <form {onsubmit} novalidate=true>
@@ -96,8 +97,8 @@ pub fn FindTab() -> Html {
                 { origin_choice(&form, run.frame.step, &Callback::from(stored.setter())) }
                 <FindBounds query={form.query.clone()} on_change={on_query} />
             </form>
-            <div>{ job_status(&job) }</div>
-            <div class="find-answers" aria-live="polite">{ answers(&job, &run, &dispatcher) }</div>
+            <div>{ task_status(task, activity) }</div>
+            <div class="find-answers" aria-live="polite">{ answers(&tab, &run, &dispatcher) }</div>
         </div>
     }
 }
@@ -160,36 +161,41 @@ fn origin_choice(form: &FindForm, step: u64, on_change: &Callback<FindForm>) -> 
 }
 
 /// Renders the question, its verdict, and the runs found so far, of which the earlier ones are folded.
-fn answers(job: &Job, run: &RunState, dispatcher: &Dispatcher) -> Html {
-    let (Some(question), found) = (&job.state.question, &job.state.found) else { return Html::default() };
-    let Request::Find { link, query } = &question.request else { return Html::default() };
-    let start_step = Recipe::from_link(link).map_or(0, |start| start.length);
-    let verdict = match job.reply() {
-        Some(Reply::Impossible(bounds, progress)) => verdict_box(
-            VerdictKind::Impossible,
-            "Impossible within these bounds",
-            html! { <><p>{ bounds }</p><p class="fine">{ effort(progress) }</p></> },
-        ),
-        Some(Reply::NotFound(why, progress)) => not_found(*why, Some(progress), found.is_empty()),
-        None if job.state.status == Status::Cancelled => {
-            not_found(NoProof::Unfinished, None, found.is_empty())
-        }
-        _ if found.is_empty() => return Html::default(),
-        _ => Html::default(),
+fn answers(
+    TabContext { task, subject, .. }: &TabContext<FindForm, Find>,
+    run: &RunState,
+    dispatcher: &Dispatcher,
+) -> Html {
+    let has_ended = matches!(task.phase(), Phase::Finished | Phase::Cancelled);
+    let (Some(subject), Some(request), Some(report)) = (subject.as_ref(), task.request(), task.report())
+    else {
+        return html! { if has_ended { <p>{ "Cancelled before the search began." }</p> } };
     };
+    let Report { verdict, headline, sentence, no_proof, found, progress } = &*report;
+    // Otherwise the report's verdict is the last run that it lists.
+    let kind = match verdict {
+        _ if !has_ended => None,
+        Verdict::Impossible => Some(VerdictKind::Impossible),
+        Verdict::Found | Verdict::NotFound => no_proof.map(|_| VerdictKind::Unknown),
+    };
+    if kind.is_none() && found.is_empty() {
+        return Html::default();
+    }
     let another = html! {
-        if matches!(job.reply(), Some(Reply::Found(..))) {
+        if task.phase() == Phase::Finished && kind.is_none() {
             <button type="button" class="button" title="Find a run that differs in more than names and timing"
-                onclick={job.callback::<MouseEvent>(Job::find_another)}>
+                onclick={task.callback::<MouseEvent>(TaskHandle::resume)}>
                 { "Another" }
             </button>
         }
     };
     html! {
         <>
-            <p class="fine">{ format!("“{}”, from step {start_step}:", query.condition.trim()) }</p>
-            { other_run_note(question, found.iter().map(|own| &own.0.recipe), run) }
-            { verdict }
+            <p class="fine">{ format!("“{}”, from step {}:", request.query.condition.trim(), request.start.length) }</p>
+            { other_run_note(subject, found.iter().map(|own| &own.recipe), run) }
+            if let Some(kind) = kind {
+                { verdict_box(kind, headline, html! { <><p>{ sentence }</p><p class="fine">{ effort(progress) }</p></> }) }
+            }
             if let Some((latest, earlier)) = found.split_last() {
                 { found_box(latest, found.len(), dispatcher, another) }
                 if !earlier.is_empty() {
@@ -206,28 +212,8 @@ fn answers(job: &Job, run: &RunState, dispatcher: &Dispatcher) -> Html {
 }
 
 /// Renders a run that was found. `number` counts the answers from 1.
-fn found_box((found, text): &(Found, String), number: usize, dispatcher: &Dispatcher, another: Html) -> Html {
-    let mut counts =
-        vec![counted(found.faults as usize, "fault"), counted(found.operations as usize, "operation")];
-    counts.extend((found.early_timers > 0).then(|| counted(found.early_timers as usize, "early timeout")));
+fn found_box(found: &FoundRun, number: usize, dispatcher: &Dispatcher, another: Html) -> Html {
     let headline = if number == 1 { "Found a run".into() } else { format!("Found run {number}") };
-    let details = html! {
-        <>
-            <p>{ format!("True at step {}, after {}.", found.recipe.length, counts.join(", ")) }</p>
-            { run_card(&found.recipe, text, dispatcher, another) }
-        </>
-    };
+    let details = html! { <><p>{ &found.sentence }</p>{ run_card(&found.recipe, &found.text, dispatcher, another) }</> };
     verdict_box(VerdictKind::Found, &headline, details)
-}
-
-fn not_found(why: NoProof, progress: Option<&FindProgress>, is_first: bool) -> Html {
-    let details = html! {
-        <>
-            <p>{ format!("This is no proof: {}. Such a run may still exist.", why.reason()) }</p>
-            if let Some(progress) = progress {
-                <p class="fine">{ effort(progress) }</p>
-            }
-        </>
-    };
-    verdict_box(VerdictKind::Unknown, if is_first { "Not found" } else { "No other run found" }, details)
 }

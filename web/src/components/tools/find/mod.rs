@@ -5,7 +5,6 @@ mod bounds;
 mod completion;
 mod condition_field;
 mod find_tab;
-mod job;
 mod progress;
 mod protection;
 mod shorten_tab;
@@ -15,29 +14,79 @@ pub use find_tab::FindTab;
 pub use protection::ProtectionSearch;
 pub use shorten_tab::ShortenTab;
 
+use crate::state::{RunState, TaskHandle, use_task};
+use crate::worker::jobs::{Find, Shorten};
+use crate::worker::messages::Job;
 use find_tab::FindForm;
-use job::{Job, use_job};
+use playground_core::recipe::Recipe;
 use shorten_tab::ShortenForm;
+use std::rc::Rc;
 use yew::html::ChildrenProps;
 use yew::prelude::*;
 
-/// A tab's form and its job.
-#[derive(Clone, PartialEq)]
-struct TabContext<Form: PartialEq> {
+/// A tab's form and its task.
+struct TabContext<Form, J> {
     form: UseStateHandle<Form>,
-    job: Job,
+    task: TaskHandle<J>,
+    /// The run that was open when the task was started.
+    subject: UseStateHandle<Option<Rc<Subject>>>,
 }
 
-/// Holds the forms and the results while the panel is closed. A job goes on meanwhile.
+impl<Form, J> Clone for TabContext<Form, J> {
+    fn clone(&self) -> Self {
+        Self { form: self.form.clone(), task: self.task.clone(), subject: self.subject.clone() }
+    }
+}
+
+impl<Form: PartialEq, J> PartialEq for TabContext<Form, J> {
+    fn eq(&self, other: &Self) -> bool {
+        (&self.form, &self.task, &self.subject) == (&other.form, &other.task, &other.subject)
+    }
+}
+
+impl<Form, J: Job> TabContext<Form, J> {
+    /// Starts a task about the open run, in the place of any earlier one.
+    fn start(&self, request: J::Request, run: &RunState) {
+        self.subject.set(Some(Rc::new(Subject { run: run.session.borrow().recipe(), title: run.title() })));
+        self.task.start(request);
+    }
+}
+
+/// The run that a task is about.
+#[derive(PartialEq)]
+struct Subject {
+    run: Recipe,
+    title: String,
+}
+
+/// Holds the forms and the results while the panel is closed. A task goes on meanwhile.
 #[component]
 pub fn FindProvider(props: &ChildrenProps) -> Html {
-    let find = TabContext { form: use_state_eq(FindForm::default), job: use_job() };
-    let shorten = TabContext { form: use_state_eq(ShortenForm::default), job: use_job() };
+    let find =
+        TabContext { form: use_state_eq(FindForm::default), task: use_task(), subject: use_state(|| None) };
+    let shorten = TabContext {
+        form: use_state_eq(ShortenForm::default),
+        task: use_task(),
+        subject: use_state(|| None),
+    };
     html! {
-        <ContextProvider<TabContext<FindForm>> context={find}>
-            <ContextProvider<TabContext<ShortenForm>> context={shorten}>
+        <ContextProvider<TabContext<FindForm, Find>> context={find}>
+            <ContextProvider<TabContext<ShortenForm, Shorten>> context={shorten}>
                 { props.children.clone() }
-            </ContextProvider<TabContext<ShortenForm>>>
-        </ContextProvider<TabContext<FindForm>>>
+            </ContextProvider<TabContext<ShortenForm, Shorten>>>
+        </ContextProvider<TabContext<FindForm, Find>>>
     }
+}
+
+/// Returns a tab's context. A task about another protocol than `slug` is discarded.
+#[hook]
+fn use_tab<Form: PartialEq + 'static, J: Job>(slug: &'static str) -> TabContext<Form, J> {
+    let context = use_context::<TabContext<Form, J>>().expect("the tab is inside a FindProvider");
+    let TabContext { task, subject, .. } = context.clone();
+    use_effect_with(slug, move |slug| {
+        if subject.as_ref().is_some_and(|subject| subject.run.protocol != *slug) {
+            task.clear();
+        }
+    });
+    context
 }

@@ -1,11 +1,10 @@
 //! The check whether a challenge can still be won with its protecting rule on.
 
 use super::answer::{VerdictKind, fragment_at_end, verdict_box};
-use super::job::{Status, use_job};
-use super::progress::{effort, job_status};
-use crate::state::{Dispatcher, RunAction, use_dispatcher, use_run};
-use crate::worker::jobs::find::{Reply, Request};
-use playground_core::search::FindProgress;
+use super::progress::{Activity, effort, task_status};
+use crate::state::{Dispatcher, Phase, RunAction, use_dispatcher, use_task};
+use crate::worker::jobs::CheckProtection;
+use playground_core::search::{FindProgress, FindQuery};
 use playground_course::lesson::{ProtectionVerdict, Task};
 use std::mem::discriminant;
 use std::rc::Rc;
@@ -22,23 +21,23 @@ pub struct ProtectionSearchProps {
 /// A button that searches for a winning play with the rule on, and its verdict. Renders nothing unless the task is a challenge.
 #[component]
 pub fn ProtectionSearch(ProtectionSearchProps { task }: &ProtectionSearchProps) -> Html {
-    let (run, dispatcher, job) = (use_run(), use_dispatcher(), use_job());
+    let (dispatcher, search) = (use_dispatcher(), use_task::<CheckProtection>());
     // The box is at the end of the lesson's text, so its progress and verdict would appear out of sight.
     let node = use_node_ref();
-    let is_started = job.state.question.is_some();
-    use_effect_with(
-        (node.clone(), is_started.then_some(discriminant(&job.state.status))),
-        |(node, status)| {
-            if let Some(element) = node.cast::<Element>().filter(|_| status.is_some()) {
-                element.scroll_into_view_with_bool(false);
-            }
-        },
-    );
+    let is_started = search.phase() != Phase::Idle;
+    use_effect_with((node.clone(), is_started.then_some(discriminant(&search.phase()))), |(node, status)| {
+        if let Some(element) = node.cast::<Element>().filter(|_| status.is_some()) {
+            element.scroll_into_view_with_bool(false);
+        }
+    });
     let Some(protection) = &task.protection else { return Html::default() };
     let onclick = {
-        let (job, task) = (job.clone(), task.clone());
-        move |_| job.start(Request::CheckProtection(Box::new((*task).clone())), &run)
+        let (search, task) = (search.clone(), task.clone());
+        move |_| search.start((*task).clone())
     };
+    // A challenge is checked with the default numbers of runs and states.
+    let activity = search.progress().map(|progress| Activity::of_search(&progress, &FindQuery::new("")));
+    let verdict = search.result().and_then(|verdict| (*verdict).clone());
     html! {
         <div class="lesson-box find protection" ref={node}>
             <h2>{ "With the protecting rule on" }</h2>
@@ -46,11 +45,11 @@ pub fn ProtectionSearch(ProtectionSearchProps { task }: &ProtectionSearchProps) 
             <div class="button-row">
                 <button type="button" class="button" {onclick}>{ "Search for a winning play" }</button>
             </div>
-            <div>{ job_status(&job) }</div>
+            <div>{ task_status(&search, activity) }</div>
             <div class="find-answers" aria-live="polite">
-                if let Some(Reply::Protection(verdict, progress)) = job.reply() {
-                    { protection_verdict(verdict, progress, &dispatcher) }
-                } else if job.state.status == Status::Cancelled {
+                if let Some((verdict, progress)) = verdict.zip(search.progress()) {
+                    { protection_verdict(&verdict, &progress, &dispatcher) }
+                } else if search.phase() == Phase::Cancelled {
                     <p>{ "Cancelled, so there is no verdict." }</p>
                 }
             </div>

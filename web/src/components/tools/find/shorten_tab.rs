@@ -1,22 +1,24 @@
 //! The tab that removes the actions that a run does not need for its outcome.
 
-use super::TabContext;
 use super::answer::{VerdictKind, other_run_note, run_card, verdict_box};
 use super::completion::Vocabulary;
 use super::condition_field::{ConditionField, FIELD_ID, parse_condition};
-use super::job::{Job, Question, Status, use_job_of_protocol};
-use super::progress::job_status;
+use super::progress::{Activity, refusal, task_status};
 use super::start::use_start_session;
+use super::{Subject, TabContext, use_tab};
 use crate::components::tools::side_by_side::{RunPair, use_side_by_side};
-use crate::state::{Dispatcher, RunAction, RunState, use_dispatcher, use_run};
-use crate::ui::text::{counted, grouped};
+use crate::state::{Dispatcher, Phase, RunAction, RunState, TaskHandle, use_dispatcher, use_run};
+use crate::ui::text::grouped;
 use crate::ui::{Checkbox, focus};
-use crate::worker::jobs::find::{Reply, Request};
-use playground_core::search::{Outcome, Shortened};
+use crate::worker::jobs::Shorten;
+use playground_core::search::{Outcome, SearchError};
+use playground_service::shorten::{Report, Request};
 use yew::prelude::*;
 
 const INTRODUCTION: &str = "Removes faults, repairs and operations from this run for as long as it still goes wrong. \
     Without a condition, it keeps the run's violation or its worst anomaly.";
+const NOTHING_BAD: &str = "nothing goes wrong in this run so far: no property fails, and it has no anomaly. \
+    Play it further, or type a condition that the shorter run must reach";
 
 /// What the user has entered.
 #[derive(Clone, PartialEq, Default)]
@@ -39,11 +41,10 @@ impl ShortenForm {
 /// The removal of actions that the run's outcome does not need.
 #[component]
 pub fn ShortenTab() -> Html {
-    let TabContext { form: stored, job } =
-        use_context::<TabContext<ShortenForm>>().expect("the tab is inside a FindProvider");
     let (run, dispatcher, on_compare) = (use_run(), use_dispatcher(), use_side_by_side());
     let slug = run.entry.meta.slug;
-    use_job_of_protocol(&job, slug);
+    let tab = use_tab::<ShortenForm, Shorten>(slug);
+    let stored = tab.form.clone();
     let form =
         if stored.slug == slug { (*stored).clone() } else { ShortenForm { slug, ..ShortenForm::default() } };
     // Suggestions leave out what is true already, so they are taken at step 0.
@@ -58,15 +59,15 @@ pub fn ShortenTab() -> Html {
     let on_condition = set_form.reform(move |condition| ShortenForm { slug, condition, at_end });
     let on_at_end = set_form.reform(move |at_end| ShortenForm { slug, condition: condition.clone(), at_end });
     let onsubmit = {
-        let (job, run, dispatcher) = (job.clone(), run.clone(), dispatcher.clone());
+        let (tab, run, dispatcher) = (tab.clone(), run.clone(), dispatcher.clone());
         let (outcome, is_valid) = (form.outcome(), problem.is_none());
         move |event: SubmitEvent| {
             event.prevent_default();
             if !is_valid {
                 return focus::focus_id(FIELD_ID);
             }
-            let link = run.session.borrow().recipe().to_link();
-            job.start(Request::Shorten { link, outcome: outcome.clone() }, &run);
+            let recipe = run.session.borrow().recipe();
+            tab.start(Request { run: recipe, outcome: outcome.clone() }, &run);
             dispatcher.send(RunAction::Pause);
         }
     };
@@ -81,59 +82,60 @@ pub fn ShortenTab() -> Html {
                     <Checkbox label="It must be true when the run ends" checked={at_end} on_change={on_at_end} />
                 }
             </form>
-            <div>{ job_status(&job) }</div>
-            <div class="find-answers" aria-live="polite">{ answer(&job, &run, &dispatcher, &on_compare) }</div>
+            <div>{ status(&tab.task) }</div>
+            <div class="find-answers" aria-live="polite">{ answer(&tab, &run, &dispatcher, &on_compare) }</div>
         </div>
     }
 }
 
-fn answer(job: &Job, run: &RunState, dispatcher: &Dispatcher, on_compare: &Callback<RunPair>) -> Html {
-    match (&job.state.question, job.reply()) {
-        (Some(question), Some(Reply::Shortened(shortened, text))) => html! {
+fn status(task: &TaskHandle<Shorten>) -> Html {
+    if task.phase() == Phase::Refused(SearchError::NothingBad.to_string()) {
+        return refusal(NOTHING_BAD);
+    }
+    let counts =
+        task.progress().map(|own| format!("Actions left: {} of {}.", own.actions, own.actions_before));
+    task_status(task, counts.map(|counts| Activity { title: "Removing actions", counts, bar: None }))
+}
+
+fn answer(
+    TabContext { task, subject, .. }: &TabContext<ShortenForm, Shorten>,
+    run: &RunState,
+    dispatcher: &Dispatcher,
+    on_compare: &Callback<RunPair>,
+) -> Html {
+    match (subject.as_ref(), task.result(), task.phase()) {
+        (Some(subject), Some(report), _) => html! {
             <>
-                { other_run_note(question, [&shortened.recipe], run) }
-                { shortened_box(question, shortened, text, dispatcher, on_compare) }
+                { other_run_note(subject, [&report.recipe], run) }
+                { shortened_box(subject, &report, dispatcher, on_compare) }
             </>
         },
-        (Some(question), Some(_)) => other_run_note(question, [], run),
-        _ if job.state.status == Status::Cancelled => {
-            html! { <p>{ "Cancelled. Your run is unchanged." }</p> }
-        }
+        (Some(subject), _, Phase::Refused(_)) => other_run_note(subject, [], run),
+        (.., Phase::Cancelled) => html! { <p>{ "Cancelled. Your run is unchanged." }</p> },
         _ => Html::default(),
     }
 }
 
 fn shortened_box(
-    question: &Question,
-    Shortened { recipe, outcome, progress, .. }: &Shortened,
-    text: &str,
+    subject: &Subject,
+    report: &Report,
     dispatcher: &Dispatcher,
     on_compare: &Callback<RunPair>,
 ) -> Html {
-    let headline = if progress.actions < progress.actions_before {
-        format!("Shortened from {} to {}", counted(progress.actions_before, "action"), progress.actions)
-    } else {
-        "No action can be removed".into()
-    };
-    let kept = format!("“{}”{}", outcome.condition, if outcome.at_end { " at the end" } else { "" });
-    let conclusion = if progress.actions == 0 {
-        format!("The run needs no action to reach {kept}.")
-    } else {
-        format!("Without any single one of these actions, the run no longer reaches {kept}.")
-    };
+    let Report { headline, sentence, recipe, text, progress, .. } = report;
     let change = |before: u64, after: u64| format!("{} → {}", grouped(before), grouped(after));
-    let runs = [("Original".into(), question.run.to_link()), ("Shortened".into(), recipe.to_link())];
+    let runs = [("Original".into(), subject.run.to_link()), ("Shortened".into(), recipe.to_link())];
     let onclick = on_compare.reform(move |_: MouseEvent| RunPair { runs: runs.clone(), step: None });
     let compare = html! { <button type="button" class="button" {onclick}>{ "Side by side" }</button> };
     let details = html! {
         <>
-            <p>{ conclusion }</p>
+            <p>{ sentence }</p>
             <dl class="facts">
                 <div><dt>{ "Actions" }</dt><dd>{ change(progress.actions_before as u64, progress.actions as u64) }</dd></div>
-                <div><dt>{ "Steps" }</dt><dd>{ change(question.run.length, recipe.length) }</dd></div>
+                <div><dt>{ "Steps" }</dt><dd>{ change(subject.run.length, recipe.length) }</dd></div>
             </dl>
             { run_card(recipe, text, dispatcher, compare) }
         </>
     };
-    verdict_box(VerdictKind::Found, &headline, details)
+    verdict_box(VerdictKind::Found, headline, details)
 }

@@ -1,10 +1,11 @@
 //! The tab that shows the run's history as text, to be copied or downloaded.
 
-use super::state::{Exported, HistoryAction};
+use super::state::HistoryAction;
 use crate::components::tools::share::copy_with_notice;
 use crate::state::{NoticeAction, use_dispatcher};
 use crate::ui::file::save_text;
 use crate::ui::{focus, select_all_text};
+use crate::worker::jobs::history::Exported;
 use std::rc::Rc;
 use yew::prelude::*;
 

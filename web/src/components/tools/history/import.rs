@@ -1,11 +1,10 @@
 //! The tab that checks a history from a text or a file.
 
-use super::error_message;
 use super::state::{HistoryAction, HistoryFile, HistoryState};
 use crate::state::use_drafts;
 use crate::ui::text::grouped;
 use crate::ui::{Checkbox, focus};
-use crate::worker::messages::{ImportOptions, NIL_READS};
+use crate::worker::jobs::history::{ImportOptions, NIL_READS};
 use js_sys::Uint8Array;
 use playground_core::history::INPUT_BYTES_MAX;
 use playground_core::linearizability::ModelKind;
@@ -27,12 +26,14 @@ pub(super) struct ImportTabProps {
     pub(super) state: Rc<HistoryState>,
     /// Is set to the text area. The text can have megabytes, so it is read from there and is not part of the state.
     pub(super) text_area: NodeRef,
+    /// The message about the last error, if there is one.
+    pub(super) error: Option<Html>,
     pub(super) send: Callback<HistoryAction>,
 }
 
 /// The options, and the text or the chosen file. The text area takes the focus when the tab opens.
 #[component]
-pub(super) fn ImportTab(ImportTabProps { state, text_area, send }: &ImportTabProps) -> Html {
+pub(super) fn ImportTab(ImportTabProps { state, text_area, error, send }: &ImportTabProps) -> Html {
     let drafts = use_drafts();
     use_effect_with((text_area.clone(), drafts.clone()), |(text_area, drafts)| {
         if let Some(area) = text_area.cast::<HtmlTextAreaElement>() {
@@ -52,8 +53,8 @@ pub(super) fn ImportTab(ImportTabProps { state, text_area, send }: &ImportTabPro
             }
             <textarea ref={text_area} id="history-text" data-draft={TEXT_DRAFT} rows="4" hidden={state.file.is_some()}
                 spellcheck="false" aria-label="A history as text"
-                aria-describedby={state.error.is_some().then_some("history-trouble")} placeholder={EXAMPLE} {oninput} />
-            { error_message(state, send) }
+                aria-describedby={error.is_some().then_some("history-trouble")} placeholder={EXAMPLE} {oninput} />
+            { error.clone().unwrap_or_default() }
             <p class="fine">
                 { "Paste or choose Jepsen’s history.edn, history.txt or jepsen.log, JSON lines, or Porcupine’s operations \
                    as JSON. Nothing leaves this browser." }

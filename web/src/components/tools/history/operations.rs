@@ -2,7 +2,7 @@
 
 use crate::state::{Dispatcher, RunAction};
 use crate::ui::text::counted;
-use crate::worker::messages::{Bar, BarEnd, BarPlace, CheckedHistory, HistoryVerdict};
+use crate::worker::jobs::history::{Bar, BarEnd, BarPlace, CheckedHistory, HistoryVerdict};
 use yew::prelude::*;
 
 const BAR_HEIGHT_PX: u32 = 20;

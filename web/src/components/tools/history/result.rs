@@ -2,7 +2,7 @@
 
 use super::operations::{operations_figure, operations_table};
 use crate::state::use_dispatcher;
-use crate::worker::messages::{CheckedHistory, HistoryVerdict, WeakerModel};
+use crate::worker::jobs::history::{CheckedHistory, HistoryVerdict, WeakerModel};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -47,7 +47,7 @@ pub(super) fn verdict(result: Option<&CheckedHistory>, is_waiting: bool) -> Html
     let class = result.and_then(|result| match result.standing {
         HistoryVerdict::Linearizable => Some("explained"),
         HistoryVerdict::NotLinearizable => Some("unexplained"),
-        HistoryVerdict::Empty | HistoryVerdict::Unknown => None,
+        HistoryVerdict::Unknown => None,
     });
     let text = result.map_or(if is_waiting { "Checking" } else { "" }, |result| &result.verdict);
     html! { <p class={classes!("verdict", class)} role="status">{ text }</p> }

@@ -1,10 +1,10 @@
 //! The folded options of a measurement.
 
 use super::state::Options;
-use super::text;
 use crate::ui::text::grouped;
 use crate::ui::{Select, SelectOption};
 use playground_core::search::LaterActions;
+use playground_service::shorten::describe_outcome;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -45,7 +45,7 @@ pub(super) fn OptionsForm(OptionsFormProps { options, on_change, on_submit }: &O
     html! {
         <details class="likelihood-options">
             <summary>
-                <span>{ outcome.as_ref().map_or("Options".into(), |own| format!("Options: {}", text::outcome(own))) }</span>
+                <span>{ outcome.as_ref().map_or("Options".into(), |own| format!("Options: {}", describe_outcome(own))) }</span>
             </summary>
             <form {onsubmit}>
                 <label for="likelihood-condition">{ "A continuation ends badly if" }</label>

@@ -1,10 +1,11 @@
 //! What happened at the jump, and the two continuations from there.
 
 use crate::components::tools::side_by_side::{RunPair, use_side_by_side};
-use crate::navigation::{fragment, location};
+use crate::navigation::location;
 use crate::state::{Dispatcher, NoticeAction, RunAction, use_dispatcher};
 use crate::ui::{dom, focus};
-use crate::worker::jobs::likelihood::{Continuation, Explanation, StepText};
+use crate::worker::jobs::likelihood::{Explanation, StepText};
+use playground_service::likelihood::{Continuation, Report};
 use yew::prelude::*;
 
 const BAD: &str = "Ends badly";
@@ -23,7 +24,7 @@ pub(super) struct JumpDetailsProps {
 #[component]
 pub(super) fn JumpDetails(JumpDetailsProps { explanation, step, on_step }: &JumpDetailsProps) -> Html {
     let (dispatcher, side_by_side) = (use_dispatcher(), use_side_by_side());
-    let (Explanation { steps, bad, good, .. }, step) = (explanation, *step);
+    let (Explanation { steps, report: Report { bad, good, .. } }, step) = (explanation, *step);
     let on_compare = bad.as_ref().zip(good.as_ref()).map(|(bad, good)| {
         let runs = [(BAD.to_owned(), bad.link.clone()), (GOOD.to_owned(), good.link.clone())];
         side_by_side.reform(move |_: MouseEvent| RunPair { runs: runs.clone(), step: None })
@@ -68,7 +69,7 @@ fn continuation(
     class: &'static str,
     dispatcher: &Dispatcher,
 ) -> Html {
-    let fragment = fragment::with_step(&own.link, own.step);
+    let fragment = own.address();
     let on_copy = {
         let (url, dispatcher) = (format!("{}#{fragment}", location::base_url()), dispatcher.clone());
         move |_| copy_link(&url, &dispatcher)

@@ -11,15 +11,16 @@ mod state;
 mod text;
 
 use crate::components::panel::WorkerFailure;
-use crate::state::{RunAction, RunState, use_dispatcher, use_run};
+use crate::state::{Phase, RunAction, RunState, use_dispatcher, use_run};
 use crate::ui::focus;
 use crate::ui::geometry::Point;
 use crate::ui::text::grouped;
 use examples::Examples;
 use form::OptionsForm;
+use playground_core::search::SearchError;
 use pool::Pool;
 use result::CurveResult;
-use state::{Action, LikelihoodContext, Measurement, State, Status};
+use state::{Action, LikelihoodContext, Measurement, State};
 use std::rc::Rc;
 use web_sys::Element;
 use yew::html::ChildrenProps;
@@ -51,7 +52,7 @@ pub fn LikelihoodTab() -> Html {
     };
     let measurement = context.state.measurement.as_ref();
     let has_curve = measurement.is_some_and(|own| own.curve.is_some());
-    let is_running = measurement.is_some_and(|own| own.status == Status::Running);
+    let is_running = measurement.is_some_and(|own| own.phase.is_busy());
     let root = use_node_ref();
     use_effect_with((is_running, root.clone()), |(is_running, root)| {
         if let Some(root) = root.cast::<Element>().filter(|_| *is_running) {
@@ -63,7 +64,7 @@ pub fn LikelihoodTab() -> Html {
             ref={root}
             class="likelihood"
             data-samples={measurement.map_or(0, Measurement::samples_done).to_string()}
-            data-done={measurement.is_some_and(|own| own.explanation().is_some()).to_string()}
+            data-done={measurement.is_some_and(|own| own.explanation.is_some()).to_string()}
         >
             if !has_curve && !is_running {
                 <p class="likelihood-introduction">{ INTRODUCTION }</p>
@@ -158,7 +159,7 @@ fn reveal_chart(root: &Element) {
 /// Renders the button that starts a measurement, or its progress and the button that cancels it.
 fn controls(context: &LikelihoodContext, run: &RunState, on_start: &Callback<()>) -> Html {
     let measurement = context.state.measurement.as_ref();
-    if let Some(running) = measurement.filter(|own| own.status == Status::Running) {
+    if let Some(running) = measurement.filter(|own| own.phase.is_busy()) {
         let (done, total, context) = (running.samples_done(), running.samples, context.clone());
         let onclick = move |_| {
             focus::release_after_click();
@@ -190,12 +191,14 @@ fn controls(context: &LikelihoodContext, run: &RunState, on_start: &Callback<()>
 fn message(measurement: &Measurement, run: &RunState, on_start: &Callback<()>) -> Html {
     let subject = &measurement.subject;
     let is_current = subject.is_start_of(&run.recipe) && run.frame.head <= subject.recipe.length;
-    match &measurement.status {
-        Status::NothingBad if is_current => html! { <p>{ NOTHING_BAD }</p> },
-        Status::Refused(reason) if is_current => {
+    match &measurement.phase {
+        Phase::Refused(reason) if is_current && *reason == SearchError::NothingBad.to_string() => {
+            html! { <p>{ NOTHING_BAD }</p> }
+        }
+        Phase::Refused(reason) if is_current => {
             html! { <p>{ format!("This cannot be measured: {reason}.") }</p> }
         }
-        Status::Failed(reason) => html! { <WorkerFailure reason={reason.clone()} on_retry={on_start} /> },
+        Phase::Failed(reason) => html! { <WorkerFailure reason={reason.clone()} on_retry={on_start} /> },
         _ => Html::default(),
     }
 }

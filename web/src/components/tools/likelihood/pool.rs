@@ -2,9 +2,11 @@
 
 use crate::ui::dom;
 use crate::worker::client::{WorkerClient, WorkerEvent};
+use crate::worker::jobs::SampleCurve;
 use crate::worker::jobs::likelihood::{Explanation, Reply, Request};
 use crate::worker::messages;
 use playground_core::search::{Batch, Curve, Experiment};
+use playground_service::likelihood;
 use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -24,9 +26,7 @@ pub(super) enum PoolEvent {
     /// The curve so far. This comes at most once in an animation frame.
     Refined(Curve),
     /// The finished curve.
-    Done(Curve, Explanation),
-    /// The run has nothing bad in it.
-    NothingBad,
+    Done(Box<Explanation>),
     /// The run or the options were refused, for this reason.
     Refused(String),
     /// A worker could not be loaded or has stopped, for this reason.
@@ -40,8 +40,7 @@ pub(super) struct Pool(Rc<RefCell<State>>);
 struct State {
     /// The planner comes first.
     workers: Vec<Worker>,
-    /// The link of the run that is being measured; `None` while the pool is idle.
-    link: Option<String>,
+    is_measuring: bool,
     /// The batches that no worker has yet.
     waiting: VecDeque<Batch>,
     /// The curve for the next animation frame.
@@ -60,8 +59,13 @@ struct Worker {
 impl Pool {
     /// Creates a pool without workers.
     pub(super) fn new(on_event: Callback<PoolEvent>) -> Self {
-        let state =
-            State { workers: Vec::new(), link: None, waiting: VecDeque::new(), unreported: None, on_event };
+        let state = State {
+            workers: Vec::new(),
+            is_measuring: false,
+            waiting: VecDeque::new(),
+            unreported: None,
+            on_event,
+        };
         Self(Rc::new(RefCell::new(state)))
     }
 
@@ -80,15 +84,15 @@ impl Pool {
         }
     }
 
-    /// Measures the run with this link, as the request `plan` says. A measurement that is under way is dropped.
-    pub(super) fn start(&self, link: String, plan: Request) {
-        if self.0.borrow().link.is_some() {
+    /// Starts a measurement. One that is under way is dropped.
+    pub(super) fn start(&self, request: likelihood::Request) {
+        if self.0.borrow().is_measuring {
             self.shut_down();
         }
         self.warm_up();
         let mut state = self.0.borrow_mut();
-        state.link = Some(link);
-        state.workers[0].send(plan);
+        state.is_measuring = true;
+        state.workers[0].send(Request::Plan(request));
     }
 
     /// Ends the workers at once. No more events arrive.
@@ -100,10 +104,20 @@ impl Pool {
 
     fn on_worker_event(&self, index: usize, event: WorkerEvent) {
         let event = match event {
-            WorkerEvent::Reply(messages::Reply::Likelihood(reply)) => self.on_reply(index, reply),
-            WorkerEvent::Reply(_) => None,
+            WorkerEvent::Update(update) => {
+                update.report::<SampleCurve>().and_then(|reply| self.on_reply(index, reply))
+            }
+            WorkerEvent::Refused(reason) => {
+                let mut state = self.0.borrow_mut();
+                // Only a refused plan leaves no batches under way, whose results would end up in the next curve.
+                if state.workers.iter().any(|worker| worker.batches > 0) {
+                    state.workers.clear();
+                }
+                state.become_idle();
+                Some(PoolEvent::Refused(reason))
+            }
             WorkerEvent::Failed(reason) => {
-                let was_measuring = self.0.borrow().link.is_some();
+                let was_measuring = self.0.borrow().is_measuring;
                 self.shut_down();
                 was_measuring.then_some(PoolEvent::Failed(reason))
             }
@@ -115,10 +129,9 @@ impl Pool {
     fn on_reply(&self, index: usize, reply: Reply) -> Option<PoolEvent> {
         let mut state = self.0.borrow_mut();
         match reply {
-            Reply::Planned(experiment, batches) => {
-                let join = Request::Join { link: state.link.clone()?, experiment: experiment.clone() };
+            Reply::Planned(experiment, request, batches) => {
                 let others = state.workers.iter().skip(1).filter(|worker| worker.client.has_thread());
-                others.for_each(|worker| worker.send(join.clone()));
+                others.for_each(|worker| worker.send(Request::Join(request.clone())));
                 state.waiting.extend(batches);
                 Some(PoolEvent::Planned(experiment))
             }
@@ -140,21 +153,9 @@ impl Pool {
                 }
                 None
             }
-            Reply::Done(curve, explanation) => {
+            Reply::Done(explanation) => {
                 state.become_idle();
-                Some(PoolEvent::Done(curve, explanation))
-            }
-            Reply::NothingBad => {
-                state.become_idle();
-                Some(PoolEvent::NothingBad)
-            }
-            Reply::Refused(reason) => {
-                // Only a refused plan leaves no batches under way, whose results would end up in the next curve.
-                if state.workers.iter().any(|worker| worker.batches > 0) {
-                    state.workers.clear();
-                }
-                state.become_idle();
-                Some(PoolEvent::Refused(reason))
+                Some(PoolEvent::Done(explanation))
             }
         }
     }
@@ -197,13 +198,13 @@ impl State {
     }
 
     fn become_idle(&mut self) {
-        (self.link, self.unreported) = (None, None);
+        (self.is_measuring, self.unreported) = (false, None);
         self.waiting.clear();
     }
 }
 
 impl Worker {
     fn send(&self, request: Request) {
-        self.client.send(&messages::Request::Likelihood(request));
+        self.client.send(&messages::Request::start::<SampleCurve>(&request));
     }
 }

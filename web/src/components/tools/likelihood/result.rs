@@ -2,12 +2,13 @@
 
 use super::chart::Chart;
 use super::jump::JumpDetails;
-use super::state::{Measurement, Status};
+use super::state::Measurement;
 use super::text;
 use crate::state::{use_dispatcher, use_run};
 use crate::ui::text::grouped;
 use playground_core::search::Curve;
 use playground_core::time::Time;
+use playground_service::shorten::describe_outcome;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -25,7 +26,8 @@ pub(super) fn CurveResult(CurveResultProps { measurement }: &CurveResultProps) -
         let (subject, open) = (subject.clone(), run.recipe.clone());
         dispatcher.reform(move |step: u64| subject.show_step(step, &open))
     };
-    let (jump, explanation) = (curve.as_ref().and_then(|curve| curve.jump), measurement.explanation());
+    let (jump, explanation) =
+        (curve.as_ref().and_then(|curve| curve.jump), measurement.explanation.as_deref());
     let jump_step = jump.map_or(0, |jump| jump.after.step);
     html! {
         <div class="likelihood-result">
@@ -39,7 +41,7 @@ pub(super) fn CurveResult(CurveResultProps { measurement }: &CurveResultProps) -
             }
             <h3>
                 if let Some(experiment) = experiment {
-                    { "Share of continuations with " }<b>{ text::outcome(&experiment.outcome) }</b>
+                    { "Share of continuations with " }<b>{ describe_outcome(&experiment.outcome) }</b>
                 } else {
                     { "Replaying the run…" }
                 }
@@ -59,11 +61,11 @@ pub(super) fn CurveResult(CurveResultProps { measurement }: &CurveResultProps) -
             </div>
             if let Some((experiment, curve)) = experiment.as_ref().zip(curve.as_ref()) {
                 <p class="fine likelihood-method">{ text::method(experiment) }</p>
-                if let Some(undecided) = text::undecided(curve) {
+                if let Some(undecided) = explanation.and_then(|own| own.report.caveat.clone()) {
                     <p class="likelihood-undecided">{ undecided }</p>
                 }
-                if measurement.status != Status::Running {
-                    { table(curve, explanation.map(|own| own.times.as_slice()), &on_step) }
+                if !measurement.phase.is_busy() {
+                    { table(curve, explanation.map(|own| own.report.times.as_slice()), &on_step) }
                 }
             }
         </div>
@@ -71,10 +73,10 @@ pub(super) fn CurveResult(CurveResultProps { measurement }: &CurveResultProps) -
 }
 
 fn verdict(measurement: &Measurement) -> String {
-    match (&measurement.status, &measurement.curve) {
-        (Status::Running, _) | (_, None) => String::new(),
-        (Status::Done(_), Some(curve)) => text::greatest_rise(curve),
-        (_, Some(curve)) => format!(
+    match (&measurement.explanation, measurement.curve.as_ref().filter(|_| !measurement.phase.is_busy())) {
+        (Some(explanation), _) => text::unbroken(&explanation.report.sentence),
+        (None, None) => String::new(),
+        (None, Some(curve)) => format!(
             "Stopped after {} of {} continuations, so the curve is unfinished.",
             grouped(curve.samples().into()),
             grouped(measurement.samples.into())

@@ -2,11 +2,12 @@
 
 use super::pool::{Pool, PoolEvent};
 use crate::navigation::fragment;
-use crate::state::{RunAction, RunState};
-use crate::worker::jobs::likelihood::{Explanation, Request};
+use crate::state::{Phase, RunAction, RunState};
+use crate::worker::jobs::likelihood::Explanation;
 use playground_core::recipe::Recipe;
 use playground_core::search::{Curve, Experiment, LaterActions, Outcome};
 use playground_core::trace::Mark;
+use playground_service::likelihood::{Request, SAMPLES_DEFAULT};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -25,7 +26,7 @@ pub(super) struct Options {
 
 impl Default for Options {
     fn default() -> Self {
-        Self { condition: String::new(), at_end: false, later: None, samples: 2_000 }
+        Self { condition: String::new(), at_end: false, later: None, samples: SAMPLES_DEFAULT }
     }
 }
 
@@ -69,11 +70,13 @@ pub(super) struct Measurement {
     pub(super) subject: Rc<Subject>,
     /// The number of continuations that were asked for.
     pub(super) samples: u32,
-    pub(super) status: Status,
+    pub(super) phase: Phase,
     /// `None` until the planner has answered.
     pub(super) experiment: Option<Experiment>,
     /// `None` until the first results have arrived.
     pub(super) curve: Option<Rc<Curve>>,
+    /// `None` until the curve is finished.
+    pub(super) explanation: Option<Rc<Explanation>>,
 }
 
 impl Measurement {
@@ -81,29 +84,6 @@ impl Measurement {
     pub(super) fn samples_done(&self) -> u32 {
         self.curve.as_ref().map_or(0, |curve| curve.samples())
     }
-
-    /// Returns the explanation, once the curve is finished.
-    pub(super) fn explanation(&self) -> Option<&Explanation> {
-        match &self.status {
-            Status::Done(explanation) => Some(explanation),
-            _ => None,
-        }
-    }
-}
-
-/// The phase of a measurement.
-#[derive(Clone, PartialEq)]
-pub(super) enum Status {
-    Running,
-    /// The user has cancelled it, or closed the tab.
-    Stopped,
-    Done(Rc<Explanation>),
-    /// The run has nothing bad in it.
-    NothingBad,
-    /// The run or the options were refused, for this reason.
-    Refused(String),
-    /// A worker failed, for this reason.
-    Failed(String),
 }
 
 /// What the tab keeps while it is closed.
@@ -146,7 +126,7 @@ impl Reducible for State {
 
     fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
         let mut state = Rc::unwrap_or_clone(self);
-        let running = state.measurement.as_mut().filter(|measurement| measurement.status == Status::Running);
+        let running = state.measurement.as_mut().filter(|measurement| measurement.phase.is_busy());
         match (action, running) {
             (Action::SetTabOpen(is_open), _) => state.is_tab_open = is_open,
             (Action::SetOptions(protocol, options), _) => {
@@ -154,12 +134,18 @@ impl Reducible for State {
             }
             (Action::AwaitExample(run_id), _) => state.replaced_run = Some(run_id),
             (Action::Started(subject, samples), _) => {
-                let (subject, status) = (Rc::new(subject), Status::Running);
-                state.measurement =
-                    Some(Measurement { subject, samples, status, experiment: None, curve: None });
+                let (subject, phase) = (Rc::new(subject), Phase::Running);
+                state.measurement = Some(Measurement {
+                    subject,
+                    samples,
+                    phase,
+                    experiment: None,
+                    curve: None,
+                    explanation: None,
+                });
                 state.replaced_run = None;
             }
-            (Action::Stopped, Some(running)) => running.status = Status::Stopped,
+            (Action::Stopped, Some(running)) => running.phase = Phase::Cancelled,
             (Action::Pool(event), Some(running)) => apply(running, event),
             (Action::Stopped | Action::Pool(_), None) => {}
         }
@@ -171,13 +157,12 @@ fn apply(measurement: &mut Measurement, event: PoolEvent) {
     match event {
         PoolEvent::Planned(experiment) => measurement.experiment = Some(experiment),
         PoolEvent::Refined(curve) => measurement.curve = Some(Rc::new(curve)),
-        PoolEvent::Done(curve, explanation) => {
-            measurement.curve = Some(Rc::new(curve));
-            measurement.status = Status::Done(Rc::new(explanation));
+        PoolEvent::Done(explanation) => {
+            measurement.curve = Some(Rc::new(explanation.report.curve.clone()));
+            (measurement.phase, measurement.explanation) = (Phase::Finished, Some(explanation.into()));
         }
-        PoolEvent::NothingBad => measurement.status = Status::NothingBad,
-        PoolEvent::Refused(reason) => measurement.status = Status::Refused(reason),
-        PoolEvent::Failed(reason) => measurement.status = Status::Failed(reason),
+        PoolEvent::Refused(reason) => measurement.phase = Phase::Refused(reason),
+        PoolEvent::Failed(reason) => measurement.phase = Phase::Failed(reason),
     }
 }
 
@@ -193,10 +178,10 @@ impl LikelihoodContext {
     /// Measures the current branch of a run, up to its last step.
     pub(super) fn start(&self, run: &RunState) {
         let (options, recipe) = (self.state.options(run), run.session.borrow().recipe());
-        let (link, outcome, Options { later, samples, .. }) = (recipe.to_link(), options.outcome(), options);
-        let subject = Subject { title: run.title(), recipe, marks: run.marks.clone() };
+        let (outcome, Options { later, samples, .. }) = (options.outcome(), options);
+        let subject = Subject { title: run.title(), recipe: recipe.clone(), marks: run.marks.clone() };
         self.actions.dispatch(Action::Started(subject, samples));
-        self.pool.start(link.clone(), Request::Plan { link, outcome, later, samples });
+        self.pool.start(Request { run: recipe, outcome, later, horizon: None, samples });
     }
 
     /// Ends the workers. The curve stays as far as it has come.

@@ -1,157 +1,117 @@
 //! Compares protocols under the same commands and faults. A worker simulates them one after the other.
 
-use super::request::{start_or_cancel_button, use_request, user_callback};
+use super::start_or_cancel_button;
 use crate::protocols;
-use crate::state::{Dispatcher, RunAction, use_dispatcher};
-use crate::ui::{Fact, Select, SelectOption};
-use crate::worker::client::WorkerEvent;
-use crate::worker::jobs::compare::LABELS;
-use crate::worker::messages::{ComparisonRow, Reply, Request};
-use playground_core::compare::{CONTESTANTS, FAULTY_MAX, SCRIPTS};
-use std::rc::Rc;
+use crate::state::{Dispatcher, Phase, RunAction, TaskHandle, use_dispatcher, use_task};
+use crate::ui::text::grouped;
+use crate::ui::{Fact, Select, SelectOption, focus};
+use crate::worker::jobs::CompareProtocols;
+use crate::worker::jobs::measure::format_value;
+use playground_core::compare::{FAULTY_MAX, SCRIPTS};
+use playground_core::measure::{Milli, Unit};
+use playground_service::compare::protocols::{CAVEAT, Request, Row, Verdict, systems};
 use yew::html::ChildrenProps;
 use yew::prelude::*;
 
-const SINGLE_RUN_CAVEAT: &str = "Each protocol runs the workload once, with the same seed. Another seed gives other numbers, \
-    so small differences are not significant, especially with message loss.";
+/// The labels of a row's values, in their order, each with its exact definition.
+const LABELS: [(&str, &str); 7] = [
+    ("Servers", "The number of servers needed to tolerate the chosen number of faults."),
+    (
+        "Answered",
+        "The commands that took effect and were answered before the workload ended, out of all submitted. A client with a \
+            full queue refuses new ones.",
+    ),
+    ("In time", "How many of them were answered within 500 ms."),
+    (
+        "Messages per command",
+        "All messages sent, minus those that an idle cluster sends, divided by the commands answered. This includes PBFT’s \
+            checkpoints. Paxos has no clients: its commands begin at a \
+         proposer, which saves a request and a reply.",
+    ),
+    ("All messages", "All messages sent, including heartbeats, divided by the commands answered."),
+    (
+        "Median latency",
+        "The median time from submitting a command to its reply. A client sends one request at a time, and time in its queue \
+            counts too. Paxos runs a new instance for each command, at the proposer that answered last, or at the next one \
+            after 250 ms without a reply.",
+    ),
+    (
+        "Longest gap",
+        "The longest time between two answers, or to the end if a command was never answered. A command is submitted every \
+            100 ms (every second with message loss), so a much longer gap means an outage.",
+    ),
+];
 
-/// The form and the results of the comparison.
-#[derive(Debug, Clone, PartialEq)]
+/// The form and the task of the comparison.
+#[derive(Clone, PartialEq)]
 struct Comparison {
-    /// The index of the script in [`SCRIPTS`].
-    script: usize,
-    /// How many faulty servers each cluster must tolerate.
-    faulty: u64,
-    /// The results so far, in the order of [`included_contestants`].
-    results: Vec<ComparisonRow>,
-    /// Why the comparison failed, if it did.
-    error: Option<String>,
-    /// The index in [`CONTESTANTS`] of the protocol that the worker is simulating.
-    running: Option<usize>,
-}
-
-enum ComparisonAction {
-    SetScript(usize),
-    SetFaulty(u64),
-    Start,
-    Cancel,
-    Worker(WorkerEvent),
-}
-
-impl Comparison {
-    fn new(script: usize, faulty: u64) -> Self {
-        let (script, faulty) = (script.min(SCRIPTS.len() - 1), faulty.clamp(1, FAULTY_MAX));
-        Self { script, faulty, results: vec![], error: None, running: None }
-    }
-
-    fn request(&self) -> Option<Request> {
-        Some(Request::Compare {
-            script: self.script,
-            contestant: self.running?,
-            faulty: self.faulty,
-            seed: 1,
-        })
-    }
-
-    fn status(&self) -> String {
-        match (self.running, self.results.len()) {
-            (Some(index), _) => format!("Running {}", CONTESTANTS[index].title),
-            (None, 0) => String::new(),
-            (None, done) if done < included_contestants().count() => "Stopped before the end.".into(),
-            (None, _) => "Done. Click a protocol’s name to open its run.".into(),
-        }
-    }
-}
-
-impl Reducible for Comparison {
-    type Action = ComparisonAction;
-
-    fn reduce(self: Rc<Self>, action: ComparisonAction) -> Rc<Self> {
-        let mut next = (*self).clone();
-        match action {
-            ComparisonAction::SetScript(script) => next = Self::new(script, self.faulty),
-            ComparisonAction::SetFaulty(faulty) => next = Self::new(self.script, faulty),
-            ComparisonAction::Start => {
-                next = Self { running: included_contestants().next(), ..Self::new(self.script, self.faulty) };
-            }
-            ComparisonAction::Cancel => next.running = None,
-            ComparisonAction::Worker(_) if self.running.is_none() => return self,
-            ComparisonAction::Worker(WorkerEvent::Reply(Reply::ComparisonRow(result))) => {
-                next.results.push(result);
-                next.running = included_contestants().nth(next.results.len());
-            }
-            ComparisonAction::Worker(
-                WorkerEvent::Reply(Reply::Refused(reason)) | WorkerEvent::Failed(reason),
-            ) => {
-                (next.running, next.error) = (None, Some(reason));
-            }
-            ComparisonAction::Worker(_) => return self,
-        }
-        Rc::new(next)
-    }
+    form: UseStateHandle<Request>,
+    task: TaskHandle<CompareProtocols>,
 }
 
 /// Holds the comparison. It does not depend on the open run, so it outlives both the run and the panel.
 #[component]
 pub(crate) fn MeasuresProvider(props: &ChildrenProps) -> Html {
-    let comparison = use_reducer(|| Comparison::new(0, 1));
-    let dispatcher = comparison.dispatcher();
-    use_request(
-        comparison.request(),
-        Callback::from(move |event| dispatcher.dispatch(ComparisonAction::Worker(event))),
-    );
-    html! {
-        <ContextProvider<UseReducerHandle<Comparison>> context={comparison}>
-            { props.children.clone() }
-        </ContextProvider<UseReducerHandle<Comparison>>>
-    }
+    let context =
+        Comparison { form: use_state(|| Request { script: 0, faulty: 1, seed: 1 }), task: use_task() };
+    use_effect_with(context.task.clone(), TaskHandle::end_idle_worker);
+    html! { <ContextProvider<Comparison> {context}>{ props.children.clone() }</ContextProvider<Comparison>> }
 }
 
 /// The comparison's form and results. It is left out of a build that includes none of the compared protocols.
 #[component]
 pub(super) fn ComparisonSection() -> Html {
-    let comparison =
-        use_context::<UseReducerHandle<Comparison>>().expect("a MeasuresProvider is an ancestor");
+    let Comparison { form, task } = use_context().expect("a MeasuresProvider is an ancestor");
     let dispatcher = use_dispatcher();
-    if included_contestants().next().is_none() {
-        return Html::default();
-    }
-    let send = user_callback(&comparison);
-    let is_running = comparison.running.is_some();
-    let on_toggle =
-        send.reform(move |_| if is_running { ComparisonAction::Cancel } else { ComparisonAction::Start });
+    let Some((_, first)) = systems(protocols::all()).next() else { return Html::default() };
+    let edit = |apply: fn(&mut Request, u64)| {
+        let (form, task) = (form.clone(), task.clone());
+        Callback::from(move |value: String| {
+            focus::release_after_click();
+            let mut request = (*form).clone();
+            apply(&mut request, value.parse().unwrap_or(0));
+            form.set(request);
+            task.clear();
+        })
+    };
+    let (request, phase, report) = ((*form).clone(), task.phase(), task.report());
+    let status = match (&phase, report.as_deref()) {
+        (Phase::Running, _) => {
+            format!("Running {}", report.as_ref().and_then(|own| own.next.as_deref()).unwrap_or(first.title))
+        }
+        (_, Some(report)) if report.verdict == Verdict::Complete => {
+            format!("{} Click a protocol’s name to open its run.", report.sentence)
+        }
+        (_, Some(report)) => report.sentence.clone(),
+        (_, None) => String::new(),
+    };
     html! {
         <section class="compare">
             <h3>{ "Compare protocols" }</h3>
-            <p class="fine">{ SINGLE_RUN_CAVEAT }</p>
+            <p class="fine">{ CAVEAT }</p>
             <Select
                 label="Workload"
                 options={SelectOption::numbered(SCRIPTS.iter().map(|script| script.title))}
-                value={comparison.script.to_string()}
-                on_change={send.reform(|value: String| ComparisonAction::SetScript(value.parse().unwrap_or(0)))}
+                value={form.script.to_string()}
+                on_change={edit(|own, script| own.script = (script as usize).min(SCRIPTS.len() - 1))}
             />
-            <p class="fine">{ SCRIPTS[comparison.script].caption }</p>
+            <p class="fine">{ SCRIPTS[form.script].caption }</p>
             <Select
                 label="Size"
                 options={(1..=FAULTY_MAX).map(size_option).collect::<Vec<_>>()}
-                value={comparison.faulty.to_string()}
-                on_change={send.reform(|value: String| ComparisonAction::SetFaulty(value.parse().unwrap_or(1)))}
+                value={form.faulty.to_string()}
+                on_change={edit(|own, faulty| own.faulty = faulty.clamp(1, FAULTY_MAX))}
             />
-            { start_or_cancel_button("Compare", is_running, on_toggle) }
-            <p class="fine" role="status">{ comparison.status() }</p>
-            if let Some(reason) = &comparison.error {
+            { start_or_cancel_button("Compare", &task, move || request.clone()) }
+            <p class="fine" role="status">{ status }</p>
+            if let Some(reason) = phase.error() {
                 <p class="lost" role="alert">{ format!("The protocols could not be compared: {reason}.") }</p>
             }
-            if !comparison.results.is_empty() {
-                { results_table(&comparison.results, &dispatcher) }
+            if let Some(report) = report.filter(|report| !report.rows.is_empty()) {
+                { results_table(&report.rows, &dispatcher) }
             }
         </section>
     }
-}
-
-/// Returns the indices in [`CONTESTANTS`] of the protocols that this build includes.
-fn included_contestants() -> impl Iterator<Item = usize> {
-    (0..CONTESTANTS.len()).filter(|index| protocols::find(CONTESTANTS[*index].slug).is_ok())
 }
 
 fn size_option(faulty: u64) -> SelectOption {
@@ -163,7 +123,8 @@ fn size_option(faulty: u64) -> SelectOption {
 }
 
 /// Renders a column for each protocol and a row for each measure, with the definitions below.
-fn results_table(results: &[ComparisonRow], dispatcher: &Dispatcher) -> Html {
+fn results_table(results: &[Row], dispatcher: &Dispatcher) -> Html {
+    let columns: Vec<_> = results.iter().map(values).collect();
     html! {
         <div class="compared-frame">
             <table class="measured compared">
@@ -177,7 +138,7 @@ fn results_table(results: &[ComparisonRow], dispatcher: &Dispatcher) -> Html {
                     for (index, (label, definition)) in LABELS.into_iter().enumerate() {
                         <tr>
                             <th scope="row" title={definition}>{ label }</th>
-                            { for results.iter().map(|result| value_cell(result.values.get(index))) }
+                            { for columns.iter().map(|column| value_cell(column[index].as_ref())) }
                         </tr>
                     }
                 </tbody>
@@ -194,23 +155,54 @@ fn results_table(results: &[ComparisonRow], dispatcher: &Dispatcher) -> Html {
     }
 }
 
-fn column_header(result: &ComparisonRow, dispatcher: &Dispatcher) -> Html {
+fn column_header(result: &Row, dispatcher: &Dispatcher) -> Html {
     let onclick = dispatcher.callback(RunAction::OpenFragment(result.link.clone()));
     html! {
         <th scope="col">
             <button type="button" class="link" title={format!("Open the run of {}", result.title)} {onclick}>
                 { &result.title }
             </button>
-            if !result.broken.is_empty() {
-                <p class="lost">{ format!("violates {}", result.broken) }</p>
+            if let Some(property) = &result.broken {
+                <p class="lost">{ format!("violates {property}") }</p>
             }
         </th>
     }
 }
 
+/// Returns a protocol's values, in the order of [`LABELS`].
+fn values(row: &Row) -> [Option<String>; LABELS.len()] {
+    let time = |us: Option<u64>| us.map(|us| grouped((us + 500) / 1_000) + " ms");
+    let number = |unit, milli: Option<u64>| milli.map(|milli| format_value(unit, Milli(milli)));
+    [
+        Some(grouped(row.servers)),
+        Some(format!("{}/{}", row.answered, row.asked)),
+        number(Unit::Share, row.in_time_milli),
+        number(Unit::Count, row.own_messages_milli),
+        number(Unit::Count, row.messages_milli),
+        time(row.latency_p50_us),
+        time(row.silence_us),
+    ]
+}
+
 fn value_cell(value: Option<&String>) -> Html {
-    match value.filter(|value| !value.is_empty()) {
+    match value {
         Some(value) => html! { <td class="value">{ value }</td> },
         None => html! { <td class="fine">{ "none" }</td> },
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use playground_service::Task;
+
+    #[test]
+    fn a_row_has_a_value_for_each_label() {
+        let mut task =
+            CompareProtocols::start(protocols::all(), Request { script: 0, faulty: 1, seed: 1 }).unwrap();
+        task.advance();
+        let raft = &task.report().rows[0];
+        assert_eq!(raft.title, "Raft");
+        assert_eq!(values(raft).map(Option::unwrap)[..3], ["3", "20/20", "100 %"]);
     }
 }

@@ -1,8 +1,6 @@
 //! The measures tool: the run's measures up to the current step, a sweep over seeds, and a comparison of protocols.
 
 mod comparison;
-mod measurements;
-mod request;
 mod sweep;
 mod tables;
 
@@ -10,22 +8,30 @@ pub(super) use comparison::MeasuresProvider;
 
 use crate::components::charts::SeriesFigure;
 use crate::components::panel::ToolPanel;
-use crate::state::{LayoutAction, Tool, use_dispatcher, use_run};
-use crate::ui::{Icon, IconImage};
-use crate::worker::messages::Gauge;
+use crate::state::{LayoutAction, TaskHandle, Tool, use_dispatcher, use_run, use_task_for};
+use crate::ui::{Icon, IconImage, dom, focus};
+use crate::worker::jobs::Measure;
+use crate::worker::jobs::measure::Gauge;
+use crate::worker::messages::Job;
 use comparison::ComparisonSection;
-use measurements::use_measurements;
 use playground_core::measure::Unit;
 use playground_core::view::{Axis, Kept, SeriesView};
 use sweep::SweepSection;
 use tables::{measures_table, messages_table};
 use yew::prelude::*;
 
+/// The time between two measurements of a playing run.
+const INTERVAL_MS: f64 = 500.0;
+
 /// The panel of measures. Closing it or opening another run discards the measures and the sweep, but not the comparison.
 #[component]
 pub fn MeasuresTool() -> Html {
     let run = use_run();
-    let (measurements, on_retry) = use_measurements(&run);
+    let session = run.session.clone();
+    let link = move || session.borrow().recipe_here().to_link();
+    let key = (run.playing.then(|| (dom::wall_ms() / INTERVAL_MS) as u64), (!run.playing).then(&link));
+    let task = use_task_for::<Measure, _, _>(run.id, Some(key), move |_| link());
+    let (phase, measured) = (task.phase(), task.result());
     let on_close = use_dispatcher().callback(LayoutAction::ToggleTool(Tool::Measures));
     html! {
         <ToolPanel id={Tool::Measures.element_id()} class="measures" label="Metrics">
@@ -35,29 +41,49 @@ pub fn MeasuresTool() -> Html {
                     <IconImage icon={Icon::Close} />
                 </button>
             </header>
-            if let Some(reason) = &measurements.error {
+            if let Some(reason) = phase.error() {
                 <p class="lost" role="alert">{ format!("The run could not be measured: {reason}.") }</p>
             }
-            if measurements.has_worker_failed {
-                <button type="button" class="button" onclick={on_retry}>{ "Try again" }</button>
+            if phase.has_failed() {
+                <button type="button" class="button" onclick={task.callback::<MouseEvent>(TaskHandle::retry)}>{ "Try again" }</button>
             }
-            if let Some(measured) = &measurements.measured {
+            if let Some(measured) = &measured {
                 <p class="fine">{ format!("Measured from the start of this run to step {}.", measured.step) }</p>
                 if !measured.rows.is_empty() {
                     { measures_table(&measured.rows) }
                 }
-                if !measurements.gauges.is_empty() {
-                    <section class="gauges">{ for measurements.gauges.iter().map(gauge_chart) }</section>
+                if !measured.gauges.is_empty() {
+                    <section class="gauges">{ for measured.gauges.iter().map(gauge_chart) }</section>
                 }
-            } else if measurements.error.is_none() {
+            } else if phase.error().is_none() {
                 <p class="fine" role="status">{ "Measuring" }</p>
             }
             <SweepSection key={run.id} />
             <ComparisonSection />
-            if let Some(measured) = &measurements.measured {
+            if let Some(measured) = &measured {
                 { messages_table(&measured.sent) }
             }
         </ToolPanel>
+    }
+}
+
+/// Renders the button that starts a task, or cancels it while it runs. It is one element, so it keeps the focus.
+fn start_or_cancel_button<J: Job>(
+    start_label: &str,
+    task: &TaskHandle<J>,
+    request: impl Fn() -> J::Request + 'static,
+) -> Html {
+    let (is_running, task) = (task.phase().is_busy(), task.clone());
+    let onclick = move |_| {
+        focus::release_after_click();
+        if is_running { task.cancel() } else { task.start(request()) }
+    };
+    html! {
+        <div class="button-row">
+            <button type="button" class={classes!("button", (!is_running).then_some("primary"))} {onclick}>
+                { if is_running { "Cancel" } else { start_label } }
+            </button>
+        </div>
     }
 }
 

@@ -1,7 +1,7 @@
 //! The tables of a run's measures and of the messages that it sent.
 
 use crate::components::symbols::capsule_half_width;
-use crate::worker::messages::{MeasureRow, SentRow};
+use crate::worker::jobs::measure::{MeasureRow, SentRow};
 use yew::prelude::*;
 
 /// Renders the measures. Under each is a row with its definition and the formula that theory gives.

@@ -13,6 +13,21 @@ const DEPTH_MAX: u64 = 10_000;
 /// The limit for each of commands, timeouts, crashes, losses and duplicates.
 const EVENTS_MAX: u64 = 20;
 
+/// Bounds that give a result within a few seconds, followed by some seconds of random runs.
+pub(super) const DEFAULT_BOUNDS: Bounds = Bounds {
+    states_max: 500_000,
+    depth_max: u32::MAX,
+    drops: Some(0),
+    duplicates: 0,
+    crashes: 1,
+    commands: 1,
+    timers: Some(2),
+    network: NetworkKind::Multiset,
+    order: Order::Mixed,
+    symmetry: true,
+    futures: 500,
+};
+
 /// The network models with their labels.
 const NETWORKS: [(NetworkKind, &str); 3] = [
     (NetworkKind::Multiset, "once, in any order"),
@@ -172,7 +187,7 @@ impl Limit {
             Self::Duplicates => bounds.duplicates = required as u8,
             Self::Depth => {
                 bounds.depth_max = value.map_or(u32::MAX, |value| value as u32);
-                // Only a breadth-first search covers every path up to a depth, as the result will claim.
+                // Only a breadth-first search covers every path up to a depth.
                 bounds.order = if value.is_some() { Order::BreadthFirst } else { Order::Mixed };
             }
             Self::States => bounds.states_max = required,

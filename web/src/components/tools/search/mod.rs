@@ -5,20 +5,21 @@ mod form;
 mod outcome;
 mod panel;
 mod progress;
-mod state;
 mod text;
 
 pub use panel::SearchTool;
 
-use crate::state::{RunAction, RunState, WorkerHandle, use_dispatcher, use_drafts, use_run, use_worker};
+use crate::state::{
+    Phase, RunAction, RunState, TaskHandle, use_dispatcher, use_drafts, use_run, use_task, use_task_for,
+};
 use crate::ui::focus;
-use crate::worker::client::WorkerEvent;
-use crate::worker::messages::{Reply, Request};
-use form::BoundsForm;
+use crate::worker::jobs::{Explore, IsSymmetric};
+use form::{BoundsForm, DEFAULT_BOUNDS};
 use outcome::Outcome;
 use playground_core::explore::Bounds;
+use playground_service::explore::Request;
 use progress::SearchProgress;
-use state::{DEFAULT_BOUNDS, Origin, SearchAction, SearchState, Status};
+use std::cell::RefCell;
 use std::rc::Rc;
 use yew::html::ChildrenProps;
 use yew::prelude::*;
@@ -26,71 +27,55 @@ use yew::prelude::*;
 /// The name of the draft that holds the bounds.
 const BOUNDS_DRAFT: &str = "search-bounds";
 
-/// The search's state and its dispatcher.
+/// What the tab keeps while it is closed.
 #[derive(Clone, PartialEq)]
 struct SearchContext {
-    state: Rc<SearchState>,
-    actions: UseReducerDispatcher<SearchState>,
+    /// The bounds in the form.
+    bounds: UseStateHandle<Bounds>,
+    task: TaskHandle<Explore>,
+    /// The id of the run that the task is about.
+    run_id: Rc<RefCell<u32>>,
 }
 
 /// The model checker: the form and the last result, or the progress of a running search.
 #[component]
 fn CheckTab() -> Html {
     let context = use_context::<SearchContext>().expect("the tool is inside a SearchProvider");
-    let (run, dispatcher, drafts) = (use_run(), use_dispatcher(), use_drafts());
-    let worker = use_search_worker(&context, &run);
-    let SearchContext { state, actions } = context;
-    let send = Callback::from(move |action| {
-        focus::release_after_click();
-        actions.dispatch(action);
+    let (run, drafts) = (use_run(), use_drafts());
+    // The form offers symmetry reduction only for a protocol with interchangeable nodes, which only the worker can tell.
+    let session = run.session.clone();
+    let symmetry = use_task_for::<IsSymmetric, _, _>(run.id, Some(()), move |()| {
+        session.borrow().recipe_here().to_link()
     });
-    if let Status::Running { is_paused } = state.status {
-        let on_pause = send.reform(move |_| {
-            worker.send(if is_paused { &Request::Resume } else { &Request::Pause });
-            SearchAction::SetPaused(!is_paused)
-        });
-        html! {
-            <>
-                <p>{ format!("From step {}. {}", state.origin.step, text::describe_bounds(&state.searched)) }</p>
-                <SearchProgress {state} {is_paused} />
-                // The keys keep Yew from turning the focused Search button into Cancel, or the reverse.
-                <div key="running" class="button-row">
-                    <button type="button" class="button" onclick={on_pause}>
-                        { if is_paused { "Resume" } else { "Pause" } }
-                    </button>
-                    <button type="button" class="button" onclick={send.reform(|_| SearchAction::Cancel)}>
-                        { "Cancel" }
-                    </button>
-                </div>
-            </>
+    let on_start = use_start(&context, &run, &symmetry);
+    let SearchContext { bounds, task, .. } = context;
+    let phase = task.phase();
+    if phase.is_busy() {
+        return html! { <SearchProgress {task} /> };
+    }
+    let on_change = {
+        let bounds = bounds.setter();
+        move |changed| {
+            focus::release_after_click();
+            drafts.save_setting(BOUNDS_DRAFT, &changed);
+            bounds.set(changed);
         }
-    } else {
-        let on_change = send.reform(move |bounds| {
-            drafts.save_setting(BOUNDS_DRAFT, &bounds);
-            SearchAction::SetBounds(bounds)
-        });
-        let dispatcher = dispatcher.clone();
-        let on_start = send.reform(move |_| {
-            dispatcher.send(RunAction::Pause);
-            SearchAction::RequestStart
-        });
-        let start_label = match state.status {
-            Status::Idle => "Search",
-            Status::Failed(_) => "Try again",
-            _ => "Search again",
-        };
-        html! {
-            <>
-                <Outcome state={state.clone()} />
-                <p class="fine">{ introduction(run.frame.step) }</p>
-                <BoundsForm bounds={state.bounds.clone()} is_symmetric={state.is_symmetric == Some(true)} {on_change} />
-                <div key="idle" class="button-row">
-                    <button type="button" class="button primary start" onclick={on_start}>
-                        { start_label }
-                    </button>
-                </div>
-            </>
-        }
+    };
+    let error = if phase == Phase::Idle { symmetry.phase().error() } else { phase.error() };
+    let start_label = match phase {
+        _ if error.is_some() => "Try again",
+        Phase::Idle => "Search",
+        _ => "Search again",
+    };
+    html! {
+        <>
+            <Outcome {task} {error} />
+            <p class="fine">{ introduction(run.frame.step) }</p>
+            <BoundsForm bounds={(*bounds).clone()} is_symmetric={symmetry.result().is_some_and(|own| *own)} {on_change} />
+            <div class="button-row">
+                <button type="button" class="button primary start" onclick={on_start}>{ start_label }</button>
+            </div>
+        </>
     }
 }
 
@@ -98,78 +83,67 @@ fn CheckTab() -> Html {
 #[component]
 pub fn SearchProvider(props: &ChildrenProps) -> Html {
     let drafts = use_drafts();
-    let state = use_reducer(|| {
-        SearchState::new(drafts.load(BOUNDS_DRAFT).filter(form::is_within_limits).unwrap_or(DEFAULT_BOUNDS))
-    });
-    let context = SearchContext { state: Rc::new((*state).clone()), actions: state.dispatcher() };
+    let bounds =
+        use_state_eq(|| drafts.load(BOUNDS_DRAFT).filter(form::is_within_limits).unwrap_or(DEFAULT_BOUNDS));
+    let context = SearchContext { bounds, task: use_task(), run_id: use_mut_ref(|| 0) };
+    // A finished search may hold gigabytes.
+    use_effect_with(context.task.clone(), TaskHandle::end_idle_worker);
     html! {
         <ContextProvider<SearchContext> {context}>{ props.children.clone() }</ContextProvider<SearchContext>>
     }
 }
 
-/// Returns the search's worker. Sends it the requests that the state calls for, and ends it when a search is over.
+/// Returns the callback that pauses the run, and then searches from its step.
+///
+/// Another run discards the search. Closing the tab does so only while it is unfinished.
 #[hook]
-fn use_search_worker(context: &SearchContext, run: &Rc<RunState>) -> WorkerHandle {
-    let SearchContext { state, actions } = context;
-    let worker = {
-        let (dispatcher, actions, Origin { branch, step }) =
-            (use_dispatcher(), actions.clone(), state.origin);
-        use_worker(Callback::from(move |event| {
-            if let WorkerEvent::Reply(Reply::Counterexample(found)) = &event {
-                let link = found.link.clone();
-                dispatcher.send_background(RunAction::FollowCounterexample { branch, step, link });
+fn use_start(
+    context: &SearchContext,
+    run: &Rc<RunState>,
+    symmetry: &TaskHandle<IsSymmetric>,
+) -> Callback<MouseEvent> {
+    let (dispatcher, is_starting) = (use_dispatcher(), use_state_eq(|| false));
+    let own = context.clone();
+    use_effect_with(run.id, move |&run_id| {
+        if own.run_id.replace(run_id) != run_id {
+            own.task.clear();
+        }
+        move || {
+            if own.task.phase().is_busy() {
+                own.task.clear();
             }
-            actions.dispatch(SearchAction::Worker(event));
-        }))
-    };
-    use_effect_with(actions.clone(), |actions| {
-        let actions = actions.clone();
-        move || actions.dispatch(SearchAction::Close)
-    });
-    use_effect_with((run.id, worker.clone(), actions.clone()), |(run_id, worker, actions)| {
-        worker.cancel();
-        actions.dispatch(SearchAction::ShowRun(*run_id));
-    });
-    let is_over = !matches!(state.status, Status::Idle | Status::Running { .. });
-    use_effect_with((is_over, worker.clone()), |(is_over, worker)| {
-        if *is_over {
-            worker.cancel();
         }
     });
-
-    // The form offers symmetry reduction only for a protocol with interchangeable nodes, which only the worker can tell.
-    let is_current = state.run_id == run.id;
-    let needs_symmetry = is_current && state.is_symmetric.is_none() && state.status == Status::Idle;
-    use_effect_with((needs_symmetry, worker.clone(), run.session.clone()), |(is_needed, worker, session)| {
-        if *is_needed {
-            let link = session.borrow().recipe_here().to_link();
-            worker.send(&Request::Symmetry { link });
+    let (SearchContext { bounds, task, .. }, set_starting) = (context.clone(), is_starting.setter());
+    let (run, symmetry, follower) = (run.clone(), symmetry.clone(), dispatcher.clone());
+    use_effect_with(*is_starting && !run.playing, move |&is_due| {
+        if !is_due {
+            return;
         }
-    });
-    {
-        let (context, run, worker) = (context.clone(), run.clone(), worker.clone());
-        use_effect_with(is_current && state.is_starting && !run.playing, move |&is_due| {
-            if is_due {
-                start_search(&context, &run, &worker);
-            }
-        });
-    }
-    worker
-}
-
-/// Starts a search from the step at which the run has paused.
-fn start_search(SearchContext { state, actions }: &SearchContext, run: &RunState, worker: &WorkerHandle) {
-    let (origin, link) = {
+        set_starting.set(false);
         let session = run.session.borrow();
-        (Origin { branch: session.branch(), step: session.present() }, session.recipe_here().to_link())
-    };
-    let symmetry = state.bounds.symmetry && state.is_symmetric != Some(false);
-    let bounds = Bounds { symmetry, ..state.bounds.clone() };
-    actions.dispatch(SearchAction::Started(origin, bounds.clone()));
-    if state.is_symmetric.is_none() {
-        worker.send(&Request::Symmetry { link: link.clone() });
-    }
-    worker.send(&Request::Search { link, bounds });
+        let (branch, step, start) = (session.branch(), session.present(), session.recipe_here());
+        task.take_worker_of(&symmetry);
+        task.start_then(
+            Request { start, bounds: (*bounds).clone(), is_symmetry_optional: true },
+            move |report| {
+                if let Some(found) = report.as_ref().ok().and_then(|report| report.verdict.counterexample()) {
+                    follower.send_background(RunAction::FollowCounterexample {
+                        branch,
+                        step,
+                        link: found.recipe.to_link(),
+                    });
+                }
+            },
+        );
+        if symmetry.phase().has_failed() {
+            symmetry.retry();
+        }
+    });
+    dispatcher.reform(move |_| {
+        is_starting.set(true);
+        RunAction::Pause
+    })
 }
 
 fn introduction(step: u64) -> String {

@@ -1,51 +1,66 @@
 //! The result of the last search.
 
-use super::state::{SearchState, Status};
-use super::text::{caveat, describe_bounds, describe_effort, describe_ending, describe_random_runs};
-use crate::state::{Dispatcher, RunAction, RunState, use_dispatcher, use_run};
+use super::text::{caveat, describe_bounds, describe_effort, describe_work};
+use crate::state::{Dispatcher, Phase, RunAction, RunState, TaskHandle, use_dispatcher, use_run};
 use crate::ui::focus;
-use crate::ui::text::counted;
-use crate::worker::messages::{Counterexample, TwinScenario};
-use playground_core::explore::Ending;
+use crate::worker::jobs::Explore;
+use playground_service::explore::{Counterexample, Report, TwinScenario, Verdict};
 use std::rc::Rc;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct OutcomeProps {
-    pub(super) state: Rc<SearchState>,
+    pub(super) task: TaskHandle<Explore>,
+    /// Why the worker could not do its job.
+    pub(super) error: Option<String>,
 }
 
 /// The result. It is a live region, so it is rendered even while it is empty.
 #[component]
-pub(super) fn Outcome(OutcomeProps { state }: &OutcomeProps) -> Html {
+pub(super) fn Outcome(OutcomeProps { task, error }: &OutcomeProps) -> Html {
     let (run, dispatcher) = (use_run(), use_dispatcher());
-    let (class, content) = match &state.status {
-        Status::Idle | Status::Running { .. } => (None, Html::default()),
-        Status::Failed(reason) => {
+    let (class, content) = match (error, task.request().zip(task.report())) {
+        (Some(reason), _) => {
             (Some("broken"), html! { <p>{ format!("The model checker failed: {reason}.") }</p> })
         }
-        Status::Counterexample(found) => (Some("broken"), counterexample(state, found, &run, &dispatcher)),
-        Status::Ended { was_cancelled, example } => {
-            let is_complete = state.progress.ended == Some(Ending::Complete);
-            let random_runs = describe_random_runs(state.random_progress);
-            let content = html! {
-                <>
-                    <p>{ describe_ending(&state.progress, &state.searched, *was_cancelled) }</p>
-                    if !random_runs.is_empty() {
-                        <p>{ random_runs }</p>
-                    }
-                    if let Some(example) = example {
-                        { twin_example(example, &dispatcher) }
-                    } else {
-                        <p class="fine">{ caveat(&state.searched) }</p>
-                    }
-                    <p class="fine">{ format!("From step {}. {}", state.origin.step, describe_bounds(&state.searched)) }</p>
-                </>
-            };
-            (Some(if is_complete { "complete" } else { "cut-short" }), content)
+        (None, Some((request, report))) => match (report.verdict.counterexample(), &report.verdict) {
+            (Some(found), _) => (Some("broken"), counterexample(&report, found, &run, &dispatcher)),
+            (None, verdict) => (
+                Some(if *verdict == Verdict::Proved { "complete" } else { "cut-short" }),
+                no_counterexample(
+                    &report,
+                    request.start.length,
+                    task.phase() == Phase::Finished,
+                    &dispatcher,
+                ),
+            ),
+        },
+        (None, None) if task.phase() == Phase::Cancelled => {
+            (Some("cut-short"), html! { <p>{ "Cancelled before the search began." }</p> })
         }
+        (None, None) => (None, Html::default()),
     };
     html! { <div class={classes!("outcome", class)} role="status">{ content }</div> }
+}
+
+/// Renders the verdict of a search that began at step `start`, its work and its bounds.
+fn no_counterexample(report: &Report, start: u64, is_finished: bool, dispatcher: &Dispatcher) -> Html {
+    html! {
+        <>
+            <p>{ &report.sentence }</p>
+            if let Some(failed) = report.failed_before_sentence() {
+                <p>{ failed }</p>
+            }
+            <p class="search-work">{ describe_work(&report.progress, &report.bounds) }</p>
+            if let Some(example) = report.twin_scenario.as_ref().filter(|_| is_finished) {
+                { twin_example(example, dispatcher) }
+            }
+            if let Some(caveat) = caveat(&report.verdict, &report.bounds) {
+                <p class="fine">{ caveat }</p>
+            }
+            <p class="fine">{ format!("From step {start}. {}", describe_bounds(&report.bounds)) }</p>
+        </>
+    }
 }
 
 /// Offers the scenario that shows a twin's failure, which the search has missed.
@@ -66,12 +81,12 @@ fn twin_example(TwinScenario { rule, title, address }: &TwinScenario, dispatcher
 
 /// Describes a counterexample, with buttons to step through it.
 fn counterexample(
-    state: &SearchState,
+    report: &Report,
     found: &Counterexample,
     run: &Rc<RunState>,
     dispatcher: &Dispatcher,
 ) -> Html {
-    let (start, end, step) = (state.origin.step, found.end, run.frame.step);
+    let (start, end, step) = (found.recipe.length - found.steps, found.recipe.length, run.frame.step);
     let on_copy = {
         let (run, dispatcher) = (run.clone(), dispatcher.clone());
         move |_| {
@@ -82,8 +97,8 @@ fn counterexample(
     html! {
         <>
             <p>
-                <b>{ format!("Counterexample in {}. Violated: ", counted(end.saturating_sub(start) as usize, "step")) }</b>
-                { format!("{} ", found.property) }
+                <b>{ &report.sentence }</b>
+                { format!(" {} ", found.text) }
                 <span class="witness">{ format!("{}.", found.witness) }</span>
             </p>
             <p>{ format!("It runs from step {start} to step {end}. Step through it or share it like any other run.") }</p>
@@ -103,7 +118,7 @@ fn counterexample(
                 }
                 <button type="button" class="button" onclick={on_copy}>{ "Copy its link" }</button>
             </div>
-            <p class="fine">{ describe_effort(&state.progress, state.random_progress, &state.searched) }</p>
+            <p class="fine">{ describe_effort(&report.progress, &report.bounds) }</p>
         </>
     }
 }

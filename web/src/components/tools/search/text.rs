@@ -1,8 +1,9 @@
-//! Describes the bounds and the results of a search.
+//! Describes the bounds of a search, and its work. Its verdict comes from the service.
 
 use crate::ui::text::grouped;
-use playground_core::chaos::SearchProgress;
-use playground_core::explore::{Bounds, Ending, Progress};
+use playground_core::explore::Bounds;
+use playground_service::explore::{Progress, Verdict};
+use playground_service::text::counted;
 
 /// Formats a limit: `no crash`, `1 crash`, `2 crashes`, `any number of crashes`.
 fn limit_text(limit: Option<u8>, one: &str, many: &str) -> String {
@@ -14,20 +15,15 @@ fn limit_text(limit: Option<u8>, one: &str, many: &str) -> String {
     }
 }
 
-/// Returns the limits on events: `1 command, 2 timeouts, 1 crash, no loss, no duplicate`.
-fn budgets(bounds: &Bounds) -> [String; 5] {
-    [
+/// Describes the bounds: `At most 1 command, 2 timeouts, 1 crash, no loss, no duplicate, 500,000 states.`
+pub(super) fn describe_bounds(bounds: &Bounds) -> String {
+    let mut parts = vec![
         limit_text(Some(bounds.commands), "command", "commands"),
         limit_text(bounds.timers, "timeout", "timeouts"),
         limit_text(Some(bounds.crashes), "crash", "crashes"),
         limit_text(bounds.drops, "loss", "losses"),
         limit_text(Some(bounds.duplicates), "duplicate", "duplicates"),
-    ]
-}
-
-/// Describes the bounds: `At most 1 command, 2 timeouts, 1 crash, no loss, no duplicate, 500,000 states.`
-pub(super) fn describe_bounds(bounds: &Bounds) -> String {
-    let mut parts = budgets(bounds).to_vec();
+    ];
     if bounds.depth_max != u32::MAX {
         parts.push(format!("{} steps", grouped(u64::from(bounds.depth_max))));
     }
@@ -44,108 +40,79 @@ fn unit(bounds: &Bounds) -> &'static str {
     if bounds.symmetry { "orbits" } else { "states" }
 }
 
-/// Describes how a search ended, and whether it covered everything within its bounds.
-pub(super) fn describe_ending(progress: &Progress, searched: &Bounds, was_cancelled: bool) -> String {
-    let (states, left) = (grouped(progress.distinct), grouped(progress.frontier));
-    let (unit, budgets) = (unit(searched), budgets(searched).join(", "));
-    match progress.ended {
-        Some(Ending::Complete) => {
-            format!(
-                "Every execution with at most {budgets} was searched: {states} {unit}. No violation found."
-            )
-        }
-        Some(Ending::States) => {
-            format!(
-                "Stopped at {states} {unit}; {left} more were found but not explored. No violation found so far."
-            )
-        }
-        Some(Ending::Depth) => {
-            let depth = grouped(u64::from(progress.depth));
-            format!(
-                "Every execution of up to {depth} steps with at most {budgets} was searched: {states} {unit}. No violation \
-                    found, but longer executions exist."
-            )
-        }
-        Some(Ending::Violation) => format!("Stopped at {states} {unit}."),
-        None if was_cancelled => {
-            format!(
-                "Cancelled at {states} {unit}; {left} more were found but not explored. No violation found so far."
-            )
-        }
-        None => format!("{states} {unit} so far."),
-    }
-}
-
 /// Why a path to a failure may be no counterexample.
-const REJECTION_REASON: &str =
+const DISCARD_REASON: &str =
     "the events cannot happen in that order once time passes, or they violate an assumption of the property";
 
-/// Describes the rejected paths and the random runs that followed the exhaustive search; empty if there were none.
-pub(super) fn describe_random_runs(far: SearchProgress) -> String {
-    let rejected = match far.passed_over {
-        0 => String::new(),
-        1 => format!(
-            "One path to a failure is not a counterexample: {REJECTION_REASON}. What follows it was not searched. "
-        ),
-        many => {
-            format!(
-                "{many} paths to a failure are not counterexamples: in each, {REJECTION_REASON}. What follows them was not searched. "
-            )
-        }
+/// Describes the work of a search without a counterexample.
+pub(super) fn describe_work(progress: &Progress, searched: &Bounds) -> String {
+    let mut text = format!("Reached {} {}", grouped(progress.states), unit(searched));
+    text += &match progress.frontier {
+        0 => ".".into(),
+        left => format!(", of which {} were not explored further.", grouped(left)),
     };
-    match far.futures {
-        0 => rejected,
-        nth if far.is_shrinking => format!(
-            "{rejected}Random run {nth} violates a property. The search was stopped before this counterexample was shortened: \
-                search again to see it."
-        ),
-        many => format!(
-            "{rejected}Then {} random runs were tried, with crashes, partitions, slow links and clock faults. None violates a \
-             property while its assumptions are met.",
-            grouped(many.into())
-        ),
+    if progress.discarded_paths > 0 {
+        let paths = counted(progress.discarded_paths.into(), "path");
+        text += &format!(" Discarded {paths} to a failure: {DISCARD_REASON}.");
     }
+    if progress.random_runs > 0 {
+        let runs = counted(progress.random_runs.into(), "random run");
+        text += &format!(" Then tried {runs}, with crashes, partitions, slow links and clock faults.");
+    }
+    text
 }
 
 /// Describes how much was searched before a counterexample was found.
-pub(super) fn describe_effort(progress: &Progress, far: SearchProgress, searched: &Bounds) -> String {
-    let (states, unit) = (grouped(progress.distinct), unit(searched));
-    match far.futures {
+pub(super) fn describe_effort(progress: &Progress, searched: &Bounds) -> String {
+    let (states, unit) = (grouped(progress.states), unit(searched));
+    match progress.random_runs {
         0 => format!("Found after {states} {unit}."),
         nth => format!(
-            "No violation in {states} {unit}. The counterexample was found in random run {nth}, and then shortened."
+            "After {states} {unit}, the counterexample was found in random run {nth}, and then shortened."
         ),
     }
 }
 
-/// Returns a caveat for a search that found nothing.
-pub(super) fn caveat(searched: &Bounds) -> String {
-    if searched.commands == 0 {
-        return "No client requests were explored. Raise “Commands” to include them.".into();
-    }
-    "This holds only within the bounds: more commands, timeouts or crashes could still lead to a violation."
-        .into()
+/// Returns what a reader must know beside the verdict of a search that found nothing.
+pub(super) fn caveat(verdict: &Verdict, searched: &Bounds) -> Option<String> {
+    let proof =
+        [Verdict::PROOF_CAVEAT, "More commands, timeouts or crashes could still lead to a violation."];
+    let mut sentences = if *verdict == Verdict::Proved { proof.to_vec() } else { vec![] };
+    sentences.extend(
+        (searched.commands == 0)
+            .then_some("No client requests were explored. Raise “Commands” to include them."),
+    );
+    (!sentences.is_empty()).then(|| sentences.join(" "))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::components::tools::search::state::DEFAULT_BOUNDS;
+    use crate::components::tools::search::form::DEFAULT_BOUNDS;
+    use playground_service::explore::NoProof;
 
     /// The bounds for a protocol without interchangeable nodes.
     const PLAIN: Bounds = Bounds { symmetry: false, ..DEFAULT_BOUNDS };
 
     #[test]
     fn random_runs_are_reported_apart_from_the_exhaustive_search() {
-        let far = |futures, passed_over| SearchProgress { futures, passed_over, is_shrinking: false };
-        assert_eq!(describe_random_runs(far(0, 0)), "");
-        assert!(describe_random_runs(far(0, 2)).starts_with("2 paths to a failure are not counterexamples"));
-        assert!(describe_random_runs(far(1_500, 0)).starts_with("Then 1,500 random runs were tried"));
-        let ended_too_soon = describe_random_runs(SearchProgress { is_shrinking: true, ..far(26, 0) });
-        assert!(ended_too_soon.starts_with("Random run 26 violates a property."), "{ended_too_soon}");
-        let progress = Progress { distinct: 4_426, ..Progress::default() };
-        assert_eq!(describe_effort(&progress, far(0, 0), &PLAIN), "Found after 4,426 states.");
-        assert!(describe_effort(&progress, far(26, 0), &PLAIN).contains("found in random run 26"));
+        let states = Progress { states: 4_426, ..Progress::default() };
+        assert_eq!(describe_work(&states, &PLAIN), "Reached 4,426 states.");
+        assert_eq!(
+            describe_work(
+                &Progress { frontier: 1_400, discarded_paths: 2, random_runs: 1_500, ..states },
+                &PLAIN
+            ),
+            format!(
+                "Reached 4,426 states, of which 1,400 were not explored further. Discarded 2 paths to a failure: \
+                 {DISCARD_REASON}. Then tried 1,500 random runs, with crashes, partitions, slow links and clock faults."
+            )
+        );
+        assert_eq!(describe_effort(&states, &PLAIN), "Found after 4,426 states.");
+        assert!(
+            describe_effort(&Progress { random_runs: 26, ..states }, &PLAIN)
+                .contains("found in random run 26")
+        );
     }
 
     #[test]
@@ -163,31 +130,20 @@ mod tests {
 
     #[test]
     fn symmetry_reduction_counts_orbits() {
-        let bounds_by_orbit = DEFAULT_BOUNDS;
-        assert!(describe_bounds(&bounds_by_orbit).contains("500,000 orbits. An orbit is a set of states"));
-        let done = Progress { distinct: 12, ended: Some(Ending::Complete), ..Progress::default() };
-        assert!(describe_ending(&done, &bounds_by_orbit, false).contains(": 12 orbits. No violation found."));
+        assert!(describe_bounds(&DEFAULT_BOUNDS).contains("500,000 orbits. An orbit is a set of states"));
+        assert_eq!(
+            describe_work(&Progress { states: 12, ..Progress::default() }, &DEFAULT_BOUNDS),
+            "Reached 12 orbits."
+        );
     }
 
     #[test]
-    fn every_ending_says_whether_the_search_was_complete() {
-        let at = |ended| Progress { distinct: 41_210, frontier: 14_000, depth: 9, transitions: 0, ended };
-        assert_eq!(
-            describe_ending(&at(Some(Ending::Complete)), &PLAIN, false),
-            "Every execution with at most 1 command, 2 timeouts, 1 crash, no loss, no duplicate was searched: 41,210 states. \
-             No violation found."
-        );
-        assert_eq!(
-            describe_ending(&at(Some(Ending::States)), &PLAIN, false),
-            "Stopped at 41,210 states; 14,000 more were found but not explored. No violation found so far."
-        );
-        assert_eq!(
-            describe_ending(&at(Some(Ending::Depth)), &PLAIN, false),
-            "Every execution of up to 9 steps with at most 1 command, 2 timeouts, 1 crash, no loss, no duplicate was searched: \
-             41,210 states. No violation found, but longer executions exist."
-        );
+    fn only_a_proof_gets_the_caveat_of_one() {
+        assert!(caveat(&Verdict::Proved, &PLAIN).unwrap().starts_with(Verdict::PROOF_CAVEAT));
+        let no_proof = Verdict::NoProof(NoProof::NoEvents);
+        assert_eq!(caveat(&no_proof, &PLAIN), None);
         assert!(
-            describe_ending(&at(None), &PLAIN, true).starts_with("Cancelled at 41,210 states; 14,000 more")
+            caveat(&no_proof, &Bounds { commands: 0, ..PLAIN }).unwrap().starts_with("No client requests")
         );
     }
 }

@@ -1,13 +1,12 @@
 //! Saves the run as a figure for print, a Mermaid diagram or a ShiViz log. A worker writes them, with the code of `quorum export`.
 
-use crate::state::{use_run, use_worker};
+use crate::state::{use_run, use_task};
 use crate::ui::text::capitalised;
 use crate::ui::{CorrectionOutput, NumberField, dom};
-use crate::worker::client::WorkerEvent;
-use crate::worker::jobs::export;
-use crate::worker::messages::{Reply, Request};
+use crate::worker::jobs::ExportRun;
 use js_sys::encode_uri_component;
 use playground_course::export::{Export, Kind, Options, Size};
+use std::rc::Rc;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{CanvasRenderingContext2d, HtmlAnchorElement, HtmlCanvasElement, HtmlImageElement};
@@ -46,31 +45,21 @@ pub(super) fn ImageButtons() -> Html {
     let length = run.session.borrow().length();
     let (first, last) = (use_state(|| 1), use_state(|| None::<u64>));
     let status = use_state(String::new);
-    // The name of the file that the worker is writing.
-    let pending = use_mut_ref(|| None::<String>);
-    let worker = use_worker(Callback::from({
-        let (pending, status) = (pending.clone(), status.setter());
-        move |event| {
-            let Some(name) = pending.take() else { return };
-            let status = status.clone();
-            spawn_local(async move {
-                let sentence = save(event, &name).await.unwrap_or_else(|why| format!("Not saved: {why}."));
-                status.set(sentence);
-            });
-        }
-    }));
+    let task = use_task::<ExportRun>();
     let button = |file: File, subject: &str| {
         let last = if file.kind == Kind::Stage { Some(run.frame.step) } else { *last };
         let options = Options { kind: file.kind, first: Some(*first), last, title: Some(run.title()) };
-        let (run, worker, pending, status) = (run.clone(), worker.clone(), pending.clone(), status.setter());
+        let (run, task, status) = (run.clone(), task.clone(), status.setter());
         let onclick = move |_| {
             let name = format!("{}-{}", run.entry.meta.slug, file.suffix);
             status.set(format!("Writing {name}…"));
-            if pending.replace(Some(name)).is_some() {
-                worker.cancel();
-            }
-            let link = run.session.borrow().recipe().to_link();
-            worker.send(&Request::ExportRun(export::Request { link, options: options.clone() }));
+            let (link, status) = (run.session.borrow().recipe().to_link(), status.clone());
+            task.start_then((link, options.clone()), move |export| {
+                let (name, status) = (name.clone(), status.clone());
+                spawn_local(async move {
+                    status.set(save(export, &name).await.unwrap_or_else(|why| format!("Not saved: {why}.")))
+                });
+            });
         };
         html! {
             <button type="button" class="button" aria-label={format!("{subject} as {}", file.format)} {onclick}>
@@ -100,12 +89,8 @@ pub(super) fn ImageButtons() -> Html {
 }
 
 /// Downloads the worker's answer. Returns a sentence that says so, or a clause that says why not.
-async fn save(event: WorkerEvent, name: &str) -> Result<String, String> {
-    let Export { text, size, warning } = match event {
-        WorkerEvent::Reply(Reply::ExportedRun(reply)) => reply?,
-        WorkerEvent::Reply(_) => return Err("the simulator gave an unexpected answer".into()),
-        WorkerEvent::Failed(why) => return Err(why),
-    };
+async fn save(export: Result<Rc<Export>, String>, name: &str) -> Result<String, String> {
+    let Export { text, size, warning } = Rc::unwrap_or_clone(export?);
     // With the type `text/plain`, some browsers add `.txt` to the name.
     let media_type = if size.is_some() { "image/svg+xml" } else { "application/octet-stream" };
     let mut url = format!("data:{media_type};charset=utf-8,{}", String::from(encode_uri_component(&text)));

@@ -1,7 +1,6 @@
 //! The content of the share dialog: the run as a link, as embed code, as text, as images, and with a question.
 
 mod clipboard;
-mod editor;
 mod image;
 mod links;
 mod question_form;

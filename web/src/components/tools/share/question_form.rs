@@ -2,10 +2,10 @@
 
 use super::copy_with_notice;
 use crate::navigation::location;
-use crate::state::{use_dispatcher, use_drafts, use_run, use_worker};
+use crate::state::{use_dispatcher, use_drafts, use_run, use_task};
 use crate::ui::select_all_text;
-use crate::worker::client::WorkerEvent;
-use crate::worker::messages::{Reply, Request};
+use crate::worker::jobs::FindGoal;
+use crate::worker::jobs::text::Goal;
 use js_sys::encode_uri_component;
 use playground_core::protocol::AnomalyKind;
 use web_sys::HtmlInputElement;
@@ -62,14 +62,14 @@ pub(super) fn QuestionForm() -> Html {
             { condition_list(&anomalies) }
             <p class="fine">{ NOT_FOR_GRADING }</p>
             // Above the button, the error appears where the user has just clicked, and so in view.
-            if let Status::Rejected { reason } = &status {
+            if let Submission::Rejected { reason } = &status {
                 <p class="lost" role="alert">{ format!("{reason}.") }</p>
             }
-            if let Status::Accepted { is_already_true: true, .. } = &status {
+            if let Submission::Accepted { is_already_true: true, .. } = &status {
                 <p class="lost" role="alert">{ ALREADY_TRUE }</p>
             }
             <button type="button" class="button" onclick={on_submit.reform(|_| ())}>{ "Copy link with this question" }</button>
-            if let Status::Accepted { link, .. } = &status {
+            if let Submission::Accepted { link, .. } = &status {
                 <label class="asked">
                     { "Link with this question" }
                     <input id="question-link" readonly=true value={link.clone()} onfocus={select_all_text} />
@@ -81,11 +81,9 @@ pub(super) fn QuestionForm() -> Html {
 
 /// The outcome of the last submission.
 #[derive(Clone)]
-enum Status {
-    /// Nothing has been submitted.
-    Editing,
-    /// The worker is checking the goal of this link.
-    Checking { link: String },
+enum Submission {
+    /// Nothing has been submitted, or the worker is still checking the goal.
+    Pending,
     /// The link is ready. It is shown too, since the browser may forbid copying.
     Accepted { link: String, is_already_true: bool },
     /// No link was made.
@@ -94,44 +92,33 @@ enum Status {
 
 /// Returns the form's status, and a callback that submits the drafts of its fields.
 #[hook]
-fn use_submission() -> (Status, Callback<()>) {
+fn use_submission() -> (Submission, Callback<()>) {
     let (run, dispatcher, drafts) = (use_run(), use_dispatcher(), use_drafts());
-    let handle = use_state(|| Status::Editing);
-    let (status, set_status) = ((*handle).clone(), handle.setter());
-    let worker = use_worker({
-        let (status, set_status) = (status.clone(), set_status.clone());
-        Callback::from(move |event| {
-            let Status::Checking { link } = &status else { return };
-            match event {
-                WorkerEvent::Reply(Reply::GoalReached(step)) => {
-                    copy_with_notice(&dispatcher, link, "link with the question");
-                    set_status.set(Status::Accepted { link: link.clone(), is_already_true: step.is_some() });
-                }
-                WorkerEvent::Reply(Reply::Refused(reason)) | WorkerEvent::Failed(reason) => {
-                    set_status.set(Status::Rejected {
-                        reason: format!("The success condition can’t be checked: {reason}"),
-                    });
-                }
-                WorkerEvent::Reply(_) => {}
-            }
-        })
-    });
-    let is_checking = matches!(status, Status::Checking { .. });
+    let (submission, task) = (use_state(|| Submission::Pending), use_task::<FindGoal>());
+    let set_submission = submission.setter();
     let on_submit = Callback::from(move |()| {
-        if is_checking {
-            worker.cancel();
-        }
-        let [question, goal] = [QUESTION_ID, GOAL_ID].map(|name| drafts.get(name).trim().to_owned());
-        set_status.set(match question_link(&run.fragment(), &question, &goal) {
-            Ok(link) => {
-                let recipe = run.session.borrow().recipe_here();
-                worker.send(&Request::FindGoal { link: recipe.to_link(), goal, since: recipe.length });
-                Status::Checking { link }
-            }
-            Err(reason) => Status::Rejected { reason },
+        task.clear();
+        let [question, condition] = [QUESTION_ID, GOAL_ID].map(|name| drafts.get(name).trim().to_owned());
+        let link = match question_link(&run.fragment(), &question, &condition) {
+            Ok(link) => link,
+            Err(reason) => return set_submission.set(Submission::Rejected { reason }),
+        };
+        set_submission.set(Submission::Pending);
+        let (recipe, set_submission, dispatcher) =
+            (run.session.borrow().recipe_here(), set_submission.clone(), dispatcher.clone());
+        task.start_then(Goal { link: recipe.to_link(), condition, since: recipe.length }, move |report| {
+            set_submission.set(match report.and_then(|step| (*step).clone()) {
+                Ok(step) => {
+                    copy_with_notice(&dispatcher, &link, "link with the question");
+                    Submission::Accepted { link: link.clone(), is_already_true: step.is_some() }
+                }
+                Err(reason) => Submission::Rejected {
+                    reason: format!("The success condition can’t be checked: {reason}"),
+                },
+            });
         });
     });
-    (status, on_submit)
+    ((*submission).clone(), on_submit)
 }
 
 #[derive(Properties, PartialEq)]

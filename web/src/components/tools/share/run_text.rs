@@ -1,18 +1,17 @@
 //! The run in the run language, to copy, edit or replace. A worker writes the text, and plays what the user has entered.
 
 use super::copy_with_notice;
-use super::editor::{Editor, EditorAction, Job};
-use crate::navigation::fragment::split_step;
 use crate::playback::fits_link;
 use crate::state::{
-    Dispatcher, LayoutAction, NoticeAction, RunAction, use_dispatcher, use_drafts, use_run, use_worker,
+    Dispatcher, LayoutAction, NoticeAction, RunAction, TaskHandle, use_dispatcher, use_drafts, use_run,
+    use_task,
 };
 use crate::ui::focus;
-use crate::ui::text::capitalised;
-use crate::worker::client::WorkerEvent;
-use crate::worker::messages::{Reply, Request};
-use playground_core::recipe::{LINK_CHARS_MAX, Recipe};
+use crate::ui::text::{capitalised, grouped};
+use crate::worker::jobs::{PlayText, WriteRun};
+use playground_core::recipe::LINK_CHARS_MAX;
 use playground_core::script::{LINES_MAX, TEXT_BYTES_MAX};
+use playground_service::address::{Address, Target};
 use wasm_bindgen::JsCast;
 use web_sys::{ClipboardEvent, HtmlTextAreaElement};
 use yew::prelude::*;
@@ -26,45 +25,48 @@ const HELP: &str = "Edit the text, or paste a run or a link, and play it. Exampl
 /// The text field with its buttons. It starts with the user's draft, or else with the text of the current run.
 #[component]
 pub(super) fn RunText() -> Html {
-    let (dispatcher, drafts) = (use_dispatcher(), use_drafts());
-    let editor = use_reducer(|| Editor::new(drafts.get(FIELD_ID)));
-    use_editor_worker(&editor);
+    let (run, dispatcher, drafts) = (use_run(), use_dispatcher(), use_drafts());
+    let (write, play) = (use_task::<WriteRun>(), use_task::<PlayText>());
+    // The user's text; `None` shows that of the run.
+    let edited = use_state(|| Some(AttrValue::from(drafts.get(FIELD_ID))).filter(|draft| !draft.is_empty()));
+    // Why a text was not pasted, or its run not opened.
+    let error = use_state(|| None);
     use_focus_fallback();
-    let send = Callback::from({
-        let editor = editor.dispatcher();
-        move |action| editor.dispatch(action)
+    let write_run = {
+        let write = write.clone();
+        move || write.start(run.fragment())
+    };
+    use_effect_with((), {
+        let write_run = edited.is_none().then(|| write_run.clone());
+        move |()| write_run.into_iter().for_each(|write_run| write_run())
     });
-    let has_draft = !drafts.get(FIELD_ID).is_empty();
-    let oninput = send.reform({
-        let drafts = drafts.clone();
+    let text = (*edited).clone().or_else(|| Some((*write.result()?).clone().into())).unwrap_or_default();
+    let write_error = write.phase().error().filter(|_| edited.is_none());
+    let shown_error = (*error).clone().or(play.phase().error()).or(write_error.clone());
+    let (has_draft, is_playing) = (!drafts.get(FIELD_ID).is_empty(), play.phase().is_busy());
+    let oninput = {
+        let (drafts, edited) = (drafts.clone(), edited.setter());
         move |event: InputEvent| {
             let text = event.target_unchecked_into::<HtmlTextAreaElement>().value();
             drafts.set(FIELD_ID, &text);
-            EditorAction::Edit(text)
-        }
-    });
-    let on_discard = send.reform(move |_| {
-        drafts.set(FIELD_ID, "");
-        EditorAction::Discard
-    });
-    let on_stop = send.reform({
-        let (dispatcher, progress) = (dispatcher.clone(), editor.progress.clone());
-        move |_| {
-            EditorAction::Stop(
-                progress.as_ref().and_then(|(_, fragment)| open_run(&dispatcher, fragment).err()),
-            )
-        }
-    });
-    let onpaste = {
-        let send = send.clone();
-        move |event: Event| {
-            if let Some(action) = reject_long_paste(&event) {
-                send.emit(action);
-            }
+            edited.set(Some(text.into()));
         }
     };
-    let text = editor.text.clone();
-    let on_copy = move |_| copy_with_notice(&dispatcher, &text, "run");
+    let on_discard = {
+        let (play, error) = (play.clone(), error.setter());
+        Callback::from(move |_| {
+            drafts.set(FIELD_ID, "");
+            edited.set(None);
+            error.set(None);
+            play.clear();
+            write_run();
+        })
+    };
+    let [on_play, on_stop] = play_and_stop(&play, text.clone(), &dispatcher, &error.setter());
+    let onpaste =
+        move |event: Event| reject_long_paste(&event).into_iter().for_each(|reason| error.set(Some(reason)));
+    let copied = text.clone();
+    let on_copy = move |_| copy_with_notice(&dispatcher, &copied, "run");
     html! {
         <>
             <textarea
@@ -73,26 +75,26 @@ pub(super) fn RunText() -> Html {
                 rows="14"
                 spellcheck="false"
                 aria-label="The run as text"
-                aria-describedby={editor.error.is_some().then_some(ERROR_ID)}
-                value={&editor.text}
+                aria-describedby={shown_error.is_some().then_some(ERROR_ID)}
+                value={text}
                 {onpaste}
                 {oninput}
             />
             <div class="button-row">
                 <button type="button" class="button primary" onclick={on_copy}>{ "Copy as text" }</button>
-                if !editor.is_playing() {
-                    { button("Play this text", send.reform(|_| EditorAction::Play)) }
+                if !is_playing {
+                    { button("Play this text", on_play) }
                 }
                 if has_draft {
                     { button("Discard my edits", on_discard.clone()) }
-                } else if editor.has_write_failed {
+                } else if write_error.is_some() {
                     { button("Try again", on_discard) }
                 }
-                if let Some(label) = editor.stop_label() {
+                if let Some(label) = stop_label(&play) {
                     { button(&label, on_stop) }
                 }
             </div>
-            if let Some(error) = &editor.error {
+            if let Some(error) = &shown_error {
                 <p class="lost" role="alert" id={ERROR_ID}>{ format!("{}.", capitalised(error)) }</p>
             }
             <p class="fine">{ HELP }</p>
@@ -100,36 +102,53 @@ pub(super) fn RunText() -> Html {
     }
 }
 
-/// Has a worker do the editor's job, and opens the run that a played text results in.
-#[hook]
-fn use_editor_worker(editor: &UseReducerHandle<Editor>) {
-    let (run, dispatcher, editor_dispatcher) = (use_run(), use_dispatcher(), editor.dispatcher());
-    let worker = use_worker(Callback::from(move |event| {
-        editor_dispatcher.dispatch(match event {
-            WorkerEvent::Reply(Reply::Written(text)) => EditorAction::Written(text),
-            WorkerEvent::Reply(Reply::Playing { step, run }) => EditorAction::Progress(step, run),
-            WorkerEvent::Reply(Reply::Played(run)) => EditorAction::Stop(open_run(&dispatcher, &run).err()),
-            WorkerEvent::Reply(Reply::PlayedWithNote { run, note }) => {
-                let opened = open_run(&dispatcher, &run);
-                if opened.is_ok() {
-                    dispatcher.send_background(NoticeAction::hint(note));
+/// Returns the callbacks that play a text and open its run, and that stop playing and open the run so far.
+fn play_and_stop(
+    play: &TaskHandle<PlayText>,
+    text: AttrValue,
+    dispatcher: &Dispatcher,
+    set_error: &UseStateSetter<Option<String>>,
+) -> [Callback<MouseEvent>; 2] {
+    let open = {
+        let (dispatcher, set_error) = (dispatcher.clone(), set_error.clone());
+        Callback::from(move |(address, note): (String, Option<String>)| {
+            let opened = open_run(&dispatcher, &address);
+            if let (Ok(()), Some(note)) = (&opened, note) {
+                dispatcher.send_background(NoticeAction::hint(note));
+            }
+            set_error.set(opened.err());
+        })
+    };
+    let on_play = {
+        let (play, open, set_error) = (play.clone(), open.clone(), set_error.clone());
+        move |_| {
+            let open = open.clone();
+            set_error.set(None);
+            play.start_then(text.to_string(), move |played| {
+                if let Ok(played) = played {
+                    open.emit((played.address.clone(), played.note.clone()));
                 }
-                EditorAction::Stop(opened.err())
-            }
-            WorkerEvent::Reply(Reply::Refused(reason)) | WorkerEvent::Failed(reason) => {
-                EditorAction::Fail(reason)
-            }
-            WorkerEvent::Reply(_) => return,
-        });
-    }));
-    use_effect_with(editor.job.clone(), move |job| {
-        match job {
-            Some(Job::Write) => worker.send(&Request::Write { run: run.fragment() }),
-            Some(Job::Play(text)) => worker.send(&Request::Play { text: text.to_string() }),
-            None => {}
+            });
         }
-        move || worker.cancel()
-    });
+    };
+    let play = play.clone();
+    let on_stop = move |_| {
+        if let Some(progress) = play.progress() {
+            open.emit((progress.1.clone(), None));
+        }
+        play.clear();
+    };
+    [on_play.into(), on_stop.into()]
+}
+
+/// Returns the label of the button that stops playing; `None` if there is none. The run so far survives an error in a later line.
+fn stop_label(play: &TaskHandle<PlayText>) -> Option<String> {
+    let is_playing = play.phase().is_busy();
+    match play.progress().map(|progress| grouped(progress.0)) {
+        Some(step) if is_playing => Some(format!("Stop here: step {step}")),
+        Some(step) => Some(format!("Open it up to step {step}")),
+        None => is_playing.then(|| "Cancel".into()),
+    }
 }
 
 /// Focuses the panel if a render removes the focused button. The panel cannot notice, since it does not render then.
@@ -147,21 +166,26 @@ fn button(label: &str, onclick: Callback<MouseEvent>) -> Html {
     html! { <button type="button" class="button" {onclick}>{ label }</button> }
 }
 
-/// Cancels the pasting of a text that is too long for a run, which a browser would take minutes to lay out.
-fn reject_long_paste(event: &Event) -> Option<EditorAction> {
+/// Cancels the pasting of a text that is too long for a run, which a browser would take minutes to lay out. Returns why.
+fn reject_long_paste(event: &Event) -> Option<String> {
     let text = event.dyn_ref::<ClipboardEvent>()?.clipboard_data()?.get_data("text").ok()?;
     let lines = text.lines().count();
     (text.len() > TEXT_BYTES_MAX || lines > LINES_MAX).then(|| {
         event.prevent_default();
-        EditorAction::RejectPaste(lines)
+        let [lines, lines_max, bytes_max] = [lines, LINES_MAX, TEXT_BYTES_MAX].map(|count| grouped(count as u64));
+        format!("nothing was pasted: that text has {lines} lines, and a run has at most {lines_max} lines and {bytes_max} bytes")
     })
 }
 
 /// Closes the dialog and opens a run. Fails if the run's link is too long, or would become so as the run plays on.
 fn open_run(dispatcher: &Dispatcher, fragment: &str) -> Result<(), String> {
-    let (link, _) = split_step(fragment);
-    if link.len() > LINK_CHARS_MAX || Recipe::from_link(link).is_ok_and(|recipe| !fits_link(&recipe)) {
-        return Err(format!("the run is too long: its link has {} characters", link.len()));
+    let link_chars = fragment.split('@').next().map_or(0, str::len);
+    let fits = match Address::parse(fragment) {
+        Ok(Address { target: Target::Link { recipe, .. }, .. }) => fits_link(&recipe),
+        _ => link_chars <= LINK_CHARS_MAX,
+    };
+    if !fits {
+        return Err(format!("the run is too long: its link has {link_chars} characters"));
     }
     dispatcher.send_background(LayoutAction::CloseDialog);
     dispatcher.send_background(RunAction::OpenFragment(fragment.into()));

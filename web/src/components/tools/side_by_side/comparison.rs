@@ -1,16 +1,18 @@
 //! Opens two runs and aligns them, in slices that leave the page time to respond.
 
 use super::RunPair;
-use crate::navigation::fragment::{Target, parse_target, split_step};
+use crate::navigation::{fragment, protocol_of};
 use crate::playback::SharedSession;
 use crate::protocols;
 use crate::ui::dom;
 use gloo_timers::callback::Timeout;
 use playground_core::recipe::Recipe;
-use playground_core::session::Session;
 use playground_core::view::figure::Figure;
 use playground_core::view::{Findings, Frame, Lens};
-use playground_course::side_by_side::{Aligner, Alignment};
+use playground_course::side_by_side::Alignment;
+use playground_service::address::Target;
+use playground_service::compare::difference::{FirstDifference, Report, Request};
+use playground_service::{Status, Task};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -25,6 +27,7 @@ pub(super) struct Comparison {
     pub(super) pair: Rc<RunPair>,
     pub(super) sessions: [SharedSession; 2],
     pub(super) alignment: Alignment,
+    pub(super) report: Report,
 }
 
 impl PartialEq for Comparison {
@@ -83,22 +86,16 @@ pub(super) enum Loading {
     Ready(Rc<Comparison>),
 }
 
-/// The work on a comparison between two slices.
-struct Job {
-    sessions: [Box<dyn Session>; 2],
-    aligner: Aligner,
-}
-
 /// Opens a pair of runs, and renders again after each slice. The pair must not change.
 #[hook]
 pub(super) fn use_comparison(pair: &Rc<RunPair>) -> Loading {
     let loading = use_state(|| Loading::Playing(0.0));
-    let job = use_mut_ref(|| None);
+    let task = use_mut_ref(|| None);
     let (pair, set_loading) = (pair.clone(), loading.setter());
     let is_playing = matches!(*loading, Loading::Playing(_));
     use_effect(move || {
         let work = move || {
-            let next = work(&pair, &mut job.borrow_mut());
+            let next = work(&pair, &mut task.borrow_mut());
             set_loading.set(next.unwrap_or_else(Loading::Failed));
         };
         let slice = is_playing.then(|| Timeout::new(0, work));
@@ -107,30 +104,21 @@ pub(super) fn use_comparison(pair: &Rc<RunPair>) -> Loading {
     (*loading).clone()
 }
 
-/// Works for one slice. `paused` holds the job between slices.
-fn work(pair: &Rc<RunPair>, paused: &mut Option<Job>) -> Result<Loading, String> {
-    let mut job = paused.take().map_or_else(|| start(pair), Ok)?;
-    let start_ms = dom::wall_ms();
-    while dom::wall_ms() - start_ms < SLICE_MS {
-        if let Some(alignment) =
-            job.aligner.advance(&mut job.sessions, 1).map_err(|error| error.to_string())?
-        {
-            let sessions = job.sessions.map(SharedSession::new);
-            return Ok(Loading::Ready(Rc::new(Comparison { pair: pair.clone(), sessions, alignment })));
-        }
-    }
-    Ok(Loading::Playing(Aligner::progress(&paused.insert(job).sessions)))
-}
-
-fn start(pair: &RunPair) -> Result<Job, String> {
-    let begin = |side: usize| {
-        let recipe = read_link(&pair.runs[side].1)?;
-        let session = protocols::find(&recipe.protocol).and_then(|entry| entry.begin(&recipe));
-        session.map_err(|error| protocols::describe(&error))
+/// Works for one slice. `paused` holds the task between slices. It runs in the page's thread, which then needs its sessions.
+fn work(pair: &Rc<RunPair>, paused: &mut Option<FirstDifference>) -> Result<Loading, String> {
+    let start = || {
+        let runs = [read_link(&pair.runs[0].1)?, read_link(&pair.runs[1].1)?];
+        FirstDifference::start(protocols::all(), Request { runs })
     };
-    let mut sessions = [begin(0)?, begin(1)?];
-    let aligner = Aligner::new(&mut sessions).map_err(|error| error.to_string())?;
-    Ok(Job { sessions, aligner })
+    let (mut task, start_ms) = (paused.take().map_or_else(start, Ok)?, dom::wall_ms());
+    if task.advance_until(|_| dom::wall_ms() - start_ms >= SLICE_MS) == Status::Running {
+        return Ok(Loading::Playing(paused.insert(task).progress()));
+    }
+    let report = task.report();
+    report.difference()?;
+    let (sessions, alignment) = task.into_aligned_runs().expect("the runs have been compared");
+    let sessions = sessions.map(SharedSession::new);
+    Ok(Loading::Ready(Rc::new(Comparison { pair: pair.clone(), sessions, alignment, report })))
 }
 
 /// Returns the run that an address, a link or a scenario's name stands for. A step at its end is ignored.
@@ -138,19 +126,13 @@ fn start(pair: &RunPair) -> Result<Job, String> {
 /// # Errors
 /// A clause that says why it names no run.
 pub(super) fn read_link(text: &str) -> Result<Recipe, String> {
-    let text = text.trim();
-    let fragment = text.split_once('#').map_or(text, |(_, fragment)| fragment);
-    let find = |slug: &str| protocols::find(slug).map_err(|error| protocols::describe(&error));
-    match parse_target(split_step(fragment).0) {
-        Target::Nothing => Err("it names no run".into()),
-        Target::Invalid { reason, .. } => Err(reason),
-        Target::Run(recipe) => find(&recipe.protocol).map(|_| *recipe),
-        Target::Named { slug, scenario } => {
-            let entry = find(&slug)?;
-            let Some(id) = scenario.as_deref().or(entry.scenarios.first().map(|first| first.id)) else {
-                return Ok(Recipe::new(&slug));
-            };
-            entry.scenario(id).map(|opened| opened.session.recipe()).map_err(|error| error.to_string())
-        }
+    let address = fragment::parse(text)?;
+    protocol_of(&address)?;
+    match address.target {
+        Target::Link { recipe, .. } => Ok(recipe),
+        Target::Named { .. } => address
+            .open(protocols::all())
+            .map(|opened| opened.session.recipe())
+            .map_err(|error| error.to_string()),
     }
 }

@@ -3,7 +3,7 @@
 use super::comparison::{Comparison, LETTERS};
 use crate::playback::summary::main_reason;
 use playground_core::view::StepView;
-use playground_course::side_by_side::{Alignment, Difference, DifferenceKind};
+use playground_course::side_by_side::{Difference, DifferenceKind};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -19,10 +19,9 @@ pub(super) fn DifferenceNote(DifferenceNoteProps { comparison }: &DifferenceNote
     let ending = alignment
         .ends_first
         .map(|side| format!(" Run {} ends earlier, at {}.", LETTERS[side], alignment.end_times[side]));
-    let (heading, text) = headline(alignment);
     html! {
         <div class="side-by-side-difference">
-            <p><b>{ heading }</b>{ " " }{ text }{ ending }</p>
+            <p><b>{ &comparison.report.headline }</b>{ " " }{ &comparison.report.sentence }{ ending }</p>
             if let Some(difference) = &alignment.difference {
                 for (side, letter) in LETTERS.into_iter().enumerate() {
                     <p class="side-by-side-event">
@@ -38,26 +37,6 @@ pub(super) fn DifferenceNote(DifferenceNoteProps { comparison }: &DifferenceNote
 /// Returns a step in one sentence, without its full stop: its main reason, or its title if no rule fired.
 pub(super) fn sentence(step: &StepView) -> String {
     main_reason(step).map_or(&step.title, |reason| &reason.thought).plain()
-}
-
-fn headline(alignment: &Alignment) -> (String, &'static str) {
-    let Some(difference) = &alignment.difference else {
-        let text = match alignment.ends_first {
-            _ if alignment.moments.len() == 1 => "Neither run has taken a step.",
-            None => "The same events happen in both runs, at the same times and with the same effects.",
-            Some(_) => "For as long as both runs last, the same events happen at the same times.",
-        };
-        let heading = alignment.ends_first.map_or("No difference.".into(), |side| {
-            format!("No difference until one run ends, at {}.", alignment.end_times[side])
-        });
-        return (heading, text);
-    };
-    let text = match difference.kind {
-        DifferenceKind::Event => "The next event is not the same.",
-        DifferenceKind::Time => "The same event happens at different times.",
-        DifferenceKind::Effect(_) => "The same event has different effects.",
-    };
-    (format!("First difference, at {}.", alignment.moments[difference.moment].at), text)
 }
 
 fn describe_event(difference: &Difference, side: usize) -> String {

@@ -21,6 +21,7 @@ use lesson_opening::FirstFragment;
 use playground_core::recipe::Recipe;
 use playground_core::registry::OpenError;
 use playground_core::view::Panel;
+use playground_service::address::TOUR_NAME;
 use yew::Callback;
 
 /// The storage key of the playback speed.
@@ -178,7 +179,7 @@ impl Controller {
             RunAction::RestartWithSeed(seed) => self.restart(seed),
             RunAction::RestartWithRandomSeed => self.restart(random_seed()),
             RunAction::OpenProtocol(slug) if self.player.has_tour() => {
-                self.open_fragment(&format!("{slug}/{}", tour::NAME));
+                self.open_fragment(&format!("{slug}/{}", TOUR_NAME));
             }
             RunAction::OpenProtocol(slug) => self.open_fragment(slug),
             RunAction::OpenScenario(id) => self.open(Run::scenario(entry, &id)),

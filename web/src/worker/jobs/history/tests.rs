@@ -1,13 +1,25 @@
 //! Tests of the verdicts that the page shows.
 
 use super::*;
+use crate::protocols;
+use crate::worker::jobs::finish;
+use playground_core::linearizability::ModelKind;
+use playground_core::recipe::Recipe;
 
-fn imported(text: &str, model: ModelKind) -> Reply {
+fn import(bytes: &[u8], options: &ImportOptions) -> Result<CheckedHistory, String> {
+    finish::<CheckHistory>(Source::Text { bytes: bytes.into(), options: options.for_check() })
+}
+
+fn run(recipe: Recipe) -> Result<CheckedHistory, String> {
+    finish::<CheckHistory>(Source::Run(recipe))
+}
+
+fn imported(text: &str, model: ModelKind) -> Result<CheckedHistory, String> {
     let model = ModelKind::ALL.iter().position(|own| *own == model).expect("a model");
     import(text.as_bytes(), &ImportOptions { model, ..Default::default() })
 }
 
-fn with_initial(text: &str, initial: &str) -> Reply {
+fn with_initial(text: &str, initial: &str) -> Result<CheckedHistory, String> {
     import(text.as_bytes(), &ImportOptions { initial: initial.into(), ..Default::default() })
 }
 
@@ -18,51 +30,53 @@ const STALE: &str = r#"{"process":0,"type":"invoke","f":"write","value":3}
 
 #[test]
 fn a_stale_read_is_not_linearizable_but_sequentially_consistent() {
-    let Reply::CheckedHistory(judged) = imported(STALE, ModelKind::Register) else { panic!("it reads well") };
-    assert_eq!(judged.standing, HistoryVerdict::NotLinearizable);
-    assert_eq!(judged.verdict, "Sequentially consistent, but not linearizable");
+    let Ok(checked) = imported(STALE, ModelKind::Register) else { panic!("it reads well") };
+    assert_eq!(checked.standing, HistoryVerdict::NotLinearizable);
+    assert_eq!(checked.verdict, "Sequentially consistent, but not linearizable");
     assert!(
-        judged.because.starts_with("process 1’s “read → nil” can’t be linearized."),
+        checked.because.starts_with("process 1’s “read → nil” can’t be linearized."),
         "{}",
-        judged.because
+        checked.because
     );
-    let stuck: Vec<bool> = judged.bars.iter().map(|bar| bar.is_stuck).collect();
+    let stuck: Vec<bool> = checked.bars.iter().map(|bar| bar.is_stuck).collect();
     assert_eq!(stuck, [false, true]);
-    assert_eq!((judged.bars[0].placed, judged.bars[1].placed), (Some((1, 0)), None));
-    assert_eq!(judged.bars[1].from_at, 3, "the line of its invocation");
+    assert_eq!((checked.bars[0].placed, checked.bars[1].placed), (Some((1, 0)), None));
+    assert_eq!(checked.bars[1].from_at, 3, "the line of its invocation");
 }
 
 #[test]
 fn a_bad_line_is_refused_with_its_number_and_what_was_wanted() {
     let bad = STALE.replace("\"read\",\"value\":null}\n", "\"read\",\"value\":}\n");
-    let Reply::Refused(why) = imported(&bad, ModelKind::Register) else { panic!("line 3 is broken") };
+    let Err(why) = imported(&bad, ModelKind::Register) else { panic!("line 3 is broken") };
     assert!(why.starts_with("line 3, column "), "{why}");
     assert!(why.contains("wanted "), "{why}");
-    let Reply::Refused(why) = imported(STALE, ModelKind::Queue) else { panic!("it is no queue") };
+    let Err(why) = imported(STALE, ModelKind::Queue) else { panic!("it is no queue") };
     assert!(why.starts_with("line 1: wanted "), "{why}");
 }
 
 #[test]
 fn a_verdict_says_how_operations_ended_and_what_else_may_be_behind_it() {
     let only_write: String = STALE.split_inclusive('\n').take(2).collect();
-    let Reply::CheckedHistory(judged) = imported(&only_write, ModelKind::Register) else {
-        panic!("it reads well")
-    };
-    assert_eq!(judged.verdict, "Trivially linearizable");
+    let Ok(checked) = imported(&only_write, ModelKind::Register) else { panic!("it reads well") };
     assert_eq!(
-        judged.because,
-        "No operation returned a result that could be wrong, such as the value of a read, so this says nothing about the \
-         system. Of 1 operation, 1 succeeded, 0 failed and 0 may still take effect."
+        (checked.standing, checked.verdict.as_str()),
+        (HistoryVerdict::Unknown, "Nothing was checked")
+    );
+    assert_eq!(
+        checked.because,
+        "Nothing was checked: the history has no answer that could be wrong, such as what a read saw. Of 1 operation, \
+         1 succeeded, 0 failed and 0 may still take effect."
     );
     let began = "0 :invoke :read nil\n0 :ok :read 0";
-    let Reply::CheckedHistory(judged) = imported(began, ModelKind::Register) else { panic!("it reads well") };
-    assert!(judged.because.contains("Nobody wrote 0: was it there at first? If so, enter it"), "{judged:?}");
-    let Reply::CheckedHistory(judged) = with_initial(STALE, " 0 ") else { panic!("it reads well") };
-    assert_eq!(judged.standing, HistoryVerdict::Linearizable, "a read of nil says nothing");
+    let Ok(checked) = imported(began, ModelKind::Register) else { panic!("it reads well") };
     assert!(
-        matches!(with_initial(STALE, "0 0"), Reply::Refused(why) if why.starts_with("initial value: wanted"))
+        checked.because.contains("Nobody wrote 0: was it there at first? If so, enter it"),
+        "{checked:?}"
     );
-    assert!(matches!(with_initial("[]", ""), Reply::Refused(why) if why.contains("wanted an operation")));
+    let Ok(checked) = with_initial(STALE, " 0 ") else { panic!("it reads well") };
+    assert_eq!(checked.verdict, "Nothing was checked", "a read of nil says nothing");
+    assert!(matches!(with_initial(STALE, "0 0"), Err(why) if why.starts_with("initial value: wanted")));
+    assert!(matches!(with_initial("[]", ""), Err(why) if why.contains("wanted an operation")));
 }
 
 #[test]
@@ -74,32 +88,36 @@ fn a_long_history_is_drawn_about_what_went_wrong() {
 }
 
 #[test]
-fn a_run_without_clients_has_nothing_to_judge() {
+fn a_run_without_clients_has_nothing_to_check() {
     let entry = &protocols::all()[0];
-    let link = Recipe { length: 50, ..Recipe::new(entry.meta.slug) }.to_link();
-    let Reply::CheckedHistory(judged) = run(&link) else { panic!("the link opens") };
-    assert_eq!(judged.standing, HistoryVerdict::Empty);
-    assert!(matches!(run("v1.garbage"), Reply::Refused(_)));
+    let recipe = Recipe { length: 50, ..Recipe::new(entry.meta.slug) };
+    let Ok(checked) = run(recipe) else { panic!("the link opens") };
+    assert_eq!(
+        (checked.standing, checked.verdict.as_str()),
+        (HistoryVerdict::Unknown, "Nothing was checked")
+    );
+    assert!(run(Recipe::new("no-such-protocol")).is_err());
 }
 
 fn verdict(bytes: &[u8], options: &ImportOptions) -> CheckedHistory {
-    super::imported(bytes, options).expect("a history")
+    import(bytes, options).expect("a history")
 }
 
 #[test]
 fn the_reader_chooses_what_a_read_of_nil_means_and_is_told() {
-    let judged = |initial: &str, nil_reads| {
-        let judged = verdict(
+    let checked = |initial: &str, nil_reads| {
+        let checked = verdict(
             STALE.as_bytes(),
             &ImportOptions { initial: initial.into(), nil_reads, ..Default::default() },
         );
-        (judged.standing, judged.notes)
+        (checked.verdict, checked.notes)
     };
-    let ignored = (HistoryVerdict::Linearizable, vec!["Reads of nil ignored: 1, at line 3.".to_owned()]);
-    assert_eq!(judged("", 0), (HistoryVerdict::NotLinearizable, vec![]));
-    assert_eq!(judged("0", 0), ignored);
-    assert_eq!(judged("", 1), ignored);
-    assert_eq!(judged("0", 2), (HistoryVerdict::NotLinearizable, vec![]));
+    let stale = ("Sequentially consistent, but not linearizable".to_owned(), vec![]);
+    let ignored = ("Nothing was checked".to_owned(), vec!["Reads of nil ignored: 1, at line 3.".to_owned()]);
+    assert_eq!(checked("", 0), stale);
+    assert_eq!(checked("0", 0), ignored);
+    assert_eq!(checked("", 1), ignored);
+    assert_eq!(checked("0", 2), ("Not linearizable".to_owned(), vec![]));
 }
 
 #[test]
@@ -123,12 +141,9 @@ fn no_session_guarantee_is_said_to_hold_for_a_value_that_nobody_wrote() {
 #[test]
 fn a_run_says_which_requests_its_history_leaves_out() {
     let notes = |slug: &str| {
-        let Reply::CheckedHistory(judged) = run(&Recipe { length: 200, ..Recipe::new(slug) }.to_link())
-        else {
-            panic!("the link opens")
-        };
-        assert_eq!(judged.because, "No operation is recorded up to this step.", "{slug}");
-        judged.notes.concat()
+        let Ok(checked) = run(Recipe { length: 200, ..Recipe::new(slug) }) else { panic!("the link opens") };
+        assert!(checked.because.ends_with(". No operation is recorded up to this step."), "{slug}");
+        checked.notes.concat()
     };
     for slug in ["retry", "circuit-breaker", "two-phase-commit", "crdt", "anti-entropy"] {
         assert!(

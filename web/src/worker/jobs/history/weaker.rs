@@ -1,16 +1,15 @@
 //! The weaker consistency models of a history that is not linearizable.
 
-use super::STEPS_MAX;
-use crate::worker::messages::WeakerModel;
+use super::{STEPS_MAX, WeakerModel};
 use playground_core::history::History;
 use playground_core::linearizability::{Sequential, Spec, Verdict, guarantees};
 
 /// Sequential consistency and the session guarantees of a history that is not linearizable.
 pub(super) fn weaker(history: &History, spec: &Spec) -> Vec<WeakerModel> {
     let mut all = vec![];
-    if let Ok(mut judge) = Sequential::new(history, spec) {
-        judge.run(STEPS_MAX / 4);
-        let holds = match judge.verdict() {
+    if let Ok(mut checker) = Sequential::new(history, spec) {
+        checker.run(STEPS_MAX / 4);
+        let holds = match checker.verdict() {
             Some(Verdict::Explained(_)) => Some(true),
             Some(Verdict::Unexplained(_)) => Some(false),
             Some(Verdict::CutShort) | None => None,
@@ -26,12 +25,12 @@ pub(super) fn weaker(history: &History, spec: &Spec) -> Vec<WeakerModel> {
         all.push(WeakerModel { name: "Sequential consistency".into(), holds, text: text.into() });
     }
     let mut kept = vec![];
-    let judged = guarantees(history, spec);
-    if let Some(misfit) = judged.as_ref().err().filter(|_| spec.model.may_have_keys()) {
+    let checked = guarantees(history, spec);
+    if let Some(misfit) = checked.as_ref().err().filter(|_| spec.model.may_have_keys()) {
         let text = format!("Checking them requires knowing which write each read saw: {}.", misfit.wanted);
         all.push(WeakerModel { name: "The set of session guarantees".into(), holds: None, text });
     }
-    for own in judged.into_iter().flatten() {
+    for own in checked.into_iter().flatten() {
         let name = own.kind.id().replace('-', " ");
         match own.broken {
             None => kept.push(name),

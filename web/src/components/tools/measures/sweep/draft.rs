@@ -1,6 +1,6 @@
 //! Stores the sweep's form as a draft. Each protocol has its own, since each has its own parameters.
 
-use super::state::{SEED_COUNTS, SweepForm, Variation};
+use super::form::{SEED_COUNTS, SweepForm, Variation};
 use crate::state::Drafts;
 use playground_core::param::ParamKind;
 use playground_core::protocol::Meta;

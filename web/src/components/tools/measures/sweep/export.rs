@@ -1,15 +1,15 @@
 //! Exports one measure of a sweep as CSV or JSON. Both take the label and the values of each variant.
 
-use crate::worker::messages::SweepMeasure;
 use playground_core::sweep::Spread;
+use playground_service::sweep::Measure;
 use serde::Serialize;
 use serde_json::Number;
 
 /// Returns a header, and a line for each value.
-pub(super) fn csv(variants: &[(String, &SweepMeasure)]) -> String {
+pub(super) fn csv(variants: &[(String, &Measure)]) -> String {
     let mut text = String::from("run,measure,unit,value,seed\n");
     for (label, measure) in variants {
-        for (value, seed) in measure.values.iter().zip(&measure.seeds) {
+        for (value, seed) in measure.tally.values.iter().zip(&measure.seeds) {
             text +=
                 &format!("\"{label}\",{},{},{},{seed}\n", measure.id, measure.unit.name(), decimal(*value));
         }
@@ -18,12 +18,12 @@ pub(super) fn csv(variants: &[(String, &SweepMeasure)]) -> String {
 }
 
 /// Returns the values with their quantiles, their mean and the value that theory gives.
-pub(super) fn json(variants: &[(String, &SweepMeasure)]) -> String {
+pub(super) fn json(variants: &[(String, &Measure)]) -> String {
     let first = variants.first().map(|(_, measure)| measure);
     let export = SweepJson {
         measure: first.map_or("", |measure| &measure.id),
         unit: first.map_or("", |measure| measure.unit.name()),
-        theory: first.and_then(|measure| measure.theory).map(decimal),
+        theory: first.and_then(|measure| measure.tally.theory()).map(decimal),
         runs: variants.iter().map(|(label, measure)| VariantJson::new(label, measure)).collect(),
     };
     serde_json::to_string(&export).expect("strings and numbers can be serialised")
@@ -49,16 +49,16 @@ struct VariantJson<'a> {
 }
 
 impl<'a> VariantJson<'a> {
-    fn new(label: &'a str, measure: &SweepMeasure) -> Self {
-        let spread = Spread::of(measure.values.clone());
+    fn new(label: &'a str, measure: &Measure) -> Self {
+        let spread = Spread::of(measure.tally.values.clone());
         Self {
             run: label,
             p50: spread.quantile(500).map(decimal),
             p90: spread.quantile(900).map(decimal),
             p99: spread.quantile(990).map(decimal),
             mean: spread.mean().map(decimal),
-            theory: measure.theory.map(decimal),
-            values: measure.values.iter().copied().map(decimal).collect(),
+            theory: measure.tally.theory().map(decimal),
+            values: measure.tally.values.iter().copied().map(decimal).collect(),
         }
     }
 }
@@ -79,14 +79,14 @@ mod tests {
 
     #[test]
     fn csv_and_json_hold_the_values_of_every_variant() {
-        let measure = |values: &[u64]| SweepMeasure {
-            id: "recovery".into(),
-            title: "Recovery".into(),
-            text: String::new(),
-            unit: Unit::Micros,
-            theory: Some(2_500),
-            values: values.into(),
-            seeds: vec![1, 3],
+        let measure = |values: &[u64]| {
+            // The form of a shard of `quorum sweep`.
+            let tally = serde_json::json!({
+                "runs": 2, "left_out": 0, "values": values, "last_prediction": [3, 2_500], "has_unpredicted": false,
+            });
+            let (id, title, tally) =
+                ("recovery".into(), "Recovery".into(), serde_json::from_value(tally).unwrap());
+            Measure { id, title, text: String::new(), unit: Unit::Micros, tally, seeds: vec![1, 3] }
         };
         let (five, seven) = (measure(&[1_000, 1_250]), measure(&[7]));
         let variants = [("Servers 5, as it is".to_owned(), &five), ("Servers 7".to_owned(), &seven)];

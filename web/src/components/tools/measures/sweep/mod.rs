@@ -2,66 +2,73 @@
 
 mod draft;
 mod export;
+mod form;
 mod histogram;
 mod results;
-mod state;
 
-use super::request::{start_or_cancel_button, use_request, user_callback};
-use crate::state::{use_drafts, use_run};
+use super::start_or_cancel_button;
+use crate::state::{use_drafts, use_run, use_task};
 use crate::ui::text::grouped;
-use crate::ui::{CorrectionOutput, NumberField, Select, SelectOption};
+use crate::ui::{CorrectionOutput, NumberField, Select, SelectOption, focus};
+use crate::worker::jobs::SweepVariants;
+use form::{SEED_COUNTS, SweepForm, Variation};
 use playground_core::param::{ParamKind, ParamSpec};
+use playground_service::sweep::Request;
 use results::SweepResults;
-use state::{SEED_COUNTS, Sweep, SweepAction, SweepForm, Variation};
 use yew::prelude::*;
 
 /// The sweep's form and results. Give it the run's id as its key, so that it starts anew with each run.
 #[component]
 pub(super) fn SweepSection() -> Html {
     let (run, drafts) = (use_run(), use_drafts());
-    let sweep = use_reducer(|| Sweep::new(draft::load(&drafts, run.entry.meta, &run.recipe.params)));
-    let dispatcher = sweep.dispatcher();
-    use_request(
-        sweep.request.clone(),
-        Callback::from(move |event| dispatcher.dispatch(SweepAction::Worker(event))),
-    );
-
-    let send = user_callback(&sweep);
-    let slug = run.entry.meta.slug;
-    let on_edit = send.reform(move |form: SweepForm| {
-        draft::save(&drafts, slug, &form);
-        SweepAction::Edit(form)
-    });
-    let is_running = sweep.request.is_some();
-    let session = run.session.clone();
-    let on_toggle = send.reform(move |_| {
-        if is_running { SweepAction::Cancel } else { SweepAction::Start(session.borrow().recipe().to_link()) }
-    });
+    let form = use_state(|| draft::load(&drafts, run.entry.meta, &run.recipe.params));
+    let task = use_task::<SweepVariants>();
+    let on_edit = {
+        let (form, task, slug) = (form.clone(), task.clone(), run.entry.meta.slug);
+        Callback::from(move |edited: SweepForm| {
+            focus::release_after_click();
+            draft::save(&drafts, slug, &edited);
+            if edited.variation != form.variation {
+                task.cancel();
+            }
+            form.set(edited);
+        })
+    };
+    let request = {
+        let (form, session) = (form.clone(), run.session.clone());
+        move || {
+            let variant =
+                |overrides| Request { run: session.borrow().recipe(), overrides, seeds: 1..form.seeds + 1 };
+            form.overrides().into_iter().map(variant).collect()
+        }
+    };
+    let failure =
+        task.report().and_then(|reports| reports.iter().find_map(|own| own.failure().map(String::from)));
     html! {
         <section class="sweep">
             <h3>{ "Repeat with other seeds" }</h3>
             <p class="fine">
                 { "A scenario follows its script, and your own commands are repeated at the same times." }
             </p>
-            { seed_count_select(&sweep.form, &on_edit) }
+            { seed_count_select(&form, &on_edit) }
             <div class="row">
-                { parameter_select(&sweep.form, run.entry.meta.params, &run.recipe.params, &on_edit) }
-                { value_field(&sweep.form, &on_edit) }
+                { parameter_select(&form, run.entry.meta.params, &run.recipe.params, &on_edit) }
+                { value_field(&form, &on_edit) }
             </div>
-            { start_or_cancel_button("Run with many seeds", is_running, on_toggle) }
-            if is_running {
+            { start_or_cancel_button("Run with many seeds", &task, request) }
+            if let Some(variants) = task.request().filter(|_| task.phase().is_busy()) {
                 <progress
-                    max={sweep.seeds_total().to_string()}
-                    value={sweep.seeds_done().to_string()}
+                    max={variants.iter().map(|own| own.seeds.end - own.seeds.start).sum::<u64>().to_string()}
+                    value={task.progress().map_or(0, |runs| *runs).to_string()}
                     aria-label="Seeds completed"
                 />
             }
-            if let Some(reason) = &sweep.error {
+            if let Some(reason) = task.phase().error().or(failure) {
                 <p class="lost" role="alert">
                     { format!("The run could not be repeated with other seeds: {reason}.") }
                 </p>
             }
-            <SweepResults sweep={(*sweep).clone()} on_select={send.reform(SweepAction::SelectMeasure)} />
+            <SweepResults {task} form={(*form).clone()} />
         </section>
     }
 }

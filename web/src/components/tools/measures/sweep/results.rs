@@ -1,17 +1,18 @@
 //! The results of a sweep: histograms and statistics of one measure.
 
 use super::export;
+use super::form::SweepForm;
 use super::histogram::{Distribution, histograms};
-use super::state::{Sweep, seeds_done};
 use crate::components::tools::measures::tables::table_head;
 use crate::components::tools::share::copy_with_notice;
-use crate::state::use_dispatcher;
+use crate::state::{TaskHandle, use_dispatcher};
 use crate::ui::text::grouped;
 use crate::ui::{Select, SelectOption, focus};
+use crate::worker::jobs::SweepVariants;
 use crate::worker::jobs::measure::format_value;
-use crate::worker::messages::SweepMeasure;
 use playground_core::measure::Milli;
 use playground_core::sweep::Spread;
+use playground_service::sweep::{Measure, Report};
 use yew::prelude::*;
 
 /// The quantiles in the table, in per mille, with their labels.
@@ -23,36 +24,45 @@ const MISSING_VALUES_NOTE: &str = "A run has no value if the measured event had 
 /// Properties of [`SweepResults`].
 #[derive(Properties, PartialEq)]
 pub(super) struct SweepResultsProps {
-    /// The sweep.
-    pub(super) sweep: Sweep,
-    /// Called with the index of the measure that the user selects.
-    pub(super) on_select: Callback<usize>,
+    pub(super) task: TaskHandle<SweepVariants>,
+    /// The present settings. Variants that they no longer have are not shown.
+    pub(super) form: SweepForm,
 }
 
 /// The selected measure of a sweep; nothing while no measure has a value.
 #[component]
-pub(super) fn SweepResults(SweepResultsProps { sweep, on_select }: &SweepResultsProps) -> Html {
-    let dispatcher = use_dispatcher();
-    // The parent renders at every step of a playing run, and sorting up to 100,000 values each time would be too slow.
-    let distributions = use_memo(sweep.clone(), distributions);
-    let Some(index) = sweep.shown_measure() else { return Html::default() };
-    let measure = &sweep.results[0].measures[index];
-    let options: Vec<_> = sweep
-        .available_measures()
+pub(super) fn SweepResults(SweepResultsProps { task, form }: &SweepResultsProps) -> Html {
+    let (dispatcher, selected) = (use_dispatcher(), use_state(|| 0));
+    let (reports, labels) = (task.report().unwrap_or_default(), labels(task, form));
+    let measures = reports.iter().take(1).flat_map(|report| report.measures.iter().enumerate());
+    let available: Vec<_> = measures.filter(|(_, measure)| !measure.tally.values.is_empty()).collect();
+    let shown = available.iter().copied().min_by_key(|(index, _)| index.abs_diff(*selected));
+    let id = shown.map(|(_, measure)| measure.id.clone()).unwrap_or_default();
+    let variants = variants_of(&reports, &labels, &id);
+    // This renders at every step of a playing run, and sorting up to 100,000 values each time would be too slow.
+    let distributions = use_memo((task.clone(), labels.clone(), id.clone()), |_| {
+        variants.iter().map(distribution).collect::<Vec<_>>()
+    });
+    let Some((index, measure)) = shown else { return Html::default() };
+    let options: Vec<_> = available
+        .iter()
         .map(|(index, measure)| SelectOption::new(index.to_string(), measure.title.clone()))
         .collect();
-    let on_change = on_select.reform(|value: String| value.parse().unwrap_or(0));
-    let on_copy = |format_name: &'static str, export: fn(&[(String, &SweepMeasure)]) -> String| {
-        let (sweep, dispatcher) = (sweep.clone(), dispatcher.clone());
+    let on_change = move |value: String| {
+        focus::release_after_click();
+        selected.set(value.parse().unwrap_or(0));
+    };
+    let on_copy = |format_name: &'static str, export: fn(&[(String, &Measure)]) -> String| {
+        let (reports, labels, id, dispatcher) =
+            (reports.clone(), labels.clone(), id.clone(), dispatcher.clone());
         Callback::from(move |_| {
             focus::release_after_click();
-            copy_with_notice(&dispatcher, &export(&sweep.shown_variants()), format_name);
+            copy_with_notice(&dispatcher, &export(&variants_of(&reports, &labels, &id)), format_name);
         })
     };
-    let counts: Vec<_> = (distributions.iter().zip(sweep.results.iter()))
-        .map(|(distribution, result)| (distribution.spread.values().len() as u64, seeds_done(result)))
-        .collect();
-    let skipped_commands: u64 = sweep.results.iter().map(|result| result.left_out).sum();
+    let counts: Vec<_> =
+        variants.iter().map(|(_, own)| (own.tally.values.len() as u64, own.tally.runs)).collect();
+    let skipped_commands: u64 = variants.iter().map(|(_, own)| own.tally.left_out).sum();
     html! {
         <div class="swept">
             <Select label="Metric" {options} value={index.to_string()} {on_change} />
@@ -75,18 +85,31 @@ pub(super) fn SweepResults(SweepResultsProps { sweep, on_select }: &SweepResults
     }
 }
 
-/// Returns the distribution of the shown measure in each variant.
-fn distributions(sweep: &Sweep) -> Vec<Distribution> {
-    let distribution = |(label, measure): (String, &SweepMeasure)| Distribution {
-        label,
-        spread: Spread::of(measure.values.clone()),
-        theory: measure.theory,
-    };
-    sweep.shown_variants().into_iter().map(distribution).collect()
+/// Returns the labels of the first variants, as far as the form still has those that the task was asked for.
+fn labels(task: &TaskHandle<SweepVariants>, form: &SweepForm) -> Vec<String> {
+    let asked = task.request().unwrap_or_default();
+    let same = asked.iter().zip(form.overrides()).take_while(|(asked, wanted)| asked.overrides == *wanted);
+    form.labels().into_iter().take(same.count()).collect()
+}
+
+/// Returns the label and the measure with this id of each variant that has been begun. The measure may have no values there.
+fn variants_of<'a>(reports: &'a [Report], labels: &[String], id: &str) -> Vec<(String, &'a Measure)> {
+    let begun = labels.iter().zip(reports).filter(|(_, report)| report.runs > 0);
+    begun
+        .filter_map(|(label, report)| Some((label.clone(), report.measures.iter().find(|own| own.id == id)?)))
+        .collect()
+}
+
+fn distribution((label, measure): &(String, &Measure)) -> Distribution {
+    Distribution {
+        label: label.clone(),
+        spread: Spread::of(measure.tally.values.clone()),
+        theory: measure.tally.theory(),
+    }
 }
 
 /// Renders a column for each variant. `counts` holds the number of its runs that have a value, and of all its runs.
-fn statistics_table(variants: &[Distribution], counts: &[(u64, u64)], measure: &SweepMeasure) -> Html {
+fn statistics_table(variants: &[Distribution], counts: &[(u64, u64)], measure: &Measure) -> Html {
     let titles: Vec<_> =
         std::iter::once("").chain(variants.iter().map(|variant| variant.label.as_str())).collect();
     let text =
@@ -102,7 +125,7 @@ fn statistics_table(variants: &[Distribution], counts: &[(u64, u64)], measure: &
                     { table_row(label, variants.iter().map(|variant| text(variant.spread.quantile(per_mille)))) }
                 }
                 { table_row("mean", variants.iter().map(|variant| text(variant.spread.mean()))) }
-                if measure.theory.is_some() {
+                if measure.tally.theory().is_some() {
                     { table_row("theory", variants.iter().map(|variant| text(variant.theory))) }
                 }
             </tbody>

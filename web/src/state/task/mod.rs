@@ -1,0 +1,180 @@
+//! The hook with which a component runs a job in a worker of its own.
+
+mod runner;
+
+pub use runner::Phase;
+
+use crate::ui::focus;
+use crate::worker::messages::{Job, Request};
+use runner::{Decoded, Runner, State, typed, use_runner};
+use std::any::Any;
+use std::marker::PhantomData;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// Returns a handle that runs jobs of one kind, one at a time. The component renders again whenever the job's state changes.
+///
+/// The worker starts with the first job, and ends when the component is unmounted.
+#[hook]
+pub fn use_task<J: Job>() -> TaskHandle<J> {
+    let runner = use_runner(|update| Decoded {
+        progress: update.progress::<J>().map(|progress| Rc::new(progress) as _),
+        report: update.report::<J>().map(|report| Rc::new(report) as _),
+    });
+    let version = runner.state.borrow().version;
+    TaskHandle { runner, version, job: PhantomData }
+}
+
+/// Like [`use_task`], but keeps the result up to date: it starts a job whenever `key` has changed and the previous one has ended.
+///
+/// A key of `None` asks for nothing. The result stays until the next one arrives, or until `run_id` changes.
+#[hook]
+pub fn use_task_for<J, K, F>(run_id: u32, key: Option<K>, request: F) -> TaskHandle<J>
+where
+    J: Job,
+    K: PartialEq + 'static,
+    F: FnOnce(&K) -> J::Request + 'static,
+{
+    let (task, asked) = (use_task::<J>(), use_mut_ref(|| (run_id, None)));
+    let own = task.clone();
+    // The end of a job causes a render too, so this catches up with changes made while the worker was busy.
+    use_effect(move || {
+        let asked = &mut *asked.borrow_mut();
+        if asked.0 != run_id {
+            own.clear();
+            *asked = (run_id, None);
+        }
+        if let Some(key) = key.filter(|key| asked.1.as_ref() != Some(key) && own.phase().is_ready()) {
+            own.refresh_then(request(asked.1.insert(key)), |_| {});
+        }
+    });
+    task
+}
+
+/// The current or last job of a component. Two handles are equal if the job has not changed between their renders.
+pub struct TaskHandle<J> {
+    runner: Rc<Runner>,
+    version: u64,
+    job: PhantomData<J>,
+}
+
+impl<J: Job> TaskHandle<J> {
+    /// Returns where the job stands.
+    pub fn phase(&self) -> Phase {
+        self.runner.state.borrow().phase.clone()
+    }
+
+    /// Returns what it was asked.
+    pub fn request(&self) -> Option<Rc<J::Request>> {
+        typed(&self.runner.state.borrow().request)
+    }
+
+    /// Returns its latest progress.
+    pub fn progress(&self) -> Option<Rc<J::Progress>> {
+        typed(&self.runner.state.borrow().latest.progress)
+    }
+
+    /// Returns its latest report, which may be partial.
+    pub fn report(&self) -> Option<Rc<J::Report>> {
+        typed(&self.runner.state.borrow().latest.report)
+    }
+
+    /// Returns its final report. During a [refresh](Self::refresh_then), that is the previous job's.
+    pub fn result(&self) -> Option<Rc<J::Report>> {
+        typed(&self.runner.state.borrow().result)
+    }
+
+    /// Returns the time that it had worked at its latest progress, in milliseconds.
+    pub fn worked_ms(&self) -> f64 {
+        self.runner.state.borrow().worked_ms
+    }
+
+    /// Starts a job in the place of any earlier one.
+    pub fn start(&self, request: J::Request) {
+        self.start_then(request, |_| {});
+    }
+
+    /// Like [`Self::start`], and calls `on_end` with the final report, or with why there is none. A cancelled job does not call it.
+    pub fn start_then(&self, request: J::Request, on_end: impl Fn(Result<Rc<J::Report>, String>) + 'static) {
+        self.clear();
+        self.refresh_then(request, on_end);
+    }
+
+    /// Like [`Self::start_then`], but the previous result stays until there is a new one.
+    pub fn refresh_then(
+        &self,
+        request: J::Request,
+        on_end: impl Fn(Result<Rc<J::Report>, String>) + 'static,
+    ) {
+        let on_end = move |end: Result<Rc<dyn Any>, String>| {
+            on_end(end.map(|report| report.downcast().expect("the report is of this job")));
+        };
+        self.runner.start(&Request::start::<J>(&request), Rc::new(request), Some(Rc::new(on_end)));
+    }
+
+    /// Starts the last job again.
+    pub fn retry(&self) {
+        if let Some(request) = self.request() {
+            let on_end = self.runner.state.borrow().on_end.clone();
+            self.runner.start(&Request::start::<J>(&request), request, on_end);
+        }
+    }
+
+    /// Pauses a running task.
+    pub fn pause(&self) {
+        if self.phase() == Phase::Running {
+            self.runner.send(&Request::Pause, Phase::Paused);
+        }
+    }
+
+    /// Resumes a paused task, or has a finished search find another run.
+    pub fn resume(&self) {
+        if matches!(self.phase(), Phase::Paused | Phase::Finished) {
+            self.runner.send(&Request::Resume, Phase::Running);
+        }
+    }
+
+    /// Stops the job at once. Its partial report stays.
+    pub fn cancel(&self) {
+        self.runner.change(State::cancel);
+    }
+
+    /// Stops the job, and forgets it.
+    pub fn clear(&self) {
+        self.runner.change(State::clear);
+    }
+
+    /// Ends the worker unless it is busy. Only that frees the memory of a large job.
+    pub fn end_idle_worker(&self) {
+        self.runner.take_idle_worker();
+    }
+
+    /// Takes over the worker of another job unless that is busy, to save loading one.
+    pub fn take_worker_of<K>(&self, other: &TaskHandle<K>) {
+        if let Some(worker) = other.runner.take_idle_worker() {
+            worker.redirect(self.runner.listener());
+            self.runner.state.borrow_mut().worker.get_or_insert(worker);
+        }
+    }
+
+    /// Returns the callback of a button that calls one of these methods.
+    pub fn callback<E: 'static>(&self, method: fn(&Self)) -> Callback<E> {
+        let task = self.clone();
+        Callback::from(move |_| {
+            focus::release_after_click();
+            method(&task);
+        })
+    }
+}
+
+impl<J> Clone for TaskHandle<J> {
+    fn clone(&self) -> Self {
+        Self { runner: self.runner.clone(), ..*self }
+    }
+}
+
+impl<J> PartialEq for TaskHandle<J> {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.runner, &other.runner) && self.version == other.version
+    }
+}

@@ -1,0 +1,233 @@
+//! Runs a job in a worker and records its state. The job's types are erased here, so that this is compiled once.
+
+use crate::worker::client::{WorkerClient, WorkerEvent};
+use crate::worker::messages::{Request, Update};
+use std::any::Any;
+use std::cell::RefCell;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// Where a job stands.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub enum Phase {
+    /// None has been started.
+    #[default]
+    Idle,
+    /// The worker is loading or working.
+    Running,
+    /// It can be resumed.
+    Paused,
+    /// It was stopped before its end. Its report is partial.
+    Cancelled,
+    /// Its report is final.
+    Finished,
+    /// The request is invalid. The reason is a clause.
+    Refused(String),
+    /// The worker could not be loaded or has stopped. The reason is a clause.
+    Failed(String),
+}
+
+impl Phase {
+    /// Returns whether the job is running or paused.
+    pub fn is_busy(&self) -> bool {
+        matches!(self, Self::Running | Self::Paused)
+    }
+
+    /// Returns whether another job may start without the user asking. After a failure none may, or that would repeat by itself.
+    pub fn is_ready(&self) -> bool {
+        !self.is_busy() && !self.has_failed()
+    }
+
+    /// Returns whether the worker has failed, so that trying again may help.
+    pub fn has_failed(&self) -> bool {
+        matches!(self, Self::Failed(_))
+    }
+
+    /// Returns why the job was refused or has failed.
+    pub fn error(&self) -> Option<String> {
+        if let Self::Refused(reason) | Self::Failed(reason) = self { Some(reason.clone()) } else { None }
+    }
+}
+
+/// A component's worker, and the state of its job.
+pub(super) struct Runner {
+    pub(super) state: RefCell<State>,
+    decode: fn(&Update) -> Decoded,
+    render: UseForceUpdateHandle,
+}
+
+#[hook]
+pub(super) fn use_runner(decode: fn(&Update) -> Decoded) -> Rc<Runner> {
+    let render = use_force_update();
+    let runner = use_memo((), |()| Runner { state: RefCell::default(), decode, render });
+    let own = runner.clone();
+    use_effect_with((), move |()| move || drop(own.state.take()));
+    runner
+}
+
+impl Runner {
+    pub(super) fn change<T>(&self, change: impl FnOnce(&mut State) -> T) -> T {
+        let value = change(&mut self.state.borrow_mut());
+        self.state.borrow_mut().version += 1;
+        self.render.force_update();
+        value
+    }
+
+    pub(super) fn start(self: &Rc<Self>, message: &Request, request: Rc<dyn Any>, on_end: Option<OnEnd>) {
+        self.change(|state| {
+            state.cancel();
+            (state.request, state.on_end, state.latest) = (Some(request), on_end, Decoded::default());
+        });
+        self.send(message, Phase::Running);
+    }
+
+    pub(super) fn send(self: &Rc<Self>, message: &Request, phase: Phase) {
+        self.change(|state| {
+            state.worker.get_or_insert_with(|| WorkerClient::start(self.listener())).send(message);
+            state.phase = phase;
+        });
+    }
+
+    pub(super) fn take_idle_worker(&self) -> Option<WorkerClient> {
+        let mut state = self.state.borrow_mut();
+        if state.phase.is_busy() { None } else { state.worker.take() }
+    }
+
+    pub(super) fn listener(self: &Rc<Self>) -> Callback<WorkerEvent> {
+        let runner = Rc::downgrade(self);
+        Callback::from(move |event| {
+            let Some(runner) = runner.upgrade() else { return };
+            let end = runner.change(|state| state.receive(event, runner.decode).zip(state.on_end.clone()));
+            // The callback may use the handle, so the state must not be borrowed while it runs.
+            if let Some((end, on_end)) = end {
+                on_end(end);
+            }
+        })
+    }
+}
+
+pub(super) type OnEnd = Rc<dyn Fn(Result<Rc<dyn Any>, String>)>;
+
+#[derive(Default)]
+pub(super) struct Decoded {
+    pub(super) progress: Option<Rc<dyn Any>>,
+    pub(super) report: Option<Rc<dyn Any>>,
+}
+
+#[derive(Default)]
+pub(super) struct State {
+    /// The number of changes.
+    pub(super) version: u64,
+    pub(super) phase: Phase,
+    pub(super) request: Option<Rc<dyn Any>>,
+    pub(super) latest: Decoded,
+    pub(super) result: Option<Rc<dyn Any>>,
+    pub(super) worked_ms: f64,
+    pub(super) on_end: Option<OnEnd>,
+    /// An idle worker is kept, since another takes time to load.
+    pub(super) worker: Option<WorkerClient>,
+}
+
+impl State {
+    /// Ends a busy worker. So no reply to an earlier job can be taken for one to the next.
+    pub(super) fn cancel(&mut self) {
+        if self.phase.is_busy() {
+            (self.worker, self.phase) = (None, Phase::Cancelled);
+        }
+    }
+
+    pub(super) fn clear(&mut self) {
+        self.cancel();
+        *self = Self { version: self.version, worker: self.worker.take(), ..Self::default() };
+    }
+
+    /// Records an event of the worker. Returns the final report or the error if it ends the job.
+    fn receive(
+        &mut self,
+        event: WorkerEvent,
+        decode: fn(&Update) -> Decoded,
+    ) -> Option<Result<Rc<dyn Any>, String>> {
+        if matches!(event, WorkerEvent::Failed(_)) {
+            self.worker = None;
+        }
+        self.phase = match event {
+            _ if !self.phase.is_busy() => return None,
+            WorkerEvent::Update(update) => {
+                (self.latest, self.worked_ms) = (decode(&update), update.worked_ms);
+                match self.latest.report {
+                    _ if !update.is_final => return None,
+                    Some(_) => Phase::Finished,
+                    None => Phase::Failed("the worker's report could not be read".into()),
+                }
+            }
+            WorkerEvent::Refused(reason) => Phase::Refused(reason),
+            WorkerEvent::Failed(reason) => Phase::Failed(reason),
+        };
+        if let Some(reason) = self.phase.error() {
+            return Some(Err(reason));
+        }
+        self.result.clone_from(&self.latest.report);
+        self.result.clone().map(Ok)
+    }
+}
+
+/// Returns a value of the state as the type that the job gives it.
+pub(super) fn typed<T: 'static>(value: &Option<Rc<dyn Any>>) -> Option<Rc<T>> {
+    value.clone()?.downcast().ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn running() -> State {
+        State { phase: Phase::Running, ..State::default() }
+    }
+
+    /// Receives a report of one byte, and returns whether that ended the job.
+    fn receive(state: &mut State, report: u8, is_final: bool) -> bool {
+        let update = Update { report: Some(vec![report]), is_final, ..Update::default() };
+        let decode = |update: &Update| Decoded {
+            progress: None,
+            report: update.report.as_ref().map(|bytes| Rc::new(bytes[0]) as _),
+        };
+        state.receive(WorkerEvent::Update(update), decode).is_some()
+    }
+
+    fn reports(state: &State) -> [Option<u8>; 2] {
+        [&state.latest.report, &state.result].map(|report| typed::<u8>(report).map(|report| *report))
+    }
+
+    #[test]
+    fn only_a_final_report_is_a_result() {
+        let mut state = running();
+        assert!(!receive(&mut state, 1, false));
+        assert_eq!((reports(&state), state.phase.is_ready()), ([Some(1), None], false));
+        assert!(receive(&mut state, 2, true));
+        assert_eq!((reports(&state), &state.phase), ([Some(2); 2], &Phase::Finished));
+        state.cancel();
+        assert_eq!(state.phase, Phase::Finished, "there is nothing left to cancel");
+    }
+
+    #[test]
+    fn a_cancelled_job_keeps_its_partial_report_until_it_is_cleared() {
+        let mut state = running();
+        receive(&mut state, 1, false);
+        state.cancel();
+        assert!(!receive(&mut state, 2, true));
+        assert_eq!((reports(&state), &state.phase), ([Some(1), None], &Phase::Cancelled));
+        state.clear();
+        assert_eq!((reports(&state), &state.phase), ([None; 2], &Phase::Idle));
+    }
+
+    #[test]
+    fn another_job_may_follow_a_refusal_by_itself_but_not_a_failure() {
+        for (event, is_ready) in
+            [(WorkerEvent::Refused("why".into()), true), (WorkerEvent::Failed("why".into()), false)]
+        {
+            let mut state = running();
+            let end = state.receive(event, |_| Decoded::default());
+            assert_eq!((end.and_then(Result::err), state.phase.is_ready()), (Some("why".into()), is_ready));
+        }
+    }
+}

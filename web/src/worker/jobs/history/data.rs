@@ -1,0 +1,158 @@
+//! The options of an import, and what the page shows of a history.
+
+use playground_core::history::{EventOrder, NilReads};
+use playground_core::linearizability::ModelKind;
+use playground_service::history::Options;
+use serde::{Deserialize, Serialize};
+
+/// What the reader chose for an imported history.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub struct ImportOptions {
+    /// Position of the model in `ModelKind::ALL`.
+    pub model: usize,
+    /// The object's initial value, as typed; empty if none was given.
+    pub initial: String,
+    /// Position in [`NIL_READS`].
+    pub nil_reads: usize,
+    /// Whether the lines order the events even where their timestamps contradict them.
+    pub ignores_times: bool,
+}
+
+impl ImportOptions {
+    /// Returns the options for the check. A position that is out of range stands for the first choice.
+    pub fn for_check(&self) -> Options {
+        Options {
+            initial: Some(self.initial.trim()).filter(|text| !text.is_empty()).map(String::from),
+            nil_reads: NIL_READS.get(self.nil_reads).unwrap_or(&NIL_READS[0]).0,
+            order: if self.ignores_times { EventOrder::Lines } else { EventOrder::Time },
+            ..Options::new(*ModelKind::ALL.get(self.model).unwrap_or(&ModelKind::ALL[0]))
+        }
+    }
+}
+
+/// The meanings of a read of nil, with their labels.
+pub const NIL_READS: [(NilReads, &str); 3] = [
+    (NilReads::Auto, "ignore if nil is impossible"),
+    (NilReads::Unknown, "ignore, as Knossos does"),
+    (NilReads::Value, "check as a value"),
+];
+
+/// The result of checking a history.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub struct CheckedHistory {
+    /// Names of the processes.
+    pub clients: Vec<String>,
+    /// The operations drawn, in the order of their invocations.
+    pub bars: Vec<Bar>,
+    /// Operations before those drawn, and after.
+    pub left_out: (usize, usize),
+    /// Whether the bars' places are steps of the run, or else lines of a text.
+    pub is_run: bool,
+    /// The verdict.
+    pub standing: HistoryVerdict,
+    /// The verdict in a few words.
+    pub verdict: String,
+    /// The reason for the verdict, in a sentence.
+    pub because: String,
+    /// What the verdict leaves out, reorders or assumes, a sentence each.
+    pub notes: Vec<String>,
+    /// The weaker kinds of consistency, and whether each holds.
+    pub weaker: Vec<WeakerModel>,
+    /// The layout of the bars.
+    pub picture: HistoryLayout,
+}
+
+/// The layout of a history, in pixels.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub struct HistoryLayout {
+    /// The total width.
+    pub width: u32,
+    /// The total height.
+    pub height: u32,
+    /// For each client its name, where that stands, and the line below its rows.
+    pub names: Vec<(String, u32, u32)>,
+    /// In the order of [`CheckedHistory::bars`].
+    pub places: Vec<BarPlace>,
+    /// The SVG path through the linearization points.
+    pub order: String,
+}
+
+/// The position of a bar.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub struct BarPlace {
+    /// Its left edge.
+    pub left: u32,
+    /// Its right edge.
+    pub right: u32,
+    /// Its upper edge.
+    pub top: u32,
+    /// The x coordinate of its linearization point.
+    pub tick: Option<u32>,
+}
+
+/// The verdict on a history.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub enum HistoryVerdict {
+    /// It is linearizable.
+    Linearizable,
+    /// It is not linearizable.
+    NotLinearizable,
+    /// There was nothing to check, the check reached its limit, or the model does not fit.
+    #[default]
+    Unknown,
+}
+
+/// A weaker kind of consistency.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct WeakerModel {
+    /// Its name.
+    pub name: String,
+    /// Whether it is kept; `None` if nobody knows.
+    pub holds: Option<bool>,
+    /// The reason, in a sentence.
+    pub text: String,
+}
+
+/// An operation as a bar: from one event of the history to another.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub struct Bar {
+    /// Position in [`CheckedHistory::clients`].
+    pub client: u32,
+    /// `put x 3`.
+    pub words: String,
+    /// The event that invoked it.
+    pub from: u32,
+    /// The event that returned; `None` if it never did.
+    pub to: Option<u32>,
+    /// The step or line of the invocation.
+    pub from_at: u64,
+    /// The step of the return, in a run.
+    pub to_at: Option<u64>,
+    /// How it ended.
+    pub end: BarEnd,
+    /// Its number in the order that explains the history, from 1, and the event after which it took effect.
+    pub placed: Option<(u32, u32)>,
+    /// Whether it is the operation that cannot be linearized.
+    pub is_stuck: bool,
+}
+
+/// How an operation ended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub enum BarEnd {
+    /// It took effect.
+    Ok,
+    /// It had no effect.
+    Fail,
+    /// The outcome is unknown.
+    #[default]
+    Unknown,
+}
+
+/// A run's history as text.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Exported {
+    /// The text.
+    pub text: String,
+    /// Whether the format is JSON lines rather than EDN.
+    pub is_json: bool,
+}
