@@ -102,3 +102,10 @@ fn a_sorted_map_keeps_the_first_value_of_a_key_and_hashes_as_its_pairs() {
 fn the_manifest_declares_the_feature_compact() {
     assert!(include_str!("../../Cargo.toml").lines().any(|line| line.starts_with("compact = ")));
 }
+
+#[test]
+fn a_form_has_the_parameters_of_its_protocol() {
+    let form = playground_core::registry::form("raft").unwrap();
+    assert_eq!(form.params.len(), entries::raft().meta.params.len());
+    assert!(playground_core::registry::form("none").is_none());
+}

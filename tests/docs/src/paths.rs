@@ -38,7 +38,8 @@ fn every_path_in_the_manual_exists() {
 
 #[test]
 fn existing_paths_patterns_and_build_output_are_accepted() {
-    let text = "`core/src/` `core/src/lib.rs:3` `docs/*.md` `core/src/protocols/NAME/mod.rs` `target/none` `a/b` `core`";
+    let text =
+        "`core/src/` `core/src/lib.rs:3` `docs/*.md` `core/protocols/NAME/mod.rs` `target/none` `a/b` `core`";
     assert_eq!(missing_paths(&Page::parse("a.md", text)), [""; 0]);
 }
 

@@ -14,7 +14,7 @@ use std::fs;
 
 /// Has the worker search so many thousand states, without random runs.
 pub(crate) fn search(page: &mut Page, thousands: u32) -> Result<()> {
-    for (id, value) in [("states", format!("{thousands}000")), ("futures", "0".into())] {
+    for (id, value) in [("states", format!("{thousands}000")), ("random-runs", "0".into())] {
         bound(page, id, &value)?;
     }
     page.click(".explore .start")?;
@@ -100,7 +100,7 @@ fn in_a_frame_without_an_origin_the_worker_runs_in_the_pages_thread() {
         ready(page)?;
         page.eval("location.hash = 'pbft'")?;
         page.wait_until("return document.title.includes('PBFT')")?;
-        page.click(".journey .step")?;
+        page.click(".playback-buttons .step")?;
         // Keys reach the frame only once the click has given it the focus.
         page.wait_until("return document.hasFocus()")?;
         page.key("x")?;

@@ -2,7 +2,7 @@
 //!
 //! The run's events are collected once, so that each further drawing is quick.
 
-use super::history::session_of;
+use super::session_of;
 use crate::ui::time_scale::TimeScale;
 use crate::worker::viewport::{DiagramDrawing, HighlightedEvent, LEFT, RIGHT, SPAN_MIN_US, Viewport};
 use playground_core::id::NodeId;
@@ -21,6 +21,12 @@ const REACH: f64 = 14.0;
 const MESSAGES_MAX: usize = 1_200;
 /// With more events than this, overlapping ones are drawn once.
 const EVENTS_MAX: usize = 2_000;
+
+/// Draws a viewport of a run. `last` keeps the run's events for the next request about it.
+pub(super) fn draw(last: &mut Option<Diagram>, link: &str, look: Viewport) -> Result<DiagramDrawing, String> {
+    let cached = last.take().filter(|diagram| diagram.link == link);
+    Ok(last.insert(cached.map_or_else(|| Diagram::of(link), Ok)?).draw(look))
+}
 
 /// A run with all its events.
 pub struct Diagram {
@@ -60,11 +66,6 @@ impl Diagram {
         Ok(Self { link: link.to_owned(), session, events, names })
     }
 
-    /// Returns whether this is the diagram of a link.
-    pub fn is_of(&self, link: &str) -> bool {
-        self.link == link
-    }
-
     fn row(&self, node: NodeId) -> f64 {
         (node.index() as f64 + 0.5) * self.pitch()
     }
@@ -88,7 +89,7 @@ impl Diagram {
         let scale =
             TimeScale::new((Time(look.from_us), Time(to_us)), LEFT, f64::from(look.width.max(120)) - RIGHT);
         let shown = self.between(look.from_us, to_us);
-        if let Some((x, y)) = look.press.take() {
+        if let Some((x, y)) = look.click.take() {
             let about = self.nearest(shown, &scale, (x.into(), y.into()));
             if about != look.about {
                 (look.about, look.other) = (about, look.about);
@@ -252,7 +253,7 @@ mod tests {
         assert_eq!((whole.look.from_us, whole.look.span_us), (0, whole.end_us));
         assert!(whole.paths.iter().map(|(_, way)| way.len()).sum::<usize>() < 100_000, "few enough to draw");
         let row = whole.rows[2].1;
-        let lit = diagram.draw(Viewport { press: Some((500, row)), ..whole.look });
+        let lit = diagram.draw(Viewport { click: Some((500, row)), ..whole.look });
         let about = lit.about.clone().unwrap();
         assert_eq!((about.earlier, about.later), (0, 0), "all is in sight");
         let classes: Vec<&str> = lit.paths.iter().map(|(class, _)| class.as_str()).collect();
@@ -305,7 +306,7 @@ mod tests {
             width: 0,
             about: 9_999,
             other: 0,
-            press: Some((9, 9_000)),
+            click: Some((9, 9_000)),
         });
         assert_eq!(
             (drawn.look.from_us + drawn.look.span_us, drawn.look.about, drawn.about),

@@ -5,9 +5,9 @@ use super::legend::legend;
 use super::messages::{self, Styles};
 use super::order::{Event, Ordered, Stamps, end_step};
 use super::page::{Columns, Page};
+use crate::components::arrows::{Labels, places_around};
 use crate::components::highlight::Subject;
-use crate::components::spacetime::arrows::{Labels, places_around};
-use crate::components::spacetime::mark_shape::mark_shape;
+use crate::components::mark_shape::mark_shape;
 use crate::state::{Scene, Selection, use_run, use_scene};
 use crate::ui::geometry::{Point, Rect};
 use crate::ui::svg::{px, translate};
@@ -93,7 +93,7 @@ pub(super) fn Drawing(&DrawingProps { size, stamps, is_to_scale }: &DrawingProps
     });
     let current =
         layout.events.iter().filter(|(event_step, ..)| *event_step == step).map(|(_, center, _)| {
-            html! { <circle class="lane-here" r="9" cx={px(center.x)} cy={px(center.y)} /> }
+            html! { <circle class="spacetime-current" r="9" cx={px(center.x)} cy={px(center.y)} /> }
         });
     let (width, height, area) = (px(size.0), px(layout.height), layout.area);
     html! {

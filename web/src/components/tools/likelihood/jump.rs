@@ -1,10 +1,11 @@
 //! What happened at the jump, and the two continuations from there.
 
 use crate::components::tools::side_by_side::{RunPair, use_side_by_side};
-use crate::navigation::{fragment, location};
+use crate::navigation::location;
 use crate::state::{Dispatcher, NoticeAction, RunAction, use_dispatcher};
 use crate::ui::{dom, focus};
-use crate::worker::jobs::likelihood::{Continuation, Explanation, StepText};
+use crate::worker::jobs::likelihood::{Explanation, StepText};
+use playground_service::likelihood::{Continuation, Report};
 use yew::prelude::*;
 
 const BAD: &str = "Ends badly";
@@ -23,7 +24,7 @@ pub(super) struct JumpDetailsProps {
 #[component]
 pub(super) fn JumpDetails(JumpDetailsProps { explanation, step, on_step }: &JumpDetailsProps) -> Html {
     let (dispatcher, side_by_side) = (use_dispatcher(), use_side_by_side());
-    let (Explanation { steps, bad, good, .. }, step) = (explanation, *step);
+    let (Explanation { steps, report: Report { bad, good, .. } }, step) = (explanation, *step);
     let on_compare = bad.as_ref().zip(good.as_ref()).map(|(bad, good)| {
         let runs = [(BAD.to_owned(), bad.link.clone()), (GOOD.to_owned(), good.link.clone())];
         side_by_side.reform(move |_: MouseEvent| RunPair { runs: runs.clone(), step: None })
@@ -31,12 +32,12 @@ pub(super) fn JumpDetails(JumpDetailsProps { explanation, step, on_step }: &Jump
     html! {
         <>
             <ul class="likelihood-steps">{ for steps.iter().map(|text| step_item(text, steps.len() > 1)) }</ul>
-            <div class="press-row">
-                <button type="button" class="press primary show-jump" onclick={on_step.reform(move |_| step)}>
+            <div class="button-row">
+                <button type="button" class="button primary show-jump" onclick={on_step.reform(move |_| step)}>
                     { format!("Show step {step}") }
                 </button>
                 if let Some(onclick) = on_compare {
-                    <button type="button" class="press compare-continuations" {onclick}
+                    <button type="button" class="button compare-continuations" {onclick}
                         title="Shows the two continuations below side by side">{ "Side by side" }</button>
                 }
             </div>
@@ -68,7 +69,7 @@ fn continuation(
     class: &'static str,
     dispatcher: &Dispatcher,
 ) -> Html {
-    let fragment = fragment::with_step(&own.link, own.step);
+    let fragment = own.address();
     let on_copy = {
         let (url, dispatcher) = (format!("{}#{fragment}", location::base_url()), dispatcher.clone());
         move |_| copy_link(&url, &dispatcher)
@@ -76,9 +77,9 @@ fn continuation(
     html! {
         <li {class}>
             <p><b>{ title }</b><span class="fine">{ format!("continued from step {}", own.step) }</span></p>
-            <button type="button" class="press open" aria-label={format!("Open: {title}")}
+            <button type="button" class="button open" aria-label={format!("Open: {title}")}
                 onclick={dispatcher.callback(RunAction::OpenFragment(fragment))}>{ "Open" }</button>
-            <button type="button" class="press" aria-label={format!("Copy link: {title}")} onclick={on_copy}>
+            <button type="button" class="button" aria-label={format!("Copy link: {title}")} onclick={on_copy}>
                 { "Copy link" }
             </button>
         </li>

@@ -1,7 +1,6 @@
 //! The content of the share dialog: the run as a link, as embed code, as text, as images, and with a question.
 
 mod clipboard;
-mod editor;
 mod image;
 mod links;
 mod question_form;
@@ -13,7 +12,7 @@ mod standalone;
 pub(crate) use clipboard::copy_with_notice;
 pub use standalone::SaveAsHtml;
 
-use super::ToolPanel;
+use crate::components::panel::ToolPanel;
 use image::ImageButtons;
 use links::Links;
 use question_form::QuestionForm;
@@ -26,7 +25,7 @@ pub fn SharePanel() -> Html {
     let is_expanded = use_state(|| false);
     let set_expanded = is_expanded.setter();
     html! {
-        <ToolPanel id="desk-text" class="run-text" label="Export the run">
+        <ToolPanel id="tool-export" class="run-text" label="Export the run">
             <Links />
             if *is_expanded {
                 <ImageButtons />
@@ -35,7 +34,7 @@ pub fn SharePanel() -> Html {
                 <QuestionForm />
             } else {
                 <div class="field">
-                    <button type="button" class="press" onclick={move |_| set_expanded.set(true)}>
+                    <button type="button" class="button" onclick={move |_| set_expanded.set(true)}>
                         { "Export text or images, or set a question" }
                     </button>
                 </div>
