@@ -48,7 +48,7 @@ function builtUrl(name) {
 }
 
 /**
- * Shows one of the states that `index.html` has markup for. Rust sets the others, `ready` and `trouble`.
+ * Shows one of the states that `index.html` has markup for. Rust sets the others, `ready` and `panic`.
  *
  * @param {"loading" | "waiting" | "no-wasm" | "no-load"} state
  */
@@ -183,7 +183,7 @@ async function loadPage() {
     storeSite().catch(() => undefined);
   } catch (error) {
     // A panic has already shown its own panel.
-    if (document.body.dataset.state === "trouble") return;
+    if (document.body.dataset.state === "panic") return;
     console.error(error);
     if (error instanceof Error && "status" in error) document.body.dataset.cause = "status";
     show("no-load");
@@ -282,12 +282,12 @@ function showProtocolName(slug) {
 
 /** Connects the buttons of the panic panel. They are handled here because a panic ends the module. */
 function connectPanicPanel() {
-  find("#trouble-reload", HTMLButtonElement).addEventListener("click", () => {
-    const link = find("#trouble-link", HTMLInputElement).value;
+  find("#panic-reload", HTMLButtonElement).addEventListener("click", () => {
+    const link = find("#panic-link", HTMLInputElement).value;
     if (link) history.replaceState(null, "", link);
     location.reload();
   });
-  find("#trouble-fresh", HTMLButtonElement).addEventListener("click", () => {
+  find("#panic-fresh", HTMLButtonElement).addEventListener("click", () => {
     history.replaceState(null, "", location.pathname);
     location.reload();
   });

@@ -92,11 +92,11 @@ fn a_link_typed_behind_an_open_run_opens_at_its_own_step() {
         page.eval("location.hash = 'raft/split-vote'")?;
         titled(page, "Split vote")?;
         at_step(page, opened)?;
-        assert_eq!(page.count(".notice.trouble")?, 0);
+        assert_eq!(page.count(".notice.is-failure")?, 0);
         // One that can't be opened changes nothing.
         page.eval("location.hash = 'v1.AAAA'")?;
         page.wait_until(
-            "return document.querySelector('.notice.trouble')?.textContent.includes('Your run is unchanged')",
+            "return document.querySelector('.notice.is-failure')?.textContent.includes('Your run is unchanged')",
         )?;
         at_step(page, opened)?;
         page.wait_until("return location.hash.startsWith('#v1.') && location.hash !== '#v1.AAAA'")?;
@@ -126,7 +126,7 @@ fn a_reload_comes_back_to_the_same_step_while_it_plays_and_right_after_a_hand() 
                 (stood[0].as_u64().context("a step")?, stood[1].as_u64().context("an address")?);
             assert_eq!(step(page)?, kept, "the step of the address");
             assert!(at < shown && shown <= kept, "{shown} was shown, and {kept} kept");
-            assert_eq!(page.count(".notice.trouble")?, 0);
+            assert_eq!(page.count(".notice.is-failure")?, 0);
         }
         page.key("1")?;
         page.key("c")?;
@@ -271,6 +271,6 @@ fn a_run_can_be_brought_back_after_a_change_of_protocol() {
         page.back()?;
         titled(page, "Raft")?;
         at_step(page, own.0)?;
-        until_gone(page, ".notice.trouble")
+        until_gone(page, ".notice.is-failure")
     });
 }

@@ -164,7 +164,7 @@ fn a_run_text_survives_an_error_and_a_reload_until_it_is_discarded() {
         open_text(page)?;
         fill(page, "#run-text", text)?;
         click_text(page, "dialog button", "Play this text")?;
-        page.wait_for("#run-text-trouble")?;
+        page.wait_for("#run-text-error")?;
         until_value(page, "#run-text", text)?;
         page.reload()?;
         open_text(page)?;
@@ -297,7 +297,7 @@ fn a_pasted_history_and_its_options_survive_an_error_closing_and_a_reload() {
         fill(page, "#history-initial", "7")?;
         fill(page, "#history-model", "cas-register")?;
         page.click(".history .check-history")?;
-        page.wait_for(".history-trouble")?;
+        page.wait_for(".history-error")?;
         until_draft(page)?;
         click_text(page, ".top button", "History")?;
         until_gone(page, ".history")?;

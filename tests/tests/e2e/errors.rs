@@ -64,16 +64,16 @@ fn a_panic_shows_what_happened_a_link_and_a_reload() {
         // A browser that refuses to make elements: no page can go on then, and this one panics.
         page.eval("Document.prototype.createElementNS = Document.prototype.createElement = () => { throw new Error('broken') }")?;
         page.key("ArrowRight")?;
-        page.wait_for("#trouble")?;
-        assert!(page.text("#trouble-title")?.contains("has stopped"));
-        let what = page.eval("return document.querySelector('#trouble-what').textContent")?;
+        page.wait_for("#panic")?;
+        assert!(page.text("#panic-title")?.contains("has stopped"));
+        let what = page.eval("return document.querySelector('#panic-what').textContent")?;
         assert!(what.as_str().is_some_and(|what| what.contains("panicked")), "{what}");
-        let link = page.eval("return document.querySelector('#trouble-link').value")?;
+        let link = page.eval("return document.querySelector('#panic-link').value")?;
         let link = link.as_str().context("a link")?.to_owned();
         assert!(link.contains("#v1.") && (link.ends_with("@175") || link.ends_with("@176")), "{link}");
         assert_eq!(page.eval("return getComputedStyle(document.querySelector('#page')).display")?, "none");
         page.screenshot("panic")?;
-        page.click("#trouble-reload")?;
+        page.click("#panic-reload")?;
         ready(page)?;
         assert!([175, 176].contains(&step(page)?));
         page.expect_errors(&["panicked", "unreachable", "broken", "recursive"])

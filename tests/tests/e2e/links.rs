@@ -30,7 +30,7 @@ fn a_copied_link_opens_the_same_step_of_the_same_run() {
         page.goto(&link)?;
         ready(page)?;
         assert_eq!((step(page)?, labels(page)?, page.text(".why-sentence")?), (told, seen, why));
-        assert_eq!(page.count(".notice.trouble")?, 0);
+        assert_eq!(page.count(".notice.is-failure")?, 0);
         Ok(())
     });
 }
@@ -81,21 +81,21 @@ fn a_bad_link_opens_the_first_run_and_says_why() {
             page.goto("about:blank")?;
             page.goto(&format!("{home}#{bad}"))?;
             ready(page).with_context(|| bad.chars().take(20).collect::<String>())?;
-            let said = page.text(".notice.trouble p")?;
+            let said = page.text(".notice.is-failure p")?;
             assert!(said.starts_with("This link can't be opened: "), "{said}");
             assert!(page.text("h1")?.contains("A cut-off leader"));
-            let kept = page.eval("return document.querySelector('.exhibit').value.length")?;
+            let kept = page.eval("return document.querySelector('.notice-link').value.length")?;
             assert!(kept.as_u64() >= Some(3.min(bad.len() as u64)), "{kept}");
             assert_eq!(page.count(".layout img")?, 0);
         }
         // It covers nothing, and is not about the next run.
-        let [_, y, _, h] = place(page, ".notice.trouble")?;
+        let [_, y, _, h] = place(page, ".notice.is-failure")?;
         let [_, diagram, _, diagram_h] = place(page, ".spacetime-box")?;
         assert!(diagram + diagram_h <= y + 0.5 && y + h <= place(page, ".transport")?[1] + 0.5);
         let pick = "const e = document.querySelector('.scenario-pick'); e.value = 'first-election'; \
                     e.dispatchEvent(new Event('change', {bubbles: true}))";
         page.eval(pick)?;
-        until_gone(page, ".notice.trouble")?;
+        until_gone(page, ".notice.is-failure")?;
         Ok(())
     });
 }
@@ -106,8 +106,8 @@ fn settings_that_cannot_be_read_fall_back_to_their_defaults() {
     let query = "?speed=fast&theme=%3Cb%3Ex&step=-1&controls=all";
     Visit::wide().still().run("bad-settings", query, |page| {
         ready(page)?;
-        assert_eq!(page.count(".notice.trouble")?, 1);
-        let said = page.text(".notice.trouble p")?;
+        assert_eq!(page.count(".notice.is-failure")?, 1);
+        let said = page.text(".notice.is-failure p")?;
         for name in ["speed=fast (wanted", "theme=<b>x (wanted", "step=-1 (wanted", "controls=all (wanted"] {
             assert!(said.contains(name), "{said}");
         }
@@ -155,7 +155,7 @@ fn a_link_that_cannot_be_opened_stays_in_the_address_bar() {
             ready(page)?;
             assert_eq!(page.count(".notice")?, 1, "nothing is said of its step");
             assert!(page.text(".notice p")?.starts_with("This link can't be opened: it is 33003 bytes long"));
-            assert_eq!(page.eval("return document.querySelector('.exhibit').value.length")?, 33_003);
+            assert_eq!(page.eval("return document.querySelector('.notice-link').value.length")?, 33_003);
             assert_eq!(page.eval(&is_in_address)?, true);
             page.reload()?;
         }
@@ -206,7 +206,7 @@ fn a_change_that_would_make_the_link_too_long_is_refused() {
         assert_eq!(page.count(".twins input:checked")?, 0);
         page.reload()?;
         at_step(page, last)?;
-        assert_eq!(page.count(".notice.trouble")?, 0);
+        assert_eq!(page.count(".notice.is-failure")?, 0);
         Ok(())
     });
 }

@@ -91,7 +91,7 @@ fn a_million_lines_are_refused_before_they_are_pasted() {
                  .dispatchEvent(new ClipboardEvent('paste', {clipboardData, bubbles: true, cancelable: true}))",
         )?;
         assert_eq!(is_pasted, false);
-        says(page, "#run-text-trouble", "1,000,000 lines")
+        says(page, "#run-text-error", "1,000,000 lines")
     });
 }
 
@@ -117,12 +117,12 @@ fn next_leads_to_the_last_card_and_the_stage_keeps_its_size() {
         let height = "return document.querySelector('.stage-figure').clientHeight";
         let before = page.eval(height)?;
         for _ in 0..20 {
-            if page.count(".moral")? == 0 {
+            if page.count(".scenario-conclusion")? == 0 {
                 page.key("Shift+ArrowRight")?;
                 assert_eq!(page.eval(height)?, before);
             }
         }
-        assert!(page.text(".moral")?.starts_with("The dropped 7"));
+        assert!(page.text(".scenario-conclusion")?.starts_with("The dropped 7"));
         Ok(())
     });
 }

@@ -282,8 +282,8 @@ fn a_history_goes_out_and_comes_in_and_a_bad_line_is_told() {
         let bad = "{:process 0, :type :invoke, :f :put, :value [x 1]}\n{:process 0, :type :okay, :f :put}";
         page.eval_with(paste, &[bad.into()])?;
         page.click(".history .check-history")?;
-        page.wait_for(".history-trouble")?;
-        let said = page.text(".history-trouble")?;
+        page.wait_for(".history-error")?;
+        let said = page.text(".history-error")?;
         assert!(said.starts_with("line 2, column ") && said.contains("wanted "), "{said}");
         page.screenshot("history-import")
     });
@@ -306,8 +306,8 @@ fn a_file_is_checked_as_what_is_chosen_now_and_stays_until_it_is_put_away() {
         page.wait_for("#history-text")?;
         page.eval("document.querySelector('#history-text').value = 'mine'")?;
         page.eval_with(CHOOSE, &[text.into()])?;
-        page.wait_for(".history-trouble")?;
-        assert_eq!(page.text(".history-trouble")?, "line 1: wanted read or write, found cas");
+        page.wait_for(".history-error")?;
+        assert_eq!(page.text(".history-error")?, "line 1: wanted read or write, found cas");
         assert!(page.text(".history-shown")?.starts_with("swaps.edn"));
         page.eval(
             "const e = document.querySelector('#history-model'); e.selectedIndex = 1; \
@@ -382,7 +382,7 @@ fn a_typed_history_outlasts_an_error_and_another_side_of_the_panel() {
         page.wait_until("return document.activeElement.id === 'history-text'")?;
         page.type_text("{:process 0")?;
         page.click(".history .check-history")?;
-        page.wait_for(".history-trouble")?;
+        page.wait_for(".history-error")?;
         page.wait_until(TYPED)?;
         history_tab(page, "Export")?;
         page.wait_for("#history-written")?;

@@ -7,7 +7,7 @@ use super::dom;
 
 /// Sets the link that the panel offers. Call it whenever the run or its step changes.
 pub fn set_recovery_link(link: &str) {
-    if let Some(field) = dom::by_id("trouble-link") {
+    if let Some(field) = dom::by_id("panic-link") {
         let _ = field.set_attribute("value", link);
     }
 }
@@ -19,11 +19,11 @@ pub fn install_hook() {
         let message = info.to_string();
         web_sys::console::error_1(&message.as_str().into());
         // After a panic, later events can panic too. The first message names the cause.
-        if let Some(details) = dom::by_id("trouble-what").filter(|details| !details.has_child_nodes()) {
+        if let Some(details) = dom::by_id("panic-what").filter(|details| !details.has_child_nodes()) {
             details.set_text_content(Some(&message));
         }
         if let Some(body) = dom::document().body() {
-            let _ = body.set_attribute("data-state", "trouble");
+            let _ = body.set_attribute("data-state", "panic");
         }
     }));
 }

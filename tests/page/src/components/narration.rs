@@ -20,7 +20,7 @@ async fn the_end_of_a_scenario_offers_the_next_one() {
     let page = mount("#raft@254", html! { <Caption /> }).await;
     page.wait_for(".caption.over").await;
     let [first, second, ..] = page.run().entry.scenarios else { panic!("Raft has several scenarios") };
-    assert_eq!(page.text(".moral"), first.ends);
+    assert_eq!(page.text(".scenario-conclusion"), first.ends);
     page.click_button(&format!("Next: {}", second.title)).await;
     assert_eq!(page.run().scenario.unwrap().id, second.id);
 }

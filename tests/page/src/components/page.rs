@@ -36,17 +36,17 @@ async fn step_goes_one_further_and_back_undoes_it() {
 async fn an_invalid_link_opens_the_first_run_and_is_kept_for_a_report() {
     for link in ["v1.garbage", "v9.AAAA", "%F0%9F", "v1.", "v1z.!!!!"] {
         let page = open(&format!("#{link}")).await;
-        assert!(page.text(".notice.trouble p").starts_with("This link can't be opened: "), "{link}");
+        assert!(page.text(".notice.is-failure p").starts_with("This link can't be opened: "), "{link}");
         assert!(page.text("h1").starts_with("Raft"));
-        assert_eq!(page.count(".notice .exhibit"), 1);
+        assert_eq!(page.count(".notice .notice-link"), 1);
     }
 }
 
 #[wasm_bindgen_test]
 async fn malformed_parameters_get_one_notice_and_their_defaults() {
     let page = open("?speed=fast&theme=neon").await;
-    assert_eq!(page.count(".notice.trouble"), 1);
-    let text = page.text(".notice.trouble p");
+    assert_eq!(page.count(".notice.is-failure"), 1);
+    let text = page.text(".notice.is-failure p");
     assert!(text.contains("speed=fast (wanted") && text.contains("theme=neon (wanted"), "{text}");
     assert_eq!(page.text(".speed-pick option:checked"), "Guided");
     page.click_button("Close").await;

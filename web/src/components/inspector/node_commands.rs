@@ -33,7 +33,7 @@ pub(super) fn NodeCommands(NodeProps { scene, node }: &NodeProps) -> Html {
     faults.retain(|offer| scene.permissions.allows(&offer.command));
     let allows = |kind| scene.permissions.allows_kind(kind);
     html! {
-        <section class="hands" aria-label={format!("More actions for {}", node.name)}>
+        <section class="node-actions" aria-label={format!("More actions for {}", node.name)}>
             for slider in scene.meta.dials {
                 <Slider scene={scene.clone()} node={node.id} slider={ByAddress(slider)} />
             }

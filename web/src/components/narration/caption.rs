@@ -57,7 +57,7 @@ fn outcome(run: &RunState) -> Html {
         <p>
             if let Some(conclusion) = conclusion {
                 <span class="counts">{ format!("{summary} ") }</span>
-                <span class="moral">{ conclusion }</span>
+                <span class="scenario-conclusion">{ conclusion }</span>
             } else {
                 <span class="counts">{ summary + key_event(run, &marks).as_deref().unwrap_or_default() }</span>
             }

@@ -10,10 +10,10 @@ pub(super) fn NoticeList() -> Html {
     html! {
         <div class="notices" role="status" aria-live="polite">
             if let Some((index, notice)) = notices.list.iter().enumerate().next_back() {
-                <div class={classes!("notice", (notice.severity == Severity::Error).then_some("trouble"))}>
+                <div class={classes!("notice", (notice.severity == Severity::Error).then_some("is-failure"))}>
                     <p>{ &notice.text }</p>
                     if let Some(link) = &notice.link {
-                        <input class="exhibit" readonly=true value={link.clone()} aria-label="The link, for a bug report" />
+                        <input class="notice-link" readonly=true value={link.clone()} aria-label="The link, for a bug report" />
                     }
                     if let Some(offer) = &notice.offer {
                         <button type="button" class="button" onclick={dispatcher.callback(offer.action.clone())}>

@@ -53,7 +53,7 @@ pub(super) fn ImportTab(ImportTabProps { state, text_area, error, send }: &Impor
             }
             <textarea ref={text_area} id="history-text" data-draft={TEXT_DRAFT} rows="4" hidden={state.file.is_some()}
                 spellcheck="false" aria-label="A history as text"
-                aria-describedby={error.is_some().then_some("history-trouble")} placeholder={EXAMPLE} {oninput} />
+                aria-describedby={error.is_some().then_some("history-error")} placeholder={EXAMPLE} {oninput} />
             { error.clone().unwrap_or_default() }
             <p class="fine">
                 { "Paste or choose Jepsen’s history.edn, history.txt or jepsen.log, JSON lines, or Porcupine’s operations \

@@ -116,7 +116,7 @@ fn error_message(file_error: Option<String>, phase: &Phase, on_retry: Callback<M
     })?;
     Some(html! {
         <>
-            <p class="history-trouble" role="alert" id="history-trouble">{ error }</p>
+            <p class="history-error" role="alert" id="history-error">{ error }</p>
             if phase.has_failed() {
                 <div class="button-row"><button type="button" class="button" onclick={on_retry}>{ "Try again" }</button></div>
             }

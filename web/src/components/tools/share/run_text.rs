@@ -18,7 +18,7 @@ use yew::prelude::*;
 
 /// The field's id and the name of its draft. The draft stays after it is played: a run keeps no comments or conditions.
 const FIELD_ID: &str = "run-text";
-const ERROR_ID: &str = "run-text-trouble";
+const ERROR_ID: &str = "run-text-error";
 const HELP: &str = "Edit the text, or paste a run or a link, and play it. Example lines for Raft: \
                     until there is a leader; crash leader; cut n1 | others; run 400 ms; heal.";
 
