@@ -285,7 +285,9 @@ fn open_recipe(entries: &'static [Entry], recipe: &Recipe) -> Result<Box<dyn Ses
 
 /// Opens an address. Its step must be within its run.
 fn open_address(entries: &'static [Entry], text: &str) -> Result<Box<dyn Session>, String> {
-    let address = Address::parse(text).map_err(|error| error.to_string())?;
+    // A URL's `?step=` does not count. Lessons have never read it, and a task that began elsewhere would reject links handed in.
+    let fragment = text.rsplit('#').next().unwrap_or(text);
+    let address = Address::parse(fragment).map_err(|error| error.to_string())?;
     if let Target::Link { recipe, .. } = &address.target {
         check_length(recipe)?;
     }

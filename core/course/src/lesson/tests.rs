@@ -88,6 +88,14 @@ fn a_scenario_can_be_narrated_by_waiting() {
 }
 
 #[test]
+fn a_link_opens_at_the_step_of_its_fragment_whatever_its_query_says() {
+    let link = run("protocol raft\nrun 30 steps").to_link();
+    let length = |address: String| lesson(&format!("# T\n```run\nlink: {address}\n```")).pages[0].run.length;
+    assert_eq!(length(format!("https://example.org/?step=5#{link}")), 30);
+    assert_eq!(length(format!("https://example.org/?step=5#{link}@9")), 9);
+}
+
+#[test]
 fn mistakes_have_the_line_and_column_of_the_file() {
     let cases = [
         "Only prose.".into(),

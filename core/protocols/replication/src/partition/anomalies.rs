@@ -47,7 +47,7 @@ fn two_leaders(step: &Observation<'_, Partition>) -> Option<String> {
 pub(super) struct Tracker {
     /// The last writes that leaders began.
     writes: Vec<Begun>,
-    /// Each server's copy and the last request of each client there, after its last step.
+    /// For each server, after its last step: the writes that it has, and the latest request that it has from each client.
     disks: Vec<Arc<(Writes, [u64; CLIENTS_MAX])>>,
     /// The anomalies of the last step.
     lost_write: Option<String>,
