@@ -1,139 +1,124 @@
-//! The twin table: every rule that can be switched off, the property it protects, and who finds the break. The same
-//! searches find nothing with the rule in place. `cargo test -p playground-core-tests --test all twins -- --nocapture` prints it.
+//! Every twin has a scenario that shows what it breaks. The tables in `twins/` record which searches find it too, and the same
+//! searches find nothing with the rule in place. `UPDATE_EXPECT=1` rewrites the tables: a `–` that is new means a weaker search.
 
+use expect_test::expect_file;
 use playground_core::chaos::{self, Plan};
 use playground_core::explore::{Bounds, Ending, explore};
 use playground_core::protocol::Twin;
 use playground_core::recipe::Recipe;
 use playground_core::registry::{Entry, catalogue};
-use playground_core::view::Lens;
 
-/// Seeds of chaos spent on a twin.
+type Params = [(&'static str, u64)];
+
+/// Number of random runs for each set of parameters.
 const SEEDS: u64 = 40;
 
 /// A small cluster, where a protocol has parameters for its size.
 const SMALL: [(&str, u64); 2] = [("n", 3), ("clients", 0)];
 
-fn bounds() -> Bounds {
-    Bounds { states_max: 60_000, timers: Some(2), crashes: 1, ..Bounds::default() }
+/// Returns a line for each twin: its id, the property that it breaks, and how that was found.
+fn table(find: impl Fn(&Entry, &Twin) -> Option<String>) -> String {
+    let twins = catalogue().iter().flat_map(|entry| entry.meta.twins.iter().map(move |twin| (entry, twin)));
+    let line = |(entry, twin): (&Entry, &Twin)| {
+        let found = find(entry, twin).unwrap_or_else(|| "–".into());
+        format!("{:<17} {:<28} {:<26} {found}\n", entry.meta.slug, twin.id, twin.breaks)
+    };
+    twins.map(line).collect()
 }
 
-fn small(entry: &Entry, params: &[(&'static str, u64)]) -> Vec<(String, u64)> {
+/// Names the broken property if it is not the twin's: a rule may protect several, and another may break first.
+fn other_property(twin: &Twin, broken: &str) -> String {
+    if broken == twin.breaks { String::new() } else { format!(": {broken}") }
+}
+
+/// Returns the defaults, and each twin's parameters without the twin itself. Equal ones come once.
+fn correct_designs(entry: &Entry) -> Vec<Vec<(&'static str, u64)>> {
+    let with_rule = |twin: &Twin| twin.params.iter().copied().filter(|(id, _)| *id != twin.id).collect();
+    let mut designs: Vec<Vec<_>> = entry.meta.twins.iter().map(with_rule).chain([vec![]]).collect();
+    designs.sort();
+    designs.dedup();
+    designs
+}
+
+#[test]
+fn every_twin_has_a_scenario_that_breaks_nothing_with_the_rule_in_place() {
+    let found = table(|entry, twin| {
+        let failure = |recipe: &Recipe| {
+            let findings = entry.open(recipe).unwrap().findings();
+            findings.property(twin.breaks).unwrap().failure.as_ref().map(|failure| failure.step)
+        };
+        let id = entry.shows(twin).unwrap_or_else(|| panic!("no scenario shows {}", twin.id)).id;
+        let mut recipe = entry.scenario(id).unwrap().session.recipe();
+        let step = failure(&recipe).unwrap_or_else(|| panic!("{id} does not break {}", twin.breaks));
+        recipe.params.retain(|(id, _)| id != twin.id);
+        assert_eq!(failure(&recipe), None, "{id}, with the rule in place");
+        Some(format!("{id}, step {step}"))
+    });
+    expect_file!["twins/scenarios.txt"].assert_eq(&found);
+}
+
+/// Returns the random runs that break a property: the property, the seed and the step. One server may be Byzantine.
+fn random_failures(entry: &Entry, params: &Params) -> impl Iterator<Item = (&'static str, u64, u64)> {
+    let plan = Plan { byzantine_max: usize::from(!entry.meta.behaviours.is_empty()), ..Plan::default() };
+    (0..SEEDS).filter_map(move |seed| {
+        chaos::run(entry, params, seed, &plan).unwrap().broken.map(|(broken, step)| (broken, seed, step))
+    })
+}
+
+#[test]
+fn random_faults_find_these_twins() {
+    let found = table(|entry, twin| {
+        let mut first = None;
+        let own = random_failures(entry, twin.params)
+            .inspect(|failure| first = first.or(Some(*failure)))
+            .find(|(broken, ..)| *broken == twin.breaks);
+        let (broken, seed, step) = own.or(first)?;
+        Some(format!("seed {seed}, step {step}{}", other_property(twin, broken)))
+    });
+    expect_file!["twins/random_faults.txt"].assert_eq(&found);
+}
+
+#[test]
+fn random_faults_find_nothing_with_the_rules_in_place() {
+    for entry in catalogue().iter().filter(|entry| !entry.meta.twins.is_empty()) {
+        let is_protected = |id: &str| entry.meta.twins.iter().any(|twin| twin.breaks == id);
+        for params in correct_designs(entry) {
+            let failure = random_failures(entry, &params).find(|(broken, ..)| is_protected(broken));
+            assert_eq!(failure, None, "{} {params:?}", entry.meta.slug);
+        }
+    }
+}
+
+/// Returns the property that the model checker finds broken first in a small cluster, and the number of moves.
+fn explored(entry: &Entry, params: &Params) -> Option<(&'static str, usize)> {
     let spec = |id: &str| entry.meta.params.iter().find(|spec| spec.id == id);
     let is_free = |id: &str| params.iter().all(|(other, _)| *other != id);
     // Some protocols have no cluster that small.
     let least = |(id, value): &(&'static str, u64)| Some((*id, spec(id)?.bounds().0.max(*value)));
     let small = SMALL.iter().filter_map(least).filter(|(id, _)| is_free(id));
-    small.chain(params.iter().copied()).map(|(id, value)| (id.into(), value)).collect()
-}
-
-/// Any trouble, and one traitor where a protocol bears traitors.
-fn plan(entry: &Entry) -> Plan {
-    Plan { byzantine_max: usize::from(!entry.meta.behaviours.is_empty()), ..Plan::default() }
-}
-
-/// The property that exploring finds broken first, and in how many moves.
-fn explored(entry: &Entry, params: &[(&'static str, u64)]) -> Option<(&'static str, usize)> {
-    let recipe = Recipe { params: small(entry, params), ..Recipe::new(entry.meta.slug) };
-    let mut exploration = explore(&recipe, bounds()).unwrap();
+    let params = small.chain(params.iter().copied()).map(|(id, value)| (id.into(), value)).collect();
+    let bounds = Bounds { states_max: 60_000, timers: Some(2), crashes: 1, ..Bounds::default() };
+    let mut exploration = explore(&Recipe { params, ..Recipe::new(entry.meta.slug) }, bounds).unwrap();
     let ending = exploration.run(u64::MAX).ended;
     let found = exploration.counterexample()?;
     assert_eq!(ending, Some(Ending::Violation));
     Some((found.property, found.moves.len()))
 }
 
-/// The first seed of chaos that breaks the property, or else the first that breaks any: what is broken, the seed, and
-/// after how many steps.
-fn in_chaos(entry: &Entry, params: &[(&str, u64)], property: &str) -> Option<(&'static str, u64, u64)> {
-    let mut other = None;
-    for seed in 0..SEEDS {
-        let report = chaos::run(entry, params, seed, &plan(entry)).unwrap();
-        let found = report.broken.map(|(broken, step)| (broken, seed, step));
-        if found.is_some_and(|(broken, ..)| broken == property) {
-            return found;
-        }
-        other = other.or(found);
-    }
-    other
-}
-
-/// The scenario that shows the break, and at which step.
-fn in_scenario(entry: &Entry, twin: &Twin) -> Option<(&'static str, u64)> {
-    let scenario = entry.shows(twin)?;
-    let mut session = entry.scenario(scenario.id).unwrap().session;
-    session.seek(session.recipe().length);
-    let verdicts = session.frame(&Lens::default()).verdicts;
-    let verdict = verdicts.into_iter().find(|verdict| verdict.id == twin.breaks && !verdict.holds)?;
-    Some((scenario.id, verdict.broken_at?))
-}
-
-/// Whether the property also breaks if the scenario's hands do the same with the rule in place. `None` where the runs part
-/// so early that something they do cannot be done any more: then the scenario shows nothing of the rule.
-fn breaks_with_the_rule(entry: &Entry, twin: &Twin, scenario: &str) -> Option<bool> {
-    let mut recipe = entry.scenario(scenario).unwrap().session.recipe();
-    recipe.params.retain(|(id, _)| id != twin.id);
-    let mut session = entry.open(&recipe).ok()?;
-    session.seek(recipe.length);
-    let verdicts = session.frame(&Lens::default()).verdicts;
-    Some(verdicts.iter().any(|verdict| verdict.id == twin.breaks && !verdict.holds))
+#[test]
+fn the_model_checker_finds_these_twins() {
+    let found = table(|entry, twin| {
+        let (broken, moves) = explored(entry, twin.params)?;
+        Some(format!("{moves} moves{}", other_property(twin, broken)))
+    });
+    expect_file!["twins/model_checker.txt"].assert_eq(&found);
 }
 
 #[test]
-fn every_twin_is_found_and_the_rule_in_place_breaks_nothing() {
-    println!("{:<28} {:<24} {:<32} {:<36} explored", "twin", "breaks", "scenario", "chaos");
+fn the_model_checker_finds_nothing_with_the_rules_in_place() {
     for entry in catalogue() {
-        for twin in entry.meta.twins {
-            let scenario = in_scenario(entry, twin);
-            let chaos = in_chaos(entry, twin.params, twin.breaks);
-            let explored = explored(entry, twin.params);
-            // A rule may protect several properties, and another than the one named may break first.
-            let also = |broken| if broken == twin.breaks { String::new() } else { format!(": {broken}") };
-            let or_none = |text: Option<String>| text.unwrap_or_else(|| "–".into());
-            println!(
-                "{:<28} {:<24} {:<32} {:<36} {}",
-                twin.id,
-                twin.breaks,
-                or_none(scenario.map(|(id, step)| format!("{id}, step {step}"))),
-                or_none(
-                    chaos.map(|(broken, seed, step)| format!("seed {seed}, step {step}{}", also(broken)))
-                ),
-                or_none(explored.map(|(broken, moves)| format!("{moves} moves{}", also(broken)))),
-            );
-            if let Some((id, _)) = scenario {
-                assert_eq!(
-                    breaks_with_the_rule(entry, twin, id),
-                    Some(false),
-                    "{id}, with the rule in place"
-                );
-            }
-            let in_chaos = chaos.is_some_and(|(broken, ..)| broken == twin.breaks);
-            let explored = explored.is_some_and(|(broken, _)| broken == twin.breaks);
-            assert!(
-                scenario.is_some(),
-                "no run shows {}, searches find it: {}",
-                twin.id,
-                in_chaos || explored
-            );
+        for params in correct_designs(entry) {
+            assert_eq!(explored(entry, &params), None, "{} {params:?}", entry.meta.slug);
         }
-        // The rule in place, and whatever else each twin was searched with: of equal ones once.
-        let with_rule = |twin: &Twin| twin.params.iter().copied().filter(|(id, _)| *id != twin.id).collect();
-        let mut searched: Vec<Vec<(&'static str, u64)>> = entry.meta.twins.iter().map(with_rule).collect();
-        searched.push(vec![]);
-        searched.sort();
-        searched.dedup();
-        for params in searched {
-            finds_nothing(entry, &params);
-        }
-    }
-}
-
-/// The searches that find twins, with no rule switched off.
-fn finds_nothing(entry: &Entry, params: &[(&'static str, u64)]) {
-    assert_eq!(explored(entry, params), None, "{} {params:?}", entry.meta.slug);
-    let is_protected = |id: &str| entry.meta.twins.iter().any(|twin| twin.breaks == id);
-    for seed in 0..SEEDS {
-        let report = chaos::run(entry, params, seed, &plan(entry)).unwrap();
-        let broken = report.broken.filter(|(broken, _)| is_protected(broken));
-        assert_eq!(broken, None, "{} {params:?} seed {seed}", entry.meta.slug);
     }
 }
