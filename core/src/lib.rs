@@ -91,7 +91,7 @@ pub mod guide;
 pub mod protocols;
 pub mod registry;
 
-pub use analysis::{chaos, compare, drawing, search, sweep, workload};
+pub use analysis::{chaos, compare, drawing, replay, search, sweep, workload};
 pub use playground_engine::{
     action, ctx, fingerprint, history, id, kernel, lie, linearizability, measure, nodes, param, prelude,
     protocol, recipe, rule, scenario, session, time, timeline, toolkit, tour, trace, value, view, world,

@@ -3,6 +3,8 @@
 pub mod chaos;
 pub mod compare;
 pub mod drawing;
+mod faults;
+pub mod replay;
 pub mod search;
 pub mod sweep;
 pub mod workload;

@@ -127,3 +127,11 @@ fn a_failing_run_shrinks_to_one_that_still_fails() {
         assert_eq!((verdict.holds, verdict.broken_at), (false, Some(shrunk.length)), "{twin}");
     }
 }
+
+#[test]
+fn a_run_in_which_the_property_holds_is_not_shrunk() {
+    let entry = find("raft").unwrap();
+    let recipe = run_clean(entry, &[], 0).recipe;
+    let shrunk = shrink(entry, &recipe, "election-safety").unwrap();
+    assert_eq!((shrunk.recipe, shrunk.attempts), (recipe, 0));
+}

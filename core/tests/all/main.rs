@@ -45,6 +45,7 @@ mod random_faults;
 mod reasons;
 mod refused;
 mod regrow;
+mod replay;
 mod replication;
 mod scenarios;
 mod scripts;

@@ -1,4 +1,4 @@
-//! A search for a bad future goes further than its exploration, and says nothing that time does not allow.
+//! A search goes further than its model checker, and reports nothing that time does not allow.
 
 use crate::support::LoopBound;
 use playground_core::action::Command;
@@ -29,18 +29,18 @@ fn with(slug: &str, params: &[(&str, u64)]) -> Recipe {
     Recipe { params, ..Recipe::new(slug) }
 }
 
-fn hunted(recipe: &Recipe, bounds: Bounds) -> Search {
-    let mut hunt = Search::open(find(&recipe.protocol).unwrap(), recipe, bounds).unwrap();
+fn searched(recipe: &Recipe, bounds: Bounds) -> Search {
+    let mut search = Search::open(find(&recipe.protocol).unwrap(), recipe, bounds).unwrap();
     let mut bound = LoopBound::default();
-    while hunt.run(4_096) {
+    while search.run(4_096) {
         bound.count();
     }
-    hunt
+    search
 }
 
 /// Opens what was found anew: the same property breaks at its last step.
-fn assert_real(hunt: &Search, property: &str) {
-    let found = hunt.found().expect("a bad future");
+fn assert_real(search: &Search, property: &str) {
+    let found = search.found().expect("a counterexample");
     let session = open(&Recipe::from_link(&found.recipe.to_link()).unwrap()).unwrap();
     let verdicts = session.frame(&Lens::default()).verdicts;
     let verdict = verdicts.iter().find(|verdict| verdict.id == property).unwrap();
@@ -49,14 +49,14 @@ fn assert_real(hunt: &Search, property: &str) {
 }
 
 #[test]
-fn a_way_that_time_does_not_allow_is_passed_over_for_one_that_it_does() {
-    let hunt = hunted(&with("lock", &[("twin-delete-any", 1)]), BOUNDS);
-    assert_real(&hunt, "released-by-owner");
-    assert_eq!((hunt.far().passed_over, hunt.far().futures), (1, 0));
+fn a_path_that_time_does_not_allow_is_rejected_for_one_that_it_does() {
+    let search = searched(&with("lock", &[("twin-delete-any", 1)]), BOUNDS);
+    assert_real(&search, "released-by-owner");
+    assert_eq!((search.far().passed_over, search.far().futures), (1, 0));
 }
 
 #[test]
-fn random_futures_find_what_exploring_does_not() {
+fn random_runs_find_what_exploring_does_not() {
     for (slug, twin, property) in [
         ("lock", "twin-no-fencing", "no-late-write"),
         ("quorum", "twin-count-stand-ins", "fresh-read"),
@@ -65,22 +65,22 @@ fn random_futures_find_what_exploring_does_not() {
         let twins = find(slug).unwrap().meta.twins;
         let recipe = with(slug, twins.iter().find(|own| own.id == twin).unwrap().params);
         let without = Bounds { futures: 0, ..BOUNDS };
-        assert_eq!(hunted(&recipe, without).found(), None, "{twin}");
-        let hunt = hunted(&recipe, BOUNDS);
-        assert_real(&hunt, property);
-        assert!(hunt.far().futures > 0);
+        assert_eq!(searched(&recipe, without).found(), None, "{twin}");
+        let search = searched(&recipe, BOUNDS);
+        assert_real(&search, property);
+        assert!(search.far().futures > 0);
     }
 }
 
 #[test]
-fn what_was_done_before_a_bad_future_is_part_of_it() {
+fn what_was_done_before_the_search_is_part_of_its_counterexample() {
     let mut session = open(&with("lock", &[("twin-no-fencing", 1)])).unwrap();
     session.command(Command::ClockDrift { node: NodeId(0), ppm: 10 }).unwrap();
     session.seek(30);
     let begins = session.recipe_here();
-    let hunt = hunted(&begins, BOUNDS);
-    assert_real(&hunt, "no-late-write");
-    let found = &hunt.found().unwrap().recipe;
+    let search = searched(&begins, BOUNDS);
+    assert_real(&search, "no-late-write");
+    let found = &search.found().unwrap().recipe;
     assert!(found.length > 30);
     assert_eq!(found.commands[..begins.commands.len()], begins.commands);
 }
@@ -88,14 +88,14 @@ fn what_was_done_before_a_bad_future_is_part_of_it() {
 #[test]
 fn nothing_is_found_where_every_rule_is_kept() {
     for slug in ["lock", "leader-election", "circuit-breaker", "quorum"] {
-        let hunt = hunted(&Recipe::new(slug), BOUNDS);
-        assert_eq!((hunt.found(), hunt.far().futures), (None, 300), "{slug}");
+        let search = searched(&Recipe::new(slug), BOUNDS);
+        assert_eq!((search.found(), search.far().futures), (None, 300), "{slug}");
     }
 }
 
-/// Whoever passes over a violation has looked at all other states in the end, in whatever slices and by however many.
+/// A search that skips each violation visits all other states in the end, on any number of workers.
 #[test]
-fn passing_over_leaves_nothing_else_out() {
+fn skipping_a_violation_leaves_nothing_else_out() {
     let recipe = with("clocks", &[("twin-tick-when-told", 1), ("n", 2)]);
     let bounds = Bounds { commands: 2, timers: Some(2), order: Order::BreadthFirst, ..Bounds::default() };
     let run = |workers: usize| {

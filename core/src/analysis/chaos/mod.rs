@@ -4,20 +4,19 @@
 //! As in TigerBeetle's simulator there are two phases. Safety is checked throughout, liveness only after the faults have ended,
 //! because no protocol guarantees progress under arbitrary faults.
 
-mod draw;
-mod extra;
+mod mix;
 mod search;
 mod shrink;
 
 #[allow(deprecated, reason = "the released paths")]
 pub use crate::deprecated::{BadFuture, Far, Hunt, JUDGE_STEPS_MAX};
-pub use extra::ExtraFaults;
+pub use mix::ExtraFaults;
 pub use search::{Counterexample, Search, SearchProgress};
 pub use shrink::{Shrunk, shrink};
 
-use crate::action::{Command, CutFate, DiskDeed, Ways};
+use super::faults::recovery;
+use crate::action::{Command, DiskDeed};
 use crate::history::Value;
-use crate::id::NodeId;
 use crate::kernel::{Latency, LinkProfile, Shape};
 use crate::linearizability::{Checker, Spec, Verdict};
 use crate::recipe::Recipe;
@@ -25,7 +24,7 @@ use crate::registry::Entry;
 use crate::registry::OpenError;
 use crate::session::{Ran, Session};
 use crate::time::{MS, Time};
-use crate::view::{DiskState, Lens, Status};
+use crate::view::{DiskState, Lens};
 use playground_engine::internal::Stream;
 
 /// The faults that a chaos run may have, and its length.
@@ -131,7 +130,7 @@ pub fn run_with(
             is_unjudged: false,
         });
     }
-    heal(session, plan.heal_liars);
+    heal(session, plan);
     let (broken, missed) = await_goals(session, plan.steps_max);
     let (unexplained, is_unjudged) = match check_history(session) {
         HistoryCheck::Passed => (None, false),
@@ -155,12 +154,7 @@ fn inject_faults(
         if let Some(broken) = run_for(session, gap, plan.steps_max, from) {
             return Some(broken);
         }
-        let commands = if extra != ExtraFaults::None && random.below(3) == 0 {
-            extra.draw(session, random)
-        } else {
-            draw::command(session, plan, random).into_iter().collect()
-        };
-        for command in commands {
+        for command in mix::draw(session, plan, extra, random) {
             if session.command(command).is_ok()
                 && let Some(broken) = first_broken(session, from)
             {
@@ -241,8 +235,8 @@ fn degrade_links(session: &mut dyn Session, plan: &Plan, random: &mut Stream) {
     session.command(Command::Link { from: None, to: None, profile }).ok();
 }
 
-/// Repairs links, disks and clock rates, and restarts or resumes every node. Byzantine nodes become correct if `heal_liars` is set.
-fn heal(session: &mut dyn Session, heal_liars: bool) {
+/// Repairs links, disks and clock rates, and restarts or resumes every node. Byzantine nodes become correct if the plan says so.
+fn heal(session: &mut dyn Session, plan: &Plan) {
     let frame = session.frame(&Lens::BARE);
     let mut commands = vec![
         Command::Manual(false),
@@ -258,14 +252,10 @@ fn heal(session: &mut dyn Session, heal_liars: bool) {
         if node.disk != DiskState::Works {
             commands.push(Command::Disk { node: id, deed: DiskDeed::Mend });
         }
-        if heal_liars && node.behaviour.is_some() {
+        if plan.heal_liars && node.behaviour.is_some() {
             commands.push(Command::Byzantine { node: id, behaviour: 0 });
         }
-        match node.status {
-            Status::Up => {}
-            Status::Paused => commands.push(Command::Resume(id)),
-            Status::Crashed => commands.push(Command::Restart(id)),
-        }
+        commands.extend(recovery(node));
     }
     for command in commands {
         session.command(command).ok();
@@ -307,9 +297,4 @@ fn await_goals(
             Ran::Reached | Ran::OutOfSteps => {}
         }
     }
-}
-
-/// Returns the command that cuts the links between two groups of nodes.
-fn cut(from: Vec<NodeId>, to: Vec<NodeId>, ways: Ways, fate: CutFate) -> Command {
-    Command::Cut { from, to, ways, fate }
 }

@@ -3,12 +3,12 @@
 //! The model checker is exhaustive within its bounds, but it ignores time, and a violation may need more events than the bounds
 //! allow. The random runs are ordinary timed runs with slow and lossy links, partitions and pauses. A failing one is shrunk.
 
-use super::shrink::{Shrinking, truncated};
-use super::{ExtraFaults, Plan, broken_after, inject_faults};
+use super::{ExtraFaults, Plan, broken_after, inject_faults, shrink};
 use crate::explore::{Bounds, Ending, Exploration, Job, Progress};
 use crate::recipe::Recipe;
 use crate::registry::Entry;
 use crate::registry::OpenError;
+use crate::search::Shortener;
 use crate::session::Session;
 use crate::view::Lens;
 use playground_engine::internal::Stream;
@@ -30,9 +30,9 @@ pub struct Search {
     /// Its protocol and recipe, from which each worker opens a run of its own.
     start: (Entry, Recipe),
     from: u64,
-    futures_max: u32,
-    far: SearchProgress,
-    shrinking: Option<(Shrinking, &'static str)>,
+    random_runs_max: u32,
+    counts: SearchProgress,
+    shrinking: Option<(Shortener, &'static str)>,
     found: Option<Counterexample>,
 }
 
@@ -67,14 +67,14 @@ impl Search {
     /// # Errors
     /// Fails when [`Entry::explore`] does.
     pub fn open(entry: &Entry, recipe: &Recipe, bounds: Bounds) -> Result<Self, OpenError> {
-        let futures_max = bounds.futures;
+        let random_runs_max = bounds.futures;
         Ok(Self {
             exploration: entry.explore(recipe, bounds)?,
             session: entry.open(recipe)?,
             start: (*entry, recipe.clone()),
             from: recipe.length,
-            futures_max,
-            far: SearchProgress::default(),
+            random_runs_max,
+            counts: SearchProgress::default(),
             shrinking: None,
             found: None,
         })
@@ -96,20 +96,21 @@ impl Search {
             return true;
         }
         if self.exploration.progress().ended == Some(Ending::Violation)
-            && self.far.passed_over < REJECTED_PATHS_MAX
+            && self.counts.passed_over < REJECTED_PATHS_MAX
         {
             self.follow();
             return self.is_running();
         }
         match self.shrinking.take() {
-            Some((mut shrinking, property)) => {
-                if shrinking.advance(&mut *self.session) {
-                    self.shrinking = Some((shrinking, property));
+            Some((mut shortener, property)) => {
+                if shrink::advance(&mut shortener) {
+                    self.shrinking = Some((shortener, property));
                 } else {
-                    self.keep(property, &shrinking.best);
+                    self.session = self.reopen(&shortener.best().recipe);
+                    self.found = self.counterexample_here(property);
                 }
             }
-            None if self.far.futures < self.futures_max => {
+            None if self.counts.futures < self.random_runs_max => {
                 let may_fail = workers <= 1 || self.skip_to_failing_run(workers, each);
                 if may_fail {
                     self.play_random_run();
@@ -117,14 +118,14 @@ impl Search {
             }
             None => {}
         }
-        self.far.is_shrinking = self.shrinking.is_some();
+        self.counts.is_shrinking = self.shrinking.is_some();
         self.is_running()
     }
 
     fn is_running(&self) -> bool {
         let is_exploring = self.exploration.progress().ended.is_none();
         self.found.is_none()
-            && (is_exploring || self.shrinking.is_some() || self.far.futures < self.futures_max)
+            && (is_exploring || self.shrinking.is_some() || self.counts.futures < self.random_runs_max)
     }
 
     /// Replays the model checker's counterexample as a timed run. If that fails, the model checker skips it and continues.
@@ -135,8 +136,8 @@ impl Search {
             self.found = self.counterexample_here(found.property);
             return;
         }
-        self.far.passed_over += 1;
-        if self.far.passed_over < REJECTED_PATHS_MAX {
+        self.counts.passed_over += 1;
+        if self.counts.passed_over < REJECTED_PATHS_MAX {
             self.exploration.pass_over();
         }
     }
@@ -159,8 +160,9 @@ impl Search {
 
     /// Plays a batch of random runs on several workers, and counts those before the first that fails. Returns whether one failed.
     fn skip_to_failing_run(&mut self, workers: usize, each: &dyn Fn(Vec<Job<'_>>)) -> bool {
-        let first = self.far.futures;
-        let end = first.saturating_add(RUNS_PER_WORKER.saturating_mul(workers as u32)).min(self.futures_max);
+        let first = self.counts.futures;
+        let end =
+            first.saturating_add(RUNS_PER_WORKER.saturating_mul(workers as u32)).min(self.random_runs_max);
         let (entry, recipe) = &self.start;
         let mut failing = vec![None; workers];
         let jobs = (first..end).zip(&mut failing).map(|(own_first, failing)| -> Job<'_> {
@@ -172,38 +174,31 @@ impl Search {
         });
         each(jobs.collect());
         let first_failing = failing.into_iter().flatten().min();
-        self.far.futures = first_failing.unwrap_or(end);
+        self.counts.futures = first_failing.unwrap_or(end);
         first_failing.is_some()
     }
 
     /// Plays the next random run, and starts to shrink it if it fails.
     fn play_random_run(&mut self) {
-        let (session, number) = (&mut *self.session, self.far.futures);
-        self.far.futures += 1;
-        if let Some((property, length)) = random_run(session, self.from, number) {
-            let recipe = truncated(session.recipe(), length);
-            self.shrinking = Some((Shrinking::new(recipe, self.from, property), property));
+        let (session, number) = (&mut *self.session, self.counts.futures);
+        self.counts.futures += 1;
+        let Some((property, step)) = random_run(session, self.from, number) else { return };
+        session.seek(step);
+        match Shortener::for_failure(self.reopen(&self.session.recipe_here()), self.from, property) {
+            Some(shortener) => self.shrinking = Some((shortener, property)),
+            None => self.found = self.counterexample_here(property),
         }
     }
 
-    /// Replays the shrunk recipe and stores it as the counterexample.
-    fn keep(&mut self, property: &'static str, recipe: &Recipe) {
-        let session = &mut *self.session;
-        session.timeline_mut().rewind(self.from);
-        let rest = recipe.commands.iter().filter(|(step, _)| *step >= self.from);
-        for (step, command) in rest {
-            session.seek(*step);
-            session.command(command.clone()).ok();
-        }
-        session.seek(recipe.length);
-        self.found = self.counterexample_here(property);
+    fn reopen(&self, recipe: &Recipe) -> Box<dyn Session> {
+        self.start.0.open(recipe).expect("the search has played this run")
     }
 
     /// Returns the run up to the current step as a counterexample, if `property` has failed.
     fn counterexample_here(&self, property: &str) -> Option<Counterexample> {
         let verdicts = self.session.frame(&Lens::BARE).verdicts;
         let broken = verdicts.into_iter().find(|verdict| verdict.id == property && !verdict.holds)?;
-        let recipe = truncated(self.session.recipe(), self.session.present());
+        let recipe = self.session.recipe_here();
         let witness = broken.witness.unwrap_or_default();
         Some(Counterexample { property: broken.id, text: broken.text, witness, recipe })
     }
@@ -215,7 +210,7 @@ impl Search {
 
     /// Returns the progress of the random runs and of shrinking.
     pub fn far(&self) -> SearchProgress {
-        self.far
+        self.counts
     }
 
     /// Returns the counterexample, if one was found.

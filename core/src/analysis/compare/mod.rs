@@ -24,10 +24,10 @@ use script::REQUEST_TIMEOUT_MS;
 /// Maximum number of faulty servers that a comparison can be sized for.
 pub const FAULTY_MAX: u64 = 3;
 
-/// The results of one contestant for one script.
+/// The results of one system for one script.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Row {
-    /// The contestant's title.
+    /// The system's title.
     pub title: &'static str,
     /// Number of servers.
     pub servers: u64,
@@ -54,43 +54,43 @@ pub struct Row {
     pub link: String,
 }
 
-/// Plays a script for one contestant.
+/// Plays a script for one system.
 ///
 /// `entry` is its protocol, and `faulty` how many faulty servers it is to tolerate, 1 to [`FAULTY_MAX`].
 ///
 /// # Errors
-/// Fails if the protocol rejects the contestant's parameters.
+/// Fails if the protocol rejects the system's parameters.
 pub fn compare(
     entry: &Entry,
     script: &Script,
-    contestant: &Contestant,
+    system: &Contestant,
     faulty: u64,
     seed: u64,
 ) -> Result<Row, OpenError> {
     let faulty = faulty.clamp(1, FAULTY_MAX);
-    let servers = contestant.servers_per_fault * faulty + 1;
-    let mut recipe = Recipe { seed, ..Recipe::new(contestant.slug) };
+    let servers = system.servers_per_fault * faulty + 1;
+    let mut recipe = Recipe { seed, ..Recipe::new(system.slug) };
     recipe.params.push(("n".into(), servers));
-    recipe.params.extend(contestant.params.iter().map(|(id, value)| ((*id).into(), *value)));
-    recipe.params.extend(contestant.redundant_roles.iter().map(|id| ((*id).into(), faulty + 1)));
+    recipe.params.extend(system.params.iter().map(|(id, value)| ((*id).into(), *value)));
+    recipe.params.extend(system.redundant_roles.iter().map(|id| ((*id).into(), faulty + 1)));
     let mut sum = Totals::default();
     let wanted_us = |command| script.first_us + command * script.every_us;
-    if contestant.run_per_command {
+    if system.run_per_command {
         let mut client = StandInClient { servers: faulty + 1, ..StandInClient::default() };
         for command in 0..script.commands {
             let begins = Recipe { seed: seed.wrapping_add(command), ..recipe.clone() };
-            let play = |asks: &[Request]| play(entry, script, contestant, &begins, asks);
+            let play = |requests: &[Request]| play(entry, script, system, &begins, requests);
             let (session, answered_us) = client.ask(command, wanted_us(command), script.ends_us, &play)?;
             sum.add(&*session, &*play(&[])?, &[(wanted_us(command), answered_us)]);
         }
     } else {
-        let asks =
+        let requests =
             (0..script.commands).map(|command| Request { at_us: wanted_us(command), receiver: 0, command });
-        let session = play(entry, script, contestant, &recipe, &asks.collect::<Vec<_>>())?;
+        let session = play(entry, script, system, &recipe, &requests.collect::<Vec<_>>())?;
         let answers = session.operations().iter().map(asked_and_answered).collect::<Vec<_>>();
-        sum.add(&*session, &*play(entry, script, contestant, &recipe, &[])?, &answers);
+        sum.add(&*session, &*play(entry, script, system, &recipe, &[])?, &answers);
     }
-    Ok(sum.row(contestant.title, servers, script))
+    Ok(sum.row(system.title, servers, script))
 }
 
 /// Stands in for the client of a protocol that has none. It submits one command at a time to the server that answered last, and
@@ -118,18 +118,18 @@ impl StandInClient {
         play: &Play<'_>,
     ) -> Result<(Box<dyn Session>, Option<u64>), OpenError> {
         let mut at_us = wanted_us.max(self.free_at_us);
-        let (mut asks, mut session, mut answer) = (vec![], play(&[])?, None);
+        let (mut requests, mut session, mut answer) = (vec![], play(&[])?, None);
         // Each server is asked only once, because it keeps retrying by itself.
         for nth in 0..self.servers {
             if at_us >= ends_us || answer.is_some_and(|(answered_us, _)| answered_us <= at_us) {
                 break;
             }
-            asks.push(Request { at_us, receiver: (self.first + nth) % self.servers, command });
-            session = play(&asks)?;
+            requests.push(Request { at_us, receiver: (self.first + nth) % self.servers, command });
+            session = play(&requests)?;
             let answers = session.operations().into_iter().filter_map(|operation| {
                 let (asked_us, answered_us) = asked_and_answered(&operation);
-                let ask = asks.iter().find(|ask| ask.at_us == asked_us)?;
-                Some((answered_us?, ask.receiver))
+                let request = requests.iter().find(|request| request.at_us == asked_us)?;
+                Some((answered_us?, request.receiver))
             });
             answer = answers.min();
             at_us += REQUEST_TIMEOUT_MS * MS;

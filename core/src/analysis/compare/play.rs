@@ -24,29 +24,29 @@ pub(super) struct Request {
 pub(super) fn play(
     entry: &Entry,
     script: &Script,
-    contestant: &Contestant,
+    system: &Contestant,
     begins: &Recipe,
-    asks: &[Request],
+    requests: &[Request],
 ) -> Result<Box<dyn Session>, OpenError> {
     let mut session = entry.open(begins)?;
-    let text = text(session.meta(), script, contestant, asks);
+    let text = text(session.meta(), script, system, requests);
     // If the run exceeds the step limit, the part that was played is compared.
     let _ = play_what_fits(&mut *session, &text);
     Ok(session)
 }
 
 /// Returns the script in the run language. A fault comes before a command that has the same time.
-fn text(meta: &Meta, script: &Script, contestant: &Contestant, asks: &[Request]) -> String {
+fn text(meta: &Meta, script: &Script, system: &Contestant, requests: &[Request]) -> String {
     let mut text = String::new();
     let mut line = |at_us: u64, line: &str| text.extend(["at ", &time_text(at_us), " ", line, "\n"]);
     let mut faults = script.faults.iter().peekable();
-    let asks = asks.iter().map(|ask| {
-        let Request { at_us, receiver, command } = ask;
-        (*at_us, format!("{}{} {}", contestant.asked, receiver + 1, command_text(meta, *command)))
+    let requests = requests.iter().map(|request| {
+        let Request { at_us, receiver, command } = request;
+        (*at_us, format!("{}{} {}", system.asked, receiver + 1, command_text(meta, *command)))
     });
-    for (at_us, command) in asks.chain([(script.ends_us, "open here".into())]) {
+    for (at_us, command) in requests.chain([(script.ends_us, "open here".into())]) {
         while let Some((fault_us, fault)) = faults.next_if(|(fault_us, _)| *fault_us <= at_us) {
-            let fault = fault.replace("LEADER", contestant.leader).replace("FOLLOWER", contestant.follower);
+            let fault = fault.replace("LEADER", system.leader).replace("FOLLOWER", system.follower);
             line(*fault_us, &fault);
         }
         line(at_us, &command);
@@ -75,19 +75,18 @@ mod tests {
     use crate::protocols::paxos::Paxos;
     use crate::protocols::raft::Raft;
 
-    fn text_of(meta: &Meta, asks: &[Request]) -> String {
+    fn text_of(meta: &Meta, requests: &[Request]) -> String {
         let script = SCRIPTS.iter().find(|script| script.id == "leader-cut-off").expect("it is there");
-        let contestant =
-            CONTESTANTS.iter().find(|contestant| contestant.slug == meta.slug).expect("it is there");
-        text(meta, script, contestant, asks)
+        let system = CONTESTANTS.iter().find(|system| system.slug == meta.slug).expect("it is there");
+        text(meta, script, system, requests)
     }
 
     #[test]
     fn a_script_is_translated_for_each_protocol() {
-        let asks = [(2_000_000, 0, 1), (2_100_000, 0, 2)];
-        let asks = asks.map(|(at_us, receiver, command)| Request { at_us, receiver, command });
+        let requests = [(2_000_000, 0, 1), (2_100_000, 0, 2)];
+        let requests = requests.map(|(at_us, receiver, command)| Request { at_us, receiver, command });
         let raft = "at 2 s cut leader | others\nat 2 s c1 puts y 2\nat 2.1 s c1 puts z 3\nat 4 s heal\nat 9 s open here\n";
-        assert_eq!(text_of(&Raft::META, &asks), raft);
+        assert_eq!(text_of(&Raft::META, &requests), raft);
         let paxos = "at 2 s cut p1, a1, l1 | others\nat 4 s heal\nat 9 s open here\n";
         assert_eq!(text_of(&Paxos::META, &[]), paxos);
     }

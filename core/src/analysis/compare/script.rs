@@ -2,7 +2,7 @@
 
 use crate::time::MS;
 
-/// A script that every contestant plays.
+/// A script that every system plays.
 #[derive(Debug)]
 pub struct Script {
     /// Stable identifier.
@@ -18,7 +18,7 @@ pub struct Script {
     /// Time between two commands, in microseconds.
     pub every_us: u64,
     /// The faults, each with its time in microseconds, as lines of the run language ([`crate::script`]). `LEADER` and `FOLLOWER`
-    /// are replaced with each contestant's terms for the current leader and for another server.
+    /// are replaced with each system's terms for the current leader and for another server.
     pub faults: &'static [(u64, &'static str)],
     /// End time, in microseconds.
     pub ends_us: u64,
@@ -102,7 +102,7 @@ pub struct Contestant {
     pub(super) follower: &'static str,
 }
 
-/// Client parameters. All contestants use the same request timeout; otherwise the outage times would only compare timeouts.
+/// Client parameters. All systems use the same request timeout; otherwise the outage times would only compare timeouts.
 const CLIENT: [(&str, u64); 2] = [("clients", 1), ("request-timeout-ms", REQUEST_TIMEOUT_MS)];
 /// Request timeout, in milliseconds. For a protocol without clients, the time before the next server is tried.
 pub(super) const REQUEST_TIMEOUT_MS: u64 = 250;

@@ -1,13 +1,13 @@
 //! Removes the actions that a run does not need for its outcome, by delta debugging (Zeller and Hildebrandt 2002).
 
-use super::actions::{TimedAction, Trial, TrialEnd, actions_of};
 use super::error::SearchError;
 use super::outcome::{BadRun, Outcome};
+use crate::analysis::replay::{TimedAction, Trial, TrialEnd, actions_of};
 use crate::recipe::Recipe;
 use crate::registry::Entry;
 use crate::script::Predicate;
 use crate::session::Session;
-use crate::time::MS;
+use crate::time::{MS, Time};
 use serde::{Deserialize, Serialize};
 
 /// A shorter run may reach its outcome this much later than the original, or by a quarter of its time if that is more.
@@ -54,12 +54,23 @@ pub struct Shortener {
     actions: Vec<TimedAction>,
     /// The number of those with which the session's run still begins.
     shared: usize,
-    /// The number of actions that an attempt removes, and the index of the first.
-    width: usize,
+    /// Whether actions may also move to earlier times.
+    may_move: bool,
+    pass: Pass,
+    /// The index of the first action that the next attempt changes.
     at: usize,
     /// Whether an attempt of this pass has succeeded.
-    has_removed: bool,
+    has_improved: bool,
     progress: ShortenProgress,
+}
+
+/// What each attempt of one pass over the actions tries.
+#[derive(Clone, Copy)]
+enum Pass {
+    /// To remove this many consecutive actions.
+    Remove(usize),
+    /// To save steps by halving the time before an action.
+    MoveEarlier,
 }
 
 impl Shortener {
@@ -78,6 +89,21 @@ impl Shortener {
         Ok(shortener)
     }
 
+    /// Starts to shorten a session's run, so that a property fails at the same step or sooner. Actions may also move
+    /// earlier. Commands before step `from` stay. Returns `None` if the property has not failed.
+    pub(crate) fn for_failure(mut session: Box<dyn Session>, from: u64, property: &str) -> Option<Self> {
+        let findings = session.findings();
+        let verdict = findings.property(property)?;
+        let step = session.seek(verdict.failure.as_ref()?.step);
+        // A shorter run may violate an assumption only if this one does.
+        let ending = if verdict.violated_assumption().is_some() { "has failed" } else { "is broken" };
+        let outcome = Outcome::ever(&format!("{property} {ending}"));
+        let predicate = Predicate::parse(&*session, &outcome.condition).ok()?;
+        let mut shortener = Self::resume(session, from, outcome, predicate);
+        (shortener.trial.step_max, shortener.may_move) = (step, true);
+        Some(shortener)
+    }
+
     /// Starts from a session at the step that has the outcome. Commands before step `from` stay.
     pub(super) fn resume(
         mut session: Box<dyn Session>,
@@ -89,13 +115,17 @@ impl Shortener {
         let extra_us =
             if outcome.at_end { 0 } else { EXTRA_TIME_MIN_US.max(now.since(session.time_of(from)) / 4) };
         let step_max = present + (present - from) + EXTRA_STEPS;
-        let trial =
-            Trial { predicate, since: from, at_end: outcome.at_end, until: now.after(extra_us), step_max };
+        let trial = Trial {
+            predicate: Some(predicate),
+            since: from,
+            at_end: outcome.at_end,
+            ..Trial::new(now.after(extra_us), step_max)
+        };
         let actions = actions_of(&mut *session, from);
         let count = actions.len();
         let progress =
             ShortenProgress { actions_before: count, actions: count, attempts: 0, is_minimal: count == 0 };
-        let (best, width) = (session.recipe_here(), count.div_ceil(2));
+        let (best, pass) = (session.recipe_here(), Pass::Remove(count.div_ceil(2)));
         Self {
             session,
             outcome,
@@ -103,9 +133,10 @@ impl Shortener {
             best,
             actions,
             shared: count,
-            width,
+            may_move: false,
+            pass,
             at: 0,
-            has_removed: false,
+            has_improved: false,
             progress,
         }
     }
@@ -115,32 +146,58 @@ impl Shortener {
         if self.progress.is_minimal {
             return false;
         }
-        if self.attempt() {
+        let (candidate, width, steps_max) = match self.pass {
+            Pass::Remove(width) => (self.without(width), width, u64::MAX),
+            Pass::MoveEarlier => (self.moved_earlier(), 1, self.best.length - 1),
+        };
+        if self.attempt(&candidate) && self.session.present() <= steps_max {
             self.best = self.session.recipe_here();
             self.actions = actions_of(&mut *self.session, self.trial.since);
-            (self.shared, self.has_removed) = (self.actions.len(), true);
+            (self.shared, self.has_improved) = (self.actions.len(), true);
             self.progress.actions = self.actions.len();
         } else {
-            self.at += self.width;
+            self.at += width;
         }
         if self.at >= self.actions.len() {
-            // Removing one action can make an earlier one unnecessary, so single removals are repeated.
-            self.progress.is_minimal = self.actions.is_empty() || (self.width == 1 && !self.has_removed);
-            (self.width, self.at, self.has_removed) = ((self.width / 2).max(1), 0, false);
+            match self.next_pass() {
+                Some(pass) => (self.pass, self.at, self.has_improved) = (pass, 0, false),
+                None => self.progress.is_minimal = true,
+            }
         }
         !self.progress.is_minimal
     }
 
-    /// Plays the run without the next group of actions, from the last action that the session's run shares with it.
-    fn attempt(&mut self) -> bool {
+    fn next_pass(&self) -> Option<Pass> {
+        match self.pass {
+            _ if self.actions.is_empty() => None,
+            Pass::Remove(width @ 2..) => Some(Pass::Remove(width / 2)),
+            // One change can make an earlier action unnecessary, so single removals are repeated.
+            _ if self.has_improved => Some(Pass::Remove(1)),
+            Pass::Remove(_) => self.may_move.then_some(Pass::MoveEarlier),
+            Pass::MoveEarlier => None,
+        }
+    }
+
+    fn without(&self, width: usize) -> Vec<TimedAction> {
+        [&self.actions[..self.at], &self.actions[self.actions.len().min(self.at + width)..]].concat()
+    }
+
+    fn moved_earlier(&mut self) -> Vec<TimedAction> {
+        let before = match self.actions[..self.at].last() {
+            Some(previous) => previous.at,
+            None => self.session.time_of(self.trial.since),
+        };
+        let (mut actions, by_us) = (self.actions.clone(), self.actions[self.at].at.since(before) / 2);
+        actions[self.at..].iter_mut().for_each(|action| action.at = Time(action.at.us() - by_us));
+        actions
+    }
+
+    /// Plays other actions, from the last one that the session's run shares with them. Returns whether they reach the outcome.
+    fn attempt(&mut self, candidate: &[TimedAction]) -> bool {
         self.progress.attempts += 1;
-        let kept = self.shared.min(self.at);
-        let previous = self.actions[..kept].last();
-        let start = previous.map_or(self.trial.since, |last| last.step + 1);
-        self.session.timeline_mut().rewind(start);
-        let after = self.actions.len().min(self.at + self.width);
-        let actions = self.actions[kept..self.at].iter().chain(&self.actions[after..]);
-        let is_reached = self.trial.play(&mut *self.session, previous, actions) == TrialEnd::Reached;
+        let (kept, rest) = candidate.split_at(self.shared.min(self.at));
+        self.session.timeline_mut().rewind(kept.last().map_or(self.trial.since, |last| last.step + 1));
+        let is_reached = self.trial.play(&mut *self.session, kept.last(), rest) == TrialEnd::Reached;
         // The replay leaves out waits that the original did not need, which moves later steps.
         let replayed = self.session.recipe_here().commands;
         let equal = replayed.iter().zip(&self.best.commands).take_while(|(one, other)| one == other);

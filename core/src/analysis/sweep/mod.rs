@@ -1,4 +1,7 @@
 //! Seed sweeps: repeats a run's user commands at the same times under many seeds, so that each run can be measured.
+//!
+//! Under another seed another node leads, so the commands are repeated as text of the run language, which can name “the leader”.
+//! [`replay`](crate::replay) keeps each command at its node.
 
 mod interventions;
 mod spread;

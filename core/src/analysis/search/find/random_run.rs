@@ -1,15 +1,11 @@
 //! A random continuation of a run within a budget of faults and operations.
 
 use super::{FaultKind, FindQuery};
-use crate::action::{Command, CutFate, Ways};
-use crate::analysis::search::actions::flights;
-use crate::id::NodeId;
-use crate::protocol::{ArgSpec, OperationKind, TO};
+use crate::action::Command;
+use crate::analysis::faults::{Draw, Generator, is_leading, nodes_where};
 use crate::script::Predicate;
 use crate::session::Session;
-use crate::time::MS;
-use crate::view::MemberKind;
-use crate::view::{Frame, Lens, MarkKind, NodeFrame, Rank, Status};
+use crate::view::{Frame, Lens, MarkKind, MemberKind, Status};
 use playground_engine::internal::Stream;
 
 #[derive(Clone, Copy)]
@@ -106,118 +102,43 @@ impl RandomRun<'_> {
 
     fn act(&mut self, kind: Kind) -> bool {
         let frame = self.session.frame(&Lens::BARE);
-        let command = match kind {
-            Kind::Fault => self.fault(&frame),
-            Kind::Operation => self.operation(&frame),
-            Kind::Repair => self.repair(&frame),
-        };
-        command.is_some_and(|command| self.apply(command))
-    }
-
-    fn pick<T>(&mut self, from: impl IntoIterator<Item = T>) -> Option<T> {
-        let from: Vec<T> = from.into_iter().collect();
-        let index = self.random.below(from.len() as u32);
-        from.into_iter().nth(index as usize)
-    }
-
-    /// Picks a running node, of a kind if one is given. Half the time it is a leader, if there is one.
-    fn node<'f>(&mut self, frame: &'f Frame, kind: Option<MemberKind>) -> Option<&'f NodeFrame> {
-        let able = || {
-            frame
-                .nodes
-                .iter()
-                .filter(|node| node.status == Status::Up && kind.is_none_or(|kind| node.kind == kind))
-        };
-        let leader = if self.random.below(2) == 0 {
-            self.pick(able().filter(|node| node.view.rank == Rank::Leads))
-        } else {
-            None
-        };
-        leader.or_else(|| self.pick(able()))
-    }
-
-    fn fault(&mut self, frame: &Frame) -> Option<Command> {
-        let member = (self.random.below(4) > 0).then_some(MemberKind::Server);
-        let node = self.node(frame, member)?.id;
-        let behaviours = self.session.meta().behaviours.len() as u32;
-        let message = self.pick(flights(self.session)).map(|(id, _)| id);
-        let weight = |kind: FaultKind| match kind {
-            FaultKind::Drop | FaultKind::Delay | FaultKind::Copy if message.is_none() => 0,
-            FaultKind::Byzantine if behaviours == 0 => 0,
-            FaultKind::Crash | FaultKind::Cut | FaultKind::Byzantine => 4,
-            FaultKind::Pause | FaultKind::Drop | FaultKind::Clock => 2,
-            FaultKind::Delay | FaultKind::Copy => 1,
-        };
-        let kinds = self.kinds.iter().flat_map(|kind| std::iter::repeat_n(*kind, weight(*kind)));
-        Some(match self.pick(kinds)? {
-            FaultKind::Crash => Command::Crash(node),
-            FaultKind::Cut => self.cut(frame, node),
-            FaultKind::Pause => Command::Pause(node),
-            FaultKind::Drop => Command::Drop(message?),
-            FaultKind::Delay => Command::Delay { message: message?, by_us: MS << self.random.between(4, 12) },
-            FaultKind::Copy => Command::Duplicate(message?),
-            FaultKind::Clock if self.random.below(2) == 0 => {
-                Command::ClockSpeed { node, percent: self.pick([25, 50, 200])? }
+        let mut generator = Generator::new(self.session.meta(), &frame, &mut self.random);
+        let commands = match kind {
+            Kind::Fault => {
+                fault(&mut generator, &frame, self.kinds, !self.session.meta().behaviours.is_empty())
             }
-            FaultKind::Clock => Command::ClockJump {
-                node,
-                by_us: self.pick([-1, 1])? * (MS << self.random.between(6, 14)).cast_signed(),
-            },
-            FaultKind::Byzantine => {
-                Command::Byzantine { node, behaviour: 1 + self.random.below(behaviours) as u8 }
+            Kind::Operation => {
+                generator.draw(Draw::ReadOrWrite(self.operations)).inspect(|_| self.operations += 1)
             }
-        })
-    }
-
-    /// Returns a partition that has `node` on one side: alone, or with a random part of the others.
-    fn cut(&mut self, frame: &Frame, node: NodeId) -> Command {
-        let is_alone = self.random.below(3) == 0;
-        let (from, to) = frame
-            .nodes
-            .iter()
-            .map(|own| own.id)
-            .partition(|id| *id == node || !is_alone && self.random.below(3) == 0);
-        Command::Cut { from, to, ways: Ways::Both, fate: CutFate::Lose }
-    }
-
-    fn repair(&mut self, frame: &Frame) -> Option<Command> {
-        let of_nodes = frame.nodes.iter().filter_map(|node| match node.status {
-            Status::Crashed => Some(Command::Restart(node.id)),
-            Status::Paused => Some(Command::Resume(node.id)),
-            Status::Up => None,
-        });
-        self.pick(of_nodes.chain((!frame.cuts.is_empty()).then_some(Command::HealAll)))
-    }
-
-    /// Returns an operation. The first is usually a write, and most others are a read or a write, since anomalies need those.
-    fn operation(&mut self, frame: &Frame) -> Option<Command> {
-        let all = (0..=u8::MAX).zip(self.session.meta().operations);
-        let wanted = match self.random.below(8) {
-            0 | 1 => None,
-            2..=4 if self.operations > 0 => Some(OperationKind::Read),
-            _ => Some(OperationKind::Write),
+            Kind::Repair => generator.repair().map(|command| vec![command]),
         };
-        let (operation, spec) =
-            all.clone().find(|(_, spec)| Some(spec.kind) == wanted).or_else(|| self.pick(all))?;
-        let node = self.node(frame, Some(spec.on))?;
-        self.operations += 1;
-        let args = spec.args.iter().map(|arg| self.argument(frame, node, arg)).collect();
-        Some(Command::Operate { node: node.id, operation, args })
+        commands.into_iter().flatten().any(|command| self.apply(command))
     }
+}
 
-    /// Returns an argument. It is usually the default, so that operations meet on one key, and each write has its own value.
-    fn argument(&mut self, frame: &Frame, asked: &NodeFrame, arg: &ArgSpec) -> u64 {
-        let others = frame.nodes.iter().filter(|node| arg.id != TO || node.id != asked.id);
-        let names: Vec<&str> = others.map(|node| node.name.as_str()).collect();
-        match arg.naming(&names) {
-            Some(named) if arg.id == TO || self.random.below(2) == 0 => {
-                self.pick(named).unwrap_or(arg.default)
-            }
-            None if arg.id == "value" && arg.takes(arg.default + self.operations) => {
-                arg.default + self.operations
-            }
-            None if self.random.below(8) == 0 => self.random.between(0, arg.max),
-            _ => arg.default,
+/// Draws a fault of one of these kinds. Its node is up, usually a server, and often a leader.
+fn fault(
+    generator: &mut Generator<'_>,
+    frame: &Frame,
+    kinds: &[FaultKind],
+    may_lie: bool,
+) -> Option<Vec<Command>> {
+    let is_any = generator.one_in(4);
+    let nodes =
+        nodes_where(frame, &|node| node.status == Status::Up && (is_any || node.kind == MemberKind::Server));
+    generator.aim_at_node(&nodes, is_leading)?;
+    let on_message = u32::from(generator.aim_at_message().is_some());
+    let weights = kinds.iter().map(|kind| match kind {
+        FaultKind::Crash => (4, Draw::Crash),
+        FaultKind::Cut => (4, Draw::Isolate),
+        FaultKind::Pause => (2, Draw::Pause),
+        FaultKind::Drop => (2 * on_message, Draw::Drop),
+        FaultKind::Delay => (on_message, Draw::LongDelay),
+        FaultKind::Copy => (on_message, Draw::Duplicate),
+        FaultKind::Clock => {
+            (2, Draw::OneOf(&[(1, Draw::ClockSpeed(&[25, 50, 200])), (1, Draw::LongClockJump)]))
         }
-    }
+        FaultKind::Byzantine => (4 * u32::from(may_lie), Draw::Byzantine),
+    });
+    generator.draw(Draw::OneOf(&weights.collect::<Vec<_>>()))
 }

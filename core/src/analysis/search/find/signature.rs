@@ -1,7 +1,7 @@
 //! Tells runs apart by what happens in them, whatever the nodes are called and whenever it happens.
 
 use crate::action::Command;
-use crate::analysis::search::actions::{actions_of, flights, message_of};
+use crate::analysis::replay::{actions_of, message_of};
 use crate::fingerprint::Fingerprint;
 use crate::id::NodeId;
 use crate::session::Session;
@@ -40,8 +40,9 @@ fn describe(session: &dyn Session, command: &Command) -> u64 {
         | Command::ClockJump { node, .. }
         | Command::ClockSpeed { node, .. } => (0, role(node)),
         _ => {
-            let message =
-                message_of(command).and_then(|id| flights(session).into_iter().find(|(own, _)| *own == id));
+            let message = message_of(command).and_then(|id| {
+                session.timeline().messages_in_flight().into_iter().find(|(own, _)| *own == id)
+            });
             (message.map_or(0, |(_, (_, _, kind))| kind), "")
         }
     };

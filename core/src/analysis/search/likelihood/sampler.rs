@@ -2,7 +2,7 @@
 
 use super::curve::Point;
 use crate::action::Command;
-use crate::analysis::search::actions::{TimedAction, Trial, TrialEnd, actions_of};
+use crate::analysis::replay::{TimedAction, Trial, TrialEnd, actions_of};
 use crate::analysis::search::error::SearchError;
 use crate::analysis::search::outcome::{BadRun, Outcome};
 use crate::kernel::LinkProfile;
@@ -117,8 +117,11 @@ impl Sampler {
         let shared = session.seek(recipe.length);
         let extra_us = if outcome.at_end { 0 } else { EXTRA_TIME_MIN_US.max(at.us() / 2) };
         let until = until.unwrap_or(session.now().max(at.after(extra_us))).max(at);
-        let trial =
-            Trial { predicate, since: 0, at_end: outcome.at_end, until, step_max: 4 * shared + EXTRA_STEPS };
+        let trial = Trial {
+            predicate: Some(predicate),
+            at_end: outcome.at_end,
+            ..Trial::new(until, 4 * shared + EXTRA_STEPS)
+        };
         let experiment = Experiment { outcome, step, later: later.unwrap_or(LaterActions::All), until };
         let actions = actions_of(&mut *session, 0);
         let mut sampler = Self { experiment, trial, recipe: recipe.clone(), actions, session, shared };

@@ -1,0 +1,193 @@
+//! Draws random faults, repairs and operations. Each tool states its mix of them as a [`Draw`], a tree of weighted choices.
+
+mod operations;
+
+use crate::action::{Command, CutFate, DiskDeed, Ways};
+use crate::id::{MessageId, NodeId};
+use crate::protocol::Meta;
+use crate::time::MS;
+use crate::view::{Frame, NodeFrame, Rank, Status};
+use playground_engine::internal::Stream;
+
+/// What to draw. A variant without a description is the command of that name, aimed at the generator's node or message.
+#[derive(Clone, Copy)]
+pub(super) enum Draw<'a> {
+    /// One of these, with a probability in proportion to its weight.
+    OneOf(&'a [(u32, Draw<'a>)]),
+    /// Aims a draw at one of these nodes.
+    AtNode(&'a [NodeId], &'a Draw<'a>),
+    /// Aims a draw at any message in flight.
+    AtMessage(&'a Draw<'a>),
+    Crash,
+    Pause,
+    /// Restarts or resumes the node.
+    Recover,
+    Disk(DiskDeed),
+    /// Crashes the node, changes its disk, and restarts it.
+    DiskWhileDown(DiskDeed),
+    Byzantine,
+    Fire,
+    /// A drift of up to 2 %.
+    ClockDrift,
+    /// One of these speeds, in percent.
+    ClockSpeed(&'a [u8]),
+    /// One of this many offsets around zero, a microsecond apart.
+    ClockJump(u64),
+    /// A jump by a power of two from 64 ms to 16 s, in either direction.
+    LongClockJump,
+    /// A partition with the node on one side, alone or with some others.
+    Isolate,
+    /// A partition into any two sides. It may cut one direction only, or hold messages.
+    Split,
+    HealAll,
+    Drop,
+    Duplicate,
+    Deliver,
+    /// A delay of up to 200 ms.
+    Delay,
+    /// A delay by a power of two from 16 ms to 4 s.
+    LongDelay,
+    /// Any operation at any node, with arguments from their whole range.
+    AnyOperation,
+    /// Usually a read or a write of one key. Holds the number of operations before it.
+    ReadOrWrite(u64),
+}
+
+/// Draws commands for one step of a run.
+pub(super) struct Generator<'a> {
+    meta: &'static Meta,
+    frame: &'a Frame,
+    random: &'a mut Stream,
+    /// The targets of the next draw.
+    node: Option<NodeId>,
+    message: Option<MessageId>,
+}
+
+impl<'a> Generator<'a> {
+    pub(super) fn new(meta: &'static Meta, frame: &'a Frame, random: &'a mut Stream) -> Self {
+        Self { meta, frame, random, node: None, message: None }
+    }
+
+    /// Returns the commands of a draw, or `None` if it has no target.
+    pub(super) fn draw(&mut self, draw: Draw<'_>) -> Option<Vec<Command>> {
+        let (node, message) = (self.node, self.message);
+        let command = match draw {
+            Draw::OneOf(weights) => {
+                let all = weights.iter().flat_map(|(weight, draw)| (0..*weight).map(|_| *draw));
+                return self.pick(&all.collect::<Vec<_>>()).and_then(|draw| self.draw(draw));
+            }
+            Draw::AtNode(nodes, draw) => {
+                self.node = Some(self.pick(nodes)?);
+                return self.draw(*draw);
+            }
+            Draw::AtMessage(draw) => return self.aim_at_message().and_then(|_| self.draw(*draw)),
+            Draw::DiskWhileDown(deed) => {
+                let node = node?;
+                return Some(vec![
+                    Command::Crash(node),
+                    Command::Disk { node, deed },
+                    Command::Restart(node),
+                ]);
+            }
+            Draw::Crash => Command::Crash(node?),
+            Draw::Pause => Command::Pause(node?),
+            Draw::Recover => recovery(&self.frame.nodes[node?.index()])?,
+            Draw::Disk(deed) => Command::Disk { node: node?, deed },
+            Draw::Byzantine => {
+                Command::Byzantine { node: node?, behaviour: 1 + self.index(self.meta.behaviours) as u8 }
+            }
+            Draw::Fire => Command::Fire {
+                node: node?,
+                timer: self.index(&self.frame.nodes[node?.index()].timers) as u8,
+            },
+            Draw::ClockDrift => Command::ClockDrift { node: node?, ppm: self.around_zero(40_000) as i32 },
+            Draw::ClockSpeed(percents) => Command::ClockSpeed { node: node?, percent: self.pick(percents)? },
+            Draw::ClockJump(offsets) => Command::ClockJump { node: node?, by_us: self.around_zero(offsets) },
+            Draw::LongClockJump => {
+                let by_us = self.pick(&[-1, 1])? * (MS << self.random.between(6, 14)).cast_signed();
+                Command::ClockJump { node: node?, by_us }
+            }
+            Draw::Isolate => {
+                let (ids, is_alone) = (self.frame.nodes.iter().map(|node| node.id), self.one_in(3));
+                let (from, to) = ids.partition(|id| Some(*id) == node || !is_alone && self.one_in(3));
+                Command::Cut { from, to, ways: Ways::Both, fate: CutFate::Lose }
+            }
+            Draw::Split => {
+                let (from, to) = self.frame.nodes.iter().map(|node| node.id).partition(|_| self.one_in(2));
+                let ways = if self.one_in(3) { Ways::Forth } else { Ways::Both };
+                let fate = if self.one_in(3) { CutFate::Hold } else { CutFate::Lose };
+                Command::Cut { from, to, ways, fate }
+            }
+            Draw::HealAll => Command::HealAll,
+            Draw::Drop => Command::Drop(message?),
+            Draw::Duplicate => Command::Duplicate(message?),
+            Draw::Deliver => Command::Deliver(message?),
+            Draw::Delay => Command::Delay { message: message?, by_us: self.random.between(MS, 200 * MS) },
+            Draw::LongDelay => Command::Delay { message: message?, by_us: MS << self.random.between(4, 12) },
+            Draw::AnyOperation => self.any_operation()?,
+            Draw::ReadOrWrite(earlier) => self.read_or_write(earlier)?,
+        };
+        Some(vec![command])
+    }
+
+    /// Aims later draws at one of some nodes. Half the time it is a preferred one, if there is one.
+    pub(super) fn aim_at_node(
+        &mut self,
+        nodes: &[NodeId],
+        is_preferred: fn(&NodeFrame) -> bool,
+    ) -> Option<&'a NodeFrame> {
+        let preferred = nodes_where(self.frame, &|node| is_preferred(node) && nodes.contains(&node.id));
+        let first_choice = if self.one_in(2) { self.pick(&preferred) } else { None };
+        self.node = first_choice.or_else(|| self.pick(nodes));
+        self.frame.nodes.get(self.node?.index())
+    }
+
+    /// Aims later draws at any message in flight.
+    pub(super) fn aim_at_message(&mut self) -> Option<MessageId> {
+        self.message = self.frame.flights.get(self.index(&self.frame.flights)).map(|flight| flight.id);
+        self.message
+    }
+
+    /// Returns any repair that is possible: of a node that is down, or of all partitions.
+    pub(super) fn repair(&mut self) -> Option<Command> {
+        let mut repairs: Vec<_> = self.frame.nodes.iter().filter_map(recovery).collect();
+        repairs.extend((!self.frame.cuts.is_empty()).then_some(Command::HealAll));
+        self.pick(&repairs)
+    }
+
+    pub(super) fn one_in(&mut self, count: u32) -> bool {
+        self.random.below(count) == 0
+    }
+
+    /// Returns an index of a slice, or 0 if it is empty.
+    fn index<T>(&mut self, items: &[T]) -> usize {
+        self.random.below(items.len() as u32) as usize
+    }
+
+    fn pick<T: Clone>(&mut self, items: &[T]) -> Option<T> {
+        items.get(self.index(items)).cloned()
+    }
+
+    fn around_zero(&mut self, count: u64) -> i64 {
+        let count = u32::try_from(count).unwrap_or(u32::MAX);
+        i64::from(self.random.below(count)) - i64::from(count / 2)
+    }
+}
+
+pub(super) fn nodes_where(frame: &Frame, is_wanted: &dyn Fn(&NodeFrame) -> bool) -> Vec<NodeId> {
+    frame.nodes.iter().filter(|node| is_wanted(node)).map(|node| node.id).collect()
+}
+
+/// Returns the command that restarts or resumes a node, unless it is up.
+pub(super) fn recovery(node: &NodeFrame) -> Option<Command> {
+    match node.status {
+        Status::Up => None,
+        Status::Paused => Some(Command::Resume(node.id)),
+        Status::Crashed => Some(Command::Restart(node.id)),
+    }
+}
+
+/// Returns whether a node is up and has a leading role.
+pub(super) fn is_leading(node: &NodeFrame) -> bool {
+    node.status == Status::Up && node.view.rank == Rank::Leads
+}

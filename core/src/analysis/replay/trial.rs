@@ -1,0 +1,107 @@
+//! Plays actions at their times, and watches for an outcome.
+
+use super::{Ties, TimedAction};
+use crate::action::Command;
+use crate::script::Predicate;
+use crate::session::Session;
+use crate::time::Time;
+
+/// How a [`Trial`] ended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum TrialEnd {
+    /// The run has the outcome. The session is at the step that has it.
+    Reached,
+    /// The time is up, or nothing can happen any more, without the outcome.
+    Missed,
+    /// The step limit came first.
+    OutOfSteps,
+}
+
+/// The rules for playing actions and watching for an outcome.
+pub(crate) struct Trial {
+    /// The outcome, if there is one to watch for.
+    pub(crate) predicate: Option<Predicate>,
+    /// The step after which events count for the predicate.
+    pub(crate) since: u64,
+    /// Whether the predicate is tested only when the time is up.
+    pub(crate) at_end: bool,
+    /// The time at which a trial ends.
+    pub(crate) until: Time,
+    /// The step that a trial does not go beyond.
+    pub(crate) step_max: u64,
+    pub(crate) ties: Ties,
+}
+
+impl Trial {
+    /// Returns a trial without an outcome.
+    pub(crate) fn new(until: Time, step_max: u64) -> Self {
+        Self { predicate: None, since: 0, at_end: false, until, step_max, ties: Ties::Kept }
+    }
+
+    /// Continues a session from its head with actions at their times, skipping those that are not possible. `previous` is the last
+    /// action that its run already has.
+    pub(crate) fn play<'a>(
+        &self,
+        session: &mut dyn Session,
+        mut previous: Option<&'a TimedAction>,
+        actions: impl IntoIterator<Item = &'a TimedAction>,
+    ) -> TrialEnd {
+        let ended = actions.into_iter().take_while(|action| action.at <= self.until).find_map(|action| {
+            let events = match (self.ties, previous.replace(action)) {
+                (Ties::Kept, Some(last)) if last.at == action.at => {
+                    action.events_before.saturating_sub(last.events_before)
+                }
+                (Ties::Kept, _) => action.events_before,
+                (Ties::After, last) if action.step == last.map_or(0, |last| last.step + 1) => 0,
+                (Ties::After, _) => u64::MAX,
+            };
+            self.repeat(session, action, events)
+        });
+        let ended = ended.or_else(|| self.run_while(session, u64::MAX, |at| at <= self.until));
+        ended.unwrap_or_else(|| {
+            if self.at_end && self.has_outcome(session) { TrialEnd::Reached } else { TrialEnd::Missed }
+        })
+    }
+
+    /// Runs to an action's time, takes at most `events` steps at that time, and gives its command.
+    fn repeat(&self, session: &mut dyn Session, action: &TimedAction, events: u64) -> Option<TrialEnd> {
+        let ended = self.run_while(session, u64::MAX, |at| at < action.at);
+        ended.or_else(|| self.run_while(session, events, |at| at <= action.at)).or_else(|| {
+            let command = action.command_in(session).filter(|command| session.check(command).is_ok())?;
+            let by_us = action.at.since(session.now());
+            let wait = (by_us > 0).then_some(Command::Wait { by_us });
+            wait.into_iter()
+                .chain([command])
+                .find_map(|command| session.command(command).ok().and_then(|()| self.test(session)))
+        })
+    }
+
+    /// Takes at most `events_max` steps, as long as `is_due` accepts the time of the next.
+    fn run_while(
+        &self,
+        session: &mut dyn Session,
+        events_max: u64,
+        is_due: impl Fn(Time) -> bool,
+    ) -> Option<TrialEnd> {
+        for _ in 0..events_max {
+            if !session.next_at().is_some_and(&is_due) || !session.step() {
+                break;
+            }
+            if let Some(end) = self.test(session) {
+                return Some(end);
+            }
+        }
+        None
+    }
+
+    fn has_outcome(&self, session: &dyn Session) -> bool {
+        self.predicate.as_ref().is_some_and(|predicate| predicate.holds(session, self.since))
+    }
+
+    fn test(&self, session: &dyn Session) -> Option<TrialEnd> {
+        if !self.at_end && self.has_outcome(session) {
+            return Some(TrialEnd::Reached);
+        }
+        (session.present() >= self.step_max).then_some(TrialEnd::OutOfSteps)
+    }
+}
