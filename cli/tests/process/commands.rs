@@ -119,6 +119,7 @@ fn an_exploration_finds_a_twin_and_its_link_shows_it() {
         "depth",
         "distinct",
         "futures",
+        "proof",
         "seconds",
         "slug",
         "transitions",

@@ -143,7 +143,7 @@ fn ask_quorum(question: Question) -> Result<Answer> {
     ensure!(json.status.success(), "{text}");
     let json: Value = serde_json::from_slice(&json.stdout)?;
     let verdict = match question {
-        Question::Explore { .. } if json["complete"] == true => Some("exhausted"),
+        Question::Explore { .. } if json["proof"] == true => Some("exhausted"),
         Question::Explore { .. } if json["violations"] == json!([]) => Some("inconclusive"),
         Question::Explore { .. } => Some("counterexample"),
         Question::History { .. } => {

@@ -8,7 +8,7 @@ use crate::task::drive;
 use playground_core::explore::{Bounds, NetworkKind, Order};
 use playground_core::registry::catalogue;
 use playground_service::Task;
-use playground_service::explore::{Explore, Progress, Report, Request, Verdict, Wording};
+use playground_service::explore::{Explore, NoProof, Progress, Report, Request, Verdict, Wording};
 use serde::{Deserialize, Deserializer, Serialize};
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
@@ -209,6 +209,7 @@ impl Exploration {
         let outcome = match verdict {
             Verdict::Counterexample(_) => ExploreOutcome::Counterexample,
             Verdict::NotGuaranteed { .. } => ExploreOutcome::NotGuaranteed,
+            Verdict::NoProof(NoProof::NoProperties) => ExploreOutcome::Inconclusive,
             _ if is_cancelled => ExploreOutcome::Cancelled,
             Verdict::Proved => ExploreOutcome::Exhausted,
             Verdict::NoProof(_) => ExploreOutcome::Inconclusive,

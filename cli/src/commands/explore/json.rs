@@ -1,6 +1,7 @@
 //! The result of a search as JSON.
 
 use super::Search;
+use playground_service::explore::Verdict;
 use serde_json::{Value, json};
 
 pub(super) fn result(Search { entry, report, seconds, partial, .. }: &Search) -> Value {
@@ -18,7 +19,8 @@ pub(super) fn result(Search { entry, report, seconds, partial, .. }: &Search) ->
         "distinct": report.progress.states,
         "transitions": report.progress.transitions,
         "depth": report.progress.depth,
-        "complete": report.is_exhaustive,
+        "complete": report.is_complete,
+        "proof": report.verdict == Verdict::Proved,
         "futures": report.progress.random_runs,
         "against_time": report.progress.discarded_paths,
         "seconds": seconds,

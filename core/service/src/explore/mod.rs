@@ -143,7 +143,7 @@ impl Task for Explore {
             sentence: verdict.sentence(&Wording::PLAIN),
             verdict,
             failed_before: failed.map(|property| property.id.into()).collect(),
-            is_exhaustive: self.coverage().gap().is_none(),
+            is_complete: self.coverage().is_complete(),
             bounds: self.bounds.clone(),
             progress: self.progress(),
             renamings: exploration.renamings() as u64,

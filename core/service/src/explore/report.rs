@@ -13,8 +13,8 @@ pub struct Report {
     pub sentence: String,
     /// The ids of the properties that had failed before the search began.
     pub failed_before: Vec<String>,
-    /// Whether the model checker covered everything within the bounds. The verdict is then a proof, unless a random run fails.
-    pub is_exhaustive: bool,
+    /// Whether the model checker ran out of states without skipping any random choice. A proof needs more: see the verdict.
+    pub is_complete: bool,
     /// The bounds that were used.
     pub bounds: Bounds,
     /// The work done.

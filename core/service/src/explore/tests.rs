@@ -32,7 +32,7 @@ fn finish(mut task: Explore) -> Report {
 #[test]
 fn a_complete_search_is_a_proof() {
     let report = finish(start(RAFT, timers(1)));
-    assert_eq!((report.verdict, report.is_exhaustive, report.progress.states), (Verdict::Proved, true, 475));
+    assert_eq!((report.verdict, report.is_complete, report.progress.states), (Verdict::Proved, true, 475));
 }
 
 #[test]
@@ -47,7 +47,8 @@ fn a_search_that_left_anything_out_is_no_proof() {
         ("protocol gossip\nwith n 8, fanout 4", timers(1), NoProof::SkippedChoices),
     ] {
         let report = finish(start(text, bounds));
-        assert_eq!((report.verdict, report.is_exhaustive), (Verdict::NoProof(gap), false), "{text}");
+        let is_complete = matches!(gap, NoProof::NoEvents | NoProof::DiscardedPaths);
+        assert_eq!((report.verdict, report.is_complete), (Verdict::NoProof(gap), is_complete), "{text}");
         assert!(report.sentence.contains("this is no proof"), "{}", report.sentence);
     }
 }

@@ -156,6 +156,10 @@ pub(super) struct Coverage {
 }
 
 impl Coverage {
+    pub(super) fn is_complete(self) -> bool {
+        self.ending == Some(Ending::Complete) && !self.has_skipped_choices
+    }
+
     /// Returns what keeps the search from being a proof. Only the first case is one, and it names every field.
     pub(super) fn gap(self) -> Option<NoProof> {
         Some(match self {
