@@ -10,6 +10,8 @@ use playground_engine::toolkit::busy_server::{
 use playground_engine::toolkit::describe::operation;
 use playground_engine::toolkit::load::{Load, MEASURES};
 use playground_engine::trace::MarkKind;
+use playground_engine::view::SeriesView;
+use std::sync::OnceLock;
 
 /// The defences that these clients support.
 const DEFENCE: ArgSpec = ArgSpec::named("defence", 1, 1, &["no defence", "a retry budget"]);
@@ -123,7 +125,7 @@ pub(super) const META: Meta = Meta {
 
 params! {
     /// Retrying clients and their server, with their parameters.
-    pub struct Retry;
+    pub struct Retry with backoff_chart: OnceLock<SeriesView>;
     count clients = 6 (1..=200), "n", "Clients", "How many clients order tickets.";
     choice load: Load, "load", "Load",
         "Open loop: new orders keep arriving, either fairly evenly or as a Poisson process (“as by strangers”). Closed loop: a client finishes one order before it starts the next.";

@@ -63,11 +63,13 @@ impl Retry {
             .with(Panel::facts("Limits", Kept::Volatile, limits))
             .with(Panel::facts("So far", Kept::Volatile, ends))
             .with(Panel::facts("Keys", Kept::Durable, orders));
-        if self.attempts > 1 { view.with(self.waits(nodes)) } else { view }
+        // The chart depends only on the parameters, and takes far longer to compute than the rest of a client's view.
+        let chart = || self.backoff_chart.get_or_init(|| self.waits(nodes)).clone();
+        if self.attempts > 1 { view.with(Panel::Series(chart())) } else { view }
     }
 
     /// Returns a chart of the mean backoff before each attempt, for each kind of jitter.
-    fn waits(&self, nodes: &Nodes<Self>) -> Panel {
+    fn waits(&self, nodes: &Nodes<Self>) -> SeriesView {
         let curve = |jitter: &Jitter| {
             let backoff = Backoff { jitter: *jitter, ..self.backoff() };
             let point =
@@ -76,13 +78,13 @@ impl Retry {
             let points = (0..self.attempts as u32 - 1).map(point).collect();
             Curve { label: format!("{}{label}", nodes.say(*jitter)), is_theory: true, points }
         };
-        Panel::Series(SeriesView {
+        SeriesView {
             title: "Mean backoff by kind of jitter",
             kept: Kept::Volatile,
             axes: [Axis::new("attempt", Unit::Count), Axis::new("mean backoff", Unit::Micros)],
             curves: Jitter::ALL.iter().map(curve).collect(),
             limits: vec![],
-        })
+        }
     }
 }
 
