@@ -64,6 +64,9 @@ impl Mounted {
 
     /// Sends an action as a user would, and waits for the render.
     pub(crate) async fn send(&self, action: impl Into<Action>) {
+        // Waiting for a render only runs microtasks. Without a task in between, a loop of actions would keep the browser from
+        // answering its driver.
+        TimeoutFuture::new(0).await;
         let dispatcher = self.probe.borrow().as_ref().unwrap().0.clone();
         dispatcher.send(action);
         yew::scheduler::flush().await;

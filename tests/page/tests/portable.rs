@@ -1,6 +1,6 @@
 //! Runs and links mean the same as wasm as natively.
 //!
-//! These tests compute for many seconds without a pause, so they run in a worker. On the page's thread they would keep the browser
+//! These tests compute for seconds without a pause, so they run in a worker. On the page's thread they would keep the browser
 //! from answering its driver, which then gives up.
 #![cfg(target_arch = "wasm32")]
 
