@@ -73,6 +73,12 @@ jobs! {
         SweepVariants;
     }
     calls {
+        /// Checks a lesson as [`CheckLesson`] does. If it passes, the report also has its Markdown without the sample solutions.
+        CheckDraft(String) -> (Checked, Option<String>), (usize, usize) = |markdown, call| {
+            let checked = lesson::check(protocols::all(), &markdown, &mut |own| (call.on_progress)((own.done, own.total)));
+            let handout = checked.lesson.as_ref().and_then(|_| lesson::without_solutions(&markdown).ok());
+            Ok((checked, handout))
+        };
         /// Reads a lesson's Markdown and plays its blocks. The progress is the number of blocks played, and their total.
         CheckLesson(String) -> Checked, (usize, usize) = |markdown, call| {
             Ok(lesson::check(protocols::all(), &markdown, &mut |own| (call.on_progress)((own.done, own.total))))

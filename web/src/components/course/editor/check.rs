@@ -1,7 +1,7 @@
 //! Has a worker check the draft, shortly after each change.
 
 use crate::state::{TaskHandle, use_task};
-use crate::worker::jobs::CheckLesson;
+use crate::worker::jobs::CheckDraft;
 use gloo_timers::callback::Timeout;
 use playground_course::lesson::{Checked, Diagnostic, Lesson, Severity};
 use std::rc::Rc;
@@ -15,6 +15,8 @@ const DEBOUNCE_MS: u32 = 300;
 pub(super) struct Passed {
     pub(super) markdown: Rc<str>,
     pub(super) lesson: Lesson,
+    /// The text without its sample solutions.
+    pub(super) handout: Option<Rc<str>>,
 }
 
 /// What the checks have found so far.
@@ -36,11 +38,12 @@ impl Check {
 }
 
 impl Reducible for Check {
-    /// A text, and the result of checking it.
-    type Action = (Rc<str>, Checked);
+    /// A text, and the report of checking it.
+    type Action = (Rc<str>, (Checked, Option<String>));
 
-    fn reduce(self: Rc<Self>, (markdown, Checked { lesson, diagnostics }): Self::Action) -> Rc<Self> {
-        let passed = lesson.map(|lesson| Rc::new(Passed { markdown: markdown.clone(), lesson }));
+    fn reduce(self: Rc<Self>, (markdown, (checked, handout)): Self::Action) -> Rc<Self> {
+        let (Checked { lesson, diagnostics }, handout) = (checked, handout.map(Rc::from));
+        let passed = lesson.map(|lesson| Rc::new(Passed { markdown: markdown.clone(), lesson, handout }));
         Rc::new(Self {
             markdown: Some(markdown),
             diagnostics: diagnostics.into(),
@@ -51,8 +54,8 @@ impl Reducible for Check {
 
 /// Checks a text whenever it changes. Returns the results, and the current or last check.
 #[hook]
-pub(super) fn use_check(markdown: Rc<str>) -> (UseReducerHandle<Check>, TaskHandle<CheckLesson>) {
-    let (check, task) = (use_reducer(Check::default), use_task::<CheckLesson>());
+pub(super) fn use_check(markdown: Rc<str>) -> (UseReducerHandle<Check>, TaskHandle<CheckDraft>) {
+    let (check, task) = (use_reducer(Check::default), use_task::<CheckDraft>());
     let (results, own) = (check.dispatcher(), task.clone());
     use_effect_with(markdown, move |markdown| {
         let markdown = markdown.clone();

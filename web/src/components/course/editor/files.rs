@@ -8,7 +8,7 @@ use crate::navigation::location;
 use crate::ui::file::{TextFileButton, fetch_text, save_text};
 use crate::ui::text::counted;
 use crate::ui::{Button, Select, SelectOption};
-use playground_course::lesson::{LESSON_BYTES_MAX, without_solutions};
+use playground_course::lesson::LESSON_BYTES_MAX;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -48,13 +48,10 @@ pub(super) fn FileBar(FileBarProps { draft, passed, is_current }: &FileBarProps)
                 .set(saved.err().map(|_| "The browser blocked the download. Copy the text instead.".into()));
         })
     };
-    let handout = use_memo(passed.clone(), |passed| {
-        let passed = passed.as_ref()?;
-        let markdown: Rc<str> = without_solutions(&passed.markdown).ok()?.into();
-        Some((AttrValue::from(passed.lesson.title.clone()), markdown))
-    });
     // In a lesson with errors, a solution may stand outside a task, where it would not be removed.
-    let handout = (*handout).clone().filter(|_| *is_current);
+    let current = passed.as_ref().filter(|_| *is_current);
+    let handout = current
+        .and_then(|passed| Some((AttrValue::from(passed.lesson.title.clone()), passed.handout.clone()?)));
     let on_refused = {
         let set_error = error.setter();
         move |reason: String| set_error.set(Some(format!("Nothing was saved: {reason}.")))
