@@ -183,7 +183,11 @@ fn clippy(_: &Toolbox, log: &Log) -> Result<Outcome> {
 }
 
 fn rustdoc(_: &Toolbox, log: &Log) -> Result<Outcome> {
-    log.run(cargo().args(["doc", "--no-deps", "--workspace"]).env("RUSTDOCFLAGS", "--deny warnings"))?;
+    log.run(
+        cargo()
+            .args(["doc", "--no-deps", "--workspace", "--keep-going"])
+            .env("RUSTDOCFLAGS", "--deny warnings"),
+    )?;
     Ok(Outcome::pass())
 }
 

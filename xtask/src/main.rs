@@ -54,7 +54,7 @@ Installs the tools, and serves, builds, packages and tests Quorum Playground. Se
   cargo xtask package      write the site to target/quorum-playground-VERSION.zip, and the npm package to ….tgz
       --protocols A,B      with only these protocols in the site
       --npm                only the npm package
-      --debug              with --npm: a development build, with debug assertions
+      --debug              with --npm: a development build
   cargo xtask size         print the compressed sizes of dist/ and check them against tests/budget.toml
   cargo xtask test         run all checks
       --fast               only formatting and the core's quick tests

@@ -27,7 +27,7 @@ pub struct Bounds {
     /// Whether to merge states that differ only in the names of interchangeable nodes ([`crate::protocol::Protocol::symmetric`]).
     /// This visits fewer states and finds violations of the same properties.
     pub symmetry: bool,
-    /// Number of random executions that a [`crate::chaos::Search`] runs if the model checker finds nothing. The model checker
+    /// Number of random executions that a `chaos::Search` runs if the model checker finds nothing. The model checker
     /// itself ignores this.
     pub futures: u32,
 }

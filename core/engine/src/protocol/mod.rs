@@ -1,4 +1,4 @@
-//! The [`Protocol`] trait and the types that an implementation uses. [`crate::guide`] has a complete example.
+//! The [`Protocol`] trait and the types that an implementation uses. `playground_core::guide` has a complete example.
 //!
 //! A value of a protocol's type holds its parsed parameters. Each node is a `State`, which the simulator owns and passes to
 //! the handlers. A handler sees its own state, its own (possibly wrong) clock and its input. It changes that state and acts

@@ -1,5 +1,5 @@
-//! The names that most protocol code needs. Import them with `use playground_core::prelude::*`, or `use crate::prelude::*`
-//! inside this crate.
+//! The names that most protocol code needs. Import them with `use playground_core::prelude::*`, or from `playground_engine`
+//! in the project's own crates of protocols.
 
 pub use crate::base::action::Command;
 pub use crate::base::choice::Choice as _;

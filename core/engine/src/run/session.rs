@@ -17,7 +17,7 @@ use crate::view::{
 };
 use std::ops::Range;
 
-/// A run of any protocol, which can be inspected and controlled. [`crate::registry::open`] creates one.
+/// A run of any protocol, which can be inspected and controlled. `registry::open` creates one.
 ///
 /// A session has a current step and one or more branches. Each branch has a recipe and a *head*, the furthest step that it has
 /// been run to. Equal recipes give equal results.
@@ -63,7 +63,7 @@ pub trait Session {
     /// Moves towards `step` incrementally, so that the caller can show progress and cancel. Returns the step reached.
     ///
     /// Each call takes at most `steps_max` steps, from the current step or from the last checkpoint before `step`. To open a run
-    /// from [`crate::registry::Entry::begin`], approach its [`Session::length`]. If a call stops short of `step` without using up
+    /// from [`Entry::begin`](crate::entry::Entry::begin), approach its [`Session::length`]. If a call stops short of `step` without using up
     /// `steps_max`, the run has ended and its length equals its head.
     ///
     /// # Errors

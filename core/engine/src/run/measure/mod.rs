@@ -27,7 +27,7 @@ use crate::view::{Mark, MarkKind};
 use std::ops::Deref;
 
 /// The deadline for a response, in microseconds, used by [availability](Evidence::availability) and by
-/// [comparisons](crate::compare).
+/// comparisons of protocols.
 ///
 /// A healthy cluster responds much sooner, even with one retransmission. A cluster that has lost its leader meets the deadline
 /// only if its first election succeeds and the client finds the new leader at once.
