@@ -1,6 +1,6 @@
 //! Renders components in the test page, with the real state around them.
 
-use gloo_timers::future::TimeoutFuture;
+use js_sys::Promise;
 use playground_web::components::tools::ToolProviders;
 use playground_web::navigation::location;
 use playground_web::state::{
@@ -8,14 +8,19 @@ use playground_web::state::{
 };
 use playground_web::ui::dom;
 use std::cell::RefCell;
+use std::pin::pin;
 use std::rc::Rc;
+use std::task::{Context, Waker};
+use std::time::Duration;
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{Element, Event, EventInit, HtmlElement};
+use wasm_bindgen_futures::JsFuture;
+use web_sys::{Element, Event, EventInit, HtmlElement, KeyboardEvent, KeyboardEventInit};
+use yew::platform::time::sleep;
 use yew::prelude::*;
 
 /// How often a wait looks before the test fails, and the time between two looks.
 const POLLS_MAX: u32 = 3_000;
-const POLL_MS: u32 = 10;
+const POLL_INTERVAL: Duration = Duration::from_millis(10);
 
 /// Rendered content. Dropping it unmounts the content.
 pub(crate) struct Mounted {
@@ -32,7 +37,7 @@ type Probed = Rc<RefCell<Option<(Dispatcher, Rc<RunState>)>>>;
 /// No style sheet is loaded, and every worker fails to load.
 pub(crate) async fn mount(address: &str, content: Html) -> Mounted {
     // A failed test leaves its content behind, and the one before this may still be unmounting.
-    TimeoutFuture::new(0).await;
+    sleep(Duration::ZERO).await;
     if let Some(left_over) = dom::by_id("mounted") {
         left_over.remove();
     }
@@ -64,12 +69,12 @@ impl Mounted {
 
     /// Sends an action as a user would, and waits for the render.
     pub(crate) async fn send(&self, action: impl Into<Action>) {
-        // Waiting for a render only runs microtasks. Without a task in between, a loop of actions would keep the browser from
-        // answering its driver.
-        TimeoutFuture::new(0).await;
+        // A render takes only microtasks. Without a task in between, a loop of actions would keep the browser from answering
+        // its driver.
+        sleep(Duration::ZERO).await;
         let dispatcher = self.probe.borrow().as_ref().unwrap().0.clone();
         dispatcher.send(action);
-        yew::scheduler::flush().await;
+        render().await;
     }
 
     /// Takes one step, and waits until its animation has ended.
@@ -109,7 +114,7 @@ impl Mounted {
     /// Clicks the first element that matches, and waits for the render.
     pub(crate) async fn click(&self, selector: &str) {
         self.find(selector).click();
-        yew::scheduler::flush().await;
+        render().await;
     }
 
     /// Clicks the button with this text, and waits for the render.
@@ -121,7 +126,7 @@ impl Mounted {
             .unwrap_or_else(|| panic!("no “{text}” in {texts:?}"));
         let button = self.root.query_selector_all("button").unwrap().item(index as u32).unwrap();
         button.unchecked_into::<HtmlElement>().click();
-        yew::scheduler::flush().await;
+        render().await;
     }
 
     /// Sets the value of a field or list, fires `input` and `change`, and waits for the render.
@@ -133,7 +138,18 @@ impl Mounted {
         for name in ["input", "change"] {
             field.dispatch_event(&Event::new_with_event_init_dict(name, &options).unwrap()).unwrap();
         }
-        yew::scheduler::flush().await;
+        render().await;
+    }
+
+    /// Presses a key, such as `Enter` or `Shift+Enter`, on the first element that matches, and waits for the render.
+    pub(crate) async fn press(&self, selector: &str, key: &str) {
+        let options = KeyboardEventInit::new();
+        options.set_key(key.trim_start_matches("Shift+"));
+        options.set_shift_key(key.starts_with("Shift+"));
+        options.set_bubbles(true);
+        let event = KeyboardEvent::new_with_keyboard_event_init_dict("keydown", &options).unwrap();
+        self.find(selector).dispatch_event(&event).unwrap();
+        render().await;
     }
 
     /// Waits until an element matches.
@@ -144,11 +160,11 @@ impl Mounted {
     /// Waits until a condition holds.
     pub(crate) async fn wait_until(&self, what: &str, condition: impl Fn() -> bool) {
         for _ in 0..POLLS_MAX {
-            yew::scheduler::flush().await;
+            render().await;
             if condition() {
                 return;
             }
-            TimeoutFuture::new(POLL_MS).await;
+            sleep(POLL_INTERVAL).await;
         }
         panic!("waited in vain for {what} in {}", self.root.inner_html());
     }
@@ -161,6 +177,16 @@ impl Drop for Mounted {
             app.destroy();
         }
     }
+}
+
+/// Renders what is pending. Futures that were spawned run meanwhile, but no timer and no animation frame.
+async fn render() {
+    // The first poll does all the work. To be ready, `flush` needs an idle scheduler too, and a slow machine never has one while a run
+    // plays: each animation frame arrives before the scheduler has finished with the last.
+    let flush = || _ = pin!(yew::scheduler::flush()).poll(&mut Context::from_waker(Waker::noop()));
+    flush();
+    JsFuture::from(Promise::resolve(&JsValue::NULL)).await.unwrap();
+    flush();
 }
 
 /// Stands in for `static/loader.js`. The test page has no worker files, so both ways to start a worker fail.
@@ -181,7 +207,7 @@ async fn set_address(address: &str) {
         if dom::window().location().href().unwrap() == url && history.state().unwrap().is_null() {
             return;
         }
-        TimeoutFuture::new(POLL_MS).await;
+        sleep(POLL_INTERVAL).await;
     }
     panic!("the browser refuses the address {url}");
 }

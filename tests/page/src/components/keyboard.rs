@@ -1,11 +1,10 @@
 //! Tests of the keyboard shortcuts.
 
-use crate::mount::{Mounted, mount};
+use crate::mount::mount;
 use playground_core::view::Status;
 use playground_web::components::keyboard::use_keyboard_shortcuts;
 use playground_web::state::{SettingsAction, use_layout, use_notices};
 use wasm_bindgen_test::wasm_bindgen_test;
-use web_sys::KeyboardEventInit;
 use yew::prelude::*;
 
 /// Listens to the keyboard, and shows the state that the shortcuts change.
@@ -24,27 +23,18 @@ fn Shortcuts() -> Html {
     }
 }
 
-async fn press(page: &Mounted, selector: &str, key: &str) {
-    let options = KeyboardEventInit::new();
-    options.set_key(key);
-    options.set_bubbles(true);
-    let event = KeyboardEvent::new_with_keyboard_event_init_dict("keydown", &options).unwrap();
-    page.find(selector).dispatch_event(&event).unwrap();
-    yew::scheduler::flush().await;
-}
-
 #[wasm_bindgen_test]
 async fn a_digit_selects_a_node_and_c_crashes_it() {
     let page = mount("#raft@0", html! { <Shortcuts /> }).await;
-    press(&page, "main", "2").await;
-    press(&page, "main", "c").await;
+    page.press("main", "2").await;
+    page.press("main", "c").await;
     assert_eq!([0, 1].map(|index| page.run().frame.nodes[index].status), [Status::Up, Status::Crashed]);
 }
 
 #[wasm_bindgen_test]
 async fn a_letter_without_a_command_shows_a_hint() {
     let page = mount("#raft@0", html! { <Shortcuts /> }).await;
-    press(&page, "main", "d").await;
+    page.press("main", "d").await;
     assert_eq!(
         page.texts("p"),
         ["“d” does nothing here. Select a node with the keys 1 to 9 to see its actions."]
@@ -54,18 +44,18 @@ async fn a_letter_without_a_command_shows_a_hint() {
 #[wasm_bindgen_test]
 async fn escape_closes_the_tool_that_a_letter_opened() {
     let page = mount("#raft@0", html! { <Shortcuts /> }).await;
-    press(&page, "main", "x").await;
+    page.press("main", "x").await;
     assert_eq!(page.text("output"), "Some(Search)");
-    press(&page, "main", "Escape").await;
+    page.press("main", "Escape").await;
     assert_eq!(page.text("output"), "None");
 }
 
 #[wasm_bindgen_test]
 async fn letters_do_nothing_in_a_text_field_or_when_switched_off() {
     let page = mount("#raft@0", html! { <Shortcuts /> }).await;
-    press(&page, "input", "x").await;
+    page.press("input", "x").await;
     assert_eq!(page.text("output"), "None");
     page.send(SettingsAction::SetLetterKeys(false)).await;
-    press(&page, "main", "x").await;
+    page.press("main", "x").await;
     assert_eq!(page.text("output"), "None");
 }

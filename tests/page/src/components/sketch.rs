@@ -1,30 +1,19 @@
 //! Tests of the sketch: drawing, and exercises.
 
-use crate::mount::{Mounted, mount};
+use crate::mount::mount;
 use playground_core::drawing::Drawing;
 use playground_web::components::tools::SketchTool;
 use playground_web::ui::storage::Storage;
 use wasm_bindgen_test::wasm_bindgen_test;
-use web_sys::{KeyboardEvent, KeyboardEventInit};
 use yew::prelude::*;
-
-async fn press_enter(page: &Mounted, selector: &str, with_shift: bool) {
-    let options = KeyboardEventInit::new();
-    options.set_key("Enter");
-    options.set_shift_key(with_shift);
-    options.set_bubbles(true);
-    let event = KeyboardEvent::new_with_keyboard_event_init_dict("keydown", &options).unwrap();
-    page.find(selector).dispatch_event(&event).unwrap();
-    yew::scheduler::flush().await;
-}
 
 #[wasm_bindgen_test]
 async fn drawn_events_show_their_clocks_and_are_saved() {
     let page = mount("#clocks", html! { <SketchTool /> }).await;
     assert_eq!(Storage::Session.get("draft.sketch"), None);
-    press_enter(&page, "#spot-0-0", false).await;
-    press_enter(&page, "#spot-0-1", true).await;
-    press_enter(&page, "#spot-1-2", true).await;
+    page.press("#spot-0-0", "Enter").await;
+    page.press("#spot-0-1", "Shift+Enter").await;
+    page.press("#spot-1-2", "Shift+Enter").await;
     assert_eq!(page.texts(".sketch-time"), ["1,0,0", "2,0,0", "2,1,0"]);
     page.click(".check input").await;
     assert_eq!(page.texts(".sketch-time"), ["1", "2", "3"]);

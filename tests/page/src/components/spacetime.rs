@@ -1,25 +1,15 @@
 //! Tests of the scrubber and the space-time diagram.
 
-use crate::mount::{Mounted, mount};
+use crate::mount::mount;
 use playground_web::components::spacetime::Timeline;
 use wasm_bindgen_test::wasm_bindgen_test;
-use web_sys::{KeyboardEvent, KeyboardEventInit};
 use yew::prelude::*;
-
-async fn press_on_scrubber(page: &Mounted, key: &str) {
-    let options = KeyboardEventInit::new();
-    options.set_key(key);
-    options.set_bubbles(true);
-    let event = KeyboardEvent::new_with_keyboard_event_init_dict("keydown", &options).unwrap();
-    page.find(".scrubber").dispatch_event(&event).unwrap();
-    yew::scheduler::flush().await;
-}
 
 #[wasm_bindgen_test]
 async fn keys_move_the_scrubber() {
     let page = mount("#raft@40", html! { <Timeline /> }).await;
     for (key, step) in [("PageDown", "30"), ("ArrowRight", "31"), ("Home", "0")] {
-        press_on_scrubber(&page, key).await;
+        page.press(".scrubber", key).await;
         page.wait_for(&format!(".scrubber[aria-valuenow='{step}']")).await;
         assert_eq!(page.run().frame.step.to_string(), step);
     }

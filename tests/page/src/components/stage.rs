@@ -7,7 +7,6 @@ use playground_web::components::stage::{Stage, focus_node};
 use playground_web::state::{LayoutAction, Placement, RunAction, Selection, use_scene};
 use playground_web::ui::dom;
 use wasm_bindgen_test::wasm_bindgen_test;
-use web_sys::{KeyboardEvent, KeyboardEventInit};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -37,21 +36,12 @@ async fn mount_stage(has_margin: bool) -> Mounted {
     page
 }
 
-async fn press(page: &Mounted, selector: &str, key: &str) {
-    let options = KeyboardEventInit::new();
-    options.set_key(key);
-    options.set_bubbles(true);
-    let event = KeyboardEvent::new_with_keyboard_event_init_dict("keydown", &options).unwrap();
-    page.find(selector).dispatch_event(&event).unwrap();
-    yew::scheduler::flush().await;
-}
-
 #[wasm_bindgen_test]
 async fn a_selected_node_can_be_crashed_from_its_toolbar() {
     let page = mount_stage(false).await;
     assert_eq!(page.attribute(".stage-svg", "viewBox").as_deref(), Some("0 0 1000 600"));
     assert_eq!((page.count(".node"), page.count(".toolbar")), (page.run().frame.nodes.len(), 0));
-    press(&page, "[data-lit=n1] > [role=button]", "Enter").await;
+    page.press("[data-lit=n1] > [role=button]", "Enter").await;
     assert_eq!(page.attribute(".toolbar", "aria-label").as_deref(), Some("Actions for n2"));
     page.click_button("Crash").await;
     assert_eq!(page.run().frame.nodes[1].status, Status::Crashed);
@@ -65,7 +55,7 @@ async fn enter_on_a_fence_heals_the_partition() {
     page.send(LayoutAction::Select(Selection::Node(NodeId(0)))).await;
     page.click_button("Isolate").await;
     assert_eq!(page.count(".fence-stop"), 1);
-    press(&page, ".fence-stop", "Enter").await;
+    page.press(".fence-stop", "Enter").await;
     assert_eq!((page.run().frame.cuts.len(), page.count(".fence-stop")), (0, 0));
 }
 
@@ -73,7 +63,7 @@ async fn enter_on_a_fence_heals_the_partition() {
 async fn the_down_arrow_focuses_the_next_node() {
     let page = mount_stage(false).await;
     focus_node(NodeId(0));
-    press(&page, "[data-lit=n0] > [role=button]", "ArrowDown").await;
+    page.press("[data-lit=n0] > [role=button]", "ArrowDown").await;
     let focused = dom::document().active_element().unwrap().parent_element().unwrap();
     assert_eq!(focused.get_attribute("data-lit").as_deref(), Some("n1"));
 }
