@@ -76,7 +76,8 @@ fn stepping_and_searching_work_after_a_change_of_protocol() {
 fn the_same_script_is_compared_on_several_protocols() {
     Visit::wide().still().run("compare", "?panel=measures", |page| {
         ready(page)?;
-        page.wait_for(".compare .primary")?;
+        // The run's own measures arrive from the worker, and push the button down.
+        page.wait_for(".measured")?;
         page.click(".compare .primary")?;
         page.wait_until("return document.querySelectorAll('.compared thead th').length === 4")?;
         page.wait_until("return document.querySelector('.compare').textContent.includes('Done.')")?;
