@@ -11,6 +11,7 @@ pub mod find;
 pub mod grade;
 pub mod history;
 pub mod likelihood;
+pub mod protection;
 pub mod shorten;
 pub mod sweep;
 mod task;

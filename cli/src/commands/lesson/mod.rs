@@ -6,9 +6,9 @@ use crate::error::{Result, Status, error};
 use crate::input::file::read_text;
 use crate::output::{Console, FormatOptions};
 use playground_core::registry::catalogue;
-use playground_course::lesson::{
-    self, LESSON_BYTES_MAX, ProtectionCheck, ProtectionVerdict, Task, without_solutions,
-};
+use playground_course::lesson::{self, LESSON_BYTES_MAX, ProtectionVerdict, Task, without_solutions};
+use playground_service::Task as _;
+use playground_service::protection::{self, CheckProtection};
 use report::FileResult;
 use std::path::{Path, PathBuf};
 
@@ -79,7 +79,7 @@ impl Check {
             let protections =
                 challenges.map(|task| check_protection(file, task)).collect::<Result<Vec<_>>>()?;
             let is_protected =
-                !protections.iter().any(|(_, verdict)| matches!(verdict, ProtectionVerdict::Wins(_)));
+                !protections.iter().any(|(_, report)| matches!(report.verdict, ProtectionVerdict::Wins(_)));
             let passes =
                 checked.lesson.is_some() && is_protected && (!self.strict || checked.diagnostics.is_empty());
             let result = FileResult { name: file.display().to_string(), checked, protections, passes };
@@ -97,14 +97,11 @@ impl Check {
 }
 
 /// Returns a challenge's id, and whether it can be won with its protecting rule on.
-fn check_protection(file: &Path, task: &Task) -> Result<(String, ProtectionVerdict)> {
-    let mut check = ProtectionCheck::new(catalogue(), task)
+fn check_protection(file: &Path, task: &Task) -> Result<(String, protection::Report)> {
+    let mut check = CheckProtection::start(catalogue(), task.clone())
         .map_err(|why| error!("{}, line {}: {why}", file.display(), task.line))?;
-    loop {
-        if let Some(verdict) = check.advance() {
-            return Ok((task.id.clone(), verdict));
-        }
-    }
+    check.advance_until(|_| false);
+    Ok((task.id.clone(), check.report().expect("the search is finished")))
 }
 
 /// Returns the Markdown of a lesson's file.

@@ -2,6 +2,7 @@
 
 use crate::output::report::{BAD, FAINT, GOOD, PLAIN, Report, WARNING, cell};
 use playground_course::lesson::{Checked, Diagnostic, Next, Page, ProtectionVerdict, Severity, Task};
+use playground_service::protection;
 use serde_json::{Value, json};
 
 /// The result of checking one file.
@@ -9,7 +10,7 @@ pub(super) struct FileResult {
     pub(super) name: String,
     pub(super) checked: Checked,
     /// The id of each challenge that was checked, with its verdict.
-    pub(super) protections: Vec<(String, ProtectionVerdict)>,
+    pub(super) protections: Vec<(String, protection::Report)>,
     pub(super) passes: bool,
 }
 
@@ -34,8 +35,8 @@ impl FileResult {
         report.table(rows.map(|(line, what, result)| {
             [cell(FAINT, format!("line {line}")), cell(PLAIN, what), cell(PLAIN, result)]
         }));
-        for (id, verdict) in &self.protections {
-            let (_, text) = protection_words(verdict);
+        for (id, protection) in &self.protections {
+            let (_, text) = protection_words(protection);
             report.paragraph(PLAIN, &format!("With the protection of task {id}: {text}"));
         }
     }
@@ -45,8 +46,8 @@ impl FileResult {
         let diagnostics = self.checked.diagnostics.iter().map(|own| {
             json!({ "line": own.line, "column": own.column, "severity": severity_name(own.severity), "text": own.text })
         });
-        let protections = self.protections.iter().map(|(id, verdict)| {
-            let (verdict, text) = protection_words(verdict);
+        let protections = self.protections.iter().map(|(id, protection)| {
+            let (verdict, text) = protection_words(protection);
             json!({ "task": id, "verdict": verdict, "text": text })
         });
         json!({
@@ -61,13 +62,12 @@ impl FileResult {
 }
 
 /// Returns a verdict's word in the JSON, and its explanation.
-fn protection_words(verdict: &ProtectionVerdict) -> (&'static str, String) {
-    match verdict {
-        ProtectionVerdict::Proved(bounds) => ("proved", format!("no play within the bounds wins. {bounds}")),
-        ProtectionVerdict::Sampled(why) => {
-            ("sampled", format!("no play that was tried wins, but this is no proof: {why}."))
-        }
-        ProtectionVerdict::Wins(run) => ("wins", format!("this run still wins: {}", run.to_link())),
+fn protection_words(report: &protection::Report) -> (&'static str, String) {
+    let text = format!("{}. {}", report.headline, report.sentence);
+    match &report.verdict {
+        ProtectionVerdict::Proved(_) => ("proved", text),
+        ProtectionVerdict::Sampled(_) => ("sampled", text),
+        ProtectionVerdict::Wins(run) => ("wins", format!("{text} Its link: {}", run.to_link())),
     }
 }
 

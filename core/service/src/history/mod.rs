@@ -4,9 +4,11 @@ mod input;
 mod report;
 #[cfg(test)]
 mod tests;
+mod weaker;
 
 pub use input::{Error, Input, Options, Source};
 pub use report::{Hint, HintKind, NoVerdict, Note, Placed, Progress, Report, Verdict, Violation};
+pub use weaker::WeakerModel;
 
 use crate::{Status, Task};
 use playground_core::history::{History, NoteKind, Value};

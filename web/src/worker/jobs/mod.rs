@@ -4,7 +4,6 @@ pub mod diagram;
 pub mod history;
 pub mod likelihood;
 pub mod measure;
-pub mod protection;
 pub mod sweep;
 pub mod text;
 
@@ -13,8 +12,8 @@ pub use playground_service::compare::protocols::CompareProtocols;
 pub use playground_service::explore::Explore;
 pub use playground_service::find::Find;
 pub use playground_service::grade::Grading;
+pub use playground_service::protection::CheckProtection;
 pub use playground_service::shorten::Shorten;
-pub use protection::CheckProtection;
 pub use sweep::SweepVariants;
 
 use super::messages::Job;

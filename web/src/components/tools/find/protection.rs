@@ -6,6 +6,7 @@ use crate::state::{Dispatcher, Phase, RunAction, use_dispatcher, use_task};
 use crate::worker::jobs::CheckProtection;
 use playground_core::search::{FindProgress, FindQuery};
 use playground_course::lesson::{ProtectionVerdict, Task};
+use playground_service::protection::Report;
 use std::mem::discriminant;
 use std::rc::Rc;
 use web_sys::Element;
@@ -37,7 +38,7 @@ pub fn ProtectionSearch(ProtectionSearchProps { task }: &ProtectionSearchProps) 
     };
     // A challenge is checked with the default numbers of runs and states.
     let activity = search.progress().map(|progress| Activity::of_search(&progress, &FindQuery::new("")));
-    let verdict = search.result().and_then(|verdict| (*verdict).clone());
+    let report = search.result().and_then(|report| (*report).clone());
     html! {
         <div class="lesson-box find protection" ref={node}>
             <h2>{ "With the protecting rule on" }</h2>
@@ -47,8 +48,8 @@ pub fn ProtectionSearch(ProtectionSearchProps { task }: &ProtectionSearchProps) 
             </div>
             <div>{ task_status(&search, activity) }</div>
             <div class="find-answers" aria-live="polite">
-                if let Some((verdict, progress)) = verdict.zip(search.progress()) {
-                    { protection_verdict(&verdict, &progress, &dispatcher) }
+                if let Some((report, progress)) = report.zip(search.progress()) {
+                    { protection_verdict(&report, &progress, &dispatcher) }
                 } else if search.phase() == Phase::Cancelled {
                     <p>{ "Cancelled, so there is no verdict." }</p>
                 }
@@ -57,26 +58,20 @@ pub fn ProtectionSearch(ProtectionSearchProps { task }: &ProtectionSearchProps) 
     }
 }
 
-fn protection_verdict(verdict: &ProtectionVerdict, progress: &FindProgress, dispatcher: &Dispatcher) -> Html {
-    let (kind, headline, details) = match verdict {
-        ProtectionVerdict::Proved(bounds) => {
-            (VerdictKind::Impossible, "No play within these bounds wins", html! { <p>{ bounds }</p> })
-        }
-        ProtectionVerdict::Sampled(reason) => (
-            VerdictKind::Unknown,
-            "No play that was tried wins",
-            html! { <p>{ format!("This is no proof: {reason}.") }</p> },
-        ),
-        ProtectionVerdict::Wins(recipe) => {
-            let onclick = dispatcher.callback(RunAction::OpenFragment(fragment_at_end(recipe)));
-            let details = html! {
-                <>
-                    <p>{ "The rule does not protect against this goal. The play may need another seed or order of delivery." }</p>
-                    <div class="button-row"><button type="button" class="button" {onclick}>{ "Open this run" }</button></div>
-                </>
-            };
-            (VerdictKind::Found, "A play still wins", details)
-        }
+fn protection_verdict(report: &Report, progress: &FindProgress, dispatcher: &Dispatcher) -> Html {
+    let (kind, run) = match &report.verdict {
+        ProtectionVerdict::Proved(_) => (VerdictKind::Impossible, None),
+        ProtectionVerdict::Sampled(_) => (VerdictKind::Unknown, None),
+        ProtectionVerdict::Wins(recipe) => (VerdictKind::Found, Some(fragment_at_end(recipe))),
     };
-    verdict_box(kind, headline, html! { <>{ details }<p class="fine">{ effort(progress) }</p></> })
+    let details = html! {
+        <>
+            <p>{ &report.sentence }</p>
+            if let Some(onclick) = run.map(|run| dispatcher.callback(RunAction::OpenFragment(run))) {
+                <div class="button-row"><button type="button" class="button" {onclick}>{ "Open this run" }</button></div>
+            }
+            <p class="fine">{ effort(progress) }</p>
+        </>
+    };
+    verdict_box(kind, &report.headline, details)
 }

@@ -2,7 +2,8 @@
 
 use super::operations::{operations_figure, operations_table};
 use crate::state::use_dispatcher;
-use crate::worker::jobs::history::{CheckedHistory, HistoryVerdict, WeakerModel};
+use crate::worker::jobs::history::{CheckedHistory, HistoryVerdict};
+use playground_service::history::WeakerModel;
 use std::rc::Rc;
 use yew::prelude::*;
 

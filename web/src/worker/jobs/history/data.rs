@@ -2,7 +2,7 @@
 
 use playground_core::history::{EventOrder, NilReads};
 use playground_core::linearizability::ModelKind;
-use playground_service::history::Options;
+use playground_service::history::{Options, WeakerModel};
 use serde::{Deserialize, Serialize};
 
 /// What the reader chose for an imported history.
@@ -100,17 +100,6 @@ pub enum HistoryVerdict {
     /// There was nothing to check, the check reached its limit, or the model does not fit.
     #[default]
     Unknown,
-}
-
-/// A weaker kind of consistency.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct WeakerModel {
-    /// Its name.
-    pub name: String,
-    /// Whether it is kept; `None` if nobody knows.
-    pub holds: Option<bool>,
-    /// The reason, in a sentence.
-    pub text: String,
 }
 
 /// An operation as a bar: from one event of the history to another.

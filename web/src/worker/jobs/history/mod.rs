@@ -4,11 +4,9 @@ mod data;
 mod layout;
 #[cfg(test)]
 mod tests;
-mod weaker;
 
 pub use data::{
     Bar, BarEnd, BarPlace, CheckedHistory, Exported, HistoryLayout, HistoryVerdict, ImportOptions, NIL_READS,
-    WeakerModel,
 };
 
 use super::session_of;
@@ -25,7 +23,6 @@ use playground_service::history::{
 use playground_service::{Status, Task};
 use std::collections::HashMap;
 use std::ops::Range;
-use weaker::weaker;
 
 /// The most steps of the checker before it gives up: some tenths of a second.
 const STEPS_MAX: u64 = 3_000_000;
@@ -157,16 +154,10 @@ fn explained(check: &Check) -> CheckedHistory {
             format!("Of {all}, {ok} succeeded, {failed} failed and {open} may still take effect.")
         }
     };
-    let weaker = if stuck.is_some() { weaker(history, check.spec()) } else { vec![] };
-    let is_sequential = weaker.first().is_some_and(|first| first.holds == Some(true));
+    let (title, weaker) = check.title_and_weaker_models();
     CheckedHistory {
         standing,
-        verdict: if is_sequential {
-            "Sequentially consistent, but not linearizable"
-        } else {
-            verdict.title()
-        }
-        .into(),
+        verdict: title.into(),
         because: format!("{because} {counts}"),
         notes: report.notes.iter().map(|note| note.text.clone()).collect(),
         weaker,
