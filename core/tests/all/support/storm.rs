@@ -1,5 +1,7 @@
-//! Faults drawn from a seed, thick and fast, with every property judged after every step: for clusters of servers, which
-//! come first, and clients.
+//! Dense random faults on a cluster of servers and clients, with every property checked at every node after every step.
+//!
+//! It drives a `World` directly, and shares no code with the product's fault generator or its timeline. So it also finds what
+//! those two would miss.
 
 use super::Chance;
 use crate::support::LoopBound;
