@@ -4,12 +4,18 @@ use playground_core::registry::{Entry, OpenError, entries, entries_without_check
 use std::sync::LazyLock;
 
 /// Declares the lists of entries. Each protocol is given as its cargo feature and the function that returns its entry.
+///
+/// Every choice of features compiles the same code. The compiler removes a branch that is never taken, and the linker its protocol.
 macro_rules! included {
     ($($feature:literal => $entry:ident,)*) => {
-        static WITHOUT_CHECKERS: LazyLock<Vec<Entry>> =
-            LazyLock::new(|| vec![$(#[cfg(feature = $feature)] *entries_without_checker::$entry()),*]);
-        static WITH_CHECKERS: LazyLock<Vec<Entry>> =
-            LazyLock::new(|| vec![$(#[cfg(feature = $feature)] *entries::$entry()),*]);
+        static WITHOUT_CHECKERS: LazyLock<Vec<Entry>> = LazyLock::new(|| {
+            let all = [$(if cfg!(feature = $feature) { Some(entries_without_checker::$entry()) } else { None }),*];
+            all.into_iter().flatten().copied().collect()
+        });
+        static WITH_CHECKERS: LazyLock<Vec<Entry>> = LazyLock::new(|| {
+            let all = [$(if cfg!(feature = $feature) { Some(entries::$entry()) } else { None }),*];
+            all.into_iter().flatten().copied().collect()
+        });
     };
 }
 

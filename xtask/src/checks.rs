@@ -3,7 +3,7 @@
 //! The steps form two sequences that run at the same time, because a compiler or a test program often uses only one core. Each
 //! sequence compiles the core to machine code once, and its steps share that: natively with debug assertions for the Rust tests,
 //! and as optimised wasm for the site, the npm package, the import check and the tests in Chromium. Cargo reuses a library only
-//! if its dependencies have the same features, which is why the native commands all say `--workspace`.
+//! if its dependencies have the same features, which is why the native tests all select the same packages.
 
 use std::process::Command;
 use std::time::Instant;
@@ -35,7 +35,7 @@ pub(crate) fn run(options: Options) -> bool {
     } else if options.is_sequential {
         run_steps(&NATIVE_STEPS).followed_by(run_steps(&BROWSER_STEPS))
     } else {
-        // Both sequences need the target, and two rustups must not install at once. The steps report a failure.
+        // Each sequence needs something from rustup, and two rustups must not install at once. The steps report a failure.
         Toolbox::gather(&[Tool::Linters, Tool::WasmTarget], Sudo::Forbidden);
         thread::scope(|scope| {
             let browser = scope.spawn(|| run_steps(&BROWSER_STEPS));
@@ -89,12 +89,11 @@ const FAST_STEPS: [Step; 2] = [
     Step::new("quick tests of the core", &[], quick_tests),
 ];
 
-const NATIVE_STEPS: [Step; 5] = [
+const NATIVE_STEPS: [Step; 4] = [
     Step::new("formatting", &[Tool::Linters], formatting),
-    Step::new("clippy", &[Tool::Linters, Tool::WasmTarget], clippy),
+    Step::new("clippy", &[Tool::Linters], clippy),
     Step::new("rustdoc", &[], rustdoc),
     Step::new("native tests", &[], native_tests),
-    Step::new("examples in the docs", &[], doc_tests),
 ];
 
 const BROWSER_STEPS: [Step; 7] = [
@@ -127,28 +126,13 @@ fn run_steps(steps: &[Step]) -> Report {
     report
 }
 
-/// Selects every package but the page and the JavaScript package.
-const NATIVE_PACKAGES: [&str; 5] =
-    ["--workspace", "--exclude", "playground-web", "--exclude", "playground-npm"];
-/// Selects the page, its tests in Chromium and the JavaScript package, as wasm.
-const WASM_PACKAGES: [&str; 8] = [
-    "--package",
-    "playground-web",
-    "--package",
-    "playground-npm",
-    "--package",
-    "playground-page-tests",
-    "--target",
-    WASM_TARGET,
-];
+/// Selects every package whose tests run natively.
+const NATIVE_PACKAGES: [&str; 3] = ["--workspace", "--exclude", PAGE_TESTS];
+/// The package whose tests run as wasm, in Chromium.
+const PAGE_TESTS: &str = "playground-page-tests";
 
 /// The test programs of the core.
 const CORE_TESTS: [&str; 3] = ["all", "portable", "released"];
-/// The test program of `quorum-cli`. It runs the binary, also on the `console` blocks of the manual.
-const CLI_TESTS: &str = "process";
-
-/// The test program of `playground-service`.
-const SERVICE_TESTS: &str = "searches";
 
 /// Parts of the names of the core's tests that search for long, or play the whole catalogue.
 const SLOW_TESTS: [&str; 13] = [
@@ -172,13 +156,9 @@ fn formatting(_: &Toolbox, log: &Log) -> Result<Outcome> {
     Ok(Outcome::pass())
 }
 
+/// Lints the page natively too. Its code is the same for every target and every choice of protocols.
 fn clippy(_: &Toolbox, log: &Log) -> Result<Outcome> {
-    let deny = ["--", "--deny", "warnings"];
-    log.run(cargo().arg("clippy").args(NATIVE_PACKAGES).arg("--all-targets").args(deny))?;
-    log.run(cargo().arg("clippy").args(WASM_PACKAGES).arg("--all-targets").args(deny))?;
-    // A site with only some protocols must compile too.
-    let raft_only = ["--package", "playground-web", "--no-default-features", "--features", "raft"];
-    log.run(cargo().args(["clippy", "--target", WASM_TARGET]).args(raft_only).args(deny))?;
+    log.run(cargo().args(["clippy", "--workspace", "--all-targets", "--", "--deny", "warnings"]))?;
     Ok(Outcome::pass())
 }
 
@@ -203,31 +183,21 @@ fn cargo() -> Command {
     command
 }
 
-/// Adds the arguments that run the core's test programs to a cargo command.
-fn core_tests(mut command: Command) -> Command {
-    command.args(["test", "--no-fail-fast", "--workspace"]);
-    command.args(CORE_TESTS.into_iter().flat_map(|name| ["--test", name]));
+/// Makes a cargo command one that runs native tests.
+fn native_test(mut command: Command) -> Command {
+    command.args(["test", "--no-fail-fast"]).args(NATIVE_PACKAGES);
     command
 }
 
 fn quick_tests(_: &Toolbox, log: &Log) -> Result<Outcome> {
-    run_tests(
-        core_tests(command::cargo()).arg("--").args(SLOW_TESTS.into_iter().flat_map(|name| ["--skip", name])),
-        log,
-    )
+    let mut command = native_test(command::cargo());
+    command.args(CORE_TESTS.into_iter().flat_map(|name| ["--test", name]));
+    run_tests(command.arg("--").args(SLOW_TESTS.into_iter().flat_map(|name| ["--skip", name])), log)
 }
 
-/// Runs the test programs of the core, the service and the command, and all unit tests, which include the checks of the manual.
+/// Runs all tests that need no browser, with the doctests and the checks of the manual.
 fn native_tests(_: &Toolbox, log: &Log) -> Result<Outcome> {
-    run_tests(
-        core_tests(cargo()).args(["--test", CLI_TESTS, "--test", SERVICE_TESTS, "--lib", "--bin", "xtask"]),
-        log,
-    )
-}
-
-/// Runs the examples in doc comments, and the `rust` blocks of the manual.
-fn doc_tests(_: &Toolbox, log: &Log) -> Result<Outcome> {
-    run_tests(cargo().args(["test", "--no-fail-fast", "--doc", "--workspace"]), log)
+    run_tests(&mut native_test(cargo()), log)
 }
 
 fn release_build(toolbox: &Toolbox, log: &Log) -> Result<Outcome> {
@@ -251,7 +221,7 @@ fn page_tests(toolbox: &Toolbox, log: &Log) -> Result<Outcome> {
         "test",
         "--profile=wasm",
         "--package",
-        "playground-page-tests",
+        PAGE_TESTS,
         "--tests",
         "--no-fail-fast",
         "--target",
@@ -278,10 +248,10 @@ fn size_budget(toolbox: &Toolbox, log: &Log) -> Result<Outcome> {
 }
 
 fn end_to_end(toolbox: &Toolbox, log: &Log) -> Result<Outcome> {
-    // Builds `quorum`, whose verdicts a test compares with the page's, as the native tests do.
-    log.run(cargo().args(["test", "--workspace", "--test", CLI_TESTS, "--no-run"]))?;
-    let mut command = cargo();
-    command.args(["test", "--workspace", "--test", "e2e", "--", "--include-ignored"]);
+    // Builds `quorum` too, whose verdicts a test compares with the page's.
+    log.run(native_test(cargo()).arg("--no-run"))?;
+    let mut command = native_test(cargo());
+    command.args(["--test", "e2e", "--", "--include-ignored"]);
     // One more than the cores, since part of a test is waiting for the browser.
     let threads = 1 + thread::available_parallelism().map_or(1, usize::from);
     command.arg(format!("--test-threads={threads}")).env("PLAYGROUND_DIST", site::dist());
@@ -319,18 +289,8 @@ mod tests {
     }
 
     #[test]
-    fn every_test_program_of_the_core_is_run() {
+    fn the_quick_tests_include_every_test_program_of_the_core() {
         assert_eq!(test_programs("core/tests"), CORE_TESTS);
-    }
-
-    #[test]
-    fn every_test_program_of_the_command_is_run() {
-        assert_eq!(test_programs("cli/tests"), [CLI_TESTS]);
-    }
-
-    #[test]
-    fn every_test_program_of_the_service_is_run() {
-        assert_eq!(test_programs("core/service/tests"), [SERVICE_TESTS]);
     }
 
     #[test]

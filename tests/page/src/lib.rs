@@ -1,5 +1,5 @@
 //! Tests that need a browser but no built site: the components, and the messages to a host page.
-#![cfg(all(test, target_arch = "wasm32"))]
+#![cfg(test)]
 
 mod components;
 mod messages;
