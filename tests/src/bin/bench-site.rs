@@ -54,6 +54,11 @@ const TIMES_AFTER_CLICK: &str = "const [button, selectors] = arguments; return (
     return times;
 })()";
 
+/// Gives the field `arguments[0]` the value `arguments[1]`.
+const SET_FIELD: &str = "const field = document.querySelector(arguments[0]);
+    field.value = arguments[1];
+    field.dispatchEvent(new Event('change', { bubbles: true }))";
+
 /// The button that plays and pauses.
 const PLAY_BUTTON: &str = ".playback-buttons .primary";
 
@@ -87,6 +92,7 @@ fn main() -> Result<()> {
     }
     println!("{}", likelihood(&server)?);
     println!("{}", shortening(&server)?);
+    println!("{}", model_checking(&server)?);
     Ok(())
 }
 
@@ -174,6 +180,22 @@ fn shortening(server: &Server) -> Result<Value> {
         page.eval_with(TIMES_AFTER_CLICK, &[json!(".condition-line .button"), json!([".is-found"])])?;
     page.close();
     Ok(json!({ "bench": "shortening 100 actions", "done_ms": times_ms[0] }))
+}
+
+/// Measures a search of Raft that stops at a million states, including the start of the worker that is left.
+fn model_checking(server: &Server) -> Result<Value> {
+    let page = Page::open(&Visit::wide(), &server.url("#raft@0"))?;
+    page.wait_for(PLAY_BUTTON)?;
+    page.key("x")?;
+    page.wait_for(".explore .start")?;
+    for (field, value) in [("#bound-states", 1_000_000), ("#bound-random-runs", 0)] {
+        page.eval_with(SET_FIELD, &[json!(field), json!(value)])?;
+    }
+    let times_ms = page.eval_with(TIMES_AFTER_CLICK, &[json!(".explore .start"), json!([".cut-short"])])?;
+    let verdict = page.text(".cut-short")?;
+    ensure!(verdict.contains("1,000,000"), "the search did not stop at its limit: {verdict}");
+    page.close();
+    Ok(json!({ "bench": "a million states of Raft", "done_ms": times_ms[0] }))
 }
 
 /// Returns a percentile of a list that is not empty.
