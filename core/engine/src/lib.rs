@@ -51,7 +51,7 @@ pub mod ctx {
 pub mod explore {
     pub use crate::checker::{
         Bounds, Counterexample, Ending, Exploration, Explore, Explorer, Job, Move, MoveKind, NetworkKind,
-        NoSymmetry, Order, Progress, explore_recipe,
+        NoSymmetry, Omissions, Order, Progress, explore_recipe,
     };
 }
 

@@ -65,7 +65,6 @@ impl Enumerator {
     fn start(mut search: Search, wanted: Wanted) -> Box<dyn Enumeration> {
         // A property may have failed before the search.
         search.pass_over();
-        search.known.table.depends_on_clocks = Some(false);
         search.known.checks_properties = wanted == Wanted::ToViolations;
         search.scratch.transitions = (wanted == Wanted::All).then(Vec::new);
         Box::new(Self { search, wanted })
@@ -107,10 +106,10 @@ impl Enumeration for Enumerator {
     }
 
     fn has_skipped_choices(&self) -> bool {
-        self.search.known.table.has_skipped_choices
+        self.search.known.table.omissions.choices
     }
 
     fn depends_on_clocks(&self) -> bool {
-        self.search.known.table.depends_on_clocks == Some(true)
+        self.search.known.table.omissions.clocks
     }
 }

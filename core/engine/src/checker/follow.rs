@@ -2,7 +2,7 @@
 
 use super::bounds::Bounds;
 use super::explorer::Explorer;
-use super::report::{Counterexample, Progress};
+use super::report::{Counterexample, Omissions, Progress};
 use super::search::{Job, Search};
 use super::trail::{Move, MoveKind};
 use crate::base::action::Command;
@@ -32,10 +32,9 @@ pub trait Exploration {
     fn bytes_per_state(&self) -> u64;
     /// Returns the number of renamings under which states are merged; 1 without symmetry.
     fn renamings(&self) -> usize;
-    /// Returns whether some outcomes of a handler's random choices were left out. A search that ends with
-    /// [`Ending::Complete`](crate::explore::Ending::Complete) then proves nothing.
-    fn has_skipped_choices(&self) -> bool {
-        false
+    /// Returns what the search has left out so far. An implementation that does not say is taken to have left out everything.
+    fn omissions(&self) -> Omissions {
+        Omissions { choices: true, clocks: true, operations: true, disks: true }
     }
 }
 
@@ -86,8 +85,8 @@ impl Exploration for Search {
         Self::renamings(self)
     }
 
-    fn has_skipped_choices(&self) -> bool {
-        self.known.table.has_skipped_choices
+    fn omissions(&self) -> Omissions {
+        self.known.table.omissions
     }
 }
 
@@ -120,8 +119,8 @@ impl<P: Protocol> Exploration for Explorer<P> {
         self.search.renamings()
     }
 
-    fn has_skipped_choices(&self) -> bool {
-        self.search.has_skipped_choices()
+    fn omissions(&self) -> Omissions {
+        self.search.omissions()
     }
 }
 

@@ -25,7 +25,7 @@ pub(crate) use enumerate::{Enumerate, enumerate_recipe};
 pub use enumerate::{Enumeration, Transitions, Wanted};
 pub use explorer::Explorer;
 pub use follow::{Exploration, Explore, explore_recipe};
-pub use report::{Counterexample, Ending, Progress};
+pub use report::{Counterexample, Ending, Omissions, Progress};
 pub use search::Job;
 pub use symmetry::NoSymmetry;
 pub use trail::{Move, MoveKind};

@@ -18,6 +18,16 @@ pub(super) fn commands_of(operations: &[OperationSpec], member: MemberKind) -> V
     [OperationKind::Write, OperationKind::Read].into_iter().filter_map(first).map(|at| at as u8).collect()
 }
 
+/// Returns whether a member of this kind accepts a read or write that is not tried, if only with other arguments.
+pub(super) fn has_untried(operations: &[OperationSpec], member: MemberKind) -> bool {
+    let tried = commands_of(operations, member);
+    let mut accepted =
+        (0..).zip(operations).filter(|(_, spec)| spec.on == member && spec.kind != OperationKind::Steer);
+    accepted.any(|(at, spec)| {
+        !tried.contains(&at) || spec.args.iter().any(|arg| arg.max > 0 || !arg.words.is_empty())
+    })
+}
+
 /// Builds the `nth` operation of a path, from 0. `first` is the id of the 0th, so that the ids match those of a real run in which
 /// no other operation is invoked.
 pub(super) fn command(operations: &[OperationSpec], operation: u8, nth: u8, first: u64) -> Operation {

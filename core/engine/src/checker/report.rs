@@ -31,6 +31,20 @@ pub enum Ending {
     Depth,
 }
 
+/// What a search has left out although a run within its bounds can have it. With any of these, [`Ending::Complete`] is no proof.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+#[non_exhaustive]
+pub struct Omissions {
+    /// Some outcomes of a handler's random choices.
+    pub choices: bool,
+    /// Time: a handler acts differently with a later clock.
+    pub clocks: bool,
+    /// A read or write, or some values of its arguments.
+    pub operations: bool,
+    /// The fault of a disk at the start.
+    pub disks: bool,
+}
+
 /// A path from the initial state to a state that violates a property.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Counterexample {

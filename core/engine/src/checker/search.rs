@@ -14,7 +14,7 @@ use super::trail::{Act, Move, MoveKind, Step};
 use super::{network, operations};
 use crate::base::id::NodeId;
 use crate::run::any_world::AnyWorld;
-use crate::view::Status;
+use crate::view::{DiskState, Status};
 use std::collections::HashSet;
 use std::hash::BuildHasherDefault;
 
@@ -52,9 +52,12 @@ const JOB_STATES: usize = 2_048;
 impl Search {
     /// Starts a search. `start` must be made from `world`.
     pub(super) fn new(world: &dyn AnyWorld, start: Start, bounds: Bounds) -> Self {
-        let Start { table, locals, envelopes, has_ghost } = start;
+        let Start { mut table, locals, envelopes, has_ghost } = start;
+        let all = || (0..world.kernel().node_count()).map(NodeId::at);
+        table.omissions.disks = all().any(|node| world.disk_state(node) != DiskState::Works);
+        table.omissions.operations = bounds.commands > 0
+            && world.roster().iter().any(|own| operations::has_untried(table.meta.operations, own.kind));
         let (kernel, parts) = (world.kernel(), &table.parts);
-        let all = || (0..kernel.node_count()).map(NodeId::at);
         let mut net = vec![];
         envelopes.into_iter().for_each(|id| network::put(&mut net, id, bounds.network, parts));
         let (locals, spent) = (locals.into(), Spent::default());

@@ -2,6 +2,7 @@
 
 use super::model::{Call, Model, Returned};
 use super::parts::{EnvelopeId, Keyed, LocalId, Parts};
+use super::report::Omissions;
 use super::{network, operations};
 use crate::base::id::NodeId;
 use crate::base::operation::Operation;
@@ -60,10 +61,8 @@ pub(super) struct Table {
     outcomes: Vec<Outcome>,
     /// By local state and event: the start and length of its range in `outcomes`.
     known: Keyed<(u32, u32)>,
-    /// Whether a handler had more than [`ANSWERS_MAX`] combinations of choices.
-    pub(super) has_skipped_choices: bool,
-    /// Whether a handler has acted differently with a later clock; `None` unless that is tested.
-    pub(super) depends_on_clocks: Option<bool>,
+    /// Running a handler can add the choices and the clocks to these.
+    pub(super) omissions: Omissions,
 }
 
 impl Table {
@@ -78,8 +77,7 @@ impl Table {
             operation_first,
             outcomes: vec![],
             known: Keyed::default(),
-            has_skipped_choices: false,
-            depends_on_clocks: None,
+            omissions: Omissions::default(),
         }
     }
 
@@ -120,9 +118,11 @@ impl Table {
         loop {
             let call = Call { node, local, event, command: command.as_ref(), answers: &answers };
             let returned = self.model.call(call, &mut self.parts);
-            if self.depends_on_clocks == Some(false) {
-                self.depends_on_clocks =
-                    Some(self.model.reads_clock(call, &returned, CLOCK_SHIFT_US, &self.parts));
+            if !self.omissions.clocks {
+                // The second call must use up no operation ids.
+                let operation_next = self.model.operation_next();
+                self.omissions.clocks = self.model.reads_clock(call, &returned, CLOCK_SHIFT_US, &self.parts);
+                self.model.count_operations_from(operation_next);
             }
             let Returned { local: after, sent, asked } = returned;
             let share = |sum: u64, id: &EnvelopeId| sum.wrapping_add(network::share(*id, &self.parts));
@@ -134,7 +134,7 @@ impl Table {
             let tried = self.outcomes.len() - start as usize;
             let has_more = next_answers(&mut answers, &asked);
             if !has_more || tried >= ANSWERS_MAX {
-                self.has_skipped_choices |= has_more;
+                self.omissions.choices |= has_more;
                 return (start, tried as u32);
             }
         }

@@ -66,7 +66,7 @@ impl Explore {
             has_properties: !self.findings.properties.is_empty(),
             transitions: checker.transitions,
             discarded_paths: self.search.far().passed_over,
-            has_skipped_choices: self.search.exploration().has_skipped_choices(),
+            omissions: self.search.exploration().omissions(),
         }
     }
 

@@ -1,6 +1,7 @@
 //! Tests of what a search claims.
 
 use super::*;
+use crate::address::Address;
 use playground_core::registry::catalogue;
 use playground_core::script::Script;
 
@@ -45,11 +46,28 @@ fn a_search_that_left_anything_out_is_no_proof() {
         (&format!("{BULLY}, n 5"), timers(2), NoProof::TooManyDiscardedPaths),
         // A node picks 4 of 7 others, in one of 840 ways.
         ("protocol gossip\nwith n 8, fanout 4", timers(1), NoProof::SkippedChoices),
+        (&format!("{RAFT}\ndisk of n1 hangs"), timers(1), NoProof::Disks),
     ] {
         let report = finish(start(text, bounds));
-        let is_complete = matches!(gap, NoProof::NoEvents | NoProof::DiscardedPaths);
+        let is_complete = matches!(gap, NoProof::NoEvents | NoProof::DiscardedPaths | NoProof::Disks);
         assert_eq!((report.verdict, report.is_complete), (Verdict::NoProof(gap), is_complete), "{text}");
         assert!(report.sentence.contains("this is no proof"), "{}", report.sentence);
+    }
+}
+
+#[test]
+fn a_step_before_a_scenario_fails_there_is_no_proof() {
+    for (address, commands, gap) in [
+        ("failure-detector/twin-never-longer@122", 0, NoProof::Clocks),
+        ("crdt/twin-plain-remove@8", 1, NoProof::Operations),
+    ] {
+        let mut session = Address::parse(address).unwrap().open(catalogue()).unwrap().session;
+        let (start, bounds) = (session.recipe_here(), Bounds { commands, ..timers(1) });
+        let task = Explore::start(catalogue(), Request { start, bounds, is_symmetry_optional: false });
+        let report = finish(task.unwrap());
+        assert_eq!((report.verdict, report.failed_before.len()), (Verdict::NoProof(gap), 0), "{address}");
+        session.step();
+        assert!(session.findings().properties.iter().any(|own| own.failure.is_some()), "{address}");
     }
 }
 

@@ -1,7 +1,7 @@
 //! What a search has shown, and the sentence that says so.
 
 use crate::text::counted;
-use playground_core::explore::Ending;
+use playground_core::explore::{Ending, Omissions};
 use playground_core::recipe::Recipe;
 use serde::{Deserialize, Serialize};
 
@@ -100,6 +100,12 @@ pub enum NoProof {
     TooManyDiscardedPaths,
     /// A handler has more combinations of random choices than the model checker tries.
     SkippedChoices,
+    /// A handler acts differently at a later time, and the model checker's clocks stand still.
+    Clocks,
+    /// The bounds allow an operation or an argument that the model checker does not try.
+    Operations,
+    /// A disk is faulty at the start, and the model checker's disks all work.
+    Disks,
 }
 
 impl NoProof {
@@ -120,6 +126,9 @@ impl NoProof {
             Self::DiscardedPaths => "the states after the discarded paths were not checked",
             Self::TooManyDiscardedPaths => "the search gave up after too many discarded paths",
             Self::SkippedChoices => "a node has more random choices than the model checker tries",
+            Self::Clocks => "this system reads clocks, which stand still in the model checker",
+            Self::Operations => "the model checker tries only some operations and arguments",
+            Self::Disks => "a disk is faulty here, but all disks work in the model checker",
         };
         format!("No counterexample found, but this is no proof: {reason}.")
     }
@@ -152,12 +161,12 @@ pub(super) struct Coverage {
     pub(super) has_properties: bool,
     pub(super) transitions: u64,
     pub(super) discarded_paths: u32,
-    pub(super) has_skipped_choices: bool,
+    pub(super) omissions: Omissions,
 }
 
 impl Coverage {
     pub(super) fn is_complete(self) -> bool {
-        self.ending == Some(Ending::Complete) && !self.has_skipped_choices
+        self.ending == Some(Ending::Complete) && !self.omissions.choices
     }
 
     /// Returns what keeps the search from being a proof. Only the first case is one, and it names every field.
@@ -168,8 +177,8 @@ impl Coverage {
                 has_properties: true,
                 transitions: 1..,
                 discarded_paths: 0,
-                has_skipped_choices: false,
-            } => return None,
+                omissions,
+            } if omissions == Omissions::default() => return None,
             Self { has_properties: false, .. } => NoProof::NoProperties,
             Self { ending: None, .. } => NoProof::Unfinished,
             Self { ending: Some(Ending::States), .. } => NoProof::States,
@@ -177,7 +186,10 @@ impl Coverage {
             Self { ending: Some(Ending::Violation), .. } => NoProof::TooManyDiscardedPaths,
             Self { transitions: 0, .. } => NoProof::NoEvents,
             Self { discarded_paths: 1.., .. } => NoProof::DiscardedPaths,
-            Self { has_skipped_choices: true, .. } => NoProof::SkippedChoices,
+            Self { omissions: Omissions { choices: true, .. }, .. } => NoProof::SkippedChoices,
+            Self { omissions: Omissions { clocks: true, .. }, .. } => NoProof::Clocks,
+            Self { omissions: Omissions { disks: true, .. }, .. } => NoProof::Disks,
+            Self { .. } => NoProof::Operations,
         })
     }
 }
