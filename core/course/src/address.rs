@@ -59,9 +59,7 @@ impl Address {
         if name.is_empty() || name.contains("://") {
             return Err(AddressError::NoRun);
         }
-        let query_step = page.split(['?', '&']).find_map(|part| part.strip_prefix("step="));
-        let [query_step, own_step] = [query_step, own_step]
-            .map(|step| step.map(|step| parse_step(step).ok_or(AddressError::Step)).transpose());
+        let own_step = own_step.map(|step| parse_step(step).ok_or(AddressError::Step)).transpose();
         // No name of a protocol or scenario has a dot.
         let target = if name.contains('.') || name.len() > LINK_CHARS_MAX {
             Target::Link { recipe: Recipe::from_link(name).map_err(AddressError::Link)?, link: name.into() }
@@ -69,7 +67,7 @@ impl Address {
             let (protocol, scenario) = split(name, '/');
             Target::Named { protocol: protocol.into(), scenario: scenario.map(Into::into) }
         };
-        Ok(Self { target, step: query_step?.or(own_step?), has_tour })
+        Ok(Self { target, step: step_of_query(page).or(own_step?), has_tour })
     }
 
     /// Returns the run's protocol.
@@ -157,6 +155,12 @@ pub fn parse_step(text: &str) -> Option<u64> {
     }
 }
 
+/// Returns the last valid `step=` of a URL's query. The page ignores an invalid one too.
+fn step_of_query(url: &str) -> Option<u64> {
+    let mut steps = url.rsplit(['?', '&']).filter_map(|part| part.strip_prefix("step="));
+    steps.find_map(|step| parse_step(&percent_decode_str(step).decode_utf8_lossy()))
+}
+
 fn split(text: &str, separator: char) -> (&str, Option<&str>) {
     text.split_once(separator).map_or((text, None), |(before, after)| (before, Some(after)))
 }
@@ -211,6 +215,9 @@ mod tests {
             "https://user@example.org/play/?theme=dark#LINK@94",
             "https://example.org/?step=94#LINK",
             "https://example.org/?theme=dark&step=94#LINK@3",
+            "?step=x#LINK@94",
+            "?step=5&step=94&step=#LINK",
+            "?step=%394#LINK",
             "raft/figure-8@94",
             "#raft%2Ffigure-8%4094",
             "Raft/figure-8@94!",
@@ -243,10 +250,8 @@ mod tests {
     }
 
     #[test]
-    fn nothing_is_ignored() {
-        for text in
-            ["raft@", "raft@-1", "raft@9x", "raft@1@2", "raft@99999999999999999999x", "?step=x#raft@1"]
-        {
+    fn nothing_in_a_fragment_is_ignored() {
+        for text in ["raft@", "raft@-1", "raft@9x", "raft@1@2", "raft@99999999999999999999x"] {
             assert_eq!(Address::parse(text), Err(AddressError::Step), "{text}");
         }
         for text in ["", "#", "#@3", "https://example.org/", "https://example.org/?step=3#"] {

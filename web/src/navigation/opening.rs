@@ -9,7 +9,7 @@ use crate::ui::dom;
 use crate::ui::text::counted;
 use playground_core::recipe::Recipe;
 use playground_core::registry::{Entry, OpenError};
-use playground_service::address::{self, Address, TOUR_NAME, Target, find_protocol};
+use playground_service::address::{self, Address, TOUR_NAME, TOUR_SUFFIX, Target, find_protocol, parse_step};
 
 /// What the page starts with.
 pub struct Opening {
@@ -44,7 +44,7 @@ impl Opening {
         let opened = open_fragment(&fragment, query.step);
         let is_substitute = opened.is_err();
         // The step belongs to the link, not to its substitute.
-        let step = query.step.or_else(|| fragment::parse(&fragment).ok()?.step).filter(|_| !is_substitute);
+        let step = query.step.or_else(|| own_step(&fragment)).filter(|_| !is_substitute);
         let is_bare_address =
             location::query().is_empty() && fragment.is_empty() && lesson::in_document().is_none();
         let run = match opened {
@@ -76,7 +76,7 @@ impl Opening {
 /// The fragment cannot be opened. The error's text is the reason, as a clause.
 pub fn open_fragment(fragment: &str, step: Option<u64>) -> Result<Option<Run>, AddressError> {
     let text = fragment.trim_start_matches('#');
-    if text.is_empty() || text.starts_with('@') {
+    if text.trim_end_matches(TOUR_SUFFIX).is_empty() || text.starts_with('@') {
         return Ok(None);
     }
     // A report of the error needs the link without its step.
@@ -108,6 +108,14 @@ pub fn protocol_of(address: &Address) -> Result<&'static Entry, String> {
 /// Opens the run of an empty address.
 pub(super) fn default_run(step: Option<u64>) -> Run {
     open_named(protocols::first(), None, step).expect("every protocol's first scenario opens")
+}
+
+/// Returns the step of a fragment. Without a run, as in `@3`, it is a step of the default run.
+fn own_step(fragment: &str) -> Option<u64> {
+    match fragment.trim_start_matches('#').strip_prefix('@') {
+        Some(step) => parse_step(step.trim_end_matches(TOUR_SUFFIX)),
+        None => fragment::parse(fragment).ok()?.step,
+    }
 }
 
 fn read_query() -> (Query, Vec<AddressError>) {

@@ -70,6 +70,12 @@ async fn a_link_opens_the_run_at_its_step() {
 }
 
 #[wasm_bindgen_test]
+async fn a_fragment_without_a_run_opens_the_default_one() {
+    assert_eq!(open("#@3").await.text(".readout b"), "3");
+    assert_eq!(open("#!").await.count(".notice"), 0);
+}
+
+#[wasm_bindgen_test]
 async fn nothing_has_a_style_attribute() {
     assert_eq!(open("#raft").await.count("[style]"), 0, "the content policy forbids it");
 }
