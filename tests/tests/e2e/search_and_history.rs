@@ -399,7 +399,7 @@ fn the_history_of_a_retry_storm_says_that_it_leaves_the_requests_out() {
         page.key("h")?;
         page.wait_for("#history-notes")?;
         assert_eq!(page.text(".history .verdict")?, "Nothing was checked");
-        assert!(page.text(".history .because")?.ends_with(". No operation is recorded up to this step."));
+        assert_eq!(page.text(".history .because")?, "No operation is recorded up to this step.");
         assert!(page.text("#history-notes")?.contains("all its requests are left out"));
         Ok(())
     });

@@ -142,6 +142,22 @@ fn what_is_found_in_the_past_of_a_run_is_a_branch_of_its_own() {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_cancelled_sweep_says_that_it_is_partial() {
+    Visit::wide().still().run("sweep-cancelled", "", |page| {
+        ready(page)?;
+        page.key("m")?;
+        page.wait_for(".measured")?;
+        // This worker never answers, so the sweep cannot end before it is cancelled.
+        page.eval("window.Worker = class extends EventTarget { postMessage() {} terminate() {} }")?;
+        click_text(page, ".sweep .button", "Run with many seeds")?;
+        click_text(page, ".sweep .button", "Cancel")?;
+        assert!(page.text(".sweep [role=status]")?.contains("only the seeds that had finished"));
+        Ok(())
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
 fn every_tool_says_that_the_worker_could_not_be_loaded_and_tries_again() {
     for (key, tool, result) in [
         ("x", ".explore", ".explore .outcome:is(.complete, .cut-short)"),

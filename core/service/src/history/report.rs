@@ -70,16 +70,24 @@ impl Verdict {
         if let Self::NotLinearizable(violation) = self { Some(violation) } else { None }
     }
 
-    pub(super) fn sentence(&self) -> String {
+    /// Returns why the history is not called linearizable, as a clause.
+    pub fn reason(&self) -> Option<String> {
         let reason: &str = match self {
-            Self::Linearizable(_) => return format!("{}.", self.title()),
+            Self::Linearizable(_) => return None,
             Self::NotLinearizable(violation) => &format!("no order explains “{}”", violation.text),
             Self::NothingToCheck => "the history has no answer that could be wrong, such as what a read saw",
             Self::Unknown(NoVerdict::Unfinished) => "the search was cancelled",
             Self::Unknown(NoVerdict::Steps) => "the search reached its limit of steps",
             Self::Unknown(NoVerdict::Memory) => "the search reached its memory limit",
         };
-        format!("{}: {reason}.", self.title())
+        Some(reason.into())
+    }
+
+    pub(super) fn sentence(&self) -> String {
+        match self.reason() {
+            Some(reason) => format!("{}: {reason}.", self.title()),
+            None => format!("{}.", self.title()),
+        }
     }
 }
 

@@ -140,25 +140,27 @@ fn explained(check: &Check) -> CheckedHistory {
     let Report { verdict, ok, failed, open, .. } = &report;
     let places = verdict.order().iter().zip(1..).map(|(own, number)| (own.operation, (number, own.after)));
     let stuck = verdict.violation().map(|violation| violation.operation as usize);
-    let (standing, because) = match verdict {
+    let (standing, reason) = match verdict {
         Verdict::Linearizable(_) => (HistoryVerdict::Linearizable, ORDER_EXPLANATION.into()),
         Verdict::NotLinearizable(violation) => {
             (HistoryVerdict::NotLinearizable, explain_violation(history, violation))
         }
-        Verdict::NothingToCheck | Verdict::Unknown(_) => (HistoryVerdict::Unknown, report.sentence.clone()),
+        Verdict::NothingToCheck | Verdict::Unknown(_) => {
+            (HistoryVerdict::Unknown, capitalised(&verdict.reason().unwrap_or_default()) + ".")
+        }
     };
-    let counts = match report.operations() {
+    let because = match report.operations() {
         0 => "No operation is recorded up to this step.".into(),
         all => {
             let all = counted(all, "operation");
-            format!("Of {all}, {ok} succeeded, {failed} failed and {open} may still take effect.")
+            format!("{reason} Of {all}, {ok} succeeded, {failed} failed and {open} may still take effect.")
         }
     };
     let (title, weaker) = check.title_and_weaker_models();
     CheckedHistory {
         standing,
         verdict: title.into(),
-        because: format!("{because} {counts}"),
+        because,
         notes: report.notes.iter().map(|note| note.text.clone()).collect(),
         weaker,
         ..drawn(history, stuck, &places.collect())

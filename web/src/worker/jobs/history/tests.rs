@@ -64,7 +64,7 @@ fn a_verdict_says_how_operations_ended_and_what_else_may_be_behind_it() {
     );
     assert_eq!(
         checked.because,
-        "Nothing was checked: the history has no answer that could be wrong, such as what a read saw. Of 1 operation, \
+        "The history has no answer that could be wrong, such as what a read saw. Of 1 operation, \
          1 succeeded, 0 failed and 0 may still take effect."
     );
     let began = "0 :invoke :read nil\n0 :ok :read 0";
@@ -142,7 +142,7 @@ fn no_session_guarantee_is_said_to_hold_for_a_value_that_nobody_wrote() {
 fn a_run_says_which_requests_its_history_leaves_out() {
     let notes = |slug: &str| {
         let Ok(checked) = run(Recipe { length: 200, ..Recipe::new(slug) }) else { panic!("the link opens") };
-        assert!(checked.because.ends_with(". No operation is recorded up to this step."), "{slug}");
+        assert_eq!(checked.because, "No operation is recorded up to this step.", "{slug}");
         checked.notes.concat()
     };
     for slug in ["retry", "circuit-breaker", "two-phase-commit", "crdt", "anti-entropy"] {

@@ -7,7 +7,7 @@ mod histogram;
 mod results;
 
 use super::start_or_cancel_button;
-use crate::state::{use_drafts, use_run, use_task};
+use crate::state::{Phase, use_drafts, use_run, use_task};
 use crate::ui::text::grouped;
 use crate::ui::{CorrectionOutput, NumberField, Select, SelectOption, focus};
 use crate::worker::jobs::SweepVariants;
@@ -67,6 +67,9 @@ pub(super) fn SweepSection() -> Html {
                 <p class="lost" role="alert">
                     { format!("The run could not be repeated with other seeds: {reason}.") }
                 </p>
+            }
+            if task.phase() == Phase::Cancelled {
+                <p class="fine" role="status">{ "Cancelled. Any results below cover only the seeds that had finished." }</p>
             }
             <SweepResults {task} form={(*form).clone()} />
         </section>
