@@ -193,7 +193,7 @@ fn model_checking(server: &Server) -> Result<Value> {
     }
     let times_ms = page.eval_with(TIMES_AFTER_CLICK, &[json!(".explore .start"), json!([".cut-short"])])?;
     let verdict = page.text(".cut-short")?;
-    ensure!(verdict.contains("1,000,000"), "the search did not stop at its limit: {verdict}");
+    ensure!(verdict.contains("its limit of states"), "the search did not stop at its limit: {verdict}");
     page.close();
     Ok(json!({ "bench": "a million states of Raft", "done_ms": times_ms[0] }))
 }

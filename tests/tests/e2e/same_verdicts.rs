@@ -17,10 +17,14 @@ const BROKEN_PAXOS: &str = "v1.BXBheG9zAwFuAQhsZWFybmVycwAUdHdpbi1pZ25vcmUtYWNjZ
 const BULLY: &str = "v1.D2xlYWRlci1lbGVjdGlvbgIBbgIJYWxnb3JpdGhtAQEAAPFF";
 /// Gossip in which a node picks 4 of 7 others, in one of 840 ways.
 const WIDE_GOSSIP: &str = "v1.Bmdvc3NpcAIBbggGZmFub3V0BAEAAKQe";
+/// Asynchronous replication loses an acknowledged write.
+const LOST_WRITE: &str = "primary-backup/ok-and-lost";
+/// The next timer of this failure detector breaks a property, because time has passed.
+const LATE_TIMER: &str = "failure-detector/twin-never-longer@122";
 
 /// Each question, its verdict, and words that the answer must contain.
-const QUESTIONS: [(Question, &str, &str); 15] = {
-    use Question::{Explore, Find, History, Open};
+const QUESTIONS: [(Question, &str, &str); 22] = {
+    use Question::{Explore, Find, History, Likelihood, Open, Shorten};
     const UNSAFE: &str = "election-safety has failed";
     [
         (Explore { run: BROKEN_PAXOS, timers: 2 }, "counterexample", "Counterexample"),
@@ -28,17 +32,28 @@ const QUESTIONS: [(Question, &str, &str); 15] = {
         (Explore { run: RAFT, timers: 0 }, "inconclusive", "no proof: no event can happen"),
         (Explore { run: BULLY, timers: 2 }, "inconclusive", "no proof: the states after the discarded paths"),
         (Explore { run: WIDE_GOSSIP, timers: 1 }, "inconclusive", "no proof: a node has more random choices"),
+        (Explore { run: LATE_TIMER, timers: 1 }, "inconclusive", "no proof: this system reads clocks"),
         (History { read: Some(1) }, "linearizable", "Linearizable"),
         (History { read: Some(2) }, "not-linearizable", "read → 2"),
         (History { read: None }, "nothing-to-check", "could be wrong"),
         (Find { condition: "there is a leader", states: 5_000 }, "found", ""),
         (Find { condition: UNSAFE, states: 5_000 }, "impossible", "0 crashes, 0 operations and 1 timeout"),
         (Find { condition: UNSAFE, states: 0 }, "not-found", "only random runs were tried"),
+        (
+            Shorten(LOST_WRITE),
+            "shortened",
+            "with mode async, ship-ms 300 until 114.039 ms c1 puts x 7 until 342.659 ms crash n1",
+        ),
+        (Shorten(RAFT), "refused", ""),
+        (Likelihood(LOST_WRITE), "39", ""),
         // This run has 120 steps.
         (Open("v1.BHJhZnQAAQB4XqU@94!"), "94", ""),
         (Open("v1.BHJhZnQAAQB4XqU%4094"), "94", ""),
         (Open("v1.BHJhZnQAAQB4XqU@999"), "120", ""),
         (Open("raft%2Ffigure-8%4030"), "30", ""),
+        (Open("?step=x#raft/figure-8@30"), "30", ""),
+        (Open("?step=5&step=9#raft/figure-8@30"), "9", ""),
+        (Open("?step=%35#raft/figure-8"), "5", ""),
     ]
 };
 
@@ -50,6 +65,10 @@ enum Question {
     History { read: Option<u8> },
     /// Looks for a condition in [`RAFT`] with one timeout, one random run, and no faults or operations.
     Find { condition: &'static str, states: u32 },
+    /// Shortens a run to the first thing that goes wrong in it.
+    Shorten(&'static str),
+    /// Measures when that became likely. The verdict is the step of the steepest rise.
+    Likelihood(&'static str),
     /// Opens an address. The verdict is its step.
     Open(&'static str),
 }
@@ -93,13 +112,17 @@ fn the_npm_package_gives_the_verdicts() -> Result<()> {
 fn the_page_gives_the_verdicts() {
     for (question, verdict, words) in QUESTIONS {
         let address = match question {
-            Question::Explore { run, .. } | Question::Open(run) => run,
+            Question::Explore { run, .. }
+            | Question::Shorten(run)
+            | Question::Likelihood(run)
+            | Question::Open(run) => run,
             Question::History { .. } | Question::Find { .. } => RAFT,
         };
         // A tour plays by itself, and does not show the step.
         let has_tour = address.ends_with('!');
         let visit = if has_tour { Visit::wide().manual_clock() } else { Visit::wide() };
-        visit.still().run("same-verdicts", &format!("#{address}"), |page| {
+        let suffix = if address.contains('#') { address.into() } else { format!("#{address}") };
+        visit.still().run("same-verdicts", &suffix, |page| {
             ready(page)?;
             if has_tour {
                 click_text(page, ".tour button", "Explore freely")?;
@@ -108,6 +131,8 @@ fn the_page_gives_the_verdicts() {
                 Question::Explore { timers, .. } => explore_on_page(page, timers)?,
                 Question::History { read } => check_on_page(page, &history(read))?,
                 Question::Find { condition, states } => find_on_page(page, condition, states)?,
+                Question::Shorten(_) => shorten_on_page(page)?,
+                Question::Likelihood(_) => likelihood_on_page(page)?,
                 Question::Open(_) => return at_step(page, verdict.parse()?),
             };
             answer.require(question, verdict, words);
@@ -131,17 +156,24 @@ fn ask_quorum(question: Question) -> Result<Answer> {
                 format!("--faults 0 --operations 0 --timers 1 --random-runs 1 --max-states {states}");
             (format!("find {RAFT} {bounds} --until"), Some(condition), None)
         }
+        Question::Shorten(run) => (format!("shorten {run}"), None, None),
+        Question::Likelihood(run) => (format!("likelihood {run}"), None, None),
         Question::Open(address) => (format!("explore {address} --max-states 1"), None, None),
     };
     let run = |format| quorum(line.split(' ').chain(condition).chain([format]), input.as_deref());
     let (json, summary) = (run("--json")?, run("--text")?);
     let text = String::from_utf8([summary.stdout, summary.stderr].concat())?;
-    // A history with nothing to check is unusable input.
-    if json.status.code() == Some(2) && matches!(question, Question::History { .. }) {
-        return Ok(Answer { verdict: "nothing-to-check".into(), text });
+    // These two count as unusable input.
+    match (json.status.code(), question) {
+        (Some(2), Question::History { .. }) => {
+            return Ok(Answer { verdict: "nothing-to-check".into(), text });
+        }
+        (Some(2), Question::Shorten(_)) => return Ok(Answer { verdict: "refused".into(), text }),
+        _ => {}
     }
     ensure!(json.status.success(), "{text}");
     let json: Value = serde_json::from_slice(&json.stdout)?;
+    let jump = json["jump"]["step"].to_string();
     let verdict = match question {
         Question::Explore { .. } if json["proof"] == true => Some("exhausted"),
         Question::Explore { .. } if json["violations"] == json!([]) => Some("inconclusive"),
@@ -150,6 +182,8 @@ fn ask_quorum(question: Question) -> Result<Answer> {
             json["linearizable"].as_bool().map(|is| if is { "linearizable" } else { "not-linearizable" })
         }
         Question::Find { .. } => json["verdict"].as_str(),
+        Question::Shorten(_) => (json["minimal"] == true).then_some("shortened"),
+        Question::Likelihood(_) => Some(jump.as_str()),
         Question::Open(_) => text.split_once(", from step ").and_then(|(_, rest)| rest.lines().next()),
     };
     Ok(Answer { verdict: verdict.with_context(|| format!("no verdict in {json}"))?.into(), text })
@@ -182,10 +216,18 @@ fn ask_npm(question: Question) -> Result<Answer> {
             let call = format!("open('{RAFT}').find('{condition}', {{ {bounds} }})");
             (call, "result.verdict, result.bounds ?? result.reason ?? ''")
         }
+        Question::Shorten(run) => (
+            format!("orError(() => open('{run}').shorten())"),
+            "result instanceof EngineError ? 'refused' : result.minimal && 'shortened', result.text ?? result.message",
+        ),
+        Question::Likelihood(run) => {
+            (format!("open('{run}').likelihood()"), "String(result.jump.after.step), ''")
+        }
         Question::Open(address) => (format!("open('{address}')"), "String(result.currentStep), ''"),
     };
     let script = format!(
-        "import {{ checkHistory, open }} from 'quorum-playground'; \
+        "import {{ EngineError, checkHistory, open }} from 'quorum-playground'; \
+         const orError = (call) => {{ try {{ return call(); }} catch (error) {{ return error; }} }}; \
          const result = {call}; console.log(JSON.stringify([{answer}]))"
     );
     let output = node().args(["--input-type=module", "--eval", &script]).output()?;
@@ -234,6 +276,24 @@ fn find_on_page(page: &Page, condition: &str, states: u32) -> Result<Answer> {
     let classes = [("is-found", "found"), ("is-impossible", "impossible"), ("is-unknown", "not-found")];
     let verdict = shown_verdict(page, ".find-verdict", classes)?;
     Ok(Answer { verdict, text: page.text(".find-verdict")? })
+}
+
+fn shorten_on_page(page: &Page) -> Result<Answer> {
+    page.key("x")?;
+    page.click("#search-tab-shorten")?;
+    page.click(".condition-line .button")?;
+    let text = page.text(".is-found pre, .find-refused")?;
+    Ok(Answer { verdict: if page.count(".is-found")? > 0 { "shortened" } else { "refused" }.into(), text })
+}
+
+fn likelihood_on_page(page: &Page) -> Result<Answer> {
+    page.key("x")?;
+    page.click("#search-tab-likelihood")?;
+    page.click(".likelihood .measure")?;
+    page.wait_for(".likelihood[data-done='true']")?;
+    let text = page.text(".likelihood-answer")?.replace('\u{a0}', " ");
+    let step = text.split_once("at step ").and_then(|(_, rest)| rest.split(':').next());
+    Ok(Answer { verdict: step.with_context(|| format!("no step in: {text}"))?.into(), text })
 }
 
 /// Waits until an element has one of these classes, and returns the verdict that it stands for.
