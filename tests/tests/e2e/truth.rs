@@ -63,7 +63,7 @@ fn entries_are_read_by_their_values_and_terms_are_small_print() {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_client_wears_the_replies_that_it_collects() {
+fn a_client_shows_the_replies_that_it_has_collected() {
     Visit::wide().still().run("replies", "?step=1#pbft", |page| {
         page.wait_until("return document.querySelector('h1')?.textContent.startsWith('PBFT')")?;
         ready(page)?;

@@ -37,7 +37,7 @@ impl<P: Protocol> Explorer<P> {
     pub fn open(world: &World<P>, bounds: Bounds) -> Result<Self, NoSymmetry> {
         let meta = AnyWorld::meta(world);
         let renamed = if bounds.symmetry {
-            Renamed::of(meta.slug, world.protocol().symmetric(), world.kernel(), &world.nodes().liars)?
+            Renamed::of(meta.slug, world.protocol().symmetric(), world.kernel(), &world.nodes().byzantine)?
         } else {
             Renamed::default()
         };

@@ -67,12 +67,12 @@ type RenamedHash<'a> = &'a dyn Fn(&Renaming) -> u64;
 
 impl Renamed {
     /// Collects the renamings within `groups` that preserve the fixed parts of a world: cut links, paused nodes, clocks and
-    /// Byzantine nodes. `liars` are the nodes that are or have been Byzantine.
+    /// Byzantine nodes. `byzantine` are the nodes that are or have been Byzantine.
     pub(super) fn of(
         slug: &'static str,
         mut groups: Vec<Vec<NodeId>>,
         kernel: &Kernel,
-        liars: &[NodeId],
+        byzantine: &[NodeId],
     ) -> Result<Self, NoSymmetry> {
         let n = kernel.node_count();
         groups.iter_mut().for_each(|group| group.retain(|node| node.index() < n));
@@ -87,7 +87,7 @@ impl Renamed {
         }
         let mut all = vec![Renaming::identity(n)];
         groups.iter().for_each(|group| all = with_group(&all, group));
-        all.retain(|names| keeps(kernel, liars, names));
+        all.retain(|names| keeps(kernel, byzantine, names));
         Ok(Self { renamings: all, ..Self::default() })
     }
 
@@ -147,11 +147,11 @@ fn with_group(renamings: &[Renaming], group: &[NodeId]) -> Vec<Renaming> {
 }
 
 /// Returns whether a renaming preserves the parts of a world that no transition changes.
-fn keeps(kernel: &Kernel, liars: &[NodeId], names: &Renaming) -> bool {
+fn keeps(kernel: &Kernel, byzantine: &[NodeId], names: &Renaming) -> bool {
     let all = || (0..kernel.node_count()).map(NodeId::at);
     let of_node = |node| {
         let is_paused = kernel.status(node) == Status::Paused;
-        (is_paused, liars.contains(&node), kernel.behaviour(node), kernel.local_time(node))
+        (is_paused, byzantine.contains(&node), kernel.behaviour(node), kernel.local_time(node))
     };
     let is_cut = |from, to| kernel.cut(from, to).is_some();
     all().all(|node| of_node(node) == of_node(names.of(node)))

@@ -108,14 +108,14 @@ pub fn annotate(entries: &'static [Entry], text: &str) -> Result<String, ScriptE
         whole += source;
         whole += "\n";
         let Some(line) = lines.next_if(|line| line.place.line == number) else { continue };
-        player.told = Some(String::new());
+        player.output = Some(String::new());
         player.notes = Some(vec![]);
         player.play(line)?;
         if line.is_quiet {
-            player.told = Some(String::new());
+            player.output = Some(String::new());
             player.show(&Shown::Logs, &[]);
         }
-        let did = player.told.take().unwrap_or_default();
+        let did = player.output.take().unwrap_or_default();
         whole.extend(did.lines().flat_map(|line| ["> ", line, "\n"]));
         whole.extend(player.notes.iter().flatten().flat_map(|note| ["> note: ", &note.text, "\n"]));
     }

@@ -107,7 +107,7 @@ pub(crate) struct StepLog {
 
 impl StepLog {
     /// Returns the step's effects and the rules that fired.
-    pub(crate) fn told(&self) -> Effects<'_> {
+    pub(crate) fn effects_and_rules(&self) -> Effects<'_> {
         Effects { all: &self.effects, whys: &self.whys }
     }
 }

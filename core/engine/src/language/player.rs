@@ -34,7 +34,7 @@ pub(crate) struct Player<'a> {
     /// The step that no line may go beyond.
     pub(crate) steps_max: u64,
     /// Text that describes the effects of the commands; `None` if it is not collected.
-    pub(crate) told: Option<String>,
+    pub(crate) output: Option<String>,
     /// The notes so far; `None` if they are not collected.
     pub(crate) notes: Option<Vec<Note>>,
     /// Whether the last line that took a step ran the simulation, rather than giving a command.
@@ -54,7 +54,7 @@ impl<'a> Player<'a> {
             opens_at: None,
             wait_steps_max: WAIT_STEPS_MAX,
             steps_max: STEPS_MAX,
-            told: None,
+            output: None,
             notes: None,
             has_run: false,
             watch: None,
@@ -167,14 +167,14 @@ impl<'a> Player<'a> {
     }
 
     pub(crate) fn show(&mut self, shown: &Shown, nodes: &[NodeId]) {
-        if self.told.is_some() {
+        if self.output.is_some() {
             self.print(&describe::show(self.session, shown, nodes));
         }
     }
 
     fn print(&mut self, text: &str) {
-        if let Some(told) = &mut self.told {
-            told.push_str(&describe::renamed(self.session, &self.name_owners, text));
+        if let Some(output) = &mut self.output {
+            output.push_str(&describe::renamed(self.session, &self.name_owners, text));
         }
     }
 
@@ -195,9 +195,9 @@ impl<'a> Player<'a> {
         }
         self.note(place, |session| notes::before_command(session, &command));
         self.do_command(place, command)?;
-        if self.told.is_some() {
-            let told = describe::last_step(self.session);
-            self.print(&told);
+        if self.output.is_some() {
+            let description = describe::last_step(self.session);
+            self.print(&description);
         }
         Ok(())
     }
@@ -370,9 +370,9 @@ impl<'a> Player<'a> {
                 continue;
             }
             self.do_command(place, Command::Deliver(flight.id))?;
-            if self.told.is_some() {
-                let told = describe::delivery(self.session, &frame, flight);
-                self.print(&told);
+            if self.output.is_some() {
+                let description = describe::delivery(self.session, &frame, flight);
+                self.print(&description);
             }
         }
         Err(place.error(format!("this does not settle: messages go on after {SETTLE_MAX} of them")))

@@ -34,7 +34,7 @@ pub enum DiskLoss {
 pub struct Nodes<P: Protocol> {
     pub(crate) cells: Vec<Cell<P::State, P::Durable>>,
     /// The nodes that were ever Byzantine.
-    pub(crate) liars: Vec<NodeId>,
+    pub(crate) byzantine: Vec<NodeId>,
     /// Each node's clock error and remaining slew, in microseconds. Not fingerprinted, because the kernel's clocks are.
     clocks: Vec<(i64, i64)>,
     roster: Arc<[Member]>,
@@ -48,7 +48,7 @@ impl<P: Protocol> Clone for Nodes<P> {
     fn clone(&self) -> Self {
         Self {
             cells: self.cells.clone(),
-            liars: self.liars.clone(),
+            byzantine: self.byzantine.clone(),
             clocks: self.clocks.clone(),
             roster: Arc::clone(&self.roster),
             now: self.now,
@@ -61,7 +61,7 @@ impl<P: Protocol> Nodes<P> {
     /// Creates an empty list for the members in `roster`.
     pub(crate) fn of(roster: Arc<[Member]>) -> Self {
         let cells = Vec::with_capacity(roster.len());
-        Self { cells, liars: vec![], clocks: vec![], roster, now: Some(Time(0)), disk_loss: None }
+        Self { cells, byzantine: vec![], clocks: vec![], roster, now: Some(Time(0)), disk_loss: None }
     }
 
     /// Returns a copy for the model checker, which models neither time nor disk faults.
@@ -103,7 +103,7 @@ impl<P: Protocol> Nodes<P> {
     /// Returns whether a node has never been Byzantine. A node that behaves correctly again still counts as faulty, so
     /// properties of correct nodes do not apply to it.
     pub fn is_correct(&self, id: NodeId) -> bool {
-        !self.liars.contains(&id)
+        !self.byzantine.contains(&id)
     }
 
     pub(crate) fn set_clocks(&mut self, clocks: impl Iterator<Item = (i64, i64)>) {
@@ -178,7 +178,7 @@ impl<P: Protocol> Nodes<P> {
     }
 
     /// Sets which nodes were ever Byzantine.
-    pub fn set_liars(&mut self, liars: Vec<NodeId>) {
-        self.liars = liars;
+    pub fn set_byzantine(&mut self, byzantine: Vec<NodeId>) {
+        self.byzantine = byzantine;
     }
 }

@@ -78,7 +78,7 @@ impl<P: Protocol> AnyWorld for World<P> {
         self.protocol.properties().iter().map(|property| (property.id, property.text)).collect()
     }
 
-    fn judge(&self, property: usize, actor: NodeId) -> Result<(), String> {
+    fn check_property(&self, property: usize, actor: NodeId) -> Result<(), String> {
         (self.protocol.properties()[property].check)(&self.protocol, &self.ghost, &self.nodes, actor)
     }
 

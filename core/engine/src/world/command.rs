@@ -65,7 +65,7 @@ impl<P: Protocol> World<P> {
             Command::Byzantine { node, behaviour } => {
                 apply_to_kernel(&mut self.kernel, command, trigger);
                 if *behaviour > 0 && self.nodes.is_correct(*node) {
-                    self.nodes.liars.push(*node);
+                    self.nodes.byzantine.push(*node);
                 }
             }
             _ => apply_to_kernel(&mut self.kernel, command, trigger),

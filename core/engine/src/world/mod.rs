@@ -193,8 +193,8 @@ impl<P: Protocol> World<P> {
         let mut hasher = Fingerprint::default();
         self.kernel.hash_into(&mut hasher);
         self.nodes.cells.hash(&mut hasher);
-        if !self.nodes.liars.is_empty() {
-            self.nodes.liars.hash(&mut hasher);
+        if !self.nodes.byzantine.is_empty() {
+            self.nodes.byzantine.hash(&mut hasher);
         }
         if !self.disks.is_empty() {
             self.disks.hash(&mut hasher);

@@ -137,10 +137,10 @@ impl Diagram {
         later: usize,
     ) -> Option<HighlightedEvent> {
         let (step, compared) = (look.about, self.compare(look, cone).unwrap_or_default());
-        let told = self.session.steps(step..step + 1).into_iter().next()?;
+        let view = self.session.steps(step..step + 1).into_iter().next()?;
         Some(HighlightedEvent {
-            text: format!("Step {step}: {}.", told.title.plain()),
-            at_us: told.at.us(),
+            text: format!("Step {step}: {}.", view.title.plain()),
+            at_us: view.at.us(),
             compared,
             earlier,
             later,
@@ -279,22 +279,22 @@ mod tests {
         let mut compared = |other, about| {
             diagram.draw(Viewport { width: 900, about, other, ..Viewport::default() }).about.unwrap().compared
         };
-        let told = compared(sent, later);
+        let text = compared(sent, later);
         assert!(
-            told.starts_with(&format!("Step {sent} happened before it: step {sent} is event ")),
-            "{told}"
+            text.starts_with(&format!("Step {sent} happened before it: step {sent} is event ")),
+            "{text}"
         );
         assert!(
             compared(later, sent)
                 .starts_with(&format!("Step {later} happened after it: step {sent} is event "))
         );
         assert_eq!(compared(later, later), "");
-        let told = compared(apart, later);
+        let text = compared(apart, later);
         assert!(
-            told.starts_with(&format!("Step {apart} is concurrent with it: step {apart} is event ")),
-            "{told}"
+            text.starts_with(&format!("Step {apart} is concurrent with it: step {apart} is event ")),
+            "{text}"
         );
-        assert_eq!(told.matches(" knows ").count(), 2, "{told}");
+        assert_eq!(text.matches(" knows ").count(), 2, "{text}");
     }
 
     #[test]

@@ -40,7 +40,7 @@ pub(crate) trait AnyWorld: Send + Sync {
     /// Returns the id and description of each property.
     fn properties(&self) -> Vec<(&'static str, &'static str)>;
     /// Checks the property with this index after `actor` has acted. The error describes the violation.
-    fn judge(&self, property: usize, actor: NodeId) -> Result<(), String>;
+    fn check_property(&self, property: usize, actor: NodeId) -> Result<(), String>;
     fn assumptions(&self) -> Vec<AssumptionSpec>;
     /// Describes how the last step violates the assumption with this index, if it does.
     fn check_assumption(&self, assumption: usize, command: Option<&Command>) -> Option<String>;

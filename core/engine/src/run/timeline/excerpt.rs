@@ -55,7 +55,7 @@ impl Timeline {
     fn add_step(&self, excerpt: &mut RunExcerpt, world: &dyn AnyWorld) {
         let (step, log) = (world.step(), world.log());
         let Some(record) = log.record else { return };
-        let marks = log.told().all.iter().filter_map(|effect| match effect {
+        let marks = log.effects_and_rules().all.iter().filter_map(|effect| match effect {
             Effect::Marked(kind) => Some(*kind),
             _ => None,
         });

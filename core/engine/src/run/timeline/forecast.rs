@@ -31,7 +31,9 @@ impl Timeline {
             return Forecast::Acts;
         }
         let log = world.log();
-        let Some(why) = steps::whys(log.told(), *node, world.roster()).pop() else { return Forecast::Acts };
+        let Some(why) = steps::whys(log.effects_and_rules(), *node, world.roster()).pop() else {
+            return Forecast::Acts;
+        };
         let mut words = why.sentence.plain();
         let failed: Vec<String> =
             why.guards.into_iter().filter(|guard| !guard.holds).map(|guard| guard.text).collect();

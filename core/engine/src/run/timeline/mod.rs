@@ -328,7 +328,7 @@ fn check_properties(branch: &mut Branch, world: &dyn AnyWorld) {
     let Some(actor) = world.actor() else { return };
     let mut newly_broken = 0;
     for (property, broken) in branch.broken.iter_mut().enumerate().filter(|(_, broken)| broken.is_none()) {
-        if let Err(witness) = world.judge(property, actor) {
+        if let Err(witness) = world.check_property(property, actor) {
             *broken = Some(Broken { step: world.step(), witness });
             newly_broken += 1;
         }

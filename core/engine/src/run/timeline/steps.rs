@@ -21,7 +21,7 @@ impl Timeline {
         }
         match (self.store.get(step), log.record) {
             (Some((record, effects)), _) => Some(self.step_view(step, record, effects)),
-            (None, Some(record)) => Some(self.step_view(step, &record, log.told())),
+            (None, Some(record)) => Some(self.step_view(step, &record, log.effects_and_rules())),
             (None, None) => None,
         }
     }
@@ -151,7 +151,11 @@ impl Timeline {
         let (flight, fields) = world.flight(id)?;
         let (from, to, kind) = (flight.from, flight.to, flight.kind);
         let (sent_at, arrives_at) = (flight.sent_at, flight.arrives_at);
-        let why = if sent_step > 0 { whys(world.log().told(), from, world.roster()).pop() } else { None };
+        let why = if sent_step > 0 {
+            whys(world.log().effects_and_rules(), from, world.roster()).pop()
+        } else {
+            None
+        };
         let end = self.end_of(id, sent_step).unwrap_or(StrokeEnd::InFlight { arrives_at });
         Some(MessageView { id, from, to, kind, fields, sent_at, sent_step, why, end })
     }

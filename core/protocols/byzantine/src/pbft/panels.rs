@@ -35,8 +35,8 @@ impl Pbft {
     pub(super) fn quorum_panel(&self, nodes: &Nodes<Self>) -> Panel {
         let (n, f, (quorum, formula)) = (self.n, self.faulty_max(), self.quorum_rule());
         let shared = (2 * quorum).saturating_sub(n);
-        let liars = self.replicas().filter(|id| !nodes.is_correct(*id)).count();
-        let correct = match shared.checked_sub(f.max(liars)) {
+        let byzantine = self.replicas().filter(|id| !nodes.is_correct(*id)).count();
+        let correct = match shared.checked_sub(f.max(byzantine)) {
             Some(correct) if correct > 0 => ("at least ", correct, " of them correct").phrase(),
             _ => "perhaps none of them correct".phrase(),
         };
@@ -46,9 +46,9 @@ impl Pbft {
             Fact::new("two certificates share", ("at least ", shared, " replicas, ", correct)),
             Fact::new("with f silent", (n - f, " replicas are left, ", quorum, " needed")),
         ];
-        if liars > 0 {
-            let more = if liars > f { ", more than f: nothing is promised (§3)" } else { "" };
-            facts.insert(1, Fact::new("Byzantine replicas", (liars, more)));
+        if byzantine > 0 {
+            let more = if byzantine > f { ", more than f: nothing is promised (§3)" } else { "" };
+            facts.insert(1, Fact::new("Byzantine replicas", (byzantine, more)));
         }
         Panel::Facts { title: "Quorum size", kept: Kept::Durable, facts }
     }

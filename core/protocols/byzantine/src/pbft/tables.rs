@@ -97,7 +97,7 @@ fn certificate(case: &str) -> String {
     let pbft = pbft(&[("n", number(head[1]))]);
     let proposal = proposal(&pbft, 0, 1, head[2]);
     let mut slot = Slot { seq: 1, proposal: Some(proposal.clone()), ..Slot::default() };
-    let mut told = vec![];
+    let mut clauses = vec![];
     for part in parts {
         let phase = if part[0] == "prepares" { Phase::Prepare } else { Phase::Commit };
         for word in &part[1..] {
@@ -109,9 +109,9 @@ fn certificate(case: &str) -> String {
         let (count, needed) = (pbft.counting(&slot, &proposal, phase).count(), pbft.needed(phase));
         let verb = if phase == Phase::Prepare { "prepared" } else { "committed" };
         let not = if count >= needed { "" } else { "not " };
-        told.push(format!("{count} of {needed}: {not}{verb}"));
+        clauses.push(format!("{count} of {needed}: {not}{verb}"));
     }
-    told.join(", ")
+    clauses.join(", ")
 }
 
 /// `K 4 L 8 stable 4 number 12`

@@ -13,7 +13,7 @@ pub(super) static TOUR: Tour = Tour {
     tempo: 25,
     // The tour explains only one certificate, and the faulty primary's count proves nothing.
     shows_ring: |node, ring| {
-        node.id != LIAR
+        node.id != FAULTY
             && !ring.purpose.contains(" prepared at ")
             && !ring.purpose.starts_with("view-changes")
     },
@@ -21,26 +21,26 @@ pub(super) static TOUR: Tour = Tour {
 };
 
 /// The first primary, which becomes Byzantine.
-const LIAR: NodeId = NodeId(0);
+const FAULTY: NodeId = NodeId(0);
 /// Its behaviour, counted from 1: it sends a different order to every second node.
 const EQUIVOCATES: u8 = 2;
 /// Number of requests, and so of entries in each log.
 const REQUESTS: usize = 2;
 
 tour_steps! { list STEPS;
-    |_| Some(LIAR) =>
+    |_| Some(FAULTY) =>
         "In PBFT, four servers called replicas store the same x. The primary, {who}, puts requests in order.";
-    |_| Some(LIAR) =>
+    |_| Some(FAULTY) =>
         "A replica that may lie is called Byzantine. Your turn: make {who} lie.",
         turn "Make {who} lie", |_| vec![lie()];
-    |seen| seen.node(LIAR).filter(|node| node.behaviour.is_some()).map(|node| node.id) =>
+    |seen| seen.node(FAULTY).filter(|node| node.behaviour.is_some()).map(|node| node.id) =>
         "c1 writes x = 3, and c2 writes x = 7. The last write wins, so the order matters.",
         does |seen| [vec![lie()], write(seen)].concat();
-    |seen| Some(LIAR).filter(|_| are_told_two_orders(seen)) =>
+    |seen| Some(FAULTY).filter(|_| are_told_two_orders(seen)) =>
         "{who} proposes an order in pre-prepare messages, but it lies: n3 gets one order, n2 and n4 the other.";
     |seen| honest(seen).find(|node| is_short_of_one(node)).map(|node| node.id) =>
         "Replicas vote twice: prepare, then commit. Committing takes a quorum, three matching votes. There are only two.";
-    |_| Some(LIAR) =>
+    |_| Some(FAULTY) =>
         "Why three? {who} can vote for both orders, a correct replica for only one. So both cannot get three.";
     |seen| honest(seen).find(|node| node.view.rank == Rank::Leads).map(|node| node.id) =>
         "Nothing commits, so the others time out and replace {old}. After this view change, {who} is the primary.";
@@ -49,7 +49,7 @@ tour_steps! { list STEPS;
 }
 
 fn lie() -> Command {
-    Command::Byzantine { node: LIAR, behaviour: EQUIVOCATES }
+    Command::Byzantine { node: FAULTY, behaviour: EQUIVOCATES }
 }
 
 /// Each client asks the primary to write x.
@@ -59,7 +59,7 @@ fn write(seen: &TourContext<'_>) -> Vec<Command> {
 }
 
 fn honest<'a>(seen: &'a TourContext<'_>) -> impl Iterator<Item = &'a NodeFrame> + use<'a> {
-    seen.servers().filter(|node| node.id != LIAR)
+    seen.servers().filter(|node| node.id != FAULTY)
 }
 
 fn log(node: &NodeFrame) -> Option<&LogView> {
@@ -69,8 +69,8 @@ fn log(node: &NodeFrame) -> Option<&LogView> {
 /// Returns the requests in a node's log in order, or `None` until it has all of them.
 fn order(node: &NodeFrame) -> Option<Vec<&str>> {
     let cells = log(node)?.cells.iter().filter(|cell| cell.state != CellState::Gap);
-    let told: Vec<&str> = cells.map(|cell| cell.text.as_str()).collect();
-    (told.len() >= REQUESTS).then_some(told)
+    let order: Vec<&str> = cells.map(|cell| cell.text.as_str()).collect();
+    (order.len() >= REQUESTS).then_some(order)
 }
 
 fn are_told_two_orders(seen: &TourContext<'_>) -> bool {

@@ -139,9 +139,9 @@ impl MultiPaxos {
             return;
         }
         open.is_chosen = true;
-        let told =
+        let note =
             if let Command::Client { call, .. } = open.command { call.into() } else { (&"a no-op").into() };
-        ctx.why(&rules::CHOSEN, [true], (slot, count, self.n, majority, ballot, told));
+        ctx.why(&rules::CHOSEN, [true], (slot, count, self.n, majority, ballot, note));
         ctx.mark_of(MarkKind::Decided, slot);
         ctx.decided(slot, &open.command);
         let mut is_first = false;

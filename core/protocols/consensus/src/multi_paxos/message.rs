@@ -54,19 +54,19 @@ pub struct Promise {
 
 impl Payload for Promise {
     fn summary(&self, _: &[Member]) -> String {
-        let told = match &self.votes[..] {
+        let accepted = match &self.votes[..] {
             [] => "nothing accepted".into(),
             [vote] => format!("accepted in slot {}", vote.slot),
             votes => format!("accepted in {} slots", votes.len()),
         };
-        format!("ballot {}, {told}", self.ballot)
+        format!("ballot {}, {accepted}", self.ballot)
     }
 
     fn fields(&self) -> Vec<Fact> {
         let vote = |v: &Vote| format!("slot {}, ballot {}: {}", v.slot, v.ballot, v.command);
         vec![
             Fact::new("ballot", self.ballot),
-            Fact::new("accepted", self.votes.told(vote)),
+            Fact::new("accepted", self.votes.listed(vote)),
             Fact::new("chosen up to", self.chosen),
         ]
     }
@@ -110,7 +110,7 @@ impl Payload for Decision {
         vec![
             Fact::new("ballot", self.ballot),
             Fact::new("first slot", self.first),
-            Fact::new("commands", self.commands.told(Command::to_string)),
+            Fact::new("commands", self.commands.listed(Command::to_string)),
             Fact::new("chosen up to", self.chosen),
         ]
     }
@@ -178,7 +178,7 @@ impl<T> Deref for List<T> {
 
 impl<T> List<T> {
     /// The first few of many, in words.
-    fn told(&self, item: impl Fn(&T) -> String) -> String {
+    fn listed(&self, item: impl Fn(&T) -> String) -> String {
         const SHOWN: usize = 8;
         let shown = self.iter().take(SHOWN).map(item).collect::<Vec<_>>().join("; ");
         match self.len() {

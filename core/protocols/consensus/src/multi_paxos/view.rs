@@ -118,7 +118,7 @@ impl MultiPaxos {
         let count = lens.log_entries_max as u64;
         let newest = (last + 1).saturating_sub(count).max(1);
         let from = lens.log_from.unwrap_or(newest).max(1);
-        let judge = self.furthest(nodes, id);
+        let furthest = self.furthest(nodes, id);
         let is_chosen = |slot: Slot| server.is_some_and(|s| s.chosen >= slot || is_chosen_ahead(s, slot));
         let cells = disk.log.iter_from(from).take(lens.log_entries_max).map(|(slot, entry)| {
             let Some(accepted) = entry else {
@@ -126,7 +126,7 @@ impl MultiPaxos {
             };
             // Elsewhere another command is known to be chosen there: this one will be overwritten.
             let other =
-                judge.filter(|other| other.chosen >= slot).and_then(|other| other.disk.accepted(slot));
+                furthest.filter(|other| other.chosen >= slot).and_then(|other| other.disk.accepted(slot));
             let is_doomed = other.is_some_and(|other| other.command != accepted.command);
             let state = match () {
                 () if is_doomed => CellState::Doomed,

@@ -12,8 +12,8 @@ use playground_engine::view::Fact;
 
 impl Payload for RequestVote {
     fn summary(&self, _: &[Member]) -> String {
-        let told = if self.is_handed_over { ", leadership transfer" } else { "" };
-        format!("term {}, last entry ({},{}){told}", self.term, self.last_log_term, self.last_log_index)
+        let note = if self.is_handed_over { ", leadership transfer" } else { "" };
+        format!("term {}, last entry ({},{}){note}", self.term, self.last_log_term, self.last_log_index)
     }
 
     fn fields(&self) -> Vec<Fact> {

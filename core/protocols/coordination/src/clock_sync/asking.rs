@@ -96,7 +96,7 @@ impl ClockSync {
         s.asked = 0;
         s.effects.ends = true;
         s.peers.iter_mut().for_each(|peer| peer.sent = None);
-        self.judge(ctx, s);
+        self.conclude_round(ctx, s);
         if self.every_us > 0 {
             // While a clock is slewed it is of no use to measure how wrong it is.
             let slewing_us = s.correction.map_or(0, |correction| self.slewing_us(correction));

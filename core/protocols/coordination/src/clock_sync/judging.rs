@@ -21,7 +21,7 @@ fn set_of(readings: &[Reading], counts: bool) -> ServerSet {
 
 impl ClockSync {
     /// Decides by the samples of a round.
-    pub(super) fn judge(&self, ctx: &mut Ctx<'_, Self>, s: &mut State) {
+    pub(super) fn conclude_round(&self, ctx: &mut Ctx<'_, Self>, s: &mut State) {
         let readings = self.filter(ctx, &s.peers);
         (s.round, s.correction) = (None, None);
         if readings.is_empty() {

@@ -44,8 +44,8 @@ pub struct Delta {
 
 impl Say for Delta {
     fn phrase(&self) -> Phrase {
-        let told = self.data.phrase();
-        if told == "nothing".phrase() { "a removal".phrase() } else { told }
+        let phrase = self.data.phrase();
+        if phrase == "nothing".phrase() { "a removal".phrase() } else { phrase }
     }
 }
 

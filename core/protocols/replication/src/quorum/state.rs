@@ -177,9 +177,9 @@ impl Say for Held {
         if self.0.is_empty() {
             return "nothing yet".phrase();
         }
-        let told =
+        let describe =
             |(value, version): &(u32, Version)| (value_phrase(*value), " (", version.phrase(), ")").phrase();
-        Phrase::joined(self.0.iter().map(told), " and ")
+        Phrase::joined(self.0.iter().map(describe), " and ")
     }
 }
 

@@ -100,7 +100,7 @@ impl Quorum {
                 some => format!("of {} must wait", some.join(", ")),
             }
         };
-        let told = match [true, false].map(stuck) {
+        let verdict = match [true, false].map(stuck) {
             [reads, writes] if reads == writes => format!("reads and writes {reads}"),
             [reads, writes] => format!("reads {reads}, writes {writes}"),
         };
@@ -108,7 +108,7 @@ impl Quorum {
         let is_turned = (usize::from(r.0), usize::from(w.0)) != (self.r, self.w);
         let facts = [
             Fact::new(if is_turned { "R + W after a client’s change" } else { "R + W" }, sum + meets),
-            Fact::new("replicas up", format!("{up}: {told}")),
+            Fact::new("replicas up", format!("{up}: {verdict}")),
         ];
         // The parameters keep their values when a client changes its own R or W, so say who differs from them.
         let changed = self.changed_quorums(nodes).map(|clients| Fact::new("unlike the parameters", clients));
@@ -170,7 +170,7 @@ impl Quorum {
     /// Which operations can succeed with the replicas now up, and whether a read must meet a write.
     fn chances(&self, nodes: &Nodes<Self>, client: &Client) -> Panel {
         let (up, others) = self.count_up(nodes);
-        let told = |needed: usize| {
+        let describe = |needed: usize| {
             let how = match () {
                 () if up >= needed => "works",
                 () if up + others >= needed => "works, with stand-ins",
@@ -190,8 +190,8 @@ impl Quorum {
         };
         let meet = (is, r, " + ", least, sign, n);
         let facts = [
-            Fact::new("a read", told(self.needs(client, true))),
-            Fact::new("a write", told(self.needs(client, false))),
+            Fact::new("a read", describe(self.needs(client, true))),
+            Fact::new("a write", describe(self.needs(client, false))),
             Fact::new("quorums overlap", meet),
         ];
         Panel::facts("Availability, ignoring partitions", Kept::Volatile, facts)

@@ -38,6 +38,6 @@ fn a_state_that_differs_at_a_checkpoint_is_seen() {
     let wanted = ["same-state: n3 and n1 have different states after sequence number 8"];
     assert_eq!(broken(&mut ghost.clone(), &pbft, &nodes, 2), wanted);
     // Once n1 and n2 are known to lie, nobody correct differs from n3.
-    nodes.set_liars(vec![NodeId(0), NodeId(1)]);
+    nodes.set_byzantine(vec![NodeId(0), NodeId(1)]);
     assert_eq!(broken(&mut ghost, &pbft, &nodes, 2), [""; 0]);
 }
