@@ -102,6 +102,17 @@ fn the_model_checker_finds_what_one_more_timeout_makes_possible() {
 }
 
 #[test]
+fn paxos_is_proved_safe_unless_operations_with_untried_arguments_are_allowed() {
+    let verdict = |operations| {
+        let query = checked("chosen-value-stays is broken", 0, operations, 1);
+        finder("protocol paxos\nwith n 1, learners 0", query).finish()
+    };
+    // A proposer starts its own operation, whose id must not be taken for a reading of its clock.
+    assert_eq!(verdict(0), FindVerdict::Impossible);
+    assert_eq!(verdict(1), FindVerdict::NotFound(NoProof::Unmodelled));
+}
+
+#[test]
 fn a_twin_breaks_the_property_that_is_proved_without_it() {
     let (raft, condition) = ("protocol raft\nwith n 3, clients 0", "election-safety is broken");
     let proof = FindQuery { states: 500_000, ..checked(condition, 0, 0, 2) };

@@ -2,7 +2,7 @@
 
 use super::bounds::Bounds;
 use super::explorer::Explorer;
-use super::report::{Ending, Progress};
+use super::report::{Ending, Omissions, Progress};
 use super::search::Search;
 use super::trail::{Move, Step};
 use crate::protocol::Protocol;
@@ -35,10 +35,8 @@ pub trait Enumeration {
     fn expand_next(&mut self) -> Option<Transitions>;
     /// Returns the progress so far.
     fn progress(&self) -> Progress;
-    /// Returns whether some outcomes of a handler's random choices were left out.
-    fn has_skipped_choices(&self) -> bool;
-    /// Returns whether a handler would have acted differently at a later time. The search keeps all clocks still.
-    fn depends_on_clocks(&self) -> bool;
+    /// Returns what the search has left out so far.
+    fn omissions(&self) -> Omissions;
 }
 
 /// A function that starts an enumeration from the last step of a recipe, for one protocol.
@@ -105,11 +103,7 @@ impl Enumeration for Enumerator {
         self.search.progress()
     }
 
-    fn has_skipped_choices(&self) -> bool {
-        self.search.known.table.omissions.choices
-    }
-
-    fn depends_on_clocks(&self) -> bool {
-        self.search.known.table.omissions.clocks
+    fn omissions(&self) -> Omissions {
+        self.search.known.table.omissions
     }
 }

@@ -117,10 +117,12 @@ impl Table {
         let command = self.command(event);
         loop {
             let call = Call { node, local, event, command: command.as_ref(), answers: &answers };
+            let operation_first = self.model.operation_next();
             let returned = self.model.call(call, &mut self.parts);
             if !self.omissions.clocks {
-                // The second call must use up no operation ids.
+                // The second call gets the same operation ids, so that only the clock differs, and uses up none.
                 let operation_next = self.model.operation_next();
+                self.model.count_operations_from(operation_first);
                 self.omissions.clocks = self.model.reads_clock(call, &returned, CLOCK_SHIFT_US, &self.parts);
                 self.model.count_operations_from(operation_next);
             }

@@ -117,14 +117,16 @@ impl Exhaustive {
     }
 
     fn gap(&self, ending: Ending) -> Option<NoProof> {
+        let omissions = self.enumeration.omissions();
         match () {
             () if ending != Ending::Complete => Some(NoProof::States),
             () if self.enumeration.progress().transitions == 0 => Some(NoProof::NoEvents),
             () if self.dependence == Dependence::History => Some(NoProof::History),
-            () if self.enumeration.depends_on_clocks() => Some(NoProof::Clocks),
+            () if omissions.clocks => Some(NoProof::Clocks),
             () if !self.is_modelled => Some(NoProof::Unmodelled),
             () if self.has_skipped_paths => Some(NoProof::SkippedPaths),
-            () if self.enumeration.has_skipped_choices() => Some(NoProof::SkippedChoices),
+            () if omissions.choices => Some(NoProof::SkippedChoices),
+            () if omissions.operations || omissions.disks => Some(NoProof::Unmodelled),
             () => None,
         }
     }
