@@ -102,7 +102,7 @@ fn the_model_checker_finds_what_one_more_timeout_makes_possible() {
 }
 
 #[test]
-fn paxos_is_proved_safe_unless_operations_with_untried_arguments_are_allowed() {
+fn a_search_of_one_paxos_acceptor_is_a_proof_only_without_operations() {
     let verdict = |operations| {
         let query = checked("chosen-value-stays is broken", 0, operations, 1);
         finder("protocol paxos\nwith n 1, learners 0", query).finish()

@@ -18,7 +18,7 @@ pub(super) fn commands_of(operations: &[OperationSpec], member: MemberKind) -> V
     [OperationKind::Write, OperationKind::Read].into_iter().filter_map(first).map(|at| at as u8).collect()
 }
 
-/// Returns whether a member of this kind accepts a read or write that is not tried, if only with other arguments.
+/// Returns whether a member of this kind accepts a read or write, or a value of its arguments, that the search does not try.
 pub(super) fn has_untried(operations: &[OperationSpec], member: MemberKind) -> bool {
     let tried = commands_of(operations, member);
     let mut accepted =

@@ -61,7 +61,7 @@ pub(super) struct Table {
     outcomes: Vec<Outcome>,
     /// By local state and event: the start and length of its range in `outcomes`.
     known: Keyed<(u32, u32)>,
-    /// Running a handler can add the choices and the clocks to these.
+    /// What the search has left out. `choices` and `clocks` are set as handlers run, the others at the start.
     pub(super) omissions: Omissions,
 }
 

@@ -56,7 +56,7 @@ fn a_search_that_left_anything_out_is_no_proof() {
 }
 
 #[test]
-fn a_step_before_a_scenario_fails_there_is_no_proof() {
+fn there_is_no_proof_one_step_before_a_scenario_fails() {
     for (address, commands, gap) in [
         ("failure-detector/twin-never-longer@122", 0, NoProof::Clocks),
         ("crdt/twin-plain-remove@8", 1, NoProof::Operations),

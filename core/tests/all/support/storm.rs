@@ -1,7 +1,7 @@
 //! Dense random faults on a cluster of servers and clients, with every property checked at every node after every step.
 //!
-//! It drives a `World` directly, and shares no code with the product's fault generator or its timeline. So it also finds what
-//! those two would miss.
+//! It drives a `World` directly, and shares no code with the product's fault generator or its timeline, so a bug in those
+//! cannot hide one in a protocol from these tests.
 
 use super::Chance;
 use crate::support::LoopBound;
