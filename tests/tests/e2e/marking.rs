@@ -5,23 +5,23 @@ use anyhow::{Result, ensure};
 use playground_tests::{Page, Visit};
 use serde_json::json;
 
-const LESSON: &str = include_str!("../../../docs/examples/lost-write.md");
-const ANSWERS: &str = include_str!("../../../docs/examples/answers.csv");
+pub(crate) const LESSON: &str = include_str!("../../../docs/examples/lost-write.md");
+pub(crate) const ANSWERS: &str = include_str!("../../../docs/examples/answers.csv");
 
-fn open_marking(page: &Page, buttons: &str) -> Result<()> {
+pub(crate) fn open_marking(page: &Page, buttons: &str) -> Result<()> {
     click_text(page, buttons, "Course")?;
     click_text(page, "dialog button", "Mark homework")?;
     page.wait_for(".marking")
 }
 
-fn choose_file(page: &Page, id: &str, name: &str, text: &str) -> Result<()> {
+pub(crate) fn choose_file(page: &Page, id: &str, name: &str, text: &str) -> Result<()> {
     let script = "const [id, name, text] = arguments, input = document.getElementById(id), data = new DataTransfer(); \
                   data.items.add(new File([text], name)); input.files = data.files; \
                   input.dispatchEvent(new Event('change', { bubbles: true }))";
     page.eval_with(script, &[json!(id), json!(name), json!(text)]).map(drop)
 }
 
-fn grade(page: &Page) -> Result<()> {
+pub(crate) fn grade(page: &Page) -> Result<()> {
     page.wait_for(".marking-task")?;
     page.click(".marking-controls .primary:not([aria-disabled])")
 }

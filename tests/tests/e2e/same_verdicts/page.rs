@@ -1,0 +1,198 @@
+//! Asks the page, in Chromium.
+
+use super::Answer;
+use super::questions::{QUESTIONS, Question, RAFT, history};
+use crate::marking;
+use crate::steps::{at_step, click_text, history_tab, ready, texts};
+use anyhow::{Context, Result, bail};
+use playground_tests::{Page, Visit};
+use serde_json::json;
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn the_page_gives_the_verdicts() {
+    for (question, verdict, words) in QUESTIONS {
+        let address = match question {
+            Question::Explore { run, .. }
+            | Question::Shorten(run)
+            | Question::Likelihood(run)
+            | Question::Compare(run, _)
+            | Question::Sweep(run)
+            | Question::Open(run)
+            | Question::OpenInvalid(run) => run,
+            Question::History { .. } | Question::Find { .. } => RAFT,
+            Question::Grade => "raft",
+        };
+        // A tour plays by itself, and does not show the step.
+        let has_tour = address.ends_with('!');
+        let visit = if has_tour { Visit::wide().manual_clock() } else { Visit::wide() };
+        let suffix = if address.contains('#') { address.into() } else { format!("#{address}") };
+        visit.still().run("same-verdicts", &suffix, |page| {
+            ready(page)?;
+            if has_tour {
+                click_text(page, ".tour button", "Explore freely")?;
+            }
+            let answer = match question {
+                Question::Explore { timers, .. } => explore(page, timers)?,
+                Question::History { read } => check_history(page, &history(read))?,
+                Question::Find { condition, states } => find(page, condition, states)?,
+                Question::Shorten(_) => shorten(page)?,
+                Question::Likelihood(_) => likelihood(page)?,
+                Question::Compare(_, second) => compare(page, second)?,
+                Question::Sweep(_) => sweep(page)?,
+                Question::Grade => grade(page)?,
+                Question::Open(_) => return at_step(page, verdict.parse()?),
+                Question::OpenInvalid(_) => refusal(page)?,
+            };
+            answer.require(question, verdict, words);
+            Ok(())
+        });
+    }
+}
+
+fn explore(page: &Page, timers: u8) -> Result<Answer> {
+    page.key("x")?;
+    for (bound, value) in [("timeouts", timers), ("commands", 0), ("crashes", 0), ("random-runs", 0)] {
+        fill(page, &format!("#bound-{bound}"), &value.to_string())?;
+    }
+    page.click(".explore .start")?;
+    let classes = [("broken", "counterexample"), ("complete", "exhausted"), ("cut-short", "inconclusive")];
+    let verdict = shown_verdict(page, ".explore .outcome", classes)?;
+    Ok(Answer { verdict, text: page.text(".explore .outcome")? })
+}
+
+fn check_history(page: &Page, history: &str) -> Result<Answer> {
+    page.key("h")?;
+    // The run's own history is checked first.
+    page.wait_for(".history .because")?;
+    history_tab(page, "Import")?;
+    fill(page, "#history-text", history)?;
+    page.click(".history .check-history")?;
+    page.wait_for(".history .op")?;
+    let title = page.text(".history .verdict")?;
+    let verdict = match page.attribute(".history .verdict", "class")?.as_deref() {
+        Some("verdict explained") => "linearizable",
+        Some("verdict unexplained") => "not-linearizable",
+        _ if title == "Nothing was checked" => "nothing-to-check",
+        _ => "unknown",
+    };
+    Ok(Answer { verdict: verdict.into(), text: format!("{title} {}", page.text(".history .because")?) })
+}
+
+fn find(page: &Page, condition: &str, states: u32) -> Result<Answer> {
+    page.key("x")?;
+    page.click("#search-tab-find")?;
+    for (bound, value) in [("faults", 0), ("operations", 0), ("timers", 1), ("runs", 1), ("states", states)] {
+        fill(page, &format!("#find-{bound}"), &value.to_string())?;
+    }
+    fill(page, "#condition", condition)?;
+    page.click(".condition-line .button")?;
+    let classes = [("is-found", "found"), ("is-impossible", "impossible"), ("is-unknown", "not-found")];
+    let verdict = shown_verdict(page, ".find-verdict", classes)?;
+    Ok(Answer { verdict, text: page.text(".find-verdict")? })
+}
+
+fn shorten(page: &Page) -> Result<Answer> {
+    page.key("x")?;
+    page.click("#search-tab-shorten")?;
+    page.click(".condition-line .button")?;
+    let text = page.text(".is-found pre, .find-refused")?;
+    Ok(Answer { verdict: if page.count(".is-found")? > 0 { "shortened" } else { "refused" }.into(), text })
+}
+
+fn likelihood(page: &Page) -> Result<Answer> {
+    page.key("x")?;
+    page.click("#search-tab-likelihood")?;
+    page.click(".likelihood .measure")?;
+    page.wait_for(".likelihood[data-done='true']")?;
+    let text = page.text(".likelihood-answer")?.replace('\u{a0}', " ");
+    let step = text.split_once("at step ").and_then(|(_, rest)| rest.split(':').next());
+    Ok(Answer { verdict: step.with_context(|| format!("no step in: {text}"))?.into(), text })
+}
+
+fn compare(page: &Page, second: &str) -> Result<Answer> {
+    page.key("x")?;
+    page.click("#search-tab-compare")?;
+    fill(page, "#compare-link", second)?;
+    page.eval("document.querySelector('.compare-tab [type=submit]').click()")?;
+    let text = page.text(".side-by-side-difference")?;
+    if text.contains("No difference") {
+        return Ok(Answer { verdict: "same".into(), text });
+    }
+    let kinds =
+        [("is not the same", "content"), ("at different times", "time"), ("has different effects", "effect")];
+    let kind = kinds.into_iter().find(|(words, _)| text.contains(*words)).map(|(_, kind)| kind);
+    let step = text.split_once("Step ").and_then(|(_, rest)| rest.split(',').next());
+    let (kind, step) = kind.zip(step).with_context(|| format!("no difference in: {text}"))?;
+    let verdict = format!("{kind} at step {step}");
+    Ok(Answer { verdict, text })
+}
+
+/// Sweeps with the form's defaults, which are the seeds 1 to 100.
+fn sweep(page: &Page) -> Result<Answer> {
+    const METRIC: &str = ".swept select";
+    page.key("m")?;
+    // The run's own measures move the button when they arrive.
+    page.wait_for(".measured")?;
+    click_text(page, ".sweep .button", "Run with many seeds")?;
+    // Partial results are shown too. The first cell says how many runs they cover.
+    page.wait_until(
+        "return document.querySelector('.swept .measured tbody td')?.textContent.endsWith(' of 100')",
+    )?;
+    let find = "return [...document.querySelector(arguments[0]).options] \
+                .find(option => option.textContent === 'Messages per election')?.value";
+    let option = page.eval_with(find, &[json!(METRIC)])?;
+    fill(page, METRIC, option.as_str().context("the messages per election have no values")?)?;
+    // The list keeps its old value until the new metric has been rendered.
+    page.wait_until_with(
+        "return document.querySelector(arguments[0]).value === arguments[1]",
+        &[json!(METRIC), option],
+    )?;
+    let cells = texts(
+        page,
+        "return [...document.querySelectorAll('.swept .measured tbody td')].map(e => e.textContent)",
+    )?;
+    let [runs, p50, p90, p99, mean, ..] = cells.as_slice() else { bail!("too few statistics: {cells:?}") };
+    let count = runs.trim_end_matches(" of 100");
+    let verdict = format!("{count} values: p50 {p50}, p90 {p90}, p99 {p99}, mean {mean}");
+    Ok(Answer { verdict, text: page.text(".swept")? })
+}
+
+fn grade(page: &Page) -> Result<Answer> {
+    marking::open_marking(page, "button")?;
+    marking::choose_file(page, "marking-lesson", "lost-write.md", marking::LESSON)?;
+    marking::choose_file(page, "marking-answers", "answers.csv", marking::ANSWERS)?;
+    marking::grade(page)?;
+    let text = page.text(".marking-table")?;
+    // Each cell has a tick or a cross, and then the result.
+    let results = "return [...document.querySelectorAll('.marking-verdict')].map(e => e.textContent.slice(2).toLowerCase())";
+    Ok(Answer { verdict: texts(page, results)?.join(" "), text })
+}
+
+/// Reads the notice about the address. The page shows another run in its place.
+fn refusal(page: &Page) -> Result<Answer> {
+    let text = page.text(".notice.is-failure p")?;
+    let verdict = if text.starts_with("This link can't be opened: ") { "refused" } else { "opened" };
+    Ok(Answer { verdict: verdict.into(), text })
+}
+
+/// Waits until an element has one of these classes, and returns the verdict that it stands for.
+fn shown_verdict(page: &Page, selector: &str, classes: [(&str, &str); 3]) -> Result<String> {
+    let selectors = classes.map(|(class, _)| format!("{selector}.{class}"));
+    page.wait_for(&selectors.join(", "))?;
+    for (selector, (_, verdict)) in selectors.iter().zip(classes) {
+        if page.count(selector)? > 0 {
+            return Ok(verdict.into());
+        }
+    }
+    bail!("the verdict in `{selector}` has gone")
+}
+
+/// Sets a field once it is there, as typing and leaving it would.
+fn fill(page: &Page, selector: &str, value: &str) -> Result<()> {
+    let script = "const field = document.querySelector(arguments[0]); if (!field) return false; \
+                  field.value = arguments[1]; \
+                  for (const type of ['input', 'change']) field.dispatchEvent(new Event(type, {bubbles: true})); \
+                  return true";
+    page.wait_until_with(script, &[json!(selector), json!(value)])
+}
