@@ -156,7 +156,7 @@ fn formatting(_: &Toolbox, log: &Log) -> Result<Outcome> {
     Ok(Outcome::pass())
 }
 
-/// Lints the page natively too. Its code is the same for every target and every choice of protocols.
+/// Lints the page natively too. Its code is the same for every target and every choice of protocols, as the tests below require.
 fn clippy(_: &Toolbox, log: &Log) -> Result<Outcome> {
     log.run(cargo().args(["clippy", "--workspace", "--all-targets", "--", "--deny", "warnings"]))?;
     Ok(Outcome::pass())
@@ -275,6 +275,8 @@ fn outcome_of(is_success: bool, results: &TestResults) -> Outcome {
 
 #[cfg(test)]
 mod tests {
+    use walkdir::WalkDir;
+
     use super::*;
 
     /// Returns the sorted names of the test programs in a folder: `NAME.rs` and `NAME/main.rs`.
@@ -291,6 +293,33 @@ mod tests {
     #[test]
     fn the_quick_tests_include_every_test_program_of_the_core() {
         assert_eq!(test_programs("core/tests"), CORE_TESTS);
+    }
+
+    /// Clippy runs natively and with all protocols, so it would not see code that only another build has.
+    #[test]
+    fn every_build_of_the_page_and_the_npm_package_compiles_the_same_code() {
+        for entry in ["web/src", "web/npm/src"].into_iter().flat_map(|name| WalkDir::new(root().join(name))) {
+            let path = entry.unwrap().into_path();
+            if path.extension() != Some("rs".as_ref()) {
+                continue;
+            }
+            let code = fs::read_to_string(&path).unwrap().replace("cfg(test)", "");
+            let is_conditional = code.contains("cfg(") || code.contains("cfg_attr(");
+            assert!(!is_conditional, "{}: wanted `cfg!` instead of an attribute", path.display());
+        }
+    }
+
+    /// A site without a protocol would lack a dependency that only its feature enables.
+    #[test]
+    fn the_feature_of_a_protocol_enables_nothing_else() {
+        let manifest: toml::Table =
+            fs::read_to_string(root().join("web/Cargo.toml")).unwrap().parse().unwrap();
+        for (name, enabled) in manifest["features"].as_table().unwrap() {
+            assert!(
+                name == "default" || enabled.as_array().unwrap().is_empty(),
+                "the feature {name} enables more"
+            );
+        }
     }
 
     #[test]

@@ -10,6 +10,9 @@ use std::fmt::Write;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 
+/// A constant instead of attributes, so that clippy, which runs natively, sees the code for wasm too.
+const IS_WASM: bool = cfg!(target_family = "wasm");
+
 /// Returns a line for each scenario of a protocol: its length, its end time, and its fingerprints halfway and at the end.
 fn ends(entry: &Entry) -> String {
     let mut found = String::new();
@@ -27,18 +30,15 @@ fn ends(entry: &Entry) -> String {
     found
 }
 
-/// Returns the lines of all protocols, computed on one thread for each.
-#[cfg(not(target_family = "wasm"))]
+/// Returns the lines of all protocols, computed on one thread for each where there are threads.
 fn all_ends() -> String {
+    if IS_WASM {
+        return catalogue().iter().map(ends).collect();
+    }
     std::thread::scope(|scope| {
         let protocols: Vec<_> = catalogue().iter().map(|entry| scope.spawn(|| ends(entry))).collect();
         protocols.into_iter().map(|protocol| protocol.join().unwrap()).collect()
     })
-}
-
-#[cfg(target_family = "wasm")]
-fn all_ends() -> String {
-    catalogue().iter().map(ends).collect()
 }
 
 #[test]
@@ -47,6 +47,7 @@ fn scenarios_end_in_the_same_state_everywhere() {
     #[cfg(not(target_family = "wasm"))]
     expect_test::expect_file![concat!(env!("CARGO_MANIFEST_DIR"), "/portable/golden.txt")].assert_eq(&found);
     // A browser has no file system, so the snapshot is compiled in.
-    #[cfg(target_family = "wasm")]
-    assert_eq!(found, include_str!("golden.txt"), "runs changed");
+    if IS_WASM {
+        assert_eq!(found, include_str!("golden.txt"), "runs changed");
+    }
 }

@@ -2,8 +2,9 @@
 //!
 //! These tests compute for seconds without a pause, so they run in a worker. On the page's thread they would keep the browser
 //! from answering its driver, which then gives up.
-#![cfg(target_arch = "wasm32")]
 
+// Natively, `core/tests` runs and lints this module.
+#[cfg(target_arch = "wasm32")]
 #[path = "../../../core/tests/portable/main.rs"]
 mod portable;
 
