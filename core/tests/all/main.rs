@@ -31,6 +31,7 @@ mod kernel;
 mod language;
 mod layers;
 mod likelihood;
+mod long_records;
 mod long_runs;
 mod measures;
 mod measures_sweep;

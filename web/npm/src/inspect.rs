@@ -87,7 +87,8 @@ impl Run {
     /// Returns the client operations invoked up to the current step.
     pub fn operations(&self) -> Result<Vec<Ts<Operation>>> {
         let session = self.session.borrow();
-        all_to_js(session.operations().into_iter().map(|operation| Operation::new(&**session, operation)))
+        let operations = session.timeline().all_operations();
+        all_to_js(operations.into_iter().map(|operation| Operation::new(&**session, operation)))
     }
 }
 

@@ -116,7 +116,8 @@ pub trait Session {
     /// Returns the details of a message, in flight or not. Returns `None` if it has not been sent by the current step.
     fn message(&mut self, id: MessageId) -> Option<MessageView>;
 
-    /// Returns the client operations invoked up to the current step.
+    /// Returns the client operations invoked up to the current step, but only the first [`crate::timeline::MARKS_MAX`]. Measures
+    /// and the history cover all of them.
     fn operations(&self) -> Vec<OperationView>;
 
     /// Returns the simulated time of a step, or of the head for a later step.

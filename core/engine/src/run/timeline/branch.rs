@@ -2,7 +2,7 @@
 
 use super::findings::Monitor;
 use crate::base::action::Command;
-use crate::base::id::{NodeId, OperationId};
+use crate::base::id::NodeId;
 use crate::base::operation::{Operation, Outcome};
 use crate::base::time::Time;
 use crate::kernel::trace::Milestone;
@@ -16,7 +16,7 @@ pub const CHECKPOINTS_MAX: usize = 64;
 /// Approximate size of a branch's checkpoints, in bytes, beyond which every other one is dropped.
 pub const CHECKPOINT_BYTES_MAX: usize = 64 << 20;
 /// Maximum number of marks, of operations and of milestones that a branch stores. Beyond it, the most common kind of mark is
-/// thinned over the whole run, and further operations and milestones are not stored.
+/// thinned over the whole run, and further operations and milestones are not stored. Measures and histories then replay the run.
 pub const MARKS_MAX: usize = 100_000;
 /// Initial distance between checkpoints, in steps.
 const SPACING_MIN: u64 = 64;
@@ -242,11 +242,5 @@ impl Branch {
 
     pub(super) fn spacing(&self) -> u64 {
         self.spacing
-    }
-
-    pub(super) fn operation_mut(&mut self, id: OperationId) -> Option<&mut OperationEntry> {
-        // Operations are numbered in the order of invocation.
-        let at = self.operations.binary_search_by_key(&id, |entry| entry.operation.id).ok()?;
-        self.operations.get_mut(at)
     }
 }

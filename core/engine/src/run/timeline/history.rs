@@ -13,8 +13,8 @@ impl Timeline {
         let (specs, roster) = (self.world.meta().operations, self.world.roster());
         // The step, whether it is a response, and the operation's index.
         let mut events: Vec<(u64, bool, usize)> = vec![];
-        let entries = &self.current_branch().operations;
-        for (at, entry) in entries.iter().enumerate().filter(|(_, entry)| entry.step <= present) {
+        let entries = self.complete_operations();
+        for (at, entry) in entries.iter().enumerate() {
             let spec = specs.get(usize::from(entry.operation.operation));
             if spec.is_some_and(|spec| RECORDED.contains(&spec.id)) {
                 events.push((entry.step, false, at));

@@ -21,7 +21,8 @@ impl Timeline {
         let meta = self.world.meta();
         let mut sent: Vec<u64> = self.world.kernel().sent().iter().copied().map(u64::from).collect();
         sent.truncate(meta.messages.len());
-        let asked = branch.operations.iter().take_while(|entry| entry.step <= present);
+        let record = self.complete_record();
+        let asked = record.operations.iter();
         // Only client commands are measured. Other operations are filtered out here and nowhere else.
         let kind_of = |at: u8| meta.operations.get(usize::from(at)).filter(|spec| spec.is_command());
         let operations: Vec<Asked> = asked
@@ -37,16 +38,15 @@ impl Timeline {
             params: &self.params,
             now: self.world.now(),
             sent: &sent,
-            marks: &branch.marks[..branch.marks.partition_point(|mark| mark.step <= present)],
-            milestones: &branch.milestones
-                [..branch.milestones.partition_point(|passed| passed.step <= present)],
+            marks: &record.marks,
+            milestones: &record.milestones,
             operations: &operations,
             commands: &branch.commands,
             roster: self.world.roster(),
             leads_first: self.leads_first(),
             gauges: &self.world.gauges(),
         };
-        let is_steered = branch.operations.partition_point(|entry| entry.step <= present) > operations.len();
+        let is_steered = record.operations.len() > operations.len();
         let setting = Setting { is_steered, ..self.setting() };
         let disturbances = self.disturbances();
         let view = |measure: &Measure| MeasureView {

@@ -17,6 +17,7 @@ mod marks;
 mod measure;
 mod near;
 mod reason;
+mod record;
 mod restore;
 mod seek;
 mod sentence;
@@ -33,14 +34,12 @@ pub use store::TRACED_STEPS_MAX;
 
 use crate::base::action::{Action, Command};
 use crate::base::time::Time;
-use crate::kernel::OperationEvent;
-use crate::kernel::trace::Milestone;
 use crate::run::any_world::AnyWorld;
 use crate::run::open::OpenError;
 use crate::run::recipe::{COMMANDS_MAX, LENGTH_MAX, Recipe};
 use crate::spec::param::{ParamSpec, Params};
 use crate::view::{Mark, MarkKind, Status};
-use branch::{Branch, Broken, Checkpoint, OperationEntry, StatusSpan};
+use branch::{Branch, Broken, Checkpoint, StatusSpan};
 use near::{NEAR_STEPS, Near};
 use std::cell::Cell;
 use store::Store;
@@ -182,9 +181,10 @@ impl Timeline {
         debug_assert!(self.world.kernel().is_recording(), "a new step is always recorded");
         branch.head = step;
         branch.head_time = self.world.now();
-        note_marks(branch, &*self.world);
+        marks::marks_here(&*self.world).for_each(|mark| branch.note_mark(mark));
+        record::note_milestones(&mut branch.milestones, &*self.world, MARKS_MAX);
         branch.note_level(&*self.world);
-        note_operations(branch, &*self.world);
+        record::note_operations(&mut branch.operations, &*self.world, MARKS_MAX);
         let command = match action {
             Action::Command(command) => Some(command),
             Action::Next => None,
@@ -277,33 +277,6 @@ impl Timeline {
             store.push(world.step(), world.log());
         }
         self.store = store;
-    }
-}
-
-fn note_marks(branch: &mut Branch, world: &dyn AnyWorld) {
-    marks::marks_here(world).for_each(|mark| branch.note_mark(mark));
-    for (kind, number, what) in world.log().milestones.iter().copied() {
-        if branch.milestones.len() < MARKS_MAX {
-            branch.milestones.push(Milestone { step: world.step(), at: world.now(), kind, number, what });
-        }
-    }
-}
-
-fn note_operations(branch: &mut Branch, world: &dyn AnyWorld) {
-    let (at, step) = (world.now(), world.step());
-    for event in &world.log().operations {
-        match event {
-            OperationEvent::Invoked { node, operation } if branch.operations.len() < MARKS_MAX => {
-                let (node, operation) = (*node, operation.clone());
-                branch.operations.push(OperationEntry { node, operation, at, step, returned: None });
-            }
-            OperationEvent::Invoked { .. } => {}
-            OperationEvent::Returned { id, outcome } => {
-                if let Some(entry) = branch.operation_mut(*id).filter(|entry| entry.returned.is_none()) {
-                    entry.returned = Some((at, step, outcome.clone()));
-                }
-            }
-        }
     }
 }
 

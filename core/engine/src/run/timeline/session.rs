@@ -1,5 +1,6 @@
 //! Implements [`Session`] for [`Timeline`].
 
+use super::branch::OperationEntry;
 use super::{Timeline, sentence};
 use crate::base::action::Command;
 use crate::base::id::MessageId;
@@ -152,27 +153,7 @@ impl Session for Timeline {
     }
 
     fn operations(&self) -> Vec<OperationView> {
-        let present = self.world.step();
-        let seen = self.current_branch().operations.iter().filter(|entry| entry.step <= present);
-        seen.map(|entry| OperationView {
-            id: entry.operation.id,
-            node: entry.node,
-            call: sentence::call(
-                entry.operation.operation,
-                &entry.operation.args,
-                self.world.meta().operations,
-            ),
-            invoked_at: entry.at,
-            invoked_step: entry.step,
-            is_refused: matches!(entry.returned, Some((_, step, Outcome::Fail)) if step <= present),
-            returned: (entry.returned.as_ref()).filter(|(_, step, _)| *step <= present).map(
-                |(at, step, outcome)| {
-                    let operations = self.world.meta().operations;
-                    (*at, *step, sentence::outcome(outcome, entry.operation.operation, operations))
-                },
-            ),
-        })
-        .collect()
+        self.operation_views(&self.current_branch().operations)
     }
 
     fn time_of(&mut self, step: u64) -> Time {
@@ -239,5 +220,38 @@ impl Timeline {
                 witness: broken.as_ref().map(|broken| broken.witness.clone()),
             })
             .collect()
+    }
+}
+
+impl Timeline {
+    /// Returns every client operation invoked up to the current step. Unlike [`Session::operations`] it has no limit, and may
+    /// replay the whole run.
+    #[doc(hidden)]
+    pub fn all_operations(&self) -> Vec<OperationView> {
+        self.operation_views(&self.complete_operations())
+    }
+
+    fn operation_views(&self, entries: &[OperationEntry]) -> Vec<OperationView> {
+        let present = self.world.step();
+        let seen = entries.iter().filter(|entry| entry.step <= present);
+        seen.map(|entry| OperationView {
+            id: entry.operation.id,
+            node: entry.node,
+            call: sentence::call(
+                entry.operation.operation,
+                &entry.operation.args,
+                self.world.meta().operations,
+            ),
+            invoked_at: entry.at,
+            invoked_step: entry.step,
+            is_refused: matches!(entry.returned, Some((_, step, Outcome::Fail)) if step <= present),
+            returned: (entry.returned.as_ref()).filter(|(_, step, _)| *step <= present).map(
+                |(at, step, outcome)| {
+                    let operations = self.world.meta().operations;
+                    (*at, *step, sentence::outcome(outcome, entry.operation.operation, operations))
+                },
+            ),
+        })
+        .collect()
     }
 }

@@ -87,7 +87,7 @@ pub(super) fn export(link: &str, is_json: bool) -> Result<Exported, String> {
 /// Ties the bars to the steps of their run, and says which of its requests they leave out.
 fn add_steps(checked: &mut CheckedHistory, session: &dyn Session, history: &History) {
     checked.is_run = true;
-    let all = session.operations();
+    let all = session.timeline().all_operations();
     let requested = all.iter().filter(|own| own.invoked_step <= session.present()).count();
     checked.notes = left_out(session.meta(), requested, history.operations().len());
     // The number of an operation is replaced by the steps of its invocation and its return.
