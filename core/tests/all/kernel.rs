@@ -1,7 +1,8 @@
 //! Guarantees of the kernel on time, links, nodes and clocks, one story each.
 
+use crate::support::Chance;
 use crate::support::probe::{ALARM, CORRECT, Probe, SEND, Seen};
-use playground_core::action::{Action, Command, CutFate, Ways};
+use playground_core::action::{Action, Command, CutFate, DiskDeed, Ways};
 use playground_core::id::{MessageId, NodeId};
 use playground_core::kernel::{Latency, LinkProfile, Shape};
 use playground_core::recipe::Recipe;
@@ -205,6 +206,75 @@ fn an_ordered_link_never_lets_one_message_overtake_another() {
     assert!(is_ordered(&numbers(true, 0)));
     let spaced = numbers(false, 3_000);
     assert!(is_ordered(&spaced) && spaced.windows(2).all(|pair| pair[1].1 - pair[0].1 >= 3_000));
+}
+
+#[test]
+fn an_ordered_link_keeps_its_order_through_a_pause() {
+    let mut run = Run::on(LinkProfile { fifo: true, ..LinkProfile::constant(10_000) });
+    // The later messages reuse the slots of these two, in reverse.
+    run.send(N1, N2, 1, 2);
+    run.to(50);
+    run.go(Command::Pause(N2));
+    run.send(N1, N2, 3, 2);
+    run.to(100);
+    run.go(Command::Resume(N2));
+    run.to(200);
+    assert_eq!(run.inbox(N2).iter().map(|(number, _)| *number).collect::<Vec<_>>(), [1, 2, 3, 4]);
+}
+
+#[test]
+fn an_ordered_link_keeps_its_order_however_its_messages_are_held() {
+    let varied = Latency(vec![(1, Shape::Uniform { min_us: 0, max_us: 30_000 })]);
+    // Constant latencies make many messages tie.
+    let profiles = [
+        LinkProfile { fifo: true, ..LinkProfile::constant(0) },
+        LinkProfile { fifo: true, ..LinkProfile::constant(10_000) },
+        LinkProfile { fifo: true, latency: varied.clone(), ..LinkProfile::default() },
+        LinkProfile { spacing_us: 2_000, latency: varied, ..LinkProfile::default() },
+    ];
+    // Each pair begins and ends a hold.
+    let holds = [
+        [Command::Pause(N2), Command::Resume(N2)],
+        [
+            Command::Cut { from: vec![N1], to: vec![N2], ways: Ways::Forth, fate: CutFate::Hold },
+            Command::HealAll,
+        ],
+        [Command::Manual(true), Command::Manual(false)],
+        [DiskDeed::Hang, DiskDeed::Mend].map(|deed| Command::Disk { node: N1, deed }),
+    ];
+    for seed in 0..100 {
+        let mut chance = Chance::new(seed);
+        let mut run = Run::on(profiles[seed as usize % profiles.len()].clone());
+        run.go(Command::reseed(seed));
+        let (mut sent, mut is_held) = (0, [false; 4]);
+        for _ in 0..80 {
+            match chance.below(8) as usize {
+                hold @ 0..4 => {
+                    run.go(holds[hold][usize::from(is_held[hold])].clone());
+                    is_held[hold] = !is_held[hold];
+                }
+                4 | 5 => {
+                    let count = 1 + chance.below(3);
+                    run.send(N1, N2, sent, count);
+                    sent += count;
+                }
+                // What n1 receives it writes to its disk, and only a write makes a hanging disk hold messages.
+                6 => run.send(N3, N1, 0, 1),
+                _ => {
+                    run.go(Command::Operate { node: N3, operation: ALARM, args: vec![chance.below(20)] });
+                    for _ in 0..=chance.below(6) {
+                        run.0.step();
+                    }
+                }
+            }
+        }
+        for ([_, release], _) in holds.iter().zip(is_held).filter(|(_, is_held)| *is_held) {
+            run.go(release.clone());
+        }
+        run.to(100_000);
+        let numbers: Vec<u64> = run.inbox(N2).iter().map(|(number, _)| *number).collect();
+        assert_eq!(numbers, (0..sent).collect::<Vec<_>>(), "seed {seed}");
+    }
 }
 
 #[test]

@@ -68,7 +68,7 @@ impl Kernel {
     }
 
     /// Starts or stops holding a node's outgoing messages until its disk write completes. Released messages leave now, with their
-    /// original latency.
+    /// original latency, or on an ordered link as much more as keeps their order.
     pub(crate) fn wait_for_disk(&mut self, node: NodeId, waits: bool) {
         let (now, step) = (self.now, self.step);
         let unsaved = &mut self.nodes[node.index()].unsaved;
@@ -87,7 +87,26 @@ impl Kernel {
                         flight.hold = Some(Hold::Disk);
                     }
                 }
+                self.order_arrivals(node, since);
                 self.release_held();
+            }
+        }
+    }
+
+    /// Postpones the messages that a node has sent over ordered links from step `since` on, until each follows the one before it.
+    fn order_arrivals(&mut self, from: NodeId, since: u64) {
+        // For each receiver, the earliest time at which its next message may arrive.
+        let mut earliest = vec![Time(0); self.nodes.len()];
+        for slot in self.slots_by_message() {
+            if let Event::Message(flight) = &mut self.slots[slot as usize].event
+                && flight.from == from
+                && flight.sent_step >= since
+                && self.network.is_ordered(from, flight.to)
+            {
+                let spacing_us = self.network.profile(from, flight.to).spacing_us;
+                flight.arrives_at = flight.arrives_at.max(earliest[flight.to.index()]);
+                earliest[flight.to.index()] = flight.arrives_at.after(u64::from(spacing_us));
+                self.network.note_arrival(from, flight.to, flight.arrives_at.us());
             }
         }
     }

@@ -92,6 +92,19 @@ impl Network {
         Travel { arrives, lost, twice: from != to && random.permille(twice) }
     }
 
+    /// Returns whether a link delivers in the order of sending.
+    pub(super) fn is_ordered(&self, from: NodeId, to: NodeId) -> bool {
+        let profile = self.profile(from, to);
+        profile.fifo || profile.spacing_us > 0
+    }
+
+    /// Notes an arrival on an ordered link, in microseconds, so that no message sent later arrives before it.
+    pub(super) fn note_arrival(&mut self, from: NodeId, to: NodeId, arrives: u64) {
+        let at = self.at(from, to);
+        self.busy_until.resize(self.node_count * self.node_count, 0);
+        self.busy_until[at] = self.busy_until[at].max(arrives);
+    }
+
     /// Returns the index into `profiles` for the link with index `at`.
     fn position(&self, at: usize) -> usize {
         self.profile_of.get(at).map_or(0, |position| usize::from(*position))

@@ -96,6 +96,29 @@ impl Kernel {
             let Some(due) = due else { continue };
             self.enqueue(slot, due.max(self.now));
         }
+        self.restore_link_order();
+    }
+
+    /// Requeues each message of an ordered link that would overtake the one before it. Released messages tie with each other, and
+    /// with later messages that were never held. The order is that of the due times, so a message that was delayed on purpose
+    /// blocks no other.
+    fn restore_link_order(&mut self) {
+        let mut ordered: Vec<_> = self
+            .flights()
+            .filter(|(_, flight)| self.network.is_ordered(flight.from, flight.to))
+            .map(|(slot, flight)| ((flight.from, flight.to), flight.due(), flight.id, slot))
+            .collect();
+        ordered.sort_unstable();
+        for pair in ordered.windows(2) {
+            let ((link, _, _, first), (next_link, _, _, second)) = (pair[0], pair[1]);
+            let [before, after] = [first, second].map(|slot| {
+                let slot = &self.slots[slot as usize];
+                (slot.queued_at, slot.queued)
+            });
+            if link == next_link && after < before {
+                self.enqueue(second, Time(before.0));
+            }
+        }
     }
 
     /// Starts a timer and returns its slot, under which the caller stores the payload. Durations are in the node's local time.
