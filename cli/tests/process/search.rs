@@ -79,6 +79,9 @@ fn a_curve_does_not_depend_on_the_threads() {
     let one = curve(1);
     assert_eq!(one, curve(3));
     assert_eq!((&one["samples"], &one["jump"]["step"]), (&json!(500), &json!(39)));
+    let last = one["points"].as_array().unwrap().last().unwrap();
+    assert_eq!((&last["exact"], &last["low"]), (&json!(true), &json!(1.0)));
+    assert_eq!(one["points"][0]["exact"], json!(false));
     assert!(has_lost_write(&one["jump"]["bad"]) && !has_lost_write(&one["jump"]["good"]));
 }
 

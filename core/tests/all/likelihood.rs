@@ -63,6 +63,18 @@ fn the_intervals_cover_the_exact_probabilities() {
 }
 
 #[test]
+fn only_the_step_that_has_the_outcome_is_exact() {
+    let exact_points = |at_end: bool| {
+        let outcome = Outcome { condition: "completed of n1 is 2".into(), at_end };
+        let curve = curve(&mut sampler(&run(RALLIES), Some(outcome)), 100);
+        let exact = curve.points.iter().filter(|point| point.is_exact);
+        exact.map(|point| (point.step, point.interval())).collect::<Vec<_>>()
+    };
+    assert_eq!(exact_points(false), [(5, (1.0, 1.0))]);
+    assert_eq!(exact_points(true), []);
+}
+
+#[test]
 fn the_interval_is_wilsons() {
     let mut point = playground_core::search::Point::default();
     (point.samples, point.bad) = (10, 2);

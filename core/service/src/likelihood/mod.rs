@@ -6,7 +6,7 @@
 
 mod report;
 
-pub use report::{Continuation, Report, Verdict, describe_jump, percent};
+pub use report::{Continuation, Report, Verdict, describe_exact, describe_jump, percent};
 
 use crate::{Status, Task};
 use playground_core::recipe::Recipe;

@@ -67,6 +67,13 @@ pub fn describe_jump(curve: &Curve, is_done: bool) -> String {
     format!("The steepest clear rise{so_far} is {place}: from {before} to {after}.")
 }
 
+/// Says which of a curve's continuations were not played; `None` if all were.
+pub fn describe_exact(curve: &Curve) -> Option<String> {
+    let point = curve.points.iter().find(|point| point.is_exact)?;
+    let (step, continuations) = (point.step, counted(point.samples.into(), "continuation"));
+    Some(format!("Counted as bad without playing: {continuations} from step {step}, which has the outcome."))
+}
+
 /// Returns a share in whole per cent. Only none is 0 %, and only all are 100 %.
 pub fn percent(share: f64) -> String {
     match (share * 100.0).round() as u32 {

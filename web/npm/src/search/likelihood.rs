@@ -65,12 +65,15 @@ struct LikelihoodPoint {
     low: f64,
     /// The upper end.
     high: f64,
+    /// Whether the run itself has the outcome at this step. Then its continuations count as bad without being played, and `share`,
+    /// `low` and `high` are 1.
+    exact: bool,
 }
 
 /// The curve so far.
 #[derive(Serialize, Tsify)]
 struct LikelihoodProgress {
-    /// Continuations played.
+    /// Continuations counted so far.
     samples: u32,
     /// The points, by step.
     points: Vec<LikelihoodPoint>,
@@ -175,5 +178,6 @@ fn point(point: &Point) -> LikelihoodPoint {
         share: point.share(),
         low,
         high,
+        exact: point.is_exact,
     }
 }

@@ -31,17 +31,28 @@ pub(super) fn summarize(
     let header = ["step", "time", "bad", "share", "95 % interval", ""].map(|title| number_cell(FAINT, title));
     let rows = result.curve.points.iter().zip(&result.times).map(|(point, time)| {
         let (low, high) = point.interval();
+        let (bad, interval) = if point.is_exact {
+            ("all".to_owned(), "exact".to_owned())
+        } else {
+            (
+                format!("{}/{}", point.bad, point.samples),
+                format!("{:.0} to {:.0} %", low * 100.0, high * 100.0),
+            )
+        };
         [
             number_cell(PLAIN, point.step.to_string()),
             number_cell(FAINT, time.to_string()),
-            number_cell(PLAIN, format!("{}/{}", point.bad, point.samples)),
+            number_cell(PLAIN, bad),
             number_cell(PLAIN, percent(point.share())),
-            number_cell(FAINT, format!("{:.0} to {:.0} %", low * 100.0, high * 100.0)),
+            number_cell(FAINT, interval),
             cell(BAD, "█".repeat((point.share() * BAR_COLUMNS).round() as usize)),
         ]
     });
     report.table([header].into_iter().chain(rows));
     report.blank();
+    if let Some(note) = likelihood::describe_exact(&result.curve) {
+        report.paragraph(FAINT, &note);
+    }
     report.paragraph(STRONG, &result.sentence);
     if !jump_steps.is_empty() {
         steps::table(report, jump_steps);
@@ -65,7 +76,7 @@ pub(super) fn to_json(run: &Recipe, result: &likelihood::Report, partial: Option
         let (low, high) = point.interval();
         json!({
             "step": point.step, "time_us": time.us(), "samples": point.samples, "bad": point.bad, "undecided": point.undecided,
-            "share": point.share(), "low": low, "high": high,
+            "share": point.share(), "low": low, "high": high, "exact": point.is_exact,
         })
     };
     let [bad, good] = [&result.bad, &result.good].map(|own| own.as_ref().map(Continuation::address));

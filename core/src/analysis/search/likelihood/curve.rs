@@ -21,6 +21,9 @@ pub struct Point {
     pub bad_seed: Option<u64>,
     /// The least seed whose continuation ends without it.
     pub good_seed: Option<u64>,
+    /// Whether the run itself has the outcome at this step. Then every continuation has it, and none is played.
+    #[serde(default)]
+    pub is_exact: bool,
 }
 
 impl Point {
@@ -29,8 +32,13 @@ impl Point {
         f64::from(self.bad) / f64::from(self.samples.max(1))
     }
 
-    /// Returns the 95 % confidence interval of the share: Wilson's score interval (1927), which also holds near 0 and 1.
+    /// Returns the approximate 95 % confidence interval of the share. That of an [exact](Point::is_exact) point is the share itself.
     pub fn interval(&self) -> (f64, f64) {
+        if self.is_exact { (self.share(), self.share()) } else { self.score_interval() }
+    }
+
+    /// Returns Wilson's score interval (1927) of the counts, which also holds near 0 and 1.
+    pub(super) fn score_interval(&self) -> (f64, f64) {
         let (count, share) = (f64::from(self.samples.max(1)), self.share());
         let spread = Z * Z / count;
         let half_width = Z * libm::sqrt((share * (1.0 - share) + spread / 4.0) / count);

@@ -108,7 +108,7 @@ impl Estimator {
         let mut steps: BTreeSet<u64> =
             gaps.iter().take(SPLITS_MAX).map(|pair| pair[0].step.midpoint(pair[1].step)).collect();
         if steps.is_empty() {
-            let width = |point: &Point| point.interval().1 - point.interval().0;
+            let width = |point: &Point| point.score_interval().1 - point.score_interval().0;
             points.sort_by(|one, other| width(other).total_cmp(&width(one)));
             steps.extend(points.iter().take(2 * SPLITS_MAX).map(|point| point.step));
             steps.extend(jump.iter().flat_map(|jump| [jump.before.step, jump.after.step]));

@@ -153,7 +153,8 @@ impl Sampler {
 
     /// Plays a batch of continuations.
     pub fn sample(&mut self, batch: Batch) -> Tally {
-        let mut point = Point { step: batch.step, samples: batch.samples, ..Point::default() };
+        let is_exact = self.has_outcome_at(batch.step);
+        let mut point = Point { step: batch.step, samples: batch.samples, is_exact, ..Point::default() };
         for seed in (batch.first_seed..).take(batch.samples as usize) {
             match self.play(batch.step, seed) {
                 TrialEnd::Reached => {
@@ -172,10 +173,15 @@ impl Sampler {
         self.session.recipe_here()
     }
 
+    /// Returns whether every continuation from `step` has the outcome before it takes a step of its own.
+    fn has_outcome_at(&self, step: u64) -> bool {
+        step >= self.experiment.step && !self.trial.at_end
+    }
+
     fn play(&mut self, step: u64, seed: u64) -> TrialEnd {
         let step = step.min(self.experiment.step);
         self.rewind(step);
-        if step == self.experiment.step && !self.trial.at_end {
+        if self.has_outcome_at(step) {
             return TrialEnd::Reached;
         }
         let (session, later) = (&mut *self.session, self.experiment.later);

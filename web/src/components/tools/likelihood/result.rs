@@ -97,7 +97,7 @@ fn table(curve: &Curve, times: Option<&[Time]>, on_step: &Callback<u64>) -> Html
                 if let Some(times) = times {
                     <td>{ times[index].to_string() }</td>
                 }
-                <td>{ format!("{} of {}", grouped(point.bad.into()), grouped(point.samples.into())) }</td>
+                <td>{ text::bad_count(point) }</td>
                 <td>{ text::percent(point.share()) }</td>
                 <td>{ text::interval(point) }</td>
             </tr>
@@ -120,6 +120,9 @@ fn table(curve: &Curve, times: Option<&[Time]>, on_step: &Callback<u64>) -> Html
                 </thead>
                 <tbody>{ for rows }</tbody>
             </table>
+            if let Some(note) = playground_service::likelihood::describe_exact(curve) {
+                <p class="fine">{ note }</p>
+            }
         </details>
     }
 }

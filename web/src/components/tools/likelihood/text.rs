@@ -14,17 +14,27 @@ pub(super) fn unbroken(text: &str) -> String {
     text.replace(" %", "\u{a0}%")
 }
 
-/// Returns a point's confidence interval: `96 to 100 %`.
+/// Returns a point's confidence interval: `96 to 100 %`, or `exact`.
 pub(super) fn interval(point: &Point) -> String {
+    if point.is_exact {
+        return "exact".into();
+    }
     let (low, high) = point.interval();
     format!("{} to {}\u{a0}%", (low * 100.0).round() as u32, (high * 100.0).round() as u32)
 }
 
+/// Returns how many of a point's continuations end badly: `3 of 50`, or `all` if none had to be played.
+pub(super) fn bad_count(point: &Point) -> String {
+    if point.is_exact {
+        return "all".into();
+    }
+    format!("{} of {}", grouped(point.bad.into()), grouped(point.samples.into()))
+}
+
 /// Describes one point.
 pub(super) fn point(point: &Point) -> String {
-    let (bad, samples) = (grouped(point.bad.into()), grouped(point.samples.into()));
-    let (share, interval) = (percent(point.share()), interval(point));
-    format!("From step {}, {bad} of {samples} end badly: {share} ({interval}).", point.step)
+    let (bad, share, interval) = (bad_count(point), percent(point.share()), interval(point));
+    format!("From step {}, {bad} end badly: {share} ({interval}).", point.step)
 }
 
 /// Returns the steps that a jump crosses: `step 39`, or `steps 31 to 36`.
