@@ -290,6 +290,20 @@ mod tests {
     }
 
     #[test]
+    fn a_long_text_is_kept_whole() {
+        let text = "n1 is leader and ".repeat(200) + "violation";
+        assert_eq!(parse("goal", &text).0.goal.as_ref(), Some(&text));
+        assert_eq!(parse("question", &text).0.question.as_ref(), Some(&text));
+    }
+
+    #[test]
+    fn a_query_that_is_too_long_is_refused_whole() {
+        let (query, errors) = Query::parse(&format!("question=Why&goal={}", "x".repeat(QUERY_BYTES_MAX)));
+        assert_eq!(query, Query::default());
+        assert_eq!(errors, [QueryError::Malformed("all of them, since the address is too long".into())]);
+    }
+
+    #[test]
     fn an_unknown_parameter_is_reported_by_name() {
         assert_eq!(parse("utm_source", "x").1, [QueryError::Unknown("utm_source".into())]);
     }

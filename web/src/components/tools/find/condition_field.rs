@@ -87,7 +87,7 @@ pub(super) fn ConditionField(props: &ConditionFieldProps) -> Html {
             <label for={FIELD_ID}>{ &props.label }</label>
             <div class="condition-line">
                 <input id={FIELD_ID} type="text" role="combobox" value={&props.value} placeholder={&props.placeholder}
-                    maxlength="1000" autocomplete="off" autocapitalize="off" spellcheck="false"
+                    autocomplete="off" autocapitalize="off" spellcheck="false"
                     aria-autocomplete="list" aria-controls={LIST_ID} aria-expanded={is_open.to_string()}
                     aria-activedescendant={active.map(option_id)} aria-describedby={PROBLEM_ID}
                     aria-invalid={(props.problem.is_some() && !is_open).to_string()} {oninput} {onkeydown}
