@@ -4,7 +4,7 @@ use super::file::read_text;
 use crate::error::{Result, error};
 use crate::output::Console;
 use playground_core::registry::{Entry, Opened, catalogue};
-use playground_core::script::{Script, TEXT_BYTES_MAX};
+use playground_core::script::{Aliases, STEPS_MAX, Script, TEXT_BYTES_MAX};
 use playground_service::address::{Address, Target, find_protocol};
 use std::path::Path;
 
@@ -59,6 +59,16 @@ impl Run {
             self,
             Self::Address(Address { target: Target::Named { scenario: None, .. }, step: None, .. })
         )
+    }
+
+    /// Returns the names that a run text gives with `call`. A text that cannot be played has none.
+    pub(crate) fn aliases(&self) -> Aliases {
+        let Self::Text { text, .. } = self else { return Aliases::default() };
+        let script = Script::parse(text).ok().filter(|_| text.to_ascii_lowercase().contains("call"));
+        script
+            .and_then(|script| script.play_with_aliases(STEPS_MAX).ok())
+            .map(|(_, aliases)| aliases)
+            .unwrap_or_default()
     }
 
     /// Plays the whole run, and leaves the session at the step where the run opens.

@@ -50,6 +50,11 @@ impl Setup {
         Ok(())
     }
 
+    /// Returns whether a parameter was given, even if with its default value.
+    pub(crate) fn is_given(&self, id: &str) -> bool {
+        self.given.contains(&id)
+    }
+
     /// Applies `--twin`.
     pub(crate) fn twin(&mut self, id: &str) -> Result<()> {
         let meta = self.entry.meta;

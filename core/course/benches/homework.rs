@@ -16,7 +16,7 @@ fn main() {
 #[divan::bench(sample_count = 5)]
 fn goal_is_an_anomaly(bencher: Bencher<'_, '_>) {
     let start = "protocol primary-backup\nwith mode async, ship-ms 200\nuntil 120 ms";
-    grade(bencher, start, "an acknowledged write is lost", |student| {
+    grade(bencher, start, "an acknowledged write is lost", true, |student| {
         let node = if student % 3 == 0 { "n3" } else { "n1" };
         format!("c1 puts x {student}\nuntil c1 is answered\ncrash {node}\nrun 2 s")
     });
@@ -26,13 +26,22 @@ fn goal_is_an_anomaly(bencher: Bencher<'_, '_>) {
 #[divan::bench(sample_count = 5)]
 fn goal_reads_node_state(bencher: Bencher<'_, '_>) {
     let start = "protocol raft\nuntil there is a leader\ncall the leader old";
-    grade(bencher, start, "old is follower", |student| {
+    grade(bencher, start, "old is follower", true, |student| {
         let repair = if student % 3 == 0 { "" } else { "resume old" };
         format!("c1 puts x {student}\nrun 100 ms\npause old\nrun 1 s\n{repair}\nrun 500 ms")
     });
 }
 
-fn grade(bencher: Bencher<'_, '_>, start: &str, goal: &str, actions: fn(usize) -> String) {
+/// The same runs under goals of each kind, none of which is reached. So all steps are replayed, and only the goal differs.
+#[divan::bench(sample_count = 5, args = ["a read is stale", "old is learner", "there is a learner", "term of old is 9"])]
+fn goal_is_missed(bencher: Bencher<'_, '_>, goal: &str) {
+    let start = "protocol raft\nuntil there is a leader\ncall the leader old";
+    grade(bencher, start, goal, false, |student| {
+        format!("c1 puts x {student}\nrun 100 ms\npause old\nrun 1 s\nresume old\nrun 500 ms")
+    });
+}
+
+fn grade(bencher: Bencher<'_, '_>, start: &str, goal: &str, most_pass: bool, actions: fn(usize) -> String) {
     let markdown =
         format!("# Homework\n~~~run\n{start}\n~~~\n~~~task\nquestion: Do it.\ngoal: {goal}\nfaults: 1\n~~~");
     let lesson = check(catalogue(), &markdown, &mut |_| ()).lesson.expect("the lesson has no mistake");
@@ -47,7 +56,7 @@ fn grade(bencher: Bencher<'_, '_>, start: &str, goal: &str, actions: fn(usize) -
         let list = read(catalogue(), list.as_bytes()).expect("the list can be read");
         let plan = Plan::new(catalogue(), &tasks, None, list).expect("the lesson has a task");
         let results = plan.grade(&mut |_| ());
-        assert!(plan.replay_count() == LINKS && results.totals().passed > LINKS / 2);
+        assert!(plan.replay_count() == LINKS && (results.totals().passed > LINKS / 2) == most_pass);
         results.to_csv("")
     });
 }

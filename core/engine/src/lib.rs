@@ -87,8 +87,8 @@ pub mod script {
     pub use crate::entry::run_header::{protocol_of, protocol_slug, set_params};
     pub use crate::entry::run_text::{write, write_for_any_seed};
     pub use crate::language::{
-        Aliases, LINES_MAX, Note, Predicate, STEPS_MAX, ScriptError, TEXT_BYTES_MAX, WAIT_STEPS_MAX, Watch,
-        first_at_which, play_on, play_what_fits,
+        Aliases, Evaluator, LINES_MAX, Note, Predicate, STEPS_MAX, ScriptError, TEXT_BYTES_MAX,
+        WAIT_STEPS_MAX, Watch, first_at_which, play_on, play_what_fits,
     };
 }
 
@@ -98,7 +98,7 @@ pub mod internal {
     pub use crate::base::duration::time_text;
     pub use crate::base::protocol_names::PROTOCOL_NAMES;
     pub use crate::base::random::Stream;
-    pub use crate::checker::{Enumeration, Transitions, Wanted};
+    pub use crate::checker::{Enumeration, ExtraOperations, Question, Transitions, Wanted};
     pub use crate::entry::run_text::{RunText, annotate};
     pub use crate::language::{Dependence, operation_text, play_within};
     pub use crate::spec::message::is_same;

@@ -44,6 +44,8 @@ pub struct ProtocolInfo {
     goals: Vec<Statement>,
     /// The anomalies that it detects.
     anomalies: Vec<AnomalyInfo>,
+    /// The situations that a condition can name.
+    situations: Vec<SituationInfo>,
     /// Its variants that are faulty on purpose.
     twins: Vec<TwinInfo>,
     /// How the simulation differs from its sources or from real systems.
@@ -155,6 +157,17 @@ struct AnomalyInfo {
     condition: &'static str,
 }
 
+/// A situation that textbooks have a name for.
+#[derive(Serialize, Tsify)]
+struct SituationInfo {
+    /// Its name, which is a condition of the run language.
+    condition: &'static str,
+    /// Its other names.
+    synonyms: Vec<&'static str>,
+    /// What exactly is tested.
+    meaning: &'static str,
+}
+
 /// A variant of a protocol that omits one rule.
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
@@ -186,6 +199,11 @@ impl ProtocolInfo {
             title: kind.title(),
             condition: kind.condition(),
         };
+        let situation = |own: &protocol::SituationSpec| SituationInfo {
+            condition: own.names[0],
+            synonyms: own.names[1..].into(),
+            meaning: own.meaning,
+        };
         let twin = |twin: &protocol::Twin| TwinInfo {
             id: twin.id,
             title: twin.title,
@@ -203,6 +221,7 @@ impl ProtocolInfo {
             properties: session.findings().properties.iter().map(property).collect(),
             goals: session.goals().iter().map(|goal| Statement { id: goal.id, text: goal.text }).collect(),
             anomalies: session.anomaly_kinds().into_iter().map(anomaly).collect(),
+            situations: session.vocabulary().situations.iter().map(situation).collect(),
             twins: meta.twins.iter().map(twin).collect(),
             simplifications: entry.simplifications().into(),
         })

@@ -17,6 +17,12 @@ pub(super) fn entry(entry: &Entry) -> Result<Value> {
     let anomalies = session.anomaly_kinds().into_iter();
     let anomalies =
         anomalies.map(|kind| json!({"id": kind.id(), "title": kind.title(), "condition": kind.condition()}));
+    let vocabulary = session.vocabulary();
+    let situations = vocabulary.situations.iter();
+    let situations = situations
+        .map(|own| json!({"condition": own.names[0], "synonyms": own.names[1..], "meaning": own.meaning}));
+    let values =
+        vocabulary.values.iter().map(|own| json!({"label": own.label, "rows": own.rows, "forms": own.forms}));
     let sources = meta.sources.iter().map(|source| json!({"title": source.title, "url": source.url}));
     Ok(json!({
         "slug": meta.slug,
@@ -27,6 +33,8 @@ pub(super) fn entry(entry: &Entry) -> Result<Value> {
         "operations": meta.operations.iter().map(operation).collect::<Value>(),
         "properties": properties(&*session),
         "anomalies": anomalies.collect::<Value>(),
+        "situations": situations.collect::<Value>(),
+        "values": values.collect::<Value>(),
         "simplifications": entry.simplifications(),
         "twins": meta.twins.iter().map(twin).collect::<Value>(),
         "scenarios": entry.scenarios.iter().map(|own| scenario(entry, own)).collect::<Result<Value>>()?,

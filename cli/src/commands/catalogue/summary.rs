@@ -43,6 +43,11 @@ pub(super) fn details(report: &mut Report, entry: &Entry, session: &dyn Session)
     section(report, "Safety properties", properties);
     section(report, "Liveness goals", session.goals().iter().map(|goal| row(goal.id, goal.text)));
     section(report, "Anomalies", session.anomaly_kinds().iter().map(|kind| row(kind.id(), kind.condition())));
+    section(
+        report,
+        "Situations",
+        session.vocabulary().situations.iter().map(|own| row(own.names[0], own.meaning)),
+    );
     section(report, "Operations", meta.operations.iter().map(|spec| row(spec.id, spec.title)));
     let measures = entry.measure(session).values;
     section(report, "Measures (--measure)", measures.iter().map(|measure| row(measure.id, measure.title)));

@@ -2,29 +2,31 @@
 
 use super::{explain, print_run};
 use crate::args::values::{choice, within};
-use crate::error::{Result, Status};
-use crate::input::run::RUN_FORMS;
+use crate::commands::sweep::Shard;
+use crate::error::{Result, Status, error};
+use crate::input::run::{RUN_FORMS, Run};
 use crate::input::setup::{Setup, title};
 use crate::output::report::{FAINT, GOOD, Report, STRONG, WARNING};
 use crate::output::text::grouped;
 use crate::output::{Console, FormatOptions};
-use crate::work::{self, Monitor, Partial, TimeLimit};
+use crate::work::{self, Monitor, Partial, Threads, TimeLimit};
 use playground_core::registry::catalogue;
-use playground_core::search::{FaultKind, FindPhase, FindQuery, NoProof, STATES_MAX};
+use playground_core::search::{FaultKind, FindPhase, NoProof, STATES_MAX};
 use playground_service::Task;
-use playground_service::find::{self, FoundRun, Request, Verdict};
+use playground_service::find::{self, Bounds, FoundRun, Request, Verdict};
 use serde_json::{Value, json};
 
 const EXAMPLES: &str = "\
 Examples:
   quorum find raft --until 'there are two leaders' --faults 1
   quorum find primary-backup --set mode=async --until 'a write is lost' --faults 2 --count 3
-  quorum find raft --set n=3 --until 'election-safety has failed' --faults 0 --operations 0";
+  quorum find raft --until 'the leader crashes then there is no leader for 1 s'
+  quorum find raft --set n=3 --until 'election-safety has failed' --faults 0 --operations 0 --timers 1";
 
 /// Find a run in which a condition becomes true
 ///
 /// Continues a protocol from its beginning, or a run from the step at which it opens: first in random runs, then with the
-/// model checker. The answer is “found”, with a shortened run and its link; “impossible” within the bounds, which is
+/// model checker, and then in random runs beyond the bounds that were not given. The answer is “found”, with a shortened run and its link; “impossible” within the bounds, which is
 /// proved; or “not-found”, which is no proof. The exit status is 0 for all three.
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
@@ -45,6 +47,11 @@ pub(crate) struct Find {
     count: usize,
     #[command(flatten)]
     bounds: FindBounds,
+    /// Play every N-th random run, from the I-th on. Only the first shard runs the model checker
+    #[arg(long, value_name = "I/N", value_parser = Shard::parse, help_heading = "Resources")]
+    shard: Option<Shard>,
+    #[command(flatten)]
+    threads: Threads,
     #[command(flatten)]
     time_limit: TimeLimit,
     #[command(flatten)]
@@ -53,31 +60,33 @@ pub(crate) struct Find {
 
 #[derive(clap::Args)]
 struct FindBounds {
-    /// Faults in one run; repairs are free
-    #[arg(long, value_name = "N", default_value_t = defaults().faults, value_parser = within(0_u8, 255), help_heading = "Bounds")]
-    faults: u8,
-    /// The kinds of fault, separated by commas [default: all]
-    #[arg(long, value_name = "KINDS", value_delimiter = ',', value_parser = choice(FaultKind::ALL.map(|kind| (kind.id(), kind, "")).into()), help_heading = "Bounds")]
+    /// Faults in one run; repairs are free [default: 2, and up to 10 while nothing is found]
+    #[arg(long, value_name = "N", value_parser = within(0_u8, 255), help_heading = "Bounds")]
+    faults: Option<u8>,
+    /// The kinds of fault, separated by commas [default: all but disk]
+    #[arg(long, value_name = "KINDS", value_delimiter = ',', value_parser = choice(FaultKind::every().map(|kind| (kind.id(), kind, "")).collect()), help_heading = "Bounds")]
     allow: Vec<FaultKind>,
-    /// Client operations in one run
-    #[arg(long, visible_alias = "commands", value_name = "N", default_value_t = defaults().operations, value_parser = within(0_u8, 255), help_heading = "Bounds")]
-    operations: u8,
-    /// Timeouts on one path of the model checker
-    #[arg(long, value_name = "N", default_value_t = defaults().timers, value_parser = within(0_u8, 255), help_heading = "Bounds")]
-    timers: u8,
-    /// Random runs
-    #[arg(long, alias = "runs", value_name = "N", default_value_t = defaults().runs, value_parser = within(0, u32::MAX), help_heading = "Bounds")]
-    random_runs: u32,
-    /// Steps in one random run
-    #[arg(long, value_name = "N", default_value_t = defaults().steps, value_parser = within(1, u64::MAX), help_heading = "Bounds")]
-    steps: u64,
-    /// States of the model checker; 0 turns it off
-    #[arg(long, value_name = "N", default_value_t = defaults().states, value_parser = within(0, STATES_MAX), help_heading = "Bounds")]
-    max_states: u64,
-}
-
-fn defaults() -> FindQuery {
-    FindQuery::new("")
+    /// Operations in one run [default: 2, and up to 6 while nothing is found]
+    #[arg(long, visible_alias = "commands", value_name = "N", value_parser = within(0_u8, 255), help_heading = "Bounds")]
+    operations: Option<u8>,
+    /// Also use operations that change a setting, such as R and W
+    #[arg(long, help_heading = "Bounds")]
+    change_settings: bool,
+    /// Timeouts on one path of the model checker [default: 2]
+    #[arg(long, value_name = "N", value_parser = within(0_u8, 255), help_heading = "Bounds")]
+    timers: Option<u8>,
+    /// Random runs within the bounds [default: 2000]
+    #[arg(long, alias = "runs", value_name = "N", value_parser = within(0, u32::MAX), help_heading = "Bounds")]
+    random_runs: Option<u32>,
+    /// Further random runs, beyond the bounds that were not given [default: 30000, or 0 with --random-runs]
+    #[arg(long, value_name = "N", value_parser = within(0, u32::MAX), help_heading = "Bounds")]
+    wider_runs: Option<u32>,
+    /// Steps in one random run [default: 1000]
+    #[arg(long, value_name = "N", value_parser = within(1, u64::MAX), help_heading = "Bounds")]
+    steps: Option<u64>,
+    /// States of the model checker; 0 turns it off [default: 50000]
+    #[arg(long, value_name = "N", value_parser = within(0, STATES_MAX), help_heading = "Bounds")]
+    max_states: Option<u64>,
 }
 
 impl Find {
@@ -88,13 +97,20 @@ impl Find {
         let start = setup.start(console)?;
         let heading =
             format!("{}, from step {}: “{}”", title(setup.entry, &start.params), start.length, self.until);
-        let request = Request { count: self.count, ..Request::new(start, self.bounds.query(&self.until)) };
+        let aliases = setup.run.as_ref().map(Run::aliases).unwrap_or_default();
+        let request = Request {
+            count: self.count,
+            aliases,
+            ..Request::within(start, &self.until, &self.bounds(&setup)?)
+        };
         let mut task = find::Find::start(catalogue(), request).map_err(explain)?;
         let monitor = Monitor::start(console.environment, &self.time_limit);
         monitor.phase("{msg} [{bar:30}] {human_pos}/{human_len}");
-        let partial = work::drive(&mut task, &monitor, Task::advance, |progress| match progress.phase {
-            FindPhase::Checking => monitor.show(progress.states, self.bounds.max_states, || "states".into()),
-            _ => monitor.show(progress.runs.into(), self.bounds.random_runs.into(), || "random runs".into()),
+        let threads = self.threads.count();
+        let advance = |task: &mut find::Find| task.advance_on(threads, &work::run_jobs);
+        let partial = work::drive(&mut task, &monitor, advance, |progress| match progress.phase {
+            FindPhase::Checking => monitor.show(progress.states, progress.states_max, || "states".into()),
+            _ => monitor.show(progress.runs.into(), progress.runs_max.into(), || "random runs".into()),
         });
         drop(monitor);
         let result = task.report();
@@ -105,25 +121,41 @@ impl Find {
         }
         Ok(work::status(partial))
     }
-}
 
-impl FindBounds {
-    fn query(&self, condition: &str) -> FindQuery {
-        FindQuery {
-            condition: condition.into(),
-            faults: self.faults,
-            kinds: if self.allow.is_empty() { defaults().kinds } else { self.allow.clone() },
-            operations: self.operations,
-            timers: self.timers,
-            runs: self.random_runs,
-            steps: self.steps,
-            states: self.max_states,
-        }
+    fn bounds(&self, setup: &Setup) -> Result<Bounds> {
+        let FindBounds {
+            faults,
+            ref allow,
+            operations,
+            change_settings,
+            timers,
+            random_runs,
+            wider_runs,
+            steps,
+            max_states,
+        } = self.bounds;
+        let shard = self.shard.map(|Shard { index, of }| match u32::try_from(of) {
+            Ok(of) => Ok((index as u32 - 1, of)),
+            Err(_) => Err(error!("--shard wants at most {} shards", u32::MAX)),
+        });
+        Ok(Bounds {
+            faults,
+            kinds: Some(allow.clone()).filter(|kinds| !kinds.is_empty()),
+            operations,
+            timers,
+            runs: random_runs,
+            wider_runs,
+            steps,
+            states: max_states,
+            settings: change_settings,
+            has_size: setup.run.is_some() || setup.is_given("n"),
+            shard: shard.transpose()?,
+        })
     }
 }
 
 fn summarize(report: &mut Report, heading: &str, result: &find::Report, partial: Option<Partial>) {
-    let find::Report { verdict, headline, sentence, no_proof, found, progress } = result;
+    let find::Report { verdict, headline, sentence, advice, no_proof, found, progress } = result;
     report.paragraph(STRONG, heading);
     report.facts([("random runs", grouped(progress.runs.into())), ("states", grouped(progress.states))]);
     for run in found {
@@ -138,6 +170,7 @@ fn summarize(report: &mut Report, heading: &str, result: &find::Report, partial:
     } else if no_proof.is_some() {
         report.blank();
         report.paragraph(WARNING, &format!("{headline}. {sentence}"));
+        advice.iter().for_each(|advice| report.paragraph(FAINT, advice));
     }
     if let Some(partial) = partial {
         report.paragraph(WARNING, partial.notice());
@@ -149,6 +182,7 @@ fn to_json(condition: &str, result: &find::Report, partial: Option<Partial>) -> 
         json!({
             "link": run.recipe.to_link(), "step": run.recipe.length, "text": run.text,
             "faults": run.faults, "operations": run.operations, "early_timers": run.early_timers,
+            "smaller_cluster": run.smaller_cluster,
         })
     };
     json!({
@@ -158,6 +192,7 @@ fn to_json(condition: &str, result: &find::Report, partial: Option<Partial>) -> 
         "found": result.found.iter().map(run).collect::<Value>(),
         "bounds": result.proof_bounds(),
         "reason": result.no_proof.map(NoProof::reason),
+        "advice": result.advice,
         "runs": result.progress.runs,
         "states": result.progress.states,
         "partial": partial,

@@ -13,6 +13,7 @@ use crate::input::run::{RUN_FORMS, Run};
 use crate::output::Console;
 use crate::output::report::{LITERAL, PLAIN, Report};
 use playground_core::recipe::Recipe;
+use playground_core::script::Aliases;
 use playground_core::search::{Outcome, SearchError};
 
 /// The arguments that name a run and what is bad about it.
@@ -29,8 +30,10 @@ struct BadRun {
 }
 
 impl BadRun {
-    fn open(&self, console: &mut Console<'_>) -> Result<Recipe> {
-        Ok(Run::named(&self.run, console)?.open(console)?.session.recipe())
+    /// Returns the run, and the names that its text gives to nodes.
+    fn open(&self, console: &mut Console<'_>) -> Result<(Recipe, Aliases)> {
+        let run = Run::named(&self.run, console)?;
+        Ok((run.open(console)?.session.recipe(), run.aliases()))
     }
 
     fn outcome(&self) -> Option<Outcome> {

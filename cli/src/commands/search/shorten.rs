@@ -33,7 +33,8 @@ pub(crate) struct Shorten {
 
 impl Shorten {
     pub(in crate::commands) fn run(&self, console: &mut Console<'_>) -> Result<Status> {
-        let request = Request { run: self.bad_run.open(console)?, outcome: self.bad_run.outcome() };
+        let (run, aliases) = self.bad_run.open(console)?;
+        let request = Request { run, outcome: self.bad_run.outcome(), aliases };
         let title = find(&request.run.protocol)?.meta.title;
         let mut task = shorten::Shorten::start(catalogue(), request).map_err(explain)?;
         let monitor = Monitor::start(console.environment, &self.time_limit);

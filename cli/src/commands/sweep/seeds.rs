@@ -12,7 +12,7 @@ pub(crate) struct Seeds {
 
 impl Seeds {
     /// Parses `A..B`.
-    pub(super) fn parse(text: &str) -> Result<Self, String> {
+    pub(crate) fn parse(text: &str) -> Result<Self, String> {
         let (from, below) = pair(text, "..")
             .filter(|(from, below)| from < below)
             .ok_or_else(|| format!("A..B with A below B, not “{text}”"))?;
@@ -49,7 +49,7 @@ impl Shard {
     pub(super) const WHOLE: Self = Self { index: 1, of: 1 };
 
     /// Parses `I/N`.
-    pub(super) fn parse(text: &str) -> Result<Self, String> {
+    pub(crate) fn parse(text: &str) -> Result<Self, String> {
         let shard = pair(text, "/").map(|(index, of)| Self { index, of });
         shard.filter(Self::is_valid).ok_or_else(|| format!("i/n with i from 1 to n, not “{text}”"))
     }

@@ -5,14 +5,23 @@ use super::task::Task;
 use playground_core::action::Command;
 use playground_core::recipe::Recipe;
 use playground_core::registry::{Entry, find_among};
-use playground_core::search::{FaultKind, FindProgress, FindQuery, FindVerdict, Finder, Found};
+use playground_core::search::{
+    FaultKind, FindOptions, FindProgress, FindQuery, FindVerdict, Finder, Found, NoProof,
+};
 use serde::{Deserialize, Serialize};
 
 /// A check gives up after this many runs that reach the goal against the task's rules.
 const FORBIDDEN_RUNS_MAX: u32 = 20;
 
+/// The model checker is given 0, 1 and so on up to this many timeouts, for as long as it ends in a proof.
+const TIMERS_MAX: u8 = 2;
+/// Its limit of states without timeouts, if a proof is possible.
+const STATES_MAX: u64 = 1_000_000;
+/// Its limit of states with timeouts.
+const DEEPER_STATES_MAX: u64 = 100_000;
+
 /// The kinds of fault that a search has, each with the action that permits it.
-const FAULTS: [(FaultKind, ActionKind); 8] = [
+const FAULTS: [(FaultKind, ActionKind); 9] = [
     (FaultKind::Crash, ActionKind::Crash),
     (FaultKind::Cut, ActionKind::Cut),
     (FaultKind::Pause, ActionKind::Pause),
@@ -21,6 +30,7 @@ const FAULTS: [(FaultKind, ActionKind); 8] = [
     (FaultKind::Copy, ActionKind::Copy),
     (FaultKind::Clock, ActionKind::Clock),
     (FaultKind::Byzantine, ActionKind::Byzantine),
+    (FaultKind::Disk, ActionKind::Disk),
 ];
 
 /// The rule that protects against a task's goal.
@@ -45,12 +55,27 @@ pub enum ProtectionVerdict {
 
 /// Searches for a play that wins a challenge although its protecting rule is on.
 pub struct ProtectionCheck {
+    entry: &'static Entry,
     task: Task,
+    /// The task's start with the rule on.
+    start: Recipe,
+    /// The bounds of the current search.
+    query: FindQuery,
     finder: Finder,
-    /// The model checker with the same bounds and the rule off. If it cannot win either, a proof says nothing about the rule.
-    control: Finder,
+    stage: Stage,
+    /// The work of the searches before the current one.
+    done: (u32, u64),
     /// The number of runs found that the task's rules forbid.
     forbidden: u32,
+}
+
+enum Stage {
+    /// Random runs, and the model checker without timeouts.
+    First,
+    /// The model checker with one more timeout than the last proof, of which this describes the bounds.
+    Deeper(Option<String>),
+    /// The model checker with the bounds of that proof and the rule off. If it cannot win either, the proof says nothing about the rule.
+    Control(String),
 }
 
 impl ProtectionCheck {
@@ -71,15 +96,18 @@ impl ProtectionCheck {
         let needed = sample.filter(|(step, command)| {
             *step >= task.start.length && matches!(command, Command::Operate { .. })
         });
+        let needed = task
+            .solution
+            .as_ref()
+            .map_or(query.operations, |_| needed.count().clamp(1, u8::MAX.into()) as u8);
         let may_operate =
             (0..=u8::MAX).map(ActionKind::Operation).chain([ActionKind::Operations]).any(allows);
-        query.operations =
-            if may_operate { query.operations.max(needed.count().min(u8::MAX.into()) as u8) } else { 0 };
-        let search = |start, query| {
-            Finder::with_aliases(entry, start, query, &task.aliases).map_err(|error| error.to_string())
-        };
-        let control = search(&task.start, FindQuery { runs: 0, ..query.clone() })?;
-        Ok(Self { task: task.clone(), finder: search(&protection.start, query)?, control, forbidden: 0 })
+        let query = FindQuery { operations: if may_operate { needed } else { 0 }, timers: 0, ..query };
+        let may_prove = search(entry, task, &protection.start, &query)?.may_prove();
+        let query = FindQuery { states: if may_prove { STATES_MAX } else { query.states }, ..query };
+        let finder = search(entry, task, &protection.start, &query)?;
+        let (task, start) = (task.clone(), protection.start.clone());
+        Ok(Self { entry, task, start, query, finder, stage: Stage::First, done: (0, 0), forbidden: 0 })
     }
 
     /// Does one unit of work. Returns the verdict once there is one.
@@ -87,40 +115,75 @@ impl ProtectionCheck {
         if self.finder.advance() {
             return None;
         }
-        match self.finder.verdict() {
-            FindVerdict::Found(found) if self.is_allowed(&found) => {
+        let sampled = |reason: &str| Some(ProtectionVerdict::Sampled(reason.into()));
+        match (self.finder.verdict(), &self.stage) {
+            (FindVerdict::Found(_), Stage::Control(bounds)) => {
+                Some(ProtectionVerdict::Proved(bounds.clone()))
+            }
+            (_, Stage::Control(_)) => sampled(
+                "the model checker's bounds are too small to hold a winning play even with the rule off",
+            ),
+            (FindVerdict::Found(found), _) if self.is_allowed(&found) => {
                 Some(ProtectionVerdict::Wins(found.recipe))
             }
-            FindVerdict::Found(_) if self.forbidden < FORBIDDEN_RUNS_MAX => {
+            (FindVerdict::Found(_), _) if self.forbidden < FORBIDDEN_RUNS_MAX => {
                 self.forbidden += 1;
                 self.finder.find_another();
                 None
             }
-            FindVerdict::Impossible if self.control.advance() => None,
-            FindVerdict::Impossible => Some(match self.control.verdict() {
-                FindVerdict::Found(_) => ProtectionVerdict::Proved(self.finder.proof_bounds()),
-                _ => ProtectionVerdict::Sampled(
-                    "the model checker's bounds are too small to hold a winning play even with the rule off"
-                        .into(),
-                ),
-            }),
-            FindVerdict::NotFound(why) if self.forbidden == 0 => {
-                Some(ProtectionVerdict::Sampled(why.reason().into()))
+            _ if self.forbidden > 0 => {
+                sampled("the goal can still be reached with actions that this task does not allow")
             }
-            FindVerdict::Found(_) | FindVerdict::NotFound(_) => Some(ProtectionVerdict::Sampled(
-                "the goal can still be reached with actions that this task does not allow".into(),
-            )),
+            // One change to a link can duplicate any number of messages.
+            _ if self.task.allowed.as_ref().is_none_or(|allowed| allowed.contains(&ActionKind::Links)) => {
+                sampled(NoProof::Unmodelled.reason())
+            }
+            (FindVerdict::Impossible, _) if self.query.timers < TIMERS_MAX => {
+                self.begin(Stage::Deeper(Some(self.finder.proof_bounds())), self.query.timers + 1)
+            }
+            (FindVerdict::Impossible, _) => {
+                self.begin(Stage::Control(self.finder.proof_bounds()), self.query.timers)
+            }
+            (FindVerdict::NotFound(NoProof::NoEvents), Stage::First) => self.begin(Stage::Deeper(None), 1),
+            (_, Stage::Deeper(Some(bounds))) => {
+                self.begin(Stage::Control(bounds.clone()), self.query.timers - 1)
+            }
+            (FindVerdict::NotFound(why), _) => sampled(why.reason()),
+            (FindVerdict::Found(_), _) => {
+                unreachable!("a run that is found is allowed or counted as forbidden")
+            }
         }
     }
 
-    /// Returns the progress.
+    /// Starts the model checker of the next stage. Returns a verdict only if that fails.
+    fn begin(&mut self, stage: Stage, timers: u8) -> Option<ProtectionVerdict> {
+        let (start, states) = match stage {
+            Stage::Control(_) => (&self.task.start, STATES_MAX),
+            _ => (&self.start, DEEPER_STATES_MAX),
+        };
+        let (progress, query) =
+            (self.progress(), FindQuery { timers, states, runs: 0, ..self.query.clone() });
+        match search(self.entry, &self.task, start, &query) {
+            Ok(finder) => {
+                (self.finder, self.query, self.stage, self.done) =
+                    (finder, query, stage, (progress.runs, progress.states))
+            }
+            Err(why) => return Some(ProtectionVerdict::Sampled(why)),
+        }
+        None
+    }
+
+    /// Returns the progress of all stages together.
     pub fn progress(&self) -> FindProgress {
-        self.finder.progress()
+        let (mut progress, (runs, states)) = (self.finder.progress(), self.done);
+        (progress.runs, progress.runs_max) = (progress.runs + runs, progress.runs_max + runs);
+        (progress.states, progress.states_max) = (progress.states + states, progress.states_max + states);
+        progress
     }
 
     /// Returns whether a run keeps to the task's rules. Another seed, or another order of delivery, could happen by chance.
     fn is_allowed(&self, found: &Found) -> bool {
-        let since = self.task.protection.as_ref().map_or(0, |protection| protection.start.length);
+        let since = self.start.length;
         let is_chance = |command: &Command| {
             matches!(command, Command::Answer { .. } | Command::Deliver(_) | Command::Manual(_))
         };
@@ -128,4 +191,12 @@ impl ProtectionCheck {
         added.all(|(_, command)| is_chance(command) || self.task.allows(command))
             && self.task.faults_max.is_none_or(|budget| found.faults + found.early_timers <= budget)
     }
+}
+
+fn search(entry: &Entry, task: &Task, start: &Recipe, query: &FindQuery) -> Result<Finder, String> {
+    // A student may use any operation that the task allows.
+    let mut options = FindOptions::default();
+    options.settings = true;
+    Finder::with_options(entry, start, query.clone(), &task.aliases, options)
+        .map_err(|error| error.to_string())
 }

@@ -6,7 +6,7 @@ use super::task::Task;
 use playground_core::action::Command;
 use playground_core::recipe::Recipe;
 use playground_core::registry::{Entry, find_among};
-use playground_core::script::Predicate;
+use playground_core::script::{Evaluator, Predicate};
 use playground_core::session::Session;
 use playground_core::view::Lens;
 use serde::{Deserialize, Serialize};
@@ -110,7 +110,7 @@ pub struct Grader {
 /// A run that has been replayed up to the goal, or to where it ended.
 struct Replay {
     session: Box<dyn Session>,
-    goal: Predicate,
+    goal: Evaluator,
     /// The step from which the goal counts.
     since: u64,
     is_reached: bool,
@@ -237,7 +237,7 @@ impl Grader {
         session.approach(since, u64::MAX).map_err(|error| unplayable(&error))?;
         let goal = Predicate::parse_with(&*session, &self.task.goal, &self.task.aliases);
         let goal = goal.map_err(|_| unplayable(&"the goal does not apply to its settings"))?;
-        Ok(Replay { session, goal, since, is_reached: false })
+        Ok(Replay { goal: goal.evaluator(&*session, since), session, since, is_reached: false })
     }
 }
 
@@ -258,7 +258,7 @@ impl Replay {
             } else if !self.session.step() {
                 break;
             }
-            self.is_reached = self.goal.holds(&*self.session, self.since);
+            self.is_reached = self.goal.observe(&*self.session);
         }
         Ok(if self.is_reached { GoalStatus::Reached(self.session.present()) } else { GoalStatus::NotReached })
     }

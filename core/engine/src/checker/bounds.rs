@@ -15,8 +15,8 @@ pub struct Bounds {
     pub duplicates: u8,
     /// Maximum number of crashes on a path. A crashed node may restart at any time.
     pub crashes: u8,
-    /// Maximum number of client operations on a path. Each member is offered its first write and its first read operation. The
-    /// n-th operation writes the n-th value; other arguments have their defaults.
+    /// Maximum number of client operations on a path. Each member is offered its first write and its first read, or every
+    /// operation if all have few arguments. The n-th operation writes the n-th value; other arguments have their defaults.
     pub commands: u8,
     /// Maximum number of timers fired on a path; `None` for no limit.
     pub timers: Option<u8>,

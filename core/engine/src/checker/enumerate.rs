@@ -2,21 +2,32 @@
 
 use super::bounds::Bounds;
 use super::explorer::Explorer;
+use super::operations::ExtraOperations;
 use super::report::{Ending, Omissions, Progress};
 use super::search::Search;
 use super::trail::{Move, Step};
+use crate::language::Evaluator;
 use crate::protocol::Protocol;
 use crate::run::open::OpenError;
 use crate::run::recipe::Recipe;
 use crate::run::timeline::Timeline;
 
+/// What an [`Enumeration`] searches, beyond its [`Bounds`].
+pub struct Question {
+    /// The transitions to list.
+    pub wanted: Wanted,
+    /// Maximum number of crashes, drops and duplicates together on a path.
+    pub faults: u8,
+    /// Further operations to try.
+    pub operations: ExtraOperations,
+}
+
 /// The transitions that an [`Enumeration`] lists.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Wanted {
     /// All, also those to a state that is already known.
     All,
-    /// One to each state.
-    ToNewStates,
+    /// One to each state in which a condition holds. It must read nothing but the nodes and the ghost.
+    ToStatesWhere(Box<Evaluator>),
     /// One to each state that violates a property. Such a state is not expanded.
     ToViolations,
 }
@@ -40,18 +51,19 @@ pub trait Enumeration {
 }
 
 /// A function that starts an enumeration from the last step of a recipe, for one protocol.
-pub(crate) type Enumerate = fn(&Recipe, Bounds, Wanted) -> Result<Box<dyn Enumeration>, OpenError>;
+pub(crate) type Enumerate = fn(&Recipe, Bounds, Question) -> Result<Box<dyn Enumeration>, OpenError>;
 
 /// Starts an enumeration. It uses no symmetry, because a condition may name nodes.
 pub(crate) fn enumerate_recipe<P: Protocol>(
     recipe: &Recipe,
     bounds: Bounds,
-    wanted: Wanted,
+    question: Question,
 ) -> Result<Box<dyn Enumeration>, OpenError> {
     let timeline = Timeline::open::<P>(recipe)?;
     let world = timeline.world::<P>().expect("a timeline holds the world it was opened with");
-    let search = Explorer::new(world, Bounds { symmetry: false, ..bounds }).search;
-    Ok(Enumerator::start(search, wanted))
+    let explorer =
+        Explorer::with_operations(world, Bounds { symmetry: false, ..bounds }, &question.operations);
+    Ok(Enumerator::start(explorer.expect("only symmetry is refused").search, question))
 }
 
 struct Enumerator {
@@ -60,11 +72,12 @@ struct Enumerator {
 }
 
 impl Enumerator {
-    fn start(mut search: Search, wanted: Wanted) -> Box<dyn Enumeration> {
+    fn start(mut search: Search, Question { wanted, faults, .. }: Question) -> Box<dyn Enumeration> {
         // A property may have failed before the search.
         search.pass_over();
-        search.known.checks_properties = wanted == Wanted::ToViolations;
-        search.scratch.transitions = (wanted == Wanted::All).then(Vec::new);
+        search.known.checks_properties = matches!(wanted, Wanted::ToViolations);
+        search.known.faults_max = faults.into();
+        search.scratch.transitions = matches!(wanted, Wanted::All).then(Vec::new);
         Box::new(Self { search, wanted })
     }
 }
@@ -79,24 +92,26 @@ impl Enumeration for Enumerator {
             search.end_of_frontier();
             return None;
         };
-        let known_before = search.trail.len();
         if !search.visit(&state) {
             search.frontier.put_back(state.clone());
         }
-        let steps: Vec<Step> = match self.wanted {
+        let steps: Vec<Step> = match &mut self.wanted {
             Wanted::All => {
                 let transitions = search.scratch.transitions.iter_mut().flat_map(std::mem::take);
                 transitions.map(|(act, outcome)| Step { parent: state.trail, act, outcome }).collect()
             }
-            Wanted::ToNewStates => search.trail[known_before..].to_vec(),
+            Wanted::ToStatesWhere(condition) => {
+                let holds = state.trail > 0 && condition.holds_in(search.known.table.model.world_in(&state));
+                search.trail.get(state.trail as usize).copied().filter(|_| holds).into_iter().collect()
+            }
             Wanted::ToViolations if search.progress.ended == Some(Ending::Violation) => {
                 search.pass_over();
                 search.trail.last().copied().into_iter().collect()
             }
             Wanted::ToViolations => vec![],
         };
-        let moves: Vec<Move> = steps.into_iter().map(|step| search.move_of(step)).collect();
-        (!moves.is_empty()).then(|| Transitions { path: search.moves_to(state.trail), moves })
+        let path = search.moves_to(steps.first()?.parent);
+        Some(Transitions { path, moves: steps.into_iter().map(|step| search.move_of(step)).collect() })
     }
 
     fn progress(&self) -> Progress {

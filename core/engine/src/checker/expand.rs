@@ -23,8 +23,10 @@ pub(super) struct Known {
     pub(super) cuts: Vec<bool>,
     pub(super) has_cuts: bool,
     pub(super) paused: Vec<bool>,
-    /// For each node, the indices of the operations to try on it.
-    pub(super) commands: Vec<Vec<u8>>,
+    /// For each node, the indices of the invocations to try on it.
+    pub(super) commands: Vec<Vec<u16>>,
+    /// Maximum number of crashes, drops and duplicates together on a path.
+    pub(super) faults_max: u32,
     /// Whether the properties are checked.
     pub(super) checks_properties: bool,
 }
@@ -241,6 +243,9 @@ impl Expander<'_> {
 
     /// Counts a transition, hashes its target incrementally, and builds the target if it is new.
     fn try_candidate(&mut self, candidate: &Candidate) {
+        if candidate.spent.faults() > self.known.faults_max {
+            return;
+        }
         self.transitions += 1;
         if let Some(transitions) = &mut self.scratch.transitions {
             transitions.push((candidate.act, candidate.outcome.unwrap_or(0)));

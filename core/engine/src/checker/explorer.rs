@@ -1,13 +1,14 @@
 //! The model checker of one protocol: opens a search, which needs the protocol's type no further.
 
 use super::bounds::Bounds;
+use super::operations::{ExtraOperations, Invocations};
 use super::parts::Parts;
 use super::report::{Counterexample, Progress};
 use super::search::{Job, Search, Start};
 use super::symmetry::{NoSymmetry, Renamed};
 use super::table::Table;
 use super::typed::Typed;
-use crate::protocol::Protocol;
+use crate::protocol::{Property, Protocol};
 use crate::run::any_world::AnyWorld;
 use crate::world::World;
 use std::marker::PhantomData;
@@ -35,6 +36,17 @@ impl<P: Protocol> Explorer<P> {
     /// # Errors
     /// The bounds ask for symmetry, and the protocol names no interchangeable nodes, or too many.
     pub fn open(world: &World<P>, bounds: Bounds) -> Result<Self, NoSymmetry> {
+        let mut explorer = Self::with_operations(world, bounds, &ExtraOperations::default())?;
+        let is_timed = |property: &Property<P>| P::TIMED_PROPERTIES.contains(&property.id);
+        explorer.search.known.table.omissions.clocks = world.protocol().properties().iter().any(is_timed);
+        Ok(explorer)
+    }
+
+    pub(super) fn with_operations(
+        world: &World<P>,
+        bounds: Bounds,
+        extra: &ExtraOperations,
+    ) -> Result<Self, NoSymmetry> {
         let meta = AnyWorld::meta(world);
         let renamed = if bounds.symmetry {
             Renamed::of(meta.slug, world.protocol().symmetric(), world.kernel(), &world.nodes().byzantine)?
@@ -43,7 +55,7 @@ impl<P: Protocol> Explorer<P> {
         };
         let mut parts = Parts::new(renamed);
         let (model, locals, envelopes) = Typed::new(world, &mut parts);
-        let table = Table::new(meta, Box::new(model), parts, bounds.commands);
+        let table = Table::new(meta, Box::new(model), parts, Invocations::new(world, extra), bounds.commands);
         let start = Start { table, locals, envelopes, has_ghost: size_of::<P::Ghost>() > 0 };
         Ok(Self { search: Search::new(world, start, bounds), protocol: PhantomData })
     }

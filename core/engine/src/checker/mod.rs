@@ -22,9 +22,10 @@ mod typed;
 
 pub use bounds::{Bounds, NetworkKind, Order};
 pub(crate) use enumerate::{Enumerate, enumerate_recipe};
-pub use enumerate::{Enumeration, Transitions, Wanted};
+pub use enumerate::{Enumeration, Question, Transitions, Wanted};
 pub use explorer::Explorer;
 pub use follow::{Exploration, Explore, explore_recipe};
+pub use operations::ExtraOperations;
 pub use report::{Counterexample, Ending, Omissions, Progress};
 pub use search::Job;
 pub use symmetry::NoSymmetry;

@@ -8,6 +8,7 @@ use super::table::Event;
 use crate::base::id::NodeId;
 use crate::base::operation::Operation;
 use crate::protocol::Renaming;
+use crate::run::any_world::AnyWorld;
 use std::any::Any;
 
 /// A thread's copy of the nodes in the form that properties read, and the ghost that it observed last.
@@ -74,6 +75,9 @@ pub(super) trait Model: Send + Sync {
     fn message_hash(&self, envelope: EnvelopeId) -> u64;
     /// Returns the fingerprint of one of a local state's timers.
     fn timer_hash(&self, local: LocalId, timer: usize) -> u64;
+
+    /// Returns the sandbox with the nodes and the ghost of a state, so that a condition can read them.
+    fn world_in(&mut self, state: &State) -> &dyn AnyWorld;
 
     /// Creates a workspace for one thread.
     fn workspace(&self) -> Box<Workspace>;

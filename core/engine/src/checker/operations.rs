@@ -1,40 +1,128 @@
-//! The client operations that a search may invoke.
+//! The client operations that a search invokes.
 //!
-//! Trying every operation with every argument would give millions of transitions. Each member is offered only its first write and
-//! its first read operation, with default arguments, except that the n-th operation of a path writes the n-th value. Writes are
-//! therefore distinguishable, and the set of values does not depend on which node writes.
+//! A search is a proof only if it tries every operation that the system accepts, with all arguments. That multiplies its states, so
+//! it does so only on request, and only if no operation has many combinations of arguments. Otherwise it tries a few values of each.
 
 use crate::base::id::OperationId;
 use crate::base::member::MemberKind;
 use crate::base::operation::Operation;
-use crate::spec::operation::{OperationKind, OperationSpec};
+use crate::run::any_world::AnyWorld;
+use crate::spec::operation::{ArgSpec, OperationKind, OperationSpec, TO};
 
-/// Id of the argument that holds the written value.
-const VALUE: &str = "value";
+/// The most combinations of arguments that are tried for one operation.
+const COMBINATIONS_MAX: usize = 32;
+/// The ids of the arguments that hold a written value.
+const WRITTEN: [&str; 2] = ["value", "word"];
 
-/// Returns the indices of the operations to try on a member of this kind. Administrative operations are excluded.
-pub(super) fn commands_of(operations: &[OperationSpec], member: MemberKind) -> Vec<u8> {
-    let first = |kind| operations.iter().position(|spec| spec.on == member && spec.kind == kind);
-    [OperationKind::Write, OperationKind::Read].into_iter().filter_map(first).map(|at| at as u8).collect()
+/// What a caller adds to the operations of a search.
+#[derive(Debug, Clone, Default)]
+pub struct ExtraOperations {
+    /// Whether all arguments are tried if they are few. If they are not, this tries every operation, and not only each kind of
+    /// member's first write and first read.
+    pub every: bool,
+    /// Whether operations that change a setting are tried too.
+    pub settings: bool,
+    /// Words and numbers to try for each argument that accepts them.
+    pub values: Vec<String>,
 }
 
-/// Returns whether a member of this kind accepts a read or write, or a value of its arguments, that the search does not try.
-pub(super) fn has_untried(operations: &[OperationSpec], member: MemberKind) -> bool {
-    let tried = commands_of(operations, member);
-    let mut accepted =
-        (0..).zip(operations).filter(|(_, spec)| spec.on == member && spec.kind != OperationKind::Steer);
-    accepted.any(|(at, spec)| {
-        !tried.contains(&at) || spec.args.iter().any(|arg| arg.max > 0 || !arg.words.is_empty())
+/// The value of an argument.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Argument {
+    Fixed(u64),
+    /// The default, plus the number of earlier operations on the path. So writes differ, whichever nodes issue them.
+    Fresh,
+}
+
+/// The invocations that a search offers.
+pub(super) struct Invocations {
+    specs: &'static [OperationSpec],
+    /// Each operation's index, with its arguments.
+    all: Vec<(u8, Vec<Argument>)>,
+    /// Whether these are all that the system accepts.
+    pub(super) is_complete: bool,
+}
+
+impl Invocations {
+    pub(super) fn new(world: &dyn AnyWorld, extra: &ExtraOperations) -> Self {
+        let (specs, settings) = (world.meta().operations, world.vocabulary().settings);
+        let names: Vec<&str> = world.roster().iter().map(|member| member.name.as_str()).collect();
+        let is_tried = |(operation, spec): &(u8, &OperationSpec)| {
+            world.roster().iter().any(|member| member.kind == spec.on)
+                && (extra.settings || !settings.contains(&spec.id))
+                && world.accepts(*operation)
+        };
+        let mut tried: Vec<(u8, &OperationSpec)> = (0..).zip(specs).filter(is_tried).collect();
+        let has_at_most = |most: usize| {
+            let count = |spec: &OperationSpec| {
+                spec.args.iter().map(|arg| every_value(arg).len()).fold(1, usize::saturating_mul)
+            };
+            tried.iter().all(|(_, spec)| count(spec) <= most)
+        };
+        let (is_small, is_complete) =
+            (has_at_most(COMBINATIONS_MAX), has_at_most(if extra.every { COMBINATIONS_MAX } else { 1 }));
+        if !is_small && !extra.every {
+            let first =
+                |member, kind| tried.iter().copied().find(|(_, spec)| spec.on == member && spec.kind == kind);
+            let of = |member| [first(member, OperationKind::Write), first(member, OperationKind::Read)];
+            tried = [MemberKind::Server, MemberKind::Client].into_iter().flat_map(of).flatten().collect();
+        }
+        let values =
+            |arg| if is_complete { every_value(arg) } else { some_values(arg, &names, &extra.values) };
+        let all = tried.iter().flat_map(|(operation, spec)| {
+            combinations(spec.args.iter().map(values)).into_iter().map(|args| (*operation, args))
+        });
+        Self { specs, all: all.collect(), is_complete }
+    }
+
+    /// Returns the indices of the invocations that a member of this kind accepts.
+    pub(super) fn of(&self, kind: MemberKind) -> Vec<u16> {
+        let all = (0..).zip(&self.all);
+        all.filter(|(_, (operation, _))| self.specs[usize::from(*operation)].on == kind)
+            .map(|(index, _)| index)
+            .collect()
+    }
+
+    /// Builds an invocation as the `nth` operation of a path, from 0. `first` is the id of the 0th, so that the ids match those of
+    /// a real run in which no other operation is invoked.
+    pub(super) fn operation(&self, index: u16, nth: u8, first: u64) -> Operation {
+        let (operation, args) = &self.all[usize::from(index)];
+        let args = self.specs[usize::from(*operation)].args.iter().zip(args).map(|(spec, arg)| match arg {
+            Argument::Fixed(value) => *value,
+            Argument::Fresh => (spec.default + u64::from(nth)).min(spec.max),
+        });
+        Operation { id: OperationId(first + u64::from(nth)), operation: *operation, args: args.collect() }
+    }
+}
+
+/// Returns the values that an argument accepts, or more than [`COMBINATIONS_MAX`] of them.
+fn every_value(arg: &ArgSpec) -> Vec<Argument> {
+    let words = (arg.words_from..).take(arg.words.len()).filter(|value| *value > arg.max);
+    (0..=arg.max).chain(words).take(COMBINATIONS_MAX + 1).map(Argument::Fixed).collect()
+}
+
+/// Returns an argument's default and the values among `named`. One that names another node gets each node.
+fn some_values(arg: &ArgSpec, names: &[&str], named: &[String]) -> Vec<Argument> {
+    if let Some(members) = arg.naming(names).filter(|_| arg.id == TO) {
+        return members.into_iter().map(Argument::Fixed).collect();
+    }
+    let mut values =
+        vec![if WRITTEN.contains(&arg.id) { Argument::Fresh } else { Argument::Fixed(arg.default) }];
+    for value in
+        named.iter().filter_map(|text| arg.read(text)).filter(|value| arg.takes(*value)).map(Argument::Fixed)
+    {
+        if !values.contains(&value) {
+            values.push(value);
+        }
+    }
+    values
+}
+
+/// Returns the first [`COMBINATIONS_MAX`] ways to take one value from each list.
+fn combinations(lists: impl Iterator<Item = Vec<Argument>>) -> Vec<Vec<Argument>> {
+    lists.fold(vec![vec![]], |heads, values| {
+        let longer =
+            heads.iter().flat_map(|head| values.iter().map(move |value| [&head[..], &[*value]].concat()));
+        longer.take(COMBINATIONS_MAX).collect()
     })
-}
-
-/// Builds the `nth` operation of a path, from 0. `first` is the id of the 0th, so that the ids match those of a real run in which
-/// no other operation is invoked.
-pub(super) fn command(operations: &[OperationSpec], operation: u8, nth: u8, first: u64) -> Operation {
-    let spec = &operations[usize::from(operation)];
-    let args = spec.args.iter().map(|arg| match arg.id {
-        VALUE => (arg.default + u64::from(nth)).min(arg.max),
-        _ => arg.default,
-    });
-    Operation { id: OperationId(first + u64::from(nth)), operation, args: args.collect() }
 }

@@ -37,12 +37,14 @@ pub enum Ending {
 pub struct Omissions {
     /// Some outcomes of a handler's random choices.
     pub choices: bool,
-    /// Time: a handler acts differently with a later clock.
+    /// Time: a handler acts differently with a later clock, or a property that is checked depends on time.
     pub clocks: bool,
-    /// A read or write, or some values of its arguments.
+    /// Some values of an operation's arguments.
     pub operations: bool,
     /// The fault of a disk at the start.
     pub disks: bool,
+    /// The duplicates that a link makes by itself.
+    pub duplicates: bool,
 }
 
 /// A path from the initial state to a state that violates a property.

@@ -1,18 +1,19 @@
 //! The search loop: expands states in order, in bounded slices, on one worker or several.
 
-use super::bounds::{Bounds, Order};
+use super::bounds::{Bounds, NetworkKind, Order};
 use super::expand::{Known, Scratch};
 use super::frontier::Frontier;
 use super::model::{GhostRef, Violation};
+use super::network;
 use super::parts::{EnvelopeId, LocalId, Mixed};
 use super::report::{Counterexample, Ending, Progress};
 use super::state::{Spent, State};
 use super::successor::{Expansion, Successor};
 use super::symmetry::Keys;
-use super::table::{Event, Table};
+use super::table::Table;
 use super::trail::{Act, Move, MoveKind, Step};
-use super::{network, operations};
 use crate::base::id::NodeId;
+use crate::base::operation::Operation;
 use crate::run::any_world::AnyWorld;
 use crate::view::{DiskState, Status};
 use std::collections::HashSet;
@@ -55,8 +56,9 @@ impl Search {
         let Start { mut table, locals, envelopes, has_ghost } = start;
         let all = || (0..world.kernel().node_count()).map(NodeId::at);
         table.omissions.disks = all().any(|node| world.disk_state(node) != DiskState::Works);
-        table.omissions.operations = bounds.commands > 0
-            && world.roster().iter().any(|own| operations::has_untried(table.meta.operations, own.kind));
+        table.omissions.operations = bounds.commands > 0 && !table.invocations.is_complete;
+        table.omissions.duplicates = bounds.network != NetworkKind::Set
+            && all().any(|from| all().any(|to| world.kernel().link(from, to).duplicate_permille > 0));
         let (kernel, parts) = (world.kernel(), &table.parts);
         let mut net = vec![];
         envelopes.into_iter().for_each(|id| network::put(&mut net, id, bounds.network, parts));
@@ -65,8 +67,7 @@ impl Search {
         first.hash = first.full_hash(parts.ghost_hash(0), &bounds, parts);
         let cuts: Vec<bool> =
             all().flat_map(|from| all().map(move |to| kernel.cut(from, to).is_some())).collect();
-        let commands =
-            world.roster().iter().map(|own| operations::commands_of(table.meta.operations, own.kind));
+        let commands = world.roster().iter().map(|own| table.invocations.of(own.kind));
         let mut known = Known {
             has_ghost,
             seen: Seen::default(),
@@ -74,6 +75,7 @@ impl Search {
             cuts,
             paused: all().map(|node| kernel.status(node) == Status::Paused).collect(),
             commands: commands.collect(),
+            faults_max: u32::MAX,
             checks_properties: true,
             table,
             bounds,
@@ -317,8 +319,8 @@ impl Search {
             Act::Crash { node } => MoveKind::Crash(NodeId(node)),
             Act::Restart { node } => MoveKind::Restart(NodeId(node)),
             Act::Ask { node, operation, nth } => {
-                let args = table.command(Event::Ask(operation, nth)).map(|command| command.args);
-                MoveKind::Ask { node: NodeId(node), operation, args: args.unwrap_or_default() }
+                let Operation { operation, args, .. } = table.invocations.operation(operation, nth, 0);
+                MoveKind::Ask { node: NodeId(node), operation, args }
             }
         };
         Move { kind, answers: table.outcome(step.outcome).answers.to_vec() }

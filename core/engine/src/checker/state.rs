@@ -36,6 +36,10 @@ impl Spent {
         [self.drops, self.duplicates, self.crashes, self.timers, self.commands].map(u32::from).iter().sum()
     }
 
+    pub(super) fn faults(self) -> u32 {
+        u32::from(self.drops) + u32::from(self.duplicates) + u32::from(self.crashes)
+    }
+
     pub(super) fn share(self) -> u64 {
         let packed = u32::from_le_bytes([self.drops, self.duplicates, self.crashes, self.timers]);
         spread(u64::from(packed) | 1 << 40 | u64::from(self.commands) << 32)

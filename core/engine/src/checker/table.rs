@@ -1,9 +1,10 @@
 //! Memoises the outcomes of handlers.
 
 use super::model::{Call, Model, Returned};
+use super::network;
+use super::operations::Invocations;
 use super::parts::{EnvelopeId, Keyed, LocalId, Parts};
 use super::report::Omissions;
-use super::{network, operations};
 use crate::base::id::NodeId;
 use crate::base::operation::Operation;
 use crate::run::meta::Meta;
@@ -15,8 +16,8 @@ pub(super) enum Event {
     Timer(u32),
     Crash,
     Restart,
-    /// A client operation: its index in the protocol's operations, and the number invoked before it on the path.
-    Ask(u8, u8),
+    /// A client operation: its index in the [`Invocations`], and the number invoked before it on the path.
+    Ask(u16, u8),
 }
 
 impl Event {
@@ -56,6 +57,7 @@ pub(super) struct Table {
     pub(super) meta: &'static Meta,
     pub(super) model: Box<dyn Model>,
     pub(super) parts: Parts,
+    pub(super) invocations: Invocations,
     /// Id of the first client operation that the search invokes.
     operation_first: u64,
     outcomes: Vec<Outcome>,
@@ -67,13 +69,20 @@ pub(super) struct Table {
 
 impl Table {
     /// Creates an empty table and reserves ids for `commands` client operations.
-    pub(super) fn new(meta: &'static Meta, mut model: Box<dyn Model>, parts: Parts, commands: u8) -> Self {
+    pub(super) fn new(
+        meta: &'static Meta,
+        mut model: Box<dyn Model>,
+        parts: Parts,
+        invocations: Invocations,
+        commands: u8,
+    ) -> Self {
         let operation_first = model.operation_next();
         model.count_operations_from(operation_first + u64::from(commands));
         Self {
             meta,
             model,
             parts,
+            invocations,
             operation_first,
             outcomes: vec![],
             known: Keyed::default(),
@@ -103,7 +112,7 @@ impl Table {
     /// Returns the client operation that an event invokes, if any.
     pub(super) fn command(&self, event: Event) -> Option<Operation> {
         let Event::Ask(operation, nth) = event else { return None };
-        Some(operations::command(self.meta.operations, operation, nth, self.operation_first))
+        Some(self.invocations.operation(operation, nth, self.operation_first))
     }
 
     pub(super) fn outcome(&self, at: u32) -> &Outcome {

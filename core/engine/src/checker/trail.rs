@@ -75,5 +75,5 @@ pub(super) enum Act {
     Fire { node: u16, local: u32, timer: u8 },
     Crash { node: u16 },
     Restart { node: u16 },
-    Ask { node: u16, operation: u8, nth: u8 },
+    Ask { node: u16, operation: u16, nth: u8 },
 }

@@ -4,7 +4,7 @@ pub(crate) mod run_header;
 pub(crate) mod run_text;
 
 use crate::checker::{
-    Bounds, Enumerate, Enumeration, Exploration, Explore, Wanted, enumerate_recipe, explore_recipe,
+    Bounds, Enumerate, Enumeration, Exploration, Explore, Question, enumerate_recipe, explore_recipe,
 };
 use crate::language::play_on;
 use crate::protocol::Protocol;
@@ -103,9 +103,9 @@ impl Entry {
         &self,
         recipe: &Recipe,
         bounds: Bounds,
-        wanted: Wanted,
+        question: Question,
     ) -> Result<Box<dyn Enumeration>, OpenError> {
-        (self.enumerate)(recipe, bounds, wanted)
+        (self.enumerate)(recipe, bounds, question)
     }
 
     /// Returns whether [`Bounds::symmetry`] can be used under a recipe's parameters. That requires the protocol to declare

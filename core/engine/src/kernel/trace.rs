@@ -30,6 +30,16 @@ impl Why {
         let bits = holds.iter().enumerate().map(|(bit, held)| u8::from(*held) << bit);
         Self { rule: &rule.words, values: values.told(), holds: bits.sum() }
     }
+
+    /// Returns whether this is a record of `rule`.
+    pub fn is<const GUARDS: usize, V>(&self, rule: &Rule<GUARDS, V>) -> bool {
+        self.rule.id == rule.words.id
+    }
+
+    /// Returns whether the guard with this index held.
+    pub const fn held(&self, guard: usize) -> bool {
+        self.holds >> guard & 1 == 1
+    }
 }
 
 /// The trigger of a step.

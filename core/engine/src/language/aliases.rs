@@ -20,9 +20,9 @@ use serde::{Deserialize, Serialize};
 /// ```
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Aliases {
-    /// See [`Player::called`].
+    /// The names with their nodes. The latest definition of a name wins.
     pub(super) called: Vec<(String, Vec<NodeId>)>,
-    /// See [`Player::name_owners`].
+    /// For each name of the roster, the node that has it in the script. Empty until names are swapped.
     pub(super) name_owners: Vec<NodeId>,
 }
 
@@ -55,10 +55,9 @@ impl Aliases {
     ) -> Result<Option<u64>, ScriptError> {
         let mut player = Player::new(session);
         player.steps_max = steps_max.min(STEPS_MAX);
-        player.called = std::mem::take(&mut self.called);
-        player.name_owners = std::mem::take(&mut self.name_owners);
+        player.aliases = std::mem::take(self);
         let played = lines.iter().try_for_each(|line| player.play(line));
-        (self.called, self.name_owners) = (player.called, player.name_owners);
+        *self = player.aliases;
         played.map(|()| player.opens_at)
     }
 

@@ -1,8 +1,8 @@
 //! Formats the output of a script's lines: the rules that fired with their guards, the messages sent, and `show`.
 
+use super::condition::log_of;
 use super::resolve::bare_frame;
 use super::statement::Shown;
-use super::waiting::log_of;
 use crate::base::id::NodeId;
 use crate::base::member::MemberKind;
 use crate::base::value::Phrase;
@@ -79,8 +79,12 @@ fn logs(frame: &Frame) -> String {
 
 /// Returns a node's role, marked if the node is crashed or paused and the role does not say so.
 pub(super) fn role(node: &NodeFrame) -> String {
-    let role = node.view.role;
-    match node.status {
+    role_text(node.view.role, node.status)
+}
+
+/// Formats a role, with the status unless the node is up.
+pub(super) fn role_text(role: &str, status: Status) -> String {
+    match status {
         Status::Paused => format!("{role} (paused)"),
         Status::Crashed if role != "crashed" => format!("{role} (crashed)"),
         Status::Up | Status::Crashed => role.into(),
@@ -106,7 +110,7 @@ pub(super) fn renamed(session: &dyn Session, name_owners: &[NodeId], text: &str)
 
 fn log_line(node: &NodeFrame) -> String {
     let term = node.view.headline.as_ref().map_or(String::new(), |fact| labelled(node, fact));
-    let Some(log) = log_of(node) else { return format!("{} {}: {term}", node.name, role(node)) };
+    let Some(log) = log_of(&node.view) else { return format!("{} {}: {term}", node.name, role(node)) };
     let cells = log.cells.iter().map(|cell| {
         let state = match cell.state {
             CellState::Committed => "",

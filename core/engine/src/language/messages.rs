@@ -6,8 +6,8 @@ use super::selector::{Cast, Selector};
 use super::words::{ARROWS, Place, Words};
 use crate::base::id::MessageId;
 use crate::base::suggest::did_you_mean;
+use crate::kernel::Flight;
 use crate::spec::message::MessageKind;
-use crate::view::FlightFrame;
 
 #[derive(Debug, Clone)]
 pub(crate) struct Messages {
@@ -98,20 +98,23 @@ impl Messages {
 
     /// Returns the ids of the selected messages in flight, oldest first: at most one unless `is_all` is set.
     pub(super) fn find(&self, resolver: &Resolver<'_>) -> Result<Vec<MessageId>, ScriptError> {
-        let flights = resolver.frame.flights.iter();
+        let flights = resolver.world.kernel().flights();
         let mut found: Vec<MessageId> = match &self.which {
-            Which::Number(number) => flights.map(|flight| flight.id).filter(|id| id.0 == *number).collect(),
+            Which::Number(number) => {
+                flights.map(|(_, flight)| flight.id).filter(|id| id.0 == *number).collect()
+            }
             Which::On { from, to, kinds, saying } => {
                 let [from, to] = resolver.all([from, to])?;
-                let fits = |flight: &&FlightFrame| {
+                let fits = |(slot, flight): &(u32, &Flight)| {
                     from.contains(&flight.from)
                         && to.contains(&flight.to)
                         && (kinds.is_empty() || kinds.contains(&flight.kind))
-                        && flight.summary.contains(saying)
+                        && (saying.is_empty() || resolver.world.message_summary(*slot).contains(saying))
                 };
-                flights.filter(fits).map(|flight| flight.id).collect()
+                flights.filter(fits).map(|(_, flight)| flight.id).collect()
             }
         };
+        found.sort_unstable_by_key(|id| id.0);
         if !self.is_all {
             found = found.into_iter().skip(self.nth).take(1).collect();
         }

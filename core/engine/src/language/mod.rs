@@ -1,11 +1,9 @@
 //! The run language: parses lines, plays them on a session, and writes a recipe back as lines.
 
 mod aliases;
-mod anomalies;
 mod condition;
 mod describe;
 mod director;
-mod facts;
 mod faults;
 mod links;
 mod messages;
@@ -14,14 +12,13 @@ mod notes;
 mod operations;
 mod parse;
 mod player;
-mod predicate;
 mod resolve;
 mod running;
 mod selector;
 mod source;
 mod statement;
 mod times;
-mod waiting;
+mod views;
 mod words;
 mod write;
 
@@ -32,11 +29,11 @@ use parse::Parser;
 use std::fmt;
 
 pub use aliases::Aliases;
+pub use condition::{Dependence, Evaluator, Predicate};
 pub use director::Director;
 pub use notes::Note;
 pub(crate) use player::Player;
 pub use player::Watch;
-pub use predicate::{Dependence, Predicate};
 pub(crate) use selector::Cast;
 pub(crate) use source::{Source, cleaned, is_output, lines_of};
 pub(crate) use statement::{Line, Shown, Statement};

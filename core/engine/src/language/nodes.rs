@@ -5,7 +5,7 @@ use super::resolve::singular;
 use super::selector::{Cast, EVERYBODY, KINDS, Pick, Selector, SelectorItem};
 use super::words::{ARROWS, Words, is_among};
 use crate::base::id::NodeId;
-use crate::base::member::MemberKind;
+use crate::base::member::{Member, MemberKind};
 use crate::base::suggest::{did_you_mean, suggestion};
 
 /// Words that choose among several nodes.
@@ -104,12 +104,12 @@ impl Cast {
             return None;
         }
         let name = words.take();
-        let fits = |(own, own_kind): &&(String, MemberKind)| {
-            own.trim_start_matches(char::is_alphabetic) == name
-                && kind.map_or_else(|| own.starts_with(&noun[..1]), |kind| kind == *own_kind)
+        let fits = |own: &&Member| {
+            own.name.trim_start_matches(char::is_alphabetic) == name
+                && kind.map_or_else(|| own.name.starts_with(&noun[..1]), |kind| kind == own.kind)
         };
         match self.members.iter().filter(fits).collect::<Vec<_>>()[..] {
-            [(own, _)] => self.node(own),
+            [own] => self.node(&own.name),
             _ => self.node(name),
         }
     }
@@ -257,7 +257,7 @@ impl Cast {
             return did_you_mean(word, self.called.iter().map(String::as_str));
         };
         let initial = word.chars().next().unwrap_or_default().to_ascii_lowercase();
-        let names = || self.members.iter().map(|(name, _)| name);
+        let names = || self.members.iter().map(|own| &own.name);
         // If names with this letter exist, only the number is wrong.
         let has_initial = names().any(|name| name.starts_with(initial));
         let found =

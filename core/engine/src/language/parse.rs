@@ -223,7 +223,7 @@ impl Parser {
         if words.takes("step") {
             return Ok(Statement::StepTo(words.number("a step", 0, super::STEPS_MAX)?));
         }
-        Ok(Statement::Until(Until::read(&self.cast, self.meta, words)?))
+        Ok(Statement::Until(Until::read(&self.cast, words, true)?))
     }
 
     fn show(&self, words: &mut Words<'_>) -> Read<Statement> {

@@ -2,18 +2,18 @@
 
 use super::links::LinkSetting;
 use super::notes::{self, Note};
-use super::resolve::{Resolver, bare_frame, leader};
+use super::resolve::{Resolver, bare_frame};
 use super::selector::Selector;
 use super::statement::{Arg, Line, MessageVerb, Moment, NodeVerb, Shown, Statement, TimerName};
 use super::words::{Place, quoted};
-use super::{STEPS_MAX, ScriptError, WAIT_STEPS_MAX, describe};
+use super::{Aliases, STEPS_MAX, ScriptError, WAIT_STEPS_MAX, describe};
 use crate::base::action::{Command, CutFate, Ways};
 use crate::base::id::{MessageId, NodeId};
 use crate::base::renamed_labels::is_released_name;
 use crate::base::suggest::{did_you_mean, folded};
 use crate::base::time::Time;
 use crate::run::session::Session;
-use crate::view::{Frame, Status};
+use crate::view::Status;
 
 /// Maximum number of messages that `settle` handles.
 const SETTLE_MAX: usize = 1_000;
@@ -24,10 +24,7 @@ pub type Watch<'a> = dyn FnMut(&dyn Session) + 'a;
 /// A session and the state of the script that is playing on it.
 pub(crate) struct Player<'a> {
     pub(super) session: &'a mut dyn Session,
-    /// The names defined by `call`, with their nodes. The latest definition of a name wins.
-    pub(super) called: Vec<(String, Vec<NodeId>)>,
-    /// For each name of the roster, the node that has it in the script. Empty until names are swapped.
-    pub(super) name_owners: Vec<NodeId>,
+    pub(super) aliases: Aliases,
     pub(crate) opens_at: Option<u64>,
     /// Number of steps after which a wait fails.
     pub(super) wait_steps_max: u64,
@@ -49,8 +46,7 @@ impl<'a> Player<'a> {
     pub(crate) fn new(session: &'a mut dyn Session) -> Self {
         Self {
             session,
-            called: vec![],
-            name_owners: vec![],
+            aliases: Aliases::default(),
             opens_at: None,
             wait_steps_max: WAIT_STEPS_MAX,
             steps_max: STEPS_MAX,
@@ -87,7 +83,7 @@ impl<'a> Player<'a> {
         match statement {
             Statement::Call { selector, name } => {
                 let nodes = self.resolve(selector)?;
-                self.called.push((name.clone(), nodes));
+                self.aliases.called.push((name.clone(), nodes));
             }
             Statement::Rename { selector, name, named } => self.rename(place, selector, *name, named)?,
             Statement::Invoke { selector, operation, args } => {
@@ -111,8 +107,7 @@ impl<'a> Player<'a> {
                 }
             }
             Statement::Messages { verb, messages } => {
-                let frame = self.session.frame(&crate::view::Lens::BARE);
-                let found = messages.find(&self.resolver(&frame))?;
+                let found = messages.find(&self.resolver())?;
                 if found.is_empty() && !messages.is_all {
                     return Err(messages.place.error(format!(
                         "no such message is in flight: {}",
@@ -146,13 +141,12 @@ impl<'a> Player<'a> {
         Ok(())
     }
 
-    pub(super) fn resolver<'f>(&'f self, frame: &'f Frame) -> Resolver<'f> {
-        let leader = leader(self.session, frame);
-        Resolver { frame, called: &self.called, name_owners: &self.name_owners, leader }
+    pub(super) fn resolver(&self) -> Resolver<'_> {
+        Resolver::of(self.session, &self.aliases)
     }
 
     fn resolve(&self, selector: &Selector) -> Result<Vec<NodeId>, ScriptError> {
-        self.resolver(&bare_frame(self.session)).one(selector)
+        self.resolver().one(selector)
     }
 
     /// Resolves the nodes that a line acts on, and adds a note if there are none.
@@ -174,7 +168,7 @@ impl<'a> Player<'a> {
 
     fn print(&mut self, text: &str) {
         if let Some(output) = &mut self.output {
-            output.push_str(&describe::renamed(self.session, &self.name_owners, text));
+            output.push_str(&describe::renamed(self.session, &self.aliases.name_owners, text));
         }
     }
 
@@ -182,7 +176,10 @@ impl<'a> Player<'a> {
     pub(super) fn note(&mut self, place: Place, text: impl FnOnce(&dyn Session) -> Option<String>) {
         let Some(notes) = &mut self.notes else { return };
         let Some(text) = text(self.session) else { return };
-        let note = Note { line: place.line, text: describe::renamed(self.session, &self.name_owners, &text) };
+        let note = Note {
+            line: place.line,
+            text: describe::renamed(self.session, &self.aliases.name_owners, &text),
+        };
         if notes.last() != Some(&note) {
             notes.push(note);
         }
@@ -209,7 +206,7 @@ impl<'a> Player<'a> {
             let name = |node: NodeId| {
                 frame.nodes.get(node.index()).map_or_else(|| node.to_string(), |node| node.name.clone())
             };
-            let why = describe::renamed(self.session, &self.name_owners, &refusal.told(&name));
+            let why = describe::renamed(self.session, &self.aliases.name_owners, &refusal.told(&name));
             place.error(format!("this can't be done: {why}"))
         })
     }
@@ -236,7 +233,7 @@ impl<'a> Player<'a> {
 
     /// Cuts or heals the links between each side and all later ones.
     fn cut(&mut self, place: Place, sides: &[Selector], ways: Ways, fate: Option<CutFate>) -> Done {
-        let sides = self.resolver(&bare_frame(self.session)).each(&sides.iter().collect::<Vec<_>>())?;
+        let sides = self.resolver().each(&sides.iter().collect::<Vec<_>>())?;
         for later in 1..sides.len() {
             let (from, to) = (sides[later - 1].clone(), sides[later..].concat());
             let command = match fate {
@@ -251,13 +248,12 @@ impl<'a> Player<'a> {
     fn invoke(&mut self, place: Place, selector: &Selector, operation: u8, args: &[Arg]) -> Done {
         let spec = &self.session.meta().operations[usize::from(operation)];
         self.note(place, |session| notes::on_arguments(session, spec, args));
-        let frame = bare_frame(self.session);
-        let resolver = self.resolver(&frame);
+        let resolver = self.resolver();
         let value = |arg: &Arg| match arg {
             Arg::Value(value) => Ok(*value),
             Arg::Member { selector, words } => {
                 let members = resolver.one(selector)?;
-                let name = members.first().map_or("nobody", |node| &frame.nodes[node.index()].name);
+                let name = members.first().map_or("nobody", |node| resolver.name(*node));
                 let value = words.iter().position(|word| *word == name);
                 value.map(|at| at as u64).ok_or_else(|| place.error(format!("{name} can't be named here")))
             }
@@ -283,10 +279,15 @@ impl<'a> Player<'a> {
         let group = self.resolve(selector)?;
         self.note(place, |session| notes::on_first_of(session, &group));
         let node = group.first().copied().unwrap_or(name);
-        if self.name_owners.is_empty() {
-            self.name_owners = frame.nodes.iter().map(|node| node.id).collect();
+        if self.aliases.name_owners.is_empty() {
+            self.aliases.name_owners = frame.nodes.iter().map(|node| node.id).collect();
         }
-        let own = self.name_owners.iter().position(|name_owner| *name_owner == node).map_or(name, NodeId::at);
+        let own = self
+            .aliases
+            .name_owners
+            .iter()
+            .position(|name_owner| *name_owner == node)
+            .map_or(name, NodeId::at);
         if own == name {
             return Ok(());
         }
@@ -301,7 +302,7 @@ impl<'a> Player<'a> {
             );
             notes.push(Note { line: place.line, text });
         }
-        self.name_owners.swap(own.index(), name.index());
+        self.aliases.name_owners.swap(own.index(), name.index());
         Ok(())
     }
 

@@ -1,29 +1,94 @@
 //! Resolves node selectors at the step at which their line is played.
 
-use super::ScriptError;
 use super::selector::{Pick, Selector, SelectorItem};
+use super::views::Views;
 use super::words::{Place, quoted};
+use super::{Aliases, ScriptError};
 use crate::base::id::NodeId;
-use crate::base::member::MemberKind;
+use crate::base::member::{Member, MemberKind};
+use crate::run::any_world::AnyWorld;
 use crate::run::session::Session;
-use crate::view::{Frame, Lens, MarkKind, NodeFrame, Rank, Status};
+use crate::run::timeline::{Answers, Timeline};
+use crate::view::{Frame, Lens, MarkKind, NodeView, Rank, Status};
 
-/// The state of a run that selectors are resolved against.
+/// The state of a run that selectors are resolved against, and that conditions read.
 pub(super) struct Resolver<'a> {
-    pub(super) frame: &'a Frame,
-    pub(super) called: &'a [(String, Vec<NodeId>)],
-    /// For each name of the roster, the node that has it in the script. Empty until names are swapped.
-    pub(super) name_owners: &'a [NodeId],
-    /// The leading server; if there are several, the one elected last.
-    pub(super) leader: Option<NodeId>,
+    pub(super) world: &'a dyn AnyWorld,
+    /// The run that has led to `world`; `None` for a state of the model checker.
+    pub(super) timeline: Option<&'a Timeline>,
+    pub(super) aliases: &'a Aliases,
+    pub(super) views: Views,
 }
 
-/// Returns the node that the script calls by the roster name of `name`.
-fn name_owner(name_owners: &[NodeId], name: NodeId) -> NodeId {
-    name_owners.get(name.index()).copied().unwrap_or(name)
+/// Why an item of a selector matches no node.
+struct Shortage<'s> {
+    item: &'s SelectorItem,
+    /// The number of nodes that it could pick from.
+    found: usize,
 }
 
-impl Resolver<'_> {
+impl<'a> Resolver<'a> {
+    /// Returns the resolver of a session's current step.
+    pub(super) fn of(session: &'a dyn Session, aliases: &'a Aliases) -> Self {
+        let timeline = session.timeline();
+        let world = timeline.any_world();
+        Self { world, timeline: Some(timeline), aliases, views: Views::new(world) }
+    }
+
+    pub(super) fn roster(&self) -> &'a [Member] {
+        self.world.roster()
+    }
+
+    pub(super) fn nodes(&self) -> impl Iterator<Item = NodeId> + use<> {
+        (0..self.roster().len()).map(NodeId::at)
+    }
+
+    pub(super) fn name(&self, node: NodeId) -> &'a str {
+        &self.roster()[node.index()].name
+    }
+
+    pub(super) fn status(&self, node: NodeId) -> Status {
+        self.world.kernel().status(node)
+    }
+
+    /// Returns a node's view, with its panels but without log entries.
+    pub(super) fn view(&self, node: NodeId) -> &NodeView {
+        self.views.details(self.world, node)
+    }
+
+    pub(super) fn answers(&self) -> Option<&Answers> {
+        self.timeline.map(|timeline| self.views.answers(timeline))
+    }
+
+    /// Returns whether a node has a role now. `leader` matches any leading node, whatever the protocol calls the role.
+    pub(super) fn plays(&self, node: NodeId, role: &str) -> bool {
+        let (status, (own, rank)) = (self.status(node), self.views.role(self.world, node));
+        let is_stopped = match status {
+            Status::Crashed => role.eq_ignore_ascii_case("crashed"),
+            Status::Paused => role.eq_ignore_ascii_case("paused"),
+            Status::Up => false,
+        };
+        let leads = rank == Rank::Leads && status != Status::Crashed;
+        is_stopped || own.eq_ignore_ascii_case(role) || (leads && role.eq_ignore_ascii_case("leader"))
+    }
+
+    /// Returns the leading server; if there are several, the one elected last.
+    pub(super) fn leader(&self) -> Option<NodeId> {
+        let leads = |node: &NodeId| {
+            self.roster()[node.index()].kind == MemberKind::Server && self.plays(*node, "leader")
+        };
+        let leading: Vec<NodeId> = self.nodes().filter(leads).collect();
+        let marks = self.timeline.filter(|_| leading.len() > 1).map_or(&[][..], Session::marks);
+        let elected = marks
+            .iter()
+            .rev()
+            .filter(|mark| mark.step <= self.world.step() && mark.kind == MarkKind::Elected);
+        elected
+            .filter_map(|mark| mark.node)
+            .find(|node| leading.contains(node))
+            .or_else(|| leading.first().copied())
+    }
+
     /// Resolves the selectors of a line together, since “others” are the nodes that none of them names.
     pub(super) fn all<const N: usize>(&self, parts: [&Selector; N]) -> Result<[Vec<NodeId>; N], ScriptError> {
         let mut found = self.each(&parts)?.into_iter();
@@ -67,75 +132,90 @@ impl Resolver<'_> {
         self.all([selector]).map(|[found]| found)
     }
 
+    /// Like [`Self::one`], but returns no nodes in place of an error. Conditions call it at every step.
+    pub(super) fn matching(&self, selector: &Selector) -> Vec<NodeId> {
+        match (&selector.items[..], &selector.but[..]) {
+            ([item], []) => self.select(item, &[]).unwrap_or_default(),
+            _ => self.one(selector).unwrap_or_default(),
+        }
+    }
+
     fn item(&self, place: Place, item: &SelectorItem, named: &[NodeId]) -> Result<Vec<NodeId>, ScriptError> {
+        self.select(item, named).map_err(|shortage| place.error(self.describe(&shortage)))
+    }
+
+    fn select<'s>(&self, item: &'s SelectorItem, named: &[NodeId]) -> Result<Vec<NodeId>, Shortage<'s>> {
         let of_kind = |kind: Option<MemberKind>| {
-            let nodes = self.frame.nodes.iter().filter(move |node| kind.is_none_or(|kind| node.kind == kind));
-            nodes.map(|node| node.id)
+            self.nodes().filter(move |node| kind.is_none_or(|kind| self.roster()[node.index()].kind == kind))
+        };
+        let pick_from = |(nodes, pick): (Vec<NodeId>, Pick)| {
+            let found = nodes.len();
+            self.picked(nodes, pick).ok_or(Shortage { item, found })
         };
         Ok(match item {
-            SelectorItem::Node(node) => vec![name_owner(self.name_owners, *node)],
-            SelectorItem::Called(name) => {
-                let called = self.called.iter().rev().find(|(known, _)| known == name);
-                called.map(|(_, nodes)| nodes.clone()).unwrap_or_default()
+            SelectorItem::Node(node) => {
+                vec![self.aliases.name_owners.get(node.index()).copied().unwrap_or(*node)]
             }
+            SelectorItem::Called(name) => self.aliases.nodes(name).unwrap_or_default().to_vec(),
             SelectorItem::All(kind) => of_kind(*kind).collect(),
             SelectorItem::Others(kind) => of_kind(*kind).filter(|node| !named.contains(node)).collect(),
-            SelectorItem::OthersInRole(role) => self
-                .in_role(place, role, Pick::Every)?
+            SelectorItem::OthersInRole(role) => pick_from(self.in_role(role, Pick::Every))?
                 .into_iter()
                 .filter(|node| !named.contains(node))
                 .collect(),
-            SelectorItem::OfKind(kind, pick) => {
-                let found: Vec<_> = of_kind(*kind).collect();
-                self.picked(&found, *pick)
-                    .ok_or_else(|| place.error(format!("there are only {} of them", found.len())))?
-            }
+            SelectorItem::OfKind(kind, pick) => pick_from((of_kind(*kind).collect(), *pick))?,
             SelectorItem::Role(role, _) if role.is_empty() => vec![],
-            SelectorItem::Role(role, pick) => self.in_role(place, role, *pick)?,
+            SelectorItem::Role(role, pick) => pick_from(self.in_role(role, *pick))?,
         })
     }
 
-    fn in_role(&self, place: Place, role: &str, pick: Pick) -> Result<Vec<NodeId>, ScriptError> {
-        let find = |role: &str| -> Vec<NodeId> {
-            self.frame.nodes.iter().filter(|node| plays(node, role)).map(|node| node.id).collect()
-        };
+    /// Returns the nodes in a role, and how to pick from them. A plural such as `followers` selects every node with the singular role.
+    fn in_role(&self, role: &str, pick: Pick) -> (Vec<NodeId>, Pick) {
+        let find =
+            |role: &str| -> Vec<NodeId> { self.nodes().filter(|node| self.plays(*node, role)).collect() };
         let found = find(role);
-        // A plural such as `followers` selects every node with the singular role.
-        let (found, pick) = match (singular(role), pick) {
-            (Some(one), Pick::Any(_)) if found.is_empty() => (find(&one), pick),
-            (Some(one), _) if found.is_empty() => (find(&one), Pick::Every),
-            _ => (found, pick),
+        match (found.is_empty().then(|| singular(role)).flatten(), pick) {
+            (Some(one), Pick::Any(_)) => (find(&one), pick),
+            (Some(one), _) => (find(&one), Pick::Every),
+            (None, _) => (found, pick),
+        }
+    }
+
+    fn describe(&self, Shortage { item, found }: &Shortage<'_>) -> String {
+        let (SelectorItem::Role(role, _) | SelectorItem::OthersInRole(role)) = item else {
+            return format!("there are only {found} of them");
         };
-        self.picked(&found, pick).ok_or_else(|| {
-            if !found.is_empty() {
-                return place.error(format!("only {} of the nodes are {} now", found.len(), quoted(role)));
+        if *found > 0 {
+            return format!("only {found} of the nodes are {} now", quoted(role));
+        }
+        let mut roles: Vec<_> = self
+            .nodes()
+            .map(|node| super::describe::role_text(self.views.role(self.world, node).0, self.status(node)))
+            .collect();
+        roles.dedup();
+        let hint = match role.as_str() {
+            _ if self.nodes().any(|node| self.status(node) == Status::Crashed) => {
+                ". A node that has crashed is “crashed”, or has the name that “call” gave it"
             }
-            let mut roles: Vec<_> = self.frame.nodes.iter().map(super::describe::role).collect();
-            roles.dedup();
-            let has_crashed = self.frame.nodes.iter().any(|node| node.status == Status::Crashed);
-            let hint = match role {
-                _ if has_crashed => {
-                    ". A node that has crashed is “crashed”, or has the name that “call” gave it"
-                }
-                "leader" if self.frame.step == 0 => {
-                    ". To wait for one, write “until there is a leader” first"
-                }
-                _ => "",
-            };
-            place.error(format!("nobody is {} now: there are {}{hint}", quoted(role), roles.join(", ")))
-        })
+            "leader" if self.world.step() == 0 => ". To wait for one, write “until there is a leader” first",
+            _ => "",
+        };
+        format!("nobody is {} now: there are {}{hint}", quoted(role), roles.join(", "))
     }
 
     /// Picks from nodes; `None` if there are too few.
-    fn picked(&self, found: &[NodeId], pick: Pick) -> Option<Vec<NodeId>> {
+    fn picked(&self, found: Vec<NodeId>, pick: Pick) -> Option<Vec<NodeId>> {
         let one = match pick {
-            Pick::Every => return (!found.is_empty()).then(|| found.to_vec()),
+            Pick::One | Pick::Every if found.len() == 1 => return Some(found),
+            Pick::Every => return (!found.is_empty()).then_some(found),
             Pick::Any(count) => return found.get(..count).map(<[_]>::to_vec),
-            Pick::One => found.iter().find(|node| self.leader == Some(**node)).or(found.first()),
-            Pick::Nth(at) => found.get(at),
-            Pick::Last => found.last(),
+            Pick::One => found
+                .first()
+                .map(|first| self.leader().filter(|leader| found.contains(leader)).unwrap_or(*first)),
+            Pick::Nth(at) => found.get(at).copied(),
+            Pick::Last => found.last().copied(),
         };
-        one.map(|node| vec![*node])
+        one.map(|node| vec![node])
     }
 }
 
@@ -146,30 +226,6 @@ pub(super) fn singular(word: &str) -> Option<String> {
     irregular
         .or_else(|| word.strip_suffix("ies").map(|stem| format!("{stem}y")))
         .or_else(|| word.strip_suffix('s').map(String::from))
-}
-
-/// Returns whether a node has a role now. `leader` matches any leading node, whatever the protocol calls the role.
-pub(super) fn plays(node: &NodeFrame, role: &str) -> bool {
-    let leads = node.view.rank == Rank::Leads && node.status != Status::Crashed;
-    let is_stopped = match node.status {
-        Status::Crashed => role.eq_ignore_ascii_case("crashed"),
-        Status::Paused => role.eq_ignore_ascii_case("paused"),
-        Status::Up => false,
-    };
-    is_stopped || node.view.role.eq_ignore_ascii_case(role) || (leads && role.eq_ignore_ascii_case("leader"))
-}
-
-/// Returns the leading server; if there are several, the one elected last.
-pub(super) fn leader(session: &dyn Session, frame: &Frame) -> Option<NodeId> {
-    let leads = |node: &&NodeFrame| node.kind == MemberKind::Server && plays(node, "leader");
-    let leading: Vec<NodeId> = frame.nodes.iter().filter(leads).map(|node| node.id).collect();
-    if leading.len() < 2 {
-        return leading.first().copied();
-    }
-    let elected =
-        session.marks().iter().rev().filter(|mark| mark.step <= frame.step && mark.kind == MarkKind::Elected);
-    let mut elected = elected.filter_map(|mark| mark.node);
-    elected.find(|node| leading.contains(node)).or_else(|| leading.first().copied())
 }
 
 /// Returns the current frame with [`Lens::BARE`], which is enough for roles and statuses.

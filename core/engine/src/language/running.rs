@@ -1,8 +1,7 @@
 //! Plays the lines that run the simulation: to a time, to a step, or until a condition holds.
 
-use super::condition::Until;
+use super::condition::{Evaluator, Until};
 use super::player::{Done, Player, too_long};
-use super::resolve::bare_frame;
 use super::statement::Stop;
 use super::words::Place;
 use super::{describe, notes};
@@ -10,7 +9,6 @@ use crate::base::action::Command;
 use crate::base::duration::time_text;
 use crate::base::time::Time;
 use crate::run::session::Ran;
-use std::cell::LazyCell;
 
 /// Number of steps between calls of the `watch` callback.
 const WATCHED_STEPS: u64 = 1 << 15;
@@ -73,24 +71,14 @@ impl Player<'_> {
         Ok(())
     }
 
-    /// Returns whether all conditions hold now, in a wait that began at step `since`.
-    fn holds(&self, until: &Until, since: u64) -> bool {
-        // A frame costs far more than a step, so it is built only if a condition reads it.
-        let frame = LazyCell::new(|| bare_frame(self.session));
-        let resolver = LazyCell::new(|| self.resolver(&frame));
-        until.all.iter().all(|condition| condition.holds(self.session, &resolver, since))
-    }
-
     pub(super) fn wait(&mut self, until: &Until) -> Done {
         until.check(self.session)?;
         let since = self.session.present();
+        let mut evaluator = Evaluator::new(until, self.aliases.clone(), self.session, since);
         let why = loop {
             let present = self.session.present();
-            if self.holds(until, since) {
-                let note = self
-                    .notes
-                    .as_ref()
-                    .and_then(|_| until.note(self.session, &self.resolver(&bare_frame(self.session))));
+            if evaluator.holds() {
+                let note = self.notes.as_ref().and_then(|_| until.note(self.session, &self.resolver()));
                 // After a line that ran, a condition that is true already reads as a check of its result.
                 let is_surprise = present == since && !self.has_run;
                 let surprise = is_surprise.then(|| "this is true already, so nothing ran".into());
@@ -100,23 +88,16 @@ impl Player<'_> {
             if present - since >= self.wait_steps_max || present >= self.steps_max {
                 break format!("not within {} steps", present - since);
             }
-            if !self.session.step() {
+            if !evaluator.step(self.session) {
                 break format!(
                     "nothing can happen any more after step {present}, at {}",
                     time_text(self.session.now().us())
                 );
             }
         };
-        let frame = bare_frame(self.session);
-        let resolver = self.resolver(&frame);
-        let seen: Vec<_> = until
-            .all
-            .iter()
-            .map(|condition| condition.seen(&*self.session, &resolver))
-            .filter(|seen| !seen.is_empty())
-            .collect();
-        let seen = if seen.is_empty() { String::new() } else { format!(". Now: {}", seen.join("; ")) };
-        let seen = describe::renamed(self.session, &self.name_owners, &seen);
+        let seen = until.describe_state(self.session, &self.resolver());
+        let seen = if seen.is_empty() { seen } else { format!(". Now: {seen}") };
+        let seen = describe::renamed(self.session, &self.aliases.name_owners, &seen);
         Err(until.place.error(format!("this never comes true: {why}{seen}")))
     }
 }

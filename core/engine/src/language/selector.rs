@@ -4,21 +4,25 @@ use super::ScriptError;
 use super::resolve::singular;
 use super::words::{Place, Words, is_among, quoted};
 use crate::base::id::NodeId;
-use crate::base::member::MemberKind;
+use crate::base::member::{Member, MemberKind};
 use crate::base::suggest::{folded, nearest, suggestion};
 use crate::run::meta::Meta;
 use crate::run::session::Session;
+use crate::run::vocabulary::Vocabulary;
+use crate::view::AnomalyKind;
+use std::sync::Arc;
 
 /// The members of a run, and the names that its script has given so far.
 pub(crate) struct Cast {
     pub(super) meta: &'static Meta,
-    /// Names and kinds in the order of the roster.
-    pub(super) members: Vec<(String, MemberKind)>,
+    pub(super) members: Arc<[Member]>,
     pub(super) called: Vec<String>,
     /// The ids of the protocol's liveness goals.
     pub(super) goals: Vec<&'static str>,
     /// The ids of the protocol's safety properties.
     pub(super) properties: Vec<&'static str>,
+    pub(super) anomalies: Vec<AnomalyKind>,
+    pub(super) vocabulary: Vocabulary,
 }
 
 /// An expression that selects nodes: `items` minus `but`. It is resolved when its line is played.
@@ -65,6 +69,17 @@ impl Selector {
             return (self, Some(count));
         }
         (self, None)
+    }
+
+    /// Turns `follower` or `server` into all of them, after a word that counts.
+    pub(super) fn every(mut self) -> Self {
+        for item in &mut self.items {
+            if let SelectorItem::Role(_, pick @ Pick::One) | SelectorItem::OfKind(_, pick @ Pick::One) = item
+            {
+                *pick = Pick::Every;
+            }
+        }
+        self
     }
 
     /// Returns whether this is a single node, given by its name.
@@ -116,16 +131,11 @@ const SIMILAR_ROLES: [&[&str]; 2] = [
 
 impl Cast {
     pub(crate) fn new(session: &dyn Session) -> Self {
-        let members = session
-            .timeline()
-            .any_world()
-            .roster()
-            .iter()
-            .map(|node| (node.name.clone(), node.kind))
-            .collect();
         Self {
             meta: session.meta(),
-            members,
+            members: session.timeline().any_world().shared_roster(),
+            anomalies: session.anomaly_kinds(),
+            vocabulary: session.vocabulary(),
             called: vec![],
             goals: session.goals().iter().map(|goal| goal.id).collect(),
             properties: session.timeline().any_world().properties().into_iter().map(|(id, _)| id).collect(),
@@ -180,11 +190,11 @@ impl Cast {
 
     /// Returns the node with this name, ignoring case.
     pub(super) fn node(&self, name: &str) -> Option<NodeId> {
-        self.members.iter().position(|(known, _)| known.eq_ignore_ascii_case(name)).map(NodeId::at)
+        self.members.iter().position(|own| own.name.eq_ignore_ascii_case(name)).map(NodeId::at)
     }
 
     pub(super) fn name(&self, node: NodeId) -> &str {
-        self.members.get(node.index()).map_or("", |(name, _)| name)
+        self.members.get(node.index()).map_or("", |own| &own.name)
     }
 
     /// Returns whether a word is a node's name, a name from `call`, or a reserved word for nodes.
@@ -212,13 +222,17 @@ impl Cast {
 
     /// Lists the node names for an error message: `n1 to n5, c1`.
     pub(super) fn names(&self) -> String {
-        let letters = |name: &str| name.trim_end_matches(|letter: char| letter.is_ascii_digit()).len();
-        let groups = self.members.chunk_by(|(a, _), (b, _)| a[..letters(a)] == b[..letters(b)]);
+        let groups = self.members.chunk_by(|one, other| name_prefix(&one.name) == name_prefix(&other.name));
         let text = groups.map(|group| match group {
-            [(one, _)] => one.clone(),
-            [(first, _), .., (last, _)] => format!("{first} to {last}"),
+            [one] => one.name.clone(),
+            [first, .., last] => format!("{} to {}", first.name, last.name),
             [] => String::new(),
         });
         text.collect::<Vec<_>>().join(", ")
     }
+}
+
+/// Returns a node's name without its number, which nodes of one sort share.
+pub(super) fn name_prefix(name: &str) -> &str {
+    name.trim_end_matches(|letter: char| letter.is_ascii_digit())
 }

@@ -86,6 +86,46 @@ impl<'a> Words<'a> {
         }
     }
 
+    /// Makes words of the parentheses and the possessive `'s` in the remaining words.
+    pub(super) fn split_punctuation(&mut self) {
+        for word in self.words.split_off(self.next) {
+            let mut from = word.from;
+            while from < word.to && !word.is_quoted {
+                let rest = &self.source[from..word.to];
+                let piece = &rest[..rest.find(['(', ')']).map_or(rest.len(), |at| at.max(1))];
+                let owner = ["'s", "’s"].iter().find_map(|ending| piece.strip_suffix(ending));
+                let text = owner.filter(|owner| !is_among(owner, &["", "there"])).unwrap_or(piece);
+                self.words.push(Word { text, from, to: from + text.len(), is_quoted: false });
+                from += text.len();
+            }
+            self.words.extend(word.is_quoted.then_some(word));
+        }
+    }
+
+    /// Returns the number of words that are not yet consumed.
+    pub(super) fn remaining(&self) -> usize {
+        self.words.len() - self.next
+    }
+
+    /// Runs `read` as if the line ended after `length` more words.
+    pub(super) fn within<T>(&mut self, length: usize, read: impl FnOnce(&mut Self) -> T) -> T {
+        let (hidden, closing) = (self.words.split_off(self.next + length), self.closing);
+        self.closing = if hidden.is_empty() { closing } else { "" };
+        let found = read(self);
+        self.words.extend(hidden);
+        self.closing = closing;
+        found
+    }
+
+    /// Runs `read`, and backtracks if it fails.
+    pub(super) fn try_parse<T>(
+        &mut self,
+        read: impl FnOnce(&mut Self) -> Result<T, ScriptError>,
+    ) -> Result<T, ScriptError> {
+        let next = self.next;
+        read(self).inspect_err(|_| self.next = next)
+    }
+
     /// Skips the bullet or the number of a list item: `-`, `1.`, `2)`.
     pub(super) fn skip_list_marker(&mut self) {
         let is_number =

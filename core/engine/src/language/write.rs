@@ -1,10 +1,11 @@
 //! Formats a recipe as text. The output of [`write_recipe`] plays back to the same recipe, whatever commands it has.
 
+use super::Aliases;
 use super::faults::DISK_COMMANDS;
 use super::links;
 use super::messages::ordinal_text;
 use super::operations::{preposition, verb};
-use super::resolve::{bare_frame, leader};
+use super::resolve::{Resolver, bare_frame};
 use super::selector::Cast;
 use crate::base::action::{CLOCK_SPEED_MAX_PERCENT, Command, CutFate, Ways};
 use crate::base::duration::time_text;
@@ -65,7 +66,7 @@ pub(crate) fn write_timed_commands(
         while session.present() < *step && session.step() {}
         if !matches!(command, Command::Wait { .. }) {
             let now = time_text(session.now().us());
-            if let Some(leader) = leader(&*session, &bare_frame(&*session)) {
+            if let Some(leader) = Resolver::of(&*session, &Aliases::default()).leader() {
                 writer.line(&format!("at {now} call the leader {}", writer.cast.name(leader)));
             }
             writer.line(&format!("at {now} {}", writer.command(&*session, command)));

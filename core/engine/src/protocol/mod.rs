@@ -18,6 +18,7 @@ mod payloads;
 pub mod prelude;
 mod property;
 mod renaming;
+mod situation;
 
 pub use crate::base::member::Member;
 pub use crate::base::operation::{Operation, Outcome};
@@ -26,10 +27,12 @@ pub use crate::deprecated::Dial;
 pub use crate::run::meta::{Activity, Behaviour, Meta, Objects, Source, Term};
 pub use crate::run::slider::Slider;
 pub use crate::run::so_far::SoFar;
+pub use crate::run::vocabulary::{SituationSpec, Vocabulary};
 pub use crate::spec::cast::{Cast, ROLES_MAX, Role};
 pub use crate::spec::message::{Message, MessageKind, Payload, kind_named, placed, spaced};
 pub use crate::spec::operation::{AT, ArgSpec, OperationKind, OperationSpec, TO, operation_named};
 pub use crate::spec::param::Twin;
+pub use crate::spec::value::{Reads, ValueSpec};
 pub use crate::view::{AnomalyKind, MarkWords, Tone};
 pub use anomaly::Anomaly;
 pub use assumption::Assumption;
@@ -42,6 +45,7 @@ pub use past::{MessageEnd, Past, PastMessage, PastStep, StateChange};
 pub(crate) use payloads::Payloads;
 pub use property::{Check, Gauge, Goal, Property, Verdict, verdict};
 pub use renaming::{Part, Renaming};
+pub use situation::{Situation, StateTest};
 
 use crate::base::id::NodeId;
 use crate::base::quantity::Milli;
@@ -80,6 +84,20 @@ pub trait Protocol: Clone + Send + Sync + 'static {
     const ASSUMPTIONS: &'static [Assumption<Self>] = &[];
     /// Detectors of the anomalies that can happen in this protocol, under any parameters and faults.
     const ANOMALIES: &'static [Anomaly<Self>] = &[];
+    /// The situations that conditions can name, such as a split vote.
+    const SITUATIONS: &'static [Situation<Self>] = &[];
+    /// Every labelled value that a view can show. A condition on any other is refused. If the list is empty, any label is
+    /// accepted, and no condition on a value is proved impossible.
+    const VALUES: &'static [ValueSpec] = &[];
+    /// What a node's role and rank depend on.
+    const ROLE_READS: Reads = Reads::AllNodes;
+    /// The anomalies that follow from one transition between hashed states, without time, cuts or messages in flight. Only these
+    /// can be proved impossible.
+    const STATE_ANOMALIES: &'static [AnomalyKind] = &[];
+    /// The ids of the properties that depend on time, or on a past that the model checker does not keep. It proves nothing about them.
+    const TIMED_PROPERTIES: &'static [&'static str] = &[];
+    /// The ids of the operations that change a setting of the system. A search uses them only on request.
+    const SETTINGS: &'static [&'static str] = &[];
     /// Where the simulation differs from its sources or from real systems: one or two sentences each, shown on the page.
     const SIMPLIFICATIONS: &'static [&'static str] = &[];
     /// Terms under which the catalogue's search finds the system: textbook terms, abbreviations, and products that use it.

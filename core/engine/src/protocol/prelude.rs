@@ -12,7 +12,8 @@ pub use crate::base::value::{Say, Value};
 #[allow(deprecated, reason = "the released names")]
 pub use crate::deprecated::{beats, tale::Seen, tale::Tale};
 pub use crate::protocol::{
-    Anomaly, Assumption, Cell, Ctx, Gauge, Goal, Nodes, Observation, Plays, Property, Protocol, Verdict,
+    Anomaly, Assumption, Cell, Ctx, Gauge, Goal, Nodes, Observation, Plays, Property, Protocol, Situation,
+    Verdict,
 };
 pub use crate::run::measure::{Disturbances, Evidence, Measure, Theory};
 pub use crate::run::meta::{Meta, Source};
@@ -23,6 +24,7 @@ pub use crate::spec::cast::{Cast, Role};
 pub use crate::spec::message::kind_named;
 pub use crate::spec::operation::{ArgSpec, OperationKind};
 pub use crate::spec::param::Params;
+pub use crate::spec::value::{Reads, ValueSpec};
 pub use crate::view::{AnomalyKind, Fact, Kept, Lens, MarkKind, NodeView, Panel, PhaseTrack, Rank, Status};
 pub use crate::{measures, messages, params, parts, properties, rules, scenarios, timers, tour_steps, words};
 pub use std::time::Duration;

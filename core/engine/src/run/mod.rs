@@ -17,3 +17,4 @@ pub(crate) mod slider;
 pub(crate) mod so_far;
 pub mod timeline;
 pub mod tour;
+pub(crate) mod vocabulary;

@@ -5,6 +5,7 @@ use super::open::OpenError;
 use super::recipe::Recipe;
 use super::refusal::Refusal;
 use super::timeline::Timeline;
+use super::vocabulary::Vocabulary;
 use crate::base::action::Command;
 use crate::base::id::{MessageId, NodeId};
 use crate::base::link::{Latency, LinkProfile};
@@ -180,6 +181,11 @@ impl dyn Session + '_ {
     /// Returns the kinds of anomaly that this protocol detects.
     pub fn anomaly_kinds(&self) -> Vec<AnomalyKind> {
         self.timeline().any_world().anomalies().into_iter().map(|(kind, _)| kind).collect()
+    }
+
+    /// Returns the values and situations that conditions can name.
+    pub fn vocabulary(&self) -> Vocabulary {
+        self.timeline().any_world().vocabulary()
     }
 
     /// Returns one node's part of the [`Frame`], or `None` if there is no such node.

@@ -6,3 +6,4 @@ pub(crate) mod message;
 pub(crate) mod operation;
 pub(crate) mod param;
 pub mod rule;
+pub(crate) mod value;

@@ -3,6 +3,7 @@
 use super::World;
 use super::recorder::Recorder;
 use crate::base::action::{Action, Command};
+use crate::base::fingerprint::Fingerprint;
 use crate::base::id::{MessageId, NodeId};
 use crate::base::member::Member;
 use crate::base::quantity::Milli;
@@ -13,6 +14,8 @@ use crate::run::measure::Disturbances;
 use crate::run::meta::Meta;
 use crate::run::refusal::Refusal;
 use crate::run::so_far::SoFar;
+use crate::run::vocabulary::Vocabulary;
+use crate::spec::value::Reads;
 use crate::view::{AnomalyKind, DiskState, Fact, GoalView, Lens, NodeView, Panel, PhaseTrack};
 use std::any::Any;
 use std::sync::Arc;
@@ -111,6 +114,25 @@ impl<P: Protocol> AnyWorld for World<P> {
             .collect()
     }
 
+    fn vocabulary(&self) -> Vocabulary {
+        Vocabulary {
+            values: P::VALUES,
+            situations: P::SITUATIONS.iter().map(|situation| situation.spec).collect(),
+            settings: P::SETTINGS,
+            role_reads: P::ROLE_READS,
+            state_anomalies: P::STATE_ANOMALIES,
+            timed_properties: P::TIMED_PROPERTIES,
+        }
+    }
+
+    fn role_reads(&self) -> Reads {
+        P::ROLE_READS
+    }
+
+    fn is_in_situation(&self, situation: usize) -> bool {
+        P::SITUATIONS[situation].test.is_some_and(|test| test(&self.protocol, &self.ghost, &self.nodes))
+    }
+
     fn node_view(&self, node: NodeId, lens: &Lens) -> NodeView {
         let mut view = self.protocol.view(&self.nodes, node, lens);
         self.protocol.witness(&self.ghost, &mut view);
@@ -193,6 +215,10 @@ impl<P: Protocol> AnyWorld for World<P> {
 
     fn fingerprint(&self) -> u64 {
         Self::fingerprint(self)
+    }
+
+    fn node_fingerprint(&self, node: NodeId) -> u64 {
+        Fingerprint::of(self.nodes.cell(node))
     }
 
     fn message_like(&self, from: NodeId, to: NodeId, fingerprint: u64) -> Option<MessageId> {

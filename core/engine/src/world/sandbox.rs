@@ -29,6 +29,12 @@ pub(crate) struct Local<P: Protocol> {
     pub(crate) timers: Vec<P::Timer>,
 }
 
+impl<P: Protocol> Local<P> {
+    const fn status(&self) -> Status {
+        if matches!(self.cell, Cell::Up(_)) { Status::Up } else { Status::Crashed }
+    }
+}
+
 impl<P: Protocol> Clone for Local<P> {
     fn clone(&self) -> Self {
         Self { cell: self.cell.clone(), timers: self.timers.clone() }
@@ -72,8 +78,7 @@ impl<P: Protocol> World<P> {
         for timer in &local.timers {
             self.payloads.set_timer(&mut self.kernel, node, *timer, 0, 0);
         }
-        let status = if matches!(local.cell, Cell::Up(_)) { Status::Up } else { Status::Crashed };
-        self.kernel.assume(node, status, answers);
+        self.kernel.assume(node, local.status(), answers);
         self.nodes.cells[node.index()] = local.cell.clone();
         match node_event {
             NodeEvent::Message(from, msg) => {
@@ -98,6 +103,16 @@ impl<P: Protocol> World<P> {
         let local = self.local(node);
         let sent = self.drain_flights().into_iter().map(|(_, to, msg)| (to, msg)).collect();
         Handled { local, sent, asked: self.kernel.asked() }
+    }
+
+    /// Overwrites the state of all nodes, without their timers, and the ghost.
+    pub(crate) fn assume<'a>(&mut self, locals: impl Iterator<Item = &'a Local<P>>, ghost: &P::Ghost) {
+        for (at, local) in locals.enumerate() {
+            self.kernel.assume(NodeId::at(at), local.status(), &[]);
+            self.nodes.cells[at] = local.cell.clone();
+        }
+        self.ghost = ghost.clone();
+        self.protocol.refresh(&mut self.ghost, &self.nodes);
     }
 
     /// Sets a node's clock forward, or back.

@@ -4,6 +4,7 @@ use super::*;
 use crate::address::Address;
 use playground_core::registry::catalogue;
 use playground_core::script::Script;
+use playground_core::search;
 
 const RAFT: &str = "protocol raft\nwith n 3, clients 0";
 const FORGETFUL_RAFT: &str = "protocol raft\nwith n 3, clients 0, twin-forget-vote on";
@@ -45,11 +46,14 @@ fn a_search_that_left_anything_out_is_no_proof() {
         (&format!("{BULLY}, n 2"), timers(2), NoProof::DiscardedPaths),
         (&format!("{BULLY}, n 5"), timers(2), NoProof::TooManyDiscardedPaths),
         // A node picks 4 of 7 others, in one of 840 ways.
-        ("protocol gossip\nwith n 8, fanout 4", timers(1), NoProof::SkippedChoices),
-        (&format!("{RAFT}\ndisk of n1 hangs"), timers(1), NoProof::Disks),
+        ("protocol gossip\nwith n 8, fanout 4", timers(1), NoProof::Omitted(search::NoProof::SkippedChoices)),
+        (&format!("{RAFT}\ndisk of n1 hangs"), timers(1), NoProof::Omitted(search::NoProof::Disks)),
     ] {
         let report = finish(start(text, bounds));
-        let is_complete = matches!(gap, NoProof::NoEvents | NoProof::DiscardedPaths | NoProof::Disks);
+        let is_complete = matches!(
+            gap,
+            NoProof::NoEvents | NoProof::DiscardedPaths | NoProof::Omitted(search::NoProof::Disks)
+        );
         assert_eq!((report.verdict, report.is_complete), (Verdict::NoProof(gap), is_complete), "{text}");
         assert!(report.sentence.contains("this is no proof"), "{}", report.sentence);
     }
@@ -57,18 +61,18 @@ fn a_search_that_left_anything_out_is_no_proof() {
 
 #[test]
 fn there_is_no_proof_one_step_before_a_scenario_fails() {
-    for (address, commands, gap) in [
-        ("failure-detector/twin-never-longer@122", 0, NoProof::Clocks),
-        ("crdt/twin-plain-remove@8", 1, NoProof::Operations),
-    ] {
+    let verdict = |address: &str, commands| {
         let mut session = Address::parse(address).unwrap().open(catalogue()).unwrap().session;
         let (start, bounds) = (session.recipe_here(), Bounds { commands, ..timers(1) });
-        let task = Explore::start(catalogue(), Request { start, bounds, is_symmetry_optional: false });
-        let report = finish(task.unwrap());
-        assert_eq!((report.verdict, report.failed_before.len()), (Verdict::NoProof(gap), 0), "{address}");
         session.step();
         assert!(session.findings().properties.iter().any(|own| own.failure.is_some()), "{address}");
-    }
+        let task = Explore::start(catalogue(), Request { start, bounds, is_symmetry_optional: false });
+        finish(task.unwrap()).verdict
+    };
+    let late = verdict("failure-detector/twin-never-longer@122", 0);
+    assert_eq!(late, Verdict::NoProof(NoProof::Omitted(search::NoProof::Clocks)));
+    // The step is a removal, which is not the system's first kind of write.
+    assert_eq!(verdict("crdt/twin-plain-remove@8", 1).counterexample().map(|found| found.steps), Some(1));
 }
 
 #[test]

@@ -3,6 +3,7 @@
 use crate::text::counted;
 use playground_core::explore::{Ending, Omissions};
 use playground_core::recipe::Recipe;
+use playground_core::search;
 use serde::{Deserialize, Serialize};
 
 /// What a search has shown.
@@ -25,7 +26,7 @@ pub enum Verdict {
 
 impl Verdict {
     /// The sentence that follows that of a proof.
-    pub const PROOF_CAVEAT: &str = "Clocks stand still in this search.";
+    pub const PROOF_CAVEAT: &str = "Clocks stand still in this search, and cuts, pauses and Byzantine nodes stay as they are at its start.";
 
     /// Returns the run that was found.
     pub fn counterexample(&self) -> Option<&Counterexample> {
@@ -98,14 +99,8 @@ pub enum NoProof {
     DiscardedPaths,
     /// The model checker gave up after too many discarded paths.
     TooManyDiscardedPaths,
-    /// A handler has more combinations of random choices than the model checker tries.
-    SkippedChoices,
-    /// A handler acts differently at a later time, and the model checker's clocks stand still.
-    Clocks,
-    /// The bounds allow an operation or an argument that the model checker does not try.
-    Operations,
-    /// A disk is faulty at the start, and the model checker's disks all work.
-    Disks,
+    /// The model checker has left out something that a run within the bounds can have.
+    Omitted(search::NoProof),
 }
 
 impl NoProof {
@@ -125,10 +120,7 @@ impl NoProof {
             Self::NoEvents => "no event can happen within these bounds",
             Self::DiscardedPaths => "the states after the discarded paths were not checked",
             Self::TooManyDiscardedPaths => "the search gave up after too many discarded paths",
-            Self::SkippedChoices => "a node has more random choices than the model checker tries",
-            Self::Clocks => "this system reads clocks, which stand still in the model checker",
-            Self::Operations => "the model checker tries only some operations and arguments",
-            Self::Disks => "a disk is faulty here, but all disks work in the model checker",
+            Self::Omitted(why) => why.reason(),
         };
         format!("No counterexample found, but this is no proof: {reason}.")
     }
@@ -186,10 +178,7 @@ impl Coverage {
             Self { ending: Some(Ending::Violation), .. } => NoProof::TooManyDiscardedPaths,
             Self { transitions: 0, .. } => NoProof::NoEvents,
             Self { discarded_paths: 1.., .. } => NoProof::DiscardedPaths,
-            Self { omissions: Omissions { choices: true, .. }, .. } => NoProof::SkippedChoices,
-            Self { omissions: Omissions { clocks: true, .. }, .. } => NoProof::Clocks,
-            Self { omissions: Omissions { disks: true, .. }, .. } => NoProof::Disks,
-            Self { .. } => NoProof::Operations,
+            Self { omissions, .. } => NoProof::Omitted(search::NoProof::of_omissions(omissions)?),
         })
     }
 }

@@ -1,11 +1,19 @@
 //! Finds runs in which a condition becomes true, or proves that none exists within the bounds.
 
+mod advice;
+mod bounds;
+
+pub use bounds::Bounds;
+
 use crate::text::counted;
 use crate::{Status, Task};
+use playground_core::explore::Job;
 use playground_core::recipe::Recipe;
 use playground_core::registry::{Entry, find_among};
 use playground_core::script::{self, Aliases};
-use playground_core::search::{FindProgress, FindQuery, FindVerdict, Finder, Found, NoProof, SearchError};
+use playground_core::search::{
+    FindOptions, FindProgress, FindQuery, FindVerdict, Finder, Found, NoProof, SearchError,
+};
 use serde::{Deserialize, Serialize};
 
 /// What to find.
@@ -15,6 +23,8 @@ pub struct Request {
     pub start: Recipe,
     /// The condition and the bounds.
     pub query: FindQuery,
+    /// What the search may do beyond the query.
+    pub options: FindOptions,
     /// The names that the condition may use for nodes.
     pub aliases: Aliases,
     /// How many runs to find that differ in more than names and timing; at least one is searched for.
@@ -22,17 +32,24 @@ pub struct Request {
 }
 
 impl Request {
-    /// Returns a request for one run.
+    /// Returns a request for one run within a query's bounds.
     pub fn new(start: Recipe, query: FindQuery) -> Self {
-        Self { start, query, aliases: Aliases::default(), count: 1 }
+        Self { start, query, options: FindOptions::default(), aliases: Aliases::default(), count: 1 }
+    }
+
+    /// Returns a request for one run within the bounds that a user has given. The others have their defaults, and may be widened.
+    pub fn within(start: Recipe, condition: &str, bounds: &Bounds) -> Self {
+        Self { options: bounds.options(), ..Self::new(start, bounds.query(condition)) }
     }
 }
 
-/// The search. A slice is one random run, one state of the model checker, or one attempt to shorten.
+/// The search. A slice is one random run, a few states of the model checker, or one attempt to shorten.
 pub struct Find {
     entry: &'static Entry,
     finder: Finder,
-    start_step: u64,
+    start: Recipe,
+    query: FindQuery,
+    options: FindOptions,
     count: usize,
     found: Vec<FoundRun>,
 }
@@ -48,10 +65,32 @@ impl Find {
         let Found { recipe, faults, early_timers, operations, .. } = found;
         let mut parts = vec![counted(faults.into(), "fault"), counted(operations.into(), "operation")];
         parts.extend((early_timers > 0).then(|| counted(early_timers.into(), "early timeout")));
-        let sentence = format!("Found at step {}: {}.", recipe.length, parts.join(", "));
-        let text = script::write(self.entry, &recipe, self.start_step);
+        let size = |run: &Recipe| run.params.iter().find(|(id, _)| id == "n").map(|(_, size)| *size);
+        let smaller_cluster = size(&recipe).filter(|_| size(&self.start).is_none());
+        let cluster =
+            smaller_cluster.map(|size| format!(" This is a smaller cluster than the default: n is {size}."));
+        let sentence =
+            format!("Found at step {}: {}.{}", recipe.length, parts.join(", "), cluster.unwrap_or_default());
+        let text = script::write(self.entry, &recipe, self.start.length);
         let text = text.expect("the search has played this run");
-        FoundRun { recipe, text, faults, early_timers, operations, sentence }
+        FoundRun { recipe, text, faults, early_timers, operations, smaller_cluster, sentence }
+    }
+
+    /// Like [`Task::advance`], but plays random runs on several threads. `run_jobs` must run the jobs and wait for all.
+    pub fn advance_on(&mut self, threads: usize, run_jobs: &dyn Fn(Vec<Job<'_>>)) -> Status {
+        if self.found.len() == self.count {
+            return Status::Finished;
+        }
+        if self.finder.advance_on(threads, run_jobs) {
+            return Status::Running;
+        }
+        let FindVerdict::Found(found) = self.finder.verdict() else { return Status::Finished };
+        self.found.push(self.describe(found));
+        if self.found.len() == self.count {
+            return Status::Finished;
+        }
+        self.finder.find_another();
+        Status::Running
     }
 }
 
@@ -62,26 +101,14 @@ impl Task for Find {
     type Report = Report;
 
     fn start(protocols: &'static [Entry], request: Request) -> Result<Self, SearchError> {
-        let Request { start, query, aliases, count } = request;
+        let Request { start, query, options, aliases, count } = request;
         let entry = find_among(protocols, &start.protocol)?;
-        let finder = Finder::with_aliases(entry, &start, query, &aliases)?;
-        Ok(Self { entry, finder, start_step: start.length, count: count.max(1), found: vec![] })
+        let finder = Finder::with_options(entry, &start, query.clone(), &aliases, options)?;
+        Ok(Self { entry, finder, start, query, options, count: count.max(1), found: vec![] })
     }
 
     fn advance(&mut self) -> Status {
-        if self.found.len() == self.count {
-            return Status::Finished;
-        }
-        if self.finder.advance() {
-            return Status::Running;
-        }
-        let FindVerdict::Found(found) = self.finder.verdict() else { return Status::Finished };
-        self.found.push(self.describe(found));
-        if self.found.len() == self.count {
-            return Status::Finished;
-        }
-        self.finder.find_another();
-        Status::Running
+        self.advance_on(1, &|jobs| jobs.into_iter().for_each(|job| job()))
     }
 
     fn progress(&self) -> FindProgress {
@@ -101,7 +128,10 @@ impl Task for Find {
             }
         };
         let (found, progress) = (self.found.clone(), self.progress());
-        Report { verdict, headline: headline.into(), sentence, no_proof, found, progress }
+        let advice = no_proof
+            .filter(|_| found.is_empty())
+            .and_then(|why| advice::advice(why, &self.query, &self.options));
+        Report { verdict, headline: headline.into(), sentence, advice, no_proof, found, progress }
     }
 }
 
@@ -114,6 +144,8 @@ pub struct Report {
     pub headline: String,
     /// What follows the headline: the last run found, the bounds of the proof, or why there is no proof.
     pub sentence: String,
+    /// If nothing was found and nothing proved: what to try next, in whole sentences.
+    pub advice: Option<String>,
     /// If fewer runs were found than asked for: why that is no proof.
     pub no_proof: Option<NoProof>,
     /// The runs, oldest first.
@@ -154,6 +186,8 @@ pub struct FoundRun {
     pub early_timers: u32,
     /// The number of operations that it added.
     pub operations: u32,
+    /// The size of its cluster, if the search chose a smaller one.
+    pub smaller_cluster: Option<u64>,
     /// The step and those numbers, as a sentence.
     pub sentence: String,
 }

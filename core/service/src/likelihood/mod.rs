@@ -11,6 +11,7 @@ pub use report::{Continuation, Report, Verdict, describe_exact, describe_jump, p
 use crate::{Status, Task};
 use playground_core::recipe::Recipe;
 use playground_core::registry::{Entry, find_among};
+use playground_core::script::Aliases;
 use playground_core::search::{
     Batch, Curve, Estimator, Experiment, Jump, LaterActions, Outcome, Sampler, SearchError, Tally,
 };
@@ -32,6 +33,8 @@ pub struct Request {
     pub run: Recipe,
     /// What makes a continuation bad; `None` for the worst thing in the run.
     pub outcome: Option<Outcome>,
+    /// The names that the outcome may use for nodes.
+    pub aliases: Aliases,
     /// What continuations do with the run's later actions; `None` for the first choice that leaves the outcome open at step 0.
     pub later: Option<LaterActions>,
     /// The simulated time at which a continuation ends; `None` for a while after the run went bad.
@@ -44,6 +47,7 @@ pub struct Request {
 pub struct Likelihood {
     entry: &'static Entry,
     run: Recipe,
+    aliases: Aliases,
     samples: u32,
     /// A report replays two continuations. That moves the sampler's session, but changes none of its results.
     sampler: RefCell<Sampler>,
@@ -59,8 +63,8 @@ impl Likelihood {
     /// Returns the request for a task that samples as this one does, without choosing the defaults again.
     pub fn sampler_request(&self) -> Request {
         let Experiment { outcome, later, until, .. } = self.experiment();
-        let (run, samples) = (self.run.clone(), self.samples);
-        Request { run, outcome: Some(outcome), later: Some(later), horizon: Some(until), samples }
+        let (run, aliases, samples) = (self.run.clone(), self.aliases.clone(), self.samples);
+        Request { run, aliases, outcome: Some(outcome), later: Some(later), horizon: Some(until), samples }
     }
 
     /// Hands out a batch. Returns `None` while a round waits for its tallies, and when the curve is done.
@@ -102,11 +106,11 @@ impl Task for Likelihood {
     type Report = Report;
 
     fn start(protocols: &'static [Entry], request: Request) -> Result<Self, SearchError> {
-        let Request { run, outcome, later, horizon, samples } = request;
+        let Request { run, outcome, aliases, later, horizon, samples } = request;
         let entry = find_among(protocols, &run.protocol)?;
-        let sampler = Sampler::new(entry, &run, outcome, later, horizon)?;
+        let sampler = Sampler::with_aliases(entry, &run, outcome, later, horizon, &aliases)?;
         let estimator = Estimator::new(&sampler, samples)?;
-        Ok(Self { entry, run, samples, sampler: sampler.into(), estimator })
+        Ok(Self { entry, run, aliases, samples, sampler: sampler.into(), estimator })
     }
 
     fn advance(&mut self) -> Status {

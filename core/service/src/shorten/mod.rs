@@ -4,7 +4,7 @@ use crate::text::counted;
 use crate::{Status, Task};
 use playground_core::recipe::Recipe;
 use playground_core::registry::{Entry, find_among};
-use playground_core::script;
+use playground_core::script::{self, Aliases};
 use playground_core::search::{Outcome, SearchError, ShortenProgress, Shortened, Shortener};
 use serde::{Deserialize, Serialize};
 
@@ -15,6 +15,8 @@ pub struct Request {
     pub run: Recipe,
     /// What it must keep; `None` for the worst thing in it.
     pub outcome: Option<Outcome>,
+    /// The names that the outcome may use for nodes.
+    pub aliases: Aliases,
 }
 
 /// The shortening of one run. A slice is one attempt.
@@ -30,9 +32,16 @@ impl Task for Shorten {
     type Progress = ShortenProgress;
     type Report = Report;
 
-    fn start(protocols: &'static [Entry], Request { run, outcome }: Request) -> Result<Self, SearchError> {
+    fn start(
+        protocols: &'static [Entry],
+        Request { run, outcome, aliases }: Request,
+    ) -> Result<Self, SearchError> {
         let entry = find_among(protocols, &run.protocol)?;
-        Ok(Self { entry, shortener: Shortener::new(entry, &run, outcome)?, steps_before: run.length })
+        Ok(Self {
+            entry,
+            shortener: Shortener::with_aliases(entry, &run, outcome, &aliases)?,
+            steps_before: run.length,
+        })
     }
 
     fn advance(&mut self) -> Status {

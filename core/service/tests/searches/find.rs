@@ -43,5 +43,10 @@ fn only_the_finished_search_claims_a_proof() {
     });
     let report = finish(&mut task);
     assert_eq!((report.verdict, report.no_proof), (Verdict::Impossible, None));
-    assert!(report.proof_bounds().unwrap().contains("0 crashes, 0 operations and 1 timeout"));
+    assert!(
+        report
+            .proof_bounds()
+            .unwrap()
+            .contains("no crashes or duplicates, at most 0 operations and 1 timeout")
+    );
 }

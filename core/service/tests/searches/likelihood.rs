@@ -6,7 +6,14 @@ use playground_service::likelihood::{Likelihood, Request, Verdict, percent};
 
 fn lost_write() -> Likelihood {
     let run = scenario("primary-backup", "ok-and-lost");
-    start(Request { run, outcome: None, later: None, horizon: None, samples: 500 })
+    start(Request {
+        run,
+        outcome: None,
+        aliases: Default::default(),
+        later: None,
+        horizon: None,
+        samples: 500,
+    })
 }
 
 #[test]

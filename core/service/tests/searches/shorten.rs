@@ -9,7 +9,11 @@ use playground_service::shorten::{Request, Shorten, Verdict};
 
 #[test]
 fn a_run_is_called_minimal_only_at_the_end() {
-    let mut task: Shorten = start(Request { run: scenario("primary-backup", "ok-and-lost"), outcome: None });
+    let mut task: Shorten = start(Request {
+        run: scenario("primary-backup", "ok-and-lost"),
+        outcome: None,
+        aliases: Default::default(),
+    });
     let early = task.report();
     assert_eq!(early.verdict, Verdict::Unfinished);
     assert_eq!(
@@ -19,12 +23,16 @@ fn a_run_is_called_minimal_only_at_the_end() {
     let report = finish(&mut task);
     assert_eq!((report.verdict, &*report.headline), (Verdict::Minimal, "Shortened from 4 actions to 2"));
     assert_eq!((report.steps_before, report.recipe.length), (97, 62));
-    let again = finish(&mut start::<Shorten>(Request { run: report.recipe, outcome: None }));
+    let again = finish(&mut start::<Shorten>(Request {
+        run: report.recipe,
+        outcome: None,
+        aliases: Default::default(),
+    }));
     assert_eq!(again.headline, "No action can be removed");
 }
 
 #[test]
 fn a_run_with_nothing_bad_is_not_shortened() {
-    let request = Request { run: Recipe::new("raft"), outcome: None };
+    let request = Request { run: Recipe::new("raft"), outcome: None, aliases: Default::default() };
     assert_eq!(Shorten::start(catalogue(), request).err(), Some(SearchError::NothingBad));
 }

@@ -6,7 +6,7 @@ use crate::action::{Command, CutFate, DiskDeed, Ways};
 use crate::id::{MessageId, NodeId};
 use crate::protocol::Meta;
 use crate::time::MS;
-use crate::view::{Frame, NodeFrame, Rank, Status};
+use crate::view::{Frame, MemberKind, NodeFrame, Rank, Status};
 use playground_engine::internal::Stream;
 
 /// What to draw. A variant without a description is the command of that name, aimed at the generator's node or message.
@@ -19,6 +19,8 @@ pub(super) enum Draw<'a> {
     /// Aims a draw at any message in flight.
     AtMessage(&'a Draw<'a>),
     Crash,
+    /// Crashes the node and restarts it at once.
+    Reboot,
     Pause,
     /// Restarts or resumes the node.
     Recover,
@@ -29,16 +31,20 @@ pub(super) enum Draw<'a> {
     Fire,
     /// A drift of up to 2 %.
     ClockDrift,
+    /// A drift of up to 25 %.
+    LargeClockDrift,
     /// One of these speeds, in percent.
     ClockSpeed(&'a [u8]),
     /// One of this many offsets around zero, a microsecond apart.
     ClockJump(u64),
     /// A jump by a power of two from 64 ms to 16 s, in either direction.
     LongClockJump,
-    /// A partition with the node on one side, alone or with some others.
+    /// A partition with the node on one side, alone or with some others. Half the time, clients still reach both sides.
     Isolate,
     /// A partition into any two sides. It may cut one direction only, or hold messages.
     Split,
+    /// A cut between the node and one other. It may hold messages.
+    CutLink,
     HealAll,
     Drop,
     Duplicate,
@@ -49,8 +55,6 @@ pub(super) enum Draw<'a> {
     LongDelay,
     /// Any operation at any node, with arguments from their whole range.
     AnyOperation,
-    /// Usually a read or a write of one key. Holds the number of operations before it.
-    ReadOrWrite(u64),
 }
 
 /// Draws commands for one step of a run.
@@ -89,6 +93,7 @@ impl<'a> Generator<'a> {
                     Command::Restart(node),
                 ]);
             }
+            Draw::Reboot => return Some(vec![Command::Crash(node?), Command::Restart(node?)]),
             Draw::Crash => Command::Crash(node?),
             Draw::Pause => Command::Pause(node?),
             Draw::Recover => recovery(&self.frame.nodes[node?.index()])?,
@@ -101,6 +106,9 @@ impl<'a> Generator<'a> {
                 timer: self.index(&self.frame.nodes[node?.index()].timers) as u8,
             },
             Draw::ClockDrift => Command::ClockDrift { node: node?, ppm: self.around_zero(40_000) as i32 },
+            Draw::LargeClockDrift => {
+                Command::ClockDrift { node: node?, ppm: self.around_zero(500_000) as i32 }
+            }
             Draw::ClockSpeed(percents) => Command::ClockSpeed { node: node?, percent: self.pick(percents)? },
             Draw::ClockJump(offsets) => Command::ClockJump { node: node?, by_us: self.around_zero(offsets) },
             Draw::LongClockJump => {
@@ -108,7 +116,10 @@ impl<'a> Generator<'a> {
                 Command::ClockJump { node: node?, by_us }
             }
             Draw::Isolate => {
-                let (ids, is_alone) = (self.frame.nodes.iter().map(|node| node.id), self.one_in(3));
+                let (has_clients, is_alone) = (self.one_in(2), self.one_in(2));
+                let is_cut =
+                    |own: &NodeFrame| has_clients || own.kind == MemberKind::Server || Some(own.id) == node;
+                let ids = nodes_where(self.frame, &is_cut).into_iter();
                 let (from, to) = ids.partition(|id| Some(*id) == node || !is_alone && self.one_in(3));
                 Command::Cut { from, to, ways: Ways::Both, fate: CutFate::Lose }
             }
@@ -118,6 +129,11 @@ impl<'a> Generator<'a> {
                 let fate = if self.one_in(3) { CutFate::Hold } else { CutFate::Lose };
                 Command::Cut { from, to, ways, fate }
             }
+            Draw::CutLink => {
+                let other = self.pick(&nodes_where(self.frame, &|own| Some(own.id) != node))?;
+                let fate = if self.one_in(2) { CutFate::Hold } else { CutFate::Lose };
+                Command::Cut { from: vec![node?], to: vec![other], ways: Ways::Both, fate }
+            }
             Draw::HealAll => Command::HealAll,
             Draw::Drop => Command::Drop(message?),
             Draw::Duplicate => Command::Duplicate(message?),
@@ -125,7 +141,6 @@ impl<'a> Generator<'a> {
             Draw::Delay => Command::Delay { message: message?, by_us: self.random.between(MS, 200 * MS) },
             Draw::LongDelay => Command::Delay { message: message?, by_us: MS << self.random.between(4, 12) },
             Draw::AnyOperation => self.any_operation()?,
-            Draw::ReadOrWrite(earlier) => self.read_or_write(earlier)?,
         };
         Some(vec![command])
     }
@@ -146,6 +161,13 @@ impl<'a> Generator<'a> {
     pub(super) fn aim_at_message(&mut self) -> Option<MessageId> {
         self.message = self.frame.flights.get(self.index(&self.frame.flights)).map(|flight| flight.id);
         self.message
+    }
+
+    /// Aims later draws at a message that was sent after a step, or else at any.
+    pub(super) fn aim_at_message_sent_after(&mut self, step: u64) {
+        let recent: Vec<MessageId> =
+            self.frame.flights.iter().filter(|own| own.sent_step > step).map(|own| own.id).collect();
+        self.message = self.pick(&recent).or_else(|| self.aim_at_message());
     }
 
     /// Returns any repair that is possible: of a node that is down, or of all partitions.

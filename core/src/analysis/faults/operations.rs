@@ -3,7 +3,7 @@
 use super::{Generator, is_leading, nodes_where};
 use crate::action::Command;
 use crate::id::NodeId;
-use crate::protocol::{ArgSpec, OperationKind, TO};
+use crate::protocol::{AT, ArgSpec, OperationKind, TO};
 use crate::view::Status;
 
 /// Upper bound of a small argument value.
@@ -26,27 +26,47 @@ impl Generator<'_> {
         Some(Command::Operate { node, operation: operation as u8, args: args.collect() })
     }
 
-    /// Anomalies need a write and later reads of the same key. So the first operation is usually a write, arguments usually have
-    /// their defaults, and each write has its own value.
-    pub(super) fn read_or_write(&mut self, earlier: u64) -> Option<Command> {
-        let wanted = match self.random.below(8) {
-            0 | 1 => None,
-            2..=4 if earlier > 0 => Some(OperationKind::Read),
-            _ => Some(OperationKind::Write),
-        };
+    /// Returns one of some operations, after `earlier` others. An argument may take one of the `named` values.
+    /// It goes to the `favourite` node, or through it, where that is possible.
+    ///
+    /// Anomalies need a write and later reads of the same key. So the first operation is usually a write, a key usually has its
+    /// default, and each write has its own value.
+    pub(in crate::analysis) fn operation_among(
+        &mut self,
+        operations: &[u8],
+        named: &[String],
+        earlier: u64,
+        favourite: Option<NodeId>,
+    ) -> Option<Command> {
         let specs = self.meta.operations;
-        let operation =
-            specs.iter().position(|spec| Some(spec.kind) == wanted).unwrap_or_else(|| self.index(specs));
-        let spec = specs.get(operation)?;
+        let mut operation = self.pick(operations)?;
+        if earlier == 0 && specs[usize::from(operation)].kind == OperationKind::Read {
+            operation = self.pick(operations)?;
+        }
+        let spec = &specs[usize::from(operation)];
         let able = nodes_where(self.frame, &|node| node.kind == spec.on && node.status == Status::Up);
-        let node = self.aim_at_node(&able, is_leading)?.id;
-        let args = spec.args.iter().map(|arg| match self.members_for(arg, node) {
-            Some(members) if arg.id == TO || self.one_in(2) => self.pick(&members).unwrap_or(arg.default),
-            None if arg.id == "value" && arg.takes(arg.default + earlier + 1) => arg.default + earlier + 1,
-            None if self.one_in(8) => self.random.between(0, arg.max),
-            _ => arg.default,
+        let node = match favourite.filter(|node| able.contains(node)) {
+            Some(node) => node,
+            None => self.aim_at_node(&able, is_leading)?.id,
+        };
+        let via =
+            favourite.and_then(|node| spec.at(&self.frame.nodes[node.index()].name)).map(|(_, value)| value);
+        let args = spec.args.iter().map(|arg| {
+            let named: Vec<u64> =
+                named.iter().filter_map(|text| arg.read(text)).filter(|value| arg.takes(*value)).collect();
+            match self.members_for(arg, node) {
+                Some(_) if arg.id == AT && via.is_some() => via.unwrap_or(arg.default),
+                Some(members) if arg.id != AT || self.one_in(2) => self.pick(&members).unwrap_or(arg.default),
+                Some(_) => arg.default,
+                None if !named.is_empty() && !self.one_in(3) => self.pick(&named).unwrap_or(arg.default),
+                None if arg.id == "value" && arg.takes(arg.default + earlier + 1) => {
+                    arg.default + earlier + 1
+                }
+                None if self.one_in(if arg.id == "key" { 8 } else { 2 }) => self.random.between(0, arg.max),
+                None => arg.default,
+            }
         });
-        Some(Command::Operate { node, operation: operation as u8, args: args.collect() })
+        Some(Command::Operate { node, operation, args: args.collect() })
     }
 
     /// If an argument names a node, returns its values that name an existing one. No node is asked to hand over to itself.

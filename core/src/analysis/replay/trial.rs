@@ -2,7 +2,7 @@
 
 use super::{Ties, TimedAction};
 use crate::action::Command;
-use crate::script::Predicate;
+use crate::script::{Evaluator, Predicate};
 use crate::session::Session;
 use crate::time::Time;
 
@@ -46,6 +46,8 @@ impl Trial {
         mut previous: Option<&'a TimedAction>,
         actions: impl IntoIterator<Item = &'a TimedAction>,
     ) -> TrialEnd {
+        let evaluator = self.predicate.as_ref().map(|predicate| predicate.evaluator(session, self.since));
+        let mut run = Attempt { trial: self, session, evaluator };
         let ended = actions.into_iter().take_while(|action| action.at <= self.until).find_map(|action| {
             let events = match (self.ties, previous.replace(action)) {
                 (Ties::Kept, Some(last)) if last.at == action.at => {
@@ -55,53 +57,63 @@ impl Trial {
                 (Ties::After, last) if action.step == last.map_or(0, |last| last.step + 1) => 0,
                 (Ties::After, _) => u64::MAX,
             };
-            self.repeat(session, action, events)
+            run.repeat(action, events)
         });
-        let ended = ended.or_else(|| self.run_while(session, u64::MAX, |at| at <= self.until));
-        ended.unwrap_or_else(|| {
-            if self.at_end && self.has_outcome(session) { TrialEnd::Reached } else { TrialEnd::Missed }
-        })
+        let ended =
+            ended.or_else(|| run.run_while(u64::MAX, |at| at <= self.until)).or_else(|| run.wait_out());
+        let has_outcome = self.at_end && run.evaluator.as_ref().is_some_and(Evaluator::holds);
+        ended.unwrap_or(if has_outcome { TrialEnd::Reached } else { TrialEnd::Missed })
     }
+}
 
+/// A trial that is being played.
+struct Attempt<'a> {
+    trial: &'a Trial,
+    session: &'a mut dyn Session,
+    evaluator: Option<Evaluator>,
+}
+
+impl Attempt<'_> {
     /// Runs to an action's time, takes at most `events` steps at that time, and gives its command.
-    fn repeat(&self, session: &mut dyn Session, action: &TimedAction, events: u64) -> Option<TrialEnd> {
-        let ended = self.run_while(session, u64::MAX, |at| at < action.at);
-        ended.or_else(|| self.run_while(session, events, |at| at <= action.at)).or_else(|| {
-            let command = action.command_in(session).filter(|command| session.check(command).is_ok())?;
-            let by_us = action.at.since(session.now());
+    fn repeat(&mut self, action: &TimedAction, events: u64) -> Option<TrialEnd> {
+        let ended = self.run_while(u64::MAX, |at| at < action.at);
+        ended.or_else(|| self.run_while(events, |at| at <= action.at)).or_else(|| {
+            let command =
+                action.command_in(self.session).filter(|command| self.session.check(command).is_ok())?;
+            let by_us = action.at.since(self.session.now());
             let wait = (by_us > 0).then_some(Command::Wait { by_us });
             wait.into_iter()
                 .chain([command])
-                .find_map(|command| session.command(command).ok().and_then(|()| self.test(session)))
+                .find_map(|command| self.session.command(command).ok().and_then(|()| self.test()))
         })
     }
 
     /// Takes at most `events_max` steps, as long as `is_due` accepts the time of the next.
-    fn run_while(
-        &self,
-        session: &mut dyn Session,
-        events_max: u64,
-        is_due: impl Fn(Time) -> bool,
-    ) -> Option<TrialEnd> {
+    fn run_while(&mut self, events_max: u64, is_due: impl Fn(Time) -> bool) -> Option<TrialEnd> {
         for _ in 0..events_max {
-            if !session.next_at().is_some_and(&is_due) || !session.step() {
+            if !self.session.next_at().is_some_and(&is_due) || !self.session.step() {
                 break;
             }
-            if let Some(end) = self.test(session) {
+            if let Some(end) = self.test() {
                 return Some(end);
             }
         }
         None
     }
 
-    fn has_outcome(&self, session: &dyn Session) -> bool {
-        self.predicate.as_ref().is_some_and(|predicate| predicate.holds(session, self.since))
+    /// After the last event, lets the time pass for which the outcome must last.
+    fn wait_out(&mut self) -> Option<TrialEnd> {
+        let deadline =
+            self.evaluator.as_ref()?.deadline(self.session).filter(|at| *at <= self.trial.until)?;
+        self.session.command(Command::Wait { by_us: deadline.since(self.session.now()) }).ok()?;
+        self.test()
     }
 
-    fn test(&self, session: &dyn Session) -> Option<TrialEnd> {
-        if !self.at_end && self.has_outcome(session) {
+    fn test(&mut self) -> Option<TrialEnd> {
+        let Trial { at_end, step_max, .. } = *self.trial;
+        if self.evaluator.as_mut().is_some_and(|evaluator| evaluator.observe(self.session)) && !at_end {
             return Some(TrialEnd::Reached);
         }
-        (session.present() >= self.step_max).then_some(TrialEnd::OutOfSteps)
+        (self.session.present() >= step_max).then_some(TrialEnd::OutOfSteps)
     }
 }

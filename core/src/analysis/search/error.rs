@@ -38,7 +38,10 @@ impl fmt::Display for SearchError {
             Self::Open(error) => write!(f, "{error}"),
             Self::Condition(error) => write!(f, "the condition, column {}: {}", error.column, error.text),
             Self::AlreadyTrue(step) => {
-                write!(f, "the condition is true already at step {step}, where the search begins")
+                write!(
+                    f,
+                    "the condition is true already at step {step}, where the search begins; add “again” for a later time"
+                )
             }
             Self::NothingBad => {
                 write!(f, "no property fails in this run, and it has no anomaly: give a condition")

@@ -23,7 +23,8 @@ mod suggest;
 
 pub use error::SearchError;
 pub use find::{
-    FaultKind, FindPhase, FindProgress, FindQuery, FindVerdict, Finder, Found, NoProof, STATES_MAX,
+    FaultKind, FindOptions, FindPhase, FindProgress, FindQuery, FindVerdict, Finder, Found, NoProof,
+    STATES_MAX, Widening,
 };
 pub use likelihood::{
     Batch, Curve, Estimator, Experiment, Jump, LaterActions, Point, SAMPLES_MAX, Sampler, Tally,

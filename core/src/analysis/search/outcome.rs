@@ -4,7 +4,7 @@ use super::RUN_STEPS_MAX;
 use super::error::{SearchError, at_most};
 use crate::recipe::Recipe;
 use crate::registry::Entry;
-use crate::script::Predicate;
+use crate::script::{Aliases, Predicate};
 use crate::session::Session;
 use crate::view::{AnomalyKind, Findings, Standing};
 use serde::{Deserialize, Serialize};
@@ -59,12 +59,13 @@ impl BadRun {
         entry: &Entry,
         recipe: &Recipe,
         outcome: Option<Outcome>,
+        aliases: &Aliases,
     ) -> Result<Self, SearchError> {
         at_most(recipe.length, RUN_STEPS_MAX, "steps in its run")?;
         let mut session = entry.open(recipe)?;
         let outcome =
             outcome.or_else(|| Outcome::worst_of(&session.findings())).ok_or(SearchError::NothingBad)?;
-        let predicate = Predicate::parse(&*session, &outcome.condition)?;
+        let predicate = Predicate::parse_with(&*session, &outcome.condition, aliases)?;
         let is_reached = if outcome.at_end {
             predicate.holds(&*session, 0)
         } else {

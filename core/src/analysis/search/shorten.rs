@@ -5,7 +5,7 @@ use super::outcome::{BadRun, Outcome};
 use crate::analysis::replay::{TimedAction, Trial, TrialEnd, actions_of};
 use crate::recipe::Recipe;
 use crate::registry::Entry;
-use crate::script::Predicate;
+use crate::script::{Aliases, Predicate};
 use crate::session::Session;
 use crate::time::{MS, Time};
 use serde::{Deserialize, Serialize};
@@ -79,7 +79,20 @@ impl Shortener {
     /// # Errors
     /// The run cannot be opened or is too long, the condition is invalid, or the run does not have the outcome.
     pub fn new(entry: &Entry, recipe: &Recipe, outcome: Option<Outcome>) -> Result<Self, SearchError> {
-        let BadRun { mut session, outcome, predicate } = BadRun::open(entry, recipe, outcome)?;
+        Self::with_aliases(entry, recipe, outcome, &Aliases::default())
+    }
+
+    /// Like [`Shortener::new`], for a condition that may use the names in `aliases`.
+    ///
+    /// # Errors
+    /// See [`Shortener::new`].
+    pub fn with_aliases(
+        entry: &Entry,
+        recipe: &Recipe,
+        outcome: Option<Outcome>,
+        aliases: &Aliases,
+    ) -> Result<Self, SearchError> {
+        let BadRun { mut session, outcome, predicate } = BadRun::open(entry, recipe, outcome, aliases)?;
         let present = session.present();
         session.seek(recipe.length);
         let actions_before = actions_of(&mut *session, 0).len();

@@ -14,16 +14,11 @@ pub struct Suggestion {
     pub meaning: &'static str,
 }
 
-/// Conditions on roles, for the protocols that have those roles.
-const ON_ROLES: [(&str, &str); 2] = [
-    ("two servers are candidate and there is no leader", "Rival candidates, who may split the vote."),
-    ("there is no leader", ""),
-];
-
-/// Returns conditions for a session's system that are not yet true: its anomalies, some states, and each property's failure.
+/// Returns conditions for a session's system that are not yet true: its anomalies, its situations, and each property's failure.
 pub fn suggestions(session: &dyn Session) -> Vec<Suggestion> {
     let anomalies = session.anomaly_kinds().into_iter().map(|kind| (kind.condition().to_owned(), ""));
-    let roles = ON_ROLES.map(|(condition, meaning)| (condition.to_owned(), meaning));
+    let situations =
+        session.vocabulary().situations.into_iter().map(|own| (own.names[0].to_owned(), own.meaning));
     let properties = session
         .frame(&Lens::BARE)
         .verdicts
@@ -32,6 +27,6 @@ pub fn suggestions(session: &dyn Session) -> Vec<Suggestion> {
     let is_open = |condition: &str| {
         Predicate::parse(session, condition).is_ok_and(|own| !own.holds(session, session.present()))
     };
-    let all = anomalies.chain(roles).chain(properties).filter(|(condition, _)| is_open(condition));
+    let all = anomalies.chain(situations).chain(properties).filter(|(condition, _)| is_open(condition));
     all.map(|(condition, meaning)| Suggestion { condition, meaning }).collect()
 }

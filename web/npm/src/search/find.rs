@@ -6,8 +6,8 @@ use crate::data::{string_union, to_js};
 use crate::error::Result;
 use crate::run::Run;
 use playground_core::registry::catalogue;
-use playground_core::search::{FaultKind, FindQuery, NoProof};
-use playground_service::find::{self, Find, Request, Verdict};
+use playground_core::search::{FaultKind, NoProof};
+use playground_service::find::{self, Bounds, Find, Request, Verdict};
 use playground_service::{Status, Task};
 use serde::{Deserialize, Serialize};
 use tsify::{Ts, Tsify};
@@ -20,21 +20,27 @@ const SLICE: u32 = 32;
 #[derive(Default, Deserialize, Tsify)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct FindOptions {
-    /// Faults; repairs are free. The default is 2.
+    /// Faults; repairs are free. The default is 2, and grows while nothing is found.
     #[tsify(optional, type = "number")]
     faults: Option<Whole<0, 255>>,
-    /// The kinds of fault. The default is all.
+    /// The kinds of fault. The default is all but `disk`.
     #[tsify(optional)]
     allow: Option<Vec<Fault>>,
-    /// Client operations. The default is 2.
+    /// Operations. The default is 2, and grows while nothing is found.
     #[tsify(optional, type = "number")]
     operations: Option<Whole<0, 255>>,
+    /// Whether to use operations that change a setting, such as R and W.
+    #[tsify(optional)]
+    change_settings: Option<bool>,
     /// Timeouts on one path of the model checker. The default is 2.
     #[tsify(optional, type = "number")]
     timers: Option<Whole<0, 255>>,
     /// Random runs. The default is 2,000.
     #[tsify(optional, type = "number")]
     random_runs: Option<Whole<0, 1_000_000>>,
+    /// Further random runs, beyond the bounds that are not given. The default is 30,000, or 0 with `randomRuns`.
+    #[tsify(optional, type = "number")]
+    wider_runs: Option<Whole<0, 1_000_000>>,
     /// @deprecated Use `randomRuns`.
     #[tsify(optional, type = "number")]
     runs: Option<Whole<0, 1_000_000>>,
@@ -64,6 +70,7 @@ enum Fault {
     Copy,
     Clock,
     Byzantine,
+    Disk,
 }
 
 /// How far `Run.find` has come.
@@ -87,6 +94,8 @@ pub struct FindResult {
     bounds: Option<String>,
     /// Why it is no proof that no (further) run was found.
     reason: Option<&'static str>,
+    /// What to try next, if nothing was found or proved.
+    advice: Option<String>,
     /// How far it came.
     progress: FindProgress,
 }
@@ -103,6 +112,7 @@ string_union! {
 /// A run that reaches the condition at its last step.
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
+#[tsify(missing_as_null)]
 struct FoundRun {
     /// The run, for `open`.
     link: String,
@@ -116,6 +126,8 @@ struct FoundRun {
     early_timers: u32,
     /// The operations that it added.
     operations: u32,
+    /// The size of its cluster, if the search chose a smaller one.
+    smaller_cluster: Option<u64>,
 }
 
 #[wasm_bindgen]
@@ -129,7 +141,7 @@ impl Run {
         let (condition, options) = (arguments::text("condition", condition)?, arguments::options(options)?);
         let (start, aliases) = (self.session.borrow().recipe_here(), self.aliases.borrow().clone());
         let count = options.count.map_or(1, |count| count.0 as usize);
-        let request = Request { start, query: options.query(&condition), aliases, count };
+        let request = Request { aliases, count, ..Request::within(start, &condition, &options.bounds()) };
         let mut task = Find::start(catalogue(), request)?;
         while (0..SLICE).all(|_| task.advance() == Status::Running)
             && !is_cancelled(options.on_progress.as_ref(), || progress(&task))?
@@ -139,6 +151,7 @@ impl Run {
             verdict: report.verdict.into(),
             bounds: report.proof_bounds().map(String::from),
             reason: report.no_proof.map(NoProof::reason),
+            advice: report.advice,
             found: report.found.into_iter().map(found_run).collect(),
             progress: progress(&task),
         })
@@ -146,21 +159,19 @@ impl Run {
 }
 
 impl FindOptions {
-    fn query(&self, condition: &str) -> FindQuery {
-        let default = FindQuery::new(condition);
-        let count = |given: Option<Whole<0, 255>>, default| given.map_or(default, |count| count.0 as u8);
-        FindQuery {
-            faults: count(self.faults, default.faults),
-            kinds: self
-                .allow
-                .as_ref()
-                .map_or(default.kinds, |faults| faults.iter().map(|fault| fault.kind()).collect()),
-            operations: count(self.operations, default.operations),
-            timers: count(self.timers, default.timers),
-            runs: self.random_runs.or(self.runs).map_or(default.runs, |runs| runs.0 as u32),
-            steps: self.steps.map_or(default.steps, |steps| steps.0),
-            states: self.max_states.map_or(default.states, |states| states.0),
-            condition: default.condition,
+    fn bounds(&self) -> Bounds {
+        let small = |count: Option<Whole<0, 255>>| count.map(|count| count.0 as u8);
+        Bounds {
+            faults: small(self.faults),
+            kinds: self.allow.as_ref().map(|faults| faults.iter().map(|fault| fault.kind()).collect()),
+            operations: small(self.operations),
+            timers: small(self.timers),
+            runs: self.random_runs.or(self.runs).map(|runs| runs.0 as u32),
+            wider_runs: self.wider_runs.map(|runs| runs.0 as u32),
+            steps: self.steps.map(|steps| steps.0),
+            states: self.max_states.map(|states| states.0),
+            settings: self.change_settings.unwrap_or(false),
+            ..Bounds::default()
         }
     }
 }
@@ -176,14 +187,23 @@ impl Fault {
             Self::Copy => FaultKind::Copy,
             Self::Clock => FaultKind::Clock,
             Self::Byzantine => FaultKind::Byzantine,
+            Self::Disk => FaultKind::Disk,
         }
     }
 }
 
 fn found_run(
-    find::FoundRun { recipe, text, faults, early_timers, operations, .. }: find::FoundRun,
+    find::FoundRun { recipe, text, faults, early_timers, operations, smaller_cluster, .. }: find::FoundRun,
 ) -> FoundRun {
-    FoundRun { link: recipe.to_link(), step: recipe.length, text, faults, early_timers, operations }
+    FoundRun {
+        link: recipe.to_link(),
+        step: recipe.length,
+        text,
+        faults,
+        early_timers,
+        operations,
+        smaller_cluster,
+    }
 }
 
 fn progress(task: &Find) -> FindProgress {

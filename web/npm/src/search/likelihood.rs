@@ -121,6 +121,7 @@ impl Run {
         let request = Request {
             run: self.session.borrow().recipe(),
             outcome: outcome(until, at_end)?,
+            aliases: self.aliases.borrow().clone(),
             later: later.map(Later::to_core),
             horizon: horizon_us.map(|us| Time(us.0)),
             samples: samples.map_or(SAMPLES_DEFAULT, |samples| samples.0 as u32),

@@ -73,7 +73,11 @@ impl Run {
     /// Removes actions from the whole run for as long as it still reaches its violation, its anomaly, or a condition.
     pub fn shorten(&self, options: Option<Ts<ShortenOptions>>) -> Result<Ts<ShortenResult>> {
         let ShortenOptions { until, at_end, on_progress } = arguments::options(options)?;
-        let request = Request { run: self.session.borrow().recipe(), outcome: outcome(until, at_end)? };
+        let request = Request {
+            run: self.session.borrow().recipe(),
+            outcome: outcome(until, at_end)?,
+            aliases: self.aliases.borrow().clone(),
+        };
         let mut task = Shorten::start(catalogue(), request)?;
         drive(&mut task, on_progress.as_ref(), |own| Ok(to_js(&progress(own))?.into()))?;
         let report = task.report();

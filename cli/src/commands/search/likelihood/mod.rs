@@ -55,11 +55,11 @@ pub(crate) struct Likelihood {
 
 impl Likelihood {
     pub(in crate::commands) fn run(&self, console: &mut Console<'_>) -> Result<Status> {
-        let run = self.bad_run.open(console)?;
+        let (run, aliases) = self.bad_run.open(console)?;
         let horizon =
             self.horizon.map(|horizon| Time(horizon.as_micros().min(Time::NEVER.us().into()) as u64));
         let (outcome, later, samples) = (self.bad_run.outcome(), self.later, self.samples);
-        let request = Request { run: run.clone(), outcome, later, horizon, samples };
+        let request = Request { run: run.clone(), outcome, aliases, later, horizon, samples };
         let mut task = likelihood::Likelihood::start(catalogue(), request).map_err(explain)?;
         let partial = self.sample(&mut task, Monitor::start(console.environment, &self.time_limit));
         let result = task.report();

@@ -9,6 +9,7 @@ use super::table::Event;
 use crate::base::fingerprint::Fingerprint;
 use crate::base::id::NodeId;
 use crate::protocol::{Cell, Nodes, Protocol, Renaming};
+use crate::run::any_world::AnyWorld;
 use crate::world::{Handled, Local, NodeEvent, World};
 use std::sync::Arc;
 
@@ -158,6 +159,12 @@ impl<P: Protocol> Model for Typed<P> {
 
     fn timer_hash(&self, local: LocalId, timer: usize) -> u64 {
         Fingerprint::of(&self.locals[local as usize].timers[timer])
+    }
+
+    fn world_in(&mut self, state: &State) -> &dyn AnyWorld {
+        let locals = state.locals.iter().map(|id| &self.locals[*id as usize]);
+        self.sandbox.assume(locals, &self.ghosts[state.ghost as usize]);
+        &self.sandbox
     }
 
     fn workspace(&self) -> Box<Workspace> {

@@ -10,12 +10,14 @@ use super::measure::Disturbances;
 use super::meta::Meta;
 use super::refusal::Refusal;
 use super::so_far::SoFar;
+use super::vocabulary::Vocabulary;
 use crate::base::action::{Action, Command};
 use crate::base::id::{MessageId, NodeId};
 use crate::base::member::Member;
 use crate::base::quantity::{Milli, Unit};
 use crate::base::time::Time;
 use crate::kernel::{Flight, Kernel, StepLog};
+use crate::spec::value::Reads;
 use crate::view::figure::Figure;
 use crate::view::{AnomalyKind, CutLink, DiskState, Fact, GoalView, Idle, Lens, NodeView, Panel, PhaseTrack};
 use std::any::Any;
@@ -49,6 +51,10 @@ pub(crate) trait AnyWorld: Send + Sync {
     /// Describes the anomaly that the detector with this index finds in the last step, if any.
     fn detect_anomaly(&self, anomaly: usize, command: Option<&Command>) -> Option<String>;
     fn goals(&self) -> Vec<GoalView>;
+    fn vocabulary(&self) -> Vocabulary;
+    fn role_reads(&self) -> Reads;
+    /// Returns whether the state passes the test of the situation with this index.
+    fn is_in_situation(&self, situation: usize) -> bool;
     /// Returns the protocol's view of a node, with what the ghost adds.
     fn node_view(&self, node: NodeId, lens: &Lens) -> NodeView;
     /// Returns the label and the slot of each running timer of a node.
@@ -77,6 +83,8 @@ pub(crate) trait AnyWorld: Send + Sync {
     fn flight(&self, id: MessageId) -> Option<(&Flight, Vec<Fact>)>;
     fn next(&self) -> Option<Next>;
     fn fingerprint(&self) -> u64;
+    /// Returns the fingerprint of a node's state, or of its disk if it is crashed.
+    fn node_fingerprint(&self, node: NodeId) -> u64;
     /// Finds the message with this fingerprint among those in flight between two nodes.
     fn message_like(&self, from: NodeId, to: NodeId, fingerprint: u64) -> Option<MessageId>;
     /// Returns the index, among a node's running timers, of the one with this fingerprint.
@@ -116,6 +124,13 @@ impl dyn AnyWorld + '_ {
         }
         let messages = self.kernel().flights().count();
         Some(if messages == 0 { Idle::NothingPending } else { Idle::Held { messages } })
+    }
+
+    /// Returns whether an operation means itself under these parameters, as `counts` does not for a set.
+    pub(crate) fn accepts(&self, operation: u8) -> bool {
+        let defaults: Vec<u64> =
+            self.meta().operations[usize::from(operation)].args.iter().map(|arg| arg.default).collect();
+        self.translate(operation, &defaults).is_some_and(|(meant, _)| meant == operation)
     }
 
     /// Returns the directed links that are cut.

@@ -91,12 +91,21 @@ impl Timeline {
         Findings { properties: self.property_views(), anomalies: self.anomaly_views() }
     }
 
-    /// Returns whether a property has failed by the current step.
-    pub(crate) fn has_failed(&self, property: &str) -> bool {
+    /// Returns the step at which a property failed, if it has by the current one.
+    pub(crate) fn failure_step(&self, property: &str) -> Option<u64> {
         let mut all = self.properties.iter().zip(&self.current_branch().broken);
-        all.any(|((id, _), broken)| {
-            broken.as_ref().is_some_and(|broken| broken.step <= self.world.step() && *id == property)
-        })
+        let step = all.find_map(|((id, _), broken)| broken.as_ref().filter(|_| *id == property))?.step;
+        (step <= self.world.step()).then_some(step)
+    }
+
+    /// Returns the latest step up to the current one at which an anomaly began: of this kind, or else of any.
+    pub(crate) fn latest_anomaly(&self, kind: Option<AnomalyKind>) -> Option<u64> {
+        let all = self.current_branch().monitor.anomalies.iter().enumerate();
+        let latest =
+            all.filter_map(|(index, episodes)| Some((index, begun_by(episodes, self.world.step()).last()?)));
+        let wanted =
+            latest.filter(|(index, _)| kind.is_none_or(|kind| self.world.anomalies()[*index].0 == kind));
+        wanted.map(|(_, episode)| episode.start.step).max()
     }
 
     fn property_views(&self) -> Vec<PropertyView> {
@@ -124,7 +133,7 @@ impl Timeline {
     }
 
     /// Returns the anomalies up to the current step, in the order of their first occurrence.
-    pub(crate) fn anomaly_views(&self) -> Vec<AnomalyView> {
+    fn anomaly_views(&self) -> Vec<AnomalyView> {
         let recorded = self.world.anomalies().into_iter().zip(&self.current_branch().monitor.anomalies);
         let view = |((kind, note), episodes): ((AnomalyKind, &'static str), &Vec<Episode>)| {
             let episodes = begun_by(episodes, self.world.step());

@@ -3,7 +3,9 @@
 use super::Timeline;
 use crate::base::id::{MessageId, NodeId};
 use crate::base::member::Member;
-use crate::view::MarkKind;
+use crate::kernel::trace::Why;
+use crate::run::session::Session;
+use crate::view::{Lens, MarkKind, NodeView, Status};
 
 #[doc(hidden)]
 impl Timeline {
@@ -23,6 +25,36 @@ impl Timeline {
         let mut flights: Vec<_> = flights.map(|(_, own)| (own.id, (own.from, own.to, own.kind))).collect();
         flights.sort_unstable_by_key(|(id, _)| id.0);
         flights
+    }
+
+    /// Returns a separate timeline that is being opened from this run up to its current step. It stands at step 0.
+    pub fn replay(&self) -> Self {
+        Self::new(&self.recipe_here(), self.params.clone(), self.before(0).snapshot())
+    }
+
+    /// Returns the node whose state the current step may have changed.
+    pub fn actor(&self) -> Option<NodeId> {
+        self.any_world().actor()
+    }
+
+    /// Returns whether the system accepts an operation under the run's parameters.
+    pub fn accepts(&self, operation: u8) -> bool {
+        self.any_world().accepts(operation)
+    }
+
+    /// Returns the rules that fired in the current step.
+    pub fn fired_rules(&self) -> &[Why] {
+        &self.any_world().log().whys
+    }
+
+    /// Returns a node's status, and its view without panels.
+    pub fn summary(&self, node: NodeId) -> (Status, NodeView) {
+        (self.any_world().kernel().status(node), self.any_world().node_view(node, &Lens::BARE))
+    }
+
+    /// Returns a hash of a node's state, as the model checker tells states apart.
+    pub fn node_fingerprint(&self, node: NodeId) -> u64 {
+        self.any_world().node_fingerprint(node)
     }
 
     /// Returns whether the current step has a mark of this kind.

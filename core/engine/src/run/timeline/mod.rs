@@ -3,6 +3,7 @@
 //! A timeline holds the current world and, for each branch, its commands and a bounded number of checkpoints. To seek, it
 //! restores the last checkpoint before the target and replays the recipe from there. No step is ever undone.
 
+mod answers;
 mod branch;
 mod events;
 mod excerpt;
@@ -28,6 +29,7 @@ mod store;
 
 pub use crate::run::refusal::Refusal;
 pub use crate::view::{Event, GaugeView, Heard};
+pub(crate) use answers::Answers;
 pub use branch::{CHECKPOINT_BYTES_MAX, CHECKPOINTS_MAX, MARKS_MAX};
 pub use restore::Graft;
 pub use store::TRACED_STEPS_MAX;

@@ -1,75 +1,104 @@
 //! Tests a condition on everything that the model checker reaches.
 //!
-//! The checker's states are not runs, and a condition reads a run. So each transition is replayed on a session.
+//! A condition on the nodes alone is tested on the checker's states. Any other reads a run, so each transition is replayed.
 
-use super::{FaultKind, FindQuery, NoProof};
-use crate::explore::{Bounds, Ending, Move, MoveKind};
-use crate::protocol::Meta;
-use crate::protocol::OperationKind;
+use super::{FaultKind, FindOptions, FindQuery, NoProof};
+use crate::action::Command;
+use crate::explore::{Bounds, Ending, Move};
 use crate::recipe::Recipe;
-use crate::registry::Entry;
-use crate::registry::OpenError;
-use crate::script::Predicate;
+use crate::registry::{Entry, OpenError};
+use crate::script::{Evaluator, Predicate};
 use crate::session::Session;
-use playground_engine::internal::Dependence;
-use playground_engine::internal::{Enumeration, Wanted};
+use crate::view::{Lens, Status};
+use playground_engine::internal::{Dependence, Enumeration, ExtraOperations, Question, Transitions, Wanted};
+
+/// The most states that one call expands.
+const SLICE_STATES: u32 = 64;
 
 /// The result of [`Exhaustive::advance`].
 pub(super) enum Step {
     Continues,
-    /// The condition holds at the session's current step.
-    Reached,
+    /// The condition holds at the last step of this run.
+    Reached(Recipe),
     /// The search has ended. Holds the reason if that is no proof.
     Ended(Option<NoProof>),
 }
 
 pub(super) struct Exhaustive {
     enumeration: Box<dyn Enumeration>,
-    dependence: Dependence,
-    /// The step at which the search begins.
+    /// The run up to the checker's first state, and that state's step.
+    session: Box<dyn Session>,
     from: u64,
-    faults_max: usize,
+    /// The condition at that step.
+    evaluator: Evaluator,
+    /// Whether every transition that is listed is expected to reach the condition.
+    is_selective: bool,
     has_skipped_paths: bool,
-    /// Whether the model checker covers every fault and operation that the query allows.
-    is_modelled: bool,
+    /// Why even a complete search is no proof of this question, if that is known beforehand.
+    gap: Option<NoProof>,
 }
 
 impl Exhaustive {
     pub(super) fn new(
         entry: &Entry,
         start: &Recipe,
-        query: &FindQuery,
+        (query, options): (&FindQuery, &FindOptions),
         predicate: &Predicate,
     ) -> Result<Self, OpenError> {
-        let dependence = predicate.dependence();
+        let mut session = entry.open(start)?;
+        let frame = session.frame(&Lens::BARE);
+        // Repairs are free, and to the nodes a cut or a pause is only messages that come late or never.
+        let paused = frame
+            .nodes
+            .iter()
+            .filter(|node| node.status == Status::Paused)
+            .map(|node| Command::Resume(node.id));
+        let mut repairs = paused.chain((!frame.cuts.is_empty()).then_some(Command::HealAll));
+        let is_repaired = repairs.all(|repair| session.command(repair).is_ok());
+        let (dependence, evaluator) = (predicate.dependence(), predicate.evaluator(&*session, start.length));
         let wanted = match dependence {
-            Dependence::Nodes | Dependence::Network => Wanted::ToNewStates,
-            Dependence::Violation => Wanted::ToViolations,
-            Dependence::Event | Dependence::Faults | Dependence::History => Wanted::All,
+            _ if predicate.is_failure() => Wanted::ToViolations,
+            Dependence::Nodes | Dependence::FreeText => Wanted::ToStatesWhere(Box::new(evaluator.clone())),
+            _ => Wanted::All,
         };
-        // To the nodes, a lost message is one that is delayed for ever.
-        let drops = if matches!(dependence, Dependence::Network | Dependence::History) {
-            query.budget_of(FaultKind::Drop)
-        } else {
-            0
-        };
+        let is_selective = !matches!(wanted, Wanted::All);
         let bounds = Bounds {
             states_max: query.states,
-            drops: Some(drops),
+            // Only a condition on the network itself can tell a lost message from a late one.
+            drops: Some(if dependence == Dependence::Faults { query.budget_of(FaultKind::Drop) } else { 0 }),
             duplicates: query.budget_of(FaultKind::Copy),
             crashes: query.budget_of(FaultKind::Crash),
             commands: query.operations,
             timers: Some(query.timers),
             ..Bounds::default()
         };
-        let enumeration = entry.enumerate(start, bounds, wanted)?;
+        let operations =
+            ExtraOperations { every: true, settings: options.settings, values: predicate.named_values() };
+        let enumeration = entry.enumerate(
+            &session.recipe_here(),
+            bounds,
+            Question { wanted, faults: query.faults, operations },
+        )?;
+        // A Byzantine node may also become honest again.
+        let may_lie = !entry.meta.behaviours.is_empty()
+            && (query.budget_of(FaultKind::Byzantine) > 0
+                || frame.nodes.iter().any(|node| node.behaviour.is_some()));
+        let gap = match dependence {
+            Dependence::History => Some(NoProof::History),
+            Dependence::FreeText => Some(NoProof::UnknownLabel),
+            Dependence::Faults => Some(NoProof::Unmodelled),
+            _ if query.budget_of(FaultKind::Disk) > 0 => Some(NoProof::Disks),
+            _ if may_lie || !is_repaired => Some(NoProof::Unmodelled),
+            Dependence::Nodes | Dependence::Violation | Dependence::Event => None,
+        };
         Ok(Self {
             enumeration,
-            dependence,
-            from: start.length,
-            faults_max: query.faults.into(),
+            from: session.present(),
+            session,
+            evaluator,
+            is_selective,
             has_skipped_paths: false,
-            is_modelled: is_modelled(entry.meta, query, dependence),
+            gap,
         })
     }
 
@@ -77,74 +106,53 @@ impl Exhaustive {
         self.enumeration.progress().distinct
     }
 
-    /// Expands one state. `session` must hold the start of the search.
-    pub(super) fn advance(&mut self, session: &mut dyn Session, predicate: &Predicate) -> Step {
-        let Some(transitions) = self.enumeration.expand_next() else {
-            return self
-                .enumeration
-                .progress()
-                .ended
-                .map_or(Step::Continues, |ending| Step::Ended(self.gap(ending)));
-        };
-        // Crashes, drops and duplicates have a budget each in the model checker, but share the query's.
-        let is_fault = |own: &&Move| {
-            matches!(
-                own.kind,
-                MoveKind::Crash(_) | MoveKind::Drop { .. } | MoveKind::Deliver { kept: true, .. }
-            )
-        };
-        let faults = transitions.path.iter().filter(is_fault).count();
-        session.timeline_mut().rewind(self.from);
-        if session.timeline_mut().follow_without_time(&transitions.path).is_err() {
-            self.has_skipped_paths = true;
-            return Step::Continues;
+    /// Expands a few states.
+    pub(super) fn advance(&mut self) -> Step {
+        if let Some(transitions) = (0..SLICE_STATES).find_map(|_| self.enumeration.expand_next()) {
+            return self.replay(&transitions).map_or(Step::Continues, Step::Reached);
         }
-        let parent = session.present();
-        for last in
-            transitions.moves.iter().filter(|own| faults + usize::from(is_fault(own)) <= self.faults_max)
-        {
-            if session.present() > parent {
-                session.timeline_mut().rewind(parent);
+        self.enumeration.progress().ended.map_or(Step::Continues, |ending| Step::Ended(self.gap(ending)))
+    }
+
+    /// Plays each transition after its path, and returns the first run that reaches the condition.
+    fn replay(&mut self, Transitions { path, moves }: &Transitions) -> Option<Recipe> {
+        self.session.timeline_mut().rewind(self.from);
+        let mut evaluator = self.evaluator.clone();
+        for own in path {
+            if self.follow(own, &mut evaluator)? {
+                return Some(self.session.recipe_here());
             }
-            let is_possible = session.timeline_mut().follow_without_time(std::slice::from_ref(last)).is_ok();
-            if is_possible && predicate.holds(session, self.from) {
-                return Step::Reached;
+        }
+        let parent = self.session.present();
+        for last in moves {
+            if self.session.present() > parent {
+                self.session.timeline_mut().rewind(parent);
+            }
+            if self.follow(last, &mut evaluator.clone()) == Some(true) {
+                return Some(self.session.recipe_here());
             }
             // The model checker does not go on after a violation, also that of another property.
-            self.has_skipped_paths |= !is_possible || self.dependence == Dependence::Violation;
+            self.has_skipped_paths |= self.is_selective;
         }
-        Step::Continues
+        None
+    }
+
+    /// Makes a move, and returns whether the condition then holds; `None` if a run cannot make the move.
+    fn follow(&mut self, own: &Move, evaluator: &mut Evaluator) -> Option<bool> {
+        let is_possible = self.session.timeline_mut().follow_without_time(std::slice::from_ref(own)).is_ok();
+        self.has_skipped_paths |= !is_possible;
+        is_possible.then(|| evaluator.observe(&*self.session))
+    }
+
+    /// Returns why even a complete search would be no proof, as far as that is known by now.
+    pub(super) fn known_gap(&self) -> Option<NoProof> {
+        self.gap.or_else(|| NoProof::of_omissions(self.enumeration.omissions()))
     }
 
     fn gap(&self, ending: Ending) -> Option<NoProof> {
-        let omissions = self.enumeration.omissions();
-        match () {
-            () if ending != Ending::Complete => Some(NoProof::States),
-            () if self.enumeration.progress().transitions == 0 => Some(NoProof::NoEvents),
-            () if self.dependence == Dependence::History => Some(NoProof::History),
-            () if omissions.clocks => Some(NoProof::Clocks),
-            () if !self.is_modelled => Some(NoProof::Unmodelled),
-            () if self.has_skipped_paths => Some(NoProof::SkippedPaths),
-            () if omissions.choices => Some(NoProof::SkippedChoices),
-            () if omissions.operations || omissions.disks => Some(NoProof::Unmodelled),
-            () => None,
-        }
+        (self.known_gap())
+            .or_else(|| (ending != Ending::Complete).then_some(NoProof::States))
+            .or_else(|| (self.enumeration.progress().transitions == 0).then_some(NoProof::NoEvents))
+            .or_else(|| self.has_skipped_paths.then_some(NoProof::SkippedPaths))
     }
-}
-
-/// Returns whether the model checker covers what a query allows.
-///
-/// To the nodes, a cut, a pause or a delay is messages that come late or never. For a protocol that reads no clock, a wrong clock
-/// is timers that fire in another order.
-fn is_modelled(meta: &Meta, query: &FindQuery, dependence: Dependence) -> bool {
-    let may_lie = !meta.behaviours.is_empty() && query.budget_of(FaultKind::Byzantine) > 0;
-    let only_steers =
-        !meta.operations.is_empty() && meta.operations.iter().all(|spec| spec.kind == OperationKind::Steer);
-    let sees_faults = match dependence {
-        Dependence::Faults => true,
-        // One cut can lose more messages than the budget of drops.
-        Dependence::Network => query.budget_of(FaultKind::Cut) > 0,
-        _ => false,
-    };
-    !(may_lie || sees_faults || only_steers && query.operations > 0)
 }

@@ -1,25 +1,36 @@
-//! Finds a run that reaches a condition: random runs first, because they are natural to read, then the model checker.
+//! Finds a run that reaches a condition: random runs first, because they are natural to read, then the model checker, and then
+//! perhaps random runs beyond the query's bounds.
 
+mod corpus;
+mod coverage;
 mod exhaustive;
+mod options;
 mod query;
 mod random_run;
+mod sampling;
 mod signature;
+mod swarm;
 mod verdict;
 
+pub use options::{FindOptions, Widening};
 pub use query::{FaultKind, FindQuery};
 pub use verdict::{FindVerdict, Found, NoProof};
 
 use super::error::{SearchError, at_most};
 use super::outcome::Outcome;
 use super::shorten::Shortener;
+use crate::explore::Job;
 use crate::recipe::Recipe;
 use crate::registry::Entry;
 use crate::script::{Aliases, Predicate};
 use crate::session::Session;
 use exhaustive::{Exhaustive, Step};
+use sampling::Sampling;
 use serde::{Deserialize, Serialize};
 use signature::signature;
 
+/// The parameter that holds the size of a cluster, and its value in a smaller one.
+const SMALL_CLUSTER: (&str, u64) = ("n", 3);
 /// Maximum of [`FindQuery::states`], which caps the memory of a search.
 pub const STATES_MAX: u64 = 5_000_000;
 /// Maximum of [`FindQuery::steps`].
@@ -35,6 +46,10 @@ pub struct FindProgress {
     pub runs: u32,
     /// The number of states that the model checker has found.
     pub states: u64,
+    /// The most random runs that the search will play: those of the query, and those beyond its bounds once they have begun.
+    pub runs_max: u32,
+    /// The most states that the model checker will find.
+    pub states_max: u64,
 }
 
 /// What a [`Finder`] is doing.
@@ -50,22 +65,33 @@ pub enum FindPhase {
     Done,
 }
 
-/// Searches the continuations of a run. Equal queries give equal answers.
+/// Searches the continuations of a run. Equal queries give equal answers, on any number of threads.
 pub struct Finder {
     entry: Entry,
     query: FindQuery,
-    /// The run to continue.
-    start: Recipe,
-    session: Box<dyn Session>,
-    predicate: Predicate,
+    options: FindOptions,
+    /// Whether the system has operations that change a setting.
+    has_settings: bool,
+    /// The step at which the search begins.
+    since: u64,
+    /// The cluster of the question, and perhaps a smaller one.
+    clusters: Vec<Cluster>,
     runs: u32,
+    /// The number of rounds of random runs that were begun.
+    rounds: usize,
     exhaustive: Option<Exhaustive>,
+    /// Once the model checker has ended: why that is no proof, if it is none.
+    checked: Option<Option<NoProof>>,
     shortener: Option<Shortener>,
-    /// Whether the labels in the condition have existed at the start, or at the end of a random run.
-    has_seen_labels: bool,
     /// The signatures of the answers so far.
     answers: Vec<u64>,
     verdict: Option<FindVerdict>,
+}
+
+/// The question for one size of cluster.
+struct Cluster {
+    predicate: Predicate,
+    sampling: Sampling,
 }
 
 impl Finder {
@@ -87,24 +113,55 @@ impl Finder {
         query: FindQuery,
         aliases: &Aliases,
     ) -> Result<Self, SearchError> {
+        Self::with_options(entry, start, query, aliases, FindOptions::default())
+    }
+
+    /// Like [`Finder::with_aliases`], with options.
+    ///
+    /// # Errors
+    /// See [`Finder::new`].
+    pub fn with_options(
+        entry: &Entry,
+        start: &Recipe,
+        query: FindQuery,
+        aliases: &Aliases,
+        options: FindOptions,
+    ) -> Result<Self, SearchError> {
         at_most(query.states, STATES_MAX, "states")?;
         at_most(query.steps, STEPS_MAX, "steps in a random run")?;
-        let session = entry.open(start)?;
-        let (start, predicate) =
-            (session.recipe_here(), Predicate::parse_with(&*session, &query.condition, aliases)?);
-        if predicate.holds(&*session, start.length) {
-            return Err(SearchError::AlreadyTrue(start.length));
-        }
-        let exhaustive =
-            (query.states > 0).then(|| Exhaustive::new(entry, &start, &query, &predicate)).transpose()?;
+        let options = FindOptions { shards: options.shards.max(1), ..options };
+        let cluster = |start: &Recipe| {
+            let session = entry.open(start)?;
+            let predicate = Predicate::parse_with(&*session, &query.condition, aliases)?;
+            if predicate.holds(&*session, session.present()) {
+                return Err(SearchError::AlreadyTrue(session.present()));
+            }
+            let sampling = Sampling::new(&*session, &predicate, &query, &options);
+            Ok((session.recipe_here(), Cluster { predicate, sampling }))
+        };
+        let (start, own) = cluster(start)?;
+        let may_shrink = options.widening.is_some_and(|own| own.cluster) && *aliases == Aliases::default();
+        // The condition may name a node that a smaller cluster lacks.
+        let small = smaller(entry, &start).filter(|_| may_shrink).and_then(|start| cluster(&start).ok());
+        let is_checked = query.states > 0 && options.shard == 0;
+        let exhaustive = is_checked
+            .then(|| Exhaustive::new(entry, &start, (&query, &options), &own.predicate))
+            .transpose()?;
+        let may_grow = small.is_some() || options.widening.is_some_and(|own| own.faults || own.operations);
         Ok(Self {
-            has_seen_labels: predicate.unknown_label(&*session).is_none(),
             entry: *entry,
+            options: FindOptions { widening: options.widening.filter(|_| may_grow), ..options },
             query,
-            start,
-            session,
-            predicate,
+            has_settings: !entry
+                .open(&Recipe { commands: vec![], length: 0, ..start.clone() })?
+                .vocabulary()
+                .settings
+                .is_empty(),
+            since: start.length,
+            clusters: [own].into_iter().chain(small.map(|(_, cluster)| cluster)).collect(),
             runs: 0,
+            rounds: 0,
+            checked: exhaustive.is_none().then_some(Some(NoProof::OnlySampled)),
             exhaustive,
             shortener: None,
             answers: vec![],
@@ -112,58 +169,94 @@ impl Finder {
         })
     }
 
-    /// Plays one random run, expands one state, or makes one attempt to shorten. Returns `false` once there is a verdict.
+    /// Plays one random run, expands a few states, or makes one attempt to shorten. Returns `false` once there is a verdict.
     pub fn advance(&mut self) -> bool {
-        if self.verdict.is_some() {
-            return false;
-        }
-        if let Some(mut shortener) = self.shortener.take() {
-            if shortener.advance() {
-                self.shortener = Some(shortener);
-            } else {
-                self.answer(shortener.best().recipe);
-            }
-        } else if self.runs < self.query.runs {
-            self.session.timeline_mut().rewind(self.start.length);
-            self.runs += 1;
-            if random_run::play(&mut *self.session, &self.query, &self.predicate, self.runs - 1) {
-                self.shorten();
-            }
-            self.has_seen_labels =
-                self.has_seen_labels || self.predicate.unknown_label(&*self.session).is_none();
+        self.advance_with(&mut Sampling::play_one)
+    }
+
+    /// Like [`Finder::advance`], but plays a round of random runs on several threads. `run_jobs` must run the jobs, in parallel if
+    /// it can, and return when all are done.
+    pub fn advance_on(&mut self, threads: usize, run_jobs: &dyn Fn(Vec<Job<'_>>)) -> bool {
+        if threads < 2 {
+            self.advance()
         } else {
-            match self.exhaustive.as_mut().map(|own| own.advance(&mut *self.session, &self.predicate)) {
-                Some(Step::Continues) => {}
-                Some(Step::Reached) => self.shorten(),
-                _ if !self.answers.is_empty() => self.verdict = Some(FindVerdict::NotFound(NoProof::NoOther)),
-                _ if !self.has_seen_labels => {
-                    self.verdict = Some(FindVerdict::NotFound(NoProof::UnknownLabel))
+            self.advance_with(&mut |own| own.play_round(threads, run_jobs))
+        }
+    }
+
+    fn advance_with(&mut self, play: &mut dyn FnMut(&mut Sampling) -> (u32, Option<Recipe>)) -> bool {
+        match self.progress().phase {
+            FindPhase::Done => {}
+            FindPhase::Shortening => {
+                if let Some(shortener) = self.shortener.take_if(|shortener| !shortener.advance()) {
+                    self.answer(shortener.best().recipe);
                 }
-                Some(Step::Ended(gap)) => {
-                    self.verdict = Some(gap.map_or(FindVerdict::Impossible, FindVerdict::NotFound))
-                }
-                None => self.verdict = Some(FindVerdict::NotFound(NoProof::OnlySampled)),
             }
+            FindPhase::Checking => match self.exhaustive.as_mut().map(Exhaustive::advance) {
+                Some(Step::Reached(recipe)) => self.shorten(&recipe, 0),
+                Some(Step::Ended(gap)) => self.checked = Some(gap),
+                Some(Step::Continues) | None => {}
+            },
+            FindPhase::Sampling if self.runs < self.runs_max() => {
+                let cluster = self.busy_cluster();
+                let (runs, reached) = play(&mut self.clusters[cluster].sampling);
+                self.runs += runs;
+                reached.iter().for_each(|recipe| self.shorten(recipe, cluster));
+            }
+            FindPhase::Sampling => self.verdict = Some(self.verdict_without_a_run()),
         }
         self.verdict.is_none()
+    }
+
+    /// Returns this shard's part of a number of runs.
+    fn share_of(&self, runs: u32) -> u32 {
+        runs.saturating_sub(self.options.shard).div_ceil(self.options.shards)
+    }
+
+    fn runs_max(&self) -> u32 {
+        let own = self.share_of(self.query.runs);
+        let wider = self.options.widening.filter(|_| self.runs >= own && self.checked.is_some());
+        own.saturating_add(wider.map_or(0, |wider| self.share_of(wider.runs)))
+    }
+
+    /// Returns the cluster that has a round under way, and begins one if none has. The wider search takes the clusters in turn.
+    fn busy_cluster(&mut self) -> usize {
+        self.clusters.iter().position(|own| own.sampling.is_busy()).unwrap_or_else(|| {
+            let is_wider = self.runs >= self.share_of(self.query.runs);
+            let (index, left) =
+                (if is_wider { self.rounds % self.clusters.len() } else { 0 }, self.runs_max() - self.runs);
+            self.clusters[index].sampling.plan((self.runs, left), is_wider, &self.query, &self.options);
+            self.rounds += 1;
+            index
+        })
+    }
+
+    fn verdict_without_a_run(&self) -> FindVerdict {
+        match self.checked {
+            _ if !self.answers.is_empty() => FindVerdict::NotFound(NoProof::NoOther),
+            Some(None) => FindVerdict::Impossible,
+            Some(Some(gap)) => FindVerdict::NotFound(gap),
+            None => FindVerdict::NotFound(NoProof::Unfinished),
+        }
     }
 
     fn open(&self, recipe: &Recipe) -> Box<dyn Session> {
         self.entry.open(recipe).expect("the search has played this run")
     }
 
-    /// Starts to shorten the session's run.
-    fn shorten(&mut self) {
-        let (found, outcome) = (self.open(&self.session.recipe_here()), Outcome::ever(&self.query.condition));
-        self.shortener = Some(Shortener::resume(found, self.start.length, outcome, self.predicate.clone()));
+    /// Starts to shorten a run of a cluster.
+    fn shorten(&mut self, recipe: &Recipe, cluster: usize) {
+        let (outcome, predicate) =
+            (Outcome::ever(&self.query.condition), self.clusters[cluster].predicate.clone());
+        self.shortener = Some(Shortener::resume(self.open(recipe), self.since, outcome, predicate));
     }
 
     /// Makes a run the verdict, unless it is like an earlier one.
     fn answer(&mut self, recipe: Recipe) {
-        let signature = signature(&mut *self.open(&recipe), self.start.length);
+        let signature = signature(&mut *self.open(&recipe), self.since);
         if !self.answers.contains(&signature) {
             self.answers.push(signature);
-            self.verdict = Some(FindVerdict::Found(Found::of(recipe, self.start.length)));
+            self.verdict = Some(FindVerdict::Found(Found::of(recipe, self.since)));
         }
     }
 
@@ -177,12 +270,16 @@ impl Finder {
         let phase = match () {
             () if self.verdict.is_some() => FindPhase::Done,
             () if self.shortener.is_some() => FindPhase::Shortening,
-            () if self.runs < self.query.runs => FindPhase::Sampling,
-            () => FindPhase::Checking,
+            () if self.runs >= self.share_of(self.query.runs) && self.checked.is_none() => {
+                FindPhase::Checking
+            }
+            () => FindPhase::Sampling,
         };
         FindProgress {
             phase,
             runs: self.runs,
+            runs_max: self.runs_max(),
+            states_max: self.query.states,
             states: self.exhaustive.as_ref().map_or(0, Exhaustive::states),
         }
     }
@@ -190,6 +287,11 @@ impl Finder {
     /// Returns the verdict. Before the search has ended, that is [`NoProof::Unfinished`].
     pub fn verdict(&self) -> FindVerdict {
         self.verdict.clone().unwrap_or(FindVerdict::NotFound(NoProof::Unfinished))
+    }
+
+    /// Returns whether the search can still end in a proof, given enough states.
+    pub fn may_prove(&self) -> bool {
+        self.exhaustive.as_ref().is_some_and(|own| own.known_gap().is_none())
     }
 
     /// Searches until there is a verdict, and returns it.
@@ -200,16 +302,35 @@ impl Finder {
 
     /// Describes what [`FindVerdict::Impossible`] covers, in whole sentences.
     pub fn proof_bounds(&self) -> String {
-        let FindQuery { operations, timers, .. } = self.query;
+        let FindQuery { faults, operations, timers, .. } = self.query;
         let counted =
             |count: u8, one: &str, many: &str| format!("{count} {}", if count == 1 { one } else { many });
+        let faults = match [FaultKind::Crash, FaultKind::Copy].map(|kind| self.query.budget_of(kind) > 0) {
+            [true, true] => {
+                format!("at most {}", counted(faults, "crash or duplicate", "crashes or duplicates"))
+            }
+            [true, false] => format!("no duplicates, at most {}", counted(faults, "crash", "crashes")),
+            [false, true] => format!("no crashes, at most {}", counted(faults, "duplicate", "duplicates")),
+            [false, false] => "no crashes or duplicates, at most".into(),
+        };
+        let comma = if faults.ends_with("most") { "" } else { "," };
+        let has_settings = operations > 0 && !self.options.settings && self.has_settings;
         format!(
-            "The model checker tried every order, delay and loss of messages, with at most {}, {}, {} and {}. Its operations are \
-             each node's first kind of read and of write. A run with more timeouts may still reach the condition.",
-            counted(self.query.budget_of(FaultKind::Copy), "duplicate", "duplicates"),
-            counted(self.query.budget_of(FaultKind::Crash), "crash", "crashes"),
+            "The model checker tried every order, delay and loss of messages, with {faults}{comma} {} and {}.{} A run with more \
+             timeouts may still reach the condition.",
             counted(operations, "operation", "operations"),
             counted(timers, "timeout", "timeouts"),
+            if has_settings { " No operation changed a setting." } else { "" },
         )
     }
+}
+
+/// Returns a start with a smaller cluster, if it is at step 0 and has the default size.
+fn smaller(entry: &Entry, start: &Recipe) -> Option<Recipe> {
+    let (id, size) = SMALL_CLUSTER;
+    let spec = entry.meta.params.iter().find(|spec| spec.id == id)?;
+    let is_free = start.length == 0 && start.params.iter().all(|(own, _)| own != id);
+    let params = [(id.to_owned(), size)].into_iter().chain(start.params.iter().cloned()).collect();
+    (is_free && (spec.bounds().0..spec.default_value()).contains(&size))
+        .then(|| Recipe { params, ..start.clone() })
 }

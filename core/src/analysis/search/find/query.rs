@@ -64,10 +64,17 @@ pub enum FaultKind {
     Clock,
     /// A server becomes Byzantine, if its protocol has such behaviours.
     Byzantine,
+    /// A disk is wiped, forgets writes or hangs. Most protocols assume that this never happens.
+    Disk,
 }
 
 impl FaultKind {
-    /// All kinds.
+    /// All kinds, also [`FaultKind::Disk`].
+    pub fn every() -> impl Iterator<Item = Self> {
+        Self::ALL.into_iter().chain([Self::Disk])
+    }
+
+    /// The kinds that a search uses by default: all but [`FaultKind::Disk`].
     pub const ALL: [Self; 8] = [
         Self::Crash,
         Self::Cut,
@@ -90,6 +97,7 @@ impl FaultKind {
             Self::Copy => "copy",
             Self::Clock => "clock",
             Self::Byzantine => "byzantine",
+            Self::Disk => "disk",
         }
     }
 }

@@ -1,144 +1,303 @@
-//! A random continuation of a run within a budget of faults and operations.
+//! One random continuation of a run, within a budget of faults and operations.
 
-use super::{FaultKind, FindQuery};
+use super::FaultKind;
+use super::corpus::{Checkpoint, Corpus, Novelty, Spent};
+use super::coverage::{Coverage, Feature};
+use super::swarm::{Swarm, bad_links};
 use crate::action::Command;
 use crate::analysis::faults::{Draw, Generator, is_leading, nodes_where};
-use crate::script::Predicate;
-use crate::session::Session;
-use crate::view::{Frame, Lens, MarkKind, MemberKind, Status};
+use crate::id::NodeId;
+use crate::recipe::Recipe;
+use crate::script::Evaluator;
+use crate::session::{Forecast, Session};
+use crate::timeline::Timeline;
+use crate::view::{Lens, MarkKind, MemberKind, Status};
 use playground_engine::internal::Stream;
+use std::collections::BTreeSet;
+use std::sync::Arc;
 
-#[derive(Clone, Copy)]
-enum Kind {
+/// The most steps that a run waits for something notable before an action.
+const WAIT_STEPS_MAX: u64 = 200;
+/// An operation is drawn this many times, and the first that would have an effect is taken.
+const OPERATION_DRAWS: usize = 4;
+
+/// What all random runs from one start share.
+pub(super) struct Setting {
+    /// The step at which the search begins.
+    pub(super) since: u64,
+    /// The last step to run to.
+    pub(super) last: u64,
+    /// The indices of the operations that may be used.
+    pub(super) operations: Vec<u8>,
+    /// The values that the condition names.
+    pub(super) values: Vec<String>,
+}
+
+/// What distinguishes one random run.
+pub(super) struct Plan {
+    /// The seed. Run 0 is the run as it would go on by itself.
+    pub(super) number: u64,
+    pub(super) budget: Spent,
+    pub(super) kinds: Arc<[FaultKind]>,
+    /// Whether it may fire timers early, and make all links slow or lossy.
+    pub(super) is_wider: bool,
+    /// The step of an earlier run to continue from; `None` for the start.
+    pub(super) parent: Option<Checkpoint>,
+}
+
+/// The result of a random run.
+pub(super) enum Played {
+    /// The condition holds at this run's last step.
+    Reached(Recipe),
+    /// The run's commands after the start, and what it has reached that the corpus lacked.
+    Missed(Arc<[(u64, Command)]>, Vec<Novelty>),
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum Action {
     Fault,
     Operation,
     Repair,
 }
 
-/// Plays random run `number` from the session's head, and returns whether it has reached the condition. Run 0 is the run as it
-/// would go on by itself.
-pub(super) fn play(session: &mut dyn Session, query: &FindQuery, predicate: &Predicate, number: u32) -> bool {
-    let since = session.present();
-    let mut run = RandomRun {
-        session,
-        predicate,
-        kinds: &query.kinds,
-        since,
-        last: since + query.steps,
-        random: Stream::new(number.into(), 0xf1_0d00),
-        operations: 0,
-    };
-    let is_manual = run.session.timeline().holds_messages();
-    let mut first = is_manual
-        .then_some(Command::Manual(false))
-        .into_iter()
-        .chain((number > 0).then(|| Command::reseed(number.into())));
-    if first.any(|command| run.apply(command)) {
-        return true;
+/// Plays a run on a timeline that holds the start of the search. `evaluator` has observed that start.
+pub(super) fn play(
+    timeline: &mut Timeline,
+    setting: &Setting,
+    mut evaluator: Evaluator,
+    corpus: &Corpus,
+    plan: &Plan,
+) -> Played {
+    timeline.rewind(setting.since);
+    if let Some(parent) = &plan.parent {
+        follow(timeline, &mut evaluator, parent);
     }
-    let kinds = if number == 0 { vec![] } else { run.plan(query) };
-    kinds.into_iter().any(|kind| run.pause() || run.act(kind)) || run.run_on(u64::MAX, |_| false)
+    let mut random = Stream::new(plan.number, 0xf1_0d00);
+    let specs = timeline.meta().operations;
+    let mut run = RandomRun {
+        swarm: Swarm::draw(&mut random, &plan.kinds, plan.is_wider, (&setting.operations, specs)),
+        coverage: Coverage::new(timeline),
+        spent: plan.parent.as_ref().map(|parent| parent.spent).unwrap_or_default(),
+        last_new_step: timeline.present(),
+        features: BTreeSet::new(),
+        novelties: vec![],
+        notable_steps: 0,
+        victim: plan.parent.as_ref().and_then(|parent| {
+            parent
+                .commands
+                .iter()
+                .filter(|(step, _)| *step < parent.step)
+                .rev()
+                .find_map(|(_, command)| victim_of(command))
+        }),
+        timeline,
+        setting,
+        evaluator,
+        corpus,
+        plan,
+        random,
+    };
+    let is_reached = run.play();
+    let mut recipe = run.timeline.recipe_here();
+    if is_reached {
+        return Played::Reached(recipe);
+    }
+    recipe.commands.retain(|(step, _)| *step >= setting.since);
+    Played::Missed(recipe.commands.into(), run.novelties)
+}
+
+/// Repeats an earlier run up to a checkpoint.
+fn follow(timeline: &mut Timeline, evaluator: &mut Evaluator, checkpoint: &Checkpoint) {
+    let mut commands = checkpoint.commands.iter().peekable();
+    while timeline.present() < checkpoint.step {
+        let has_stepped = match commands.next_if(|(step, _)| *step == timeline.present()) {
+            Some((_, command)) => timeline.command(command.clone()).is_ok(),
+            None => timeline.step(),
+        };
+        assert!(has_stepped, "the search has played this run");
+        evaluator.observe(timeline);
+    }
 }
 
 /// Each method that takes steps returns whether the condition holds after one of them, and stops there.
 struct RandomRun<'a> {
-    session: &'a mut dyn Session,
-    predicate: &'a Predicate,
-    kinds: &'a [FaultKind],
-    since: u64,
-    /// The last step to run to.
-    last: u64,
+    timeline: &'a mut Timeline,
+    setting: &'a Setting,
+    evaluator: Evaluator,
+    corpus: &'a Corpus,
+    plan: &'a Plan,
     random: Stream,
-    /// The number of operations so far.
-    operations: u64,
+    swarm: Swarm,
+    spent: Spent,
+    coverage: Coverage,
+    /// The features of this run so far, and the last step that added one.
+    features: BTreeSet<Feature>,
+    last_new_step: u64,
+    /// The number of steps that had a feature.
+    notable_steps: u64,
+    novelties: Vec<Novelty>,
+    /// The node that the last fault has hit. Many failures need several actions at one node.
+    victim: Option<NodeId>,
 }
 
 impl RandomRun<'_> {
-    /// Returns the kinds of the run's actions. It usually spends the whole budget, because shortening removes what is not needed.
-    fn plan(&mut self, query: &FindQuery) -> Vec<Kind> {
-        let mut count = |budget: u8| {
-            if self.random.below(4) == 0 { self.random.below(u32::from(budget) + 1) } else { budget.into() }
-        };
-        let (faults, operations) = (count(query.faults), count(query.operations));
-        let mut kinds = vec![Kind::Fault; faults as usize];
-        for _ in 0..operations {
-            kinds.insert(self.random.below(kinds.len() as u32 + 1) as usize, Kind::Operation);
+    fn play(&mut self) -> bool {
+        let number = self.plan.number;
+        let release = self.timeline.holds_messages().then_some(Command::Manual(false));
+        let reseed = (number > 0).then(|| Command::reseed(number));
+        let may_degrade = self.plan.is_wider && self.plan.parent.is_none();
+        let links = may_degrade.then(|| bad_links(&mut self.random, &self.plan.kinds)).flatten();
+        if release.into_iter().chain(reseed).chain(links).any(|command| self.apply(command)) {
+            return true;
         }
-        // The run may have begun with something to repair.
-        for _ in 0..self.random.below(faults + 3) {
-            kinds.insert(self.random.below(kinds.len() as u32 + 1) as usize, Kind::Repair);
-        }
-        kinds
-    }
-
-    /// Lets the run go on before an action: until something notable happens, or for a number of steps of a random magnitude.
-    fn pause(&mut self) -> bool {
-        let awaited = [MarkKind::Operation, MarkKind::Elected, MarkKind::Decided]
-            .get(self.random.below(6) as usize)
-            .copied();
-        let magnitude = self.random.below(9);
-        let steps = if awaited.is_some() { 150 } else { self.random.below(1 << magnitude).into() };
-        self.run_on(steps, |session| awaited.is_some_and(|kind| session.timeline().is_marked(kind)))
-    }
-
-    fn run_on(&mut self, steps_max: u64, stops: impl Fn(&dyn Session) -> bool) -> bool {
-        for _ in 0..steps_max.min(self.last.saturating_sub(self.session.present())) {
-            if !self.session.step() {
-                break;
-            }
-            if self.predicate.holds(self.session, self.since) {
+        let actions = if number == 0 { vec![] } else { self.actions() };
+        // A checkpoint is itself a moment of change.
+        let starts_at_once = self.plan.parent.is_some() && self.random.below(2) == 0;
+        for (index, action) in actions.into_iter().enumerate() {
+            if (index > 0 || !starts_at_once) && self.wait() || self.act(action) {
                 return true;
             }
-            if stops(self.session) {
+        }
+        // Some conditions need nothing but time.
+        let is_long = number == 0 || self.random.below(16) == 0;
+        self.last_new_step = self.timeline.present();
+        self.run_on(u64::MAX, |run| {
+            !is_long && run.quiet_steps() >= 2 * run.swarm.patience && !run.evaluator.is_timing(run.timeline)
+        })
+    }
+
+    /// Returns the run's actions in order. A run from the start usually spends its whole budget, because shortening removes what is
+    /// not needed. One from a checkpoint adds a few actions.
+    fn actions(&mut self) -> Vec<Action> {
+        let (budget, is_continued) = (self.plan.budget, self.plan.parent.is_some());
+        let mut count = |left: u8| match u32::from(left) {
+            left if is_continued => self.random.below(left.min(4) + 1),
+            left if self.random.below(4) == 0 => self.random.below(left + 1),
+            left => left,
+        };
+        let faults = count(budget.faults.saturating_sub(self.spent.faults));
+        let operations = count(budget.operations.saturating_sub(self.spent.operations));
+        let mut actions = vec![Action::Fault; faults as usize];
+        // The run may have begun with something to repair.
+        for (action, count) in
+            [(Action::Operation, operations), (Action::Repair, self.random.below(faults + 3))]
+        {
+            for _ in 0..count {
+                actions.insert(self.random.below(actions.len() as u32 + 1) as usize, action);
+            }
+        }
+        actions
+    }
+
+    /// Lets the run go on before an action: to a moment of change, or for a number of steps of a random magnitude.
+    fn wait(&mut self) -> bool {
+        self.last_new_step = self.timeline.present();
+        let is_quiet = |run: &Self| run.quiet_steps() >= run.swarm.patience;
+        let steps = 1 << self.random.below(self.swarm.tempo + 1);
+        let steps = u64::from(self.random.below(steps));
+        match self.random.below(8) {
+            0 | 1 => {
+                let awaited = [MarkKind::Operation, MarkKind::Elected, MarkKind::Decided]
+                    [self.random.below(3) as usize];
+                self.run_on(WAIT_STEPS_MAX, |run| run.timeline.is_marked(awaited) || is_quiet(run))
+            }
+            2..=4 => {
+                let wanted = self.notable_steps + 1 + steps % 16;
+                self.run_on(WAIT_STEPS_MAX, |run| run.notable_steps >= wanted || is_quiet(run))
+            }
+            _ => self.run_on(steps, |_| false),
+        }
+    }
+
+    fn quiet_steps(&self) -> u64 {
+        self.timeline.present() - self.last_new_step
+    }
+
+    fn run_on(&mut self, steps_max: u64, stops: impl Fn(&Self) -> bool) -> bool {
+        for _ in 0..steps_max.min(self.setting.last.saturating_sub(self.timeline.present())) {
+            if !self.evaluator.step(self.timeline) {
+                break;
+            }
+            if self.evaluator.holds() {
+                return true;
+            }
+            self.note_feature(false);
+            if stops(self) {
                 break;
             }
         }
         false
     }
 
-    fn apply(&mut self, command: Command) -> bool {
-        self.session.command(command).is_ok() && self.predicate.holds(self.session, self.since)
+    fn note_feature(&mut self, is_command: bool) {
+        let Some(feature) = self.coverage.feature(self.timeline, is_command) else { return };
+        self.notable_steps += 1;
+        if self.features.insert(feature) {
+            self.last_new_step = self.timeline.present();
+            if self.corpus.is_new(feature, self.spent) {
+                self.novelties.push(Novelty { feature, step: self.last_new_step, spent: self.spent });
+            }
+        }
     }
 
-    fn act(&mut self, kind: Kind) -> bool {
-        let frame = self.session.frame(&Lens::BARE);
-        let mut generator = Generator::new(self.session.meta(), &frame, &mut self.random);
-        let commands = match kind {
-            Kind::Fault => {
-                fault(&mut generator, &frame, self.kinds, !self.session.meta().behaviours.is_empty())
+    fn apply(&mut self, command: Command) -> bool {
+        let (is_fault, is_operation) = (command.injects_fault(), matches!(command, Command::Operate { .. }));
+        self.victim = victim_of(&command).or(self.victim);
+        if is_fault && self.spent.faults >= self.plan.budget.faults || self.timeline.command(command).is_err()
+        {
+            return false;
+        }
+        self.spent.faults += u8::from(is_fault);
+        self.spent.operations += u8::from(is_operation);
+        self.note_feature(true);
+        self.evaluator.observe(self.timeline)
+    }
+
+    fn act(&mut self, action: Action) -> bool {
+        let (frame, actor) = (self.timeline.frame(&Lens::BARE), self.timeline.actor());
+        let is_up = |node: &NodeId| frame.nodes[node.index()].status == Status::Up;
+        let mut generator = Generator::new(self.timeline.meta(), &frame, &mut self.random);
+        let victim = self.victim.filter(|node| is_up(node) && generator.one_in(2));
+        let commands = match action {
+            Action::Fault => {
+                // Half of the faults hit the node that has just acted, or what it has sent. The others often hit a leader.
+                let (is_aimed, is_any) = (generator.one_in(2), generator.one_in(4));
+                let nodes = match actor.filter(|actor| is_aimed && is_up(actor)).or(victim) {
+                    Some(node) => vec![node],
+                    None => nodes_where(&frame, &|node| {
+                        is_up(&node.id) && (is_any || node.kind == MemberKind::Server)
+                    }),
+                };
+                generator.aim_at_node(&nodes, is_leading);
+                generator.aim_at_message_sent_after(if is_aimed { frame.step.saturating_sub(1) } else { 0 });
+                generator.draw(Draw::OneOf(&self.swarm.faults))
             }
-            Kind::Operation => {
-                generator.draw(Draw::ReadOrWrite(self.operations)).inspect(|_| self.operations += 1)
+            Action::Operation => {
+                let (operations, values, earlier) =
+                    (&self.swarm.operations, &self.setting.values, self.spent.operations.into());
+                let draws: Vec<Command> = (0..OPERATION_DRAWS)
+                    .filter_map(|_| generator.operation_among(operations, values, earlier, victim))
+                    .collect();
+                let session: &dyn Session = self.timeline;
+                let useful = draws.iter().find(|command| session.forecast(command) == Forecast::Acts);
+                useful.or(draws.first()).map(|command| vec![command.clone()])
             }
-            Kind::Repair => generator.repair().map(|command| vec![command]),
+            Action::Repair => generator.repair().map(|command| vec![command]),
         };
         commands.into_iter().flatten().any(|command| self.apply(command))
     }
 }
 
-/// Draws a fault of one of these kinds. Its node is up, usually a server, and often a leader.
-fn fault(
-    generator: &mut Generator<'_>,
-    frame: &Frame,
-    kinds: &[FaultKind],
-    may_lie: bool,
-) -> Option<Vec<Command>> {
-    let is_any = generator.one_in(4);
-    let nodes =
-        nodes_where(frame, &|node| node.status == Status::Up && (is_any || node.kind == MemberKind::Server));
-    generator.aim_at_node(&nodes, is_leading)?;
-    let on_message = u32::from(generator.aim_at_message().is_some());
-    let weights = kinds.iter().map(|kind| match kind {
-        FaultKind::Crash => (4, Draw::Crash),
-        FaultKind::Cut => (4, Draw::Isolate),
-        FaultKind::Pause => (2, Draw::Pause),
-        FaultKind::Drop => (2 * on_message, Draw::Drop),
-        FaultKind::Delay => (on_message, Draw::LongDelay),
-        FaultKind::Copy => (on_message, Draw::Duplicate),
-        FaultKind::Clock => {
-            (2, Draw::OneOf(&[(1, Draw::ClockSpeed(&[25, 50, 200])), (1, Draw::LongClockJump)]))
-        }
-        FaultKind::Byzantine => (4 * u32::from(may_lie), Draw::Byzantine),
-    });
-    generator.draw(Draw::OneOf(&weights.collect::<Vec<_>>()))
+/// Returns the node that a fault hits.
+fn victim_of(command: &Command) -> Option<NodeId> {
+    match command {
+        Command::Crash(node)
+        | Command::Pause(node)
+        | Command::ClockJump { node, .. }
+        | Command::ClockDrift { node, .. }
+        | Command::ClockSpeed { node, .. }
+        | Command::Byzantine { node, .. } => Some(*node),
+        Command::Cut { from, .. } => from.first().copied(),
+        _ => None,
+    }
 }

@@ -1,6 +1,7 @@
 //! The answers of a search.
 
 use crate::action::Command;
+use crate::explore::Omissions;
 use crate::recipe::Recipe;
 use serde::{Deserialize, Serialize};
 
@@ -27,23 +28,42 @@ pub enum NoProof {
     States,
     /// The model checker has no move within the bounds.
     NoEvents,
-    /// The condition depends on the path to a state.
+    /// The condition depends on time, or on the path to a state.
     History,
     /// The protocol reads clocks, which stand still in the model checker.
     Clocks,
-    /// The query allows faults or operations that the model checker does not try.
+    /// The query allows faults that the model checker does not try, or the condition is about a fault itself.
     Unmodelled,
     /// Some paths of the model checker could not be continued in a real run.
     SkippedPaths,
     /// A handler has too many combinations of random choices.
     SkippedChoices,
-    /// No node was seen with a value that the condition names.
+    /// The condition has a label, row or value that the protocol does not declare.
     UnknownLabel,
     /// Every run that was found is like an earlier answer.
     NoOther,
+    /// An operation has more arguments than the model checker tries.
+    Arguments,
+    /// A disk is faulty, or may become so.
+    Disks,
+    /// A link duplicates messages by itself.
+    Duplicates,
 }
 
 impl NoProof {
+    /// Returns why a complete search with these omissions is no proof; `None` only if it has left out nothing.
+    pub fn of_omissions(omissions: Omissions) -> Option<Self> {
+        Some(match omissions {
+            _ if omissions == Omissions::default() => return None,
+            Omissions { choices: true, .. } => Self::SkippedChoices,
+            Omissions { duplicates: true, .. } => Self::Duplicates,
+            Omissions { clocks: true, .. } => Self::Clocks,
+            Omissions { disks: true, .. } => Self::Disks,
+            Omissions { operations: true, .. } => Self::Arguments,
+            _ => Self::Unmodelled,
+        })
+    }
+
     /// Returns the reason as the end of a sentence: “This is no proof: …”.
     pub const fn reason(self) -> &'static str {
         match self {
@@ -52,16 +72,19 @@ impl NoProof {
             Self::States => "the model checker reached its limit of states",
             Self::NoEvents => "no event can happen within the model checker's bounds",
             Self::History => {
-                "the condition depends on earlier events, which the model checker does not tell apart"
+                "the condition depends on time or on earlier events, which the model checker does not keep"
             }
             Self::Clocks => "this system reads clocks, which stand still in the model checker",
-            Self::Unmodelled => "some faults or operations that matter here are tried only in random runs",
+            Self::Unmodelled => "some faults that matter here are tried only in random runs",
             Self::SkippedPaths => "the model checker could not follow some paths to their end",
             Self::SkippedChoices => "a node has more random choices than the model checker tries",
             Self::UnknownLabel => {
-                "no node was seen with a value that the condition names, so check its label"
+                "the condition has free text, which may be spelled differently from what nodes show"
             }
             Self::NoOther => "runs that are like an earlier answer were left out",
+            Self::Arguments => "the model checker tries only some of the arguments of operations",
+            Self::Disks => "a disk can be faulty here, but all disks work in the model checker",
+            Self::Duplicates => "a link duplicates any number of messages here, but not in the model checker",
         }
     }
 }

@@ -8,6 +8,7 @@ use crate::analysis::search::outcome::{BadRun, Outcome};
 use crate::kernel::LinkProfile;
 use crate::recipe::Recipe;
 use crate::registry::Entry;
+use crate::script::Aliases;
 use crate::session::Session;
 use crate::time::{MS, Time};
 use serde::{Deserialize, Serialize};
@@ -112,7 +113,22 @@ impl Sampler {
         later: Option<LaterActions>,
         until: Option<Time>,
     ) -> Result<Self, SearchError> {
-        let BadRun { mut session, outcome, predicate } = BadRun::open(entry, recipe, outcome)?;
+        Self::with_aliases(entry, recipe, outcome, later, until, &Aliases::default())
+    }
+
+    /// Like [`Sampler::new`], for a condition that may use the names in `aliases`.
+    ///
+    /// # Errors
+    /// See [`Sampler::new`].
+    pub fn with_aliases(
+        entry: &Entry,
+        recipe: &Recipe,
+        outcome: Option<Outcome>,
+        later: Option<LaterActions>,
+        until: Option<Time>,
+        aliases: &Aliases,
+    ) -> Result<Self, SearchError> {
+        let BadRun { mut session, outcome, predicate } = BadRun::open(entry, recipe, outcome, aliases)?;
         let (step, at) = (session.present(), session.now());
         let shared = session.seek(recipe.length);
         let extra_us = if outcome.at_end { 0 } else { EXTRA_TIME_MIN_US.max(at.us() / 2) };

@@ -2,6 +2,7 @@
 
 use crate::ui::{Checkbox, CorrectionOutput, NumberField};
 use playground_core::search::{FaultKind, FindQuery};
+use playground_service::find::Bounds;
 use std::ops::RangeInclusive;
 use yew::prelude::*;
 
@@ -12,7 +13,7 @@ const STEPS_MAX: u64 = 100_000;
 /// More states would take more memory than a browser gives.
 const STATES_MAX: u64 = 2_000_000;
 
-const KINDS: [(FaultKind, &str); 8] = [
+const KINDS: [(FaultKind, &str); 9] = [
     (FaultKind::Crash, "Crashes"),
     (FaultKind::Cut, "Partitions"),
     (FaultKind::Pause, "Pauses"),
@@ -21,28 +22,33 @@ const KINDS: [(FaultKind, &str); 8] = [
     (FaultKind::Copy, "Duplicates"),
     (FaultKind::Clock, "Clock faults"),
     (FaultKind::Byzantine, "Byzantine servers"),
+    (FaultKind::Disk, "Disk faults"),
 ];
 
 #[derive(Properties, PartialEq)]
 pub(super) struct FindBoundsProps {
-    pub(super) query: FindQuery,
-    pub(super) on_change: Callback<FindQuery>,
+    pub(super) bounds: Bounds,
+    pub(super) on_change: Callback<Bounds>,
 }
 
 /// The budgets of faults and operations, and the other bounds in a fold.
 #[component]
 pub(super) fn FindBounds(props: &FindBoundsProps) -> Html {
-    let FindQuery { faults, operations, timers, runs, steps, states, .. } = props.query;
+    let FindQuery { faults, operations, timers, runs, steps, states, .. } = props.bounds.query("");
+    let switch = |label: &'static str, checked: bool, set: fn(Bounds, bool) -> Bounds| {
+        let bounds = props.bounds.clone();
+        html! { <Checkbox {label} {checked} on_change={props.on_change.reform(move |on| set(bounds.clone(), on))} /> }
+    };
     let field = |id: &'static str,
                  label: &'static str,
                  value: u64,
                  range: RangeInclusive<u64>,
-                 set: fn(&mut FindQuery, u64)| {
-        let query = props.query.clone();
+                 set: fn(&mut Bounds, u64)| {
+        let bounds = props.bounds.clone();
         let on_change = props.on_change.reform(move |value: u64| {
-            let mut query = query.clone();
-            set(&mut query, value);
-            query
+            let mut bounds = bounds.clone();
+            set(&mut bounds, value);
+            bounds
         });
         html! {
             <div class="row">
@@ -54,9 +60,11 @@ pub(super) fn FindBounds(props: &FindBoundsProps) -> Html {
     };
     html! {
         <div class="bounds find-bounds">
-            { field("find-faults", "Faults, at most", faults.into(), 0..=EVENTS_MAX, |own, value| own.faults = value as u8) }
+            { field("find-faults", "Faults, at most", faults.into(), 0..=EVENTS_MAX, |own, value| own.faults = Some(value as u8)) }
             { field("find-operations", "Client operations, at most", operations.into(), 0..=EVENTS_MAX,
-                |own, value| own.operations = value as u8) }
+                |own, value| own.operations = Some(value as u8)) }
+            { switch("If nothing is found, raise the bounds that I have not changed, and try a smaller cluster",
+                props.bounds.widens(), Bounds::with_widening) }
             <details>
                 <summary>{ "Kinds of fault and other bounds" }</summary>
                 <div class="find-kinds" role="group" aria-label="Kinds of fault">
@@ -64,22 +72,24 @@ pub(super) fn FindBounds(props: &FindBoundsProps) -> Html {
                         { kind_checkbox(props, kind, label) }
                     }
                 </div>
-                { field("find-runs", "Random runs", runs.into(), 0..=RUNS_MAX, |own, value| own.runs = value as u32) }
-                { field("find-steps", "Steps in a random run", steps, 1..=STEPS_MAX, |own, value| own.steps = value) }
-                { field("find-states", "States in the model checker", states, 0..=STATES_MAX, |own, value| own.states = value) }
+                { switch("Operations may change settings", props.bounds.settings, |own, settings| Bounds { settings, ..own }) }
+                { field("find-runs", "Random runs", runs.into(), 0..=RUNS_MAX, |own, value| own.runs = Some(value as u32)) }
+                { field("find-steps", "Steps in a random run", steps, 1..=STEPS_MAX, |own, value| own.steps = Some(value)) }
+                { field("find-states", "States in the model checker", states, 0..=STATES_MAX, |own, value| own.states = Some(value)) }
                 { field("find-timers", "Timeouts in the model checker", timers.into(), 0..=EVENTS_MAX,
-                    |own, value| own.timers = value as u8) }
+                    |own, value| own.timers = Some(value as u8)) }
             </details>
         </div>
     }
 }
 
 fn kind_checkbox(props: &FindBoundsProps, kind: FaultKind, label: &'static str) -> Html {
-    let query = props.query.clone();
+    let (bounds, kinds) = (props.bounds.clone(), props.bounds.query("").kinds);
+    let checked = kinds.contains(&kind);
     let on_change = props.on_change.reform(move |is_checked: bool| {
         // The order is fixed, so that the answer does not depend on the order of the clicks.
-        let is_used = |own: &FaultKind| if *own == kind { is_checked } else { query.kinds.contains(own) };
-        FindQuery { kinds: FaultKind::ALL.into_iter().filter(is_used).collect(), ..query.clone() }
+        let is_used = |own: &FaultKind| if *own == kind { is_checked } else { kinds.contains(own) };
+        Bounds { kinds: Some(FaultKind::every().filter(is_used).collect()), ..bounds.clone() }
     });
-    html! { <Checkbox {label} checked={props.query.kinds.contains(&kind)} {on_change} /> }
+    html! { <Checkbox {label} {checked} {on_change} /> }
 }

@@ -3,13 +3,14 @@
 use playground_core::search::suggestions;
 use playground_core::session::Session;
 use playground_core::view::{Lens, MemberKind, NodeFrame, Panel};
+use std::collections::BTreeSet;
 
 /// The most nodes that get phrases of their own.
 const NODES_MAX: usize = 30;
 /// The most completions of a text that is not empty.
 const SHOWN_MAX: usize = 12;
-/// The word between two parts of a condition.
-const CONJUNCTION: &str = " and ";
+/// What can stand before a part of a condition.
+const CONNECTIVES: [&str; 4] = [" and ", " or ", " then ", "("];
 
 /// A condition, or the beginning of one if it ends in a space.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -25,10 +26,12 @@ pub(super) struct Vocabulary {
     /// The conditions that are offered before anything is typed.
     pub(super) suggested: Vec<Completion>,
     others: Vec<Completion>,
+    /// All names of the situations. They are offered last.
+    names: Vec<Completion>,
 }
 
 impl Vocabulary {
-    /// Collects the suggestions, goals, roles, nodes and labels of values at a session's current step.
+    /// Collects the suggestions, goals, situations, roles, nodes and labels of values at a session's current step.
     pub(super) fn of(session: &dyn Session) -> Self {
         let suggested = suggestions(session).into_iter();
         let suggested =
@@ -51,7 +54,10 @@ impl Vocabulary {
         }
         phrases.push("nothing is in flight".into());
         let phrases = phrases.into_iter().map(|text| Completion { text, meaning: "" });
-        Self { suggested, others: goals.chain(phrases).collect() }
+        let names = session.vocabulary().situations.into_iter().flat_map(|own| {
+            own.names.iter().map(move |name| Completion { text: (*name).into(), meaning: own.meaning })
+        });
+        Self { suggested, others: goals.chain(phrases).collect(), names: names.collect() }
     }
 
     /// Returns the whole texts that complete the last part of `typed`. Phrases that begin with that part come first, and then
@@ -60,20 +66,25 @@ impl Vocabulary {
         if typed.trim().is_empty() {
             return self.suggested.clone();
         }
-        let (head, part) = typed.split_at(typed.rfind(CONJUNCTION).map_or(0, |at| at + CONJUNCTION.len()));
+        let starts = CONNECTIVES.iter().filter_map(|word| Some(typed.rfind(word)? + word.len()));
+        let (head, part) = typed.split_at(starts.max().unwrap_or(0));
         let part = part.trim().to_lowercase();
         let mut matches = vec![];
-        for phrase in self.suggested.iter().chain(&self.others) {
+        let phrases = self.suggested.iter().chain(&self.others).map(|phrase| (false, phrase));
+        for (is_name, phrase) in phrases.chain(self.names.iter().map(|name| (true, name))) {
             let text = phrase.text.to_lowercase();
             if text.trim_end() == part {
                 return vec![];
             }
             let has_word = |word: &str| text.split([' ', '-']).any(|own| own.starts_with(word));
             if part.split([' ', '-']).all(has_word) {
-                matches.push((!text.starts_with(&part), phrase));
+                matches.push(((is_name, !text.starts_with(&part)), phrase));
             }
         }
-        matches.sort_by_key(|(is_inexact, _)| *is_inexact);
+        matches.sort_by_key(|(rank, _)| *rank);
+        // Of a situation's names, only the one that fits best is offered.
+        let mut meanings = BTreeSet::new();
+        matches.retain(|(_, own)| own.meaning.is_empty() || meanings.insert(own.meaning));
         let best = matches.into_iter().take(SHOWN_MAX);
         best.map(|(_, own)| Completion { text: format!("{head}{}", own.text), meaning: own.meaning })
             .collect()
@@ -115,6 +126,10 @@ mod tests {
             ["n1 is crashed and n2 is leader", "n1 is crashed and n2 is learner"]
         );
         assert_eq!(completions("two lead")[0], "there are two leaders");
+        assert_eq!(
+            completions("the leader crashes then split v"),
+            ["the leader crashes then there is a split vote"]
+        );
         assert_eq!(completions("term of n3")[0], "term of n3 is ");
     }
 

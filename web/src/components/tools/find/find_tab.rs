@@ -11,9 +11,8 @@ use crate::state::{Dispatcher, Phase, RunAction, RunState, TaskHandle, use_dispa
 use crate::ui::focus;
 use crate::ui::text::counted;
 use crate::worker::jobs::Find;
-use playground_core::search::FindQuery;
 use playground_core::session::Session;
-use playground_service::find::{FoundRun, Report, Request, Verdict};
+use playground_service::find::{Bounds, FoundRun, Report, Request, Verdict};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -21,25 +20,20 @@ use yew::prelude::*;
 const EXAMPLES_MAX: usize = 4;
 
 /// What the user has entered.
-#[derive(Clone, PartialEq)]
+#[derive(Clone, Default, PartialEq)]
 pub(super) struct FindForm {
     /// The slug of the protocol for which the condition was typed.
     slug: &'static str,
-    query: FindQuery,
+    condition: String,
+    bounds: Bounds,
     is_from_present: bool,
-}
-
-impl Default for FindForm {
-    fn default() -> Self {
-        Self { slug: "", query: FindQuery::new(""), is_from_present: false }
-    }
 }
 
 impl FindForm {
     /// Returns the form for a protocol. The condition of another protocol is dropped.
     fn for_protocol(&self, slug: &'static str) -> Self {
-        let condition = if self.slug == slug { self.query.condition.clone() } else { String::new() };
-        Self { slug, query: FindQuery { condition, ..self.query.clone() }, ..*self }
+        let condition = if self.slug == slug { self.condition.clone() } else { String::new() };
+        Self { slug, condition, ..self.clone() }
     }
 }
 
@@ -56,35 +50,33 @@ pub fn FindTab() -> Html {
     let version =
         (run.id, origin.is_present.then_some((run.branch, (!run.playing).then_some(run.frame.step))));
     let vocabulary = use_memo(version, |_| origin.read(Vocabulary::of));
-    let condition = form.query.condition.clone();
+    let condition = form.condition.clone();
     let problem = use_memo((version, condition.clone()), |(_, condition)| {
         origin.read(|session| problem_with(session, condition))
     });
 
-    let on_query = {
+    let on_bounds = {
         let form = form.clone();
-        Callback::from(stored.setter()).reform(move |query| FindForm { query, ..form.clone() })
+        Callback::from(stored.setter()).reform(move |bounds| FindForm { bounds, ..form.clone() })
     };
     let on_condition = {
-        let query = form.query.clone();
-        on_query.reform(move |condition| FindQuery { condition, ..query.clone() })
+        let form = form.clone();
+        Callback::from(stored.setter()).reform(move |condition| FindForm { condition, ..form.clone() })
     };
     let onsubmit = {
-        let (tab, query, dispatcher) = (tab.clone(), form.query.clone(), dispatcher.clone());
+        let (tab, form, dispatcher) = (tab.clone(), form.clone(), dispatcher.clone());
         let is_valid = problem.is_none() && !condition.trim().is_empty();
         move |event: SubmitEvent| {
             event.prevent_default();
             if !is_valid {
                 return focus::focus_id(FIELD_ID);
             }
-            tab.start(Request::new(origin.read(|session| session.recipe_here()), query.clone()), &origin.run);
+            let start = origin.read(|session| session.recipe_here());
+            tab.start(Request::within(start, &form.condition, &form.bounds), &origin.run);
             dispatcher.send(RunAction::Pause);
         }
     };
-    let activity = task
-        .progress()
-        .zip(task.request())
-        .map(|(progress, request)| Activity::of_search(&progress, &request.query));
+    let activity = task.progress().map(|progress| Activity::of_search(&progress));
     html! {
         <div class="find">
             <form {onsubmit} novalidate=true>
@@ -95,7 +87,7 @@ pub fn FindTab() -> Html {
                     { examples(&vocabulary, &on_condition) }
                 }
                 { origin_choice(&form, run.frame.step, &Callback::from(stored.setter())) }
-                <FindBounds query={form.query.clone()} on_change={on_query} />
+                <FindBounds bounds={form.bounds.clone()} on_change={on_bounds} />
             </form>
             <div>{ task_status(task, activity) }</div>
             <div class="find-answers" aria-live="polite">{ answers(&tab, &run, &dispatcher) }</div>
@@ -123,7 +115,7 @@ fn problem_with(session: &dyn Session, condition: &str) -> Option<String> {
     match parse_condition(session, condition) {
         Ok(predicate) => predicate?
             .holds(session, step)
-            .then(|| format!("This is already true at step {step}, where the search would begin.")),
+            .then(|| format!("This is already true at step {step}, where the search would begin. Add “again” for a later time.")),
         Err(problem) => Some(problem),
     }
 }
@@ -171,7 +163,7 @@ fn answers(
     else {
         return html! { if has_ended { <p>{ "Cancelled before the search began." }</p> } };
     };
-    let Report { verdict, headline, sentence, no_proof, found, progress } = &*report;
+    let Report { verdict, headline, sentence, advice, no_proof, found, progress } = &*report;
     // Otherwise the report's verdict is the last run that it lists.
     let kind = match verdict {
         _ if !has_ended => None,
@@ -194,7 +186,15 @@ fn answers(
             <p class="fine">{ format!("“{}”, from step {}:", request.query.condition.trim(), request.start.length) }</p>
             { other_run_note(subject, found.iter().map(|own| &own.recipe), run) }
             if let Some(kind) = kind {
-                { verdict_box(kind, headline, html! { <><p>{ sentence }</p><p class="fine">{ effort(progress) }</p></> }) }
+                { verdict_box(kind, headline, html! {
+                    <>
+                        <p>{ sentence }</p>
+                        if let Some(advice) = advice {
+                            <p>{ advice }</p>
+                        }
+                        <p class="fine">{ effort(progress) }</p>
+                    </>
+                }) }
             }
             if let Some((latest, earlier)) = found.split_last() {
                 { found_box(latest, found.len(), dispatcher, another) }

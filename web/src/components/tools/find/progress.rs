@@ -4,7 +4,7 @@ use crate::components::panel::WorkerFailure;
 use crate::state::{Phase, TaskHandle};
 use crate::ui::text::{capitalised, grouped};
 use crate::worker::messages::Job;
-use playground_core::search::{FindPhase, FindProgress, FindQuery};
+use playground_core::search::{FindPhase, FindProgress};
 use yew::prelude::*;
 
 /// What a running task is doing.
@@ -16,11 +16,15 @@ pub(super) struct Activity {
 }
 
 impl Activity {
-    /// Describes a search within the bounds of `query`.
-    pub(super) fn of_search(progress: &FindProgress, query: &FindQuery) -> Self {
+    /// Describes a search for a run.
+    pub(super) fn of_search(progress: &FindProgress) -> Self {
         let (title, bar) = match progress.phase {
-            FindPhase::Sampling => ("Trying random runs", Some((progress.runs.into(), query.runs.into()))),
-            FindPhase::Checking => ("Running the model checker", Some((progress.states, query.states))),
+            FindPhase::Sampling => {
+                ("Trying random runs", Some((progress.runs.into(), progress.runs_max.into())))
+            }
+            FindPhase::Checking => {
+                ("Running the model checker", Some((progress.states, progress.states_max)))
+            }
             FindPhase::Shortening | FindPhase::Done => ("Shortening a run that was found", None),
         };
         Self { title, counts: effort(progress), bar }

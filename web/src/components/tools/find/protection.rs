@@ -4,7 +4,7 @@ use super::answer::{VerdictKind, fragment_at_end, verdict_box};
 use super::progress::{Activity, effort, task_status};
 use crate::state::{Dispatcher, Phase, RunAction, use_dispatcher, use_task};
 use crate::worker::jobs::CheckProtection;
-use playground_core::search::{FindProgress, FindQuery};
+use playground_core::search::FindProgress;
 use playground_course::lesson::{ProtectionVerdict, Task};
 use playground_service::protection::Report;
 use std::mem::discriminant;
@@ -36,8 +36,7 @@ pub fn ProtectionSearch(ProtectionSearchProps { task }: &ProtectionSearchProps) 
         let (search, task) = (search.clone(), task.clone());
         move |_| search.start((*task).clone())
     };
-    // A challenge is checked with the default numbers of runs and states.
-    let activity = search.progress().map(|progress| Activity::of_search(&progress, &FindQuery::new("")));
+    let activity = search.progress().map(|progress| Activity::of_search(&progress));
     let report = search.result().and_then(|report| (*report).clone());
     html! {
         <div class="lesson-box find protection" ref={node}>

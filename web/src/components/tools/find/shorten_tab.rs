@@ -67,7 +67,7 @@ pub fn ShortenTab() -> Html {
                 return focus::focus_id(FIELD_ID);
             }
             let recipe = run.session.borrow().recipe();
-            tab.start(Request { run: recipe, outcome: outcome.clone() }, &run);
+            tab.start(Request { run: recipe, outcome: outcome.clone(), aliases: Default::default() }, &run);
             dispatcher.send(RunAction::Pause);
         }
     };

@@ -181,7 +181,14 @@ impl LikelihoodContext {
         let (outcome, Options { later, samples, .. }) = (options.outcome(), options);
         let subject = Subject { title: run.title(), recipe: recipe.clone(), marks: run.marks.clone() };
         self.actions.dispatch(Action::Started(subject, samples));
-        self.pool.start(Request { run: recipe, outcome, later, horizon: None, samples });
+        self.pool.start(Request {
+            run: recipe,
+            outcome,
+            aliases: Default::default(),
+            later,
+            horizon: None,
+            samples,
+        });
     }
 
     /// Ends the workers. The curve stays as far as it has come.

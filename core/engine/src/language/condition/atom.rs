@@ -1,0 +1,262 @@
+//! The leaves of a condition that one step decides, and the parser that chooses among all kinds of leaf.
+
+use super::anomalies::AnomalyCondition;
+use super::change::{Change, ChangeKind};
+use super::comparison::Comparison;
+use super::grammar::{Grammar, Parsed, is_over};
+use super::state::{self, ARTICLES, States};
+use super::subject::{Count, Subject};
+use super::{Condition, Window, logs, names, value};
+use crate::base::renamed_labels::released_names;
+use crate::base::suggest::{folded, suggestion};
+use crate::language::messages::Messages;
+use crate::language::resolve::Resolver;
+use crate::language::selector::{Cast, Selector};
+use crate::language::words::Words;
+use crate::run::meta::Meta;
+use crate::run::vocabulary::SituationKind;
+use crate::view::{MarkKind, MarkSet, Standing};
+
+#[derive(Debug, Clone)]
+pub(super) enum Atom {
+    /// Nothing is in flight.
+    Quiet,
+    /// An event of this kind has happened.
+    Event(MarkKind),
+    /// An anomaly has happened.
+    Anomaly(AnomalyCondition),
+    /// A property has failed. With `is_guaranteed`, its assumptions were met.
+    Failure { property: &'static str, is_guaranteed: bool },
+    /// A liveness goal of the protocol is reached.
+    Goal(&'static str),
+    /// The state passes the test of the protocol's situation with this index.
+    Situation(usize),
+    /// A matching message is in flight, or none is.
+    Flight { is_there: bool, messages: Messages },
+    /// Nodes are, or are not, in one of some states.
+    State { subject: Subject, is: bool, states: States },
+    /// Logs contain an entry, at the stage `done` (`committed`, `applied`) unless that is empty. `None` selects every server that
+    /// has not crashed.
+    Entry { index: u64, done: String, selector: Option<Selector> },
+    /// Every operation is answered, and all servers that have not crashed have logs of equal length whose last entry is decided.
+    Settled,
+    /// A labelled value is compared.
+    Value(Box<Comparison>),
+}
+
+const QUIET: [&str; 5] = [
+    "nothing is in flight",
+    "nothing in flight",
+    "no messages are in flight",
+    "no message is in flight",
+    "no messages in flight",
+];
+
+impl Atom {
+    /// Parses a leaf, up to the end of the words or an `and`.
+    pub(super) fn read(grammar: Grammar<'_>, words: &mut Words<'_>) -> Parsed<Condition> {
+        let cast = grammar.cast;
+        if let Some(atom) = words.attempt(|words| Self::read_phrase(cast, words)) {
+            return Ok(Condition::Atom(atom));
+        }
+        if let Some(situation) = read_situation(grammar, words)? {
+            return Ok(situation);
+        }
+        if let Some(event) = words.attempt(|words| read_absence(cast, words)) {
+            return Ok(Condition::Not(Box::new(Condition::Atom(Self::Event(event)))));
+        }
+        if words.takes_any(&["there is", "there are", "there's", "there’s"]) {
+            return state::read_existence(grammar, words);
+        }
+        if words.is_next("entry") && !value::is_next(cast, words) {
+            words.take();
+            return read_entry(grammar, words).map(Condition::Atom);
+        }
+        if Messages::are_next(words) {
+            let is_there = !words.takes("no");
+            if words.has_before(&["saying"], &["and"], usize::MAX) {
+                words.look_ahead(|words| {
+                    words.take_until(&["saying"]);
+                    grammar.free_text(words, &["and"])
+                })?;
+            }
+            let messages = Messages::read(cast, cast.meta.messages, words)?;
+            return Ok(Condition::Atom(Self::Flight { is_there, messages }));
+        }
+        if value::is_next(cast, words) {
+            return value::read(grammar, words);
+        }
+        read_about_nodes(grammar, words)
+    }
+
+    /// Parses a condition that is a fixed phrase. A protocol's own word for an event comes before the general phrases.
+    fn read_phrase(cast: &Cast, words: &mut Words<'_>) -> Option<Self> {
+        const NEW_LEADER: [&str; 4] =
+            ["there is a new leader", "a new leader is elected", "a new leader", "new leader"];
+        const LEADER: [&str; 5] =
+            ["a leader is elected", "leader is elected", "leader elected", "a leader", "leader"];
+        let goal = |words: &mut Words<'_>| {
+            words.take_span(6, |text, next| {
+                cast.goals.iter().copied().find(|goal| names::ends_leaf(next) && folded(goal) == folded(text))
+            })
+        };
+        let leader =
+            Self::State { subject: Subject::somebody(words), is: true, states: States::one("leader") };
+        let settled = ["committed everywhere", "everything is committed", "all is committed"];
+        (words.takes_any(&QUIET).then_some(Self::Quiet))
+            .or_else(|| words.attempt(|words| read_event(cast.meta, words)).map(Self::Event))
+            .or_else(|| words.attempt(AnomalyCondition::read).map(Self::Anomaly))
+            .or_else(|| takes_whole(words, &NEW_LEADER).then_some(Self::Event(MarkKind::Elected)))
+            .or_else(|| takes_whole(words, &LEADER).then_some(leader))
+            .or_else(|| takes_whole(words, &settled).then_some(Self::Settled))
+            .or_else(|| goal(words).map(Self::Goal))
+            .or_else(|| words.attempt(|words| read_failure(cast, words)))
+    }
+
+    /// Returns whether the atom holds at the resolver's step. Without a timeline, nothing has happened.
+    pub(super) fn holds(&self, resolver: &Resolver<'_>, window: Window) -> bool {
+        let (world, timeline) = (resolver.world, resolver.timeline);
+        match self {
+            Self::Quiet => world.kernel().flights().next().is_none(),
+            Self::Event(kind) => timeline
+                .and_then(|timeline| timeline.mark_after(MarkSet::of(&[*kind]), window.since))
+                .is_some_and(|mark| mark.step <= world.step()),
+            Self::Anomaly(anomaly) => timeline.is_some_and(|timeline| anomaly.holds(timeline, window)),
+            Self::Failure { property, is_guaranteed } => timeline.is_some_and(|timeline| {
+                let is_broken = || {
+                    timeline
+                        .findings()
+                        .property(property)
+                        .is_some_and(|own| own.standing() == Standing::Broken)
+                };
+                timeline.failure_step(property).is_some_and(|step| !window.is_strict || step > window.since)
+                    && (!is_guaranteed || is_broken())
+            }),
+            Self::Goal(id) => world.goals().iter().any(|goal| goal.id == *id && goal.reached),
+            Self::Situation(index) => world.is_in_situation(*index),
+            Self::Flight { is_there, messages } => {
+                messages.find(resolver).is_ok_and(|found| found.is_empty() != *is_there)
+            }
+            Self::State { subject, is, states } => {
+                subject.holds(resolver, &|node| states.holds(resolver, node) == *is)
+            }
+            Self::Entry { index, done, selector } => {
+                let nodes = selector
+                    .as_ref()
+                    .map_or_else(|| logs::running_servers(resolver), |own| resolver.matching(own));
+                !nodes.is_empty() && nodes.iter().all(|node| logs::has_entry(world, *node, *index, done))
+            }
+            Self::Settled => logs::is_settled(resolver),
+            Self::Value(comparison) => comparison.holds(resolver),
+        }
+    }
+
+    /// Returns whether the atom stays true once something has happened.
+    pub(super) const fn is_event(&self) -> bool {
+        matches!(self, Self::Event(_) | Self::Anomaly(_) | Self::Failure { .. })
+    }
+}
+
+/// Consumes one of the phrases if the leaf ends after it.
+pub(super) fn takes_whole(words: &mut Words<'_>, phrases: &[&str]) -> bool {
+    words.attempt(|words| words.take_longest(phrases.iter().copied()).filter(|_| is_over(words))).is_some()
+}
+
+/// Parses a leaf that begins with its subject, or with a label that any node may have.
+fn read_about_nodes(grammar: Grammar<'_>, words: &mut Words<'_>) -> Parsed<Condition> {
+    let cast = grammar.cast;
+    let (first, start) = (words.peek(), words.remaining());
+    let error = match words.try_parse(|words| {
+        let subject = Subject::read(cast, words)?;
+        if words.is_next("suspects") && cast.node(words.peek_at(1)).is_some() {
+            let row = words.peek_at(1);
+            let meant = format!(
+                "by phi of {row} at {first} is crashed” or “by timeout of {row} at {first} is crashed"
+            );
+            return Err(words.wanted("“is” and what to wait for").with_hint(&suggestion(&meant)));
+        }
+        let of_state = words.try_parse(|words| state::read(grammar, subject.clone(), words));
+        of_state.or_else(|error| value::read_after_subject(grammar, subject, words).unwrap_or(Err(error)))
+    }) {
+        Ok(condition) => return Ok(condition),
+        Err(error) => error,
+    };
+    if let Some(of_anybody) = value::read_without_subject(grammar, words) {
+        return of_anybody;
+    }
+    let has_verb = words.has_before(&["is", "are", "becomes", "has", "have"], &[], start);
+    let has_subject =
+        words.look_ahead(|words| Subject::read(cast, words).is_ok()) || words.is_next("a majority");
+    let is_name = first.ends_with(|letter: char| letter.is_ascii_digit());
+    Err(if has_subject && (has_verb || is_name) || has_verb && is_name {
+        error
+    } else {
+        names::no_condition(cast, words)
+    })
+}
+
+fn read_situation(grammar: Grammar<'_>, words: &mut Words<'_>) -> Parsed<Option<Condition>> {
+    let (place, situations) = (words.place(), &grammar.cast.vocabulary.situations);
+    let is_defined = |kind| !grammar.is_definition || !matches!(kind, SituationKind::Condition(_));
+    let Some(index) = names::take_situation(situations, words, |own| is_defined(own.kind)) else {
+        return Ok(None);
+    };
+    Ok(Some(match situations[index].kind {
+        SituationKind::State | SituationKind::Timed => Condition::Atom(Atom::Situation(index)),
+        SituationKind::Rule(test) => {
+            Condition::Change(Change::new(Subject::somebody(words), ChangeKind::Rule(test)))
+        }
+        SituationKind::Condition(text) => {
+            let mut definition = Words::new(text, place.line)?;
+            definition.split_punctuation();
+            let parsed = grammar.of_definition().whole(&mut definition);
+            parsed.map_err(|error| place.error(format!("this means “{text}”: {}", error.text)))?
+        }
+    }))
+}
+
+/// Parses `election-safety is broken` or `election-safety has failed`.
+fn read_failure(cast: &Cast, words: &mut Words<'_>) -> Option<Atom> {
+    let property = words
+        .take_span(6, |text, _| cast.properties.iter().copied().find(|id| folded(id) == folded(text)))?;
+    let is_guaranteed = takes_whole(words, &["is broken"]);
+    (is_guaranteed || takes_whole(words, &["has failed", "fails", "is violated"]))
+        .then_some(Atom::Failure { property, is_guaranteed })
+}
+
+/// Parses the rest of `entry 3 committed everywhere` or `entry 3 at n1, n2`.
+fn read_entry(grammar: Grammar<'_>, words: &mut Words<'_>) -> Parsed<Atom> {
+    let index = words.number("an index", 1, u64::MAX).map_err(|_| words.wanted("an index, from 1"))?;
+    words.takes("is");
+    let done = grammar.free_text(words, &["at", "on", "everywhere", "and"])?.to_ascii_lowercase();
+    if words.takes("everywhere") {
+        return Ok(Atom::Entry { index, done, selector: None });
+    }
+    if !words.takes_any(&["at", "on"]) {
+        return Err(words.wanted("where: everywhere, or at and the names of servers"));
+    }
+    if words.look_ahead(|words| Count::read(grammar.cast, words)).is_some() {
+        return Err(words.wanted("the names of servers"));
+    }
+    Ok(Atom::Entry { index, done, selector: Some(grammar.cast.last_selector(words)?) })
+}
+
+/// Parses a kind of event, by the protocol's name for it or by the general one.
+fn read_event(meta: &Meta, words: &mut Words<'_>) -> Option<MarkKind> {
+    let names_of = |kind: MarkKind| {
+        let own = meta.mark_words(kind)[0];
+        [own, kind.title()].into_iter().chain(released_names(own)).map(move |name| (name, kind))
+    };
+    let (names, kinds): (Vec<_>, Vec<_>) = MarkKind::ALL.into_iter().flat_map(names_of).unzip();
+    words.takes_any(&ARTICLES);
+    let kind = words.take_longest(names.into_iter()).map(|at| kinds[at]);
+    words.takes_any(&["happens", "occurs"]);
+    kind.filter(|_| is_over(words))
+}
+
+/// Parses `no election` or `nothing is chosen`, and returns the kind of event. A word that is also a role means the role.
+fn read_absence(cast: &Cast, words: &mut Words<'_>) -> Option<MarkKind> {
+    words.takes_any(&["there is no", "nothing is", "no"]).then_some(())?;
+    let text = words.look_ahead(|words| words.take_until(&["and"]));
+    read_event(cast.meta, words).filter(|_| !cast.is_role(&text) || cast.meta.roles.is_empty())
+}

@@ -1,0 +1,138 @@
+//! Leaves that compare a step with earlier ones: `commitIndex of n1 decreases`, `the leader steps down`.
+
+use super::Window;
+use super::comparison::{are_equal, compare};
+use super::state::States;
+use super::subject::Subject;
+use super::value::Label;
+use crate::base::id::NodeId;
+use crate::base::value::Phrase;
+use crate::kernel::trace::Why;
+use crate::language::resolve::Resolver;
+use crate::view::Status;
+use std::cmp::Ordering;
+
+/// A change at some nodes. It stays true once it has happened, except for [`ChangeKind::Enters`].
+#[derive(Debug, Clone)]
+pub(super) struct Change {
+    pub(super) subject: Subject,
+    pub(super) kind: ChangeKind,
+    memory: Memory,
+}
+
+#[derive(Debug, Clone)]
+pub(super) enum ChangeKind {
+    /// A rule fires that passes this test.
+    Rule(fn(&Why) -> bool),
+    /// A value changes, in this direction if one is given. While a node is without the value, its last one counts.
+    Value { label: Label, direction: Option<Ordering> },
+    /// Nodes leave some states; with `stays_up`, not by crashing.
+    Leaves { states: States, stays_up: bool },
+    /// Nodes that had the subject's role are now in some other states.
+    Enters(States),
+    /// Another node has the subject's role than the last that had it.
+    Replaced,
+}
+
+#[derive(Debug, Clone, Default)]
+struct Memory {
+    /// The nodes that could change in the next step.
+    watched: Vec<NodeId>,
+    /// The last value of each node, by index.
+    values: Vec<Option<Phrase>>,
+    /// The nodes that have changed.
+    changed: Vec<NodeId>,
+    has_happened: bool,
+}
+
+impl Change {
+    pub(super) fn new(subject: Subject, kind: ChangeKind) -> Self {
+        Self { subject, kind, memory: Memory::default() }
+    }
+
+    pub(super) fn forget(&mut self) {
+        self.memory = Memory::default();
+    }
+
+    /// Takes note of a step, and returns whether the change has happened.
+    pub(super) fn observe(&mut self, resolver: &Resolver<'_>, window: Window) -> bool {
+        if resolver.world.step() <= window.since {
+            self.forget();
+        } else if self.memory.has_happened {
+            return true;
+        }
+        let Self { subject, kind, memory } = self;
+        let mut nodes = match kind {
+            ChangeKind::Rule(test) => {
+                memory.has_happened =
+                    resolver.world.step() > window.since && resolver.world.log().whys.iter().any(*test);
+                return memory.has_happened;
+            }
+            _ => subject.nodes(resolver),
+        };
+        match kind {
+            ChangeKind::Rule(_) => {}
+            ChangeKind::Value { label, direction } => memory.note_values(resolver, &nodes, label, *direction),
+            ChangeKind::Leaves { states, stays_up } => {
+                let has_left = |node: &NodeId| {
+                    !(states.holds(resolver, *node) || *stays_up && resolver.status(*node) == Status::Crashed)
+                };
+                add(&mut memory.changed, memory.watched.iter().copied().filter(has_left));
+                memory.watched = nodes.iter().copied().filter(|node| states.holds(resolver, *node)).collect();
+            }
+            ChangeKind::Enters(states) => {
+                // A leader that steps down and crashes later did not crash as leader.
+                memory.watched.retain(|node| !states.is_crashed() || states.holds(resolver, *node));
+                add(&mut memory.watched, nodes);
+                return subject.holds_among(resolver, &memory.watched, &|node| states.holds(resolver, node));
+            }
+            ChangeKind::Replaced => {
+                if !nodes.is_empty() {
+                    memory.has_happened = !memory.watched.is_empty() && memory.watched != nodes;
+                    memory.watched = nodes;
+                }
+                return memory.has_happened;
+            }
+        }
+        add(&mut nodes, memory.changed.iter().copied());
+        let holds = subject.holds_among(resolver, &nodes, &|node| memory.changed.contains(&node));
+        // `no server stops being leader` can still become false.
+        memory.has_happened = holds && subject.count.only_grows();
+        holds
+    }
+}
+
+impl Memory {
+    fn note_values(
+        &mut self,
+        resolver: &Resolver<'_>,
+        nodes: &[NodeId],
+        label: &Label,
+        direction: Option<Ordering>,
+    ) {
+        let roster = resolver.roster();
+        self.values.resize(roster.len(), None);
+        for node in nodes {
+            let (Some(value), last) = (label.at(resolver, *node), &mut self.values[node.index()]) else {
+                continue;
+            };
+            if last.as_ref() == Some(value) {
+                continue;
+            }
+            let has_changed = last.replace(value.clone()).is_some_and(|last| match direction {
+                Some(_) => compare(value, &last, roster) == direction,
+                None => !are_equal(value, &last, roster),
+            });
+            add(&mut self.changed, has_changed.then_some(*node));
+        }
+    }
+}
+
+/// Adds nodes to a list without duplicates.
+fn add(list: &mut Vec<NodeId>, nodes: impl IntoIterator<Item = NodeId>) {
+    for node in nodes {
+        if !list.contains(&node) {
+            list.push(node);
+        }
+    }
+}

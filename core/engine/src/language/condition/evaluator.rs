@@ -1,0 +1,133 @@
+//! Follows a run, and evaluates a condition at each step.
+
+use super::atom::Atom;
+use super::change::ChangeKind;
+use super::{Condition, Until, Window};
+use crate::base::action::Command;
+use crate::base::time::Time;
+use crate::language::Aliases;
+use crate::language::resolve::Resolver;
+use crate::language::views::Views;
+use crate::run::any_world::AnyWorld;
+use crate::run::session::Session;
+use crate::run::timeline::Timeline;
+use crate::spec::value::Reads;
+
+/// A condition that is evaluated along one run. A clone can follow another continuation of the run.
+#[derive(Clone)]
+pub struct Evaluator {
+    condition: Condition,
+    aliases: Aliases,
+    since: u64,
+    /// The last step that was observed, and whether the condition held there.
+    last: Option<(u64, bool)>,
+    views: Views,
+    /// Whether roles, and the values that the condition names, change only when their own node acts.
+    has_local_roles: bool,
+    has_local_values: bool,
+}
+
+impl Evaluator {
+    /// Creates an evaluator that has observed a session's run up to its current step. Events count after step `since`.
+    pub(in crate::language) fn new(
+        until: &Until,
+        aliases: Aliases,
+        session: &dyn Session,
+        since: u64,
+    ) -> Self {
+        let (condition, timeline) = (until.condition.clone(), session.timeline());
+        let is_shared = |part: &Condition| match part {
+            Condition::Atom(Atom::Value(comparison)) => {
+                comparison.labels().any(|own| own.label.reads() != Reads::OwnNode)
+            }
+            Condition::Change(change) => {
+                matches!(&change.kind, ChangeKind::Value { label, .. } if label.reads() != Reads::OwnNode)
+            }
+            _ => false,
+        };
+        let looks_back =
+            condition.contains(&|part| matches!(part, Condition::Repeats(own) if own.times.is_none()));
+        let first = if looks_back { 0 } else { since };
+        let mut this = Self {
+            has_local_roles: timeline.any_world().role_reads() == Reads::OwnNode,
+            has_local_values: !condition.contains(&is_shared),
+            views: Views::new(timeline.any_world()),
+            condition,
+            aliases,
+            since,
+            last: None,
+        };
+        if this.condition.has_memory() && first < session.present() {
+            let mut replay = timeline.replay();
+            replay.seek(first);
+            while replay.present() < session.present() {
+                this.observe(&replay);
+                if !replay.step() {
+                    break;
+                }
+            }
+        }
+        this.observe(session);
+        this
+    }
+
+    /// Returns whether the condition holds at the last step that was observed.
+    pub fn holds(&self) -> bool {
+        self.last.is_some_and(|(_, holds)| holds)
+    }
+
+    /// Evaluates the condition after a step of the run. Only steps that change no node may be left out.
+    pub fn observe(&mut self, session: &dyn Session) -> bool {
+        let timeline = session.timeline();
+        let world = timeline.any_world();
+        let is_next = self.last.is_some_and(|(step, _)| step + 1 == world.step());
+        if is_next {
+            self.views.advance(world, self.has_local_roles, self.has_local_values);
+        } else {
+            self.views.clear();
+        }
+        let holds = self.evaluate(world, Some(timeline));
+        self.last = Some((world.step(), holds));
+        holds
+    }
+
+    /// Evaluates the condition in a state of the model checker, which belongs to no run.
+    pub(crate) fn holds_in(&mut self, world: &dyn AnyWorld) -> bool {
+        self.views.clear();
+        self.evaluate(world, None)
+    }
+
+    fn evaluate(&mut self, world: &dyn AnyWorld, timeline: Option<&Timeline>) -> bool {
+        let resolver =
+            Resolver { world, timeline, aliases: &self.aliases, views: std::mem::take(&mut self.views) };
+        let holds = self.condition.observe(&resolver, Window { since: self.since, is_strict: false });
+        self.views = resolver.views;
+        holds
+    }
+
+    /// Takes the session's next step and observes it. If a `for` is over before the next event, that step is a wait until then.
+    /// Returns `false` if nothing can happen.
+    pub fn step(&mut self, session: &mut dyn Session) -> bool {
+        let has_stepped = match self.deadline(session) {
+            Some(deadline) => session.command(Command::Wait { by_us: deadline.since(session.now()) }).is_ok(),
+            None => session.step(),
+        };
+        if has_stepped {
+            self.observe(session);
+        }
+        has_stepped
+    }
+
+    /// Returns whether a `for` is under way, so that the condition may come true without any change.
+    pub fn is_timing(&self, session: &dyn Session) -> bool {
+        self.condition.deadline(session.now()).is_some()
+    }
+
+    /// Returns the time at which a `for` is over, if no event comes before it and the run has no later steps.
+    pub fn deadline(&self, session: &dyn Session) -> Option<Time> {
+        let deadline = self.condition.deadline(session.now())?;
+        let is_first =
+            session.present() >= session.length() && session.next_at().is_none_or(|next| next > deadline);
+        is_first.then_some(deadline)
+    }
+}

@@ -1,0 +1,83 @@
+//! Conditions, as after `until`: `n2 is follower`, `the leader crashes then there is no leader for 2 s`.
+//!
+//! `grammar` parses a condition into a tree, whose leaves `atom` and `value` parse. An [`Evaluator`] follows a run and evaluates the
+//! tree at each step. Leaves read a world through a [`Resolver`](super::resolve::Resolver), never through a frame.
+
+mod anomalies;
+mod atom;
+mod change;
+mod comparison;
+mod dependence;
+mod evaluator;
+mod grammar;
+mod logs;
+mod names;
+mod predicate;
+mod report;
+mod state;
+mod subject;
+mod temporal;
+mod value;
+
+pub use dependence::Dependence;
+pub use evaluator::Evaluator;
+pub(super) use logs::log_of;
+pub use predicate::Predicate;
+
+use super::words::Place;
+use atom::Atom;
+use change::Change;
+use temporal::{Lasting, Repetition, Sequence};
+
+/// A parsed condition, with its location.
+#[derive(Debug, Clone)]
+pub(crate) struct Until {
+    pub(super) place: Place,
+    condition: Condition,
+}
+
+/// A condition. The parts that depend on earlier steps hold what they remember of them, which is nothing after parsing.
+#[derive(Debug, Clone)]
+enum Condition {
+    Atom(Atom),
+    Change(Change),
+    Not(Box<Self>),
+    All(Vec<Self>),
+    Any(Vec<Self>),
+    Then(Box<Sequence>),
+    Lasts(Box<Lasting>),
+    Repeats(Box<Repetition>),
+}
+
+/// The steps whose events count for a condition.
+#[derive(Debug, Clone, Copy)]
+struct Window {
+    /// Events count if they come after this step.
+    since: u64,
+    /// Whether that also applies to anomalies and failed properties, which otherwise count from step 0.
+    is_strict: bool,
+}
+
+impl Condition {
+    /// Returns the conditions that this one is made of.
+    fn parts(&self) -> &[Self] {
+        match self {
+            Self::Atom(_) | Self::Change(_) => &[],
+            Self::Not(inner) => std::slice::from_ref(inner),
+            Self::All(parts) | Self::Any(parts) => parts,
+            Self::Then(sequence) => &sequence.parts,
+            Self::Lasts(lasting) => std::slice::from_ref(&lasting.inner),
+            Self::Repeats(repetition) => std::slice::from_ref(&repetition.inner),
+        }
+    }
+
+    /// Returns whether this condition, or one at any depth inside it, passes a test.
+    fn contains(&self, test: &dyn Fn(&Self) -> bool) -> bool {
+        test(self) || self.parts().iter().any(|part| part.contains(test))
+    }
+
+    /// Returns this condition and all inside it, in the order in which they are written.
+    fn walk(&self) -> Vec<&Self> {
+        std::iter::once(self).chain(self.parts().iter().flat_map(Self::walk)).collect()
+    }
+}

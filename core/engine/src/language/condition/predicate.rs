@@ -1,0 +1,119 @@
+//! A condition that is parsed once and tested at many steps.
+
+use super::atom::Atom;
+use super::comparison::Operand;
+use super::{Condition, Dependence, Evaluator, Until};
+use crate::language::resolve::Resolver;
+use crate::language::{Aliases, ScriptError, Words, cleaned};
+use crate::run::session::Session;
+use crate::view::MarkKind;
+
+/// A parsed condition of the run language, as after `until`, except times and steps.
+///
+/// It applies to every run with the protocol and parameters of the one that it was parsed for.
+#[derive(Debug, Clone)]
+pub struct Predicate {
+    until: Until,
+    aliases: Aliases,
+    dependence: Dependence,
+}
+
+impl Predicate {
+    /// Parses a condition about a session's run. A leading `until` is ignored.
+    ///
+    /// # Errors
+    /// The condition is invalid, or it names an anomaly, a label or a value that the protocol does not have.
+    pub fn parse(session: &dyn Session, text: &str) -> Result<Self, ScriptError> {
+        Self::parse_with(session, text, &Aliases::default())
+    }
+
+    /// Like [`Predicate::parse`], for a condition that may use the names in `aliases`.
+    ///
+    /// # Errors
+    /// See [`Predicate::parse`].
+    pub fn parse_with(session: &dyn Session, text: &str, aliases: &Aliases) -> Result<Self, ScriptError> {
+        let text = cleaned(text)?;
+        let mut words = Words::new(text.trim_end().trim_end_matches('?'), 1)?;
+        words.takes_any(&["until", "wait until", "run until"]);
+        let cast = aliases.cast(session);
+        let until = Until::read(&cast, &mut words, false)?;
+        until.check(session)?;
+        Ok(Self { dependence: until.condition.dependence(&cast.vocabulary), until, aliases: aliases.clone() })
+    }
+
+    /// Returns whether the condition holds at the current step. Events such as `election` count if they came after step `since`.
+    ///
+    /// A condition on change or time replays the run from that step. To test many steps, use [`Predicate::evaluator`].
+    pub fn holds(&self, session: &dyn Session, since: u64) -> bool {
+        self.evaluator(session, since).holds()
+    }
+
+    /// Steps forward, at most to step `last`, and returns the first step from the current one at which the condition holds.
+    pub fn first_step(&self, session: &mut dyn Session, since: u64, last: u64) -> Option<u64> {
+        let mut evaluator = self.evaluator(session, since);
+        while !evaluator.holds() {
+            if session.present() >= last || !session.step() {
+                return None;
+            }
+            evaluator.observe(session);
+        }
+        Some(session.present())
+    }
+
+    /// Returns an evaluator that has observed a session's run up to its current step. It tests further steps cheaply.
+    pub fn evaluator(&self, session: &dyn Session, since: u64) -> Evaluator {
+        Evaluator::new(&self.until, self.aliases.clone(), session, since)
+    }
+
+    /// Returns a label of the condition that the protocol does not declare, and that no node has at the current step.
+    #[doc(hidden)]
+    pub fn unknown_label(&self, session: &dyn Session) -> Option<&str> {
+        let resolver = Resolver::of(session, &self.aliases);
+        self.until.atoms().find_map(|atom| {
+            let Atom::Value(comparison) = atom else { return None };
+            let label = &comparison.value.label;
+            let is_unknown =
+                !label.is_known() && resolver.nodes().all(|node| label.at(&resolver, node).is_none());
+            is_unknown.then_some(&label.text[..])
+        })
+    }
+
+    /// Returns the words of the values and rows that the condition names, which an operation may take as arguments.
+    #[doc(hidden)]
+    pub fn named_values(&self) -> Vec<String> {
+        let mut literals = vec![];
+        for atom in self.until.atoms() {
+            let Atom::Value(comparison) = atom else { continue };
+            literals.extend(comparison.labels().filter_map(|own| own.label.row.as_ref()));
+            if let Operand::Literals(own) = &comparison.operand {
+                literals.extend(own);
+            }
+        }
+        let words =
+            literals.iter().flat_map(|literal| literal.text.split(|letter: char| !letter.is_alphanumeric()));
+        words.filter(|word| !word.is_empty()).map(String::from).collect()
+    }
+
+    /// Returns whether the condition can become true only in a step in which a property fails.
+    #[doc(hidden)]
+    pub fn is_failure(&self) -> bool {
+        let is_other = |part: &Condition| {
+            !matches!(
+                part,
+                Condition::Any(_) | Condition::Atom(Atom::Failure { .. } | Atom::Event(MarkKind::Violation))
+            )
+        };
+        !self.until.condition.contains(&is_other)
+    }
+
+    /// Returns whether the condition says only that a property fails although its assumptions are met.
+    #[doc(hidden)]
+    pub fn is_broken_property(&self) -> bool {
+        matches!(self.until.condition, Condition::Atom(Atom::Failure { is_guaranteed: true, .. }))
+    }
+
+    #[doc(hidden)]
+    pub const fn dependence(&self) -> Dependence {
+        self.dependence
+    }
+}

@@ -1,0 +1,196 @@
+//! Evaluates a condition at one step after another, with the operators that remember earlier steps.
+
+use super::{Condition, Window};
+use crate::base::time::Time;
+use crate::language::resolve::Resolver;
+
+/// `A then B`: B holds at a later step than the first at which A held. Only events after that step count for B.
+#[derive(Debug, Clone)]
+pub(super) struct Sequence {
+    pub(super) parts: [Condition; 2],
+    /// The first step at which A held.
+    first_step: Option<u64>,
+}
+
+/// `A for 2 s`: A has held for that long without a break.
+#[derive(Debug, Clone)]
+pub(super) struct Lasting {
+    pub(super) inner: Condition,
+    duration_us: u64,
+    /// The time from which A has held.
+    start: Option<Time>,
+    /// The step of the last event that broke `no election`, after which the count begins anew.
+    broken_step: Option<u64>,
+}
+
+/// `A twice`, `A again`: counts how often A becomes true, or happens if it is an event.
+#[derive(Debug, Clone)]
+pub(super) struct Repetition {
+    pub(super) inner: Condition,
+    /// `None` for `again`: once, and also at some earlier step of the whole run.
+    pub(super) times: Option<usize>,
+    count: usize,
+    /// Whether A has held at any step that was observed.
+    has_held: bool,
+    did_hold: bool,
+    /// For an event, the step at which it last happened.
+    last_step: Option<u64>,
+}
+
+impl Condition {
+    /// Takes note of the resolver's step, and returns whether the condition holds there. A condition with memory must be given
+    /// every step from `window.since` on, and from step 0 if it contains `again`.
+    pub(super) fn observe(&mut self, resolver: &Resolver<'_>, window: Window) -> bool {
+        match self {
+            Self::Atom(atom) => atom.holds(resolver, window),
+            Self::Change(change) => change.observe(resolver, window),
+            Self::Not(inner) => !inner.observe(resolver, window),
+            Self::All(parts) => !any_is(false, parts, resolver, window),
+            Self::Any(parts) => any_is(true, parts, resolver, window),
+            Self::Then(sequence) => sequence.observe(resolver, window),
+            Self::Lasts(lasting) => lasting.observe(resolver, window),
+            Self::Repeats(repetition) => repetition.observe(resolver, window),
+        }
+    }
+
+    /// Returns whether the condition must be given every step.
+    pub(super) fn has_memory(&self) -> bool {
+        self.contains(&|part| {
+            matches!(part, Self::Change(_) | Self::Then(_) | Self::Lasts(_) | Self::Repeats(_))
+        })
+    }
+
+    /// Returns the earliest time after `now` at which a `for` is over, if nothing happens until then.
+    pub(super) fn deadline(&self, now: Time) -> Option<Time> {
+        let own = if let Self::Lasts(lasting) = self {
+            lasting.start.map(|start| start.after(lasting.duration_us))
+        } else {
+            None
+        };
+        own.filter(|own| *own > now)
+            .into_iter()
+            .chain(self.parts().iter().filter_map(|part| part.deadline(now)))
+            .min()
+    }
+
+    /// Returns whether the condition is about something that happens, rather than about a state.
+    fn is_event(&self) -> bool {
+        match self {
+            Self::Atom(atom) => atom.is_event(),
+            Self::Change(_) | Self::Then(_) => true,
+            Self::Not(_) | Self::Lasts(_) => false,
+            Self::All(_) | Self::Any(_) | Self::Repeats(_) => self.parts().iter().any(Self::is_event),
+        }
+    }
+
+    /// Forgets all earlier steps, and observes this one as the first. Returns the window for the following steps.
+    fn restart(&mut self, resolver: &Resolver<'_>) -> Window {
+        let window = Window::after(resolver.world.step());
+        self.forget();
+        self.observe(resolver, window);
+        window
+    }
+
+    fn forget(&mut self) {
+        match self {
+            Self::Atom(_) => {}
+            Self::Change(change) => change.forget(),
+            Self::Not(inner) => inner.forget(),
+            Self::All(parts) | Self::Any(parts) => parts.iter_mut().for_each(Self::forget),
+            Self::Then(sequence) => {
+                sequence.first_step = None;
+                sequence.parts.iter_mut().for_each(Self::forget);
+            }
+            Self::Lasts(lasting) => {
+                (lasting.start, lasting.broken_step) = (None, None);
+                lasting.inner.forget();
+            }
+            Self::Repeats(own) => {
+                (own.count, own.has_held, own.did_hold, own.last_step) = (0, false, false, None);
+                own.inner.forget();
+            }
+        }
+    }
+}
+
+/// Returns whether any part has the truth value `wanted`. Once one has, only the parts with memory are still evaluated.
+fn any_is(wanted: bool, parts: &mut [Condition], resolver: &Resolver<'_>, window: Window) -> bool {
+    let mut is_found = false;
+    for part in parts {
+        if !is_found || part.has_memory() {
+            is_found |= part.observe(resolver, window) == wanted;
+        }
+    }
+    is_found
+}
+
+impl Window {
+    /// Returns the window in which only what happens after a step counts.
+    const fn after(since: u64) -> Self {
+        Self { since, is_strict: true }
+    }
+}
+
+impl Sequence {
+    pub(super) const fn new(first: Condition, second: Condition) -> Self {
+        Self { parts: [first, second], first_step: None }
+    }
+
+    fn observe(&mut self, resolver: &Resolver<'_>, window: Window) -> bool {
+        let [first, second] = &mut self.parts;
+        if let Some(step) = self.first_step {
+            return second.observe(resolver, Window::after(step));
+        }
+        if first.observe(resolver, window) && resolver.world.step() >= window.since {
+            self.first_step = Some(second.restart(resolver).since);
+        }
+        false
+    }
+}
+
+impl Lasting {
+    pub(super) const fn new(inner: Condition, duration_us: u64) -> Self {
+        Self { inner, duration_us, start: None, broken_step: None }
+    }
+
+    fn observe(&mut self, resolver: &Resolver<'_>, window: Window) -> bool {
+        let now = resolver.world.now();
+        let is_long = |start: Option<Time>| start.is_some_and(|start| now.since(start) >= self.duration_us);
+        // Nothing changes between steps, so what held at the last one has held until now.
+        let has_lasted = is_long(self.start);
+        let holds = self.inner.observe(resolver, self.broken_step.map_or(window, Window::after));
+        if resolver.world.step() < window.since {
+            return false;
+        }
+        self.start = holds.then(|| self.start.unwrap_or(now));
+        if !holds && matches!(&self.inner, Condition::Not(inner) if inner.is_event()) {
+            (self.broken_step, self.start) = (Some(self.inner.restart(resolver).since), Some(now));
+        }
+        has_lasted || is_long(self.start)
+    }
+}
+
+impl Repetition {
+    pub(super) const fn new(inner: Condition, times: Option<usize>) -> Self {
+        Self { inner, times, count: 0, has_held: false, did_hold: false, last_step: None }
+    }
+
+    fn observe(&mut self, resolver: &Resolver<'_>, window: Window) -> bool {
+        let (step, is_event) = (resolver.world.step(), self.inner.is_event());
+        // After `then`, the earlier time goes without saying: `n1 is crashed then n1 is up again`.
+        let looks_back = self.times.is_none() && !window.is_strict;
+        let first = if looks_back { Window { since: 0, ..window } } else { window };
+        let holds = self.inner.observe(resolver, self.last_step.map_or(first, Window::after));
+        let begins = holds && (is_event || !self.did_hold || self.times.is_some() && step == window.since);
+        let counts = match self.times {
+            Some(_) => step >= window.since,
+            None => step > window.since && (self.has_held || !looks_back),
+        };
+        self.count += usize::from(begins && counts);
+        (self.has_held, self.did_hold) = (self.has_held || holds, holds);
+        if holds && is_event {
+            self.last_step = Some(self.inner.restart(resolver).since);
+        }
+        self.count >= self.times.unwrap_or(1) && (is_event || holds)
+    }
+}

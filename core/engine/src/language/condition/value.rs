@@ -1,0 +1,322 @@
+//! References to labelled values, such as `promised of a3` or `matchIndex of n2 at n1`. They are checked against the protocol's
+//! declarations when they are parsed.
+
+use super::Condition;
+use super::atom::{Atom, takes_whole};
+use super::change::{Change, ChangeKind};
+use super::comparison::{Comparison, Literal, RELATION_WORDS};
+use super::grammar::{Grammar, Parsed};
+use super::subject::{Count, Subject};
+use crate::base::id::NodeId;
+use crate::base::renamed_labels::is_released_name;
+use crate::base::suggest::{did_you_mean, folded, suggestion};
+use crate::base::value::Phrase;
+use crate::language::resolve::Resolver;
+use crate::language::selector::Cast;
+use crate::language::words::{Place, Words, quoted};
+use crate::spec::value::{Fit, Reads, ValueSpec, describe_form, fit};
+use crate::view::{NodeView, Panel};
+use std::cmp::Ordering;
+
+/// The most words in a label.
+const LABEL_WORDS_MAX: usize = 10;
+/// The most labels or forms that an error lists.
+const LISTED_MAX: usize = 8;
+
+/// Verbs of change, each with the direction that it means.
+const CHANGES: [(&[&str], Option<Ordering>); 3] = [
+    (
+        &["decreases", "goes down", "goes back", "goes backwards", "falls", "drops", "shrinks"],
+        Some(Ordering::Less),
+    ),
+    (&["increases", "goes up", "rises", "grows", "advances"], Some(Ordering::Greater)),
+    (&["changes"], None),
+];
+
+/// A labelled value, of whichever node.
+#[derive(Debug, Clone)]
+pub(super) struct Label {
+    /// As it is declared, or else as it was written.
+    pub(super) text: String,
+    /// For a column, the first cell of the row.
+    pub(super) row: Option<Literal>,
+    /// Its declarations; empty if the protocol declares no values.
+    pub(super) specs: Vec<ValueSpec>,
+    /// Whether the row is one that a declaration spells out.
+    is_row_known: bool,
+}
+
+/// A labelled value of some nodes.
+#[derive(Debug, Clone)]
+pub(super) struct ValueOf {
+    pub(super) label: Label,
+    pub(super) subject: Subject,
+}
+
+/// Returns whether a label as typed means this one: `commit index` means `commitIndex`.
+fn means(typed: &str, label: &str) -> bool {
+    let loose = || folded(typed.to_ascii_lowercase().trim_start_matches("the "));
+    typed.eq_ignore_ascii_case(label)
+        || (!loose().is_empty() && folded(label) == loose())
+        || is_released_name(&loose(), label)
+}
+
+/// Returns the declared label that a text means, preferring the one that is spelled alike.
+fn declared(cast: &Cast, typed: &str) -> Option<&'static str> {
+    let labels = || cast.vocabulary.values.iter().map(|spec| spec.label);
+    let loose = folded(typed.to_ascii_lowercase().trim_start_matches("the "));
+    (labels().find(|label| label.eq_ignore_ascii_case(typed)))
+        .or_else(|| labels().find(|label| !loose.is_empty() && folded(label) == loose))
+        .or_else(|| labels().find(|label| is_released_name(&loose, label)))
+}
+
+/// Consumes the longest declared label whose following word `may_follow` accepts.
+fn take_label(cast: &Cast, words: &mut Words<'_>, may_follow: fn(&str) -> bool) -> Option<&'static str> {
+    words.take_span(LABEL_WORDS_MAX, |text, next| may_follow(next).then(|| declared(cast, text))?)
+}
+
+fn is_of(word: &str) -> bool {
+    word.eq_ignore_ascii_case("of")
+}
+
+/// Returns whether the next words have the form `LABEL of …`.
+pub(super) fn is_next(cast: &Cast, words: &mut Words<'_>) -> bool {
+    let is_counted = words.look_ahead(|words| Count::read(cast, words).is_some() && words.is_at(0, &["of"]))
+        || words.is_at(0, &["one", "any", "all", "two", "three", "four", "five"]) && words.is_at(1, &["of"]);
+    let stops = ["is", "are", "and", "has", "have"];
+    words.look_ahead(|words| take_label(cast, words, is_of).is_some())
+        || !is_counted && !words.is_next("entry") && words.has_before(&["of"], &stops, 12)
+}
+
+/// Parses `promised of a3 is 1.p1` or `commitIndex of a server decreases`.
+pub(super) fn read(grammar: Grammar<'_>, words: &mut Words<'_>) -> Parsed<Condition> {
+    let value = ValueOf::read(grammar, words)?;
+    read_predicate(grammar, value, words)
+}
+
+/// Parses the rest of `n1's term is 3`, `two servers have term 3` or `n1 has a higher term than n2`, if a label comes next.
+pub(super) fn read_after_subject(
+    grammar: Grammar<'_>,
+    subject: Subject,
+    words: &mut Words<'_>,
+) -> Option<Parsed<Condition>> {
+    let (cast, is_possessive) = (grammar.cast, words.is_at(0, &["'s", "’s"]));
+    let (order, place, label) = words.attempt(|words| {
+        words.takes_any(&["'s", "’s", "has", "have", "is in", "are in", "is at", "are at"]).then_some(())?;
+        words.takes_any(&["a", "an", "the"]);
+        let order = Comparison::read_comparative(words);
+        Some((order, words.place(), take_label(cast, words, |_| true)?))
+    })?;
+    Some(Label::new(cast, place, label, None).and_then(|label| {
+        let value = ValueOf { label, subject };
+        let comparison = match order {
+            _ if is_possessive => return read_predicate(grammar, value, words),
+            Some(relation) => Comparison::read_than(grammar, value, relation, words)?,
+            None => {
+                words.takes("of");
+                Comparison::read(grammar, value, words, false)?
+            }
+        };
+        Ok(Condition::Atom(Atom::Value(Box::new(comparison))))
+    }))
+}
+
+/// Parses `the term reaches 5`, which any node can satisfy, if a label and a verb come next.
+pub(super) fn read_without_subject(grammar: Grammar<'_>, words: &mut Words<'_>) -> Option<Parsed<Condition>> {
+    let (cast, place, subject) = (grammar.cast, words.place(), Subject::somebody(words));
+    let label =
+        words.attempt(|words| take_label(cast, words, is_verb).filter(|label| !cast.is_role(label)))?;
+    Some(
+        Label::new(cast, place, label, None)
+            .and_then(|label| read_predicate(grammar, ValueOf { label, subject }, words)),
+    )
+}
+
+fn is_verb(word: &str) -> bool {
+    let mut verbs = CHANGES.iter().flat_map(|(verbs, _)| *verbs).chain(&RELATION_WORDS);
+    verbs.any(|verb| verb.split(' ').next().is_some_and(|verb| verb.eq_ignore_ascii_case(word)))
+}
+
+fn read_predicate(grammar: Grammar<'_>, value: ValueOf, words: &mut Words<'_>) -> Parsed<Condition> {
+    let place = words.place();
+    if let Some((_, direction)) = CHANGES.iter().find(|(verbs, _)| takes_whole(words, verbs)) {
+        direction.map_or(Ok(()), |_| value.label.require_number(place))?;
+        let kind = ChangeKind::Value { label: value.label, direction: *direction };
+        return Ok(Condition::Change(Change::new(value.subject, kind)));
+    }
+    Ok(Condition::Atom(Atom::Value(Box::new(Comparison::read(grammar, value, words, true)?))))
+}
+
+impl ValueOf {
+    /// Parses `LABEL of NODES` or `COLUMN of ROW at NODES`.
+    pub(super) fn read(grammar: Grammar<'_>, words: &mut Words<'_>) -> Parsed<Self> {
+        let (cast, place) = (grammar.cast, words.place());
+        let typed = match take_label(cast, words, is_of) {
+            Some(label) => label.into(),
+            None => grammar.free_text(words, &["of"])?,
+        };
+        words.takes("of");
+        let stops = [&RELATION_WORDS[..], &["and"]].concat();
+        let is_table = words.has_before(&["at"], &stops, 12) && !words.is_at(0, &["at"]);
+        let row = if is_table { Some(grammar.free_text(words, &["at"])?) } else { None };
+        words.takes(if is_table { "at" } else { "" });
+        let label = Label::new(cast, place, &typed, row)?;
+        Ok(Self { label, subject: Subject::read(cast, words)? })
+    }
+
+    /// Like [`ValueOf::read`], if a declared label and `of` come next, or a label that the protocol need not declare.
+    pub(super) fn read_other(
+        grammar: Grammar<'_>,
+        own: &Label,
+        words: &mut Words<'_>,
+    ) -> Option<Parsed<Self>> {
+        let cast = grammar.cast;
+        let is_same =
+            |words: &mut Words<'_>| means(&words.take_until(&["of"]), &own.text) && words.is_next("of");
+        if words.takes("that of") {
+            return Some(Subject::read(cast, words).map(|subject| Self { label: own.clone(), subject }));
+        }
+        let is_value =
+            words.look_ahead(|words| take_label(cast, words, is_of).is_some()) || words.look_ahead(is_same);
+        if is_value {
+            return Some(Self::read(grammar, words));
+        }
+        // `the leader's`, or `the leader's term`.
+        let subject =
+            words.attempt(|words| Subject::read(cast, words).ok().filter(|_| words.takes_any(&["'s", "’s"])));
+        let (subject, place) = (subject?, words.place());
+        let label = take_label(cast, words, |_| true)
+            .map_or(Ok(own.clone()), |label| Label::new(cast, place, label, None));
+        Some(label.map(|label| Self { label, subject }))
+    }
+}
+
+impl Label {
+    /// Checks a label and its row against the protocol's declarations, if it has any.
+    fn new(cast: &Cast, place: Place, typed: &str, row: Option<String>) -> Parsed<Self> {
+        let all = cast.vocabulary.values;
+        if all.is_empty() {
+            return Ok(Self {
+                text: typed.into(),
+                row: row.map(Literal::new),
+                specs: vec![],
+                is_row_known: false,
+            });
+        }
+        let label = declared(cast, typed).ok_or_else(|| place.error(unknown_label(all, typed)))?;
+        let alike = || all.iter().filter(|spec| means(label, spec.label));
+        let row_fit = |spec: &ValueSpec| match (spec.rows, &row) {
+            (Some(rows), Some(row)) => fit(rows, row, &cast.members),
+            (None, None) => Fit::Exactly,
+            _ => Fit::No,
+        };
+        let specs: Vec<ValueSpec> = alike().filter(|spec| row_fit(spec) != Fit::No).copied().collect();
+        if specs.is_empty() {
+            let rows: Vec<&str> = alike().filter_map(|spec| spec.rows).collect();
+            return Err(place.error(match (&row, &rows[..]) {
+                (_, []) => format!("“{label}” is in no table: write “{label} of NODE”"),
+                (None, _) => format!(
+                    "“{label}” is a column: write “{label} of ROW at NODE”, where ROW is {}",
+                    listed(&rows)
+                ),
+                (Some(row), _) => format!("“{label}” has no row {}: a row is {}", quoted(row), listed(&rows)),
+            }));
+        }
+        let is_row_known = specs.iter().any(|spec| row_fit(spec) == Fit::Exactly);
+        Ok(Self { text: label.into(), row: row.map(Literal::new), specs, is_row_known })
+    }
+
+    /// Returns what the value depends on.
+    pub(super) fn reads(&self) -> Reads {
+        self.specs.iter().map(|spec| spec.reads).max().unwrap_or(Reads::History)
+    }
+
+    /// Returns whether the label and the row are certain to exist.
+    pub(super) const fn is_known(&self) -> bool {
+        self.is_row_known
+    }
+
+    /// Refuses a value that is only ever a word.
+    pub(super) fn require_number(&self, place: Place) -> Parsed<()> {
+        let has_number =
+            |spec: &ValueSpec| spec.forms.contains(|letter: char| letter == '{' || letter.is_ascii_digit());
+        if self.specs.is_empty() || self.specs.iter().any(has_number) {
+            return Ok(());
+        }
+        Err(place.error(format!("“{}” is no number: it is {}", self.text, self.forms())))
+    }
+
+    /// Describes the forms of the value.
+    pub(super) fn forms(&self) -> String {
+        listed(&self.specs.iter().map(|spec| spec.forms).collect::<Vec<_>>())
+    }
+
+    /// Returns the value at a node, if the node has it now.
+    pub(super) fn at<'r>(&self, resolver: &'r Resolver<'_>, node: NodeId) -> Option<&'r Phrase> {
+        let view = resolver.view(node);
+        let exact = self.find(resolver, view, &|label| label.eq_ignore_ascii_case(&self.text));
+        exact.or_else(|| match &self.specs[..] {
+            [] => self.find(resolver, view, &|label| means(&self.text, label)),
+            specs => self.find(resolver, view, &|label| specs.iter().any(|spec| spec.label == label)),
+        })
+    }
+
+    fn find<'v>(
+        &self,
+        resolver: &Resolver<'_>,
+        view: &'v NodeView,
+        is_label: &dyn Fn(&str) -> bool,
+    ) -> Option<&'v Phrase> {
+        let headline = view.headline.as_ref().filter(|fact| self.row.is_none() && is_label(fact.label));
+        headline.map(|fact| &fact.value).or_else(|| {
+            view.panels.iter().find_map(|panel| match (panel, &self.row) {
+                (Panel::Facts { facts, .. }, None) => {
+                    facts.iter().find(|fact| is_label(fact.label)).map(|fact| &fact.value)
+                }
+                (Panel::Table { columns, rows, .. }, Some(row)) => {
+                    let column = columns.iter().position(|column| is_label(column))?;
+                    let is_row = |cells: &&Vec<Phrase>| {
+                        cells.first().is_some_and(|first| row.equals(first, resolver.roster()))
+                    };
+                    rows.iter().find(is_row)?.get(column)
+                }
+                _ => None,
+            })
+        })
+    }
+}
+
+fn unknown_label(specs: &[ValueSpec], typed: &str) -> String {
+    let mut labels: Vec<&str> = vec![];
+    for spec in specs {
+        if !labels.contains(&spec.label) {
+            labels.push(spec.label);
+        }
+    }
+    let last_word = typed.rsplit(' ').next().and_then(|word| labels.iter().find(|label| means(word, label)));
+    let hint =
+        last_word.map_or_else(|| did_you_mean(typed, labels.iter().copied()), |label| suggestion(label));
+    if !hint.is_empty() {
+        return format!("no node has a value {}{hint}", quoted(typed));
+    }
+    let more = if labels.len() > LISTED_MAX { " and others" } else { "" };
+    labels.truncate(LISTED_MAX);
+    format!("no node has a value {}: there are {}{more}", quoted(typed), labels.join(", "))
+}
+
+/// Describes lists of forms: `a node or “nobody”`.
+fn listed(lists: &[&str]) -> String {
+    let mut forms: Vec<String> = vec![];
+    for form in
+        lists.iter().flat_map(|forms| forms.split('|')).filter(|form| !form.is_empty()).map(describe_form)
+    {
+        if !forms.contains(&form) {
+            forms.push(form);
+        }
+    }
+    if forms.len() > LISTED_MAX {
+        forms.splice(LISTED_MAX.., ["another".into()]);
+    }
+    let last = forms.pop().unwrap_or_default();
+    if forms.is_empty() { last } else { format!("{} or {last}", forms.join(", ")) }
+}

@@ -1,0 +1,50 @@
+//! What conditions can say about a protocol, with the protocol's type erased.
+
+use crate::kernel::trace::Why;
+use crate::spec::value::{Reads, ValueSpec};
+use crate::view::AnomalyKind;
+
+/// A protocol's declarations for conditions and searches. Each field is the constant of that name in `Protocol`.
+#[derive(Debug, Clone)]
+pub struct Vocabulary {
+    /// The labelled values; empty if the protocol declares none.
+    pub values: &'static [ValueSpec],
+    /// The named situations.
+    pub situations: Vec<SituationSpec>,
+    /// The ids of the operations that change a setting.
+    pub settings: &'static [&'static str],
+    /// What roles depend on.
+    pub role_reads: Reads,
+    pub(crate) state_anomalies: &'static [AnomalyKind],
+    pub(crate) timed_properties: &'static [&'static str],
+}
+
+/// A [`Situation`](crate::protocol::Situation) without its test of the state.
+#[derive(Debug, Clone, Copy)]
+pub struct SituationSpec {
+    /// The name to offer, and then its synonyms.
+    pub names: &'static [&'static str],
+    /// One sentence that says what is tested.
+    pub meaning: &'static str,
+    pub(crate) kind: SituationKind,
+}
+
+impl SituationSpec {
+    /// Returns whether the model checker's states decide the situation.
+    pub const fn is_of_state(&self) -> bool {
+        matches!(self.kind, SituationKind::State)
+    }
+}
+
+/// How a situation is recognised.
+#[derive(Debug, Clone, Copy)]
+pub(crate) enum SituationKind {
+    /// By a test of hashed state.
+    State,
+    /// By a test that also reads time or unhashed state.
+    Timed,
+    /// By a rule that fires.
+    Rule(fn(&Why) -> bool),
+    /// By a condition of the run language.
+    Condition(&'static str),
+}

@@ -1,0 +1,34 @@
+//! What to try after a search that has found nothing and proved nothing.
+
+use playground_core::search::{FaultKind, FindOptions, FindQuery, NoProof, Widening};
+
+/// Returns a sentence on how to find a run, and one on how to get a proof if there is a way.
+pub(super) fn advice(why: NoProof, query: &FindQuery, options: &FindOptions) -> Option<String> {
+    let grows = |bound: fn(&Widening) -> bool| options.widening.as_ref().is_some_and(bound);
+    let bounds = [
+        ("more faults", !grows(|own| own.faults)),
+        ("more operations", !grows(|own| own.operations)),
+        ("more kinds of fault", FaultKind::ALL.iter().any(|kind| !query.kinds.contains(kind))),
+        ("disk faults", !query.kinds.contains(&FaultKind::Disk)),
+        ("more and longer random runs", true),
+    ];
+    let bounds: Vec<&str> =
+        bounds.into_iter().filter(|(_, may_help)| *may_help).map(|(bound, _)| bound).collect();
+    let proof = match why {
+        NoProof::Unfinished | NoProof::NoOther => return None,
+        NoProof::States => {
+            " For a proof, use a smaller cluster, no operations, fewer faults or timeouts, or more states."
+        }
+        NoProof::OnlySampled => " For a proof, give the model checker some states.",
+        NoProof::NoEvents => " For a proof, allow a timeout or an operation.",
+        NoProof::Arguments => {
+            " For a proof, give the operations in a run, and search from there with no further ones."
+        }
+        NoProof::UnknownLabel => " Compare the text with what the node shows, or use “contains”.",
+        _ => "",
+    };
+    Some(format!(
+        "To find a run, try {}, or start from a step that is closer to the condition.{proof}",
+        bounds.join(", ")
+    ))
+}

@@ -1,0 +1,49 @@
+//! What a search may do beyond its query.
+
+use serde::{Deserialize, Serialize};
+
+/// The default of [`Widening::runs`].
+const WIDER_RUNS: u32 = 30_000;
+
+/// The options of a search. By default it keeps to its query, and uses no operation that changes a setting.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct FindOptions {
+    /// Whether operations that change a setting of the system may be used, such as changing R and W.
+    pub settings: bool,
+    /// What is tried if the query's random runs and the model checker find nothing.
+    pub widening: Option<Widening>,
+    /// Which of the `shards` parts of the random runs to play, from 0. Only part 0 runs the model checker.
+    pub shard: u32,
+    /// The number of parts, at least 1.
+    pub shards: u32,
+}
+
+impl Default for FindOptions {
+    fn default() -> Self {
+        Self { settings: false, widening: None, shard: 0, shards: 1 }
+    }
+}
+
+/// Further random runs beyond a query's bounds. Switch off what the user has fixed.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Widening {
+    /// The number of further runs.
+    pub runs: u32,
+    /// Whether the budget of faults grows.
+    pub faults: bool,
+    /// Whether the budget of operations grows.
+    pub operations: bool,
+    /// Whether disk faults are added, if the condition is that a property is broken. A fault that violates the property's
+    /// assumptions does not break it, so the answer cannot mislead.
+    pub disks: bool,
+    /// Whether half of the runs have a smaller cluster, if the search begins at step 0 with the default size.
+    pub cluster: bool,
+}
+
+impl Default for Widening {
+    fn default() -> Self {
+        Self { runs: WIDER_RUNS, faults: true, operations: true, disks: true, cluster: true }
+    }
+}

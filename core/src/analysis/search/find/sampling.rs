@@ -1,0 +1,181 @@
+//! Plans the random runs of a search in rounds, plays them on any number of threads, and collects what they have reached.
+//!
+//! Architecture invariant: a round's runs depend only on earlier rounds, and their results are taken in order. So the answer does
+//! not depend on the number of threads.
+
+use super::corpus::{Corpus, Spent};
+use super::random_run::{self, Plan, Played, Setting};
+use super::{FaultKind, FindOptions, FindQuery};
+use crate::explore::Job;
+use crate::recipe::Recipe;
+use crate::script::{Evaluator, Predicate};
+use crate::session::Session;
+use crate::timeline::Timeline;
+use playground_engine::internal::Stream;
+use std::collections::VecDeque;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering};
+
+/// The number of runs in a round.
+const ROUND_RUNS: u32 = 64;
+/// Budgets that may grow do so by one with each round, up to this many times.
+const GROWTH_MAX: u32 = 8;
+
+/// The random runs from one start.
+pub(super) struct Sampling {
+    setting: Setting,
+    /// The condition at the start.
+    evaluator: Evaluator,
+    corpus: Corpus,
+    /// One timeline for each thread.
+    timelines: Vec<Timeline>,
+    /// The kinds of fault that the system has, of those in the query; and the same with disk faults, if widening adds them.
+    kinds: [Arc<[FaultKind]>; 2],
+    /// The runs of the current round that have not been played.
+    planned: VecDeque<Plan>,
+    /// Those that have, and have not reached the condition.
+    missed: Vec<Played>,
+}
+
+impl Sampling {
+    /// Prepares runs that continue a session's current step.
+    pub(super) fn new(
+        session: &dyn Session,
+        predicate: &Predicate,
+        query: &FindQuery,
+        options: &FindOptions,
+    ) -> Self {
+        let (since, meta, settings) = (session.present(), session.meta(), session.vocabulary().settings);
+        let is_used = |(index, id): &(u8, &str)| {
+            session.timeline().accepts(*index) && (options.settings || !settings.contains(id))
+        };
+        let operations =
+            (0..).zip(meta.operations.iter().map(|spec| spec.id)).filter(is_used).map(|(index, _)| index);
+        let is_possible = |kind: &FaultKind| *kind != FaultKind::Byzantine || !meta.behaviours.is_empty();
+        let kinds: Vec<FaultKind> = query.kinds.iter().copied().filter(is_possible).collect();
+        let adds_disks = options.widening.is_some_and(|own| own.disks) && predicate.is_broken_property();
+        let wider = kinds.iter().copied().chain(adds_disks.then_some(FaultKind::Disk)).collect();
+        Self {
+            setting: Setting {
+                since,
+                last: since + query.steps,
+                operations: operations.collect(),
+                values: predicate.named_values(),
+            },
+            evaluator: predicate.evaluator(session, since),
+            corpus: Corpus::default(),
+            timelines: vec![opened(session.timeline())],
+            kinds: [kinds.into(), wider],
+            planned: VecDeque::new(),
+            missed: vec![],
+        }
+    }
+
+    /// Returns whether a round is under way.
+    pub(super) fn is_busy(&self) -> bool {
+        !self.planned.is_empty()
+    }
+
+    /// Plans the next round: at most `count` runs, from the one with index `first` among this shard's. `is_wider` allows early
+    /// timeouts, bad links, and the disk faults that widening adds.
+    pub(super) fn plan(
+        &mut self,
+        (first, count): (u32, u32),
+        is_wider: bool,
+        query: &FindQuery,
+        options: &FindOptions,
+    ) {
+        for played in self.missed.drain(..) {
+            if let Played::Missed(commands, novelties) = played {
+                self.corpus.add(&commands, &novelties);
+            }
+        }
+        let growth = (first / ROUND_RUNS).min(GROWTH_MAX);
+        for index in first..first + count.min(ROUND_RUNS) {
+            let number = u64::from(index) * u64::from(options.shards) + u64::from(options.shard);
+            let mut random = Stream::new(number, 0xc0_4b05);
+            let parent = self.corpus.pick(&mut random).filter(|_| random.below(2) == 0);
+            let mut grown = |budget: u8, may_grow: bool, most: u32| {
+                // A run from the start tries the smaller budgets too.
+                let extra = if parent.is_some() { most } else { random.below(most + 1) };
+                budget.saturating_add(if may_grow { extra as u8 } else { 0 })
+            };
+            let budget = Spent {
+                faults: grown(query.faults, options.widening.is_some_and(|own| own.faults), growth),
+                operations: grown(
+                    query.operations,
+                    options.widening.is_some_and(|own| own.operations),
+                    growth.div_ceil(2),
+                ),
+            };
+            let kinds = Arc::clone(&self.kinds[usize::from(is_wider)]);
+            self.planned.push_back(Plan { number, budget, kinds, is_wider, parent });
+        }
+    }
+
+    /// Plays the next run of the round. Returns the number of runs played, and the run if it has reached the condition.
+    pub(super) fn play_one(&mut self) -> (u32, Option<Recipe>) {
+        let Some(plan) = self.planned.front() else { return (0, None) };
+        let evaluator = self.evaluator.clone();
+        let played = random_run::play(&mut self.timelines[0], &self.setting, evaluator, &self.corpus, plan);
+        self.take([played])
+    }
+
+    /// Like [`Sampling::play_one`], for the runs up to the first that reaches the condition, on several threads.
+    pub(super) fn play_round(
+        &mut self,
+        threads: usize,
+        run_jobs: &dyn Fn(Vec<Job<'_>>),
+    ) -> (u32, Option<Recipe>) {
+        let threads = threads.min(self.planned.len());
+        while self.timelines.len() < threads {
+            self.timelines[0].rewind(self.setting.since);
+            self.timelines.push(opened(&self.timelines[0]));
+        }
+        let (next, end) = (&AtomicUsize::new(0), &AtomicUsize::new(self.planned.len()));
+        let (setting, corpus, planned) = (&self.setting, &self.corpus, &self.planned);
+        let mut results: Vec<Vec<(usize, Played)>> = (0..threads).map(|_| vec![]).collect();
+        let jobs = self.timelines.iter_mut().zip(&mut results).map(|(timeline, results)| -> Job<'_> {
+            let evaluator = self.evaluator.clone();
+            Box::new(move || {
+                let claim = || {
+                    Some(next.fetch_add(1, Ordering::Relaxed))
+                        .filter(|index| *index < end.load(Ordering::Relaxed))
+                };
+                while let Some(index) = claim() {
+                    let played =
+                        random_run::play(timeline, setting, evaluator.clone(), corpus, &planned[index]);
+                    if matches!(played, Played::Reached(_)) {
+                        end.fetch_min(index, Ordering::Relaxed);
+                    }
+                    results.push((index, played));
+                }
+            })
+        });
+        run_jobs(jobs.collect());
+        let mut results: Vec<_> = results.into_iter().flatten().collect();
+        results.sort_by_key(|(index, _)| *index);
+        self.take(results.into_iter().map(|(_, played)| played))
+    }
+
+    /// Takes the results of the round's next runs, up to the first that has reached the condition.
+    fn take(&mut self, results: impl IntoIterator<Item = Played>) -> (u32, Option<Recipe>) {
+        let mut count = 0;
+        for played in results {
+            self.planned.pop_front();
+            count += 1;
+            match played {
+                Played::Reached(recipe) => return (count, Some(recipe)),
+                missed @ Played::Missed(..) => self.missed.push(missed),
+            }
+        }
+        (count, None)
+    }
+}
+
+/// Returns a separate timeline with the same run, at the same step.
+fn opened(timeline: &Timeline) -> Timeline {
+    let mut copy = timeline.replay();
+    copy.seek(timeline.present());
+    copy
+}
