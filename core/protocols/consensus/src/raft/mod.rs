@@ -89,6 +89,7 @@ mod anomalies;
 mod catch_up;
 mod check_quorum;
 mod commit;
+mod conditions;
 pub mod config;
 mod describe;
 mod disk;
@@ -123,7 +124,8 @@ use playground_engine::id::NodeId;
 use playground_engine::measure::Disturbances;
 use playground_engine::param::Params;
 use playground_engine::protocol::{
-    Anomaly, Assumption, Cast, Ctx, Goal, Meta, Nodes, Operation, Property, Protocol,
+    self, Anomaly, Assumption, Cast, Ctx, Goal, Meta, Nodes, Operation, Property, Protocol, Situation,
+    ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::toolkit::client::{ClientRequest, ClientTimer, Clients, Serves};
@@ -307,6 +309,9 @@ impl Protocol for Raft {
     const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
     const ASSUMPTIONS: &'static [Assumption<Self>] = properties::ASSUMPTIONS;
     const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
+    const VALUES: &'static [ValueSpec] = conditions::VALUES;
+    const ROLE_READS: protocol::Reads = protocol::Reads::OwnNode;
+    const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
     const KEYWORDS: &'static [&'static str] = &[
         "consensus",
