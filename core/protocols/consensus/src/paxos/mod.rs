@@ -56,6 +56,7 @@
 
 mod acceptor;
 mod anomalies;
+mod conditions;
 mod figure;
 mod ghost;
 mod learner;
@@ -133,6 +134,9 @@ impl Protocol for Paxos {
     const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
     const ASSUMPTIONS: &'static [Assumption<Self>] = properties::ASSUMPTIONS;
     const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
+    const VALUES: &'static [ValueSpec] = conditions::VALUES;
+    const ROLE_READS: Reads = Reads::OwnNode;
+    const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
     const KEYWORDS: &'static [&'static str] = &[
         "consensus",
