@@ -63,6 +63,7 @@
 
 mod accept;
 mod anomalies;
+mod conditions;
 mod figure;
 mod ghost;
 mod learn;
@@ -89,7 +90,8 @@ use playground_engine::id::NodeId;
 use playground_engine::measure::Disturbances;
 use playground_engine::param::Params;
 use playground_engine::protocol::{
-    Anomaly, Assumption, Cast, Cell, Ctx, Goal, Meta, Nodes, Operation, Past, Property, Protocol,
+    Anomaly, Assumption, Cast, Cell, Ctx, Goal, Meta, Nodes, Operation, Past, Property, Protocol, Reads,
+    Situation, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::toolkit::client::{ClientRequest, ClientTimer, Clients, Serves};
@@ -247,6 +249,9 @@ impl Protocol for MultiPaxos {
     const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
     const ASSUMPTIONS: &'static [Assumption<Self>] = properties::ASSUMPTIONS;
     const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
+    const VALUES: &'static [ValueSpec] = conditions::VALUES;
+    const ROLE_READS: Reads = Reads::OwnNode;
+    const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
     const KEYWORDS: &'static [&'static str] = &[
         "consensus",

@@ -267,6 +267,32 @@ impl Ghost {
         first.into_iter().chain(rival.map(|votes| votes.command)).collect()
     }
 
+    /// Returns whether a command is chosen in a slot after the first one in which nothing is.
+    pub(super) fn has_choice_after_gap(&self) -> bool {
+        let gap = self.chosen.last_index() + 1;
+        self.recent
+            .iter()
+            .rev()
+            .take_while(|ballots| ballots.slot > gap)
+            .any(|ballots| ballots.chosen.is_some())
+    }
+
+    /// Returns whether two different commands are chosen in one of the newest slots.
+    pub(super) fn has_second_choice(&self, majority: usize) -> bool {
+        self.recent.iter().any(|ballots| {
+            let Some((_, first)) = ballots.chosen else { return false };
+            ballots.votes.iter().any(|votes| votes.command != first && votes.by.count() >= majority)
+        })
+    }
+
+    /// Returns the slot, the command and the acceptors of each proposal, for those of the newest slots that have several.
+    pub(super) fn contested_votes(&self) -> impl Iterator<Item = (Slot, Command, ServerSet)> {
+        let contested = self.recent.iter().filter(|ballots| ballots.votes.len() > 1);
+        contested.flat_map(|ballots| {
+            ballots.votes.iter().map(move |votes| (ballots.slot, votes.command, votes.by))
+        })
+    }
+
     fn at(&self, slot: Slot) -> Option<&Ballots> {
         self.place(slot).ok().map(|at| &self.recent[at])
     }
