@@ -42,6 +42,7 @@
 
 mod anomalies;
 mod assumptions;
+mod conditions;
 mod cooperative;
 mod coordinator;
 mod figure;
@@ -179,6 +180,9 @@ impl Protocol for TwoPhaseCommit {
     const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
     const ASSUMPTIONS: &'static [Assumption<Self>] = assumptions::ASSUMPTIONS;
     const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
+    const VALUES: &'static [ValueSpec] = conditions::VALUES;
+    const ROLE_READS: Reads = Reads::OwnNode;
+    const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
     const KEYWORDS: &'static [&'static str] = &[
         "2PC",

@@ -33,15 +33,15 @@ const TRANSACTIONS_MAX: usize = 16;
 /// How managers stood with the last transactions.
 #[derive(Debug, Clone, Default, Hash)]
 pub struct Ghost {
-    transactions: Vec<Seen>,
+    pub(super) transactions: Vec<Seen>,
 }
 
 #[derive(Debug, Clone, Copy, Default, Hash)]
-struct Seen {
-    number: u32,
-    prepared: RoleSet,
-    committed: RoleSet,
-    aborted: RoleSet,
+pub(super) struct Seen {
+    pub(super) number: u32,
+    pub(super) prepared: RoleSet,
+    pub(super) committed: RoleSet,
+    pub(super) aborted: RoleSet,
     /// Whether the coordinator has decided to commit it.
     is_acknowledged: Shown<bool>,
     /// The managers whose disks have lost their vote of yes or their commit.
