@@ -57,6 +57,7 @@ mod catch_up;
 mod certificate;
 mod checkpoint;
 mod client;
+mod conditions;
 mod describe;
 mod figure;
 mod ghost;
@@ -91,12 +92,12 @@ use playground_engine::measure::Disturbances;
 use playground_engine::param::Params;
 use playground_engine::protocol::{
     Anomaly, Assumption, Cast, Cell, Ctx, Goal, Lie, Member, Meta, Nodes, Operation, Past, Property,
-    Protocol, Told,
+    Protocol, Reads, Situation, Told, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::tour::Tour;
 use playground_engine::view::figure::Figure;
-use playground_engine::view::{Fact, Lens, NodeView, PhaseTrack};
+use playground_engine::view::{AnomalyKind, Fact, Lens, NodeView, PhaseTrack};
 use signing::{Keys, Signed, Wire};
 use state::{Client, Disk, Node, Replica, ReplicaDisk, Seq, Timer, View};
 
@@ -293,6 +294,10 @@ impl Protocol for Pbft {
     const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
     const ASSUMPTIONS: &'static [Assumption<Self>] = properties::ASSUMPTIONS;
     const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
+    const STATE_ANOMALIES: &'static [AnomalyKind] = conditions::STATE_ANOMALIES;
+    const VALUES: &'static [ValueSpec] = conditions::VALUES;
+    const ROLE_READS: Reads = Reads::OwnNode;
+    const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
     const KEYWORDS: &'static [&'static str] = &[
         "Practical Byzantine Fault Tolerance",
