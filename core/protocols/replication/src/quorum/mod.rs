@@ -43,6 +43,7 @@
 
 mod anomalies;
 mod client;
+mod conditions;
 mod figure;
 mod ghost;
 pub mod message;
@@ -66,7 +67,8 @@ use playground_engine::measure::{Disturbances, Milli, Unit};
 use playground_engine::param::Params;
 use playground_engine::parts;
 use playground_engine::protocol::{
-    Anomaly, Assumption, Cast, Cell, Gauge, Goal, Meta, Nodes, Past, Property, Protocol, Role, SoFar,
+    Anomaly, Assumption, Cast, Cell, Gauge, Goal, Meta, Nodes, Past, Property, Protocol, Reads, Role,
+    Situation, SoFar, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::tour::Tour;
@@ -149,6 +151,10 @@ impl Protocol for Quorum {
     const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
     const ASSUMPTIONS: &'static [Assumption<Self>] = properties::ASSUMPTIONS;
     const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
+    const VALUES: &'static [ValueSpec] = conditions::VALUES;
+    const ROLE_READS: Reads = conditions::ROLE_READS;
+    const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
+    const SETTINGS: &'static [&'static str] = conditions::SETTINGS;
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
     const KEYWORDS: &'static [&'static str] = &[
         "quorum",
