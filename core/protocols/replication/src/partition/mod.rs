@@ -47,6 +47,7 @@
 
 mod anomalies;
 mod client;
+mod conditions;
 mod figure;
 pub mod message;
 mod meta;
@@ -68,7 +69,8 @@ use playground_engine::id::NodeId;
 use playground_engine::param::Params;
 use playground_engine::parts;
 use playground_engine::protocol::{
-    Anomaly, Assumption, Cast, Ctx, Goal, Meta, Nodes, Past, Property, Protocol, Role, SoFar,
+    Anomaly, Assumption, Cast, Ctx, Goal, Meta, Nodes, Past, Property, Protocol, Reads, Role, Situation,
+    SoFar, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::toolkit::servers::ServerSet;
@@ -135,6 +137,9 @@ impl Protocol for Partition {
     const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
     const ASSUMPTIONS: &'static [Assumption<Self>] = properties::ASSUMPTIONS;
     const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
+    const VALUES: &'static [ValueSpec] = conditions::VALUES;
+    const ROLE_READS: Reads = conditions::ROLE_READS;
+    const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
     const KEYWORDS: &'static [&'static str] = &[
         "CAP",

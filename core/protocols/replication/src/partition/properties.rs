@@ -66,7 +66,7 @@ pub struct Ghost {
     newest: Epoch,
     /// Writes, and what was the newest then when they were begun.
     begun: Vec<(Dot, Epoch)>,
-    accepted: Vec<Dot>,
+    pub(super) accepted: Vec<Dot>,
     /// The knowledge of each server after its last step.
     known: Vec<VectorClock>,
     late: Option<(Epoch, Epoch)>,
