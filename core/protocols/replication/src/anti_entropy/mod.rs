@@ -24,6 +24,7 @@
 #![doc = include_str!("about.md")]
 
 mod anomalies;
+mod conditions;
 mod figure;
 pub mod message;
 mod meta;
@@ -42,8 +43,8 @@ pub use meta::AntiEntropy;
 use playground_engine::id::NodeId;
 use playground_engine::param::Params;
 use playground_engine::protocol::{
-    Anomaly, Assumption, Cast, Ctx, Gauge, Goal, Meta, Nodes, Operation, Past, Property, Protocol, Role,
-    SoFar,
+    Anomaly, Assumption, Cast, Ctx, Gauge, Goal, Meta, Nodes, Operation, Past, Property, Protocol, Reads,
+    Role, Situation, SoFar, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::tour::Tour;
@@ -60,6 +61,9 @@ impl Protocol for AntiEntropy {
     const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
     const ASSUMPTIONS: &'static [Assumption<Self>] = properties::ASSUMPTIONS;
     const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
+    const VALUES: &'static [ValueSpec] = conditions::VALUES;
+    const ROLE_READS: Reads = conditions::ROLE_READS;
+    const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
     const KEYWORDS: &'static [&'static str] = &[
         "Merkle tree",
