@@ -27,6 +27,7 @@
 #![doc = include_str!("about.md")]
 
 mod anomalies;
+mod conditions;
 pub mod message;
 mod meta;
 #[cfg(test)]
@@ -46,8 +47,8 @@ use playground_engine::id::NodeId;
 use playground_engine::measure::{Disturbances, Milli};
 use playground_engine::param::Params;
 use playground_engine::protocol::{
-    Anomaly, Assumption, Cast, Cell, Ctx, Gauge, Goal, Meta, Nodes, Operation, Property, Protocol, Role,
-    SoFar,
+    Anomaly, Assumption, Cast, Cell, Ctx, Gauge, Goal, Meta, Nodes, Operation, Property, Protocol, Reads,
+    Role, Situation, SoFar, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::tour::Tour;
@@ -64,6 +65,9 @@ impl Protocol for Gossip {
     const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
     const ASSUMPTIONS: &'static [Assumption<Self>] = properties::ASSUMPTIONS;
     const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
+    const VALUES: &'static [ValueSpec] = conditions::VALUES;
+    const ROLE_READS: Reads = conditions::ROLE_READS;
+    const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
     const KEYWORDS: &'static [&'static str] = &[
         "epidemic protocol",
