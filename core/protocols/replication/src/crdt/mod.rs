@@ -27,6 +27,7 @@
 
 mod anomalies;
 pub mod bits;
+mod conditions;
 pub mod data;
 mod figure;
 pub mod message;
@@ -49,7 +50,8 @@ use operation::Op;
 use playground_engine::id::NodeId;
 use playground_engine::param::Params;
 use playground_engine::protocol::{
-    Anomaly, Assumption, Cast, Cell, Ctx, Goal, Meta, Nodes, Operation, Past, Property, Protocol, Role, SoFar,
+    Anomaly, Assumption, Cast, Cell, Ctx, Goal, Meta, Nodes, Operation, Past, Property, Protocol, Reads,
+    Role, Situation, SoFar, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::timers;
@@ -94,6 +96,9 @@ impl Protocol for Crdt {
     const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
     const ASSUMPTIONS: &'static [Assumption<Self>] = properties::ASSUMPTIONS;
     const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
+    const VALUES: &'static [ValueSpec] = conditions::VALUES;
+    const ROLE_READS: Reads = conditions::ROLE_READS;
+    const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
     const KEYWORDS: &'static [&'static str] = &[
         "CRDT",
