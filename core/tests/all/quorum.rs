@@ -7,7 +7,8 @@ use playground_core::kernel::{Latency, Shape};
 use playground_core::linearizability::{Checker, ModelKind, Spec, Verdict};
 use playground_core::recipe::Recipe;
 use playground_core::registry::{find, open};
-use playground_core::session::Session;
+use playground_core::script::Script;
+use playground_core::session::{Ran, Session};
 use playground_core::time::{S, Time};
 use playground_core::toolkit::pbs::missed_after;
 use playground_core::view::{Lens, Panel};
@@ -36,6 +37,88 @@ fn an_old_read_is_not_linearizable_and_the_abd_register_is() {
     assert_eq!(of("twin-no-write-back").as_deref(), Some("get x → 20"));
 }
 
+/// Plays a run text, and returns how `linearizable` failed.
+fn failure(params: &str, lines: &str) -> Option<String> {
+    let text = format!("protocol quorum\nwith load-ms 0, read-repair off, {params}\n{lines}");
+    let mut session = Script::parse(&text).unwrap().play().unwrap().session;
+    session.seek(session.length());
+    let findings = session.findings();
+    findings.property("linearizable").unwrap().failure.as_ref().map(|failure| failure.text.clone())
+}
+
+/// The change reaches n3 alone. c2 reads from n2 and n3, and then from n1 and n2.
+fn half_done(before: &str, change: &str) -> String {
+    format!(
+        "{before}
+        run 100 ms
+        cut c1 | n1, n2
+        {change}
+        run 50 ms
+        cut c2 | n1
+        c2 gets x
+        until c2 is answered
+        heal c2 | n1
+        cut c2 | n3
+        c2 gets x
+        until c2 is answered"
+    )
+}
+
+#[test]
+fn the_new_value_and_then_the_old_one_is_not_linearizable_unless_readers_write_back() {
+    let cases = [
+        ("c1 puts x 7", "c1 puts x 8", 7, 8),
+        ("c1 puts x 7", "c1 deletes x", 7, 0),
+        ("c1 gets x", "c1 puts x 8", 0, 8),
+    ];
+    for (before, change, old, new) in cases {
+        let lines = half_done(before, change);
+        let expected = format!(
+            "c2 is answered “{old}” to “x ?”: in whatever order, one machine would have answered {new}"
+        );
+        let inverted = format!("{lines}\nuntil a read returns the new value and a later read the old one");
+        for versions in ["versions newest-clock", "versions version-vectors"] {
+            assert_eq!(failure(versions, &inverted), Some(expected.clone()), "{versions}: {change}");
+        }
+    }
+    // An ABD writer needs a quorum for its query, so it is cut off only once it stores.
+    let lines = half_done("c1 puts x 7", "run 1 ms")
+        .replace("cut c1 |", "c1 puts x 8\nuntil c1 -> n3 write\ncut c1 |");
+    assert_eq!(failure("versions abd", &lines), None);
+    assert!(failure("versions abd, twin-no-write-back on", &lines).is_some());
+}
+
+#[test]
+fn the_old_value_and_then_the_new_one_is_linearizable() {
+    let lines = "cut c1 | n1, n2
+        c1 puts x 8
+        run 50 ms
+        cut c2 | n3
+        c2 gets x
+        until c2 is answered
+        heal c2 | n3
+        cut c2 | n1
+        c2 gets x
+        until read of c2 is 8";
+    assert_eq!(failure("versions newest-clock", lines), None);
+}
+
+#[test]
+fn a_read_of_siblings_is_left_out_of_the_check() {
+    let lines = "c1 puts x 9\nrun 100 ms\nc2 puts x 4\nrun 100 ms\nc1 gets x\nuntil c1 is answered";
+    assert_eq!(failure("versions version-vectors", lines), None);
+}
+
+#[test]
+fn an_abd_register_whose_quorums_need_not_overlap_is_checked_too() {
+    let lines =
+        "cut c1 | n2, n3\nc1 puts x 8\nuntil c1 is answered\ncut c2 | n1\nc2 gets x\nuntil c2 is answered";
+    assert_eq!(
+        failure("versions abd, r 1, w 1", lines).as_deref(),
+        Some("c2 is answered “0” to “x ?”: in whatever order, one machine would have answered 8")
+    );
+}
+
 /// Three clients read and write by themselves, and read before anybody has written.
 #[test]
 fn busy_clients_of_the_abd_register_see_one_copy() {
@@ -58,7 +141,10 @@ fn reads_soon_after_a_write_are_as_old_as_the_wars_model_says() {
         // Only the links stay as they are there.
         (recipe.length, recipe.commands) = (1, vec![recipe.commands.swap_remove(0)]);
         let mut session = open(&recipe).unwrap();
-        session.run_until(Time(400 * S), u64::MAX);
+        // The first stale read makes `linearizable` fail, which stops the run once.
+        if matches!(session.run_until(Time(400 * S), u64::MAX), Ran::Violated) {
+            session.run_until(Time(400 * S), u64::MAX);
+        }
         let measures = find("quorum").unwrap().measure(&*session);
         let old = measures.values.iter().find(|measure| measure.id == "old-reads").unwrap();
         let [measured, theory] = [old.value, old.theory].map(|share| share.unwrap().0);
@@ -107,7 +193,7 @@ fn replicas_come_to_agree_only_by_read_repair() {
     let agree = ["off", "on"].map(|repair| {
         let text =
             format!("protocol quorum\nwith load-ms 0, read-repair {repair}\n{}\nopen here", scenario.text);
-        playground_core::script::Script::parse(&text).unwrap().play().unwrap().session.goals()[0].reached
+        Script::parse(&text).unwrap().play().unwrap().session.goals()[0].reached
     });
     assert_eq!(agree, [false, true]);
 }

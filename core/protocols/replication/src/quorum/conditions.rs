@@ -38,9 +38,24 @@ pub(super) const VALUES: &[ValueSpec] = &[
 
 pub(super) const ROLE_READS: Reads = Reads::OwnNode;
 
+/// The model checker does not check it without ABD, or once R + W ≤ N.
+pub(super) const TIMED_PROPERTIES: &[&str] = &["linearizable"];
+
 pub(super) const SETTINGS: &[&str] = &["turn"];
 
 pub(super) const SITUATIONS: &[Situation<Quorum>] = &[
+    Situation::state(
+        &[
+            "a read returns the new value and a later read the old one",
+            "a new-old inversion",
+            "a new/old inversion",
+            "a read inversion",
+            "a read goes back in time",
+            "a later read returns an older value",
+        ],
+        "A read returns a lower version than a read that had ended before it began, and no order of the operations on a single copy explains it.",
+        |_, ghost, _| ghost.answers.is_inversion,
+    ),
     Situation::state(
         &[
             "the replicas disagree",

@@ -1,6 +1,7 @@
 //! The ghost: the past as properties need it, and how old reads were: no client can know.
 
 use super::anomalies::Tracker;
+use super::answers::Answers;
 use super::staleness::{BEHIND_MAX, Reads};
 use super::state::{Client, Held, Round, name};
 use super::view::OPERATION;
@@ -35,7 +36,8 @@ pub struct Ghost {
     /// The least R and the least W that any client had.
     pub(super) least: Option<[u8; 2]>,
     /// The answers that clients of the ABD register got.
-    pub(super) history: ClientHistory,
+    history: ClientHistory,
+    pub(super) answers: Answers,
     /// A read that missed what it had to see: its value, and a newer one with how many had confirmed it.
     pub(super) missed: Option<[u32; 3]>,
     /// A replica that went back: from which value to which.
@@ -73,6 +75,7 @@ impl Ghost {
     /// Looks at the node that just acted.
     pub(super) fn observe(&mut self, quorum: &Quorum, nodes: &Nodes<Quorum>, actor: NodeId) {
         self.history.forget_news();
+        self.answers.begin_step(nodes.now().is_none());
         (self.missed, self.went_back) = (None, None);
         self.tracker.0.begin_step();
         self.has_lost_data.0 |= nodes.disk_loss().is_some();
@@ -82,6 +85,8 @@ impl Ghost {
                 state.and_then(|part| if let Part::Client(client) = part { Some(&**client) } else { None });
             if quorum.versions == Versions::Abd {
                 self.history.observe(at, client.map(Client::seen));
+            } else {
+                self.answers.on_client(at, client);
             }
             if let Some(client) = client {
                 self.observe_client(quorum, nodes, (actor, at), client);
@@ -143,6 +148,9 @@ impl Ghost {
                 self.writes.back().is_some_and(|(held, _)| copies(held) != usize::from(client.w));
             self.clients[at].begun = (round.wish.0, self.ended, chances);
             self.tracker.0.on_begin(at, round.wish.1);
+            if matches!(round.wish.1, Call::Get { .. }) {
+                self.answers.on_begin_read(at);
+            }
         }
     }
 
@@ -169,6 +177,8 @@ impl Ghost {
         done: &Round,
         quorums: [u8; 2],
     ) {
+        let is_linearizable = self.history(quorum).verdict(Some(at)).is_ok();
+        self.answers.on_read(at, &done.held, is_linearizable);
         let (_, before, chances) = self.clients[at].begun;
         let since = (self.ended - before) as usize;
         let known = self.writes.len().saturating_sub(since);
@@ -188,6 +198,11 @@ impl Ghost {
         }
         self.tracker.0.on_read(quorum, nodes, (id, at), done, last_missed);
         self.reads.count(quorums, missed().count(), &chances[..known.min(BEHIND_MAX)]);
+    }
+
+    /// Returns the history of all clients' operations.
+    pub(super) fn history(&self, quorum: &Quorum) -> &ClientHistory {
+        if quorum.versions == Versions::Abd { &self.history } else { &self.answers.history }
     }
 
     /// Returns the value of the write that a read missed, if it is its client's last read to miss one.

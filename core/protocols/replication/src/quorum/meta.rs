@@ -196,6 +196,7 @@ pub(super) const SIMPLIFICATIONS: &[&str] = &[
     "Only read repair and hints bring a replica up to date. There is no anti-entropy in the background.",
     "A hint is written only if an operation would otherwise lack answers, and it never expires. Cassandra’s hints expire, so that they don’t outlive tombstones.",
     "A deleted x reads as 0, like one that was never written. A tombstone’s grace period starts when a replica stores it or restarts, not at the delete.",
+    "Linearizability is checked with every kind of versions, but a read that returns siblings is left out of the check. A queued operation counts from when its client starts it.",
     "The mark “old read” is a client’s own guess from a late reply. The anomaly “stale read” is exact about which writes were acknowledged.",
 ];
 

@@ -42,6 +42,7 @@
 #![doc = include_str!("about.md")]
 
 mod anomalies;
+mod answers;
 mod client;
 mod conditions;
 mod figure;
@@ -154,6 +155,7 @@ impl Protocol for Quorum {
     const VALUES: &'static [ValueSpec] = conditions::VALUES;
     const ROLE_READS: Reads = conditions::ROLE_READS;
     const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
+    const TIMED_PROPERTIES: &'static [&'static str] = conditions::TIMED_PROPERTIES;
     const SETTINGS: &'static [&'static str] = conditions::SETTINGS;
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
     const KEYWORDS: &'static [&'static str] = &[

@@ -68,9 +68,11 @@ fn never_older(_: &Quorum, ghost: &Ghost, nodes: &Nodes<Quorum>, actor: NodeId) 
     Err(format!("{} went back from {before} to {now}, which is older", nodes.say(actor)))
 }
 
-fn linearizable(quorum: &Quorum, ghost: &Ghost, _: &Nodes<Quorum>, actor: NodeId) -> Verdict {
-    if quorum.versions == Versions::Abd && ghost.was_strict(quorum) {
-        ghost.history.verdict(quorum.client_at(actor))
+fn linearizable(quorum: &Quorum, ghost: &Ghost, nodes: &Nodes<Quorum>, actor: NodeId) -> Verdict {
+    // The model checker stops at any failure, so it checks this only where ABD promises it.
+    let is_promised = quorum.versions == Versions::Abd && ghost.was_strict(quorum);
+    if is_promised || nodes.now().is_some() {
+        ghost.history(quorum).verdict(quorum.client_at(actor))
     } else {
         Ok(())
     }
