@@ -28,6 +28,7 @@
 #![doc = include_str!("about.md")]
 
 mod causality;
+mod conditions;
 mod delivery;
 mod figure;
 pub mod message;
@@ -47,7 +48,8 @@ pub use meta::Clocks;
 use playground_engine::id::NodeId;
 use playground_engine::param::Params;
 use playground_engine::protocol::{
-    Assumption, Cast, Ctx, Meta, Nodes, Operation, Past, Property, Protocol, Role, SoFar,
+    Assumption, Cast, Ctx, Meta, Nodes, Operation, Past, Property, Protocol, Reads, Role, Situation, SoFar,
+    ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::tour::Tour;
@@ -64,6 +66,10 @@ impl Protocol for Clocks {
     const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
     const ASSUMPTIONS: &'static [Assumption<Self>] = properties::ASSUMPTIONS;
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
+    const VALUES: &'static [ValueSpec] = conditions::VALUES;
+    const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
+    const ROLE_READS: Reads = Reads::OwnNode;
+    const TIMED_PROPERTIES: &'static [&'static str] = conditions::TIMED_PROPERTIES;
     const KEYWORDS: &'static [&'static str] = &[
         "vector clock",
         "Lamport clock",

@@ -39,8 +39,8 @@ pub(super) const ASSUMPTIONS: &[Assumption<Clocks>] = &[Assumption::durable_disk
 /// What really happened, followed along processes and messages without any clock.
 #[derive(Debug, Clone, Default, Hash)]
 pub struct Ghost {
-    causality: Causality,
-    delivery: Delivery,
+    pub(super) causality: Causality,
+    pub(super) delivery: Delivery,
 }
 
 impl Ghost {
