@@ -44,6 +44,7 @@
 
 mod anomalies;
 mod asking;
+mod conditions;
 mod figure;
 mod ghost;
 mod judging;
@@ -66,7 +67,7 @@ use playground_engine::measure::{Disturbances, Milli, Unit};
 use playground_engine::param::Params;
 use playground_engine::protocol::{
     Anomaly, Assumption, Cast, Ctx, Gauge, Goal, Meta, Nodes, Operation, Outcome, Past, Property, Protocol,
-    Role, SoFar,
+    Reads, Role, Situation, SoFar, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::time::MS;
@@ -125,6 +126,10 @@ impl Protocol for ClockSync {
     const ASSUMPTIONS: &'static [Assumption<Self>] = properties::ASSUMPTIONS;
     const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
+    const VALUES: &'static [ValueSpec] = conditions::VALUES;
+    const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
+    const ROLE_READS: Reads = Reads::OwnNode;
+    const TIMED_PROPERTIES: &'static [&'static str] = conditions::TIMED_PROPERTIES;
     const KEYWORDS: &'static [&'static str] = &[
         "NTP",
         "Network Time Protocol",

@@ -15,7 +15,7 @@ use playground_engine::view::{
 };
 
 /// A clock that is no further off than this is right, to the eye. Microseconds.
-const RIGHT_US: u64 = MS;
+pub(super) const RIGHT_US: u64 = MS;
 
 /// `+400 ms`, to a tenth of a millisecond.
 pub(super) fn signed(us: i64) -> Phrase {
