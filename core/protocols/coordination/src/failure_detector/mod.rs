@@ -41,6 +41,7 @@
 #![doc = include_str!("about.md")]
 
 mod anomalies;
+mod conditions;
 mod figure;
 mod measures;
 pub mod message;
@@ -63,7 +64,7 @@ use playground_engine::measure::Disturbances;
 use playground_engine::param::{Choice, Params};
 use playground_engine::protocol::{
     Anomaly, Assumption, Cast, Ctx, Gauge, Goal, Meta, Nodes, Operation, Outcome, Past, Property, Protocol,
-    Role, SoFar,
+    Reads, Role, Situation, SoFar, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::time::LocalTime;
@@ -105,6 +106,10 @@ impl Protocol for FailureDetector {
     const ASSUMPTIONS: &'static [Assumption<Self>] = properties::ASSUMPTIONS;
     const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
+    const VALUES: &'static [ValueSpec] = conditions::VALUES;
+    const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
+    const ROLE_READS: Reads = Reads::OwnNode;
+    const TIMED_PROPERTIES: &'static [&'static str] = conditions::TIMED_PROPERTIES;
     const KEYWORDS: &'static [&'static str] = &[
         "failure detector",
         "heartbeat",
