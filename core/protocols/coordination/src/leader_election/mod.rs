@@ -52,6 +52,7 @@
 
 mod anomalies;
 mod assumptions;
+mod conditions;
 mod election;
 mod figure;
 mod holder;
@@ -73,7 +74,7 @@ use playground_engine::param::Params;
 use playground_engine::parts;
 use playground_engine::protocol::{
     Anomaly, Assumption, Cast, Ctx, Gauge, Goal, Meta, Nodes, Operation, Past, Plays, Property, Protocol,
-    Role, SoFar,
+    Reads, Role, Situation, SoFar, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::tour::Tour;
@@ -169,6 +170,10 @@ impl Protocol for LeaderElection {
     const ASSUMPTIONS: &'static [Assumption<Self>] = assumptions::ASSUMPTIONS;
     const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
+    const VALUES: &'static [ValueSpec] = conditions::VALUES;
+    const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
+    const ROLE_READS: Reads = Reads::OwnNode;
+    const TIMED_PROPERTIES: &'static [&'static str] = conditions::TIMED_PROPERTIES;
     const KEYWORDS: &'static [&'static str] = &[
         "lease",
         "split brain",
