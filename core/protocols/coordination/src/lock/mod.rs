@@ -40,6 +40,7 @@
 
 mod anomalies;
 mod client;
+mod conditions;
 mod figure;
 mod ghost;
 pub mod message;
@@ -105,6 +106,10 @@ impl Protocol for Lock {
     const ASSUMPTIONS: &'static [Assumption<Self>] = properties::ASSUMPTIONS;
     const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
+    const VALUES: &'static [ValueSpec] = conditions::VALUES;
+    const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
+    const STATE_ANOMALIES: &'static [AnomalyKind] = conditions::STATE_ANOMALIES;
+    const TIMED_PROPERTIES: &'static [&'static str] = conditions::TIMED_PROPERTIES;
     const KEYWORDS: &'static [&'static str] = &[
         "mutual exclusion",
         "mutex",
