@@ -38,6 +38,7 @@
 
 mod anomalies;
 mod client;
+mod conditions;
 mod figure;
 mod ghost;
 mod meta;
@@ -56,7 +57,8 @@ use playground_engine::id::NodeId;
 use playground_engine::param::Params;
 use playground_engine::parts;
 use playground_engine::protocol::{
-    Anomaly, Cast, Ctx, Gauge, Goal, Meta, Nodes, Operation, Past, Plays, Property, Protocol, Role, SoFar,
+    Anomaly, Cast, Ctx, Gauge, Goal, Meta, Nodes, Operation, Past, Plays, Property, Protocol, Reads, Role,
+    Situation, SoFar, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::toolkit::busy_server::{Busy, BusyServer, Capacity, Job, Msg, gauges, load_chart};
@@ -156,6 +158,10 @@ impl Protocol for Retry {
     const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
     const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
+    const VALUES: &'static [ValueSpec] = conditions::VALUES;
+    const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
+    const ROLE_READS: Reads = Reads::OwnNode;
+    const SETTINGS: &'static [&'static str] = conditions::SETTINGS;
     const KEYWORDS: &'static [&'static str] = &[
         "retry storm",
         "exponential backoff",

@@ -1,0 +1,173 @@
+//! What conditions can say about retries.
+
+use super::ghost::Ghost;
+use super::state::Client;
+use super::view::is_awaited;
+use super::{Retry, SERVER, rules};
+use playground_engine::prelude::*;
+use playground_engine::toolkit::busy_server::{self, Busy, BusyServer, Cause};
+use playground_engine::toolkit::shown::Shown;
+use playground_engine::trace::Why;
+
+/// The shortest queue that can count as a retry storm.
+const STORM_REQUESTS_MIN: usize = 4;
+
+/// Load shedding and the clients' defence are settings. Slowing the server or making it fail is a fault.
+pub(super) const SETTINGS: &[&str] = &["shed", "advise"];
+
+/// The labelled values that a node can show.
+pub(super) const VALUES: &[ValueSpec] = &[
+    // The server.
+    ValueSpec::fact("queued", "{number}"),
+    ValueSpec::fact("service time", "{time}"),
+    ValueSpec::fact("queue capacity", "{number}"),
+    ValueSpec::fact("sheds load", "yes|no"),
+    ValueSpec::column("client", "{node}", "{node}"),
+    ValueSpec::column("request", "{node}", "{number}"),
+    ValueSpec::column("attempt", "{node}", "{number}"),
+    ValueSpec::column("client waiting", "{node}", "yes|no").reads(Reads::AllNodes),
+    ValueSpec::fact("tickets sold", "{number}"),
+    // A client.
+    ValueSpec::fact("tickets", "{number}"),
+    ValueSpec::fact("orders", "{number}"),
+    ValueSpec::fact("orders given up", "{number}"),
+    ValueSpec::fact("attempts per order", "{number}"),
+    ValueSpec::fact("timeout", "{time}"),
+    ValueSpec::fact("backoff cap", "{time}"),
+    ValueSpec::fact("retry budget", "{number} left|none"),
+    ValueSpec::column("order", "{number}", "{number}"),
+    ValueSpec::column("attempt", "{number}", "{number} of {number}"),
+    ValueSpec::column("does", "{number}", "waits for an answer|asks again after {time}"),
+];
+
+/// The situations that a condition can name.
+pub(super) const SITUATIONS: &[Situation<Retry>] = &[
+    Situation::state(
+        &[
+            "there is a retry storm",
+            "a retry storm begins",
+            "a retry storm starts",
+            "storm of retries",
+            "retries overload the server",
+            "retries flood the server",
+        ],
+        "The server’s queue holds at least four requests, more than half of them are retries, and even at \
+         normal speed serving them takes at least the clients’ timeout.",
+        has_retry_storm,
+    ),
+    Situation::rule(
+        &[
+            "a request times out",
+            "a client times out",
+            "an attempt times out",
+            "an order times out",
+            "a call times out",
+        ],
+        "A client’s timeout fires before the answer to its attempt has arrived.",
+        is_timeout,
+    ),
+    Situation::rule(
+        &[
+            "a client retries",
+            "retry",
+            "a request is retried",
+            "an order is retried",
+            "a request is resent",
+            "a request is retransmitted",
+        ],
+        "A client sends an order again after its backoff.",
+        |why| why.is(&rules::SENDS_AGAIN),
+    ),
+    Situation::rule(
+        &[
+            "a client gives up",
+            "an order is given up",
+            "a client abandons an order",
+            "a request fails for good",
+        ],
+        "A client gives up on an order, because it has no attempts left or its retry budget is used up.",
+        is_giving_up,
+    ),
+    Situation::state(
+        &[
+            "a retry budget is used up",
+            "a retry budget is exhausted",
+            "a retry budget runs out",
+            "a budget is used up",
+            "a budget is exhausted",
+            "a token bucket is empty",
+        ],
+        "A running client has a retry budget with less than one token left.",
+        has_empty_budget,
+    ),
+    Situation::rule(
+        &[
+            "the server recognises a duplicate",
+            "the server recognizes a duplicate",
+            "a duplicate is detected",
+            "a duplicate request is detected",
+            "a request is deduplicated",
+            "an idempotency key prevents a duplicate",
+        ],
+        "The server answers an order without selling a ticket, because it treats the order’s idempotency key \
+         as already recorded.",
+        |why| why.is(&rules::KNOWS) || why.is(&rules::KNOWS_TOO),
+    ),
+    Situation::state(
+        &[
+            "the server does wasted work",
+            "wasted work",
+            "work is wasted",
+            "the server works on an abandoned request",
+            "the server serves a request that nobody waits for",
+        ],
+        "The server is working on an attempt whose client no longer waits for the answer.",
+        is_work_wasted,
+    ),
+    Situation::rule(
+        &[
+            "a request is shed",
+            "load is shed",
+            "the server sheds a request",
+            "the server sheds load",
+            "load shedding drops a request",
+        ],
+        "The server drops at least one queued request that has waited for half the timeout or longer.",
+        |why| why.is(&busy_server::SHEDS),
+    ),
+];
+
+fn has_retry_storm(protocol: &Retry, _: &Shown<Ghost>, nodes: &Nodes<Retry>) -> bool {
+    let Some(server) = server(nodes) else { return false };
+    let queued = server.line.len();
+    queued >= STORM_REQUESTS_MIN
+        && queued as u64 * protocol.work_us >= protocol.patience_us
+        && 2 * server.line.iter().filter(|job| job.attempt > 1).count() > queued
+}
+
+fn is_timeout(why: &Why) -> bool {
+    let retries = why.is(&rules::ASKS_AGAIN) || why.is(&rules::ASKS_AGAIN_TOO) || why.is(&rules::ASKS_ANYWAY);
+    // Each of these rules has the cause as its second value.
+    (retries || is_giving_up(why)) && [Cause::Silence, Cause::Early].map(Value::from).contains(&why.values[1])
+}
+
+fn is_giving_up(why: &Why) -> bool {
+    why.is(&rules::GIVES_UP)
+        || why.is(&rules::GIVES_UP_TOO)
+        || why.is(&rules::SPARES)
+        || why.is(&rules::SPARES_TOO)
+}
+
+fn has_empty_budget(_: &Retry, _: &Shown<Ghost>, nodes: &Nodes<Retry>) -> bool {
+    let mut clients = nodes.iter().filter_map(|(id, _)| nodes.playing::<Client>(id));
+    clients.any(|client| client.has_budget && !client.budget.has_token())
+}
+
+fn is_work_wasted(_: &Retry, _: &Shown<Ghost>, nodes: &Nodes<Retry>) -> bool {
+    server(nodes).and_then(|server| server.line.front()).is_some_and(|job| !is_awaited(nodes, job))
+}
+
+/// Returns the server, unless it has crashed.
+fn server(nodes: &Nodes<Retry>) -> Option<&BusyServer> {
+    nodes.state(SERVER).and_then(Retry::server)
+}
