@@ -31,6 +31,7 @@
 mod anomalies;
 pub mod breaker;
 mod client;
+mod conditions;
 mod figure;
 mod meta;
 #[cfg(test)]
@@ -48,7 +49,8 @@ pub use meta::CircuitBreaker;
 use playground_engine::id::NodeId;
 use playground_engine::param::Params;
 use playground_engine::protocol::{
-    Anomaly, Cast, Ctx, Gauge, Goal, Meta, Nodes, Operation, Past, Property, Protocol, Role, SoFar,
+    Anomaly, Cast, Ctx, Gauge, Goal, Meta, Nodes, Operation, Past, Property, Protocol, Reads, Role,
+    Situation, SoFar, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::timers;
@@ -133,6 +135,10 @@ impl Protocol for CircuitBreaker {
     const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
     const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
+    const VALUES: &'static [ValueSpec] = conditions::VALUES;
+    const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
+    const ROLE_READS: Reads = Reads::OwnNode;
+    const SETTINGS: &'static [&'static str] = conditions::SETTINGS;
     const KEYWORDS: &'static [&'static str] = &[
         "fail fast",
         "half-open",

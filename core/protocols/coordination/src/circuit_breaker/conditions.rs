@@ -1,0 +1,167 @@
+//! What conditions can say about circuit breakers.
+
+use super::anomalies::Ghost;
+use super::breaker::Phase;
+use super::properties::client;
+use super::{CircuitBreaker, SERVER, rules};
+use playground_engine::prelude::*;
+use playground_engine::toolkit::busy_server::{Busy, BusyServer, Trouble};
+use playground_engine::toolkit::shown::Shown;
+
+/// The shortest queue that can count as a retry storm.
+const STORM_REQUESTS_MIN: usize = 4;
+
+/// Load shedding and the clients' defence are settings. Slowing the server or making it fail is a fault.
+pub(super) const SETTINGS: &[&str] = &["shed", "advise"];
+
+/// The labelled values that a node can show.
+pub(super) const VALUES: &[ValueSpec] = &[
+    // The server.
+    ValueSpec::fact("queued", "{number}"),
+    ValueSpec::fact("service time", "{time}"),
+    ValueSpec::fact("queue capacity", "{number}"),
+    ValueSpec::fact("sheds load", "yes|no"),
+    ValueSpec::column("client", "{node}", "{node}"),
+    ValueSpec::column("request", "{node}", "{number}"),
+    ValueSpec::column("attempt", "{node}", "{number}"),
+    ValueSpec::column("client waiting", "{node}", "yes|no").reads(Reads::AllNodes),
+    // A client.
+    ValueSpec::fact("answered", "{number}"),
+    ValueSpec::fact("failures in the window", "{number} of {number}"),
+    ValueSpec::fact("recovery timeout", "{time}"),
+    ValueSpec::fact("successful trials", "{number} of {number}"),
+    ValueSpec::fact("opens at", "{number} failures in {number} calls|never: {text}"),
+    ValueSpec::fact("closes after", "{number} trial calls"),
+    ValueSpec::fact("pending", "{number}"),
+    ValueSpec::fact("failed fast", "{number}"),
+    ValueSpec::fact("attempts per call", "{number}"),
+    ValueSpec::fact("retry budget", "{number} % of its answers|none"),
+    ValueSpec::fact("calls", "{number}"),
+];
+
+/// The situations that a condition can name.
+pub(super) const SITUATIONS: &[Situation<CircuitBreaker>] = &[
+    Situation::rule(
+        &[
+            "a breaker trips",
+            "a circuit breaker trips",
+            "the circuit trips",
+            "a breaker is tripped",
+            "a circuit breaker opens",
+            "the circuit opens",
+        ],
+        "A closed breaker opens because too many calls have failed.",
+        |why| why.is(&rules::OPENS) || why.is(&rules::OPENS_LATE),
+    ),
+    Situation::rule(
+        &[
+            "a breaker becomes half-open",
+            "a circuit breaker becomes half-open",
+            "the circuit becomes half-open",
+            "a breaker half-opens",
+            "a breaker goes half-open",
+        ],
+        "The recovery timeout of an open breaker fires, and the breaker becomes half-open.",
+        |why| why.is(&rules::HALF_OPENS),
+    ),
+    Situation::rule(
+        &[
+            "a trial call fails",
+            "a trial fails",
+            "a probe fails",
+            "a test call fails",
+            "a breaker reopens",
+            "a circuit breaker reopens",
+            "the circuit reopens",
+        ],
+        "A half-open breaker opens again because a call that it counts as a trial has failed.",
+        |why| why.is(&rules::OPENS_AGAIN),
+    ),
+    Situation::rule(
+        &[
+            "a breaker recovers",
+            "a circuit breaker recovers",
+            "a circuit breaker closes",
+            "the circuit closes",
+            "a half-open breaker closes",
+        ],
+        "A half-open breaker closes because it has counted enough successful calls.",
+        |why| why.is(&rules::CLOSES) || why.is(&rules::CLOSES_LATE),
+    ),
+    Situation::rule(
+        &[
+            "a call fails fast",
+            "a request fails fast",
+            "a client fails fast",
+            "fail fast",
+            "a call is short-circuited",
+            "a breaker rejects a call",
+            "a breaker blocks a call",
+        ],
+        "A client fails a call without sending its next attempt, because its breaker is open, or half-open \
+         with all its trial calls pending.",
+        |why| why.is(&rules::FAILS_FAST) || why.is(&rules::WAITS_FOR_TRIAL),
+    ),
+    Situation::state(
+        &[
+            "all breakers are open",
+            "every breaker is open",
+            "all circuit breakers are open",
+            "every circuit breaker is open",
+            "all circuits are open",
+        ],
+        "At least one client is running, and every running client has an open breaker.",
+        are_all_open,
+    ),
+    Situation::state(
+        &[
+            "a breaker is open although the server is healthy",
+            "a breaker is open while the server is healthy",
+            "a circuit breaker is open although the server is healthy",
+            "the circuit is open although the server is healthy",
+            "a breaker shuts out a healthy server",
+        ],
+        "A client’s breaker is open while the server is running and neither slow nor failing.",
+        shuts_out_healthy_server,
+    ),
+    Situation::state(
+        &[
+            "there is a retry storm",
+            "a retry storm begins",
+            "a retry storm starts",
+            "storm of retries",
+            "retries overload the server",
+            "retries flood the server",
+        ],
+        "The server’s queue holds at least four requests, more than half of them are retries, and even at \
+         normal speed serving them takes at least the clients’ timeout.",
+        has_retry_storm,
+    ),
+];
+
+fn are_all_open(_: &CircuitBreaker, _: &Shown<Ghost>, nodes: &Nodes<CircuitBreaker>) -> bool {
+    phases(nodes).next().is_some() && phases(nodes).all(|phase| phase == Phase::Open)
+}
+
+fn shuts_out_healthy_server(_: &CircuitBreaker, _: &Shown<Ghost>, nodes: &Nodes<CircuitBreaker>) -> bool {
+    server(nodes).is_some_and(|server| server.trouble == Trouble::Well)
+        && phases(nodes).any(|phase| phase == Phase::Open)
+}
+
+fn has_retry_storm(protocol: &CircuitBreaker, _: &Shown<Ghost>, nodes: &Nodes<CircuitBreaker>) -> bool {
+    let Some(server) = server(nodes) else { return false };
+    let queued = server.line.len();
+    queued >= STORM_REQUESTS_MIN
+        && queued as u64 * protocol.work_us >= protocol.patience_us
+        && 2 * server.line.iter().filter(|job| job.attempt > 1).count() > queued
+}
+
+/// Returns the phase of each running client's breaker. That of a client without a breaker is closed.
+fn phases(nodes: &Nodes<CircuitBreaker>) -> impl Iterator<Item = Phase> {
+    nodes.iter().filter_map(move |(id, _)| client(nodes, id)).map(|client| client.breaker.phase)
+}
+
+/// Returns the server, unless it has crashed.
+fn server(nodes: &Nodes<CircuitBreaker>) -> Option<&BusyServer> {
+    nodes.state(SERVER).and_then(CircuitBreaker::server)
+}
