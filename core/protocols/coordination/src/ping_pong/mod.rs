@@ -4,6 +4,8 @@
 //! sends the same number again. It ignores returns with any other number, so no rally is counted twice. The twin *count every ball*
 //! omits that check.
 
+mod conditions;
+
 use playground_engine::prelude::*;
 
 params! {
@@ -95,6 +97,9 @@ impl Protocol for PingPong {
     };
 
     const SCENARIOS: &'static [Scenario] = SCENARIOS;
+    const VALUES: &'static [ValueSpec] = conditions::VALUES;
+    const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
+    const ROLE_READS: Reads = Reads::OwnNode;
     const KEYWORDS: &'static [&'static str] =
         &["example", "template", "stop-and-wait", "retransmission", "sequence number"];
     const PROPERTIES: &'static [Property<Self>] = &[Property {
