@@ -98,7 +98,7 @@ use playground_engine::toolkit::client::{ClientRequest, ClientTimer, Clients, Se
 use playground_engine::toolkit::witness::mark_decided;
 use playground_engine::tour::Tour;
 use playground_engine::view::figure::Figure;
-use playground_engine::view::{Lens, NodeView, PhaseTrack};
+use playground_engine::view::{AnomalyKind, Lens, NodeView, PhaseTrack};
 use state::{Ballot, Disk, Node, Server, ServerDisk, Timer};
 
 impl MultiPaxos {
@@ -251,6 +251,7 @@ impl Protocol for MultiPaxos {
     const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
     const VALUES: &'static [ValueSpec] = conditions::VALUES;
     const ROLE_READS: Reads = Reads::OwnNode;
+    const STATE_ANOMALIES: &'static [AnomalyKind] = &[AnomalyKind::TwoLeaders];
     const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
     const KEYWORDS: &'static [&'static str] = &[

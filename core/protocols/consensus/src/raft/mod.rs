@@ -130,7 +130,7 @@ use playground_engine::protocol::{
 use playground_engine::scenario::Scenario;
 use playground_engine::toolkit::client::{ClientRequest, ClientTimer, Clients, Serves};
 use playground_engine::tour::Tour;
-use playground_engine::view::{Lens, NodeView, PhaseTrack};
+use playground_engine::view::{AnomalyKind, Lens, NodeView, PhaseTrack};
 use state::{Disk, Node, Role, Server, ServerDisk, Timer};
 
 impl Raft {
@@ -311,6 +311,9 @@ impl Protocol for Raft {
     const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
     const VALUES: &'static [ValueSpec] = conditions::VALUES;
     const ROLE_READS: protocol::Reads = protocol::Reads::OwnNode;
+    const STATE_ANOMALIES: &'static [AnomalyKind] = &[AnomalyKind::TwoLeaders];
+    // They change the size of the cluster that a question is about.
+    const SETTINGS: &'static [&'static str] = &["change", "reconfigure"];
     const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
     const KEYWORDS: &'static [&'static str] = &[
