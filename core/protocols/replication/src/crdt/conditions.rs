@@ -77,7 +77,6 @@ pub(super) const SITUATIONS: &[Situation<Crdt>] = &[
     Situation::rule(
         &[
             "a write loses to one that its replica has seen",
-            "a write is lost at once",
             "a write is lost immediately",
             "a write loses to the value that it overwrites",
         ],

@@ -87,9 +87,9 @@ params! {
     number rebuffs = 3 (1..=10) unit "", "rebuffs", "Stopping limit k", "For rumour mongering: how many “I know” replies a node gets before it loses interest or, if blind, how many messages it sends. With a coin, this is the mean.";
     ms round_us = 100 (10..=60_000), "round-ms", "Round", "The mean time between two rounds of a node.";
     flag begins = true, "begin", "Begin with news", "The first node starts with the news that it is raining. Otherwise you must give a node some news.";
-    twin stops_at_once breaks "stops-by-rule", "twin-tell-once", "Tell once", "With rumour mongering, a node loses interest after its first round.";
+    twin stops_at_once breaks "stops-by-rule" + ("mode", 3), "twin-tell-once", "Tell once", "With rumour mongering, a node loses interest after its first round.";
     twin takes_older breaks "never-older", "twin-take-older", "Ignore versions", "A node accepts an update without checking that its version is newer.";
-    twin claims_early breaks "claims-what-it-has", "twin-claim-early", "Record versions early",
+    twin claims_early breaks "claims-what-it-has" + ("mode", 2), "twin-claim-early", "Record versions early",
         "With pull or push-pull, a node records a peer’s version numbers before it has received the updates.";
     choice interest: Interest, "interest", "Stopping rule",
         "For rumour mongering. Feedback counts “I know” replies; blind counts every message sent. A counter stops after k of them; a coin stops at each with probability 1/k.";

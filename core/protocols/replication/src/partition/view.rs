@@ -93,7 +93,12 @@ impl Partition {
 
     pub(super) fn view_of(&self, nodes: &Nodes<Self>, id: NodeId) -> NodeView {
         let Some(disk) = disk_of(nodes, id).filter(|_| self.members().has(id)) else {
-            return self.client_view(nodes, id);
+            // A server whose disk was wiped has nothing to show.
+            return if self.members().has(id) {
+                NodeView::new("crashed")
+            } else {
+                self.client_view(nodes, id)
+            };
         };
         let server = if let Some(Part::Server(server)) = nodes.state(id) { Some(&**server) } else { None };
         let (role, rank) = match server {

@@ -44,7 +44,7 @@ pub(super) const TIMED_PROPERTIES: &[&str] = &["linearizable"];
 pub(super) const SETTINGS: &[&str] = &["turn"];
 
 pub(super) const SITUATIONS: &[Situation<Quorum>] = &[
-    Situation::state(
+    Situation::<Quorum>::state(
         &[
             "a read returns the new value and a later read the old one",
             "a new-old inversion",
