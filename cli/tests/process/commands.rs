@@ -39,10 +39,12 @@ fn the_catalogue_names_everything_a_script_needs() {
         "properties",
         "scenarios",
         "simplifications",
+        "situations",
         "slug",
         "sources",
         "title",
         "twins",
+        "values",
     ];
     for entry in entries {
         assert_eq!(keys(entry), expected);

@@ -79,6 +79,16 @@ fn the_handout_leaves_out_only_the_solution() {
 }
 
 #[test]
+fn the_consensus_challenges_end_in_a_proof() {
+    for system in ["paxos", "raft", "two-phase-commit"] {
+        let file = format!("{}/../static/course/challenge-{system}.md", env!("CARGO_MANIFEST_DIR"));
+        let (status, out, _) = run_line("lesson check - --protections", &fs::read_to_string(file).unwrap());
+        let protections = &serde_json::from_str::<Value>(&out).unwrap()[0]["protections"];
+        assert_eq!((status, &protections[0]["verdict"]), (0, &json!("proved")), "{protections}");
+    }
+}
+
+#[test]
 fn a_challenge_fails_the_check_if_its_protection_does_not_protect() {
     let challenge = |protection: &str| {
         let run = "protocol primary-backup\nwith mode async, ship-ms 300\nseed 5";

@@ -86,11 +86,21 @@ fn a_curve_does_not_depend_on_the_threads() {
 }
 
 #[test]
+fn a_condition_may_use_the_names_of_a_run_text() {
+    let text = b"protocol raft\nwith n 3\nuntil there is a leader\ncall the leader old\nopen here\ncrash old\nrun 10 ms\n";
+    for (command, option) in [("find", "--count"), ("shorten", "--time-limit"), ("likelihood", "--samples")] {
+        let value = if command == "find" { "1" } else { "100" };
+        let (status, out, errors) = run(command, &["-", "--until", "old is crashed", option, value], text);
+        assert!(status == 0 && out.contains("v1."), "{command}: {errors}");
+    }
+}
+
+#[test]
 fn bad_input_gets_one_line() {
     for (words, message) in [
         (
             &["find", "raft", "--until", "n1 is follower"][..],
-            "the condition is true already at step 0, where the search begins",
+            "the condition is true already at step 0, where the search begins; add “again” for a later time",
         ),
         (
             &["find", "raft", "--until", "n9 is leader"],

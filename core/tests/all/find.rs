@@ -4,8 +4,10 @@ use crate::support::entries;
 use playground_core::action::Command;
 use playground_core::recipe::Recipe;
 use playground_core::registry::{find, open};
-use playground_core::script::{Predicate, Script};
-use playground_core::search::{FaultKind, FindQuery, FindVerdict, Finder, Found, NoProof, suggestions};
+use playground_core::script::{Aliases, Predicate, Script};
+use playground_core::search::{
+    FaultKind, FindOptions, FindQuery, FindVerdict, Finder, Found, NoProof, Widening, suggestions,
+};
 
 fn run(text: &str) -> Recipe {
     Script::parse(text).unwrap().play().unwrap().session.recipe()
@@ -102,14 +104,10 @@ fn the_model_checker_finds_what_one_more_timeout_makes_possible() {
 }
 
 #[test]
-fn a_search_of_one_paxos_acceptor_is_a_proof_only_without_operations() {
-    let verdict = |operations| {
-        let query = checked("chosen-value-stays is broken", 0, operations, 1);
-        finder("protocol paxos\nwith n 1, learners 0", query).finish()
-    };
+fn a_search_of_one_paxos_acceptor_is_a_proof_with_every_value_proposed() {
     // A proposer starts its own operation, whose id must not be taken for a reading of its clock.
-    assert_eq!(verdict(0), FindVerdict::Impossible);
-    assert_eq!(verdict(1), FindVerdict::NotFound(NoProof::Unmodelled));
+    let query = checked("chosen-value-stays is broken", 0, 1, 1);
+    assert_eq!(finder("protocol paxos\nwith n 1, learners 0", query).finish(), FindVerdict::Impossible);
 }
 
 #[test]
@@ -130,9 +128,8 @@ fn a_search_that_is_no_proof_says_why() {
     let never = "n1 is leader and n1 is follower";
     for (query, why) in [
         (FindQuery { runs: 3, states: 0, ..FindQuery::new(never) }, NoProof::OnlySampled),
-        (FindQuery { states: 50, ..checked(never, 1, 1, 2) }, NoProof::States),
+        (FindQuery { states: 50, ..checked(never, 1, 0, 2) }, NoProof::States),
         (checked("election and n1 is crashed", 0, 0, 1), NoProof::History),
-        (checked("trem of n1 is 1", 0, 0, 1), NoProof::UnknownLabel),
     ] {
         assert_eq!(verdict(query), FindVerdict::NotFound(why));
     }
@@ -144,7 +141,7 @@ fn a_bad_condition_is_refused() {
         |query| Finder::new(find("raft").unwrap(), &Recipe::new("raft"), query).err().unwrap().to_string();
     assert_eq!(
         error(FindQuery::new("n1 is follower")),
-        "the condition is true already at step 0, where the search begins"
+        "the condition is true already at step 0, where the search begins; add “again” for a later time"
     );
     assert!(
         error(FindQuery::new("n9 is leader"))
@@ -179,11 +176,87 @@ fn what_the_model_checker_does_not_model_is_never_called_impossible() {
     let late = FindQuery { kinds: vec![FaultKind::Delay], ..checked("two leaders", 2, 2, 2) };
     assert_eq!(
         verdict("protocol leader-election\nwith twin-renew-any on", late),
-        FindVerdict::NotFound(NoProof::Clocks)
+        FindVerdict::NotFound(NoProof::History)
     );
     let paused = FindQuery { kinds: vec![FaultKind::Pause], ..checked("n1 is paused", 1, 0, 1) };
     assert_eq!(
         verdict("protocol raft\nwith n 3, clients 0", paused),
         FindVerdict::NotFound(NoProof::Unmodelled)
     );
+}
+
+fn with_options(text: &str, query: FindQuery, set: impl FnOnce(&mut FindOptions)) -> Finder {
+    let (start, mut options) = (run(text), FindOptions::default());
+    set(&mut options);
+    Finder::with_options(find(&start.protocol).unwrap(), &start, query, &Aliases::default(), options).unwrap()
+}
+
+fn sampled(condition: &str) -> FindQuery {
+    FindQuery { states: 0, ..FindQuery::new(condition) }
+}
+
+#[test]
+fn the_answers_do_not_depend_on_the_threads() {
+    let answers = |threads| {
+        let mut finder = finder("protocol raft\nwith n 3", sampled("an entry is overwritten"));
+        [(); 3].map(|()| {
+            finder.find_another();
+            // In reverse, as threads may finish in any order.
+            while finder.advance_on(threads, &|jobs| jobs.into_iter().rev().for_each(|job| job())) {}
+            (found(finder.verdict(), "an entry is overwritten", 0), finder.progress().runs)
+        })
+    };
+    assert_eq!(answers(1), answers(3));
+}
+
+#[test]
+fn shards_divide_the_runs_and_only_the_first_checks() {
+    let progress = |shard| {
+        let query = FindQuery { runs: 8, steps: 20, states: 9, ..FindQuery::new("term of n1 is 99") };
+        let mut finder = with_options("protocol raft", query, |own| (own.shard, own.shards) = (shard, 3));
+        finder.finish();
+        (finder.progress().runs, finder.progress().states)
+    };
+    assert_eq!([0, 1, 2].map(progress), [(3, 9), (3, 0), (2, 0)]);
+}
+
+#[test]
+fn a_wider_search_raises_only_what_it_may() {
+    let verdict = |condition, set: fn(&mut Widening)| {
+        let mut widening = Widening::default();
+        widening.runs = 1_500;
+        set(&mut widening);
+        let query = FindQuery { runs: 64, steps: 60, ..sampled(condition) };
+        with_options("protocol raft", query, |own| own.widening = Some(widening)).finish()
+    };
+    let (three, all) = ("n3, n4, n5 are crashed", "at most 1 server is up");
+    assert_eq!(found(verdict(three, |_| ()), three, 0).faults, 3);
+    assert!(matches!(verdict(three, |own| own.faults = false), FindVerdict::NotFound(_)));
+    assert_eq!(found(verdict(all, |own| own.faults = false), all, 0).recipe.params, [("n".into(), 3)]);
+    assert!(matches!(
+        verdict(all, |own| (own.faults, own.cluster) = (false, false)),
+        FindVerdict::NotFound(_)
+    ));
+}
+
+#[test]
+fn settings_change_only_on_request() {
+    let turns = |settings| {
+        let condition = "quorums overlap of c1 contains no";
+        let mut finder = with_options(
+            "protocol quorum",
+            FindQuery { faults: 0, runs: 200, ..sampled(condition) },
+            |own| own.settings = settings,
+        );
+        matches!(finder.finish(), FindVerdict::Found(_))
+    };
+    assert_eq!([false, true].map(turns), [false, true]);
+}
+
+#[test]
+fn a_wiped_server_can_lose_a_committed_entry() {
+    let (raft, condition) = ("protocol raft\nwith n 1", "a committed entry is lost");
+    let query = |kinds| FindQuery { kinds, runs: 300, ..sampled(condition) };
+    assert!(matches!(finder(raft, query(FaultKind::ALL.into())).finish(), FindVerdict::NotFound(_)));
+    found(finder(raft, query(vec![FaultKind::Disk])).finish(), condition, 0);
 }

@@ -97,7 +97,7 @@ fn nothing_is_found_where_every_rule_is_kept() {
 #[test]
 fn skipping_a_violation_leaves_nothing_else_out() {
     let recipe = with("clocks", &[("twin-tick-when-told", 1), ("n", 2)]);
-    let bounds = Bounds { commands: 2, timers: Some(2), order: Order::BreadthFirst, ..Bounds::default() };
+    let bounds = Bounds { timers: Some(2), order: Order::BreadthFirst, ..Bounds::default() };
     let run = |workers: usize| {
         let mut exploration = explore(&recipe, bounds.clone()).unwrap();
         let mut violations = 0;

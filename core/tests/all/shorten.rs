@@ -89,5 +89,5 @@ fn a_run_without_the_outcome_is_refused() {
     assert_eq!(error(None), SearchError::NothingBad);
     assert_eq!(error(Some("n1 is crashed")), SearchError::NotReached { at_end: false });
     assert_eq!(error(Some("n1 is follower")), SearchError::AlreadyTrue(0));
-    assert_eq!(error(Some("trem of n1 is 1")), SearchError::UnknownLabel("trem".into()));
+    assert!(matches!(error(Some("trem of n1 is 1")), SearchError::Condition(_)));
 }

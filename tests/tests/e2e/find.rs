@@ -57,7 +57,7 @@ fn a_condition_is_completed_and_gets_each_of_the_three_verdicts() {
         }
         fill(page, "find-timers", "1")?;
         page.click(".condition-line .button")?;
-        says(page, ".is-impossible", "0 crashes, 0 operations and 1 timeout")?;
+        says(page, ".is-impossible", "no crashes or duplicates, at most 0 operations and 1 timeout")?;
         fill(page, "find-states", "0")?;
         fill(page, "find-runs", "1")?;
         page.click(".condition-line .button")?;

@@ -60,6 +60,12 @@ fn write_system(out: &mut Markdown, entry: &Entry) {
     let anomalies = session.anomaly_kinds().into_iter();
     let anomalies = anomalies.map(|kind| [code(kind.id()), escape(kind.title()), code(kind.condition())]);
     out.table("### Anomalies", ["id", "anomaly", "condition"], anomalies);
+    let situations = session.vocabulary().situations.into_iter();
+    out.table(
+        "### Situations",
+        ["condition", "meaning"],
+        situations.map(|own| [code(own.names[0]), escape(own.meaning)]),
+    );
     let twins = meta.twins.iter().map(|twin| twin_row(meta, twin));
     out.table("### Twins", ["setting", "breaks", "what changes"], twins);
     out.list("### Simplifications", entry.simplifications().iter().map(|text| escape(text)));

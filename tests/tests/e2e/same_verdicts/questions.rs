@@ -30,7 +30,11 @@ pub(super) const QUESTIONS: [(Question, &str, &str); 29] = {
         (History { read: Some(2) }, "not-linearizable", "read → 2"),
         (History { read: None }, "nothing-to-check", "could be wrong"),
         (Find { condition: "there is a leader", states: 5_000 }, "found", ""),
-        (Find { condition: UNSAFE, states: 5_000 }, "impossible", "0 crashes, 0 operations and 1 timeout"),
+        (
+            Find { condition: UNSAFE, states: 5_000 },
+            "impossible",
+            "no crashes or duplicates, at most 0 operations and 1 timeout",
+        ),
         (Find { condition: UNSAFE, states: 0 }, "not-found", "only random runs were tried"),
         (
             Shorten(LOST_WRITE),

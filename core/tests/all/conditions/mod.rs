@@ -1,0 +1,5 @@
+//! Conditions: their grammar, their meaning over time, their errors, and what protocols declare for them.
+
+mod declarations;
+mod grammar;
+mod questions;
