@@ -9,7 +9,7 @@ use playground_core::registry::{Entry, find};
 use playground_core::script::{Aliases, Script};
 use playground_core::search::{FaultKind, FindOptions, FindQuery, FindVerdict, Finder, NoProof, Outcome};
 use playground_core::session::Session;
-use playground_core::view::{Lens, Status, StepKind};
+use playground_core::view::{Lens, StepKind};
 use playground_engine::internal::{ExtraOperations, Question, Wanted};
 use std::collections::BTreeSet;
 
@@ -120,7 +120,7 @@ fn the_model_checker_has_seen_every_state_of_a_random_run_within_its_bounds() {
                 [0, 0, chance.below(session.length().min(60) + 1), chance.below(session.length().min(9) + 1)]
             {
                 session.seek(step);
-                let (start, frame) = (session.recipe_here(), session.frame(&Lens::BARE));
+                let start = session.recipe_here();
                 let mut one_in = |count| u8::from(chance.below(count) == 0);
                 let budget = Budget {
                     timers: one_in(2),
@@ -128,14 +128,7 @@ fn the_model_checker_has_seen_every_state_of_a_random_run_within_its_bounds() {
                     duplicates: one_in(4),
                     operations: one_in(2),
                 };
-                // `find` repairs such a start first.
-                let is_whole =
-                    frame.cuts.is_empty() && frame.nodes.iter().all(|own| own.status != Status::Paused);
-                let Some((states, reads_clocks)) =
-                    is_whole.then(|| checked_states(entry, &start, budget)).flatten()
-                else {
-                    continue;
-                };
+                let Some((states, reads_clocks)) = checked_states(entry, &start, budget) else { continue };
                 claimed += usize::from(states.len() > 1);
                 let mut run = entry.open(&start).unwrap();
                 for _ in 0..6 {
@@ -222,6 +215,7 @@ fn the_model_checker_tries_every_operation_with_the_values_of_the_condition() {
         ("protocol raft ; with n 1", "value of z at n1 is owl", (0, 1, 1)),
         ("protocol quorum ; with load-ms 0, versions abd, clients 1", "wrote of c1 is 777", (0, 1, 0)),
         ("protocol paxos ; with n 1, proposers 1, propose-within-ms 0", "learned of l1 is cherry", (0, 1, 0)),
+        ("protocol paxos", "promised of a1 is 1", (0, 0, 1)),
         // Healing is free.
         ("protocol raft ; with n 2, clients 0 ; cut n1 | n2", "there is a leader", (0, 0, 1)),
     ] {

@@ -34,7 +34,14 @@ pub trait Exploration {
     fn renamings(&self) -> usize;
     /// Returns what the search has left out so far. An implementation that does not say is taken to have left out everything.
     fn omissions(&self) -> Omissions {
-        Omissions { choices: true, clocks: true, operations: true, disks: true, duplicates: true }
+        Omissions {
+            choices: true,
+            clocks: true,
+            operations: true,
+            disks: true,
+            duplicates: true,
+            repairs: true,
+        }
     }
 }
 

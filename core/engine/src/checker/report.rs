@@ -45,6 +45,8 @@ pub struct Omissions {
     pub disks: bool,
     /// The duplicates that a link makes by itself.
     pub duplicates: bool,
+    /// The repair of a cut, a pause or a Byzantine node of the start.
+    pub repairs: bool,
 }
 
 /// A path from the initial state to a state that violates a property.

@@ -59,6 +59,9 @@ impl Search {
         table.omissions.operations = bounds.commands > 0 && !table.invocations.is_complete;
         table.omissions.duplicates = bounds.network != NetworkKind::Set
             && all().any(|from| all().any(|to| world.kernel().link(from, to).duplicate_permille > 0));
+        let is_faulty =
+            |node| world.kernel().status(node) == Status::Paused || world.kernel().behaviour(node) > 0;
+        table.omissions.repairs = !world.cut_links().is_empty() || all().any(is_faulty);
         let (kernel, parts) = (world.kernel(), &table.parts);
         let mut net = vec![];
         envelopes.into_iter().for_each(|id| network::put(&mut net, id, bounds.network, parts));

@@ -217,6 +217,12 @@ impl Parser {
         if words.peek().parse::<f64>().is_ok() && words.peek_at(1).is_empty() {
             return Err(words.no_time(&[]));
         }
+        // `at most` also counts nodes.
+        if words.is_next("at most")
+            && let Ok(until) = words.try_parse(|words| Until::read(&self.cast, words, true))
+        {
+            return Ok(Statement::Until(until));
+        }
         if let Some(stop) = stop(words) {
             return Ok(Statement::RunTo(words.time()?, stop));
         }

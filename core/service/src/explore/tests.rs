@@ -45,6 +45,7 @@ fn a_search_that_left_anything_out_is_no_proof() {
         (RAFT, Bounds { depth_max: 2, ..timers(1) }, NoProof::Depth),
         (&format!("{BULLY}, n 2"), timers(2), NoProof::DiscardedPaths),
         (&format!("{BULLY}, n 5"), timers(2), NoProof::TooManyDiscardedPaths),
+        (&format!("{RAFT}\npause n1"), timers(1), NoProof::Omitted(search::NoProof::Repairs)),
         // A node picks 4 of 7 others, in one of 840 ways.
         ("protocol gossip\nwith n 8, fanout 4", timers(1), NoProof::Omitted(search::NoProof::SkippedChoices)),
         (&format!("{RAFT}\ndisk of n1 hangs"), timers(1), NoProof::Omitted(search::NoProof::Disks)),
@@ -52,7 +53,9 @@ fn a_search_that_left_anything_out_is_no_proof() {
         let report = finish(start(text, bounds));
         let is_complete = matches!(
             gap,
-            NoProof::NoEvents | NoProof::DiscardedPaths | NoProof::Omitted(search::NoProof::Disks)
+            NoProof::NoEvents
+                | NoProof::DiscardedPaths
+                | NoProof::Omitted(search::NoProof::Disks | search::NoProof::Repairs)
         );
         assert_eq!((report.verdict, report.is_complete), (Verdict::NoProof(gap), is_complete), "{text}");
         assert!(report.sentence.contains("this is no proof"), "{}", report.sentence);

@@ -26,7 +26,7 @@ pub enum Verdict {
 
 impl Verdict {
     /// The sentence that follows that of a proof.
-    pub const PROOF_CAVEAT: &str = "Clocks stand still in this search, and cuts, pauses and Byzantine nodes stay as they are at its start.";
+    pub const PROOF_CAVEAT: &str = "Clocks stand still in this search.";
 
     /// Returns the run that was found.
     pub fn counterexample(&self) -> Option<&Counterexample> {

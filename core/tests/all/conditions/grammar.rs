@@ -125,6 +125,7 @@ fn order_duration_and_repetition() {
         ("n3 is crashed 3 times", &[]),
         ("n3 restarts twice and n1 is candidate", &[5, 6]),
         ("there is no leader again and term of n2 is 1", &[8, 9]),
+        ("no leader for 1 s", &[13]),
         ("n2 is candidate for 1 s", &[13]),
         ("n2 is candidate for 600 ms", &[12, 13]),
         ("n3 is crashed for 1 ms", &[]),
@@ -145,6 +146,16 @@ fn a_word_for_both_a_role_and_an_event_means_the_role_after_no() {
 fn a_wiped_server_of_a_partitioned_system_is_no_client() {
     let run = "protocol partition ; crash n1 ; disk of n1 is wiped";
     assert_eq!(steps_of(run, "n1 is client"), [0; 0]);
+}
+
+#[test]
+fn a_node_that_never_has_a_value_does_not_stand_for_any_node() {
+    assert_eq!(steps_of("protocol raft ; fire n1 election timeout", "the term is not 0"), [1]);
+}
+
+#[test]
+fn an_until_line_may_count_with_at_most() {
+    assert_eq!(played("protocol raft ; until at most 4 servers are follower").unwrap().length(), 1);
 }
 
 #[test]
@@ -187,6 +198,8 @@ fn a_label_or_value_that_cannot_exist_is_refused_at_once() {
         error("raft", "xylophone"),
         error("two-phase-commit", "state of r1 is commited"),
         error("paxos", "accepted of a1 is apple"),
+        error("paxos", "a1 has accepted a value"),
+        error("raft", "no entry is overwritten"),
         error("paxos", "a majority is crashed"),
     ];
     expect_test::expect_file!["errors.txt"].assert_eq(&errors.concat());

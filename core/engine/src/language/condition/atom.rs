@@ -68,6 +68,9 @@ impl Atom {
         if words.takes_any(&["there is", "there are", "there's", "there’s"]) {
             return state::read_existence(grammar, words);
         }
+        if words.is_next("no") && cast.is_role(words.peek_at(1)) && words.is_at(2, &["", "and"]) {
+            return state::read_existence(grammar, words);
+        }
         if words.is_next("entry") && !value::is_next(cast, words) {
             words.take();
             return read_entry(grammar, words).map(Condition::Atom);

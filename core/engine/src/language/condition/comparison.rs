@@ -41,6 +41,8 @@ pub(super) struct Comparison {
     pub(super) operand: Operand,
     /// Whether every literal is a value that the protocol declares, rather than free text.
     is_declared: bool,
+    /// Whether a node without the value differs from every literal, as it does in `LABEL of NODE is not …`.
+    pub(super) counts_missing: bool,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -87,7 +89,13 @@ impl Comparison {
         let has_verb = words.takes_any(&["is", "are"]);
         if has_verb && super::atom::takes_whole(words, &["negative"]) {
             let operand = Operand::Literals(vec![Literal::new("0".into())]);
-            return Ok(Self { value, relation: Relation::Less, operand, is_declared: true });
+            return Ok(Self {
+                value,
+                relation: Relation::Less,
+                operand,
+                is_declared: true,
+                counts_missing: false,
+            });
         }
         // A value may begin like a relation, as `not known to be committed` does.
         let rest = |words: &mut Words<'_>| words.look_ahead(|words| words.take_until(&["and"]));
@@ -97,12 +105,7 @@ impl Comparison {
             Some((_, relation)) => *relation,
             None if has_verb => Relation::Equal,
             // `a1 has accepted apple`, where the value is `apple in 1.p1`.
-            None if !needs_verb
-                && fit_of(grammar, &value.label, &rest(words)) == Fit::No
-                && has_parts(&value.label) =>
-            {
-                Relation::Contains
-            }
+            None if !needs_verb && is_part_of(grammar, &value.label, &rest(words)) => Relation::Contains,
             None if !needs_verb => Relation::Equal,
             None => return Err(words.wanted("“is” and a value, a comparison, or “decreases”")),
         };
@@ -122,9 +125,13 @@ impl Comparison {
                     .filter(|other| other.is_err() || is_over(words))
             };
             match words.attempt(is_other).filter(|_| relation != Relation::Contains) {
-                Some(other) => {
-                    Ok(Self { value, relation, operand: Operand::Value(other?), is_declared: true })
-                }
+                Some(other) => Ok(Self {
+                    value,
+                    relation,
+                    operand: Operand::Value(other?),
+                    is_declared: true,
+                    counts_missing: false,
+                }),
                 None => Self::read_literals(grammar, value, relation, words),
             }
         })
@@ -154,7 +161,7 @@ impl Comparison {
             return Err(words.wanted("“than” or “as”, and a node"));
         }
         let other = ValueOf { label: value.label.clone(), subject: Subject::read(grammar.cast, words)? };
-        Ok(Self { value, relation, operand: Operand::Value(other), is_declared: true })
+        Ok(Self { value, relation, operand: Operand::Value(other), is_declared: true, counts_missing: false })
     }
 
     fn read_literals(
@@ -177,7 +184,7 @@ impl Comparison {
             _ => {
                 words.look_ahead(|words| grammar.free_text(words, &[]))?;
                 if relation != Relation::Contains && fit_of(grammar, label, &whole) == Fit::No {
-                    return Err(place.error(never(label, relation, &whole)));
+                    return Err(place.error(never(grammar, label, relation, &whole)));
                 }
                 vec![whole.as_str()]
             }
@@ -185,7 +192,7 @@ impl Comparison {
         words.take_until(&[]);
         let is_declared = relation.is_order() || texts.iter().all(|text| is_exact(text));
         let operand = Operand::Literals(texts.into_iter().map(|text| Literal::new(text.into())).collect());
-        Ok(Self { value, relation, operand, is_declared })
+        Ok(Self { value, relation, operand, is_declared, counts_missing: false })
     }
 
     /// Returns the labels that are compared.
@@ -202,8 +209,7 @@ impl Comparison {
     pub(super) fn holds(&self, resolver: &Resolver<'_>) -> bool {
         let (ValueOf { label, subject }, roster) = (&self.value, resolver.roster());
         subject.holds(resolver, &|node| match (label.at(resolver, node), &self.operand) {
-            // A node without the value differs from every literal.
-            (None, operand) => self.relation == Relation::NotEqual && matches!(operand, Operand::Literals(_)),
+            (None, _) => self.counts_missing,
             (Some(value), Operand::Literals(literals)) => match self.relation {
                 Relation::Equal => literals.iter().any(|literal| literal.equals(value, roster)),
                 Relation::NotEqual => !literals.iter().any(|literal| literal.equals(value, roster)),
@@ -251,16 +257,22 @@ fn fit_of(grammar: Grammar<'_>, label: &Label, text: &str) -> Fit {
     label.specs.iter().map(|spec| fits(spec.forms)).max().unwrap_or(Fit::AsText)
 }
 
-/// Returns whether a value can be made of several parts, as `apple in 1.p1` is.
-fn has_parts(label: &Label) -> bool {
+/// Returns whether a text is no whole value, but can be a part of one, as `apple` is of `apple in 1.p1`.
+fn is_part_of(grammar: Grammar<'_>, label: &Label, text: &str) -> bool {
     let mut forms = label.specs.iter().flat_map(|spec| spec.forms.split('|'));
-    forms.any(|form| form.contains(' ') && form.contains('{'))
+    let mut args = grammar.cast.meta.operations.iter().flat_map(|spec| spec.args);
+    let is_value = grammar.cast.node(text).is_some()
+        || Quantity::parse(text).is_some()
+        || args.any(|arg| arg.read(text).is_some());
+    is_value
+        && fit_of(grammar, label, text) == Fit::No
+        && forms.any(|form| form.contains(' ') && form.contains('{'))
 }
 
 /// Says that a label never has a value, and what it can be.
-fn never(label: &Label, relation: Relation, text: &str) -> String {
+fn never(grammar: Grammar<'_>, label: &Label, relation: Relation, text: &str) -> String {
     let forms = || label.specs.iter().flat_map(|spec| spec.forms.split('|'));
-    let is_part = relation == Relation::Equal && has_parts(label);
+    let is_part = relation == Relation::Equal && is_part_of(grammar, label, text);
     let hint = match nearest(text, forms().filter(|form| !form.contains('{'))) {
         Some(word) => suggestion(word),
         None if is_part => suggestion(&format!("contains {text}")),
@@ -284,6 +296,10 @@ impl Literal {
                 roster.get(node.index()).is_some_and(|member| is_text(&member.name))
             }
             Phrase::Value(Value::Word(word)) => is_text(word),
+            // A number alone means the round, whoever owns the ballot.
+            Phrase::Value(Value::Ballot(round, _)) if self.quantity.is_some() => {
+                self.quantity == Some(Quantity::Number(i128::from(*round) * 1_000))
+            }
             Phrase::Text(text) if self.quantity.is_none() => is_text(text),
             // A time is displayed rounded, and matches as it is displayed too.
             _ => {

@@ -46,8 +46,7 @@ impl Until {
                 simple(words).map_err(|_| match names::nearest_condition(cast, &text) {
                     // No named condition is about a particular node.
                     Some(name)
-                        if !error.text.ends_with("?)")
-                            && !text.contains(|letter: char| letter.is_ascii_digit()) =>
+                        if is_vague(&error) && !text.contains(|letter: char| letter.is_ascii_digit()) =>
                     {
                         error.with_hint(&suggestion(&name))
                     }
@@ -160,6 +159,13 @@ impl Grammar<'_> {
     pub(super) const fn has_only_and(self) -> bool {
         self.only_and
     }
+}
+
+/// Returns whether an error says only that the words are not understood, so that a named condition may have been meant.
+fn is_vague(error: &ScriptError) -> bool {
+    let beginnings =
+        ["wanted “is”", "wanted “and”", "wanted a condition such", "there is no role", "no node has a value"];
+    beginnings.iter().any(|beginning| error.text.starts_with(beginning)) && !error.text.ends_with("?)")
 }
 
 /// What can follow a condition.

@@ -78,7 +78,10 @@ pub(super) fn nearest_condition(cast: &Cast, text: &str) -> Option<String> {
     // On a tie, the first wins.
     let best =
         situations.chain(anomalies).chain(properties).chain(goals).rev().max_by_key(|(score, _)| *score);
-    best.filter(|(score, _)| *score >= 50).map(|(_, condition)| condition)
+    let (_, condition) = best.filter(|(score, _)| *score >= 50)?;
+    let is_negative =
+        |text: &str| significant(text).iter().any(|word| ["no", "not", "never"].contains(&word.as_str()));
+    Some(if is_negative(text) && !is_negative(&condition) { format!("not ({condition})") } else { condition })
 }
 
 /// Returns the error for words that start no known condition.

@@ -1,7 +1,6 @@
 //! Tells a reader about a condition: why it can never hold, why it holds by accident, and the state in which a wait has failed.
 
 use super::atom::Atom;
-use super::comparison::{Operand, Relation};
 use super::logs::{log_of, running_servers};
 use super::value::ValueOf;
 use super::{Condition, Until};
@@ -52,9 +51,7 @@ impl Until {
             return None;
         }
         self.atoms().find_map(|atom| match atom {
-            Atom::Value(own)
-                if own.relation == Relation::NotEqual && matches!(own.operand, Operand::Literals(_)) =>
-            {
+            Atom::Value(own) if own.counts_missing => {
                 let node = own.value.subject.nodes(resolver).into_iter().next()?;
                 let is_missing = own.value.label.at(resolver, node).is_none();
                 is_missing.then(|| {

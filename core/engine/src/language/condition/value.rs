@@ -4,7 +4,7 @@
 use super::Condition;
 use super::atom::{Atom, takes_whole};
 use super::change::{Change, ChangeKind};
-use super::comparison::{Comparison, Literal, RELATION_WORDS};
+use super::comparison::{Comparison, Literal, Operand, RELATION_WORDS, Relation};
 use super::grammar::{Grammar, Parsed};
 use super::subject::{Count, Subject};
 use crate::base::id::NodeId;
@@ -91,7 +91,12 @@ pub(super) fn is_next(cast: &Cast, words: &mut Words<'_>) -> bool {
 /// Parses `promised of a3 is 1.p1` or `commitIndex of a server decreases`.
 pub(super) fn read(grammar: Grammar<'_>, words: &mut Words<'_>) -> Parsed<Condition> {
     let value = ValueOf::read(grammar, words)?;
-    read_predicate(grammar, value, words)
+    let mut condition = read_predicate(grammar, value, words)?;
+    if let Condition::Atom(Atom::Value(own)) = &mut condition {
+        own.counts_missing =
+            own.relation == Relation::NotEqual && matches!(own.operand, Operand::Literals(_));
+    }
+    Ok(condition)
 }
 
 /// Parses the rest of `n1's term is 3`, `two servers have term 3` or `n1 has a higher term than n2`, if a label comes next.

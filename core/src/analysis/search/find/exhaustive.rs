@@ -54,7 +54,8 @@ impl Exhaustive {
             .filter(|node| node.status == Status::Paused)
             .map(|node| Command::Resume(node.id));
         let mut repairs = paused.chain((!frame.cuts.is_empty()).then_some(Command::HealAll));
-        let is_repaired = repairs.all(|repair| session.command(repair).is_ok());
+        // The model checker reports a fault that is left.
+        let _ = repairs.try_for_each(|repair| session.command(repair));
         let (dependence, evaluator) = (predicate.dependence(), predicate.evaluator(&*session, start.length));
         let wanted = match dependence {
             _ if predicate.is_failure() => Wanted::ToViolations,
@@ -79,16 +80,13 @@ impl Exhaustive {
             bounds,
             Question { wanted, faults: query.faults, operations },
         )?;
-        // A Byzantine node may also become honest again.
-        let may_lie = !entry.meta.behaviours.is_empty()
-            && (query.budget_of(FaultKind::Byzantine) > 0
-                || frame.nodes.iter().any(|node| node.behaviour.is_some()));
+        let may_lie = !entry.meta.behaviours.is_empty() && query.budget_of(FaultKind::Byzantine) > 0;
         let gap = match dependence {
             Dependence::History => Some(NoProof::History),
             Dependence::FreeText => Some(NoProof::UnknownLabel),
             Dependence::Faults => Some(NoProof::Unmodelled),
             _ if query.budget_of(FaultKind::Disk) > 0 => Some(NoProof::Disks),
-            _ if may_lie || !is_repaired => Some(NoProof::Unmodelled),
+            _ if may_lie => Some(NoProof::Unmodelled),
             Dependence::Nodes | Dependence::Violation | Dependence::Event => None,
         };
         Ok(Self {

@@ -48,6 +48,8 @@ pub enum NoProof {
     Disks,
     /// A link duplicates messages by itself.
     Duplicates,
+    /// The start has a fault that a run may repair.
+    Repairs,
 }
 
 impl NoProof {
@@ -60,6 +62,7 @@ impl NoProof {
             Omissions { clocks: true, .. } => Self::Clocks,
             Omissions { disks: true, .. } => Self::Disks,
             Omissions { operations: true, .. } => Self::Arguments,
+            Omissions { repairs: true, .. } => Self::Repairs,
             _ => Self::Unmodelled,
         })
     }
@@ -84,6 +87,9 @@ impl NoProof {
             Self::NoOther => "runs that are like an earlier answer were left out",
             Self::Arguments => "the model checker tries only some of the arguments of operations",
             Self::Disks => "a disk can be faulty here, but all disks work in the model checker",
+            Self::Repairs => {
+                "the cuts, pauses and Byzantine nodes of the start stay in the model checker, but a run may repair them"
+            }
             Self::Duplicates => "a link duplicates any number of messages here, but not in the model checker",
         }
     }
