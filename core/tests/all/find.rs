@@ -260,3 +260,24 @@ fn a_wiped_server_can_lose_a_committed_entry() {
     assert!(matches!(finder(raft, query(FaultKind::ALL.into())).finish(), FindVerdict::NotFound(_)));
     found(finder(raft, query(vec![FaultKind::Disk])).finish(), condition, 0);
 }
+
+#[test]
+fn the_bounds_of_a_proof_name_its_budgets_and_the_settings_that_it_left_alone() {
+    let bounds = |protocol, kinds: &[FaultKind], settings| {
+        let query = FindQuery { kinds: kinds.into(), ..checked("violation", 1, 2, 0) };
+        let text = with_options(protocol, query, |own| own.settings = settings).proof_bounds();
+        text.split_once("with ").unwrap().1.split_once(" A run with").unwrap().0.to_owned()
+    };
+    assert_eq!(
+        [
+            bounds("protocol paxos", &[], false),
+            bounds("protocol quorum", &[FaultKind::Crash], false),
+            bounds("protocol quorum", &FaultKind::ALL, true),
+        ],
+        [
+            "no crashes or duplicates, at most 2 operations and 0 timeouts.",
+            "no duplicates, at most 1 crash, 2 operations and 0 timeouts. No operation changed a setting.",
+            "at most 1 crash or duplicate, 2 operations and 0 timeouts.",
+        ]
+    );
+}

@@ -43,7 +43,7 @@ fn checked_states(entry: &Entry, start: &Recipe, budget: Budget) -> Option<(BTre
         let question = Question {
             wanted,
             faults: u8::MAX,
-            operations: ExtraOperations { every: true, settings: true, values: vec![] },
+            operations: ExtraOperations { is_thorough: true, settings: true, values: vec![] },
         };
         entry.enumerate(start, bounds.clone(), question).unwrap()
     };

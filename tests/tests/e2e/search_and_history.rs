@@ -96,6 +96,7 @@ fn a_complete_search_of_the_correct_protocol_is_a_proof() {
         page.key("x")?;
         bound(page, "timeouts", "1")?;
         bound(page, "crashes", "0")?;
+        bound(page, "commands", "0")?;
         page.click(".explore .start")?;
         page.wait_for(".outcome.complete")?;
         let said = page.text(".outcome.complete")?;
@@ -105,7 +106,7 @@ fn a_complete_search_of_the_correct_protocol_is_a_proof() {
         );
         assert!(said.contains("Clocks stand still in this search."), "{said}");
         assert!(
-            said.contains("At most 1 command, 1 timeout, no crash, no loss, no duplicate, 500,000 states."),
+            said.contains("At most no command, 1 timeout, no crash, no loss, no duplicate, 500,000 states."),
             "{said}"
         );
         assert_eq!(page.eval("return document.documentElement.scrollWidth")?, 390);
@@ -196,7 +197,7 @@ fn closing_discards_an_unfinished_search_and_another_run_a_finished_one() {
     Visit::wide().still().run("search-kept", CORRECT, |page| {
         ready(page)?;
         page.key("x")?;
-        for (id, value) in [("timeouts", "1"), ("crashes", "0"), ("random-runs", "0")] {
+        for (id, value) in [("commands", "0"), ("timeouts", "1"), ("crashes", "0"), ("random-runs", "0")] {
             bound(page, id, value)?;
         }
         page.click(".explore .start")?;

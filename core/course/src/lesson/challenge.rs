@@ -12,6 +12,8 @@ use serde::{Deserialize, Serialize};
 
 /// A check gives up after this many runs that reach the goal against the task's rules.
 const FORBIDDEN_RUNS_MAX: u32 = 20;
+/// Why a check that has found only such runs is no proof.
+const REACHED_OTHERWISE: &str = "the goal can still be reached with actions that this task does not allow";
 
 /// The model checker is given 0, 1 and so on up to this many timeouts, for as long as it ends in a proof.
 const TIMERS_MAX: u8 = 2;
@@ -102,10 +104,13 @@ impl ProtectionCheck {
             .map_or(query.operations, |_| needed.count().clamp(1, u8::MAX.into()) as u8);
         let may_operate =
             (0..=u8::MAX).map(ActionKind::Operation).chain([ActionKind::Operations]).any(allows);
-        let query = FindQuery { operations: if may_operate { needed } else { 0 }, timers: 0, ..query };
-        let may_prove = search(entry, task, &protection.start, &query)?.may_prove();
-        let query = FindQuery { states: if may_prove { STATES_MAX } else { query.states }, ..query };
-        let finder = search(entry, task, &protection.start, &query)?;
+        (query.operations, query.timers) = (if may_operate { needed } else { 0 }, 0);
+        let mut finder = search(entry, task, &protection.start, &query)?;
+        // Many states are worth their time only if they can end in a proof.
+        if finder.may_prove() {
+            query.states = STATES_MAX;
+            finder = search(entry, task, &protection.start, &query)?;
+        }
         let (task, start) = (task.clone(), protection.start.clone());
         Ok(Self { entry, task, start, query, finder, stage: Stage::First, done: (0, 0), forbidden: 0 })
     }
@@ -131,9 +136,8 @@ impl ProtectionCheck {
                 self.finder.find_another();
                 None
             }
-            _ if self.forbidden > 0 => {
-                sampled("the goal can still be reached with actions that this task does not allow")
-            }
+            (FindVerdict::Found(_), _) => sampled(REACHED_OTHERWISE),
+            _ if self.forbidden > 0 => sampled(REACHED_OTHERWISE),
             // One change to a link can duplicate any number of messages.
             _ if self.task.allowed.as_ref().is_none_or(|allowed| allowed.contains(&ActionKind::Links)) => {
                 sampled(NoProof::Unmodelled.reason())
@@ -149,9 +153,6 @@ impl ProtectionCheck {
                 self.begin(Stage::Control(bounds.clone()), self.query.timers - 1)
             }
             (FindVerdict::NotFound(why), _) => sampled(why.reason()),
-            (FindVerdict::Found(_), _) => {
-                unreachable!("a run that is found is allowed or counted as forbidden")
-            }
         }
     }
 

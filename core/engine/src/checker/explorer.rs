@@ -37,8 +37,9 @@ impl<P: Protocol> Explorer<P> {
     /// The bounds ask for symmetry, and the protocol names no interchangeable nodes, or too many.
     pub fn open(world: &World<P>, bounds: Bounds) -> Result<Self, NoSymmetry> {
         let mut explorer = Self::with_operations(world, bounds, &ExtraOperations::default())?;
-        let is_timed = |property: &Property<P>| P::TIMED_PROPERTIES.contains(&property.id);
-        explorer.search.known.table.omissions.clocks = world.protocol().properties().iter().any(is_timed);
+        let is_unprovable = |property: &Property<P>| P::UNPROVABLE_PROPERTIES.contains(&property.id);
+        explorer.search.known.table.omissions.properties =
+            world.protocol().properties().iter().any(is_unprovable);
         Ok(explorer)
     }
 

@@ -37,6 +37,7 @@ pub trait Exploration {
         Omissions {
             choices: true,
             clocks: true,
+            properties: true,
             operations: true,
             disks: true,
             duplicates: true,

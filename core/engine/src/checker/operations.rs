@@ -17,9 +17,9 @@ const WRITTEN: [&str; 2] = ["value", "word"];
 /// What a caller adds to the operations of a search.
 #[derive(Debug, Clone, Default)]
 pub struct ExtraOperations {
-    /// Whether all arguments are tried if they are few. If they are not, this tries every operation, and not only each kind of
-    /// member's first write and first read.
-    pub every: bool,
+    /// Whether to try every operation, and all its arguments if no operation has many. Otherwise a system with many gets only
+    /// its first write and first read.
+    pub is_thorough: bool,
     /// Whether operations that change a setting are tried too.
     pub settings: bool,
     /// Words and numbers to try for each argument that accepts them.
@@ -45,12 +45,10 @@ pub(super) struct Invocations {
 
 impl Invocations {
     pub(super) fn new(world: &dyn AnyWorld, extra: &ExtraOperations) -> Self {
-        let (specs, settings) = (world.meta().operations, world.vocabulary().settings);
+        let (specs, usable) = (world.meta().operations, world.search_operations(extra.settings));
         let names: Vec<&str> = world.roster().iter().map(|member| member.name.as_str()).collect();
         let is_tried = |(operation, spec): &(u8, &OperationSpec)| {
-            world.roster().iter().any(|member| member.kind == spec.on)
-                && (extra.settings || !settings.contains(&spec.id))
-                && world.accepts(*operation)
+            usable.contains(operation) && world.roster().iter().any(|member| member.kind == spec.on)
         };
         let mut tried: Vec<(u8, &OperationSpec)> = (0..).zip(specs).filter(is_tried).collect();
         let has_at_most = |most: usize| {
@@ -59,9 +57,11 @@ impl Invocations {
             };
             tried.iter().all(|(_, spec)| count(spec) <= most)
         };
-        let (is_small, is_complete) =
-            (has_at_most(COMBINATIONS_MAX), has_at_most(if extra.every { COMBINATIONS_MAX } else { 1 }));
-        if !is_small && !extra.every {
+        let (is_small, is_complete) = (
+            has_at_most(COMBINATIONS_MAX),
+            has_at_most(if extra.is_thorough { COMBINATIONS_MAX } else { 1 }),
+        );
+        if !is_small && !extra.is_thorough {
             let first =
                 |member, kind| tried.iter().copied().find(|(_, spec)| spec.on == member && spec.kind == kind);
             let of = |member| [first(member, OperationKind::Write), first(member, OperationKind::Read)];

@@ -37,8 +37,10 @@ pub enum Ending {
 pub struct Omissions {
     /// Some outcomes of a handler's random choices.
     pub choices: bool,
-    /// Time: a handler acts differently with a later clock, or a property that is checked depends on time.
+    /// Time: a handler acts differently with a later clock.
     pub clocks: bool,
+    /// The time, or the past, on which one of the protocol's properties depends.
+    pub properties: bool,
     /// Some values of an operation's arguments.
     pub operations: bool,
     /// The fault of a disk at the start.

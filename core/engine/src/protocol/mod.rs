@@ -82,6 +82,9 @@ pub trait Protocol: Clone + Send + Sync + 'static {
     const PROPERTIES: &'static [Property<Self>] = &[];
     /// The conditions on parameters and faults that the properties depend on.
     const ASSUMPTIONS: &'static [Assumption<Self>] = &[];
+    /// The ids of the assumptions that name the algorithm which a property is about. With another algorithm, the property's failure
+    /// is expected, so the search for counterexamples does not report it.
+    const ALGORITHM_ASSUMPTIONS: &'static [&'static str] = &[];
     /// Detectors of the anomalies that can happen in this protocol, under any parameters and faults.
     const ANOMALIES: &'static [Anomaly<Self>] = &[];
     /// The situations that conditions can name, such as a split vote.
@@ -95,7 +98,7 @@ pub trait Protocol: Clone + Send + Sync + 'static {
     /// can be proved impossible.
     const STATE_ANOMALIES: &'static [AnomalyKind] = &[];
     /// The ids of the properties that depend on time, or on a past that the model checker does not keep. It proves nothing about them.
-    const TIMED_PROPERTIES: &'static [&'static str] = &[];
+    const UNPROVABLE_PROPERTIES: &'static [&'static str] = &[];
     /// The ids of the operations that change a setting of the system. A search uses them only on request.
     const SETTINGS: &'static [&'static str] = &[];
     /// Where the simulation differs from its sources or from real systems: one or two sentences each, shown on the page.

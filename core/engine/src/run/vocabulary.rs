@@ -15,8 +15,10 @@ pub struct Vocabulary {
     pub settings: &'static [&'static str],
     /// What roles depend on.
     pub role_reads: Reads,
+    /// The ids of the assumptions that name an algorithm.
+    pub algorithm_assumptions: &'static [&'static str],
     pub(crate) state_anomalies: &'static [AnomalyKind],
-    pub(crate) timed_properties: &'static [&'static str],
+    pub(crate) unprovable_properties: &'static [&'static str],
 }
 
 /// A [`Situation`](crate::protocol::Situation) without its test of the state.

@@ -5,6 +5,7 @@
 //! requests that have waited too long before it starts on them.
 
 mod figure;
+mod storm;
 
 use super::delay_range::round_trip_min_us;
 use super::describe::at_servers;
@@ -22,6 +23,7 @@ use crate::{messages, rules, timers, words};
 pub use figure::{load_figure, queue_figure};
 use std::collections::VecDeque;
 use std::time::Duration;
+pub use storm::{is_storm, retry_storm};
 
 words! {
     /// The health of a server.
@@ -149,6 +151,9 @@ pub const SHED: OperationSpec = at_servers("shed", "Toggle load shedding", &[]);
 pub const fn advise(defence: &'static [ArgSpec]) -> OperationSpec {
     at_servers("advise", "Clients use", defence)
 }
+
+/// The ids of the operations that change a setting. Slowing the server or making it fail is a fault.
+pub const SETTINGS: &[&str] = &[SHED.id, advise(&[]).id];
 
 /// Warns that the clients' timeout is no longer than the service time plus the shortest round trip.
 pub const TOO_IMPATIENT: Advice = Advice {

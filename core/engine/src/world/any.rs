@@ -15,7 +15,6 @@ use crate::run::meta::Meta;
 use crate::run::refusal::Refusal;
 use crate::run::so_far::SoFar;
 use crate::run::vocabulary::Vocabulary;
-use crate::spec::value::Reads;
 use crate::view::{AnomalyKind, DiskState, Fact, GoalView, Lens, NodeView, Panel, PhaseTrack};
 use std::any::Any;
 use std::sync::Arc;
@@ -120,13 +119,10 @@ impl<P: Protocol> AnyWorld for World<P> {
             situations: P::SITUATIONS.iter().map(|situation| situation.spec).collect(),
             settings: P::SETTINGS,
             role_reads: P::ROLE_READS,
+            algorithm_assumptions: P::ALGORITHM_ASSUMPTIONS,
             state_anomalies: P::STATE_ANOMALIES,
-            timed_properties: P::TIMED_PROPERTIES,
+            unprovable_properties: P::UNPROVABLE_PROPERTIES,
         }
-    }
-
-    fn role_reads(&self) -> Reads {
-        P::ROLE_READS
     }
 
     fn is_in_situation(&self, situation: usize) -> bool {

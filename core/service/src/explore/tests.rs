@@ -79,6 +79,22 @@ fn there_is_no_proof_one_step_before_a_scenario_fails() {
 }
 
 #[test]
+fn a_property_that_needs_the_past_is_not_blamed_on_clocks() {
+    let quorum = "protocol quorum\nwith load-ms 0, versions version-vectors\nc1 gets x\nopen here";
+    let verdict = finish(start(quorum, timers(0))).verdict;
+    assert_eq!(verdict, Verdict::NoProof(NoProof::Omitted(search::NoProof::Properties)));
+}
+
+#[test]
+fn a_command_counts_without_clients_because_servers_accept_some() {
+    let verdict = |commands| {
+        finish(start("protocol raft\nwith n 1, clients 0", Bounds { commands, ..timers(1) })).verdict
+    };
+    assert_eq!(verdict(0), Verdict::Proved);
+    assert_eq!(verdict(1), Verdict::NoProof(NoProof::Omitted(search::NoProof::Arguments)));
+}
+
+#[test]
 fn a_search_without_properties_is_no_proof() {
     let mut task = start(RAFT, timers(1));
     task.findings.properties.clear();

@@ -193,9 +193,6 @@ fn check_history(session: &dyn Session) -> HistoryCheck {
     }
 }
 
-/// Ids of the assumptions that name the algorithm which a property is about. With another algorithm, its failure is no counterexample.
-const ALGORITHM_ASSUMPTIONS: [&str; 1] = ["abd-register"];
-
 /// Returns the properties that failed after step `from`, each with the step of its failure. A property is omitted if the search
 /// itself violated one of its assumptions after `from`, since that is no counterexample. The run up to `from` is the user's choice.
 fn broken_after(session: &dyn Session, from: u64) -> impl Iterator<Item = (&'static str, u64)> {
@@ -203,7 +200,8 @@ fn broken_after(session: &dyn Session, from: u64) -> impl Iterator<Item = (&'sta
         let is_excused = property.violated_assumption().is_some_and(|(_, violation)| violation.step > from);
         let step = property.failure.as_ref()?.step;
         let is_other_algorithm = property.assumptions.iter().any(|assumption| {
-            assumption.violation.is_some() && ALGORITHM_ASSUMPTIONS.contains(&assumption.id)
+            assumption.violation.is_some()
+                && session.vocabulary().algorithm_assumptions.contains(&assumption.id)
         });
         (step > from && !is_excused && !is_other_algorithm).then_some((property.id, step))
     })

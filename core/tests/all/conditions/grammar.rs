@@ -146,6 +146,7 @@ fn a_word_for_both_a_role_and_an_event_means_the_role_after_no() {
 fn a_wiped_server_of_a_partitioned_system_is_no_client() {
     let run = "protocol partition ; crash n1 ; disk of n1 is wiped";
     assert_eq!(steps_of(run, "n1 is client"), [0; 0]);
+    assert_eq!(steps_of(run, "c1 is client"), [0, 1, 2]);
 }
 
 #[test]

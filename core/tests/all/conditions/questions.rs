@@ -1,4 +1,5 @@
-//! A hundred questions in plain English, of the kinds that exercises and forums ask. They were written before the grammar.
+//! A hundred questions in plain English, of the kinds that exercises and forums ask. This checks which of them parse,
+//! not what they mean.
 
 use playground_core::recipe::Recipe;
 use playground_core::registry::open;
@@ -6,7 +7,7 @@ use playground_core::script::Predicate;
 
 /// The file has a line `SYSTEM: QUESTION` for each. A question that is refused is followed by the first suggestion.
 #[test]
-fn questions_are_understood_or_get_these_suggestions() {
+fn questions_parse_or_get_these_suggestions() {
     let mut found = String::new();
     for line in include_str!("questions.txt").lines().filter(|line| !line.starts_with(' ')) {
         let (slug, question) = line.split_once(": ").unwrap();

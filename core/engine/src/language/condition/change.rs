@@ -68,32 +68,35 @@ impl Change {
                     resolver.world.step() > window.since && resolver.world.log().whys.iter().any(*test);
                 return memory.has_happened;
             }
-            _ => subject.nodes(resolver),
-        };
-        match kind {
-            ChangeKind::Rule(_) => {}
-            ChangeKind::Value { label, direction } => memory.note_values(resolver, &nodes, label, *direction),
+            ChangeKind::Value { label, direction } => {
+                let nodes = subject.nodes(resolver);
+                memory.note_values(resolver, &nodes, label, *direction);
+                nodes
+            }
             ChangeKind::Leaves { states, stays_up } => {
+                let nodes = subject.nodes(resolver);
                 let has_left = |node: &NodeId| {
                     !(states.holds(resolver, *node) || *stays_up && resolver.status(*node) == Status::Crashed)
                 };
                 add(&mut memory.changed, memory.watched.iter().copied().filter(has_left));
                 memory.watched = nodes.iter().copied().filter(|node| states.holds(resolver, *node)).collect();
+                nodes
             }
             ChangeKind::Enters(states) => {
                 // A leader that steps down and crashes later did not crash as leader.
                 memory.watched.retain(|node| !states.is_crashed() || states.holds(resolver, *node));
-                add(&mut memory.watched, nodes);
+                add(&mut memory.watched, subject.nodes(resolver));
                 return subject.holds_among(resolver, &memory.watched, &|node| states.holds(resolver, node));
             }
             ChangeKind::Replaced => {
+                let nodes = subject.nodes(resolver);
                 if !nodes.is_empty() {
                     memory.has_happened = !memory.watched.is_empty() && memory.watched != nodes;
                     memory.watched = nodes;
                 }
                 return memory.has_happened;
             }
-        }
+        };
         add(&mut nodes, memory.changed.iter().copied());
         let holds = subject.holds_among(resolver, &nodes, &|node| memory.changed.contains(&node));
         // `no server stops being leader` can still become false.

@@ -79,6 +79,11 @@ enum Quantity {
 }
 
 impl Comparison {
+    /// Creates a comparison whose operand needs no check against the declarations.
+    const fn new(value: ValueOf, relation: Relation, operand: Operand) -> Self {
+        Self { value, relation, operand, is_declared: true, counts_missing: false }
+    }
+
     /// Parses a relation and an operand. Without `needs_verb`, an operand alone means equality.
     pub(super) fn read(
         grammar: Grammar<'_>,
@@ -89,13 +94,7 @@ impl Comparison {
         let has_verb = words.takes_any(&["is", "are"]);
         if has_verb && super::atom::takes_whole(words, &["negative"]) {
             let operand = Operand::Literals(vec![Literal::new("0".into())]);
-            return Ok(Self {
-                value,
-                relation: Relation::Less,
-                operand,
-                is_declared: true,
-                counts_missing: false,
-            });
+            return Ok(Self::new(value, Relation::Less, operand));
         }
         // A value may begin like a relation, as `not known to be committed` does.
         let rest = |words: &mut Words<'_>| words.look_ahead(|words| words.take_until(&["and"]));
@@ -125,13 +124,7 @@ impl Comparison {
                     .filter(|other| other.is_err() || is_over(words))
             };
             match words.attempt(is_other).filter(|_| relation != Relation::Contains) {
-                Some(other) => Ok(Self {
-                    value,
-                    relation,
-                    operand: Operand::Value(other?),
-                    is_declared: true,
-                    counts_missing: false,
-                }),
+                Some(other) => Ok(Self::new(value, relation, Operand::Value(other?))),
                 None => Self::read_literals(grammar, value, relation, words),
             }
         })
@@ -161,7 +154,7 @@ impl Comparison {
             return Err(words.wanted("“than” or “as”, and a node"));
         }
         let other = ValueOf { label: value.label.clone(), subject: Subject::read(grammar.cast, words)? };
-        Ok(Self { value, relation, operand: Operand::Value(other), is_declared: true, counts_missing: false })
+        Ok(Self::new(value, relation, Operand::Value(other)))
     }
 
     fn read_literals(
@@ -192,7 +185,7 @@ impl Comparison {
         words.take_until(&[]);
         let is_declared = relation.is_order() || texts.iter().all(|text| is_exact(text));
         let operand = Operand::Literals(texts.into_iter().map(|text| Literal::new(text.into())).collect());
-        Ok(Self { value, relation, operand, is_declared, counts_missing: false })
+        Ok(Self { is_declared, ..Self::new(value, relation, operand) })
     }
 
     /// Returns the labels that are compared.
@@ -203,7 +196,7 @@ impl Comparison {
 
     /// Returns whether the comparison names only what the protocol declares, so that it has no typing error.
     pub(super) fn is_declared(&self) -> bool {
-        self.is_declared && self.labels().all(|own| own.label.is_known())
+        self.is_declared && self.labels().all(|own| own.label.is_known)
     }
 
     pub(super) fn holds(&self, resolver: &Resolver<'_>) -> bool {

@@ -48,10 +48,10 @@ impl Atom {
         let of_roles = unless(vocabulary.role_reads == Reads::History, Dependence::Nodes);
         match self {
             Self::Event(MarkKind::Violation) => {
-                unless(!vocabulary.timed_properties.is_empty(), Dependence::Violation)
+                unless(!vocabulary.unprovable_properties.is_empty(), Dependence::Violation)
             }
             Self::Failure { property, .. } => {
-                unless(vocabulary.timed_properties.contains(property), Dependence::Violation)
+                unless(vocabulary.unprovable_properties.contains(property), Dependence::Violation)
             }
             // The model checker marks none of the faults that it stands in for, and keeps the messages that change nothing.
             Self::Event(MarkKind::Fault | MarkKind::Lost) | Self::Quiet | Self::Flight { .. } => {

@@ -49,7 +49,7 @@ impl Evaluator {
             condition.contains(&|part| matches!(part, Condition::Repeats(own) if own.times.is_none()));
         let first = if looks_back { 0 } else { since };
         let mut this = Self {
-            has_local_roles: timeline.any_world().role_reads() == Reads::OwnNode,
+            has_local_roles: timeline.any_world().vocabulary().role_reads == Reads::OwnNode,
             has_local_values: !condition.contains(&is_shared),
             views: Views::new(timeline.any_world()),
             condition,

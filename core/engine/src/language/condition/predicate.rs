@@ -73,7 +73,7 @@ impl Predicate {
             let Atom::Value(comparison) = atom else { return None };
             let label = &comparison.value.label;
             let is_unknown =
-                !label.is_known() && resolver.nodes().all(|node| label.at(&resolver, node).is_none());
+                !label.is_known && resolver.nodes().all(|node| label.at(&resolver, node).is_none());
             is_unknown.then_some(&label.text[..])
         })
     }

@@ -31,14 +31,11 @@ impl Until {
         let impossible = self.atoms().find_map(|atom| match atom {
             Atom::Anomaly(anomaly) => anomaly.impossible(session),
             Atom::Entry { done, .. } => {
-                let mut views = (0..session.timeline().members().len())
-                    .map(|at| session.timeline().summary(NodeId::at(at)).1);
-                let hint = views.find_map(|view| {
-                    log_of(&view).map(|log| {
-                        nearest(done, [log.done]).map(|_| stage_hint(log, done)).unwrap_or_default()
-                    })
-                });
-                hint.and_then(|hint| hint.strip_prefix("; ").map(String::from))
+                let timeline = session.timeline();
+                let mut views = (0..timeline.members().len()).map(|at| timeline.summary(NodeId::at(at)).1);
+                let view = views.find(|view| log_of(view).is_some())?;
+                let log = log_of(&view)?;
+                nearest(done, [log.done]).and_then(|_| unknown_stage(log, done))
             }
             _ => None,
         });
@@ -125,7 +122,10 @@ impl Atom {
                     .as_ref()
                     .map_or_else(|| each(running_servers(resolver), &log), |own| list(own, &log));
                 let any_log = resolver.nodes().find_map(|node| log_of(resolver.view(node)));
-                logs + &any_log.map(|log| stage_hint(log, done)).unwrap_or_default()
+                match any_log.and_then(|log| unknown_stage(log, done)) {
+                    Some(hint) => format!("{logs}; {hint}"),
+                    None => logs,
+                }
             }
             Self::Settled => each(running_servers(resolver), &log),
             Self::Quiet | Self::Flight { .. } => {
@@ -145,12 +145,11 @@ fn shown(resolver: &Resolver<'_>, ValueOf { label, .. }: &ValueOf, node: NodeId)
     value.unwrap_or_else(|| format!("has no {}", quoted(&format!("{}{row}", label.text))))
 }
 
-/// Returns a hint if `done` is not a stage that an entry of this log can reach.
-fn stage_hint(log: &LogView, done: &str) -> String {
-    if done.is_empty() || done == log.done || log.flags.iter().any(|flag| done.starts_with(flag.label)) {
-        return String::new();
-    }
-    format!("; no entry is ever {} here{}", quoted(done), suggestion(log.done))
+/// Says so if `done` is not a stage that an entry of this log can reach.
+fn unknown_stage(log: &LogView, done: &str) -> Option<String> {
+    let is_known =
+        done.is_empty() || done == log.done || log.flags.iter().any(|flag| done.starts_with(flag.label));
+    (!is_known).then(|| format!("no entry is ever {} here{}", quoted(done), suggestion(log.done)))
 }
 
 /// Describes a log's length and flags: `has 4 entries (commit 3, applied 3)`.

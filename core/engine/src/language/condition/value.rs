@@ -42,8 +42,8 @@ pub(super) struct Label {
     pub(super) row: Option<Literal>,
     /// Its declarations; empty if the protocol declares no values.
     pub(super) specs: Vec<ValueSpec>,
-    /// Whether the row is one that a declaration spells out.
-    is_row_known: bool,
+    /// Whether a declaration spells out both the label and the row, so that neither is mistyped.
+    pub(super) is_known: bool,
 }
 
 /// A labelled value of some nodes.
@@ -53,21 +53,23 @@ pub(super) struct ValueOf {
     pub(super) subject: Subject,
 }
 
-/// Returns whether a label as typed means this one: `commit index` means `commitIndex`.
-fn means(typed: &str, label: &str) -> bool {
-    let loose = || folded(typed.to_ascii_lowercase().trim_start_matches("the "));
-    typed.eq_ignore_ascii_case(label)
-        || (!loose().is_empty() && folded(label) == loose())
-        || is_released_name(&loose(), label)
+/// Returns the one of some labels that a text means, preferring the one that is spelled alike: `commit index` means `commitIndex`.
+fn meant<'l>(typed: &str, labels: impl Iterator<Item = &'l str> + Clone) -> Option<&'l str> {
+    labels.clone().find(|label| label.eq_ignore_ascii_case(typed)).or_else(|| {
+        let loose = folded(typed.to_ascii_lowercase().trim_start_matches("the "));
+        (labels.clone().find(|label| !loose.is_empty() && folded(label) == loose))
+            .or_else(|| labels.clone().find(|label| is_released_name(&loose, label)))
+    })
 }
 
-/// Returns the declared label that a text means, preferring the one that is spelled alike.
+/// Returns whether a label as typed means this one.
+fn means(typed: &str, label: &str) -> bool {
+    meant(typed, std::iter::once(label)).is_some()
+}
+
+/// Returns the declared label that a text means.
 fn declared(cast: &Cast, typed: &str) -> Option<&'static str> {
-    let labels = || cast.vocabulary.values.iter().map(|spec| spec.label);
-    let loose = folded(typed.to_ascii_lowercase().trim_start_matches("the "));
-    (labels().find(|label| label.eq_ignore_ascii_case(typed)))
-        .or_else(|| labels().find(|label| !loose.is_empty() && folded(label) == loose))
-        .or_else(|| labels().find(|label| is_released_name(&loose, label)))
+    meant(typed, cast.vocabulary.values.iter().map(|spec| spec.label))
 }
 
 /// Consumes the longest declared label whose following word `may_follow` accepts.
@@ -205,7 +207,7 @@ impl Label {
                 text: typed.into(),
                 row: row.map(Literal::new),
                 specs: vec![],
-                is_row_known: false,
+                is_known: false,
             });
         }
         let label = declared(cast, typed).ok_or_else(|| place.error(unknown_label(all, typed)))?;
@@ -227,18 +229,13 @@ impl Label {
                 (Some(row), _) => format!("“{label}” has no row {}: a row is {}", quoted(row), listed(&rows)),
             }));
         }
-        let is_row_known = specs.iter().any(|spec| row_fit(spec) == Fit::Exactly);
-        Ok(Self { text: label.into(), row: row.map(Literal::new), specs, is_row_known })
+        let is_known = specs.iter().any(|spec| row_fit(spec) == Fit::Exactly);
+        Ok(Self { text: label.into(), row: row.map(Literal::new), specs, is_known })
     }
 
     /// Returns what the value depends on.
     pub(super) fn reads(&self) -> Reads {
         self.specs.iter().map(|spec| spec.reads).max().unwrap_or(Reads::History)
-    }
-
-    /// Returns whether the label and the row are certain to exist.
-    pub(super) const fn is_known(&self) -> bool {
-        self.is_row_known
     }
 
     /// Refuses a value that is only ever a word.

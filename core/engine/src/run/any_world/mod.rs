@@ -17,7 +17,6 @@ use crate::base::member::Member;
 use crate::base::quantity::{Milli, Unit};
 use crate::base::time::Time;
 use crate::kernel::{Flight, Kernel, StepLog};
-use crate::spec::value::Reads;
 use crate::view::figure::Figure;
 use crate::view::{AnomalyKind, CutLink, DiskState, Fact, GoalView, Idle, Lens, NodeView, Panel, PhaseTrack};
 use std::any::Any;
@@ -52,7 +51,6 @@ pub(crate) trait AnyWorld: Send + Sync {
     fn detect_anomaly(&self, anomaly: usize, command: Option<&Command>) -> Option<String>;
     fn goals(&self) -> Vec<GoalView>;
     fn vocabulary(&self) -> Vocabulary;
-    fn role_reads(&self) -> Reads;
     /// Returns whether the state passes the test of the situation with this index.
     fn is_in_situation(&self, situation: usize) -> bool;
     /// Returns the protocol's view of a node, with what the ghost adds.
@@ -126,11 +124,16 @@ impl dyn AnyWorld + '_ {
         Some(if messages == 0 { Idle::NothingPending } else { Idle::Held { messages } })
     }
 
-    /// Returns whether an operation means itself under these parameters, as `counts` does not for a set.
-    pub(crate) fn accepts(&self, operation: u8) -> bool {
-        let defaults: Vec<u64> =
-            self.meta().operations[usize::from(operation)].args.iter().map(|arg| arg.default).collect();
-        self.translate(operation, &defaults).is_some_and(|(meant, _)| meant == operation)
+    /// Returns the indices of the operations that a search may invoke. One that means another under these parameters, as `counts`
+    /// does for a set, is left out, and so is one that changes a setting unless `with_settings` is true.
+    pub(crate) fn search_operations(&self, with_settings: bool) -> Vec<u8> {
+        let settings = self.vocabulary().settings;
+        let usable = (0..).zip(self.meta().operations).filter(|(index, spec)| {
+            let defaults: Vec<u64> = spec.args.iter().map(|arg| arg.default).collect();
+            (with_settings || !settings.contains(&spec.id))
+                && self.translate(*index, &defaults).is_some_and(|(meant, _)| meant == *index)
+        });
+        usable.map(|(index, _)| index).collect()
     }
 
     /// Returns the directed links that are cut.

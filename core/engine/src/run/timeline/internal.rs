@@ -37,9 +37,9 @@ impl Timeline {
         self.any_world().actor()
     }
 
-    /// Returns whether the system accepts an operation under the run's parameters.
-    pub fn accepts(&self, operation: u8) -> bool {
-        self.any_world().accepts(operation)
+    /// Returns the indices of the operations that a search may invoke, with or without those that change a setting.
+    pub fn search_operations(&self, with_settings: bool) -> Vec<u8> {
+        self.any_world().search_operations(with_settings)
     }
 
     /// Returns the rules that fired in the current step.

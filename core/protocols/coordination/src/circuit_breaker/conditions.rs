@@ -5,14 +5,8 @@ use super::breaker::Phase;
 use super::properties::client;
 use super::{CircuitBreaker, SERVER, rules};
 use playground_engine::prelude::*;
-use playground_engine::toolkit::busy_server::{Busy, BusyServer, Trouble};
+use playground_engine::toolkit::busy_server::{self, Busy, BusyServer, Trouble};
 use playground_engine::toolkit::shown::Shown;
-
-/// The shortest queue that can count as a retry storm.
-const STORM_REQUESTS_MIN: usize = 4;
-
-/// Load shedding and the clients' defence are settings. Slowing the server or making it fail is a fault.
-pub(super) const SETTINGS: &[&str] = &["shed", "advise"];
 
 /// The labelled values that a node can show.
 pub(super) const VALUES: &[ValueSpec] = &[
@@ -124,19 +118,7 @@ pub(super) const SITUATIONS: &[Situation<CircuitBreaker>] = &[
         "A client’s breaker is open while the server is running and neither slow nor failing.",
         shuts_out_healthy_server,
     ),
-    Situation::state(
-        &[
-            "there is a retry storm",
-            "a retry storm begins",
-            "a retry storm starts",
-            "storm of retries",
-            "retries overload the server",
-            "retries flood the server",
-        ],
-        "The server’s queue holds at least four requests, more than half of them are retries, and even at \
-         normal speed serving them takes at least the clients’ timeout.",
-        has_retry_storm,
-    ),
+    busy_server::retry_storm(has_retry_storm),
 ];
 
 fn are_all_open(_: &CircuitBreaker, _: &Shown<Ghost>, nodes: &Nodes<CircuitBreaker>) -> bool {
@@ -149,11 +131,7 @@ fn shuts_out_healthy_server(_: &CircuitBreaker, _: &Shown<Ghost>, nodes: &Nodes<
 }
 
 fn has_retry_storm(protocol: &CircuitBreaker, _: &Shown<Ghost>, nodes: &Nodes<CircuitBreaker>) -> bool {
-    let Some(server) = server(nodes) else { return false };
-    let queued = server.line.len();
-    queued >= STORM_REQUESTS_MIN
-        && queued as u64 * protocol.work_us >= protocol.patience_us
-        && 2 * server.line.iter().filter(|job| job.attempt > 1).count() > queued
+    server(nodes).is_some_and(|server| busy_server::is_storm(server, &protocol.capacity()))
 }
 
 /// Returns the phase of each running client's breaker. That of a client without a breaker is closed.

@@ -55,7 +55,7 @@ use playground_engine::protocol::{
 use playground_engine::scenario::Scenario;
 use playground_engine::timers;
 use playground_engine::toolkit::busy_server::{
-    Busy, BusyServer, Capacity, Msg, ServerTimer, gauges, load_chart,
+    self, Busy, BusyServer, Capacity, Msg, ServerTimer, gauges, load_chart,
 };
 use playground_engine::toolkit::shown::Shown;
 use playground_engine::tour::Tour;
@@ -138,7 +138,7 @@ impl Protocol for CircuitBreaker {
     const VALUES: &'static [ValueSpec] = conditions::VALUES;
     const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
     const ROLE_READS: Reads = Reads::OwnNode;
-    const SETTINGS: &'static [&'static str] = conditions::SETTINGS;
+    const SETTINGS: &'static [&'static str] = busy_server::SETTINGS;
     const KEYWORDS: &'static [&'static str] = &[
         "fail fast",
         "half-open",

@@ -7,7 +7,7 @@ use super::{Algorithm, ClockSync, rules};
 use playground_engine::prelude::*;
 
 /// All three depend on delays and on clocks that move, and the model checker has neither.
-pub(super) const TIMED_PROPERTIES: &[&str] = &["half-delay", "outvoted", "no-step-back"];
+pub(super) const UNPROVABLE_PROPERTIES: &[&str] = &["half-delay", "outvoted", "no-step-back"];
 
 /// The labelled values that a node can show.
 pub(super) const VALUES: &[ValueSpec] = &[

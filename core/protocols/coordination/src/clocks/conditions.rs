@@ -9,7 +9,7 @@ const POST: &str = "lunch?|yes|no|when?|noon|bye";
 const HYBRID: &str = "{time}|{time} + {number}";
 
 /// Hybrid time follows the physical clocks, which stand still in the model checker.
-pub(super) const TIMED_PROPERTIES: &[&str] = &["hybrid-near", "hybrid-order"];
+pub(super) const UNPROVABLE_PROPERTIES: &[&str] = &["hybrid-near", "hybrid-order"];
 
 /// The labelled values that a node can show.
 pub(super) const VALUES: &[ValueSpec] = &[

@@ -69,7 +69,7 @@ impl Protocol for Clocks {
     const VALUES: &'static [ValueSpec] = conditions::VALUES;
     const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
     const ROLE_READS: Reads = Reads::OwnNode;
-    const TIMED_PROPERTIES: &'static [&'static str] = conditions::TIMED_PROPERTIES;
+    const UNPROVABLE_PROPERTIES: &'static [&'static str] = conditions::UNPROVABLE_PROPERTIES;
     const KEYWORDS: &'static [&'static str] = &[
         "vector clock",
         "Lamport clock",

@@ -6,7 +6,7 @@ use super::{Algorithm, LeaderElection, rules};
 use playground_engine::prelude::*;
 
 /// A node with a lease counts as leader until its own clock ends the lease.
-pub(super) const TIMED_PROPERTIES: &[&str] = &["one-leader"];
+pub(super) const UNPROVABLE_PROPERTIES: &[&str] = &["one-leader"];
 
 /// The labelled values that a node can show.
 pub(super) const VALUES: &[ValueSpec] = &[

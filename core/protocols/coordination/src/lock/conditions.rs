@@ -11,7 +11,7 @@ const LOCK: &str = "x|y";
 pub(super) const STATE_ANOMALIES: &[AnomalyKind] = &[AnomalyKind::TwoLockHolders];
 
 /// A lease's length is measured in true time.
-pub(super) const TIMED_PROPERTIES: &[&str] = &["full-lease"];
+pub(super) const UNPROVABLE_PROPERTIES: &[&str] = &["full-lease"];
 
 /// The labelled values that a node can show.
 pub(super) const VALUES: &[ValueSpec] = &[

@@ -109,7 +109,7 @@ impl Protocol for Lock {
     const VALUES: &'static [ValueSpec] = conditions::VALUES;
     const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
     const STATE_ANOMALIES: &'static [AnomalyKind] = conditions::STATE_ANOMALIES;
-    const TIMED_PROPERTIES: &'static [&'static str] = conditions::TIMED_PROPERTIES;
+    const UNPROVABLE_PROPERTIES: &'static [&'static str] = conditions::UNPROVABLE_PROPERTIES;
     const KEYWORDS: &'static [&'static str] = &[
         "mutual exclusion",
         "mutex",

@@ -9,12 +9,6 @@ use playground_engine::toolkit::busy_server::{self, Busy, BusyServer, Cause};
 use playground_engine::toolkit::shown::Shown;
 use playground_engine::trace::Why;
 
-/// The shortest queue that can count as a retry storm.
-const STORM_REQUESTS_MIN: usize = 4;
-
-/// Load shedding and the clients' defence are settings. Slowing the server or making it fail is a fault.
-pub(super) const SETTINGS: &[&str] = &["shed", "advise"];
-
 /// The labelled values that a node can show.
 pub(super) const VALUES: &[ValueSpec] = &[
     // The server.
@@ -42,19 +36,7 @@ pub(super) const VALUES: &[ValueSpec] = &[
 
 /// The situations that a condition can name.
 pub(super) const SITUATIONS: &[Situation<Retry>] = &[
-    Situation::state(
-        &[
-            "there is a retry storm",
-            "a retry storm begins",
-            "a retry storm starts",
-            "storm of retries",
-            "retries overload the server",
-            "retries flood the server",
-        ],
-        "The server’s queue holds at least four requests, more than half of them are retries, and even at \
-         normal speed serving them takes at least the clients’ timeout.",
-        has_retry_storm,
-    ),
+    busy_server::retry_storm(has_retry_storm),
     Situation::rule(
         &[
             "a request times out",
@@ -138,11 +120,7 @@ pub(super) const SITUATIONS: &[Situation<Retry>] = &[
 ];
 
 fn has_retry_storm(protocol: &Retry, _: &Shown<Ghost>, nodes: &Nodes<Retry>) -> bool {
-    let Some(server) = server(nodes) else { return false };
-    let queued = server.line.len();
-    queued >= STORM_REQUESTS_MIN
-        && queued as u64 * protocol.work_us >= protocol.patience_us
-        && 2 * server.line.iter().filter(|job| job.attempt > 1).count() > queued
+    server(nodes).is_some_and(|server| busy_server::is_storm(server, &protocol.capacity()))
 }
 
 fn is_timeout(why: &Why) -> bool {

@@ -61,7 +61,9 @@ use playground_engine::protocol::{
     Situation, SoFar, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
-use playground_engine::toolkit::busy_server::{Busy, BusyServer, Capacity, Job, Msg, gauges, load_chart};
+use playground_engine::toolkit::busy_server::{
+    self, Busy, BusyServer, Capacity, Job, Msg, gauges, load_chart,
+};
 use playground_engine::toolkit::keys::Keys;
 use playground_engine::toolkit::shown::Shown;
 use playground_engine::tour::Tour;
@@ -161,7 +163,7 @@ impl Protocol for Retry {
     const VALUES: &'static [ValueSpec] = conditions::VALUES;
     const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
     const ROLE_READS: Reads = Reads::OwnNode;
-    const SETTINGS: &'static [&'static str] = conditions::SETTINGS;
+    const SETTINGS: &'static [&'static str] = busy_server::SETTINGS;
     const KEYWORDS: &'static [&'static str] = &[
         "retry storm",
         "exponential backoff",

@@ -4,7 +4,7 @@ use super::properties::{Ghost, store};
 use super::state::Entry;
 use super::{AntiEntropy, rules};
 use playground_engine::id::NodeId;
-use playground_engine::protocol::{Nodes, Reads, Situation, ValueSpec};
+use playground_engine::protocol::{Nodes, Situation, ValueSpec};
 
 const KEY: &str =
     "ada|alan|barbara|butler|donald|edsger|frances|grace|ivan|jim|john|leslie|nancy|niklaus|radia|tony";
@@ -15,8 +15,6 @@ pub(super) const VALUES: &[ValueSpec] = &[
     ValueSpec::column("value", KEY, "tea|coffee|milk|juice|water|deleted"),
     ValueSpec::column("version", KEY, "{number}.{node}"),
 ];
-
-pub(super) const ROLE_READS: Reads = Reads::OwnNode;
 
 pub(super) const SITUATIONS: &[Situation<AntiEntropy>] = &[
     Situation::state(

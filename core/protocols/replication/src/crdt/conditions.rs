@@ -5,7 +5,7 @@ use super::data::{Data, Word};
 use super::properties::replica;
 use super::{Crdt, Replica, rules};
 use playground_engine::id::NodeId;
-use playground_engine::protocol::{Nodes, Reads, Situation, ValueSpec};
+use playground_engine::protocol::{Nodes, Situation, ValueSpec};
 use playground_engine::toolkit::crdt::OrSet;
 use playground_engine::toolkit::vector_clock::Relation;
 use playground_engine::value::Say;
@@ -17,8 +17,6 @@ pub(super) const VALUES: &[ValueSpec] = &[
     ValueSpec::column("operation", "{text}", "{text}"),
     ValueSpec::column("replica", "{text}", "{node}"),
 ];
-
-pub(super) const ROLE_READS: Reads = Reads::OwnNode;
 
 pub(super) const SITUATIONS: &[Situation<Crdt>] = &[
     Situation::state(

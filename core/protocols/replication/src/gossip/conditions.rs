@@ -3,7 +3,7 @@
 use super::properties::{Ghost, known};
 use super::state::Known;
 use super::{Gossip, rules};
-use playground_engine::protocol::{Nodes, Reads, Situation, ValueSpec};
+use playground_engine::protocol::{Nodes, Situation, ValueSpec};
 
 const TOPIC: &str = "weather|train|cat";
 
@@ -14,8 +14,6 @@ pub(super) const VALUES: &[ValueSpec] = &[
     ValueSpec::column("version", TOPIC, "{number}"),
     ValueSpec::column("does", TOPIC, "tells it|tells it if asked|–"),
 ];
-
-pub(super) const ROLE_READS: Reads = Reads::OwnNode;
 
 pub(super) const SITUATIONS: &[Situation<Gossip>] = &[
     Situation::state(

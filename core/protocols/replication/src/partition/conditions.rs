@@ -33,8 +33,6 @@ pub(super) const VALUES: &[ValueSpec] = &[
         .reads(Reads::AllNodes),
 ];
 
-pub(super) const ROLE_READS: Reads = Reads::OwnNode;
-
 pub(super) const SITUATIONS: &[Situation<Partition>] = &[
     Situation::state(
         &[

@@ -36,10 +36,8 @@ pub(super) const VALUES: &[ValueSpec] = &[
     ValueSpec::fact("version vector", "{text}"),
 ];
 
-pub(super) const ROLE_READS: Reads = Reads::OwnNode;
-
 /// The model checker does not check it without ABD, or once R + W ≤ N.
-pub(super) const TIMED_PROPERTIES: &[&str] = &["linearizable"];
+pub(super) const UNPROVABLE_PROPERTIES: &[&str] = &["linearizable"];
 
 pub(super) const SETTINGS: &[&str] = &["turn"];
 

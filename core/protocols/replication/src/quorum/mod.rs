@@ -151,11 +151,12 @@ impl Protocol for Quorum {
     const TALE: Option<&'static Tour> = Self::TOUR;
     const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
     const ASSUMPTIONS: &'static [Assumption<Self>] = properties::ASSUMPTIONS;
+    const ALGORITHM_ASSUMPTIONS: &'static [&'static str] = &["abd-register"];
     const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
     const VALUES: &'static [ValueSpec] = conditions::VALUES;
-    const ROLE_READS: Reads = conditions::ROLE_READS;
+    const ROLE_READS: Reads = Reads::OwnNode;
     const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
-    const TIMED_PROPERTIES: &'static [&'static str] = conditions::TIMED_PROPERTIES;
+    const UNPROVABLE_PROPERTIES: &'static [&'static str] = conditions::UNPROVABLE_PROPERTIES;
     const SETTINGS: &'static [&'static str] = conditions::SETTINGS;
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
     const KEYWORDS: &'static [&'static str] = &[

@@ -20,8 +20,8 @@ pub(super) enum Step {
     Continues,
     /// The condition holds at the last step of this run.
     Reached(Recipe),
-    /// The search has ended. Holds the reason if that is no proof.
-    Ended(Option<NoProof>),
+    /// The search has ended in a proof, or for this reason without one.
+    Ended(Result<(), NoProof>),
 }
 
 pub(super) struct Exhaustive {
@@ -73,8 +73,11 @@ impl Exhaustive {
             timers: Some(query.timers),
             ..Bounds::default()
         };
-        let operations =
-            ExtraOperations { every: true, settings: options.settings, values: predicate.named_values() };
+        let operations = ExtraOperations {
+            is_thorough: true,
+            settings: options.settings,
+            values: predicate.named_values(),
+        };
         let enumeration = entry.enumerate(
             &session.recipe_here(),
             bounds,
@@ -109,7 +112,10 @@ impl Exhaustive {
         if let Some(transitions) = (0..SLICE_STATES).find_map(|_| self.enumeration.expand_next()) {
             return self.replay(&transitions).map_or(Step::Continues, Step::Reached);
         }
-        self.enumeration.progress().ended.map_or(Step::Continues, |ending| Step::Ended(self.gap(ending)))
+        self.enumeration
+            .progress()
+            .ended
+            .map_or(Step::Continues, |ending| Step::Ended(self.gap(ending).map_or(Ok(()), Err)))
     }
 
     /// Plays each transition after its path, and returns the first run that reaches the condition.

@@ -70,8 +70,8 @@ pub struct Finder {
     entry: Entry,
     query: FindQuery,
     options: FindOptions,
-    /// Whether the system has operations that change a setting.
-    has_settings: bool,
+    /// Whether the search leaves out operations that change a setting.
+    skips_settings: bool,
     /// The step at which the search begins.
     since: u64,
     /// The cluster of the question, and perhaps a smaller one.
@@ -80,8 +80,8 @@ pub struct Finder {
     /// The number of rounds of random runs that were begun.
     rounds: usize,
     exhaustive: Option<Exhaustive>,
-    /// Once the model checker has ended: why that is no proof, if it is none.
-    checked: Option<Option<NoProof>>,
+    /// Once the model checker has ended: whether it has a proof, or why not.
+    proof: Option<Result<(), NoProof>>,
     shortener: Option<Shortener>,
     /// The signatures of the answers so far.
     answers: Vec<u64>,
@@ -130,19 +130,21 @@ impl Finder {
         at_most(query.states, STATES_MAX, "states")?;
         at_most(query.steps, STEPS_MAX, "steps in a random run")?;
         let options = FindOptions { shards: options.shards.max(1), ..options };
-        let cluster = |start: &Recipe| {
-            let session = entry.open(start)?;
-            let predicate = Predicate::parse_with(&*session, &query.condition, aliases)?;
-            if predicate.holds(&*session, session.present()) {
+        let cluster = |session: &dyn Session| {
+            let predicate = Predicate::parse_with(session, &query.condition, aliases)?;
+            if predicate.holds(session, session.present()) {
                 return Err(SearchError::AlreadyTrue(session.present()));
             }
-            let sampling = Sampling::new(&*session, &predicate, &query, &options);
-            Ok((session.recipe_here(), Cluster { predicate, sampling }))
+            let sampling = Sampling::new(session, &predicate, &query, &options);
+            Ok(Cluster { predicate, sampling })
         };
-        let (start, own) = cluster(start)?;
+        let session = entry.open(start)?;
+        let (start, own) = (session.recipe_here(), cluster(&*session)?);
         let may_shrink = options.widening.is_some_and(|own| own.cluster) && *aliases == Aliases::default();
         // The condition may name a node that a smaller cluster lacks.
-        let small = smaller(entry, &start).filter(|_| may_shrink).and_then(|start| cluster(&start).ok());
+        let small = smaller(entry, &start)
+            .filter(|_| may_shrink)
+            .and_then(|start| cluster(&*entry.open(&start).ok()?).ok());
         let is_checked = query.states > 0 && options.shard == 0;
         let exhaustive = is_checked
             .then(|| Exhaustive::new(entry, &start, (&query, &options), &own.predicate))
@@ -151,17 +153,15 @@ impl Finder {
         Ok(Self {
             entry: *entry,
             options: FindOptions { widening: options.widening.filter(|_| may_grow), ..options },
+            skips_settings: query.operations > 0
+                && !options.settings
+                && !session.vocabulary().settings.is_empty(),
             query,
-            has_settings: !entry
-                .open(&Recipe { commands: vec![], length: 0, ..start.clone() })?
-                .vocabulary()
-                .settings
-                .is_empty(),
             since: start.length,
-            clusters: [own].into_iter().chain(small.map(|(_, cluster)| cluster)).collect(),
+            clusters: [own].into_iter().chain(small).collect(),
             runs: 0,
             rounds: 0,
-            checked: exhaustive.is_none().then_some(Some(NoProof::OnlySampled)),
+            proof: exhaustive.is_none().then_some(Err(NoProof::OnlySampled)),
             exhaustive,
             shortener: None,
             answers: vec![],
@@ -194,7 +194,7 @@ impl Finder {
             }
             FindPhase::Checking => match self.exhaustive.as_mut().map(Exhaustive::advance) {
                 Some(Step::Reached(recipe)) => self.shorten(&recipe, 0),
-                Some(Step::Ended(gap)) => self.checked = Some(gap),
+                Some(Step::Ended(proof)) => self.proof = Some(proof),
                 Some(Step::Continues) | None => {}
             },
             FindPhase::Sampling if self.runs < self.runs_max() => {
@@ -215,7 +215,7 @@ impl Finder {
 
     fn runs_max(&self) -> u32 {
         let own = self.share_of(self.query.runs);
-        let wider = self.options.widening.filter(|_| self.runs >= own && self.checked.is_some());
+        let wider = self.options.widening.filter(|_| self.runs >= own && self.proof.is_some());
         own.saturating_add(wider.map_or(0, |wider| self.share_of(wider.runs)))
     }
 
@@ -232,10 +232,10 @@ impl Finder {
     }
 
     fn verdict_without_a_run(&self) -> FindVerdict {
-        match self.checked {
+        match self.proof {
             _ if !self.answers.is_empty() => FindVerdict::NotFound(NoProof::NoOther),
-            Some(None) => FindVerdict::Impossible,
-            Some(Some(gap)) => FindVerdict::NotFound(gap),
+            Some(Ok(())) => FindVerdict::Impossible,
+            Some(Err(why)) => FindVerdict::NotFound(why),
             None => FindVerdict::NotFound(NoProof::Unfinished),
         }
     }
@@ -270,9 +270,7 @@ impl Finder {
         let phase = match () {
             () if self.verdict.is_some() => FindPhase::Done,
             () if self.shortener.is_some() => FindPhase::Shortening,
-            () if self.runs >= self.share_of(self.query.runs) && self.checked.is_none() => {
-                FindPhase::Checking
-            }
+            () if self.runs >= self.share_of(self.query.runs) && self.proof.is_none() => FindPhase::Checking,
             () => FindPhase::Sampling,
         };
         FindProgress {
@@ -305,22 +303,19 @@ impl Finder {
         let FindQuery { faults, operations, timers, .. } = self.query;
         let counted =
             |count: u8, one: &str, many: &str| format!("{count} {}", if count == 1 { one } else { many });
+        let up_to = |one, many| format!("at most {},", counted(faults, one, many));
         let faults = match [FaultKind::Crash, FaultKind::Copy].map(|kind| self.query.budget_of(kind) > 0) {
-            [true, true] => {
-                format!("at most {}", counted(faults, "crash or duplicate", "crashes or duplicates"))
-            }
-            [true, false] => format!("no duplicates, at most {}", counted(faults, "crash", "crashes")),
-            [false, true] => format!("no crashes, at most {}", counted(faults, "duplicate", "duplicates")),
+            [true, true] => up_to("crash or duplicate", "crashes or duplicates"),
+            [true, false] => format!("no duplicates, {}", up_to("crash", "crashes")),
+            [false, true] => format!("no crashes, {}", up_to("duplicate", "duplicates")),
             [false, false] => "no crashes or duplicates, at most".into(),
         };
-        let comma = if faults.ends_with("most") { "" } else { "," };
-        let has_settings = operations > 0 && !self.options.settings && self.has_settings;
         format!(
-            "The model checker tried every order, delay and loss of messages, with {faults}{comma} {} and {}.{} A run with more \
+            "The model checker tried every order, delay and loss of messages, with {faults} {} and {}.{} A run with more \
              timeouts may still reach the condition.",
             counted(operations, "operation", "operations"),
             counted(timers, "timeout", "timeouts"),
-            if has_settings { " No operation changed a setting." } else { "" },
+            if self.skips_settings { " No operation changed a setting." } else { "" },
         )
     }
 }

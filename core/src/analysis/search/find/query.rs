@@ -13,7 +13,7 @@ pub struct FindQuery {
     pub kinds: Vec<FaultKind>,
     /// Maximum number of client operations.
     pub operations: u8,
-    /// Maximum number of timers that the model checker fires on one path. In random runs, timers fire when they are due.
+    /// Maximum number of timers that the model checker fires on one path. It does not limit random runs.
     pub timers: u8,
     /// Number of random runs.
     pub runs: u32,

@@ -22,7 +22,7 @@ const WAIT_STEPS_MAX: u64 = 200;
 const OPERATION_DRAWS: usize = 4;
 
 /// What all random runs from one start share.
-pub(super) struct Setting {
+pub(super) struct Start {
     /// The step at which the search begins.
     pub(super) since: u64,
     /// The last step to run to.
@@ -41,6 +41,8 @@ pub(super) struct Plan {
     pub(super) kinds: Arc<[FaultKind]>,
     /// Whether it may fire timers early, and make all links slow or lossy.
     pub(super) is_wider: bool,
+    /// Whether it has the mix of [`Swarm::plain`], rather than one of its own.
+    pub(super) is_plain: bool,
     /// The step of an earlier run to continue from; `None` for the start.
     pub(super) parent: Option<Checkpoint>,
 }
@@ -63,19 +65,24 @@ enum Action {
 /// Plays a run on a timeline that holds the start of the search. `evaluator` has observed that start.
 pub(super) fn play(
     timeline: &mut Timeline,
-    setting: &Setting,
+    start: &Start,
     mut evaluator: Evaluator,
     corpus: &Corpus,
     plan: &Plan,
 ) -> Played {
-    timeline.rewind(setting.since);
+    timeline.rewind(start.since);
     if let Some(parent) = &plan.parent {
         follow(timeline, &mut evaluator, parent);
     }
     let mut random = Stream::new(plan.number, 0xf1_0d00);
-    let specs = timeline.meta().operations;
+    let operations = (&start.operations[..], timeline.meta().operations);
+    let swarm = if plan.is_plain {
+        Swarm::plain(&plan.kinds, operations)
+    } else {
+        Swarm::draw(&mut random, &plan.kinds, plan.is_wider, operations)
+    };
     let mut run = RandomRun {
-        swarm: Swarm::draw(&mut random, &plan.kinds, plan.is_wider, (&setting.operations, specs)),
+        swarm,
         coverage: Coverage::new(timeline),
         spent: plan.parent.as_ref().map(|parent| parent.spent).unwrap_or_default(),
         last_new_step: timeline.present(),
@@ -91,7 +98,7 @@ pub(super) fn play(
                 .find_map(|(_, command)| victim_of(command))
         }),
         timeline,
-        setting,
+        start,
         evaluator,
         corpus,
         plan,
@@ -102,7 +109,7 @@ pub(super) fn play(
     if is_reached {
         return Played::Reached(recipe);
     }
-    recipe.commands.retain(|(step, _)| *step >= setting.since);
+    recipe.commands.retain(|(step, _)| *step >= start.since);
     Played::Missed(recipe.commands.into(), run.novelties)
 }
 
@@ -122,7 +129,7 @@ fn follow(timeline: &mut Timeline, evaluator: &mut Evaluator, checkpoint: &Check
 /// Each method that takes steps returns whether the condition holds after one of them, and stops there.
 struct RandomRun<'a> {
     timeline: &'a mut Timeline,
-    setting: &'a Setting,
+    start: &'a Start,
     evaluator: Evaluator,
     corpus: &'a Corpus,
     plan: &'a Plan,
@@ -214,7 +221,7 @@ impl RandomRun<'_> {
     }
 
     fn run_on(&mut self, steps_max: u64, stops: impl Fn(&Self) -> bool) -> bool {
-        for _ in 0..steps_max.min(self.setting.last.saturating_sub(self.timeline.present())) {
+        for _ in 0..steps_max.min(self.start.last.saturating_sub(self.timeline.present())) {
             if !self.evaluator.step(self.timeline) {
                 break;
             }
@@ -274,7 +281,7 @@ impl RandomRun<'_> {
             }
             Action::Operation => {
                 let (operations, values, earlier) =
-                    (&self.swarm.operations, &self.setting.values, self.spent.operations.into());
+                    (&self.swarm.operations, &self.start.values, self.spent.operations.into());
                 let draws: Vec<Command> = (0..OPERATION_DRAWS)
                     .filter_map(|_| generator.operation_among(operations, values, earlier, victim))
                     .collect();

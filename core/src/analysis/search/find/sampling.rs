@@ -4,8 +4,8 @@
 //! not depend on the number of threads.
 
 use super::corpus::{Corpus, Spent};
-use super::random_run::{self, Plan, Played, Setting};
-use super::{FaultKind, FindOptions, FindQuery};
+use super::random_run::{self, Plan, Played, Start};
+use super::{FaultKind, FindOptions, FindQuery, Widening};
 use crate::explore::Job;
 use crate::recipe::Recipe;
 use crate::script::{Evaluator, Predicate};
@@ -23,14 +23,16 @@ const GROWTH_MAX: u32 = 8;
 
 /// The random runs from one start.
 pub(super) struct Sampling {
-    setting: Setting,
+    start: Start,
     /// The condition at the start.
     evaluator: Evaluator,
     corpus: Corpus,
     /// One timeline for each thread.
     timelines: Vec<Timeline>,
-    /// The kinds of fault that the system has, of those in the query; and the same with disk faults, if widening adds them.
-    kinds: [Arc<[FaultKind]>; 2],
+    /// The kinds of fault that the system has, of those in the query.
+    kinds: Arc<[FaultKind]>,
+    /// The same for runs beyond the query's bounds, which may add disk faults.
+    wider_kinds: Arc<[FaultKind]>,
     /// The runs of the current round that have not been played.
     planned: VecDeque<Plan>,
     /// Those that have, and have not reached the condition.
@@ -45,27 +47,23 @@ impl Sampling {
         query: &FindQuery,
         options: &FindOptions,
     ) -> Self {
-        let (since, meta, settings) = (session.present(), session.meta(), session.vocabulary().settings);
-        let is_used = |(index, id): &(u8, &str)| {
-            session.timeline().accepts(*index) && (options.settings || !settings.contains(id))
-        };
-        let operations =
-            (0..).zip(meta.operations.iter().map(|spec| spec.id)).filter(is_used).map(|(index, _)| index);
+        let (since, meta) = (session.present(), session.meta());
         let is_possible = |kind: &FaultKind| *kind != FaultKind::Byzantine || !meta.behaviours.is_empty();
         let kinds: Vec<FaultKind> = query.kinds.iter().copied().filter(is_possible).collect();
         let adds_disks = options.widening.is_some_and(|own| own.disks) && predicate.is_broken_property();
-        let wider = kinds.iter().copied().chain(adds_disks.then_some(FaultKind::Disk)).collect();
+        let wider_kinds = kinds.iter().copied().chain(adds_disks.then_some(FaultKind::Disk)).collect();
         Self {
-            setting: Setting {
+            start: Start {
                 since,
                 last: since + query.steps,
-                operations: operations.collect(),
+                operations: session.timeline().search_operations(options.settings),
                 values: predicate.named_values(),
             },
             evaluator: predicate.evaluator(session, since),
             corpus: Corpus::default(),
             timelines: vec![opened(session.timeline())],
-            kinds: [kinds.into(), wider],
+            kinds: kinds.into(),
+            wider_kinds,
             planned: VecDeque::new(),
             missed: vec![],
         }
@@ -90,26 +88,30 @@ impl Sampling {
                 self.corpus.add(&commands, &novelties);
             }
         }
-        let growth = (first / ROUND_RUNS).min(GROWTH_MAX);
+        let growth = (first / ROUND_RUNS).min(GROWTH_MAX) as u8;
+        let grown = |budget: u8, may_grow: fn(Widening) -> bool, by: u8| {
+            if options.widening.is_some_and(may_grow) { budget.saturating_add(by) } else { budget }
+        };
+        let most = Spent {
+            faults: grown(query.faults, |own| own.faults, growth),
+            operations: grown(query.operations, |own| own.operations, growth.div_ceil(2)),
+        };
         for index in first..first + count.min(ROUND_RUNS) {
             let number = u64::from(index) * u64::from(options.shards) + u64::from(options.shard);
             let mut random = Stream::new(number, 0xc0_4b05);
             let parent = self.corpus.pick(&mut random).filter(|_| random.below(2) == 0);
-            let mut grown = |budget: u8, may_grow: bool, most: u32| {
-                // A run from the start tries the smaller budgets too.
-                let extra = if parent.is_some() { most } else { random.below(most + 1) };
-                budget.saturating_add(if may_grow { extra as u8 } else { 0 })
+            // A run from the start tries the smaller budgets too.
+            let mut between = |least: u8, most: u8| least + random.below(u32::from(most - least) + 1) as u8;
+            let budget = match parent {
+                Some(_) => most,
+                None => Spent {
+                    faults: between(query.faults, most.faults),
+                    operations: between(query.operations, most.operations),
+                },
             };
-            let budget = Spent {
-                faults: grown(query.faults, options.widening.is_some_and(|own| own.faults), growth),
-                operations: grown(
-                    query.operations,
-                    options.widening.is_some_and(|own| own.operations),
-                    growth.div_ceil(2),
-                ),
-            };
-            let kinds = Arc::clone(&self.kinds[usize::from(is_wider)]);
-            self.planned.push_back(Plan { number, budget, kinds, is_wider, parent });
+            let is_plain = parent.is_none() && !is_wider && random.below(2) == 0;
+            let kinds = Arc::clone(if is_wider { &self.wider_kinds } else { &self.kinds });
+            self.planned.push_back(Plan { number, budget, kinds, is_wider, is_plain, parent });
         }
     }
 
@@ -117,7 +119,7 @@ impl Sampling {
     pub(super) fn play_one(&mut self) -> (u32, Option<Recipe>) {
         let Some(plan) = self.planned.front() else { return (0, None) };
         let evaluator = self.evaluator.clone();
-        let played = random_run::play(&mut self.timelines[0], &self.setting, evaluator, &self.corpus, plan);
+        let played = random_run::play(&mut self.timelines[0], &self.start, evaluator, &self.corpus, plan);
         self.take([played])
     }
 
@@ -129,11 +131,11 @@ impl Sampling {
     ) -> (u32, Option<Recipe>) {
         let threads = threads.min(self.planned.len());
         while self.timelines.len() < threads {
-            self.timelines[0].rewind(self.setting.since);
+            self.timelines[0].rewind(self.start.since);
             self.timelines.push(opened(&self.timelines[0]));
         }
         let (next, end) = (&AtomicUsize::new(0), &AtomicUsize::new(self.planned.len()));
-        let (setting, corpus, planned) = (&self.setting, &self.corpus, &self.planned);
+        let (start, corpus, planned) = (&self.start, &self.corpus, &self.planned);
         let mut results: Vec<Vec<(usize, Played)>> = (0..threads).map(|_| vec![]).collect();
         let jobs = self.timelines.iter_mut().zip(&mut results).map(|(timeline, results)| -> Job<'_> {
             let evaluator = self.evaluator.clone();
@@ -144,7 +146,7 @@ impl Sampling {
                 };
                 while let Some(index) = claim() {
                     let played =
-                        random_run::play(timeline, setting, evaluator.clone(), corpus, &planned[index]);
+                        random_run::play(timeline, start, evaluator.clone(), corpus, &planned[index]);
                     if matches!(played, Played::Reached(_)) {
                         end.fetch_min(index, Ordering::Relaxed);
                     }

@@ -44,6 +44,20 @@ pub(super) struct Swarm {
 }
 
 impl Swarm {
+    /// Returns the mix for the questions that one write and one lasting fault answer: every kind of fault, no crash with an
+    /// immediate restart, only plain writes and reads, and time for a failover.
+    pub(super) fn plain(kinds: &[FaultKind], (operations, specs): (&[u8], &[OperationSpec])) -> Self {
+        let all = kinds.iter().flat_map(|kind| draws(*kind)).copied();
+        let faults = all.filter(|(_, draw)| !matches!(draw, Draw::Reboot | Draw::Fire)).collect();
+        let plain: Vec<u8> = first_write_and_read(operations, specs).collect();
+        Self {
+            faults,
+            operations: if plain.is_empty() { operations.into() } else { plain },
+            tempo: 6,
+            patience: 128,
+        }
+    }
+
     /// Draws some of the ways to inject these kinds of fault, and some of these operations. `fires_timers` allows early timeouts.
     pub(super) fn draw(
         random: &mut Stream,
@@ -56,8 +70,7 @@ impl Swarm {
         let faults =
             (0..=random.below(4)).filter_map(|_| weighted(random, &all)).map(|draw| (1, draw)).collect();
         // Most anomalies need only plain writes and reads.
-        let first = |kind| operations.iter().copied().find(|own| specs[usize::from(*own)].kind == kind);
-        let plain = [OperationKind::Write, OperationKind::Read].into_iter().filter_map(first);
+        let plain = first_write_and_read(operations, specs);
         let mut chosen: Vec<u8> = plain.filter(|_| random.below(8) > 0).collect();
         if chosen.is_empty() || random.below(2) == 0 {
             let others = (0..=random.below(3))
@@ -66,6 +79,11 @@ impl Swarm {
         }
         Self { faults, operations: chosen, tempo: 2 + random.below(7), patience: 16 << random.below(4) }
     }
+}
+
+fn first_write_and_read(operations: &[u8], specs: &[OperationSpec]) -> impl Iterator<Item = u8> {
+    let first = |kind| operations.iter().copied().find(|own| specs[usize::from(*own)].kind == kind);
+    [first(OperationKind::Write), first(OperationKind::Read)].into_iter().flatten()
 }
 
 /// Half the time, returns a command that gives all links a widely varying latency, and perhaps losses. As one fault, it reorders

@@ -50,6 +50,8 @@ pub enum NoProof {
     Duplicates,
     /// The start has a fault that a run may repair.
     Repairs,
+    /// A property depends on time, or on a past that the model checker does not keep.
+    Properties,
 }
 
 impl NoProof {
@@ -63,6 +65,7 @@ impl NoProof {
             Omissions { disks: true, .. } => Self::Disks,
             Omissions { operations: true, .. } => Self::Arguments,
             Omissions { repairs: true, .. } => Self::Repairs,
+            Omissions { properties: true, .. } => Self::Properties,
             _ => Self::Unmodelled,
         })
     }
@@ -89,6 +92,9 @@ impl NoProof {
             Self::Disks => "a disk can be faulty here, but all disks work in the model checker",
             Self::Repairs => {
                 "the cuts, pauses and Byzantine nodes of the start stay in the model checker, but a run may repair them"
+            }
+            Self::Properties => {
+                "a property depends on time or on earlier events, which the model checker does not keep"
             }
             Self::Duplicates => "a link duplicates any number of messages here, but not in the model checker",
         }

@@ -121,9 +121,11 @@ impl Limit {
     /// Returns the field's id, label and tooltip.
     fn texts(self) -> (&'static str, &'static str, &'static str) {
         match self {
-            Self::Commands => {
-                ("bound-commands", "Commands", "How many reads and writes the clients may request.")
-            }
+            Self::Commands => (
+                "bound-commands",
+                "Commands",
+                "How many operations, such as reads and writes, may be requested.",
+            ),
             Self::Timeouts => {
                 ("bound-timeouts", "Timeouts", "How many timers may fire; empty for any number.")
             }
