@@ -1,11 +1,11 @@
 //! `quorum merge`.
 
-use super::sweep::{Outcome, Shard, ShardRecord};
+use super::search::find;
+use super::sweep::{self, Shard};
 use crate::error::{Result, Status, error};
 use crate::input::file::read_text;
 use crate::output::{Console, FormatOptions};
 use crate::work::Partial;
-use playground_service::sweep::Tally;
 use serde_json::error::Category;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -20,14 +20,14 @@ const FILE_BYTES_MAX: usize = 256 << 20;
 /// The most shards that an error lists.
 const LISTED_MAX: usize = 10;
 
-/// Add up the shards of a sweep
+/// Combine the shards of a sweep or of a search
 ///
-/// The result is exactly that of the sweep without --shard. Shards of different sweeps and repeated shards are refused. So is
-/// a set with missing or unfinished shards, unless --allow-partial is given.
+/// A sweep's result is exactly that without --shard. A search has found a run if any shard has. Shards that do not belong
+/// together and repeated shards are refused. So is a set with missing or unfinished shards, unless --allow-partial is given.
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub(crate) struct Merge {
-    /// The JSON that `quorum sweep --shard` printed. A file may hold several shards; - reads standard input
+    /// The JSON that `quorum sweep` or `quorum find` printed with --shard. A file may hold several shards; - reads standard input
     #[arg(required = true, value_name = "FILE")]
     files: Vec<PathBuf>,
     /// Merge although shards are missing or unfinished, and mark the result as partial
@@ -40,14 +40,61 @@ pub(crate) struct Merge {
 /// A shard, and where it was read.
 struct Found {
     place: String,
-    record: ShardRecord,
+    record: Record,
 }
 
-/// The part of a sweep's JSON that is read.
+/// The part of a command's JSON that is read.
 #[derive(serde::Deserialize)]
 #[serde(expecting = "an object")]
-struct SweepJson {
-    shard: Option<ShardRecord>,
+struct ShardJson {
+    shard: Option<sweep::ShardRecord>,
+    find_shard: Option<find::ShardRecord>,
+}
+
+enum Record {
+    Sweep(sweep::ShardRecord),
+    Search(find::ShardRecord),
+}
+
+impl Record {
+    const fn part(&self) -> Shard {
+        match self {
+            Self::Sweep(own) => own.part,
+            Self::Search(own) => own.part,
+        }
+    }
+
+    /// Returns what it is a shard of, and what the other shards must have in common with it.
+    fn identity(&self) -> (&'static str, Vec<(&'static str, String)>) {
+        match self {
+            Self::Sweep(own) => ("sweep", own.sweep.fields()),
+            Self::Search(own) => ("search", own.outcome.search.fields()),
+        }
+    }
+
+    fn is_consistent(&self) -> bool {
+        match self {
+            Self::Sweep(own) => own.is_consistent(),
+            Self::Search(own) => own.part.is_valid(),
+        }
+    }
+
+    fn is_unfinished(&self) -> bool {
+        match self {
+            Self::Sweep(own) => own.tally.runs < own.runs_planned(),
+            Self::Search(own) => own.outcome.partial.is_some(),
+        }
+    }
+
+    /// Adds a later shard of the same sweep or search.
+    fn add(mut self, later: Self) -> Self {
+        match (&mut self, later) {
+            (Self::Sweep(own), Self::Sweep(later)) => own.tally.add(later.tally),
+            (Self::Search(own), Self::Search(later)) => own.outcome.report.add(later.outcome.report),
+            _ => unreachable!("shards of different commands are refused"),
+        }
+        self
+    }
 }
 
 impl Merge {
@@ -57,17 +104,21 @@ impl Merge {
             read_shards(file, console)?.into_iter().try_for_each(|found| insert(&mut shards, found))?;
         }
         let first = &shards.values().next().expect("there is a file, and each has a shard").record;
-        let sweep = first.sweep.clone();
-        let gaps = gaps(&shards, first.part.of);
+        let gaps = gaps(&shards, first.part().of);
         match &gaps {
             Some(gaps) if self.allow_partial => console.note(gaps.clone()),
             Some(gaps) => return Err(error!("{gaps}; wanted every shard in full, or --allow-partial")),
             None => {}
         }
-        let mut tally = Tally::default();
-        shards.into_values().for_each(|found| tally.add(found.record.tally));
         let partial = gaps.map(|_| Partial::IncompleteShards);
-        Outcome { sweep, shard: None, tally, partial }.print(console, &self.format)?;
+        match shards.into_values().map(|found| found.record).reduce(Record::add).expect("there is a shard") {
+            Record::Sweep(sweep::ShardRecord { sweep, tally, .. }) => {
+                sweep::Outcome { sweep, shard: None, tally, partial }.print(console, &self.format)?;
+            }
+            Record::Search(all) => {
+                find::Outcome { partial, ..all.outcome }.print(None, console, &self.format)?
+            }
+        }
         Ok(Status::Success)
     }
 }
@@ -77,12 +128,14 @@ fn read_shards(file: &Path, console: &mut Console<'_>) -> Result<Vec<Found>> {
     let (text, _) = read_text(file, console.input, FILE_BYTES_MAX, "a file of shards")?;
     // Concatenated files may each bring a byte order mark. U+001A ends a file that was written under DOS.
     let text = text.replace(['\u{feff}', '\u{1a}'], "");
-    let wanted =
-        |found: &str| error!("{}: wanted the JSON of “sweep --shard”, found {found}", file.display());
+    let wanted = |found: &str| {
+        error!("{}: wanted the JSON of “sweep --shard” or “find --shard”, found {found}", file.display())
+    };
     let mut shards = vec![];
-    for value in serde_json::Deserializer::from_str(&text).into_iter::<SweepJson>() {
+    for value in serde_json::Deserializer::from_str(&text).into_iter::<ShardJson>() {
         let value = value.map_err(|error| wanted(&describe(&error)))?;
-        let record = value.shard.ok_or_else(|| wanted("an object without the field “shard”"))?;
+        let record = value.shard.map(Record::Sweep).or(value.find_shard.map(Record::Search));
+        let record = record.ok_or_else(|| wanted("an object without the field “shard”"))?;
         if !record.is_consistent() {
             return Err(wanted("a shard whose numbers contradict each other"));
         }
@@ -99,15 +152,23 @@ fn describe(error: &serde_json::Error) -> String {
     }
 }
 
-/// Adds a shard under its index, unless it is repeated or belongs to another sweep.
+/// Adds a shard under its index, unless it is repeated or belongs to another sweep or search.
 fn insert(shards: &mut BTreeMap<u64, Found>, found: Found) -> Result<()> {
-    let (place, part) = (&found.place, found.record.part);
+    let (place, part) = (&found.place, found.record.part());
     if let Some(Found { place: other_place, record: other }) = shards.values().next() {
-        if let Some(difference) = found.record.sweep.difference(&other.sweep) {
-            return Err(error!("{place} is of another sweep than {other_place}: {difference}"));
+        let ((kind, fields), (other_kind, other_fields)) = (found.record.identity(), other.identity());
+        if kind != other_kind {
+            return Err(error!("{place} is of a {kind}, but {other_place} is of a {other_kind}"));
         }
-        if part.of != other.part.of {
-            let other = other.part;
+        if let Some(((name, own), (_, other))) =
+            fields.iter().zip(&other_fields).find(|(own, other)| own != other)
+        {
+            return Err(error!(
+                "{place} is of another {kind} than {other_place}: the {name} is “{own}”, not “{other}”"
+            ));
+        }
+        let other = other.part();
+        if part.of != other.of {
             return Err(error!(
                 "{place} is shard {part}, but {other_place} is shard {other}: wanted one number of shards"
             ));
@@ -124,9 +185,8 @@ fn insert(shards: &mut BTreeMap<u64, Found>, found: Found) -> Result<()> {
 fn gaps(shards: &BTreeMap<u64, Found>, of: u64) -> Option<String> {
     let missing = (1..=of).filter(|index| !shards.contains_key(index));
     let missing = list("missing", missing.map(|index| Shard { index, of }), of - shards.len() as u64);
-    let unfinished =
-        shards.values().map(|found| &found.record).filter(|own| own.tally.runs < own.runs_planned());
-    let unfinished = list("unfinished", unfinished.clone().map(|own| own.part), unfinished.count() as u64);
+    let unfinished = shards.values().map(|found| &found.record).filter(|own| own.is_unfinished());
+    let unfinished = list("unfinished", unfinished.clone().map(Record::part), unfinished.count() as u64);
     missing.into_iter().chain(unfinished).reduce(|first, second| format!("{first}; {second}"))
 }
 

@@ -114,3 +114,35 @@ fn a_shard_that_powershell_redirected_is_read() {
     folder.write("2.json", text.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<u8>>());
     assert_eq!((wanted.0, folder.run("merge 1.json 2.json 3.json")), (0, wanted.clone()));
 }
+
+#[test]
+fn the_shards_of_a_search_give_one_verdict() {
+    let folder = Folder::new("merge-searches");
+    let parse = |text: &str| serde_json::from_str::<serde_json::Value>(text).unwrap();
+    let merged = |search: &str| {
+        let shards = [1, 2].map(|index| output(&format!("{search} --shard {index}/2"), ""));
+        folder.write("1.json", &shards[0]);
+        folder.write("2.json", &shards[1]);
+        // The order of the files does not matter.
+        let whole = parse(&output("merge -", &format!("{}{}", shards[1], shards[0])));
+        let [first, second] = shards.map(|shard| parse(&shard));
+        assert_eq!(whole["runs"], first["runs"].as_u64().unwrap() + second["runs"].as_u64().unwrap());
+        assert_eq!(whole["link"], if first["link"].is_null() { &second } else { &first }["link"]);
+        [first, second, whole].map(|own| own["verdict"].as_str().unwrap().to_owned())
+    };
+    // The first shard has only the run without faults.
+    let crash = "find two-phase-commit --until a-participant-crashes --allow crash --faults 9 --random-runs 2 --max-states 0";
+    assert_eq!(merged(crash), ["not-found", "found", "found"]);
+    let proof =
+        "find raft --set n=3 --until two-leaders --faults 0 --operations 0 --timers 1 --random-runs 4";
+    assert_eq!(merged(proof), ["impossible", "not-found", "impossible"]);
+
+    assert!(folder.refusal("merge 1.json").starts_with("missing shards: 2/2"));
+    folder.write("other.json", output(&format!("{proof} --steps 5 --shard 2/2"), ""));
+    assert!(folder.refusal("merge 1.json other.json").contains("the hash of the run and the bounds is"));
+    folder.write("sweep.json", output(&format!("{SWEEP} --shard 2/2"), ""));
+    assert_eq!(
+        folder.refusal("merge 1.json sweep.json"),
+        "sweep.json is of a sweep, but 1.json is of a search"
+    );
+}

@@ -18,4 +18,4 @@ mod task;
 pub mod text;
 
 pub use playground_course::address;
-pub use task::{Status, Task};
+pub use task::{Parallel, Status, Task};

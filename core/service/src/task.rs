@@ -50,6 +50,29 @@ pub trait Task: Sized {
     }
 }
 
+/// A task whose work can be spread over workers that share no memory. Its report is the same as that of one worker.
+///
+/// Each further worker starts a *helper*: a task of the same type, which only [plays](Parallel::play) parts.
+pub trait Parallel: Task {
+    /// A small piece of the work.
+    type Part: Serialize + DeserializeOwned;
+    /// Its result.
+    type PartResult: Serialize + DeserializeOwned;
+
+    /// Returns the request from which a helper starts.
+    fn helper_request(&self) -> Self::Request;
+
+    /// Hands out the parts that can be played now. All of their results must be [added](Parallel::add) before the task goes on.
+    /// If there are none, the next slice is one for [`Task::advance`].
+    fn next_parts(&mut self) -> Vec<Self::Part>;
+
+    /// Plays a part, in this task or in a helper.
+    fn play(&mut self, part: Self::Part) -> Self::PartResult;
+
+    /// Adds a part's result. The order does not matter.
+    fn add(&mut self, result: Self::PartResult);
+}
+
 /// Whether a task has work left.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Status {

@@ -4,7 +4,7 @@
 //! Either way the two sides talk through a message channel. gloo-worker and yew-agent do not fit: they have no such fallback,
 //! and do not report a worker that fails to load.
 
-use super::messages::{Reply, Request, Update, pack, unpack};
+use super::messages::{Reply, Request, pack, unpack};
 use gloo_events::EventListener;
 use js_sys::{Array, Uint8Array};
 use std::cell::RefCell;
@@ -15,11 +15,12 @@ use web_sys::{ErrorEvent, Event, MessageChannel, MessageEvent, MessagePort, Work
 use yew::Callback;
 
 /// A running worker. Dropping the client cancels all of its work at once.
-pub struct WorkerClient(Rc<RefCell<State>>);
+pub(super) struct WorkerClient(Rc<RefCell<State>>);
 
 impl WorkerClient {
-    /// Starts a worker. After a failure to load, a new client requests the worker's files again.
-    pub fn start(on_event: Callback<WorkerEvent>) -> Self {
+    /// Starts a worker. `on_event` gets its replies, or a clause that says why it could not be loaded or has stopped. After a
+    /// failure to load, a new client requests the worker's files again.
+    pub(super) fn start(on_event: Callback<Result<Reply, String>>) -> Self {
         let state = State { connection: None, is_ready: false, queue: Vec::new(), on_event };
         let state = Rc::new(RefCell::new(state));
         if start_in_thread(&state).is_err() {
@@ -29,19 +30,19 @@ impl WorkerClient {
     }
 
     /// Sends a request, or queues it while the worker loads.
-    pub fn send(&self, request: &Request) {
+    pub(super) fn send(&self, request: &Request) {
         let mut state = self.0.borrow_mut();
         state.queue.push(pack(request));
         state.flush();
     }
 
-    /// Sends the worker's events to another callback from now on.
-    pub fn redirect(&self, on_event: Callback<WorkerEvent>) {
-        self.0.borrow_mut().on_event = on_event;
+    /// Returns whether the worker's module has loaded.
+    pub(super) fn is_ready(&self) -> bool {
+        self.0.borrow().is_ready
     }
 
     /// Returns whether the worker has a thread of its own. One that fails to load moves into the page's thread later.
-    pub fn has_thread(&self) -> bool {
+    pub(super) fn has_thread(&self) -> bool {
         self.0.borrow().connection.as_ref().is_some_and(|connection| connection.thread.is_some())
     }
 }
@@ -51,17 +52,6 @@ impl Drop for WorkerClient {
         // The listeners hold the state, so only this frees it.
         self.0.borrow_mut().connection = None;
     }
-}
-
-/// What a worker reports.
-#[derive(Debug, Clone, PartialEq)]
-pub enum WorkerEvent {
-    /// A job has got further, or has finished.
-    Update(Update),
-    /// A job cannot be done. The reason is a clause.
-    Refused(String),
-    /// The worker could not be loaded or has stopped. The reason is a clause, such as “the simulator could not be loaded”.
-    Failed(String),
 }
 
 /// Sends bytes through a port.
@@ -101,7 +91,7 @@ struct State {
     is_ready: bool,
     /// Encoded requests that are not sent yet. They wait here, because a Web Worker that fails to load would lose them.
     queue: Vec<Vec<u8>>,
-    on_event: Callback<WorkerEvent>,
+    on_event: Callback<Result<Reply, String>>,
 }
 
 impl State {
@@ -164,28 +154,25 @@ fn start_in_page(state: &Rc<RefCell<State>>) {
             Some(404) => "the simulator could not be loaded. If the site was updated, reload the page",
             _ => "the simulator could not be loaded",
         };
-        emit(&state, WorkerEvent::Failed(reason.to_owned()));
+        emit(&state, Err(reason.to_owned()));
     });
 }
 
 fn on_message(state: &Rc<RefCell<State>>, event: &Event) {
-    match unpack(&message_bytes(event)) {
-        Some(Reply::Ready) => {
-            let mut state = state.borrow_mut();
-            state.is_ready = true;
-            state.flush();
-        }
-        Some(Reply::Update(update)) => emit(state, WorkerEvent::Update(update)),
-        Some(Reply::Refused(reason)) => emit(state, WorkerEvent::Refused(reason)),
-        None => {}
+    let Some(reply) = unpack(&message_bytes(event)) else { return };
+    if reply == Reply::Ready {
+        let mut state = state.borrow_mut();
+        state.is_ready = true;
+        state.flush();
     }
+    emit(state, Ok(reply));
 }
 
 /// Handles an error of the Web Worker.
 fn on_error(state: &Rc<RefCell<State>>, event: &Event) {
     if state.borrow().is_ready {
         let reason = event.dyn_ref::<ErrorEvent>().map(ErrorEvent::message).unwrap_or_default();
-        emit(state, WorkerEvent::Failed(reason));
+        emit(state, Err(reason));
     } else {
         // It has not received any request, so the page's thread can take over.
         start_in_page(state);
@@ -193,7 +180,7 @@ fn on_error(state: &Rc<RefCell<State>>, event: &Event) {
 }
 
 /// Reports an event, unless the client is dropped.
-fn emit(state: &RefCell<State>, event: WorkerEvent) {
+fn emit(state: &RefCell<State>, event: Result<Reply, String>) {
     // The callback may send a request or drop the client, so the state must not be borrowed while it runs.
     let (is_connected, on_event) = {
         let state = state.borrow();

@@ -24,6 +24,12 @@ pub enum Request {
     Pause,
     /// Advance the task again. A finished one goes on if it can: a search finds another run.
     Resume,
+    /// Become a helper of another worker's task: the job's name, and the encoded request.
+    Join(String, Vec<u8>),
+    /// Play as many of these encoded parts as fit into a slice, and at least one.
+    Play(Vec<Vec<u8>>),
+    /// Add these encoded results of parts to the task.
+    Add(Vec<Vec<u8>>),
 }
 
 impl Request {
@@ -42,6 +48,17 @@ pub enum Reply {
     Update(Update),
     /// A job cannot be done. The reason is a clause.
     Refused(String),
+    /// The task that has started can use helpers. This is the request that they need.
+    WantsHelpers(Request),
+    /// The task waits for the results of these encoded parts.
+    Parts(Vec<Vec<u8>>),
+    /// The answer to [`Request::Play`].
+    Played {
+        /// The encoded results of the first parts.
+        results: Vec<Vec<u8>>,
+        /// The other parts.
+        unplayed: Vec<Vec<u8>>,
+    },
 }
 
 /// The state of a job.
@@ -53,7 +70,7 @@ pub struct Update {
     pub report: Option<Vec<u8>>,
     /// Whether the job has finished.
     pub is_final: bool,
-    /// The time that a task has worked, without pauses, in milliseconds.
+    /// The time that a task has worked, without pauses and parts, in milliseconds.
     pub worked_ms: f64,
 }
 

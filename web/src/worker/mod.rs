@@ -4,11 +4,14 @@
 //! |---|---|---|
 //! | [`messages`], [`viewport`] | both | the requests and replies |
 //! | [`jobs`] | both | the list of jobs, and the computations that are no task of the service |
-//! | [`client`] | the page | starts a worker, sends requests, and cancels |
-//! | [`server`] | the worker | reads requests, and runs tasks in slices |
+//! | `client` | the page | starts one worker, and sends and receives its messages |
+//! | [`pool`] | the page | runs a job on a worker, or spreads it over several |
+//! | [`server`], `any_task` | the worker | reads requests, and runs tasks in slices |
 
-pub mod client;
+mod any_task;
+mod client;
 pub mod jobs;
 pub mod messages;
+pub mod pool;
 pub mod server;
 pub mod viewport;

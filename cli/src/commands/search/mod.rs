@@ -1,6 +1,6 @@
 //! `quorum find`, `quorum shorten` and `quorum likelihood`.
 
-mod find;
+pub(super) mod find;
 mod likelihood;
 mod shorten;
 

@@ -41,20 +41,15 @@ pub(crate) struct Identity {
 }
 
 impl Identity {
-    /// Names the first difference from another sweep, if there is one.
-    pub(crate) fn difference(&self, other: &Self) -> Option<String> {
-        let fields = |own: &Self| {
-            [
-                ("version of quorum", own.version.clone()),
-                ("system", own.system.clone()),
-                ("measure", own.measure.clone()),
-                ("range of seeds", own.seeds.to_string()),
-                ("hash of the scenario, link or run text", own.run.clone()),
-            ]
-        };
-        let ((name, own), (_, other)) =
-            fields(self).into_iter().zip(fields(other)).find(|(own, other)| own != other)?;
-        Some(format!("the {name} is “{own}”, not “{other}”"))
+    /// Returns what must be equal, each with its name.
+    pub(crate) fn fields(&self) -> Vec<(&'static str, String)> {
+        vec![
+            ("version of quorum", self.version.clone()),
+            ("system", self.system.clone()),
+            ("measure", self.measure.clone()),
+            ("range of seeds", self.seeds.to_string()),
+            ("hash of the scenario, link or run text", self.run.clone()),
+        ]
     }
 }
 

@@ -54,7 +54,7 @@ impl Shard {
         shard.filter(Self::is_valid).ok_or_else(|| format!("i/n with i from 1 to n, not “{text}”"))
     }
 
-    pub(super) fn is_valid(&self) -> bool {
+    pub(crate) fn is_valid(&self) -> bool {
         (1..=self.of).contains(&self.index)
     }
 }

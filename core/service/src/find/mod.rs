@@ -6,13 +6,14 @@ mod bounds;
 pub use bounds::Bounds;
 
 use crate::text::counted;
-use crate::{Status, Task};
+use crate::{Parallel, Status, Task};
 use playground_core::explore::Job;
 use playground_core::recipe::Recipe;
 use playground_core::registry::{Entry, find_among};
 use playground_core::script::{self, Aliases};
 use playground_core::search::{
-    FindOptions, FindProgress, FindQuery, FindVerdict, Finder, Found, NoProof, SearchError,
+    FindOptions, FindProgress, FindQuery, FindVerdict, Finder, Found, NoProof, PlannedRun, PlayedRun,
+    SearchError,
 };
 use serde::{Deserialize, Serialize};
 
@@ -47,17 +48,14 @@ impl Request {
 pub struct Find {
     entry: &'static Entry,
     finder: Finder,
-    start: Recipe,
-    query: FindQuery,
-    options: FindOptions,
-    count: usize,
+    request: Request,
     found: Vec<FoundRun>,
 }
 
 impl Find {
     /// Asks for one run more than have been found. The search goes on from where it stopped.
     pub fn find_another(&mut self) {
-        self.count = self.count.max(self.found.len() + 1);
+        self.request.count = self.request.count.max(self.found.len() + 1);
         self.finder.find_another();
     }
 
@@ -66,19 +64,19 @@ impl Find {
         let mut parts = vec![counted(faults.into(), "fault"), counted(operations.into(), "operation")];
         parts.extend((early_timers > 0).then(|| counted(early_timers.into(), "early timeout")));
         let size = |run: &Recipe| run.params.iter().find(|(id, _)| id == "n").map(|(_, size)| *size);
-        let smaller_cluster = size(&recipe).filter(|_| size(&self.start).is_none());
+        let smaller_cluster = size(&recipe).filter(|_| size(&self.request.start).is_none());
         let cluster =
             smaller_cluster.map(|size| format!(" This is a smaller cluster than the default: n is {size}."));
         let sentence =
             format!("Found at step {}: {}.{}", recipe.length, parts.join(", "), cluster.unwrap_or_default());
-        let text = script::write(self.entry, &recipe, self.start.length);
+        let text = script::write(self.entry, &recipe, self.request.start.length);
         let text = text.expect("the search has played this run");
         FoundRun { recipe, text, faults, early_timers, operations, smaller_cluster, sentence }
     }
 
     /// Like [`Task::advance`], but plays random runs on several threads. `run_jobs` must run the jobs and wait for all.
     pub fn advance_on(&mut self, threads: usize, run_jobs: &dyn Fn(Vec<Job<'_>>)) -> Status {
-        if self.found.len() == self.count {
+        if self.found.len() == self.request.count {
             return Status::Finished;
         }
         if self.finder.advance_on(threads, run_jobs) {
@@ -86,7 +84,7 @@ impl Find {
         }
         let FindVerdict::Found(found) = self.finder.verdict() else { return Status::Finished };
         self.found.push(self.describe(found));
-        if self.found.len() == self.count {
+        if self.found.len() == self.request.count {
             return Status::Finished;
         }
         self.finder.find_another();
@@ -101,10 +99,10 @@ impl Task for Find {
     type Report = Report;
 
     fn start(protocols: &'static [Entry], request: Request) -> Result<Self, SearchError> {
-        let Request { start, query, options, aliases, count } = request;
+        let Request { start, query, options, aliases, count } = &request;
         let entry = find_among(protocols, &start.protocol)?;
-        let finder = Finder::with_options(entry, &start, query.clone(), &aliases, options)?;
-        Ok(Self { entry, finder, start, query, options, count: count.max(1), found: vec![] })
+        let finder = Finder::with_options(entry, start, query.clone(), aliases, *options)?;
+        Ok(Self { entry, finder, request: Request { count: (*count).max(1), ..request }, found: vec![] })
     }
 
     fn advance(&mut self) -> Status {
@@ -130,8 +128,30 @@ impl Task for Find {
         let (found, progress) = (self.found.clone(), self.progress());
         let advice = no_proof
             .filter(|_| found.is_empty())
-            .and_then(|why| advice::advice(why, &self.query, &self.options));
+            .and_then(|why| advice::advice(why, &self.request.query, &self.request.options));
         Report { verdict, headline: headline.into(), sentence, advice, no_proof, found, progress }
+    }
+}
+
+/// A part is one random run. The model checker and shortening stay in the first task.
+impl Parallel for Find {
+    type Part = PlannedRun;
+    type PartResult = PlayedRun;
+
+    fn helper_request(&self) -> Request {
+        Request { query: FindQuery { states: 0, ..self.request.query.clone() }, ..self.request.clone() }
+    }
+
+    fn next_parts(&mut self) -> Vec<PlannedRun> {
+        self.finder.next_runs()
+    }
+
+    fn play(&mut self, run: PlannedRun) -> PlayedRun {
+        self.finder.play(run)
+    }
+
+    fn add(&mut self, run: PlayedRun) {
+        self.finder.add(run);
     }
 }
 
@@ -155,6 +175,18 @@ pub struct Report {
 }
 
 impl Report {
+    /// Adds the report of a later shard of the same search. The order matters, because only the first runs the model checker.
+    /// The runs stay those of one shard, since only within a shard are they known to differ.
+    pub fn add(&mut self, later: Self) {
+        let mut progress = self.progress;
+        progress.runs = progress.runs.saturating_add(later.progress.runs);
+        progress.runs_max = progress.runs_max.saturating_add(later.progress.runs_max);
+        if later.found.len() > self.found.len() {
+            *self = later;
+        }
+        self.progress = progress;
+    }
+
     /// Returns what the proof covers, if there is one.
     pub fn proof_bounds(&self) -> Option<&str> {
         (self.verdict == Verdict::Impossible).then_some(&self.sentence)

@@ -1,14 +1,10 @@
 //! Measures from which step on a run's bad outcome was likely, by continuing many steps under other seeds.
-//!
-//! [`Task::advance`] does all of the work on one thread. To spread it, start a further task from [`Likelihood::sampler_request`] on
-//! each thread, hand out the first task's [batches](Likelihood::next_batch), [play](Likelihood::sample) them there, and
-//! [add](Likelihood::add) the tallies to the first task in any order. The report is the same.
 
 mod report;
 
 pub use report::{Continuation, Report, Verdict, describe_exact, describe_jump, percent};
 
-use crate::{Status, Task};
+use crate::{Parallel, Status, Task};
 use playground_core::recipe::Recipe;
 use playground_core::registry::{Entry, find_among};
 use playground_core::script::Aliases;
@@ -23,6 +19,8 @@ use std::cell::RefCell;
 
 /// The default number of continuations.
 pub const SAMPLES_DEFAULT: u32 = 2_000;
+/// The points of a round take turns after this many continuations, so that the whole curve appears early.
+const TURN_SAMPLES: u64 = 8;
 /// The steps of a jump are listed if they are at most this many.
 const JUMP_STEPS_MAX: u64 = 5;
 
@@ -60,26 +58,9 @@ impl Likelihood {
         self.sampler.borrow().experiment().clone()
     }
 
-    /// Returns the request for a task that samples as this one does, without choosing the defaults again.
-    pub fn sampler_request(&self) -> Request {
-        let Experiment { outcome, later, until, .. } = self.experiment();
-        let (run, aliases, samples) = (self.run.clone(), self.aliases.clone(), self.samples);
-        Request { run, aliases, outcome: Some(outcome), later: Some(later), horizon: Some(until), samples }
-    }
-
-    /// Hands out a batch. Returns `None` while a round waits for its tallies, and when the curve is done.
+    /// Hands out several continuations as one part. Returns `None` while a round waits for its tallies, and when the curve is done.
     pub fn next_batch(&mut self) -> Option<Batch> {
         self.estimator.next_batch()
-    }
-
-    /// Plays a batch, or a part of one.
-    pub fn sample(&mut self, batch: Batch) -> Tally {
-        self.sampler.get_mut().sample(batch)
-    }
-
-    /// Adds the results of a batch, or of a part of one.
-    pub fn add(&mut self, tally: Tally) {
-        self.estimator.add(tally);
     }
 
     /// Returns whether every continuation has been added.
@@ -115,7 +96,7 @@ impl Task for Likelihood {
 
     fn advance(&mut self) -> Status {
         if let Some(batch) = self.next_batch() {
-            let tally = self.sample(batch);
+            let tally = self.play(batch);
             self.add(tally);
         }
         if self.is_done() { Status::Finished } else { Status::Running }
@@ -139,5 +120,36 @@ impl Task for Likelihood {
         };
         let (sentence, caveat) = (describe_jump(&curve, self.is_done()), report::caveat(&curve));
         Report { verdict, sentence, caveat, experiment: self.experiment(), curve, times, bad, good }
+    }
+}
+
+/// A part is one continuation.
+impl Parallel for Likelihood {
+    type Part = Batch;
+    type PartResult = Tally;
+
+    /// A helper gets the defaults that this task has chosen, which saves it the trial runs.
+    fn helper_request(&self) -> Request {
+        let Experiment { outcome, later, until, .. } = self.experiment();
+        let (run, aliases, samples) = (self.run.clone(), self.aliases.clone(), self.samples);
+        Request { run, aliases, outcome: Some(outcome), later: Some(later), horizon: Some(until), samples }
+    }
+
+    fn next_parts(&mut self) -> Vec<Batch> {
+        let mut parts = vec![];
+        while let Some(Batch { step, first_seed, samples }) = self.next_batch() {
+            let seeds = first_seed..first_seed + u64::from(samples);
+            parts.extend(seeds.map(|first_seed| Batch { step, first_seed, samples: 1 }));
+        }
+        parts.sort_by_key(|part| part.first_seed / TURN_SAMPLES);
+        parts
+    }
+
+    fn play(&mut self, batch: Batch) -> Tally {
+        self.sampler.get_mut().sample(batch)
+    }
+
+    fn add(&mut self, tally: Tally) {
+        self.estimator.add(tally);
     }
 }

@@ -1,10 +1,10 @@
 //! Finding a run.
 
-use crate::{finish, start};
+use crate::{finish, finish_with_helper, start};
 use playground_core::recipe::Recipe;
 use playground_core::search::{FindQuery, NoProof};
 use playground_service::Task;
-use playground_service::find::{Find, Request, Verdict};
+use playground_service::find::{Bounds, Find, Request, Verdict};
 
 fn two_leaders() -> Request {
     Request::new(Recipe::new("raft"), FindQuery::new("there are two leaders"))
@@ -19,6 +19,23 @@ fn asking_for_another_run_gives_what_a_higher_count_gives() {
     let both = finish(&mut task);
     assert_ne!(both.found[0].recipe, both.found[1].recipe);
     assert_eq!(both, finish(&mut start::<Find>(Request { count: 2, ..two_leaders() })));
+}
+
+#[test]
+fn runs_played_elsewhere_and_in_another_order_give_the_same_report() {
+    let few = Bounds { runs: Some(70), wider_runs: Some(200), states: Some(100), ..Bounds::default() };
+    let forgetful = Recipe { params: vec![("twin-forget-vote".into(), 1)], ..Recipe::new("raft") };
+    for request in [
+        Request { count: 3, ..two_leaders() },
+        Request::within(Recipe::new("raft"), "an entry is overwritten", &Bounds::default()),
+        Request::within(forgetful, "term of n1 is 99", &few),
+    ] {
+        let alone = finish(&mut start::<Find>(request.clone()));
+        let (spread, parts) = finish_with_helper(&mut start::<Find>(request));
+        assert_eq!(spread, alone);
+        let runs = alone.progress.runs as usize;
+        assert!((runs..2 * runs).contains(&parts), "{parts} parts for {runs} runs");
+    }
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! The likelihood of a run's outcome.
 
-use crate::{finish, scenario, sent, start};
+use crate::{finish, finish_with_helper, scenario, start};
 use playground_service::Task;
 use playground_service::likelihood::{Likelihood, Request, Verdict, percent};
 
@@ -17,17 +17,12 @@ fn lost_write() -> Likelihood {
 }
 
 #[test]
-fn batches_played_elsewhere_and_in_another_order_give_the_same_report() {
+fn parts_played_elsewhere_and_in_another_order_give_the_same_report() {
     let alone = finish(&mut lost_write());
     assert_eq!(alone.verdict, Verdict::Jump);
     assert_eq!(alone.sentence, "The steepest clear rise is at step 39: from 0 % to 100 %.");
     let mut planner = lost_write();
-    let mut sampler: Likelihood = start(planner.sampler_request());
-    while !planner.is_done() {
-        let round: Vec<_> = std::iter::from_fn(|| planner.next_batch()).collect();
-        round.into_iter().rev().for_each(|batch| planner.add(sent(&sampler.sample(sent(&batch)))));
-    }
-    assert_eq!(planner.report(), alone);
+    assert_eq!(finish_with_helper(&mut planner), (alone, 500));
     assert_eq!(planner.jump_steps().iter().map(|view| view.step).collect::<Vec<_>>(), [39]);
 }
 

@@ -8,7 +8,7 @@ mod sweep;
 
 use playground_core::recipe::Recipe;
 use playground_core::registry::{self, catalogue};
-use playground_service::{Status, Task};
+use playground_service::{Parallel, Status, Task};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
@@ -35,4 +35,17 @@ fn finish<T: Task<Report: PartialEq + std::fmt::Debug>>(task: &mut T) -> T::Repo
     assert_eq!(sent(&task.report()), report);
     sent(&task.progress());
     report
+}
+
+/// Finishes a task whose parts a helper plays, last first. Returns the report and the number of parts.
+fn finish_with_helper<T: Parallel>(task: &mut T) -> (T::Report, usize) {
+    let (mut helper, mut count) = (start::<T>(task.helper_request()), 0);
+    loop {
+        let parts = task.next_parts();
+        if parts.is_empty() && task.advance() == Status::Finished {
+            return (task.report(), count);
+        }
+        count += parts.len();
+        parts.into_iter().rev().for_each(|part| task.add(sent(&helper.play(sent(&part)))));
+    }
 }

@@ -2,9 +2,9 @@
 
 use super::{LessonSource, RunAction};
 use crate::navigation::lesson::{fetch_text, resolve};
-use crate::worker::client::{WorkerClient, WorkerEvent};
 use crate::worker::jobs::CheckLesson;
 use crate::worker::messages::Request;
+use crate::worker::pool::{WorkerEvent, WorkerPool};
 use playground_course::lesson::{Checked, Diagnostic, Lesson, Severity};
 use std::rc::Rc;
 use yew::Callback;
@@ -66,7 +66,7 @@ pub(super) struct Loader {
     /// The address that is being fetched.
     address: Option<String>,
     /// The lesson that is being checked, and its worker.
-    check: Option<(LessonSource, WorkerClient)>,
+    check: Option<(LessonSource, WorkerPool)>,
     on_event: Callback<LoadEvent>,
 }
 
@@ -89,7 +89,7 @@ impl Loader {
 
     /// Starts checking a lesson.
     pub(super) fn check(&mut self, source: LessonSource) {
-        let worker = WorkerClient::start(self.on_event.reform(|event| LoadEvent::Worker(Box::new(event))));
+        let worker = WorkerPool::start(self.on_event.reform(|event| LoadEvent::Worker(Box::new(event))));
         worker.send(&Request::start::<CheckLesson>(&source.markdown.to_string()));
         self.check = Some((source, worker));
     }

@@ -1,4 +1,4 @@
-//! The hook with which a component runs a job in a worker of its own.
+//! The hook with which a component runs a job in workers of its own.
 
 mod runner;
 
@@ -6,6 +6,7 @@ pub use runner::Phase;
 
 use crate::ui::focus;
 use crate::worker::messages::{Job, Request};
+use crate::worker::pool::WorkerPool;
 use runner::{Decoded, Runner, State, typed, use_runner};
 use std::any::Any;
 use std::marker::PhantomData;
@@ -142,6 +143,12 @@ impl<J: Job> TaskHandle<J> {
     /// Stops the job, and forgets it.
     pub fn clear(&self) {
         self.runner.change(State::clear);
+    }
+
+    /// Loads the workers of a task that can be spread, so that it starts sooner.
+    pub fn load_workers(&self) {
+        let worker = &mut self.runner.state.borrow_mut().worker;
+        worker.get_or_insert_with(|| WorkerPool::start(self.runner.listener())).start_helpers();
     }
 
     /// Ends the worker unless it is busy. Only that frees the memory of a large job.

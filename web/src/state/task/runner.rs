@@ -1,7 +1,7 @@
 //! Runs a job in a worker and records its state. The job's types are erased here, so that this is compiled once.
 
-use crate::worker::client::{WorkerClient, WorkerEvent};
 use crate::worker::messages::{Request, Update};
+use crate::worker::pool::{WorkerEvent, WorkerPool};
 use std::any::Any;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -83,12 +83,12 @@ impl Runner {
 
     pub(super) fn send(self: &Rc<Self>, message: &Request, phase: Phase) {
         self.change(|state| {
-            state.worker.get_or_insert_with(|| WorkerClient::start(self.listener())).send(message);
+            state.worker.get_or_insert_with(|| WorkerPool::start(self.listener())).send(message);
             state.phase = phase;
         });
     }
 
-    pub(super) fn take_idle_worker(&self) -> Option<WorkerClient> {
+    pub(super) fn take_idle_worker(&self) -> Option<WorkerPool> {
         let mut state = self.state.borrow_mut();
         if state.phase.is_busy() { None } else { state.worker.take() }
     }
@@ -125,7 +125,7 @@ pub(super) struct State {
     pub(super) worked_ms: f64,
     pub(super) on_end: Option<OnEnd>,
     /// An idle worker is kept, since another takes time to load.
-    pub(super) worker: Option<WorkerClient>,
+    pub(super) worker: Option<WorkerPool>,
 }
 
 impl State {

@@ -8,6 +8,7 @@ pub mod sweep;
 pub mod text;
 
 pub use history::CheckHistory;
+pub use likelihood::MeasureCurve;
 pub use playground_service::compare::protocols::CompareProtocols;
 pub use playground_service::explore::Explore;
 pub use playground_service::find::Find;
@@ -16,6 +17,7 @@ pub use playground_service::protection::CheckProtection;
 pub use playground_service::shorten::Shorten;
 pub use sweep::SweepVariants;
 
+use super::any_task::{self, AnyTask};
 use super::messages::Job;
 use super::server::Server;
 use super::viewport::{DiagramDrawing, Viewport};
@@ -31,16 +33,20 @@ use playground_service::Task;
 ///
 /// After `then` comes the method that gives a finished task more work. A call is `Name(Request) -> Report, Progress = function`.
 macro_rules! jobs {
-    (
-        tasks { $($task:ident $(then $extend:path)?;)* }
-        calls { $(#[$doc:meta] $call:ident($request:ty) -> $report:ty, $progress:ty = $answer:expr;)* }
-    ) => {
+    (@tasks $($task:ident)*) => {
         $(impl Job for $task {
             const NAME: &'static str = stringify!($task);
             type Request = <Self as Task>::Request;
             type Progress = <Self as Task>::Progress;
             type Report = <Self as Task>::Report;
         })*
+    };
+    (
+        tasks { $($task:ident;)* }
+        parallel tasks { $($parallel:ident $(then $extend:path)?;)* }
+        calls { $(#[$doc:meta] $call:ident($request:ty) -> $report:ty, $progress:ty = $answer:expr;)* }
+    ) => {
+        jobs!(@tasks $($task)* $($parallel)*);
         $(#[$doc] pub struct $call;
         impl Job for $call {
             const NAME: &'static str = stringify!($call);
@@ -49,11 +55,14 @@ macro_rules! jobs {
             type Report = $report;
         })*
 
-        /// Has the server start the job with this name.
-        pub(super) fn start(server: &mut Server, name: &str, request: &[u8]) -> Result<(), String> {
+        /// Starts the task with this name, or has the server answer the call.
+        pub(super) fn start(server: &mut Server, name: &str, request: &[u8]) -> Result<Option<Box<dyn AnyTask>>, String> {
             match name {
-                $(stringify!($task) => server.start_task::<$task>(request, None $(.or(Some($extend as fn(&mut $task))))?),)*
-                $(stringify!($call) => server.call::<$call>(request, $answer),)*
+                $(stringify!($task) => any_task::serial::<$task>(request).map(Some),)*
+                $(stringify!($parallel) => {
+                    any_task::parallel::<$parallel>(request, None $(.or(Some($extend as fn(&mut $parallel))))?).map(Some)
+                })*
+                $(stringify!($call) => server.call::<$call>(request, $answer).map(|()| None),)*
                 _ => Err(format!("the worker has no job “{name}”")),
             }
         }
@@ -66,10 +75,13 @@ jobs! {
         CheckProtection;
         CompareProtocols;
         Explore;
-        Find then Find::find_another;
         Grading;
         Shorten;
         SweepVariants;
+    }
+    parallel tasks {
+        Find then Find::find_another;
+        MeasureCurve;
     }
     calls {
         /// Checks a lesson as [`CheckLesson`] does. If it passes, the report also has its Markdown without the sample solutions.
@@ -98,9 +110,6 @@ jobs! {
         Measure(String) -> measure::RunMeasures, () = |link, _| measure::run(&link);
         /// Plays a run text or an address. The progress is a step, and the address of the run up to there.
         PlayText(String) -> text::Played, (u64, String) = |text, call| text::play(&text, call.on_progress);
-        /// Does one worker's share of a likelihood curve.
-        SampleCurve(likelihood::Request) -> likelihood::Reply, () =
-            |request, call| call.cache.likelihood.handle(request, call.slice_ms);
         /// Writes the run with an address in the run language.
         WriteRun(String) -> String, () = |address, _| text::write(&address);
     }
@@ -111,7 +120,6 @@ jobs! {
 pub(super) struct Cache {
     /// The run that was drawn last.
     diagram: Option<diagram::Diagram>,
-    likelihood: likelihood::Share,
 }
 
 /// Returns a link's protocol and recipe.

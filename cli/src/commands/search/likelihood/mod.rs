@@ -10,8 +10,8 @@ use crate::work::{self, Monitor, Partial, Threads, TimeLimit};
 use playground_core::registry::{catalogue, find};
 use playground_core::search::{Batch, LaterActions, SAMPLES_MAX};
 use playground_core::time::Time;
-use playground_service::Task;
 use playground_service::likelihood::{self, Request, SAMPLES_DEFAULT};
+use playground_service::{Parallel, Task};
 use std::sync::{Mutex, mpsc};
 use std::time::Duration;
 
@@ -80,12 +80,11 @@ impl Likelihood {
         monitor.phase("continuations [{bar:30}] {human_pos}/{human_len}, {eta} left");
         std::thread::scope(|scope| {
             for tally_sender in std::iter::repeat_n(tally_sender, threads) {
-                let request = task.sampler_request();
+                let request = task.helper_request();
                 scope.spawn(move || {
                     let sampler = likelihood::Likelihood::start(catalogue(), request);
                     let mut sampler = sampler.expect("the command has opened the same run");
-                    while next_batch().is_some_and(|batch| tally_sender.send(sampler.sample(batch)).is_ok()) {
-                    }
+                    while next_batch().is_some_and(|batch| tally_sender.send(sampler.play(batch)).is_ok()) {}
                 });
             }
             // Dropping it at the end of this closure ends the threads.

@@ -3,6 +3,7 @@
 use super::coverage::Feature;
 use crate::action::Command;
 use playground_engine::internal::Stream;
+use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -10,14 +11,14 @@ use std::sync::Arc;
 const GROUP_MAX: usize = 256;
 
 /// What a run has used of its budgets.
-#[derive(Debug, Clone, Copy, Default)]
+#[derive(Debug, Clone, Copy, Default, Serialize, Deserialize)]
 pub(super) struct Spent {
     pub(super) faults: u8,
     pub(super) operations: u8,
 }
 
 /// A step of an earlier run.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub(super) struct Checkpoint {
     /// The commands of that run after the start of the search, also those after `step`.
     pub(super) commands: Arc<[(u64, Command)]>,
@@ -26,6 +27,7 @@ pub(super) struct Checkpoint {
 }
 
 /// A step with a feature that the corpus lacked, or had only with more faults.
+#[derive(Serialize, Deserialize)]
 pub(super) struct Novelty {
     pub(super) feature: Feature,
     pub(super) step: u64,

@@ -8,12 +8,13 @@ use crate::fingerprint::Fingerprint;
 use crate::id::NodeId;
 use crate::timeline::Timeline;
 use crate::view::{MemberKind, Panel, Status, Weight};
+use serde::{Deserialize, Serialize};
 
 /// With more servers, only the one that acted is described.
 const SERVERS_MAX: usize = 9;
 
 /// What happened in a step, and in which kind of state.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(super) struct Feature {
     /// Hash of the rules that fired, and of the results of their guards.
     pub(super) rules: u64,

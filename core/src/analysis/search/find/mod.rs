@@ -5,6 +5,7 @@ mod corpus;
 mod coverage;
 mod exhaustive;
 mod options;
+mod parallel;
 mod query;
 mod random_run;
 mod sampling;
@@ -13,6 +14,7 @@ mod swarm;
 mod verdict;
 
 pub use options::{FindOptions, Widening};
+pub use parallel::{PlannedRun, PlayedRun};
 pub use query::{FaultKind, FindQuery};
 pub use verdict::{FindVerdict, Found, NoProof};
 

@@ -13,6 +13,7 @@ use crate::session::{Forecast, Session};
 use crate::timeline::Timeline;
 use crate::view::{Lens, MarkKind, MemberKind, Status};
 use playground_engine::internal::Stream;
+use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -34,6 +35,7 @@ pub(super) struct Start {
 }
 
 /// What distinguishes one random run.
+#[derive(Clone, Serialize, Deserialize)]
 pub(super) struct Plan {
     /// The seed. Run 0 is the run as it would go on by itself.
     pub(super) number: u64,
@@ -48,6 +50,7 @@ pub(super) struct Plan {
 }
 
 /// The result of a random run.
+#[derive(Serialize, Deserialize)]
 pub(super) enum Played {
     /// The condition holds at this run's last step.
     Reached(Recipe),
@@ -62,7 +65,8 @@ enum Action {
     Repair,
 }
 
-/// Plays a run on a timeline that holds the start of the search. `evaluator` has observed that start.
+/// Plays a run on a timeline that holds the start of the search. `evaluator` has observed that start. `corpus` only keeps known
+/// features out of the result.
 pub(super) fn play(
     timeline: &mut Timeline,
     start: &Start,

@@ -12,7 +12,7 @@ use crate::script::{Evaluator, Predicate};
 use crate::session::Session;
 use crate::timeline::Timeline;
 use playground_engine::internal::Stream;
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
@@ -35,7 +35,9 @@ pub(super) struct Sampling {
     wider_kinds: Arc<[FaultKind]>,
     /// The runs of the current round that have not been played.
     planned: VecDeque<Plan>,
-    /// Those that have, and have not reached the condition.
+    /// The results that other workers have sent for the first of those, by the run's number.
+    received: BTreeMap<u64, Played>,
+    /// The runs of the round that have been played, and have not reached the condition.
     missed: Vec<Played>,
 }
 
@@ -65,6 +67,7 @@ impl Sampling {
             kinds: kinds.into(),
             wider_kinds,
             planned: VecDeque::new(),
+            received: BTreeMap::new(),
             missed: vec![],
         }
     }
@@ -117,10 +120,24 @@ impl Sampling {
 
     /// Plays the next run of the round. Returns the number of runs played, and the run if it has reached the condition.
     pub(super) fn play_one(&mut self) -> (u32, Option<Recipe>) {
-        let Some(plan) = self.planned.front() else { return (0, None) };
-        let evaluator = self.evaluator.clone();
-        let played = random_run::play(&mut self.timelines[0], &self.start, evaluator, &self.corpus, plan);
+        let Some(plan) = self.planned.front().cloned() else { return (0, None) };
+        let played = self.received.remove(&plan.number).unwrap_or_else(|| self.play(&plan));
         self.take([played])
+    }
+
+    /// Plays a run, which another worker may have planned.
+    pub(super) fn play(&mut self, plan: &Plan) -> Played {
+        random_run::play(&mut self.timelines[0], &self.start, self.evaluator.clone(), &self.corpus, plan)
+    }
+
+    /// Returns the round's next runs for other workers to play; none while their earlier results have not been taken.
+    pub(super) fn unplayed(&self) -> impl Iterator<Item = &Plan> {
+        self.planned.iter().take_while(|plan| !self.received.contains_key(&plan.number))
+    }
+
+    /// Keeps a run's result for [`Sampling::play_one`].
+    pub(super) fn receive(&mut self, number: u64, played: Played) {
+        self.received.insert(number, played);
     }
 
     /// Like [`Sampling::play_one`], for the runs up to the first that reaches the condition, on several threads.

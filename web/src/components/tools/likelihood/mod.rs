@@ -5,20 +5,17 @@ mod examples;
 mod form;
 mod jump;
 mod plot;
-mod pool;
 mod result;
 mod state;
 mod text;
 
 use crate::components::panel::WorkerFailure;
-use crate::state::{Phase, RunAction, RunState, use_dispatcher, use_run};
-use crate::ui::focus;
+use crate::state::{Phase, RunAction, RunState, use_dispatcher, use_run, use_task};
 use crate::ui::geometry::Point;
 use crate::ui::text::grouped;
 use examples::Examples;
 use form::OptionsForm;
 use playground_core::search::SearchError;
-use pool::Pool;
 use result::CurveResult;
 use state::{Action, LikelihoodContext, Measurement, State};
 use std::rc::Rc;
@@ -50,7 +47,7 @@ pub fn LikelihoodTab() -> Html {
         let (actions, protocol) = (context.actions.clone(), run.entry.meta.slug);
         Callback::from(move |options| actions.dispatch(Action::SetOptions(protocol, options)))
     };
-    let measurement = context.state.measurement.as_ref();
+    let measurement = context.measurement.as_ref();
     let has_curve = measurement.is_some_and(|own| own.curve.is_some());
     let is_running = measurement.is_some_and(|own| own.phase.is_busy());
     let root = use_node_ref();
@@ -83,13 +80,9 @@ pub fn LikelihoodTab() -> Html {
 /// Holds the state while the panel is closed.
 #[component]
 pub fn LikelihoodProvider(props: &ChildrenProps) -> Html {
-    let state = use_reducer(State::default);
-    let actions = state.dispatcher();
-    let pool = use_memo(actions.clone(), |actions| {
-        let actions = actions.clone();
-        Pool::new(Callback::from(move |event| actions.dispatch(Action::Pool(event))))
-    });
-    let context = LikelihoodContext { state: Rc::new((*state).clone()), actions, pool: (*pool).clone() };
+    let (state, task) = (use_reducer(State::default), use_task());
+    let (actions, measurement) = (state.dispatcher(), Measurement::of(&state, &task));
+    let context = LikelihoodContext { state: Rc::new((*state).clone()), actions, task, measurement };
     html! {
         <ContextProvider<LikelihoodContext> {context}>{ props.children.clone() }</ContextProvider<LikelihoodContext>>
     }
@@ -108,11 +101,9 @@ pub struct ScrubberCurveProps {
 #[component]
 pub fn ScrubberCurve(&ScrubberCurveProps { origin, step_width }: &ScrubberCurveProps) -> Html {
     let (context, run) = (use_context::<LikelihoodContext>(), use_run());
-    let state = context.as_ref().map(|context| &context.state).filter(|state| state.is_tab_open);
-    let measurement = state.and_then(|state| state.measurement.as_ref());
-    let curve =
-        measurement.filter(|own| own.subject.is_start_of(&run.recipe)).and_then(|own| own.curve.as_ref());
-    let Some(curve) = curve else { return Html::default() };
+    let measurement = context.filter(|own| own.state.is_tab_open).and_then(|own| own.measurement);
+    let curve = measurement.filter(|own| own.subject.is_start_of(&run.recipe)).and_then(|own| own.curve);
+    let Some(curve) = &curve else { return Html::default() };
     let scale = plot::Scale { origin, step_width, height: SCRUBBER_CURVE_HEIGHT };
     html! {
         <g class="scrubber-curve">
@@ -128,10 +119,11 @@ pub fn ScrubberCurve(&ScrubberCurveProps { origin, step_width }: &ScrubberCurveP
 fn use_workers(context: &LikelihoodContext, run: &Rc<RunState>) {
     let own = context.clone();
     use_effect_with((), move |()| {
-        own.pool.warm_up();
+        own.task.load_workers();
         own.actions.dispatch(Action::SetTabOpen(true));
         move || {
-            own.stop();
+            own.task.cancel();
+            own.task.end_idle_worker();
             own.actions.dispatch(Action::SetTabOpen(false));
         }
     });
@@ -158,14 +150,13 @@ fn reveal_chart(root: &Element) {
 
 /// Renders the button that starts a measurement, or its progress and the button that cancels it.
 fn controls(context: &LikelihoodContext, run: &RunState, on_start: &Callback<()>) -> Html {
-    let measurement = context.state.measurement.as_ref();
+    let measurement = context.measurement.as_ref();
     if let Some(running) = measurement.filter(|own| own.phase.is_busy()) {
-        let (done, total, context) = (running.samples_done(), running.samples, context.clone());
-        let onclick = move |_| {
-            focus::release_after_click();
-            context.stop();
-            context.pool.warm_up();
-        };
+        let (done, total) = (running.samples_done(), running.samples);
+        let onclick: Callback<MouseEvent> = context.task.callback(|task| {
+            task.cancel();
+            task.load_workers();
+        });
         return html! {
             <div class="likelihood-controls">
                 <button type="button" class="button cancel" {onclick}>{ "Cancel" }</button>

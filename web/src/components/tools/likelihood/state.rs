@@ -1,8 +1,8 @@
 //! The tab's reducer, and the context that starts and stops measurements.
 
-use super::pool::{Pool, PoolEvent};
 use crate::navigation::fragment;
-use crate::state::{Phase, RunAction, RunState};
+use crate::state::{Phase, RunAction, RunState, TaskHandle};
+use crate::worker::jobs::MeasureCurve;
 use crate::worker::jobs::likelihood::Explanation;
 use playground_core::recipe::Recipe;
 use playground_core::search::{Curve, Experiment, LaterActions, Outcome};
@@ -71,7 +71,7 @@ pub(super) struct Measurement {
     /// The number of continuations that were asked for.
     pub(super) samples: u32,
     pub(super) phase: Phase,
-    /// `None` until the planner has answered.
+    /// `None` until the worker has answered.
     pub(super) experiment: Option<Experiment>,
     /// `None` until the first results have arrived.
     pub(super) curve: Option<Rc<Curve>>,
@@ -80,6 +80,19 @@ pub(super) struct Measurement {
 }
 
 impl Measurement {
+    /// Returns what a task has measured so far, if it has been started.
+    pub(super) fn of(state: &State, task: &TaskHandle<MeasureCurve>) -> Option<Self> {
+        let (experiment, curve) = task.progress().map(Rc::unwrap_or_clone).unzip();
+        Some(Self {
+            subject: state.subject.clone()?,
+            samples: task.request()?.samples,
+            phase: task.phase(),
+            experiment,
+            curve: curve.filter(|curve| curve.samples() > 0).map(Rc::new),
+            explanation: task.result().and_then(Rc::unwrap_or_clone).map(Rc::new),
+        })
+    }
+
     /// Returns the number of continuations in the curve.
     pub(super) fn samples_done(&self) -> u32 {
         self.curve.as_ref().map_or(0, |curve| curve.samples())
@@ -95,7 +108,7 @@ pub(super) struct State {
     options: Options,
     /// While an example is being opened: the id of the run that it replaces.
     pub(super) replaced_run: Option<u32>,
-    pub(super) measurement: Option<Measurement>,
+    subject: Option<Rc<Subject>>,
 }
 
 impl State {
@@ -113,12 +126,8 @@ pub(super) enum Action {
     SetOptions(&'static str, Options),
     /// An example is replacing the run with this id, and is to be measured once it is open.
     AwaitExample(u32),
-    /// The pool has been asked for this many continuations of a run.
-    Started(Subject, u32),
-    /// The pool has been shut down.
-    Stopped,
-    /// The pool has reported.
-    Pool(PoolEvent),
+    /// The measurement of a run has started.
+    Started(Subject),
 }
 
 impl Reducible for State {
@@ -126,52 +135,23 @@ impl Reducible for State {
 
     fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
         let mut state = Rc::unwrap_or_clone(self);
-        let running = state.measurement.as_mut().filter(|measurement| measurement.phase.is_busy());
-        match (action, running) {
-            (Action::SetTabOpen(is_open), _) => state.is_tab_open = is_open,
-            (Action::SetOptions(protocol, options), _) => {
-                (state.protocol, state.options) = (protocol, options)
-            }
-            (Action::AwaitExample(run_id), _) => state.replaced_run = Some(run_id),
-            (Action::Started(subject, samples), _) => {
-                let (subject, phase) = (Rc::new(subject), Phase::Running);
-                state.measurement = Some(Measurement {
-                    subject,
-                    samples,
-                    phase,
-                    experiment: None,
-                    curve: None,
-                    explanation: None,
-                });
-                state.replaced_run = None;
-            }
-            (Action::Stopped, Some(running)) => running.phase = Phase::Cancelled,
-            (Action::Pool(event), Some(running)) => apply(running, event),
-            (Action::Stopped | Action::Pool(_), None) => {}
+        match action {
+            Action::SetTabOpen(is_open) => state.is_tab_open = is_open,
+            Action::SetOptions(protocol, options) => (state.protocol, state.options) = (protocol, options),
+            Action::AwaitExample(run_id) => state.replaced_run = Some(run_id),
+            Action::Started(subject) => (state.subject, state.replaced_run) = (Some(Rc::new(subject)), None),
         }
         Rc::new(state)
     }
 }
 
-fn apply(measurement: &mut Measurement, event: PoolEvent) {
-    match event {
-        PoolEvent::Planned(experiment) => measurement.experiment = Some(experiment),
-        PoolEvent::Refined(curve) => measurement.curve = Some(Rc::new(curve)),
-        PoolEvent::Done(explanation) => {
-            measurement.curve = Some(Rc::new(explanation.report.curve.clone()));
-            (measurement.phase, measurement.explanation) = (Phase::Finished, Some(explanation.into()));
-        }
-        PoolEvent::Refused(reason) => measurement.phase = Phase::Refused(reason),
-        PoolEvent::Failed(reason) => measurement.phase = Phase::Failed(reason),
-    }
-}
-
-/// The state, its dispatcher and the workers.
+/// The state, its dispatcher, and the task with its results.
 #[derive(Clone, PartialEq)]
 pub(super) struct LikelihoodContext {
     pub(super) state: Rc<State>,
     pub(super) actions: UseReducerDispatcher<State>,
-    pub(super) pool: Pool,
+    pub(super) task: TaskHandle<MeasureCurve>,
+    pub(super) measurement: Option<Measurement>,
 }
 
 impl LikelihoodContext {
@@ -180,8 +160,8 @@ impl LikelihoodContext {
         let (options, recipe) = (self.state.options(run), run.session.borrow().recipe());
         let (outcome, Options { later, samples, .. }) = (options.outcome(), options);
         let subject = Subject { title: run.title(), recipe: recipe.clone(), marks: run.marks.clone() };
-        self.actions.dispatch(Action::Started(subject, samples));
-        self.pool.start(Request {
+        self.actions.dispatch(Action::Started(subject));
+        self.task.start(Request {
             run: recipe,
             outcome,
             aliases: Default::default(),
@@ -189,12 +169,6 @@ impl LikelihoodContext {
             horizon: None,
             samples,
         });
-    }
-
-    /// Ends the workers. The curve stays as far as it has come.
-    pub(super) fn stop(&self) {
-        self.pool.shut_down();
-        self.actions.dispatch(Action::Stopped);
     }
 }
 

@@ -1,0 +1,116 @@
+//! What `quorum find` prints, and what `quorum merge` reads of it.
+
+use crate::commands::search::print_run;
+use crate::commands::sweep::Shard;
+use crate::error::Result;
+use crate::output::report::{FAINT, GOOD, Report, STRONG, WARNING};
+use crate::output::text::grouped;
+use crate::output::{Console, FormatOptions};
+use crate::work::Partial;
+use playground_core::search::NoProof;
+use playground_service::find::{self, FoundRun, Verdict};
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+
+/// The result of a search, or of one shard.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct Outcome {
+    pub search: Identity,
+    pub report: find::Report,
+    pub partial: Option<Partial>,
+}
+
+/// What all shards of one search have in common.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct Identity {
+    pub(super) version: String,
+    /// The system and the step at which the search begins.
+    pub(super) start: String,
+    pub(super) condition: String,
+    /// A hash of the whole request.
+    pub(super) request: String,
+}
+
+/// The JSON field `find_shard`: all that `merge` needs.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct ShardRecord {
+    pub part: Shard,
+    pub outcome: Outcome,
+}
+
+impl Identity {
+    /// Returns what must be equal, each with its name.
+    pub(crate) fn fields(&self) -> Vec<(&'static str, String)> {
+        vec![
+            ("version of quorum", self.version.clone()),
+            ("start", self.start.clone()),
+            ("condition", self.condition.clone()),
+            ("hash of the run and the bounds", self.request.clone()),
+        ]
+    }
+}
+
+impl Outcome {
+    pub(crate) fn print(
+        self,
+        shard: Option<Shard>,
+        console: &mut Console<'_>,
+        format: &FormatOptions,
+    ) -> Result<()> {
+        let Identity { start, condition, .. } = &self.search;
+        if format.wants_summary(console) {
+            let heading = format!("{start}: “{condition}”");
+            return console.report(|report| summarize(report, &heading, &self.report, self.partial));
+        }
+        let mut result = to_json(condition, &self.report, self.partial);
+        if let Some(part) = shard {
+            result["find_shard"] = json!(ShardRecord { part, outcome: self });
+        }
+        console.print_json(result)
+    }
+}
+
+fn summarize(report: &mut Report, heading: &str, result: &find::Report, partial: Option<Partial>) {
+    let find::Report { verdict, headline, sentence, advice, no_proof, found, progress } = result;
+    report.paragraph(STRONG, heading);
+    report.facts([("random runs", grouped(progress.runs.into())), ("states", grouped(progress.states))]);
+    for run in found {
+        report.blank();
+        report.paragraph(GOOD, &run.sentence);
+        print_run(report, &run.text, &run.recipe);
+    }
+    if *verdict == Verdict::Impossible {
+        report.blank();
+        report.paragraph(GOOD, &format!("{headline}."));
+        report.paragraph(FAINT, sentence);
+    } else if no_proof.is_some() {
+        report.blank();
+        report.paragraph(WARNING, &format!("{headline}. {sentence}"));
+        advice.iter().for_each(|advice| report.paragraph(FAINT, advice));
+    }
+    if let Some(partial) = partial {
+        report.paragraph(WARNING, partial.notice());
+    }
+}
+
+fn to_json(condition: &str, result: &find::Report, partial: Option<Partial>) -> Value {
+    let run = |run: &FoundRun| {
+        json!({
+            "link": run.recipe.to_link(), "step": run.recipe.length, "text": run.text,
+            "faults": run.faults, "operations": run.operations, "early_timers": run.early_timers,
+            "smaller_cluster": run.smaller_cluster,
+        })
+    };
+    json!({
+        "condition": condition,
+        "verdict": result.verdict,
+        "link": result.found.first().map(|run| run.recipe.to_link()),
+        "found": result.found.iter().map(run).collect::<Value>(),
+        "bounds": result.proof_bounds(),
+        "reason": result.no_proof.map(NoProof::reason),
+        "advice": result.advice,
+        "runs": result.progress.runs,
+        "states": result.progress.states,
+        "partial": partial,
+    })
+}

@@ -1,0 +1,44 @@
+//! Lets workers that share no memory play the random runs of one search.
+
+use super::random_run::{Plan, Played};
+use super::{FindPhase, Finder};
+use serde::{Deserialize, Serialize};
+
+/// A random run that any [`Finder`] with the same start, condition and options can play.
+#[derive(Serialize, Deserialize)]
+pub struct PlannedRun {
+    cluster: usize,
+    plan: Plan,
+}
+
+/// The result of a [`PlannedRun`].
+#[derive(Serialize, Deserialize)]
+pub struct PlayedRun {
+    cluster: usize,
+    number: u64,
+    played: Played,
+}
+
+impl Finder {
+    /// Returns the random runs that [`Finder::advance`] would play next; none if it has other work first. Once their results
+    /// are [added](Finder::add), it uses those instead, and gives the same answer.
+    pub fn next_runs(&mut self) -> Vec<PlannedRun> {
+        if self.progress().phase != FindPhase::Sampling || self.runs >= self.runs_max() {
+            return vec![];
+        }
+        let cluster = self.busy_cluster();
+        // The runs after one that reaches the condition are wasted. This keeps them fewer than those before it.
+        let plans = self.clusters[cluster].sampling.unplayed().take(self.runs as usize + 1);
+        plans.map(|plan| PlannedRun { cluster, plan: plan.clone() }).collect()
+    }
+
+    /// Plays a run that this finder or another has planned.
+    pub fn play(&mut self, PlannedRun { cluster, plan }: PlannedRun) -> PlayedRun {
+        PlayedRun { cluster, number: plan.number, played: self.clusters[cluster].sampling.play(&plan) }
+    }
+
+    /// Adds the result of a run that this finder has planned. The order does not matter.
+    pub fn add(&mut self, PlayedRun { cluster, number, played }: PlayedRun) {
+        self.clusters[cluster].sampling.receive(number, played);
+    }
+}
