@@ -218,6 +218,14 @@ fn three_sides_are_cut_from_each_other() {
 }
 
 #[test]
+fn a_goal_counts_however_long_ago_it_was_reached() {
+    let text = "protocol raft\ncrash n1\nrestart n1\nuntil step 30000\nopen here";
+    let mut session = Script::parse(text).unwrap().play().unwrap().session;
+    assert_eq!(first_at_which(&mut *session, "n1 is crashed", 2), Ok(None));
+    assert_eq!(first_at_which(&mut *session, "n1 is crashed", 0), Ok(Some(1)));
+}
+
+#[test]
 fn a_goal_is_read_as_a_line_is() {
     let first = |goal: &str| {
         let mut session = Script::parse("protocol raft\nrun 1 s\nopen here").unwrap().play().unwrap().session;

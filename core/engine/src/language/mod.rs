@@ -124,8 +124,8 @@ pub fn play_what_fits(session: &mut dyn Session, text: &str) -> Result<u64, Scri
     Ok(left_out)
 }
 
-/// Returns the first step from `since` to the current step at which an `until` condition holds, or `None`. Only the last
-/// [`WAIT_STEPS_MAX`] steps are searched. The session is left at the step found, or else where it was.
+/// Returns the first step from `since` to the current step at which an `until` condition holds, or `None`. The session is
+/// left at the step found, or else where it was.
 ///
 /// # Errors
 /// The condition is invalid, or it names an anomaly that the protocol does not have.
@@ -136,7 +136,7 @@ pub fn first_at_which(
 ) -> Result<Option<u64>, ScriptError> {
     let predicate = Predicate::parse(session, condition)?;
     let end = session.present();
-    let since = session.seek(since.clamp(end.saturating_sub(WAIT_STEPS_MAX), end));
+    let since = session.seek(since.min(end));
     Ok(predicate.first_step(session, since, end))
 }
 

@@ -49,6 +49,9 @@ fn conditions_are_joined_by_or_not_and_parentheses() {
     check(&[
         ("n3 is crashed or n1 is leader", &[1, 3, 7]),
         ("n1 is candidate or leader", &[5, 6, 7]),
+        ("n1 or n3 is crashed", &[1, 3, 8]),
+        ("term of n2 or n3 is 1", &[6, 7, 8, 9]),
+        ("term of n1 is greater than term of n2 or n3 is crashed", &[1, 3, 5]),
         ("n1 is leader or n3 is crashed and n2 is candidate", &[7]),
         ("(n1 is leader or n3 is crashed) and term of n2 is 0", &[1, 3]),
         ("not (n1 is follower or n1 is crashed)", &[5, 6, 7]),
@@ -188,6 +191,7 @@ fn a_label_or_value_that_cannot_exist_is_refused_at_once() {
         error("raft", "colour of n1 is red"),
         error("raft", "term of n1 is three"),
         error("raft", "term of n1 is more than three"),
+        error("raft", "term of n1 is at least 1 s"),
         error("raft", "votedFor of n1 is not none"),
         error("raft", "value of n1 is 3"),
         error("raft", "value of q at n1 is 3"),

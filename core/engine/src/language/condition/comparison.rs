@@ -166,11 +166,15 @@ impl Comparison {
         let (place, label) = (words.place(), &value.label);
         let whole = words.look_ahead(|words| words.take_until(&[]));
         let is_exact = |text: &str| fit_of(grammar, label, text) == Fit::Exactly;
+        let is_time = |text: &str| matches!(Quantity::parse(text), Some(Quantity::Time(_)));
         let alternatives: Vec<&str> = whole.split(" or ").collect();
         let texts = match relation {
             _ if whole.is_empty() => return Err(words.wanted("a value")),
             _ if relation.is_order() && Literal::new(whole.clone()).quantity.is_none() => {
                 return Err(words.wanted(&format!("a number, a time or “{} of NODE”", label.text)));
+            }
+            _ if relation.is_order() && is_time(&whole) && !label.can_be_time() => {
+                return Err(place.error(format!("“{}” is no time: it is {}", label.text, label.forms())));
             }
             _ if relation.is_order() || is_exact(&whole) => vec![whole.as_str()],
             _ if !grammar.has_only_and() && alternatives.iter().all(|text| is_exact(text)) => alternatives,

@@ -90,7 +90,7 @@ pub(super) fn number(words: &mut Words<'_>) -> Option<usize> {
 }
 
 impl Subject {
-    /// Parses `n2`, `a follower`, `one of n1, n2` or `at least 3 servers`.
+    /// Parses `n2`, `a follower`, `one of n1, n2`, `n1 or n2` or `at least 3 servers`.
     pub(super) fn read(cast: &Cast, words: &mut Words<'_>) -> Parsed<Self> {
         let is_one = words.takes_any(&["one of", "any of"]) || words.is_at(0, &["somebody", "anybody"]);
         if let Some(count) = Count::read(cast, words) {
@@ -102,7 +102,15 @@ impl Subject {
             };
             return Ok(Self { selector, count });
         }
-        let (selector, count) = cast.selector(words)?.quantified();
+        let (mut selector, mut count) = cast.selector(words)?.quantified();
+        let is_named = |item: &SelectorItem| matches!(item, SelectorItem::Node(_));
+        while words.is_next("or") && selector.items.iter().all(is_named) && selector.but.is_empty() {
+            let Some(node) = cast.node(words.peek_at(1)) else { break };
+            words.take();
+            words.take();
+            selector.items.push(SelectorItem::Node(node));
+            count = Some(1);
+        }
         Ok(Self { selector, count: count.or(is_one.then_some(1)).map_or(Count::All, Count::AtLeast) })
     }
 

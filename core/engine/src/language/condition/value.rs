@@ -248,6 +248,11 @@ impl Label {
         Err(place.error(format!("“{}” is no number: it is {}", self.text, self.forms())))
     }
 
+    /// Returns whether the value may be a time and nothing else.
+    pub(super) fn can_be_time(&self) -> bool {
+        self.specs.is_empty() || self.specs.iter().any(|spec| fit(spec.forms, "1 s", &[]) != Fit::No)
+    }
+
     /// Describes the forms of the value.
     pub(super) fn forms(&self) -> String {
         listed(&self.specs.iter().map(|spec| spec.forms).collect::<Vec<_>>())

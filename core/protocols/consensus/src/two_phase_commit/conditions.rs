@@ -128,6 +128,16 @@ pub(super) const SITUATIONS: &[Situation<TwoPhaseCommit>] = &[
     ),
     Situation::<TwoPhaseCommit>::state(
         &[
+            "a participant crashes",
+            "a participant is down",
+            "a participant fails",
+            "a resource manager crashes",
+        ],
+        "A participant is crashed.",
+        |own, _, nodes| own.managers().any(|id| is_crashed(nodes, id)),
+    ),
+    Situation::<TwoPhaseCommit>::state(
+        &[
             "a participant crashes while in doubt",
             "a participant crashes in doubt",
             "a participant fails while in doubt",
