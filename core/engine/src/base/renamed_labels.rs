@@ -1,14 +1,17 @@
 //! Released labels that the page now shows under a better name. Run texts may use either.
 
 use super::suggest::folded;
+use std::sync::LazyLock;
 
-const TABLE: &str = include_str!("renamed_labels.txt");
+/// Each released name, with the current one. Parsing a condition looks up many labels.
+static RENAMED: LazyLock<Vec<(&str, &str)>> = LazyLock::new(|| {
+    let lines = include_str!("renamed_labels.txt").lines().filter(|line| !line.starts_with('#'));
+    lines.filter_map(|line| line.split_once(" => ")).collect()
+});
 
 /// Returns the released names of the label `current`.
 pub(crate) fn released_names(current: &str) -> impl Iterator<Item = &'static str> {
-    let renamed =
-        TABLE.lines().filter(|line| !line.starts_with('#')).filter_map(|line| line.split_once(" => "));
-    renamed.filter(move |(_, label)| *label == current).map(|(released, _)| released)
+    RENAMED.iter().filter(move |(_, label)| *label == current).map(|(released, _)| *released)
 }
 
 /// Returns whether `typed` is a released name of the label `current`. Case, spaces and punctuation are ignored.
