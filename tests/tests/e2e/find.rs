@@ -1,6 +1,7 @@
 //! Finding and shortening a run, and challenges.
 
-use crate::steps::{axe, click_text, ready};
+use crate::drafts::open_text;
+use crate::steps::{axe, click_text, ready, until_gone};
 use anyhow::Result;
 use playground_tests::{Page, Visit};
 use serde_json::json;
@@ -78,5 +79,36 @@ fn an_anomaly_offers_to_shorten_its_run_and_a_good_run_is_refused() {
         page.wait_until("return !document.querySelector('.find-verdict')")?;
         page.click(".condition-line .button")?;
         says(page, ".find-refused", "Nothing goes wrong in this run so far")
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn the_names_of_a_run_text_work_in_searches_until_another_run_opens() {
+    let text = "protocol raft\nwith n 3\nuntil there is a leader\ncall the leader old\ncrash old\nopen here";
+    Visit::wide().still().run("find-names", "#raft@0", |page| {
+        open_text(page)?;
+        fill(page, "run-text", text)?;
+        click_text(page, "dialog button", "Play this text")?;
+        until_gone(page, "dialog")?;
+        page.key("x")?;
+        page.click("#search-tab-find")?;
+        page.click("#condition")?;
+        page.type_text("old is lead")?;
+        page.key("ArrowDown")?;
+        says(page, "[role=option][aria-selected=true]", "old is leader")?;
+        page.key("Enter")?;
+        page.key("Enter")?;
+        says(page, ".is-found", "Found a run")?;
+        page.click(".find-open")?;
+        says(page, ".notice", "Restore previous run")?;
+
+        page.click("#search-tab-shorten")?;
+        says(page, ".condition", "The shorter run must still reach")?;
+        fill(page, "condition", "old is leader")?;
+        page.click(".condition-line .button")?;
+        says(page, ".is-found", "old is leader")?;
+        open_empty_raft_run(page)?;
+        says(page, "#condition-problem", "not “old is leader”")
     });
 }

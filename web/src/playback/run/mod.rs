@@ -13,6 +13,7 @@ use playground_core::action::Command;
 use playground_core::recipe::{LENGTH_MAX, LINK_CHARS_MAX, Recipe};
 use playground_core::registry::{Entry, OpenError};
 use playground_core::scenario::Scenario;
+use playground_core::script::Aliases;
 use playground_core::session::Session;
 use playground_core::timeline::{Graft, Refusal};
 use playground_core::trace::Mark;
@@ -57,6 +58,8 @@ pub struct Run {
     pub has_lost_branches: bool,
     /// The recipe of the current branch, as of the last command or pause.
     pub recipe: Rc<Recipe>,
+    /// The names that its run text or task has given to nodes. Links do not carry them.
+    pub aliases: Rc<Aliases>,
     /// The session. While the run plays, it can be some steps ahead of `frame`.
     pub session: SharedSession,
     /// The frame on the screen.
@@ -158,6 +161,7 @@ impl Run {
             scenario_steps,
             story: None,
             switched_from: None,
+            aliases: Rc::default(),
             has_tour: false,
             has_lost_branches: false,
             recipe: Rc::new(session.recipe()),

@@ -20,14 +20,20 @@ pub(super) struct Plan {
     pub result: Recipe,
 }
 
-/// Plans `text` from a step of the run of `recipe`. An error is a message for the host.
-pub(super) fn plan(entry: &Entry, recipe: &Recipe, step: u64, text: &str) -> Result<Plan, String> {
+/// Plans `text` from a step of the run of `recipe`. The text may use `aliases`. An error is a message for the host.
+pub(super) fn plan(
+    entry: &Entry,
+    recipe: &Recipe,
+    step: u64,
+    aliases: &Aliases,
+    text: &str,
+) -> Result<Plan, String> {
     if recipe.length > RUN_STEPS_MAX {
         return Err("command: the run must have at most 100,000 steps".into());
     }
     let mut copy = entry.open(recipe).map_err(|error| error.to_string())?;
     copy.seek(step);
-    Aliases::default().play(&mut *copy, text, step + WAIT_STEPS_MAX).map_err(|error| error.to_string())?;
+    aliases.clone().play(&mut *copy, text, step + WAIT_STEPS_MAX).map_err(|error| error.to_string())?;
     let result = copy.recipe_here();
     if !fits_link(&result) {
         return Err(format!("Not possible: {LINK_FULL}."));
@@ -49,7 +55,7 @@ mod tests {
     fn plan_in_raft(text: &str) -> Result<Plan, String> {
         let recipe =
             Recipe { length: 50, commands: vec![(12, Command::Crash(NodeId(0)))], ..Recipe::new("raft") };
-        plan(find("raft").unwrap(), &recipe, 10, text)
+        plan(find("raft").unwrap(), &recipe, 10, &Aliases::default(), text)
     }
 
     #[test]

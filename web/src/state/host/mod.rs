@@ -36,7 +36,7 @@ pub(super) fn use_host(
         move |text| {
             let queue = queue.clone();
             task.start_then(text, move |played| {
-                queue.borrow_mut().on_played(played.map(|own| own.address.clone()))
+                queue.borrow_mut().on_played(played.map(|own| (*own).clone()))
             });
         }
     });

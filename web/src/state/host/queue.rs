@@ -6,6 +6,7 @@ use crate::state::{
     Action, GuideAction, LessonLoading, LessonSource, Notice, NoticeAction, RunAction, RunState,
 };
 use crate::ui::text::capitalised;
+use crate::worker::jobs::text::Played;
 use playground_core::recipe::Recipe;
 use std::collections::VecDeque;
 use yew::Callback;
@@ -107,12 +108,12 @@ impl CommandQueue {
         }
     }
 
-    /// Takes the address of the run that the current command's text results in, or why there is none.
-    pub(super) fn on_played(&mut self, played: Result<String, String>) {
+    /// Takes the run that the current command's text results in, or why there is none.
+    pub(super) fn on_played(&mut self, played: Result<Played, String>) {
         let Some(job) = &mut self.current else { return };
         let End::Worker(run_id) = job.end else { return };
         let (action, end) = match played {
-            Ok(run) => (RunAction::OpenFragment(run).into(), End::Replaced(run_id)),
+            Ok(run) => (RunAction::OpenPlayed(run.address, run.aliases).into(), End::Replaced(run_id)),
             Err(reason) => {
                 let notice = Notice::error(format!("{}.", capitalised(&reason)));
                 embed::post(&PageMessage::Error { text: reason });
@@ -194,7 +195,7 @@ fn is_loading_lesson(run: &RunState) -> bool {
 
 fn play_lines(run: &RunState, text: &str) -> (Vec<Vec<RunAction>>, End) {
     let session = run.session.borrow();
-    match lines::plan(run.entry, &session.recipe(), session.present(), text) {
+    match lines::plan(run.entry, &session.recipe(), session.present(), &run.aliases, text) {
         Ok(Plan { actions, result }) => {
             (actions.into_iter().map(|action| vec![action]).collect(), End::Reaches(Box::new(result)))
         }

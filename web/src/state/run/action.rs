@@ -5,6 +5,7 @@ use crate::navigation::EarlierRun;
 use crate::playback::speed::Speed;
 use crate::playback::{Timer, Zoom};
 use playground_core::action::Command;
+use playground_core::script::Aliases;
 use std::rc::Rc;
 
 /// A lesson that has not been checked.
@@ -72,6 +73,8 @@ pub enum RunAction {
     OpenScenario(String),
     /// Opens a link or a scenario's address, as in a fragment.
     OpenFragment(String),
+    /// Opens the fragment of a played run text, with the names that the text has given to nodes.
+    OpenPlayed(String, Aliases),
     /// Opens the fragment of a search's answer, and offers the previous run back even if the user had not changed it.
     OpenAnswer(String),
     /// Shows an earlier run again.

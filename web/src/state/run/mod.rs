@@ -21,6 +21,7 @@ use crate::playback::{Painter, Seek, SharedSession, StepRange, TimeWindow};
 use playground_core::recipe::Recipe;
 use playground_core::registry::Entry;
 use playground_core::scenario::Scenario;
+use playground_core::script::Aliases;
 use playground_core::trace::Mark;
 use playground_core::view::figure::Figure;
 use playground_core::view::{Findings, Frame, SpaceTime};
@@ -41,6 +42,8 @@ pub struct RunState {
     pub scenario_steps: Option<StepRange>,
     /// The recipe of the current branch, as of the last command or pause.
     pub recipe: Rc<Recipe>,
+    /// The names that the run's text or task has given to nodes. Links do not carry them.
+    pub aliases: Rc<Aliases>,
     /// The session, for queries.
     pub session: SharedSession,
     /// The index of the current branch. Branch 0 is the run as it was opened.
@@ -122,6 +125,7 @@ impl RunState {
             scenario: run.scenario,
             scenario_steps: run.scenario_steps,
             recipe: run.recipe.clone(),
+            aliases: run.aliases.clone(),
             session: run.session.clone(),
             branch: run.session.borrow().branch(),
             frame: run.frame.clone(),

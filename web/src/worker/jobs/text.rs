@@ -2,9 +2,10 @@
 
 use super::session_of;
 use crate::navigation::fragment::{self, with_step};
+use crate::playback::aliases::without_swaps;
 use crate::protocols;
 use playground_core::recipe::LINK_CHARS_MAX;
-use playground_core::script::{self, Script};
+use playground_core::script::{self, Aliases, STEPS_MAX, Script};
 use playground_core::session::Session;
 use playground_service::address::Target;
 use serde::{Deserialize, Serialize};
@@ -30,6 +31,15 @@ pub struct Played {
     pub address: String,
     /// A sentence for the reader, if a line did less than it seems to say.
     pub note: Option<String>,
+    /// The names that the text has given with `call`.
+    pub aliases: Aliases,
+}
+
+impl Played {
+    /// Returns the result for a bare address, which has no note and no names.
+    pub fn of_address(address: &str) -> Self {
+        Self { address: address.into(), note: None, aliases: Aliases::default() }
+    }
 }
 
 /// Writes a run, given as `LINK@STEP`, as text.
@@ -49,7 +59,7 @@ pub(super) fn reach(Goal { link, condition, since }: &Goal) -> Result<Option<u64
 /// Plays a text or an address. For a long run it calls `on_progress` with the step and the run so far.
 pub(super) fn play(text: &str, on_progress: &mut dyn FnMut((u64, String))) -> Result<Played, String> {
     if let [word] = text.split_whitespace().collect::<Vec<_>>()[..] {
-        return fragment::parse(word).map(|_| Played { address: word.into(), note: None });
+        return fragment::parse(word).map(|_| Played::of_address(word));
     }
     let mut reported = 0;
     let mut watch = |session: &dyn Session| {
@@ -59,9 +69,8 @@ pub(super) fn play(text: &str, on_progress: &mut dyn FnMut((u64, String))) -> Re
             on_progress((step, with_step(&session.recipe().to_link(), step)));
         }
     };
-    let played =
-        Script::parse_among(protocols::all(), text).and_then(|script| script.play_with_notes(&mut watch));
-    let (opened, notes) = played.map_err(|error| error.to_string())?;
+    let script = Script::parse_among(protocols::all(), text).map_err(|error| error.to_string())?;
+    let (opened, notes) = script.play_with_notes(&mut watch).map_err(|error| error.to_string())?;
     let link = opened.session.recipe().to_link();
     if link.len() > LINK_CHARS_MAX {
         return Err(format!("the run is too long: its link has {} characters", link.len()));
@@ -70,7 +79,13 @@ pub(super) fn play(text: &str, on_progress: &mut dyn FnMut((u64, String))) -> Re
         1 => format!("Note on {first}."),
         count => format!("First of {count} notes, on {first}."),
     });
-    Ok(Played { address: with_step(&link, opened.opens_at), note })
+    // The names take a second play, so it is skipped for a text that cannot have any.
+    let aliases = if text.to_ascii_lowercase().contains("call") {
+        without_swaps(&script.play_with_aliases(STEPS_MAX).map_err(|error| error.to_string())?.1)
+    } else {
+        Aliases::default()
+    };
+    Ok(Played { address: with_step(&link, opened.opens_at), note, aliases })
 }
 
 #[cfg(test)]

@@ -8,7 +8,7 @@ use crate::ui::dom;
 use playground_core::recipe::Recipe;
 use yew::prelude::*;
 
-/// How certain a verdict is. Each kind has its own sign and frame.
+/// What a verdict says, which decides its sign and frame.
 #[derive(Clone, Copy)]
 pub(super) enum VerdictKind {
     /// There is a run to show.
@@ -17,6 +17,10 @@ pub(super) enum VerdictKind {
     Impossible,
     /// None was found, which proves nothing.
     Unknown,
+    /// It is proved, within bounds, that no play wins against a protecting rule.
+    Protected,
+    /// A play wins in spite of the rule.
+    Unprotected,
 }
 
 /// Renders a verdict in its frame.
@@ -25,6 +29,8 @@ pub(super) fn verdict_box(kind: VerdictKind, headline: &str, details: Html) -> H
         VerdictKind::Found => ("is-found", "✓"),
         VerdictKind::Impossible => ("is-impossible", "✗"),
         VerdictKind::Unknown => ("is-unknown", "?"),
+        VerdictKind::Protected => ("is-impossible", "✓"),
+        VerdictKind::Unprotected => ("is-unprotected", "✗"),
     };
     html! {
         <div class={classes!("find-verdict", class)}>

@@ -1,5 +1,7 @@
 //! The phrases that a condition can be made of, and the choice of those that complete a text.
 
+use crate::playback::aliases;
+use playground_core::script::Aliases;
 use playground_core::search::suggestions;
 use playground_core::session::Session;
 use playground_core::view::{Lens, MemberKind, NodeFrame, Panel};
@@ -31,8 +33,8 @@ pub(super) struct Vocabulary {
 }
 
 impl Vocabulary {
-    /// Collects the suggestions, goals, situations, roles, nodes and labels of values at a session's current step.
-    pub(super) fn of(session: &dyn Session) -> Self {
+    /// Collects the suggestions, goals, situations, roles, aliases, nodes and labels of values at a session's current step.
+    pub(super) fn of(session: &dyn Session, aliases: &Aliases) -> Self {
         let suggested = suggestions(session).into_iter();
         let suggested =
             suggested.map(|own| Completion { text: own.condition, meaning: own.meaning }).collect();
@@ -43,7 +45,7 @@ impl Vocabulary {
             session.meta().roles.iter().copied().filter(|role| *role != "client").collect();
         let frame = session.frame(&Lens::BARE);
         let nodes = || frame.nodes.iter().take(NODES_MAX);
-        let mut phrases: Vec<String> = vec![];
+        let mut phrases = alias_phrases(&roles, aliases);
         for node in nodes() {
             let own = if node.kind == MemberKind::Client { &["answered"][..] } else { &roles[..] };
             phrases.extend(own.iter().chain(&["crashed"]).map(|state| format!("{} is {state}", node.name)));
@@ -91,6 +93,13 @@ impl Vocabulary {
     }
 }
 
+/// Returns the conditions that give each name from `call` a role, or say that it has crashed.
+pub(crate) fn alias_phrases(roles: &[&str], aliases: &Aliases) -> Vec<String> {
+    let states = || roles.iter().filter(|role| **role != "client").chain(&["crashed"]);
+    let names = aliases::names(aliases).into_iter();
+    names.flat_map(|name| states().map(move |state| format!("{name} is {state}"))).collect()
+}
+
 /// Returns the labels of the values that a node shows outside tables.
 fn labels(session: &dyn Session, node: &NodeFrame) -> Vec<&'static str> {
     let Some(node) = session.node(node.id, &Lens { panels: true, ..Lens::BARE }) else { return vec![] };
@@ -115,7 +124,7 @@ mod tests {
     use playground_core::script::Predicate;
 
     fn completions(typed: &str) -> Vec<String> {
-        let vocabulary = Vocabulary::of(&*open(&Recipe::new("raft")).unwrap());
+        let vocabulary = Vocabulary::of(&*open(&Recipe::new("raft")).unwrap(), &Aliases::default());
         vocabulary.complete(typed).into_iter().map(|own| own.text).collect()
     }
 
@@ -142,7 +151,8 @@ mod tests {
     fn every_whole_phrase_of_every_system_is_a_valid_condition() {
         for entry in catalogue() {
             let session = entry.open(&Recipe::new(entry.meta.slug)).unwrap();
-            for phrase in Vocabulary::of(&*session).others.iter().filter(|own| !own.text.ends_with(' ')) {
+            let vocabulary = Vocabulary::of(&*session, &Aliases::default());
+            for phrase in vocabulary.others.iter().filter(|own| !own.text.ends_with(' ')) {
                 let error = Predicate::parse(&*session, &phrase.text).err();
                 assert_eq!(error, None, "{}: {}", entry.meta.slug, phrase.text);
             }

@@ -2,7 +2,7 @@
 
 use super::completion::{Completion, Vocabulary};
 use crate::ui::dom;
-use playground_core::script::Predicate;
+use playground_core::script::{Aliases, Predicate};
 use playground_core::session::Session;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -112,8 +112,12 @@ pub(super) fn ConditionField(props: &ConditionFieldProps) -> Html {
 ///
 /// # Errors
 /// A sentence that says where the text is wrong, and what was expected.
-pub(super) fn parse_condition(session: &dyn Session, text: &str) -> Result<Option<Predicate>, String> {
-    let parsed = (!text.trim().is_empty()).then(|| Predicate::parse(session, text)).transpose();
+pub(super) fn parse_condition(
+    session: &dyn Session,
+    text: &str,
+    aliases: &Aliases,
+) -> Result<Option<Predicate>, String> {
+    let parsed = (!text.trim().is_empty()).then(|| Predicate::parse_with(session, text, aliases)).transpose();
     parsed.map_err(|error| {
         let stop = if error.text.ends_with(['?', '.']) { "" } else { "." };
         format!("Column {}: {}{stop}", error.column, error.text)

@@ -11,6 +11,7 @@ use crate::state::{Dispatcher, Phase, RunAction, RunState, TaskHandle, use_dispa
 use crate::ui::focus;
 use crate::ui::text::counted;
 use crate::worker::jobs::Find;
+use playground_core::script::Aliases;
 use playground_core::session::Session;
 use playground_service::find::{Bounds, FoundRun, Report, Request, Verdict};
 use std::rc::Rc;
@@ -49,10 +50,10 @@ pub fn FindTab() -> Html {
     // Reading the session at every step would slow playback.
     let version =
         (run.id, origin.is_present.then_some((run.branch, (!run.playing).then_some(run.frame.step))));
-    let vocabulary = use_memo(version, |_| origin.read(Vocabulary::of));
+    let vocabulary = use_memo(version, |_| origin.read(|session| Vocabulary::of(session, &run.aliases)));
     let condition = form.condition.clone();
     let problem = use_memo((version, condition.clone()), |(_, condition)| {
-        origin.read(|session| problem_with(session, condition))
+        origin.read(|session| problem_with(session, condition, &run.aliases))
     });
 
     let on_bounds = {
@@ -72,7 +73,8 @@ pub fn FindTab() -> Html {
                 return focus::focus_id(FIELD_ID);
             }
             let start = origin.read(|session| session.recipe_here());
-            tab.start(Request::within(start, &form.condition, &form.bounds), &origin.run);
+            let request = Request::within(start, &form.condition, &form.bounds);
+            tab.start(Request { aliases: (*origin.run.aliases).clone(), ..request }, &origin.run);
             dispatcher.send(RunAction::Pause);
         }
     };
@@ -110,9 +112,9 @@ impl Origin {
 }
 
 /// Returns why a search for a condition cannot begin at a session's step, as a sentence.
-fn problem_with(session: &dyn Session, condition: &str) -> Option<String> {
+fn problem_with(session: &dyn Session, condition: &str, aliases: &Aliases) -> Option<String> {
     let step = session.present();
-    match parse_condition(session, condition) {
+    match parse_condition(session, condition, aliases) {
         Ok(predicate) => predicate?
             .holds(session, step)
             .then(|| format!("This is already true at step {step}, where the search would begin. Add “again” for a later time.")),

@@ -10,6 +10,7 @@ mod protection;
 mod shorten_tab;
 mod start;
 
+pub(super) use completion::alias_phrases;
 pub use find_tab::FindTab;
 pub use protection::ProtectionSearch;
 pub use shorten_tab::ShortenTab;

@@ -59,9 +59,9 @@ pub fn ProtectionSearch(ProtectionSearchProps { task }: &ProtectionSearchProps) 
 
 fn protection_verdict(report: &Report, progress: &FindProgress, dispatcher: &Dispatcher) -> Html {
     let (kind, run) = match &report.verdict {
-        ProtectionVerdict::Proved(_) => (VerdictKind::Impossible, None),
+        ProtectionVerdict::Proved(_) => (VerdictKind::Protected, None),
         ProtectionVerdict::Sampled(_) => (VerdictKind::Unknown, None),
-        ProtectionVerdict::Wins(recipe) => (VerdictKind::Found, Some(fragment_at_end(recipe))),
+        ProtectionVerdict::Wins(recipe) => (VerdictKind::Unprotected, Some(fragment_at_end(recipe))),
     };
     let details = html! {
         <>

@@ -49,9 +49,9 @@ pub fn ShortenTab() -> Html {
         if stored.slug == slug { (*stored).clone() } else { ShortenForm { slug, ..ShortenForm::default() } };
     // Suggestions leave out what is true already, so they are taken at step 0.
     let start = use_start_session(&run);
-    let vocabulary = use_memo(run.id, |_| Vocabulary::of(&**start));
+    let vocabulary = use_memo(run.id, |_| Vocabulary::of(&**start, &run.aliases));
     let problem = use_memo((run.id, form.condition.clone()), |(_, condition)| {
-        parse_condition(&*run.session.borrow(), condition).err().map(AttrValue::from)
+        parse_condition(&*run.session.borrow(), condition, &run.aliases).err().map(AttrValue::from)
     });
 
     let (set_form, at_end, condition) =
@@ -66,8 +66,8 @@ pub fn ShortenTab() -> Html {
             if !is_valid {
                 return focus::focus_id(FIELD_ID);
             }
-            let recipe = run.session.borrow().recipe();
-            tab.start(Request { run: recipe, outcome: outcome.clone(), aliases: Default::default() }, &run);
+            let (recipe, aliases) = (run.session.borrow().recipe(), (*run.aliases).clone());
+            tab.start(Request { run: recipe, outcome: outcome.clone(), aliases }, &run);
             dispatcher.send(RunAction::Pause);
         }
     };

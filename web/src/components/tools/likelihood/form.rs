@@ -21,6 +21,8 @@ const SAMPLES: [u32; 4] = [500, 2_000, 10_000, 50_000];
 #[derive(Properties, PartialEq)]
 pub(super) struct OptionsFormProps {
     pub(super) options: Options,
+    /// The conditions that the field offers.
+    pub(super) completions: Vec<String>,
     pub(super) on_change: Callback<Options>,
     /// Called on Enter in the condition's field.
     pub(super) on_submit: Callback<()>,
@@ -28,7 +30,9 @@ pub(super) struct OptionsFormProps {
 
 /// The form. While it is folded, its summary still names the condition.
 #[component]
-pub(super) fn OptionsForm(OptionsFormProps { options, on_change, on_submit }: &OptionsFormProps) -> Html {
+pub(super) fn OptionsForm(
+    OptionsFormProps { options, completions, on_change, on_submit }: &OptionsFormProps,
+) -> Html {
     let input = |event: &Event| event.target_unchecked_into::<HtmlInputElement>();
     let on_condition =
         edit(options, on_change, move |own, event: InputEvent| own.condition = input(&event).value());
@@ -50,7 +54,13 @@ pub(super) fn OptionsForm(OptionsFormProps { options, on_change, on_submit }: &O
             <form {onsubmit}>
                 <label for="likelihood-condition">{ "A continuation ends badly if" }</label>
                 <input id="likelihood-condition" type="text" autocomplete="off" autocapitalize="off" spellcheck="false"
-                    placeholder="the worst thing in this run happens" value={options.condition.clone()} oninput={on_condition} />
+                    placeholder="the worst thing in this run happens" value={options.condition.clone()} oninput={on_condition}
+                    list="likelihood-completions" />
+                <datalist id="likelihood-completions">
+                    for text in completions {
+                        <option value={text.clone()} />
+                    }
+                </datalist>
                 <label class="check">
                     <input type="checkbox" checked={options.at_end} disabled={outcome.is_none()} onchange={on_at_end} />
                     { "The condition must hold at the end" }

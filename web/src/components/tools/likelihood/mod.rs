@@ -10,6 +10,7 @@ mod state;
 mod text;
 
 use crate::components::panel::WorkerFailure;
+use crate::components::tools::find::alias_phrases;
 use crate::state::{Phase, RunAction, RunState, use_dispatcher, use_run, use_task};
 use crate::ui::geometry::Point;
 use crate::ui::text::grouped;
@@ -67,7 +68,8 @@ pub fn LikelihoodTab() -> Html {
                 <p class="likelihood-introduction">{ INTRODUCTION }</p>
             }
             { controls(&context, &run, &on_start) }
-            <OptionsForm options={context.state.options(&run)} {on_change} on_submit={&on_start} />
+            <OptionsForm options={context.state.options(&run)} {on_change} on_submit={&on_start}
+                completions={alias_phrases(run.entry.meta.roles, &run.aliases)} />
             <div class="likelihood-message" role="status">{ for measurement.map(|own| message(own, &run, &on_start)) }</div>
             if let Some(measurement) = measurement.filter(|_| has_curve || is_running) {
                 <CurveResult measurement={measurement.clone()} />

@@ -164,7 +164,7 @@ impl LikelihoodContext {
         self.task.start(Request {
             run: recipe,
             outcome,
-            aliases: Default::default(),
+            aliases: (*run.aliases).clone(),
             later,
             horizon: None,
             samples,

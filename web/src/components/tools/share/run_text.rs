@@ -8,9 +8,10 @@ use crate::state::{
 };
 use crate::ui::focus;
 use crate::ui::text::{capitalised, grouped};
+use crate::worker::jobs::text::Played;
 use crate::worker::jobs::{PlayText, WriteRun};
 use playground_core::recipe::LINK_CHARS_MAX;
-use playground_core::script::{LINES_MAX, TEXT_BYTES_MAX};
+use playground_core::script::{Aliases, LINES_MAX, TEXT_BYTES_MAX};
 use playground_service::address::{Address, Target};
 use wasm_bindgen::JsCast;
 use web_sys::{ClipboardEvent, HtmlTextAreaElement};
@@ -111,8 +112,8 @@ fn play_and_stop(
 ) -> [Callback<MouseEvent>; 2] {
     let open = {
         let (dispatcher, set_error) = (dispatcher.clone(), set_error.clone());
-        Callback::from(move |(address, note): (String, Option<String>)| {
-            let opened = open_run(&dispatcher, &address);
+        Callback::from(move |Played { address, note, aliases }| {
+            let opened = open_run(&dispatcher, &address, aliases);
             if let (Ok(()), Some(note)) = (&opened, note) {
                 dispatcher.send_background(NoticeAction::hint(note));
             }
@@ -126,7 +127,7 @@ fn play_and_stop(
             set_error.set(None);
             play.start_then(text.to_string(), move |played| {
                 if let Ok(played) = played {
-                    open.emit((played.address.clone(), played.note.clone()));
+                    open.emit((*played).clone());
                 }
             });
         }
@@ -134,7 +135,7 @@ fn play_and_stop(
     let play = play.clone();
     let on_stop = move |_| {
         if let Some(progress) = play.progress() {
-            open.emit((progress.1.clone(), None));
+            open.emit(Played::of_address(&progress.1));
         }
         play.clear();
     };
@@ -178,7 +179,7 @@ fn reject_long_paste(event: &Event) -> Option<String> {
 }
 
 /// Closes the dialog and opens a run. Fails if the run's link is too long, or would become so as the run plays on.
-fn open_run(dispatcher: &Dispatcher, fragment: &str) -> Result<(), String> {
+fn open_run(dispatcher: &Dispatcher, fragment: &str, aliases: Aliases) -> Result<(), String> {
     let link_chars = fragment.split('@').next().map_or(0, str::len);
     let fits = match Address::parse(fragment) {
         Ok(Address { target: Target::Link { recipe, .. }, .. }) => fits_link(&recipe),
@@ -188,6 +189,6 @@ fn open_run(dispatcher: &Dispatcher, fragment: &str) -> Result<(), String> {
         return Err(format!("the run is too long: its link has {link_chars} characters"));
     }
     dispatcher.send_background(LayoutAction::CloseDialog);
-    dispatcher.send_background(RunAction::OpenFragment(fragment.into()));
+    dispatcher.send_background(RunAction::OpenPlayed(fragment.into(), aliases));
     Ok(())
 }

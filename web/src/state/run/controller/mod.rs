@@ -20,8 +20,10 @@ use crate::ui::storage::Storage;
 use lesson_opening::FirstFragment;
 use playground_core::recipe::Recipe;
 use playground_core::registry::OpenError;
+use playground_core::script::Aliases;
 use playground_core::view::Panel;
 use playground_service::address::TOUR_NAME;
+use std::rc::Rc;
 use yew::Callback;
 
 /// The storage key of the playback speed.
@@ -184,6 +186,7 @@ impl Controller {
             RunAction::OpenProtocol(slug) => self.open_fragment(slug),
             RunAction::OpenScenario(id) => self.open(Run::scenario(entry, &id)),
             RunAction::OpenFragment(fragment) => self.open_fragment(&fragment),
+            RunAction::OpenPlayed(fragment, aliases) => self.open_with_aliases(&fragment, aliases),
             RunAction::OpenAnswer(fragment) => self.open_answer(&fragment),
             RunAction::Restore(earlier) => self.restore(&earlier),
             RunAction::Tour(TourAction::Start) => self.start_tour(),
@@ -296,8 +299,15 @@ impl Controller {
     }
 
     fn open_fragment(&mut self, fragment: &str) {
+        self.open_with_aliases(fragment, Aliases::default());
+    }
+
+    fn open_with_aliases(&mut self, fragment: &str, aliases: Aliases) {
         match open_fragment(fragment, None) {
-            Ok(Some(run)) => self.open(Ok(run)),
+            Ok(Some(mut run)) => {
+                run.aliases = Rc::new(aliases);
+                self.open(Ok(run));
+            }
             Ok(None) => self.notify(Notice::error("The link is empty.")),
             Err(error) => self.notify(Notice::error(format!("This link can't be opened: {}.", error.text))),
         }
@@ -305,7 +315,17 @@ impl Controller {
 
     fn open_answer(&mut self, fragment: &str) {
         match open_fragment(fragment, None) {
-            Ok(Some(run)) => {
+            Ok(Some(mut run)) => {
+                // An answer about an earlier run may have other nodes.
+                let open = self.player.run();
+                if run.frame.nodes.iter().map(|node| &node.name).eq(open
+                    .frame
+                    .nodes
+                    .iter()
+                    .map(|node| &node.name))
+                {
+                    run.aliases = open.aliases.clone();
+                }
                 let earlier = self.replace_run(run, None, true);
                 self.offer_back("The run from the search is open.", earlier);
             }
