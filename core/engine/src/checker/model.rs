@@ -39,6 +39,7 @@ pub(super) struct Returned {
     pub(super) sent: Box<[EnvelopeId]>,
     /// The number of options in each choice that the handler made.
     pub(super) asked: Vec<u32>,
+    pub(super) has_read_clock: bool,
 }
 
 /// The result of a [`Call`] as shares of a state's hash.
@@ -62,8 +63,6 @@ pub(super) enum GhostRef {
 pub(super) trait Model: Send + Sync {
     /// Runs a handler and interns its result.
     fn call(&mut self, call: Call<'_>, parts: &mut Parts) -> Returned;
-    /// Returns whether a handler acts differently when its node's clock is later by `shift_us`. `returned` is its usual result.
-    fn reads_clock(&mut self, call: Call<'_>, returned: &Returned, shift_us: i64, parts: &Parts) -> bool;
     /// Runs a handler after renaming its node, its local state and its event.
     fn call_renamed(&mut self, call: Call<'_>, names: &Renaming, parts: &Parts) -> ReturnedShares;
     /// Returns the id that the sandbox's next operation gets.

@@ -49,9 +49,6 @@ pub(super) struct Outcome {
 /// Maximum number of choice combinations tried for one handler. Further ones are not explored.
 pub(super) const ANSWERS_MAX: usize = 256;
 
-/// How much later a clock is set to test whether a handler reads it: longer than any lease or timeout.
-const CLOCK_SHIFT_US: i64 = 3_600_000_123;
-
 /// The interned parts, and the memoised outcomes of handlers.
 pub(super) struct Table {
     pub(super) meta: &'static Meta,
@@ -126,16 +123,9 @@ impl Table {
         let command = self.command(event);
         loop {
             let call = Call { node, local, event, command: command.as_ref(), answers: &answers };
-            let operation_first = self.model.operation_next();
-            let returned = self.model.call(call, &mut self.parts);
-            if !self.omissions.clocks {
-                // The second call gets the same operation ids, so that only the clock differs, and uses up none.
-                let operation_next = self.model.operation_next();
-                self.model.count_operations_from(operation_first);
-                self.omissions.clocks = self.model.reads_clock(call, &returned, CLOCK_SHIFT_US, &self.parts);
-                self.model.count_operations_from(operation_next);
-            }
-            let Returned { local: after, sent, asked } = returned;
+            let Returned { local: after, sent, asked, has_read_clock } =
+                self.model.call(call, &mut self.parts);
+            self.omissions.clocks |= has_read_clock;
             let share = |sum: u64, id: &EnvelopeId| sum.wrapping_add(network::share(*id, &self.parts));
             let sent_share = sent.iter().fold(0, share);
             answers.resize(asked.len(), 0);

@@ -29,6 +29,7 @@ use node::Node;
 use queue::{Entry, Queue};
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 use trace::{Effect, Effects, MilestoneKind, StepRecord, Trigger, Why};
 
 /// Maximum number of pending events in a run. Beyond it, sends are dropped, as with a full buffer.
@@ -117,6 +118,8 @@ impl StepLog {
 struct Script {
     answers: Vec<u32>,
     asked: Vec<u32>,
+    /// Whether the handler has read its clock, which it does through a shared reference.
+    has_read_clock: Arc<AtomicBool>,
 }
 
 impl Script {
@@ -286,7 +289,7 @@ impl Kernel {
     /// Prepares a node for the model checker: sets its status and scripts the answers to its next choices.
     pub(crate) fn assume(&mut self, node: NodeId, status: Status, answers: &[u32]) {
         self.nodes[node.index()].status = status;
-        self.script = Some(Script { answers: answers.to_vec(), asked: vec![] });
+        self.script = Some(Script { answers: answers.to_vec(), ..Script::default() });
         self.log.marks.clear();
         self.log.operations.clear();
     }
@@ -294,6 +297,19 @@ impl Kernel {
     /// Returns the number of options in each choice made since [`Kernel::assume`].
     pub(crate) fn asked(&self) -> Vec<u32> {
         self.script.as_ref().map_or_else(Vec::new, |script| script.asked.clone())
+    }
+
+    /// Returns a node's time to its handler.
+    pub(crate) fn read_clock(&self, node: NodeId) -> LocalTime {
+        if let Some(script) = &self.script {
+            script.has_read_clock.store(true, Ordering::Relaxed);
+        }
+        self.local_time(node)
+    }
+
+    /// Returns whether a handler has read its clock since [`Kernel::assume`].
+    pub(crate) fn has_read_clock(&self) -> bool {
+        self.script.as_ref().is_some_and(|script| script.has_read_clock.load(Ordering::Relaxed))
     }
 
     /// Records whether this step's timer fires before it is due.

@@ -30,9 +30,9 @@ impl<P: Protocol> Ctx<'_, P> {
         self.kernel.node_count()
     }
 
-    /// Returns the time on this node's clock, which may be wrong.
+    /// Returns the time on this node's clock, which may be wrong. The model checker proves nothing once a handler has called this.
     pub fn clock(&self) -> LocalTime {
-        self.kernel.local_time(self.me)
+        self.kernel.read_clock(self.me)
     }
 
     /// Steps this node's clock forward by `by_us` microseconds, or back if negative. Ends any slew. Running timers are

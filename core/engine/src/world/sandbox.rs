@@ -55,6 +55,7 @@ pub(crate) struct Handled<P: Protocol> {
     pub(crate) sent: Vec<(NodeId, P::Msg)>,
     /// The number of options in each choice that the handler made.
     pub(crate) asked: Vec<u32>,
+    pub(crate) has_read_clock: bool,
 }
 
 impl<P: Protocol> World<P> {
@@ -102,7 +103,7 @@ impl<P: Protocol> World<P> {
         }
         let local = self.local(node);
         let sent = self.drain_flights().into_iter().map(|(_, to, msg)| (to, msg)).collect();
-        Handled { local, sent, asked: self.kernel.asked() }
+        Handled { local, sent, asked: self.kernel.asked(), has_read_clock: self.kernel.has_read_clock() }
     }
 
     /// Overwrites the state of all nodes, without their timers, and the ghost.
@@ -113,11 +114,6 @@ impl<P: Protocol> World<P> {
         }
         self.ghost = ghost.clone();
         self.protocol.refresh(&mut self.ghost, &self.nodes);
-    }
-
-    /// Sets a node's clock forward, or back.
-    pub(crate) fn shift_clock(&mut self, node: NodeId, by_us: i64) {
-        self.kernel.jump_clock(node, by_us);
     }
 
     /// Returns the id that the next operation will get.

@@ -125,19 +125,7 @@ impl<P: Protocol> Model for Typed<P> {
         for (to, msg) in handled.sent {
             sent.push(self.intern_envelope(call.node, to, msg, parts));
         }
-        Returned { local, sent: sent.into(), asked: handled.asked }
-    }
-
-    fn reads_clock(&mut self, call: Call<'_>, returned: &Returned, shift_us: i64, parts: &Parts) -> bool {
-        self.sandbox.shift_clock(call.node, shift_us);
-        let later = self.run_handler(call, parts);
-        self.sandbox.shift_clock(call.node, -shift_us);
-        let differs = |((to, msg), id): (&(NodeId, P::Msg), &EnvelopeId)| {
-            Fingerprint::of(&(call.node, *to, msg)) != parts.envelope(*id).hash
-        };
-        Fingerprint::of(&(call.node, &later.local)) != parts.local(returned.local).hash
-            || later.sent.len() != returned.sent.len()
-            || later.sent.iter().zip(&returned.sent).any(differs)
+        Returned { local, sent: sent.into(), asked: handled.asked, has_read_clock: handled.has_read_clock }
     }
 
     fn call_renamed(&mut self, call: Call<'_>, names: &Renaming, parts: &Parts) -> ReturnedShares {

@@ -79,7 +79,7 @@ impl<P: Protocol> Typed<P> {
             Event::Restart => NodeEvent::Restart,
             Event::Crash | Event::Ask(..) => call.command.map_or(NodeEvent::Crash, NodeEvent::Invoked),
         };
-        let Handled { local, sent, asked } = self.sandbox.attempt(me, &renamed, &event, call.answers);
+        let Handled { local, sent, asked, .. } = self.sandbox.attempt(me, &renamed, &event, call.answers);
         let share = |(to, msg): &(NodeId, P::Msg)| (*to, network::share_of(Fingerprint::of(&(me, *to, msg))));
         let local = share_of_local(Fingerprint::of(&(me, &local)));
         ReturnedShares { local, sent: sent.iter().map(share).collect(), asked }

@@ -137,9 +137,12 @@ impl Raft {
         let own = s.disk.first_index_of(s.disk.current_term);
         let Role::Leader(leader) = &mut s.role else { return };
         let ReadAsked { client, via, .. } = read;
-        let now = ctx.clock().0;
-        if self.reads_by_lease && committed_own && via.is_none() && now < leader.reads.lease_until_us {
-            let left = Duration::from_micros(leader.reads.lease_until_us - now);
+        if self.reads_by_lease
+            && committed_own
+            && via.is_none()
+            && ctx.clock().0 < leader.reads.lease_until_us
+        {
+            let left = Duration::from_micros(leader.reads.lease_until_us - ctx.clock().0);
             ctx.why(&rules::LEASE_READ, [is_alone, true, true], (client, left));
             return answer(ctx, &s.machine, &read);
         }

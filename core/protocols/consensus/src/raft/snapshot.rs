@@ -90,9 +90,8 @@ impl Raft {
     /// A follower that is being sent the snapshot, and gets further with it.
     fn sending_to(&self, ctx: &mut Ctx<'_, Self>, s: &Server) -> Option<(NodeId, u8)> {
         let Role::Leader(leader) = &s.role else { return None };
-        let now = ctx.clock().0;
         let until = |at: u64| at.saturating_add(self.election_timeout_max_us);
-        let gets_on = |to: Sending| (to.got_on_us..until(to.got_on_us)).contains(&now);
+        let gets_on = |to: Sending| (to.got_on_us..until(to.got_on_us)).contains(&ctx.clock().0);
         let mut all = (0..).map(NodeId).zip(&leader.progress);
         all.find(|(_, to)| to.sending.is_some_and(gets_on)).map(|(id, to)| (id, to.pieces))
     }

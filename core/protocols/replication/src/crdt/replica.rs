@@ -28,13 +28,15 @@ impl Crdt {
 
     /// Changes the own copy. Returns `false`, with a reason, if it refuses the change.
     fn change(&self, ctx: &mut Ctx<'_, Self>, replica: &mut Replica, change: Change) -> bool {
-        let (me, clock_us) = (ctx.me(), ctx.clock().0);
+        let me = ctx.me();
         if let Some(limit) = self.reached_limit(replica, me) {
             ctx.why(&rules::REFUSES_AT_LIMIT, [false], limit);
             return false;
         }
         let count = replica.updates.get(me) + 1;
         let Some(data) = replica.data.as_mut() else { return false };
+        // Reading the clock rules out a proof, so only the types with timestamps do.
+        let clock_us = if matches!(data, Data::Lww(_) | Data::LwwMap(_)) { ctx.clock().0 } else { 0 };
         let op = data.operation(change, me, count, clock_us);
         let is_done = match (&op, change) {
             (_, Change::Remove(word)) if self.removes_plainly => data.remove_plainly(word),
