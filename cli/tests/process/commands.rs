@@ -124,6 +124,7 @@ fn an_exploration_finds_a_twin_and_its_link_shows_it() {
         "proof",
         "seconds",
         "slug",
+        "summary",
         "transitions",
         "violations",
     ];

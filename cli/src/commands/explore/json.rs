@@ -21,6 +21,7 @@ pub(super) fn result(Search { entry, report, seconds, partial, .. }: &Search) ->
         "depth": report.progress.depth,
         "complete": report.is_complete,
         "proof": report.verdict == Verdict::Proved,
+        "summary": report.sentence,
         "futures": report.progress.random_runs,
         "against_time": report.progress.discarded_paths,
         "seconds": seconds,
