@@ -55,6 +55,17 @@ impl Script {
     /// # Errors
     /// See [`Script::play`].
     pub fn play_with_notes(&self, watch: &mut Watch<'_>) -> Result<(Opened, Vec<Note>), ScriptError> {
+        self.0.play_with_notes(watch).map(|(opened, notes, _)| (opened, notes))
+    }
+
+    /// Like [`Script::play_with_notes`], and also returns the names that the text has given with `call`.
+    ///
+    /// # Errors
+    /// See [`Script::play`].
+    pub fn play_with_notes_and_aliases(
+        &self,
+        watch: &mut Watch<'_>,
+    ) -> Result<(Opened, Vec<Note>, Aliases), ScriptError> {
         self.0.play_with_notes(watch)
     }
 

@@ -241,6 +241,26 @@ fn what_the_model_checker_leaves_out_is_the_reason_for_no_proof() {
             NoProof::Duplicates,
         ),
         (&format!("{commit} ; t1 begins"), "a participant is blocked", (0, 0, 0), NoProof::History),
+        // A handler that reads its clock may act differently at any one time, however far away.
+        (
+            "protocol lock ; with job-ms 0 ; c1 locks x ; step ; clock of c1 jumps back 60 min",
+            "requests so far of c1 is 2",
+            (0, 0, 0),
+            NoProof::Clocks,
+        ),
+        (
+            "protocol raft ; with n 1, clients 0",
+            "n1 becomes leader and n1 crashes",
+            (1, 0, 1),
+            NoProof::History,
+        ),
+        (
+            "protocol raft ; with n 1, clients 0",
+            "n1 has crashed and n1 is leader",
+            (1, 0, 1),
+            NoProof::History,
+        ),
+        ("protocol raft ; with n 2, clients 0", "two servers become leader", (0, 0, 1), NoProof::History),
         ("protocol raft ; with n 1", "outstanding of c1 is tpyo", (0, 0, 1), NoProof::UnknownLabel),
     ] {
         assert_eq!(checked(text, condition, bounds), FindVerdict::NotFound(why), "{text}: {condition}");

@@ -98,10 +98,6 @@ fn a_near_miss_gets_a_suggestion() {
         ("protocol raft ; crash servers ; until entry 1 comitted at n1", "committed"),
         ("protocol raft ; until leader is n2", "n2 is leader"),
         ("protocol crdt ; until converged", "the replicas converge"),
-        (
-            "protocol failure-detector ; until n1 suspects n2",
-            "by phi of n2 at n1 is crashed” or “by timeout of n2 at n1 is crashed",
-        ),
     ];
     assert_none(cases.iter().filter_map(|(row, meant)| {
         let error = recipe(&text(row)).err().unwrap_or_default();

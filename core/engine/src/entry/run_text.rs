@@ -36,11 +36,15 @@ impl RunText {
     /// Plays the text and calls `watch` with the session as it goes. A long run takes seconds, and may be abandoned before its
     /// end.
     pub fn play_watched(&self, watch: &mut Watch<'_>) -> Result<Opened, ScriptError> {
-        self.play_with(watch, None).map(|(opened, _)| opened)
+        self.play_with(watch, None).map(|(opened, ..)| opened)
     }
 
-    /// Like [`Self::play_watched`], but also returns a note for each line that had less effect than its text suggests.
-    pub fn play_with_notes(&self, watch: &mut Watch<'_>) -> Result<(Opened, Vec<Note>), ScriptError> {
+    /// Like [`Self::play_watched`], but also returns a note for each line that had less effect than its text suggests, and the
+    /// names given with `call`.
+    pub fn play_with_notes(
+        &self,
+        watch: &mut Watch<'_>,
+    ) -> Result<(Opened, Vec<Note>, Aliases), ScriptError> {
         let taken = bounded(self.entry.meta.params, &self.begins.params);
         let notes = taken.into_iter().map(|text| Note { line: self.params_line, text });
         self.play_with(watch, Some(notes.collect()))
@@ -50,7 +54,7 @@ impl RunText {
         &self,
         watch: &mut Watch<'_>,
         notes: Option<Vec<Note>>,
-    ) -> Result<(Opened, Vec<Note>), ScriptError> {
+    ) -> Result<(Opened, Vec<Note>, Aliases), ScriptError> {
         let mut session = self.open()?;
         let mut player = Player::new(&mut *session);
         player.notes = notes;
@@ -68,8 +72,9 @@ impl RunText {
             });
             notes.sort_by_key(|note| note.line);
         }
+        let aliases = player.aliases;
         session.seek(opens_at);
-        Ok((Opened { session, opens_at }, notes))
+        Ok((Opened { session, opens_at }, notes, aliases))
     }
 
     /// Plays the text, for a run of at most `steps_max` steps. Also returns the names that the text has given with `call`,

@@ -4,6 +4,7 @@ use super::{Cast, Line, Player, STEPS_MAX, ScriptError, cleaned, lines_of, read}
 use crate::base::id::NodeId;
 use crate::run::session::Session;
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
 
 /// The names that `call` lines have given to the nodes of one run. With it, a run can be played in several parts.
 ///
@@ -40,6 +41,17 @@ impl Aliases {
     ) -> Result<Option<u64>, ScriptError> {
         let lines = read(session.meta(), self.cast(session), lines_of(&cleaned(text)?))?;
         self.play_lines(session, &lines, steps_max)
+    }
+
+    /// Returns the names.
+    pub fn names(&self) -> BTreeSet<&str> {
+        self.called.iter().map(|(name, _)| name.as_str()).collect()
+    }
+
+    /// Returns these names without swaps such as `call the leader n1`.
+    #[must_use]
+    pub fn without_swaps(self) -> Self {
+        Self { name_owners: vec![], ..self }
     }
 
     /// Returns the nodes that a name stands for.

@@ -62,6 +62,11 @@ pub struct ScriptError {
 }
 
 impl ScriptError {
+    /// Returns the words that the error suggests, if it does.
+    pub fn suggestion(&self) -> Option<&str> {
+        self.text.rsplit_once(" (did you mean “")?.1.strip_suffix("”?)")
+    }
+
     /// Appends a hint, which must start with its own punctuation.
     pub(crate) fn with_hint(mut self, hint: &str) -> Self {
         self.text += hint;

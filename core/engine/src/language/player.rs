@@ -24,7 +24,7 @@ pub type Watch<'a> = dyn FnMut(&dyn Session) + 'a;
 /// A session and the state of the script that is playing on it.
 pub(crate) struct Player<'a> {
     pub(super) session: &'a mut dyn Session,
-    pub(super) aliases: Aliases,
+    pub(crate) aliases: Aliases,
     pub(crate) opens_at: Option<u64>,
     /// Number of steps after which a wait fails.
     pub(super) wait_steps_max: u64,

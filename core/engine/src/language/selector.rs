@@ -193,6 +193,17 @@ impl Cast {
         self.members.iter().position(|own| own.name.eq_ignore_ascii_case(name)).map(NodeId::at)
     }
 
+    /// Returns whether a word is a node's name, a whole number, or a word that an operation takes.
+    pub(super) fn is_value(&self, word: &str) -> bool {
+        let mut args = self.meta.operations.iter().flat_map(|spec| spec.args);
+        self.node(word).is_some() || word.parse::<u64>().is_ok() || args.any(|arg| arg.read(word).is_some())
+    }
+
+    /// Returns whether all nodes are named alike.
+    pub(super) fn has_one_sort_of_node(&self) -> bool {
+        self.members.windows(2).all(|pair| name_prefix(&pair[0].name) == name_prefix(&pair[1].name))
+    }
+
     pub(super) fn name(&self, node: NodeId) -> &str {
         self.members.get(node.index()).map_or("", |own| &own.name)
     }

@@ -107,6 +107,11 @@ impl<'a> Words<'a> {
         self.words.len() - self.next
     }
 
+    /// Consumes some of the remaining words.
+    pub(super) fn skip(&mut self, count: usize) {
+        self.next += count.min(self.remaining());
+    }
+
     /// Runs `read` as if the line ended after `length` more words.
     pub(super) fn within<T>(&mut self, length: usize, read: impl FnOnce(&mut Self) -> T) -> T {
         let (hidden, closing) = (self.words.split_off(self.next + length), self.closing);

@@ -94,6 +94,10 @@ pub trait Protocol: Clone + Send + Sync + 'static {
     const VALUES: &'static [ValueSpec] = &[];
     /// What a node's role and rank depend on.
     const ROLE_READS: Reads = Reads::AllNodes;
+    /// Nouns for the nodes whose names have a prefix, whatever their role: `("participant", "r")`. Conditions can use them.
+    const NOUNS: &'static [(&'static str, &'static str)] = &[];
+    /// A sentence for the answer to a condition that combines several roles, values or actions, if that is easily misread.
+    const CONDITION_CAVEAT: Option<&'static str> = None;
     /// The anomalies that follow from one transition between hashed states, without time, cuts or messages in flight. Only these
     /// can be proved impossible.
     const STATE_ANOMALIES: &'static [AnomalyKind] = &[];

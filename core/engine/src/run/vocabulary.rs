@@ -17,6 +17,8 @@ pub struct Vocabulary {
     pub role_reads: Reads,
     /// The ids of the assumptions that name an algorithm.
     pub algorithm_assumptions: &'static [&'static str],
+    pub(crate) nouns: &'static [(&'static str, &'static str)],
+    pub(crate) condition_caveat: Option<&'static str>,
     pub(crate) state_anomalies: &'static [AnomalyKind],
     pub(crate) unprovable_properties: &'static [&'static str],
 }
@@ -32,6 +34,11 @@ pub struct SituationSpec {
 }
 
 impl SituationSpec {
+    /// Returns the name and its meaning.
+    pub(crate) fn definition(&self) -> String {
+        format!("“{}”: {}", self.names[0], self.meaning)
+    }
+
     /// Returns whether the model checker's states decide the situation.
     pub const fn is_of_state(&self) -> bool {
         matches!(self.kind, SituationKind::State)

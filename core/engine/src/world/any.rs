@@ -117,6 +117,8 @@ impl<P: Protocol> AnyWorld for World<P> {
         Vocabulary {
             values: P::VALUES,
             situations: P::SITUATIONS.iter().map(|situation| situation.spec).collect(),
+            nouns: P::NOUNS,
+            condition_caveat: P::CONDITION_CAVEAT,
             settings: P::SETTINGS,
             role_reads: P::ROLE_READS,
             algorithm_assumptions: P::ALGORITHM_ASSUMPTIONS,

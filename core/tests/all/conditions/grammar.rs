@@ -5,17 +5,17 @@ use playground_core::session::Session;
 
 /// Steps 1 to 4 crash and restart n3 twice. n1 is a candidate from step 5, and leads from step 7. It crashes at step 8, and restarts
 /// at step 9. Then n2 stands in term 2, and a second passes without a message.
-const RAFT: &str = "protocol raft ; with n 3, clients 0, election-timeout-min-ms 20000, election-timeout-max-ms 40000 ; \
+pub(super) const RAFT: &str = "protocol raft ; with n 3, clients 0, election-timeout-min-ms 20000, election-timeout-max-ms 40000 ; \
                     crash n3 ; restart n3 ; crash n3 ; restart n3 ; fire n1 election timeout ; deliver n1 -> n2 ; deliver n2 -> n1 ; \
                     crash n1 ; restart n1 ; fire n2 election timeout ; by hand ; wait 600 ms ; wait 600 ms";
 
-fn played(text: &str) -> Result<Box<dyn Session>, String> {
+pub(super) fn played(text: &str) -> Result<Box<dyn Session>, String> {
     let opened = Script::parse(&text.replace(" ; ", "\n")).and_then(|script| script.play());
     opened.map(|opened| opened.session).map_err(|error| error.text)
 }
 
 /// Returns the steps of a run at which a condition holds. An evaluator that follows the run must agree with a new one at each step.
-fn steps_of(run: &str, condition: &str) -> Vec<u64> {
+pub(super) fn steps_of(run: &str, condition: &str) -> Vec<u64> {
     let mut session = played(run).unwrap();
     let (end, mut steps) = (session.length(), vec![]);
     session.seek(0);
@@ -96,6 +96,12 @@ fn nodes_are_counted() {
     let paxos = "protocol paxos ; with propose-within-ms 0 ; crash a2 ; crash a3 ; p1 proposes apple ; deliver p1 -> a1";
     assert_eq!(steps_of(paxos, "promised of a majority of acceptors is 1.p1"), [0; 0]);
     assert_eq!(steps_of(paxos, "promised of an acceptor is 1.p1"), [4]);
+    assert_eq!(steps_of(paxos, "promised of all acceptors is 1.p1"), [0; 0]);
+    assert_eq!(steps_of(paxos, "no acceptor is crashed"), [0]);
+    // Its promise is on its disk.
+    assert_eq!(steps_of(&format!("{paxos} ; crash a1"), "promised of an acceptor is 1.p1"), [4, 5]);
+    // A released line waits only for the running ones.
+    assert_eq!(played(&format!("{paxos} ; until promised of all acceptors is 1.p1")).unwrap().length(), 4);
 }
 
 #[test]
@@ -106,11 +112,15 @@ fn changes_are_seen_and_stay_true() {
         ("a follower crashes", &[1, 3]),
         ("a follower becomes leader", &[7]),
         ("n1 stops being leader", &[8, 9, 10, 11, 12, 13]),
+        ("the leader is no longer leader", &[8, 9, 10, 11, 12, 13]),
+        ("a follower is crashed or leader", &[1, 3, 7, 8]),
         ("the leader steps down", &[]),
         ("n1 restarts", &[9, 10, 11, 12, 13]),
         ("term of n2 increases and term of n2 is 1", &[6, 7, 8, 9]),
         ("term of a server decreases", &[]),
     ]);
+    let run = "protocol raft ; with n 2 ; crash n1 ; fire n2 election timeout ; crash n2";
+    assert_eq!(steps_of(run, "all followers crash"), [3]);
     // A restarted server has forgotten what is committed.
     let run = "protocol raft ; until entry 1 committed everywhere ; crash n3 ; restart n3";
     assert_eq!(steps_of(run, "commitIndex of n3 decreases"), [played(run).unwrap().length()]);
@@ -199,13 +209,27 @@ fn a_label_or_value_that_cannot_exist_is_refused_at_once() {
         error("raft", "the leader is follower"),
         error("raft", "(n1 is leader or n2 is leader"),
         error("raft", "n1 is leader or"),
-        error("raft", "the votes get split"),
+        error("raft", "the votes are split evenly"),
         error("raft", "xylophone"),
         error("two-phase-commit", "state of r1 is commited"),
         error("paxos", "accepted of a1 is apple"),
-        error("paxos", "a1 has accepted a value"),
+        error("paxos", "a1 has accepted a vegetable"),
         error("raft", "no entry is overwritten"),
         error("paxos", "a majority is crashed"),
+        error("paxos", "accepted of a1 is proposes of p1"),
+        error("raft", "votedFor of n1 is greater than 0"),
+        error("raft", "a follower is leader or candidate"),
+        error("raft", "there are two leaders for 2 s"),
+        error("raft", "n1 votes for 2 s"),
+        error("raft", "two servers vote at the same time"),
+        error("raft", "Can comitIndex of n1 be 1?"),
+        error("raft", "n2 crashes right after voting"),
+        error("raft", "n1 never votes"),
+        error("raft", "n1 gives"),
+        error("raft", "the leader commits during an election"),
+        error("raft", "two servers crash and restart"),
+        error("gossip ; with n 65", "a node crashes twice"),
+        error("raft", "n1 commits entry -1"),
     ];
     expect_test::expect_file!["errors.txt"].assert_eq(&errors.concat());
 }

@@ -1,7 +1,11 @@
 //! Anomalies in conditions: `until an acknowledged write is lost`, `until another stale read`.
 
-use super::Window;
+use super::atom::Atom;
 use super::grammar::is_over;
+use super::{Condition, Window};
+use crate::base::duration::time_text;
+use crate::base::suggest::suggestion;
+use crate::language::selector::Cast;
 use crate::language::words::Words;
 use crate::run::session::Session;
 use crate::run::timeline::Timeline;
@@ -44,19 +48,99 @@ const fn synonyms(kind: AnomalyKind) -> &'static [&'static str] {
     }
 }
 
-/// Returns all phrases for a kind.
-pub(super) fn phrases(kind: AnomalyKind) -> impl Iterator<Item = &'static str> {
+/// Returns further phrases, which mean a kind only in the protocols that have it.
+const fn paraphrases(kind: AnomalyKind) -> &'static [&'static str] {
+    match kind {
+        AnomalyKind::LostWrite => &[
+            "data is lost",
+            "data loss",
+            "update is lost",
+            "lost update",
+            "acknowledged update is lost",
+            "committed write is lost",
+            "write disappears",
+            "acknowledged write disappears",
+            "write is thrown away",
+            "increment is lost",
+        ],
+        AnomalyKind::StaleRead => &[
+            "client reads stale data",
+            "client sees stale data",
+            "client sees a stale value",
+            "client gets a stale read",
+            "read returns stale data",
+            "read misses the latest write",
+            "stale data is read",
+            "stale value is read",
+        ],
+        AnomalyKind::TwoLeaders => {
+            &["more than one leader", "multiple leaders", "two leaders exist", "two nodes claim to be leader"]
+        }
+        AnomalyKind::TwoLockHolders => &[
+            "mutual exclusion is violated",
+            "two clients think they hold the lock",
+            "two clients are in the critical section",
+            "both clients hold the lock",
+            "two clients hold the same lock",
+            "two clients have the lock",
+        ],
+        AnomalyKind::ResurrectedKey => &[
+            "deleted key reappears",
+            "deleted data comes back",
+            "deleted value comes back",
+            "deleted item comes back",
+            "deleted element reappears",
+            "deleted item reappears",
+            "deleted key is resurrected",
+            "delete is undone",
+        ],
+        AnomalyKind::DuplicateEffect => &[
+            "request is processed twice",
+            "request is applied twice",
+            "command is applied twice",
+            "update is applied twice",
+            "write is applied twice",
+            "operation is applied twice",
+            "increment is counted twice",
+            "client is charged twice",
+        ],
+        AnomalyKind::BlockedParticipant => {
+            &["participant blocks", "participant is stuck", "protocol blocks", "transaction blocks"]
+        }
+        AnomalyKind::FalseSuspicion => &[
+            "false positive",
+            "node is wrongly suspected",
+            "live node is declared dead",
+            "node is wrongly declared dead",
+            "correct node is suspected",
+        ],
+        AnomalyKind::ClockStepBack => {
+            &["time goes backwards", "clock jumps backwards", "clock jumps back", "clock runs backwards"]
+        }
+    }
+}
+
+/// Returns the phrases that mean a kind in every protocol.
+fn names(kind: AnomalyKind) -> impl Iterator<Item = &'static str> {
     [kind.id(), kind.title()].into_iter().chain(synonyms(kind).iter().copied())
 }
 
+/// Returns all phrases for a kind.
+pub(super) fn phrases(kind: AnomalyKind) -> impl Iterator<Item = &'static str> {
+    names(kind).chain(paraphrases(kind).iter().copied())
+}
+
 impl AnomalyCondition {
+    pub(super) const fn of(kind: AnomalyKind) -> Self {
+        Self { kind: Some(kind), is_next: false }
+    }
+
     /// Reads the condition if the next words are one, up to the end of the line or an `and`.
     pub(super) fn read(words: &mut Words<'_>) -> Option<Self> {
         words.takes_any(&["there is", "there are"]);
         let is_next = words.takes_any(&["another", "the next"]);
         words.takes_any(&["a", "an", "the"]);
-        let named =
-            AnomalyKind::ALL.iter().flat_map(|kind| phrases(*kind).map(|phrase| (Some(*kind), phrase)));
+        let named = AnomalyKind::ALL.iter().flat_map(|kind| names(*kind).map(|phrase| (Some(*kind), phrase)));
         let phrases: Vec<_> = named.chain([(None, "anomaly")]).collect();
         let (kind, _) = phrases[words.take_longest(phrases.iter().map(|(_, phrase)| *phrase))?];
         words.takes_any(&["happens", "occurs", "has happened", "at once", "at the same time"]);
@@ -83,5 +167,36 @@ impl AnomalyCondition {
         let others =
             if others.is_empty() { String::new() } else { format!("; it has {}", others.join(", ")) };
         Some(format!("{} has no anomaly “{}”{others}", session.meta().slug, wanted.title()))
+    }
+}
+
+impl Condition {
+    pub(super) fn is_anomaly(&self) -> bool {
+        !self.contains(&|part| !matches!(part, Self::Atom(Atom::Anomaly(_)) | Self::Explained(_)))
+    }
+
+    /// Says that an anomaly cannot be timed, and names the state that can.
+    pub(super) fn lacks_duration(&self, duration_us: u64) -> String {
+        let state = self.walk().into_iter().find_map(|part| match part {
+            Self::Atom(Atom::Anomaly(own)) => match own.kind? {
+                AnomalyKind::TwoLeaders => Some("there are at least 2 leaders"),
+                AnomalyKind::BlockedParticipant => Some("a participant is in doubt"),
+                _ => None,
+            },
+            _ => None,
+        });
+        format!(
+            "“for” needs a state, but an anomaly stays true once it has happened{}",
+            state
+                .map(|state| suggestion(&format!("{state} for {}", time_text(duration_us))))
+                .unwrap_or_default()
+        )
+    }
+
+    /// Returns whether a protocol has all the anomalies that the condition names.
+    pub(super) fn has_only_anomalies_of(&self, cast: &Cast) -> bool {
+        let is_foreign =
+            |own: &AnomalyCondition| own.kind.is_some_and(|kind| !cast.anomalies.contains(&kind));
+        !self.contains(&|part| matches!(part, Self::Atom(Atom::Anomaly(own)) if is_foreign(own)))
     }
 }

@@ -1,14 +1,16 @@
 //! The leaves of a condition that one step decides, and the parser that chooses among all kinds of leaf.
 
+use super::action::{self, Action};
 use super::anomalies::AnomalyCondition;
-use super::change::{Change, ChangeKind};
 use super::comparison::Comparison;
-use super::grammar::{Grammar, Parsed, is_over};
+use super::faults::{self, ClockError};
+use super::grammar::{Grammar, Parsed, ended, is_over};
+use super::lexicon::Named;
 use super::state::{self, ARTICLES, States};
 use super::subject::{Count, Subject};
-use super::{Condition, Window, logs, names, value};
+use super::{Condition, Explained, Window, logs, names, value};
 use crate::base::renamed_labels::released_names;
-use crate::base::suggest::{folded, suggestion};
+use crate::base::suggest::folded;
 use crate::language::messages::Messages;
 use crate::language::resolve::Resolver;
 use crate::language::selector::{Cast, Selector};
@@ -21,6 +23,10 @@ use crate::view::{MarkKind, MarkSet, Standing};
 pub(super) enum Atom {
     /// Nothing is in flight.
     Quiet,
+    /// A link is cut.
+    Partition,
+    /// Clocks are wrong.
+    Clocks(ClockError),
     /// An event of this kind has happened.
     Event(MarkKind),
     /// An anomaly has happened.
@@ -33,8 +39,8 @@ pub(super) enum Atom {
     Situation(usize),
     /// A matching message is in flight, or none is.
     Flight { is_there: bool, messages: Messages },
-    /// Nodes are, or are not, in one of some states.
-    State { subject: Subject, is: bool, states: States },
+    /// Nodes are, or are not, in one of some states. `is_change` says that this is worded as a change: `n1 crashes`.
+    State { subject: Subject, is: bool, states: States, is_change: bool },
     /// Logs contain an entry, at the stage `done` (`committed`, `applied`) unless that is empty. `None` selects every server that
     /// has not crashed.
     Entry { index: u64, done: String, selector: Option<Selector> },
@@ -55,12 +61,37 @@ const QUIET: [&str; 5] = [
 impl Atom {
     /// Parses a leaf, up to the end of the words or an `and`.
     pub(super) fn read(grammar: Grammar<'_>, words: &mut Words<'_>) -> Parsed<Condition> {
+        if grammar.lexicon.is_none() {
+            return Self::read_by_form(grammar, words);
+        }
+        // The longest name wins over a shorter leaf, as “an add and a remove are concurrent” must.
+        match names::take_by_stems(grammar, words) {
+            Some(Named::Situation(index)) => return situation(grammar, index, words),
+            Some(Named::Anomaly(kind)) => {
+                let meaning = format!("This is the anomaly “{}”.", kind.condition());
+                return Ok(Condition::Atom(Self::Anomaly(AnomalyCondition::of(kind))).explained(meaning));
+            }
+            None => {}
+        }
+        words.try_parse(|words| ended(Self::read_by_form(grammar, words)?, words)).or_else(|error| {
+            (faults::read(grammar, words))
+                .or_else(|| words.attempt(|words| action::read_message_event(grammar, words)))
+                // An action may look like a label: `c1 runs out of attempts`.
+                .or_else(|| words.attempt(|words| read_about_nodes(grammar, words).ok()))
+                .ok_or(error)
+        })
+    }
+
+    /// Parses a fixed phrase, or the kind of leaf that the first words announce.
+    fn read_by_form(grammar: Grammar<'_>, words: &mut Words<'_>) -> Parsed<Condition> {
         let cast = grammar.cast;
-        if let Some(atom) = words.attempt(|words| Self::read_phrase(cast, words)) {
+        // Word for word, `nobody leads` is a protocol's name for an event. It gets here if a state was needed.
+        let is_state = grammar.lexicon.is_some() && words.is_next("nobody");
+        if let Some(atom) = words.attempt(|words| Self::read_phrase(cast, words).filter(|_| !is_state)) {
             return Ok(Condition::Atom(atom));
         }
-        if let Some(situation) = read_situation(grammar, words)? {
-            return Ok(situation);
+        if let Some(index) = names::take_situation(grammar, words) {
+            return situation(grammar, index, words);
         }
         if let Some(event) = words.attempt(|words| read_absence(cast, words)) {
             return Ok(Condition::Not(Box::new(Condition::Atom(Self::Event(event)))));
@@ -71,7 +102,7 @@ impl Atom {
         if words.is_next("no") && cast.is_role(words.peek_at(1)) && words.is_at(2, &["", "and"]) {
             return state::read_existence(grammar, words);
         }
-        if words.is_next("entry") && !value::is_next(cast, words) {
+        if words.is_next("entry") && !value::is_next(grammar, words) {
             words.take();
             return read_entry(grammar, words).map(Condition::Atom);
         }
@@ -86,7 +117,7 @@ impl Atom {
             let messages = Messages::read(cast, cast.meta.messages, words)?;
             return Ok(Condition::Atom(Self::Flight { is_there, messages }));
         }
-        if value::is_next(cast, words) {
+        if value::is_next(grammar, words) {
             return value::read(grammar, words);
         }
         read_about_nodes(grammar, words)
@@ -103,8 +134,9 @@ impl Atom {
                 cast.goals.iter().copied().find(|goal| names::ends_leaf(next) && folded(goal) == folded(text))
             })
         };
-        let leader =
-            Self::State { subject: Subject::somebody(words), is: true, states: States::one("leader") };
+        let (subject, is_change) =
+            (Subject::somebody(words), LEADER[..3].iter().any(|own| words.is_next(own)));
+        let leader = Self::State { subject, is: true, states: States::one("leader"), is_change };
         let settled = ["committed everywhere", "everything is committed", "all is committed"];
         (words.takes_any(&QUIET).then_some(Self::Quiet))
             .or_else(|| words.attempt(|words| read_event(cast.meta, words)).map(Self::Event))
@@ -121,6 +153,8 @@ impl Atom {
         let (world, timeline) = (resolver.world, resolver.timeline);
         match self {
             Self::Quiet => world.kernel().flights().next().is_none(),
+            Self::Clocks(error) => error.holds(resolver),
+            Self::Partition => !world.cut_links().is_empty(),
             Self::Event(kind) => timeline
                 .and_then(|timeline| timeline.mark_after(MarkSet::of(&[*kind]), window.since))
                 .is_some_and(|mark| mark.step <= world.step()),
@@ -140,7 +174,7 @@ impl Atom {
             Self::Flight { is_there, messages } => {
                 messages.find(resolver).is_ok_and(|found| found.is_empty() != *is_there)
             }
-            Self::State { subject, is, states } => {
+            Self::State { subject, is, states, .. } => {
                 subject.holds(resolver, &|node| states.holds(resolver, node) == *is)
             }
             Self::Entry { index, done, selector } => {
@@ -169,18 +203,8 @@ pub(super) fn takes_whole(words: &mut Words<'_>, phrases: &[&str]) -> bool {
 fn read_about_nodes(grammar: Grammar<'_>, words: &mut Words<'_>) -> Parsed<Condition> {
     let cast = grammar.cast;
     let (first, start) = (words.peek(), words.remaining());
-    let error = match words.try_parse(|words| {
-        let subject = Subject::read(cast, words)?;
-        if words.is_next("suspects") && cast.node(words.peek_at(1)).is_some() {
-            let row = words.peek_at(1);
-            let meant = format!(
-                "by phi of {row} at {first} is crashed” or “by timeout of {row} at {first} is crashed"
-            );
-            return Err(words.wanted("“is” and what to wait for").with_hint(&suggestion(&meant)));
-        }
-        let of_state = words.try_parse(|words| state::read(grammar, subject.clone(), words));
-        of_state.or_else(|error| value::read_after_subject(grammar, subject, words).unwrap_or(Err(error)))
-    }) {
+    let error = match words.try_parse(|words| read_predicate(grammar, Subject::read(grammar, words)?, words))
+    {
         Ok(condition) => return Ok(condition),
         Err(error) => error,
     };
@@ -189,7 +213,7 @@ fn read_about_nodes(grammar: Grammar<'_>, words: &mut Words<'_>) -> Parsed<Condi
     }
     let has_verb = words.has_before(&["is", "are", "becomes", "has", "have"], &[], start);
     let has_subject =
-        words.look_ahead(|words| Subject::read(cast, words).is_ok()) || words.is_next("a majority");
+        words.look_ahead(|words| Subject::read(grammar, words).is_ok()) || words.is_next("a majority");
     let is_name = first.ends_with(|letter: char| letter.is_ascii_digit());
     Err(if has_subject && (has_verb || is_name) || has_verb && is_name {
         error
@@ -198,24 +222,40 @@ fn read_about_nodes(grammar: Grammar<'_>, words: &mut Words<'_>) -> Parsed<Condi
     })
 }
 
-fn read_situation(grammar: Grammar<'_>, words: &mut Words<'_>) -> Parsed<Option<Condition>> {
-    let (place, situations) = (words.place(), &grammar.cast.vocabulary.situations);
-    let is_defined = |kind| !grammar.is_definition || !matches!(kind, SituationKind::Condition(_));
-    let Some(index) = names::take_situation(situations, words, |own| is_defined(own.kind)) else {
-        return Ok(None);
-    };
-    Ok(Some(match situations[index].kind {
+/// Parses what follows a subject: a state, a value or an action.
+pub(super) fn read_predicate(
+    grammar: Grammar<'_>,
+    subject: Subject,
+    words: &mut Words<'_>,
+) -> Parsed<Condition> {
+    // In `n1 wins without a crash`, the crash is a noun, and need not be that of n1.
+    let grammar =
+        if words.is_at(0, &["a", "an", "the", "its", "some"]) { grammar.word_for_word() } else { grammar };
+    words.try_parse(|words| state::read(grammar, subject.clone(), words)).or_else(|error| {
+        let of_value = words.try_parse(|words| {
+            value::read_after_subject(grammar, subject.clone(), words).unwrap_or(Err(error))
+        });
+        of_value.or_else(|error| action::read(grammar, &subject, words).ok_or(error))
+    })
+}
+
+/// Returns the protocol's situation with this index.
+fn situation(grammar: Grammar<'_>, index: usize, words: &Words<'_>) -> Parsed<Condition> {
+    let spec = &grammar.cast.vocabulary.situations[index];
+    let inner = match spec.kind {
         SituationKind::State | SituationKind::Timed => Condition::Atom(Atom::Situation(index)),
-        SituationKind::Rule(test) => {
-            Condition::Change(Change::new(Subject::somebody(words), ChangeKind::Rule(test)))
-        }
+        SituationKind::Rule(test) => Action::Situation(test).by(&Subject::somebody(words)),
         SituationKind::Condition(text) => {
-            let mut definition = Words::new(text, place.line)?;
-            definition.split_punctuation();
-            let parsed = grammar.of_definition().whole(&mut definition);
-            parsed.map_err(|error| place.error(format!("this means “{text}”: {}", error.text)))?
+            let grammar = grammar.of_definition();
+            let parsed = grammar.word_for_word().parse(text).or_else(|_| grammar.parse(text));
+            parsed.map_err(|error| words.place().error(format!("this means “{text}”: {}", error.text)))?
         }
-    }))
+    };
+    Ok(Condition::Explained(Box::new(Explained {
+        inner,
+        meaning: spec.definition(),
+        situation: Some(index),
+    })))
 }
 
 /// Parses `election-safety is broken` or `election-safety has failed`.
@@ -259,7 +299,7 @@ fn read_event(meta: &Meta, words: &mut Words<'_>) -> Option<MarkKind> {
 
 /// Parses `no election` or `nothing is chosen`, and returns the kind of event. A word that is also a role means the role.
 fn read_absence(cast: &Cast, words: &mut Words<'_>) -> Option<MarkKind> {
-    words.takes_any(&["there is no", "nothing is", "no"]).then_some(())?;
+    words.takes_any(&["there is no", "nothing is", "nothing gets", "no"]).then_some(())?;
     let text = words.look_ahead(|words| words.take_until(&["and"]));
     read_event(cast.meta, words).filter(|_| !cast.is_role(&text) || cast.meta.roles.is_empty())
 }

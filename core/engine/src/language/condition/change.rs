@@ -1,13 +1,13 @@
 //! Leaves that compare a step with earlier ones: `commitIndex of n1 decreases`, `the leader steps down`.
 
 use super::Window;
-use super::comparison::{are_equal, compare};
+use super::action::Action;
+use super::literal::{are_equal, compare};
 use super::state::States;
-use super::subject::Subject;
+use super::subject::{Count, Subject};
 use super::value::Label;
 use crate::base::id::NodeId;
 use crate::base::value::Phrase;
-use crate::kernel::trace::Why;
 use crate::language::resolve::Resolver;
 use crate::view::Status;
 use std::cmp::Ordering;
@@ -22,8 +22,8 @@ pub(super) struct Change {
 
 #[derive(Debug, Clone)]
 pub(super) enum ChangeKind {
-    /// A rule fires that passes this test.
-    Rule(fn(&Why) -> bool),
+    /// Nodes do something.
+    Does(Action),
     /// A value changes, in this direction if one is given. While a node is without the value, its last one counts.
     Value { label: Label, direction: Option<Ordering> },
     /// Nodes leave some states; with `stays_up`, not by crashing.
@@ -63,10 +63,15 @@ impl Change {
         }
         let Self { subject, kind, memory } = self;
         let mut nodes = match kind {
-            ChangeKind::Rule(test) => {
-                memory.has_happened =
-                    resolver.world.step() > window.since && resolver.world.log().whys.iter().any(*test);
-                return memory.has_happened;
+            ChangeKind::Does(action) => {
+                let before = std::mem::replace(&mut memory.watched, subject.nodes(resolver));
+                let actors = if action.is_in_new_role() { &memory.watched } else { &before };
+                let counts = |node: &NodeId| actors.contains(node) && resolver.world.step() > window.since;
+                add(&mut memory.changed, action.actor(resolver).filter(counts));
+                if memory.changed.is_empty() && subject.count.only_grows() {
+                    return false;
+                }
+                memory.watched.clone()
             }
             ChangeKind::Value { label, direction } => {
                 let nodes = subject.nodes(resolver);
@@ -83,8 +88,12 @@ impl Change {
                 nodes
             }
             ChangeKind::Enters(states) => {
-                // A leader that steps down and crashes later did not crash as leader.
-                memory.watched.retain(|node| !states.is_crashed() || states.holds(resolver, *node));
+                // A leader that steps down and crashes later did not crash as leader. But `all followers` are those at the first crash.
+                let has_entered = |node: &NodeId| states.holds(resolver, *node);
+                let is_share = !matches!(subject.count, Count::AtLeast(_));
+                if states.is_crashed() && !(is_share && memory.watched.iter().any(has_entered)) {
+                    memory.watched.retain(has_entered);
+                }
                 add(&mut memory.watched, subject.nodes(resolver));
                 return subject.holds_among(resolver, &memory.watched, &|node| states.holds(resolver, node));
             }

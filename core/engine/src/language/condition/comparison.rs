@@ -1,17 +1,14 @@
 //! Compares a labelled value with a literal, or with another node's value.
-//!
-//! Numbers, times, nodes and words are compared by their types. Only a value that is made of several parts is formatted.
 
 use super::grammar::{Grammar, Parsed, is_over};
-use super::subject::Subject;
+use super::literal::{Literal, QUOTES, Quantity, are_equal, compare};
+use super::subject::{Count, Subject};
 use super::value::{Label, ValueOf};
-use crate::base::duration::{decimal, duration_us};
-use crate::base::member::Member;
 use crate::base::suggest::{nearest, suggestion};
-use crate::base::value::{Phrase, Say, Value};
+use crate::base::value::Phrase;
 use crate::language::resolve::Resolver;
 use crate::language::words::{Words, quoted};
-use crate::spec::value::{Fit, fit, signed};
+use crate::spec::value::{Fit, fit};
 use std::cmp::Ordering;
 
 /// The words with which a relation can begin.
@@ -19,12 +16,43 @@ pub(super) const RELATION_WORDS: [&str; 16] = [
     "is", "are", "=", "==", "!=", ">=", "<=", ">", "<", "equals", "becomes", "reaches", "exceeds", "differs",
     "contains", "includes",
 ];
+/// Verbs that stand for “is” before a bound: `goes above 8`.
+pub(super) const MOVES: [&str; 15] = [
+    "goes", "go", "gets", "get", "grows", "grow", "rises", "rise", "climbs", "falls", "fall", "drops",
+    "drop", "hits", "become",
+];
 /// The words for each relation, after “is” or in its place.
 const RELATIONS: [(&[&str], Relation); 7] = [
-    (&["at least", "greater than or equal to", ">=", "≥", "reaches"], Relation::AtLeast),
+    (
+        &[
+            "at least",
+            "greater than or equal to",
+            ">=",
+            "≥",
+            "reaches",
+            "reach",
+            "hits",
+            "gets to",
+            "get to",
+            "grows to",
+            "climbs to",
+        ],
+        Relation::AtLeast,
+    ),
     (&["at most", "less than or equal to", "<=", "≤"], Relation::AtMost),
     (
-        &["more than", "greater than", "higher than", "larger than", "above", ">", "exceeds"],
+        &[
+            "more than",
+            "greater than",
+            "higher than",
+            "larger than",
+            "above",
+            "past",
+            "beyond",
+            ">",
+            "exceeds",
+            "exceed",
+        ],
         Relation::Greater,
     ),
     (&["less than", "lower than", "smaller than", "below", "<"], Relation::Less),
@@ -32,7 +60,6 @@ const RELATIONS: [(&[&str], Relation); 7] = [
     (&["equal to", "the same as", "equals", "becomes", "==", "="], Relation::Equal),
     (&["contains", "includes"], Relation::Contains),
 ];
-const QUOTES: [char; 2] = ['“', '”'];
 
 #[derive(Debug, Clone)]
 pub(super) struct Comparison {
@@ -43,6 +70,8 @@ pub(super) struct Comparison {
     is_declared: bool,
     /// Whether a node without the value differs from every literal, as it does in `LABEL of NODE is not …`.
     pub(super) counts_missing: bool,
+    /// Whether it is worded as a change: `reaches 5`.
+    pub(super) is_change: bool,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -62,26 +91,14 @@ pub(super) enum Operand {
     /// Alternatives: `committed or aborted`.
     Literals(Vec<Literal>),
     Value(ValueOf),
-}
-
-/// A value as it is written in a condition.
-#[derive(Debug, Clone)]
-pub(super) struct Literal {
-    pub(super) text: String,
-    quantity: Option<Quantity>,
-}
-
-/// A number in thousandths, or a time in microseconds.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Quantity {
-    Number(i128),
-    Time(i128),
+    /// The same label at the subject's other nodes: `two servers have the same term`.
+    EachOther,
 }
 
 impl Comparison {
     /// Creates a comparison whose operand needs no check against the declarations.
     const fn new(value: ValueOf, relation: Relation, operand: Operand) -> Self {
-        Self { value, relation, operand, is_declared: true, counts_missing: false }
+        Self { value, relation, operand, is_declared: true, counts_missing: false, is_change: false }
     }
 
     /// Parses a relation and an operand. Without `needs_verb`, an operand alone means equality.
@@ -91,7 +108,19 @@ impl Comparison {
         words: &mut Words<'_>,
         needs_verb: bool,
     ) -> Parsed<Self> {
-        let has_verb = words.takes_any(&["is", "are"]);
+        let is_change = words.is_at(0, &MOVES) || words.is_at(0, &["becomes", "reaches", "reach"]);
+        Ok(Self { is_change, ..Self::read_relation(grammar, value, words, needs_verb)? })
+    }
+
+    fn read_relation(
+        grammar: Grammar<'_>,
+        value: ValueOf,
+        words: &mut Words<'_>,
+        needs_verb: bool,
+    ) -> Parsed<Self> {
+        let has_bound =
+            words.is_at(1, &["above", "below", "past", "beyond", "negative"]) || words.is_next("become");
+        let has_verb = words.takes_any(&["is", "are"]) || has_bound && words.takes_any(&MOVES);
         if has_verb && super::atom::takes_whole(words, &["negative"]) {
             let operand = Operand::Literals(vec![Literal::new("0".into())]);
             return Ok(Self::new(value, Relation::Less, operand));
@@ -124,7 +153,15 @@ impl Comparison {
                     .filter(|other| other.is_err() || is_over(words))
             };
             match words.attempt(is_other).filter(|_| relation != Relation::Contains) {
-                Some(other) => Ok(Self::new(value, relation, Operand::Value(other?))),
+                Some(other) => {
+                    let other = other?;
+                    if relation.is_order() {
+                        other.label.require_number(place)?
+                    } else {
+                        value.label.require_like(&other.label, place)?
+                    }
+                    Ok(Self::new(value, relation, Operand::Value(other)))
+                }
                 None => Self::read_literals(grammar, value, relation, words),
             }
         })
@@ -150,10 +187,18 @@ impl Comparison {
         relation: Relation,
         words: &mut Words<'_>,
     ) -> Parsed<Self> {
+        let is_group =
+            matches!(value.subject.count, Count::All | Count::AtLeast(2..)) && !value.subject.is_one_node();
+        if is_over(words) && is_group && !relation.is_order() {
+            return Ok(Self::new(value, relation, Operand::EachOther));
+        }
         if !words.takes_any(&["than", "as", "from"]) {
             return Err(words.wanted("“than” or “as”, and a node"));
         }
-        let other = ValueOf { label: value.label.clone(), subject: Subject::read(grammar.cast, words)? };
+        if relation.is_order() {
+            value.label.require_number(words.place())?;
+        }
+        let other = ValueOf { label: value.label.clone(), subject: Subject::read(grammar, words)? };
         Ok(Self::new(value, relation, Operand::Value(other)))
     }
 
@@ -205,8 +250,11 @@ impl Comparison {
 
     pub(super) fn holds(&self, resolver: &Resolver<'_>) -> bool {
         let (ValueOf { label, subject }, roster) = (&self.value, resolver.roster());
+        if matches!(self.operand, Operand::EachOther) {
+            return self.holds_between_nodes(resolver);
+        }
         subject.holds(resolver, &|node| match (label.at(resolver, node), &self.operand) {
-            (None, _) => self.counts_missing,
+            (None, _) | (_, Operand::EachOther) => self.counts_missing,
             (Some(value), Operand::Literals(literals)) => match self.relation {
                 Relation::Equal => literals.iter().any(|literal| literal.equals(value, roster)),
                 Relation::NotEqual => !literals.iter().any(|literal| literal.equals(value, roster)),
@@ -221,6 +269,22 @@ impl Comparison {
                 })
             }),
         })
+    }
+
+    /// Returns whether enough nodes have one value, or enough different ones. Without a number, two different values are enough.
+    fn holds_between_nodes(&self, resolver: &Resolver<'_>) -> bool {
+        let (ValueOf { label, subject }, roster) = (&self.value, resolver.roster());
+        let nodes = subject.nodes(resolver);
+        let values: Vec<&Phrase> = nodes.iter().filter_map(|node| label.at(resolver, *node)).collect();
+        let copies =
+            |at: usize| values[at..].iter().filter(|other| are_equal(values[at], other, roster)).count();
+        if self.relation == Relation::Equal {
+            return (0..values.len())
+                .map(copies)
+                .any(|count| count > 1 && subject.count.is_met(count, nodes.len()));
+        }
+        let least = if let Count::AtLeast(least) = subject.count { least } else { 2 };
+        (0..values.len()).filter(|at| copies(*at) == 1).count() >= least
     }
 }
 
@@ -257,11 +321,7 @@ fn fit_of(grammar: Grammar<'_>, label: &Label, text: &str) -> Fit {
 /// Returns whether a text is no whole value, but can be a part of one, as `apple` is of `apple in 1.p1`.
 fn is_part_of(grammar: Grammar<'_>, label: &Label, text: &str) -> bool {
     let mut forms = label.specs.iter().flat_map(|spec| spec.forms.split('|'));
-    let mut args = grammar.cast.meta.operations.iter().flat_map(|spec| spec.args);
-    let is_value = grammar.cast.node(text).is_some()
-        || Quantity::parse(text).is_some()
-        || args.any(|arg| arg.read(text).is_some());
-    is_value
+    (grammar.cast.is_value(text) || Quantity::parse(text).is_some())
         && fit_of(grammar, label, text) == Fit::No
         && forms.any(|form| form.contains(' ') && form.contains('{'))
 }
@@ -276,106 +336,4 @@ fn never(grammar: Grammar<'_>, label: &Label, relation: Relation, text: &str) ->
         None => String::new(),
     };
     format!("“{}” is never {}: it is {}{hint}", label.text, quoted(text), label.forms())
-}
-
-impl Literal {
-    pub(super) fn new(text: String) -> Self {
-        Self { quantity: Quantity::parse(&text), text: text.trim_matches(QUOTES).into() }
-    }
-
-    pub(super) fn equals(&self, value: &Phrase, roster: &[Member]) -> bool {
-        let is_text = |text: &str| text.trim_matches(QUOTES).eq_ignore_ascii_case(&self.text);
-        match value {
-            Phrase::Value(Value::Number(_) | Value::Decimal(_)) => {
-                self.quantity == Quantity::of(value, roster)
-            }
-            Phrase::Value(Value::Node(node)) => {
-                roster.get(node.index()).is_some_and(|member| is_text(&member.name))
-            }
-            Phrase::Value(Value::Word(word)) => is_text(word),
-            // A number alone means the round, whoever owns the ballot.
-            Phrase::Value(Value::Ballot(round, _)) if self.quantity.is_some() => {
-                self.quantity == Some(Quantity::Number(i128::from(*round) * 1_000))
-            }
-            Phrase::Text(text) if self.quantity.is_none() => is_text(text),
-            // A time is displayed rounded, and matches as it is displayed too.
-            _ => {
-                (self.quantity.is_some() && self.quantity == Quantity::of(value, roster))
-                    || is_text(&value.say(roster))
-            }
-        }
-    }
-
-    /// Returns whether the literal stands in a value, as whole words.
-    fn is_in(&self, value: &Phrase, roster: &[Member]) -> bool {
-        let (text, part) = (value.say(roster).to_lowercase(), self.text.to_lowercase());
-        text.match_indices(&part).any(|(at, _)| {
-            !text[..at].ends_with(char::is_alphanumeric)
-                && !text[at + part.len()..].starts_with(char::is_alphanumeric)
-        })
-    }
-
-    /// Compares a value with this literal. A number without a unit is compared with the first whole number that a time or a
-    /// longer value displays.
-    fn order_of(&self, value: &Phrase, roster: &[Member]) -> Option<Ordering> {
-        match (Quantity::of(value, roster), self.quantity?) {
-            (Some(Quantity::Number(own)), Quantity::Number(bound))
-            | (Some(Quantity::Time(own)), Quantity::Time(bound)) => Some(own.cmp(&bound)),
-            (_, Quantity::Number(bound)) => Some((first_number(&value.say(roster))? * 1_000).cmp(&bound)),
-            (_, Quantity::Time(_)) => None,
-        }
-    }
-}
-
-impl Quantity {
-    fn parse(text: &str) -> Option<Self> {
-        let whole = |digits: &str| digits.parse().ok().filter(|_| !digits.starts_with('+'));
-        (signed(text, whole).map(|number| Self::Number(number * 1_000)))
-            .or_else(|| signed(text, |digits| decimal(digits, 1_000)).map(Self::Number))
-            .or_else(|| signed(text, duration_us).map(Self::Time))
-    }
-
-    /// Returns the quantity that a value is, if it is one and nothing else.
-    fn of(value: &Phrase, roster: &[Member]) -> Option<Self> {
-        match value {
-            Phrase::Value(Value::Number(number)) => Some(Self::Number(i128::from(*number) * 1_000)),
-            Phrase::Value(Value::Decimal(number)) => Some(Self::Number((*number).into())),
-            Phrase::Value(Value::Time(us)) => Some(Self::Time((*us).into())),
-            Phrase::Value(Value::Ballot(round, None)) => Some(Self::Number(i128::from(*round) * 1_000)),
-            Phrase::Value(_) => None,
-            // A time with its sign, as in `+400 ms`.
-            Phrase::Text(_) | Phrase::Parts(_) => Self::parse(&value.say(roster)),
-        }
-    }
-}
-
-pub(super) fn are_equal(one: &Phrase, other: &Phrase, roster: &[Member]) -> bool {
-    match (one, other) {
-        (Phrase::Value(own), Phrase::Value(others))
-            if std::mem::discriminant(own) == std::mem::discriminant(others) =>
-        {
-            own == others
-        }
-        _ => one == other || one.say(roster) == other.say(roster),
-    }
-}
-
-/// Orders two values: as quantities, or else by the numbers in them, as ballots are.
-pub(super) fn compare(one: &Phrase, other: &Phrase, roster: &[Member]) -> Option<Ordering> {
-    match (Quantity::of(one, roster), Quantity::of(other, roster)) {
-        (Some(Quantity::Number(one)), Some(Quantity::Number(other)))
-        | (Some(Quantity::Time(one)), Some(Quantity::Time(other))) => Some(one.cmp(&other)),
-        (Some(_), Some(_)) => None,
-        _ => {
-            let (one, other) = (one.numbers(), other.numbers());
-            (!one.is_empty() && !other.is_empty()).then(|| one.cmp(&other))
-        }
-    }
-}
-
-/// Returns the first whole number in a text, with its sign: −40 for `−40 ms`.
-fn first_number(text: &str) -> Option<i128> {
-    let (before, rest) = text.split_at(text.find(|letter: char| letter.is_ascii_digit())?);
-    let number = i128::from(rest.split(|letter: char| !letter.is_ascii_digit()).next()?.parse::<u64>().ok()?);
-    Some(if before == "-" || before.ends_with('−') { -number } else { number })
 }

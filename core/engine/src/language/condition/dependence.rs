@@ -35,9 +35,25 @@ impl Condition {
         };
         match self {
             Self::Atom(atom) => atom.dependence(vocabulary),
+            Self::Explained(own) => own.inner.dependence(vocabulary),
+            // `n1 becomes leader and n1 crashes` is tested at one step, but may well mean two.
+            Self::All(_) if self.contains(&Self::is_worded_as_change) => Dependence::History,
             Self::Not(_) | Self::All(_) => of_parts(&[Dependence::Nodes]),
             Self::Any(_) => of_parts(&[Dependence::Nodes, Dependence::Event, Dependence::Violation]),
-            Self::Change(_) | Self::Then(_) | Self::Lasts(_) | Self::Repeats(_) => Dependence::History,
+            Self::Change(_)
+            | Self::Then(_)
+            | Self::Lasts(_)
+            | Self::Repeats(_)
+            | Self::Within(_)
+            | Self::Guarded(_) => Dependence::History,
+        }
+    }
+
+    fn is_worded_as_change(&self) -> bool {
+        match self {
+            Self::Atom(Atom::State { is_change, .. }) => *is_change,
+            Self::Atom(Atom::Value(comparison)) => comparison.is_change,
+            _ => false,
         }
     }
 }
@@ -54,16 +70,19 @@ impl Atom {
                 unless(vocabulary.unprovable_properties.contains(property), Dependence::Violation)
             }
             // The model checker marks none of the faults that it stands in for, and keeps the messages that change nothing.
-            Self::Event(MarkKind::Fault | MarkKind::Lost) | Self::Quiet | Self::Flight { .. } => {
-                Dependence::Faults
-            }
+            Self::Event(MarkKind::Fault | MarkKind::Lost)
+            | Self::Quiet
+            | Self::Partition
+            | Self::Flight { .. } => Dependence::Faults,
             Self::Anomaly(anomaly) => unless(
                 !anomaly.kind.is_some_and(|kind| vocabulary.state_anomalies.contains(&kind)),
                 Dependence::Event,
             ),
             Self::Situation(index) => unless(!vocabulary.situations[*index].is_of_state(), Dependence::Nodes),
-            Self::State { states, .. } if states.has_answered() => Dependence::History,
-            Self::State { states, .. } if states.sees_pauses() => Dependence::Faults,
+            Self::State { states, .. } if states.read_history() => Dependence::History,
+            // `two servers become leader` may mean one after the other.
+            Self::State { subject, is_change: true, .. } if !subject.is_one_node() => Dependence::History,
+            Self::State { states, .. } if states.sees_faults() => Dependence::Faults,
             Self::State { subject, .. } => subject.dependence(of_roles).max(of_roles),
             Self::Value(comparison) => {
                 let known = if comparison.is_declared() { Dependence::Nodes } else { Dependence::FreeText };
@@ -76,7 +95,9 @@ impl Atom {
                 of_values.fold(known, Dependence::max)
             }
             // These may depend on what the ghost and the nodes leave out of their hashes.
-            Self::Event(_) | Self::Goal(_) | Self::Entry { .. } | Self::Settled => Dependence::History,
+            Self::Clocks(_) | Self::Event(_) | Self::Goal(_) | Self::Entry { .. } | Self::Settled => {
+                Dependence::History
+            }
         }
     }
 }

@@ -1,22 +1,41 @@
-//! Parses the words that join conditions. From the loosest to the tightest: `then`; `or`; `and`; `for`, `again` and `twice`; `not`.
+//! Parses the words that join conditions. From the loosest to the tightest: `then`; `before` and `after`; `or`; `and` and `while`;
+//! `for`, `within`, `again` and `twice`; `not`.
 
-use super::atom::Atom;
-use super::temporal::{Lasting, Repetition, Sequence};
-use super::{Condition, Until, names, subject};
-use crate::base::suggest::suggestion;
+use super::atom::{Atom, takes_whole};
+use super::lexicon::{Lexicon, plain_words};
+use super::names::{NAME_WORDS_MAX, ends_leaf};
+use super::order::Timing;
+use super::stems::stems;
+use super::subject::Subject;
+use super::temporal::{Lasting, Repetition, TimeLimit};
+use super::{Condition, clause, state, subject};
 use crate::language::ScriptError;
 use crate::language::selector::Cast;
 use crate::language::words::Words;
 
 /// A longer condition can use only `and`. This bounds the parser's recursion and backtracking.
-const WORDS_MAX: usize = 200;
+pub(super) const WORDS_MAX: usize = 200;
 /// The most places at which one leaf is tried to end.
 const ENDS_MAX: usize = 8;
 
-const THEN: [&str; 7] =
-    [", and then", "and then", ", then", "then", "and later", "and afterwards", "followed by"];
+pub(super) const THEN: [&str; 9] = [
+    ", and then",
+    "and then",
+    ", then",
+    "then",
+    "and later",
+    "but later",
+    "but then",
+    "and afterwards",
+    "followed by",
+];
+pub(super) const BEFORE: [&str; 4] = ["but before", "and before", "before", "without"];
+pub(super) const AFTER: [&str; 3] = ["but after", "even after", "after"];
+pub(super) const WHILE: [&str; 8] =
+    ["while", "when", "during", "although", "even though", "even if", "if", "despite"];
+pub(super) const WITH: &str = "with";
 const OR: [&str; 2] = [", or", "or"];
-const AND: [&str; 5] = [", and", "and", ", but", "but", "while"];
+const AND: [&str; 4] = [", and", "and", ", but", "but"];
 
 pub(super) type Parsed<T> = Result<T, ScriptError>;
 
@@ -24,41 +43,42 @@ pub(super) type Parsed<T> = Result<T, ScriptError>;
 #[derive(Clone, Copy)]
 pub(super) struct Grammar<'a> {
     pub(super) cast: &'a Cast,
+    /// `None` while the text is read word for word.
+    pub(super) lexicon: Option<&'a Lexicon>,
     /// Whether `and` is the only connective, so that free text may contain the others.
     only_and: bool,
-    /// Whether `again` after a role means nothing, as in the `until` lines of released run texts.
-    pub(super) ignores_again: bool,
+    /// Whether this may be an `until` line of a released run text. There `again` after a role means nothing, and `all acceptors`
+    /// leaves out the crashed ones.
+    pub(super) is_released_line: bool,
     /// Whether this is the definition of a situation.
     pub(super) is_definition: bool,
 }
 
-impl Until {
-    /// Parses the rest of a line. `is_line` says that the line belongs to a run text.
-    pub(in crate::language) fn read(cast: &Cast, words: &mut Words<'_>, is_line: bool) -> Parsed<Self> {
-        words.split_punctuation();
-        let (place, text) = (words.place(), words.look_ahead(|words| words.take_until(&[])));
-        let grammar = Grammar { cast, only_and: false, ignores_again: is_line, is_definition: false };
-        let simple = |words: &mut Words<'_>| Grammar { only_and: true, ..grammar }.whole(words);
-        let condition = if words.remaining() > WORDS_MAX {
-            simple(words)?
-        } else {
-            words.try_parse(|words| grammar.whole(words)).or_else(|error| {
-                simple(words).map_err(|_| match names::nearest_condition(cast, &text) {
-                    // No named condition is about a particular node.
-                    Some(name)
-                        if is_vague(&error) && !text.contains(|letter: char| letter.is_ascii_digit()) =>
-                    {
-                        error.with_hint(&suggestion(&name))
-                    }
-                    _ => error,
-                })
-            })?
-        };
-        Ok(Self { place, condition })
+impl<'a> Grammar<'a> {
+    /// Returns the grammar that reads word for word. `is_line` says that the condition belongs to a run text.
+    pub(super) const fn new(cast: &'a Cast, is_line: bool) -> Self {
+        Self { cast, lexicon: None, only_and: false, is_released_line: is_line, is_definition: false }
     }
-}
 
-impl Grammar<'_> {
+    pub(super) const fn with_lexicon(self, lexicon: &'a Lexicon) -> Self {
+        Self { lexicon: Some(lexicon), is_released_line: false, ..self }
+    }
+
+    pub(super) const fn word_for_word(self) -> Self {
+        Self { lexicon: None, ..self }
+    }
+
+    pub(super) const fn with_only_and(self) -> Self {
+        Self { only_and: true, ..self }
+    }
+
+    /// Parses a text that is not part of a line.
+    pub(super) fn parse(self, text: &str) -> Parsed<Condition> {
+        let mut words = Words::new(text, 1)?;
+        words.split_punctuation();
+        self.whole(&mut words)
+    }
+
     /// Parses all remaining words.
     pub(super) fn whole(self, words: &mut Words<'_>) -> Parsed<Condition> {
         let condition = if self.only_and { self.conjunction(words)? } else { self.sequence(words)? };
@@ -69,12 +89,22 @@ impl Grammar<'_> {
     }
 
     fn sequence(self, words: &mut Words<'_>) -> Parsed<Condition> {
-        let mut condition = self.disjunction(words)?;
+        let mut condition = self.ordering(words)?;
         while words.takes_any(&THEN) {
-            let next = Self { ignores_again: false, ..self }.disjunction(words)?;
-            condition = Condition::Then(Box::new(Sequence::new(condition, next)));
+            condition = self.then(condition, Self { is_released_line: false, ..self }.ordering(words)?);
         }
         Ok(condition)
+    }
+
+    fn ordering(self, words: &mut Words<'_>) -> Parsed<Condition> {
+        let mut condition = self.disjunction(words)?;
+        loop {
+            condition = match () {
+                () if words.takes_any(&BEFORE) => self.before(condition, self.disjunction(words)?),
+                () if words.takes_any(&AFTER) => self.then(self.disjunction(words)?, condition),
+                () => return Ok(condition),
+            };
+        }
     }
 
     fn disjunction(self, words: &mut Words<'_>) -> Parsed<Condition> {
@@ -88,30 +118,90 @@ impl Grammar<'_> {
 
     fn conjunction(self, words: &mut Words<'_>) -> Parsed<Condition> {
         let mut parts = vec![self.with_suffixes(words)?];
-        while !THEN.iter().any(|then| words.is_next(then)) && words.takes_any(&AND) {
+        while !THEN.iter().chain(&BEFORE).chain(&AFTER).any(|looser| words.is_next(looser))
+            && words.takes_any(&AND)
+        {
             parts.push(self.with_suffixes(words)?);
         }
-        Ok(if parts.len() == 1 { parts.remove(0) } else { Condition::All(parts) })
+        let all = if parts.len() == 1 { parts.remove(0) } else { Condition::All(parts) };
+        let (place, needs_state) = (words.place(), words.is_at(0, &["while", "during"]));
+        if !self.only_and && words.takes_any(&WHILE) {
+            let guard = self.conjunction(words)?;
+            if needs_state && guard.stays_true() {
+                return Err(place.error(
+                    "a state must follow, such as “n1 is crashed”; for an event, write “before” or “after”",
+                ));
+            }
+            return Ok(self.during(all, guard, Timing::While));
+        }
+        // `with two nodes down`.
+        let read_state = |words: &mut Words<'_>| {
+            (self.lexicon.is_some() && words.takes(WITH)).then_some(())?;
+            state::read_role(self, &Subject::read(self, words).ok()?, words)
+        };
+        if let Some(guard) = words.attempt(read_state) {
+            return Ok(self.during(all, guard, Timing::While));
+        }
+        Ok(all)
     }
 
     fn with_suffixes(self, words: &mut Words<'_>) -> Parsed<Condition> {
         if self.only_and {
             return Atom::read(self, words);
         }
-        let mut condition = self.negation(words)?;
-        while let Some(suffix) = words.attempt(Suffix::read) {
-            condition = match suffix {
-                Suffix::For(us) => Condition::Lasts(Box::new(Lasting::new(condition, us))),
-                Suffix::Again => Condition::Repeats(Box::new(Repetition::new(condition, None))),
-                Suffix::Times(times) => Condition::Repeats(Box::new(Repetition::new(condition, Some(times)))),
+        let single = |words: &mut Words<'_>| {
+            let (article, noun, leaf) = (words.peek(), words.peek_at(1), self.negation(words)?);
+            if words.look_ahead(Suffix::read).is_some() && subject::is_any_one(self.cast, article, noun) {
+                return clause::read_suffixes_of_one_node(self, leaf, words);
+            }
+            self.suffixes(leaf, words)
+        };
+        // A clause must be longer than a name with the same words, such as “a participant crashes while in doubt”.
+        let clause = self
+            .lexicon
+            .and_then(|_| words.look_ahead(|words| Some((clause::read(self, words)?, words.remaining()))));
+        match clause {
+            Some((clause, left))
+                if words.look_ahead(|words| single(words).is_err() || words.remaining() > left) =>
+            {
+                words.skip(words.remaining() - left);
+                Ok(clause)
+            }
+            _ => single(words),
+        }
+    }
+
+    /// Parses the suffixes that follow a condition.
+    pub(super) fn suffixes(self, mut condition: Condition, words: &mut Words<'_>) -> Parsed<Condition> {
+        loop {
+            let place = words.place();
+            condition = match words.attempt(Suffix::read) {
+                None => return Ok(condition),
+                Some(Suffix::For(us)) if condition.is_anomaly() => {
+                    return Err(place.error(condition.lacks_duration(us)));
+                }
+                Some(Suffix::For(_)) if condition.stays_true() => {
+                    return Err(
+                        place.error("“for” needs a state, such as “is crashed”; this happens in one step")
+                    );
+                }
+                Some(Suffix::For(us)) => Condition::Lasts(Box::new(Lasting::new(condition, us))),
+                Some(Suffix::Within(us)) => Condition::Within(Box::new(TimeLimit::new(condition, us))),
+                Some(Suffix::Again) => Condition::Repeats(Box::new(Repetition::new(condition, None))),
+                Some(Suffix::Times(times)) => {
+                    Condition::Repeats(Box::new(Repetition::new(condition, Some(times))))
+                }
+                Some(Suffix::AtOnce) if condition.stays_true() && !condition.is_anomaly() => {
+                    return Err(place.error("only one node acts in a step: write “A then B within 10 ms”"));
+                }
+                Some(Suffix::AtOnce) => condition,
             };
         }
-        Ok(condition)
     }
 
     fn negation(self, words: &mut Words<'_>) -> Parsed<Condition> {
         if words.takes("(") {
-            let inner = Self { ignores_again: false, ..self }.sequence(words)?;
+            let inner = Self { is_released_line: false, ..self }.sequence(words)?;
             return if words.takes(")") { Ok(inner) } else { Err(words.wanted("a closing parenthesis")) };
         }
         // A leaf may begin with “not” too, as a name does: “not all replicas agree”.
@@ -121,18 +211,22 @@ impl Grammar<'_> {
     }
 
     /// Parses the longest leaf that ends before a connective. So `n1 is candidate or leader` is one, and `servers but n3` too.
-    fn leaf(self, words: &mut Words<'_>) -> Parsed<Condition> {
-        let read = |words: &mut Words<'_>| {
-            let leaf = Atom::read(self, words)?;
-            if is_over(words) {
-                Ok(leaf)
-            } else {
-                Err(words.wanted("“and”, “or”, “then” or the end of the line"))
-            }
-        };
+    pub(super) fn leaf(self, words: &mut Words<'_>) -> Parsed<Condition> {
+        self.longest(words, if self.lexicon.is_some() { &[WITH] } else { &[] }, &|words| {
+            Atom::read(self, words)
+        })
+    }
+
+    /// Parses the most words that `read` accepts and that end before a connective, or before one of `stops`.
+    pub(super) fn longest(
+        self,
+        words: &mut Words<'_>,
+        stops: &[&str],
+        read: &dyn Fn(&mut Words<'_>) -> Parsed<Condition>,
+    ) -> Parsed<Condition> {
         let mut error = None;
-        for length in ends(words).into_iter().rev() {
-            match words.try_parse(|words| words.within(length, read)) {
+        for length in ends(words, stops).into_iter().rev() {
+            match words.try_parse(|words| words.within(length, |words| ended(read(words)?, words))) {
                 Ok(leaf) => return Ok(leaf),
                 Err(own) => error = Some(own),
             }
@@ -140,9 +234,19 @@ impl Grammar<'_> {
         Err(error.unwrap_or_else(|| words.wanted("a condition")))
     }
 
+    /// Consumes one of the phrases if the leaf ends after it. With a lexicon, it need only have the same stems.
+    pub(super) fn takes_phrase(self, words: &mut Words<'_>, phrases: &[&str]) -> bool {
+        let is_phrase = |text: &str, next: &str| {
+            let typed = ends_leaf(next).then(|| plain_words(text))?.map(|_| stems(text))?;
+            phrases.iter().any(|phrase| stems(phrase) == typed).then_some(())
+        };
+        takes_whole(words, phrases)
+            || self.lexicon.is_some() && words.take_span(NAME_WORDS_MAX, is_phrase).is_some()
+    }
+
     /// Consumes free text up to one of `stops`. Unless it is quoted, it must not contain a connective.
     pub(super) fn free_text(self, words: &mut Words<'_>, stops: &[&str]) -> Parsed<String> {
-        let (before, first_end) = (words.remaining(), ends(words).first().copied());
+        let (before, first_end) = (words.remaining(), ends(words, &[]).first().copied());
         let (place, text) = (words.place(), words.take_until(stops));
         if !self.only_and && first_end.is_some_and(|end| end < before - words.remaining()) {
             return Err(place.error("put this text in quotes"));
@@ -152,7 +256,7 @@ impl Grammar<'_> {
 
     /// Returns the context of a situation's definition.
     pub(super) const fn of_definition(self) -> Self {
-        Self { only_and: false, ignores_again: false, is_definition: true, ..self }
+        Self { only_and: false, is_released_line: false, is_definition: true, ..self }
     }
 
     /// Returns whether `and` is the only connective.
@@ -161,34 +265,65 @@ impl Grammar<'_> {
     }
 }
 
-/// Returns whether an error says only that the words are not understood, so that a named condition may have been meant.
-fn is_vague(error: &ScriptError) -> bool {
-    let beginnings =
-        ["wanted “is”", "wanted “and”", "wanted a condition such", "there is no role", "no node has a value"];
-    beginnings.iter().any(|beginning| error.text.starts_with(beginning)) && !error.text.ends_with("?)")
+/// Returns a leaf if it can end here.
+pub(super) fn ended(leaf: Condition, words: &Words<'_>) -> Parsed<Condition> {
+    if is_over(words) {
+        Ok(leaf)
+    } else {
+        Err(words.wanted("“and”, “or”, “then” or the end of the line"))
+    }
 }
 
 /// What can follow a condition.
 enum Suffix {
     /// A duration, in microseconds.
     For(u64),
+    Within(u64),
+    /// `at the same time`, which a state implies.
+    AtOnce,
     Again,
     Times(usize),
 }
 
 impl Suffix {
     fn read(words: &mut Words<'_>) -> Option<Self> {
-        if words.takes_any(&["for at least", "for more than", "for longer than", "for"]) {
-            return words.has_time().then(|| words.time().ok().map(Self::For))?;
+        if words.takes_any(&["for at least", "for more than", "for longer than", "for over", "for"])
+            || words.takes_any(&[
+                "lasts at least",
+                "lasts more than",
+                "lasts longer than",
+                "lasts for",
+                "lasts",
+            ])
+        {
+            return duration_us(words).map(Self::For);
+        }
+        if words.takes_any(&["within", "in less than", "in under"]) {
+            return duration_us(words).map(Self::Within);
+        }
+        if words.takes_any(&["at once", "at the same time", "simultaneously"]) {
+            return Some(Self::AtOnce);
         }
         if words.takes_any(&["again", "once more"]) {
             return Some(Self::Again);
         }
-        if words.takes("twice") {
+        if words.takes_any(&["twice", "more than once", "at least twice", "a second time"]) {
             return Some(Self::Times(2));
         }
-        subject::number(words).filter(|times| *times > 0 && words.takes("times")).map(Self::Times)
+        words.takes("at least");
+        let more = usize::from(words.takes("more than"));
+        let times = subject::number(words)?.saturating_add(more);
+        (times > 0 && words.takes("times")).then_some(Self::Times(times))
     }
+}
+
+/// Parses `1.5 s`, `two seconds` or `a second`.
+pub(super) fn duration_us(words: &mut Words<'_>) -> Option<u64> {
+    if words.has_time() {
+        return words.time().ok();
+    }
+    let seconds = if words.takes_any(&["a whole", "a full", "a"]) { 1 } else { subject::number(words)? };
+    words.takes_any(&["seconds", "second"]).then(|| (seconds as u64).checked_mul(1_000_000))?
 }
 
 /// Returns whether a leaf can end here.
@@ -196,10 +331,11 @@ pub(super) fn is_over(words: &Words<'_>) -> bool {
     words.is_at_end() || words.is_next("and")
 }
 
-/// Returns the numbers of words after which a leaf may end, in ascending order: before a connective, or at the end of the line.
+/// Returns the numbers of words after which a leaf may end, in ascending order: before a connective or one of `stops`, or at the
+/// end of the line.
 ///
 /// A plain `and` is left to the leaf's own parser, since it also joins nodes.
-fn ends(words: &mut Words<'_>) -> Vec<usize> {
+fn ends(words: &mut Words<'_>, stops: &[&str]) -> Vec<usize> {
     words.look_ahead(|words| {
         let (mut ends, mut depth, all) = (vec![], 0_usize, words.remaining());
         while !words.is_at_end() && ends.len() < ENDS_MAX && all - words.remaining() <= WORDS_MAX {
@@ -207,7 +343,10 @@ fn ends(words: &mut Words<'_>) -> Vec<usize> {
             if words.is_next(")") && depth == 0 {
                 break;
             }
-            let mut connectives = THEN.iter().chain(&OR).chain(&AND).filter(|word| **word != "and");
+            let mut connectives = [&THEN[..], &BEFORE, &AFTER, &WHILE, &OR, &AND, stops]
+                .into_iter()
+                .flatten()
+                .filter(|word| **word != "and");
             let is_connective = connectives.any(|word| words.is_next(word));
             if length > 0 && depth == 0 && (is_connective || words.look_ahead(Suffix::read).is_some()) {
                 ends.push(length);

@@ -2,21 +2,37 @@
 //!
 //! `grammar` parses a condition into a tree, whose leaves `atom` and `value` parse. An [`Evaluator`] follows a run and evaluates the
 //! tree at each step. Leaves read a world through a [`Resolver`](super::resolve::Resolver), never through a frame.
+//!
+//! A text is first parsed word for word. If that fails, it is parsed again with the protocol's `lexicon`, which adds inflections,
+//! synonyms, `action`s and `clause`s. So these change the meaning of no text that parses without them.
+//!
+//! Architecture invariant: no word that could matter is skipped. A text that is only similar to a condition gets a `suggestion`.
 
+mod action;
 mod anomalies;
 mod atom;
 mod change;
+mod clause;
 mod comparison;
 mod dependence;
 mod evaluator;
+mod faults;
 mod grammar;
+mod lexicon;
+mod literal;
 mod logs;
+mod meaning;
 mod names;
+mod order;
 mod predicate;
+mod question;
 mod report;
 mod state;
+mod stems;
 mod subject;
+mod suggestion;
 mod temporal;
+mod until;
 mod value;
 
 pub use dependence::Dependence;
@@ -27,7 +43,8 @@ pub use predicate::Predicate;
 use super::words::Place;
 use atom::Atom;
 use change::Change;
-use temporal::{Lasting, Repetition, Sequence};
+use order::Guarded;
+use temporal::{Lasting, Repetition, Sequence, TimeLimit};
 
 /// A parsed condition, with its location.
 #[derive(Debug, Clone)]
@@ -47,6 +64,19 @@ enum Condition {
     Then(Box<Sequence>),
     Lasts(Box<Lasting>),
     Repeats(Box<Repetition>),
+    Within(Box<TimeLimit>),
+    Guarded(Box<Guarded>),
+    Explained(Box<Explained>),
+}
+
+/// A condition whose words do not say exactly what is tested.
+#[derive(Debug, Clone)]
+struct Explained {
+    inner: Condition,
+    /// What is tested, for the user.
+    meaning: String,
+    /// The index of the situation that it is.
+    situation: Option<usize>,
 }
 
 /// The steps whose events count for a condition.
@@ -59,6 +89,10 @@ struct Window {
 }
 
 impl Condition {
+    fn explained(self, meaning: String) -> Self {
+        Self::Explained(Box::new(Explained { inner: self, meaning, situation: None }))
+    }
+
     /// Returns the conditions that this one is made of.
     fn parts(&self) -> &[Self] {
         match self {
@@ -68,6 +102,9 @@ impl Condition {
             Self::Then(sequence) => &sequence.parts,
             Self::Lasts(lasting) => std::slice::from_ref(&lasting.inner),
             Self::Repeats(repetition) => std::slice::from_ref(&repetition.inner),
+            Self::Within(limit) => std::slice::from_ref(&limit.inner),
+            Self::Guarded(guarded) => &guarded.parts,
+            Self::Explained(explained) => std::slice::from_ref(&explained.inner),
         }
     }
 

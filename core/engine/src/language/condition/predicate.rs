@@ -1,6 +1,8 @@
 //! A condition that is parsed once and tested at many steps.
 
+use super::action::Action;
 use super::atom::Atom;
+use super::change::{Change, ChangeKind};
 use super::comparison::Operand;
 use super::{Condition, Dependence, Evaluator, Until};
 use crate::language::resolve::Resolver;
@@ -16,6 +18,8 @@ pub struct Predicate {
     until: Until,
     aliases: Aliases,
     dependence: Dependence,
+    /// See [`Protocol::CONDITION_CAVEAT`](crate::protocol::Protocol::CONDITION_CAVEAT).
+    caveat: Option<&'static str>,
 }
 
 impl Predicate {
@@ -38,7 +42,12 @@ impl Predicate {
         let cast = aliases.cast(session);
         let until = Until::read(&cast, &mut words, false)?;
         until.check(session)?;
-        Ok(Self { dependence: until.condition.dependence(&cast.vocabulary), until, aliases: aliases.clone() })
+        Ok(Self {
+            dependence: until.condition.dependence(&cast.vocabulary),
+            until,
+            aliases: aliases.clone(),
+            caveat: cast.vocabulary.condition_caveat,
+        })
     }
 
     /// Returns whether the condition holds at the current step. Events such as `election` count if they came after step `since`.
@@ -65,6 +74,11 @@ impl Predicate {
         Evaluator::new(&self.until, self.aliases.clone(), session, since)
     }
 
+    /// Says what is tested where the condition's words leave that open: the meaning of each named situation, action and order.
+    pub fn meanings(&self) -> Vec<String> {
+        self.until.condition.meanings(self.caveat)
+    }
+
     /// Returns a label of the condition that the protocol does not declare, and that no node has at the current step.
     #[doc(hidden)]
     pub fn unknown_label(&self, session: &dyn Session) -> Option<&str> {
@@ -89,6 +103,12 @@ impl Predicate {
                 literals.extend(own);
             }
         }
+        for part in self.until.condition.walk() {
+            if let Condition::Change(Change { kind: ChangeKind::Does(Action::Rules(rules)), .. }) = part {
+                literals
+                    .extend(rules.iter().take(1).flat_map(|(_, values)| values).map(|(_, literal)| literal));
+            }
+        }
         let words =
             literals.iter().flat_map(|literal| literal.text.split(|letter: char| !letter.is_alphanumeric()));
         words.filter(|word| !word.is_empty()).map(String::from).collect()
@@ -100,7 +120,9 @@ impl Predicate {
         let is_other = |part: &Condition| {
             !matches!(
                 part,
-                Condition::Any(_) | Condition::Atom(Atom::Failure { .. } | Atom::Event(MarkKind::Violation))
+                Condition::Any(_)
+                    | Condition::Explained(_)
+                    | Condition::Atom(Atom::Failure { .. } | Atom::Event(MarkKind::Violation))
             )
         };
         !self.until.condition.contains(&is_other)

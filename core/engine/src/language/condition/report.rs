@@ -14,6 +14,7 @@ use crate::language::{ScriptError, describe};
 use crate::run::session::Session;
 use crate::spec::operation::OperationKind;
 use crate::view::{Lens, LogView, OperationView};
+use std::collections::BTreeSet;
 
 /// The most nodes that are described.
 const NODES_MAX: usize = 8;
@@ -59,7 +60,7 @@ impl Until {
                     )
                 })
             }
-            Atom::State { subject, is: true, states } if states.has_answered() => {
+            Atom::State { subject, is: true, states, .. } if states.has_answered() => {
                 let mut last =
                     subject.nodes(resolver).into_iter().filter_map(|node| last_command(session, node));
                 let refused = last.find(|operation| operation.is_refused)?;
@@ -80,7 +81,8 @@ impl Until {
         resolver: &Resolver<'_>,
     ) -> String {
         let parts = self.atoms().map(|atom| atom.describe_state(session, resolver));
-        parts.filter(|part| !part.is_empty()).take(NODES_MAX).collect::<Vec<_>>().join("; ")
+        let mut seen = BTreeSet::from([String::new()]);
+        parts.filter(|part| seen.insert(part.clone())).take(NODES_MAX).collect::<Vec<_>>().join("; ")
     }
 }
 
@@ -131,9 +133,13 @@ impl Atom {
             Self::Quiet | Self::Flight { .. } => {
                 format!("{} messages in flight", resolver.world.kernel().flights().count())
             }
-            Self::Anomaly(_) | Self::Failure { .. } | Self::Event(_) | Self::Goal(_) | Self::Situation(_) => {
-                String::new()
-            }
+            Self::Partition
+            | Self::Clocks(_)
+            | Self::Anomaly(_)
+            | Self::Failure { .. }
+            | Self::Event(_)
+            | Self::Goal(_)
+            | Self::Situation(_) => String::new(),
         }
     }
 }

@@ -1,15 +1,17 @@
 //! Conditions on roles and statuses: `n2 is leader`, `there is no leader`, `the leader crashes`, `n1 stops being leader`.
 
 use super::Condition;
-use super::atom::{Atom, takes_whole};
+use super::atom::Atom;
 use super::change::{Change, ChangeKind};
 use super::grammar::{Grammar, Parsed};
+use super::logs::log_of;
 use super::subject::{self, Count, Subject};
 use crate::base::id::NodeId;
+use crate::base::member::MemberKind;
 use crate::base::suggest::suggestion;
 use crate::language::resolve::{Resolver, singular};
 use crate::language::selector::Selector;
-use crate::language::words::{Words, is_among};
+use crate::language::words::{Words, is_among, quoted};
 use crate::view::Status;
 
 pub(super) const ARTICLES: [&str; 5] = ["a", "an", "the next", "another", "the"];
@@ -17,13 +19,49 @@ pub(super) const ARTICLES: [&str; 5] = ["a", "an", "the next", "another", "the"]
 const STATES: [&str; 5] = ["up", "paused", "crashed", "down", "answered"];
 const UP: [&str; 3] = ["up", "alive", "running"];
 const CRASHED: [&str; 3] = ["crashed", "down", "dead"];
+/// Words for a node that cannot reach a majority of the servers.
+const IN_MINORITY: [&str; 7] = [
+    "in the minority",
+    "in a minority",
+    "in the minority partition",
+    "in a minority partition",
+    "on the minority side",
+    "partitioned",
+    "partitioned away",
+];
+const ISOLATED: [&str; 4] = ["unreachable", "isolated", "cut off", "disconnected"];
+const BYZANTINE: [&str; 3] = ["byzantine", "malicious", "traitor"];
 /// Words that link nodes to a state.
-const COPULAS: [&str; 4] = ["is", "are", "has", "have"];
+const COPULAS: [&str; 10] =
+    ["is", "are", "has", "have", "being", "stays", "stay", "remains", "remain", "is stuck"];
 /// Such words that mean a change.
-const BECOMES: [&str; 4] = ["becomes", "become", "has become", "gets"];
+const BECOMES: [&str; 10] = [
+    "becomes",
+    "become",
+    "becoming",
+    "has become",
+    "gets",
+    "get",
+    "goes",
+    "go",
+    "goes back to being",
+    "reverts to",
+];
 /// Phrases without a copula, each with the state that it means.
 const PREDICATES: [(&[&str], &str); 3] = [
-    (&["leads", "is elected leader", "is elected", "wins the election", "wins an election"], "leader"),
+    (
+        &[
+            "leads",
+            "is elected leader",
+            "is elected",
+            "wins the election",
+            "wins an election",
+            "wins",
+            "takes over",
+            "is promoted",
+        ],
+        "leader",
+    ),
     (&["crashes", "crash", "dies", "fails", "goes down"], "crashed"),
     (
         &[
@@ -47,6 +85,17 @@ pub(super) struct States(Vec<State>);
 enum State {
     Status(Status),
     Answered,
+    /// Its last operation has no answer yet.
+    Waiting,
+    /// Its links to and from all other servers are cut.
+    Isolated,
+    /// It has working links with no majority of the servers, counting itself.
+    InMinority,
+    Byzantine,
+    /// Its log has at least this many entries.
+    HasEntries(u64),
+    /// Its log is shorter than another by at least this many entries.
+    IsBehind(u64),
     /// A role as it was written, and its singular if it may be a plural.
     Role(String, Option<String>),
 }
@@ -59,6 +108,17 @@ impl State {
             "paused" => Self::Status(Status::Paused),
             "answered" => Self::Answered,
             _ => Self::Role(word.into(), singular(word)),
+        }
+    }
+
+    /// Returns the fault that some words name, if the protocol can have it.
+    fn of_fault(grammar: Grammar<'_>, text: &str) -> Option<Self> {
+        match text {
+            _ if grammar.cast.is_role(text) => None,
+            _ if ISOLATED.contains(&text) => Some(Self::Isolated),
+            _ if IN_MINORITY.contains(&text) => Some(Self::InMinority),
+            _ => (BYZANTINE.contains(&text) && !grammar.cast.meta.behaviours.is_empty())
+                .then_some(Self::Byzantine),
         }
     }
 }
@@ -75,15 +135,16 @@ impl States {
             words.takes_any(&ARTICLES);
             let place = words.place();
             let state = words.look_ahead(|words| words.take_until(&["and", "or"])).to_ascii_lowercase();
-            let state = state.strip_suffix(" again").filter(|_| grammar.ignores_again).unwrap_or(&state);
+            let state = state.strip_suffix(" again").filter(|_| grammar.is_released_line).unwrap_or(&state);
             if state.is_empty() {
                 return Err(words.wanted("what to wait for, such as leader, crashed or answered"));
             }
             let state = grammar.cast.respelled_role(state).unwrap_or(state);
-            if !UP.contains(&state) && !CRASHED.contains(&state) {
+            let fault = State::of_fault(grammar, state);
+            if fault.is_none() && !UP.contains(&state) && !CRASHED.contains(&state) {
                 grammar.cast.role(place, state, &STATES)?;
             }
-            states.push(State::named(state));
+            states.push(fault.unwrap_or_else(|| State::named(state)));
             // A protocol that declares no roles accepts any text as one.
             if grammar.cast.meta.roles.is_empty() {
                 grammar.free_text(words, &["and"])?;
@@ -97,7 +158,25 @@ impl States {
 
     /// Returns whether a node is in one of the states.
     pub(super) fn holds(&self, resolver: &Resolver<'_>, node: NodeId) -> bool {
+        let kernel = resolver.world.kernel();
+        let servers =
+            || resolver.nodes().filter(|own| resolver.roster()[own.index()].kind == MemberKind::Server);
+        let cuts = |other| [kernel.cut(node, other).is_some(), kernel.cut(other, node).is_some()];
+        let length = |node| log_of(resolver.view(node)).map(|log| log.last_index);
         self.0.iter().any(|state| match state {
+            State::Isolated | State::InMinority if resolver.world.cut_links().is_empty() => false,
+            State::Isolated => {
+                let others = || servers().filter(|other| *other != node);
+                others().next().is_some() && others().all(|other| cuts(other) == [true; 2])
+            }
+            State::InMinority => {
+                2 * servers().filter(|other| cuts(*other) == [false; 2]).count() <= servers().count()
+            }
+            State::Waiting => resolver.answers().is_some_and(|answers| answers.is_waiting(node)),
+            State::Byzantine => kernel.behaviour(node) > 0,
+            State::HasEntries(count) => length(node) >= Some(*count),
+            State::IsBehind(count) => length(node)
+                .is_some_and(|own| servers().any(|other| length(other) >= Some(own.saturating_add(*count)))),
             State::Status(status) => resolver.status(node) == *status,
             State::Answered => resolver.answers().is_some_and(|answers| answers.is_answered(node)),
             State::Role(role, one) => {
@@ -110,9 +189,28 @@ impl States {
         self.0.contains(&State::Answered)
     }
 
-    /// Returns whether a pause can change which nodes are in these states.
-    pub(super) fn sees_pauses(&self) -> bool {
-        self.0.iter().any(|state| matches!(state, State::Status(Status::Up | Status::Paused)))
+    /// Returns whether the states depend on what the model checker leaves out of its hashes.
+    pub(super) fn read_history(&self) -> bool {
+        self.0.iter().any(|state| {
+            matches!(state, State::Answered | State::Waiting | State::HasEntries(_) | State::IsBehind(_))
+        })
+    }
+
+    /// Returns whether a fault other than a crash can change which nodes are in these states.
+    pub(super) fn sees_faults(&self) -> bool {
+        self.0.iter().any(|state| {
+            matches!(
+                state,
+                State::Status(Status::Up | Status::Paused)
+                    | State::Isolated
+                    | State::InMinority
+                    | State::Byzantine
+            )
+        })
+    }
+
+    fn has_crashed(&self) -> bool {
+        self.0.contains(&State::Status(Status::Crashed))
     }
 
     pub(super) fn is_crashed(&self) -> bool {
@@ -129,10 +227,29 @@ pub(super) fn read_existence(grammar: Grammar<'_>, words: &mut Words<'_>) -> Par
         return Err(selector.place.error("say of which nodes: “a majority of servers is …”"));
     }
     Ok(Condition::Atom(Atom::State {
-        subject: Subject { selector, count },
+        subject: Subject::new(selector, count),
         is: true,
         states: States::read(grammar, words)?,
+        is_change: false,
     }))
+}
+
+/// Parses states without a verb, as in `crashes while in doubt`.
+pub(super) fn read_role(grammar: Grammar<'_>, subject: &Subject, words: &mut Words<'_>) -> Option<Condition> {
+    words.takes("still");
+    let states = States::read(grammar, words).ok().filter(|_| !grammar.cast.meta.roles.is_empty())?;
+    Some(Condition::Atom(Atom::State { subject: subject.clone(), is: true, states, is_change: false }))
+}
+
+/// Parses `has at least 3 entries` or `falls 5 entries behind`.
+fn read_log_length(words: &mut Words<'_>) -> Option<State> {
+    let has = words.takes_any(&["has", "have"]);
+    (has || words.takes_any(&["is", "are", "falls", "fall", "lags", "lag"])).then_some(())?;
+    words.takes("at least");
+    let more = u64::from(words.takes("more than"));
+    let count = (subject::number(words)? as u64).saturating_add(more);
+    (count > 0 && words.takes_any(&["log entries", "entries", "entry", "slots"])).then_some(())?;
+    if has { Some(State::HasEntries(count)) } else { words.takes("behind").then_some(State::IsBehind(count)) }
 }
 
 /// Parses what follows the subject in `n2 is leader`, `nobody is candidate` or `the leader steps down`.
@@ -142,33 +259,56 @@ pub(super) fn read(grammar: Grammar<'_>, subject: Subject, words: &mut Words<'_>
     }
     let place = subject.selector.place;
     let is_nobody = subject.selector.is_nobody();
-    let subject =
-        if is_nobody { Subject { selector: Selector::everybody(place), ..subject } } else { subject };
-    let (is, is_change, states) = match PREDICATES.iter().find(|(phrases, _)| takes_whole(words, phrases)) {
-        Some((_, state)) => (!is_nobody, true, States::one(state)),
-        None => {
-            let Some(verb) = words.take_longest(COPULAS.into_iter().chain(BECOMES)) else {
-                return Err(words.wanted("“is” and what to wait for, such as “is leader” or “is answered”"));
-            };
-            let is = words.takes_any(&["not", "no longer"]) == is_nobody;
-            if grammar.cast.node(words.peek()).is_some() {
-                let hint = suggestion(&format!("{} is leader", words.peek()));
-                return Err(words.wanted("a role after “is”").with_hint(&hint));
+    let subject = if is_nobody { Subject::new(Selector::everybody(place), subject.count) } else { subject };
+    let waiting = grammar.takes_phrase(words, &["waits for an answer"]).then_some(State::Waiting);
+    if let Some(state) = waiting.or_else(|| words.attempt(read_log_length)) {
+        return Ok(Condition::Atom(Atom::State {
+            subject,
+            is: !is_nobody,
+            states: States(vec![state]),
+            is_change: false,
+        }));
+    }
+    // A Paxos proposer that wins is no leader, and neither is a participant that takes over.
+    let has_leader = ["leader", "primary"].iter().any(|role| grammar.cast.meta.has_role(role));
+    let is_other_win = !has_leader
+        && words.look_ahead(|words| grammar.takes_phrase(words, &["wins", "takes over", "is promoted"]));
+    let is_state = words.is_at(0, &["leads", "lead", "leading", "has"]);
+    let (is, is_change, states) =
+        match PREDICATES.iter().find(|(phrases, _)| !is_other_win && grammar.takes_phrase(words, phrases)) {
+            Some((_, state)) => (!is_nobody, !is_state || subject.role().is_some(), States::one(state)),
+            None => {
+                let has_crashed = words.is_next("has crashed") || words.is_next("have crashed");
+                let Some(verb) = words.take_longest(COPULAS.into_iter().chain(BECOMES)) else {
+                    let (place, rest) = (words.place(), words.take_until(&["and"]));
+                    let found = if rest.is_empty() { "the end of the line".into() } else { quoted(&rest) };
+                    return Err(place.error(format!(
+                        "wanted “is” and a role, or what the node does, such as “crashes”, not {found}"
+                    )));
+                };
+                words.takes("still");
+                let is = words.takes_any(&["not", "no longer"]) == is_nobody;
+                if grammar.cast.node(words.peek()).is_some() && words.is_at(1, &["", "and"]) {
+                    let hint = suggestion(&format!("{} is leader", words.peek()));
+                    return Err(words.wanted("a role after “is”").with_hint(&hint));
+                }
+                (is, has_crashed || verb >= COPULAS.len(), States::read(grammar, words)?)
             }
-            (is, verb >= COPULAS.len(), States::read(grammar, words)?)
-        }
-    };
+        };
     // The subject is resolved anew at each step, and a follower that has crashed or become leader is no follower any more.
     if let Some(role) = subject.role().filter(|role| is && excludes(grammar, role, &states)) {
-        if is_change || states.is_crashed() {
-            return Ok(Condition::Change(Change::new(subject.any_in_role(), ChangeKind::Enters(states))));
-        }
-        if let [State::Role(other, _)] = &states.0[..] {
+        if let (false, Some(State::Role(other, _))) = (is_change || states.has_crashed(), states.0.first()) {
             let hint = suggestion(&format!("a {role} becomes {other}"));
             return Err(place.error(format!("a node has one role at a time{hint}")));
         }
+        return Ok(Condition::Change(Change::new(subject.any_in_role(), ChangeKind::Enters(states))));
     }
-    Ok(Condition::Atom(Atom::State { subject, is, states }))
+    // Likewise `the leader is no longer leader` would never be true.
+    if !is && subject.role().is_some_and(|role| states == States::one(role)) {
+        let kind = ChangeKind::Leaves { states, stays_up: false };
+        return Ok(Condition::Change(Change::new(subject.any_in_role(), kind)));
+    }
+    Ok(Condition::Atom(Atom::State { subject, is, states, is_change }))
 }
 
 /// Parses `stops being leader`, `steps down`, `restarts` or `is replaced`.
@@ -180,13 +320,22 @@ fn read_change(grammar: Grammar<'_>, subject: &Subject, words: &mut Words<'_>) -
         () if words.takes_any(&["stops being", "stop being", "ceases to be"]) => {
             leaves(States::read(grammar, words)?, false)
         }
-        () if takes_whole(words, &["steps down", "step down", "is deposed", "resigns"]) => {
+        () if grammar.takes_phrase(
+            words,
+            &["steps down", "step down", "is deposed", "resigns", "loses leadership"],
+        ) =>
+        {
             leaves(States::one("leader"), true)
         }
-        () if subject.role().is_none() && takes_whole(words, &["restarts", "restart", "recovers"]) => {
+        () if subject.role().is_none()
+            && grammar.takes_phrase(
+                words,
+                &["restarts", "restart", "recovers", "comes back", "comes back up", "is restarted"],
+            ) =>
+        {
             leaves(States::one("crashed"), true)
         }
-        () if subject.role().is_some() && takes_whole(words, &["changes", "is replaced"]) => {
+        () if subject.role().is_some() && grammar.takes_phrase(words, &["changes", "is replaced"]) => {
             Change::new(subject.clone(), ChangeKind::Replaced)
         }
         () => return Ok(None),
@@ -204,12 +353,12 @@ fn excludes(grammar: Grammar<'_>, role: &str, states: &States) -> bool {
     let follows = |role: &str| is_among(role, &["follower", "candidate", "backup"]);
     states.0.iter().all(|state| match state {
         State::Status(status) => *status == Status::Crashed,
-        State::Answered => false,
         State::Role(other, _) => match (declared(role), declared(other)) {
             (Some(own), _) if other == "leader" => follows(own),
             (_, Some(other)) if role == "leader" => follows(other),
             (Some(own), Some(other)) => own != other && own != "leader" && other != "leader",
             _ => false,
         },
+        _ => false,
     })
 }

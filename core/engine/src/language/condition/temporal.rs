@@ -1,5 +1,7 @@
 //! Evaluates a condition at one step after another, with the operators that remember earlier steps.
 
+use super::change::ChangeKind;
+use super::order::GuardMemory;
 use super::{Condition, Window};
 use crate::base::time::Time;
 use crate::language::resolve::Resolver;
@@ -21,6 +23,15 @@ pub(super) struct Lasting {
     start: Option<Time>,
     /// The step of the last event that broke `no election`, after which the count begins anew.
     broken_step: Option<u64>,
+}
+
+/// `A within 2 s`: A holds, and at most that long has passed since the window began.
+#[derive(Debug, Clone)]
+pub(super) struct TimeLimit {
+    pub(super) inner: Condition,
+    duration_us: u64,
+    /// The time at which the window began.
+    start: Option<Time>,
 }
 
 /// `A twice`, `A again`: counts how often A becomes true, or happens if it is an event.
@@ -50,13 +61,16 @@ impl Condition {
             Self::Then(sequence) => sequence.observe(resolver, window),
             Self::Lasts(lasting) => lasting.observe(resolver, window),
             Self::Repeats(repetition) => repetition.observe(resolver, window),
+            Self::Within(limit) => limit.observe(resolver, window),
+            Self::Guarded(guarded) => guarded.observe(resolver, window),
+            Self::Explained(own) => own.inner.observe(resolver, window),
         }
     }
 
     /// Returns whether the condition must be given every step.
     pub(super) fn has_memory(&self) -> bool {
         self.contains(&|part| {
-            matches!(part, Self::Change(_) | Self::Then(_) | Self::Lasts(_) | Self::Repeats(_))
+            !matches!(part, Self::Atom(_) | Self::Not(_) | Self::All(_) | Self::Any(_) | Self::Explained(_))
         })
     }
 
@@ -74,17 +88,30 @@ impl Condition {
     }
 
     /// Returns whether the condition is about something that happens, rather than about a state.
-    fn is_event(&self) -> bool {
+    pub(super) fn is_event(&self) -> bool {
         match self {
             Self::Atom(atom) => atom.is_event(),
-            Self::Change(_) | Self::Then(_) => true,
+            Self::Change(_) | Self::Then(_) | Self::Guarded(_) => true,
             Self::Not(_) | Self::Lasts(_) => false,
-            Self::All(_) | Self::Any(_) | Self::Repeats(_) => self.parts().iter().any(Self::is_event),
+            Self::All(_) | Self::Any(_) | Self::Repeats(_) | Self::Within(_) | Self::Explained(_) => {
+                self.parts().iter().any(Self::is_event)
+            }
+        }
+    }
+
+    /// Returns whether the condition is one event that stays true once it has happened, so that it has no duration.
+    pub(super) fn stays_true(&self) -> bool {
+        match self {
+            Self::Atom(atom) => atom.is_event(),
+            Self::Change(own) => !matches!(own.kind, ChangeKind::Enters(_)) && own.subject.count.only_grows(),
+            Self::Guarded(_) => true,
+            Self::Explained(own) => own.inner.stays_true(),
+            _ => false,
         }
     }
 
     /// Forgets all earlier steps, and observes this one as the first. Returns the window for the following steps.
-    fn restart(&mut self, resolver: &Resolver<'_>) -> Window {
+    pub(super) fn restart(&mut self, resolver: &Resolver<'_>) -> Window {
         let window = Window::after(resolver.world.step());
         self.forget();
         self.observe(resolver, window);
@@ -104,6 +131,12 @@ impl Condition {
             Self::Lasts(lasting) => {
                 (lasting.start, lasting.broken_step) = (None, None);
                 lasting.inner.forget();
+            }
+            Self::Within(own) => own.inner.forget(),
+            Self::Explained(own) => own.inner.forget(),
+            Self::Guarded(own) => {
+                own.memory = GuardMemory::default();
+                own.parts.iter_mut().for_each(Self::forget);
             }
             Self::Repeats(own) => {
                 (own.count, own.has_held, own.did_hold, own.last_step) = (0, false, false, None);
@@ -126,7 +159,7 @@ fn any_is(wanted: bool, parts: &mut [Condition], resolver: &Resolver<'_>, window
 
 impl Window {
     /// Returns the window in which only what happens after a step counts.
-    const fn after(since: u64) -> Self {
+    pub(super) const fn after(since: u64) -> Self {
         Self { since, is_strict: true }
     }
 }
@@ -167,6 +200,21 @@ impl Lasting {
             (self.broken_step, self.start) = (Some(self.inner.restart(resolver).since), Some(now));
         }
         has_lasted || is_long(self.start)
+    }
+}
+
+impl TimeLimit {
+    pub(super) const fn new(inner: Condition, duration_us: u64) -> Self {
+        Self { inner, duration_us, start: None }
+    }
+
+    fn observe(&mut self, resolver: &Resolver<'_>, window: Window) -> bool {
+        let now = resolver.world.now();
+        if resolver.world.step() <= window.since {
+            self.start = Some(now);
+        }
+        self.inner.observe(resolver, window)
+            && self.start.is_some_and(|start| now.since(start) <= self.duration_us)
     }
 }
 

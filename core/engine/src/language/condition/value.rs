@@ -2,10 +2,12 @@
 //! declarations when they are parsed.
 
 use super::Condition;
-use super::atom::{Atom, takes_whole};
+use super::atom::Atom;
 use super::change::{Change, ChangeKind};
-use super::comparison::{Comparison, Literal, Operand, RELATION_WORDS, Relation};
+use super::comparison::{Comparison, MOVES, Operand, RELATION_WORDS, Relation};
 use super::grammar::{Grammar, Parsed};
+use super::literal::Literal;
+use super::stems::stems;
 use super::subject::{Count, Subject};
 use crate::base::id::NodeId;
 use crate::base::renamed_labels::is_released_name;
@@ -13,10 +15,11 @@ use crate::base::suggest::{did_you_mean, folded, suggestion};
 use crate::base::value::Phrase;
 use crate::language::resolve::Resolver;
 use crate::language::selector::Cast;
-use crate::language::words::{Place, Words, quoted};
+use crate::language::words::{Place, Words, is_among, quoted};
 use crate::spec::value::{Fit, Reads, ValueSpec, describe_form, fit};
 use crate::view::{NodeView, Panel};
 use std::cmp::Ordering;
+use std::collections::BTreeSet;
 
 /// The most words in a label.
 const LABEL_WORDS_MAX: usize = 10;
@@ -73,8 +76,21 @@ fn declared(cast: &Cast, typed: &str) -> Option<&'static str> {
 }
 
 /// Consumes the longest declared label whose following word `may_follow` accepts.
-fn take_label(cast: &Cast, words: &mut Words<'_>, may_follow: fn(&str) -> bool) -> Option<&'static str> {
-    words.take_span(LABEL_WORDS_MAX, |text, next| may_follow(next).then(|| declared(cast, text))?)
+fn take_label(
+    grammar: Grammar<'_>,
+    words: &mut Words<'_>,
+    may_follow: fn(&str) -> bool,
+) -> Option<&'static str> {
+    // `terms` and `the term number` mean `term`.
+    let by_stems = |text: &str| {
+        let (lexicon, typed) =
+            (grammar.lexicon?, stems(text.trim_end_matches(" number").trim_end_matches(" length")));
+        let is_whole = text.rsplit(' ').next().is_some_and(|last| !stems(last).is_empty());
+        lexicon.labels.iter().find(|(own, _)| is_whole && *own == typed).map(|(_, label)| *label)
+    };
+    words.take_span(LABEL_WORDS_MAX, |text, next| {
+        may_follow(next).then(|| declared(grammar.cast, text).or_else(|| by_stems(text)))?
+    })
 }
 
 fn is_of(word: &str) -> bool {
@@ -82,11 +98,12 @@ fn is_of(word: &str) -> bool {
 }
 
 /// Returns whether the next words have the form `LABEL of …`.
-pub(super) fn is_next(cast: &Cast, words: &mut Words<'_>) -> bool {
-    let is_counted = words.look_ahead(|words| Count::read(cast, words).is_some() && words.is_at(0, &["of"]))
+pub(super) fn is_next(grammar: Grammar<'_>, words: &mut Words<'_>) -> bool {
+    let is_counted = words
+        .look_ahead(|words| Count::read(grammar.cast, words).is_some() && words.is_at(0, &["of"]))
         || words.is_at(0, &["one", "any", "all", "two", "three", "four", "five"]) && words.is_at(1, &["of"]);
     let stops = ["is", "are", "and", "has", "have"];
-    words.look_ahead(|words| take_label(cast, words, is_of).is_some())
+    words.look_ahead(|words| take_label(grammar, words, is_of).is_some())
         || !is_counted && !words.is_next("entry") && words.has_before(&["of"], &stops, 12)
 }
 
@@ -107,17 +124,33 @@ pub(super) fn read_after_subject(
     subject: Subject,
     words: &mut Words<'_>,
 ) -> Option<Parsed<Condition>> {
-    let (cast, is_possessive) = (grammar.cast, words.is_at(0, &["'s", "’s"]));
-    let (order, place, label) = words.attempt(|words| {
-        words.takes_any(&["'s", "’s", "has", "have", "is in", "are in", "is at", "are at"]).then_some(())?;
-        words.takes_any(&["a", "an", "the"]);
-        let order = Comparison::read_comparative(words);
-        Some((order, words.place(), take_label(cast, words, |_| true)?))
-    })?;
-    Some(Label::new(cast, place, label, None).and_then(|label| {
+    words.attempt(|words| {
+        if words.takes_any(&["'s", "’s"]) {
+            let (place, label) = (words.place(), take_label(grammar, words, |_| true)?);
+            let label = Label::new(grammar.cast, place, label, None);
+            return Some(label.and_then(|label| read_predicate(grammar, ValueOf { label, subject }, words)));
+        }
+        let verbs =
+            ["has", "have", "holds", "hold", "is in", "are in", "is at", "are at", "reaches", "reach"];
+        words.takes_any(&verbs).then(|| read_possession(grammar, subject, words))?
+    })
+}
+
+/// Parses what a subject has, if a label comes next: `term 3`, `a higher term than n2`, `different terms`.
+pub(super) fn read_possession(
+    grammar: Grammar<'_>,
+    subject: Subject,
+    words: &mut Words<'_>,
+) -> Option<Parsed<Condition>> {
+    words.takes_any(&["a", "an", "the"]);
+    let order = Comparison::read_comparative(words);
+    let (place, label) = (words.place(), take_label(grammar, words, |_| true)?);
+    Some(Label::new(grammar.cast, place, label, None).and_then(|label| {
+        // `nobody` selects no node, so nothing would ever be true of it.
+        let subject =
+            subject.negated().map_or(subject, |somebody| Subject::new(somebody.selector, Count::AtMost(0)));
         let value = ValueOf { label, subject };
         let comparison = match order {
-            _ if is_possessive => return read_predicate(grammar, value, words),
             Some(relation) => Comparison::read_than(grammar, value, relation, words)?,
             None => {
                 words.takes("of");
@@ -128,25 +161,41 @@ pub(super) fn read_after_subject(
     }))
 }
 
-/// Parses `the term reaches 5`, which any node can satisfy, if a label and a verb come next.
+/// Parses `the term reaches 5`, which any node can satisfy, if a label and a verb come next. If the label is a column with a row
+/// for each node, any row will do.
 pub(super) fn read_without_subject(grammar: Grammar<'_>, words: &mut Words<'_>) -> Option<Parsed<Condition>> {
     let (cast, place, subject) = (grammar.cast, words.place(), Subject::somebody(words));
     let label =
-        words.attempt(|words| take_label(cast, words, is_verb).filter(|label| !cast.is_role(label)))?;
-    Some(
-        Label::new(cast, place, label, None)
-            .and_then(|label| read_predicate(grammar, ValueOf { label, subject }, words)),
-    )
+        words.attempt(|words| take_label(grammar, words, is_verb).filter(|label| !cast.is_role(label)))?;
+    let read = |row: Option<String>, words: &mut Words<'_>| {
+        read_predicate(
+            grammar,
+            ValueOf { label: Label::new(cast, place, label, row)?, subject: subject.clone() },
+            words,
+        )
+    };
+    let mut specs = cast.vocabulary.values.iter().filter(|spec| spec.label == label);
+    if !specs.all(|spec| spec.rows == Some("{node}")) {
+        return Some(read(None, words));
+    }
+    let (last, others) = cast.members.split_last()?;
+    let mut rows: Vec<_> =
+        others.iter().map(|own| words.look_ahead(|words| read(Some(own.name.clone()), words))).collect();
+    rows.push(read(Some(last.name.clone()), words));
+    Some(rows.into_iter().collect::<Parsed<_>>().map(Condition::Any))
 }
 
 fn is_verb(word: &str) -> bool {
-    let mut verbs = CHANGES.iter().flat_map(|(verbs, _)| *verbs).chain(&RELATION_WORDS);
-    verbs.any(|verb| verb.split(' ').next().is_some_and(|verb| verb.eq_ignore_ascii_case(word)))
+    let mut verbs = CHANGES.iter().flat_map(|(verbs, _)| *verbs).chain(&RELATION_WORDS).chain(&MOVES);
+    // A question has the verb without its `s`.
+    let is_form =
+        |verb: &str| is_among(word, &[verb, verb.trim_end_matches('s'), verb.trim_end_matches("es")]);
+    verbs.any(|verb| verb.split(' ').next().is_some_and(is_form))
 }
 
 fn read_predicate(grammar: Grammar<'_>, value: ValueOf, words: &mut Words<'_>) -> Parsed<Condition> {
     let place = words.place();
-    if let Some((_, direction)) = CHANGES.iter().find(|(verbs, _)| takes_whole(words, verbs)) {
+    if let Some((_, direction)) = CHANGES.iter().find(|(verbs, _)| grammar.takes_phrase(words, verbs)) {
         direction.map_or(Ok(()), |_| value.label.require_number(place))?;
         let kind = ChangeKind::Value { label: value.label, direction: *direction };
         return Ok(Condition::Change(Change::new(value.subject, kind)));
@@ -158,7 +207,7 @@ impl ValueOf {
     /// Parses `LABEL of NODES` or `COLUMN of ROW at NODES`.
     pub(super) fn read(grammar: Grammar<'_>, words: &mut Words<'_>) -> Parsed<Self> {
         let (cast, place) = (grammar.cast, words.place());
-        let typed = match take_label(cast, words, is_of) {
+        let typed = match take_label(grammar, words, is_of) {
             Some(label) => label.into(),
             None => grammar.free_text(words, &["of"])?,
         };
@@ -168,7 +217,7 @@ impl ValueOf {
         let row = if is_table { Some(grammar.free_text(words, &["at"])?) } else { None };
         words.takes(if is_table { "at" } else { "" });
         let label = Label::new(cast, place, &typed, row)?;
-        Ok(Self { label, subject: Subject::read(cast, words)? })
+        Ok(Self { label, subject: Subject::read(grammar, words)? })
     }
 
     /// Like [`ValueOf::read`], if a declared label and `of` come next, or a label that the protocol need not declare.
@@ -181,18 +230,18 @@ impl ValueOf {
         let is_same =
             |words: &mut Words<'_>| means(&words.take_until(&["of"]), &own.text) && words.is_next("of");
         if words.takes("that of") {
-            return Some(Subject::read(cast, words).map(|subject| Self { label: own.clone(), subject }));
+            return Some(Subject::read(grammar, words).map(|subject| Self { label: own.clone(), subject }));
         }
-        let is_value =
-            words.look_ahead(|words| take_label(cast, words, is_of).is_some()) || words.look_ahead(is_same);
+        let is_value = words.look_ahead(|words| take_label(grammar, words, is_of).is_some())
+            || words.look_ahead(is_same);
         if is_value {
             return Some(Self::read(grammar, words));
         }
         // `the leader's`, or `the leader's term`.
-        let subject =
-            words.attempt(|words| Subject::read(cast, words).ok().filter(|_| words.takes_any(&["'s", "’s"])));
+        let subject = words
+            .attempt(|words| Subject::read(grammar, words).ok().filter(|_| words.takes_any(&["'s", "’s"])));
         let (subject, place) = (subject?, words.place());
-        let label = take_label(cast, words, |_| true)
+        let label = take_label(grammar, words, |_| true)
             .map_or(Ok(own.clone()), |label| Label::new(cast, place, label, None));
         Some(label.map(|label| Self { label, subject }))
     }
@@ -240,12 +289,33 @@ impl Label {
 
     /// Refuses a value that is only ever a word.
     pub(super) fn require_number(&self, place: Place) -> Parsed<()> {
-        let has_number =
-            |spec: &ValueSpec| spec.forms.contains(|letter: char| letter == '{' || letter.is_ascii_digit());
+        let has_number = |spec: &ValueSpec| {
+            spec.forms.replace("{node}", "").contains(|letter: char| letter == '{' || letter.is_ascii_digit())
+        };
         if self.specs.is_empty() || self.specs.iter().any(has_number) {
             return Ok(());
         }
         Err(place.error(format!("“{}” is no number: it is {}", self.text, self.forms())))
+    }
+
+    /// Refuses to compare two values that have no form in common, apart from one word such as “nothing”.
+    pub(super) fn require_like(&self, other: &Self, place: Place) -> Parsed<()> {
+        let forms = |label: &Self| -> BTreeSet<&str> {
+            label.specs.iter().flat_map(|spec| spec.forms.split('|')).collect()
+        };
+        let shared = &forms(self) & &forms(other);
+        if self.specs.is_empty()
+            || self.text == other.text
+            || shared.len() > 1
+            || shared.iter().any(|form| form.contains('{'))
+        {
+            return Ok(());
+        }
+        let (own, others) = (self.forms(), other.forms());
+        Err(place.error(format!(
+            "“{}” is {own}, but “{}” is {others}: compare each with a value",
+            self.text, other.text
+        )))
     }
 
     /// Returns whether the value may be a time and nothing else.

@@ -52,6 +52,10 @@ impl Answers {
         self.last[node.index()].is_some_and(|id| !self.pending.contains(&id))
     }
 
+    pub(crate) fn is_waiting(&self, node: NodeId) -> bool {
+        self.last[node.index()].is_some_and(|id| self.pending.contains(&id))
+    }
+
     pub(crate) fn is_complete(&self) -> bool {
         self.pending.is_empty()
     }

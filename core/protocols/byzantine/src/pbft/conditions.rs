@@ -106,6 +106,8 @@ pub(super) const SITUATIONS: &[Situation<Pbft>] = &[
             "an equivocating primary",
             "the leader equivocates",
             "the primary sends different orders",
+            "the primary sends conflicting pre-prepares",
+            "two requests get the same sequence number",
         ],
         "A Byzantine replica sends a pre-prepare with another sequence number than it tells the other half of the \
          replicas.",
@@ -119,6 +121,7 @@ pub(super) const SITUATIONS: &[Situation<Pbft>] = &[
             "two nodes execute different requests",
             "correct replicas disagree",
             "honest replicas disagree",
+            "correct replicas execute different requests",
         ],
         "Two replicas that were not Byzantine have executed different requests at the same sequence number.",
         "agreement has failed",
@@ -200,6 +203,33 @@ pub(super) const SITUATIONS: &[Situation<Pbft>] = &[
         ],
         "A replica installs another replica’s state at a stable checkpoint that it has not reached itself.",
         |why| why.is(&rules::FETCH_STATE),
+    ),
+    Situation::rule(
+        &["a replica prepares", "a replica prepares a request", "a request is prepared"],
+        "A replica has a prepared certificate, and sends its commit.",
+        |why| why.is(&rules::PREPARED) || why.is(&rules::PREPARED_UNMATCHED),
+    ),
+    Situation::rule(
+        &["a replica commits", "a replica commits a request", "a request commits", "a request is committed"],
+        "A replica has enough matching commits, or receives a certificate of them.",
+        |why| why.is(&rules::COMMITTED) || why.is(&rules::TAKE_COMMITTED),
+    ),
+    Situation::rule(
+        &["a replica stays silent", "a replica goes silent"],
+        "A Byzantine replica withholds a message.",
+        |why| why.is(&rules::LIE_SILENT),
+    ),
+    Situation::rule(
+        &["a replica lies"],
+        "A Byzantine replica sends a false order, vote, digest, result or proof.",
+        |why| {
+            why.is(&rules::LIE_ORDER)
+                || why.is(&rules::VOTES_BOTH_WAYS)
+                || why.is(&rules::LIE_DIGEST)
+                || why.is(&rules::LIE_ANSWER)
+                || why.is(&rules::LIE_FORGE)
+                || why.is(&rules::LIE_PROOF)
+        },
     ),
 ];
 

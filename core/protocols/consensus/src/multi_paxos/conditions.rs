@@ -182,6 +182,16 @@ pub(super) const SITUATIONS: &[Situation<MultiPaxos>] = &[
         "A follower receives chosen commands that it has asked the leader for.",
         |why| why.is(&rules::TAKE_DECISIONS),
     ),
+    Situation::rule(
+        &["a command is chosen", "a slot is chosen", "a slot is decided", "a value is chosen"],
+        "A leader sees that a majority has accepted its proposal for a slot.",
+        |why| why.is(&rules::CHOSEN),
+    ),
+    Situation::rule(
+        &["a chosen command waits for an earlier slot", "a gap blocks execution", "execution stalls"],
+        "A server cannot apply a chosen slot, because it lacks an earlier one.",
+        |why| why.is(&rules::WAITS_FOR_GAP),
+    ),
 ];
 
 /// Returns the servers that are not crashed.

@@ -49,6 +49,10 @@ pub(super) const SITUATIONS: &[Situation<Paxos>] = &[
             "two proposers pre-empt each other",
             "two proposers preempt each other",
             "the proposers outbid each other",
+            "a livelock",
+            "the proposers livelock",
+            "the proposers keep outbidding each other",
+            "the proposers keep pre-empting each other",
         ],
         "No value is chosen, although one proposer, then another, then the first again has completed phase 1 in ever \
          higher ballots, and promises keep the first two of these proposals from being chosen.",
@@ -61,9 +65,20 @@ pub(super) const SITUATIONS: &[Situation<Paxos>] = &[
             "a value is decided",
             "a proposal is chosen",
             "consensus is reached",
+            "a decision is made",
         ],
         "A majority of the acceptors has accepted the same proposal, whether or not any node knows it.",
         |_, ghost, _| !ghost.chosen.is_empty(),
+    ),
+    Situation::<Paxos>::state(
+        &["apple is chosen", "apple is decided", "apple wins"],
+        "A majority of the acceptors has accepted apple in one ballot.",
+        |_, ghost, _| is_chosen(ghost, "apple"),
+    ),
+    Situation::<Paxos>::state(
+        &["banana is chosen", "banana is decided", "banana wins"],
+        "A majority of the acceptors has accepted banana in one ballot.",
+        |_, ghost, _| is_chosen(ghost, "banana"),
     ),
     Situation::<Paxos>::state(
         &[
@@ -84,6 +99,7 @@ pub(super) const SITUATIONS: &[Situation<Paxos>] = &[
             "two values are decided",
             "a second value is chosen",
             "more than one value is chosen",
+            "a chosen value changes",
         ],
         "Two proposals with different values have each been accepted by a majority of the acceptors.",
         |_, ghost, _| ghost.chosen.len() > 1,
@@ -192,6 +208,34 @@ pub(super) const SITUATIONS: &[Situation<Paxos>] = &[
         "A proposer’s ballot timeout fires before it has seen a majority accept its proposal.",
         |why| why.is(&rules::TIMED_OUT),
     ),
+    Situation::rule(
+        &["an acceptor promises", "an acceptor makes a promise"],
+        "An acceptor answers a prepare request with a new promise.",
+        |why| why.is(&rules::PROMISE) || why.is(&rules::PROMISE_ACCEPTED),
+    ),
+    Situation::rule(
+        &[
+            "a promise reports an accepted value",
+            "a promise carries an accepted value",
+            "a promise carries a previously accepted value",
+        ],
+        "An acceptor that has accepted a proposal makes a new promise.",
+        |why| why.is(&rules::PROMISE_ACCEPTED),
+    ),
+    Situation::rule(
+        &["a proposer succeeds", "a proposer wins", "a ballot succeeds"],
+        "A proposer sees that a majority has accepted its proposal, whose value it may have adopted.",
+        |why| why.is(&rules::CHOSEN),
+    ),
+    Situation::condition(
+        &[
+            "a learner learns a value that is not chosen",
+            "a learner learns a wrong value",
+            "a learner learns a value that was never chosen",
+        ],
+        "The property learned-is-chosen fails.",
+        "learned-is-chosen has failed",
+    ),
 ];
 
 /// Looks for the duel of Lamport 2001 §2.4 among the proposals, which the ghost keeps in the order of their ballots.
@@ -222,6 +266,10 @@ fn can_be_chosen(paxos: &Paxos, nodes: &Nodes<Paxos>, proposal: Proposal, accept
     let count =
         paxos.acceptors().enumerate().filter(|&(place, id)| accepted.has(place) || may_accept(id)).count();
     count >= paxos.majority()
+}
+
+fn is_chosen(ghost: &Ghost, word: &str) -> bool {
+    ghost.chosen.iter().any(|chosen| matches!(chosen.value.into(), Value::Word(own) if *own == word))
 }
 
 /// Returns the values that running learners have learned.

@@ -137,6 +137,8 @@ impl Protocol for Paxos {
     const VALUES: &'static [ValueSpec] = conditions::VALUES;
     const ROLE_READS: Reads = Reads::OwnNode;
     const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
+    const NOUNS: &'static [(&'static str, &'static str)] =
+        &[("proposer", "p"), ("acceptor", "a"), ("learner", "l")];
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
     const KEYWORDS: &'static [&'static str] = &[
         "consensus",

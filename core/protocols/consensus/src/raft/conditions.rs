@@ -84,6 +84,7 @@ pub(super) const SITUATIONS: &[Situation<Raft>] = &[
             "a node votes twice in the same term",
             "a server votes for two candidates in one term",
             "a double vote",
+            "a server forgets its vote",
         ],
         "A server votes for a second candidate in a term, because it did not write its first vote to disk; a vote that a \
          faulty disk lost is not counted.",
@@ -107,6 +108,7 @@ pub(super) const SITUATIONS: &[Situation<Raft>] = &[
             "a vote is refused because of a stale log",
             "a candidate fails the up-to-date check",
             "the election restriction applies",
+            "a vote is refused because the log is out of date",
         ],
         "A server refuses a candidate its vote because its own log is more up to date.",
         |why| why.is(&rules::REFUSE_OUTDATED),
@@ -177,6 +179,9 @@ pub(super) const SITUATIONS: &[Situation<Raft>] = &[
             "a follower truncates its log",
             "a conflicting entry is deleted",
             "a conflicting entry is replaced",
+            "a follower's log is overwritten",
+            "a follower's log is truncated",
+            "a log is truncated",
         ],
         "A server deletes an entry, and all after it, because the leader’s AppendEntries has an entry of another term at \
          that index.",
@@ -199,6 +204,7 @@ pub(super) const SITUATIONS: &[Situation<Raft>] = &[
             "a committed log entry is lost",
             "committed entries are lost",
             "committed data is lost",
+            "a committed entry disappears",
         ],
         "An entry that was once committed is in no server’s log or snapshot any more, or a running server has applied its \
          index and does not have that entry there.",
@@ -214,6 +220,99 @@ pub(super) const SITUATIONS: &[Situation<Raft>] = &[
         ],
         "A server has received the whole of the leader’s snapshot, and replaces its state machine with it.",
         |why| why.is(&rules::INSTALL_RETAIN) || why.is(&rules::INSTALL_DISCARD),
+    ),
+    Situation::rule(
+        &[
+            "a server times out",
+            "an election starts",
+            "a server starts an election",
+            "an election timeout fires",
+        ],
+        "A server’s election timeout fires, and it asks for votes or pre-votes.",
+        |why| why.is(&rules::STAND) || why.is(&rules::STAND_UNASKED) || why.is(&rules::ASK_PRE_VOTES),
+    ),
+    Situation::rule(
+        &[
+            "a server refuses a vote",
+            "a vote is refused",
+            "a server refuses to vote",
+            "a server rejects RequestVote",
+        ],
+        "A server answers a candidate with no, for any reason.",
+        |why| why.is(&rules::REFUSE_OUTDATED) || why.is(&rules::REFUSE_VOTED) || why.is(&rules::REFUSE_STALE),
+    ),
+    Situation::rule(
+        &["a server rejects AppendEntries", "AppendEntries is rejected"],
+        "A server rejects an AppendEntries, because of its term or because the consistency check fails.",
+        |why| {
+            why.is(&rules::REFUSE_LEADER) || why.is(&rules::REFUSE_SHORT) || why.is(&rules::REFUSE_CONFLICT)
+        },
+    ),
+    Situation::rule(
+        &["an entry is committed", "something is committed", "a log entry is committed"],
+        "A leader advances its commitIndex, perhaps only to the no-op that begins its term.",
+        |why| {
+            why.is(&rules::COMMIT)
+                || why.is(&rules::COMMIT_OLD)
+                || why.is(&rules::COMMIT_JOINT)
+                || why.is(&rules::COMMIT_OLD_JOINT)
+        },
+    ),
+    Situation::rule(
+        &["a client is redirected", "a request is redirected"],
+        "A server that does not lead tells a client which server does.",
+        |why| why.is(&rules::REDIRECT),
+    ),
+    Situation::condition(
+        &[
+            "two servers apply different commands at the same index",
+            "two servers apply different entries at the same index",
+            "two servers commit different entries at the same index",
+            "the state machines diverge",
+        ],
+        "The property state-machine-safety fails.",
+        "state-machine-safety has failed",
+    ),
+    Situation::condition(
+        &[
+            "a leader lacks a committed entry",
+            "a new leader lacks a committed entry",
+            "a leader is missing a committed entry",
+            "a new leader is missing a committed entry",
+        ],
+        "The property leader-completeness fails.",
+        "leader-completeness has failed",
+    ),
+    Situation::rule(
+        &["a server votes", "a server casts a vote"],
+        "A server grants a vote, perhaps again to the same candidate, or votes for itself as it becomes a \
+         candidate.",
+        |why| {
+            why.is(&rules::GRANT_VOTE)
+                || why.is(&rules::GRANT_VOTE_UNCHECKED)
+                || why.is(&rules::GRANT_VOTE_FORGOTTEN)
+                || why.is(&rules::STAND)
+                || why.is(&rules::STAND_UNASKED)
+                || why.is(&rules::PRE_ELECTED)
+                || why.is(&rules::PRE_ELECTED_JOINT)
+                || why.is(&rules::TIMEOUT_NOW)
+        },
+    ),
+    Situation::rule(
+        &["a server commits", "a server commits an entry"],
+        "A leader advances its commitIndex, perhaps only to its no-op, or a follower learns of that.",
+        |why| {
+            why.is(&rules::COMMIT)
+                || why.is(&rules::COMMIT_OLD)
+                || why.is(&rules::COMMIT_JOINT)
+                || why.is(&rules::COMMIT_OLD_JOINT)
+                || why.is(&rules::LEARN_COMMIT)
+        },
+    ),
+    Situation::rule(
+        &["a command is committed", "a command commits"],
+        "A leader has applied a client’s command, which may be a read, and replies.",
+        |why| why.is(&rules::REPLY_APPLIED),
     ),
 ];
 

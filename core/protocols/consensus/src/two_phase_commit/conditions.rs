@@ -99,6 +99,8 @@ pub(super) const SITUATIONS: &[Situation<TwoPhaseCommit>] = &[
             "a participant votes abort",
             "a resource manager votes no",
             "a cohort votes no",
+            "a no vote",
+            "a participant refuses",
         ],
         "A participant answers a prepare request with no.",
         |why| why.is(&rules::VOTES_NO) || why.is(&rules::VOTES_NO_AGAIN),
@@ -143,6 +145,7 @@ pub(super) const SITUATIONS: &[Situation<TwoPhaseCommit>] = &[
             "a participant fails while in doubt",
             "a participant crashes while uncertain",
             "a prepared participant crashes",
+            "a participant crashes while prepared",
         ],
         "A participant is crashed, and its disk records a yes vote without a pre-commit or an outcome.",
         |own, _, nodes| own.managers().any(|id| is_crashed(nodes, id) && is_in_doubt(nodes, id)),
@@ -188,6 +191,47 @@ pub(super) const SITUATIONS: &[Situation<TwoPhaseCommit>] = &[
         ],
         "In three-phase commit with the termination protocol, a participant times out and becomes the backup coordinator.",
         |why| why.is(&rules::TAKES_OVER),
+    ),
+    Situation::rule(
+        &["the coordinator decides", "the coordinator makes its decision", "a decision is made"],
+        "The coordinator decides to commit or to abort. Presuming abort after a restart is not counted.",
+        |why| {
+            why.is(&rules::COMMITS)
+                || why.is(&rules::COMMITS_BY_MAJORITY)
+                || why.is(&rules::COMMITS_IN_THREE)
+                || why.is(&rules::COMMITS_WITHOUT)
+                || why.is(&rules::ABORTS)
+                || why.is(&rules::LOSES_PATIENCE)
+        },
+    ),
+    Situation::rule(
+        &[
+            "a participant learns the outcome",
+            "a participant learns the decision",
+            "a participant hears the decision",
+            "a participant receives the decision",
+        ],
+        "A participant commits or aborts because of a message.",
+        |why| why.is(&rules::DOES_COMMIT) || why.is(&rules::DOES_ABORT) || why.is(&rules::FINDS_ABORTED),
+    ),
+    Situation::condition(
+        &["everyone votes yes", "all vote yes"],
+        "Each participant has voted yes at least once.",
+        "all participants vote yes",
+    ),
+    Situation::condition(
+        &[
+            "a transaction commits although a participant voted no",
+            "a transaction commits after a no vote",
+            "a transaction commits despite a no vote",
+            "a transaction commits without all votes",
+            "a participant votes no and the coordinator commits",
+            "a participant votes no but the coordinator commits",
+            "a participant votes no and the transaction commits",
+            "a participant votes no but the transaction commits",
+        ],
+        "The property prepared-by-all fails.",
+        "prepared-by-all has failed",
     ),
 ];
 

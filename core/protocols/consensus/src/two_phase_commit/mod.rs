@@ -183,6 +183,11 @@ impl Protocol for TwoPhaseCommit {
     const VALUES: &'static [ValueSpec] = conditions::VALUES;
     const ROLE_READS: Reads = Reads::OwnNode;
     const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
+    const CONDITION_CAVEAT: Option<&'static str> = Some(
+        "The parts of this condition may be about different transactions. “one participant commits and another aborts” \
+         is about one.",
+    );
+    const NOUNS: &'static [(&'static str, &'static str)] = &[("participant", "r"), ("coordinator", "t")];
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
     const KEYWORDS: &'static [&'static str] = &[
         "2PC",

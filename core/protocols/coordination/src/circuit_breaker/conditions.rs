@@ -67,6 +67,7 @@ pub(super) const SITUATIONS: &[Situation<CircuitBreaker>] = &[
             "a breaker reopens",
             "a circuit breaker reopens",
             "the circuit reopens",
+            "a half-open probe fails",
         ],
         "A half-open breaker opens again because a call that it counts as a trial has failed.",
         |why| why.is(&rules::OPENS_AGAIN),
@@ -119,6 +120,30 @@ pub(super) const SITUATIONS: &[Situation<CircuitBreaker>] = &[
         shuts_out_healthy_server,
     ),
     busy_server::retry_storm(has_retry_storm),
+    Situation::rule(
+        &["the queue is full", "the queue overflows", "the queue fills up"],
+        "The server rejects a request because its queue is full.",
+        |why| why.is(&busy_server::TURNS_AWAY),
+    ),
+    Situation::rule(
+        &["the server recovers", "the service recovers", "the backend recovers"],
+        "The server is back to normal, after it was slow or failing.",
+        |why| why.is(&busy_server::RECOVERS),
+    ),
+    Situation::rule(
+        &["a call fails"],
+        "A client gets an error, a rejection or a timeout for a call that it has sent.",
+        |why| why.is(&rules::FAILS) || why.is(&rules::FAILS_TOO),
+    ),
+    Situation::condition(
+        &[
+            "a call passes an open breaker",
+            "a call gets through an open breaker",
+            "a call gets through while the breaker is open",
+        ],
+        "The property open-is-open fails.",
+        "open-is-open has failed",
+    ),
 ];
 
 fn are_all_open(_: &CircuitBreaker, _: &Shown<Ghost>, nodes: &Nodes<CircuitBreaker>) -> bool {

@@ -128,6 +128,8 @@ impl Protocol for ClockSync {
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
     const VALUES: &'static [ValueSpec] = conditions::VALUES;
     const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
+    const NOUNS: &'static [(&'static str, &'static str)] =
+        &[("node", "n"), ("server", "s"), ("time server", "s")];
     const ROLE_READS: Reads = Reads::OwnNode;
     const UNPROVABLE_PROPERTIES: &'static [&'static str] = conditions::UNPROVABLE_PROPERTIES;
     const KEYWORDS: &'static [&'static str] = &[

@@ -80,6 +80,8 @@ pub(super) const SITUATIONS: &[Situation<Clocks>] = &[
             "a message is buffered",
             "a broadcast is held back",
             "a message enters the hold-back queue",
+            "a process buffers a message",
+            "a process holds back a message",
         ],
         "A process puts a post in its hold-back queue, because it has not delivered a post that this one \
          depends on.",
@@ -104,6 +106,7 @@ pub(super) const SITUATIONS: &[Situation<Clocks>] = &[
             "causality violation",
             "causal delivery is violated",
             "an answer is delivered before its question",
+            "a reply is delivered before the original",
         ],
         "A process has delivered a post before one that the post’s sender had delivered or posted earlier.",
         has_delivered_early,
@@ -130,6 +133,11 @@ pub(super) const SITUATIONS: &[Situation<Clocks>] = &[
         "At the last event of a running process, its hybrid time without the counter was later than its own \
          physical clock.",
         is_hybrid_ahead,
+    ),
+    Situation::condition(
+        &["an effect has no greater Lamport time than its cause", "the clock condition is violated"],
+        "The property clock-condition fails.",
+        "clock-condition has failed",
     ),
 ];
 

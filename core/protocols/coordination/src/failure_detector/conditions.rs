@@ -37,6 +37,7 @@ pub(super) const SITUATIONS: &[Situation<FailureDetector>] = &[
             "a crashed process is suspected",
             "a crashed server is suspected",
             "a dead node is detected",
+            "a crashed node is detected",
         ],
         "By the detector in use, a running node suspects a node that is crashed.",
         is_crash_detected,
@@ -122,6 +123,11 @@ pub(super) const SITUATIONS: &[Situation<FailureDetector>] = &[
         "A node treats a peer as up to date again, after it had suspected that peer by the detector in use \
          or learned of its restart.",
         |why| why.is(&rules::TAKES_BACK),
+    ),
+    Situation::rule(
+        &["a node is suspected", "a node is declared dead"],
+        "A node begins to suspect another, by either detector.",
+        |why| why.is(&rules::BY_TIMEOUT) || why.is(&rules::BY_PHI) || why.is(&rules::BY_BOTH),
     ),
 ];
 

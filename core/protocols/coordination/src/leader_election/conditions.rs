@@ -95,6 +95,7 @@ pub(super) const SITUATIONS: &[Situation<LeaderElection>] = &[
             "the processes disagree on the coordinator",
             "two nodes follow different leaders",
             "two nodes name different leaders",
+            "nodes follow different leaders",
         ],
         "Two running nodes each name a leader, which may be the node itself, and they name different ones.",
         is_leader_disputed,
@@ -130,10 +131,14 @@ pub(super) const SITUATIONS: &[Situation<LeaderElection>] = &[
             "a process is skipped",
             "a node skips its successor",
             "the ring bypasses a node",
+            "a dead node is skipped",
         ],
         "A node of the ring gets no answer in time, and tries the next node instead.",
         |why| why.is(&rules::SKIPS),
     ),
+    Situation::rule(&["a lease is renewed"], "The store extends a lease.", |why| {
+        why.is(&rules::EXTENDS) || why.is(&rules::EXTENDS_ANY)
+    }),
 ];
 
 fn has_two_coordinators(protocol: &LeaderElection, _: &Ghost, nodes: &Nodes<LeaderElection>) -> bool {

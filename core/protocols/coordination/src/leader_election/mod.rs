@@ -172,6 +172,7 @@ impl Protocol for LeaderElection {
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
     const VALUES: &'static [ValueSpec] = conditions::VALUES;
     const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
+    const NOUNS: &'static [(&'static str, &'static str)] = &[("node", "n")];
     const ROLE_READS: Reads = Reads::OwnNode;
     const UNPROVABLE_PROPERTIES: &'static [&'static str] = conditions::UNPROVABLE_PROPERTIES;
     const KEYWORDS: &'static [&'static str] = &[

@@ -78,6 +78,10 @@ pub(super) const SITUATIONS: &[Situation<Lock>] = &[
             "a stale token is rejected",
             "a fencing token is rejected",
             "fencing rejects a write",
+            "a stale fencing token is rejected",
+            "the storage rejects a stale write",
+            "the storage rejects a stale token",
+            "the storage rejects a stale fencing token",
         ],
         "The storage rejects a write because it has seen a higher fencing token.",
         |why| why.is(&rules::FENCES_OFF),
@@ -139,6 +143,23 @@ pub(super) const SITUATIONS: &[Situation<Lock>] = &[
         "Several services have granted one lock to different clients, and none of these would have a \
          majority even with every running service at which the lock is free.",
         are_grants_split,
+    ),
+    Situation::rule(&["a lock is granted"], "A lock service grants a lock to a client.", |why| {
+        why.is(&rules::GRANTS)
+    }),
+    Situation::condition(
+        &[
+            "a client releases another client's lock",
+            "a client releases someone else's lock",
+            "a client releases a lock that it does not hold",
+        ],
+        "The property released-by-owner fails.",
+        "released-by-owner has failed",
+    ),
+    Situation::rule(
+        &["a client releases its lock", "a client releases"],
+        "A client gives back a lock.",
+        |why| why.is(&rules::RELEASE),
     ),
 ];
 

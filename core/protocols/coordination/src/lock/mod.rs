@@ -108,6 +108,8 @@ impl Protocol for Lock {
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
     const VALUES: &'static [ValueSpec] = conditions::VALUES;
     const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
+    const NOUNS: &'static [(&'static str, &'static str)] =
+        &[("server", "l"), ("lock server", "l"), ("lock service", "l"), ("service", "l"), ("storage", "s")];
     const STATE_ANOMALIES: &'static [AnomalyKind] = conditions::STATE_ANOMALIES;
     const UNPROVABLE_PROPERTIES: &'static [&'static str] = conditions::UNPROVABLE_PROPERTIES;
     const KEYWORDS: &'static [&'static str] = &[

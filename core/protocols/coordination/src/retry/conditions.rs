@@ -66,6 +66,7 @@ pub(super) const SITUATIONS: &[Situation<Retry>] = &[
             "an order is given up",
             "a client abandons an order",
             "a request fails for good",
+            "a client runs out of retries",
         ],
         "A client gives up on an order, because it has no attempts left or its retry budget is used up.",
         is_giving_up,
@@ -90,6 +91,7 @@ pub(super) const SITUATIONS: &[Situation<Retry>] = &[
             "a duplicate request is detected",
             "a request is deduplicated",
             "an idempotency key prevents a duplicate",
+            "an idempotency key catches a duplicate",
         ],
         "The server answers an order without selling a ticket, because it treats the order’s idempotency key \
          as already recorded.",
@@ -116,6 +118,16 @@ pub(super) const SITUATIONS: &[Situation<Retry>] = &[
         ],
         "The server drops at least one queued request that has waited for half the timeout or longer.",
         |why| why.is(&busy_server::SHEDS),
+    ),
+    Situation::rule(
+        &["the queue is full", "the queue overflows", "the queue fills up"],
+        "The server rejects a request because its queue is full.",
+        |why| why.is(&busy_server::TURNS_AWAY),
+    ),
+    Situation::rule(
+        &["the server recovers", "the service recovers", "the backend recovers"],
+        "The server is back to normal, after it was slow or failing.",
+        |why| why.is(&busy_server::RECOVERS),
     ),
 ];
 

@@ -162,6 +162,7 @@ impl Protocol for Retry {
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
     const VALUES: &'static [ValueSpec] = conditions::VALUES;
     const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
+    const NOUNS: &'static [(&'static str, &'static str)] = &[("service", "s"), ("backend", "s")];
     const ROLE_READS: Reads = Reads::OwnNode;
     const SETTINGS: &'static [&'static str] = busy_server::SETTINGS;
     const KEYWORDS: &'static [&'static str] = &[

@@ -43,7 +43,13 @@ pub(super) const SITUATIONS: &[Situation<Crdt>] = &[
         },
     ),
     Situation::state(
-        &["there are siblings", "a sibling", "a register has two values", "a register has several values"],
+        &[
+            "there are siblings",
+            "a sibling",
+            "a register has two values",
+            "a register has several values",
+            "a register holds two values",
+        ],
         "A multi-value register keeps several concurrent writes.",
         |_, _, nodes| {
             copies(nodes).any(|data| matches!(data, Data::Mv(register) if register.versions().len() > 1))
@@ -90,6 +96,15 @@ pub(super) const SITUATIONS: &[Situation<Crdt>] = &[
         ],
         "A replica puts an operation in its hold-back queue, because it lacks one that causally precedes it.",
         |why| why.is(&rules::KEEPS_BACK),
+    ),
+    Situation::condition(
+        &[
+            "replicas with the same updates differ",
+            "replicas with the same updates diverge",
+            "strong convergence is violated",
+        ],
+        "The property equal-updates fails.",
+        "equal-updates has failed",
     ),
 ];
 

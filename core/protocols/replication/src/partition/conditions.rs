@@ -107,6 +107,21 @@ pub(super) const SITUATIONS: &[Situation<Partition>] = &[
         "A voter or the storage refuses a leader’s write, because it has seen a newer epoch.",
         |why| why.is(&rules::FENCES_OFF),
     ),
+    Situation::rule(
+        &["a write is accepted", "a write succeeds", "a request succeeds"],
+        "A server accepts a write.",
+        |why| {
+            why.is(&rules::ACCEPTS)
+                || why.is(&rules::ACCEPTS_ALONE)
+                || why.is(&rules::ACCEPTS_LOCALLY)
+                || why.is(&rules::ACCEPTS_STORED)
+        },
+    ),
+    Situation::rule(
+        &["a conflict is resolved", "last writer wins", "last write wins"],
+        "A server drops one of two conflicting writes.",
+        |why| why.is(&rules::DROPS),
+    ),
 ];
 
 /// Returns the running servers, without the witness or the storage.

@@ -140,6 +140,7 @@ impl Protocol for Partition {
     const VALUES: &'static [ValueSpec] = conditions::VALUES;
     const ROLE_READS: Reads = Reads::OwnNode;
     const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
+    const NOUNS: &'static [(&'static str, &'static str)] = &[("server", "n")];
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
     const KEYWORDS: &'static [&'static str] = &[
         "CAP",

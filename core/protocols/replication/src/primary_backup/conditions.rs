@@ -120,6 +120,26 @@ pub(super) const SITUATIONS: &[Situation<PrimaryBackup>] = &[
         "The monitor chooses no primary, because the servers that it hears may all lack an acknowledged write.",
         |why| why.is(&rules::HEARS_TOO_FEW) || why.is(&rules::CANT_TELL),
     ),
+    Situation::rule(
+        &["a write is acknowledged", "the primary acknowledges a write"],
+        "The primary tells a client that its command is done.",
+        |why| {
+            why.is(&rules::SAYS_OK)
+                || why.is(&rules::SAYS_OK_AT_ONCE)
+                || why.is(&rules::SAYS_OK_ALONE)
+                || why.is(&rules::SAYS_OK_EARLY)
+        },
+    ),
+    Situation::rule(
+        &["the primary replicates", "the primary replicates a write"],
+        "The primary sends new entries to its backups.",
+        |why| why.is(&rules::SENDS) || why.is(&rules::SHIPS),
+    ),
+    Situation::rule(
+        &["the primary is suspected", "a failover starts"],
+        "The monitor misses the primary’s heartbeats, and starts a view change.",
+        |why| why.is(&rules::MISSES_PRIMARY),
+    ),
 ];
 
 fn has_stale_primary(own: &PrimaryBackup, _: &Ghost, nodes: &Nodes<PrimaryBackup>) -> bool {

@@ -121,6 +121,26 @@ pub(super) const SITUATIONS: &[Situation<Quorum>] = &[
         "Fewer of the N replicas are up than the R or the W of a running client, whatever links are cut or stand-ins are up.",
         lacks_replicas,
     ),
+    Situation::rule(
+        &["a write completes", "a write succeeds", "a write is acknowledged"],
+        "A client has W acknowledgements of its write.",
+        |why| why.is(&rules::WRITTEN) || why.is(&rules::WRITTEN_ELSEWHERE),
+    ),
+    Situation::rule(
+        &[
+            "a client times out",
+            "an operation times out",
+            "a request times out",
+            "a client cannot reach a quorum",
+        ],
+        "A client has too few replies in time, and asks again or asks stand-ins.",
+        |why| why.is(&rules::ASKS_AGAIN) || why.is(&rules::ASKS_STAND_INS),
+    ),
+    Situation::rule(
+        &["a read returns siblings", "a read returns conflicting versions"],
+        "A client reads several values that were written concurrently.",
+        |why| why.is(&rules::SIBLINGS),
+    ),
 ];
 
 fn clients(nodes: &Nodes<Quorum>) -> impl Iterator<Item = &Client> {

@@ -156,6 +156,7 @@ impl Protocol for Quorum {
     const VALUES: &'static [ValueSpec] = conditions::VALUES;
     const ROLE_READS: Reads = Reads::OwnNode;
     const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
+    const NOUNS: &'static [(&'static str, &'static str)] = &[("replica", "n")];
     const UNPROVABLE_PROPERTIES: &'static [&'static str] = conditions::UNPROVABLE_PROPERTIES;
     const SETTINGS: &'static [&'static str] = conditions::SETTINGS;
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;

@@ -294,6 +294,11 @@ impl Finder {
         self.exhaustive.as_ref().is_some_and(|own| own.known_gap().is_none())
     }
 
+    /// Returns the [meanings](Predicate::meanings) of the condition.
+    pub fn meanings(&self) -> Vec<String> {
+        self.clusters[0].predicate.meanings()
+    }
+
     /// Searches until there is a verdict, and returns it.
     pub fn finish(&mut self) -> FindVerdict {
         while self.advance() {}

@@ -1,0 +1,154 @@
+//! Suggests a valid condition for words that are none. A suggestion is never used without the user's consent, since it may ask less
+//! than the words did.
+
+use super::grammar::Grammar;
+use super::lexicon::{Lexicon, Named};
+use super::stems::{BE, HAVE, significant_words, stems};
+use super::subject::{self, Subject};
+use crate::language::words::{Words, is_among};
+
+/// A longer text gets no suggestion.
+const WORDS_MAX: usize = 24;
+/// The least similarity of a suggestion, in percent.
+const SIMILARITY_MIN: usize = 50;
+/// Stems that say little about which condition is meant.
+const FILLERS: [&str; 16] = [
+    BE, HAVE, "nod", "somebody", "of", "in", "on", "to", "at", "by", "for", "from", "it", "with", "and",
+    "but",
+];
+const NEGATIONS: [&str; 7] = ["no", "not", "never", "nothing", "nobody", "cannot", "t"];
+/// Stands for “for ever”, which no run can show.
+const LONG: &str = "for 5 s";
+
+/// Returns the valid condition that is most like a text, if any is like it.
+pub(super) fn nearest(grammar: Grammar<'_>, lexicon: &Lexicon, text: &str) -> Option<String> {
+    let words: Vec<&str> = text.split_whitespace().collect();
+    if words.len() > WORDS_MAX {
+        return None;
+    }
+    let (text, cast) = (words.join(" "), grammar.cast);
+    let is_valid = |own: &String| grammar.parse(own).is_ok_and(|own| own.has_only_anomalies_of(cast));
+    if let Some(reworded) = rewordings(&text).into_iter().find(is_valid) {
+        return Some(reworded);
+    }
+    let mut candidates: Vec<(Vec<String>, String)> = vec![];
+    for (name, named) in &lexicon.names {
+        let offered = match named {
+            Named::Situation(index) => cast.vocabulary.situations[*index].names[0],
+            Named::Anomaly(kind) => kind.condition(),
+        };
+        candidates.push((name.clone(), offered.into()));
+    }
+    candidates
+        .extend(cast.properties.iter().map(|id| (stems(&format!("{id} fails")), format!("{id} has failed"))));
+    let subject = subject_of(grammar, &words);
+    let (typed, of_subject) = (stems(&text), stems(&subject));
+    let has_verb =
+        |text: &&String| stems(text).first().is_some_and(|verb| verb != BE && typed.contains(verb));
+    let phrases = lexicon.verb_phrases.iter().map(|phrase| &phrase.text).filter(has_verb);
+    let actions = phrases.map(|phrase| format!("{subject} {phrase}"));
+    let goals = cast.goals.iter().map(|id| (*id).to_owned());
+    candidates.extend(goals.chain(shortenings(&words)).chain(actions).map(|own| (stems(&own), own)));
+
+    let mut ranked: Vec<(usize, String)> = candidates
+        .into_iter()
+        // Having the same subject is not enough.
+        .filter(|(own, _)| content(own).any(|stem| typed.contains(stem) && !of_subject.contains(stem)))
+        .map(|(own, condition)| (similarity(&own, &typed), condition))
+        .filter(|(score, _)| *score >= SIMILARITY_MIN)
+        .collect();
+    ranked.sort_by_key(|(score, _)| std::cmp::Reverse(*score));
+    ranked.into_iter().map(|(_, own)| own).filter(|own| !are_opposite(own, &text)).find(is_valid)
+}
+
+/// Returns texts that say the same in the language's own words, as far as a finite run can.
+fn rewordings(text: &str) -> Vec<String> {
+    let mut all = vec![];
+    for ending in [" forever", " for ever", " for good", " indefinitely", " the whole time"] {
+        all.extend(text.strip_suffix(ending).map(|rest| format!("{rest} {LONG}")));
+    }
+    for verb in [" takes longer than ", " takes more than "] {
+        let of_client = |(what, _): &(&str, &str)| {
+            ["read", "write", "request", "operation"].iter().any(|own| what.ends_with(own))
+        };
+        all.extend(
+            text.split_once(verb)
+                .filter(of_client)
+                .map(|(_, time)| format!("a client waits for an answer for {time}")),
+        );
+    }
+    for ending in [" never gets an answer", " never gets a reply"] {
+        all.extend(text.strip_suffix(ending).map(|who| format!("{who} waits for an answer {LONG}")));
+    }
+    // `x is 3`, where `x` is a key.
+    all.extend(
+        text.split_once(" is ")
+            .map(|(key, value)| format!("value of {key} at a server is {value}"))
+            .filter(|_| text.find(' ') == Some(1)),
+    );
+    let last_part = [" but ", " and "].iter().filter_map(|word| Some(text.rfind(word)? + word.len())).max();
+    let (head, part) = text.split_at(last_part.unwrap_or(0));
+    for negation in [" never ", " does not ", " doesn't ", " cannot "] {
+        all.extend(part.split_once(negation).map(|(who, what)| format!("{head}not ({who} {what}) {LONG}")));
+    }
+    all.extend(part.strip_prefix("nothing ").map(|what| format!("{head}not (something {what}) {LONG}")));
+    // The verb is left out in `r3 commits before r1` and `a1 accepts apple and then banana`.
+    for connective in [" before ", " after ", " and then "] {
+        let Some((first, second)) = text.split_once(connective) else { continue };
+        all.extend(first.split_once(' ').map(|(_, predicate)| format!("{text} {predicate}")));
+        if let Some((beginning, last)) = first.rsplit_once(' ') {
+            all.extend([format!("{text} {last}"), format!("{first}{connective}{beginning} {second}")]);
+        }
+    }
+    let counted = text.trim_start_matches("there are ").trim_start_matches("there is ");
+    if let Some((count, rest)) = counted.split_once(' ') {
+        all.extend((count == "no").then(|| format!("not ({rest}) {LONG}")));
+        let times = Words::new(count, 1).ok().and_then(|mut words| subject::number(&mut words));
+        // `three elections`, but not `three servers` that do something.
+        let event = rest.strip_suffix('s').filter(|own| own.split(' ').count() <= 2);
+        all.extend(times.zip(event).map(|(times, event)| format!("{event} {times} times")));
+    }
+    all
+}
+
+/// Returns a text without each of its words in turn, and its beginnings.
+fn shortenings(words: &[&str]) -> impl Iterator<Item = String> {
+    let without_one = (0..words.len()).map(|at| [&words[..at], &words[at + 1..]].concat());
+    let beginnings = (2..words.len().saturating_sub(1)).map(|length| words[..length].to_vec());
+    let is_whole = |own: &Vec<&str>| {
+        content(&stems(&own.join(" "))).count() > 1
+            && own.last().is_some_and(|last| content(&stems(last)).next().is_some())
+    };
+    without_one.chain(beginnings).filter(is_whole).map(|own| own.join(" "))
+}
+
+/// Returns the words with which a text names its subject, or else `somebody`.
+fn subject_of(grammar: Grammar<'_>, words: &[&str]) -> String {
+    let is_subject = |text: &String| {
+        Words::new(text, 1)
+            .is_ok_and(|mut words| Subject::read(grammar, &mut words).is_ok() && words.is_at_end())
+    };
+    (1..words.len())
+        .rev()
+        .map(|length| words[..length].join(" "))
+        .find(is_subject)
+        .unwrap_or("somebody".into())
+}
+
+fn content(stems: &[String]) -> impl Iterator<Item = &String> {
+    stems.iter().filter(|stem| !FILLERS.contains(&stem.as_str()))
+}
+
+/// Returns Dice's coefficient, in percent.
+fn similarity(one: &[String], other: &[String]) -> usize {
+    let shared =
+        |own: &[String], others: &[String]| content(own).filter(|stem| others.contains(stem)).count();
+    200 * shared(one, other).min(shared(other, one)) / (content(one).count() + content(other).count()).max(1)
+}
+
+/// Returns whether only one of two texts is negated, or they name opposite orders.
+fn are_opposite(one: &str, other: &str) -> bool {
+    let has = |text, words: &[&str]| significant_words(text).any(|word| is_among(&word, words));
+    let differ_in = |words| has(one, words) != has(other, words);
+    differ_in(&NEGATIONS) || differ_in(&["before"]) && differ_in(&["after"])
+}
