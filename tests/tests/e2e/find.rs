@@ -112,3 +112,21 @@ fn the_names_of_a_run_text_work_in_searches_until_another_run_opens() {
         says(page, "#condition-problem", "not “old is leader”")
     });
 }
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_suggestion_is_taken_with_a_click_and_the_answer_says_what_was_tested() {
+    Visit::wide().still().run("find-suggestion", "#raft@0", |page| {
+        ready(page)?;
+        page.key("x")?;
+        page.click("#search-tab-find")?;
+        page.click("#condition")?;
+        page.type_text("Can n2 crash right after voting?")?;
+        says(page, ".find-examples", "n2 crash after voting")?;
+        page.click(".find-examples .button")?;
+        until_gone(page, ".find-examples")?;
+        page.key("Enter")?;
+        says(page, ".is-found", "crash n2")?;
+        says(page, ".find-meanings", "A server grants a vote")
+    });
+}

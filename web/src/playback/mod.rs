@@ -2,7 +2,6 @@
 //!
 //! A [`Run`] is a session with the frames that the page shows of it. A [`Player`] moves through one run over time.
 
-pub mod aliases;
 mod driver;
 mod glide;
 pub mod lesson;

@@ -129,7 +129,16 @@ impl Task for Find {
         let advice = no_proof
             .filter(|_| found.is_empty())
             .and_then(|why| advice::advice(why, &self.request.query, &self.request.options));
-        Report { verdict, headline: headline.into(), sentence, advice, no_proof, found, progress }
+        Report {
+            verdict,
+            headline: headline.into(),
+            sentence,
+            meanings: self.finder.meanings(),
+            advice,
+            no_proof,
+            found,
+            progress,
+        }
     }
 }
 
@@ -164,6 +173,8 @@ pub struct Report {
     pub headline: String,
     /// What follows the headline: the last run found, the bounds of the proof, or why there is no proof.
     pub sentence: String,
+    /// What was tested, where the condition's words leave that open.
+    pub meanings: Vec<String>,
     /// If nothing was found and nothing proved: what to try next, in whole sentences.
     pub advice: Option<String>,
     /// If fewer runs were found than asked for: why that is no proof.

@@ -96,6 +96,8 @@ pub struct FindResult {
     reason: Option<&'static str>,
     /// What to try next, if nothing was found or proved.
     advice: Option<String>,
+    /// What was tested, where the condition's words leave that open.
+    meanings: Vec<String>,
     /// How far it came.
     progress: FindProgress,
 }
@@ -152,6 +154,7 @@ impl Run {
             bounds: report.proof_bounds().map(String::from),
             reason: report.no_proof.map(NoProof::reason),
             advice: report.advice,
+            meanings: report.meanings,
             found: report.found.into_iter().map(found_run).collect(),
             progress: progress(&task),
         })

@@ -2,10 +2,9 @@
 
 use super::session_of;
 use crate::navigation::fragment::{self, with_step};
-use crate::playback::aliases::without_swaps;
 use crate::protocols;
 use playground_core::recipe::LINK_CHARS_MAX;
-use playground_core::script::{self, Aliases, STEPS_MAX, Script};
+use playground_core::script::{self, Aliases, Script};
 use playground_core::session::Session;
 use playground_service::address::Target;
 use serde::{Deserialize, Serialize};
@@ -70,7 +69,8 @@ pub(super) fn play(text: &str, on_progress: &mut dyn FnMut((u64, String))) -> Re
         }
     };
     let script = Script::parse_among(protocols::all(), text).map_err(|error| error.to_string())?;
-    let (opened, notes) = script.play_with_notes(&mut watch).map_err(|error| error.to_string())?;
+    let (opened, notes, aliases) =
+        script.play_with_notes_and_aliases(&mut watch).map_err(|error| error.to_string())?;
     let link = opened.session.recipe().to_link();
     if link.len() > LINK_CHARS_MAX {
         return Err(format!("the run is too long: its link has {} characters", link.len()));
@@ -79,12 +79,8 @@ pub(super) fn play(text: &str, on_progress: &mut dyn FnMut((u64, String))) -> Re
         1 => format!("Note on {first}."),
         count => format!("First of {count} notes, on {first}."),
     });
-    // The names take a second play, so it is skipped for a text that cannot have any.
-    let aliases = if text.to_ascii_lowercase().contains("call") {
-        without_swaps(&script.play_with_aliases(STEPS_MAX).map_err(|error| error.to_string())?.1)
-    } else {
-        Aliases::default()
-    };
+    // On the page, `n1` is always the node with that label.
+    let aliases = aliases.without_swaps();
     Ok(Played { address: with_step(&link, opened.opens_at), note, aliases })
 }
 

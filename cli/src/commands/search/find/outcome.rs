@@ -71,8 +71,9 @@ impl Outcome {
 }
 
 fn summarize(report: &mut Report, heading: &str, result: &find::Report, partial: Option<Partial>) {
-    let find::Report { verdict, headline, sentence, advice, no_proof, found, progress } = result;
+    let find::Report { verdict, headline, sentence, meanings, advice, no_proof, found, progress } = result;
     report.paragraph(STRONG, heading);
+    meanings.iter().for_each(|meaning| report.paragraph(FAINT, meaning));
     report.facts([("random runs", grouped(progress.runs.into())), ("states", grouped(progress.states))]);
     for run in found {
         report.blank();
@@ -103,6 +104,7 @@ fn to_json(condition: &str, result: &find::Report, partial: Option<Partial>) -> 
     };
     json!({
         "condition": condition,
+        "meanings": result.meanings,
         "verdict": result.verdict,
         "link": result.found.first().map(|run| run.recipe.to_link()),
         "found": result.found.iter().map(run).collect::<Value>(),

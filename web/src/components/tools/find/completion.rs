@@ -1,6 +1,5 @@
 //! The phrases that a condition can be made of, and the choice of those that complete a text.
 
-use crate::playback::aliases;
 use playground_core::script::Aliases;
 use playground_core::search::suggestions;
 use playground_core::session::Session;
@@ -12,7 +11,7 @@ const NODES_MAX: usize = 30;
 /// The most completions of a text that is not empty.
 const SHOWN_MAX: usize = 12;
 /// What can stand before a part of a condition.
-const CONNECTIVES: [&str; 4] = [" and ", " or ", " then ", "("];
+const CONNECTIVES: [&str; 7] = [" and ", " or ", " then ", " before ", " after ", " while ", "("];
 
 /// A condition, or the beginning of one if it ends in a space.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -96,7 +95,7 @@ impl Vocabulary {
 /// Returns the conditions that give each name from `call` a role, or say that it has crashed.
 pub(crate) fn alias_phrases(roles: &[&str], aliases: &Aliases) -> Vec<String> {
     let states = || roles.iter().filter(|role| **role != "client").chain(&["crashed"]);
-    let names = aliases::names(aliases).into_iter();
+    let names = aliases.names().into_iter();
     names.flat_map(|name| states().map(move |state| format!("{name} is {state}"))).collect()
 }
 

@@ -119,7 +119,7 @@ pub(super) fn parse_condition(
 ) -> Result<Option<Predicate>, String> {
     let parsed = (!text.trim().is_empty()).then(|| Predicate::parse_with(session, text, aliases)).transpose();
     parsed.map_err(|error| {
-        let stop = if error.text.ends_with(['?', '.']) { "" } else { "." };
+        let stop = if error.text.trim_end_matches(')').ends_with(['?', '.']) { "" } else { "." };
         format!("Column {}: {}{stop}", error.column, error.text)
     })
 }

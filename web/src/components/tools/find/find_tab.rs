@@ -11,7 +11,7 @@ use crate::state::{Dispatcher, Phase, RunAction, RunState, TaskHandle, use_dispa
 use crate::ui::focus;
 use crate::ui::text::counted;
 use crate::worker::jobs::Find;
-use playground_core::script::Aliases;
+use playground_core::script::{Aliases, Predicate};
 use playground_core::session::Session;
 use playground_service::find::{Bounds, FoundRun, Report, Request, Verdict};
 use std::rc::Rc;
@@ -55,6 +55,9 @@ pub fn FindTab() -> Html {
     let problem = use_memo((version, condition.clone()), |(_, condition)| {
         origin.read(|session| problem_with(session, condition, &run.aliases))
     });
+    let correction = use_memo((version, (*problem).clone()), |_| {
+        origin.read(|session| correction_of(session, &condition, &run.aliases))
+    });
 
     let on_bounds = {
         let form = form.clone();
@@ -86,7 +89,9 @@ pub fn FindTab() -> Html {
                     value={condition.clone()} vocabulary={vocabulary.clone()} on_change={&on_condition}
                     problem={(*problem).clone().map(AttrValue::from)} />
                 if condition.is_empty() {
-                    { examples(&vocabulary, &on_condition) }
+                    { suggestions(vocabulary.suggested.iter().take(EXAMPLES_MAX).map(|own| &own.text), &on_condition) }
+                } else if correction.is_some() {
+                    { suggestions(correction.iter(), &on_condition) }
                 }
                 { origin_choice(&form, run.frame.step, &Callback::from(stored.setter())) }
                 <FindBounds bounds={form.bounds.clone()} on_change={on_bounds} />
@@ -122,15 +127,22 @@ fn problem_with(session: &dyn Session, condition: &str, aliases: &Aliases) -> Op
     }
 }
 
-fn examples(vocabulary: &Vocabulary, on_pick: &Callback<String>) -> Html {
-    let buttons = vocabulary.suggested.iter().take(EXAMPLES_MAX).map(|suggestion| {
-        let text = suggestion.text.clone();
+/// Returns what the error of an invalid condition suggests, if that is a whole condition and not only a word of it.
+fn correction_of(session: &dyn Session, condition: &str, aliases: &Aliases) -> Option<String> {
+    let error = Predicate::parse_with(session, condition, aliases).err()?;
+    let is_whole = |own: &&str| own.contains(' ') && Predicate::parse_with(session, own, aliases).is_ok();
+    error.suggestion().filter(is_whole).map(String::from)
+}
+
+fn suggestions<'a>(conditions: impl Iterator<Item = &'a String>, on_pick: &Callback<String>) -> Html {
+    let buttons = conditions.map(|suggestion| {
+        let text = suggestion.clone();
         let onclick = on_pick.reform(move |_: MouseEvent| {
             // The button is about to disappear, and Enter in the field starts the search.
             focus::focus_id(FIELD_ID);
             text.clone()
         });
-        html! { <button type="button" class="button" {onclick}>{ &suggestion.text }</button> }
+        html! { <button type="button" class="button" {onclick}>{ suggestion }</button> }
     });
     html! { <div class="find-examples" role="group" aria-label="Suggested conditions">{ for buttons }</div> }
 }
@@ -165,7 +177,7 @@ fn answers(
     else {
         return html! { if has_ended { <p>{ "Cancelled before the search began." }</p> } };
     };
-    let Report { verdict, headline, sentence, advice, no_proof, found, progress } = &*report;
+    let Report { verdict, headline, sentence, meanings, advice, no_proof, found, progress } = &*report;
     // Otherwise the report's verdict is the last run that it lists.
     let kind = match verdict {
         _ if !has_ended => None,
@@ -186,6 +198,13 @@ fn answers(
     html! {
         <>
             <p class="fine">{ format!("“{}”, from step {}:", request.query.condition.trim(), request.start.length) }</p>
+            if !meanings.is_empty() {
+                <ul class="fine find-meanings" aria-label="What was tested">
+                    for meaning in meanings {
+                        <li>{ meaning }</li>
+                    }
+                </ul>
+            }
             { other_run_note(subject, found.iter().map(|own| &own.recipe), run) }
             if let Some(kind) = kind {
                 { verdict_box(kind, headline, html! {

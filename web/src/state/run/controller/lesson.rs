@@ -3,8 +3,8 @@
 use super::Controller;
 use crate::navigation::embed::{self, PageMessage, ReaderResult};
 use crate::navigation::{fragment, lesson};
+use crate::playback::Run;
 use crate::playback::lesson::{Grading, LessonState, Mode, PAGE_ENDS, Permissions, Progress, SavedRun};
-use crate::playback::{Run, aliases};
 use crate::state::{GuideAction, LessonAction, Notice, NoticeAction, RunAction};
 use playground_core::action::Command;
 use playground_core::recipe::Recipe;
@@ -235,7 +235,7 @@ impl Controller {
         match open_run(state) {
             Ok(mut run) => {
                 if let Some(task) = &state.task {
-                    run.aliases = Rc::new(aliases::without_swaps(&task.aliases));
+                    run.aliases = Rc::new(task.aliases.clone().without_swaps());
                 }
                 self.history.swap_run(&mut self.player, run);
                 self.run_id += 1;

@@ -318,12 +318,9 @@ impl Controller {
             Ok(Some(mut run)) => {
                 // An answer about an earlier run may have other nodes.
                 let open = self.player.run();
-                if run.frame.nodes.iter().map(|node| &node.name).eq(open
-                    .frame
-                    .nodes
-                    .iter()
-                    .map(|node| &node.name))
-                {
+                let names =
+                    |run: &Run| run.frame.nodes.iter().map(|node| node.name.clone()).collect::<Vec<_>>();
+                if names(&run) == names(open) {
                     run.aliases = open.aliases.clone();
                 }
                 let earlier = self.replace_run(run, None, true);
