@@ -5,7 +5,7 @@
 //! requests that have waited too long before it starts on them.
 
 mod figure;
-mod storm;
+mod situations;
 
 use super::delay_range::round_trip_min_us;
 use super::describe::at_servers;
@@ -21,9 +21,9 @@ use crate::spec::operation::{ArgSpec, OperationSpec};
 use crate::view::{Fact, Kept, MarkKind, NodeView, Panel, Rank};
 use crate::{messages, rules, timers, words};
 pub use figure::{load_figure, queue_figure};
+pub use situations::{full_queue, is_storm, recovery, retry_storm};
 use std::collections::VecDeque;
 use std::time::Duration;
-pub use storm::{is_storm, retry_storm};
 
 words! {
     /// The health of a server.

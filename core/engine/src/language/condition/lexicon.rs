@@ -136,9 +136,10 @@ impl VerbPhrase {
 
 /// Returns a text's [`stemmed_words`], unless they would lose a unit, a sign, a decimal point or another symbol.
 pub(super) fn plain_words(text: &str) -> Option<Vec<(String, String)>> {
-    let is_plain = |letter: char| letter.is_alphanumeric() || " ,-'’“”…".contains(letter);
+    let is_plain =
+        |letter: char| letter.is_alphanumeric() || letter.is_whitespace() || ",-'’“”…".contains(letter);
     (text.chars().all(is_plain)
-        && !text.split(' ').any(|word| word == "s" || word.starts_with(['-', '\'', '’']))
+        && !text.split_whitespace().any(|word| word == "s" || word.starts_with(['-', '\'', '’']))
         && significant_words(text).next().is_some())
     .then(|| stemmed_words(text))
 }

@@ -58,8 +58,9 @@ pub(super) fn take_situation(grammar: Grammar<'_>, words: &mut Words<'_>) -> Opt
 pub(super) fn take_by_stems(grammar: Grammar<'_>, words: &mut Words<'_>) -> Option<Named> {
     let (lexicon, situations) = (grammar.lexicon?, &grammar.cast.vocabulary.situations);
     words.take_span(NAME_WORDS_MAX, |text, next| {
-        let typed =
-            (ends_leaf(next) && text.contains(' ')).then(|| plain_words(text))?.map(|_| stems(text))?;
+        let typed = (ends_leaf(next) && text.contains(char::is_whitespace))
+            .then(|| plain_words(text))?
+            .map(|_| stems(text))?;
         let mut named = lexicon.names.iter().filter(|(name, _)| *name == typed).map(|(_, named)| *named);
         named.find(|own| !matches!(own, Named::Situation(at) if !is_usable(grammar, &situations[*at])))
     })

@@ -155,8 +155,9 @@ impl Subject {
             (!is_exact || cast.is_role(text)).then_some(())?;
             let goes_on = next.ends_with(|letter: char| letter.is_ascii_digit())
                 || ["but", "except", ","].contains(&next);
-            let is_noun =
-                !goes_on && cast.called(text).is_none() && stems(text).len() == text.split(' ').count();
+            let is_noun = !goes_on
+                && cast.called(text).is_none()
+                && stems(text).len() == text.split_whitespace().count();
             Some((
                 nodes_called(cast, text).filter(|_| is_noun)?,
                 singular(text).is_some() && !text.ends_with("ss"),

@@ -40,7 +40,7 @@ fn read_condition(exact: Grammar<'_>, words: &mut Words<'_>, place: Place) -> Pa
     if let Ok(condition) = words.try_parse(|words| exact.with_only_and().whole(words)) {
         return Ok(condition);
     }
-    let typed = words.take_until(&[]);
+    let typed = words.take_until(&[]).replace(char::is_whitespace, " ");
     let mut text = typed.clone();
     for (index, statement) in question::statements(&typed).into_iter().enumerate() {
         match exact.parse(&statement).or_else(|_| grammar.parse(&statement)) {

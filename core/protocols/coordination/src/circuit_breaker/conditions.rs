@@ -120,16 +120,8 @@ pub(super) const SITUATIONS: &[Situation<CircuitBreaker>] = &[
         shuts_out_healthy_server,
     ),
     busy_server::retry_storm(has_retry_storm),
-    Situation::rule(
-        &["the queue is full", "the queue overflows", "the queue fills up"],
-        "The server rejects a request because its queue is full.",
-        |why| why.is(&busy_server::TURNS_AWAY),
-    ),
-    Situation::rule(
-        &["the server recovers", "the service recovers", "the backend recovers"],
-        "The server is back to normal, after it was slow or failing.",
-        |why| why.is(&busy_server::RECOVERS),
-    ),
+    busy_server::full_queue(),
+    busy_server::recovery(),
     Situation::rule(
         &["a call fails"],
         "A client gets an error, a rejection or a timeout for a call that it has sent.",

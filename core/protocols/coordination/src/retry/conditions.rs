@@ -119,16 +119,8 @@ pub(super) const SITUATIONS: &[Situation<Retry>] = &[
         "The server drops at least one queued request that has waited for half the timeout or longer.",
         |why| why.is(&busy_server::SHEDS),
     ),
-    Situation::rule(
-        &["the queue is full", "the queue overflows", "the queue fills up"],
-        "The server rejects a request because its queue is full.",
-        |why| why.is(&busy_server::TURNS_AWAY),
-    ),
-    Situation::rule(
-        &["the server recovers", "the service recovers", "the backend recovers"],
-        "The server is back to normal, after it was slow or failing.",
-        |why| why.is(&busy_server::RECOVERS),
-    ),
+    busy_server::full_queue(),
+    busy_server::recovery(),
 ];
 
 fn has_retry_storm(protocol: &Retry, _: &Shown<Ghost>, nodes: &Nodes<Retry>) -> bool {

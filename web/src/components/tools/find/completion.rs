@@ -11,7 +11,7 @@ const NODES_MAX: usize = 30;
 /// The most completions of a text that is not empty.
 const SHOWN_MAX: usize = 12;
 /// What can stand before a part of a condition.
-const CONNECTIVES: [&str; 7] = [" and ", " or ", " then ", " before ", " after ", " while ", "("];
+const CONNECTIVES: [&str; 4] = [" and ", " or ", " then ", "("];
 
 /// A condition, or the beginning of one if it ends in a space.
 #[derive(Debug, Clone, PartialEq, Eq)]
