@@ -160,7 +160,8 @@ fn an_adjective_is_a_further_predicate() {
         &[
             ("the new leader crashes", Some(8)),
             ("the old leader crashes", Some(9)),
-            ("the old leader comes back", Some(10)),
+            ("the old leader restarts", Some(10)),
+            ("a stale leader crashes", Some(9)),
             ("an isolated server crashes", Some(9)),
             ("an isolated server votes", None),
         ],

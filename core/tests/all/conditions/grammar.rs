@@ -226,6 +226,7 @@ fn a_label_or_value_that_cannot_exist_is_refused_at_once() {
         error("raft", "n2 crashes right after voting"),
         error("raft", "n1 never votes"),
         error("raft", "n1 gives"),
+        error("lock", "two clients hold x"),
         error("raft", "the leader commits during an election"),
         error("raft", "two servers crash and restart"),
         error("gossip ; with n 65", "a node crashes twice"),

@@ -101,7 +101,8 @@ pub(super) fn read(grammar: Grammar<'_>, subject: &Subject, words: &mut Words<'_
         })?;
     Some(match subject.negated() {
         Some(somebody) => Condition::Not(Box::new(action.by(&somebody).explained(meaning))),
-        None => action.by(subject).explained(meaning),
+        None if subject.is_one_node() => action.by(subject).explained(meaning),
+        None => action.by(subject).explained(meaning + " The nodes may do so at different times."),
     })
 }
 

@@ -13,6 +13,8 @@ use crate::language::words::Words;
 /// Words before a label and its value, which the node has at that step.
 const AT: [&str; 2] = ["in", WITH];
 
+const FORMER_LEADER: &str = "An “old leader” has been replaced, and may be a follower by now. A “stale leader” still believes that it leads.";
+
 /// What an adjective says about the subject.
 #[derive(Clone, Copy)]
 enum Adjective {
@@ -22,17 +24,20 @@ enum Adjective {
     Earlier(&'static str),
     /// It has led, and another node has led since. It does not lead anew.
     Former,
+    /// The same, and it has not stepped down.
+    Stale,
     /// It leads after another node has.
     New,
 }
 
-const ADJECTIVES: [(&[&str], Adjective); 7] = [
+const ADJECTIVES: [(&[&str], Adjective); 8] = [
     (&["isolated", "disconnected"], Adjective::Now("is isolated")),
     (&["partitioned", "minority"], Adjective::Now("is in the minority")),
     (&["byzantine", "malicious"], Adjective::Now("is byzantine")),
     (&["correct", "honest"], Adjective::Now("is not byzantine")),
     (&["restarted", "rebooted", "recovered"], Adjective::Earlier("restarts")),
-    (&["old", "former", "deposed", "previous", "stale"], Adjective::Former),
+    (&["old", "former", "previous"], Adjective::Former),
+    (&["stale", "deposed"], Adjective::Stale),
     (&["new"], Adjective::New),
 ];
 
@@ -62,7 +67,7 @@ fn read_adjective(grammar: Grammar<'_>, words: &mut Words<'_>) -> Option<Adjecti
     (words.takes_any(&["a", "an", "the", "one"]) && grammar.cast.called(words.peek()).is_none())
         .then_some(())?;
     let (_, adjective) = ADJECTIVES.iter().find(|(all, _)| words.takes_any(all))?;
-    let is_of_leader = matches!(adjective, Adjective::Former | Adjective::New);
+    let is_of_leader = matches!(adjective, Adjective::Former | Adjective::Stale | Adjective::New);
     (!is_of_leader || words.is_at(0, &["leader", "primary"])).then_some(*adjective)
 }
 
@@ -88,10 +93,10 @@ fn read_predicates(
     let earlier = match adjective {
         None | Some(Adjective::Now(_)) => return Some(condition),
         Some(Adjective::Earlier(text)) => about(text)?,
-        Some(Adjective::Former) => {
+        Some(Adjective::Former | Adjective::Stale) => {
             let leads_anew = grammar.then(about("is not leader")?, about("is leader")?);
             condition = grammar.during(condition, Condition::Not(Box::new(leads_anew)), Timing::While);
-            grammar.then(about("is leader")?, change()?)
+            grammar.then(about("is leader")?, change()?).explained(FORMER_LEADER.into())
         }
         Some(Adjective::New) => grammar.during(about("becomes leader")?, change()?, Timing::At),
     };

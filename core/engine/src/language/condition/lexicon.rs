@@ -3,7 +3,7 @@
 
 use super::anomalies;
 use super::literal::Literal;
-use super::stems::{BE, HAVE, significant_words, stem, stemmed_words, stems};
+use super::stems::{BE, significant_words, stem, stemmed_words, stems};
 use crate::language::selector::Cast;
 use crate::spec::rule::Wording;
 use crate::view::AnomalyKind;
@@ -68,17 +68,19 @@ impl Lexicon {
 }
 
 impl VerbPhrase {
-    /// Returns the main clause of a rule's summary from each of its verbs on. Those about what a node has are no actions.
+    /// Returns the main clause of a rule's summary from each of its verbs on. What a node has, or has done earlier, is no action.
     fn all_of(rule: &'static Wording) -> Vec<Self> {
         let Some(summary) = rule.thought.strip_prefix("{me} ") else { return vec![] };
         let clause = summary.split(": ").next().unwrap_or(summary);
         let later = clause.match_indices(" and ").map(|(at, and)| &clause[at + and.len()..]);
         let has_verb = |rest: &&str| rest.split([' ', ',']).next().is_some_and(|word| word.ends_with('s'));
-        let phrases = std::iter::once(clause).chain(later.filter(has_verb)).map(|own| Self::new(rule, own));
-        phrases
-            .filter(
-                |own| matches!(own.tokens.first(), Some(Token::Stem(verb)) if verb != HAVE && verb != "and"),
-            )
+        let is_action = |own: &&str| {
+            !["has ", "already ", "still ", "and ", "{"].iter().any(|start| own.starts_with(start))
+        };
+        std::iter::once(clause)
+            .chain(later.filter(has_verb))
+            .filter(is_action)
+            .map(|own| Self::new(rule, own))
             .collect()
     }
 

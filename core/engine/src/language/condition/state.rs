@@ -330,7 +330,7 @@ fn read_change(grammar: Grammar<'_>, subject: &Subject, words: &mut Words<'_>) -
         () if subject.role().is_none()
             && grammar.takes_phrase(
                 words,
-                &["restarts", "restart", "recovers", "comes back", "comes back up", "is restarted"],
+                &["restarts", "restart", "recovers", "comes back up", "is restarted"],
             ) =>
         {
             leaves(States::one("crashed"), true)
