@@ -1,8 +1,8 @@
 //! The shapes of marks. Each kind has its own, so none depends on colour.
 
-use crate::ui::geometry::Point;
-use crate::ui::svg::translate;
 use playground_core::trace::MarkKind;
+use playground_scene::geometry::Point;
+use playground_scene::path::translate;
 use yew::prelude::*;
 
 /// Renders a mark around `center`, with a tooltip.

@@ -1,6 +1,5 @@
 //! Everything on the screen. [`page::Page`] is the root; each folder is one area of it.
 
-mod arrows;
 pub mod catalogue;
 pub mod charts;
 pub mod commands;

@@ -2,11 +2,11 @@
 //!
 //! Times in a clip are percentages of its duration.
 
-use crate::ui::geometry::Point;
-use crate::ui::svg::px;
 use crate::ui::{ByAddress, dom};
 use gloo_events::EventListener;
 use playground_core::registry;
+use playground_scene::geometry::Point;
+use playground_scene::path::px;
 use std::f64::consts::{FRAC_PI_2, TAU};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, SvgsvgElement};

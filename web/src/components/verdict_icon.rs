@@ -1,7 +1,7 @@
 //! The icons of verdicts and anomalies. Each has its own shape, so none depends on colour.
 
-use crate::ui::text::counted;
 use playground_core::view::{Findings, PropertyView, Standing};
+use playground_scene::words::counted;
 use yew::prelude::*;
 
 /// The state of a property or an anomaly, in the order of severity.

@@ -1,4 +1,4 @@
-//! Browser helpers, geometry, and small components that know nothing about runs.
+//! Browser helpers, and small components that know nothing about runs.
 
 mod button;
 mod by_address;
@@ -7,17 +7,14 @@ pub mod dom;
 mod fields;
 pub mod file;
 pub mod focus;
-pub mod geometry;
 pub mod hooks;
 mod icons;
+pub mod paint;
 pub mod panic;
 mod section;
 mod select;
 pub mod storage;
-pub mod svg;
-pub mod text;
 pub mod theme;
-pub mod time_scale;
 
 pub use button::{Button, IconButton};
 pub use by_address::ByAddress;

@@ -1,9 +1,9 @@
 //! A graph: a tree with its root at the top, a ring with arrows, or a request and its reply.
 
 use super::{Drawing, WIDTH, horizontal_line, label, legend, polyline, rounded_rect, tint_class};
-use crate::ui::geometry::{Point, Rect};
-use crate::ui::text::estimated_width;
 use playground_core::view::{GraphForm, GraphView, Thing};
+use playground_scene::geometry::{Point, Rect};
+use playground_scene::words::estimated_width;
 use std::f64::consts::{FRAC_PI_2, TAU};
 use yew::prelude::*;
 

@@ -5,15 +5,13 @@
 mod graph;
 mod legend;
 pub mod plot;
-mod scale;
 mod series;
 mod spans;
-pub mod ticks;
 
 use crate::ui::Section;
-use crate::ui::geometry::{Point, Rect};
-use crate::ui::svg::{PathData, px};
 use playground_core::view::{Panel, Tint};
+use playground_scene::geometry::{Point, Rect};
+use playground_scene::path::{PathData, px};
 pub use series::SeriesFigure;
 use yew::prelude::*;
 

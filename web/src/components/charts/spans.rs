@@ -1,13 +1,12 @@
 //! A Gantt chart: rows of time intervals.
 
 use super::plot::horizontal_ticks;
-use super::scale::Scale;
-use super::{
-    Drawing, FONT_SIZE, WIDTH, horizontal_line, label, legend, polyline, rounded_rect, ticks, tint_class,
-};
-use crate::ui::geometry::{Point, Rect};
-use crate::ui::text::estimated_width;
+use super::{Drawing, FONT_SIZE, WIDTH, horizontal_line, label, legend, polyline, rounded_rect, tint_class};
 use playground_core::view::{SpansView, Stretch, Tint};
+use playground_scene::geometry::{Point, Rect};
+use playground_scene::scale::Scale;
+use playground_scene::ticks;
+use playground_scene::words::estimated_width;
 use yew::prelude::*;
 
 /// The width of the column of row labels. All lengths are in SVG units.

@@ -1,8 +1,8 @@
 //! The list of a run's branches.
 
 use crate::state::{RunAction, use_dispatcher, use_run};
-use crate::ui::text::counted;
 use crate::ui::{Select, SelectOption};
+use playground_scene::words::counted;
 use yew::prelude::*;
 
 /// A drop-down list that switches between branches. It renders nothing while there is only one.

@@ -3,9 +3,9 @@
 
 use super::Canvas;
 use crate::components::charts::{label, polyline, text_width, wrapped};
-use crate::ui::geometry::{Point, Rect, clamp_or_low};
-use crate::ui::svg::px;
 use playground_core::view::figure::queue::{Queue, QueuedRequest};
+use playground_scene::geometry::{Point, Rect, clamp_or_low};
+use playground_scene::path::px;
 use yew::prelude::*;
 
 /// From this width on the text is larger. All lengths are in CSS pixels.

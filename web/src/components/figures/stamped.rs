@@ -1,12 +1,12 @@
 //! A space-time diagram with a stamp on each event.
 
 use super::Canvas;
-use crate::components::arrows::{Arrow, Labels, places_around};
 use crate::components::symbols::message_class;
-use crate::ui::geometry::{Point, Rect};
-use crate::ui::svg::{PathData, px};
 use playground_core::view::Relation;
 use playground_core::view::figure::stamped::{Arrival, Buffered, Stamped, StampedEvent, StampedMessage};
+use playground_scene::arrows::{Arrow, Labels, places_around};
+use playground_scene::geometry::{Point, Rect};
+use playground_scene::path::{PathData, px};
 use yew::prelude::*;
 
 /// The width of the column of row names, in pixels.

@@ -2,9 +2,9 @@
 
 use super::Canvas;
 use crate::components::charts::{label, text_width, wrapped};
-use crate::ui::geometry::{Point, Rect};
-use crate::ui::svg::px;
 use playground_core::view::figure::states::{State, States, Transition};
+use playground_scene::geometry::{Point, Rect};
+use playground_scene::path::px;
 use yew::prelude::*;
 
 /// From this width on the text is larger. All lengths are in CSS pixels.

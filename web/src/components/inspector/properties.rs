@@ -4,8 +4,8 @@ use super::buttons::seek_button;
 use super::goals::goal_row;
 use crate::components::verdict_icon::{Verdict, VerdictIcon, summarise};
 use crate::state::{Scene, Selection, use_run, use_scene};
-use crate::ui::text::capitalised;
 use playground_core::view::{AnomalyView, PropertyView, Standing};
+use playground_scene::words::capitalised;
 use std::cmp::Reverse;
 use yew::prelude::*;
 

@@ -6,8 +6,8 @@ use super::positions::Positions;
 use crate::components::stage::fill::is_redundant;
 use crate::components::symbols::message_class;
 use crate::state::Scene;
-use crate::ui::geometry::Point;
 use playground_core::view::FlightFate;
+use playground_scene::geometry::Point;
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -4,12 +4,12 @@ use super::markers::Marker;
 use super::positions::Positions;
 use crate::components::stage::fill::redundancy_note;
 use crate::state::{LayoutAction, RunAction, Scene, Selection};
-use crate::ui::text::counted;
 use crate::ui::{CorrectionOutput, NumberField};
 use playground_core::action::{Command, CutFate, Ways};
 use playground_core::id::NodeId;
 use playground_core::protocol::Meta;
 use playground_core::view::{Frame, Status};
+use playground_scene::words::counted;
 use std::fmt;
 use yew::prelude::*;
 

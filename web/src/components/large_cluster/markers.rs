@@ -1,10 +1,10 @@
 //! The markers that show the state of each node in a large cluster. They differ in shape as well as in colour.
 
 use crate::components::stage::fill::Fill;
-use crate::ui::geometry::Point;
-use crate::ui::svg::px;
 use playground_core::protocol::{Activity, Meta};
 use playground_core::view::{NodeFrame, Rank, Status};
+use playground_scene::geometry::Point;
+use playground_scene::path::px;
 use std::fmt::Write;
 use yew::prelude::*;
 

@@ -10,14 +10,14 @@ mod positions;
 
 use crate::playback::LARGE_CLUSTER_NODES;
 use crate::state::{LayoutAction, Scene, Selection};
-use crate::ui::geometry::Point;
-use crate::ui::svg::px;
 use flights::use_flight_paths;
 use legend::{count_roles, describe_roles, legend};
 use markers::Marker;
 use playground_core::id::NodeId;
 use playground_core::protocol::Meta;
 use playground_core::view::{Frame, MemberKind, NodeFrame};
+use playground_scene::geometry::Point;
+use playground_scene::path::px;
 use positions::{HEIGHT, Positions, WIDTH};
 use std::collections::BTreeMap;
 use web_sys::Element;

@@ -1,8 +1,8 @@
 //! Places the nodes of a large cluster: each side of a partition is a disc, filled like the seeds of a sunflower.
 
-use crate::ui::geometry::Point;
 use playground_core::id::NodeId;
 use playground_core::view::{CutLink, Frame, MemberKind, NodeFrame};
+use playground_scene::geometry::Point;
 use std::f64::consts::TAU;
 
 /// The width of the drawing, in SVG units.

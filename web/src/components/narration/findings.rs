@@ -4,8 +4,8 @@ use crate::components::verdict_icon::{Verdict, VerdictIcon};
 use crate::state::{
     Dispatcher, LayoutAction, RunAction, SearchTab, Tool, use_dispatcher, use_layout, use_run,
 };
-use crate::ui::text::capitalised;
 use playground_core::view::{Findings, Occurrence, PropertyView};
+use playground_scene::words::capitalised;
 use yew::prelude::*;
 
 /// An alert about a property that has failed, if one has.

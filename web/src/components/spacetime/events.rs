@@ -5,10 +5,10 @@ use crate::components::highlight::Subject;
 use crate::components::mark_shape::mark_shape;
 use crate::components::symbols::message_class;
 use crate::state::{Scene, Selection};
-use crate::ui::geometry::Point;
-use crate::ui::svg::{PathData, px};
 use playground_core::toolkit::vector_clock::Relation;
 use playground_core::view::{Cone, SpaceTime, Stroke, StrokeEnd};
+use playground_scene::geometry::Point;
+use playground_scene::path::{PathData, px};
 use yew::prelude::*;
 
 /// Up to this many messages are separate elements that can be clicked. More are drawn as one path for each kind.

@@ -3,11 +3,11 @@
 use super::diagram::Excerpt;
 use crate::state::Scene;
 use crate::ui::dom;
-use crate::ui::geometry::Point;
-use crate::ui::time_scale::TimeScale;
 use playground_core::id::NodeId;
 use playground_core::time::Time;
 use playground_core::view::SpaceTimeEvent;
+use playground_scene::geometry::Point;
+use playground_scene::time_scale::TimeScale;
 
 /// The width of the column of node names, in pixels.
 pub(super) const GUTTER: f64 = 44.0;

@@ -1,8 +1,8 @@
 //! The legend under a large strip.
 
 use super::grid::GUTTER;
-use crate::ui::svg::px;
-use crate::ui::text::estimated_width;
+use playground_scene::path::px;
+use playground_scene::words::estimated_width;
 use yew::prelude::*;
 
 /// The width of an entry without its label, in pixels.

@@ -20,11 +20,11 @@ use crate::state::{
     Action, Dispatcher, LayoutAction, RunAction, Scene, Selection, Tool, use_layout, use_query, use_run,
     use_scene,
 };
-use crate::ui::geometry::Point;
 use crate::ui::hooks::use_element_size;
 use diagram::{Diagram, Excerpt};
 use grid::Grid;
 use playground_core::trace::Mark;
+use playground_scene::geometry::Point;
 use scrubber::Scrubber;
 use std::rc::Rc;
 use web_sys::Element;

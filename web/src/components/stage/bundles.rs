@@ -4,9 +4,9 @@ use super::curve::Lane;
 use super::layout::fences::Fences;
 use super::layout::geometry::Geometry;
 use super::routes::Route;
-use crate::ui::geometry::Point;
 use playground_core::id::NodeId;
 use playground_core::view::FlightFrame;
+use playground_scene::geometry::Point;
 
 /// The most messages that are drawn without bundling.
 pub(super) const UNBUNDLED_MAX: usize = 120;

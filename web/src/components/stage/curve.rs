@@ -1,7 +1,7 @@
 //! The curves that messages fly on.
 
-use crate::ui::geometry::{Point, Rect, clamp_or_low};
-use crate::ui::svg::PathData;
+use playground_scene::geometry::{Point, Rect, clamp_or_low};
+use playground_scene::path::PathData;
 
 /// The path of the messages on one directed link: a quadratic Bézier curve between the rims of two nodes.
 #[derive(Debug, Clone, Copy, PartialEq)]

@@ -5,12 +5,12 @@
 use super::curve::crossing;
 use super::layout::geometry::{Geometry, Spot};
 use super::shapes::{path, text};
-use crate::ui::geometry::{Point, clamp_or_low};
-use crate::ui::svg::PathData;
-use crate::ui::text::counted;
 use playground_core::action::{Command, CutFate, Ways};
 use playground_core::id::NodeId;
 use playground_core::view::{Frame, MemberKind};
+use playground_scene::geometry::{Point, clamp_or_low};
+use playground_scene::path::PathData;
+use playground_scene::words::counted;
 use yew::prelude::*;
 
 /// A line being drawn.

@@ -4,8 +4,8 @@ use super::layout::fences::Fences;
 use super::layout::geometry::Geometry;
 use super::shapes::{group, path};
 use crate::state::Scene;
-use crate::ui::geometry::Point;
-use crate::ui::svg::{PathData, translate};
+use playground_scene::geometry::Point;
+use playground_scene::path::{PathData, translate};
 use yew::prelude::*;
 
 /// The path of a hand that points at the origin.

@@ -5,11 +5,11 @@ use super::layout::geometry::Geometry;
 use super::layout::sides::Sides;
 use super::shapes::{group, path, rect, text, title};
 use crate::components::highlight::Subject;
-use crate::ui::geometry::{Point, Rect};
-use crate::ui::svg::{PathData, px, translate};
 use playground_core::action::{Command, Ways};
 use playground_core::id::NodeId;
 use playground_core::view::Frame;
+use playground_scene::geometry::{Point, Rect};
+use playground_scene::path::{PathData, px, translate};
 use yew::prelude::*;
 
 /// Returns the command that heals a partition or a cut link; `None` for any other subject.

@@ -13,10 +13,10 @@ use super::node::draw_node;
 use super::routes::Attention;
 use super::shapes::{path, rect};
 use crate::state::Scene;
-use crate::ui::geometry::Rect;
-use crate::ui::svg::px;
-use crate::ui::text::counted;
 use playground_core::id::NodeId;
+use playground_scene::geometry::Rect;
+use playground_scene::path::px;
+use playground_scene::words::counted;
 use yew::prelude::*;
 
 /// Draws the nodes, links, cuts and messages.

@@ -1,8 +1,8 @@
 //! The texts beside the nodes, and the accessible names of nodes and messages.
 
 use crate::state::Scene;
-use crate::ui::text::counted;
 use playground_core::view::{FlightFate, FlightFrame, LogView, MemberKind, NodeFrame, Panel, Status};
+use playground_scene::words::counted;
 
 /// Returns the log that is drawn beside a node: its first.
 pub(super) fn log(node: &NodeFrame) -> Option<&LogView> {

@@ -7,9 +7,9 @@ use super::shapes::{group, path};
 use crate::components::highlight::Subject;
 use crate::state::Placement;
 use crate::state::{Scene, Selection};
-use crate::ui::geometry::Point;
 use playground_core::id::NodeId;
 use playground_core::view::MemberKind;
+use playground_scene::geometry::Point;
 use yew::prelude::*;
 
 /// The most nodes whose links are all drawn.

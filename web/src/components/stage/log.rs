@@ -4,9 +4,9 @@
 use super::layout::geometry::{Side, Spot};
 use super::layout::node_size::{LINE, LOG, SQUARE};
 use super::shapes::{group, path, rect, text, title};
-use crate::ui::geometry::{Point, Rect};
-use crate::ui::svg::{PathData, translate};
 use playground_core::view::{CellState, Kept, LogCell, LogView};
+use playground_scene::geometry::{Point, Rect};
+use playground_scene::path::{PathData, translate};
 use yew::prelude::*;
 
 /// Draws the last entries of a log under the node's role.

@@ -7,10 +7,10 @@ use super::shapes::{path, rect, text};
 use crate::components::highlight::Subject;
 use crate::components::symbols::{CAPSULE_HALF_HEIGHT, capsule_half_width, message_class};
 use crate::state::{Scene, Selection};
-use crate::ui::geometry::{Point, Rect};
-use crate::ui::svg::PathData;
 use playground_core::id::{MessageId, NodeId};
 use playground_core::view::{FlightFrame, Frame, NodeFrame, Rank};
+use playground_scene::geometry::{Point, Rect};
+use playground_scene::path::PathData;
 use yew::prelude::*;
 
 /// The most messages whose paths are drawn. With reduced motion there is no limit.

@@ -12,11 +12,11 @@ use super::quorum_ring::quorum_ring;
 use super::shapes::{circle, path, rect, text, title};
 use crate::components::highlight::Subject;
 use crate::state::{Scene, Selection};
-use crate::ui::geometry::{Point, Rect, clamp_or_low};
-use crate::ui::svg::{PathData, px, translate};
-use crate::ui::text::estimated_width;
 use playground_core::protocol::Activity;
 use playground_core::view::{MemberKind, NodeFrame, Rank, Status};
+use playground_scene::geometry::{Point, Rect, clamp_or_low};
+use playground_scene::path::{PathData, px, translate};
+use playground_scene::words::estimated_width;
 use yew::prelude::*;
 
 /// Draws a node. `tab_stop` says whether Tab stops at it.

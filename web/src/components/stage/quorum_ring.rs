@@ -6,9 +6,9 @@
 use super::curve::sector;
 use super::shapes::{circle, group, path, title};
 use crate::state::Scene;
-use crate::ui::geometry::Point;
-use crate::ui::svg::{PathData, translate};
 use playground_core::view::{Answer, Notch, QuorumView, Threshold};
+use playground_scene::geometry::Point;
+use playground_scene::path::{PathData, translate};
 use std::f64::consts::{FRAC_PI_2, TAU};
 use yew::prelude::*;
 

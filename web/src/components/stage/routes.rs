@@ -5,9 +5,9 @@ use super::curve::Lane;
 use super::layout::fences::Fences;
 use super::layout::geometry::Geometry;
 use crate::state::Selection;
-use crate::ui::geometry::Point;
 use playground_core::id::{MessageId, NodeId};
 use playground_core::view::{FlightFate, FlightFrame, Frame};
+use playground_scene::geometry::Point;
 
 /// The path and the timing of one message.
 #[derive(Debug, Clone, Copy, PartialEq)]

@@ -1,7 +1,7 @@
 //! The SVG shapes that the stage draws by the hundred at each step. An empty class leaves the attribute out.
 
-use crate::ui::geometry::{Point, Rect};
-use crate::ui::svg::px;
+use playground_scene::geometry::{Point, Rect};
+use playground_scene::path::px;
 use yew::prelude::*;
 
 /// Draws a group.

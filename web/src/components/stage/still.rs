@@ -8,8 +8,8 @@ use super::shapes::circle;
 use super::{labels, use_animation};
 use crate::state::{Scene, use_settings};
 use crate::ui::hooks::use_element_size;
-use crate::ui::svg::{px, translate};
 use playground_core::id::NodeId;
+use playground_scene::path::{px, translate};
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -1,7 +1,7 @@
 //! Animates the arc around a node that shows the time left on its next timer.
 
-use crate::ui::svg::px;
 use playground_core::view::{NodeFrame, Status};
+use playground_scene::path::px;
 use std::cell::Cell;
 use web_sys::Element;
 

@@ -1,10 +1,10 @@
 //! Which commands a student may give during a lesson.
 
-use crate::ui::text::counted;
 use playground_core::action::Command;
 use playground_core::protocol::Meta;
 use playground_core::recipe::Recipe;
 use playground_course::lesson::{ActionKind, Task, count_faults};
+use playground_scene::words::counted;
 use std::rc::Rc;
 
 /// The commands that the user may give.

@@ -10,8 +10,8 @@ mod look_ahead;
 pub(super) use grouping::{GROUP_STEPS_MAX, is_repeated_by, may_overtake};
 pub(super) use look_ahead::{LookAhead, StepSummary};
 
-use crate::ui::geometry::clamp_or_low;
 use grouping::SummaryGroup;
+use playground_scene::geometry::clamp_or_low;
 use std::collections::VecDeque;
 
 /// The speed while messages fly: 15 ms of latency take about half a second.

@@ -5,9 +5,9 @@ use crate::navigation::embed::{self, HostCommand, PageMessage, Snapshot};
 use crate::state::{
     Action, GuideAction, LessonLoading, LessonSource, Notice, NoticeAction, RunAction, RunState,
 };
-use crate::ui::text::capitalised;
 use crate::worker::jobs::text::Played;
 use playground_core::recipe::Recipe;
+use playground_scene::words::capitalised;
 use std::collections::VecDeque;
 use yew::Callback;
 

@@ -3,7 +3,6 @@
 //! The run's events are collected once, so that each further drawing is quick.
 
 use super::session_of;
-use crate::ui::time_scale::TimeScale;
 use crate::worker::viewport::{DiagramDrawing, HighlightedEvent, LEFT, RIGHT, SPAN_MIN_US, Viewport};
 use playground_core::id::NodeId;
 use playground_core::session::Session;
@@ -11,6 +10,7 @@ use playground_core::time::Time;
 use playground_core::timeline::Event;
 use playground_core::toolkit::vector_clock::Relation;
 use playground_core::view::{Cone, Lens};
+use playground_scene::time_scale::TimeScale;
 use std::fmt::Write;
 
 /// The height of the time axis, in pixels.

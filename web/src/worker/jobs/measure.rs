@@ -1,11 +1,11 @@
 //! Computes and formats a run's measures.
 
 use super::recipe_of;
-use crate::ui::text::grouped;
 use playground_core::measure::{Milli, Unit};
 use playground_core::protocol::Tone;
 use playground_core::timeline::GaugeView;
 use playground_core::view::Curve;
+use playground_scene::words::grouped;
 use serde::{Deserialize, Serialize};
 
 /// A run's formatted measures.

@@ -1,11 +1,11 @@
 //! The frame of a plot: its scales, ticks, grid lines, axis titles and periods.
 
-use crate::components::charts::scale::Scale;
-use crate::components::charts::ticks::{self, HORIZONTAL_SPACING, Tick, VERTICAL_SPACING};
 use crate::components::charts::{label, polyline, text_width};
-use crate::ui::geometry::{Point, Rect, clamp_or_low};
-use crate::ui::svg::px;
 use playground_core::view::figure::plot::Plot;
+use playground_scene::geometry::{Point, Rect, clamp_or_low};
+use playground_scene::path::px;
+use playground_scene::scale::Scale;
+use playground_scene::ticks::{self, HORIZONTAL_SPACING, Tick, VERTICAL_SPACING};
 use yew::prelude::*;
 
 /// The length of a tick mark, in pixels.

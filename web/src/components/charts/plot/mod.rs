@@ -4,13 +4,13 @@ mod axes;
 mod names;
 
 use super::{legend, polyline};
-use crate::ui::geometry::Point;
-use crate::ui::svg::{PathData, px};
 use axes::Axes;
 pub use axes::horizontal_ticks;
 use names::Name;
 use playground_core::protocol::Tone;
 use playground_core::view::figure::plot::{Band, Line, LineKind, Plot};
+use playground_scene::geometry::Point;
+use playground_scene::path::{PathData, px};
 use yew::prelude::*;
 
 /// From this width on, in pixels, the text is larger.

@@ -2,7 +2,7 @@
 
 use super::axes::Axes;
 use crate::components::charts::{label, polyline, text_width, wrapped};
-use crate::ui::geometry::Point;
+use playground_scene::geometry::Point;
 use yew::prelude::*;
 
 /// The width of the piece of line that leads to a name, with its margins, in pixels.

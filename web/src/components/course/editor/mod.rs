@@ -10,12 +10,12 @@ mod source;
 
 use crate::components::panel::{ToolPanel, WorkerFailure};
 use crate::state::TaskHandle;
-use crate::ui::text::counted;
 use check::{Check, use_check};
 use draft::{DraftAction, use_draft};
 use files::FileBar;
 use insert::InsertBar;
 use playground_course::lesson::{Diagnostic, Severity};
+use playground_scene::words::counted;
 use preview::Preview;
 use source::{Source, move_caret};
 use yew::prelude::*;

@@ -6,8 +6,8 @@ use crate::components::course::index::open_lesson;
 use crate::components::course::prose_html;
 use crate::protocols;
 use crate::state::{LessonSource, RunAction, use_dispatcher};
-use crate::ui::text::{counted, grouped};
 use playground_course::lesson::{Next, Page, Prediction, Task};
+use playground_scene::words::{counted, grouped};
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -3,13 +3,13 @@
 use crate::components::thumbnail::node_positions;
 use crate::protocols;
 use crate::ui::dom;
-use crate::ui::geometry::Point;
-use crate::ui::svg::px;
-use crate::ui::text::{capitalised, counted, grouped};
 use gloo_timers::callback::Interval;
 use playground_core::recipe::Recipe;
 use playground_core::session::Session;
 use playground_core::view::{Frame, Lens, MemberKind, NodeFrame, Rank, Status};
+use playground_scene::geometry::Point;
+use playground_scene::path::px;
+use playground_scene::words::{capitalised, counted, grouped};
 use std::rc::Rc;
 use yew::prelude::*;
 

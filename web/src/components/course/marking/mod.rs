@@ -6,8 +6,8 @@ mod table;
 
 use crate::state::{TaskHandle, use_task};
 use crate::ui::Button;
-use crate::ui::text::{capitalised, grouped};
 use crate::worker::jobs::{CheckLesson, Grading};
+use playground_scene::words::{capitalised, grouped};
 use playground_service::grade::Progress;
 use state::{MarkingAction, MarkingState, Work};
 use table::ResultTable;

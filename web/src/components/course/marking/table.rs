@@ -2,9 +2,9 @@
 
 use crate::navigation::location;
 use crate::ui::file::save_text;
-use crate::ui::text::{capitalised, grouped};
 use crate::ui::{Button, dom};
 use playground_course::homework::{Answer, Results, Verdict};
+use playground_scene::words::{capitalised, grouped};
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -1,9 +1,9 @@
 //! Where the rows and texts of the figure go. All lengths are in CSS pixels.
 
 use super::axis::Axis;
-use crate::ui::geometry::Point;
 use playground_core::time::Time;
 use playground_core::view::figure::intervals::{Fate, Intervals, Request};
+use playground_scene::geometry::Point;
 
 /// The height of the labels over the rows.
 pub(super) const TOP: f64 = 20.0;

@@ -4,11 +4,11 @@ mod axis;
 mod layout;
 
 use super::Canvas;
-use crate::ui::geometry::Point;
-use crate::ui::svg::{PathData, px, translate};
 use layout::{Layout, TIP, TOP, Taken};
 use playground_core::time::Time;
 use playground_core::view::figure::intervals::{Bar, BarKind, Fate, Intervals, Request, Row};
+use playground_scene::geometry::Point;
+use playground_scene::path::{PathData, px, translate};
 use yew::prelude::*;
 
 /// The height of the legend, in pixels.

@@ -2,10 +2,10 @@
 
 use super::as_log;
 use crate::state::Scene;
-use crate::ui::text::counted;
 use crate::ui::{Section, focus};
 use playground_core::id::NodeId;
 use playground_core::view::{CellState, Lens, LogCell, LogView};
+use playground_scene::words::counted;
 use yew::prelude::*;
 
 /// How many entries a page has.

@@ -4,9 +4,9 @@ use super::actions::TaskActions;
 use crate::navigation::lesson::plain_goal;
 use crate::playback::lesson::{LessonState, Mode};
 use crate::state::{Action, Dispatcher, GuideAction, LessonAction, RunState, use_dispatcher, use_run};
-use crate::ui::text::{capitalised, counted};
 use playground_core::protocol::Meta;
 use playground_course::lesson::{GoalStatus, Grade, Task, count_faults};
+use playground_scene::words::{capitalised, counted};
 use std::cmp::Ordering;
 use yew::prelude::*;
 

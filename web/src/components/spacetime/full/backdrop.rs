@@ -2,12 +2,12 @@
 
 use super::page::{GUTTER, Page};
 use crate::components::highlight::Subject;
-use crate::ui::geometry::Point;
-use crate::ui::svg::{PathData, px};
-use crate::ui::text::{estimated_width, grouped};
-use crate::ui::time_scale::TimeScale;
 use playground_core::time::{MS, Time};
 use playground_core::view::{Frame, PhaseInterval, RunExcerpt, Status};
+use playground_scene::geometry::Point;
+use playground_scene::path::{PathData, px};
+use playground_scene::time_scale::TimeScale;
+use playground_scene::words::{estimated_width, grouped};
 use yew::prelude::*;
 
 /// The height of a line of phase bands, and of the time axis with its title, in pixels.

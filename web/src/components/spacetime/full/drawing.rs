@@ -5,14 +5,14 @@ use super::legend::legend;
 use super::messages::{self, Styles};
 use super::order::{Event, Ordered, Stamps, end_step};
 use super::page::{Columns, Page};
-use crate::components::arrows::{Labels, places_around};
 use crate::components::highlight::Subject;
 use crate::components::mark_shape::mark_shape;
 use crate::state::{Scene, Selection, use_run, use_scene};
-use crate::ui::geometry::{Point, Rect};
-use crate::ui::svg::{px, translate};
 use playground_core::id::MessageId;
 use playground_core::view::Status;
+use playground_scene::arrows::{Labels, places_around};
+use playground_scene::geometry::{Point, Rect};
+use playground_scene::path::{px, translate};
 use yew::prelude::*;
 
 /// A run of up to this many steps is ordered as a whole, and of a longer one this many around the current step.

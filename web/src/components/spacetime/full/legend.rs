@@ -3,14 +3,14 @@
 use super::backdrop::downtime_class;
 use super::messages::{Styles, duplicate_sign, held_sign};
 use super::order::Ordered;
-use crate::components::arrows::Arrow;
 use crate::components::mark_shape::mark_shape;
-use crate::ui::geometry::Point;
-use crate::ui::svg::translate;
-use crate::ui::text::estimated_width;
 use playground_core::protocol::Meta;
 use playground_core::trace::MarkKind;
 use playground_core::view::{ExcerptMessage, Status, StrokeEnd};
+use playground_scene::arrows::Arrow;
+use playground_scene::geometry::Point;
+use playground_scene::path::translate;
+use playground_scene::words::estimated_width;
 use std::collections::BTreeSet;
 use yew::prelude::*;
 

@@ -2,13 +2,13 @@
 
 use super::order::end_step;
 use super::page::Page;
-use crate::components::arrows::{Arrow, Labels};
 use crate::components::symbols::message_class;
 use crate::state::Scene;
-use crate::ui::geometry::{Point, Rect};
-use crate::ui::svg::{px, translate};
 use playground_core::protocol::Meta;
 use playground_core::view::{ExcerptMessage, RunExcerpt, StrokeEnd};
+use playground_scene::arrows::{Arrow, Labels};
+use playground_scene::geometry::{Point, Rect};
+use playground_scene::path::{px, translate};
 use std::collections::BTreeSet;
 use yew::prelude::*;
 

@@ -14,10 +14,10 @@ use crate::components::highlight::{Subject, set_highlight};
 use crate::playback::LARGE_CLUSTER_NODES;
 use crate::state::{Action, LayoutAction, RunAction, Selection, use_dispatcher, use_run};
 use crate::ui::hooks::use_element_size;
-use crate::ui::text::grouped;
 use crate::ui::{Checkbox, Select, SelectOption};
 use drawing::{Drawing, excerpt_start};
 use order::Stamps;
+use playground_scene::words::grouped;
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -1,7 +1,7 @@
 //! The part of an excerpt that fits the diagram, and its coordinates.
 
 use super::order::{Event, Ordered};
-use crate::ui::geometry::{Point, Rect};
+use playground_scene::geometry::{Point, Rect};
 
 /// The width of the column of node names, and the margins left and right of the events, in pixels.
 pub(super) const GUTTER: f64 = 36.0;

@@ -3,8 +3,8 @@
 use super::geometry::{Detail, Roster, Side, Spot};
 use super::node_size::{GAP, LINE, NodeSize, UNCROWDED_SERVERS_MAX};
 use super::rows::row_spots;
-use crate::ui::geometry::{Point, clamp_or_low};
 use playground_core::view::MemberKind;
+use playground_scene::geometry::{Point, clamp_or_low};
 use std::f64::consts::{FRAC_PI_2, PI, TAU};
 
 /// The greatest ratio of an ellipse's long axis to its short axis.

@@ -6,11 +6,11 @@ use super::spokes::{GATE_DISTANCE, meets};
 use crate::components::stage::curve::{Lane, crossing};
 use crate::playback::LARGE_CLUSTER_NODES;
 use crate::state::Placement;
-use crate::ui::geometry::Point;
 use playground_core::id::NodeId;
 use playground_core::recipe::Recipe;
 use playground_core::registry::{catalogue, find};
 use playground_core::view::{CutLink, Frame, Lens, MemberKind};
+use playground_scene::geometry::Point;
 
 /// Sizes of the stage in windows of 1440×900, 1366×657 and 1024×768.
 const DESKTOPS: [(f64, f64); 3] = [(1440.0, 542.0), (1366.0, 301.0), (1024.0, 379.0)];

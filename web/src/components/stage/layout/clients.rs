@@ -5,9 +5,9 @@ use super::fences::Fences;
 use super::geometry::Geometry;
 use super::spokes::{GATE_DISTANCE, meets};
 use crate::state::Placement;
-use crate::ui::geometry::{Point, Rect};
 use playground_core::id::NodeId;
 use playground_core::view::{Frame, MemberKind};
+use playground_scene::geometry::{Point, Rect};
 
 /// The most nodes among which clients are moved.
 const NODES_MAX: usize = 15;

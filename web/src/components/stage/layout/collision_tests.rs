@@ -6,11 +6,11 @@ use super::geometry::{Detail, Geometry, Roster, Spot};
 use crate::components::stage::routes::{routes, unfolded};
 use crate::components::symbols::{CAPSULE_HALF_HEIGHT, capsule_half_width};
 use crate::state::Placement;
-use crate::ui::geometry::{Point, Rect};
 use playground_core::recipe::Recipe;
 use playground_core::registry::find;
 use playground_core::session::Session;
 use playground_core::view::{CutLink, Frame, Lens};
+use playground_scene::geometry::{Point, Rect};
 use std::sync::Arc;
 
 /// Sizes of the stage in windows of 1440×900, alone and beside a panel, 1024×768 likewise, 390×844, and in frames of

@@ -2,7 +2,7 @@
 
 use super::geometry::Spot;
 use crate::components::symbols::CAPSULE_HALF_HEIGHT;
-use crate::ui::geometry::{Point, clamp_or_low};
+use playground_scene::geometry::{Point, clamp_or_low};
 
 /// The radius of a message's dot, in pixels.
 pub(crate) const DOT: f64 = 4.5;

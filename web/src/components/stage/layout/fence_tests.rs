@@ -8,13 +8,13 @@ use crate::components::stage::cut_gesture::Stroke;
 use crate::components::stage::endings::EndingTracker;
 use crate::components::stage::routes::{Route, routes};
 use crate::state::Placement;
-use crate::ui::geometry::{Point, Rect};
 use playground_core::action::{Command, CutFate, Ways};
 use playground_core::id::NodeId;
 use playground_core::recipe::Recipe;
 use playground_core::registry::find;
 use playground_core::session::Session;
 use playground_core::view::{CutLink, FlightFate, Frame, Lens, MemberKind};
+use playground_scene::geometry::{Point, Rect};
 use std::rc::Rc;
 
 /// A simple seeded random number generator.

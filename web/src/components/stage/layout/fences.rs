@@ -10,9 +10,9 @@ use crate::components::highlight::Subject;
 use crate::components::stage::curve::{Lane, crossing};
 use crate::components::stage::cuts::signs;
 use crate::state::Placement;
-use crate::ui::geometry::{Point, Rect};
 use playground_core::id::NodeId;
 use playground_core::view::{Frame, MemberKind};
+use playground_scene::geometry::{Point, Rect};
 use std::f64::consts::{PI, TAU};
 
 /// The mark of a cut link that is not part of a partition.

@@ -7,9 +7,9 @@ use super::fitting;
 use super::node_size::NodeSize;
 use super::paths::ROUTED_NODES_MAX;
 use crate::components::stage::curve::Lane;
-use crate::ui::geometry::{Point, Rect};
 use playground_core::id::NodeId;
 use playground_core::view::{Frame, MemberKind, Panel};
+use playground_scene::geometry::{Point, Rect};
 use std::cell::RefCell;
 
 use crate::state::Placement;

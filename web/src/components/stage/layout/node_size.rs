@@ -1,8 +1,8 @@
 //! The size of the nodes and their blocks at one level of detail.
 
 use super::geometry::{Detail, Roster, Side, Spot};
-use crate::ui::geometry::{Point, Rect};
 use playground_core::view::MemberKind;
+use playground_scene::geometry::{Point, Rect};
 
 /// The height of a line of text, in pixels.
 pub(crate) const LINE: f64 = 18.0;

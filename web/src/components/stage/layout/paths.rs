@@ -3,9 +3,9 @@
 use super::geometry::{Geometry, Spot};
 use crate::components::stage::curve::Lane;
 use crate::state::Placement;
-use crate::ui::geometry::{Point, Rect, clamp_or_low};
 use playground_core::id::NodeId;
 use playground_core::view::MemberKind;
+use playground_scene::geometry::{Point, Rect, clamp_or_low};
 use std::f64::consts::TAU;
 
 impl Geometry {

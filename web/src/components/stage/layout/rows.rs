@@ -4,9 +4,9 @@ use super::arrangement::{Area, PAD};
 use super::fences::{FenceSegment, Fences};
 use super::geometry::{Geometry, Side, Spot};
 use super::node_size::NodeSize;
-use crate::ui::geometry::{Point, Rect};
 use playground_core::id::NodeId;
 use playground_core::view::MemberKind;
+use playground_scene::geometry::{Point, Rect};
 
 /// The greatest distance between neighbours in a row, in pixels, unless their labels need more.
 const PITCH_MAX: f64 = 340.0;

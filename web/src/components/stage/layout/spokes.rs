@@ -2,8 +2,8 @@
 
 use super::geometry::{Geometry, Spot};
 use crate::components::stage::curve::crossing;
-use crate::ui::geometry::{Point, Rect};
 use playground_core::view::MemberKind;
+use playground_scene::geometry::{Point, Rect};
 use std::f64::consts::{FRAC_PI_2, TAU};
 
 /// A server's position in polar coordinates around the ring's centre.

@@ -2,9 +2,9 @@
 
 use crate::components::panel::WorkerFailure;
 use crate::state::{Phase, TaskHandle};
-use crate::ui::text::{capitalised, grouped};
 use crate::worker::messages::Job;
 use playground_core::search::{FindPhase, FindProgress};
+use playground_scene::words::{capitalised, grouped};
 use yew::prelude::*;
 
 /// What a running task is doing.

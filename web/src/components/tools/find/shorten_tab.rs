@@ -8,10 +8,10 @@ use super::start::use_start_session;
 use super::{Subject, TabContext, use_tab};
 use crate::components::tools::side_by_side::{RunPair, use_side_by_side};
 use crate::state::{Dispatcher, Phase, RunAction, RunState, TaskHandle, use_dispatcher, use_run};
-use crate::ui::text::grouped;
 use crate::ui::{Checkbox, focus};
 use crate::worker::jobs::Shorten;
 use playground_core::search::{Outcome, SearchError};
+use playground_scene::words::grouped;
 use playground_service::shorten::{Report, Request};
 use yew::prelude::*;
 

@@ -4,9 +4,9 @@ use super::gestures::use_diagram_gestures;
 use super::state::HistoryAction;
 use crate::state::{Dispatcher, RunAction, use_dispatcher};
 use crate::ui::NumberField;
-use crate::ui::text::grouped;
 use crate::worker::viewport::{DiagramDrawing, HighlightedEvent, SPAN_MIN_US, Viewport};
 use playground_core::time::Time;
+use playground_scene::words::grouped;
 use std::rc::Rc;
 use yew::prelude::*;
 

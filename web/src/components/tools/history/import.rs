@@ -2,12 +2,12 @@
 
 use super::state::{HistoryAction, HistoryFile, HistoryState};
 use crate::state::use_drafts;
-use crate::ui::text::grouped;
 use crate::ui::{Checkbox, focus};
 use crate::worker::jobs::history::{ImportOptions, NIL_READS};
 use js_sys::Uint8Array;
 use playground_core::history::INPUT_BYTES_MAX;
 use playground_core::linearizability::ModelKind;
+use playground_scene::words::grouped;
 use std::rc::Rc;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{File, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};

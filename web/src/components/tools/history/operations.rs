@@ -1,8 +1,8 @@
 //! The operations of a history, as bars and as a table. The worker has computed the layout.
 
 use crate::state::{Dispatcher, RunAction};
-use crate::ui::text::counted;
 use crate::worker::jobs::history::{Bar, BarEnd, BarPlace, CheckedHistory, HistoryVerdict};
+use playground_scene::words::counted;
 use yew::prelude::*;
 
 const BAR_HEIGHT_PX: u32 = 20;

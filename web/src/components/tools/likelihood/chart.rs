@@ -2,16 +2,16 @@
 
 use super::plot::Scale;
 use super::text;
-use crate::components::charts::ticks;
 use crate::components::mark_shape::mark_shape;
 use crate::playback::marks::thinned;
-use crate::ui::geometry::{Point as Position, clamp_or_low};
 use crate::ui::hooks::use_element_size;
-use crate::ui::svg::{PathData, px};
-use crate::ui::text::estimated_width;
 use playground_core::measure::Unit;
 use playground_core::search::{Curve, Jump, Point};
 use playground_core::trace::{Mark, MarkKind};
+use playground_scene::geometry::{Point as Position, clamp_or_low};
+use playground_scene::path::{PathData, px};
+use playground_scene::ticks;
+use playground_scene::words::estimated_width;
 use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;

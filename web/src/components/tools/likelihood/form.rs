@@ -1,9 +1,9 @@
 //! The folded options of a measurement.
 
 use super::state::Options;
-use crate::ui::text::grouped;
 use crate::ui::{Select, SelectOption};
 use playground_core::search::LaterActions;
+use playground_scene::words::grouped;
 use playground_service::shorten::describe_outcome;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

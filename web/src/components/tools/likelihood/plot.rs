@@ -1,8 +1,8 @@
 //! The geometry of a curve: its shapes, and the point that a pointer means.
 
-use crate::ui::geometry::Point as Position;
-use crate::ui::svg::PathData;
 use playground_core::search::{Curve, Jump, Point};
+use playground_scene::geometry::Point as Position;
+use playground_scene::path::PathData;
 
 /// The least width of a jump's highlight, in pixels.
 const JUMP_WIDTH_MIN: f64 = 14.0;

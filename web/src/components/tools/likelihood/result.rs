@@ -5,9 +5,9 @@ use super::jump::JumpDetails;
 use super::state::Measurement;
 use super::text;
 use crate::state::{use_dispatcher, use_run};
-use crate::ui::text::grouped;
 use playground_core::search::Curve;
 use playground_core::time::Time;
+use playground_scene::words::grouped;
 use playground_service::shorten::describe_outcome;
 use yew::prelude::*;
 

@@ -1,7 +1,7 @@
 //! The sentences about a curve.
 
-use crate::ui::text::{capitalised, grouped};
 use playground_core::search::{Experiment, Jump, Point};
+use playground_scene::words::{capitalised, grouped};
 use playground_service::likelihood;
 
 /// Returns a share in whole per cent.

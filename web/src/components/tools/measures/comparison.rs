@@ -3,12 +3,12 @@
 use super::start_or_cancel_button;
 use crate::protocols;
 use crate::state::{Dispatcher, Phase, RunAction, TaskHandle, use_dispatcher, use_task};
-use crate::ui::text::grouped;
 use crate::ui::{Fact, Select, SelectOption, focus};
 use crate::worker::jobs::CompareProtocols;
 use crate::worker::jobs::measure::format_value;
 use playground_core::compare::{FAULTY_MAX, SCRIPTS};
 use playground_core::measure::{Milli, Unit};
+use playground_scene::words::grouped;
 use playground_service::compare::protocols::{CAVEAT, Request, Row, Verdict, systems};
 use yew::html::ChildrenProps;
 use yew::prelude::*;

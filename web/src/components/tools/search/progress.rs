@@ -2,9 +2,9 @@
 
 use super::text;
 use crate::state::{Phase, TaskHandle};
-use crate::ui::text::grouped;
 use crate::worker::jobs::Explore;
 use playground_core::explore::Bounds;
+use playground_scene::words::grouped;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

@@ -1,7 +1,7 @@
 //! Describes the bounds of a search, and its work. Its verdict comes from the service.
 
-use crate::ui::text::grouped;
 use playground_core::explore::Bounds;
+use playground_scene::words::grouped;
 use playground_service::explore::{Progress, Verdict};
 use playground_service::text::counted;
 

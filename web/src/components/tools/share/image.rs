@@ -1,11 +1,11 @@
 //! Saves the run as a figure for print, a Mermaid diagram or a ShiViz log. A worker writes them, with the code of `quorum export`.
 
 use crate::state::{use_run, use_task};
-use crate::ui::text::capitalised;
 use crate::ui::{CorrectionOutput, NumberField, dom};
 use crate::worker::jobs::ExportRun;
 use js_sys::encode_uri_component;
 use playground_course::export::{Export, Kind, Options, Size};
+use playground_scene::words::capitalised;
 use std::rc::Rc;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};

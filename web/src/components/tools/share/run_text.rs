@@ -7,11 +7,11 @@ use crate::state::{
     use_task,
 };
 use crate::ui::focus;
-use crate::ui::text::{capitalised, grouped};
 use crate::worker::jobs::text::Played;
 use crate::worker::jobs::{PlayText, WriteRun};
 use playground_core::recipe::LINK_CHARS_MAX;
 use playground_core::script::{Aliases, LINES_MAX, TEXT_BYTES_MAX};
+use playground_scene::words::{capitalised, grouped};
 use playground_service::address::{Address, Target};
 use wasm_bindgen::JsCast;
 use web_sys::{ClipboardEvent, HtmlTextAreaElement};

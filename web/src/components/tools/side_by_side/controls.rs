@@ -1,9 +1,9 @@
 //! The buttons, the scrubber and the keys that move both runs.
 
-use crate::ui::svg::px;
 use crate::ui::{Button, Icon, dom, focus};
 use gloo_events::{EventListener, EventListenerOptions};
 use playground_core::time::Time;
+use playground_scene::path::px;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;

@@ -10,10 +10,10 @@ use crate::navigation::{fragment, location};
 use crate::playback::Painter;
 use crate::playback::lesson::Permissions;
 use crate::state::{RunAction, Scene, Selection, use_dispatcher};
-use crate::ui::text::capitalised;
 use crate::ui::{dom, select_all_text};
 use playground_core::time::Time;
 use playground_core::view::{Findings, Standing};
+use playground_scene::words::capitalised;
 use std::rc::Rc;
 use yew::prelude::*;
 

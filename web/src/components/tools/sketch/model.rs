@@ -1,8 +1,8 @@
 //! The state of the sketch, and the marking of an exercise.
 
-use crate::ui::text::counted;
 use playground_core::drawing::{Drawing, Drawn, ROWS, Spot};
 use playground_core::id::NodeId;
+use playground_scene::words::counted;
 use std::rc::Rc;
 use yew::Reducible;
 

@@ -10,13 +10,13 @@ pub use data::{
 };
 
 use super::session_of;
-use crate::ui::text::{capitalised, counted};
 use layout::arrange;
 use playground_core::history::{self, End, Format, History, Operation, RECORDED, Value};
 use playground_core::linearizability::Misfit;
 use playground_core::protocol::Meta;
 use playground_core::registry::{Entry, find_among};
 use playground_core::session::Session;
+use playground_scene::words::{capitalised, counted};
 use playground_service::history::{
     Check, Error, HintKind, Input, Report, Request, Source, Verdict, Violation,
 };

@@ -2,12 +2,12 @@
 
 use crate::components::charts::label;
 use crate::components::charts::plot::horizontal_ticks;
-use crate::components::charts::ticks::{self, Tick};
-use crate::ui::geometry::Point;
-use crate::ui::svg::{PathData, px};
 use crate::worker::jobs::measure::format_value;
 use playground_core::measure::{Milli, Unit};
 use playground_core::sweep::Spread;
+use playground_scene::geometry::Point;
+use playground_scene::path::{PathData, px};
+use playground_scene::ticks::{self, Tick};
 use yew::prelude::*;
 
 /// The width of the view box, which is scaled to the panel. All lengths here are in its units.

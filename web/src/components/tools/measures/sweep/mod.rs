@@ -8,11 +8,11 @@ mod results;
 
 use super::start_or_cancel_button;
 use crate::state::{Phase, use_drafts, use_run, use_task};
-use crate::ui::text::grouped;
 use crate::ui::{CorrectionOutput, NumberField, Select, SelectOption, focus};
 use crate::worker::jobs::SweepVariants;
 use form::{SEED_COUNTS, SweepForm, Variation};
 use playground_core::param::{ParamKind, ParamSpec};
+use playground_scene::words::grouped;
 use playground_service::sweep::Request;
 use results::SweepResults;
 use yew::prelude::*;

@@ -6,12 +6,12 @@ use super::histogram::{Distribution, histograms};
 use crate::components::tools::measures::tables::table_head;
 use crate::components::tools::share::copy_with_notice;
 use crate::state::{TaskHandle, use_dispatcher};
-use crate::ui::text::grouped;
 use crate::ui::{Select, SelectOption, focus};
 use crate::worker::jobs::SweepVariants;
 use crate::worker::jobs::measure::format_value;
 use playground_core::measure::Milli;
 use playground_core::sweep::Spread;
+use playground_scene::words::grouped;
 use playground_service::sweep::{Measure, Report};
 use yew::prelude::*;
 

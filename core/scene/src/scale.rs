@@ -2,7 +2,7 @@
 
 /// A linear scale.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Scale {
+pub struct Scale {
     min: f64,
     max: f64,
     /// The coordinates of `min` and `max`.
@@ -11,7 +11,7 @@ pub(super) struct Scale {
 
 impl Scale {
     /// Creates the scale that fits all values into `range`. A single value is put in the middle.
-    pub(super) fn fit(values: impl Iterator<Item = i64>, range: (f64, f64)) -> Self {
+    pub fn fit(values: impl Iterator<Item = i64>, range: (f64, f64)) -> Self {
         let bounds = values.map(|value| (value, value)).reduce(|a, b| (a.0.min(b.0), a.1.max(b.1)));
         let (min, max) = bounds.map_or((0.0, 0.0), |(min, max)| (min as f64, max as f64));
         let padding = if min == max { 1.0 } else { 0.0 };
@@ -19,18 +19,18 @@ impl Scale {
     }
 
     /// Returns the coordinate of a value, clamped to the range.
-    pub(super) fn position(&self, value: i64) -> f64 {
+    pub fn position(&self, value: i64) -> f64 {
         let fraction = ((value as f64 - self.min) / (self.max - self.min)).clamp(0.0, 1.0);
         self.range.0 + (self.range.1 - self.range.0) * fraction
     }
 
     /// Returns the values at both ends.
-    pub(super) fn bounds(&self) -> (i64, i64) {
+    pub fn bounds(&self) -> (i64, i64) {
         (self.min as i64, self.max as i64)
     }
 
     /// Returns whether the ends are worth labelling. Those of a scale around a single value are not.
-    pub(super) fn has_extent(&self) -> bool {
+    pub fn has_extent(&self) -> bool {
         self.max - self.min > 2.0
     }
 }

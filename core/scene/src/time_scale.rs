@@ -1,6 +1,6 @@
 //! Maps simulated time to horizontal positions.
 
-use super::geometry::clamp_or_low;
+use crate::geometry::clamp_or_low;
 use playground_core::time::{MS, Time};
 
 /// A linear scale from times to x coordinates.

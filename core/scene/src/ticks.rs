@@ -75,7 +75,7 @@ fn label(unit: Unit, value: i64, step: i128, largest: i128) -> String {
     let fraction = (divisor + size % divisor).to_string();
     let fraction = fraction[1..].trim_end_matches('0');
     let (sign, point) = (if value < 0 { "−" } else { "" }, if fraction.is_empty() { "" } else { "." });
-    format!("{sign}{}{point}{fraction}{suffix}", crate::ui::text::grouped(size / divisor))
+    format!("{sign}{}{point}{fraction}{suffix}", crate::words::grouped(size / divisor))
 }
 
 #[cfg(test)]

@@ -1,7 +1,7 @@
 //! Message arrows, and the placement of labels between them.
 
-use crate::ui::geometry::{Point, Rect};
-use crate::ui::svg::PathData;
+use crate::geometry::{Point, Rect};
+use crate::path::PathData;
 use std::f64::consts::FRAC_PI_2;
 
 /// Where along an arrow its label is tried, in order of preference.
@@ -11,7 +11,7 @@ const COVER_COST: usize = 1_000;
 
 /// An arrow: a straight line, or a quadratic curve.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub(crate) struct Arrow {
+pub struct Arrow {
     /// Its start.
     pub from: Point,
     /// Its tip.
@@ -22,14 +22,14 @@ pub(crate) struct Arrow {
 
 impl Arrow {
     /// Creates an arrow whose middle lies `bend` pixels beside the straight line. It stops `gap` pixels short of `to`.
-    pub(crate) fn new(from: Point, to: Point, bend: f64, gap: f64) -> Self {
+    pub fn new(from: Point, to: Point, bend: f64, gap: f64) -> Self {
         let control =
             (bend != 0.0).then(|| from.lerp(to, 0.5).towards(from.angle_to(to) - FRAC_PI_2, 2.0 * bend));
         Self { from, to: to.towards(to.angle_to(control.unwrap_or(from)), gap), control }
     }
 
     /// Returns the point at a fraction of the way.
-    pub(crate) fn at(&self, fraction: f64) -> Point {
+    pub fn at(&self, fraction: f64) -> Point {
         match self.control {
             Some(control) => {
                 self.from.lerp(control, fraction).lerp(control.lerp(self.to, fraction), fraction)
@@ -39,13 +39,13 @@ impl Arrow {
     }
 
     /// Returns a polyline that follows the arrow.
-    pub(crate) fn points(&self) -> Vec<Point> {
+    pub fn points(&self) -> Vec<Point> {
         let pieces = if self.control.is_some() { 8 } else { 1 };
         (0..=pieces).map(|piece| self.at(f64::from(piece) / f64::from(pieces))).collect()
     }
 
     /// Returns the path data of the shaft.
-    pub(crate) fn shaft(&self) -> String {
+    pub fn shaft(&self) -> String {
         let mut path = PathData::default();
         path.push('M', self.from);
         match self.control {
@@ -56,7 +56,7 @@ impl Arrow {
     }
 
     /// Returns the path data of a head that is `size` pixels long.
-    pub(crate) fn head(&self, size: f64) -> String {
+    pub fn head(&self, size: f64) -> String {
         let back = self.to.angle_to(self.control.unwrap_or(self.from));
         let mut path = PathData::polyline(&[
             self.to.towards(back - 0.4, size),
@@ -68,14 +68,14 @@ impl Arrow {
     }
 
     /// Returns the path data of a cross at the tip, which marks a lost message.
-    pub(crate) fn cross(&self) -> String {
+    pub fn cross(&self) -> String {
         let mut path = PathData::default();
         path.push('M', Point::new(self.to.x - 5.0, self.to.y - 5.0)).push_str("l10 10m0-10l-10 10");
         path.0
     }
 
     /// Returns places for a label of this size on either side of the arrow, the best first.
-    pub(crate) fn label_places(&self, width: f64, height: f64) -> Vec<Rect> {
+    pub fn label_places(&self, width: f64, height: f64) -> Vec<Rect> {
         let places = LABEL_FRACTIONS.into_iter().flat_map(|fraction| {
             let normal = self.at(fraction - 0.02).angle_to(self.at(fraction + 0.02)) - FRAC_PI_2;
             let distance = (normal.cos().abs() * width + normal.sin().abs() * height) / 2.0 + 2.0;
@@ -88,7 +88,7 @@ impl Arrow {
 
 /// The lines and labels of a drawing, among which further labels look for room.
 #[derive(Debug)]
-pub(crate) struct Labels {
+pub struct Labels {
     bounds: Rect,
     lines: Vec<[Point; 2]>,
     taken: Vec<Rect>,
@@ -96,22 +96,22 @@ pub(crate) struct Labels {
 
 impl Labels {
     /// Creates an empty drawing whose labels must stay within `bounds`.
-    pub(crate) const fn new(bounds: Rect) -> Self {
+    pub const fn new(bounds: Rect) -> Self {
         Self { bounds, lines: vec![], taken: vec![] }
     }
 
     /// Adds a polyline that labels should avoid.
-    pub(crate) fn avoid_line(&mut self, points: &[Point]) {
+    pub fn avoid_line(&mut self, points: &[Point]) {
         self.lines.extend(points.windows(2).map(|ends| [ends[0], ends[1]]));
     }
 
     /// Adds an area that labels must not cover.
-    pub(crate) fn avoid(&mut self, area: Rect) {
+    pub fn avoid(&mut self, area: Rect) {
         self.taken.push(area);
     }
 
     /// Takes the first place that touches nothing.
-    pub(crate) fn place_clear(&mut self, places: &[Rect]) -> Option<Rect> {
+    pub fn place_clear(&mut self, places: &[Rect]) -> Option<Rect> {
         let is_clear =
             |place: &&Rect| self.is_vacant(place) && !self.lines.iter().any(|line| crosses(*line, place));
         let place = *places.iter().find(is_clear)?;
@@ -120,7 +120,7 @@ impl Labels {
     }
 
     /// Takes the place that the fewest lines cross, of those that cover no label. Such a label needs a background.
-    pub(crate) fn place_best(&mut self, places: &[Rect]) -> Option<Rect> {
+    pub fn place_best(&mut self, places: &[Rect]) -> Option<Rect> {
         let cost = |place: &Rect| {
             if self.is_vacant(place) {
                 self.lines.iter().filter(|line| crosses(**line, place)).count()
@@ -142,7 +142,7 @@ impl Labels {
 }
 
 /// Returns places for a label over and under a circle, the best first.
-pub(crate) fn places_around(
+pub fn places_around(
     center: Point,
     radius: f64,
     (width, height): (f64, f64),

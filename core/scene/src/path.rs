@@ -1,6 +1,6 @@
 //! Formats coordinates and path data for SVG attributes.
 
-use super::geometry::Point;
+use crate::geometry::Point;
 use std::fmt::Write;
 
 /// Formats a length or coordinate, rounded to a tenth of a pixel: `-3.5`.

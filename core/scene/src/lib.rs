@@ -1,0 +1,19 @@
+//! Lays out a run's pictures as plain shapes. The page paints them and export writes them, so both show the same.
+//!
+//! A layout is a function from view data and a size to a [`Picture`]. It knows no DOM and no protocol. All lengths are in CSS pixels.
+
+pub mod arrows;
+mod color;
+pub mod font;
+pub mod geometry;
+pub mod path;
+pub mod scale;
+mod shape;
+pub mod svg;
+pub mod ticks;
+pub mod time_scale;
+pub mod words;
+
+pub use color::{Color, Palette};
+pub use font::Font;
+pub use shape::{Anchor, Form, Picture, Shape, Style, Text};

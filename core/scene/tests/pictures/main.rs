@@ -1,0 +1,5 @@
+//! Lays out the pictures of real runs, and checks that their texts can be read.
+//!
+//! With `PICTURES=FOLDER`, the tests also write what they check as SVG files.
+
+mod support;

@@ -1,0 +1,40 @@
+//! Turns the shapes of `playground-scene` into SVG elements.
+
+use playground_scene::path::px;
+use playground_scene::{Form, Picture, Shape, Text, svg};
+use std::borrow::Cow;
+use yew::prelude::*;
+use yew::virtual_dom::VTag;
+
+/// Returns a picture at its own size.
+pub fn picture(picture: &Picture) -> Html {
+    let (width, height) = (px(picture.width), px(picture.height));
+    let view_box = format!("0 0 {width} {height}");
+    html! {
+        <svg class="shapes" {width} {height} viewBox={view_box} stroke-linejoin="round">{ shapes(&picture.shapes) }</svg>
+    }
+}
+
+/// Returns the elements of shapes, for an `<svg>` with round line joins.
+pub fn shapes(shapes: &[Shape]) -> Html {
+    shapes.iter().map(shape).collect()
+}
+
+/// Returns the element of a shape.
+pub fn shape(shape: &Shape) -> Html {
+    let (name, attributes) = svg::element(shape, None);
+    let mut tag = VTag::new(name);
+    tag.key = shape.key.map(Into::into);
+    for (name, value) in attributes.into_iter().chain(shape.attributes.iter().cloned()) {
+        match value {
+            Cow::Borrowed(value) => tag.add_attribute(name, value),
+            Cow::Owned(value) => tag.add_attribute(name, value),
+        }
+    }
+    match &shape.form {
+        Form::Group(children) => tag.add_children(children.iter().map(self::shape)),
+        Form::Text(Text { content, .. }) | Form::Tooltip(content) => tag.add_child(content.into()),
+        Form::Rect(..) | Form::Circle(..) | Form::Path(_) => {}
+    }
+    tag.into()
+}
