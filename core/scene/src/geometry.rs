@@ -67,6 +67,17 @@ impl Rect {
         Self { x: center.x - w / 2.0, y: center.y - h / 2.0, w, h }
     }
 
+    /// Returns the centre.
+    pub fn center(&self) -> Point {
+        Point::new(self.x + self.w / 2.0, self.y + self.h / 2.0)
+    }
+
+    /// Returns the rectangle without a margin left and right, and one above and below.
+    #[must_use]
+    pub fn inset(&self, sides: f64, ends: f64) -> Self {
+        Self::around(self.center(), (self.w - 2.0 * sides).max(0.0), (self.h - 2.0 * ends).max(0.0))
+    }
+
     /// Returns whether two rectangles share more than an edge.
     pub fn overlaps(&self, other: &Self) -> bool {
         self.x < other.x + other.w

@@ -3,7 +3,10 @@
 //! A layout is a function from view data and a size to a [`Picture`]. It knows no DOM and no protocol. All lengths are in CSS pixels.
 
 pub mod arrows;
+mod box_style;
 mod color;
+pub mod figures;
+pub mod flow;
 pub mod font;
 pub mod geometry;
 pub mod path;
@@ -14,6 +17,7 @@ pub mod ticks;
 pub mod time_scale;
 pub mod words;
 
+pub use box_style::BoxStyle;
 pub use color::{Color, Palette};
 pub use font::Font;
 pub use shape::{Anchor, Form, Picture, Shape, Style, Text};

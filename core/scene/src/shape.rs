@@ -190,6 +190,15 @@ impl Shape {
         self.stroke(Color::Page, 3.0)
     }
 
+    /// Strikes a text through, in its own colour.
+    pub fn struck(self) -> Self {
+        let (Form::Text(text), Some((color, _))) = (&self.form, self.style.fill) else { return self };
+        let area = text.bounds();
+        let [from, to] = [area.x, area.x + area.w].map(|x| Point::new(x, area.center().y));
+        let line = Self::line(from, to).stroke(color, 1.2).translate(self.offset);
+        Self::group([self, line])
+    }
+
     /// Dashes the outline.
     pub fn dashes(mut self, dashes: &'static [f64]) -> Self {
         self.style.dashes = dashes;

@@ -42,6 +42,15 @@ impl Font {
         text.chars().map(|character| f64::from(self.advance(character))).sum::<f64>() * self.size / 1000.0
     }
 
+    /// Returns the largest font, from [`Font::SMALL`] up to this one, in which a text fits into `width`.
+    #[must_use]
+    pub fn fitted(self, text: &str, width: f64) -> Self {
+        Self {
+            size: (self.size * width / self.width(text)).min(self.size).floor().max(Self::SMALL.size),
+            ..self
+        }
+    }
+
     /// Returns the text, cut short with an ellipsis if it is wider than `width`.
     pub fn shorten(self, text: &str, width: f64) -> String {
         if self.width(text) <= width {

@@ -2,4 +2,5 @@
 //!
 //! With `PICTURES=FOLDER`, the tests also write what they check as SVG files.
 
+mod figures;
 mod support;

@@ -4,7 +4,6 @@
 
 mod graph;
 mod legend;
-pub mod plot;
 mod series;
 mod spans;
 
@@ -17,8 +16,6 @@ use yew::prelude::*;
 
 /// The width of a chart in SVG units. Intervals and graphs are scaled to the width of their panel.
 const WIDTH: f64 = 280.0;
-/// The size of their text, in SVG units.
-const FONT_SIZE: f64 = 12.0;
 
 /// Properties of [`Chart`].
 #[derive(Properties, PartialEq)]
@@ -73,25 +70,6 @@ fn description(lines: Vec<String>) -> Html {
             }
         </ul>
     }
-}
-
-/// Estimates the width of a text generously, in the unit of its font size.
-pub fn text_width(text: &str, font_size: f64) -> f64 {
-    text.chars().count() as f64 * font_size * 0.6
-}
-
-/// Breaks a text at spaces into rows of at most `width`. A longer word gets a row of its own.
-pub fn wrapped(text: &str, width: f64, font_size: f64) -> Vec<String> {
-    let mut rows: Vec<String> = Vec::new();
-    for word in text.split(' ').filter(|word| !word.is_empty()) {
-        match rows.last_mut() {
-            Some(row) if text_width(&format!("{row} {word}"), font_size) <= width => {
-                *row += &format!(" {word}")
-            }
-            _ => rows.push(word.into()),
-        }
-    }
-    rows
 }
 
 /// Returns the CSS class of a tint.

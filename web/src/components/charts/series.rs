@@ -1,9 +1,11 @@
 //! A line chart in a panel, drawn as a plot at the panel's width.
 
-use super::{description, plot};
+use super::description;
 use crate::ui::hooks::use_element_size;
+use crate::ui::paint;
 use playground_core::view::SeriesView;
 use playground_core::view::figure::plot::{LineKind, Plot};
+use playground_scene::figures::plot;
 use yew::prelude::*;
 
 /// The height of a chart, as a share of its width and at its extremes in pixels.
@@ -26,7 +28,7 @@ pub fn SeriesFigure(SeriesFigureProps { series }: &SeriesFigureProps) -> Html {
     html! {
         <>
             <div class="chart" ref={node} aria-hidden="true">
-                { plot::draw(&to_plot(series), width, (width * ASPECT).clamp(HEIGHT_MIN, HEIGHT_MAX)) }
+                { paint::picture(&plot::draw(&to_plot(series), width, (width * ASPECT).clamp(HEIGHT_MIN, HEIGHT_MAX))) }
             </div>
             { description(series.told()) }
         </>

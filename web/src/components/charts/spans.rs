@@ -1,8 +1,10 @@
 //! A Gantt chart: rows of time intervals.
 
-use super::plot::horizontal_ticks;
-use super::{Drawing, FONT_SIZE, WIDTH, horizontal_line, label, legend, polyline, rounded_rect, tint_class};
+use super::{Drawing, WIDTH, horizontal_line, label, legend, polyline, rounded_rect, tint_class};
+use crate::ui::paint;
 use playground_core::view::{SpansView, Stretch, Tint};
+use playground_scene::Font;
+use playground_scene::figures::plot::horizontal_ticks;
 use playground_scene::geometry::{Point, Rect};
 use playground_scene::scale::Scale;
 use playground_scene::ticks;
@@ -37,7 +39,7 @@ pub(super) fn draw(view: &SpansView) -> Drawing {
             }
             { horizontal_line("axis", LABELS_WIDTH, bottom) }
             if scale.has_extent() {
-                { horizontal_ticks(&ticks, |value| scale.position(value), bottom, FONT_SIZE) }
+                { paint::shape(&horizontal_ticks(&ticks, |value| scale.position(value), bottom, Font::SMALL)) }
             }
             { label("chart-title", Point::new(WIDTH, bottom + 32.0), Some("end"), view.axis.label) }
         </>

@@ -1,19 +1,13 @@
-//! A system's own pictures. Each form of [`FigureBody`] has one module that draws it, and none knows a protocol.
+//! A system's own figures, with their captions and their text for screen readers.
 
-mod cards;
-mod grid;
-mod intervals;
-mod plot;
-mod queue;
 mod sequence;
-mod sets;
 mod stamped;
-mod states;
-mod trees;
 
-use crate::state::{Scene, use_run, use_scene};
+use crate::state::{Scene, use_layout, use_run, use_scene};
 use crate::ui::hooks::use_element_size;
+use crate::ui::paint;
 use playground_core::view::figure::{Figure, FigureBody};
+use playground_scene::figures;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -27,10 +21,8 @@ pub struct Canvas<'a> {
     pub scene: &'a Scene,
 }
 
-/// The height of a figure's title and conclusion, in CSS pixels.
-const CAPTIONS_HEIGHT: f64 = 76.0;
-/// The least height that a figure is given, in CSS pixels.
-const HEIGHT_MIN: f64 = 150.0;
+/// The height that the figures aim at on a narrow page, where their box takes its height from them. In CSS pixels.
+const NARROW_HEIGHT: f64 = 380.0;
 
 /// The figures of the current step, one under the other.
 #[component]
@@ -54,30 +46,25 @@ pub struct FigureListProps {
 #[component]
 pub fn FigureList(FigureListProps { figures, scene, label }: &FigureListProps) -> Html {
     let node = use_node_ref();
+    let is_narrow = use_layout().is_narrow;
     let size = use_element_size(&node);
     let drawn = size.map(|(width, height)| {
-        let height = (height / figures.len().max(1) as f64 - CAPTIONS_HEIGHT).max(HEIGHT_MIN);
-        let canvas = Canvas { width, height, scene };
-        figures.iter().map(|figure| render(figure, &canvas)).collect::<Html>()
+        let height = if is_narrow { NARROW_HEIGHT } else { height };
+        let canvas =
+            figures::Canvas { width, height, meta: scene.meta, frame: &scene.frame }.shared_by(figures.len());
+        figures.iter().map(|figure| render(figure, &canvas, scene)).collect::<Html>()
     });
     html! {
         <section class="figures" ref={node} tabindex="0" aria-label={label}>{ drawn }</section>
     }
 }
 
-fn render(figure: &Figure, canvas: &Canvas<'_>) -> Html {
+fn render(figure: &Figure, room: &figures::Canvas<'_>, scene: &Scene) -> Html {
+    let canvas = &Canvas { width: room.width, height: room.height, scene };
     let drawing = match &figure.body {
         FigureBody::Sequence(body) => sequence::draw(body, canvas),
-        FigureBody::Sets(body) => sets::draw(body, canvas),
-        FigureBody::Grid(body) => grid::draw(body, canvas),
-        FigureBody::Intervals(body) => intervals::draw(body, canvas),
-        FigureBody::Cards(body) => cards::draw(body, canvas),
-        FigureBody::Trees(body) => trees::draw(body, canvas),
-        FigureBody::Queue(body) => queue::draw(body, canvas),
-        FigureBody::States(body) => states::draw(body, canvas),
-        FigureBody::Plot(body) => plot::draw(body, canvas),
         FigureBody::Stamped(body) => stamped::draw(body, canvas),
-        _ => Html::default(),
+        _ => paint::picture(&figures::draw(figure, room)),
     };
     html! {
         <figure>

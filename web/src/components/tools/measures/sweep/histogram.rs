@@ -1,10 +1,12 @@
 //! Histograms of a measure: one for each variant of a sweep, on a common scale, with markers for quantiles and theory.
 
 use crate::components::charts::label;
-use crate::components::charts::plot::horizontal_ticks;
+use crate::ui::paint;
 use crate::worker::jobs::measure::format_value;
 use playground_core::measure::{Milli, Unit};
 use playground_core::sweep::Spread;
+use playground_scene::Font;
+use playground_scene::figures::plot::horizontal_ticks;
 use playground_scene::geometry::Point;
 use playground_scene::path::{PathData, px};
 use playground_scene::ticks::{self, Tick};
@@ -14,7 +16,6 @@ use yew::prelude::*;
 const WIDTH: f64 = 280.0;
 /// The space left and right of the bars, for the labels of ticks.
 const MARGIN: f64 = 30.0;
-const FONT_SIZE: f64 = 12.0;
 /// The most intervals between ticks. With five there are always two ticks.
 const TICK_INTERVALS: f64 = 5.0;
 /// The height of the tallest bar if there is one histogram.
@@ -76,7 +77,7 @@ pub(super) fn histograms(variants: &[Distribution], unit: Unit) -> Html {
                         </text>
                     }
                 }
-                { horizontal_ticks(&ticks, |value| scale.x(value.cast_unsigned()), bottom, FONT_SIZE) }
+                { paint::shape(&horizontal_ticks(&ticks, |value| scale.x(value.cast_unsigned()), bottom, Font::SMALL)) }
                 { label("chart-title", Point::new(WIDTH / 2.0, bottom + 2.0 * LABEL_HEIGHT - 4.0), Some("middle"), title) }
             </svg>
             <ul class="hidden" />

@@ -1,14 +1,11 @@
 //! A state diagram. The states stand in a row; transitions to the right run above it, and those to the left below.
 
-use super::Canvas;
-use crate::components::charts::{label, text_width, wrapped};
+use super::{Canvas, font_for};
+use crate::geometry::{Point, Rect};
+use crate::path::px;
+use crate::{Anchor, BoxStyle, Color, Font, Picture, Shape};
 use playground_core::view::figure::states::{State, States, Transition};
-use playground_scene::geometry::{Point, Rect};
-use playground_scene::path::px;
-use yew::prelude::*;
 
-/// From this width on the text is larger. All lengths are in CSS pixels.
-const WIDE: f64 = 480.0;
 /// The distance between the states and the nearest transitions.
 const STEM: f64 = 14.0;
 const STATE_HEIGHT_MIN: f64 = 48.0;
@@ -21,7 +18,7 @@ struct Layout {
     first: Rect,
     /// The distance from one state to the next.
     pitch: f64,
-    font_size: f64,
+    font: Font,
 }
 
 impl Layout {
@@ -29,13 +26,9 @@ impl Layout {
         Rect { x: self.first.x + self.pitch * index as f64, ..self.first }
     }
 
-    fn row_height(&self) -> f64 {
-        self.font_size * 1.3
-    }
-
     /// Returns a transition's condition, broken into rows.
     fn rows(&self, transition: &Transition) -> Vec<String> {
-        wrapped(&transition.condition, self.pitch * span(transition) as f64 - 8.0, self.font_size)
+        self.font.wrap(&transition.condition, self.pitch * span(transition) as f64 - 8.0)
     }
 
     /// Returns the height that the transitions on one side take, of those that span fewer than `span_limit` states.
@@ -43,7 +36,7 @@ impl Layout {
         let level = |wanted: usize| {
             let on_level =
                 diagram.transitions.iter().filter(|it| (it.from < it.to) == is_above && span(it) == wanted);
-            on_level.map(|it| self.rows(it).len() as f64 * self.row_height() + 8.0).fold(0.0, f64::max)
+            on_level.map(|it| self.rows(it).len() as f64 * self.font.line_height() + 8.0).fold(0.0, f64::max)
         };
         STEM + (1..span_limit).map(level).sum::<f64>()
     }
@@ -53,24 +46,24 @@ fn span(transition: &Transition) -> usize {
     transition.from.abs_diff(transition.to)
 }
 
-pub(super) fn draw(diagram: &States, canvas: &Canvas<'_>) -> Html {
+pub(super) fn draw(diagram: &States, canvas: &Canvas<'_>) -> Picture {
     let count = diagram.states.len().max(1);
-    let (pitch, font_size) = (canvas.width / count as f64, if canvas.width >= WIDE { 14.0 } else { 12.0 });
-    let mut layout = Layout { first: Rect::default(), pitch, font_size };
+    let (pitch, font) = (canvas.width / count as f64, font_for(canvas.width));
+    let mut layout = Layout { first: Rect::default(), pitch, font };
     let [above, below] = [true, false].map(|is_above| layout.depth(diagram, is_above, count) - 4.0);
     let (w, h) = ((pitch - 10.0).min(STATE_WIDTH_MAX), canvas.height - above - below);
     layout.first = Rect { x: (pitch - w) / 2.0, y: above, w, h: h.clamp(STATE_HEIGHT_MIN, STATE_HEIGHT_MAX) };
     let transitions = diagram.transitions.iter().filter(|it| it.from != it.to && it.from.max(it.to) < count);
-    html! {
-        <svg class="states" width={px(canvas.width)} height={px(above + layout.first.h + below)} font-size={px(font_size)}>
-            { for transitions.map(|it| transition(diagram, it, &layout)) }
-            { for diagram.states.iter().enumerate().map(|(index, it)| state(it, layout.state(index), &layout)) }
-        </svg>
-    }
+    let states = diagram.states.iter().enumerate().map(|(index, it)| state(it, layout.state(index), &layout));
+    Picture::new(
+        canvas.width,
+        above + layout.first.h + below,
+        transitions.map(|it| transition(diagram, it, &layout)).chain(states),
+    )
 }
 
 /// Draws an arrow with its condition on the outer side. A longer arrow passes around the shorter ones and their conditions.
-fn transition(diagram: &States, transition: &Transition, layout: &Layout) -> Html {
+fn transition(diagram: &States, transition: &Transition, layout: &Layout) -> Shape {
     let (from, to) = (layout.state(transition.from), layout.state(transition.to));
     let is_above = transition.from < transition.to;
     // Above the row, outwards is up and the arrow runs to the right.
@@ -83,46 +76,52 @@ fn transition(diagram: &States, transition: &Transition, layout: &Layout) -> Htm
     let shaft = format!("M{x1} {y1}V{y2}Q{x1} {y3} {x2} {y3}H{x3}Q{x4} {y3} {x4} {y2}");
     let head = format!("M{x4} {y1}l-5 {}h10z", px(outwards * 9.0));
     let rows = layout.rows(transition);
-    let top = if is_above { y - 3.0 - rows.len() as f64 * layout.row_height() } else { y + 2.0 };
-    let at = |row: usize| Point::new((start + end) / 2.0, top + (row as f64 + 0.8) * layout.row_height());
-    html! {
-        <>
-            <path class="states-shaft" d={format!("{shaft}V{}", px(edge + outwards * 6.0))} />
-            <path class="states-head" d={head} />
-            for (row, text) in rows.iter().enumerate() {
-                { label("states-condition", at(row), Some("middle"), text) }
-            }
-        </>
-    }
+    let top = if is_above { y - 3.0 - rows.len() as f64 * layout.font.line_height() } else { y + 2.0 };
+    let at =
+        |row: usize| Point::new((start + end) / 2.0, top + (row as f64 + 0.8) * layout.font.line_height());
+    let arrow = [
+        Shape::path(format!("{shaft}V{}", px(edge + outwards * 6.0))).stroke(Color::Ink2, 1.5),
+        Shape::path(head).fill(Color::Ink2),
+    ];
+    let condition =
+        rows.iter().enumerate().map(|(row, text)| Shape::text(at(row), Anchor::Middle, layout.font, text));
+    Shape::group(arrow.into_iter().chain(condition))
 }
 
-fn state(state: &State, area: Rect, layout: &Layout) -> Html {
-    let row_height = layout.row_height();
+/// Draws a state. It is filled if a node is in it.
+fn state(state: &State, area: Rect, layout: &Layout) -> Shape {
+    let row_height = layout.font.line_height();
     let room = (((area.h - 8.0) / row_height) as usize).saturating_sub(1);
-    let members = member_rows(state, area.w - 8.0, layout.font_size, room);
-    let meaning = wrapped(&state.meaning, area.w - 8.0, layout.font_size);
+    let members = member_rows(state, area.w - 8.0, layout.font.bold(), room);
+    let meaning = layout.font.wrap(&state.meaning, area.w - 8.0);
     let meaning = if meaning.len() + members.len() <= room { meaning } else { vec![] };
-    let rows = meaning.iter().map(|row| ("states-meaning", row));
-    let rows: Vec<_> = rows.chain(members.iter().map(|row| ("states-members", row))).collect();
-    let at = |row: f64| Point::new(area.x + area.w / 2.0, area.y + 5.0 + row * row_height);
-    html! {
-        <g class={classes!("states-state", (!state.members.is_empty()).then_some("states-current"))}>
-            <rect x={px(area.x)} y={px(area.y)} width={px(area.w)} height={px(area.h)} rx="12" />
-            { label("states-name", at(0.8), Some("middle"), &state.name) }
-            for (row, (class, text)) in rows.into_iter().enumerate() {
-                { label(class, at(row as f64 + 1.9), Some("middle"), text) }
-            }
-        </g>
-    }
+    let style = if state.members.is_empty() {
+        BoxStyle::outlined(Color::Edge, 1.5)
+    } else {
+        BoxStyle::filled(Color::Ink2, Color::Surface)
+    };
+    let text = |row: f64, font: Font, content: &str| {
+        Shape::text(
+            Point::new(area.center().x, area.y + 5.0 + row * row_height),
+            Anchor::Middle,
+            font,
+            content,
+        )
+    };
+    let name = text(0.8, Font::new(layout.font.size + 2.0).bold(), &state.name).fill(style.text);
+    let rows = meaning.iter().chain(&members).enumerate().map(|(row, content)| {
+        text(row as f64 + 1.9, layout.font.bold_if(row >= meaning.len()), content)
+            .fill(style.secondary_text())
+    });
+    Shape::group([style.paint(Shape::rect(area, 12.0)), name].into_iter().chain(rows))
 }
 
 /// Returns the fullest list of a state's members that fits into `room` rows: with their details, their names, or their number.
-fn member_rows(state: &State, width: f64, font_size: f64, room: usize) -> Vec<String> {
+fn member_rows(state: &State, width: f64, font: Font, room: usize) -> Vec<String> {
     let detailed: Vec<String> = state.members.iter().map(ToString::to_string).collect();
     let names: Vec<String> = state.members.iter().map(|member| member.name.clone()).collect();
-    let fits =
-        |rows: &Vec<String>| rows.len() <= room && rows.iter().all(|row| text_width(row, font_size) <= width);
+    let fits = |rows: &Vec<String>| rows.len() <= room && rows.iter().all(|row| font.width(row) <= width);
     let in_rows_of = |count: usize| detailed.chunks(count).map(|row| row.join(", ")).collect::<Vec<_>>();
-    let lists = [in_rows_of(2), in_rows_of(1), wrapped(&names.join(" "), width, font_size)];
+    let lists = [in_rows_of(2), in_rows_of(1), font.wrap(&names.join(" "), width)];
     lists.into_iter().find(fits).unwrap_or_else(|| vec![format!("{} nodes", names.len())])
 }

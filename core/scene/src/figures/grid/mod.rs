@@ -3,32 +3,28 @@
 mod cell;
 mod layout;
 
-use super::Canvas;
-use cell::{Area, lines, path, px};
+use super::{Canvas, LEGEND_GAP};
+use crate::geometry::{Point, Rect, clamp_or_low};
+use crate::path::PathData;
+use crate::{Anchor, Color, Font, Picture, Shape, flow};
+use cell::lines;
 use layout::{LINE_HEIGHT, Sizes};
 use playground_core::view::figure::grid::{Grid, Layout, Marker, Row};
 use std::ops::Range;
-use yew::prelude::*;
 
-pub(super) fn draw(grid: &Grid, canvas: &Canvas<'_>) -> Html {
-    let sizes = Sizes::fit(grid, canvas.width, canvas.height);
+pub(super) fn draw(grid: &Grid, canvas: &Canvas<'_>) -> Picture {
+    let legend =
+        flow::legend(grid.legend.iter().map(|key| (cell::style(key).swatch(), &key.text)), canvas.width);
+    let sizes = Sizes::fit(grid, canvas.width, canvas.height, legend.height + LEGEND_GAP);
     let blocks = sizes.blocks.iter().map(|columns| Block { grid, sizes: &sizes, columns: columns.clone() });
     let first = sizes.blocks.first().map_or(0, |columns| columns.start);
     let omitted = match grid.columns.get(first).filter(|_| first > 0) {
         Some(column) => format!("Shown from {} {} on.", grid.column_title, column.label),
         None => grid.omitted.clone(),
     };
-    html! {
-        <>
-            { blocks.map(|block| block.draw(canvas.width)).collect::<Html>() }
-            if sizes.has_legend {
-                <ul class="grid-legend">{ grid.legend.iter().map(cell::key).collect::<Html>() }</ul>
-            }
-            if !omitted.is_empty() {
-                <p class="grid-omitted">{ omitted }</p>
-            }
-        </>
-    }
+    let omitted = flow::paragraph(&omitted, Font::new(13.0), Color::Ink3, canvas.width, Anchor::Start);
+    let parts = blocks.map(|block| block.draw(canvas.width)).chain(sizes.has_legend.then_some(legend));
+    flow::column(parts.chain([omitted]), LEGEND_GAP, Anchor::Start)
 }
 
 /// All rows of a grid, with as many of its columns as fit side by side.
@@ -39,19 +35,21 @@ struct Block<'a> {
 }
 
 impl Block<'_> {
-    fn draw(&self, width: f64) -> Html {
+    fn draw(&self, width: f64) -> Picture {
         let marker = self.grid.marker.as_ref();
         let height = self.bottom() + 4.0 + marker.map_or(0.0, |_| LINE_HEIGHT);
         let rows = || self.grid.rows.iter().enumerate();
-        html! {
-            <svg class="grid-block" width={px(width)} height={px(height)}>
-                { rows().map(|(index, row)| self.row_background(index, row)).collect::<Html>() }
-                { self.columns.clone().map(|index| self.column(index)).collect::<Html>() }
-                { self.column_title() }
-                { rows().map(|(index, row)| self.row(index, row)).collect::<Html>() }
-                { marker.and_then(|marker| self.marker(marker, width)) }
-            </svg>
-        }
+        let mut shapes: Vec<_> = rows().map(|(index, row)| self.row_background(index, row)).collect();
+        shapes.extend(self.columns.clone().map(|index| self.column(index)));
+        let title_at = self.headings(6.0, 0.0).center();
+        shapes.push(
+            Shape::label(title_at, Anchor::Start, Font::new(13.0), &self.grid.column_title).fill(Color::Ink3),
+        );
+        shapes.extend(rows().map(|(index, row)| self.row(index, row)));
+        shapes.extend(
+            marker.filter(|marker| !marker.label.is_empty()).map(|marker| self.marker(marker, width)),
+        );
+        Picture::new(width, height, shapes)
     }
 
     /// Returns how many rows are above the column headings.
@@ -76,54 +74,50 @@ impl Block<'_> {
     }
 
     /// Returns the area of the column headings between two edges.
-    fn headings(&self, x: f64, width: f64) -> Area {
+    fn headings(&self, x: f64, width: f64) -> Rect {
         let height = self.sizes.heading_height;
-        Area { x, y: self.y(self.rows_above()) - height, width, height }
-    }
-
-    fn column_title(&self) -> Html {
-        let area = self.headings(6.0, self.sizes.heading_width - 4.0);
-        let title = lines(area.inset(0.0, 2.0), &self.grid.column_title, &[], false);
-        html! { <g class="grid-axis">{ title }</g> }
+        Rect { x, y: self.y(self.rows_above()) - height, w: width, h: height }
     }
 
     /// Draws a column's heading, and its line or card.
-    fn column(&self, index: usize) -> Html {
+    fn column(&self, index: usize) -> Shape {
         let (heading, area) =
             (&self.grid.columns[index], self.headings(self.x(index), self.sizes.column_width));
         let background = match self.grid.layout {
             Layout::Board => {
-                path("grid-line", format!("M{} {}V{}", area.x + area.width / 2.0, self.y(0), self.bottom()))
+                let [top, bottom] = [self.y(0), self.bottom()].map(|y| Point::new(area.center().x, y));
+                Some(Shape::line(top, bottom).stroke(Color::Hairline, 2.0))
             }
             Layout::Cards { .. } => {
-                let card = Area { y: area.y + 2.0, height: self.bottom() - area.y, ..area };
-                card.inset(2.0, 0.0).rect("grid-card", 8.0)
+                let card = Rect { y: area.y + 2.0, h: self.bottom() - area.y, ..area };
+                Some(Shape::rect(card.inset(2.0, 0.0), 8.0).fill(Color::Surface).stroke(Color::Edge, 1.0))
             }
-            _ => Html::default(),
+            _ => None,
         };
-        let area = Area { y: area.y + if self.rows_above() > 0 { 3.0 } else { 0.0 }, ..area };
-        html! { <>{ background }{ lines(area.inset(2.0, 0.0), &heading.label, &[heading.note.as_str()], true) }</> }
+        let area = Rect { y: area.y + if self.rows_above() > 0 { 3.0 } else { 0.0 }, ..area };
+        Shape::group(background.into_iter().chain(lines(
+            area.inset(2.0, 0.0),
+            &heading.label,
+            &[&heading.note],
+            Anchor::Middle,
+        )))
     }
 
-    fn row_background(&self, index: usize, row: &Row) -> Html {
-        let right = self.x(self.columns.end) + self.sizes.result_width;
-        let band = Area { x: 1.0, y: self.y(index), width: right, height: self.sizes.row_height };
-        html! {
-            <>
-                if row.starts_group {
-                    { path("grid-rule", format!("M0 {}H{right}", band.y)) }
-                }
-                if row.is_highlighted {
-                    { band.inset(0.0, 1.0).rect("grid-band", 6.0) }
-                }
-            </>
-        }
+    fn row_background(&self, index: usize, row: &Row) -> Shape {
+        let (y, right) = (self.y(index), self.x(self.columns.end) + self.sizes.result_width);
+        let area = Rect { x: 1.0, y, w: right, h: self.sizes.row_height }.inset(0.0, 1.0);
+        let rule = row
+            .starts_group
+            .then(|| Shape::line(Point::new(0.0, y), Point::new(right, y)).stroke(Color::Hairline, 1.0));
+        let band =
+            row.is_highlighted.then(|| Shape::rect(area, 6.0).fill(Color::Inset).stroke(Color::Ink, 1.5));
+        Shape::group(rule.into_iter().chain(band))
     }
 
     /// Returns where a cell is drawn between two edges of a row, and the radius of its corners.
-    fn shape(&self, row: usize, left: f64, right: f64) -> (Area, f64) {
+    fn shape(&self, row: usize, left: f64, right: f64) -> (Rect, f64) {
         let height = self.sizes.row_height;
-        let whole = Area { x: left, y: self.y(row), width: right - left, height };
+        let whole = Rect { x: left, y: self.y(row), w: right - left, h: height };
         let ends = ((height - 30.0) * 0.2).max(1.5);
         let sides = ((self.sizes.column_width - 70.0) * 0.12).clamp(2.0, 12.0);
         match self.grid.layout {
@@ -136,20 +130,21 @@ impl Block<'_> {
         }
     }
 
-    fn row(&self, index: usize, row: &Row) -> Html {
+    fn row(&self, index: usize, row: &Row) -> Shape {
         let Sizes { heading_width, row_height, result_width, .. } = *self.sizes;
-        let heading = Area { x: 6.0, y: self.y(index), width: heading_width - 4.0, height: row_height };
+        let heading = Rect { x: 6.0, y: self.y(index), w: heading_width - 4.0, h: row_height };
         let notes: Vec<_> = row.heading.note.split(", ").collect();
-        let empty = matches!(self.grid.layout, Layout::Tiles | Layout::Strips).then(|| {
+        let mut shapes = lines(heading.inset(0.0, 3.0), &row.heading.label, &notes, Anchor::Start);
+        if matches!(self.grid.layout, Layout::Tiles | Layout::Strips) {
             let place = |column: usize| {
                 let (area, radius) = self.shape(index, self.x(column), self.x(column + 1));
-                area.rect("grid-place", radius)
+                Shape::rect(area, radius).stroke(Color::Hairline, 1.0)
             };
             let is_covered = |column: &usize| {
                 row.cells.iter().any(|(first, cell)| (*first..first + cell.span).contains(column))
             };
-            self.columns.clone().filter(|column| !is_covered(column)).map(place).collect::<Html>()
-        });
+            shapes.extend(self.columns.clone().filter(|column| !is_covered(column)).map(place));
+        }
         let cells = row.cells.iter().filter_map(|(first, content)| {
             let (left, right) = (self.x(*first), self.x(first + content.span));
             let (area, radius) = self.shape(index, left, right);
@@ -159,42 +154,27 @@ impl Block<'_> {
             let left = self.x(self.columns.end);
             cell::draw(content, self.shape(index, left, left + result_width).0, 4.0)
         });
-        html! {
-            <g>
-                { lines(heading.inset(0.0, 3.0), &row.heading.label, &notes, false) }
-                { empty }
-                { cells.collect::<Html>() }
-                { result }
-            </g>
-        }
+        Shape::group(shapes.into_iter().chain(cells).chain(result))
     }
 
     /// Draws the marker, with its label under the rows. The line skips cells that it would cross.
-    fn marker(&self, marker: &Marker, width: f64) -> Option<Html> {
-        if marker.label.is_empty() {
-            return None;
-        }
+    fn marker(&self, marker: &Marker, width: f64) -> Shape {
         let (x, bottom) = (self.x(marker.after), self.bottom());
         let is_shown = marker.after >= self.columns.start;
         let is_crossed = |row: &Row| {
             row.cells.iter().any(|(first, cell)| *first < marker.after && marker.after < first + cell.span)
         };
-        let rows = self.grid.rows.iter().enumerate().map(|(index, row)| {
+        let mut line = PathData::default();
+        for (index, row) in self.grid.rows.iter().enumerate() {
             let (top, height) = (self.y(index), self.sizes.row_height);
             let skipped = if is_crossed(row) { height * 0.5 + 6.0 } else { 0.0 };
-            format!("M{x} {}V{}", top + skipped, top + height)
-        });
-        let line = format!("{}M{x} {bottom}l5 7h-10z", rows.collect::<String>());
-        let label_width = (marker.label.chars().count() as f64 * 8.0).min(width);
-        let left = (x - label_width / 2.0).min(width - label_width).max(0.0);
-        let label = Area { x: left, y: bottom + 8.0, width: label_width, height: 18.0 };
-        Some(html! {
-            <g class="grid-marker">
-                if is_shown {
-                    { path("", line) }
-                }
-                { lines(label, &marker.label, &[], true) }
-            </g>
-        })
+            line.push('M', Point::new(x, top + skipped)).push('L', Point::new(x, top + height));
+        }
+        line.push('M', Point::new(x, bottom)).push_str("l3 6h-6z");
+        let font = Font::new(13.0).bold();
+        let half = font.width(&marker.label) / 2.0;
+        let at = Point::new(clamp_or_low(x, half, width - half), bottom + 17.0);
+        let line = is_shown.then(|| Shape::path(line.0).fill(Color::Ink).stroke(Color::Ink, 3.0));
+        Shape::group(line.into_iter().chain([Shape::label(at, Anchor::Middle, font, &marker.label)]))
     }
 }

@@ -1,18 +1,14 @@
 //! The sizes of a grid's rows and columns, and which columns are shown.
 
+use crate::Font;
+use crate::figures::WIDE;
 use playground_core::view::figure::grid::{Grid, Layout};
 use std::ops::Range;
 
-/// The smallest text, in pixels.
-pub(super) const TEXT_MIN: f64 = 12.0;
-/// The width allowed for a character, in ems.
-pub(super) const CHARACTER_WIDTH: f64 = 0.6;
 /// The height of the line that says what is left out, and of the marker's label.
 pub(super) const LINE_HEIGHT: f64 = 22.0;
 /// The least height of a row, which holds two lines of the smallest text.
 const ROW_HEIGHT_MIN: f64 = 33.0;
-/// The width under which a figure has narrow row headings.
-const NARROW: f64 = 480.0;
 
 /// The measures of a grid on a canvas, in pixels.
 pub(super) struct Sizes {
@@ -34,9 +30,8 @@ pub(super) struct Sizes {
 
 impl Sizes {
     /// Fits a grid to a width, and to a height as far as its text stays legible.
-    pub(super) fn fit(grid: &Grid, width: f64, height: f64) -> Self {
-        let is_narrow = width < NARROW;
-        let heading_width = if is_narrow { 84.0 } else { 112.0 };
+    pub(super) fn fit(grid: &Grid, width: f64, height: f64, legend_height: f64) -> Self {
+        let heading_width = if width < WIDE { 84.0 } else { 112.0 };
         let (room, count) = (width - heading_width - 2.0, grid.columns.len().max(1));
         let width_min = column_width_min(grid);
         let has_results = grid.layout == Layout::Board && room >= (count + 1) as f64 * (width_min + 12.0);
@@ -51,7 +46,6 @@ impl Sizes {
         let lines = f64::from(u8::from(is_cut) + u8::from(grid.marker.is_some()));
         let rows = grid.rows.len().max(1) as f64;
         let for_rows = (height - lines * LINE_HEIGHT) / blocks.len().max(1) as f64 - heading_height - 6.0;
-        let legend_height = if is_narrow { 44.0 } else { 28.0 };
         let has_legend = !grid.legend.is_empty() && for_rows - legend_height >= rows * ROW_HEIGHT_MIN;
         let for_rows = if has_legend { for_rows - legend_height } else { for_rows };
         Self {
@@ -70,13 +64,13 @@ impl Sizes {
 fn column_width_min(grid: &Grid) -> f64 {
     let cells = grid.rows.iter().flat_map(|row| &row.cells).filter(|(_, cell)| cell.span == 1);
     let texts = cells.flat_map(|(_, cell)| [cell.text.as_str(), cell.note.split(", ").next().unwrap_or("")]);
-    let longest = texts.map(|text| text.chars().count()).max().unwrap_or(0);
+    let longest = texts.map(|text| Font::SMALL.bold().width(text)).fold(0.0, f64::max);
     let least: f64 = match grid.layout {
         Layout::Strips => 52.0,
         Layout::Tiles => 66.0,
         _ => 82.0,
     };
-    least.max(longest as f64 * CHARACTER_WIDTH * TEXT_MIN + 8.0)
+    least.max(longest + 14.0)
 }
 
 /// Returns the ranges of columns to draw if `fitting` of them fit side by side.

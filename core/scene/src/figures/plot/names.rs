@@ -1,12 +1,12 @@
 //! The names of a plot's lines: in a column on its right, each as near as possible to the height at which its line ends.
 
+use super::SAMPLE_WIDTH;
 use super::axes::Axes;
-use crate::components::charts::{label, polyline, text_width, wrapped};
-use playground_scene::geometry::Point;
-use yew::prelude::*;
+use crate::geometry::Point;
+use crate::{Anchor, Font, Shape};
 
 /// The width of the piece of line that leads to a name, with its margins, in pixels.
-const LEADER_WIDTH: f64 = 24.0;
+const LEADER_WIDTH: f64 = SAMPLE_WIDTH + 10.0;
 /// The greatest share of a plot's width that the names take.
 const WIDTH_SHARE_MAX: f64 = 0.24;
 /// The greatest number of rows of a name.
@@ -15,8 +15,8 @@ const ROWS_MAX: usize = 3;
 /// The name of a line, a limit or a band.
 pub(super) struct Name<'a> {
     pub(super) text: &'a str,
-    /// The classes of its line.
-    pub(super) class: String,
+    /// A piece of its line, from the origin to the right.
+    pub(super) sample: Shape,
     /// The y value at which its line ends.
     pub(super) value: i64,
 }
@@ -24,18 +24,17 @@ pub(super) struct Name<'a> {
 /// The names from top to bottom, each broken into rows.
 pub(super) struct Column<'a> {
     names: Vec<(&'a Name<'a>, Vec<String>)>,
-    font_size: f64,
+    font: Font,
 }
 
 impl<'a> Column<'a> {
     /// Returns the column for a plot of this size, or `None` if the names do not fit into one.
-    pub(super) fn fit(names: &'a [Name<'a>], width: f64, height: f64, font_size: f64) -> Option<Self> {
+    pub(super) fn fit(names: &'a [Name<'a>], width: f64, height: f64, font: Font) -> Option<Self> {
         let room = width * WIDTH_SHARE_MAX;
-        let mut names: Vec<_> =
-            names.iter().map(|name| (name, wrapped(name.text, room, font_size))).collect();
+        let mut names: Vec<_> = names.iter().map(|name| (name, font.wrap(name.text, room))).collect();
         names.sort_by_key(|(name, _)| std::cmp::Reverse(name.value));
-        let column = Self { names, font_size };
-        let is_low_enough = column.heights().iter().sum::<f64>() <= height - 3.0 * font_size;
+        let column = Self { names, font };
+        let is_low_enough = column.heights().iter().sum::<f64>() <= height - 3.0 * font.size;
         let is_short = column.names.iter().all(|(_, rows)| rows.len() <= ROWS_MAX);
         (is_low_enough && is_short && column.width() <= 1.3 * room + LEADER_WIDTH).then_some(column)
     }
@@ -43,36 +42,30 @@ impl<'a> Column<'a> {
     /// Returns its width, in pixels.
     pub(super) fn width(&self) -> f64 {
         let rows = self.names.iter().flat_map(|(_, rows)| rows);
-        LEADER_WIDTH + rows.map(|row| text_width(row, self.font_size)).fold(0.0, f64::max)
-    }
-
-    fn row_height(&self) -> f64 {
-        self.font_size * 1.3
+        LEADER_WIDTH + rows.map(|row| self.font.width(row)).fold(0.0, f64::max)
     }
 
     fn heights(&self) -> Vec<f64> {
-        self.names.iter().map(|(_, rows)| rows.len() as f64 * self.row_height() + 1.0).collect()
+        self.names.iter().map(|(_, rows)| rows.len() as f64 * self.font.line_height() + 1.0).collect()
     }
 
     /// Draws the names, each with a piece of its line.
-    pub(super) fn draw(&self, axes: &Axes) -> Html {
-        let (right, row_height, heights) = (axes.area.x + axes.area.w, self.row_height(), self.heights());
+    pub(super) fn draw(&self, axes: &Axes) -> Shape {
+        let (right, row_height, heights) =
+            (axes.area.x + axes.area.w, self.font.line_height(), self.heights());
         let ends: Vec<f64> = self.names.iter().map(|(name, _)| axes.point(0, name.value).y).collect();
         let tops = stacked(&ends, &heights, axes.area.y + axes.area.h + 4.0);
         let names = self.names.iter().enumerate().map(|(index, (name, rows))| {
             let (top, middle) = (tops[index], tops[index] + heights[index] / 2.0);
-            let leader = [Point::new(right + 5.0, middle), Point::new(right + LEADER_WIDTH - 4.0, middle)];
+            let leader = name.sample.clone().translate(Point::new(right + 6.0, middle));
             let at = |row: usize| Point::new(right + LEADER_WIDTH, top + (row as f64 + 0.8) * row_height);
-            html! {
-                <>
-                    { polyline(name.class.clone(), &leader) }
-                    for (row, text) in rows.iter().enumerate() {
-                        { label("chart-name", at(row), None, text) }
-                    }
-                </>
-            }
+            let rows = rows
+                .iter()
+                .enumerate()
+                .map(|(row, text)| Shape::text(at(row), Anchor::Start, self.font, text));
+            Shape::group(rows.chain([leader]))
         });
-        names.collect()
+        Shape::group(names)
     }
 }
 

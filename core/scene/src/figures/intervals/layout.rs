@@ -1,9 +1,11 @@
 //! Where the rows and texts of the figure go. All lengths are in CSS pixels.
 
 use super::axis::Axis;
+use crate::Font;
+use crate::figures::font_for;
+use crate::geometry::Point;
 use playground_core::time::Time;
 use playground_core::view::figure::intervals::{Fate, Intervals, Request};
-use playground_scene::geometry::Point;
 
 /// The height of the labels over the rows.
 pub(super) const TOP: f64 = 20.0;
@@ -18,8 +20,7 @@ const BAR_HEIGHT_MIN: f64 = 16.0;
 pub(super) struct Layout {
     pub(super) width: f64,
     pub(super) height: f64,
-    /// The font size: 12 or 14.
-    pub(super) font: f64,
+    pub(super) font: Font,
     pub(super) axis: Axis,
     /// Where the rows' topics begin.
     pub(super) topic_x: f64,
@@ -41,12 +42,12 @@ impl Layout {
         let rows = &figure.rows;
         let count = rows.len().max(1) as f64;
         let with_conditions = rows.iter().filter(|row| !row.conditions.is_empty()).count() as f64;
-        let is_roomy = width >= 480.0 && height / (count + with_conditions + 3.0) >= 26.0;
-        let font = if is_roomy { 14.0 } else { 12.0 };
-        let captions = if figure.requests.is_empty() { 2.0 } else { 2.0 * font + 13.0 };
+        let is_roomy = height / (count + with_conditions + 3.0) >= 26.0;
+        let font = if is_roomy { font_for(width) } else { Font::SMALL };
+        let captions = if figure.requests.is_empty() { 2.0 } else { 2.0 * font.size + 13.0 };
         let room = height - TOP - AXIS_HEIGHT - captions;
         let bar_height = (room / (count + with_conditions) * 0.7).clamp(BAR_HEIGHT_MIN, 34.0).floor();
-        let condition_height = (font + 5.0).min(bar_height);
+        let condition_height = (font.size + 5.0).min(bar_height);
         let starts_group = |index: usize| index > 0 && rows[index].name != rows[index - 1].name;
         let spare = room - count * bar_height - with_conditions * (condition_height + 1.0);
         // The gap between two groups is three times that within a group.
@@ -63,15 +64,11 @@ impl Layout {
             bottom += bar_height + if row.conditions.is_empty() { 0.0 } else { condition_height + 1.0 };
         }
         let axis_y = (bottom + share + captions).round();
-        let topic_x = rows.iter().map(|row| text_width(&row.name, font)).fold(0.0, f64::max) + 7.0;
-        let left = topic_x + rows.iter().map(|row| text_width(&row.topic, font)).fold(0.0, f64::max) + 8.0;
+        let topic_x = rows.iter().map(|row| font.bold().width(&row.name)).fold(0.0, f64::max) + 7.0;
+        let left = topic_x + rows.iter().map(|row| font.width(&row.topic)).fold(0.0, f64::max) + 8.0;
         let axis = Axis::new(figure, left, (width - TIP - 8.0).max(left + 1.0));
         let height = axis_y + AXIS_HEIGHT;
         Self { width, height, font, axis, topic_x, left, tops, bar_height, condition_height, bottom, axis_y }
-    }
-
-    pub(super) fn text_width(&self, text: &str) -> f64 {
-        text_width(text, self.font)
     }
 
     /// Returns the y coordinate of the middle of a row's bars.
@@ -97,10 +94,6 @@ impl Layout {
         let y = if has_arrived { last } else { (last - self.bar_height / 2.0 - 6.0).max(start.y) };
         (start, Point::new(self.axis.x(request.ended), y))
     }
-}
-
-fn text_width(text: &str, font: f64) -> f64 {
-    text.chars().count() as f64 * font * 0.58
 }
 
 /// The stretches of one line of the drawing that text must keep clear of.

@@ -1,0 +1,84 @@
+//! A system's own figures. Each form of [`FigureBody`] has one module that lays it out, and none knows a protocol.
+
+mod cards;
+mod grid;
+mod intervals;
+pub mod plot;
+mod queue;
+mod sets;
+mod states;
+mod trees;
+
+use crate::{Anchor, Color, Font, Picture, flow};
+use playground_core::protocol::Meta;
+use playground_core::view::Frame;
+use playground_core::view::figure::{Figure, FigureBody};
+
+/// From this width on, a figure has larger text.
+const WIDE: f64 = 480.0;
+/// The height that is kept for a figure's title and conclusion.
+const CAPTIONS_HEIGHT: f64 = 76.0;
+/// The least height that a figure is given.
+const HEIGHT_MIN: f64 = 150.0;
+/// The gap between a figure and its legend.
+const LEGEND_GAP: f64 = 6.0;
+
+/// The room for one figure, and the run that it belongs to.
+#[derive(Clone, Copy)]
+pub struct Canvas<'a> {
+    /// The width. A figure must fit it.
+    pub width: f64,
+    /// The height that a figure should fill. It may need more or less.
+    pub height: f64,
+    /// The protocol, for the kinds of its messages.
+    pub meta: &'a Meta,
+    /// The step, for the names of the nodes.
+    pub frame: &'a Frame,
+}
+
+impl Canvas<'_> {
+    /// Returns the canvas of each of `count` figures that share this one with their captions.
+    #[must_use]
+    pub fn shared_by(self, count: usize) -> Self {
+        Self { height: (self.height / count.max(1) as f64 - CAPTIONS_HEIGHT).max(HEIGHT_MIN), ..self }
+    }
+}
+
+/// Lays out a figure with its legend.
+pub fn draw(figure: &Figure, canvas: &Canvas<'_>) -> Picture {
+    match &figure.body {
+        FigureBody::Sets(body) => sets::draw(body, canvas),
+        FigureBody::Grid(body) => grid::draw(body, canvas),
+        FigureBody::Intervals(body) => intervals::draw(body, canvas),
+        FigureBody::Cards(body) => cards::draw(body, canvas),
+        FigureBody::Trees(body) => trees::draw(body, canvas),
+        FigureBody::Queue(body) => queue::draw(body, canvas),
+        FigureBody::States(body) => states::draw(body, canvas),
+        FigureBody::Plot(body) => plot::draw(body, canvas.width, canvas.height),
+        _ => Picture::default(),
+    }
+}
+
+/// Lays out a figure between its title and its conclusion. The page has those two as HTML, for screen readers.
+pub fn with_captions(figure: &Figure, canvas: &Canvas<'_>) -> Picture {
+    let font = Font::new(15.0);
+    let color = if figure.is_harmful { Color::Danger } else { Color::Ink2 };
+    let title = flow::paragraph(&figure.title, font.bold(), Color::Ink, canvas.width, Anchor::Start);
+    let conclusion = flow::paragraph(
+        &figure.conclusion,
+        font.bold_if(figure.is_harmful),
+        color,
+        canvas.width,
+        Anchor::Start,
+    );
+    flow::column(
+        [title, draw(figure, canvas), conclusion.with_height_min(2.0 * font.line_height())],
+        8.0,
+        Anchor::Start,
+    )
+}
+
+/// Returns the font of a figure's ordinary text.
+fn font_for(width: f64) -> Font {
+    if width >= WIDE { Font::new(14.0) } else { Font::SMALL }
+}

@@ -1,0 +1,54 @@
+//! The systems' figures.
+
+use crate::support::{faults, texts};
+use playground_core::registry::{catalogue, find};
+use playground_core::session::Session;
+use playground_core::view::Lens;
+use playground_scene::Picture;
+use playground_scene::figures::{Canvas, with_captions};
+
+/// The room for the figures on a desktop, in a frame and on a phone.
+const ROOMS: [(f64, f64); 3] = [(680.0, 620.0), (660.0, 300.0), (350.0, 380.0)];
+
+/// Returns the figures of the current step in each room, with its width.
+fn pictures(session: &mut (dyn Session + 'static)) -> Vec<(f64, Picture)> {
+    let (figures, frame, meta) = (session.figures(), &session.frame(&Lens::default()), session.meta());
+    let in_room = |(width, height)| {
+        let canvas = Canvas { width, height, meta, frame }.shared_by(figures.len());
+        figures.iter().map(move |figure| (width, with_captions(figure, &canvas)))
+    };
+    ROOMS.into_iter().flat_map(in_room).collect()
+}
+
+#[test]
+fn every_figure_of_every_scenario_fits_its_width_and_can_be_read() {
+    let mut found = vec![];
+    for entry in catalogue() {
+        for scenario in entry.scenarios {
+            let mut session = entry.scenario(scenario.id).unwrap().session;
+            for third in 0..=3 {
+                let step = session.seek(session.length() * third / 3);
+                for (index, (width, picture)) in pictures(&mut *session).into_iter().enumerate() {
+                    let name = format!("figure {}/{}@{step} {width} {index}", entry.meta.slug, scenario.id);
+                    let cut = texts(&picture).into_iter().filter(|(text, _)| text.content.ends_with('…'));
+                    found.extend(cut.map(|(text, _)| format!("{name}: “{}” is cut", text.content)));
+                    found.extend(faults(&name, &Picture { width, ..picture }));
+                }
+            }
+        }
+    }
+    assert!(found.is_empty(), "{}", found.join("\n"));
+}
+
+#[test]
+fn the_quorum_sets_keep_their_labels_in_every_room() {
+    let mut session = find("quorum").unwrap().scenario("one-in-common").unwrap().session;
+    session.seek(23);
+    let pictures = pictures(&mut *session);
+    assert_eq!(pictures.len(), ROOMS.len());
+    for (width, picture) in pictures {
+        for label in ["R + W > N", "Write quorum", "Read quorum", "out of date"] {
+            assert!(texts(&picture).iter().any(|(text, _)| text.content == label), "{label} at {width}");
+        }
+    }
+}
