@@ -28,6 +28,53 @@ impl Arrow {
         Self { from, to: to.towards(to.angle_to(control.unwrap_or(from)), gap), control }
     }
 
+    /// Creates a straight arrow.
+    pub const fn straight(from: Point, to: Point) -> Self {
+        Self { from, to, control: None }
+    }
+
+    /// Creates an arrow to the right that bends around events if it can. One through an event would seem to be relayed there.
+    pub fn avoiding(from: Point, to: Point, gap: f64, events: &[Point], clearance: f64) -> Self {
+        let hits = |arrow: &Self| {
+            let (points, passed) = (
+                arrow.points(),
+                events.iter().filter(|at| (from.x..=to.x).contains(&at.x) && ![from, to].contains(at)),
+            );
+            passed.filter(|at| at.distance_to_polyline(&points) < clearance).count()
+        };
+        let arrows =
+            [0.0, -0.8, 0.8, -1.6, 1.6, -2.4, 2.4].map(|bend| Self::new(from, to, bend * clearance, gap));
+        // No part of an arrow may point back in time.
+        let forward = arrows
+            .into_iter()
+            .filter(|it| it.control.is_none_or(|control| (from.x..to.x).contains(&control.x)));
+        forward.min_by_key(hits).unwrap_or(arrows[0])
+    }
+
+    /// Returns the part between two fractions of the way.
+    #[must_use]
+    pub fn part(&self, start: f64, end: f64) -> Self {
+        let control = self.control.map(|it| self.from.lerp(it, start).lerp(it.lerp(self.to, start), end));
+        Self { from: self.at(start), to: self.at(end), control }
+    }
+
+    /// Returns the part between two x coordinates of an arrow that does not point left.
+    pub fn between(&self, left: f64, right: f64) -> Option<Self> {
+        // A binary search for the fraction of the way.
+        let fraction = |x: f64| {
+            (1..24).fold(0.0, |found, bit| {
+                let next = found + 1.0 / f64::from(1 << bit);
+                if self.at(next).x <= x { next } else { found }
+            })
+        };
+        (self.from.x <= right && self.to.x >= left).then(|| {
+            self.part(
+                if self.from.x < left { fraction(left) } else { 0.0 },
+                if self.to.x > right { fraction(right) } else { 1.0 },
+            )
+        })
+    }
+
     /// Returns the point at a fraction of the way.
     pub fn at(&self, fraction: f64) -> Point {
         match self.control {
@@ -55,22 +102,27 @@ impl Arrow {
         path.0
     }
 
-    /// Returns the path data of a head that is `size` pixels long.
+    /// Returns the path data of a shaft that zigzags up to the head.
+    pub fn zigzag(&self) -> String {
+        let (corners, normal) =
+            ((self.from.distance(self.to) / 3.5).max(5.0) as usize, self.from.angle_to(self.to) - FRAC_PI_2);
+        let aside =
+            |corner: usize| if (1..corners - 1).contains(&corner) { [2.4, -2.4][corner % 2] } else { 0.0 };
+        let points = (0..=corners)
+            .map(|corner| self.at(corner as f64 / corners as f64).towards(normal, aside(corner)));
+        PathData::polyline(&points.collect::<Vec<_>>()).0
+    }
+
+    /// Returns the path data of an open head that is `size` pixels long.
     pub fn head(&self, size: f64) -> String {
         let back = self.to.angle_to(self.control.unwrap_or(self.from));
-        let mut path = PathData::polyline(&[
-            self.to.towards(back - 0.4, size),
-            self.to,
-            self.to.towards(back + 0.4, size),
-        ]);
-        path.push_str("Z");
-        path.0
+        PathData::polyline(&[self.to.towards(back - 0.4, size), self.to, self.to.towards(back + 0.4, size)]).0
     }
 
     /// Returns the path data of a cross at the tip, which marks a lost message.
     pub fn cross(&self) -> String {
         let mut path = PathData::default();
-        path.push('M', Point::new(self.to.x - 5.0, self.to.y - 5.0)).push_str("l10 10m0-10l-10 10");
+        path.push('M', Point::new(self.to.x - 4.0, self.to.y - 4.0)).push_str("l8 8m0-8l-8 8");
         path.0
     }
 
@@ -177,6 +229,14 @@ fn crosses([a, b]: [Point; 2], area: &Rect) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn an_arrow_is_cut_at_both_edges() {
+        let arrow = |bend| Arrow::new(Point::new(0.0, 0.0), Point::new(100.0, 0.0), bend, 0.0);
+        assert_eq!(arrow(0.0).between(20.0, 60.0).unwrap().shaft(), "M20 0L60 0");
+        assert_eq!(arrow(10.0).between(50.0, 200.0).unwrap().shaft(), "M50 -10Q75 -10 100 0");
+        assert_eq!(arrow(0.0).between(101.0, 200.0), None);
+    }
 
     #[test]
     fn a_label_avoids_lines_and_other_labels() {

@@ -78,6 +78,11 @@ impl Rect {
         Self::around(self.center(), (self.w - 2.0 * sides).max(0.0), (self.h - 2.0 * ends).max(0.0))
     }
 
+    /// Returns the x of the right edge.
+    pub fn right(&self) -> f64 {
+        self.x + self.w
+    }
+
     /// Returns whether two rectangles share more than an edge.
     pub fn overlaps(&self, other: &Self) -> bool {
         self.x < other.x + other.w

@@ -12,6 +12,7 @@ pub mod geometry;
 pub mod path;
 pub mod scale;
 mod shape;
+pub mod space_time;
 pub mod svg;
 pub mod ticks;
 pub mod time_scale;

@@ -34,6 +34,12 @@ impl TimeScale {
         Time(((x - self.left) / self.per_us + self.from_us).max(0.0) as u64)
     }
 
+    /// Returns the x and the text of each of [`Self::ticks`].
+    pub fn labels(&self, pitch: f64) -> Vec<(f64, String)> {
+        let text = |time: Time| if time == Time(0) { "0".into() } else { time.to_string() };
+        self.ticks(pitch).into_iter().map(|time| (self.x(time.us() as f64), text(time))).collect()
+    }
+
     /// Returns round times for an axis, at least `pitch` pixels apart.
     pub fn ticks(&self, pitch: f64) -> Vec<Time> {
         let wanted = (pitch / self.per_us).max(1.0);

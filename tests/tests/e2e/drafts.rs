@@ -197,7 +197,7 @@ fn without_storage_a_draft_survives_closing_and_the_reader_is_warned() {
     });
 }
 
-const CLOCKS: &str = "return [...document.querySelectorAll('.sketch-time')].map(e => e.textContent)";
+const CLOCKS: &str = "return [...document.querySelectorAll('.sketch .event-stamp')].map(e => e.textContent)";
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
@@ -206,9 +206,9 @@ fn a_drawing_and_the_answers_to_an_exercise_survive_a_reload() {
         click_text(page, ".switches button", "Draw a run")?;
         page.click("#spot-0-1")?;
         page.drag(&[page.center("#spot-0-2")?, page.center("#spot-1-3")?, page.center("#spot-1-4")?])?;
-        page.wait_for(".sketch-message")?;
+        page.wait_for(".sketch .stroke-line")?;
         page.reload()?;
-        page.wait_for(".sketch-message")?;
+        page.wait_for(".sketch .stroke-line")?;
         assert_eq!(texts(page, CLOCKS)?, ["1,0,0", "2,0,0", "2,1,0"]);
         click_text(page, ".sketch button", "Give me an exercise")?;
         page.click("#clock-1")?;
@@ -243,7 +243,7 @@ fn damaged_drafts_are_ignored() {
         page.reload()?;
         click_text(page, ".switches button", "Draw a run")?;
         page.wait_for(".sketch-cell")?;
-        assert_eq!(page.count(".sketch-time")?, 0);
+        assert_eq!(page.count(".sketch .event-stamp")?, 0);
         page.key("x")?;
         until_value(page, "#bound-states", "500000")
     });

@@ -47,9 +47,9 @@ fn causes_are_lit_in_the_whole_run() {
         ready(page)?;
         page.key("h")?;
         history_tab(page, "All events")?;
-        page.wait_for(".diagram-event")?;
+        page.wait_for(".diagram .spacetime-dots path")?;
         page.eval("const e = document.querySelector('#event-step'); e.value = '40'; e.dispatchEvent(new Event('change', {bubbles: true}))")?;
-        page.wait_for(".diagram-event.is-before")?;
+        page.wait_for(".diagram .is-before")?;
         assert!(page.text(".history .because")?.starts_with("Step 40: "));
         page.screenshot("events")?;
         click_text(page, ".history .button", "+")?;

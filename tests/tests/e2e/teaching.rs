@@ -110,9 +110,9 @@ fn a_run_is_drawn_on_lines_and_its_clocks_are_filled_in() {
         page.eval("document.querySelector('#spot-2-0').focus()")?;
         page.key("ArrowRight")?;
         page.key("Enter")?;
-        page.wait_until("return document.querySelectorAll('.sketch-time').length === 4")?;
+        page.wait_until("return document.querySelectorAll('.sketch .event-stamp').length === 4")?;
         let times =
-            texts(page, "return [...document.querySelectorAll('.sketch-time')].map(e => e.textContent)")?;
+            texts(page, "return [...document.querySelectorAll('.sketch .event-stamp')].map(e => e.textContent)")?;
         assert_eq!(times, ["1,0,0", "0,0,1", "2,0,0", "2,1,0"]);
         page.screenshot("sketch")?;
         click_text(page, ".sketch button", "Give me an exercise")?;

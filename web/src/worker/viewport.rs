@@ -1,5 +1,6 @@
 //! The viewport of the diagram of all events, and the drawing that the worker makes of it.
 
+use playground_core::view::Relation;
 use serde::{Deserialize, Serialize};
 
 /// The left margin, for node names, in pixels.
@@ -58,21 +59,32 @@ impl Viewport {
     }
 }
 
-/// The drawing of a viewport.
+/// A position in a drawing, in pixels.
+pub type Position = (i32, i32);
+
+/// The causal relations to the highlighted event, by their discriminant.
+pub const RELATIONS: [Relation; 4] =
+    [Relation::Equal, Relation::Before, Relation::After, Relation::Concurrent];
+
+/// The positions of what a viewport shows.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct DiagramDrawing {
     /// The viewport that was drawn: clamped to the run, and without the click.
     pub look: Viewport,
     /// The length of the run, in microseconds.
     pub end_us: u64,
-    /// The height in pixels.
+    /// The height of all lanes, in pixels.
     pub height: u32,
     /// Each node's name and y coordinate.
     pub rows: Vec<(String, u32)>,
     /// Each axis label and its x coordinate.
     pub ticks: Vec<(String, u32)>,
-    /// SVG paths with their classes.
-    pub paths: Vec<(String, String)>,
+    /// The events of each of [`RELATIONS`]. Without a highlighted event, all are in the first.
+    pub events: [Vec<Position>; 4],
+    /// Both ends of the messages, grouped in the same way.
+    pub messages: [Vec<[Position; 2]>; 4],
+    /// The previously highlighted event.
+    pub other: Option<Position>,
     /// The highlighted event.
     pub about: Option<HighlightedEvent>,
     /// Whether there are too many messages to draw.

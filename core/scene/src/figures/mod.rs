@@ -9,7 +9,7 @@ mod sets;
 mod states;
 mod trees;
 
-use crate::{Anchor, Color, Font, Picture, flow};
+use crate::{Anchor, Color, Font, Picture, flow, space_time};
 use playground_core::protocol::Meta;
 use playground_core::view::Frame;
 use playground_core::view::figure::{Figure, FigureBody};
@@ -47,6 +47,8 @@ impl Canvas<'_> {
 /// Lays out a figure with its legend.
 pub fn draw(figure: &Figure, canvas: &Canvas<'_>) -> Picture {
     match &figure.body {
+        FigureBody::Sequence(body) => space_time::sequence(body, canvas),
+        FigureBody::Stamped(body) => space_time::stamped(body, canvas),
         FigureBody::Sets(body) => sets::draw(body, canvas),
         FigureBody::Grid(body) => grid::draw(body, canvas),
         FigureBody::Intervals(body) => intervals::draw(body, canvas),

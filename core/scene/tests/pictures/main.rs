@@ -3,4 +3,5 @@
 //! With `PICTURES=FOLDER`, the tests also write what they check as SVG files.
 
 mod figures;
+mod space_time;
 mod support;

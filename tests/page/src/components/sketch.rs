@@ -14,15 +14,15 @@ async fn drawn_events_show_their_clocks_and_are_saved() {
     page.press("#spot-0-0", "Enter").await;
     page.press("#spot-0-1", "Shift+Enter").await;
     page.press("#spot-1-2", "Shift+Enter").await;
-    assert_eq!(page.texts(".sketch-time"), ["1,0,0", "2,0,0", "2,1,0"]);
+    assert_eq!(page.texts(".sketch .event-stamp"), ["1,0,0", "2,0,0", "2,1,0"]);
     page.click(".check input").await;
-    assert_eq!(page.texts(".sketch-time"), ["1", "2", "3"]);
+    assert_eq!(page.texts(".sketch .event-stamp"), ["1", "2", "3"]);
     assert_eq!(
         Storage::Session.get("draft.sketch").unwrap(),
         r#"{"events":[[0,0],[1,0],[2,1]],"messages":[[[1,0],[2,1]]],"is_exercise":false,"seed":0,"is_lamport":true}"#
     );
     page.click_button("Clear").await;
-    assert_eq!(page.count(".sketch-time"), 0);
+    assert_eq!(page.count(".sketch .event-stamp"), 0);
 }
 
 #[wasm_bindgen_test]

@@ -1,25 +1,12 @@
 //! A system's own figures, with their captions and their text for screen readers.
 
-mod sequence;
-mod stamped;
-
 use crate::state::{Scene, use_layout, use_run, use_scene};
 use crate::ui::hooks::use_element_size;
 use crate::ui::paint;
-use playground_core::view::figure::{Figure, FigureBody};
+use playground_core::view::figure::Figure;
 use playground_scene::figures;
 use std::rc::Rc;
 use yew::prelude::*;
-
-/// The room for one figure, and the run that it belongs to.
-pub struct Canvas<'a> {
-    /// The width, in CSS pixels. A figure must fit it, or scroll.
-    pub width: f64,
-    /// The height that a figure should fill, in CSS pixels. A taller one makes the list of figures scroll.
-    pub height: f64,
-    /// The run, for names and kinds of messages.
-    pub scene: &'a Scene,
-}
 
 /// The height that the figures aim at on a narrow page, where their box takes its height from them. In CSS pixels.
 const NARROW_HEIGHT: f64 = 380.0;
@@ -52,20 +39,15 @@ pub fn FigureList(FigureListProps { figures, scene, label }: &FigureListProps) -
         let height = if is_narrow { NARROW_HEIGHT } else { height };
         let canvas =
             figures::Canvas { width, height, meta: scene.meta, frame: &scene.frame }.shared_by(figures.len());
-        figures.iter().map(|figure| render(figure, &canvas, scene)).collect::<Html>()
+        figures.iter().map(|figure| render(figure, &canvas)).collect::<Html>()
     });
     html! {
         <section class="figures" ref={node} tabindex="0" aria-label={label}>{ drawn }</section>
     }
 }
 
-fn render(figure: &Figure, room: &figures::Canvas<'_>, scene: &Scene) -> Html {
-    let canvas = &Canvas { width: room.width, height: room.height, scene };
-    let drawing = match &figure.body {
-        FigureBody::Sequence(body) => sequence::draw(body, canvas),
-        FigureBody::Stamped(body) => stamped::draw(body, canvas),
-        _ => paint::picture(&figures::draw(figure, room)),
-    };
+fn render(figure: &Figure, canvas: &figures::Canvas<'_>) -> Html {
+    let drawing = paint::picture(&figures::draw(figure, canvas));
     html! {
         <figure>
             <figcaption>{ &figure.title }</figcaption>

@@ -4,10 +4,8 @@
 //! [`FullDiagram`] is the same diagram as the main picture.
 
 mod diagram;
-mod events;
 mod full;
 mod grid;
-mod legend;
 mod scrubber;
 
 pub use full::FullDiagram;
@@ -22,7 +20,6 @@ use crate::state::{
 };
 use crate::ui::hooks::use_element_size;
 use diagram::{Diagram, Excerpt};
-use grid::Grid;
 use playground_core::trace::Mark;
 use playground_scene::geometry::Point;
 use scrubber::Scrubber;
@@ -145,7 +142,7 @@ fn click_action(
             let bounds = figure.get_bounding_client_rect();
             let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));
             let point = Point::new(x - bounds.left(), y - bounds.top());
-            let step = Grid::new(scene, excerpt, width).step_at(&excerpt.spacetime.dots, point)?;
+            let step = grid::strip(scene, excerpt, width).step_at(&excerpt.spacetime.dots, point)?;
             Some(RunAction::Seek(step).into())
         }
     }

@@ -1,9 +1,11 @@
-//! Draws any time span of a run as a space-time diagram (Lamport 1978), with the possible causes and effects of one event.
+//! Places any time span of a run in a space-time diagram (Lamport 1978), with the possible causes and effects of one event.
 //!
 //! The run's events are collected once, so that each further drawing is quick.
 
 use super::session_of;
-use crate::worker::viewport::{DiagramDrawing, HighlightedEvent, LEFT, RIGHT, SPAN_MIN_US, Viewport};
+use crate::worker::viewport::{
+    DiagramDrawing, HighlightedEvent, LEFT, Position, RIGHT, SPAN_MIN_US, Viewport,
+};
 use playground_core::id::NodeId;
 use playground_core::session::Session;
 use playground_core::time::Time;
@@ -11,10 +13,7 @@ use playground_core::timeline::Event;
 use playground_core::toolkit::vector_clock::Relation;
 use playground_core::view::{Cone, Lens};
 use playground_scene::time_scale::TimeScale;
-use std::fmt::Write;
 
-/// The height of the time axis, in pixels.
-const AXIS: f64 = 20.0;
 /// A click selects an event within this many pixels.
 const REACH: f64 = 14.0;
 /// The most messages that are drawn.
@@ -36,23 +35,6 @@ pub struct Diagram {
     names: Vec<String>,
 }
 
-/// Path data, grouped by causal relation to the highlighted event.
-#[derive(Default)]
-struct Ways([String; 4]);
-
-impl Ways {
-    fn of(&mut self, relation: Option<Relation>) -> &mut String {
-        &mut self.0[relation.map_or(0, |relation| relation as usize)]
-    }
-
-    /// Returns the paths with their classes. Without a highlighted event, all are plain.
-    fn paths(self, kind: &str, is_lit: bool) -> impl Iterator<Item = (String, String)> {
-        let classes = if is_lit { [" is-lit", " is-before", " is-after", " is-apart"] } else { [""; 4] };
-        let paths = classes.map(|class| format!("{kind}{class}")).into_iter().zip(self.0);
-        paths.filter(|(_, way)| !way.is_empty())
-    }
-}
-
 impl Diagram {
     /// Collects the events of a run.
     ///
@@ -68,6 +50,10 @@ impl Diagram {
 
     fn row(&self, node: NodeId) -> f64 {
         (node.index() as f64 + 0.5) * self.pitch()
+    }
+
+    fn position(&self, scale: &TimeScale, at: Time, node: NodeId) -> Position {
+        (scale.x(at.us() as f64) as i32, self.row(node) as i32)
     }
 
     fn pitch(&self) -> f64 {
@@ -98,16 +84,10 @@ impl Diagram {
         let cone = Cone::over(&self.events, look.about);
         let relation = |event: &Event| Some(cone.as_ref()?.relation_of(event.step, event.node));
         let is_dense = shown.iter().filter(|event| event.heard.is_some()).count() > MESSAGES_MAX;
-        let mut paths: Vec<(String, String)> = vec![];
-        if !is_dense {
-            paths.extend(self.messages(shown, &scale, &relation).paths("diagram-message", cone.is_some()));
-        }
-        paths.extend(self.dots(shown, &scale, &relation).paths("diagram-event", cone.is_some()));
+        let messages = self.messages(if is_dense { &[] } else { shown }, &scale, &relation);
+        let events = self.dots(shown, &scale, &relation);
         let other = shown.iter().find(|event| event.step == look.other && cone.is_some());
-        paths.extend(other.map(|event| {
-            let (x, y) = (scale.x(event.at.us() as f64) as i32, self.row(event.node) as i32);
-            ("diagram-other".into(), format!("M{x} {y}m-7-7h14v14h-14z"))
-        }));
+        let other = other.map(|event| self.position(&scale, event.at, event.node));
         let count = |events: &[Event], wanted: Relation| {
             events.iter().filter(|own| relation(own) == Some(wanted)).count()
         };
@@ -119,14 +99,10 @@ impl Diagram {
             count(&self.events[self.events.partition_point(|own| own.at.us() <= to_us)..], Relation::After);
         let rows = self.names.iter().enumerate();
         let rows = rows.map(|(at, name)| (name.clone(), self.row(NodeId::at(at)) as u32)).collect();
-        let ticks = scale
-            .ticks(90.0)
-            .into_iter()
-            .map(|time| (time.to_string(), scale.x(time.us() as f64) as u32))
-            .collect();
-        let height = (self.pitch() * self.names.len() as f64 + AXIS) as u32;
+        let ticks = scale.labels(90.0).into_iter().map(|(x, text)| (text, x as u32)).collect();
+        let height = (self.pitch() * self.names.len() as f64) as u32;
         let about = cone.as_ref().and_then(|cone| self.about(&look, cone, earlier, later));
-        DiagramDrawing { look, end_us, height, rows, ticks, paths, about, is_dense }
+        DiagramDrawing { look, end_us, height, rows, ticks, events, messages, other, about, is_dense }
     }
 
     fn about(
@@ -190,32 +166,33 @@ impl Diagram {
         shown: &[Event],
         scale: &TimeScale,
         relation: &dyn Fn(&Event) -> Option<Relation>,
-    ) -> Ways {
-        let (mut ways, mut last) = (Ways::default(), vec![[-9; 4]; self.names.len()]);
+    ) -> [Vec<Position>; 4] {
+        let (mut groups, mut last) = (<[Vec<_>; 4]>::default(), vec![[-9; 4]; self.names.len()]);
         let apart = if shown.len() > EVENTS_MAX { 3 } else { 0 };
         for event in shown {
-            let (relation, x) = (relation(event), scale.x(event.at.us() as f64) as i32);
-            let last = &mut last[event.node.index()][relation.map_or(0, |relation| relation as usize)];
-            if x - *last >= apart {
-                *last = x;
-                let _ = write!(ways.of(relation), "M{x} {:.0}h0", self.row(event.node));
+            let group = relation(event).map_or(0, |relation| relation as usize);
+            let (at, last) =
+                (self.position(scale, event.at, event.node), &mut last[event.node.index()][group]);
+            if at.0 - *last >= apart {
+                *last = at.0;
+                groups[group].push(at);
             }
         }
-        ways
+        groups
     }
 
-    /// Draws messages as lines. A message is highlighted if both its ends are.
+    /// A message is highlighted if both its ends are.
     fn messages(
         &self,
         shown: &[Event],
         scale: &TimeScale,
         relation: &dyn Fn(&Event) -> Option<Relation>,
-    ) -> Ways {
-        let mut ways = Ways::default();
+    ) -> [Vec<[Position; 2]>; 4] {
+        let mut groups = <[Vec<_>; 4]>::default();
         for event in shown {
             let Some(heard) = event.heard else { continue };
             let sent = self.event(heard.sent);
-            let begins = scale.x(sent.map_or(0, |sent| sent.at.us()) as f64);
+            let from = self.position(scale, sent.map_or(Time(0), |sent| sent.at), heard.from);
             let relation = match (sent.and_then(relation), relation(event)) {
                 (Some(Relation::Before | Relation::Equal), Some(Relation::Before | Relation::Equal)) => {
                     Some(Relation::Before)
@@ -224,20 +201,17 @@ impl Diagram {
                 (_, None) => None,
                 _ => Some(Relation::Concurrent),
             };
-            let (from, to) = (self.row(heard.from), self.row(event.node));
-            let _ = write!(
-                ways.of(relation),
-                "M{begins:.0} {from:.0}L{:.0} {to:.0}",
-                scale.x(event.at.us() as f64)
-            );
+            groups[relation.map_or(0, |relation| relation as usize)]
+                .push([from, self.position(scale, event.at, event.node)]);
         }
-        ways
+        groups
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::worker::viewport::RELATIONS;
     use playground_core::recipe::Recipe;
 
     fn diagram(length: u64) -> Diagram {
@@ -251,20 +225,17 @@ mod tests {
         let whole = diagram.draw(Viewport { width: 1_000, ..Viewport::default() });
         assert!(whole.is_dense && whole.about.is_none());
         assert_eq!((whole.look.from_us, whole.look.span_us), (0, whole.end_us));
-        assert!(whole.paths.iter().map(|(_, way)| way.len()).sum::<usize>() < 100_000, "few enough to draw");
+        assert!(whole.events.concat().len() < 10_000, "few enough to draw");
         let row = whole.rows[2].1;
         let lit = diagram.draw(Viewport { click: Some((500, row)), ..whole.look });
         let about = lit.about.clone().unwrap();
         assert_eq!((about.earlier, about.later), (0, 0), "all is in sight");
-        let classes: Vec<&str> = lit.paths.iter().map(|(class, _)| class.as_str()).collect();
-        assert_eq!(
-            classes[..3],
-            ["diagram-event is-lit", "diagram-event is-before", "diagram-event is-after"]
-        );
+        assert_eq!(RELATIONS.map(|relation| relation as usize), [0, 1, 2, 3]);
+        assert!(lit.events[0].len() == 1 && !lit.events[1].is_empty() && !lit.events[2].is_empty());
         let near = diagram.draw(Viewport { from_us: about.at_us - 50_000, span_us: 100_000, ..lit.look });
         let about = near.about.unwrap();
         assert!(!near.is_dense && about.earlier > 45_000 && about.later > 45_000, "{about:?}");
-        assert!(near.paths.iter().any(|(class, _)| class == "diagram-message is-before"));
+        assert!(!near.messages[Relation::Before as usize].is_empty());
     }
 
     #[test]

@@ -1,14 +1,6 @@
 //! The space-time diagram as the main picture: the whole run if it fits, and else the steps around the current one.
-//!
-//! Events are spaced by their order unless the user asks for a time scale, because most runs are short bursts of messages
-//! between long timeouts.
 
-mod backdrop;
 mod drawing;
-mod legend;
-mod messages;
-mod order;
-mod page;
 
 use crate::components::highlight::{Subject, set_highlight};
 use crate::playback::LARGE_CLUSTER_NODES;
@@ -16,7 +8,7 @@ use crate::state::{Action, LayoutAction, RunAction, Selection, use_dispatcher, u
 use crate::ui::hooks::use_element_size;
 use crate::ui::{Checkbox, Select, SelectOption};
 use drawing::{Drawing, excerpt_start};
-use order::Stamps;
+use playground_scene::space_time::Stamps;
 use playground_scene::words::grouped;
 use web_sys::Element;
 use yew::prelude::*;

@@ -3,20 +3,22 @@
 use super::gestures::use_diagram_gestures;
 use super::state::HistoryAction;
 use crate::state::{Dispatcher, RunAction, use_dispatcher};
-use crate::ui::NumberField;
-use crate::worker::viewport::{DiagramDrawing, HighlightedEvent, SPAN_MIN_US, Viewport};
+use crate::ui::{NumberField, paint};
+use crate::worker::viewport::{
+    DiagramDrawing, HighlightedEvent, LEFT, Position, RELATIONS, SPAN_MIN_US, Viewport,
+};
 use playground_core::time::Time;
+use playground_scene::arrows::Arrow;
+use playground_scene::geometry::{Point, Rect};
+use playground_scene::path::px;
+use playground_scene::space_time::{self, Diagram, End, Lane, Message, Sign, causality_legend, ring};
 use playground_scene::words::grouped;
+use playground_scene::{Color, Shape};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The classes of events while one is selected, with their meanings.
-const LEGEND: [(&str, &str); 4] = [
-    ("diagram-event is-lit", "this event"),
-    ("diagram-event is-before", "happened before it"),
-    ("diagram-event is-after", "happened after it"),
-    ("diagram-event is-apart", "concurrent with it"),
-];
+/// The colours of the messages of each of [`RELATIONS`].
+const COLORS: [Color; 4] = [Color::Ink3, Color::Accent, Color::Ink, Color::Hairline];
 
 #[derive(Properties, PartialEq)]
 pub(super) struct EventsTabProps {
@@ -40,18 +42,11 @@ pub(super) fn EventsTab(EventsTabProps { diagram, viewport, send }: &EventsTabPr
                 aria-label="All events: the arrow keys pan, + and − zoom">
                 { figure(diagram) }
             </div>
-            <ul class="chart-key diagram-key">
+            <div class="diagram-key">
                 if diagram.about.is_some() {
-                    for (class, label) in LEGEND {
-                        <li>
-                            <svg class="diagram-sample" width="14" height="14" aria-hidden="true">
-                                <path {class} d="M7 7h0" />
-                            </svg>
-                            { label }
-                        </li>
-                    }
+                    { paint::picture(&causality_legend(diagram.look.width.into())) }
                 }
-            </ul>
+            </div>
         </>
     }
 }
@@ -113,35 +108,40 @@ fn caption(diagram: &DiagramDrawing) -> String {
 
 fn figure(diagram: &DiagramDrawing) -> Html {
     let Viewport { from_us, span_us, width, .. } = diagram.look;
-    let (height, to_us) = (diagram.height, from_us + span_us);
+    let to_us = from_us + span_us;
     let (has_earlier, has_later) = match &diagram.about {
         Some(event) => (event.earlier > 0, event.later > 0),
         None => (from_us > 0, to_us < diagram.end_us),
     };
+    let point = |(x, y): Position| Point::new(x.into(), y.into());
+    let events = diagram.events.iter().zip(RELATIONS).flat_map(|(group, relation)| {
+        group.iter().map(move |at| space_time::Event::new(point(*at), Sign::Dot(3.5, Some(relation))))
+    });
+    let messages = diagram.messages.iter().zip(COLORS).flat_map(|(group, color)| {
+        let arrows = group.iter().map(|[from, to]| Arrow::straight(point(*from), point(*to)));
+        arrows.map(move |arrow| Message { width: 1.0, ..Message::new(arrow, End::Bare, color) })
+    });
+    let lanes = Diagram {
+        area: Rect { x: LEFT, y: 0.0, w: f64::from(width) - LEFT, h: diagram.height.into() },
+        lanes: diagram.rows.iter().map(|(name, y)| Lane::new(name, f64::from(*y))).collect(),
+        spans: vec![],
+        messages: messages.collect(),
+        events: events.collect(),
+        axis: vec![diagram.ticks.iter().map(|(text, x)| (f64::from(*x), text.clone())).collect()],
+        is_dense: true,
+    };
+    let signs = [
+        diagram.about.as_ref().and(diagram.events[0].first()).map(|at| ring(point(*at), 7.0)),
+        diagram
+            .other
+            .map(|at| Shape::rect(Rect::around(point(at), 14.0, 14.0), 0.0).stroke(Color::Accent, 2.0)),
+        has_earlier.then(|| Shape::path("M52 2l-8 6l8 6z").fill(Color::Ink)),
+        has_later.then(|| Shape::path(format!("M{width} 8l-8-6v12z")).fill(Color::Ink)),
+    ];
     html! {
-        <svg class="diagram" width={width.to_string()} height={height.to_string()} role="img"
+        <svg class="diagram" width={width.to_string()} height={px(lanes.bottom())} role="img"
             aria-label={format!("All events from {} to {}", Time(from_us), Time(to_us))}>
-            for (name, y) in &diagram.rows {
-                <g>
-                    <path class="row-line" d={format!("M48 {y}H{width}")} />
-                    <text x="0" y={(y + 4).to_string()}>{ name }</text>
-                </g>
-            }
-            for (time, x) in &diagram.ticks {
-                <g>
-                    <path class="row-line" d={format!("M{x} 0V{}", height.saturating_sub(16))} />
-                    <text x={(x + 3).to_string()} y={(height - 3).to_string()}>{ time }</text>
-                </g>
-            }
-            for (class, data) in &diagram.paths {
-                <path class={class.clone()} d={data.clone()} />
-            }
-            if has_earlier {
-                <path class="diagram-sign" d="M52 2l-8 6l8 6z" />
-            }
-            if has_later {
-                <path class="diagram-sign" d={format!("M{} 2l8 6l-8 6z", width.saturating_sub(10))} />
-            }
+            { for lanes.layers().iter().chain(signs.iter().flatten()).map(paint::shape) }
         </svg>
     }
 }

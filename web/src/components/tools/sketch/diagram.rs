@@ -3,8 +3,12 @@
 use super::draft;
 use super::model::{Sketch, SketchAction};
 use crate::state::{Drafts, use_drafts};
-use crate::ui::focus;
+use crate::ui::{focus, paint};
 use playground_core::drawing::{COLUMNS, Drawn, ROWS, Spot};
+use playground_scene::arrows::Arrow;
+use playground_scene::geometry::{Point, Rect};
+use playground_scene::space_time::{self, End, Label, Lane, Message, Sign, ring};
+use playground_scene::{Color, Font, Shape};
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
@@ -35,19 +39,6 @@ pub(super) fn Diagram(DiagramProps { sketch, on_action }: &DiagramProps) -> Html
         // The key makes a new exercise start with new fields, scrolled to its beginning.
         <div class="sketch-frame" key={sketch.seed}>
             <svg width={WIDTH.to_string()} height={HEIGHT.to_string()}>
-                <defs>
-                    <marker id="sketch-tip" viewBox="0 0 8 8" refX="12" refY="4" markerWidth="8" markerHeight="8" orient="auto">
-                        <path d="M0 0L8 4L0 8z" />
-                    </marker>
-                </defs>
-                <g aria-hidden="true">
-                    { for (0..ROWS).map(process_line) }
-                    { for sketch.drawing.messages().iter().map(|&(from, to)| message(from, to)) }
-                    { for events.iter().map(|event| circle("spacetime-dot", "6", event.at)) }
-                    if let Some(start) = sketch.message_start {
-                        { circle("spacetime-current", "10", start) }
-                    }
-                </g>
                 <g role="grid" aria-label="Process timelines">
                     for row in 0..ROWS {
                         <g role="row">
@@ -55,13 +46,10 @@ pub(super) fn Diagram(DiagramProps { sketch, on_action }: &DiagramProps) -> Html
                         </g>
                     }
                 </g>
-                for (index, event) in events.iter().enumerate() {
-                    if sketch.is_exercise {
+                <g class="sketch-drawing" aria-hidden="true">{ paint::shapes(&shapes(sketch, &events)) }</g>
+                if sketch.is_exercise {
+                    for (index, event) in events.iter().enumerate() {
                         { answer_field(index, event.at, sketch, &drafts) }
-                    } else {
-                        <text class="sketch-time" x={x(event.at.column).to_string()} y={(y(event.at.row) + 26.0).to_string()}>
-                            { sketch.clock(event) }
-                        </text>
                     }
                 }
             </svg>
@@ -69,22 +57,28 @@ pub(super) fn Diagram(DiagramProps { sketch, on_action }: &DiagramProps) -> Html
     }
 }
 
-fn process_line(row: u8) -> Html {
-    html! {
-        <g class="row">
-            <text x="30" y={(y(row) + 5.0).to_string()}>{ format!("p{}", row + 1) }</text>
-            <path class="row-line" d={format!("M{NAME_WIDTH} {}H{WIDTH}", y(row))} />
-        </g>
-    }
-}
-
-fn message(from: Spot, to: Spot) -> Html {
-    let d = format!("M{} {}L{} {}", x(from.column), y(from.row), x(to.column), y(to.row));
-    html! { <path class="sketch-message" {d} marker-end="url(#sketch-tip)" /> }
-}
-
-fn circle(class: &'static str, radius: &'static str, centre: Spot) -> Html {
-    html! { <circle {class} r={radius} cx={x(centre.column).to_string()} cy={y(centre.row).to_string()} /> }
+fn shapes(sketch: &Sketch, events: &[Drawn]) -> Vec<Shape> {
+    let point = |spot: Spot| Point::new(x(spot.column), y(spot.row));
+    let centers: Vec<_> = events.iter().map(|event| point(event.at)).collect();
+    let messages = sketch.drawing.messages().iter().map(|&(from, to)| {
+        Message::new(Arrow::avoiding(point(from), point(to), 7.0, &centers, 10.0), End::Delivered, Color::Ink)
+    });
+    let events = events.iter().zip(&centers).map(|(event, &at)| {
+        let clock = Label::new(&[sketch.clock(event)], Font::new(13.0)).at(Point::new(at.x, at.y + 21.0));
+        space_time::Event {
+            at,
+            sign: Sign::Dot(6.0, None),
+            label: if sketch.is_exercise { Label::NONE } else { clock },
+        }
+    });
+    let diagram = space_time::Diagram {
+        area: Rect { x: NAME_WIDTH, y: 0.0, w: WIDTH - NAME_WIDTH, h: HEIGHT },
+        lanes: (0..ROWS).map(|row| Lane::new(&format!("p{}", row + 1), y(row))).collect(),
+        messages: messages.collect(),
+        events: events.collect(),
+        ..Default::default()
+    };
+    diagram.layers().into_iter().chain(sketch.message_start.map(|start| ring(point(start), 10.0))).collect()
 }
 
 /// Renders the area that takes input for a spot. Only the first is a tab stop: the arrow keys reach the others.

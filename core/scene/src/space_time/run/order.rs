@@ -1,5 +1,6 @@
 //! The events of an excerpt in columns, and their logical clocks.
 
+use crate::Font;
 use playground_core::time::{MS, Time};
 use playground_core::trace::MarkKind;
 use playground_core::view::{ExcerptMessage, RunExcerpt, StepKind, StrokeEnd};
@@ -10,7 +11,7 @@ const COLUMN_SPAN_US: u64 = 10 * MS;
 
 /// The logical clock that is written beside each event.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub(super) enum Stamps {
+pub enum Stamps {
     /// No clock.
     #[default]
     None,
@@ -33,29 +34,24 @@ pub(super) struct Event {
     pub stamp: String,
 }
 
-impl Event {
-    /// Estimates the width of the stamp, in pixels.
-    pub(super) fn stamp_width(&self) -> f64 {
-        self.stamp.chars().map(|character| if character.is_ascii_digit() { 7.8 } else { 4.0 }).sum()
-    }
-}
-
 /// An excerpt whose steps are assigned to columns. Later steps are never further left, and a message always points right.
 #[derive(Debug, PartialEq)]
-pub(super) struct Ordered {
+pub struct Ordered {
     /// The steps and messages.
-    pub excerpt: RunExcerpt,
+    pub(super) excerpt: RunExcerpt,
     /// The events, oldest first.
-    pub events: Vec<Event>,
+    pub(super) events: Vec<Event>,
     /// The time of each column's first step.
-    pub column_times: Vec<Time>,
+    pub(super) column_times: Vec<Time>,
+    /// The width of the widest stamp.
+    pub(super) stamp_width: f64,
     /// The column of each step, beginning with the step before the excerpt.
     columns: Vec<usize>,
 }
 
 impl Ordered {
     /// Orders the steps of a run of `rows` nodes.
-    pub(super) fn new(excerpt: RunExcerpt, rows: usize, stamps: Stamps) -> Self {
+    pub fn new(excerpt: RunExcerpt, rows: usize, stamps: Stamps) -> Self {
         let ended: BTreeMap<u64, &ExcerptMessage> =
             excerpt.messages.iter().filter_map(|message| Some((end_step(message)?, message))).collect();
         let phase_starts: BTreeSet<u64> = excerpt.phases.iter().map(|phase| phase.from).collect();
@@ -78,7 +74,19 @@ impl Ordered {
             columns.push(column_times.len() - 1);
         }
         let events = events(&excerpt, &ended, rows, stamps);
-        Self { excerpt, events, column_times, columns }
+        let stamp_width = events.iter().map(|event| Font::SMALL.width(&event.stamp)).fold(0.0, f64::max);
+        Self { excerpt, events, column_times, stamp_width, columns }
+    }
+
+    /// Gives each step a column of its own.
+    pub(super) fn by_step(excerpt: RunExcerpt, rows: usize) -> Self {
+        let column_times: Vec<_> =
+            [excerpt.since_at].into_iter().chain(excerpt.steps.iter().map(|step| step.at)).collect();
+        Self {
+            columns: (0..column_times.len()).collect(),
+            column_times,
+            ..Self::new(excerpt, rows, Stamps::None)
+        }
     }
 
     /// Returns the column of a step, or of the nearest step of the excerpt.

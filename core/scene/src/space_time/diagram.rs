@@ -1,0 +1,177 @@
+//! A whole diagram: its layers, its axis and the places of its labels.
+
+use super::{Event, Lane, Message, Span, event, message};
+use crate::arrows::{Labels, places_around};
+use crate::geometry::{Point, Rect};
+use crate::path::PathData;
+use crate::{Anchor, Color, Font, Picture, Shape};
+
+/// The height of a line of the axis.
+pub(super) const AXIS_LINE: f64 = 17.0;
+/// Among more messages than this there is no room for their labels.
+const LABELLED_MESSAGES_MAX: usize = 300;
+
+/// The parts of a space-time diagram, at their positions.
+#[derive(Debug, Clone, Default)]
+pub struct Diagram {
+    /// The area of the lanes, right of their names. Messages and spans are cut at its left and right edge.
+    pub area: Rect,
+    /// The lanes, from the top.
+    pub lanes: Vec<Lane>,
+    /// The intervals, from back to front.
+    pub spans: Vec<Span>,
+    /// The messages.
+    pub messages: Vec<Message>,
+    /// The events.
+    pub events: Vec<Event>,
+    /// The lines of text under the area, each text with its x. The first line has grid lines.
+    pub axis: Vec<Vec<(f64, String)>>,
+    /// Whether messages that look alike are one path, which is fast but cannot be clicked.
+    pub is_dense: bool,
+}
+
+impl Diagram {
+    /// Returns the y below the axis.
+    pub fn bottom(&self) -> f64 {
+        self.area.y + self.area.h + AXIS_LINE * self.axis.len() as f64
+    }
+
+    /// Draws the diagram.
+    pub fn picture(&self, width: f64) -> Picture {
+        Picture::new(width, self.bottom(), self.layers())
+    }
+
+    /// Draws the backdrop, the messages and the events.
+    pub fn layers(&self) -> [Shape; 3] {
+        let messages = if self.is_dense {
+            message::merged(&self.messages, self.area)
+        } else {
+            Shape::group(self.messages.iter().map(|message| message.shape(self.area)))
+        };
+        [self.backdrop(), messages, event::merged(&self.events).class("spacetime-dots")]
+    }
+
+    /// Draws the axis, the lanes and the spans.
+    pub fn backdrop(&self) -> Shape {
+        let pitch = self.area.h / self.lanes.len().max(1) as f64;
+        // The names of thin lanes would overlap, so only some are written.
+        let interval = (13.0 / pitch).ceil().max(1.0) as usize;
+        let lanes = self
+            .lanes
+            .iter()
+            .enumerate()
+            .map(|(row, lane)| lane.shape(self.area, pitch, row % interval == 0));
+        let spans = self.spans.iter().filter_map(|span| span.shape(self.area));
+        Shape::group([self.axis(), Shape::group(lanes), Shape::group(spans)])
+    }
+
+    /// Leaves out a text that would touch the one before it, or pass the right edge.
+    fn axis(&self) -> Shape {
+        let (mut grid, mut shapes) = (PathData::default(), vec![]);
+        let bottom = self.area.y + self.area.h;
+        for (line, texts) in self.axis.iter().enumerate() {
+            let mut free_from = 0.0;
+            for (x, text) in texts {
+                let half = Font::SMALL.width(text) / 2.0;
+                if line == 0 {
+                    grid.push('M', Point::new(*x, bottom + 2.0)).push('L', Point::new(*x, self.area.y));
+                }
+                if x - half >= free_from && x + half <= self.area.right() {
+                    free_from = x + half + 5.0;
+                    let at = Point::new(*x, bottom + AXIS_LINE * line as f64 + 14.0);
+                    shapes.push(Shape::text(at, Anchor::Middle, Font::SMALL, text).fill(Color::Ink3));
+                }
+            }
+        }
+        let grid = (!grid.0.is_empty())
+            .then(|| Shape::path(grid.0).stroke(Color::Hairline, 1.0).dashes(&[2.0, 3.0]));
+        Shape::group(grid.into_iter().chain(shapes))
+    }
+
+    /// Finds room for the labels. Those of events choose first, because they matter most. A broadcast is labelled once.
+    pub(super) fn place_labels(&mut self) {
+        let (area, mut labels) = (self.area, Labels::new(self.area));
+        for lane in &self.lanes {
+            labels.avoid_line(&[area.x, area.right()].map(|x| Point::new(x, lane.y)));
+        }
+        self.messages.iter().for_each(|message| labels.avoid_line(&message.arrow.points()));
+        for event in &self.events {
+            labels.avoid(Rect::around(event.at, 0.0, 0.0).grown(event.radius()));
+        }
+        let lowest = self.lanes.iter().skip(1).next_back().map(|lane| lane.y);
+        for event in self.events.iter_mut().filter(|event| !event.label.lines.is_empty()) {
+            let places =
+                places_around(event.at, event.radius(), event.label.size(), Some(event.at.y) != lowest);
+            event.label.place = labels.place_best(&places);
+        }
+        self.spans.iter_mut().for_each(|span| span.place_label(area, &mut labels));
+        if self.messages.len() > LABELLED_MESSAGES_MAX {
+            return;
+        }
+        for at in self.messages.iter().flat_map(|it| it.signs().map(|(at, _)| at).chain([it.arrow.to])) {
+            labels.avoid(Rect::around(at, 13.0, 13.0));
+        }
+        let mut labelled = vec![];
+        for Message { arrow, label, .. } in &mut self.messages {
+            let broadcast = (arrow.from, label.lines.clone());
+            if !label.lines.is_empty()
+                && !labelled.contains(&broadcast)
+                && let Some(visible) = arrow.between(area.x, area.right())
+            {
+                let (width, height) = label.size();
+                label.place = labels.place_clear(&visible.label_places(width, height));
+                labelled.extend(label.place.map(|_| broadcast));
+            }
+        }
+    }
+}
+
+/// Lines of text beside a part of a diagram.
+#[derive(Debug, Clone)]
+pub struct Label {
+    lines: Vec<String>,
+    font: Font,
+    /// `None` if it has no room.
+    pub(super) place: Option<Rect>,
+}
+
+impl Label {
+    /// No text.
+    pub const NONE: Self = Self { lines: vec![], font: Font::SMALL, place: None };
+
+    /// Creates a label without a place. Empty lines are left out.
+    pub fn new(lines: &[impl AsRef<str>], font: Font) -> Self {
+        let lines = lines.iter().map(|line| line.as_ref().to_owned()).filter(|line| !line.is_empty());
+        Self { lines: lines.collect(), font, place: None }
+    }
+
+    /// Centres the label on a point.
+    #[must_use]
+    pub fn at(self, center: Point) -> Self {
+        let (width, height) = self.size();
+        Self { place: Some(Rect::around(center, width, height)), ..self }
+    }
+
+    pub(super) fn size(&self) -> (f64, f64) {
+        let width = self.lines.iter().map(|line| self.font.width(line) + 3.0).fold(0.0, f64::max);
+        (width, self.lines.len() as f64 * (self.font.size + 2.0))
+    }
+
+    pub(super) fn shapes(&self) -> impl Iterator<Item = Shape> {
+        self.lines.iter().enumerate().filter_map(|(index, line)| {
+            let place = self.place?;
+            let at =
+                Point::new(place.x + place.w / 2.0, place.y + (self.font.size + 2.0) * (index as f64 + 0.5));
+            Some(Shape::label(at, Anchor::Middle, self.font, line).fill(if index == 0 {
+                Color::Ink
+            } else {
+                Color::Ink2
+            }))
+        })
+    }
+
+    /// Draws the text on a background that hides the lines under it.
+    pub(super) fn backed(&self) -> impl Iterator<Item = Shape> {
+        self.place.map(|place| Shape::rect(place, 3.0).fill(Color::Page)).into_iter().chain(self.shapes())
+    }
+}

@@ -1,0 +1,131 @@
+//! The figure of events with their clocks. If not all fit the width, it shows the latest.
+
+use super::legend::Legend;
+use super::message::{dashes, short_share, tone};
+use super::{Diagram, End, Event, Label, Lane, Message, Sign, Span, SpanKind};
+use crate::arrows::Arrow;
+use crate::figures::Canvas;
+use crate::geometry::{Point, Rect};
+use crate::{Anchor, Color, Font, Picture, flow};
+use playground_core::view::Relation;
+use playground_core::view::figure::stamped::{Arrival, Stamped, StampedEvent, StampedMessage};
+
+/// A narrower or lower figure has the small font.
+const LARGE_SIZE: (f64, f64) = (520.0, 170.0);
+/// The greatest distance between two lanes.
+const LANE_PITCH_MAX: f64 = 150.0;
+
+/// Draws events with their clocks, over the key and the formulas.
+pub fn stamped(figure: &Stamped, canvas: &Canvas<'_>) -> Picture {
+    let is_large = canvas.width >= LARGE_SIZE.0 && canvas.height >= LARGE_SIZE.1;
+    let font = if is_large { Font::new(15.0) } else { Font::SMALL };
+    let (radius, left) = (font.size - 1.0, Lane::gutter(&figure.rows));
+    let sizes = figure.events.iter().map(|event| Label::new(&event.stamp, font.bold()).size());
+    let stamp = sizes.fold((2.0 * radius, font.size + 2.0), |a, b| (a.0.max(b.0), a.1.max(b.1)));
+
+    let columns = columns(figure);
+    let used = columns.last().map_or(0, |last| last + 1);
+    let needed =
+        used + usize::from(figure.messages.iter().any(|it| !matches!(it.arrival, Arrival::Received(_))));
+    // Stamps of several lines may reach into the next column, or a phone would show only two events.
+    let is_wide = figure.events.iter().any(|event| event.stamp.len() > 1);
+    let fitting = (canvas.width - left) / if is_wide { stamp.0 * 0.8 } else { stamp.0 + 6.0 };
+    let slots = needed.max(figure.slots).clamp(1, (fitting as usize).max(2));
+    let (pitch, hidden) = ((canvas.width - left) / slots as f64, needed.saturating_sub(slots));
+    let x = |column: usize| left + pitch * (column as f64 - hidden as f64 + 0.5);
+
+    let notes = notes(figure, canvas.width, font, figure.has_earlier || hidden > 0);
+    let (margin, gaps) = (radius + stamp.1 + 2.0, figure.rows.len().saturating_sub(1) as f64);
+    let room = (canvas.height - notes.height - 2.0 * margin) / gaps.max(1.0);
+    let lane_pitch = room.min(LANE_PITCH_MAX).max(2.0 * radius + stamp.1 + 8.0).floor();
+    let y = |row: usize| margin + lane_pitch * row as f64;
+    let centers: Vec<_> =
+        figure.events.iter().zip(columns).map(|(it, column)| Point::new(x(column), y(it.row))).collect();
+
+    let messages = figure.messages.iter().filter_map(|message| {
+        let from = *centers.get(message.sent)?;
+        let short_y =
+            from.y + (y(message.to) - from.y) * short_share(figure.events[message.sent].row, message.to);
+        let (to, end, gap) = match message.arrival {
+            Arrival::Received(event) => (*centers.get(event)?, End::Delivered, radius + 2.0),
+            Arrival::InFlight => (Point::new(x(used), short_y), End::InFlight, 0.0),
+            Arrival::Lost => (Point::new(from.x + pitch * 0.6, short_y), End::Lost, 0.0),
+        };
+        let plain = Message::new(
+            Arrow::avoiding(from, to, gap, &centers, radius + 4.0),
+            end,
+            tone(canvas.meta, message.kind),
+        );
+        let label = Label::new(&[&message.label], font);
+        Some(Message { width: 2.0, dashes: dashes((end == End::InFlight).into()), label, ..plain })
+    });
+    let buffers = figure.buffers.iter().filter_map(|buffer| {
+        let from = centers.get(buffer.from)?;
+        let until = buffer.until.and_then(|event| centers.get(event)).map_or(canvas.width, |center| center.x);
+        Some(Span::new(
+            SpanKind::Buffer(Label::new(&[&buffer.label], Font::SMALL)),
+            (from.x, until),
+            from.y,
+            18.0,
+        ))
+    });
+    let events = figure.events.iter().zip(&centers).filter(|(_, at)| at.x > left).map(|(event, at)| {
+        let StampedEvent { relation, is_harmful, .. } = *event;
+        let label = Label::new(&event.stamp, font.bold_if(relation == Some(Relation::Equal)));
+        Event {
+            at: *at,
+            sign: Sign::Badge { text: event.badge.clone(), radius, relation, is_harmful },
+            label,
+        }
+    });
+    let mut diagram = Diagram {
+        area: Rect { x: left, y: 0.0, w: canvas.width - left, h: 2.0 * margin + lane_pitch * gaps },
+        lanes: figure.rows.iter().enumerate().map(|(row, name)| Lane::new(name, y(row))).collect(),
+        spans: buffers.collect(),
+        messages: messages.collect(),
+        events: events.collect(),
+        ..Diagram::default()
+    };
+    diagram.place_labels();
+    flow::column([diagram.picture(canvas.width), notes], 0.0, Anchor::Start)
+}
+
+/// Returns the column of each event: that of the event before it, unless that column holds its row or its cause.
+fn columns(figure: &Stamped) -> Vec<usize> {
+    let (mut column, mut first) = (0, 0);
+    let columns = figure.events.iter().enumerate().map(|(index, event)| {
+        let is_cause =
+            |message: &StampedMessage| message.arrival == Arrival::Received(index) && message.sent >= first;
+        if figure.events[first..index].iter().any(|other| other.row == event.row)
+            || figure.messages.iter().any(is_cause)
+        {
+            (column, first) = (column + 1, index);
+        }
+        column
+    });
+    columns.collect()
+}
+
+/// Draws the key and the formulas.
+fn notes(figure: &Stamped, width: f64, font: Font, is_cut: bool) -> Picture {
+    let mut legend = Legend::new(width);
+    if !figure.key.is_empty() {
+        for (relation, meaning) in [
+            (Relation::Equal, "latest"),
+            (Relation::Before, "happened before it"),
+            (Relation::Concurrent, "concurrent"),
+        ] {
+            let sign =
+                Sign::Badge { text: String::new(), radius: 6.0, relation: Some(relation), is_harmful: false };
+            legend.add(Some(Event::new(Point::default(), sign).shape()), None, meaning);
+        }
+        legend.note(if is_cut { "older events not shown" } else { "" });
+    }
+    let words = |text: &str, font| flow::paragraph(text, font, Color::Ink2, width, Anchor::Middle);
+    let formulas = figure.formulas.iter().flat_map(|(expression, result)| {
+        let parts = [words(&format!("{expression} ="), font), flow::text(result, font.bold(), Color::Ink)];
+        flow::rows(parts, 4.0, Anchor::End, width)
+    });
+    let key = [words(&figure.key, Font::new(13.0)), legend.picture()];
+    flow::column(key.into_iter().chain(formulas), 1.0, Anchor::Middle).centered_in(width)
+}

@@ -1,0 +1,127 @@
+//! The space-time diagrams. The tests of figures also cover those that are a system's own figure.
+
+use crate::support::{faults, texts};
+use playground_core::registry::{catalogue, find};
+use playground_core::session::Session;
+use playground_core::time::Time;
+use playground_core::view::{Lens, StrokeEnd};
+use playground_scene::figures::{Canvas, draw};
+use playground_scene::space_time::{
+    Annotations, Columns, Note, Ordered, RunPage, Stamps, Still, Strip, still,
+};
+use playground_scene::{Color, Form, Picture, Shape};
+
+fn played(slug: &str, scenario: &str) -> Box<dyn Session> {
+    let mut session = find(slug).unwrap().scenario(scenario).unwrap().session;
+    session.seek(session.length());
+    session
+}
+
+fn handout(
+    session: &mut Box<dyn Session>,
+    (since, until): (u64, u64),
+    annotations: &Annotations,
+    up_to: u64,
+) -> Picture {
+    let lanes: Vec<_> =
+        session.frame(&Lens::BARE).nodes.into_iter().map(|node| (node.id, node.name)).collect();
+    let excerpt = &session.excerpt(since, until);
+    still(&Still { meta: session.meta(), excerpt, lanes: &lanes, width: 900.0, annotations }, up_to)
+}
+
+fn words(picture: &Picture) -> Vec<String> {
+    texts(picture).iter().map(|(text, _)| text.content.clone()).collect()
+}
+
+fn crosses(shapes: &[Shape]) -> usize {
+    let count = |shape: &Shape| match &shape.form {
+        Form::Group(shapes) => crosses(shapes),
+        _ => usize::from(shape.style.stroke == Some((Color::Danger, 2.0))),
+    };
+    shapes.iter().map(count).sum()
+}
+
+#[test]
+fn the_diagrams_of_every_system_can_be_read_at_every_size() {
+    let mut found = vec![];
+    for entry in catalogue() {
+        let mut session = played(entry.meta.slug, entry.scenarios[0].id);
+        let step = session.seek(session.length().min(600) / 2);
+        let (meta, frame) = (session.meta(), session.frame(&Lens::BARE));
+        for size in [(1000.0, 560.0), (660.0, 300.0), (340.0, 380.0)] {
+            let clocks = if frame.nodes.len() <= 10 { Stamps::Vector } else { Stamps::Lamport };
+            for stamps in [Stamps::None, clocks] {
+                let ordered = Ordered::new(session.excerpt(0, 600), frame.nodes.len(), stamps);
+                for is_to_scale in [false, true] {
+                    let page = RunPage::new(
+                        meta,
+                        &frame,
+                        &ordered,
+                        Columns::around(&ordered, step, size.0),
+                        size,
+                        is_to_scale,
+                    );
+                    let mut picture = page.backdrop;
+                    picture.shapes.extend(page.messages.into_iter().map(|(.., shape)| shape));
+                    picture.shapes.extend(page.events.into_iter().map(|(.., shape)| shape));
+                    found.extend(faults(
+                        &format!("run {} {} {stamps:?} {is_to_scale}", meta.slug, size.0),
+                        &picture,
+                    ));
+                }
+            }
+            let strip = Strip::new((Time(0), frame.now), size.0, 80.0 / frame.nodes.len() as f64);
+            let diagram = strip.diagram(meta, &frame, &session.space_time(Time(0), frame.now, 100), false);
+            found.extend(faults(&format!("strip {} {}", meta.slug, size.0), &diagram.picture(size.0)));
+        }
+        let picture = handout(&mut session, (0, 80), &Annotations::default(), 80);
+        found.extend(faults(&format!("still {}", meta.slug), &picture));
+    }
+    assert!(found.is_empty(), "{}", found.join("\n"));
+}
+
+#[test]
+fn pbft_shows_every_phase_and_threshold_in_a_frame_and_on_a_phone() {
+    let mut session = played("pbft", "equivocating-primary");
+    session.seek(124);
+    let (figure, frame) = (session.figures().remove(0), &session.frame(&Lens::BARE));
+    for (width, height) in [(900.0, 520.0), (620.0, 520.0), (660.0, 220.0), (420.0, 150.0), (340.0, 300.0)] {
+        let picture = draw(&figure, &Canvas { width, height, meta: session.meta(), frame });
+        let mut shown: Vec<_> = words(&picture).iter().map(|word| word.replace(' ', "")).collect();
+        shown.retain(|word| word.contains('=') || word == "request");
+        assert_eq!(shown, ["request", "2f=2", "2f+1=3", "2f+1=3", "2f=2", "2f+1=3", "f+1=2"], "{width}");
+        assert_eq!(faults(&format!("phases {width}"), &Picture { width, ..picture }), [""; 0]);
+    }
+}
+
+#[test]
+fn a_still_of_two_thousand_steps_numbers_each_once() {
+    let mut session = played("raft", "first-election");
+    session.seek(2_100);
+    let picture = handout(&mut session, (100, 2_100), &Annotations::default(), 2_100);
+    assert!(words(&picture).iter().filter_map(|word| word.parse::<u64>().ok()).eq(100..=2_100));
+}
+
+#[test]
+fn overlays_line_up_and_tell_nothing_early() {
+    let mut session = played("raft", find("raft").unwrap().scenarios[0].id);
+    let losses = session.excerpt(0, 600).messages.into_iter().filter_map(|message| match message.end {
+        StrokeEnd::Lost { step, .. } => Some(step),
+        _ => None,
+    });
+    let step = losses.min().unwrap();
+    let note = Note { step, text: "It is lost".into(), is_key: true, is_harmful: false };
+    let annotations =
+        Annotations { notes: vec![note], partitions: vec![(step - 3, None)], ..Annotations::default() };
+    let [before, after, whole] = [step - 1, step, step + 20]
+        .map(|up_to| handout(&mut session, (step - 15, step + 20), &annotations, up_to));
+    // The legend has one cross.
+    assert_eq!([&before, &after].map(|it| crosses(&it.shapes)), [1, 2]);
+    assert_eq!([&before, &after].map(|it| words(it).contains(&"It is lost".into())), [false, true]);
+    let bold = |picture| texts(picture).into_iter().filter(|(text, _)| text.font.is_bold).collect::<Vec<_>>();
+    for (name, picture) in [("before", &before), ("after", &after)] {
+        assert_eq!((picture.width, picture.height), (whole.width, whole.height));
+        assert!(bold(picture).iter().all(|text| bold(&whole).contains(text)));
+        assert_eq!(faults(&format!("overlay {name}"), picture), [""; 0]);
+    }
+}
