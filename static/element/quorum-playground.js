@@ -1,4 +1,4 @@
-// Defines `<quorum-playground>`: a poster, and then a frame of the site. See docs/embedding.md.
+// Defines `<quorum-playground>`: a placeholder, and then a frame of the site. See docs/embedding.md.
 // It is a classic script, because a module from another origin would need CORS headers.
 
 /** @typedef {{ type: string, [field: string]: unknown }} Message */
@@ -11,12 +11,10 @@
   if (!(script instanceof HTMLScriptElement) || customElements.get(TAG)) return;
   const site = new URL("../index.html", script.src);
   // A classic script is read in the host page's encoding unless it has a `charset`. This file is therefore ASCII.
-  const addScript = (/** @type {string} */ name) =>
-    document.head.appendChild(Object.assign(document.createElement("script"), { src: new URL(name, script.src).href, charset: "utf-8" }));
-  addScript("poster.js");
   /** @type {Promise<SourceReader>} */
   const sourceReader = new Promise((resolve, reject) => {
-    const reader = addScript("source.js");
+    const reader = Object.assign(document.createElement("script"), { src: new URL("source.js", script.src).href, charset: "utf-8" });
+    document.head.append(reader);
     reader.addEventListener("reader", (event) => resolve(/** @type {CustomEvent<SourceReader>} */ (event).detail));
     reader.addEventListener("error", () => reject(new Error(`${reader.src} could not be loaded.`)));
   });
@@ -40,16 +38,20 @@
     }
     :host([theme="dark"]) .box { color-scheme: dark; }
     :host(:is([theme="light"], [theme="projector"], [theme="contrast"])) .box { color-scheme: light; }
-    iframe, .poster { position: absolute; inset: 0; box-sizing: border-box; width: 100%; height: 100%; border: 0; }
-    .poster { padding: clamp(12px, 4cqw, 28px); }
-    p { margin: 0; min-height: 44px; align-content: center; white-space: pre-wrap; overflow-wrap: anywhere; }
-    [role="alert"] { color: var(--danger); font-weight: 600; }
-    pre { margin: 0; color: var(--ink-1); overflow: hidden; flex: none; }
-    button {
-      align-self: start; min-height: 44px; padding: 0 28px; border: 0; border-radius: 8px; cursor: pointer;
-      background: var(--accent); color: var(--on-accent); font: inherit; font-weight: 600;
+    iframe, .placeholder { position: absolute; inset: 0; box-sizing: border-box; width: 100%; height: 100%; border: 0; }
+    .placeholder {
+      display: grid; place-content: center; gap: 8px; padding: clamp(12px, 4cqw, 28px); background: Canvas; color: CanvasText;
     }
-    button:focus-visible { outline: 3px solid var(--accent); outline-offset: 2px; }
+    .title { font-size: 20px; font-weight: 600; line-height: 1.25; }
+    .title, [role="status"] { text-align: center; }
+    p { margin: 0; min-height: 44px; align-content: center; white-space: pre-wrap; overflow-wrap: anywhere; }
+    [role="alert"] { color: light-dark(#bf1722, #ff7168); font-weight: 600; }
+    pre { margin: 0; overflow: hidden; }
+    button {
+      justify-self: center; min-height: 44px; padding: 0 28px; border: 0; border-radius: 8px; cursor: pointer;
+      background: CanvasText; color: Canvas; font: inherit; font-weight: 600;
+    }
+    button:focus-visible { outline: 3px solid CanvasText; outline-offset: 2px; }
   `);
 
   /** A frame of the site. It sends calls one at a time, so that an error message belongs to the call under way. */
@@ -106,7 +108,8 @@
     static observedAttributes = ["scenario", "link", "lesson", "load", "height", "label", ...PARAMETERS];
 
     #box = Object.assign(document.createElement("div"), { className: "box", tabIndex: -1 });
-    #poster = Object.assign(document.createElement(`${TAG}-poster`), { className: "poster" });
+    #placeholder = Object.assign(document.createElement("div"), { className: "placeholder" });
+    #title = Object.assign(document.createElement("p"), { className: "title" });
     #sizeSheet = new CSSStyleSheet();
     /** @type {Connection | undefined} */
     #connection;
@@ -138,7 +141,7 @@
       const root = this.attachShadow({ mode: "open" });
       root.adoptedStyleSheets = [sheet, this.#sizeSheet];
       root.append(this.#box);
-      this.#box.append(this.#poster);
+      this.#box.append(this.#placeholder);
     }
 
     connectedCallback() {
@@ -225,7 +228,7 @@
       Object.assign(this.#is, { ready: false, playing: false, suspended: false, onSlide: false });
     }
 
-    /** Shows the poster of the current attributes and content, and loads the frame when it is wanted. */
+    /** Shows the placeholder of the current attributes and content, and loads the frame when it is wanted. */
     async #restart() {
       this.#stop();
       const generation = this.#generation;
@@ -234,12 +237,7 @@
       if (generation !== this.#generation) return;
       const source = await sourceReader.then((read) => read(this, site)).catch((/** @type {Error} */ error) => error);
       if (generation !== this.#generation) return;
-      const described = source instanceof Error ? { scenario: "" } : source.poster;
-      const attributes = { exact: undefined, ...described, heading: this.getAttribute("label") ?? described.heading };
-      for (const [name, value] of Object.entries(attributes)) {
-        if (value === undefined) this.#poster.removeAttribute(name);
-        else this.#poster.setAttribute(name, value);
-      }
+      this.#title.textContent = this.getAttribute("label") || (source instanceof Error ? "Quorum Playground" : source.title);
       if (source instanceof Error) {
         this.#fail(source);
         return this.#emit("error", { text: source.message });
@@ -251,14 +249,14 @@
         this.#box.focus({ preventScroll: true });
         this.#startIfWanted();
       });
-      this.#showPoster(this.getAttribute("load") === "click" ? button : document.createElement("p"));
+      this.#showPlaceholder(this.getAttribute("load") === "click" ? button : document.createElement("p"));
       this.#startIfWanted();
     }
 
     /** @param {Node[]} footer */
-    #showPoster(...footer) {
-      this.#poster.replaceChildren(...footer);
-      this.#poster.hidden = false;
+    #showPlaceholder(...footer) {
+      this.#placeholder.replaceChildren(this.#title, ...footer);
+      this.#placeholder.hidden = false;
     }
 
     #startIfWanted() {
@@ -271,9 +269,9 @@
       if (text) query.delete("step");
       if (text && query.get("autoplay") === "1") query.delete("autoplay");
       this.#connection = new Connection((message) => this.#onMessage(message));
-      const title = this.getAttribute("label") ?? `Quorum Playground: ${this.#source.poster.scenario || "a run"}`;
+      const title = this.#title.textContent;
       this.#box.prepend(Object.assign(this.#connection.frame, { src: `${site}?${query}#${fragment}`, title, inert: true }));
-      this.#showPoster(Object.assign(document.createElement("p"), { role: "status", textContent: "Loading the simulator\u2026" }));
+      this.#showPlaceholder(Object.assign(document.createElement("p"), { role: "status", textContent: "Loading the simulator\u2026" }));
       const giveUp = () => {
         this.#failure = new Error("The simulator has not loaded.");
         this.#rejectCalls(this.#failure);
@@ -283,7 +281,7 @@
     }
 
     #uncover() {
-      this.#poster.hidden = true;
+      this.#placeholder.hidden = true;
       this.#connection?.frame.removeAttribute("inert");
     }
 
@@ -326,7 +324,7 @@
       const { line = 0, column = 1, message } = error;
       const start = Math.max(0, column - 30);
       const quoted = text.split(/\r?\n/)[line - 1]?.replaceAll("\t", " ").slice(start, start + 120);
-      this.#showPoster(
+      this.#showPlaceholder(
         Object.assign(document.createElement("p"), { role: "alert", textContent: message.charAt(0).toUpperCase() + message.slice(1) }),
         Object.assign(document.createElement("pre"), { textContent: quoted ? `${quoted}\n${"^".padStart(column - start)}` : "" }),
       );

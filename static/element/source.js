@@ -11,8 +11,7 @@
  * @property {string} [address] Where the lesson came from.
  */
 
-/** @typedef {{ scenario: string, exact?: string, heading?: string }} PosterAttributes */
-/** @typedef {(element: HTMLElement, site: URL) => Promise<Source & { poster: PosterAttributes }>} SourceReader */
+/** @typedef {(element: HTMLElement, site: URL) => Promise<Source & { title: string }>} SourceReader */
 
 (function () {
   /** The parameters that belong to a run, and so are taken from a whole URL in `link`. */
@@ -88,28 +87,26 @@
   }
 
   /**
-   * Returns the attributes of a source's poster.
+   * Returns the system that a source shows, and its scenario if it names one. Empty if that is not known.
    *
    * @param {Source} source
-   * @returns {PosterAttributes}
    */
-  function describe({ fragment = "", query, text, isLesson }) {
-    if (text) {
-      const heading = isLesson ? /^# +(.{1,200})/m.exec(text)?.[1] : undefined;
-      return { scenario: /^[ \t]*protocol +([\w-]+)/im.exec(text)?.[1]?.toLowerCase() ?? "", heading };
-    }
-    if (!fragment && query?.has("lesson")) return { scenario: "", heading: "A lesson" };
+  function subject({ fragment = "", query, text }) {
+    if (text) return /^[ \t]*protocol +([\w-]+)/im.exec(text)?.[1]?.toLowerCase() ?? "";
+    if (!fragment && query?.has("lesson")) return "a lesson";
     const link = /^v1\.((?:[\w-]{4}){1,22})/.exec(fragment)?.[1];
-    if (!link) return { scenario: fragment.split("@")[0] || "raft", exact: "" };
+    if (!link) return fragment.split("@")[0] || "raft";
     // A link is base64url, and begins with the length of the slug and the slug.
     const bytes = atob(link.replaceAll("-", "+").replaceAll("_", "/"));
-    return { scenario: bytes.slice(1, 1 + bytes.charCodeAt(0)) };
+    return bytes.slice(1, 1 + bytes.charCodeAt(0));
   }
 
   /** @type {SourceReader} */
   const detail = async (element, site) => {
     const source = await readSource(element, site);
-    return { ...source, poster: describe(source) };
+    const heading = source.isLesson ? /^# +(.{1,200})/m.exec(source.text ?? "")?.[1] : undefined;
+    const words = subject(source).slice(0, 100).replaceAll("-", " ").replace("/", ", ");
+    return { ...source, title: heading ?? `Quorum Playground: ${words || "a run"}` };
   };
   document.currentScript?.dispatchEvent(new CustomEvent("reader", { detail }));
 })();

@@ -28,8 +28,8 @@ const HASHED_FOLDERS: [(&str, &str); 2] = [("worker", "WORKER-FOLDER"), ("standa
 const BUILD_HASH: &str = "BUILD-HASH";
 /// Stands for the build's hash and files in `static/service-worker.js`.
 const EMPTY_BUILD: &str = r#"{ hash: "", files: {} }"#;
-/// The folders that only other pages use, and that the service worker therefore does not store.
-const UNSTORED_FOLDERS: [&str; 2] = ["hosts/", "element/posters/"];
+/// The folder that only other pages use, and that the service worker therefore does not store.
+const UNSTORED_FOLDER: &str = "hosts/";
 const PAGE: &str = "index.html";
 const SERVICE_WORKER: &str = "service-worker.js";
 /// The service worker under `trunk serve`. The page does not register it. It only replaces that of a site that was served at
@@ -90,7 +90,7 @@ fn style_sheet_name(tag: &str) -> Result<&str> {
 /// Writes the build's hash into the page, and that hash and the list of files into the service worker.
 fn describe_build(site: &Path, page: &str) -> Result<()> {
     let mut files = file_hashes(site)?;
-    files.retain(|path, _| !UNSTORED_FOLDERS.iter().any(|folder| path.starts_with(folder)));
+    files.retain(|path, _| !path.starts_with(UNSTORED_FOLDER));
     let hash = short_hash(&files);
     let page = replace(page, BUILD_HASH, &hash)?;
     files.insert(PAGE.into(), sha256(page.as_bytes()));

@@ -47,7 +47,7 @@ impl Sizes {
         let mut page_files = files(site)?;
         page_files.retain(|path| *path != service_worker);
         let mut other_files = vec![service_worker];
-        // The service worker stores neither `hosts/` nor the subfolder with the element's posters.
+        // The service worker does not store `hosts/`.
         let is_stored =
             |path: &&PathBuf| path.is_dir() && **path != worker_folder && !path.ends_with("hosts");
         for folder in entries(site)?.iter().filter(is_stored) {

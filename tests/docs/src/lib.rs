@@ -6,7 +6,6 @@
 //! | `links` | checks links, images, anchors and the README's table of pages |
 //! | `paths` | checks repository paths in code spans |
 //! | `examples` | plays `run` and `lesson` blocks, and checks that every `rust` block is a doctest |
-//! | `posters` | generates `static/element/posters/` from the catalogue |
 //! | `systems` | generates `docs/systems.md` from the catalogue |
 //!
 //! `console` blocks are run by the tests of `quorum-cli`, because only that package's tests can locate its binary.
@@ -19,8 +18,6 @@ mod links;
 mod page;
 #[cfg(test)]
 mod paths;
-#[cfg(test)]
-mod posters;
 #[cfg(test)]
 mod systems;
 

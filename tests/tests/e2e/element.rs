@@ -50,18 +50,16 @@ fn event(page: &Page, id: &str, kind: &str) -> Result<Value> {
     page.eval(&script)
 }
 
-fn poster_text(id: &str) -> String {
-    format!("{id}.shadowRoot.querySelector('.poster').shadowRoot?.textContent")
-}
-
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_poster_waits_for_a_click_and_calls_wait_for_the_frame() {
-    VISIT.run("element-poster", IDLE_PAGE, |page| {
+fn a_placeholder_waits_for_a_click_and_calls_wait_for_the_frame() {
+    VISIT.run("element-placeholder", IDLE_PAGE, |page| {
         let body = "<quorum-playground id=a scenario=pbft/silent-primary load=click></quorum-playground>";
-        open_host(page, &host_folder("poster")?, body)?;
-        page.wait_until(&format!("return {}?.includes('PBFT · ')", poster_text("a")))?;
-        page.screenshot("element-poster")?;
+        open_host(page, &host_folder("placeholder")?, body)?;
+        page.wait_until("return Boolean(a.shadowRoot.querySelector('button'))")?;
+        let title = page.eval("return a.shadowRoot.querySelector('.title').textContent")?;
+        assert_eq!(title, "Quorum Playground: pbft, silent primary");
+        page.screenshot("element-placeholder")?;
         assert!(!page.server().requests().iter().any(|target| target.contains(".wasm")));
         let before =
             page.eval("self.asked = a.seek(5).then(a.step).then(a.getState); return a.offsetHeight")?;
