@@ -3,6 +3,8 @@
 //! | module | job |
 //! |---|---|
 //! | [`address`] | parses and opens the address of a run: a link or a scenario, and a step |
+//! | [`arguments`] | chooses useful arguments for an operation at the current step |
+//! | [`stops`] | goes from one event or phase of a run to the next |
 //! | [`lesson`] | reads a lesson's Markdown, plays its runs, and grades one answer to a task |
 //! | [`homework`] | reads a list of answers, grades them all, and writes the results |
 //! | [`export`] | writes a run as a Mermaid diagram, a ShiViz log or a figure for print |
@@ -10,8 +12,11 @@
 //! | [`text`] | decodes a file as editors and spreadsheets save it |
 
 pub mod address;
+pub mod arguments;
 pub mod export;
 pub mod homework;
 pub mod lesson;
 pub mod side_by_side;
+pub mod stops;
 pub mod text;
+mod values;

@@ -1,19 +1,7 @@
 //! Chooses the sentence that summarises a step, and explains why a run is idle.
 
-use playground_core::rule::Weight;
-use playground_core::view::{Frame, GuardView, Idle, MemberKind, Span, StepView, WhyView};
-
-/// Returns the reason that summarises a step.
-///
-/// A rule that fired in spite of a failed guard comes first, then the weightiest, then one with guards. Among equals it is the
-/// first, which caused the others. Among those that mark the step it is the last: a leader steps down, and so an entry is lost.
-pub fn main_reason(step: &StepView) -> Option<&WhyView> {
-    let rank = |(index, why): &(isize, &WhyView)| {
-        let order = if why.is_main { *index } else { -index };
-        (breaks_rule(why), why.weight, why.is_main, !why.guards.is_empty(), order)
-    };
-    (0..).zip(&step.whys).max_by_key(rank).map(|(_, why)| why)
-}
+use playground_core::view::{Frame, Idle, MemberKind, Span, StepView};
+pub use playground_course::stops::{breaks_rule, is_routine, main_reason};
 
 /// Appends to a step's summary the nodes that did the same just before: `n4 gives up on n1. The same goes for n2 and n3`.
 pub fn append_other_nodes(step: &mut StepView, names: &[String]) {
@@ -26,17 +14,6 @@ pub fn append_other_nodes(step: &mut StepView, names: &[String]) {
     if let Some(index) = main {
         step.whys[index].thought.0.push(Span::Text(format!(". The same goes for {names}")));
     }
-}
-
-/// Returns whether a reason is a Byzantine node's lie, or a rule that fired although a guard failed.
-pub fn breaks_rule(why: &WhyView) -> bool {
-    let is_ignored = |guard: &GuardView| !guard.holds && guard.text.ends_with("not checked");
-    why.rule.starts_with("lie-") || why.guards.iter().any(is_ignored)
-}
-
-/// Returns whether a step is routine, such as a heartbeat, and gets no sentence while the run plays.
-pub fn is_routine(step: &StepView) -> bool {
-    !step.whys.is_empty() && step.whys.iter().all(|why| why.weight == Weight::Background && !breaks_rule(why))
 }
 
 /// Returns what the user must do at step 0 of a run in which nothing happens by itself; `None` in any other state.

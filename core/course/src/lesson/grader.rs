@@ -2,6 +2,7 @@
 
 use super::TASK_STEPS_MAX;
 use super::actions::{ActionKind, count_faults};
+use super::missing;
 use super::task::Task;
 use playground_core::action::Command;
 use playground_core::recipe::Recipe;
@@ -28,6 +29,9 @@ pub struct Grade {
     pub problems: Vec<Problem>,
     /// Whether the actions are exactly those of the sample solution.
     pub is_sample_solution: bool,
+    /// What is still missing for the goal, in whole sentences. Only [`Grader::grade_and_explain`] sets it.
+    #[serde(skip)]
+    pub missing: Option<String>,
 }
 
 impl Grade {
@@ -160,6 +164,7 @@ impl Grader {
                 faults: 0,
                 problems,
                 is_sample_solution: false,
+                missing: None,
             };
         }
         let since = shared_steps(&self.task.start, run);
@@ -181,7 +186,15 @@ impl Grader {
         let is_sample =
             |sample: &Recipe| has_settings && sample.length == end && shared_steps(sample, run) == end;
         let is_sample_solution = self.task.solution.as_ref().is_some_and(|solution| is_sample(&solution.run));
-        Grade { goal, actions, faults, problems, is_sample_solution }
+        Grade { goal, actions, faults, problems, is_sample_solution, missing: None }
+    }
+
+    /// Like [`Grader::grade`], and says what is missing at the end of a run that has the task's settings but not its goal.
+    pub fn grade_and_explain(&mut self, run: &Recipe) -> Grade {
+        let grade = self.grade(run);
+        let replay = self.last.as_ref().filter(|_| grade.goal == GoalStatus::NotReached);
+        let missing = replay.map(|replay| missing::explain(&self.task, &*replay.session, replay.since));
+        Grade { missing, ..grade }
     }
 
     /// Returns the address of a built-in scenario that would pass, if it were not built in.

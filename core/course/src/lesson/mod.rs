@@ -32,6 +32,7 @@ mod compile;
 mod diagnostic;
 mod fields;
 mod grader;
+mod missing;
 mod prose;
 mod run;
 mod task;

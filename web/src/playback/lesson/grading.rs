@@ -31,7 +31,7 @@ impl Grading {
         if self.graded == version || (is_playing && dom::wall_ms() - self.graded_at_ms < INTERVAL_MS) {
             return None;
         }
-        let grade = self.grader.grade(&session.recipe());
+        let grade = self.grader.grade_and_explain(&session.recipe());
         (self.graded, self.graded_at_ms) = (version, dom::wall_ms());
         Some(grade)
     }

@@ -1,6 +1,7 @@
 //! Grouped summaries: when several nodes do the same one after another, a story pauses only at the last of them.
 
-use super::{LookAhead, StepSummary};
+use super::LookAhead;
+use playground_course::stops::{GROUP_STEPS_MAX, StepSummary, is_repeated_by, may_overtake};
 
 /// The turning points that are narrated together.
 #[derive(Debug, Default)]
@@ -10,23 +11,6 @@ pub(crate) struct SummaryGroup {
     waiting: Vec<StepSummary>,
     /// The earlier turning points that the current sentence covers.
     others: Vec<StepSummary>,
-}
-
-/// The most steps between two members of a group.
-pub(crate) const GROUP_STEPS_MAX: u64 = 48;
-/// The most simulated time between them.
-const GROUP_US_MAX: f64 = 100_000.0;
-
-/// Returns whether `later` is the same action as `first`, by another node and soon after.
-pub(crate) fn is_repeated_by(first: &StepSummary, later: &StepSummary) -> bool {
-    later.action == first.action && later.node != first.node && later.at_us < first.at_us + GROUP_US_MAX
-}
-
-/// Returns whether `later` may be narrated while `first` waits.
-///
-/// A step that names another node may be an effect of `first`, and must not be narrated before its cause.
-pub(crate) fn may_overtake(first: &StepSummary, later: &StepSummary) -> bool {
-    later.rule == first.rule && (later.action == first.action || !later.names_another)
 }
 
 impl SummaryGroup {

@@ -1,87 +1,13 @@
-//! Summaries of steps, and the look-ahead that provides those of coming steps.
+//! The look-ahead, which summarises coming steps.
 
-use crate::playback::summary::{breaks_rule, is_routine, main_reason};
-use playground_core::rule::Weight;
 use playground_core::session::Session;
-use playground_core::tour::reading_ms;
-use playground_core::view::{Sentence, Span, StepKind, StepView};
+use playground_core::view::{StepKind, StepView};
+use playground_course::stops::{StepSummary, is_routine};
 
 /// The number of turning points at the end of a story that are its finale.
 const FINAL_TURNING_POINTS: usize = 2;
 /// The number of steps that are summarised at a time.
 const CHUNK: u64 = 64;
-
-/// The facts about a step that pacing depends on.
-#[derive(Debug, Clone, PartialEq)]
-pub(crate) struct StepSummary {
-    /// The simulated time of the step, in microseconds.
-    pub(crate) at_us: f64,
-    /// When the message was sent that the step delivers or loses; otherwise `at_us`.
-    pub(super) sent_us: f64,
-    /// The id of the main rule; without one, the step's title without node names.
-    pub(crate) rule: String,
-    /// The number of words in its sentence.
-    words: usize,
-    /// Whether it is a marked step, a lie, or a rule that fired although a guard failed.
-    pub(crate) is_turning_point: bool,
-    /// Whether a rule had something to decide.
-    pub(super) is_decision: bool,
-    /// Whether it is routine and gets no sentence, such as a heartbeat, its answer or its loss.
-    pub(super) is_background: bool,
-    /// The name of the node that acts, and the sentence without that name.
-    pub(crate) node: String,
-    pub(crate) action: String,
-    /// Whether the sentence names another node.
-    pub(crate) names_another: bool,
-}
-
-impl StepSummary {
-    /// Summarises a step. `sent_us` is when its message was sent, if that is known.
-    pub(crate) fn of(step: &StepView, sent_us: Option<f64>) -> Self {
-        let at_us = step.at.us() as f64;
-        let main = main_reason(step);
-        let count = |sentence: String| sentence.split(' ').count();
-        // Names are left out, so that the same action towards another node counts as a repetition.
-        let text = |span: &Span| if let Span::Text(text) = span { text.clone() } else { String::new() };
-        let (node, action) = match main.map(|why| &why.thought.0[..]) {
-            // A sentence always starts with a text span, which may be empty.
-            Some([Span::Text(text), Span::Node(id, name), rest @ ..])
-                if text.is_empty() && step.node == Some(*id) =>
-            {
-                (name.clone(), Sentence(rest.to_vec()).plain())
-            }
-            _ => Default::default(),
-        };
-        Self {
-            at_us,
-            sent_us: sent_us.unwrap_or(at_us),
-            rule: match main {
-                Some(why) => why.rule.into(),
-                // All lost messages count as one rule.
-                None if step.kind == StepKind::Dropped => "lost".into(),
-                None => step.title.0.iter().map(text).collect(),
-            },
-            words: count(main.map_or(&step.title, |why| &why.thought).plain()),
-            is_turning_point: !step.marks.is_empty()
-                || step.whys.iter().any(|why| why.weight == Weight::TurningPoint || breaks_rule(why)),
-            is_decision: step.whys.iter().any(|why| why.is_main || !why.guards.is_empty()),
-            // A step in which only time passes is routine too.
-            is_background: is_routine(step)
-                || step.kind == StepKind::Fired && step.whys.is_empty()
-                || step.kind == StepKind::Hand && step.node.is_none(),
-            names_another: main.is_none_or(|why| {
-                why.thought.0.iter().any(|span| matches!(span, Span::Node(id, _) if Some(*id) != step.node))
-            }),
-            node,
-            action,
-        }
-    }
-
-    /// Returns how long its sentence takes to read.
-    pub(crate) fn reading_ms(&self) -> f64 {
-        f64::from(reading_ms(self.words))
-    }
-}
 
 /// A second session of the run, which goes ahead of the one on the screen.
 pub(crate) struct LookAhead {

@@ -7,8 +7,8 @@
 mod grouping;
 mod look_ahead;
 
-pub(super) use grouping::{GROUP_STEPS_MAX, is_repeated_by, may_overtake};
-pub(super) use look_ahead::{LookAhead, StepSummary};
+pub(super) use look_ahead::LookAhead;
+pub(super) use playground_course::stops::StepSummary;
 
 use grouping::SummaryGroup;
 use playground_scene::geometry::clamp_or_low;

@@ -230,7 +230,7 @@ fn previous_action(run: &RunState, start: u64) -> Option<RunAction> {
 }
 
 fn has_event_between(run: &RunState, after: u64, before: u64) -> bool {
-    run.session.borrow().marks().iter().any(|mark| after < mark.step && mark.step < before)
+    playground_course::stops::has_event_between(&mut *run.session.borrow_mut(), after, before)
 }
 
 /// Returns the fragment of a URL. Any other text is a fragment already.

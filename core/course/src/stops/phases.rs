@@ -1,0 +1,58 @@
+//! Finds the phases between two marked steps, such as PBFT's pre-prepare, prepare and commit.
+//!
+//! A phase is a round of messages: it begins when a rule sends to several nodes for the first time since the last mark. The answers
+//! belong to that phase. Only the answers to a marked step, such as votes or promises, are a phase of their own.
+
+use super::summary::{StepSummary, is_repeated_by};
+use playground_core::rule::Weight;
+use playground_core::view::{StepKind, StepView};
+
+/// The systems that work in rounds of messages. In the others, each change of phase is a marked step.
+pub(super) const SYSTEMS: [&str; 7] =
+    ["raft", "paxos", "multi-paxos", "two-phase-commit", "pbft", "primary-backup", "quorum"];
+
+/// A round of messages that one rule sends.
+pub(super) struct Phase {
+    /// The last step in which a node joins it before the next phase begins.
+    pub(super) step: u64,
+    /// The nodes that joined it earlier.
+    pub(super) others: Vec<String>,
+    summary: StepSummary,
+}
+
+/// Returns the phases among consecutive steps. A rule that also summarises a marked step has its stop there.
+pub(super) fn among(steps: &[StepView]) -> Vec<Phase> {
+    let marked = steps.iter().filter(|step| is_marked(step));
+    let marked_rules: Vec<_> = marked.map(|step| StepSummary::of(step, None).rule).collect();
+    let mut phases: Vec<Phase> = vec![];
+    for step in steps.iter().filter(|step| !step.sent.is_empty() && !step.whys.is_empty()) {
+        let summary = StepSummary::of(step, None);
+        if summary.is_background || marked_rules.contains(&summary.rule) {
+            continue;
+        }
+        let is_new = phases.iter().all(|phase| phase.summary.rule != summary.rule);
+        if is_new && (step.sent.len() > 1 || answers(step, &steps[0], phases.is_empty())) {
+            phases.push(Phase { step: step.step, others: vec![], summary });
+        } else if let Some(phase) = phases.last_mut().filter(|phase| phase.is_joined_by(&summary)) {
+            phase.step = step.step;
+            phase.others.push(std::mem::replace(&mut phase.summary, summary).node);
+        }
+    }
+    phases
+}
+
+fn is_marked(step: &StepView) -> bool {
+    !step.marks.is_empty() || step.whys.iter().any(|why| why.weight == Weight::TurningPoint)
+}
+
+/// Returns whether a step answers a marked one. The first to send may do so indirectly, or go on with what a fault has interrupted.
+fn answers(step: &StepView, marked: &StepView, is_first: bool) -> bool {
+    let is_fault = matches!(marked.kind, StepKind::Fault | StepKind::Dropped);
+    step.cause == Some(marked.step) || is_first && (is_fault || step.cause > Some(marked.step))
+}
+
+impl Phase {
+    fn is_joined_by(&self, step: &StepSummary) -> bool {
+        is_repeated_by(&self.summary, step) && !self.others.contains(&step.node)
+    }
+}

@@ -1,0 +1,30 @@
+//! What guides a student through a run: default arguments, the status of a task, and the stops of Next event.
+
+mod arguments;
+mod missing;
+mod stops;
+
+use playground_core::recipe::Recipe;
+use playground_core::registry::{self, catalogue};
+use playground_core::session::Session;
+use playground_course::lesson::{Task, check};
+
+const COURSE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../static/course");
+
+fn open(slug: &str) -> Box<dyn Session> {
+    registry::open(&Recipe::new(slug)).unwrap()
+}
+
+/// Returns the tasks of a built-in lesson.
+fn tasks(file: &str) -> Vec<Task> {
+    let markdown = std::fs::read_to_string(format!("{COURSE}/{file}")).unwrap();
+    check(catalogue(), &markdown, &mut |_| ()).lesson.unwrap().tasks().cloned().collect()
+}
+
+/// Opens a task's run at its start, and plays lines on it.
+fn attempt(task: &Task, lines: &str) -> Box<dyn Session> {
+    let mut session = registry::open(&task.start).unwrap();
+    session.seek(task.start.length);
+    playground_core::script::play_on(&mut *session, lines).unwrap();
+    session
+}

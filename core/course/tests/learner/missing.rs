@@ -1,0 +1,67 @@
+//! What a task says while its goal is not reached.
+
+use crate::{COURSE, attempt, tasks};
+use expect_test::{expect, expect_file};
+use playground_core::recipe::Recipe;
+use playground_core::registry::catalogue;
+use playground_course::lesson::{Grader, Task};
+use std::fmt::Write;
+
+fn missing(task: &Task, lines: &str) -> String {
+    Grader::new(catalogue(), task).unwrap().grade_and_explain(&attempt(task, lines).recipe()).missing.unwrap()
+}
+
+#[test]
+fn every_built_in_task_says_what_is_missing_until_it_is_solved() {
+    let files =
+        std::fs::read_dir(COURSE).unwrap().map(|file| file.unwrap().file_name().into_string().unwrap());
+    let mut files: Vec<_> = files.filter(|file| file != "index.json").collect();
+    files.sort();
+    let mut text = String::new();
+    for (file, task) in files.iter().flat_map(|file| tasks(file).into_iter().map(move |task| (file, task))) {
+        writeln!(text, "# {file}: {}", task.goal).unwrap();
+        let (mut grader, solution) = (Grader::new(catalogue(), &task).unwrap(), task.solution.unwrap().run);
+        let (start, end) = (task.start.length, solution.length);
+        for length in [start, start.midpoint(end), end - 1] {
+            let grade = grader.grade_and_explain(&Recipe { length, ..solution.clone() });
+            writeln!(text, "{length} {}", grade.missing.unwrap()).unwrap();
+        }
+        assert_eq!(grader.grade_and_explain(&solution).missing, None, "{file}");
+    }
+    expect_file!["missing.txt"].assert_eq(&text);
+}
+
+#[test]
+fn each_way_to_miss_a_stale_read_has_its_reason() {
+    let task = &tasks("quorums.md")[0];
+    let attempts = [
+        "cut n1, n4, n5, c1 | others",
+        "c1 puts x 25",
+        "cut n1, n4, n5, c1 | others\nc1 puts x 20\nuntil c1 is answered\nc2 gets x\nuntil c2 is answered",
+        "c1 puts x 25\nc2 gets x\nrun 200 ms",
+        "c1 puts x 25\nrun 100 ms\nc2 gets x\nuntil c2 is answered",
+        "cut c1 | others\nc1 puts x 25\nrun 20 s",
+    ];
+    expect![[r#"
+        No new write has been acknowledged yet.
+        No new write has been acknowledged yet. c1 has no answer to “put x 25” yet: press Play.
+        “put x 20” repeats the value that was already stored: write a new one.
+        “put x 25” is acknowledged, but no read that began after it has returned.
+        c2 read 25, which was not stale.
+        No new write has been acknowledged yet. c1 still has no answer to “put x 25”: play on, or check which nodes it can reach."#]].assert_eq(&attempts.map(|lines| missing(task, lines)).join("\n"));
+}
+
+#[test]
+fn a_goal_that_is_no_plain_conjunction_is_quoted_whole() {
+    let task = tasks("challenge-raft.md").remove(0);
+    for goal in [
+        "n2 is leader and n1 is crashed or n3 is leader",
+        "n2 and n3 are crashed",
+        "n1 is crashed and then n2 is leader",
+    ] {
+        assert_eq!(
+            missing(&Task { goal: goal.into(), ..task.clone() }, ""),
+            format!("Still missing: {goal}.")
+        );
+    }
+}
