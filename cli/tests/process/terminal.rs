@@ -93,7 +93,7 @@ fn interrupt(line: &str, label: &str) -> Value {
 fn a_terminal_gets_a_summary_in_colour_and_in_its_width() {
     let coloured = on_terminal(SEARCH, &[], "");
     assert!(
-        coloured.contains("\u{1b}[31mCounterexample: election-safety is broken after 8 steps."),
+        coloured.contains("\u{1b}[31mCounterexample: “election safety” is broken after 8 steps."),
         "{coloured}"
     );
     let plain = on_terminal(SEARCH, &[("NO_COLOR", "1")], "");

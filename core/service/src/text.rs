@@ -1,4 +1,4 @@
-//! Numbers in sentences.
+//! Numbers and names in sentences.
 
 /// Returns a number with thousands separators: `8,811`.
 pub fn grouped(number: u64) -> String {
@@ -11,6 +11,11 @@ pub fn grouped(number: u64) -> String {
 /// Returns a number with a regular noun: `1 step`, `1,200 steps`.
 pub fn counted(number: u64, noun: &str) -> String {
     format!("{} {noun}{}", grouped(number), if number == 1 { "" } else { "s" })
+}
+
+/// Returns the name of the property with this id, in quotation marks: `“election safety”`. Conditions accept that spelling too.
+pub fn property_name(id: &str) -> String {
+    format!("“{}”", id.replace('-', " "))
 }
 
 #[cfg(test)]

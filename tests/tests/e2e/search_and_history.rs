@@ -27,7 +27,7 @@ fn finds_two_leaders(page: &mut Page) -> Result<()> {
     let said = page.text(".outcome.broken")?;
     assert!(
         said.starts_with(
-            "Counterexample: election-safety is broken after 8 steps. At most one leader is elected in a term \
+            "Counterexample: “election safety” is broken after 8 steps. At most one leader is elected in a term \
              (Raft Figure 3, §5.2). n1 and n2 were both elected in term 1."
         ),
         "{said}"

@@ -1,6 +1,7 @@
 //! The progress and the result of a search.
 
 use super::Verdict;
+use crate::text::property_name;
 use playground_core::explore::Bounds;
 use serde::{Deserialize, Serialize};
 
@@ -30,8 +31,8 @@ pub struct Report {
 impl Report {
     /// Returns the sentence that names the properties that had failed before the search began, if any had.
     pub fn failed_before_sentence(&self) -> Option<String> {
-        let ids = &self.failed_before;
-        (!ids.is_empty()).then(|| format!("Failed before the search began: {}.", ids.join(", ")))
+        let names: Vec<_> = self.failed_before.iter().map(|id| property_name(id)).collect();
+        (!names.is_empty()).then(|| format!("Failed before the search began: {}.", names.join(", ")))
     }
 }
 

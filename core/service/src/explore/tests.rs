@@ -112,7 +112,7 @@ fn an_unfinished_search_is_no_proof() {
 fn a_counterexample_does_not_depend_on_slices_or_workers() {
     let bounds = Bounds { crashes: 1, ..timers(2) };
     let report = finish(start(FORGETFUL_RAFT, bounds.clone()));
-    assert_eq!(report.sentence, "Counterexample: election-safety is broken after 8 steps.");
+    assert_eq!(report.sentence, "Counterexample: “election safety” is broken after 8 steps.");
     assert!(report.twin_scenario.is_some_and(|scenario| scenario.address.starts_with("raft/")));
     let mut task = start(FORGETFUL_RAFT, bounds);
     // The slice in which the model checker ends also gives the result.

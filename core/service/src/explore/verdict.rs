@@ -1,6 +1,6 @@
 //! What a search has shown, and the sentence that says so.
 
-use crate::text::counted;
+use crate::text::{counted, property_name};
 use playground_core::explore::{Ending, Omissions};
 use playground_core::recipe::Recipe;
 use playground_core::search;
@@ -45,10 +45,14 @@ impl Verdict {
     pub fn sentence(&self, wording: &Wording) -> String {
         match self {
             Self::Counterexample(found) => {
-                format!("Counterexample: {} is broken {}.", found.property, found.when())
+                format!("Counterexample: {} is broken {}.", property_name(&found.property), found.when())
             }
             Self::NotGuaranteed { found, caveat } => {
-                format!("{} fails {}, but is not guaranteed here: {caveat}.", found.property, found.when())
+                format!(
+                    "{} fails {}, but is not guaranteed here: {caveat}.",
+                    property_name(&found.property),
+                    found.when()
+                )
             }
             Self::Proved => "No counterexample: every state within these bounds was checked.".into(),
             Self::NoProof(gap) => gap.sentence(wording),

@@ -1,7 +1,10 @@
 //! Searches for a play that wins a challenge with its protecting rule on.
 
 use crate::{Status, Task};
-use playground_core::registry::Entry;
+use playground_core::param::{ParamGroup, ParamSpec};
+use playground_core::protocol::Meta;
+use playground_core::recipe::Recipe;
+use playground_core::registry::{Entry, find_among};
 use playground_core::search::FindProgress;
 use playground_course::lesson::{self, ProtectionCheck, ProtectionVerdict};
 use serde::{Deserialize, Serialize};
@@ -10,6 +13,8 @@ use serde::{Deserialize, Serialize};
 pub struct CheckProtection {
     check: ProtectionCheck,
     verdict: Option<ProtectionVerdict>,
+    /// The protocol's title, if with the rule on it is a consensus protocol as published.
+    published: Option<&'static str>,
 }
 
 impl Task for CheckProtection {
@@ -19,7 +24,14 @@ impl Task for CheckProtection {
     type Report = Option<Report>;
 
     fn start(protocols: &'static [Entry], challenge: lesson::Task) -> Result<Self, String> {
-        Ok(Self { check: ProtectionCheck::new(protocols, &challenge)?, verdict: None })
+        let check = ProtectionCheck::new(protocols, &challenge)?;
+        let meta = find_among(protocols, &challenge.start.protocol).map_err(|error| error.to_string())?.meta;
+        let is_correct = challenge.protection.is_some_and(|own| !is_faulty(meta, &own.start));
+        Ok(Self {
+            check,
+            verdict: None,
+            published: (is_correct && meta.group == "Consensus").then_some(meta.title),
+        })
     }
 
     fn advance(&mut self) -> Status {
@@ -38,12 +50,48 @@ impl Task for CheckProtection {
         let (headline, sentence) = match &verdict {
             ProtectionVerdict::Proved(bounds) => ("No play within these bounds wins", bounds.clone()),
             ProtectionVerdict::Sampled(reason) => {
-                ("No play that was tried wins", format!("This is no proof: {reason}."))
+                ("No play that was tried wins", sampled_sentence(reason, self.published))
             }
             ProtectionVerdict::Wins(_) => ("A play still wins", WINNING_PLAY.into()),
         };
         Some(Report { verdict, headline: headline.into(), sentence })
     }
+}
+
+/// Returns the question that the search answers; `None` unless the task is a challenge on one of `protocols`.
+pub fn question(protocols: &'static [Entry], challenge: &lesson::Task) -> Option<String> {
+    let meta = find_among(protocols, &challenge.start.protocol).ok()?.meta;
+    let protected = &challenge.protection.as_ref()?.start;
+    let changed = meta.params.iter().filter(|spec| value(spec, protected) != value(spec, &challenge.start));
+    let describe = |spec: &ParamSpec| match value(spec, protected) {
+        0 if spec.group == ParamGroup::Twin && !is_faulty(meta, protected) => {
+            "against the correct protocol".into()
+        }
+        0 if spec.group == ParamGroup::Twin => format!("without the faulty variant “{}”", spec.title),
+        value => format!("with “{}” set to “{}”", spec.title, spec.show(value)),
+    };
+    let mut changes: Vec<String> = changed.map(describe).collect();
+    changes.dedup();
+    Some(format!("Can this challenge also be won {}?", changes.join(" and ")))
+}
+
+fn value(spec: &ParamSpec, run: &Recipe) -> u64 {
+    run.params.iter().rfind(|(id, _)| id == spec.id).map_or(spec.default_value(), |(_, value)| *value)
+}
+
+/// Returns whether a run is one of a faulty variant.
+fn is_faulty(meta: &Meta, run: &Recipe) -> bool {
+    meta.params.iter().any(|spec| spec.group == ParamGroup::Twin && value(spec, run) != spec.default_value())
+}
+
+/// Says that the limit is the search's, so that nobody takes it for a doubt about the protocol.
+fn sampled_sentence(reason: &str, published: Option<&str>) -> String {
+    let proof = published
+        .map(|title| format!(" The safety of {title} rests on its published proof, not on this search."));
+    format!(
+        "That is expected if the rule protects. This search alone does not prove it: {reason}.{}",
+        proof.unwrap_or_default()
+    )
 }
 
 const WINNING_PLAY: &str =

@@ -1,6 +1,6 @@
 //! Removes the actions that a run does not need for its outcome.
 
-use crate::text::counted;
+use crate::text::{counted, property_name};
 use crate::{Status, Task};
 use playground_core::recipe::Recipe;
 use playground_core::registry::{Entry, find_among};
@@ -107,7 +107,16 @@ pub enum Verdict {
     Unfinished,
 }
 
-/// Returns an outcome's condition in quotation marks, and when it must hold.
+/// Returns an outcome's condition in quotation marks, or the property that fails in it, and when it must hold.
 pub fn describe_outcome(Outcome { condition, at_end }: &Outcome) -> String {
-    format!("“{condition}”{}", if *at_end { " at the end" } else { "" })
+    let property = |verb| {
+        let id = condition.strip_suffix(verb)?;
+        id.chars().all(|letter| letter.is_ascii_lowercase() || letter == '-').then(|| property_name(id))
+    };
+    let what = match (property(" is broken"), property(" has failed")) {
+        (Some(name), _) => format!("a violation of {name}"),
+        (_, Some(name)) => format!("a failure of {name}"),
+        _ => format!("“{condition}”"),
+    };
+    format!("{what}{}", if *at_end { " at the end" } else { "" })
 }

@@ -2,11 +2,12 @@
 
 use super::answer::{VerdictKind, fragment_at_end, verdict_box};
 use super::progress::{Activity, effort, task_status};
+use crate::protocols;
 use crate::state::{Dispatcher, Phase, RunAction, use_dispatcher, use_task};
 use crate::worker::jobs::CheckProtection;
 use playground_core::search::FindProgress;
 use playground_course::lesson::{ProtectionVerdict, Task};
-use playground_service::protection::Report;
+use playground_service::protection::{Report, question};
 use std::mem::discriminant;
 use std::rc::Rc;
 use web_sys::Element;
@@ -31,7 +32,7 @@ pub fn ProtectionSearch(ProtectionSearchProps { task }: &ProtectionSearchProps) 
             element.scroll_into_view_with_bool(false);
         }
     });
-    let Some(protection) = &task.protection else { return Html::default() };
+    let Some(question) = question(protocols::all(), task) else { return Html::default() };
     let onclick = {
         let (search, task) = (search.clone(), task.clone());
         move |_| search.start((*task).clone())
@@ -40,8 +41,8 @@ pub fn ProtectionSearch(ProtectionSearchProps { task }: &ProtectionSearchProps) 
     let report = search.result().and_then(|report| (*report).clone());
     html! {
         <div class="lesson-box find protection" ref={node}>
-            <h2>{ "With the protecting rule on" }</h2>
-            <p>{ "Can this challenge still be won with " }<code>{ &protection.settings }</code>{ "?" }</p>
+            <h2>{ "Does the rule protect?" }</h2>
+            <p>{ question }</p>
             <div class="button-row">
                 <button type="button" class="button" {onclick}>{ "Search for a winning play" }</button>
             </div>

@@ -163,7 +163,7 @@ fn column_header(result: &Row, dispatcher: &Dispatcher) -> Html {
                 { &result.title }
             </button>
             if let Some(property) = &result.broken {
-                <p class="lost">{ format!("violates {property}") }</p>
+                <p class="lost">{ format!("violates {}", playground_service::text::property_name(property)) }</p>
             }
         </th>
     }
