@@ -309,7 +309,7 @@ Object.assign(globalThis, { playgroundLoader });
 addEventListener("message", recordSlideMessage);
 connectPanicPanel();
 find("#run", HTMLButtonElement).addEventListener("click", loadPage, { once: true });
-if (location.hash.length > 1) showProtocolName(guessSlug(location.hash));
+if (!["", "#systems", "#course"].includes(location.hash)) showProtocolName(guessSlug(location.hash));
 
 if (typeof WebAssembly !== "object") show("no-wasm");
 else if (new URLSearchParams(location.search).get("load") === "click") show("waiting");

@@ -33,7 +33,7 @@
     :host([hidden]), [hidden] { display: none !important; }
     .box {
       all: initial; display: block; position: relative; flex: 1 1 auto; min-height: 0; overflow: hidden; visibility: inherit;
-      pointer-events: inherit; height: calc(clamp(280px, 55cqw, 440px) + 245px); border-radius: 8px; color-scheme: light dark;
+      pointer-events: inherit; height: calc(clamp(340px, 60cqw, 440px) + 215px); border-radius: 8px; color-scheme: light dark;
       font: 15px/1.45 Inter, system-ui, sans-serif; box-shadow: 0 0 0 1px color-mix(in srgb, GrayText 35%, transparent);
     }
     :host([theme="dark"]) .box { color-scheme: dark; }

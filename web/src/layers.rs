@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 const LAYERS: [&str; 8] =
     ["protocols", "ui", "playback", "navigation", "worker", "state", "components", "app"];
 
-const COMPONENTS: [&str; 22] = [
+const COMPONENTS: &[&str] = &[
     "arrows",
     "commands",
     "highlight",
@@ -19,6 +19,7 @@ const COMPONENTS: [&str; 22] = [
     "figures",
     "narration",
     "controls",
+    "actions",
     "stage",
     "large_cluster",
     "inspector",
@@ -84,7 +85,7 @@ fn each_module_imports_only_lower_layers() {
 
 #[test]
 fn each_component_imports_only_lower_components() {
-    assert_layered("crate::components::", "components/mod.rs", &COMPONENTS);
+    assert_layered("crate::components::", "components/mod.rs", COMPONENTS);
 }
 
 #[test]

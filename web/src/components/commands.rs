@@ -1,4 +1,4 @@
-//! The commands that are offered for a selected node, message or link. The stage, the inspector and the keyboard share them.
+//! The commands that are offered for a selected node, message or link. The toolbar and the keyboard share them.
 
 use crate::state::{Scene, Selection};
 use playground_core::action::{Command, CutFate, Ways};
@@ -18,8 +18,8 @@ pub struct OfferedCommand {
     pub command: Command,
 }
 
-/// How many of a node's timers get a button on the stage.
-pub const TIMERS_ON_STAGE: usize = 2;
+/// How many of a node's timers get a button.
+const TIMERS_MAX: usize = 8;
 
 /// How long the Delay command holds a message back, in microseconds: enough for others to overtake it.
 const DELAY_US: u64 = 20_000;
@@ -73,7 +73,7 @@ fn selection_commands(scene: &Scene) -> Vec<OfferedCommand> {
 fn node_commands(scene: &Scene, node: &NodeFrame) -> Vec<OfferedCommand> {
     let is_up = node.status == Status::Up;
     let mut offers = if is_up { requests(scene, node) } else { vec![] };
-    // If the node serves requests, its own operations are seldom wanted, and only the inspector offers them.
+    // If the node serves requests, its own operations are seldom wanted, and have only their forms.
     if is_up && offers.is_empty() {
         for (operation, spec) in operations(scene).filter(|(_, spec)| spec.on == node.kind) {
             let argument_lists = match spec.args {
@@ -95,8 +95,8 @@ fn node_commands(scene: &Scene, node: &NodeFrame) -> Vec<OfferedCommand> {
         }
     }
     let first_fault = offers.len();
-    offers.extend(fault_commands(scene, node, TIMERS_ON_STAGE));
-    // Crashing or restarting a server comes first, because a phone shows only the first few buttons.
+    offers.extend(fault_commands(scene, node));
+    // Crashing or restarting a server comes first.
     if node.kind == MemberKind::Server {
         let crash = offers.remove(first_fault);
         offers.insert(0, crash);
@@ -104,8 +104,8 @@ fn node_commands(scene: &Scene, node: &NodeFrame) -> Vec<OfferedCommand> {
     offers
 }
 
-/// Returns the commands that inject or repair a fault of a node, and those that fire its first `timers_max` timers.
-pub fn fault_commands(scene: &Scene, node: &NodeFrame, timers_max: usize) -> Vec<OfferedCommand> {
+/// Returns the commands that inject or repair a fault of a node, and those that fire its timers.
+fn fault_commands(scene: &Scene, node: &NodeFrame) -> Vec<OfferedCommand> {
     let id = node.id;
     let offer = |label: &str, suffix: &str, command: Command| {
         let description = format!("{label} {}{suffix}", node.name);
@@ -131,7 +131,7 @@ pub fn fault_commands(scene: &Scene, node: &NodeFrame, timers_max: usize) -> Vec
         offers.push(offer("Rejoin", ": heal all its links", Command::Heal { from, to: others, ways }));
     }
     if node.status == Status::Up {
-        for (timer, frame) in (0u8..).zip(&node.timers).take(timers_max) {
+        for (timer, frame) in (0u8..).zip(&node.timers).take(TIMERS_MAX) {
             let command = Command::Fire { node: id, timer };
             let label = format!("Fire “{}” timer", frame.label);
             offers.push(OfferedCommand {

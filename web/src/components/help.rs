@@ -94,10 +94,7 @@ const COMMON_TERMS: &[(&str, &str)] = &[
         "anomaly",
         "Harm that happened, such as a lost acknowledged write or a stale read. It is reported even where the design allows it.",
     ),
-    (
-        "twin",
-        "A faulty variant of a protocol, with one rule left out or changed. It shows why the rule is needed.",
-    ),
+    ("faulty variant", "A protocol with one rule left out or changed. It shows why the rule is needed."),
     (
         "seed",
         "The number that determines every random choice in a run. The same seed and commands give the same run.",
@@ -135,8 +132,8 @@ const SHORTCUTS: &[(&str, &str, bool)] = &[
     ("?", "Show this help", true),
 ];
 
-const FOCUS_NOTE: &str = "Shortcuts work anywhere on the page, except in a text field or a dialog: press Esc to leave it. A \
-    drop-down list keeps the arrow and letter keys, and a slider keeps the arrow keys. Enter activates the focused control.";
+const FOCUS_NOTE: &str = "Shortcuts work anywhere on the page, except in a text field, a menu or a dialog: press Esc to leave it. A \
+    drop-down list keeps the arrow and letter keys, a slider the arrow keys, and a check box Space. Enter activates the focused control.";
 const STAGE_NOTE: &str = "In the topology, Tab reaches the nodes, links and messages, and ↑ and ↓ move among them. Enter \
     selects one, and a second Enter moves to its actions. A letter acts on whatever has the focus ring; r heals a focused partition.";
 

@@ -1,6 +1,6 @@
 //! Keyboard shortcuts.
 //!
-//! A key does the same wherever the focus is, except that text fields, lists, sliders and dialogs keep the keys that they need.
+//! A key does the same wherever the focus is, except that fields, lists, sliders, menus and dialogs keep the keys that they need.
 //! Enter is no shortcut: it activates the focused element, as usual. Single letters and digits can be switched off.
 
 use super::commands;
@@ -11,17 +11,18 @@ use crate::state::{
     use_settings,
 };
 use crate::ui::hooks::use_latest;
-use crate::ui::{dom, focus};
+use crate::ui::{dom, focus, is_menu_open};
 use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement};
+use web_sys::Element;
 use yew::prelude::*;
 
 /// The letters that apply a command to the focused or selected thing: those of [`commands::shortcut`].
 const COMMAND_LETTERS: [&str; 10] = ["c", "z", "i", "r", "f", "o", "d", "g", "u", "y"];
 
 const NO_LINKS_HINT: &str = "Select a node first, with the keys 1 to 9.";
-const PARTITION_HINT: &str = "To partition the network, drag a line between the nodes, or open Setup and pick the sides under Network.";
+const PARTITION_HINT: &str =
+    "To partition the network, drag a line between the nodes, or select a node and open More.";
 const FOCUSED_CUT_HINT: &str = "A partition has the focus: r or Enter heals it.";
 
 /// Handles the keyboard shortcuts of the whole document while the component is mounted.
@@ -141,21 +142,21 @@ enum FocusKind {
     List,
     /// A slider or a grid.
     Slider,
-    /// An option of a prediction, which looks like a radio button.
+    /// A check box, a radio button, or an option of a prediction, which looks like one.
     Choice,
-    /// Anything in a dialog.
+    /// Anything in a dialog, and anything at all while a menu is open.
     Dialog,
-    /// Anything else, such as a button, a check box, a node or the body.
+    /// Anything else, such as a button, a node or the body.
     Other,
 }
 
 impl FocusKind {
     fn of(element: &Element) -> Self {
-        const BUTTON_INPUTS: &str = "[type=checkbox], [type=radio], [type=file], [type=button]";
+        const BUTTON_INPUTS: &str = "[type=file], [type=button]";
         let is_within = |selector: &str| element.closest(selector).ok().flatten().is_some();
         match element.tag_name().as_str() {
-            _ if is_within("dialog") => Self::Dialog,
-            _ if is_within(".prediction .option") => Self::Choice,
+            _ if is_within("dialog") || is_menu_open() => Self::Dialog,
+            _ if is_within("[type=checkbox], [type=radio], .prediction .option") => Self::Choice,
             "SELECT" => Self::List,
             "INPUT" if is_within("[type=range]") => Self::Slider,
             "INPUT" if !is_within(BUTTON_INPUTS) => Self::TextField,
@@ -203,12 +204,6 @@ fn handle_key_down(event: &KeyboardEvent, target: &Element) -> Option<Shortcut> 
     if key == "Escape" && FocusKind::of(target) == FocusKind::TextField {
         // Only a second Escape closes the panel, so that typed text is not lost by accident.
         focus::leave_text_field(target);
-        return None;
-    }
-    if key == "Enter" && target.matches("[type=checkbox]").unwrap_or(false) {
-        // Browsers toggle a check box with Space, which plays the run here.
-        event.prevent_default();
-        target.unchecked_ref::<HtmlElement>().click();
         return None;
     }
     let shortcut = Shortcut::from_key(&key, event.shift_key())?;
@@ -266,6 +261,7 @@ mod tests {
         };
         assert_eq!(shortcuts_in(FocusKind::Other), [" ", "ArrowRight", "Home", "1", "c", "?", "Escape"]);
         assert_eq!(shortcuts_in(FocusKind::Slider), [" ", "1", "c", "?", "Escape"]);
+        assert_eq!(shortcuts_in(FocusKind::Choice), ["ArrowRight", "Home", "1", "c", "?", "Escape"]);
         assert_eq!(shortcuts_in(FocusKind::List), [" ", "Escape"]);
         assert_eq!(shortcuts_in(FocusKind::TextField), ["Escape"]);
         assert_eq!(shortcuts_in(FocusKind::Dialog), [""; 0]);

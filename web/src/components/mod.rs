@@ -1,5 +1,6 @@
 //! Everything on the screen. [`page::Page`] is the root; each folder is one area of it.
 
+pub mod actions;
 pub mod catalogue;
 pub mod charts;
 pub mod commands;

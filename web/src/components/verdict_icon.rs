@@ -1,7 +1,7 @@
 //! The icons of verdicts and anomalies. Each has its own shape, so none depends on colour.
 
 use playground_core::view::{Findings, PropertyView, Standing};
-use playground_scene::words::counted;
+use playground_scene::words::{capitalised, counted};
 use yew::prelude::*;
 
 /// The state of a property or an anomaly, in the order of severity.
@@ -89,8 +89,8 @@ pub fn summarise(findings: &Findings) -> String {
     let properties = match (count(Standing::Broken), count(Standing::NotGuaranteed)) {
         (0, 0) if all == 1 => "1 property holds".into(),
         (0, 0) => format!("{all} properties hold"),
-        // The header has no room for more.
-        (0, count) => format!("{count} not guaranteed"),
+        (0, 1) => format!("{} is not guaranteed here", of_all(1)),
+        (0, count) => format!("{} are not guaranteed here", of_all(count)),
         (1, _) => format!("{} is violated", of_all(1)),
         (count, _) => format!("{} are violated", of_all(count)),
     };
@@ -99,4 +99,9 @@ pub fn summarise(findings: &Findings) -> String {
         1 => properties + ", 1 anomaly",
         count => format!("{properties}, {count} anomalies"),
     }
+}
+
+/// Returns the id of a property or a goal as words: `Election safety`.
+pub fn readable_id(id: &str) -> String {
+    capitalised(&id.replace('-', " "))
 }

@@ -6,7 +6,7 @@
 use super::fragment;
 use super::opening::{AddressError, default_run, open_fragment};
 use super::rate_limit::{self, RateLimit};
-use super::{location, saved_branches, saved_position};
+use super::{Index, location, saved_branches, saved_position};
 use crate::playback::{Player, Run};
 use crate::ui::{dom, panic};
 use gloo_timers::callback::Timeout;
@@ -143,6 +143,21 @@ impl BrowserHistory {
         self.push_entry(player);
     }
 
+    /// Gives an index a new history entry. With `None`, gives the run a new one if the address names an index.
+    pub fn show_index(&mut self, player: &Player, index: Option<Index>) {
+        match index {
+            _ if index == Index::current() => {}
+            None => self.write(player, true),
+            Some(_) if self.is_embedded => {}
+            Some(index) => {
+                self.write_now(player);
+                saved_branches::save(&*player.run().session.borrow());
+                // After a reload the default run takes the entry's id, and must not be taken for this one.
+                location::write_entry(new_id(), index.fragment(), true);
+            }
+        }
+    }
+
     /// Leaves the invalid link in the address bar until the run on the screen changes.
     pub fn keep_invalid_link(&mut self, player: &Player) {
         // The entry gets an id that no run has, so that going back to it is not taken for going to the current run.
@@ -158,7 +173,7 @@ impl BrowserHistory {
             self.write_now(player);
         }
         // The entry can also be that of an address that has just been typed, or of an invalid link.
-        if location::entry_id() == Some(self.id) {
+        if location::entry_id() == Some(self.id) && Index::current().is_none() {
             self.write(player, false);
             saved_position::save(self.id, &address_fragment(player), &self.earlier);
             saved_branches::save(&*player.run().session.borrow());
@@ -232,6 +247,9 @@ impl BrowserHistory {
 
     fn write(&mut self, player: &Player, mut is_new_entry: bool) {
         set_recovery_link(player);
+        if !is_new_entry && Index::current().is_some() {
+            return;
+        }
         let fragment = address_fragment(player);
         if let Some(link) = self.invalid_link.take().filter(|link| link.fragment == location::fragment()) {
             if !is_new_entry && link.substitute == fragment {

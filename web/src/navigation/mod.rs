@@ -5,6 +5,7 @@
 pub mod embed;
 pub mod fragment;
 mod history;
+mod index;
 pub mod lesson;
 pub mod location;
 mod opening;
@@ -14,4 +15,5 @@ mod saved_branches;
 mod saved_position;
 
 pub use history::{AddressChange, BrowserHistory, EarlierRun};
+pub use index::Index;
 pub use opening::{AddressError, Opening, open_fragment, protocol_of};

@@ -2,8 +2,8 @@
 
 use super::focus::FocusTracker;
 use super::{
-    Action, DialogKind, GuideAction, Layout, LayoutAction, NoticeAction, Notices, RunAction, RunState,
-    Settings,
+    Action, DialogKind, GuideAction, Layout, LayoutAction, Notice, NoticeAction, Notices, RunAction,
+    RunState, Settings,
 };
 use crate::ui::{dom, focus};
 use std::cell::RefCell;
@@ -62,18 +62,18 @@ impl Dispatcher {
         self.focus.borrow_mut().request_stage();
     }
 
-    /// Copies a link that opens at `step` to the clipboard. If the browser refuses, the share dialog opens.
+    /// Copies a link that opens at `step` to the clipboard. If the browser refuses, a notice shows the link.
     pub fn copy_link(&self, url: &str, step: u64) {
         self.dismiss_hints(None);
-        let (dispatcher, copied) = (self.clone(), dom::copy_to_clipboard(url));
+        let (dispatcher, copied, link) = (self.clone(), dom::copy_to_clipboard(url), url.to_owned());
         wasm_bindgen_futures::spawn_local(async move {
-            let hint = if copied.await {
-                format!("Link copied. It opens at step {step}.")
+            let notice = if copied.await {
+                Notice::hint(format!("Link copied. It opens at step {step}."))
             } else {
-                dispatcher.send_background(LayoutAction::OpenDialog(DialogKind::Share));
-                "The browser blocked the clipboard. Select the link and copy it yourself.".into()
+                let text = "The browser blocked the clipboard. Select the link and copy it yourself.";
+                Notice { link: Some(link), ..Notice::error(text) }
             };
-            dispatcher.send_background(NoticeAction::hint(hint));
+            dispatcher.send_background(NoticeAction::Show(notice));
         });
     }
 
@@ -102,15 +102,21 @@ impl Dispatcher {
                     RunAction::OpenProtocol(_) | RunAction::OpenLesson(_) | RunAction::FetchLesson(_) => {
                         self.layout.dispatch(LayoutAction::CloseDialog)
                     }
-                    // On a narrow screen the chooser makes way for the run.
-                    RunAction::OpenScenario(_) => self.layout.dispatch(LayoutAction::CloseTab),
+                    RunAction::OpenFragment(_) => self.layout.dispatch(LayoutAction::FollowAddress(None)),
                     _ => {}
                 }
                 self.run.dispatch(action);
             }
             Action::Layout(action) => {
-                if action.needs_main_view() {
-                    self.run.dispatch(RunAction::Guide(GuideAction::Leave));
+                match action {
+                    LayoutAction::ToggleTool(_) | LayoutAction::OpenSearch(_) => {
+                        self.run.dispatch(RunAction::Guide(GuideAction::Leave))
+                    }
+                    LayoutAction::OpenDialog(dialog) => {
+                        self.run.dispatch(RunAction::ShowIndex(dialog.index()))
+                    }
+                    LayoutAction::CloseDialog => self.run.dispatch(RunAction::ShowIndex(None)),
+                    _ => {}
                 }
                 if action == LayoutAction::OpenDialog(DialogKind::Share) {
                     self.run.dispatch(RunAction::Pause);

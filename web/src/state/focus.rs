@@ -2,9 +2,9 @@
 //!
 //! A tool that is opened by keyboard takes the focus, and gives it back when it closes.
 
-use super::{Layout, LayoutAction, Selection, Tool};
+use super::{Layout, LayoutAction, Selection, SidePanel, Tool};
 use crate::ui::dom;
-use crate::ui::focus::{self, STAGE_ID};
+use crate::ui::focus::{self, SIDE_ID, STAGE_ID};
 use web_sys::Element;
 
 /// Tracks the open layers from one render to the next.
@@ -24,8 +24,8 @@ pub(super) struct FocusTracker {
 enum Layer {
     Selection,
     Tool(Tool),
-    Inspector,
-    Chooser,
+    /// A tab of the side panel other than the first.
+    Tab,
 }
 
 struct FocusSnapshot {
@@ -39,7 +39,11 @@ impl FocusTracker {
     /// Records where the focus is. Call it before a user's action.
     pub(super) fn before_action(&mut self, is_by_keyboard: bool) {
         let layers = self.open.iter().copied().filter(|layer| layer.has_focus()).collect();
-        self.before_action = Some(FocusSnapshot { element: focus::active_element(), layers, is_by_keyboard });
+        self.before_action = Some(FocusSnapshot {
+            element: focus::active_element().map(focus::outside_menu),
+            layers,
+            is_by_keyboard,
+        });
     }
 
     /// Makes the next render focus the stage.
@@ -57,8 +61,7 @@ impl FocusTracker {
                 LayoutAction::Select(Selection::Nothing)
             }
             Layer::Tool(tool) => LayoutAction::ToggleTool(tool),
-            Layer::Inspector => LayoutAction::CloseInspector,
-            Layer::Chooser => LayoutAction::ToggleChooser,
+            Layer::Tab => LayoutAction::ShowPanel(SidePanel::Run),
         })
     }
 
@@ -102,16 +105,15 @@ impl Layer {
         Self::Tool(Tool::Search),
         Self::Tool(Tool::History),
         Self::Tool(Tool::Measures),
-        Self::Inspector,
-        Self::Chooser,
+        Self::Tool(Tool::Sketch),
+        Self::Tab,
     ];
 
     fn is_open(self, layout: &Layout) -> bool {
         match self {
             Self::Selection => layout.selection != Selection::Nothing,
             Self::Tool(tool) => layout.shows(tool),
-            Self::Inspector => layout.is_inspector_open,
-            Self::Chooser => layout.is_chooser_open,
+            Self::Tab => !matches!(layout.panel, SidePanel::Run | SidePanel::Tool(_)),
         }
     }
 
@@ -119,8 +121,7 @@ impl Layer {
         match self {
             Self::Selection => STAGE_ID,
             Self::Tool(tool) => tool.element_id(),
-            Self::Inspector => "inspector",
-            Self::Chooser => "choice",
+            Self::Tab => SIDE_ID,
         }
     }
 

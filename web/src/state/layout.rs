@@ -1,18 +1,15 @@
 //! The selection, and which panels and dialogs are open.
 
-use crate::navigation::location;
 use crate::navigation::query::{Controls, PanelName, Query};
+use crate::navigation::{Index, location};
 use crate::ui::dom;
 use crate::ui::storage::Storage;
 use playground_core::id::{MessageId, NodeId};
 use std::rc::Rc;
 use yew::Reducible;
 
-/// Below this width there is no margin beside the figure. The style sheets use the same limit.
+/// Below this width the side panel is under the picture. The style sheets use the same limit.
 pub(super) const NARROW: &str = "(max-width: 999px)";
-/// Below this height the margin has room for only one panel.
-pub(super) const SHORT: &str = "(max-height: 799px)";
-
 /// The session storage key for whether the sketch was open before a reload.
 const SKETCH_OPEN_KEY: &str = "sketch-open";
 
@@ -21,36 +18,21 @@ const SKETCH_OPEN_KEY: &str = "sketch-open";
 pub struct Layout {
     /// What is selected.
     pub selection: Selection,
-    /// Whether the page made the selection when the run opened, and not the user.
-    pub is_selection_automatic: bool,
     /// The picture that the user has chosen for the main area.
     pub picture: MainPicture,
-    /// Whether the form that chooses a run is open.
-    pub is_chooser_open: bool,
-    /// Whether the user has opened the inspector. A selection shows it too.
-    pub is_inspector_open: bool,
+    /// What the side panel shows, unless the selection covers it: see [`Layout::shows_selection`].
+    pub panel: SidePanel,
     /// Whether the space-time diagram is unfolded.
     pub is_spacetime_open: bool,
     /// Whether all playback controls are shown.
     pub shows_all_controls: bool,
-    /// The tool in the margin: the search or the measures.
-    pub margin_tool: Option<Tool>,
-    /// Whether the user has widened that tool.
-    pub is_tool_wide: bool,
     /// The open tab of the search.
     pub search_tab: SearchTab,
-    /// The tool under the stage: the history or the sketch.
-    pub bottom_tool: Option<Tool>,
-    /// The open tab of a narrow screen.
-    pub tab: Option<Tab>,
     /// The open dialog.
     pub dialog: Option<DialogKind>,
-    /// Whether the screen is too narrow for a margin.
+    /// Whether the screen is too narrow for two columns.
     pub is_narrow: bool,
-    is_short: bool,
     is_embedded: bool,
-    /// Whether the query names the panels to show. The measures then go below the inspector, and do not replace it.
-    has_named_panels: bool,
 }
 
 /// What the main area shows.
@@ -110,17 +92,20 @@ pub enum SearchTab {
     Compare,
 }
 
-/// A tab of a narrow screen, which shows one panel at a time.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Tab {
-    /// The inspector.
-    Inspect,
-    /// The list of events.
+/// What the side panel shows.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub enum SidePanel {
+    /// What the run is about, and how it ended.
+    #[default]
+    Run,
+    /// The properties, anomalies and goals.
+    Verdicts,
+    /// The list of steps.
     Events,
-    /// The space-time diagram.
-    Spacetime,
-    /// The run chooser.
-    Choose,
+    /// The faulty variants, the network and the parameters.
+    Setup,
+    /// A tool.
+    Tool(Tool),
 }
 
 /// A modal dialog.
@@ -145,70 +130,66 @@ pub enum DialogKind {
 pub enum LayoutAction {
     /// Selects something at the user's request.
     Select(Selection),
-    /// Selects something for a tour, without opening or closing any panel.
-    SelectForTour(Selection),
-    /// Makes the first selection in a run that has just been opened. Without a margin nothing is selected.
-    SelectAutomatically(Selection),
+    /// Selects something for a tour or a lesson, and closes the side panel.
+    SelectForGuide(Selection),
     /// Chooses what the main area shows.
     ShowPicture(MainPicture),
-    /// Opens or closes the run chooser.
-    ToggleChooser,
-    /// Opens or closes the inspector.
-    ToggleInspector,
-    /// Closes the inspector, and keeps the selection.
-    CloseInspector,
+    /// Shows something in the side panel, and clears a selection that would cover it.
+    ShowPanel(SidePanel),
     /// Folds or unfolds the space-time diagram.
     ToggleSpacetime,
     /// Shows all playback controls, or only the main ones.
     ToggleAllControls,
-    /// Opens a tool in the place of its neighbour, or closes it.
+    /// Opens a tool, or closes it.
     ToggleTool(Tool),
     /// Opens the search panel at a tab.
     OpenSearch(SearchTab),
-    /// Widens the tool in the margin, or narrows it again.
-    ToggleWideTool,
-    /// Opens a tab, or closes it if it is open.
-    ToggleTab(Tab),
-    /// Closes the open tab.
-    CloseTab,
     /// Opens a dialog.
     OpenDialog(DialogKind),
     /// Closes the dialog.
     CloseDialog,
     /// The screen has become narrow, or wide.
     SetNarrow(bool),
-    /// The screen has become short, or tall.
-    SetShort(bool),
+    /// The address now names this index, or none.
+    FollowAddress(Option<Index>),
 }
 
 impl Layout {
     /// Returns the layout that the query and the stored settings ask for. `has_sketch` is whether the run's protocol has one.
     pub(super) fn load(query: &Query, has_sketch: bool) -> Self {
-        let was_open = |name| Storage::Local.get(name).as_deref() == Some("open");
-        let mut layout = Self {
-            is_chooser_open: was_open("choice"),
-            is_inspector_open: !query.panels.is_empty(),
-            is_spacetime_open: query.shows(PanelName::Spacetime, false) || was_open("lanes"),
-            shows_all_controls: query.controls == Some(Controls::Full) || was_open("controls"),
-            margin_tool: query.shows(PanelName::Measures, false).then_some(Tool::Measures),
-            is_narrow: dom::matches_media(NARROW),
-            is_short: dom::matches_media(SHORT),
-            is_embedded: query.embed,
-            has_named_panels: !query.panels.is_empty(),
-            ..Self::default()
-        };
+        let was_open = |name| !query.embed && Storage::Local.get(name).as_deref() == Some("open");
+        let is_named = |panel| query.shows(panel, false);
         let had_sketch =
             location::is_reload() && Storage::Session.get(SKETCH_OPEN_KEY).as_deref() == Some("yes");
-        if has_sketch && had_sketch && !query.embed {
-            layout.toggle_tool(Tool::Sketch);
+        let wanted = [
+            (is_named(PanelName::Measures), SidePanel::Tool(Tool::Measures)),
+            (query.embed, SidePanel::Run),
+            (has_sketch && had_sketch, SidePanel::Tool(Tool::Sketch)),
+            (is_named(PanelName::Properties), SidePanel::Verdicts),
+            (is_named(PanelName::Log), SidePanel::Events),
+            (was_open("choice"), SidePanel::Setup),
+        ];
+        Self {
+            panel: wanted
+                .into_iter()
+                .find_map(|(is_wanted, panel)| is_wanted.then_some(panel))
+                .unwrap_or_default(),
+            is_spacetime_open: query.shows(PanelName::Spacetime, was_open("lanes")),
+            shows_all_controls: query.controls == Some(Controls::Full) || was_open("controls"),
+            dialog: Index::current().map(DialogKind::from),
+            is_narrow: dom::matches_media(NARROW),
+            is_embedded: query.embed,
+            ..Self::default()
         }
-        layout
     }
 
     /// Stores the settings that have changed since `before`. What only the query asked for is thus not stored.
     pub(super) fn store_changes(&self, before: &Self) {
+        if self.is_embedded {
+            return;
+        }
         for (name, is_open, was_open) in [
-            ("choice", self.is_chooser_open, before.is_chooser_open),
+            ("choice", self.panel == SidePanel::Setup, before.panel == SidePanel::Setup),
             ("lanes", self.is_spacetime_open, before.is_spacetime_open),
             ("controls", self.shows_all_controls, before.shows_all_controls),
         ] {
@@ -216,78 +197,33 @@ impl Layout {
                 Storage::Local.set(name, if is_open { "open" } else { "folded" });
             }
         }
-        if !self.is_embedded {
-            Storage::Session.set(SKETCH_OPEN_KEY, if self.shows(Tool::Sketch) { "yes" } else { "no" });
-        }
+        Storage::Session.set(SKETCH_OPEN_KEY, if self.shows(Tool::Sketch) { "yes" } else { "no" });
     }
 
     /// Returns whether a tool is open.
     pub fn shows(&self, tool: Tool) -> bool {
-        self.margin_tool == Some(tool) || self.bottom_tool == Some(tool)
+        self.panel == SidePanel::Tool(tool)
     }
 
-    /// Returns whether there is a margin beside the figure. Otherwise the caption and the legend are under the stage.
-    pub fn has_margin(&self) -> bool {
-        !self.is_embedded && !self.is_narrow
-    }
-
-    /// Returns the tool that is shown in the place of the inspector, if any.
-    pub fn tool_over_inspector(&self) -> Option<Tool> {
-        self.margin_tool.filter(|tool| *tool == Tool::Search || !self.has_named_panels)
-    }
-
-    fn select(&mut self, selection: Selection) {
-        (self.selection, self.is_selection_automatic) = (selection, false);
-        if selection != Selection::Nothing {
-            // On a narrow screen no tab opens by itself, except for a step, which is shown nowhere else.
-            if self.is_narrow && (self.tab.is_some() || matches!(selection, Selection::Step(_))) {
-                self.tab = Some(Tab::Inspect);
-            }
-            self.make_room_for_inspector();
+    /// Returns whether the side panel shows the selection. A tool stays open while the user acts on the run.
+    pub fn shows_selection(&self) -> bool {
+        match self.selection {
+            Selection::Nothing => false,
+            Selection::Step(_) => true,
+            _ => !matches!(self.panel, SidePanel::Tool(_)),
         }
     }
 
-    fn toggle_chooser(&mut self) {
-        self.is_chooser_open = !self.is_chooser_open;
-        if self.is_chooser_open && self.is_short {
-            self.is_inspector_open = false;
+    /// Returns whether the page is one column that scrolls as a whole. Otherwise it fills the window or the frame.
+    pub fn is_column(&self) -> bool {
+        self.is_narrow && !self.is_embedded
+    }
+
+    fn show(&mut self, panel: SidePanel) {
+        self.panel = panel;
+        if self.shows_selection() {
             self.selection = Selection::Nothing;
         }
-    }
-
-    fn toggle_inspector(&mut self) {
-        if self.tool_over_inspector().is_some() {
-            self.margin_tool = None;
-            self.is_inspector_open = true;
-            return;
-        }
-        // A selection shows the inspector too, so closing it clears the selection.
-        self.is_inspector_open = !self.is_inspector_open && self.selection == Selection::Nothing;
-        self.selection = Selection::Nothing;
-        self.make_room_for_inspector();
-    }
-
-    fn toggle_tool(&mut self, tool: Tool) {
-        let opened = (!self.shows(tool)).then_some(tool);
-        match tool {
-            Tool::History | Tool::Sketch => {
-                self.bottom_tool = opened;
-                if opened.is_some() {
-                    self.tab = Some(Tab::Spacetime);
-                }
-            }
-            Tool::Search | Tool::Measures => {
-                self.margin_tool = opened;
-                if opened.is_some() {
-                    self.tab = Some(Tab::Inspect);
-                    self.make_room_for_inspector();
-                }
-            }
-        }
-    }
-
-    fn make_room_for_inspector(&mut self) {
-        self.is_chooser_open &= !self.is_short;
     }
 }
 
@@ -297,52 +233,45 @@ impl Reducible for Layout {
     fn reduce(self: Rc<Self>, action: LayoutAction) -> Rc<Self> {
         let mut layout = (*self).clone();
         match action {
-            LayoutAction::Select(selection) => layout.select(selection),
-            LayoutAction::SelectForTour(selection) => {
-                (layout.selection, layout.is_selection_automatic) = (selection, false);
-            }
-            LayoutAction::SelectAutomatically(selection) => {
-                layout.is_selection_automatic = layout.has_margin();
-                layout.selection = if layout.has_margin() { selection } else { Selection::Nothing };
+            LayoutAction::Select(selection) => layout.selection = selection,
+            LayoutAction::SelectForGuide(selection) => {
+                (layout.selection, layout.panel) = (selection, SidePanel::Run)
             }
             LayoutAction::ShowPicture(picture) => layout.picture = picture,
-            LayoutAction::ToggleChooser => layout.toggle_chooser(),
-            LayoutAction::ToggleInspector => layout.toggle_inspector(),
-            LayoutAction::CloseInspector => layout.is_inspector_open = false,
+            LayoutAction::ShowPanel(panel) => layout.show(panel),
             LayoutAction::ToggleSpacetime => layout.is_spacetime_open = !layout.is_spacetime_open,
             LayoutAction::ToggleAllControls => layout.shows_all_controls = !layout.shows_all_controls,
-            LayoutAction::ToggleTool(tool) => layout.toggle_tool(tool),
+            LayoutAction::ToggleTool(tool) if layout.shows(tool) => layout.panel = SidePanel::Run,
+            LayoutAction::ToggleTool(tool) => layout.show(SidePanel::Tool(tool)),
             LayoutAction::OpenSearch(tab) => {
                 layout.search_tab = tab;
-                layout.margin_tool = None;
-                layout.toggle_tool(Tool::Search);
+                layout.show(SidePanel::Tool(Tool::Search));
             }
-            LayoutAction::ToggleWideTool => layout.is_tool_wide = !layout.is_tool_wide,
-            LayoutAction::ToggleTab(tab) => layout.tab = (layout.tab != Some(tab)).then_some(tab),
-            LayoutAction::CloseTab => layout.tab = None,
             LayoutAction::OpenDialog(dialog) => layout.dialog = Some(dialog),
             LayoutAction::CloseDialog => layout.dialog = None,
             LayoutAction::SetNarrow(is_narrow) => layout.is_narrow = is_narrow,
-            LayoutAction::SetShort(is_short) => layout.is_short = is_short,
-        }
-        if !matches!(action, LayoutAction::SelectAutomatically(_)) && layout.selection != self.selection {
-            layout.is_selection_automatic = false;
+            LayoutAction::FollowAddress(index) => {
+                let other = layout.dialog.filter(|dialog| dialog.index().is_none());
+                layout.dialog = index.map(DialogKind::from).or(other);
+            }
         }
         Rc::new(layout)
     }
 }
 
-impl LayoutAction {
-    /// Returns whether the action opens something that a tour or a lesson does not show.
-    pub(super) fn needs_main_view(self) -> bool {
-        matches!(
-            self,
-            Self::ToggleTool(_)
-                | Self::OpenSearch(_)
-                | Self::ToggleChooser
-                | Self::ToggleInspector
-                | Self::ToggleTab(_)
-        )
+impl DialogKind {
+    /// Returns the index that the dialog is, if it has an address.
+    pub(super) fn index(self) -> Option<Index> {
+        Index::ALL.into_iter().find(|index| Self::from(*index) == self)
+    }
+}
+
+impl From<Index> for DialogKind {
+    fn from(index: Index) -> Self {
+        match index {
+            Index::Systems => Self::Catalogue,
+            Index::Course => Self::Course,
+        }
     }
 }
 
@@ -370,34 +299,32 @@ mod tests {
     }
 
     #[test]
-    fn tools_that_share_a_place_replace_each_other() {
-        let layout =
-            after(&[ToggleTool(Tool::Search), ToggleTool(Tool::History), ToggleTool(Tool::Measures)]);
-        assert_eq!((layout.margin_tool, layout.bottom_tool), (Some(Tool::Measures), Some(Tool::History)));
+    fn a_tool_replaces_another_and_closes_to_the_run() {
+        let opened = [ToggleTool(Tool::Search), ToggleTool(Tool::History)];
+        assert_eq!(after(&opened).panel, SidePanel::Tool(Tool::History));
+        assert_eq!(after(&opened).reduce(ToggleTool(Tool::History)).panel, SidePanel::Run);
     }
 
     #[test]
-    fn the_inspector_button_first_closes_a_tool_that_covers_the_inspector() {
-        let layout = after(&[Select(NODE), ToggleTool(Tool::Search), ToggleInspector]);
-        assert_eq!((layout.margin_tool, layout.is_inspector_open, layout.selection), (None, true, NODE));
+    fn a_selected_node_covers_a_tab_but_not_a_tool() {
+        assert!(after(&[ShowPanel(SidePanel::Setup), Select(NODE)]).shows_selection());
+        assert!(!after(&[Select(NODE), ShowPanel(SidePanel::Setup)]).shows_selection());
+        let layout = after(&[Select(NODE), ToggleTool(Tool::Search)]);
+        assert_eq!((layout.shows_selection(), layout.selection), (false, NODE));
     }
 
     #[test]
     fn opening_a_tab_of_the_search_never_closes_the_panel() {
         let layout = after(&[OpenSearch(SearchTab::Find), OpenSearch(SearchTab::Shorten)]);
-        assert_eq!((layout.margin_tool, layout.search_tab), (Some(Tool::Search), SearchTab::Shorten));
+        assert_eq!((layout.shows(Tool::Search), layout.search_tab), (true, SearchTab::Shorten));
     }
 
     #[test]
-    fn on_a_short_screen_a_selection_closes_the_chooser() {
-        assert!(after(&[ToggleChooser, Select(NODE)]).is_chooser_open);
-        assert!(!after(&[SetShort(true), ToggleChooser, Select(NODE)]).is_chooser_open);
-    }
-
-    #[test]
-    fn on_a_narrow_screen_only_a_selected_step_opens_the_inspector() {
-        assert_eq!(after(&[SetNarrow(true), Select(NODE)]).tab, None);
-        assert_eq!(after(&[SetNarrow(true), Select(Selection::Step(3))]).tab, Some(Tab::Inspect));
-        assert_eq!(after(&[SetNarrow(true), SelectAutomatically(NODE)]).selection, Selection::Nothing);
+    fn the_address_closes_only_a_dialog_that_has_one() {
+        assert_eq!(after(&[OpenDialog(DialogKind::Course), FollowAddress(None)]).dialog, None);
+        assert_eq!(
+            after(&[OpenDialog(DialogKind::Help), FollowAddress(None)]).dialog,
+            Some(DialogKind::Help)
+        );
     }
 }

@@ -23,7 +23,7 @@ pub struct Notice {
     pub severity: Severity,
     /// A sentence or two.
     pub text: String,
-    /// A link that could not be opened, for a bug report.
+    /// A link that could not be opened or copied.
     pub link: Option<String>,
     /// A button on the notice.
     pub offer: Option<Offer>,

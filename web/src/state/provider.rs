@@ -2,7 +2,7 @@
 
 use super::focus::FocusTracker;
 use super::host::use_host;
-use super::layout::{NARROW, SHORT};
+use super::layout::NARROW;
 use super::run::{Controller, Outputs};
 use super::{Dispatcher, Drafts, Layout, LayoutAction, NoticeAction, Notices, RunAction, RunState, Settings};
 use crate::navigation::Opening;
@@ -180,7 +180,6 @@ fn use_browser_events(dispatcher: &Dispatcher) {
     let (run, layout) = (Callback::from(dispatcher.run.clone()), Callback::from(dispatcher.layout.clone()));
     use_media_listener(dom::REDUCED_MOTION, run.reform(RunAction::SetReducedMotion));
     use_media_listener(NARROW, layout.reform(LayoutAction::SetNarrow));
-    use_media_listener(SHORT, layout.reform(LayoutAction::SetShort));
     use_effect_with(dispatcher.clone(), move |dispatcher| {
         let (dispatcher, on_page_hide) = (dispatcher.clone(), run.clone());
         let listeners = [

@@ -65,17 +65,8 @@ pub fn Button(props: &ButtonProps) -> Html {
 pub struct IconButtonProps {
     /// The icon.
     pub icon: Icon,
-    /// A word beside the icon, which the style sheet shows where there is room.
-    #[prop_or_default]
-    pub label: Option<AttrValue>,
     /// The tooltip and the accessible name.
     pub title: AttrValue,
-    /// Whether what the button opens is open.
-    #[prop_or_default]
-    pub expanded: Option<bool>,
-    /// The id of the element that the button opens.
-    #[prop_or_default]
-    pub controls: Option<AttrValue>,
     /// Called on a click.
     pub onclick: Callback<MouseEvent>,
 }
@@ -89,14 +80,9 @@ pub fn IconButton(props: &IconButtonProps) -> Html {
             class="quiet"
             title={&props.title}
             aria-label={&props.title}
-            aria-expanded={props.expanded.map(|is_expanded| is_expanded.to_string())}
-            aria-controls={props.controls.clone()}
             onclick={&props.onclick}
         >
             <IconImage icon={props.icon} />
-            if let Some(label) = &props.label {
-                <span class="word">{ label }</span>
-            }
         </button>
     }
 }

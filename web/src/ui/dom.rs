@@ -37,6 +37,11 @@ pub fn matches_media(query: &str) -> bool {
     window().match_media(query).ok().flatten().is_some_and(|list| list.matches())
 }
 
+/// Scrolls the document to a distance from its top, in CSS pixels.
+pub fn scroll_page_to(y: f64) {
+    window().scroll_to_with_x_and_y(0.0, y);
+}
+
 /// Writes a warning to the console.
 pub fn warn(text: &str) {
     web_sys::console::warn_1(&text.into());

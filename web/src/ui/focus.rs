@@ -7,6 +7,19 @@ use web_sys::{Element, HtmlElement};
 /// The id of the element around the stage, which gets the focus when nothing else should have it.
 pub const STAGE_ID: &str = "stage";
 
+/// The id of the side panel's content.
+pub const SIDE_ID: &str = "side";
+
+/// Returns the button of the menu that an element is in, or else the element. A menu's items do not outlast it.
+pub fn outside_menu(element: Element) -> Element {
+    element
+        .closest(".menu")
+        .ok()
+        .flatten()
+        .and_then(|menu| menu.previous_element_sibling())
+        .unwrap_or(element)
+}
+
 /// Returns the element that has the focus; `None` if the focus is on the body, as after its element was removed.
 pub fn active_element() -> Option<Element> {
     dom::document().active_element().filter(|active| active.tag_name() != "BODY")
@@ -33,7 +46,10 @@ pub fn release_after_click() {
         && !active.matches(":focus-visible").unwrap_or(true)
         && active.closest("dialog").ok().flatten().is_none();
     if was_clicked {
+        // A browser scrolls to what gets the focus, which would move the control from under the pointer.
+        let scroll_y = dom::window().scroll_y().unwrap_or_default();
         focus_id(STAGE_ID);
+        dom::scroll_page_to(scroll_y);
     }
 }
 

@@ -20,6 +20,21 @@ pub fn use_latest<T: 'static>(value: T) -> Rc<RefCell<T>> {
     latest
 }
 
+/// Calls `on_change` after a render in which `value` has changed. The first render does not count.
+#[hook]
+pub fn use_change<T, F>(value: T, on_change: F)
+where
+    T: PartialEq + 'static,
+    F: FnOnce(&T) + 'static,
+{
+    let has_rendered = use_mut_ref(|| false);
+    use_effect_with(value, move |value| {
+        if has_rendered.replace(true) {
+            on_change(value);
+        }
+    });
+}
+
 /// Calls `on_change` whenever a media query starts or stops matching. Only the first render's callback is used.
 #[hook]
 pub fn use_media_listener(query: &'static str, on_change: Callback<bool>) {

@@ -23,14 +23,10 @@ pub enum Icon {
     NewSeed,
     /// Copy a link.
     Share,
-    /// The run chooser.
-    Choose,
-    /// All systems.
-    Systems,
+    /// Opens more.
+    Unfold,
     /// The course.
     Course,
-    /// Help.
-    Help,
     /// The colour theme.
     Theme,
     /// The placement of the nodes.
@@ -39,12 +35,6 @@ pub enum Icon {
     Close,
     /// The full page.
     Full,
-    /// The search for a counterexample.
-    Search,
-    /// A client history.
-    History,
-    /// Measures.
-    Measures,
 }
 
 impl Icon {
@@ -63,20 +53,10 @@ impl Icon {
                 "M8.5 11.5l3-3M9.5 5.8l1.6-1.6a3.3 3.3 0 0 1 4.7 4.7l-1.6 1.6M10.5 14.2l-1.6 1.6a3.3 3.3 0 0 1-4.7-4.7l1.6-1.6",
                 "",
             ),
-            Self::Choose => (
-                "M3 6h14M3 14h14",
-                "M7 3.8a2.2 2.2 0 1 0 0 4.4a2.2 2.2 0 1 0 0-4.4zM13 11.8a2.2 2.2 0 1 0 0 4.4a2.2 2.2 0 1 0 0-4.4z",
-            ),
-            Self::Systems => {
-                ("M4 4h4.5v4.5H4zM11.5 4H16v4.5h-4.5zM4 11.5h4.5V16H4zM11.5 11.5H16V16h-4.5z", "")
-            }
+            Self::Unfold => ("M6 8.5l4 4l4-4", ""),
             Self::Course => (
                 "M10 5.5C8.3 4.2 5.8 3.8 3 4v11c2.8-.2 5.3.2 7 1.5c1.7-1.3 4.2-1.7 7-1.5V4c-2.8-.2-5.3.2-7 1.5v11",
                 "",
-            ),
-            Self::Help => (
-                "M7.5 7.8a2.6 2.6 0 1 1 3.7 2.3c-.8.4-1.2.9-1.2 1.9M10 2.5a7.5 7.5 0 1 0 0 15a7.5 7.5 0 1 0 0-15z",
-                "M10 13.6a.9.9 0 1 0 0 1.8a.9.9 0 1 0 0-1.8z",
             ),
             Self::Theme => ("M10 3a7 7 0 1 0 0 14a7 7 0 1 0 0-14z", "M10 3a7 7 0 0 1 0 14z"),
             Self::Placement => (
@@ -84,12 +64,6 @@ impl Icon {
                 "M10 2.4a1.6 1.6 0 1 0 0 3.2a1.6 1.6 0 1 0 0-3.2zM15.7 6.5a1.6 1.6 0 1 0 0 3.2a1.6 1.6 0 1 0 0-3.2zM13.5 13.2a1.6 1.6 0 1 0 0 3.2a1.6 1.6 0 1 0 0-3.2zM6.5 13.2a1.6 1.6 0 1 0 0 3.2a1.6 1.6 0 1 0 0-3.2zM4.3 6.5a1.6 1.6 0 1 0 0 3.2a1.6 1.6 0 1 0 0-3.2z",
             ),
             Self::Close => ("M5 5l10 10M15 5L5 15", ""),
-            Self::History => (
-                "M3.5 5.5h7M8 10h8.5M5.5 14.5h6",
-                "M9.7 3.8h1.6v3.4h-1.6zM7.2 8.3h1.6v3.4h-1.6zM11 12.8h1.6v3.4h-1.6z",
-            ),
-            Self::Measures => ("M3.5 16.5h13M6 14v-4M10 14V4.5M14 14V8", ""),
-            Self::Search => ("M2.5 10h4l5-5h6M6.5 10l4 4M13 12l4.5 4.5M17.5 12l-4.5 4.5", ""),
             Self::Full => ("M11.5 4H16v4.5M16 4l-6 6M8 5H4v11h11v-4", ""),
         }
     }

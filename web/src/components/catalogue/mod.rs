@@ -63,8 +63,6 @@ pub fn Catalogue() -> Html {
         let dispatcher = dispatcher.clone();
         Callback::from(move |fragment: String| {
             drafts.set(SEARCH_DRAFT, "");
-            dispatcher.send(LayoutAction::CloseDialog);
-            dispatcher.send(LayoutAction::CloseTab);
             dispatcher.send(RunAction::OpenFragment(fragment));
         })
     };

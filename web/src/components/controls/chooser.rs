@@ -1,76 +1,41 @@
-//! The form that chooses a run: protocol, scenario, twins, network, seed and parameters.
+//! The form that sets up a run: faulty variants, network, seed and parameters.
 //!
 //! It is generated from the protocol's registry entry, and knows no protocol's details.
 
-use super::cut::CutForm;
 use super::network::NetworkForm;
 use super::params::ParamsForm;
-use super::scenarios::{Place, is_open, scenario_groups};
-use crate::components::narration::About;
+use super::scenarios::is_open;
 use crate::playback::params::value_of;
-use crate::protocols;
-use crate::state::{DialogKind, Dispatcher, LayoutAction, RunAction, RunState, use_dispatcher, use_run};
-use crate::ui::{CorrectionOutput, NumberField, Select, SelectOption};
+use crate::state::{Dispatcher, RunAction, RunState, use_dispatcher, use_run};
+use crate::ui::{CorrectionOutput, NumberField};
 use playground_core::protocol::Twin;
 use playground_core::view::Frame;
 use yew::prelude::*;
 
-/// The form that chooses a run.
+/// The form that sets up a run.
 #[component]
 pub fn Chooser() -> Html {
     let (run, dispatcher) = (use_run(), use_dispatcher());
     let twins = run.entry.meta.twins;
     html! {
         <div class="choice-body">
-            <ProtocolSection />
-            <section>
-                <h2>{ "Scenario" }</h2>
-                { scenario_groups(&run, &dispatcher, Place::Chooser) }
-            </section>
             if !twins.is_empty() {
                 <section>
-                    <h2>{ "Twins: faulty variants" }</h2>
-                    <p class="fine">{ "Each twin leaves out or changes one rule, to show why the protocol needs it." }</p>
+                    <h2>{ "Faulty variants" }</h2>
+                    <p class="fine">{ "Each leaves out or changes one rule, to show why the protocol needs it." }</p>
                     <ul class="twins">{ for twins.iter().map(|twin| twin_item(twin, &run, &dispatcher)) }</ul>
                 </section>
             }
             <section>
                 <h2>{ "Network" }</h2>
                 <NetworkForm />
-                <details>
-                    <summary>{ "Partition the network" }</summary>
-                    <CutForm />
-                </details>
             </section>
             <section>
                 <h2>{ "Parameters" }</h2>
                 <SeedRow />
                 <ParamsForm />
             </section>
-            <About />
         </div>
-    }
-}
-
-/// The list of the protocols in this build, and a summary of the current one.
-#[component]
-fn ProtocolSection() -> Html {
-    let (meta, dispatcher) = (use_run().entry.meta, use_dispatcher());
-    let options: Vec<_> =
-        protocols::all().iter().map(|entry| SelectOption::new(entry.meta.slug, entry.meta.title)).collect();
-    let open_catalogue = dispatcher.callback(LayoutAction::OpenDialog(DialogKind::Catalogue));
-    let on_change = move |slug: String| {
-        if let Ok(entry) = protocols::find(&slug) {
-            dispatcher.send(RunAction::OpenProtocol(entry.meta.slug));
-        }
-    };
-    html! {
-        <section>
-            <h2>{ "System" }</h2>
-            <Select label="System" {options} value={meta.slug} {on_change} />
-            <p class="fine">{ meta.summary }</p>
-            <button type="button" class="button" onclick={open_catalogue}>{ "All systems" }</button>
-        </section>
     }
 }
 

@@ -7,11 +7,18 @@ use playground_core::id::NodeId;
 use std::collections::BTreeSet;
 use yew::prelude::*;
 
+/// Properties of [`CutForm`].
+#[derive(Properties, PartialEq)]
+pub struct CutFormProps {
+    /// The node that is ticked at first.
+    pub first: NodeId,
+}
+
 /// Chooses the nodes on one side of a cut, its direction, and what happens to messages that reach it.
 #[component]
-pub fn CutForm() -> Html {
+pub fn CutForm(&CutFormProps { first }: &CutFormProps) -> Html {
     let (run, dispatcher) = (use_run(), use_dispatcher());
-    let side = use_state(BTreeSet::<NodeId>::new);
+    let side = use_state(|| BTreeSet::from([first]));
     let ways = use_state(|| Ways::Both);
     let fate = use_state(|| CutFate::Lose);
 

@@ -1,16 +1,17 @@
-//! Controls for the run as a whole: playback, and the choice of protocol, scenario, network and parameters.
+//! Controls for the run as a whole: playback, and the choice of scenario, network and parameters.
 
 mod branch;
 mod chooser;
 mod cut;
+mod more;
 mod network;
 mod params;
 mod scenarios;
 mod transport;
 
 pub use chooser::Chooser;
-pub use cut::CutForm;
+pub use cut::{CutForm, CutFormProps};
 pub use network::NetworkForm;
 pub use params::Switches;
 pub use scenarios::ScenarioList;
-pub use transport::Transport;
+pub use transport::{Transport, TransportProps};

@@ -3,12 +3,13 @@
 //! The form has no state. It shows the result of the run's commands up to the current step, so it is also right after a step
 //! back or in a run opened from a link.
 
-use crate::state::{RunAction, use_dispatcher, use_run};
+use crate::state::{RunAction, use_dispatcher, use_run, use_scene};
 use crate::ui::{Checkbox, CorrectionOutput, NumberField, Select, SelectOption};
 use playground_core::action::Command;
 use playground_core::kernel::{Latency, LinkProfile, Shape};
 use playground_core::recipe::Recipe;
 use playground_core::time::MS;
+use playground_course::lesson::ActionKind;
 use yew::prelude::*;
 
 /// The latency distributions on offer, with their labels.
@@ -25,6 +26,7 @@ const LATENCIES: [(&str, Shape); 6] = [
 #[component]
 pub fn NetworkForm() -> Html {
     let (run, dispatcher) = (use_run(), use_dispatcher());
+    let permissions = use_scene().permissions;
     let profile = profile_at(&run.recipe, run.frame.step);
     let set_profile =
         dispatcher.reform(|profile| RunAction::command(Command::Link { from: None, to: None, profile }));
@@ -34,17 +36,21 @@ pub fn NetworkForm() -> Html {
     let on_fifo = edit(&profile, &set_profile, |profile, fifo| profile.fifo = fifo);
     html! {
         <div class="network">
-            <Checkbox
-                label="Manual delivery: click a message to deliver it, or hold it for more options"
-                title="Messages are held until you deliver them"
-                checked={run.frame.manual}
-                on_change={dispatcher.reform(|is_manual| RunAction::command(Command::Manual(is_manual)))}
-            />
-            { latency_row(&profile.latency, on_latency) }
-            { percent_row("Loss", "network-loss", profile.loss_permille, &on_loss) }
-            { percent_row("Duplicates", "network-copies", profile.duplicate_permille, &on_copies) }
-            <Checkbox label="FIFO links (no reordering)" checked={profile.fifo} on_change={on_fifo} />
-            if !run.frame.cuts.is_empty() {
+            if permissions.allows_kind(ActionKind::Deliver) {
+                <Checkbox
+                    label="Manual delivery: click a message to deliver it, or hold it for more options"
+                    title="Messages are held until you deliver them"
+                    checked={run.frame.manual}
+                    on_change={dispatcher.reform(|is_manual| RunAction::command(Command::Manual(is_manual)))}
+                />
+            }
+            if permissions.allows_kind(ActionKind::Links) {
+                { latency_row(&profile.latency, on_latency) }
+                { percent_row("Loss", "network-loss", profile.loss_permille, &on_loss) }
+                { percent_row("Duplicates", "network-copies", profile.duplicate_permille, &on_copies) }
+                <Checkbox label="FIFO links (no reordering)" checked={profile.fifo} on_change={on_fifo} />
+            }
+            if !run.frame.cuts.is_empty() && permissions.allows(&Command::HealAll) {
                 <button type="button" class="button" onclick={dispatcher.callback(RunAction::command(Command::HealAll))}>
                     { "Heal all" }
                 </button>

@@ -1,42 +1,61 @@
 //! The playback controls in the footer.
 
-use super::branch::BranchSelect;
+use super::more::MoreControls;
 use crate::navigation::query::Controls;
 use crate::playback::Painter;
 use crate::playback::lesson::{LessonState, PAGE_ENDS};
-use crate::playback::speed::Speed;
 use crate::playback::summary::why_no_step;
 use crate::state::{
-    DialogKind, LayoutAction, NoticeAction, RunAction, RunState, use_dispatcher, use_layout, use_query,
-    use_run,
+    LayoutAction, NoticeAction, RunAction, RunState, use_dispatcher, use_layout, use_query, use_run,
 };
-use crate::ui::{Button, Icon, Select, SelectOption};
+use crate::ui::{Button, Icon, IconImage};
 use playground_core::time::{MS, Time};
 use playground_core::view::Idle;
 use yew::prelude::*;
 
-/// The playback buttons, the step and time, the speed, the branch, the scenario and the seed, as far as the query asks for them.
+/// Properties of [`Transport`].
+#[derive(Properties, PartialEq)]
+pub struct TransportProps {
+    /// The scrubber.
+    #[prop_or_default]
+    pub children: Html,
+}
+
+/// The row of playback controls, as far as the query asks for them, and under it the others if the user has unfolded them.
 #[component]
-pub fn Transport() -> Html {
-    let (run, query) = (use_run(), use_query());
+pub fn Transport(TransportProps { children }: &TransportProps) -> Html {
+    let (run, query, dispatcher) = (use_run(), use_query(), use_dispatcher());
+    let shows_all = use_layout().shows_all_controls;
     let controls = query.controls.unwrap_or(if query.embed { Controls::Min } else { Controls::Full });
     html! {
         <div class="transport" role="group" aria-label="Playback">
-            <PlaybackButtons {controls} />
-            <div class="readout">
-                <span>
-                    <span class="spelled">{ "step " }</span>
-                    <b>{ run.frame.step }</b>
-                    { format!(" of {}", run.frame.head) }
-                </span>
-                <Clock painter={run.painter.clone()} />
+            <div class="transport-row">
+                <PlaybackButtons {controls} />
+                <div class="transport-track">{ children.clone() }</div>
+                <div class="readout">
+                    <span>
+                        <span class="spelled">{ "step " }</span>
+                        <b>{ run.frame.step }</b>
+                        { format!(" of {}", run.frame.head) }
+                    </span>
+                    <Clock painter={run.painter.clone()} />
+                </div>
+                if controls != Controls::None {
+                    <button type="button" class="quiet unfold" title="More controls" aria-label="More controls"
+                        aria-expanded={shows_all.to_string()} onclick={dispatcher.callback(LayoutAction::ToggleAllControls)}>
+                        <span class="word">{ "More" }</span>
+                        <IconImage icon={Icon::Unfold} />
+                    </button>
+                }
+                if query.embed && !query.hides_links {
+                    <a class="quiet full" href={run.url()} target="_blank" rel="noopener" title="Open the full page at this step">
+                        <IconImage icon={Icon::Full} />
+                        <span class="hidden">{ "Open full page" }</span>
+                    </a>
+                }
             </div>
-            if controls != Controls::None {
-                <SpeedSelect speed={run.speed} />
-            }
-            if controls == Controls::Full {
-                <BranchSelect />
-                <RunControls />
+            if shows_all && controls != Controls::None {
+                <MoreControls is_full={controls == Controls::Full} />
             }
         </div>
     }
@@ -63,7 +82,7 @@ fn PlaybackButtons(&PlaybackButtonsProps { controls }: &PlaybackButtonsProps) ->
     let button = |class: &'static str, icon: Icon, label: &'static str, description: &'static str, action| {
         let disabled_reason = match action {
             RunAction::Seek(step) if step <= run.frame.step => at_start.clone(),
-            RunAction::StepBack | RunAction::PreviousEvent | RunAction::Replay => at_start.clone(),
+            RunAction::StepBack | RunAction::Replay => at_start.clone(),
             RunAction::TogglePlay if run.playing => None,
             _ => at_end.clone(),
         };
@@ -76,7 +95,6 @@ fn PlaybackButtons(&PlaybackButtonsProps { controls }: &PlaybackButtonsProps) ->
     } else {
         (describe_play_button(&run), RunAction::TogglePlay)
     };
-    let previous_description = "Previous key event (Shift ←)";
     // In a lesson, Step and StepBack may turn the page. These buttons must only move the run.
     let (back, back_description) = if lesson.is_some() {
         (RunAction::Seek(run.frame.step.saturating_sub(1)), "Back: undo one step")
@@ -91,20 +109,12 @@ fn PlaybackButtons(&PlaybackButtonsProps { controls }: &PlaybackButtonsProps) ->
     };
     html! {
         <div class="playback-buttons">
-            if controls == Controls::Full {
-                { button("start", Icon::Start, "Start", "Start: go to step 0 (Home)", RunAction::Seek(0)) }
-            }
             if controls != Controls::None {
                 { button("back", Icon::Back, "Back", back_description, back) }
             }
             { button("primary", play_icon, play_label, play_description, play) }
             if controls != Controls::None {
                 { button("step", Icon::Step, "Step", step_description, step) }
-            }
-            if controls == Controls::Full {
-                { button("previous", Icon::Previous, "Previous", previous_description, RunAction::PreviousEvent) }
-            }
-            if controls != Controls::None {
                 { button("next", Icon::Next, "Next event", "Next event: skip to the next key event (Shift →)", RunAction::NextEvent) }
             }
         </div>
@@ -155,77 +165,4 @@ fn format_time(time_us: f64) -> String {
     let time_us = time_us as u64;
     let resolution_us = if time_us < 10 * MS { 1 } else { MS };
     Time(time_us / resolution_us * resolution_us).to_string()
-}
-
-#[derive(Properties, PartialEq)]
-struct SpeedSelectProps {
-    speed: Speed,
-}
-
-/// The list of playback speeds.
-#[component]
-fn SpeedSelect(SpeedSelectProps { speed }: &SpeedSelectProps) -> Html {
-    let on_change = use_dispatcher().reform(|index: String| {
-        RunAction::SetSpeed(index.parse().ok().and_then(|index| Speed::all().nth(index)).unwrap_or_default())
-    });
-    html! {
-        <Select
-            label="Speed: a guided speed pauses at each explanation, a clock speed runs evenly"
-            class="speed-pick"
-            options={SelectOption::numbered(Speed::all().map(Speed::label))}
-            value={Speed::all().position(|offered| offered == *speed).unwrap_or(0).to_string()}
-            {on_change}
-        />
-    }
-}
-
-/// The scenario and the seed, and the buttons that show more controls and share the run.
-#[component]
-fn RunControls() -> Html {
-    let (run, dispatcher) = (use_run(), use_dispatcher());
-    let shows_all = use_layout().shows_all_controls;
-    let own_run = run.scenario.is_none().then(|| SelectOption::new("", "Your own run"));
-    let scenarios = run.entry.scenarios.iter().map(|scenario| SelectOption::new(scenario.id, scenario.title));
-    let on_scenario = {
-        let dispatcher = dispatcher.clone();
-        move |id: String| {
-            if !id.is_empty() {
-                dispatcher.send(RunAction::OpenScenario(id));
-            }
-        }
-    };
-    html! {
-        <div class="origin">
-            <Select
-                label="Scenario"
-                class="scenario-pick"
-                options={own_run.into_iter().chain(scenarios).collect::<Vec<_>>()}
-                value={run.scenario.map_or("", |scenario| scenario.id)}
-                on_change={on_scenario}
-            />
-            <Button
-                class="seed"
-                icon={Icon::NewSeed}
-                label={format!("Seed {}", run.recipe.seed)}
-                description="start a new run with a random seed"
-                onclick={dispatcher.callback(RunAction::RestartWithRandomSeed)}
-            />
-            <button
-                type="button"
-                class="button unfold"
-                title="Start, previous event, speed, scenario and seed"
-                aria-expanded={shows_all.to_string()}
-                onclick={dispatcher.callback(LayoutAction::ToggleAllControls)}
-            >
-                { if shows_all { "Fewer controls" } else { "More controls" } }
-            </button>
-            <Button
-                class="share"
-                icon={Icon::Share}
-                label="Share"
-                description="get a link to this step (l copies it)"
-                onclick={dispatcher.callback(LayoutAction::OpenDialog(DialogKind::Share))}
-            />
-        </div>
-    }
 }

@@ -72,7 +72,7 @@ pub fn CourseIndex() -> Html {
         move |text: Result<String, String>| match text {
             Ok(text) => {
                 let source = LessonSource { markdown: text.into(), address: None, page: None };
-                open_lesson(&dispatcher, RunAction::OpenLesson(source));
+                dispatcher.send(RunAction::OpenLesson(source));
             }
             Err(message) => set_error.set(Some(message)),
         }
@@ -136,7 +136,7 @@ fn lesson_item(index: usize, dispatcher: &Dispatcher) -> Html {
         _ => None,
     };
     let number = indexes(lesson.is_challenge).take_while(|own| *own <= index).count();
-    let onclick = move |_| open_lesson(&dispatcher, RunAction::FetchLesson(lesson.address()));
+    let onclick = move |_| dispatcher.send(RunAction::FetchLesson(lesson.address()));
     html! {
         <li key={index}>
             <button type="button" class="course-lesson" data-status={status} {onclick}
@@ -155,13 +155,6 @@ fn lesson_item(index: usize, dispatcher: &Dispatcher) -> Html {
             </button>
         </li>
     }
-}
-
-/// Closes what would cover a lesson, and sends the action that opens it.
-pub(super) fn open_lesson(dispatcher: &Dispatcher, action: RunAction) {
-    dispatcher.send(LayoutAction::CloseDialog);
-    dispatcher.send(LayoutAction::CloseTab);
-    dispatcher.send(action);
 }
 
 #[cfg(test)]

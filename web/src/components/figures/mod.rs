@@ -33,7 +33,7 @@ pub struct FigureListProps {
 #[component]
 pub fn FigureList(FigureListProps { figures, scene, label }: &FigureListProps) -> Html {
     let node = use_node_ref();
-    let is_narrow = use_layout().is_narrow;
+    let is_narrow = use_layout().is_column();
     let size = use_element_size(&node);
     let drawn = size.map(|(width, height)| {
         let height = if is_narrow { NARROW_HEIGHT } else { height };

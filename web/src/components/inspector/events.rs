@@ -21,7 +21,7 @@ const ROWS_MAX: u64 = 200_000;
 
 /// The steps of the run. The list scrolls to the current step whenever that changes.
 #[component]
-pub(super) fn EventList() -> Html {
+pub fn EventList() -> Html {
     let scene = use_scene();
     let list = use_node_ref();
     let (visible, onscroll) = use_visible_rows(&list, &scene);
@@ -33,7 +33,6 @@ pub(super) fn EventList() -> Html {
     let steps = scene.session.borrow_mut().steps(first_step + start..first_step + end);
     html! {
         <section class="events" aria-label="Events">
-            <h2>{ "Events" }</h2>
             <div ref={list} class="event-list" id="event-list" tabindex="0" role="group"
                 aria-label="Steps of the run" {onscroll}>
                 { spacer(start) }

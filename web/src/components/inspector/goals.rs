@@ -1,5 +1,6 @@
 //! Liveness goals: what a run must reach once all faults have ended.
 
+use crate::components::verdict_icon::readable_id;
 use playground_core::time::Time;
 use playground_core::view::GoalView;
 use yew::prelude::*;
@@ -16,7 +17,7 @@ pub(super) fn goal_row(goal: &GoalView) -> Html {
                 }
             </svg>
             <div>
-                <b>{ goal.id }</b>
+                <b>{ readable_id(goal.id) }</b>
                 <span class="goal-state">{ if goal.reached { "reached" } else { "not yet" } }</span>
                 <p>{ format!("{} Expected within {} after all faults have healed.", goal.text, Time(goal.within_us)) }</p>
             </div>

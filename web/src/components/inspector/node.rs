@@ -1,6 +1,5 @@
-//! The details of a selected node: its role, its commands, its volatile state, its timers and its durable state.
+//! The details of a selected node: its role, its volatile state, its timers and its durable state.
 
-use super::node_commands::NodeCommands;
 use super::panels::{self, EMPTY, LogPanel, value};
 use super::selection::DetailsCard;
 use crate::state::{Scene, use_run};
@@ -11,7 +10,7 @@ use playground_core::view::{DiskState, Kept, NodeFrame, Panel, Status};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Properties of the components that show one node.
+/// Properties of [`NodeDetails`].
 #[derive(Properties, PartialEq)]
 pub(super) struct NodeProps {
     /// The current scene.
@@ -44,7 +43,6 @@ pub(super) fn NodeDetails(NodeProps { scene, node }: &NodeProps) -> Html {
     html! {
         <DetailsCard title={node.name.clone()} subtitle={describe_role(node)}>
             { headline(scene, node, previous) }
-            <NodeCommands scene={scene.clone()} node={node.clone()} />
             { state_panels(scene, node, previous, Kept::Volatile, &log_page) }
             if !node.timers.is_empty() {
                 { timers(node, scene.frame.now) }

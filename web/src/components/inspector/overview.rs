@@ -1,4 +1,4 @@
-//! The panels that describe the run as a whole. Facts go in a line over the stage, and all others beside it.
+//! The panels that describe the run as a whole.
 
 use super::panels::{self, value};
 use crate::state::use_scene;

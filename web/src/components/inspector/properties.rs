@@ -2,28 +2,20 @@
 
 use super::buttons::seek_button;
 use super::goals::goal_row;
-use crate::components::verdict_icon::{Verdict, VerdictIcon, summarise};
-use crate::state::{Scene, Selection, use_run, use_scene};
+use crate::components::verdict_icon::{Verdict, VerdictIcon, readable_id, summarise};
+use crate::state::{Scene, use_run, use_scene};
 use playground_core::view::{AnomalyView, PropertyView, Standing};
 use playground_scene::words::capitalised;
 use std::cmp::Reverse;
 use yew::prelude::*;
 
-/// Properties of [`PropertyList`].
-#[derive(Properties, PartialEq)]
-pub struct PropertyListProps {
-    /// Whether the list stays closed when a property fails.
-    #[prop_or_default]
-    pub is_folded: bool,
-}
-
-/// A folding list: failed properties first, then anomalies, the other properties and the goals.
+/// The verdicts: failed properties first, then anomalies, the other properties and the goals.
 #[component]
-pub fn PropertyList(&PropertyListProps { is_folded }: &PropertyListProps) -> Html {
+pub fn PropertyList() -> Html {
     let (scene, run) = (use_scene(), use_run());
     let findings = &run.findings;
     if findings.properties.is_empty() && findings.anomalies.is_empty() {
-        return Html::default();
+        return html! { <p class="fine">{ "This system has no properties to check." }</p> };
     }
     let mut properties: Vec<&PropertyView> = findings.properties.iter().collect();
     properties.sort_by_key(|property| Reverse((property.standing(), property.failure.is_some())));
@@ -31,11 +23,9 @@ pub fn PropertyList(&PropertyListProps { is_folded }: &PropertyListProps) -> Htm
         properties.into_iter().partition(|property| property.failure.is_some());
     let goals = scene.session.borrow().goals();
     let verdict = Verdict::worst(findings);
-    // A selection needs the room, and the summary still shows the worst verdict.
-    let is_open = !is_folded && verdict != Verdict::Holds && scene.selection == Selection::Nothing;
     html! {
-        <details class="properties" open={is_open}>
-            <summary><VerdictIcon {verdict} />{ summarise(findings) }</summary>
+        <section class="properties">
+            <h2><VerdictIcon {verdict} />{ summarise(findings) }</h2>
             <ul>
                 { for failed.iter().map(|property| property_row(&scene, property)) }
                 { for findings.anomalies.iter().map(|anomaly| anomaly_row(&scene, anomaly)) }
@@ -47,7 +37,7 @@ pub fn PropertyList(&PropertyListProps { is_folded }: &PropertyListProps) -> Htm
                     happened, \
                    whether or not a property forbids it." }
             </p>
-        </details>
+        </section>
     }
 }
 
@@ -74,7 +64,7 @@ fn property_row(scene: &Scene, property: &PropertyView) -> Html {
         <li class={verdict.class()}>
             <VerdictIcon {verdict} />
             <div>
-                <b>{ property.id }</b>
+                <b>{ readable_id(property.id) }</b>
                 <span class={standing_class}>{ standing }</span>
                 <p>{ property.text }</p>
                 { assumptions(property) }
@@ -108,7 +98,7 @@ fn anomaly_row(scene: &Scene, anomaly: &AnomalyView) -> Html {
         <li class={Verdict::Anomaly.class()}>
             <VerdictIcon verdict={Verdict::Anomaly} />
             <div>
-                <b>{ kind.title() }</b>
+                <b>{ capitalised(kind.title()) }</b>
                 <span class="goal-state">{ "anomaly" }</span>
                 <p class="witness">{ format!("{}.", latest.text) }</p>
                 <p>{ *note }</p>

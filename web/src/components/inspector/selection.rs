@@ -2,10 +2,8 @@
 
 use super::message::MessageDetails;
 use super::node::NodeDetails;
-use super::overview::OverviewPanels;
 use super::step::StepDetails;
-use crate::components::narration::caption_text;
-use crate::state::{LayoutAction, Scene, Selection, use_dispatcher, use_run, use_scene};
+use crate::state::{LayoutAction, Scene, Selection, use_dispatcher, use_scene};
 use crate::ui::{Icon, IconButton};
 use playground_core::id::NodeId;
 use playground_core::view::{Lens, NodeFrame, Panel};
@@ -19,12 +17,12 @@ pub fn SelectionDetails() -> Html {
     match scene.selection {
         Selection::Node(id) => match node_with_panels(&scene, id) {
             Some(node) => html! { <NodeDetails {scene} node={Rc::new(node)} /> },
-            None => html! { <NothingSelected /> },
+            None => nothing_selected(),
         },
         Selection::Message(id) => html! { <MessageDetails {scene} {id} /> },
         Selection::Link(from, to) => link_details(&scene, from, to),
         Selection::Step(number) => html! { <StepDetails {scene} {number} /> },
-        Selection::Nothing => html! { <NothingSelected /> },
+        Selection::Nothing => nothing_selected(),
     }
 }
 
@@ -60,19 +58,11 @@ pub(super) fn DetailsCard(DetailsCardProps { title, subtitle, children }: &Detai
     }
 }
 
-/// The run's caption and a hint on how to begin. The overview panels follow, for screens with no room beside the stage.
-#[component]
-fn NothingSelected() -> Html {
-    let run = use_run();
+fn nothing_selected() -> Html {
     html! {
-        <div class="inspected nothing">
-            <p class="story">{ caption_text(&run) }</p>
-            <p>
-                { "Select a node or a message to inspect it. Drag a line between the nodes to partition the network." }
-            </p>
-            <h2 class="hidden">{ "Tables and charts of the run" }</h2>
-            <OverviewPanels />
-        </div>
+        <p class="fine nothing">
+            { "Select a node or a message to see its state and act on it. Drag a line between the nodes to partition the network." }
+        </p>
     }
 }
 

@@ -29,17 +29,6 @@ pub fn About() -> Html {
     }
 }
 
-/// [`About`] in a disclosure element, for the margin.
-#[component]
-pub fn FoldedAbout() -> Html {
-    html! {
-        <details class="about-fold">
-            <summary>{ "Simplifications and sources" }</summary>
-            <About />
-        </details>
-    }
-}
-
 fn source_item(source: &Source, hides_link: bool) -> Html {
     html! {
         <li>

@@ -3,20 +3,21 @@
 use super::suggestions::suggestion_buttons;
 use super::terms::with_terms;
 use crate::playback::summary::{describe_idle, main_reason};
-use crate::state::{RunAction, RunState, use_run, use_scene};
+use crate::state::{RunAction, RunState, use_query, use_run, use_scene};
 use playground_core::protocol::Meta;
 use playground_core::trace::{Mark, MarkKind};
 use yew::prelude::*;
 
-/// The caption, or the outcome if the run is paused at its end. Both have the same height, so nothing moves.
+/// The caption, or the outcome if the run is paused at its end. A frame suggests no other runs: its author has chosen this one.
 #[component]
 pub fn Caption() -> Html {
-    let (run, scene) = (use_run(), use_scene());
-    let has_ended = run.is_at_end || run.frame.idle.is_some();
-    if run.playing || !has_ended {
+    let (run, scene, query) = (use_run(), use_scene(), use_query());
+    if !has_ended(&run) {
+        let (heading, text) = caption_text(&run);
         return html! {
             <div class="caption">
-                <p class="story">{ with_terms(&scene, caption_text(&run)) }</p>
+                <h2>{ heading }</h2>
+                <p class="story">{ with_terms(&scene, text) }</p>
             </div>
         };
     }
@@ -26,21 +27,36 @@ pub fn Caption() -> Html {
             { outcome(&run) }
             <div class="button-row" role="group" aria-label="What to try next">
                 <button type="button" class="button" onclick={dispatcher.callback(RunAction::Replay)}>{ "Replay" }</button>
-                { suggestion_buttons(&run, dispatcher) }
+                if !query.embed {
+                    { suggestion_buttons(&run, dispatcher) }
+                }
             </div>
         </div>
     }
 }
 
-/// Returns what to watch for: the scenario's caption where it applies, and else the protocol's summary.
-pub fn caption_text(run: &RunState) -> &'static str {
+/// Returns whether the run is paused at the end of its story, or where nothing more can happen.
+pub(super) fn has_ended(run: &RunState) -> bool {
+    !run.playing && run.frame.step > 0 && (run.is_at_end || run.frame.idle.is_some())
+}
+
+/// Returns a heading and what to watch for: the scenario's caption where it applies, and else the protocol's summary.
+fn caption_text(run: &RunState) -> (&'static str, &'static str) {
     if run.frame.manual {
-        return "Manual delivery: click a message to deliver it, or hold it to inspect, drop or duplicate it. Turn this off \
-            under Setup, Network.";
+        return (
+            "Manual delivery",
+            "Click a message to deliver it, or hold it to inspect, drop or duplicate it. Turn this off \
+            under Setup, Network.",
+        );
     }
     // Before the scenario's first step, and on another branch, its caption would be wrong.
     let applies = run.branch == 0 && run.scenario_steps.is_none_or(|steps| run.frame.step >= steps.start);
-    run.scenario.filter(|_| applies).map_or(run.entry.meta.summary, |scenario| scenario.caption)
+    let is_ahead = run.scenario_steps.is_some_and(|steps| run.frame.step == steps.start);
+    match run.scenario.filter(|_| applies) {
+        Some(scenario) if is_ahead => ("What you will see", scenario.caption),
+        Some(scenario) => ("The whole scenario", scenario.caption),
+        None => ("This system", run.entry.meta.summary),
+    }
 }
 
 /// Renders why the run has ended, the counts of its marks, and the scenario's conclusion or else the most important event.

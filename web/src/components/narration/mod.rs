@@ -9,10 +9,10 @@ mod step_summary;
 mod suggestions;
 mod terms;
 
-pub use about::{About, FoldedAbout};
+pub use about::About;
 pub use announcer::{Announcer, AnnouncerProps};
-pub use caption::{Caption, caption_text};
-pub use findings::{Caveats, FailureBanner};
+pub use caption::Caption;
+pub use findings::Finding;
 pub use ribbon::PhaseRibbon;
-pub use step_summary::StepSummary;
+pub use step_summary::{StepSummary, variant_label};
 pub use suggestions::suggestion_buttons;

@@ -8,7 +8,7 @@ use yew::prelude::*;
 /// At most this many instances are shown. The rest are counted.
 const TRACKS_MAX: usize = 3;
 
-/// The phases of the newest instances. It is one line high even when it is empty.
+/// The phases of the newest instances.
 #[component]
 pub fn PhaseRibbon() -> Html {
     let scene = use_scene();

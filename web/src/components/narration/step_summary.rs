@@ -1,47 +1,63 @@
-//! Explains the latest step: a short sentence, then the rules that fired, their guards, and the section of the paper.
+//! Explains the latest step: a short sentence, and its reason if that says more.
 
+use super::caption::{Caption, has_ended};
 use super::terms::with_terms;
 use crate::playback::summary::{is_routine, main_reason, start_hint};
-use crate::state::{LayoutAction, RunState, Scene, Selection, use_run, use_scene};
+use crate::state::{LayoutAction, RunState, Scene, Selection, use_query, use_run, use_scene};
 use playground_core::action::Command;
-use playground_core::view::{Frame, GuardView, Sentence, Span, StepView};
+use playground_core::view::{Frame, Sentence, Span, StepView};
+use std::collections::BTreeSet;
 use yew::prelude::*;
 
-/// The explanation of the narrated step, under the stage.
+/// A reason is shown if it has this many words that the sentence lacks.
+const NEW_WORDS_MIN: usize = 4;
+
+/// The sentence about the narrated step, with a button that opens all of its reasons.
+///
+/// A frame has no side panel, so at the start and the end of a run the caption is here.
 #[component]
 pub fn StepSummary() -> Html {
-    let (run, scene) = (use_run(), use_scene());
+    let (run, scene, query) = (use_run(), use_scene(), use_query());
     let frame = &scene.narrated_frame;
-    let reason = frame.last.as_ref().and_then(main_reason);
-    let premise = premise(&run);
+    let (is_at_start, is_lesson) = (is_at_scenario_start(&run), run.shown_lesson().is_some());
+    let status = status_text(&run, is_at_start);
+    let step = frame.last.as_ref().filter(|step| status.is_none() && !step.whys.is_empty());
+    let sentence = summary_sentence(frame);
+    let reason = step.and_then(main_reason).map(|reason| reason.sentence.plain() + ".");
     html! {
         <section class="why" aria-label="What just happened, and why">
-            <div class="why-words">
-                <p class="why-sentence">
-                    if let Some(label) = twin_label(&frame.twins) {
-                        <span class="why-twin">{ label }</span>
-                        // A screen reader reads the label as a sentence of its own.
-                        <span class="unseen">{ ". " }</span>
-                    }
-                    if let Some(status) = status_text(&run, premise.is_some()) {
-                        { status }
-                    } else {
-                        { for summary_sentence(frame).0.iter().map(|span| sentence_part(&scene, span)) }
-                    }
-                </p>
-                if let Some(step) = frame.last.as_ref().filter(|step| !step.whys.is_empty()) {
-                    { explanation_button(&scene, step) }
+            <p class={classes!("why-sentence", status.is_some().then_some("is-status"))}>
+                if let Some(status) = status {
+                    { status }
+                } else if is_lesson {
+                    { with_terms(&scene, &sentence.plain()) }
+                } else {
+                    { for sentence.0.iter().map(|span| sentence_part(&scene, span)) }
                 }
-            </div>
-            <div class="why-grounds">
-                <ul class="why-guards">{ for reason.iter().flat_map(|reason| &reason.guards).map(guard_item) }</ul>
-                <span class="why-section">{ reason.map_or("", |reason| reason.section) }</span>
-            </div>
-            if let Some(premise) = premise {
-                <p class="premise" tabindex="0">{ with_terms(&scene, premise) }</p>
+            </p>
+            if let Some(step) = step {
+                <button type="button" class="quiet why-more" title="The rules that fired in this step, and their conditions"
+                    onclick={scene.dispatcher.callback(LayoutAction::Select(Selection::Step(step.step)))}>
+                    { "Why?" }
+                </button>
+            }
+            if query.embed && !is_lesson && (is_at_start || has_ended(&run)) {
+                <Caption />
+            } else if let Some(reason) = reason.filter(|reason| says_more(reason, &sentence.plain())) {
+                <p class="why-full">{ reason }</p>
             }
         </section>
     }
+}
+
+/// Returns whether a reason adds to a sentence. Short words do not count, and words that begin alike count as the same.
+fn says_more(reason: &str, sentence: &str) -> bool {
+    let stems = |text: &str| -> BTreeSet<String> {
+        let words = text.split(|letter: char| !letter.is_alphanumeric());
+        let telling = words.filter(|word| word.len() > 3 || word.contains(char::is_numeric));
+        telling.map(|word| word.to_lowercase().chars().take(4).collect()).collect()
+    };
+    stems(reason).difference(&stems(sentence)).count() >= NEW_WORDS_MIN
 }
 
 /// Returns a frame's step in one sentence: its main reason, or its title if no rule fired.
@@ -55,27 +71,27 @@ pub(super) fn summary_sentence(frame: &Frame) -> Sentence {
     Sentence(spans)
 }
 
-/// Returns the scenario's caption while the run is paused at its first step. It is for layouts that hide the caption.
-fn premise(run: &RunState) -> Option<&'static str> {
+/// Returns whether a scenario is paused at its first step.
+fn is_at_scenario_start(run: &RunState) -> bool {
     let is_at_start =
         run.scenario_steps.is_some_and(|steps| steps.start == run.frame.step && steps.start < steps.end);
-    run.scenario.filter(|_| is_at_start && !run.playing && run.branch == 0).map(|scenario| scenario.caption)
+    is_at_start && run.scenario.is_some() && !run.playing && run.branch == 0
 }
 
 /// Returns the text that replaces the summary of an uninteresting step at the start or the end of a run.
-fn status_text(run: &RunState, has_premise: bool) -> Option<&'static str> {
+fn status_text(run: &RunState, is_at_start: bool) -> Option<&'static str> {
     let step = run.narrated_frame.last.as_ref();
     let is_uninteresting =
         |step: &StepView| is_routine(step) || step.marks.is_empty() && step.step < run.frame.step;
     if run.shown_lesson().is_some() && !run.playing && step.is_some_and(|step| is_wait(run, step)) {
         // A page that ends at a given time ends with a wait, whose length means nothing to the student.
-        Some("The run is paused here.")
+        Some("Some time has passed.")
     } else if run.shown_lesson().is_some_and(|state| state.active_task().is_none()) {
         // On a lesson's page without a task, the user can neither act nor play on.
         step.is_none().then_some("Nothing has happened yet.")
     } else if let Some(hint) = start_hint(&run.narrated_frame) {
         Some(hint)
-    } else if has_premise && step.is_none_or(|step| step.marks.is_empty()) {
+    } else if is_at_start && step.is_none_or(|step| step.marks.is_empty()) {
         Some("The run starts here. Press Play or Step.")
     } else if run.playing && step.is_none() {
         Some("The simulation is starting.")
@@ -92,44 +108,12 @@ fn is_wait(run: &RunState, step: &StepView) -> bool {
     commands.any(|(after, command)| after + 1 == step.step && matches!(command, Command::Wait { .. }))
 }
 
-/// Returns the label of a run with faulty variants. It precedes every summary, because reasons still cite the disabled rules.
-fn twin_label(twins: &[&'static str]) -> Option<String> {
+/// Returns the label of a run with faulty variants. It must stay in sight, because reasons still cite the disabled rules.
+pub fn variant_label(twins: &[&'static str]) -> Option<String> {
     match twins {
         [] => None,
         [only] => Some(format!("Faulty variant: {only}")),
         several => Some(format!("{} faulty variants", several.len())),
-    }
-}
-
-/// Returns the sentences of all rules that fired in a step.
-fn full_explanation(step: &StepView) -> String {
-    let sentences: Vec<String> = step.whys.iter().map(|why| why.sentence.plain()).collect();
-    sentences.join(". ") + "."
-}
-
-/// Renders the full explanation as a button that selects the step.
-fn explanation_button(scene: &Scene, step: &StepView) -> Html {
-    let text = AttrValue::from(full_explanation(step));
-    let onclick = scene.dispatcher.callback(LayoutAction::Select(Selection::Step(step.step)));
-    html! { <button type="button" class="why-full" title={&text} {onclick}>{ &text }</button> }
-}
-
-fn guard_item(guard: &GuardView) -> Html {
-    html! {
-        if guard.holds {
-            <li class="guard holds">
-                <span aria-hidden="true">{ "✓" }</span>
-                <span class="unseen">{ "holds: " }</span>
-                { &guard.text }
-            </li>
-        } else {
-            // The text states a fact, which a cross without "but" would seem to deny.
-            <li class="guard fails">
-                <span aria-hidden="true">{ "✗" }</span>
-                <span>{ "but " }</span>
-                { &guard.text }
-            </li>
-        }
     }
 }
 
@@ -150,7 +134,7 @@ mod tests {
     use crate::playback::summary::append_other_nodes;
     use playground_core::rule::Weight;
     use playground_core::time::Time;
-    use playground_core::view::{StepKind, WhyView};
+    use playground_core::view::{GuardView, StepKind, WhyView};
 
     fn text(content: &str) -> Sentence {
         Sentence(vec![Span::Text(content.into())])
@@ -225,10 +209,6 @@ mod tests {
         assert_eq!(summary(&frame), "n1 sends its view-change.", "the last of two main reasons");
         whys(&mut frame, &|whys| whys[2].guards.push(guard("it should wait for 4, not checked", false)));
         assert_eq!(summary(&frame), "n1 waits.", "it ignored a failed guard");
-        assert_eq!(
-            full_explanation(frame.last.as_ref().expect("a step")),
-            "n1 joins the move. n1 sends its view-change. n1 waits."
-        );
     }
 
     #[test]
@@ -245,8 +225,20 @@ mod tests {
     }
 
     #[test]
+    fn a_reason_that_repeats_the_sentence_is_left_out() {
+        assert!(!says_more("l1 has learned that apple was chosen.", "l1 learns apple."));
+        assert!(says_more(
+            "n3's election timeout fires, and it becomes a candidate in term 2.",
+            "n3 becomes a candidate."
+        ));
+    }
+
+    #[test]
     fn one_twin_is_named_and_several_are_counted() {
-        assert_eq!(twin_label(&["No pre-vote"]), Some("Faulty variant: No pre-vote".into()));
-        assert_eq!((twin_label(&["a", "b"]), twin_label(&[])), (Some("2 faulty variants".into()), None));
+        assert_eq!(variant_label(&["No pre-vote"]), Some("Faulty variant: No pre-vote".into()));
+        assert_eq!(
+            (variant_label(&["a", "b"]), variant_label(&[])),
+            (Some("2 faulty variants".into()), None)
+        );
     }
 }

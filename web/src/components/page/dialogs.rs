@@ -15,7 +15,7 @@ pub(super) fn Dialogs() -> Html {
     let (title, content) = match layout.dialog {
         None => return Html::default(),
         Some(DialogKind::Help) => ("Help", html! { <Help /> }),
-        Some(DialogKind::Share) => ("Share this step", html! { <SharePanel /> }),
+        Some(DialogKind::Share) => ("Share", html! { <SharePanel /> }),
         Some(DialogKind::Catalogue) => ("All systems", html! { <Catalogue /> }),
         Some(DialogKind::Course) => ("Course", html! { <CourseIndex /> }),
         Some(DialogKind::LessonEditor) => ("Write a lesson", html! { <LessonEditor /> }),

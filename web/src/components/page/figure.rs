@@ -1,60 +1,96 @@
 //! The main column: the stage, with what stands over, beside and under it.
 
 use super::guide::LessonReturn;
-use super::margin::Notes;
+use crate::components::actions::Toolbar;
+use crate::components::charts::Chart;
 use crate::components::controls::Switches;
 use crate::components::figures::Figures;
 use crate::components::inspector::{OverviewFacts, OverviewPanels};
 use crate::components::large_cluster::{self, LargeCluster};
-use crate::components::narration::{Announcer, StepSummary};
+use crate::components::narration::{Announcer, Finding, PhaseRibbon, StepSummary, variant_label};
 use crate::components::spacetime::{FullDiagram, Timeline};
 use crate::components::stage::Stage;
+use crate::components::tools::Question;
 use crate::navigation::query::Controls;
 use crate::state::{
-    LayoutAction, MainPicture, RunState, Tool, use_dispatcher, use_layout, use_query, use_run, use_scene,
-    use_settings,
+    Layout, LayoutAction, MainPicture, RunState, SidePanel, Tool, use_dispatcher, use_layout, use_query,
+    use_run, use_scene, use_settings,
 };
+use crate::ui::dom;
 use crate::ui::focus::STAGE_ID;
+use crate::ui::hooks::use_change;
 use playground_core::drawing;
 use playground_core::view::Panel;
 use yew::prelude::*;
 
-/// The main column.
+/// The main column. A tour has only its picture.
 #[component]
 pub(super) fn Figure() -> Html {
-    let (run, layout, query) = (use_run(), use_layout(), use_query());
+    let (run, query) = (use_run(), use_query());
+    // In one column the user may have opened the run from far below. The fields of Setup stay where they are.
+    let is_in_setup = use_layout().panel == SidePanel::Setup && run.scenario.is_none();
+    use_change(run.id, move |_| {
+        if !is_in_setup {
+            dom::scroll_page_to(0.0);
+        }
+    });
+    let is_tour = run.tour.is_some();
+    let is_free = !is_tour && run.shown_lesson().is_none();
     html! {
         <main class="figure">
-            if query.embed {
+            if query.embed && is_free {
                 <h1 class="hidden">{ run.title() }</h1>
             }
             <LessonReturn />
-            <OverviewLine />
-            <StageBox side_panels={side_panels(&run)} />
-            if !layout.has_margin() {
-                <Notes />
+            if query.question.is_some() && is_free {
+                <Question />
             }
-            <StepSummary />
-            <Timeline />
+            if !is_tour {
+                <OverviewLine />
+            }
+            <div class="picture">
+                <StageBox />
+                <div class="picture-foot">
+                    <Toolbar />
+                    if !is_tour {
+                        <Finding />
+                    }
+                    if query.embed && is_free {
+                        <PhaseRibbon />
+                    }
+                </div>
+            </div>
+            if !is_tour {
+                <StepSummary />
+                <Timeline />
+            }
         </main>
     }
 }
 
-/// Returns the panels about the whole run that belong beside the stage, if it has any.
-pub(super) fn side_panels(run: &RunState) -> Option<Html> {
-    (!run.frame.overview.iter().all(is_facts)).then(|| html! { <OverviewPanels /> })
+/// Returns whether the run has tables or charts about itself as a whole.
+pub(super) fn has_overview(run: &RunState) -> bool {
+    !run.frame.overview.iter().all(|panel| matches!(panel, Panel::Facts { .. }))
 }
 
-/// Properties of [`StageBox`].
-#[derive(Properties, PartialEq)]
-pub(super) struct StageBoxProps {
-    /// Panels about the whole run, shown beside the stage.
-    pub side_panels: Option<Html>,
+/// Returns whether those stand beside the topology. Otherwise the side panel has them.
+pub(super) fn has_room_for_overview(run: &RunState, layout: &Layout) -> bool {
+    !layout.is_narrow && shown_picture(layout.picture, !run.figures.is_empty()) == MainPicture::Topology
+}
+
+/// Renders the tables and charts that belong beside the topology, if there are any.
+fn overview(run: &RunState) -> Option<Html> {
+    if run.tour.is_none() {
+        return has_overview(run).then(|| html! { <OverviewPanels /> });
+    }
+    // The room for a tour's charts is there from the start, so that the stage does not move when they appear.
+    let tour = run.entry.tour.filter(|tour| !tour.charts.is_empty())?;
+    Some(tour.charts_in(&run.frame).map(|panel| html! { <Chart panel={panel.clone()} /> }).collect())
 }
 
 /// The main area: the chosen picture. The topology is the stage, or the large-cluster view if there are too many nodes for that.
 #[component]
-pub(super) fn StageBox(StageBoxProps { side_panels }: &StageBoxProps) -> Html {
+fn StageBox() -> Html {
     let (scene, settings) = (use_scene(), use_settings());
     let (layout, run) = (use_layout(), use_run());
     let picture = shown_picture(layout.picture, !run.figures.is_empty());
@@ -68,16 +104,16 @@ pub(super) fn StageBox(StageBoxProps { side_panels }: &StageBoxProps) -> Html {
             } else if large_cluster::is_needed(&scene.frame) {
                 <LargeCluster {scene} />
             } else {
-                <Stage {scene} placement={settings.placement} has_margin={layout.has_margin() && run.guide().is_none()} />
+                <Stage {scene} placement={settings.placement} has_margin=false />
             }
             if picture == MainPicture::Figure {
                 <Figures />
             } else if picture == MainPicture::SpaceTime {
                 <FullDiagram />
-            } else if let Some(panels) = side_panels {
+            } else if let Some(panels) = overview(&run).filter(|_| has_room_for_overview(&run, &layout)) {
                 <div class="overview" tabindex="0">
                     <h2 class="hidden">{ "The run as a whole" }</h2>
-                    { panels.clone() }
+                    { panels }
                 </div>
             }
         </div>
@@ -86,21 +122,18 @@ pub(super) fn StageBox(StageBoxProps { side_panels }: &StageBoxProps) -> Html {
 
 /// The protocol's switches, the run's facts and the choice of picture, in a line over the stage.
 #[component]
-pub(super) fn OverviewLine() -> Html {
+fn OverviewLine() -> Html {
     let (run, query, dispatcher) = (use_run(), use_query(), use_dispatcher());
     // A switch would replace a lesson's run.
     let is_free = run.shown_lesson().is_none();
     let has_switches =
         is_free && query.controls != Some(Controls::None) && !run.entry.meta.switches.is_empty();
     let has_sketch = is_free && !query.embed && run.entry.meta.slug == drawing::SLUG;
-    let has_facts = run
-        .frame
-        .overview
-        .iter()
-        .any(|panel| matches!(panel, Panel::Facts { facts, .. } if !facts.is_empty()));
-    let is_bare = !(has_switches || has_sketch || has_facts) && run.figures.is_empty();
     html! {
-        <div class={classes!("overview-line", is_bare.then_some("is-bare"))}>
+        <div class="overview-line">
+            if let Some(label) = variant_label(&run.frame.twins) {
+                <p class="why-twin">{ label }</p>
+            }
             <div class="switches">
                 if has_switches {
                     <Switches />
@@ -111,7 +144,10 @@ pub(super) fn OverviewLine() -> Html {
                     </button>
                 }
             </div>
-            <OverviewFacts />
+            // Where there is a side panel, it has the facts.
+            if !is_free || query.embed {
+                <OverviewFacts />
+            }
             if query.controls != Some(Controls::None) {
                 <PictureChoice />
             }
@@ -150,8 +186,4 @@ fn PictureChoice() -> Html {
 /// Returns the picture to show for the user's choice. A system without figures has the topology in their place.
 fn shown_picture(chosen: MainPicture, has_figures: bool) -> MainPicture {
     if chosen == MainPicture::Figure && !has_figures { MainPicture::Topology } else { chosen }
-}
-
-fn is_facts(panel: &Panel) -> bool {
-    matches!(panel, Panel::Facts { .. })
 }

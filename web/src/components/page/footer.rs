@@ -1,25 +1,30 @@
-//! The footer: notices, the progress of a long seek, and the playback controls.
+//! The footer: notices, the progress of a long seek, and the playback controls or a tour's card.
 
 use super::notices::NoticeList;
+use super::tour::TourCard;
 use crate::components::controls::Transport;
+use crate::components::spacetime::Scrubber;
+use crate::navigation::query::PanelName;
 use crate::state::{RunAction, use_dispatcher, use_query, use_run};
-use crate::ui::{Icon, IconImage};
 use yew::prelude::*;
 
 /// The footer.
 #[component]
 pub(super) fn Footer() -> Html {
-    let query = use_query();
+    let (run, query) = (use_run(), use_query());
     html! {
         <footer class="foot">
             <NoticeList />
             <SeekProgress />
-            <div class="foot-row">
-                <Transport />
-                if query.embed && !query.hides_links {
-                    <FullPageLink />
-                }
-            </div>
+            if run.tour.is_some() {
+                <TourCard />
+            } else {
+                <Transport>
+                    if query.shows(PanelName::Timeline, true) || query.shows(PanelName::Spacetime, true) {
+                        <Scrubber />
+                    }
+                </Transport>
+            }
         </footer>
     }
 }
@@ -37,16 +42,5 @@ fn SeekProgress() -> Html {
             <progress class="way-bar" max={end.max(1).to_string()} value={step.to_string()} aria-label={activity} />
             <button type="button" class="button" onclick={dispatcher.callback(RunAction::CancelSeek)}>{ "Stop here" }</button>
         </div>
-    }
-}
-
-#[component]
-fn FullPageLink() -> Html {
-    let run = use_run();
-    html! {
-        <a class="full" href={run.url()} target="_blank" rel="noopener" title="Open the full page at this step">
-            <IconImage icon={Icon::Full} />
-            <span class="word">{ "Open full page" }</span>
-        </a>
     }
 }

@@ -1,10 +1,10 @@
-//! The parts that tours and lessons share: the header, the card with its buttons, and the way back to a lesson.
+//! The parts that tours and lessons share: their buttons, and the way back to a lesson.
 
 use crate::playback::lesson::Mode;
 use crate::state::{
-    Action, DialogKind, GuideAction, LayoutAction, LessonAction, use_dispatcher, use_query, use_run,
+    Action, DialogKind, Dispatcher, GuideAction, LayoutAction, LessonAction, RunState, use_dispatcher,
+    use_query, use_run,
 };
-use crate::ui::{Icon, IconButton};
 use yew::prelude::*;
 
 /// Opens the catalogue of systems.
@@ -12,35 +12,7 @@ pub(super) const OPEN_CATALOGUE: LayoutAction = LayoutAction::OpenDialog(DialogK
 /// Opens the course's index.
 pub(super) const OPEN_COURSE: LayoutAction = LayoutAction::OpenDialog(DialogKind::Course);
 
-/// The guide's title and progress, and the buttons for the catalogue, the course and sharing.
-#[component]
-pub(super) fn GuideHeader() -> Html {
-    let (run, query, dispatcher) = (use_run(), use_query(), use_dispatcher());
-    let Some(guide) = run.guide() else { return Html::default() };
-    html! {
-        <header class="guide-head">
-            <h1 title={guide.title.clone()}>{ &guide.title }</h1>
-            <span class="guide-question">{ guide.subtitle }</span>
-            <span class="guide-place">{ format!("{} of {}", guide.place.0, guide.place.1) }</span>
-            if run.tour.is_some() {
-                <button type="button" class="quiet" onclick={dispatcher.callback(OPEN_CATALOGUE)}>{ "All systems" }</button>
-            }
-            if !query.embed {
-                <button type="button" class="quiet" title="Course: lessons with predictions and tasks"
-                    onclick={dispatcher.callback(OPEN_COURSE)}>
-                    { "Course" }
-                </button>
-                <span class="guide-share">
-                    <IconButton icon={Icon::Share} title="Share"
-                        onclick={dispatcher.callback(LayoutAction::OpenDialog(DialogKind::Share))} />
-                </span>
-            }
-        </header>
-    }
-}
-
-/// The first button of a guide's card.
-#[derive(Clone, PartialEq)]
+/// The largest button of a guide. It stays one element from page to page, so that it keeps the focus.
 pub(super) struct MainButton {
     pub class: &'static str,
     pub label: String,
@@ -57,48 +29,20 @@ impl MainButton {
     pub(super) fn plain(label: impl Into<String>, action: impl Into<Action>) -> Self {
         Self { class: "button", ..Self::primary(label, action) }
     }
+
+    /// Renders the button.
+    pub(super) fn render(self, dispatcher: &Dispatcher) -> Html {
+        html! { <button type="button" class={self.class} onclick={dispatcher.callback(self.action)}>{ self.label }</button> }
+    }
 }
 
-/// Properties of [`GuideCard`].
-#[derive(Properties, PartialEq)]
-pub(super) struct GuideCardProps {
-    pub class: &'static str,
-    /// The accessible name.
-    pub label: &'static str,
-    pub main: MainButton,
-    /// Called when the main button is pressed, besides its action.
-    #[prop_or_default]
-    pub on_main: Callback<()>,
-    /// What the current page says.
-    pub children: Html,
-}
-
-/// The current page over its buttons. The main button stays one element from page to page, so that it keeps the focus.
-#[component]
-pub(super) fn GuideCard(GuideCardProps { class, label, main, on_main, children }: &GuideCardProps) -> Html {
-    let (run, dispatcher) = (use_run(), use_dispatcher());
-    let (action, on_main) = (main.action.clone(), on_main.clone());
-    let onclick = dispatcher.reform(move |_| {
-        on_main.emit(());
-        action.clone()
-    });
+/// Renders the button that leads to the previous page.
+pub(super) fn previous_button(label: &'static str, run: &RunState, dispatcher: &Dispatcher) -> Html {
     html! {
-        <section class={*class} aria-label={*label}>
-            { children.clone() }
-            <div class="button-row guide-buttons">
-                <button type="button" class={main.class} {onclick}>
-                    { &main.label }
-                </button>
-                <button type="button" class="quiet" title="Back to the previous page (←)"
-                    aria-disabled={(!run.has_previous_page()).then_some("true")} onclick={dispatcher.callback(GuideAction::Back)}>
-                    { "Back" }
-                </button>
-                <button type="button" class="quiet" onclick={dispatcher.callback(GuideAction::Restart)}>{ "Start over" }</button>
-                <button type="button" class="quiet" onclick={dispatcher.callback(GuideAction::Leave)}>
-                    { "Explore freely" }
-                </button>
-            </div>
-        </section>
+        <button type="button" class="quiet" title="Go to the previous page (←)"
+            aria-disabled={(!run.has_previous_page()).then_some("true")} onclick={dispatcher.callback(GuideAction::Back)}>
+            { label }
+        </button>
     }
 }
 

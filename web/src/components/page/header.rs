@@ -1,110 +1,108 @@
-//! The header: the run's title between the buttons that open panels and dialogs.
+//! The header: the product's name, the title of the run or the guide, and the ways to everything else.
 
-use super::margin::{has_inspector, is_inspector_shown};
-use crate::components::verdict_icon::{Verdict, VerdictIcon, summarise};
+use super::guide::{OPEN_CATALOGUE, OPEN_COURSE};
+use crate::components::controls::ScenarioList;
+use crate::protocols;
 use crate::state::{
-    DialogKind, LayoutAction, Placement, SettingsAction, Tool, use_dispatcher, use_layout, use_query,
-    use_run, use_settings,
+    Action, DialogKind, GuideAction, LayoutAction, SidePanel, Tool, use_dispatcher, use_layout, use_query,
+    use_run,
 };
-use crate::ui::{Icon, IconButton};
+use crate::ui::{Menu, menu_item};
+use playground_scene::words::counted;
 use yew::prelude::*;
 
-/// The header.
+/// The label of a button, a line on what it does, and its action.
+type Item = (&'static str, &'static str, LayoutAction);
+
+const INDEXES: [Item; 2] = [
+    ("Systems", "All systems: browse or search", OPEN_CATALOGUE),
+    ("Course", "Lessons with predictions and tasks", OPEN_COURSE),
+];
+const TOOLS: [Item; 3] = [
+    ("Search", "Check properties; find, shorten or compare runs", LayoutAction::ToggleTool(Tool::Search)),
+    (
+        "History",
+        "What the clients saw, and whether it is linearizable",
+        LayoutAction::ToggleTool(Tool::History),
+    ),
+    ("Metrics", "Measure this run, or many", LayoutAction::ToggleTool(Tool::Measures)),
+];
+const DIALOGS: [Item; 2] = [
+    ("Share", "", LayoutAction::OpenDialog(DialogKind::Share)),
+    ("Help", "", LayoutAction::OpenDialog(DialogKind::Help)),
+];
+
+/// The header. In a lesson, a frame or a narrow window, one menu has all of its buttons.
 #[component]
 pub(super) fn Header() -> Html {
+    let (run, layout, query, dispatcher) = (use_run(), use_layout(), use_query(), use_dispatcher());
+    let (is_tour, is_lesson) = (run.tour.is_some(), run.shown_lesson().is_some());
+    let is_compact = is_lesson || layout.is_narrow || query.embed;
+    let button = |(label, detail, action): Item| {
+        let title = if detail.is_empty() { label } else { detail };
+        html! { <button type="button" class="quiet" {title} onclick={dispatcher.callback(action)}>{ label }</button> }
+    };
+    let item = |(label, detail, action): Item| menu_item(label, detail, dispatcher.callback(action));
+    let guide_item = |label, action: Action| menu_item(label, "", dispatcher.callback(action));
     html! {
         <header class="top">
-            <PanelButtons />
+            if !query.embed {
+                <div class="top-left">
+                    <p class="brand">
+                        <b>{ "Quorum Playground" }</b>
+                        if is_tour {
+                            { format!(" {} and a course", counted(protocols::all().len(), "system")) }
+                        }
+                    </p>
+                    if !is_compact {
+                        { for INDEXES.map(button) }
+                    }
+                </div>
+            }
             <Title />
-            <ViewButtons />
+            <div class="top-right">
+                if is_compact || is_tour {
+                    <Menu id="main-menu" label={html! { "Menu" }} title="Menu">
+                        if is_lesson {
+                            { guide_item("Explore freely", GuideAction::Leave.into()) }
+                            { guide_item("Verdicts", LayoutAction::ShowPanel(SidePanel::Verdicts).into()) }
+                        }
+                        if is_lesson || is_tour {
+                            { guide_item("Start over", GuideAction::Restart.into()) }
+                        } else {
+                            { for TOOLS.map(item) }
+                        }
+                        if !query.embed {
+                            <hr />
+                            { for INDEXES.into_iter().filter(|_| is_compact).chain(DIALOGS).map(item) }
+                        }
+                    </Menu>
+                } else {
+                    <Menu id="main-menu" label={html! { "Tools" }} title="Tools">{ for TOOLS.map(item) }</Menu>
+                    { for DIALOGS.map(button) }
+                }
+            </div>
         </header>
     }
 }
 
+/// A guide's title and page, or the run's title, which opens the list of scenarios.
 #[component]
 fn Title() -> Html {
     let run = use_run();
-    html! {
-        <h1 title={run.title()}>
-            <span class="protocol">
-                { run.entry.meta.title }
-                if run.scenario.is_some() {
-                    { " · " }
-                }
-            </span>
-            if let Some(scenario) = run.scenario {
-                { scenario.title }
-            }
-        </h1>
+    if let Some(guide) = run.guide() {
+        return html! {
+            <div class="top-title">
+                <h1>{ guide.title }</h1>
+                <span class="guide-question">{ guide.subtitle }</span>
+                <span class="guide-place">{ format!("{} of {}", guide.place.0, guide.place.1) }</span>
+            </div>
+        };
     }
-}
-
-#[component]
-fn PanelButtons() -> Html {
-    let (layout, dispatcher) = (use_layout(), use_dispatcher());
-    let toggle = |tool| dispatcher.callback(LayoutAction::ToggleTool(tool));
     html! {
-        <div class="top-left">
-            <IconButton icon={Icon::Choose} label="Setup" title="Setup: scenarios, faulty variants, network and parameters" controls="choice"
-                expanded={layout.is_chooser_open} onclick={dispatcher.callback(LayoutAction::ToggleChooser)} />
-            <span class="systems">
-                <IconButton icon={Icon::Systems} label="Systems" title="All systems: browse or search"
-                    onclick={dispatcher.callback(LayoutAction::OpenDialog(DialogKind::Catalogue))} />
-            </span>
-            <IconButton icon={Icon::Course} label="Course" title="Course: lessons with predictions and tasks"
-                onclick={dispatcher.callback(LayoutAction::OpenDialog(DialogKind::Course))} />
-            <IconButton icon={Icon::Search} label="Search" title="Search: check properties, find a run, or shorten this one (x)"
-                expanded={layout.shows(Tool::Search)} onclick={toggle(Tool::Search)} />
-            <IconButton icon={Icon::History} label="History" title="History: what the clients saw (h)"
-                expanded={layout.shows(Tool::History)} onclick={toggle(Tool::History)} />
-            <IconButton icon={Icon::Measures} label="Metrics" title="Metrics of the run (m)"
-                expanded={layout.shows(Tool::Measures)} onclick={toggle(Tool::Measures)} />
+        <div class="top-title">
+            <h1 class="hidden">{ run.title() }</h1>
+            <Menu id="scenarios" label={Html::from(run.title())} title="Choose a scenario"><ScenarioList /></Menu>
         </div>
-    }
-}
-
-#[component]
-fn ViewButtons() -> Html {
-    let (layout, query, settings, dispatcher) = (use_layout(), use_query(), use_settings(), use_dispatcher());
-    let (placement, other_placement) = match settings.placement {
-        Placement::Ring => ("Ring", Placement::Line),
-        Placement::Line => ("Line", Placement::Ring),
-    };
-    let theme = settings.theme.name();
-    let open = |dialog| dispatcher.callback(LayoutAction::OpenDialog(dialog));
-    html! {
-        <div class="top-right">
-            if has_inspector(&layout, &query) {
-                <InspectButton />
-            }
-            <span class="wide">
-                <IconButton icon={Icon::Placement} label={placement} title={format!("{placement} layout: change how the nodes \
-                    are arranged")}
-                    onclick={dispatcher.callback(SettingsAction::SetPlacement(other_placement))} />
-            </span>
-            <IconButton icon={Icon::Theme} label={theme}
-                title={format!("{theme} theme: switch between auto, light, dark, projector and contrast")}
-                onclick={dispatcher.callback(SettingsAction::NextTheme)} />
-            <span class="share-top">
-                <IconButton icon={Icon::Share} title="Share" onclick={open(DialogKind::Share)} />
-            </span>
-            <IconButton icon={Icon::Help} label="Help" title="Help and keyboard shortcuts (?)" onclick={open(DialogKind::Help)} />
-        </div>
-    }
-}
-
-/// Opens and closes the inspector, and shows the worst verdict on the properties.
-#[component]
-fn InspectButton() -> Html {
-    let (run, layout, query, dispatcher) = (use_run(), use_layout(), use_query(), use_dispatcher());
-    let summary = summarise(&run.findings);
-    let title = AttrValue::from(format!("Inspect: {summary}"));
-    let is_expanded = is_inspector_shown(&layout, &query) && layout.tool_over_inspector().is_none();
-    html! {
-        <button type="button" class="quiet inspect" title={&title} aria-label={&title} aria-expanded={is_expanded.to_string()}
-            onclick={dispatcher.callback(LayoutAction::ToggleInspector)}>
-            <VerdictIcon verdict={Verdict::worst(&run.findings)} />
-            <span class="word">{ "Inspect" }<span class="said">{ format!(": {summary}") }</span></span>
-        </button>
     }
 }

@@ -13,7 +13,7 @@ pub(super) fn NoticeList() -> Html {
                 <div class={classes!("notice", (notice.severity == Severity::Error).then_some("is-failure"))}>
                     <p>{ &notice.text }</p>
                     if let Some(link) = &notice.link {
-                        <input class="notice-link" readonly=true value={link.clone()} aria-label="The link, for a bug report" />
+                        <input class="notice-link" readonly=true value={link.clone()} aria-label="The link" />
                     }
                     if let Some(offer) = &notice.offer {
                         <button type="button" class="button" onclick={dispatcher.callback(offer.action.clone())}>

@@ -1,4 +1,4 @@
-//! The timeline under the stage: a scrubber over the whole run, and a space-time diagram of the time around now.
+//! A scrubber over the whole run, and a space-time diagram of the time around now.
 //!
 //! The diagram has a row for each node and a slanted line for each message.
 //! [`FullDiagram`] is the same diagram as the main picture.
@@ -9,65 +9,33 @@ mod grid;
 mod scrubber;
 
 pub use full::FullDiagram;
+pub use scrubber::Scrubber;
 
 use crate::components::highlight::{Subject, set_highlight};
-use crate::components::tools::{HistoryTool, SketchTool};
-use crate::navigation::query::PanelName;
 use crate::playback::{LARGE_CLUSTER_NODES, Zoom};
 use crate::state::{
-    Action, Dispatcher, LayoutAction, RunAction, Scene, Selection, Tool, use_layout, use_query, use_run,
-    use_scene,
+    Action, Dispatcher, LayoutAction, RunAction, Scene, Selection, use_layout, use_run, use_scene,
 };
 use crate::ui::hooks::use_element_size;
 use diagram::{Diagram, Excerpt};
-use playground_core::trace::Mark;
 use playground_scene::geometry::Point;
-use scrubber::Scrubber;
-use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The scrubber, and under it the diagram with its buttons or the tool that replaces the diagram.
+/// The space-time diagram under the picture, with its zoom buttons. Renders nothing while it is folded.
 #[component]
 pub fn Timeline() -> Html {
-    let (run, scene) = (use_run(), use_scene());
-    let (layout, query) = (use_layout(), use_query());
-    let excerpt = if layout.bottom_tool.is_some() || run.frame.nodes.len() > LARGE_CLUSTER_NODES {
-        None
-    } else if query.shows(PanelName::Spacetime, !query.embed) {
-        Some(Excerpt { spacetime: run.spacetime.clone(), window: run.window.range() })
-    } else if query.shows(PanelName::Timeline, true) {
-        None
-    } else {
-        return Html::default();
-    };
-    let dispatcher = &scene.dispatcher;
+    let (run, scene, layout) = (use_run(), use_scene(), use_layout());
     html! {
-        <div class="spacetime-box">
-            <ScrubberAndDiagram scene={scene.clone()} excerpt={excerpt.clone()} marks={run.marks.clone()} />
-            if excerpt.is_some() {
+        if layout.is_spacetime_open && run.frame.nodes.len() <= LARGE_CLUSTER_NODES {
+            <div class="spacetime-box">
+                <MeasuredDiagram />
                 <div class="spacetime-zoom">
-                    { zoom_button(dispatcher, Zoom::In) }
-                    { zoom_button(dispatcher, Zoom::Out) }
+                    { zoom_button(&scene.dispatcher, Zoom::In) }
+                    { zoom_button(&scene.dispatcher, Zoom::Out) }
                 </div>
-                if !scene.meta.has_large_lanes && !query.embed {
-                    <button
-                        type="button"
-                        class="quiet spacetime-fold"
-                        aria-expanded={layout.is_spacetime_open.to_string()}
-                        onclick={dispatcher.callback(LayoutAction::ToggleSpacetime)}
-                    >
-                        { "Space-time diagram" }
-                    </button>
-                }
-            }
-            if layout.shows(Tool::History) {
-                <HistoryTool />
-            }
-            if layout.shows(Tool::Sketch) {
-                <SketchTool />
-            }
-        </div>
+            </div>
+        }
     }
 }
 
@@ -80,30 +48,19 @@ fn zoom_button(dispatcher: &Dispatcher, zoom: Zoom) -> Html {
     html! { <button type="button" class="quiet" {title} aria-label={title} {onclick}>{ sign }</button> }
 }
 
-#[derive(Properties, PartialEq)]
-struct ScrubberAndDiagramProps {
-    scene: Scene,
-    /// What the diagram shows; `None` for the scrubber alone.
-    excerpt: Option<Excerpt>,
-    /// The marks of the whole run.
-    marks: Rc<Vec<Mark>>,
-}
-
-/// Measures the width that the scrubber and the diagram share, and handles the pointer in the diagram.
+/// Measures the diagram's width, and handles the pointer in it.
 #[component]
-fn ScrubberAndDiagram(ScrubberAndDiagramProps { scene, excerpt, marks }: &ScrubberAndDiagramProps) -> Html {
+fn MeasuredDiagram() -> Html {
+    let (run, scene) = (use_run(), use_scene());
+    let excerpt = Excerpt { spacetime: run.spacetime.clone(), window: run.window.range() };
     let (root, figure) = (use_node_ref(), use_node_ref());
     let width = use_element_size(&root).map_or(0.0, |(width, _)| width);
-    let class = match excerpt {
-        None => "spacetime is-bare",
-        Some(_) if scene.meta.has_large_lanes => "spacetime is-large",
-        Some(_) => "spacetime",
-    };
+    let class = classes!("spacetime", scene.meta.has_large_lanes.then_some("is-large"));
     let onclick = {
         let (scene, excerpt, figure) = (scene.clone(), excerpt.clone(), figure.clone());
         move |event: MouseEvent| {
-            let (Some(excerpt), Some(figure)) = (&excerpt, figure.cast::<Element>()) else { return };
-            if let Some(action) = click_action(&event, &figure, &scene, excerpt, width) {
+            let Some(figure) = figure.cast::<Element>() else { return };
+            if let Some(action) = click_action(&event, &figure, &scene, &excerpt, width) {
                 scene.dispatcher.send(action);
             }
         }
@@ -116,10 +73,7 @@ fn ScrubberAndDiagram(ScrubberAndDiagramProps { scene, excerpt, marks }: &Scrubb
             onpointerover={|event: PointerEvent| set_highlight(Subject::of(&event))}
             onpointerleave={|_| set_highlight(None)}
         >
-            <Scrubber scene={scene.clone()} marks={marks.clone()} {width} />
-            if let Some(excerpt) = excerpt.clone() {
-                <Diagram scene={scene.clone()} {excerpt} {width} figure_ref={figure} />
-            }
+            <Diagram {scene} {excerpt} {width} figure_ref={figure} />
         </div>
     }
 }
@@ -132,9 +86,6 @@ fn click_action(
     excerpt: &Excerpt,
     width: f64,
 ) -> Option<Action> {
-    if event.target_dyn_into::<Element>()?.closest(".scrubber").ok().flatten().is_some() {
-        return None;
-    }
     match Subject::of(event) {
         Some(Subject::Message(id)) => Some(LayoutAction::Select(Selection::Message(id)).into()),
         Some(Subject::Node(id)) => Some(LayoutAction::Select(Selection::Node(id)).into()),

@@ -3,11 +3,11 @@
 use crate::components::mark_shape::mark_shape;
 use crate::components::tools::likelihood::ScrubberCurve;
 use crate::playback::marks::thinned;
-use crate::state::{RunAction, Scene};
+use crate::state::{RunAction, Scene, use_run, use_scene};
+use crate::ui::hooks::use_element_size;
 use playground_core::trace::Mark;
 use playground_scene::geometry::Point;
 use playground_scene::path::{PathData, px};
-use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -23,24 +23,14 @@ const SNAP_DISTANCE: f64 = 5.0;
 /// The number of steps that Page Up and Page Down move.
 const PAGE_STEPS: u64 = 10;
 
-/// Properties of [`Scrubber`].
-#[derive(Properties, PartialEq)]
-pub(super) struct ScrubberProps {
-    /// The current frame.
-    pub scene: Scene,
-    /// The marks of the whole run.
-    pub marks: Rc<Vec<Mark>>,
-    /// The width, in pixels.
-    pub width: f64,
-}
-
 /// A slider from step 0 to the last computed step, for pointer and keyboard.
 #[component]
-pub(super) fn Scrubber(ScrubberProps { scene, marks, width }: &ScrubberProps) -> Html {
-    let node = use_node_ref();
+pub fn Scrubber() -> Html {
+    let (scene, marks, node) = (use_scene(), use_run().marks.clone(), use_node_ref());
+    let width = use_element_size(&node).map_or(0.0, |(width, _)| width);
     let is_dragging = use_mut_ref(|| false);
     let (step, head) = (scene.frame.step, scene.frame.head);
-    let track = Track::new(head, *width);
+    let track = Track::new(head, width);
 
     let seek_to_pointer = {
         let (node, marks, dispatcher) = (node.clone(), marks.clone(), scene.dispatcher.clone());
@@ -99,7 +89,7 @@ pub(super) fn Scrubber(ScrubberProps { scene, marks, width }: &ScrubberProps) ->
             onpointerup={&end_drag}
             onpointercancel={&end_drag}
         >
-            { drawing(scene, marks, track, *width) }
+            { drawing(&scene, &marks, track, width) }
         </div>
     }
 }

@@ -30,9 +30,9 @@ pub(super) fn focus_subject(root: &Element, subject: Subject) {
     }
 }
 
-/// Focuses the toolbar's first button. Returns `false` if there is none, or if the user did not make the selection.
+/// Focuses the toolbar's first button. Returns `false` if there is none.
 pub(super) fn focus_toolbar() -> bool {
-    focus_first(".layout:not([data-unasked]) .toolbar button")
+    focus_first(".toolbar button")
 }
 
 /// Focuses the next or the previous link, wrapping around. Returns `false` if there is no link.

@@ -35,7 +35,6 @@ mod routes;
 mod shapes;
 mod still;
 mod timer_arc;
-mod toolbar;
 mod toolbar_position;
 
 pub use cuts::heal_command;
@@ -55,7 +54,6 @@ use input::{Input, Shown};
 use legend::Legend;
 use std::cell::RefCell;
 use std::rc::Rc;
-use toolbar::draw_toolbar;
 use toolbar_position::{MeasuredToolbar, ToolbarPosition};
 use web_sys::Element;
 use yew::prelude::*;
@@ -74,7 +72,7 @@ pub struct StageProps {
     pub has_margin: bool,
 }
 
-/// The drawing of the run, with its legend and the commands for the selection.
+/// The drawing of the run, with its legend.
 #[component]
 pub fn Stage(StageProps { scene, placement, has_margin }: &StageProps) -> Html {
     let root = use_node_ref();
@@ -110,7 +108,6 @@ pub fn Stage(StageProps { scene, placement, has_margin }: &StageProps) -> Html {
             } else if let Some(host) = legend_host {
                 { create_portal(legend, host) }
             }
-            { draw_toolbar(scene, &input) }
             <Announcer scene={scene.clone()} />
         </div>
     }

@@ -22,7 +22,7 @@ pub(super) struct ToolbarPosition {
 }
 
 impl ToolbarPosition {
-    /// Finds a position that covers no node or label. If there is none, it docks the toolbar under the drawing and returns `None`.
+    /// Finds a position that covers no node or label. If there is none, it leaves the toolbar under the picture and returns `None`.
     ///
     /// The position is chosen once for each step, or the toolbar would jump as messages pass. During playback the size in
     /// `measured` is reused for the same selection, because measuring forces a layout.
@@ -33,17 +33,17 @@ impl ToolbarPosition {
         routes: &Rc<Vec<Route>>,
         measured: &mut Option<MeasuredToolbar>,
     ) -> Option<Self> {
-        let row = root.parent_element()?.query_selector(".toolbar").ok()??;
+        let row = root.closest(".picture").ok()??.query_selector(".toolbar").ok()??;
         let element: HtmlElement = row.dyn_into().ok()?;
-        let dock = |is: bool| element.class_list().toggle_with_force(DOCKED, is);
+        let float = |is: bool| element.toggle_attribute_with_force(FLOATING, is);
         let (selection, start) = (scene.selection, scene.displayed_time_us());
         let anchor = anchor(selection, geometry, routes, start);
         // During playback a message moves too fast for the toolbar to follow it.
         let is_passing = scene.playing && matches!(selection, Selection::Message(_));
-        let has_room = !geometry.is_narrow() && !is_passing;
+        let has_room = !is_passing;
         let known = measured.filter(|(of, _)| *of == selection && (scene.playing || !has_room));
         let (_, size) = known.unwrap_or_else(|| {
-            let _ = dock(false);
+            let _ = float(true);
             let units = |length: i32| f64::from(length) / geometry.zoom;
             (selection, (units(element.offset_width()), units(element.offset_height())))
         });
@@ -55,16 +55,8 @@ impl ToolbarPosition {
             let at = beside(anchor, size, geometry, &others)?;
             Some(Point::new(at.x - anchor.x, at.y - anchor.y))
         });
-        let _ = dock(found.is_none());
-        let Some(offset) = found else {
-            let _ = element.style().remove_property("transform");
-            // A docked toolbar starts under its anchor, as far as it stays fully visible.
-            let under = anchor.map_or(0.0, |anchor| {
-                (anchor.x - DOCKED_WIDTH / 3.0).min(geometry.w - DOCKED_WIDTH).max(0.0)
-            });
-            let _ = element.style().set_property("--under", &(px(under) + "px"));
-            return None;
-        };
+        let _ = float(found.is_some());
+        let offset = found?;
         Some(Self { element, selection, geometry: geometry.clone(), routes: routes.clone(), size, offset })
     }
 
@@ -75,17 +67,15 @@ impl ToolbarPosition {
         let at = inside(at, self.size, &self.geometry);
         let zoom = self.geometry.zoom;
         let transform = format!("translate({}px,{}px)", px((at.x * zoom).floor()), px((at.y * zoom).floor()));
-        let _ = self.element.style().set_property("transform", &transform);
+        let _ = self.element.style().set_property("--position", &transform);
     }
 }
 
 /// The selection for which the toolbar was last measured, and its width and height.
 pub(super) type MeasuredToolbar = (Selection, (f64, f64));
 
-/// The class of a docked toolbar.
-const DOCKED: &str = "is-docked";
-/// The approximate width of a node's buttons in one line, in pixels.
-const DOCKED_WIDTH: f64 = 640.0;
+/// The attribute of a toolbar that has a position. On a narrow page the style sheet ignores it.
+const FLOATING: &str = "data-floating";
 /// The greatest gap between the toolbar and its anchor, in pixels.
 const OFFSET_MAX: f64 = 104.0;
 /// The number of positions that are tried in each direction.

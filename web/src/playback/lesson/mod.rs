@@ -28,6 +28,8 @@ pub struct LessonState {
     pub origin: Rc<Origin>,
     /// What the student has done so far, and the current page.
     pub progress: Rc<Progress>,
+    /// The progress before the student last started over or tried again.
+    pub before_reset: Option<Rc<Progress>>,
     /// What the run on the screen is.
     pub mode: Mode,
     /// The option of the page's prediction that is selected, but not yet committed.
@@ -72,6 +74,7 @@ impl LessonState {
             lesson: Rc::new(lesson),
             origin: Rc::new(origin),
             progress: Rc::new(progress),
+            before_reset: None,
             mode: Mode::OnPage,
             choice: None,
             task: None,

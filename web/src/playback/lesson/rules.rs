@@ -19,11 +19,13 @@ pub enum Permissions {
 }
 
 impl Permissions {
-    /// Returns whether this kind of command is allowed. The budget of faults is not considered.
+    /// Returns whether this kind of command is allowed. How much of the budget of faults is left is not considered.
     pub fn allows(&self, command: &Command) -> bool {
         match self {
             Self::All => true,
-            Self::Task(task) => task.allows(command),
+            Self::Task(task) => {
+                task.allows(command) && !(task.faults_max == Some(0) && command.injects_fault())
+            }
             Self::Nothing => false,
         }
     }
@@ -63,7 +65,7 @@ impl Permissions {
         {
             0 => Some("This task allows no faults.".into()),
             allowed => Some(format!(
-                "This task allows only {}. Step back to undo one, or press “Try again”.",
+                "This task allows only {}. Step back to undo one, or choose “Try again” under More.",
                 counted(allowed as usize, "fault")
             )),
         }

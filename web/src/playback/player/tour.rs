@@ -8,6 +8,9 @@ use gloo_timers::callback::Timeout;
 /// How long one animation frame may spend on a tour's steps.
 const CATCH_UP_MS: f64 = 20.0;
 
+/// The most steps that are skipped on the way to the next tour step. The rest is played.
+const SKIPPED_STEPS_MAX: usize = 500;
+
 /// Whether the tour's current sentence is being read.
 pub(super) enum Reading {
     /// It has been read, or there is no tour.
@@ -66,9 +69,26 @@ impl Player {
         match self.tour_view() {
             _ if self.is_reviewing_tour() => self.next_tour_step(),
             Some(view) if view.action.is_some() => self.take_tour_action(),
-            Some(view) if !view.is_finished && !view.is_off_track => self.resume_tour(),
+            Some(view) if !view.is_finished && !view.is_off_track => self.hurry_tour(),
             _ => {}
         }
+    }
+
+    /// Plays on to the next tour step. If the run is on its way there already, skips the rest of the way.
+    fn hurry_tour(&mut self) {
+        if self.playing {
+            self.pause();
+            for _ in 0..SKIPPED_STEPS_MAX {
+                if self.run.frame.next_at.is_none() || self.tour_view().is_none_or(|view| view.is_off_track) {
+                    break;
+                }
+                self.take_step();
+                if self.advance_tour() {
+                    return;
+                }
+            }
+        }
+        self.resume_tour();
     }
 
     /// Goes to a step of the run, if there is one to go to, and waits there for the user.

@@ -1,7 +1,7 @@
 //! The actions that change the run or its playback.
 
 use super::LoadEvent;
-use crate::navigation::EarlierRun;
+use crate::navigation::{EarlierRun, Index};
 use crate::playback::speed::Speed;
 use crate::playback::{Timer, Zoom};
 use playground_core::action::Command;
@@ -93,6 +93,8 @@ pub enum RunAction {
     FetchLesson(String),
     /// The address bar has changed, by Back, Forward or typing.
     AddressChanged,
+    /// An index has been opened over the run, or none is open any more.
+    ShowIndex(Option<Index>),
     /// A write of the address that was put off is due.
     WriteAddress,
     /// The page has been hidden, and may be closed.
@@ -134,6 +136,8 @@ pub enum LessonAction {
     Hint,
     /// Goes back to the task's start.
     TryAgain,
+    /// Brings back the progress that starting over, or trying again, has discarded.
+    UndoReset,
     /// Shows the student's latest run that passed the task.
     ShowPassed,
     /// Plays the task's sample solution.

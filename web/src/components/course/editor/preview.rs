@@ -2,7 +2,6 @@
 
 use super::check::Passed;
 use super::snapshot::Snapshot;
-use crate::components::course::index::open_lesson;
 use crate::components::course::prose_html;
 use crate::protocols;
 use crate::state::{LessonSource, RunAction, use_dispatcher};
@@ -28,7 +27,7 @@ pub(super) fn Preview(PreviewProps { passed, has_errors, on_go_to }: &PreviewPro
     let page = |passed: &Passed, index: usize, page: &Page| {
         let source = LessonSource { markdown: passed.markdown.clone(), address: None, page: Some(index) };
         let (dispatcher, line) = (dispatcher.clone(), page.line);
-        let on_play = move |_| open_lesson(&dispatcher, RunAction::OpenLesson(source.clone()));
+        let on_play = move |_| dispatcher.send(RunAction::OpenLesson(source.clone()));
         html! {
             <li class="preview-page">
                 <div class="preview-head">

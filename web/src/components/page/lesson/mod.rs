@@ -1,6 +1,5 @@
-//! The page during a lesson: its text beside the run.
+//! A lesson's text column.
 
-mod actions;
 mod loading;
 mod prediction;
 mod reveal;
@@ -8,73 +7,45 @@ mod summary;
 mod task;
 
 pub(super) use loading::LoadingPage;
+pub(super) use task::TaskHead;
 
-use super::dialogs::Dialogs;
-use super::figure::{OverviewLine, StageBox, side_panels};
-use super::footer::Footer;
-use super::guide::{GuideCard, GuideHeader, MainButton, OPEN_COURSE};
+use super::guide::{MainButton, OPEN_COURSE, previous_button};
+use super::side_panel::ClosableVerdicts;
 use crate::components::course::{BuiltInLesson, prose_html};
-use crate::components::inspector::{PropertyList, SelectionDetails};
-use crate::components::narration::{Caveats, FailureBanner, StepSummary};
-use crate::components::spacetime::Timeline;
+use crate::components::inspector::SelectionDetails;
 use crate::components::tools::find::ProtectionSearch;
 use crate::playback::lesson::{LessonState, Mode};
-use crate::state::{GuideAction, RunAction, Selection, use_dispatcher, use_layout, use_query, use_run};
-use actions::SelectionCommands;
+use crate::state::{
+    GuideAction, RunAction, Selection, SidePanel, use_dispatcher, use_layout, use_query, use_run,
+};
 use summary::Summary;
-use task::TaskBox;
+use task::{TaskBox, task_buttons};
 use yew::prelude::*;
-
-/// The whole page during a lesson.
-#[component]
-pub(super) fn LessonPage() -> Html {
-    let (run, query) = (use_run(), use_query());
-    let has_task = run.shown_lesson().is_some_and(|state| state.active_task().is_some());
-    html! {
-        <div
-            class="layout"
-            data-lesson={if has_task { "task" } else { "text" }}
-            data-protocol={run.entry.meta.slug}
-            data-embed={query.embed.then_some("")}
-            data-all-controls=""
-            data-tab="none"
-        >
-            <GuideHeader />
-            <LessonCard />
-            <main class="figure">
-                <OverviewLine />
-                <StageBox side_panels={side_panels(&run)} />
-                <div class="lesson-findings">
-                    <FailureBanner />
-                    <Caveats />
-                    <PropertyList is_folded=true />
-                </div>
-                <StepSummary />
-                <Timeline />
-            </main>
-            <Footer />
-            <Dialogs />
-        </div>
-    }
-}
 
 /// The current page, the details of the selection, and the buttons.
 #[component]
-fn LessonCard() -> Html {
+pub(super) fn LessonCard() -> Html {
     let (run, layout, query, dispatcher) = (use_run(), use_layout(), use_query(), use_dispatcher());
     let state = run.shown_lesson();
     let address = state.filter(|_| !query.embed).and_then(|state| state.origin.address.as_deref());
     let next_lesson = address.and_then(BuiltInLesson::after);
     let (text, index) = (use_node_ref(), state.map_or(0, LessonState::shown_index));
-    let on_main = reveal::use_reveal(text.clone());
+    reveal::use_reveal(text.clone());
     // The card renders at every step of the run, and its prose changes only with the page.
     let prose = use_memo((run.id, index), |_| {
         state.map(|state| prose_html(&state.lesson.pages[index].prose, state.origin.base.as_deref()))
     });
     let Some(state) = state else { return Html::default() };
     let has_arrived = state.mode != Mode::Arriving;
+    let is_attempt = state.mode == Mode::OnPage && state.task.is_some();
+    let is_solved = state.page_progress().passed.is_some();
+    let details = match (layout.selection, layout.panel) {
+        (Selection::Nothing, SidePanel::Verdicts) => Some(html! { <ClosableVerdicts /> }),
+        (Selection::Nothing, _) => None,
+        _ => Some(html! { <SelectionDetails /> }),
+    };
     html! {
-        <GuideCard class="lesson-card" label="Lesson" main={main_button(state, next_lesson, query.embed)} {on_main}>
+        <section class="lesson-card" aria-label="Lesson">
             <div class="lesson-text" ref={text} tabindex="0" role="group" aria-label={format!("Page {}", index + 1)}>
                 <div aria-live="polite">
                     if let Some((asked, Some(answer))) = index.checked_sub(1).and_then(|page| state.prediction(page)) {
@@ -82,30 +53,40 @@ fn LessonCard() -> Html {
                     }
                     <div class="prose">{ (*prose).clone().unwrap_or_default() }</div>
                 </div>
-                if let Some((asked, answer)) = state.prediction(index) {
-                    { prediction::question(asked, answer, state.choice, &dispatcher) }
-                }
                 if let Some(task) = state.task.as_ref().filter(|_| has_arrived) {
                     <TaskBox />
-                    <ProtectionSearch key={format!("{}:{}", state.lesson.title, task.id)} task={task.clone()} />
+                    if is_solved || !is_attempt {
+                        <ProtectionSearch key={format!("{}:{}", state.lesson.title, task.id)} task={task.clone()} />
+                    }
                 }
                 if has_arrived && state.is_on_last_page() {
                     <Summary />
                 }
+                if let Some(details) = details {
+                    <div class="lesson-details">{ details }</div>
+                }
+                <div class="lesson-next">
+                    if let Some((asked, answer)) = state.prediction(index) {
+                        { prediction::question(asked, answer, state.choice, &dispatcher) }
+                    }
+                    <div class="button-row guide-buttons">
+                        if is_solved || !is_attempt {
+                            { main_button(state, next_lesson, query.embed).render(&dispatcher) }
+                        }
+                        if is_attempt {
+                            { task_buttons(state, &run, &dispatcher) }
+                        } else if state.mode != Mode::Solution && run.has_previous_page() {
+                            { previous_button("Previous page", &run, &dispatcher) }
+                        }
+                    </div>
+                </div>
             </div>
-            if layout.selection != Selection::Nothing {
-                <aside class="lesson-details" aria-label="Inspector">
-                    <SelectionCommands />
-                    <SelectionDetails />
-                </aside>
-            }
-        </GuideCard>
+        </section>
     }
 }
 
 fn main_button(state: &LessonState, next_lesson: Option<&BuiltInLesson>, is_embedded: bool) -> MainButton {
     let is_unanswered = matches!(state.prediction(state.progress.page), Some((_, None)));
-    let is_unsolved = state.active_task().is_some() && state.page_progress().passed.is_none();
     match state.mode {
         Mode::Arriving => MainButton::plain("Skip ahead", GuideAction::Next),
         Mode::HandedIn => MainButton::plain("Open the lesson", GuideAction::Next),
@@ -119,7 +100,6 @@ fn main_button(state: &LessonState, next_lesson: Option<&BuiltInLesson>, is_embe
         },
         _ if is_unanswered && state.choice.is_none() => MainButton::plain("Check answer", GuideAction::Next),
         _ if is_unanswered => MainButton::primary("Check answer", GuideAction::Next),
-        _ if is_unsolved => MainButton::plain("Skip task", GuideAction::Next),
-        _ => MainButton::primary("Continue", GuideAction::Next),
+        _ => MainButton::primary("Next", GuideAction::Next),
     }
 }

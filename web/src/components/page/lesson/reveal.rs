@@ -1,38 +1,39 @@
 //! Keeps in view what the student needs next, since a page is often taller than its card.
 
 use crate::playback::lesson::LessonState;
-use crate::state::{LayoutAction, MainPicture, Selection, use_dispatcher, use_layout, use_query, use_run};
+use crate::state::{
+    LayoutAction, MainPicture, Selection, SidePanel, use_dispatcher, use_layout, use_query, use_run,
+};
 use crate::ui::dom;
+use crate::ui::hooks::use_change;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-/// Scrolls and focuses the card's `text` as the lesson goes on. Returns the callback for its main button.
+/// Scrolls and focuses the card's `text` as the lesson goes on.
 #[hook]
-pub(super) fn use_reveal(text: NodeRef) -> Callback<()> {
+pub(super) fn use_reveal(text: NodeRef) {
     let (run, layout, query, dispatcher) = (use_run(), use_layout(), use_query(), use_dispatcher());
     let state = run.shown_lesson();
     let has_task = state.is_some_and(|state| state.active_task().is_some());
-    // A page starts at its top. When its task is solved, the result at its bottom must be seen.
-    let is_solved = state.is_some_and(|state| state.passing_step().is_some());
-    use_effect_with(
-        (text.clone(), state.map(LessonState::shown_index), is_solved),
-        |(text, _, is_solved)| {
-            if let Some(text) = text.cast::<Element>() {
-                let protection = text.query_selector(".protection").ok().flatten();
-                let task_end_px = text.scroll_height() - protection.map_or(0, |own| own.client_height());
-                text.set_scroll_top(if *is_solved { task_end_px - text.client_height() } else { 0 });
-            }
-        },
-    );
-    // The inspector takes the lower part of the card.
-    use_effect_with(
-        (text.clone(), has_task && layout.selection != Selection::Nothing),
-        |(text, is_acting)| {
-            if *is_acting {
-                scroll_to(text, ".task-faults");
-            }
-        },
-    );
+    use_effect_with((text.clone(), state.map(LessonState::shown_index)), |(text, _)| {
+        if let Some(text) = text.cast::<Element>() {
+            text.set_scroll_top(0);
+        }
+    });
+    // What the student has asked for is under the prose. A selected node is not: its actions are in the picture.
+    let is_column = layout.is_column();
+    let is_explaining = matches!(layout.selection, Selection::Step(_)) || layout.panel == SidePanel::Verdicts;
+    let is_inspecting = layout.selection != Selection::Nothing && !has_task && !is_column;
+    use_change((text.clone(), is_explaining || is_inspecting), move |(text, is_open)| {
+        if *is_open {
+            scroll_to(text, ".lesson-details", is_column);
+        }
+    });
+    use_change((text.clone(), state.map(|state| state.page_progress().hints)), move |(text, _)| {
+        if !is_column {
+            scroll_to(text, ".task-hints li:last-child", false);
+        }
+    });
     // A narrow screen has room for one picture, and faults are made on the topology.
     use_effect_with(has_task && layout.is_narrow, move |&needs_topology| {
         let show = move |picture| {
@@ -49,23 +50,18 @@ pub(super) fn use_reveal(text: NodeRef) -> Callback<()> {
         let is_lost = dom::document().active_element().is_none_or(|element| element.tag_name() == "BODY");
         if let Some(text) = text.cast::<HtmlElement>().filter(|_| is_lost && !is_embedded) {
             let _ = text.focus();
+            dom::scroll_page_to(0.0);
         }
     });
-    let lacks_choice = state.is_some_and(|state| {
-        state.choice.is_none() && matches!(state.prediction(state.progress.page), Some((_, None)))
-    });
-    Callback::from(move |()| {
-        if lacks_choice {
-            scroll_to(&text, ".prediction");
-        }
-    })
 }
 
-/// Scrolls `text`, and nothing around it, so that an element inside it is at its top.
-fn scroll_to(text: &NodeRef, selector: &str) {
+/// Brings an element of `text` to the top: of the window in one column, and else of `text`, so that a frame's host stays still.
+fn scroll_to(text: &NodeRef, selector: &str, is_column: bool) {
     let Some(text) = text.cast::<Element>() else { return };
-    if let Ok(Some(target)) = text.query_selector(selector) {
-        let distance = target.get_bounding_client_rect().top() - text.get_bounding_client_rect().top();
-        text.set_scroll_top(text.scroll_top() + distance as i32);
+    let Ok(Some(target)) = text.query_selector(selector) else { return };
+    if is_column {
+        return target.scroll_into_view();
     }
+    let distance = target.get_bounding_client_rect().top() - text.get_bounding_client_rect().top();
+    text.set_scroll_top(text.scroll_top() + distance as i32);
 }

@@ -1,91 +1,116 @@
 //! A task: its goal and rules, how the run stands against them, and its buttons.
 
-use super::actions::TaskActions;
-use crate::navigation::lesson::plain_goal;
 use crate::playback::lesson::{LessonState, Mode};
 use crate::state::{Action, Dispatcher, GuideAction, LessonAction, RunState, use_dispatcher, use_run};
+use crate::ui::{Menu, menu_item};
 use playground_core::protocol::Meta;
-use playground_course::lesson::{GoalStatus, Grade, Task, count_faults};
+use playground_course::lesson::{ActionKind, GoalStatus, Grade, Task, count_faults};
 use playground_scene::words::{capitalised, counted};
 use std::cmp::Ordering;
 use yew::prelude::*;
 
-/// The current page's task.
+/// The task's question and status, which never leave the screen. Renders nothing on a page without a task.
+#[component]
+pub(in crate::components::page) fn TaskHead() -> Html {
+    let run = use_run();
+    let Some((state, task)) = shown_task(&run) else { return Html::default() };
+    let kind = if task.protection.is_some() { "Challenge" } else { "Task" };
+    html! {
+        <section class={classes!("task", state.passing_step().map(|_| "is-passed"))} aria-label={kind}>
+            <h2>{ if state.mode == Mode::HandedIn { format!("{kind}: a handed-in answer") } else { kind.to_owned() } }</h2>
+            <p class="task-faults">{ format!("Faults: {}", faults_used(state, task, run.frame.step)) }</p>
+            <p class="asked">{ &task.question }</p>
+            <p class="task-status" role="status">
+                if state.mode == Mode::Solution {
+                    { "This is a sample solution." }
+                } else if let Some(grade) = &state.grade {
+                    { status(grade, best_known(task)) }
+                }
+            </p>
+        </section>
+    }
+}
+
+/// The task's rules, and the hints so far or the sample solution.
 #[component]
 pub(super) fn TaskBox() -> Html {
     let (run, dispatcher) = (use_run(), use_dispatcher());
-    let Some((state, task)) = run.shown_lesson().and_then(|state| Some((state, state.task.as_ref()?))) else {
-        return Html::default();
-    };
-    let solution = task.solution.as_ref().filter(|_| state.mode == Mode::Solution);
-    let best_known = task.solution.as_ref().filter(|_| task.protection.is_some()).map(|own| own.faults);
-    let kind = if task.protection.is_some() { "Challenge" } else { "Task" };
+    let Some((state, task)) = shown_task(&run) else { return Html::default() };
     html! {
-        <div class={classes!("lesson-box", "task", state.passing_step().map(|_| "is-passed"))}>
-            <h2>{ if state.mode == Mode::HandedIn { format!("{kind}: a handed-in answer") } else { kind.to_owned() } }</h2>
-            <p class="asked">{ &task.question }</p>
-            <dl class="task-rules">
-                <dt>{ "Checked as" }</dt>
-                <dd><code>{ plain_goal(task, &|node| run.session.borrow().name(node)) }</code></dd>
-                <dt>{ "You may" }</dt>
-                <dd>{ allowed_actions(task, run.entry.meta) }</dd>
-                <dt>{ "Faults" }</dt>
-                <dd class="task-faults">{ faults_used(state, task, run.frame.step) }</dd>
-                if let Some(faults) = best_known {
-                    <dt>{ "Best known" }</dt>
-                    <dd class="task-best">{ counted(faults as usize, "fault") }</dd>
-                }
-            </dl>
-            if let Some(solution) = solution {
-                <p class="task-status">{ "A sample solution:" }</p>
-                <pre tabindex="0">{ solution.text.trim() }</pre>
-                <div class="button-row">{ button(&dispatcher, "Back to my attempt", GuideAction::Back) }</div>
+        <div class="task-rules">
+            <p><b>{ "You may " }</b>{ allowed_actions(task, run.entry.meta) }{ "." }</p>
+            if let Some(faults) = best_known(task) {
+                <p class="task-best">{ format!("The best known solution has {}.", counted(faults as usize, "fault")) }</p>
+            }
+            if let Some(solution) = task.solution.as_ref().filter(|_| state.mode == Mode::Solution) {
+                <pre>{ solution.text.trim() }</pre>
+                <div class="button-row">{ button(&dispatcher, "Return to my attempt", GuideAction::Back) }</div>
+            } else if state.mode == Mode::HandedIn {
+                <p>{ "This run comes from the link. Your own progress in the lesson is unchanged." }</p>
             } else {
-                <p class="task-status" role="status">{ state.grade.as_ref().map(|grade| status(grade, best_known)).unwrap_or_default() }</p>
-                if state.mode == Mode::HandedIn {
-                    <p class="fine">{ "This run comes from the link. Your own progress in the lesson is unchanged." }</p>
-                } else {
-                    { attempt_controls(state, task, &run, &dispatcher) }
-                }
+                <p>
+                    { "Select a node or a message to act on it. " }
+                    if state.permissions().allows_kind(ActionKind::Cut) {
+                        { "Drag a line between nodes to partition them. " }
+                    }
+                    { "Play lets time pass." }
+                </p>
+                <ol class="task-hints" aria-label="Hints" aria-live="polite">
+                    for hint in task.hints.iter().take(state.page_progress().hints) {
+                        <li>{ hint }</li>
+                    }
+                </ol>
             }
         </div>
     }
 }
 
-/// Renders the actions, the hints so far, and the buttons of the student's own attempt.
-fn attempt_controls(state: &LessonState, task: &Task, run: &RunState, dispatcher: &Dispatcher) -> Html {
+/// Renders the buttons of the student's own attempt.
+pub(super) fn task_buttons(state: &LessonState, run: &RunState, dispatcher: &Dispatcher) -> Html {
+    let Some(task) = &state.task else { return Html::default() };
     let (progress, passes) = (state.page_progress(), state.passing_step().is_some());
     let on_copy = {
         let (run, dispatcher) = (run.clone(), dispatcher.clone());
-        move |_| dispatcher.copy_link(&run.url(), run.frame.step)
+        Callback::from(move |_| dispatcher.copy_link(&run.url(), run.frame.step))
     };
+    let items = [
+        ("Try again", true, dispatcher.callback(LessonAction::TryAgain)),
+        (
+            "Show my passing run",
+            progress.passed.is_some() && !passes,
+            dispatcher.callback(LessonAction::ShowPassed),
+        ),
+        ("Watch the solution", task.solution.is_some(), dispatcher.callback(LessonAction::WatchSolution)),
+        ("Copy link to hand in (unsolved)", !passes, on_copy.clone()),
+        ("Previous page", run.has_previous_page(), dispatcher.callback(GuideAction::Back)),
+        ("Skip task", progress.passed.is_none(), dispatcher.callback(GuideAction::Next)),
+    ];
     html! {
         <>
-            if !passes {
-                <TaskActions />
-            }
-            <ol class="task-hints" aria-label="Hints" aria-live="polite">
-                for hint in task.hints.iter().take(progress.hints) {
-                    <li>{ hint }</li>
-                }
-            </ol>
-            <div class="button-row">
-                if progress.hints < task.hints.len() && !passes {
-                    { button(dispatcher, if progress.hints == 0 { "Show a hint" } else { "Show another hint" }, LessonAction::Hint) }
-                }
-                { button(dispatcher, "Try again", LessonAction::TryAgain) }
-                if progress.passed.is_some() && !passes {
-                    { button(dispatcher, "Show my passing run", LessonAction::ShowPassed) }
-                }
-                if task.solution.is_some() {
-                    { button(dispatcher, "Watch the solution", LessonAction::WatchSolution) }
-                }
+            if passes {
                 <button type="button" class="button hand-in" title="Copies a link to the run on the screen" onclick={on_copy}>
-                    { if passes { "Copy link to hand in" } else { "Copy link to hand in (unsolved)" } }
+                    { "Copy link to hand in" }
                 </button>
-            </div>
+            } else if progress.hints < task.hints.len() {
+                { button(dispatcher, if progress.hints == 0 { "Hint" } else { "Another hint" }, LessonAction::Hint) }
+            }
+            <Menu id="task-menu" label={html! { "More" }} title="Try again, watch the solution, or skip the task">
+                for (label, _, onclick) in items.into_iter().filter(|(_, is_offered, _)| *is_offered) {
+                    { menu_item(label, "", onclick) }
+                }
+            </Menu>
         </>
     }
+}
+
+fn shown_task(run: &RunState) -> Option<(&LessonState, &Task)> {
+    let state = run.shown_lesson().filter(|state| state.mode != Mode::Arriving)?;
+    Some((state, state.task.as_ref()?))
+}
+
+/// Returns the number of faults in a challenge's sample solution.
+fn best_known(task: &Task) -> Option<u32> {
+    task.solution.as_ref().filter(|_| task.protection.is_some()).map(|solution| solution.faults)
 }
 
 fn button(dispatcher: &Dispatcher, label: &'static str, action: impl Into<Action>) -> Html {

@@ -63,8 +63,8 @@ pub fn CompareTab() -> Html {
                 <ul>{ for branches.into_iter().map(&button) }</ul>
             }
             if !twins.is_empty() {
-                <h3>{ if enabled_twins(&run).is_empty() { "With a twin" } else { "With its twin switched off" } }</h3>
-                <p class="fine">{ "A twin leaves out or changes one rule. Both runs get the same seed, and the same commands at the same times." }</p>
+                <h3>{ if enabled_twins(&run).is_empty() { "With a faulty variant" } else { "With the correct protocol" } }</h3>
+                <p class="fine">{ "A faulty variant leaves out or changes one rule. Both runs get the same seed, and the same commands at the same times." }</p>
                 <ul>{ for twins.into_iter().map(&button) }</ul>
             }
             <form {onsubmit}>
@@ -120,7 +120,7 @@ fn pair_with(run: &RunState, other: &Other) -> Result<RunPair, String> {
         }
         Other::Twin(twin) => {
             let (note, link) = replayed(run, &[twin], twin.params)?;
-            ([OPEN_RUN.into(), format!("The same run under a twin{note}")], link)
+            ([OPEN_RUN.into(), format!("The same run under a faulty variant{note}")], link)
         }
         Other::Correct => {
             let (note, link) = replayed(run, &enabled_twins(run), &[])?;

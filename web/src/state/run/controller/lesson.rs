@@ -54,7 +54,10 @@ impl Controller {
 
     pub(super) fn apply_lesson_action(&mut self, action: LessonAction) {
         match (action, &mut self.lesson) {
-            (LessonAction::CancelLoading, _) => self.cancel_loading(),
+            (LessonAction::CancelLoading, _) => {
+                self.cancel_loading();
+                self.history.show_index(&self.player, None);
+            }
             (LessonAction::Close, _) => self.close_lesson(),
             (_, None) => {}
             (LessonAction::Return, Some(_)) => self.enter_lesson(true),
@@ -63,9 +66,14 @@ impl Controller {
                 state.page_progress_mut().hints += 1;
                 state.save();
             }
-            (LessonAction::TryAgain, Some(state)) => {
-                state.page_progress_mut().attempt = None;
-                self.show_current_page(Mode::OnPage);
+            (LessonAction::TryAgain, Some(_)) => {
+                self.reset("The task starts again.", |progress| progress.pages[progress.page].attempt = None)
+            }
+            (LessonAction::UndoReset, Some(state)) => {
+                if let Some(progress) = state.before_reset.take() {
+                    state.progress = progress;
+                    self.enter_lesson(false);
+                }
             }
             (LessonAction::ShowPassed, Some(state)) => {
                 let progress = state.page_progress_mut();
@@ -115,7 +123,7 @@ impl Controller {
         }
         (self.is_lesson_run_new, self.grading) = (true, None);
         self.outputs.notices.emit(NoticeAction::Clear);
-        self.select_automatically();
+        self.clear_selection();
     }
 
     /// Does what is due after the run has moved, and returns whether the page must render.
@@ -163,14 +171,18 @@ impl Controller {
             GuideAction::Leave => self.leave_lesson(),
             // The viewer of a handed-in answer keeps their own progress.
             GuideAction::Restart if self.is_showing_answer() => self.next_page(),
-            GuideAction::Restart => {
-                self.leave_lesson();
-                if let Some(state) = &mut self.lesson {
-                    Rc::make_mut(&mut state.progress).start_over();
-                }
-                self.enter_lesson(false);
-            }
+            GuideAction::Restart => self.reset("The lesson starts over.", Progress::start_over),
         }
+    }
+
+    /// Discards some of the student's progress, and offers it back.
+    fn reset(&mut self, message: &str, discard: fn(&mut Progress)) {
+        self.save_attempt();
+        let Some(state) = &mut self.lesson else { return };
+        state.before_reset = Some(state.progress.clone());
+        discard(Rc::make_mut(&mut state.progress));
+        self.show_current_page(Mode::OnPage);
+        self.offer(message, "Undo", RunAction::Lesson(LessonAction::UndoReset));
     }
 
     fn next_page(&mut self) {
@@ -285,8 +297,7 @@ impl Controller {
             let id = task.id.clone();
             embed::post(&PageMessage::Result(ReaderResult::Task { id, passed, step, faults, link }));
             self.player.seek(step);
-            // The details of the selection would cover the result.
-            self.select_automatically();
+            self.clear_selection();
         }
     }
 }

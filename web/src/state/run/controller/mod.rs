@@ -8,7 +8,7 @@ use super::{GuideAction, RunAction, TourAction};
 use crate::navigation::embed::{self, PageMessage};
 use crate::navigation::query::Query;
 use crate::navigation::{
-    AddressChange, AddressError, BrowserHistory, EarlierRun, Opening, location, open_fragment,
+    AddressChange, AddressError, BrowserHistory, EarlierRun, Index, Opening, location, open_fragment,
 };
 use crate::playback::lesson::{Grading, LessonState};
 use crate::playback::rerun::{RerunError, rerun};
@@ -21,7 +21,6 @@ use lesson_opening::FirstFragment;
 use playground_core::recipe::Recipe;
 use playground_core::registry::OpenError;
 use playground_core::script::Aliases;
-use playground_core::view::Panel;
 use playground_service::address::TOUR_NAME;
 use std::rc::Rc;
 use yew::Callback;
@@ -101,7 +100,6 @@ impl Controller {
         if !controller.player.has_tour() && !query.embed {
             controller.check_storage();
         }
-        controller.select_automatically();
         controller.player.advance_tour();
         controller.load_first_lesson(&query, fragment);
         let autoplays = (query.autoplay && !reduced_motion) || embed::has_slide_started();
@@ -199,6 +197,10 @@ impl Controller {
             RunAction::AddressChanged => self.on_address_changed(),
             RunAction::SetReducedMotion(reduced_motion) => self.player.set_reduced_motion(reduced_motion),
             RunAction::Timer(timer) => return self.player.on_timer(timer),
+            RunAction::ShowIndex(index) => {
+                self.history.show_index(&self.player, index);
+                return false;
+            }
             RunAction::WriteAddress => {
                 self.history.write_now(&self.player);
                 return false;
@@ -234,7 +236,7 @@ impl Controller {
                 PlayerEvent::Forked => self.outputs.notices.emit(NoticeAction::WithdrawDropOffer),
                 PlayerEvent::TourStep(node) => {
                     let selection = node.map_or(Selection::Nothing, Selection::Node);
-                    self.outputs.layout.emit(LayoutAction::SelectForTour(selection));
+                    self.outputs.layout.emit(LayoutAction::SelectForGuide(selection));
                 }
             }
         }
@@ -276,12 +278,22 @@ impl Controller {
         self.player.set_speed(Speed::default());
     }
 
+    fn restart_tour(&mut self) {
+        match tour::open(self.player.run().entry) {
+            Ok(run) => {
+                let earlier = self.replace_run(run, None, true);
+                self.offer("The tour starts over.", "Undo", RunAction::Restore(earlier));
+            }
+            failed => self.open(failed),
+        }
+    }
+
     fn guide_tour(&mut self, action: GuideAction) {
         match action {
             _ if !self.player.has_tour() => {}
             GuideAction::Next => self.player.skip_tour_step(),
             GuideAction::Back => self.player.previous_tour_step(),
-            GuideAction::Restart => self.start_tour(),
+            GuideAction::Restart => self.restart_tour(),
             GuideAction::Leave => self.leave_tour(),
         }
     }
@@ -348,6 +360,11 @@ impl Controller {
     }
 
     fn on_address_changed(&mut self) {
+        let index = Index::current();
+        self.outputs.layout.emit(LayoutAction::FollowAddress(index));
+        if index.is_some() {
+            return;
+        }
         match self.history.read_address(&self.player) {
             AddressChange::SameRun(step) => {
                 if let Some(step) = step.filter(|_| !self.player.run().is_loading()) {
@@ -391,7 +408,7 @@ impl Controller {
         let earlier = self.history.replace_run(&mut self.player, run, id, is_new_entry);
         self.run_id += 1;
         self.outputs.notices.emit(NoticeAction::Clear);
-        self.select_automatically();
+        self.clear_selection();
         if is_next_answer {
             self.adopt_run();
         }
@@ -402,11 +419,11 @@ impl Controller {
         self.player.has_tour() || self.shown_lesson().is_some()
     }
 
-    fn select_automatically(&self) {
+    fn clear_selection(&self) {
         self.outputs.layout.emit(if self.is_guided() {
-            LayoutAction::SelectForTour(Selection::Nothing)
+            LayoutAction::SelectForGuide(Selection::Nothing)
         } else {
-            LayoutAction::SelectAutomatically(default_selection(self.player.run()))
+            LayoutAction::Select(Selection::Nothing)
         });
     }
 
@@ -441,19 +458,6 @@ fn initial_speed(query: &Query) -> Speed {
         None if query.embed || query.autoplay => Speed::default(),
         None => Storage::Local.get(SPEED_KEY).and_then(|name| Speed::from_stored(&name)).unwrap_or_default(),
     }
-}
-
-/// Returns the first node if nodes have sliders, or else the first node with a chart unless a chart is beside the stage anyway.
-fn default_selection(run: &Run) -> Selection {
-    let has_chart = |panels: &[Panel]| panels.iter().any(|panel| panel.chart_title().is_some());
-    let node = if !run.entry.meta.dials.is_empty() {
-        run.frame.nodes.first()
-    } else if has_chart(&run.frame.overview) {
-        None
-    } else {
-        run.frame.nodes.iter().find(|node| has_chart(&node.view.panels))
-    };
-    node.map_or(Selection::Nothing, |node| Selection::Node(node.id))
 }
 
 fn random_seed() -> u64 {

@@ -1,10 +1,10 @@
 //! Forms for the operations of a protocol, generated from their descriptions.
 
-use super::node::NodeProps;
 use crate::components::commands::{argument_choices, default_arguments, requester};
 use crate::state::{NoticeAction, RunAction, Scene};
 use crate::ui::{Button, ByAddress, Select, SelectOption};
 use playground_core::action::Command;
+use playground_core::id::NodeId;
 use playground_core::protocol::{ArgSpec, OperationSpec};
 use playground_core::session::Forecast;
 use playground_core::view::{MemberKind, NodeFrame, Status};
@@ -12,9 +12,17 @@ use std::collections::BTreeMap;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// The operations that a node performs and, folded, those that other nodes can request from it.
+/// Properties of [`Operations`].
+#[derive(Properties, PartialEq)]
+pub(super) struct OperationsProps {
+    pub scene: Scene,
+    pub node: NodeId,
+}
+
+/// The permitted operations that other nodes can request from a node, and those that it performs.
 #[component]
-pub(super) fn Operations(NodeProps { scene, node }: &NodeProps) -> Html {
+pub(super) fn Operations(OperationsProps { scene, node }: &OperationsProps) -> Html {
+    let Some(node) = scene.frame.nodes.get(node.index()) else { return Html::default() };
     let (mut own, mut requests) = (Vec::new(), Vec::new());
     for (operation, spec) in (0u8..).zip(scene.meta.operations) {
         let form = |command: Command, fixed_argument: Option<usize>| {
@@ -26,18 +34,27 @@ pub(super) fn Operations(NodeProps { scene, node }: &NodeProps) -> Html {
             let command =
                 Command::Operate { node: node.id, operation, args: default_arguments(scene, node, spec) };
             // The run's parameters may exclude the operation.
-            if scene.session.borrow().timeline().misfit(&command).is_none() {
+            if scene.permissions.allows(&command)
+                && scene.session.borrow().timeline().misfit(&command).is_none()
+            {
                 own.push(form(command, None));
             }
         } else if node.status != Status::Crashed
             && let Some((_, command)) = requester(scene, node, operation, spec)
+            && scene.permissions.allows(&command)
         {
             requests.push(form(command, spec.at(&node.name).map(|(index, _)| index)));
         }
     }
     html! {
         <div class="operations">
-            // A server's operations are for administrators, and should not push its state out of view.
+            if !requests.is_empty() {
+                <details>
+                    <summary>{ "Client requests" }</summary>
+                    { Html::from_iter(requests) }
+                </details>
+            }
+            // A server's operations are for administrators.
             if node.kind == MemberKind::Server && own.len() > 1 {
                 <details>
                     <summary>{ "Operations" }</summary>
@@ -45,12 +62,6 @@ pub(super) fn Operations(NodeProps { scene, node }: &NodeProps) -> Html {
                 </details>
             } else {
                 { Html::from_iter(own) }
-            }
-            if !requests.is_empty() {
-                <details>
-                    <summary>{ "Client requests" }</summary>
-                    { Html::from_iter(requests) }
-                </details>
             }
         </div>
     }
@@ -112,7 +123,7 @@ fn OperationForm(OperationFormProps { scene, spec, command, fixed_argument }: &O
                 onclick={scene.dispatcher.callback(RunAction::command(operate))}
                 on_disabled_click={scene.dispatcher.reform(|reason: String| NoticeAction::hint(reason))}
             />
-            { for fields }
+            <span class="arguments">{ for fields }</span>
             if let Some(note) = note {
                 <p class="fine">{ format!("{note}.") }</p>
             }

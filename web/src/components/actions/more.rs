@@ -1,14 +1,12 @@
-//! The less common commands for a node. The common ones are beside the node on the stage, and are not repeated here.
+//! The less common actions on the selection.
 
-use super::buttons::command_row;
-use super::node::NodeProps;
 use super::operations::Operations;
 use super::slider::Slider;
-use crate::components::commands::{OfferedCommand, TIMERS_ON_STAGE, fault_commands};
-use crate::components::large_cluster;
+use crate::components::commands::OfferedCommand;
+use crate::components::controls::{CutForm, NetworkForm};
 use crate::playback::lesson::Permissions;
-use crate::state::{RunAction, Scene};
-use crate::ui::ByAddress;
+use crate::state::{NoticeAction, RunAction, Scene, Selection, use_scene};
+use crate::ui::{Button, ByAddress, Fold};
 use playground_core::action::{Command, DiskDeed};
 use playground_core::time::MS;
 use playground_core::toolkit::sliders::CLOCK_SPEED;
@@ -16,41 +14,81 @@ use playground_core::view::{MemberKind, NodeFrame};
 use playground_course::lesson::ActionKind;
 use yew::prelude::*;
 
-/// How many of a node's timers get a button that fires them.
-const TIMERS_MAX: usize = 8;
+/// Properties of [`MoreActions`].
+#[derive(Properties, PartialEq)]
+pub(super) struct MoreActionsProps {
+    /// The commands for which the toolbar has no room.
+    pub others: Vec<OfferedCommand>,
+}
 
-/// The sliders, faults and operations of a node.
+/// The remaining commands and, for a node, its sliders, operations and rarer faults, as far as they are permitted.
 #[component]
-pub(super) fn NodeCommands(NodeProps { scene, node }: &NodeProps) -> Html {
-    if matches!(scene.permissions, Permissions::Nothing) {
-        return Html::default();
-    }
-    let mut faults = fault_commands(scene, node, TIMERS_MAX);
-    // The large-cluster view has no buttons beside its nodes.
-    if !large_cluster::is_needed(&scene.frame) {
-        faults.drain(..fault_commands(scene, node, TIMERS_ON_STAGE).len());
-    }
-    faults.retain(|offer| scene.permissions.allows(&offer.command));
-    let allows = |kind| scene.permissions.allows_kind(kind);
+pub(super) fn MoreActions(MoreActionsProps { others }: &MoreActionsProps) -> Html {
+    let scene = use_scene();
+    let node =
+        if let Selection::Node(id) = scene.selection { scene.frame.nodes.get(id.index()) } else { None };
+    // The node's own operations have their forms in sight.
+    let commands = others.iter().filter(|offer| !matches!(offer.command, Command::Operate { node, .. } if scene.selection == Selection::Node(node)));
     html! {
-        <section class="node-actions" aria-label={format!("More actions for {}", node.name)}>
-            for slider in scene.meta.dials {
+        <div class="node-actions">
+            { command_row(&scene, commands.cloned()) }
+            if let Some(node) = node {
+                { node_forms(&scene, node) }
+            }
+            if matches!(scene.permissions, Permissions::Task(_)) {
+                <p class="fine">{ "The task allows nothing else here." }</p>
+            }
+        </div>
+    }
+}
+
+fn node_forms(scene: &Scene, node: &NodeFrame) -> Html {
+    let allows = |kind| scene.permissions.allows_kind(kind);
+    let sliders = scene.meta.dials.iter().filter(|slider| {
+        scene.permissions.allows(&(slider.command)(&*scene.session.borrow(), node, slider.range.1))
+    });
+    // Outside a task, the network's form is under Setup.
+    let has_network = matches!(scene.permissions, Permissions::Task(_))
+        && [ActionKind::Links, ActionKind::Deliver].into_iter().any(allows);
+    html! {
+        <>
+            for slider in sliders {
                 <Slider scene={scene.clone()} node={node.id} slider={ByAddress(slider)} />
             }
-            if !faults.is_empty() {
-                { command_row(scene, faults) }
+            <Operations scene={scene.clone()} node={node.id} />
+            if allows(ActionKind::Cut) {
+                <Fold title="Partition the network"><CutForm first={node.id} /></Fold>
+            }
+            if has_network {
+                <Fold title="Network"><NetworkForm /></Fold>
             }
             if node.kind == MemberKind::Server && !scene.meta.behaviours.is_empty() && allows(ActionKind::Byzantine) {
                 { byzantine_behaviours(scene, node) }
             }
-            <Operations scene={scene.clone()} node={node.clone()} />
             if allows(ActionKind::Clock) {
                 { clock_commands(scene, node) }
             }
             if allows(ActionKind::Disk) {
                 { disk_commands(scene, node) }
             }
-        </section>
+        </>
+    }
+}
+
+/// Renders a row with a button for each command. The button of a command that is not possible now says why.
+fn command_row(scene: &Scene, commands: impl IntoIterator<Item = OfferedCommand>) -> Html {
+    html! {
+        <div class="button-row">
+            for offered in commands {
+                <Button
+                    label={offered.label}
+                    description={offered.description}
+                    disabled_reason={scene.session.refusal(&offered.command).map(AttrValue::from)}
+                    onclick={scene.dispatcher.callback(RunAction::command(offered.command.clone()))}
+                    on_disabled_click={scene.dispatcher.reform(|reason: String| NoticeAction::hint(reason))}
+                />
+            }
+        </div>
     }
 }
 

@@ -1,0 +1,90 @@
+//! The actions on the selection: a few buttons, and a menu with all others.
+//!
+//! The toolbar stands in a row under the picture. Where there is room, the stage moves it beside the selected thing.
+
+mod more;
+mod operations;
+mod slider;
+
+pub use slider::{Slider, SliderProps};
+
+use crate::components::commands::{self, OfferedCommand};
+use crate::playback::lesson::Permissions;
+use crate::state::{RunAction, Scene, Selection, TourAction, use_run, use_scene};
+use crate::ui::Menu;
+use more::MoreActions;
+use playground_core::action::Command;
+use playground_core::view::MemberKind;
+use yew::prelude::*;
+
+/// The most actions on a node or a link that take one click.
+const QUICK_MAX: usize = 3;
+
+/// The permitted actions on the selection. In a tour it has only the action that the tour waits for.
+#[component]
+pub fn Toolbar() -> Html {
+    let (run, scene) = (use_run(), use_scene());
+    if let Some(label) = &scene.tour_action {
+        return html! {
+            <div class="toolbar is-turn">
+                <button type="button" class="button primary" onclick={scene.dispatcher.callback(TourAction::Act)}>{ label }</button>
+            </div>
+        };
+    }
+    let name = match scene.selection {
+        _ if run.tour.is_some() || matches!(scene.permissions, Permissions::Nothing) => {
+            return Html::default();
+        }
+        Selection::Node(id) => scene.node_name(id),
+        Selection::Message(id) => format!("message {id}"),
+        Selection::Link(from, to) => format!("link {} – {}", scene.node_name(from), scene.node_name(to)),
+        Selection::Nothing | Selection::Step(_) => return Html::default(),
+    };
+    let (quick, others) = split_quick(&scene, commands::permitted_for_selection(&scene));
+    let has_more = !others.is_empty() || matches!(scene.selection, Selection::Node(_));
+    html! {
+        if has_more || !quick.is_empty() {
+            <div class="toolbar" role="toolbar" aria-label={format!("Actions for {name}")}>
+                for OfferedCommand { label, description, command } in quick {
+                    <button type="button" class="quiet" title={description.clone()} aria-label={description}
+                        onclick={scene.dispatcher.callback(RunAction::command(command))}>
+                        { label }
+                    </button>
+                }
+                if has_more {
+                    <Menu id="more-actions" label={html! { "More" }} title={format!("More actions for {name}")}>
+                        <MoreActions key={name.as_str()} {others} />
+                    </Menu>
+                }
+            </div>
+        }
+    }
+}
+
+/// Splits the offers into the most common ones and the others. Both keep their order.
+fn split_quick(scene: &Scene, mut offers: Vec<OfferedCommand>) -> (Vec<OfferedCommand>, Vec<OfferedCommand>) {
+    let node = match scene.selection {
+        Selection::Node(id) => scene.frame.nodes.get(id.index()),
+        Selection::Message(_) => return (offers, Vec::new()),
+        _ => None,
+    };
+    let Some(node) = node else {
+        let others = offers.split_off(QUICK_MAX.min(offers.len()));
+        return (offers, others);
+    };
+    let first_operation = offers.iter().find(|offer| matches!(offer.command, Command::Operate { .. }));
+    let mut ranked = offers.clone();
+    ranked.sort_by_key(|offer| match offer.command {
+        Command::Restart(_) | Command::Resume(_) | Command::Heal { .. } => 0,
+        Command::Crash(_) if node.kind == MemberKind::Server => 0,
+        Command::Operate { node: performer, .. }
+            if performer == node.id || Some(offer) == first_operation =>
+        {
+            1
+        }
+        Command::Cut { .. } => 2,
+        _ => 3,
+    });
+    ranked.truncate(QUICK_MAX);
+    offers.into_iter().partition(|offer| ranked.contains(offer))
+}

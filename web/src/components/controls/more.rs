@@ -1,0 +1,96 @@
+//! The playback controls and view settings that are folded at first.
+
+use super::ScenarioList;
+use super::branch::BranchSelect;
+use crate::playback::LARGE_CLUSTER_NODES;
+use crate::playback::speed::Speed;
+use crate::state::{
+    DialogKind, LayoutAction, Placement, RunAction, SettingsAction, use_dispatcher, use_layout, use_query,
+    use_run, use_settings,
+};
+use crate::ui::{Button, Icon, Menu, Select, SelectOption};
+use yew::prelude::*;
+
+/// Properties of [`MoreControls`].
+#[derive(Properties, PartialEq)]
+pub(super) struct MoreControlsProps {
+    /// Whether there is more than the speed.
+    pub is_full: bool,
+}
+
+/// The second row of controls. A frame has no header, so its scenarios and Share are here.
+#[component]
+pub(super) fn MoreControls(&MoreControlsProps { is_full }: &MoreControlsProps) -> Html {
+    let (run, query, dispatcher) = (use_run(), use_query(), use_dispatcher());
+    let may_replace_run = is_full && run.shown_lesson().is_none();
+    html! {
+        <div class="more-controls">
+            <SpeedSelect speed={run.speed} />
+            if is_full {
+                <Button class="start" icon={Icon::Start} label="Start" description="go to step 0 (Home)"
+                    onclick={dispatcher.callback(RunAction::Seek(0))} />
+                <Button class="previous" icon={Icon::Previous} label="Previous event" description="go back to the last key event (Shift ←)"
+                    onclick={dispatcher.callback(RunAction::PreviousEvent)} />
+                <BranchSelect />
+            }
+            if may_replace_run {
+                <Button class="seed" icon={Icon::NewSeed} label={format!("Seed {}", run.recipe.seed)}
+                    description="start a new run with a random seed" onclick={dispatcher.callback(RunAction::RestartWithRandomSeed)} />
+            }
+            if !query.embed {
+                <ViewSettings />
+            } else if may_replace_run {
+                <Menu id="scenarios" label={html! { "Scenario" }} title="Choose a scenario"><ScenarioList /></Menu>
+                <Button class="share" icon={Icon::Share} label="Share" description="get a link to this step (l copies it)"
+                    onclick={dispatcher.callback(LayoutAction::OpenDialog(DialogKind::Share))} />
+            }
+        </div>
+    }
+}
+
+/// The buttons for the space-time diagram under the picture, the placement of the nodes, and the theme.
+#[component]
+fn ViewSettings() -> Html {
+    let (run, layout, settings, dispatcher) = (use_run(), use_layout(), use_settings(), use_dispatcher());
+    let (placement, other_placement) = match settings.placement {
+        Placement::Ring => ("Layout: ring", Placement::Line),
+        Placement::Line => ("Layout: line", Placement::Ring),
+    };
+    html! {
+        <>
+            if run.frame.nodes.len() <= LARGE_CLUSTER_NODES {
+                <button type="button" class="button spacetime-fold" aria-expanded={layout.is_spacetime_open.to_string()}
+                    onclick={dispatcher.callback(LayoutAction::ToggleSpacetime)}>
+                    { "Space-time diagram" }
+                </button>
+                <Button class="placement" icon={Icon::Placement} label={placement}
+                    onclick={dispatcher.callback(SettingsAction::SetPlacement(other_placement))} />
+            }
+            <Button class="theme" icon={Icon::Theme} label={format!("Theme: {}", settings.theme.name())}
+                description="switch between auto, light, dark, projector and contrast"
+                onclick={dispatcher.callback(SettingsAction::NextTheme)} />
+        </>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct SpeedSelectProps {
+    speed: Speed,
+}
+
+/// The list of playback speeds.
+#[component]
+fn SpeedSelect(SpeedSelectProps { speed }: &SpeedSelectProps) -> Html {
+    let on_change = use_dispatcher().reform(|index: String| {
+        RunAction::SetSpeed(index.parse().ok().and_then(|index| Speed::all().nth(index)).unwrap_or_default())
+    });
+    html! {
+        <Select
+            label="Speed: a guided speed pauses at each explanation, a clock speed runs evenly"
+            class="speed-pick"
+            options={SelectOption::numbered(Speed::all().map(Speed::label))}
+            value={Speed::all().position(|offered| offered == *speed).unwrap_or(0).to_string()}
+            {on_change}
+        />
+    }
+}

@@ -1,0 +1,165 @@
+//! The side panel. It shows one thing, in one scroll area.
+
+use super::figure::{has_overview, has_room_for_overview};
+use crate::components::controls::Chooser;
+use crate::components::inspector::{
+    EventList, OverviewFacts, OverviewPanels, PropertyList, SelectionDetails,
+};
+use crate::components::narration::{About, Caption, PhaseRibbon};
+use crate::components::tools::{HistoryTool, MeasuresTool, SearchTool, SketchTool};
+use crate::components::verdict_icon::Verdict;
+use crate::navigation::query::{PanelName, Query};
+use crate::state::{
+    Layout, LayoutAction, SearchTab, Selection, SidePanel, Tool, use_dispatcher, use_layout, use_query,
+    use_run,
+};
+use crate::ui::focus::SIDE_ID;
+use crate::ui::hooks::use_change;
+use crate::ui::{Fold, Icon, IconButton, dom};
+use web_sys::Element;
+use yew::prelude::*;
+
+/// Each tab with its label, and the name by which the query can leave it out.
+const TABS: [(SidePanel, &str, Option<PanelName>); 4] = [
+    (SidePanel::Run, "Run", None),
+    (SidePanel::Verdicts, "Verdicts", Some(PanelName::Properties)),
+    (SidePanel::Events, "Events", Some(PanelName::Log)),
+    (SidePanel::Setup, "Setup", None),
+];
+
+/// The side panel. A frame has one only for the panels that its query names, and for what the reader opens.
+#[component]
+pub(super) fn Side() -> Html {
+    let (layout, query, dispatcher) = (use_layout(), use_query(), use_dispatcher());
+    let is_step = matches!(layout.selection, Selection::Step(_));
+    let shows_selection =
+        layout.shows_selection() && (is_step || query.shows(PanelName::State, !query.embed));
+    let node = use_reveal(&layout);
+    let content = match layout.panel {
+        _ if query.embed => frame_content(&layout, &query, shows_selection),
+        _ if shows_selection => vec![html! { <SelectionDetails /> }],
+        SidePanel::Run => vec![html! { <RunNotes /> }],
+        SidePanel::Verdicts => vec![html! { <OutcomeOffers /> }, html! { <PropertyList /> }],
+        SidePanel::Events => vec![html! { <EventList /> }],
+        SidePanel::Setup => vec![html! { <Chooser /> }],
+        SidePanel::Tool(tool) => vec![tool_panel(tool)],
+    };
+    let tool = if let SidePanel::Tool(tool) = layout.panel { Some(tool.element_id()) } else { None };
+    let tabs = TABS.into_iter().filter(|(.., name)| name.is_none_or(|name| query.shows(name, true)));
+    html! {
+        if !content.is_empty() {
+            <aside ref={node} class="side" data-tool={tool} aria-label="Side panel">
+                if tool.is_none() && !query.embed {
+                    <nav class="tabs" aria-label="Panels">
+                        for (panel, label, _) in tabs {
+                            <button type="button" aria-pressed={(panel == layout.panel && !shows_selection).to_string()}
+                                onclick={dispatcher.callback(LayoutAction::ShowPanel(panel))}>
+                                { label }
+                            </button>
+                        }
+                    </nav>
+                }
+                <div class="side-body" id={SIDE_ID} tabindex="0">{ for content }</div>
+            </aside>
+        }
+    }
+}
+
+/// The verdicts with a button that closes them, for where there are no tabs.
+#[component]
+pub(super) fn ClosableVerdicts() -> Html {
+    let onclick = use_dispatcher().callback(LayoutAction::ShowPanel(SidePanel::Run));
+    html! {
+        <div class="inspected">
+            <header class="heading">
+                <h2>{ "Verdicts" }</h2>
+                <IconButton icon={Icon::Close} title="Close the verdicts" {onclick} />
+            </header>
+            <PropertyList />
+        </div>
+    }
+}
+
+/// Starts new content at its top. In one column, scrolls to what the user opens, and back to the picture when it is closed.
+/// Returns the reference for the panel.
+#[hook]
+fn use_reveal(layout: &Layout) -> NodeRef {
+    let (node, is_column) = (use_node_ref(), layout.is_column());
+    use_change((layout.panel, layout.shows_selection().then_some(layout.selection)), |_| {
+        if let Some(body) = dom::by_id(SIDE_ID) {
+            body.set_scroll_top(0);
+        }
+    });
+    let panel = node.clone();
+    use_change((layout.panel, matches!(layout.selection, Selection::Step(_))), move |opened| {
+        match panel.cast::<Element>().filter(|_| is_column) {
+            Some(_) if *opened == (SidePanel::Run, false) => dom::scroll_page_to(0.0),
+            Some(panel) => panel.scroll_into_view(),
+            None => {}
+        }
+    });
+    node
+}
+
+/// Returns the panels of a frame, which stand one under the other.
+fn frame_content(layout: &Layout, query: &Query, shows_selection: bool) -> Vec<Html> {
+    let is_named = |panel| query.shows(panel, false);
+    let opened = match layout.panel {
+        SidePanel::Verdicts if !is_named(PanelName::Properties) => Some(html! { <ClosableVerdicts /> }),
+        SidePanel::Tool(tool) => Some(tool_panel(tool)),
+        _ => None,
+    };
+    let panels = [
+        (shows_selection || is_named(PanelName::State)).then(|| html! { <SelectionDetails /> }),
+        is_named(PanelName::Properties).then(|| html! { <PropertyList /> }),
+        is_named(PanelName::Log).then(|| html! { <EventList /> }),
+        opened,
+    ];
+    panels.into_iter().flatten().collect()
+}
+
+fn tool_panel(tool: Tool) -> Html {
+    match tool {
+        Tool::Search => html! { <SearchTool /> },
+        Tool::Measures => html! { <MeasuresTool /> },
+        Tool::History => html! { <HistoryTool /> },
+        Tool::Sketch => html! { <SketchTool /> },
+    }
+}
+
+/// What the run is about or how it ended, its phases and facts, and what is seldom needed.
+#[component]
+fn RunNotes() -> Html {
+    let (run, layout) = (use_run(), use_layout());
+    html! {
+        <section class="notes" aria-label="About this run">
+            <Caption />
+            <PhaseRibbon />
+            <OverviewFacts />
+            if layout.selection == Selection::Nothing {
+                <SelectionDetails />
+            }
+            <div>
+                if has_overview(&run) && !has_room_for_overview(&run, &layout) {
+                    <Fold title="Tables and charts"><h2 class="hidden">{ "The run as a whole" }</h2><OverviewPanels /></Fold>
+                }
+                <Fold title="Simplifications and sources"><About /></Fold>
+            </div>
+        </section>
+    }
+}
+
+/// The buttons that lead from a failure or an anomaly to the search.
+#[component]
+fn OutcomeOffers() -> Html {
+    let (run, dispatcher) = (use_run(), use_dispatcher());
+    html! {
+        if Verdict::worst(&run.findings) >= Verdict::Anomaly {
+            <div class="button-row outcome-offers">
+                for (tab, label) in [(SearchTab::Shorten, "Shorten"), (SearchTab::Likelihood, "When did it go wrong?")] {
+                    <button type="button" class="button" onclick={dispatcher.callback(LayoutAction::OpenSearch(tab))}>{ label }</button>
+                }
+            </div>
+        }
+    }
+}

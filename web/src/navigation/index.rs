@@ -1,0 +1,31 @@
+//! The addresses that name no run.
+
+use super::location;
+
+/// A list that has an address of its own. It is shown over whichever run is open.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Index {
+    /// The catalogue of systems.
+    Systems,
+    /// The lessons of the course.
+    Course,
+}
+
+impl Index {
+    /// Every index.
+    pub const ALL: [Self; 2] = [Self::Systems, Self::Course];
+
+    /// Returns the index that the address bar names, if any.
+    pub fn current() -> Option<Self> {
+        let fragment = location::fragment();
+        Self::ALL.into_iter().find(|index| index.fragment() == fragment)
+    }
+
+    /// Returns its fragment, without the `#`.
+    pub(super) const fn fragment(self) -> &'static str {
+        match self {
+            Self::Systems => "systems",
+            Self::Course => "course",
+        }
+    }
+}
