@@ -3,9 +3,10 @@
 use crate::state::{Scene, Selection};
 use playground_core::action::{Command, CutFate, Ways};
 use playground_core::id::{MessageId, NodeId};
-use playground_core::protocol::{AT, ArgSpec, OperationSpec, TO};
+use playground_core::protocol::{AT, OperationSpec};
 use playground_core::session::Forecast;
 use playground_core::view::{MemberKind, NodeFrame, Status};
+use playground_course::arguments::default_arguments;
 
 /// A command with the texts of its button.
 #[derive(Debug, Clone, PartialEq)]
@@ -81,7 +82,7 @@ fn node_commands(scene: &Scene, node: &NodeFrame) -> Vec<OfferedCommand> {
                 [only] if !spec.is_command() && (2..=3).contains(&only.words.len()) => {
                     (0..=only.max).map(|value| vec![value]).collect()
                 }
-                _ => vec![default_arguments(scene, node, spec)],
+                _ => vec![default_arguments(&*scene.session.borrow(), node.id, operation)],
             };
             for args in argument_lists {
                 let label = operation_label(spec, &args);
@@ -149,42 +150,6 @@ fn operations(scene: &Scene) -> impl Iterator<Item = (u8, &'static OperationSpec
     (0u8..).zip(scene.meta.operations)
 }
 
-/// Returns the initial arguments of an operation: each one's default, or its first choice if the default is not on offer.
-pub fn default_arguments(scene: &Scene, node: &NodeFrame, spec: &OperationSpec) -> Vec<u64> {
-    let mut defaults = Vec::new();
-    for arg in spec.args {
-        let choices = argument_choices(scene, node, arg);
-        // Each node writes a different value, so that the user can see whose write was kept.
-        if arg.id == "value" && !choices.is_empty() {
-            defaults.push(choices[node.id.index() % choices.len()]);
-            continue;
-        }
-        let is_offered = choices.is_empty() || choices.contains(&arg.default);
-        defaults.push(if is_offered { arg.default } else { choices[0] });
-    }
-    defaults
-}
-
-/// Returns the values to list for an argument; empty if it is typed in.
-///
-/// If the values name nodes, only existing nodes are listed, and `node` is not listed as its own recipient.
-pub fn argument_choices(scene: &Scene, node: &NodeFrame, arg: &ArgSpec) -> Vec<u64> {
-    let is_node_name = |word: &str| scene.frame.nodes.iter().any(|node| node.name == word);
-    let names_nodes = arg.words.iter().any(|word| is_node_name(word));
-    let mut choices = Vec::new();
-    if arg.is_written() {
-        return choices;
-    }
-    for (value, word) in (0..=arg.max).zip(arg.words) {
-        let is_any_node = arg.id == AT && value == 0;
-        let is_valid_node = is_node_name(word) && (arg.id != TO || *word != node.name);
-        if !names_nodes || is_any_node || is_valid_node {
-            choices.push(value);
-        }
-    }
-    choices
-}
-
 /// Returns the title of an operation with its arguments, except the node that it is sent to: `Put x 1`.
 fn operation_label(operation: &OperationSpec, args: &[u64]) -> String {
     let shown = operation.args.iter().zip(args).filter(|(arg, _)| arg.id != AT);
@@ -220,7 +185,7 @@ pub fn requester<'a>(
     let mut fallback = None;
     for member in scene.frame.nodes.iter() {
         if member.kind == spec.on && member.status == Status::Up {
-            let mut args = default_arguments(scene, member, spec);
+            let mut args = default_arguments(&*scene.session.borrow(), member.id, operation);
             args[target_index] = target;
             let command = Command::Operate { node: member.id, operation, args };
             if scene.session.forecast(&command, scene.playing) == Forecast::Acts {

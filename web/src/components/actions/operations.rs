@@ -1,6 +1,6 @@
 //! Forms for the operations of a protocol, generated from their descriptions.
 
-use crate::components::commands::{argument_choices, default_arguments, requester};
+use crate::components::commands::requester;
 use crate::state::{NoticeAction, RunAction, Scene};
 use crate::ui::{Button, ByAddress, Select, SelectOption};
 use playground_core::action::Command;
@@ -8,6 +8,7 @@ use playground_core::id::NodeId;
 use playground_core::protocol::{ArgSpec, OperationSpec};
 use playground_core::session::Forecast;
 use playground_core::view::{MemberKind, NodeFrame, Status};
+use playground_course::arguments::{choices, default_arguments};
 use std::collections::BTreeMap;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -31,8 +32,11 @@ pub(super) fn Operations(OperationsProps { scene, node }: &OperationsProps) -> H
             html! { <OperationForm {key} scene={scene.clone()} spec={ByAddress(spec)} {command} {fixed_argument} /> }
         };
         if spec.on == node.kind {
-            let command =
-                Command::Operate { node: node.id, operation, args: default_arguments(scene, node, spec) };
+            let command = Command::Operate {
+                node: node.id,
+                operation,
+                args: default_arguments(&*scene.session.borrow(), node.id, operation),
+            };
             // The run's parameters may exclude the operation.
             if scene.permissions.allows(&command)
                 && scene.session.borrow().timeline().misfit(&command).is_none()
@@ -157,7 +161,7 @@ fn argument_field(
             />
         }
     } else {
-        let choices = argument_choices(scene, performer, arg).into_iter();
+        let choices = choices(scene.frame.roster(), performer.id, arg).into_iter();
         let options: Vec<_> =
             choices.map(|value| SelectOption::new(value.to_string(), arg.show(value))).collect();
         html! { <Select {label} class="arg" {options} value={text} {on_change} /> }

@@ -156,7 +156,9 @@ fn status(grade: &Grade, best_known: Option<u32>) -> String {
         GoalStatus::Reached(step) => {
             format!("The goal is reached at step {step}, but the run does not pass.{problems}")
         }
-        GoalStatus::NotReached => format!("Goal not reached yet.{problems}"),
+        GoalStatus::NotReached => {
+            format!("Goal not reached yet. {}{problems}", grade.missing.as_deref().unwrap_or_default())
+        }
         GoalStatus::Unknown => format!("The run does not pass.{problems}"),
     }
 }

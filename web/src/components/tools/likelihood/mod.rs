@@ -141,8 +141,7 @@ fn use_workers(context: &LikelihoodContext, run: &Rc<RunState>) {
 /// Scrolls the panel so that it shows the chart, and the controls too if they fit. `scrollIntoView` would also move a host page.
 fn reveal_chart(root: &Element) {
     let Ok(Some(chart)) = root.query_selector(".likelihood-chart") else { return };
-    // Which of them scrolls depends on the page's width.
-    for panel in [".explore", ".inspector"].into_iter().filter_map(|selector| root.closest(selector).ok()?) {
+    if let Ok(Some(panel)) = root.closest(".side-body") {
         let view = panel.get_bounding_client_rect();
         let to_controls = (root.get_bounding_client_rect().top() - view.top()).min(0.0);
         let to_chart = chart.get_bounding_client_rect().bottom() - view.bottom();
