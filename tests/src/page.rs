@@ -298,6 +298,8 @@ impl Page {
     /// # Errors
     /// If nothing matches before the wait times out, or something else would be hit.
     pub fn click(&self, selector: &str) -> Result<()> {
+        // The driver does not scroll to an element that is under a sticky footer.
+        self.center(selector)?;
         let element = self.find(selector)?;
         self.driver
             .post(&format!("/element/{element}/click"), &json!({}))

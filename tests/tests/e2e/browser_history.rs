@@ -1,6 +1,6 @@
 //! Nothing of the reader's is lost: a run that is replaced comes back, and so does one whose page is loaded again.
 
-use crate::steps::{at_step, choose, click_text, labels, ready, step, until_gone, until_label};
+use crate::steps::{at_step, choose, click_text, from_menu, labels, ready, step, until_gone, until_label};
 use anyhow::{Context, Result};
 use playground_tests::{Page, Visit};
 
@@ -44,7 +44,7 @@ fn pick(page: &Page, list: &str, value: &str) -> Result<()> {
 fn a_run_that_is_replaced_comes_back_by_a_notice_and_by_the_browser() {
     Visit::wide().still().run("kept", "", |page| {
         let own = own_run(page)?;
-        pick(page, ".scenario-pick", "first-election")?;
+        from_menu(page, "scenarios", "First election")?;
         titled(page, "First election")?;
         page.screenshot("replaced")?;
         click_text(page, ".notice button", "Restore previous run")?;
@@ -52,7 +52,7 @@ fn a_run_that_is_replaced_comes_back_by_a_notice_and_by_the_browser() {
         // A run that nobody has made anything of goes without a word.
         page.back()?;
         titled(page, "First election")?;
-        pick(page, ".scenario-pick", "leader-crash")?;
+        from_menu(page, "scenarios", "Leader crash")?;
         titled(page, "Leader crash")?;
         assert_eq!(page.count(".notice")?, 0);
         for title in ["First election", "A cut-off leader"] {
@@ -64,7 +64,7 @@ fn a_run_that_is_replaced_comes_back_by_a_notice_and_by_the_browser() {
         titled(page, "First election")?;
         page.back()?;
         is_as_before(page, &own)?;
-        page.click(".origin .seed")?;
+        page.click(".seed")?;
         at_step(page, 0)?;
         page.back()?;
         is_as_before(page, &own)
@@ -158,11 +158,8 @@ fn a_selected_node_may_be_gone_in_the_next_run() {
         ready(page)?;
         page.key("5")?;
         page.wait_for(".node.is-selected")?;
-        choose(page)?;
-        page.eval("const e = document.querySelector('#param-n'); e.focus(); e.select()")?;
-        page.type_text("3")?;
-        page.key("Enter")?;
-        page.wait_until("return document.querySelectorAll('.node.is-server, .stage-svg .node').length < 6")?;
+        page.eval("location.hash = 'ping-pong'")?;
+        page.wait_until("return document.querySelectorAll('.stage-svg .node').length < 5")?;
         page.key("ArrowRight")?;
         assert_eq!(page.eval("return document.body.dataset.state")?, "ready");
         Ok(())
@@ -216,7 +213,7 @@ fn another_rule_is_for_this_run_as_far_as_its_hands_go() {
         )?;
         at_step(page, own.0)?;
         assert_eq!(labels(page)?, own.1, "the rule has not been used yet");
-        page.wait_until("return /Faulty variant/.test(document.querySelector('.why').textContent)")?;
+        page.wait_until("return /Faulty variant/.test(document.querySelector('.overview-line').textContent)")?;
         click_text(page, ".notice button", "Restore previous run")?;
         is_as_before(page, &own)?;
         // n3 is not there in a cluster of two: the run ends before it was crashed, and says so.
@@ -259,8 +256,7 @@ fn later_hands_are_done_again_unless_the_reader_leaves_them_out() {
 fn a_run_can_be_brought_back_after_a_change_of_protocol() {
     Visit::wide().still().run("again", "", |page| {
         let own = own_run(page)?;
-        choose(page)?;
-        pick(page, "select[aria-label='System']", "pbft")?;
+        page.eval("location.hash = 'pbft'")?;
         titled(page, "PBFT")?;
         ready(page)?;
         click_text(page, ".notice button", "Restore previous run")?;

@@ -1,11 +1,11 @@
 //! The catalogue, and the page as a returning visitor sees it.
 
-use crate::steps::{axe, click_text, place, ready, step, until_gone};
+use crate::steps::{at_step, axe, from_header, place, ready, step, until_gone};
 use anyhow::Result;
 use playground_tests::{Page, Visit};
 
 fn opened(page: &Page) -> Result<()> {
-    click_text(page, ".top-left button", "All systems")?;
+    from_header(page, "Systems")?;
     page.wait_for(".card .thumbnail")
 }
 
@@ -93,9 +93,9 @@ fn nothing_moves_when_a_node_is_selected() {
             assert_eq!(place(page, "[data-lit=n3] .disc")?[..2], before[..2]);
             // The buttons stand beside the node, and nowhere else.
             assert!(page.text(".toolbar")?.contains("Crash"));
-            assert!(!page.text(".inspector")?.contains("Crash"));
+            assert!(!page.text(".inspected")?.contains("Crash"));
             page.key("Escape")?;
-            until_gone(page, ".inspector")?;
+            until_gone(page, ".inspected")?;
             assert_eq!(place(page, "[data-lit=n3] .disc")?[..2], before[..2]);
             Ok(())
         });
@@ -107,18 +107,45 @@ fn nothing_moves_when_a_node_is_selected() {
 fn a_slide_has_its_title_whole_and_nothing_beside_the_story() {
     Visit::wide().plain().still().sized(1280, 720).run("slide", "?theme=projector#raft@174", |page| {
         ready(page)?;
-        let is_whole = "const e = document.querySelector('h1'); return e.scrollWidth <= e.clientWidth";
+        let is_whole =
+            "const e = document.querySelector('.top-title button'); return e.scrollWidth <= e.clientWidth";
         assert_eq!(page.eval(is_whole)?, true);
-        for hidden in [".top-left", ".origin", ".spacetime-figure"] {
+        for hidden in [".why-full", ".more-controls", ".spacetime-figure"] {
             let is_shown = format!("return !!document.querySelector('{hidden}')?.getClientRects().length");
             assert_eq!(page.eval(&is_shown)?, false, "{hidden}");
         }
         page.click(".playback-buttons .step")?;
         page.wait_until("return document.querySelector('.readout b').textContent === '175'")?;
         // The way back to the workshop is in sight.
-        page.click(".wide + .quiet")?;
+        page.click(".unfold")?;
+        page.click(".theme")?;
         page.wait_until("return document.documentElement.dataset.theme === 'contrast'")?;
-        page.wait_for(".top-left")?;
         page.screenshot("slide")
     });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn the_catalogue_and_the_course_have_addresses_that_back_returns_to() {
+    Visit::wide().new().still().run("indexes", "#course", |page| {
+let is_open = |page: &Page, title: &str, fragment: &str| page.wait_until(&format!("return document.querySelector('#window-title')?.textContent === '{title}' && location.hash === '{fragment}'"));
+is_open(page, "Course", "#course")?;
+assert_eq!(page.count(".notice")?, 0);
+page.eval("location.hash = 'paxos@7'")?;
+until_gone(page, "dialog")?;
+opened(page)?;
+page.reload()?;
+is_open(page, "All systems", "#systems")?;
+page.click(".card")?;
+page.wait_for(".tour")?;
+page.back()?;
+is_open(page, "All systems", "#systems")?;
+page.back()?;
+page.wait_for("[data-protocol=paxos]:not(:has(dialog))")?;
+at_step(page, 7)?;
+
+from_header(page, "Course")?;
+page.key("Escape")?;
+page.wait_until("return location.hash.endsWith('@7')")
+});
 }

@@ -1,6 +1,6 @@
 //! Choosing: protocol, scenario, parameters, twins, seed, network; the choice is remembered.
 
-use crate::steps::{choose, click_text, ready, texts, until_gone};
+use crate::steps::{choose, click_text, from_menu, open_panel, ready, texts, until_gone};
 use playground_tests::Visit;
 
 #[test]
@@ -12,7 +12,7 @@ fn the_choice_opens_beside_the_stage_and_is_remembered() {
         choose(page)?;
         page.reload()?;
         page.wait_for(".choice-body")?;
-        page.click(".top-left button")?;
+        open_panel(page, "Run")?;
         until_gone(page, ".choice-body")
     });
 }
@@ -25,12 +25,14 @@ fn a_scenario_a_twin_a_parameter_and_a_seed_are_chosen() {
             |words: &str| format!("return document.querySelector('h1').textContent.includes('{words}')");
         ready(page)?;
         choose(page)?;
-        click_text(page, ".scenarios button", "Leader crash")?;
+        from_menu(page, "scenarios", "Leader crash")?;
         page.wait_until(&titled("Leader crash"))?;
+        page.click(".top-title button")?;
         assert_eq!(page.text("[aria-pressed=true].item")?, "Leader crash");
         let groups =
-            texts(page, "return [...document.querySelectorAll('.scenarios h3')].map(e => e.textContent)")?;
+            texts(page, "return [...document.querySelectorAll('.scenarios h2')].map(e => e.textContent)")?;
         assert_eq!(groups, ["Start here", "Faults", "Membership", "Faulty variants (twins)"]);
+        page.key("Escape")?;
         click_text(page, ".twins li:nth-child(3) .quiet", "See it break")?;
         page.wait_until(&titled("Twin: forget"))?;
 
@@ -49,26 +51,21 @@ fn a_scenario_a_twin_a_parameter_and_a_seed_are_chosen() {
 
         let seed = "return document.querySelector('#seed').value";
         let before = page.eval(seed)?;
-        click_text(page, ".choice .quiet", "Random")?;
+        click_text(page, ".choice-body .quiet", "Random")?;
         page.wait_until(&format!("{seed} !== {before}"))?;
         page.eval("const e = document.querySelector('#seed'); e.focus(); e.select()")?;
         page.type_text("42")?;
         page.key("Enter")?;
-        page.wait_until("return document.querySelector('.origin .seed').textContent.includes('42')")
+        page.wait_until("return document.querySelector('.seed').textContent.includes('42')")
     });
 }
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn the_list_in_the_transport_chooses_a_scenario_too() {
-    Visit::wide().still().run("pick", "", |page| {
-        ready(page)?;
-        let pick = "const e = document.querySelector('.scenario-pick'); e.value = 'first-election'; \
-                    e.dispatchEvent(new Event('change', {bubbles: true}))";
-        page.eval(pick)?;
-        page.wait_until("return document.querySelector('h1').textContent.includes('First election')")?;
-        assert_eq!(page.eval("return document.querySelector('.scenario-pick').value")?, "first-election");
-        Ok(())
+fn a_frame_with_all_controls_chooses_a_scenario_too() {
+    Visit::wide().still().run("pick", "?embed=1&controls=full#raft", |page| {
+        from_menu(page, "scenarios", "First election")?;
+        page.wait_until("return document.querySelector('h1').textContent.includes('First election')")
     });
 }
 

@@ -1,6 +1,6 @@
 //! Drafts: what the reader types or draws survives an error in the form, closing its panel, and a reload.
 
-use crate::steps::{axe, click_text, history_tab, ready, texts, until_gone};
+use crate::steps::{axe, click_text, from_header, history_tab, ready, texts, until_gone};
 use anyhow::{Context, Result};
 use playground_tests::{Page, Visit};
 use serde_json::json;
@@ -24,7 +24,7 @@ fn until_value(page: &Page, selector: &str, text: &str) -> Result<()> {
 /// Opens the share dialog with the run as text.
 pub(crate) fn open_text(page: &Page) -> Result<()> {
     ready(page)?;
-    page.click(".origin .share")?;
+    from_header(page, "Share")?;
     click_text(page, "dialog button", "Export text")?;
     page.wait_until("return document.querySelector('#run-text')?.value")
 }
@@ -261,8 +261,9 @@ fn the_forms_of_search_sweep_and_systems_survive_a_reload() {
         // The first parameter is the number of servers.
         fill(page, parameter, "1")?;
         fill(page, "#sweep-value", "7")?;
-        page.click(".top .systems button")?;
+        from_header(page, "Systems")?;
         fill(page, "#catalogue-search", "no such system")?;
+        close_dialog(page)?;
         page.reload()?;
         ready(page)?;
         page.key("x")?;
@@ -270,7 +271,7 @@ fn the_forms_of_search_sweep_and_systems_survive_a_reload() {
         page.key("m")?;
         until_value(page, parameter, "1")?;
         until_value(page, "#sweep-value", "7")?;
-        page.click(".top .systems button")?;
+        from_header(page, "Systems")?;
         until_value(page, "#catalogue-search", "no such system")?;
         assert_eq!(page.count(".card")?, 0);
         Ok(())
@@ -283,7 +284,7 @@ fn a_pasted_history_and_its_options_survive_an_error_closing_and_a_reload() {
     let history = "{:process 0, :type :okay, :f :read}";
     let open_import = |page: &Page| {
         ready(page)?;
-        click_text(page, ".top button", "History")?;
+        from_header(page, "History")?;
         history_tab(page, "Import")
     };
     let until_draft = |page: &Page| {
@@ -299,7 +300,7 @@ fn a_pasted_history_and_its_options_survive_an_error_closing_and_a_reload() {
         page.click(".history .check-history")?;
         page.wait_for(".history-error")?;
         until_draft(page)?;
-        click_text(page, ".top button", "History")?;
+        from_header(page, "History")?;
         until_gone(page, ".history")?;
         open_import(page)?;
         until_draft(page)?;

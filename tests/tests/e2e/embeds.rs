@@ -12,7 +12,7 @@ fn an_embed_shows_stage_why_line_and_a_short_transport() {
         ready(page)?;
         page.wait_for(".why-sentence")?;
         page.wait_for(".full")?;
-        for absent in [".top", ".inspector", ".choice", ".tabs", ".origin"] {
+        for absent in [".top", ".side", ".more-controls"] {
             assert_eq!(page.count(absent)?, 0, "{absent}");
         }
         assert_eq!(page.count(".playback-buttons .button")?, 4);
@@ -99,6 +99,15 @@ fn the_link_to_the_full_page_keeps_a_question_and_links_0_hides_it() {
         page.goto(&page.server().url("?embed=1&controls=full&links=0#raft@20"))?;
         ready(page)?;
         assert_eq!(page.count("a[target=_blank]")?, 0);
+        Ok(())
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_frame_suggests_no_other_scenario_at_its_end() {
+    FRAME.run("embed-end", "?embed=1#raft@254", |page| {
+        assert_eq!(page.text(".caption.over .button-row")?, "Replay");
         Ok(())
     });
 }

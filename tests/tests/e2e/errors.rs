@@ -34,8 +34,8 @@ fn in_a_frame_without_an_origin_it_works_and_stores_nothing() {
         page.click("[data-lit=n0] > [role=button]")?;
         page.wait_for(".node.is-selected")?;
         page.key("l")?;
-        page.wait_for("#share-link")?;
-        let link = page.eval("return document.querySelector('#share-link').value")?;
+        page.wait_for(".notice-link")?;
+        let link = page.eval("return document.querySelector('.notice-link').value")?;
         assert!(link.as_str().is_some_and(|link| link.contains("#v1.")), "{link}");
         assert!(page.text(".notice")?.contains("blocked the clipboard"));
         Ok(())

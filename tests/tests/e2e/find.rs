@@ -45,7 +45,7 @@ fn a_condition_is_completed_and_gets_each_of_the_three_verdicts() {
         says(page, ".is-found", "Found run 2")?;
         page.click(".find-open")?;
         says(page, ".notice", "Restore previous run")?;
-        says(page, ".caveats", "leader")?;
+        says(page, ".finding", "leader")?;
         assert_eq!(page.count(".find-other-run")?, 0);
         axe(page)?;
 
@@ -70,6 +70,7 @@ fn a_condition_is_completed_and_gets_each_of_the_three_verdicts() {
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn an_anomaly_offers_to_shorten_its_run_and_a_good_run_is_refused() {
     Visit::wide().still().run("shorten", "#primary-backup/ok-and-lost@9999", |page| {
+        page.click(".finding button")?;
         click_text(page, ".outcome-offers .button", "Shorten")?;
         page.click(".condition-line .button")?;
         says(page, ".is-found", "an acknowledged write is lost")?;

@@ -1,6 +1,6 @@
 //! The three verdicts, anomalies and simplifications, as the page shows them.
 
-use crate::steps::{at_step, axe, choose, click_text, ready};
+use crate::steps::{at_step, axe, click_text, ready};
 use playground_tests::Visit;
 
 #[test]
@@ -8,13 +8,11 @@ use playground_tests::Visit;
 fn a_lost_write_is_shown_beside_the_properties_and_goes_when_stepping_back() {
     Visit::wide().still().run("anomaly", "#primary-backup@97", |page| {
         ready(page)?;
-        page.wait_for(".top .verdict-icon.anomaly")?;
-        assert!(page.text(".caveats")?.contains("Lost acknowledged write"));
-        page.key("Escape")?;
-        page.click(".top .inspect")?;
-        page.wait_for(".properties[open]")?;
-        assert!(page.text(".properties summary")?.contains("not guaranteed, "));
-        assert!(page.text(".properties li.anomaly")?.contains("lost acknowledged write"));
+        page.wait_for(".finding .verdict-icon.anomaly")?;
+        assert_eq!(page.count(".verdict-icon")?, 1, "it is told once");
+        page.click(".finding button")?;
+        assert!(page.text(".properties h2")?.contains("not guaranteed here, "));
+        assert!(page.text(".properties li.anomaly")?.contains("Lost acknowledged write"));
         assert!(page.text(".properties li.not-guaranteed")?.contains("It assumes that"));
         axe(page)?;
         page.key("Home")?;
@@ -29,9 +27,12 @@ fn a_lost_write_is_shown_beside_the_properties_and_goes_when_stepping_back() {
 fn a_failure_with_too_many_liars_is_not_called_a_broken_property() {
     Visit::wide().still().run("not-guaranteed", "#pbft/too-many-traitors@54", |page| {
         ready(page)?;
-        assert!(page.text(".alarm")?.starts_with("Not guaranteed here"));
-        assert_eq!((page.count(".top .verdict-icon.failed")?, page.count(".verdict-icon.broken")?), (1, 0));
-        page.click(".top .inspect")?;
+        assert!(page.text(".finding")?.starts_with("Not guaranteed here"));
+        assert_eq!(
+            (page.count(".finding .verdict-icon.failed")?, page.count(".verdict-icon.broken")?),
+            (1, 0)
+        );
+        page.click(".finding button")?;
         assert!(page.text(".properties li.failed")?.contains("It did fail: "));
         axe(page)
     });
@@ -41,12 +42,14 @@ fn a_failure_with_too_many_liars_is_not_called_a_broken_property() {
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn a_frame_and_a_phone_show_that_there_is_an_anomaly() {
     Visit::wide().sized(700, 560).still().run("anomaly-frame", "?embed=1#primary-backup@70", |page| {
-        assert!(page.text(".caveats")?.contains("Stale read"));
+        assert!(page.text(".finding")?.contains("stale read"));
+        page.click(".finding button")?;
+        page.wait_for(".properties li.anomaly")?;
         page.screenshot("anomaly-frame")?;
         axe(page)
     });
     Visit::phone().sized(390, 664).dark().still().run("anomaly-phone", "#primary-backup@70", |page| {
-        page.tap(".tabs .verdict-icon.anomaly")?;
+        page.tap(".finding .verdict-icon.anomaly")?;
         page.wait_for(".properties li.anomaly")?;
         page.screenshot("anomaly-phone")
     });
@@ -54,14 +57,12 @@ fn a_frame_and_a_phone_show_that_there_is_an_anomaly() {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn simplifications_and_sources_stand_in_the_margin_and_in_the_chooser() {
+fn simplifications_and_sources_stand_in_the_side_panel() {
     Visit::wide().plain().still().run("about", "#raft", |page| {
         ready(page)?;
         click_text(page, ".notes summary", "Simplifications and sources")?;
         page.wait_for(".notes .simplifications li")?;
         assert!(page.text(".notes .sources")?.contains("Ongaro"));
-        axe(page)?;
-        choose(page)?;
-        page.wait_for(".choice .simplifications li")
+        axe(page)
     });
 }

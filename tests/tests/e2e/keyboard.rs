@@ -27,15 +27,15 @@ fn tab_to(page: &Page, words: &str) -> Result<()> {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_node_keeps_the_focus_when_the_inspector_opens_and_buttons_give_it_back() {
+fn a_node_keeps_the_focus_when_the_inspector_opens_and_a_button_keeps_it() {
     Visit::wide().still().run("focus-stays", "", |page| {
         ready(page)?;
         tab_to(page, "n1, ")?;
-        assert_eq!(page.count(".inspector")?, 0);
+        assert_eq!(page.count(".inspected")?, 0);
         page.key("Enter")?;
         page.wait_for(".inspected .heading")?;
         until_focused(page, "n1, ")?;
-        // Once more goes to what can be done, and a button that is gone gives the focus back.
+        // Once more goes to what can be done, and a button that is replaced hands the focus on.
         page.key("Enter")?;
         page.wait_until("return document.activeElement.closest('.toolbar')")?;
         for _ in 0..8 {
@@ -46,7 +46,7 @@ fn a_node_keeps_the_focus_when_the_inspector_opens_and_buttons_give_it_back() {
         }
         page.key("Enter")?;
         until_label(page, 0, "crashed")?;
-        until_focused(page, "n1, ")
+        until_focused(page, "Restart n1")
     });
 }
 
@@ -72,6 +72,9 @@ fn links_are_named_stops_and_are_cut_and_healed_by_keyboard() {
         until_focused(page, "Cut n1 → n3")?;
         page.key("Enter")?;
         page.wait_for(".tick")?;
+        until_focused(page, "Heal n1 → n3")?;
+        page.key("k")?;
+        page.key("k")?;
         until_focused(page, "link n1 → n3, cut; back open")?;
         page.key("ArrowDown")?;
         until_focused(page, "link n1 → n4, open both ways")?;
@@ -79,7 +82,7 @@ fn links_are_named_stops_and_are_cut_and_healed_by_keyboard() {
         page.key("Enter")?;
         until_focused(page, "Heal n1 → n3")?;
         page.key("Enter")?;
-        until_focused(page, "link n1 → n3, open both ways")?;
+        until_focused(page, "Cut n1 → n3")?;
         assert_eq!(page.count(".tick")?, 0);
         // Another node has other links.
         page.key("4")?;
@@ -156,7 +159,7 @@ fn playing(page: &Page, is_playing: bool) -> Result<()> {
     .with_context(|| format!("the button says {word}"))
 }
 
-/// Space plays and pauses, arrows step, wherever the focus is: on a node, on a button, on a button, a check box, a list.
+/// Space plays and pauses, arrows step, wherever the focus is: on a node, a button, a list.
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn keys_of_time_do_the_same_wherever_the_focus_is() {
@@ -164,20 +167,16 @@ fn keys_of_time_do_the_same_wherever_the_focus_is() {
         ready(page)?;
         page.key("1")?;
         page.wait_for(".toolbar")?;
-        choose(page)?;
         // Whatever Space could do by pressing what has the focus.
         let pressed = "return JSON.stringify([document.querySelectorAll('.branch option').length, \
-                       document.querySelector('.top .inspect').ariaExpanded, document.querySelector('h1').textContent, \
-                       ...[...document.querySelectorAll('.choice input')].map(e => e.checked)])";
+                       document.querySelector('.tabs button').ariaPressed, document.querySelector('h1').textContent])";
         let before = page.eval(pressed)?;
         for place in [
             ".node [tabindex='0']",
             ".toolbar button",
             ".playback-buttons .next",
-            ".top .inspect",
-            ".twins input",
-            ".network input[type=checkbox]",
-            ".scenario-pick",
+            ".tabs button",
+            ".speed-pick",
             ".scrubber",
         ] {
             let focus = format!("const e = document.querySelector(\"{place}\"); e.focus(); return document.activeElement === e");
@@ -190,13 +189,14 @@ fn keys_of_time_do_the_same_wherever_the_focus_is() {
             page.wait_for(".toolbar")?;
             page.eval(&focus)?;
             let at = step(page)?;
-            if place != ".scenario-pick" {
+            if place != ".speed-pick" {
                 page.key("ArrowRight")?;
                 at_step(page, at + 1).context(place)?;
             }
         }
         let at = step(page)?;
-        // A text keeps its keys until Escape, which leaves it.
+        choose(page)?;
+// A text keeps its keys until Escape, which leaves it.
         page.eval("const e = document.querySelector('#seed'); e.focus(); e.select()")?;
         page.type_text("12")?;
         page.key("ArrowLeft")?;
@@ -255,20 +255,34 @@ fn a_panel_opened_by_key_takes_the_focus_and_escape_gives_it_back() {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn inspect_opens_though_another_panel_is_in_its_place() {
-    Visit::wide().still().run("inspect", "", |page| {
-        ready(page)?;
-        for key in ["m", "x"] {
-            page.key(key)?;
-            page.wait_for("[data-tool-panel]")?;
-            assert_eq!(page.attribute(".top .inspect", "aria-expanded")?.as_deref(), Some("false"));
-            page.click(".top .inspect")?;
-            page.wait_for(".inspected")?;
-            assert_eq!(page.count("[data-tool-panel]")?, 0);
-            assert_eq!(page.attribute(".top .inspect", "aria-expanded")?.as_deref(), Some("true"));
-        }
-        page.click(".top .inspect")?;
-        until_gone(page, ".inspected")
+fn space_ticks_a_check_box_and_does_not_play() {
+    Visit::wide().still().run("space-ticks", "", |page| {
+        choose(page)?;
+        page.eval("document.querySelector('.twins input').focus()")?;
+        page.key("Space")?;
+        page.wait_for(".twins input:checked")?;
+        playing(page, false)
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_partition_is_made_by_keyboard_in_a_task() {
+    Visit::wide().plain().still().run("task-keys", "?lesson=course/challenge-raft.md", |page| {
+        page.wait_for("[data-lesson=task] .node")?;
+        page.key("1")?;
+        tab_to(page, "More")?;
+        // Escape closes the menu, and leaves the node selected.
+        ["Enter", "Escape", "Enter"].into_iter().try_for_each(|key| page.key(key))?;
+        tab_to(page, "Partition the network")?;
+        page.key("Enter")?;
+        page.wait_for(".cut-form")?;
+        ["Tab", "Tab", "Space"].into_iter().try_for_each(|key| page.key(key))?;
+        assert_eq!(page.count(".cut-form input:checked")?, 2);
+        tab_to(page, "Create partition")?;
+        page.key("Enter")?;
+        page.wait_for(".fence")?;
+        until_focused(page, "More")
     });
 }
 

@@ -1,7 +1,7 @@
 //! The editor of lessons, and the index of the course.
 
 use crate::drafts::fill;
-use crate::steps::{axe, click_text, ready, until_gone};
+use crate::steps::{axe, click_text, from_header, ready, until_gone};
 use anyhow::{Context, Result};
 use playground_tests::{Page, Visit};
 use serde_json::json;
@@ -53,7 +53,7 @@ fn utf16_with_crlf(text: &str) -> Vec<u8> {
 }
 
 fn open_editor(page: &Page) -> Result<()> {
-    click_text(page, "button", "Course")?;
+    from_header(page, "Course")?;
     click_text(page, ".course button", "Write a lesson")?;
     page.wait_for(".editor-status[aria-busy=false]")
 }
@@ -74,7 +74,7 @@ fn saved_by(page: &Page, button: &str) -> Result<(String, String)> {
 fn the_index_opens_a_built_in_lesson_and_a_file_and_shows_the_progress() {
     Visit::wide().still().run("course-index", "#raft", |page| {
         ready(page)?;
-        click_text(page, ".top button", "Course")?;
+        from_header(page, "Course")?;
         let title = page.text(".course-lesson b")?;
         assert_eq!(page.count(".course-status")?, 0);
         choose_file(page, "#lesson-file", &vec![b'a'; 256 * 1024 + 1])?;
@@ -85,7 +85,7 @@ fn the_index_opens_a_built_in_lesson_and_a_file_and_shows_the_progress() {
         page.click(".course-lesson")?;
         until_gone(page, "dialog")?;
         says(page, "h1", &title)?;
-        click_text(page, "button", "Course")?;
+        from_header(page, "Course")?;
         says(page, ".course-lesson .course-status", "Started")?;
         choose_file(page, "#lesson-file", &utf16_with_crlf(LESSON))?;
         says(page, "h1", "Week 1: <b>Raft</b>")
@@ -96,11 +96,11 @@ fn the_index_opens_a_built_in_lesson_and_a_file_and_shows_the_progress() {
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn on_a_phone_the_catalogue_finds_a_lesson_and_the_editor_has_two_tabs() {
     Visit::phone().still().run("course-phone", "#raft", |page| {
-        click_text(page, ".tabs button", "Systems")?;
+        from_header(page, "Systems")?;
         fill(page, "#catalogue-search", "raft")?;
         says(page, ".catalogue .course-lesson", "Raft")?;
         page.click("dialog [aria-label=Close]")?;
-        click_text(page, ".tabs button", "Course")?;
+        from_header(page, "Course")?;
         click_text(page, ".course button", "Write a lesson")?;
         click_text(page, ".editor-tabs button", "Preview")?;
         click_text(page, ".preview-head button", "Line 1")?;

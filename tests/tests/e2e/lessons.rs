@@ -1,6 +1,6 @@
 //! The lesson player.
 
-use crate::steps::{axe, click_text, step, until_gone};
+use crate::steps::{axe, click_text, from_header, from_menu, place, step, texts, until_gone};
 use anyhow::Result;
 use playground_tests::{Page, Visit};
 use serde_json::json;
@@ -97,10 +97,10 @@ fn a_lesson_is_played_to_its_end_and_its_task_handed_in() {
         assert_eq!(page.text(".revealed dl > :first-child dd")?, "Nobody");
         assert_eq!(page.text(".revealed dl > :last-child dd")?, "Another server");
         select(page, "leader")?;
-        click_text(page, ".lesson-details button", "Crash")?;
+        click_text(page, ".toolbar button", "Crash")?;
         shows(page, ".task-status", "Solved at step")?;
         axe(page)?;
-        page.click(".guide-share button")?;
+        from_header(page, "Share")?;
         page.wait_for("#share-link")?;
         let link = page.eval("return document.querySelector('#share-link').value")?;
         let link = link.as_str().unwrap_or_default().to_owned();
@@ -109,6 +109,9 @@ fn a_lesson_is_played_to_its_end_and_its_task_handed_in() {
         until_gone(page, "dialog")?;
         page.key("ArrowRight")?;
         shows(page, ".lesson-summary dl", "Predictions right0 of 1Tasks solved1 of 1")?;
+page.eval("navigator.clipboard.writeText = async text => { window.copied = text }")?;
+page.click(".lesson-summary .hand-in")?;
+assert_eq!(page.eval("return copied")?, link);
 
         let stored = "return JSON.stringify(Object.entries(localStorage).filter(([key]) => key.includes('.lesson')).sort())";
         let progress = page.eval(stored)?;
@@ -142,7 +145,7 @@ fn an_attempt_keeps_to_the_rules_and_survives_exploring_and_a_reload() {
         shows(page, ".notice", "allows only 1 fault")?;
         assert_eq!(step(page)?, attempt);
 
-        click_text(page, ".guide-buttons button", "Explore freely")?;
+        from_header(page, "Explore freely")?;
         page.wait_for(".lesson-return")?;
         page.key("c")?;
         until_gone(page, ".node.leads")?;
@@ -151,19 +154,26 @@ fn an_attempt_keeps_to_the_rules_and_survives_exploring_and_a_reload() {
         shows(page, ".task-status", "Goal not reached yet")?;
         assert_eq!(step(page)?, attempt, "the experiment is no part of the attempt");
 
-        click_text(page, ".task button", "Show a hint")?;
+        click_text(page, MAIN, "Hint")?;
         page.reload()?;
         shows(page, ".task-faults", "1 of 1 used")?;
         shows(page, ".task-hints", "heartbeats")?;
         shows(page, ".revealed", "Nobody")?;
-        click_text(page, ".task button", "Watch the solution")?;
-        shows(page, ".task pre", "crash leader")?;
+        from_menu(page, "task-menu", "Watch the solution")?;
+        shows(page, ".task-rules pre", "crash leader")?;
         assert_eq!(page.count(".task.is-passed")?, 0);
-        click_text(page, ".task button", "Back to my attempt")?;
-        click_text(page, ".task button", "Try again")?;
+        click_text(page, ".task-rules button", "Return to my attempt")?;
+        from_menu(page, "task-menu", "Try again")?;
         shows(page, ".task-faults", "0 of 1 used")?;
-        assert_eq!(page.text(MAIN)?, "Skip task");
-        Ok(())
+        click_text(page, ".notice button", "Undo")?;
+        shows(page, ".task-faults", "1 of 1 used")?;
+
+        from_header(page, "Start over")?;
+        page.wait_for(".prediction .option:enabled")?;
+        click_text(page, ".notice button", "Undo")?;
+        page.reload()?;
+        shows(page, ".revealed", "Nobody")?;
+        shows(page, ".task-faults", "1 of 1 used")
     });
 }
 
@@ -187,4 +197,25 @@ fn a_lesson_that_cannot_be_opened_says_why() {
         assert_eq!(page.eval("return location.search")?, "");
         Ok(())
     });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_task_has_few_buttons_and_keeps_its_question_on_the_screen() {
+    Visit::phone().plain().still().sized(390, 664).run("task-buttons", "?lesson=course/challenge-raft.md", |page| {
+page.wait_for("[data-lesson=task] .node")?;
+page.key("5")?;
+page.wait_for(".toolbar")?;
+let buttons = "return [...document.querySelectorAll('button:not(.name), summary, select, input')] \
+                .filter(e => e.checkVisibility()).map(e => e.textContent || e.title)";
+assert_eq!(texts(page, buttons)?.join(", "), "Menu, Clear the selection, Hint, More, Topology, Space-time, Put x 2, Get x, Isolate, More, Why?, \
+                 Back, Play, Step, Next event, More");
+page.tap(".toolbar .menu-button")?;
+let offered = "return [...document.querySelectorAll('#more-actions :is(button, summary)')].map(e => e.textContent)";
+assert_eq!(texts(page, offered)?, ["Crash", "Pause", "Put", "Get", "Partition the network"]);
+page.eval("scrollTo(0, document.documentElement.scrollHeight)")?;
+assert_eq!(place(page, ".task")?[1].round(), 0.0);
+assert_ne!(page.text(".task-status")?, "Goal not reached yet.", "it says what is missing");
+Ok(())
+});
 }

@@ -1,12 +1,14 @@
 //! Links: what is copied opens the same step of the same run; what is broken opens the first run and says why.
 
 use crate::drafts::{fill, open_text};
-use crate::steps::{TOGGLE, at_step, choose, click_text, labels, place, ready, step, until_gone};
+use crate::steps::{
+    TOGGLE, at_step, choose, click_text, from_header, from_menu, labels, place, ready, step, until_gone,
+};
 use anyhow::{Context, Result};
 use playground_tests::{Page, Visit};
 
 fn shared_link(page: &Page) -> Result<String> {
-    page.click(".origin .share")?;
+    from_header(page, "Share")?;
     page.wait_for("#share-link")?;
     let link = page.eval("return document.querySelector('#share-link').value")?;
     Ok(link.as_str().context("a link")?.to_owned())
@@ -92,9 +94,7 @@ fn a_bad_link_opens_the_first_run_and_says_why() {
         let [_, y, _, h] = place(page, ".notice.is-failure")?;
         let [_, diagram, _, diagram_h] = place(page, ".spacetime-box")?;
         assert!(diagram + diagram_h <= y + 0.5 && y + h <= place(page, ".transport")?[1] + 0.5);
-        let pick = "const e = document.querySelector('.scenario-pick'); e.value = 'first-election'; \
-                    e.dispatchEvent(new Event('change', {bubbles: true}))";
-        page.eval(pick)?;
+        from_menu(page, "scenarios", "First election")?;
         until_gone(page, ".notice.is-failure")?;
         Ok(())
     });
@@ -216,7 +216,7 @@ fn a_change_that_would_make_the_link_too_long_is_refused() {
 fn a_run_that_waits_for_a_request_does_not_ask_for_a_step() {
     Visit::wide().still().run("idle-start", "#lock", |page| {
         ready(page)?;
-        page.click(".origin .seed")?;
+        page.click(".seed")?;
         at_step(page, 0)?;
         assert_eq!(page.attribute(TOGGLE, "aria-disabled")?.as_deref(), Some("true"));
         assert_eq!(

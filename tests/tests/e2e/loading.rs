@@ -4,9 +4,9 @@
 
 use crate::errors::enter_sandbox;
 use crate::hosts::{copy_folder, copy_of_site, files_of, find_entry};
-use crate::protocols::{pick, titled};
+use crate::protocols::titled;
 use crate::search_and_history::bound;
-use crate::steps::{at_step, choose, ready, step};
+use crate::steps::{at_step, ready, step};
 use anyhow::{Context, Result};
 use playground_tests::{Page, Server, Visit, site_folder};
 use serde_json::json;
@@ -33,10 +33,9 @@ fn has_requested(page: &Page, text: &str) -> Result<bool> {
 fn switching_to_another_system_makes_no_request() {
     Visit::wide().still().run("switching", "#raft", |page| {
         ready(page)?;
-        choose(page)?;
         let requests = page.requests()?;
         for (slug, title) in [("pbft", "PBFT"), ("gossip", "ossip"), ("lock", "ock"), ("raft", "Raft")] {
-            pick(page, "System", slug)?;
+            page.eval(&format!("location.hash = '{slug}'"))?;
             titled(page, title)?;
             ready(page)?;
         }

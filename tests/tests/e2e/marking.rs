@@ -1,6 +1,6 @@
 //! The marking view.
 
-use crate::steps::{at_step, axe, click_text, ready, texts, until_gone};
+use crate::steps::{at_step, axe, click_text, from_header, ready, texts, until_gone};
 use anyhow::{Result, ensure};
 use playground_tests::{Page, Visit};
 use serde_json::json;
@@ -8,8 +8,8 @@ use serde_json::json;
 pub(crate) const LESSON: &str = include_str!("../../../docs/examples/lost-write.md");
 pub(crate) const ANSWERS: &str = include_str!("../../../docs/examples/answers.csv");
 
-pub(crate) fn open_marking(page: &Page, buttons: &str) -> Result<()> {
-    click_text(page, buttons, "Course")?;
+pub(crate) fn open_marking(page: &Page) -> Result<()> {
+    from_header(page, "Course")?;
     click_text(page, "dialog button", "Mark homework")?;
     page.wait_for(".marking")
 }
@@ -36,7 +36,7 @@ fn shows_students(page: &Page, wanted: &str) -> Result<()> {
 fn a_file_of_answers_is_graded_filtered_saved_and_kept() {
     Visit::wide().still().run("marking", "#raft", |page| {
         ready(page)?;
-        open_marking(page, "button")?;
+        open_marking(page)?;
         choose_file(page, "marking-lesson", "week1.md", LESSON)?;
         choose_file(page, "marking-answers", "answers.xlsx", "PK\u{3}\u{4}")?;
         grade(page)?;
@@ -61,7 +61,7 @@ fn a_file_of_answers_is_graded_filtered_saved_and_kept() {
 
         page.click("dialog header button")?;
         until_gone(page, ".marking")?;
-        open_marking(page, "button")?;
+        open_marking(page)?;
         assert_eq!(page.text(".marking-file")?, "answers.csv");
         shows_students(page, "1,2,3,4,5,6,7,8")?;
         // The list's addresses are on another site.
@@ -77,7 +77,7 @@ fn a_file_of_answers_is_graded_filtered_saved_and_kept() {
 fn a_thousand_pasted_rows_fit_a_phone_and_stay_text() {
     Visit::phone().still().run("marking-phone", "#raft", |page| {
         ready(page)?;
-        open_marking(page, ".tabs button")?;
+        open_marking(page)?;
         let rows = ANSWERS.split_once('\n').unwrap_or_default().1.replace("Student 1", "Student <b>1</b>");
         let fill = "const field = document.querySelector(arguments[0]); field.value = arguments[1]; \
                     field.dispatchEvent(new Event(arguments[2], { bubbles: true }))";

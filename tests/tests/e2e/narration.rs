@@ -1,6 +1,6 @@
 //! Words of the page that fit the run: buttons that can act, the protocol's own terms, nothing cut off.
 
-use crate::steps::{axe, click_text, place, ready, texts, until_gone, until_label};
+use crate::steps::{axe, click_text, from_menu, open_panel, place, ready, texts, until_gone, until_label};
 use anyhow::{Context, Result, ensure};
 use playground_tests::{Page, Visit};
 
@@ -11,7 +11,7 @@ fn opened(page: &Page, protocol: &str) -> Result<()> {
 
 /// The buttons beside what is selected.
 fn buttons(page: &Page) -> Result<Vec<String>> {
-    texts(page, "return [...document.querySelectorAll('.toolbar button')].map(e => e.textContent)")
+    texts(page, "return [...document.querySelectorAll('.toolbar > button')].map(e => e.textContent)")
 }
 
 fn select(page: &Page, digit: &str) -> Result<Vec<String>> {
@@ -29,20 +29,24 @@ fn buttons_that_would_be_refused_are_not_offered_beside_the_thing() {
         ready(page)?;
         let hands_over = |buttons: &[String]| buttons.iter().any(|button| button.starts_with("Hand over"));
         let (leader, follower) = (select(page, "3")?, select(page, "4")?);
-        assert_eq!(leader, ["Crash", "c2 asks: Put x 1", "c2 asks: Get x", "Pause", "Isolate", "Fire “heartbeat” timer"]);
+        assert_eq!(leader, ["Crash", "c2 asks: Put x 10", "Isolate", "More"]);
         assert!(!hands_over(&follower), "{follower:?}");
-        // In the inspector it stands with the reason, and of servers only those there are.
+        page.click(".toolbar .menu-button")?;
+// Under More it stands with the reason, and of servers only those there are.
         let form = "return [...document.querySelectorAll('.operation')].find(e => e.textContent.startsWith('Hand over')).textContent";
         let said = page.eval(form)?;
         assert!(said.as_str().is_some_and(|said| said.contains("n4 refuses to transfer leadership to")), "{said}");
         let to = "return [...document.querySelector('.operation select[aria-label=\"transfer: to\"]').options].map(o => o.text)";
         assert_eq!(texts(page, to)?, ["n1", "n2", "n3", "n5"]);
         // A crashed node is asked for nothing.
-        page.key("c")?;
+        page.key("Escape")?;
+page.key("c")?;
         until_label(page, 3, "crashed")?;
         let crashed = buttons(page)?;
-        assert!(crashed.iter().all(|button| ["Restart", "Rejoin"].contains(&button.as_str())), "{crashed:?}");
-        let enabled = "return document.querySelectorAll('.operation .button:not([aria-disabled=true])').length";
+        assert!(crashed.iter().all(|button| ["Restart", "Rejoin", "More"].contains(&button.as_str())), "{crashed:?}");
+        page.click(".toolbar .menu-button")?;
+page.wait_for(".node-actions")?;
+let enabled = "return document.querySelectorAll('.operation .button:not([aria-disabled=true])').length";
         assert_eq!(page.eval(enabled)?, 0);
         Ok(())
     });
@@ -60,7 +64,9 @@ fn only_proposers_are_asked_to_propose() {
             let proposes = buttons.iter().any(|button| button.starts_with("Propose"));
             ensure!(proposes == name.starts_with('p'), "{name}: {buttons:?}");
             let refusal = "return document.querySelector('.operation .button').title";
+            page.click(".toolbar .menu-button")?;
             let why = page.eval(refusal)?;
+            page.key("Escape")?;
             ensure!(
                 proposes || why.as_str().is_some_and(|why| why.len() > "Propose: ".len()),
                 "{name}: {why}"
@@ -76,13 +82,14 @@ fn what_a_busy_client_is_asked_is_said_to_wait() {
     Visit::wide().still().run("busy-client", "#pbft", |page| {
         opened(page, "PBFT")?;
         let buttons = select(page, "2")?;
-        assert!(buttons.iter().any(|button| button == "c1 asks: Put x 1 (queued)"), "{buttons:?}");
-        click_text(page, ".operations summary", "Client requests")?;
+        assert!(buttons.iter().any(|button| button == "c1 asks: Put x 6 (queued)"), "{buttons:?}");
+        from_menu(page, "more-actions", "Client requests")?;
         assert!(page.text(".operation p.fine")?.contains("queues"));
         page.screenshot("busy-client")?;
         // The form stands at the server: the client asks that one, whichever it is.
         click_text(page, ".operation .button", "c1 asks: Put")?;
         page.wait_until("return document.querySelector('.why').textContent.includes('queues')")?;
+        open_panel(page, "Events")?;
         page.wait_until(
             "return [...document.querySelectorAll('.event .title')].some(e => e.textContent.includes('n2'))",
         )
@@ -95,14 +102,14 @@ fn a_replica_is_made_to_lie_under_a_heading_of_its_own() {
     Visit::wide().still().run("lying", "#pbft", |page| {
         opened(page, "PBFT")?;
         page.key("2")?;
-        page.wait_for(".lies summary")?;
-        click_text(page, ".lies summary", "Byzantine behaviour")?;
+        from_menu(page, "more-actions", "Byzantine behaviour")?;
         page.screenshot("lies")?;
         let told = texts(page, "return [...document.querySelectorAll('.lies li')].map(e => e.innerText)")?;
         assert_eq!(told.len(), 11);
         assert!(told.iter().all(|told| told.trim().ends_with('.')), "{told:?}");
         click_text(page, ".lies .button", "equivocates")?;
         until_label(page, 1, "Byzantine: equivocates")?;
+        from_menu(page, "more-actions", "Byzantine behaviour")?;
         page.wait_until(
             "return document.querySelector('.lies [aria-pressed=true]').textContent === 'equivocates'",
         )?;
@@ -174,20 +181,20 @@ fn a_sign_of_the_legend_says_what_it_is_and_the_help_has_all_of_them() {
 fn titles_are_whole() {
     Visit::wide().still().sized(1024, 768).run("whole-titles", "", |page| {
         ready(page)?;
-        let scenarios =
-            texts(page, "return [...document.querySelectorAll('.scenario-pick option')].map(e => e.value)")?;
-        for id in scenarios {
-            page.eval_with(
-                "const e = document.querySelector('.scenario-pick'); e.value = arguments[0]; \
-                 e.dispatchEvent(new Event('change', {bubbles: true}))",
-                &[id.as_str().into()],
-            )?;
-            page.wait_until("const e = document.querySelector('h1'); return e.title === e.textContent")?;
-            let over = page.eval(
-                "const e = document.querySelector('h1'); \
-                 return [e.scrollWidth - e.clientWidth, e.scrollHeight - e.clientHeight]",
-            )?;
-            ensure!(over[0].as_i64() <= Some(0) && over[1].as_i64() <= Some(1), "{id}: {over}");
+        page.click(".top-title button")?;
+        let titles = texts(
+            page,
+            "return [...document.querySelectorAll('.scenarios [aria-pressed]')].map(e => e.textContent)",
+        )?;
+        page.key("Escape")?;
+        for title in titles {
+            from_menu(page, "scenarios", &title)?;
+            let [left, own, right] =
+                [place(page, ".top-left")?, place(page, ".top-title button")?, place(page, ".top-right")?];
+            ensure!(
+                left[0] + left[2] <= own[0] && own[0] + own[2] <= right[0] && right[0] + right[2] <= 1024.0,
+                "{title}"
+            );
         }
         Ok(())
     });
@@ -201,15 +208,12 @@ fn the_choice_is_as_wide_as_a_phone() {
         page.become_viewer(&Visit::phone().still().sized(390, 664))?;
         page.tap(".tabs button:nth-child(4)")?;
         page.wait_for(".choice-body")?;
-        let [.., width, height] = place(page, ".choice")?;
+        let [.., width, height] = place(page, ".side")?;
         ensure!(width.round() as u32 == 390 && height > 400.0, "{width} wide, {height} high");
         page.screenshot("wide-choice")?;
-        // Once chosen, the run has the room.
-        click_text(page, ".scenarios button", "Leader crash")?;
-        page.wait_until("return document.querySelector('h1').textContent.includes('Leader crash')")?;
-        until_gone(page, ".choice-body")?;
-        ensure!(place(page, ".stage-box")?[3] > 200.0, "the stage is back");
-        Ok(())
+        // Once a scenario is chosen, its picture is in view.
+        click_text(page, ".twins .quiet", "See it break")?;
+        page.wait_until("return scrollY === 0")
     });
 }
 

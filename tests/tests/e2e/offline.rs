@@ -4,8 +4,8 @@ use crate::drafts::fill;
 use crate::errors::enter_sandbox;
 use crate::hosts::{copy_of_site, find_entry};
 use crate::loading::search;
-use crate::protocols::{pick, titled};
-use crate::steps::{at_step, choose, click_text, ready, step};
+use crate::protocols::titled;
+use crate::steps::{at_step, click_text, from_header, ready, step};
 use anyhow::{Context, Result};
 use playground_tests::{Page, Visit, site_folder};
 use serde_json::{Value, json};
@@ -63,8 +63,7 @@ fn after_one_visit_the_site_works_without_its_server() -> Result<()> {
         page.expect_errors(&["host.css"])?;
         page.reload()?;
         ready(page)?;
-        choose(page)?;
-        pick(page, "System", "gossip")?;
+        page.eval("location.hash = 'gossip'")?;
         titled(page, "ossip")?;
         page.goto(&page.server().url("#raft"))?;
         ready(page)?;
@@ -231,7 +230,7 @@ until there is a leader
 fn a_saved_lesson_opens_from_a_file_and_its_text_stays_text() {
     Visit::wide().still().run("saved-lesson", "#raft", |page| {
         ready(page)?;
-        click_text(page, "button", "Course")?;
+        from_header(page, "Course")?;
         click_text(page, ".course button", "Write a lesson")?;
         fill(page, "#lesson-text", LESSON_WITH_MARKUP)?;
         page.wait_until("return document.querySelector('.editor-status[aria-busy=false]') && document.querySelector('.lesson-editor .save-as-html')")?;

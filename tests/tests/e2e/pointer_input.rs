@@ -1,6 +1,8 @@
 //! Crash, cut, drop and deliver, by mouse, touch and keyboard. Back undoes each.
 
-use crate::steps::{choose, click_text, flights, labels, place, ready, step, until_gone, until_label};
+use crate::steps::{
+    choose, click_text, flights, from_menu, labels, place, ready, step, until_gone, until_label,
+};
 use playground_tests::Visit;
 
 #[test]
@@ -12,10 +14,10 @@ fn a_node_is_crashed_and_started_by_mouse() {
         page.wait_for(".toolbar")?;
         assert!(page.text(".inspected .heading")?.starts_with("n2"));
         let opened = step(page)?;
-        click_text(page, "[data-command]", "Crash")?;
+        click_text(page, ".toolbar button", "Crash")?;
         until_label(page, 1, "crashed")?;
         assert!(page.text(".inspected")?.contains("the crash wiped it"));
-        click_text(page, "[data-command]", "Restart")?;
+        click_text(page, ".toolbar button", "Restart")?;
         until_label(page, 1, "follower")?;
         page.key("ArrowLeft")?;
         until_label(page, 1, "crashed")?;
@@ -23,7 +25,7 @@ fn a_node_is_crashed_and_started_by_mouse() {
         until_label(page, 1, "follower")?;
         assert_eq!(step(page)?, opened);
         page.click(".inspected .heading button")?;
-        until_gone(page, ".inspector")
+        until_gone(page, ".inspected")
     });
 }
 
@@ -46,16 +48,18 @@ fn a_node_is_crashed_and_started_by_keyboard() {
 fn a_cut_is_chosen_in_the_menu_and_healed() {
     Visit::wide().still().run("cut-menu", "", |page| {
         ready(page)?;
-        choose(page)?;
-        click_text(page, "summary", "Partition the network")?;
+        page.key("1")?;
+        from_menu(page, "more-actions", "Partition the network")?;
+        click_text(page, ".cut-form .check", "n1")?;
         click_text(page, ".cut-form .button", "Create partition")?;
         page.wait_until(
             "return document.querySelector('.notice')?.textContent.includes('a node on each side')",
         )?;
-        click_text(page, ".cut-form .check", "n1")?;
+        from_menu(page, "more-actions", "Partition the network")?;
         click_text(page, ".cut-form .check", "n2")?;
         click_text(page, ".cut-form .button", "Create partition")?;
         page.wait_for(".fence")?;
+        choose(page)?;
         click_text(page, ".network .button", "Heal all")?;
         until_gone(page, ".fence")
     });
@@ -176,8 +180,8 @@ fn on_a_phone_the_buttons_under_the_figure_do_what_they_say() {
         page.eval(
             "document.querySelector('.node[data-lit=n3]').dispatchEvent(new MouseEvent('click', {bubbles: true}))",
         )?;
-        page.wait_for(".toolbar.is-docked button")?;
-        crate::steps::click_text(page, ".toolbar.is-docked button", "Crash")?;
+        page.wait_for(".toolbar button")?;
+        crate::steps::click_text(page, ".toolbar button", "Crash")?;
         crate::steps::until_label(page, 3, "crashed")
     });
 }

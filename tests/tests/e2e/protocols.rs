@@ -1,6 +1,6 @@
 //! Opening protocols by name, and switching between them.
 
-use crate::steps::{axe, choose, ready, step, texts};
+use crate::steps::{axe, ready, step, texts};
 use anyhow::Result;
 use playground_tests::{Page, Visit};
 
@@ -51,8 +51,7 @@ fn a_protocol_or_a_scenario_opens_by_its_name() {
 fn stepping_and_searching_work_after_a_change_of_protocol() {
     Visit::wide().still().dark().run("another-protocol", "", |page| {
         ready(page)?;
-        choose(page)?;
-        pick(page, "System", "multi-paxos")?;
+        page.eval("location.hash = 'multi-paxos'")?;
         titled(page, "Multi-Paxos")?;
         ready(page)?;
         let before = step(page)?;
@@ -61,7 +60,7 @@ fn stepping_and_searching_work_after_a_change_of_protocol() {
             "return document.querySelector('.readout b').textContent === '{}'",
             before + 1
         ))?;
-        pick(page, "System", "raft")?;
+        page.eval("location.hash = 'raft'")?;
         titled(page, "Raft")?;
         page.key("x")?;
         page.click(".explore .start")?;

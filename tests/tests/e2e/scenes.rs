@@ -1,7 +1,7 @@
 //! The scenes of the systems, played by hand: switches over the stage, and what stands with it.
 
 use crate::protocols::{pick, titled};
-use crate::steps::{axe, choose, click_text, place, ready};
+use crate::steps::{axe, choose, click_text, from_header, place, ready};
 use anyhow::Result;
 use playground_tests::{Page, Visit};
 
@@ -17,14 +17,14 @@ fn says(page: &Page, selector: &str, words: &str) -> Result<()> {
 fn one_switch_plays_the_same_cut_under_another_design_and_gives_the_run_back() {
     Visit::wide().still().run("switch", "#partition@152", |page| {
         page.wait_for(".switches select")?;
-        says(page, ".overview-line dl", "accepted2refused0lost1")?;
+        says(page, ".notes > dl", "accepted2refused0lost1")?;
         axe(page)?;
         pick(page, "Who may write in a partition", "1")?;
-        says(page, ".overview-line dl", "accepted0refused2lost0")?;
+        says(page, ".notes > dl", "accepted0refused2lost0")?;
         pick(page, "Who may write in a partition", "0")?;
         titled(page, "Split brain: both sides accept writes")?;
-        page.click(".top .inspect")?;
-        click_text(page, ".nothing button", "sushi")?;
+        click_text(page, ".notes summary", "Tables and charts")?;
+        click_text(page, ".notes .fold button", "sushi")?;
         says(page, ".why-sentence", "sushi is lost")
     });
 }
@@ -51,11 +51,12 @@ fn on_a_laptop_the_diagram_comes_when_asked_for_and_a_banner_moves_nothing() {
         ready(page)?;
         let before = place(page, ".stage-box")?;
         page.key("ArrowRight")?;
-        page.wait_for(".alarm ~ .plate .story")?;
+        page.wait_for(".finding.failed")?;
         assert_eq!(place(page, ".stage-box")?, before);
         axe(page)?;
-        let has_diagram = "return document.querySelector('.spacetime-figure').offsetHeight > 0";
+        let has_diagram = "return document.querySelector('.spacetime-figure')?.offsetHeight > 0";
         assert_eq!(page.eval(has_diagram)?, false);
+        page.click(".unfold")?;
         page.click(".spacetime-fold")?;
         page.wait_until(has_diagram)
     });
@@ -81,7 +82,7 @@ fn a_negative_lease_is_told_beside_the_advice_on_what_was_taken() {
 fn a_million_lines_are_refused_before_they_are_pasted() {
     Visit::wide().still().run("paste", "#lock", |page| {
         ready(page)?;
-        page.click(".origin .share")?;
+        from_header(page, "Share")?;
         says(page, "dialog button", "Export text")?;
         click_text(page, "dialog button", "Export text or images, or set a question")?;
         page.wait_for("#run-text")?;
@@ -116,7 +117,7 @@ fn next_leads_to_the_last_card_and_the_stage_keeps_its_size() {
         ready(page)?;
         let height = "return document.querySelector('.stage-figure').clientHeight";
         let before = page.eval(height)?;
-        for _ in 0..20 {
+        for _ in 0..254 {
             if page.count(".scenario-conclusion")? == 0 {
                 page.key("Shift+ArrowRight")?;
                 assert_eq!(page.eval(height)?, before);
@@ -129,13 +130,12 @@ fn next_leads_to_the_last_card_and_the_stage_keeps_its_size() {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_node_that_the_page_selected_shows_its_toolbar_once_it_is_pressed() {
-    Visit::wide().still().run("unasked", "#leader-election", |page| {
+fn a_node_has_its_actions_also_while_only_the_figure_is_shown() {
+    Visit::phone().plain().still().run("figure-actions", "#leader-election", |page| {
         ready(page)?;
-        let shown = "return getComputedStyle(document.querySelector('.toolbar')).visibility === 'visible'";
-        assert_eq!(page.eval(shown)?, false);
-        page.eval("document.querySelector('.node [role=button]').focus()")?;
-        page.key("Enter")?;
-        page.wait_until(shown)
+        assert_eq!(page.count(".stage, .toolbar")?, 0);
+        page.key("1")?;
+        page.tap(".toolbar .menu-button")?;
+        page.wait_for("#slider-clock-speed")
     });
 }

@@ -33,11 +33,11 @@ fn finds_two_leaders(page: &mut Page) -> Result<()> {
         "{said}"
     );
     assert_eq!(page.text(".readout b")?, "0", "it is stepped through from where the search began");
-    assert_eq!(page.count(".top .verdict-icon.broken")?, 0);
+    assert_eq!(page.count(".finding .verdict-icon.broken")?, 0);
     for _ in 0..8 {
         page.key("ArrowRight")?;
     }
-    page.wait_for(".top .verdict-icon.broken")
+    page.wait_for(".finding .verdict-icon.broken")
 }
 
 #[test]
@@ -71,8 +71,8 @@ fn a_counterexample_is_found_stepped_through_and_shared() {
         // Whoever opens the link sees the same step break the same property.
         page.reload()?;
         ready(page)?;
-        page.wait_for(".caption.alarm")?;
-        assert!(page.text(".caption.alarm")?.contains("n1 and n2 were both elected in term 1"));
+        page.click(".finding button")?;
+        assert!(page.text(".properties .broken")?.contains("n1 and n2 were both elected in term 1"));
         assert_eq!(page.text(".readout b")?, "8");
         Ok(())
     });
@@ -145,7 +145,7 @@ fn random_runs_go_further_and_else_another_run_shows_the_broken_rule() {
         let said = page.text(".outcome.broken")?;
         assert!(said.contains("was found in random run "), "{said}");
         click_text(page, ".explore .button", "Go to the violation")?;
-        page.wait_for(".caption.alarm")?;
+        page.wait_for(".finding.broken")?;
         page.key("Escape")?;
         page.eval("location.hash = '#gossip/twin-claim-early@0'")?;
         page.wait_until(
@@ -223,10 +223,7 @@ fn closing_discards_an_unfinished_search_and_another_run_a_finished_one() {
 fn what_clients_saw_is_drawn_and_checked_step_by_step() {
     Visit::wide().still().run("history", "", |page| {
         ready(page)?;
-        page.eval(
-            "const e = document.querySelector('.scenario-pick'); e.value = 'twin-local-read'; \
-             e.dispatchEvent(new Event('change', {bubbles: true}))",
-        )?;
+        page.eval("location.hash = 'raft/twin-local-read'")?;
         page.wait_until("return document.querySelector('h1').textContent.includes('read locally')")?;
         page.key("h")?;
         page.wait_for(".history .because")?;

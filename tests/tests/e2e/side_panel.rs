@@ -1,6 +1,6 @@
-//! The main view with nothing unfolded: a large stage, and notes in its margin.
+//! The main view with nothing unfolded: a large stage, and one side panel.
 
-use crate::steps::{at_step, axe, choose, click_text, place, ready, step, until_gone};
+use crate::steps::{at_step, axe, choose, click_text, from_header, open_panel, place, ready, step};
 use anyhow::Result;
 use playground_tests::{Page, Visit};
 
@@ -11,8 +11,8 @@ fn is_shown(page: &Page, selector: &str) -> Result<bool> {
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn the_nodes_take_most_of_the_window_and_move_only_for_a_tool() {
-    for (width, height, share) in [(1366, 657, 0.45), (1440, 900, 0.6)] {
-        Visit::wide().plain().still().sized(width, height).run("margin", "#raft", |page| {
+    for (width, height, share) in [(1366, 657, 0.35), (1440, 900, 0.45)] {
+        Visit::wide().plain().still().sized(width, height).run("side-panel", "#raft", |page| {
             ready(page)?;
             assert_eq!(step(page)?, 0);
             let [_, _, w, h] = place(page, ".nodes")?;
@@ -25,16 +25,13 @@ fn the_nodes_take_most_of_the_window_and_move_only_for_a_tool() {
             page.wait_for(".inspected .heading")?;
             assert_eq!(place(page, "[data-lit=n3] .disc")?, before);
             page.key("Escape")?;
-            let margin_width = |page: &Page| anyhow::Ok(place(page, ".margin")?[2].round());
-            assert_eq!(margin_width(page)?, 286.0);
+            let side_width = |page: &Page| anyhow::Ok(place(page, ".side")?[2].round());
+            assert_eq!(side_width(page)?, 325.0);
             for (key, opens) in [("x", ".explore .start"), ("m", ".measures")] {
                 page.key(key)?;
                 page.wait_for(opens)?;
-                assert_eq!(margin_width(page)?, (f64::from(width) * 0.31).round(), "{opens}");
+                assert_eq!(side_width(page)?, (f64::from(width) * 0.34).round(), "{opens}");
             }
-            page.click(".widen")?;
-            page.wait_for("[data-tool=wide]")?;
-            assert_eq!(margin_width(page)?, (f64::from(width) * 0.52).round());
             axe(page)?;
             Ok(())
         });
@@ -60,15 +57,16 @@ fn what_an_expert_unfolds_stays_open() {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_phone_reads_the_premise_first_and_its_terms_explain_themselves() {
+fn a_phone_has_the_caption_under_the_picture_and_its_terms_explain_themselves() {
     Visit::phone().plain().still().sized(390, 664).run("premise", "#raft", |page| {
         ready(page)?;
         let before = place(page, "[data-lit=n3] .disc")?;
         axe(page)?;
-        click_text(page, ".premise .term", "majority")?;
+        click_text(page, ".story .term", "majority")?;
         assert!(page.text(".notice")?.contains("more than half"));
         page.tap(".playback-buttons .step")?;
-        until_gone(page, ".premise")?;
+        at_step(page, 1)?;
+        page.eval("scrollTo(0, 0)")?;
         assert_eq!(place(page, "[data-lit=n3] .disc")?, before);
         Ok(())
     });
@@ -144,13 +142,28 @@ fn a_question_has_the_same_answer_after_a_reload() {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn panels_leave_the_banner_and_the_events_in_sight() {
+fn panels_leave_the_finding_in_sight() {
     Visit::wide().plain().still().run("in-sight", "#pbft/too-many-traitors@54", |page| {
         ready(page)?;
-        page.click(".top .inspect")?;
+        open_panel(page, "Events")?;
         page.wait_for(".events")?;
         choose(page)?;
-        assert!(is_shown(page, ".alarm")?);
+        assert!(is_shown(page, ".finding")?);
         page.screenshot("in-sight")
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn why_opens_the_guards_and_on_a_phone_scrolls_to_them() {
+    Visit::phone().plain().still().sized(390, 664).run("why", "#raft@60", |page| {
+        ready(page)?;
+        page.tap(".why-more")?;
+        assert!(page.text(".reason .guard")?.contains("no leader heard"));
+        assert!(place(page, ".reason .guard")?[1] < place(page, ".foot")?[1]);
+        page.tap(".inspected .heading button")?;
+        page.wait_until("return scrollY === 0")?;
+        from_header(page, "Search")?;
+        page.wait_until("return document.querySelector('.explore')?.getBoundingClientRect().top < 100")
     });
 }

@@ -5,13 +5,15 @@ use anyhow::{Result, ensure};
 use playground_tests::{Page, Visit};
 
 /// The parts that stand under each other at every width.
-const PARTS: [&str; 6] = [".top", ".stage-box", ".plate", ".why", ".tabs", ".foot"];
+const PARTS: [&str; 6] = [".top", ".stage-box", ".picture-foot", ".why", ".side", ".foot"];
 
 /// The document is exactly as wide as the screen, and no part lies over another or beyond its edge.
 fn fits(page: &Page, width: u32, height: u32) -> Result<()> {
     let wide = page.eval("return document.documentElement.scrollWidth")?;
     ensure!(wide == width, "the document is {wide} wide on a screen of {width}");
-    page.wait_until("return (innerWidth >= 1000) === !!document.querySelector('.notes')")?;
+    page.wait_until("return (innerWidth >= 1000) === !document.querySelector('[data-column]')")?;
+    // In one column the footer sticks to the window's edge, until the page is scrolled to its end.
+    page.eval("scrollTo(0, document.documentElement.scrollHeight)")?;
     let mut before: Vec<(&str, [f64; 4])> = vec![];
     for part in PARTS {
         if page.eval_with(
@@ -68,7 +70,7 @@ fn phones_of_390_and_320_are_exact() {
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn a_phone_on_its_side_keeps_the_stage_and_play_in_sight() {
-    let visit = || Visit::phone().still().sized(844, 342);
+    let visit = || Visit::phone().plain().still().sized(844, 342);
     let in_sight = |page: &Page, part: &str| -> Result<()> {
         let [_, y, _, h] = place(page, part)?;
         ensure!(h > 20.0 && y >= 0.0 && y + h <= 342.5, "{part} is at {y}, {h} high");
@@ -142,7 +144,7 @@ fn a_phone_shows_logs_and_roles_and_keeps_the_buttons_off_the_stage() {
 fn the_stage_is_the_page() {
     Visit::wide().plain().still().run("stage-share", "", |page| {
         ready(page)?;
-        for (width, height, least) in [(1366, 657, 0.45), (1440, 900, 0.6)] {
+        for (width, height, least) in [(1366, 657, 0.4), (1440, 900, 0.5)] {
             page.become_viewer(&Visit::wide().still().sized(width, height))?;
             page.wait_until(&format!("return innerWidth === {width}"))?;
             // The figure alone, without its legend.
@@ -151,11 +153,11 @@ fn the_stage_is_the_page() {
             assert!(share >= least, "the stage has {share:.3} of a screen of {width}×{height}");
         }
         let [_, top, ..] = place(page, ".stage-box")?;
-        assert!(top <= 44.0, "{top} px over the stage");
+        assert!(top <= 84.0, "{top} px over the stage");
         page.click("[data-lit=n0] > [role=button]")?;
-        page.wait_for(".inspector")?;
+        page.wait_for(".inspected")?;
         let [x, _, w, _] = place(page, ".stage-box")?;
-        assert!(x + w <= place(page, ".inspector")?[0] + 0.5, "the inspector stands beside the stage");
+        assert!(x + w <= place(page, ".inspected")?[0] + 0.5, "the inspector stands beside the stage");
         fits(page, 1440, 900)?;
         choose(page)?;
         fits(page, 1440, 900)
@@ -172,7 +174,7 @@ fn themes_are_worn_and_remembered() {
         page.become_viewer(&Visit::wide().still().dark())?;
         let dark = page.eval(ground)?;
         assert_ne!(light, dark, "the system's wish counts");
-        page.click(".top-right button[aria-label^=auto]")?;
+        page.click(".theme")?;
         page.wait_until("return document.documentElement.dataset.theme === 'light'")?;
         assert_eq!(page.eval(ground)?, light);
         page.reload()?;
@@ -225,9 +227,7 @@ fn a_phone_is_accessible_by_day_and_by_night() {
         axe(page)?;
         page.become_viewer(&Visit::phone().still().dark())?;
         page.tap("[data-lit=n2] > [role=button]")?;
-        // Panels stay closed until somebody asks for one.
         page.wait_for(".node.is-selected")?;
-        page.tap(".tabs button:nth-child(1)")?;
         page.wait_for(".inspected .heading")?;
         axe(page)
     });

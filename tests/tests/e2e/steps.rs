@@ -65,10 +65,32 @@ pub(crate) fn place(page: &Page, selector: &str) -> Result<[f64; 4]> {
     Ok([at(0)?, at(1)?, at(2)?, at(3)?])
 }
 
-/// Opens the choice.
+/// Opens a tab of the side panel.
+pub(crate) fn open_panel(page: &Page, name: &str) -> Result<()> {
+    click_text(page, ".tabs button", name)
+}
+
+/// Opens Setup.
 pub(crate) fn choose(page: &Page) -> Result<()> {
-    page.click(".top-left button")?;
+    open_panel(page, "Setup")?;
     page.wait_for(".choice-body")
+}
+
+/// Opens the menu with this id, and clicks one of its buttons or folds.
+pub(crate) fn from_menu(page: &Page, id: &str, words: &str) -> Result<()> {
+    page.click(&format!("[popovertarget={id}]"))?;
+    click_text(page, &format!("#{id} :is(button, summary)"), words)
+}
+
+/// Presses a button of the header, which may be in its menu.
+pub(crate) fn from_header(page: &Page, label: &str) -> Result<()> {
+    page.wait_for(".top")?;
+    let shown = texts(page, "return [...document.querySelectorAll('.top .quiet')].map(e => e.textContent)")?;
+    if shown.iter().any(|own| own == label) {
+        click_text(page, ".top .quiet", label)
+    } else {
+        from_menu(page, "main-menu", label)
+    }
 }
 
 /// Clicks the first of the matching elements whose text or name begins with some words, once there is one: what a step

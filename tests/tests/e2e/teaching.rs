@@ -1,6 +1,6 @@
 //! Material for teachers: questions in links, drawn runs, tours at an address.
 
-use crate::steps::{at_step, axe, choose, click_text, press_until, ready, texts};
+use crate::steps::{at_step, axe, click_text, from_header, press_until, ready, texts};
 use crate::tour::hears;
 use anyhow::Result;
 use playground_tests::{Page, Visit};
@@ -58,7 +58,7 @@ fn a_question_is_shared_with_its_run_and_with_no_other() {
     Visit::wide().still().run("question-run", &format!("{query}#raft/first-election@0"), |page| {
         until_verdict(page, "Not yet.")?;
         assert_eq!(page.text(".question p")?, question);
-        page.click(".origin .share")?;
+        from_header(page, "Share")?;
         page.wait_until(&format!(
             "return document.querySelector('#share-link')?.value.includes('{query}&since=0#v1.')"
         ))?;
@@ -101,8 +101,7 @@ fn the_host_is_told_once_that_the_goal_is_reached() {
 fn a_run_is_drawn_on_lines_and_its_clocks_are_filled_in() {
     Visit::wide().still().run("sketch", "#clocks", |page| {
         opened(page, "Logical clocks")?;
-        choose(page)?;
-        click_text(page, ".choice button", "Draw a run of your own")?;
+        click_text(page, ".switches button", "Draw a run")?;
         page.wait_for(".sketch-cell")?;
         // By mouse: an event, and a message from line to line. By keyboard: another event.
         page.click("#spot-0-1")?;
@@ -111,8 +110,10 @@ fn a_run_is_drawn_on_lines_and_its_clocks_are_filled_in() {
         page.key("ArrowRight")?;
         page.key("Enter")?;
         page.wait_until("return document.querySelectorAll('.sketch .event-stamp').length === 4")?;
-        let times =
-            texts(page, "return [...document.querySelectorAll('.sketch .event-stamp')].map(e => e.textContent)")?;
+        let times = texts(
+            page,
+            "return [...document.querySelectorAll('.sketch .event-stamp')].map(e => e.textContent)",
+        )?;
         assert_eq!(times, ["1,0,0", "0,0,1", "2,0,0", "2,1,0"]);
         page.screenshot("sketch")?;
         click_text(page, ".sketch button", "Give me an exercise")?;

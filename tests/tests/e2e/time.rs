@@ -105,7 +105,7 @@ fn space_plays_after_a_button_was_used_by_mouse() {
 fn enter_presses_a_button_reached_by_keyboard_and_space_plays() {
     Visit::wide().still().manual_clock().run("tab", "", |page| {
         ready(page)?;
-        page.eval("document.querySelector('.scrubber').focus()")?;
+        page.eval("document.querySelector('#stage').focus()")?;
         for _ in 0..40 {
             page.key("Tab")?;
             if page.eval("return document.activeElement.matches('.playback-buttons .step')")? == true {
@@ -188,7 +188,7 @@ fn a_story_ends_with_what_was_decided_and_what_to_try() {
         let next = page.text(".caption .next")?;
         page.click(".caption .next")?;
         page.wait_until(&format!(
-            "return {next:?}.endsWith(document.querySelector('h1').lastChild.textContent)"
+            "return {next:?}.endsWith(document.querySelector('h1').textContent.split(' · ')[1])"
         ))
     });
 }

@@ -1,7 +1,7 @@
 //! The tool panels: opening, closing, and following the run.
 
 use crate::search_and_history::FORGETFUL;
-use crate::steps::{axe, click_text, ready, step, until_gone};
+use crate::steps::{axe, click_text, from_header, ready, step, until_gone};
 use anyhow::Result;
 use playground_tests::{Page, Visit};
 
@@ -10,37 +10,24 @@ const NO_NETWORK: &str = "window.real = window.fetch; \
     window.fetch = (what, ...rest) => String(what).includes('worker_bg') \
         ? Promise.reject(new TypeError('offline')) : window.real(what, ...rest)";
 
-fn is_expanded(page: &Page, word: &str) -> Result<bool> {
-    let button = format!(
-        "return [...document.querySelectorAll('.top-left button')].find(b => b.textContent === '{word}').ariaExpanded"
-    );
-    Ok(page.eval(&button)? == "true")
-}
-
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn a_panel_opens_and_closes_and_opens_again_as_it_was_left() {
     Visit::wide().still().run("tools", "", |page| {
         ready(page)?;
-        click_text(page, ".top-left button", "Search")?;
+        from_header(page, "Search")?;
         page.wait_for(".explore .start")?;
-        assert!(is_expanded(page, "Search")?);
         page.eval(
             "const e = document.getElementById('bound-crashes'); e.value = '3'; \
              e.dispatchEvent(new Event('change', {bubbles: true}))",
         )?;
         page.click(".explore .heading button")?;
         until_gone(page, ".explore")?;
-        assert!(!is_expanded(page, "Search")?);
         page.key("x")?;
         page.wait_for("#bound-crashes")?;
         assert_eq!(page.eval("return document.getElementById('bound-crashes').value")?, "3");
-        // Two open tools both follow the run.
-        page.key("h")?;
-        page.wait_for(".history .because")?;
+        // An open tool follows the run.
         let before = step(page)?;
-        click_text(page, ".history .button", "Import")?;
-        page.wait_for("#history-text")?;
         page.click(".playback-buttons .step")?;
         page.wait_until(&format!(
             "return document.querySelector('.readout b').textContent === '{}'",
@@ -50,7 +37,9 @@ fn a_panel_opens_and_closes_and_opens_again_as_it_was_left() {
             "return document.querySelector('.explore').textContent.includes('step {}:')",
             before + 1
         ))?;
-        assert_eq!((page.count("#history-text")?, page.count(".explore .start")?), (1, 1));
+        page.key("h")?;
+        page.wait_for(".history .because")?;
+        assert_eq!(page.count("[data-tool-panel]")?, 1);
         axe(page)
     });
 }
@@ -109,8 +98,6 @@ fn an_open_tool_follows_a_change_of_protocol() {
         assert_eq!(page.count(".history")?, 1);
         page.key("m")?;
         page.wait_for(".measured")?;
-        // The verdict on the new run may still arrive and move the button.
-        page.eval("document.querySelector('.history .quiet').click()")?;
         until_gone(page, ".history")?;
         page.key("h")?;
         page.wait_for(".history .because")
@@ -135,8 +122,8 @@ fn what_is_found_in_the_past_of_a_run_is_a_branch_of_its_own() {
         page.wait_for(".branch")?;
         assert_eq!(step(page)?, 1);
         click_text(page, ".outcome .button", "Go to the violation")?;
-        page.wait_for(".top .verdict-icon.broken")?;
-        page.wait_for(".caption.alarm")
+        page.wait_for(".finding .verdict-icon.broken")?;
+        page.wait_for(".finding")
     });
 }
 

@@ -1,6 +1,6 @@
 //! The tour of a first visit.
 
-use crate::steps::place;
+use crate::steps::{click_text, from_header, place, press_until};
 use anyhow::Result;
 use playground_tests::{Page, Visit};
 
@@ -60,7 +60,7 @@ fn who_wants_the_workshop_has_it_at_once_and_finds_the_tour_again() {
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn a_tour_stands_still_when_it_is_asked_to_and_survives_a_reload() {
     Visit::wide().new().manual_clock().run("tour-held", "", |page| {
-        let button = "return document.querySelector('.tour button').textContent";
+        let button = "return document.querySelector('.tour-pause').textContent";
         hears(page, "Five computers must keep the same list")?;
         page.key("Space")?;
         page.wait_until(&format!("{button} === 'Continue'"))?;
@@ -119,5 +119,25 @@ fn back_shows_earlier_sentences_and_continue_returns_without_repeating_the_actio
         assert_eq!(page.text(".tour p")?, latest);
         assert_eq!(page.eval(crashed)?, 1);
         Ok(())
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn the_first_screen_names_the_product_and_next_needs_no_waiting() {
+    Visit::wide().new().manual_clock().run("tour-next", "", |page| {
+        hears(page, "Five computers must keep the same list")?;
+        assert_eq!(page.text(".brand")?, "Quorum Playground\n19 systems and a course");
+        // A press plays on, and another skips to the next sentence. The page's clock stands still.
+        page.eval("document.querySelector('.tour .primary').focus()")?;
+        press_until(
+            page,
+            "Enter",
+            "return document.querySelector('.tour p').textContent.includes('Your turn')",
+        )?;
+        from_header(page, "Start over")?;
+        hears(page, "Five computers must keep the same list")?;
+        click_text(page, ".notice button", "Undo")?;
+        page.wait_for("[data-tour] .node.leads")
     });
 }

@@ -80,12 +80,10 @@ fn a_client_shows_the_replies_that_it_has_collected() {
 fn a_broken_property_is_said_where_it_breaks() {
     Visit::wide().still().run("violation", "", |page| {
         ready(page)?;
-        let pick = "const e = document.querySelector('.scenario-pick'); e.value = 'figure-8-twin'; \
-                    e.dispatchEvent(new Event('change', {bubbles: true}))";
-        page.eval(pick)?;
+        page.eval("location.hash = 'raft/figure-8-twin'")?;
         page.wait_until("return document.querySelector('h1').textContent.includes('twin')")?;
-        press_until(page, "Shift+ArrowRight", "return !!document.querySelector('.caption.alarm')")?;
-        assert!(page.text(".caption.alarm")?.contains("This step violates a property."));
+        press_until(page, "Shift+ArrowRight", "return !!document.querySelector('.finding.broken')")?;
+        assert!(page.text(".finding")?.contains(&format!("is violated at step {}", step(page)?)));
         // The witness has crashed; the picture still shows that its second entry was committed, and the new leader's not.
         let states = |node: u8| {
             format!(
@@ -94,10 +92,11 @@ fn a_broken_property_is_said_where_it_breaks() {
         };
         assert_eq!(texts(page, &states(0))?[..2], ["is-unaware", "is-unaware"]);
         assert_eq!(texts(page, &states(4))?[1], "is-uncommitted");
-        assert_eq!(page.count(".inspect .verdict-icon.broken")?, 1);
+        assert_eq!(page.count(".finding .verdict-icon.broken")?, 1);
         let broken = step(page)?;
         page.key("ArrowRight")?;
-        page.click(".caption .danger")?;
+        page.click(".finding button")?;
+        page.click(".properties .broken .button")?;
         at_step(page, broken)
     });
 }

@@ -3,7 +3,7 @@
 use crate::mount::mount;
 use playground_core::action::{Command, CutFate, Ways};
 use playground_core::id::NodeId;
-use playground_web::components::controls::{Chooser, Transport};
+use playground_web::components::controls::{Chooser, CutForm, Transport};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_test::wasm_bindgen_test;
 use web_sys::HtmlInputElement;
@@ -12,10 +12,7 @@ use yew::prelude::*;
 #[wasm_bindgen_test]
 async fn back_is_disabled_until_a_step_is_taken() {
     let page = mount("#raft/first-election@0", html! { <Transport /> }).await;
-    assert_eq!(
-        page.texts(".playback-buttons .word"),
-        ["Start", "Back", "Play", "Step", "Previous", "Next event"]
-    );
+    assert_eq!(page.texts(".playback-buttons .word"), ["Back", "Play", "Step", "Next event"]);
     assert_eq!(
         page.attribute(".back", "title").unwrap(),
         "Back: undo one step (←): already at the beginning"
@@ -29,15 +26,14 @@ async fn back_is_disabled_until_a_step_is_taken() {
 async fn a_frame_has_the_main_buttons_and_a_clock_that_follows_the_painter() {
     let page = mount("?embed=1#raft/first-election@0", html! { <Transport /> }).await;
     assert_eq!(page.texts(".playback-buttons .word"), ["Back", "Play", "Step", "Next event"]);
-    assert_eq!(page.count(".origin"), 0);
+    assert_eq!(page.count(".more-controls"), 0);
     page.run().painter.paint(12_345.0);
     assert_eq!(page.text("#when"), playground_core::time::Time(12_000).to_string());
 }
 
 #[wasm_bindgen_test]
 async fn the_cut_form_sends_the_chosen_side_direction_and_fate() {
-    let page = mount("#raft/first-election@0", html! { <Chooser /> }).await;
-    page.click(".cut-form input").await;
+    let page = mount("#raft/first-election@0", html! { <CutForm first={NodeId(0)} /> }).await;
     page.enter("[aria-label='Direction']", "forth").await;
     page.enter("[aria-label='Messages across the partition']", "hold").await;
     page.click_button("Create partition").await;

@@ -2,7 +2,8 @@
 
 use crate::mount::{Mounted, mount};
 use playground_core::id::NodeId;
-use playground_web::components::inspector::Inspector;
+use playground_web::components::actions::Toolbar;
+use playground_web::components::inspector::{EventList, SelectionDetails};
 use playground_web::state::{LayoutAction, RunAction, Selection};
 use wasm_bindgen_test::wasm_bindgen_test;
 use yew::prelude::*;
@@ -11,13 +12,16 @@ const CLOCK_SLIDER: &str = "#slider-clock-speed";
 const TRANSFER_TARGET: &str = "select[aria-label='transfer: to']";
 
 async fn mount_at_start() -> Mounted {
-    let page = mount("?step=0#raft", html! { <Inspector /> }).await;
-    page.wait_for(".inspected").await;
+    let page = mount("?step=0#raft", html! { <><SelectionDetails /><EventList /><Toolbar /></> }).await;
+    page.wait_for(".nothing").await;
     page
 }
 
 async fn select_node(page: &Mounted, index: u16) {
     page.send(LayoutAction::Select(Selection::Node(NodeId(index)))).await;
+    if page.count(".node-actions") == 0 {
+        page.click_button("More").await;
+    }
 }
 
 fn field_value(page: &Mounted, selector: &str) -> String {
@@ -31,7 +35,7 @@ async fn a_selected_link_is_described_until_it_is_closed() {
     assert_eq!(page.text(".inspected h2"), "n1 → n2");
     assert_eq!(page.text(".inspected > p"), "The link is up. 0 in flight.");
     page.click("[aria-label='Clear the selection']").await;
-    assert_eq!(page.attribute(".inspected", "class").as_deref(), Some("inspected nothing"));
+    assert_eq!((page.count(".inspected"), page.count(".nothing")), (0, 1));
 }
 
 #[wasm_bindgen_test]

@@ -15,7 +15,7 @@ fn Shortcuts() -> Html {
     html! {
         <main>
             <input type="text" />
-            <output>{ format!("{:?}", layout.margin_tool) }</output>
+            <output>{ format!("{:?}", layout.panel) }</output>
             for notice in &notices.list {
                 <p>{ &notice.text }</p>
             }
@@ -45,17 +45,17 @@ async fn a_letter_without_a_command_shows_a_hint() {
 async fn escape_closes_the_tool_that_a_letter_opened() {
     let page = mount("#raft@0", html! { <Shortcuts /> }).await;
     page.press("main", "x").await;
-    assert_eq!(page.text("output"), "Some(Search)");
+    assert_eq!(page.text("output"), "Tool(Search)");
     page.press("main", "Escape").await;
-    assert_eq!(page.text("output"), "None");
+    assert_eq!(page.text("output"), "Run");
 }
 
 #[wasm_bindgen_test]
 async fn letters_do_nothing_in_a_text_field_or_when_switched_off() {
     let page = mount("#raft@0", html! { <Shortcuts /> }).await;
     page.press("input", "x").await;
-    assert_eq!(page.text("output"), "None");
+    assert_eq!(page.text("output"), "Run");
     page.send(SettingsAction::SetLetterKeys(false)).await;
     page.press("main", "x").await;
-    assert_eq!(page.text("output"), "None");
+    assert_eq!(page.text("output"), "Run");
 }

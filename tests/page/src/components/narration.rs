@@ -1,18 +1,19 @@
 //! Tests of the caption, the step summary and the list of anomalies.
 
 use crate::mount::mount;
-use playground_web::components::narration::{Caption, Caveats, StepSummary};
+use playground_web::components::inspector::PropertyList;
+use playground_web::components::narration::{Caption, StepSummary};
 use wasm_bindgen_test::wasm_bindgen_test;
 use yew::prelude::*;
 
 #[wasm_bindgen_test]
-async fn a_scenario_opens_with_its_caption() {
-    let page = mount("#raft", html! { <><Caption /><StepSummary /></> }).await;
-    page.wait_for(".premise").await;
+async fn in_a_frame_a_scenario_opens_with_its_caption() {
+    let page = mount("?embed=1#raft", html! { <StepSummary /> }).await;
+    page.wait_for(".story").await;
     let caption = page.run().scenario.unwrap().caption;
-    assert_eq!([page.text(".story"), page.text(".premise")], [caption, caption]);
+    assert_eq!(page.text(".story"), caption);
     page.step().await;
-    assert_eq!(page.count(".premise"), 0);
+    assert_eq!(page.count(".story"), 0);
 }
 
 #[wasm_bindgen_test]
@@ -27,11 +28,20 @@ async fn the_end_of_a_scenario_offers_the_next_one() {
 
 #[wasm_bindgen_test]
 async fn an_anomaly_links_to_its_step() {
-    let page = mount("#primary-backup@70", html! { <Caveats /> }).await;
-    page.wait_for(".caveats").await;
-    assert_eq!(page.text(".caveats b"), "Lost acknowledged write");
+    let page = mount("#primary-backup@70", html! { <PropertyList /> }).await;
+    page.wait_for("li.anomaly").await;
+    assert_eq!(page.text("li.anomaly b"), "Lost acknowledged write");
     let step = page.run().findings.anomalies[0].latest.step;
     page.step().await;
-    page.click_button(&format!("step {step}")).await;
+    page.click("li.anomaly .button:last-child").await;
     assert_eq!(page.run().frame.step, step);
+}
+
+#[wasm_bindgen_test]
+async fn the_reason_is_shown_only_if_it_says_more() {
+    for (address, reasons) in [("#paxos@26", 0), ("#gossip@60", 0), ("#raft@60", 1)] {
+        let page = mount(address, html! { <StepSummary /> }).await;
+        page.wait_until("the step", || page.run().pending_seek.is_none()).await;
+        assert_eq!((page.count(".why-more"), page.count(".why-full")), (1, reasons), "{address}");
+    }
 }

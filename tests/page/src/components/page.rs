@@ -5,7 +5,7 @@ use playground_core::recipe::Recipe;
 use playground_web::components::page::Page;
 use playground_web::navigation::query::{Query, QueryError};
 use playground_web::protocols;
-use playground_web::state::{LayoutAction, RunAction};
+use playground_web::state::{LayoutAction, RunAction, SidePanel};
 use wasm_bindgen_test::wasm_bindgen_test;
 use yew::html;
 
@@ -16,7 +16,7 @@ async fn open(address: &str) -> Mounted {
 #[wasm_bindgen_test]
 async fn a_first_visit_starts_the_tour_and_leaving_it_shows_the_first_scenario() {
     let page = open("").await;
-    assert_eq!((page.count(".tour"), page.count("header.top")), (1, 0));
+    assert_eq!((page.count(".tour"), page.count(".transport")), (1, 0));
     page.click_button("Explore freely").await;
     let first = protocols::first();
     assert_eq!(page.text("h1"), format!("{} · {}", first.meta.title, first.scenarios[0].title));
@@ -44,7 +44,7 @@ async fn an_invalid_link_opens_the_first_run_and_is_kept_for_a_report() {
 
 #[wasm_bindgen_test]
 async fn malformed_parameters_get_one_notice_and_their_defaults() {
-    let page = open("?speed=fast&theme=neon").await;
+    let page = open("?controls=full&speed=fast&theme=neon").await;
     assert_eq!(page.count(".notice.is-failure"), 1);
     let text = page.text(".notice.is-failure p");
     assert!(text.contains("speed=fast (wanted") && text.contains("theme=neon (wanted"), "{text}");
@@ -64,9 +64,9 @@ fn a_query_is_decoded_as_browsers_decode_it() {
 #[wasm_bindgen_test]
 async fn a_link_opens_the_run_at_its_step() {
     let recipe = Recipe { seed: 7, length: 20, ..Recipe::new("raft") };
-    let page = open(&format!("?step=12#{}", recipe.to_link())).await;
+    let page = open(&format!("?controls=full&step=12#{}", recipe.to_link())).await;
     assert_eq!(page.text(".readout span:first-child"), "step 12 of 20");
-    assert_eq!(page.text(".origin .seed .word"), "Seed 7");
+    assert_eq!(page.text(".seed .word"), "Seed 7");
 }
 
 #[wasm_bindgen_test]
@@ -81,14 +81,14 @@ async fn nothing_has_a_style_attribute() {
 }
 
 #[wasm_bindgen_test]
-async fn every_scenario_opens_with_an_inspector_and_an_event_list() {
+async fn every_scenario_opens_with_its_title_and_an_event_list() {
     let page = open("#raft").await;
-    page.send(LayoutAction::ToggleInspector).await;
+    page.send(LayoutAction::ShowPanel(SidePanel::Events)).await;
     for entry in protocols::all() {
         for scenario in entry.scenarios {
             page.send(RunAction::OpenFragment(format!("{}/{}", entry.meta.slug, scenario.id))).await;
             assert_eq!(page.text("h1"), format!("{} · {}", entry.meta.title, scenario.title));
-            assert_eq!((page.count(".inspected"), page.count(".event-list")), (1, 1), "{}", scenario.id);
+            assert_eq!(page.count(".event-list"), 1, "{}", scenario.id);
         }
     }
 }

@@ -1,13 +1,14 @@
 //! Tests of the scrubber and the space-time diagram.
 
 use crate::mount::mount;
-use playground_web::components::spacetime::Timeline;
+use playground_web::components::page::Page;
+use playground_web::components::spacetime::Scrubber;
 use wasm_bindgen_test::wasm_bindgen_test;
 use yew::prelude::*;
 
 #[wasm_bindgen_test]
 async fn keys_move_the_scrubber() {
-    let page = mount("#raft@40", html! { <Timeline /> }).await;
+    let page = mount("#raft@40", html! { <Scrubber /> }).await;
     for (key, step) in [("PageDown", "30"), ("ArrowRight", "31"), ("Home", "0")] {
         page.press(".scrubber", key).await;
         page.wait_for(&format!(".scrubber[aria-valuenow='{step}']")).await;
@@ -17,7 +18,7 @@ async fn keys_move_the_scrubber() {
 
 #[wasm_bindgen_test]
 async fn the_fold_button_toggles_the_diagram() {
-    let page = mount("#raft@40", html! { <Timeline /> }).await;
+    let page = mount("?controls=full#raft@40", html! { <Page /> }).await;
     assert_eq!(page.attribute(".spacetime-fold", "aria-expanded").as_deref(), Some("false"));
     page.click(".spacetime-fold").await;
     assert_eq!(page.attribute(".spacetime-fold", "aria-expanded").as_deref(), Some("true"));
@@ -25,6 +26,6 @@ async fn the_fold_button_toggles_the_diagram() {
 
 #[wasm_bindgen_test]
 async fn an_embedded_page_has_only_the_scrubber() {
-    let page = mount("?embed=1#raft@40", html! { <Timeline /> }).await;
-    assert_eq!([".is-bare .scrubber", ".spacetime-figure", "button"].map(|part| page.count(part)), [1, 0, 0]);
+    let page = mount("?embed=1#raft@40", html! { <Page /> }).await;
+    assert_eq!([".scrubber", ".spacetime-figure", ".spacetime-zoom"].map(|part| page.count(part)), [1, 0, 0]);
 }

@@ -3,6 +3,7 @@
 use crate::mount::{Mounted, mount};
 use playground_core::id::NodeId;
 use playground_core::view::Status;
+use playground_web::components::actions::Toolbar;
 use playground_web::components::stage::{Stage, focus_node};
 use playground_web::state::{LayoutAction, Placement, RunAction, Selection, use_scene};
 use playground_web::ui::dom;
@@ -22,6 +23,7 @@ fn Fixture(props: &FixtureProps) -> Html {
         <>
             <style>{ ".stage-figure { width: 1000px; height: 600px; font-size: 13px; overflow: hidden }" }</style>
             <Stage {scene} placement={Placement::Ring} has_margin={props.has_margin} />
+            <Toolbar />
             <div id="legend" />
         </>
     }
@@ -46,7 +48,7 @@ async fn a_selected_node_can_be_crashed_from_its_toolbar() {
     page.click_button("Crash").await;
     assert_eq!(page.run().frame.nodes[1].status, Status::Crashed);
     assert_eq!(page.text(".node.is-crashed .node-name"), "n2");
-    assert_eq!(page.text("[data-command='0']"), "Restart");
+    assert_eq!(page.text(".toolbar button"), "Restart");
 }
 
 #[wasm_bindgen_test]

@@ -25,7 +25,7 @@ pub(super) fn press(page: &Page, name: &str) -> Result<()> {
 
 /// Waits until a button says that its panel is open, or closed.
 pub(super) fn until_expanded(page: &Page, name: &str, is_expanded: bool) -> Result<()> {
-    until(page, name, "button?.ariaExpanded === wanted", &is_expanded.to_string())
+    until(page, name, "(button?.ariaExpanded ?? button?.ariaPressed) === wanted", &is_expanded.to_string())
 }
 
 /// Waits until each field shows its value. That of a list is its option's text, and that of a check box `true` or `false`.

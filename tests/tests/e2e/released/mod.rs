@@ -1,7 +1,7 @@
 //! What commit `2f9cfc85` offers in a browser must keep working: see `docs/compatibility.md`.
 //!
 //! `host/` and `stored/` were written against that commit's site and recorded from it, and are never edited. The tests find controls
-//! by their names, so they pass on that site too.
+//! by their names.
 
 mod controls;
 mod element;

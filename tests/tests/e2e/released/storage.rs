@@ -44,11 +44,11 @@ fn settings_branches_position_and_drafts_come_back() {
 fn has_its_settings(page: &Page) -> Result<()> {
     assert_eq!(page.attribute("html", "data-theme")?.as_deref(), Some("dark"));
     until_values(page, &[("Speed", "Guided, faster")])?;
-    for name in ["Fewer controls", "Space-time diagram", "Setup"] {
+    for name in ["More controls", "Space-time diagram", "Setup"] {
         until_expanded(page, name, true)?;
     }
     // Its fields have names like those of the search.
-    press(page, "Setup")?;
+    press(page, "Run")?;
     until_expanded(page, "Setup", false)?;
     press(page, "Help")?;
     until_values(page, &[("Use letters and digits", "false")])?;
@@ -56,13 +56,16 @@ fn has_its_settings(page: &Page) -> Result<()> {
 }
 
 fn has_the_drafts_of_its_panels(page: &Page) -> Result<()> {
-    press(page, "Search:")?;
+    press(page, "Tools")?;
+    press(page, "Search")?;
     until_values(page, &[("Commands", "2"), ("Timeouts", "3"), ("Crashes", "4"), ("Losses", "5")])?;
     until_values(page, &[("Duplicates", "6"), ("Depth", "7"), ("States", "1234"), ("Random runs", "8")])?;
     until_values(page, &[("Messages arrive", "once, in order on each link"), ("Symmetry", "true")])?;
+    press(page, "Tools")?;
     press(page, "Metrics")?;
     until_values(page, &[("Number of seeds", "1,000 seeds"), ("Parameter to vary", "vary: Acceptors")])?;
     until_values(page, &[("Acceptors", "4")])?;
+    press(page, "Tools")?;
     press(page, "History")?;
     press(page, "Import")?;
     until_values(page, &[("A history as text", "0 :invoke :add 1"), ("Data type", "counter")])?;
@@ -71,7 +74,7 @@ fn has_the_drafts_of_its_panels(page: &Page) -> Result<()> {
 }
 
 fn has_the_drafts_of_its_dialogs(page: &Page) -> Result<()> {
-    press(page, "All systems")?;
+    press(page, "Systems")?;
     until_values(page, &[("Search systems", "2PC")])?;
     says(page, "tour done")?;
     close_dialog(page)?;
@@ -117,6 +120,7 @@ fn a_lesson_file_comes_back_with_its_answer_hint_attempt_and_passing_run() {
         {
             says(page, words)?;
         }
+        press(page, "More")?;
         press(page, "Show my passing run")?;
         says(page, "Solved at step 27, with 1 fault")
     });

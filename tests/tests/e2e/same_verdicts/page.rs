@@ -159,7 +159,7 @@ fn sweep(page: &Page) -> Result<Answer> {
 }
 
 fn grade(page: &Page) -> Result<Answer> {
-    marking::open_marking(page, "button")?;
+    marking::open_marking(page)?;
     marking::choose_file(page, "marking-lesson", "lost-write.md", marking::LESSON)?;
     marking::choose_file(page, "marking-answers", "answers.csv", marking::ANSWERS)?;
     marking::grade(page)?;
