@@ -13,12 +13,15 @@ pub mod path;
 pub mod scale;
 mod shape;
 pub mod space_time;
+mod subject;
 pub mod svg;
 pub mod ticks;
 pub mod time_scale;
+pub mod topology;
 pub mod words;
 
 pub use box_style::BoxStyle;
 pub use color::{Color, Palette};
 pub use font::Font;
 pub use shape::{Anchor, Form, Picture, Shape, Style, Text};
+pub use subject::Subject;

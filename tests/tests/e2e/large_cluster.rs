@@ -1,6 +1,6 @@
 //! More nodes than can be read one by one.
 
-use crate::steps::axe;
+use crate::steps::{axe, place};
 use anyhow::{Context, Result};
 use playground_tests::{Page, Visit};
 
@@ -39,9 +39,10 @@ assert!(page.text(".toolbar")?.contains("Crash"));
         )?;
         let way = page.eval("return [...document.querySelectorAll('.stage-svg .large-cluster-dots')].map((dots) => dots.getAttribute('d')).join('')")?;
         let way = way.as_str().context("a path")?;
+        let middle = place(page, ".stage-svg")?[2] / 2.0;
         let across = way.split('M').filter_map(|dot| dot.split(' ').next()?.parse().ok());
         assert!(
-            !across.into_iter().any(|x: u32| (495..505).contains(&x)),
+            !across.into_iter().any(|x: f64| (x - middle).abs() < 5.0),
             "nobody stands between the halves"
         );
         page.screenshot("large-cluster-cut")

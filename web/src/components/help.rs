@@ -1,10 +1,13 @@
 //! The help: how to begin, the symbols of the stage, a glossary, and the keyboard shortcuts.
 
-use super::symbols::{BAR, CELL, PENNANT, ROUND};
 use crate::components::panel::ToolPanel;
 use crate::state::{SettingsAction, use_dispatcher, use_run, use_settings};
 use crate::ui::Checkbox;
+use crate::ui::paint;
 use playground_core::protocol::Term;
+use playground_core::view::{Answer, CellState};
+use playground_scene::topology::symbols::{BAR, CELL, PENNANT, ROUND, paint_answer, paint_cell, sample};
+use playground_scene::{Color, Shape};
 use yew::prelude::*;
 
 /// The first paragraph, for a new user.
@@ -12,48 +15,56 @@ const INTRODUCTION: &str = "Play runs the simulation and pauses at each explanat
     Step takes one step, and Back undoes one. Then inject a fault yourself: select a server and choose Crash, or drag a line \
     between the nodes to partition the network.";
 
-/// The symbols of the stage: the classes, the path data and the meaning of each.
-const SYMBOLS: &[(&str, &str, &str)] = &[
+type Paint = fn(Shape) -> Shape;
+
+const OUTLINE: Paint = |shape| shape.stroke(Color::Ink, 1.5);
+
+/// The symbols of the stage: the paint, the path data and the meaning of each.
+const SYMBOLS: &[(Paint, &str, &str)] = &[
     (
-        "sign-line",
+        OUTLINE,
         DISC,
         "A circle is a server and a square is a client. The arc around a server shows the time left until its timeout.",
     ),
-    ("sign-line", DOUBLE_RIM, "A double outline marks a leader."),
+    (OUTLINE, DOUBLE_RIM, "A double outline marks a leader."),
     (
-        "notch-mark is-yes",
+        |shape| paint_answer(shape, Answer::Yes),
         BAR,
         "Bars around a node are the replies that it is waiting for, and fill as they arrive. The tick marks the number that \
             it needs.",
     ),
-    ("sign-fill", PILL, "A pill is a message in flight. The legend explains its letters."),
-    ("sign-line", TORN, "A jagged edge marks a Byzantine node, or a message that one has forged."),
     (
-        "cell-mark is-committed",
+        |shape| shape.fill(Color::ToneA),
+        PILL,
+        "A pill is a message in flight. The legend explains its letters.",
+    ),
+    (OUTLINE, TORN, "A jagged edge marks a Byzantine node, or a message that one has forged."),
+    (
+        |shape| paint_cell(shape, CellState::Committed),
         CELL,
         "A small square is a log entry, with the value that it writes. The number above it is its term. A solid entry is committed.",
     ),
     (
-        "cell-mark is-uncommitted",
+        |shape| paint_cell(shape, CellState::Uncommitted),
         CELL,
         "A dashed entry is not known to be committed, so it may still be lost.",
     ),
     (
-        "cell-mark is-doomed",
+        |shape| paint_cell(shape, CellState::Doomed),
         CELL,
         "A red entry conflicts with what the other servers have agreed on, so it will be lost.",
     ),
     (
-        "cell-mark",
+        OUTLINE,
         ROUND,
         "A round entry is a no-op, which writes nothing. A new leader uses one to commit earlier entries or to fill a gap.",
     ),
     (
-        "cell-mark is-committed",
+        |shape| paint_cell(shape, CellState::Committed),
         PENNANT,
         "A flag marks how far a server knows its log to be committed, or how far it has applied it.",
     ),
-    ("sign-line", DISK, "Anything drawn on this line is stored on disk and survives a crash."),
+    (OUTLINE, DISK, "Anything drawn on this line is stored on disk and survives a crash."),
 ];
 
 const DISC: &str = "M-7 0A7 7 0 1 0 7 0A7 7 0 1 0-7 0";
@@ -171,11 +182,11 @@ pub fn Help() -> Html {
 fn symbol_list() -> Html {
     html! {
         <ul class="signs">
-            for &(class, path, meaning) in SYMBOLS {
+            for &(style, path, meaning) in SYMBOLS {
                 <li>
-                    <svg class={classes!("legend-mark", class)} width="22" height="22" viewBox="-11 -11 22 22" aria-hidden="true">
-                        <path d={path} />
-                    </svg>
+                    <span class="legend-mark" aria-hidden="true">
+                        { paint::picture(&sample(style(Shape::path(path)), 22.0, 22.0)) }
+                    </span>
                     <span>{ meaning }</span>
                 </li>
             }

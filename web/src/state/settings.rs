@@ -3,6 +3,7 @@
 use crate::navigation::query::Query;
 use crate::ui::storage::Storage;
 use crate::ui::theme::Theme;
+pub use playground_scene::topology::Placement;
 use std::rc::Rc;
 use yew::Reducible;
 
@@ -18,16 +19,6 @@ pub struct Settings {
     pub letter_keys: bool,
     /// How the nodes are placed on the stage.
     pub placement: Placement,
-}
-
-/// How the nodes are placed on the stage.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub enum Placement {
-    /// Around a ring.
-    #[default]
-    Ring,
-    /// Side by side.
-    Line,
 }
 
 /// A change of the [`Settings`].

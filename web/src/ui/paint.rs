@@ -22,6 +22,10 @@ pub fn shapes(shapes: &[Shape]) -> Html {
 
 /// Returns the element of a shape.
 pub fn shape(shape: &Shape) -> Html {
+    element(shape).into()
+}
+
+fn element(shape: &Shape) -> VTag {
     let (name, attributes) = svg::element(shape, None);
     let mut tag = VTag::new(name);
     tag.key = shape.key.map(Into::into);
@@ -36,5 +40,30 @@ pub fn shape(shape: &Shape) -> Html {
         Form::Text(Text { content, .. }) | Form::Tooltip(content) => tag.add_child(content.into()),
         Form::Rect(..) | Form::Circle(..) | Form::Path(_) => {}
     }
-    tag.into()
+    tag
+}
+
+/// Like [`shape`], but leaves the element alone while the shape stays the same. In a group of keyed shapes each is compared by itself.
+pub fn memoised(mut shape: Shape) -> Html {
+    let Form::Group(children) = &mut shape.form else { return html! { <Memoised {shape} /> } };
+    if children.iter().any(|child| child.key.is_none()) {
+        return html! { <Memoised {shape} /> };
+    }
+    let children = std::mem::take(children).into_iter().map(|shape| {
+        let key = shape.key.unwrap_or_default();
+        html! { <Memoised {key} {shape} /> }
+    });
+    let mut group = element(&shape);
+    group.add_children(children);
+    group.into()
+}
+
+#[derive(Properties, PartialEq)]
+struct MemoisedProps {
+    shape: Shape,
+}
+
+#[component]
+fn Memoised(props: &MemoisedProps) -> Html {
+    shape(&props.shape)
 }

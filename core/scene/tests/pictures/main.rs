@@ -5,3 +5,4 @@
 mod figures;
 mod space_time;
 mod support;
+mod topology;

@@ -9,7 +9,12 @@ use yew::prelude::*;
 #[component]
 fn CurrentCluster() -> Html {
     let scene = use_scene();
-    html! { <LargeCluster {scene} /> }
+    html! {
+        <>
+            <style>{ ".stage-figure { width: 1000px; height: 600px; overflow: hidden }" }</style>
+            <LargeCluster {scene} />
+        </>
+    }
 }
 
 async fn mount_thousand_nodes() -> Mounted {

@@ -1,4 +1,4 @@
-//! Tests of the stage: its nodes, the toolbar of the selection, cuts, the keyboard and the legend.
+//! Tests of the stage: its nodes, the toolbar of the selection, cuts and the keyboard.
 
 use crate::mount::{Mounted, mount};
 use playground_core::id::NodeId;
@@ -10,27 +10,21 @@ use playground_web::ui::dom;
 use wasm_bindgen_test::wasm_bindgen_test;
 use yew::prelude::*;
 
-#[derive(Properties, PartialEq)]
-struct FixtureProps {
-    has_margin: bool,
-}
-
-/// A stage of a fixed size, followed by the element for its legend.
+/// A stage of a fixed size.
 #[component]
-fn Fixture(props: &FixtureProps) -> Html {
+fn Fixture() -> Html {
     let scene = use_scene();
     html! {
         <>
             <style>{ ".stage-figure { width: 1000px; height: 600px; font-size: 13px; overflow: hidden }" }</style>
-            <Stage {scene} placement={Placement::Ring} has_margin={props.has_margin} />
+            <Stage {scene} placement={Placement::Ring} />
             <Toolbar />
-            <div id="legend" />
         </>
     }
 }
 
-async fn mount_stage(has_margin: bool) -> Mounted {
-    let page = mount("#raft@174", html! { <Fixture {has_margin} /> }).await;
+async fn mount_stage() -> Mounted {
+    let page = mount("#raft@174", html! { <Fixture /> }).await;
     page.wait_until("the run", || page.run().frame.step >= 174).await;
     page.send(RunAction::Pause).await;
     page.send(LayoutAction::Select(Selection::Nothing)).await;
@@ -40,7 +34,7 @@ async fn mount_stage(has_margin: bool) -> Mounted {
 
 #[wasm_bindgen_test]
 async fn a_selected_node_can_be_crashed_from_its_toolbar() {
-    let page = mount_stage(false).await;
+    let page = mount_stage().await;
     assert_eq!(page.attribute(".stage-svg", "viewBox").as_deref(), Some("0 0 1000 600"));
     assert_eq!((page.count(".node"), page.count(".toolbar")), (page.run().frame.nodes.len(), 0));
     page.press("[data-lit=n1] > [role=button]", "Enter").await;
@@ -53,7 +47,7 @@ async fn a_selected_node_can_be_crashed_from_its_toolbar() {
 
 #[wasm_bindgen_test]
 async fn enter_on_a_fence_heals_the_partition() {
-    let page = mount_stage(false).await;
+    let page = mount_stage().await;
     page.send(LayoutAction::Select(Selection::Node(NodeId(0)))).await;
     page.click_button("Isolate").await;
     assert_eq!(page.count(".fence-stop"), 1);
@@ -63,18 +57,9 @@ async fn enter_on_a_fence_heals_the_partition() {
 
 #[wasm_bindgen_test]
 async fn the_down_arrow_focuses_the_next_node() {
-    let page = mount_stage(false).await;
+    let page = mount_stage().await;
     focus_node(NodeId(0));
     page.press("[data-lit=n0] > [role=button]", "ArrowDown").await;
     let focused = dom::document().active_element().unwrap().parent_element().unwrap();
     assert_eq!(focused.get_attribute("data-lit").as_deref(), Some("n1"));
-}
-
-#[wasm_bindgen_test]
-async fn the_legend_goes_into_the_margin_if_there_is_one() {
-    for (has_margin, counts) in [(true, (1, 0)), (false, (0, 1))] {
-        let page = mount_stage(has_margin).await;
-        page.wait_for(".legend").await;
-        assert_eq!((page.count("#legend > .legend"), page.count(".stage > .legend")), counts);
-    }
 }

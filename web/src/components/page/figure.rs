@@ -104,7 +104,7 @@ fn StageBox() -> Html {
             } else if large_cluster::is_needed(&scene.frame) {
                 <LargeCluster {scene} />
             } else {
-                <Stage {scene} placement={settings.placement} has_margin=false />
+                <Stage {scene} placement={settings.placement} />
             }
             if picture == MainPicture::Figure {
                 <Figures />

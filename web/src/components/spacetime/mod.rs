@@ -11,7 +11,7 @@ mod scrubber;
 pub use full::FullDiagram;
 pub use scrubber::Scrubber;
 
-use crate::components::highlight::{Subject, set_highlight};
+use crate::components::highlight::{Subject, set_highlight, subject_of};
 use crate::playback::{LARGE_CLUSTER_NODES, Zoom};
 use crate::state::{
     Action, Dispatcher, LayoutAction, RunAction, Scene, Selection, use_layout, use_run, use_scene,
@@ -70,7 +70,7 @@ fn MeasuredDiagram() -> Html {
             ref={root}
             {class}
             {onclick}
-            onpointerover={|event: PointerEvent| set_highlight(Subject::of(&event))}
+            onpointerover={|event: PointerEvent| set_highlight(subject_of(&event))}
             onpointerleave={|_| set_highlight(None)}
         >
             <Diagram {scene} {excerpt} {width} figure_ref={figure} />
@@ -86,7 +86,7 @@ fn click_action(
     excerpt: &Excerpt,
     width: f64,
 ) -> Option<Action> {
-    match Subject::of(event) {
+    match subject_of(event) {
         Some(Subject::Message(id)) => Some(LayoutAction::Select(Selection::Message(id)).into()),
         Some(Subject::Node(id)) => Some(LayoutAction::Select(Selection::Node(id)).into()),
         _ => {

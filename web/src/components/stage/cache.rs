@@ -1,46 +1,24 @@
 //! Keeps the results of the layout between renders, so that each is computed only when its inputs change.
 
-use super::bundles::Bundle;
-use super::endings::EndingTracker;
-use super::input::Input;
-use super::layout::fences::Fences;
-use super::layout::geometry::{Geometry, Roster};
-use super::layout::is_compact;
-use super::routes::{Attention, Ending, Route, routes, unfolded};
+use super::input::{Input, selected_subject};
 use crate::state::{Placement, Scene};
 use crate::ui::dom;
 use playground_core::id::{MessageId, NodeId};
 use playground_core::view::{CutLink, Frame};
+use playground_scene::topology::{
+    Attention, Drawing, Ending, EndingTracker, FONT, Fences, Geometry, Roster, unfolded,
+};
 use std::rc::Rc;
 use std::sync::Arc;
 use web_sys::Element;
 
 /// The nodes stay where they are until the stage's height grows by more than this factor.
 const HEIGHT_GROWTH_MAX: f64 = 1.1;
-/// The font size that the layout assumes, in pixels.
-const FONT_SIZE: f64 = 13.0;
-
-/// The positions of everything in one frame.
-pub(super) struct Drawing {
-    frame: Rc<Frame>,
-    /// The positions of the nodes.
-    pub geometry: Rc<Geometry>,
-    /// The shapes of the network cuts.
-    pub fences: Rc<Fences>,
-    /// The routes of the messages that are in no bundle.
-    pub routes: Rc<Vec<Route>>,
-    /// The groups of messages that are drawn as one mark.
-    pub bundles: Vec<Bundle>,
-    /// For each message of the frame, whether it is drawn as a capsule.
-    pub unfolded: Vec<bool>,
-    /// The messages that have just arrived or been lost.
-    pub endings: Vec<Ending>,
-}
 
 /// The last [`Drawing`].
 #[derive(Default)]
 pub(super) struct DrawingCache {
-    last: Option<Rc<Drawing>>,
+    last: Option<CachedDrawing>,
     tracker: EndingTracker,
 }
 
@@ -53,13 +31,13 @@ impl DrawingCache {
         input: &mut Input,
     ) -> Rc<Drawing> {
         let frame = &scene.frame;
-        let attended = [input.hovered, input.focused, Attention::of(scene.selection)];
+        let attended = [input.hovered, input.focused, Attention::of(selected_subject(scene.selection))];
         let unfolded = unfolded(&frame.flights, scene.playing, &attended);
-        let reusable = self.last.as_ref().filter(|last| Rc::ptr_eq(&last.geometry, &geometry));
+        let reusable = self.last.as_ref().filter(|last| Rc::ptr_eq(&last.drawing.geometry, &geometry));
         if let Some(last) =
             reusable.filter(|last| Rc::ptr_eq(&last.frame, frame) && last.unfolded == unfolded)
         {
-            return last.clone();
+            return last.drawing.clone();
         }
         if let Some((last, message)) = self.last.as_ref().zip(input.focused.message)
             && receiver(frame, message).is_none()
@@ -68,14 +46,23 @@ impl DrawingCache {
         }
         let fences = reusable
             .filter(|last| last.frame.cuts == frame.cuts)
-            .map_or_else(|| Rc::new(Fences::of(frame, &geometry)), |last| last.fences.clone());
-        let (routes, bundles) = routes(frame, &geometry, &fences, &unfolded);
-        let routes = Rc::new(routes);
-        self.tracker.update(frame, scene.playing, &geometry, &routes);
-        let endings = self.tracker.endings.clone();
-        let drawing = Drawing { frame: frame.clone(), geometry, fences, routes, bundles, unfolded, endings };
-        self.last.insert(Rc::new(drawing)).clone()
+            .map_or_else(|| Rc::new(Fences::of(frame, &geometry)), |last| last.drawing.fences.clone());
+        let drawing = Rc::new(Drawing::new(scene.meta, frame, geometry, fences, &unfolded));
+        self.tracker.update(frame, scene.playing, &drawing.geometry, &drawing.routes);
+        self.last = Some(CachedDrawing { frame: frame.clone(), unfolded, drawing: drawing.clone() });
+        drawing
     }
+
+    /// Returns the messages that have just arrived or been lost.
+    pub(super) fn endings(&self) -> Vec<Ending> {
+        self.tracker.endings.clone()
+    }
+}
+
+struct CachedDrawing {
+    frame: Rc<Frame>,
+    unfolded: Vec<bool>,
+    drawing: Rc<Drawing>,
 }
 
 /// The last [`Geometry`].
@@ -104,11 +91,7 @@ impl GeometryCache {
         let (w, h) = (size.0 / zoom, size.1 / zoom);
         let page = dom::document().document_element().map(|page| (page.client_width(), page.client_height()));
         let page = page.unwrap_or_default();
-        let place = |w, h| {
-            Geometry::new(&inputs.roster, placement, w, h, is_compact(w, h))
-                .zoomed(zoom)
-                .with_clients_placed(frame)
-        };
+        let place = |w, h| Geometry::of(frame, placement, w, h).zoomed(zoom);
         let has_same_nodes = self
             .last
             .as_ref()
@@ -152,5 +135,5 @@ fn text_scale(element: &Element) -> f64 {
     let style = dom::window().get_computed_style(element).ok().flatten();
     let size = style.and_then(|style| style.get_property_value("font-size").ok());
     let size = size.and_then(|size| size.strip_suffix("px")?.parse::<f64>().ok());
-    size.filter(|size| *size > 0.0).map_or(1.0, |size| (size / FONT_SIZE).clamp(0.5, 3.0))
+    size.filter(|size| *size > 0.0).map_or(1.0, |size| (size / FONT.size).clamp(0.5, 3.0))
 }

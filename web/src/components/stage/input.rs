@@ -3,18 +3,15 @@
 //! The listeners are on the drawing's root, and find the node, message or link of an event by its `data-lit` attribute. They are
 //! not Yew's, because a handled key must be stopped before it reaches the page's shortcuts.
 
-use super::cache::Drawing;
-use super::cut_gesture::Stroke;
-use super::cuts::heal_command;
 use super::focus::{focus_adjacent_link, focus_subject, focus_toolbar};
-use super::routes::Attention;
-use crate::components::highlight::{Subject, set_highlight};
+use crate::components::highlight::{Subject, set_highlight, subject_of};
 use crate::state::{Action, LayoutAction, NoticeAction, RunAction, Scene, Selection};
 use crate::ui::focus::active_element;
 use gloo_events::{EventListener, EventListenerOptions};
 use playground_core::action::Command;
 use playground_core::id::{MessageId, NodeId};
 use playground_scene::geometry::Point;
+use playground_scene::topology::{Attention, Drawing, Stroke, heal_command};
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -70,8 +67,8 @@ impl Input {
 
     /// Handles a pointer or focus event.
     fn handle(&mut self, root: &Element, shown: &Shown, event: &Event) -> Outcome {
-        let subject = Subject::of(event);
-        let attention = Attention::of(subject.map(selection_of).unwrap_or_default());
+        let subject = subject_of(event);
+        let attention = Attention::of(subject);
         let before = (self.hovered, self.focused, self.tab_stop);
         let mut outcome = Outcome::default();
         match event.type_().as_str() {
@@ -239,6 +236,16 @@ pub fn selection_of(subject: Subject) -> Selection {
     }
 }
 
+/// Returns what the stage shows as selected.
+pub(super) fn selected_subject(selection: Selection) -> Option<Subject> {
+    match selection {
+        Selection::Node(id) => Some(Subject::Node(id)),
+        Selection::Message(id) => Some(Subject::Message(id)),
+        Selection::Link(a, b) => Some(Subject::Link(a, b)),
+        Selection::Nothing | Selection::Step(_) => None,
+    }
+}
+
 /// Installs the listeners on the drawing's root. They call `on_change` when the stage must render again.
 pub(super) fn listen(
     root: &Element,
@@ -281,7 +288,7 @@ struct Outcome {
 
 /// Handles Enter and the vertical arrows on a focused element. Other keys go on to the page's shortcuts.
 fn on_key_down(root: &Element, input: &RefCell<Input>, shown: &Shown, event: &KeyboardEvent) {
-    let Some(subject) = Subject::of(event) else { return };
+    let Some(subject) = subject_of(event) else { return };
     match event.key().as_str() {
         "Enter" => {
             if matches!(subject, Subject::Partition(..) | Subject::CutLink(..)) {

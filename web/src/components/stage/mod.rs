@@ -1,65 +1,39 @@
 //! The stage: the drawing of the nodes, their links and the messages in flight.
 //!
-//! [`Stage`] fills its parent, which must give it a size. It renders once for each step, with plain functions in place of
-//! components, because a step can have hundreds of shapes. Between steps the [`Painter`](crate::playback::Painter) moves them
-//! by setting attributes.
-//!
-//! Terms, which the style sheets use too:
-//! - A *capsule* is a message drawn with its code. Where there is no room it is *folded* to a dot.
-//! - A *fence* is the line between the *sides* of a network partition, and a *ground* is the shaded area of one side.
-//! - A *tick* marks a single cut link.
-//! - A node's *block* is the box beside it that holds its role and its log.
+//! [`Stage`] fills its parent, which must give it a size. It paints the shapes of [`playground_scene::topology`] once for each
+//! step, and skips those that are unchanged. Between steps the [`Painter`](crate::playback::Painter) moves them by setting attributes.
 
 mod animation;
-mod bundles;
 mod cache;
-mod curve;
-mod cut_gesture;
-mod cut_guide;
-mod cuts;
-mod endings;
 mod figure;
-pub mod fill;
 mod focus;
 mod input;
-mod labels;
-mod layout;
 mod legend;
-mod link_stops;
-mod links;
-mod log;
-mod messages;
-mod node;
-mod quorum_ring;
-mod routes;
-mod shapes;
 mod still;
-mod timer_arc;
 mod toolbar_position;
 
-pub use cuts::heal_command;
+pub(super) use animation::children;
 pub use focus::{focus_next_link, focus_node, focused_subject};
 pub use input::selection_of;
+pub use playground_scene::topology::heal_command;
 pub use still::StillStage;
 
 use super::narration::Announcer;
 use crate::playback::PaintGuard;
-use crate::state::{Placement, Scene};
-use crate::ui::dom;
+use crate::state::{Placement, Scene, use_run};
 use crate::ui::hooks::{use_element_size, use_latest};
 use animation::Animation;
-use cache::{Drawing, DrawingCache, GeometryCache};
-use figure::draw_figure;
+use cache::{DrawingCache, GeometryCache};
+use figure::{draw_figure, view};
 use input::{Input, Shown};
 use legend::Legend;
+use playground_core::id::NodeId;
+use playground_scene::topology::{Drawing, Ending, View, concerned_nodes, draw_guide};
 use std::cell::RefCell;
 use std::rc::Rc;
 use toolbar_position::{MeasuredToolbar, ToolbarPosition};
 use web_sys::Element;
 use yew::prelude::*;
-
-/// The id of the element in the margin that receives the legend.
-const LEGEND_ID: &str = "legend";
 
 /// Properties of [`Stage`].
 #[derive(Properties, PartialEq)]
@@ -68,20 +42,18 @@ pub struct StageProps {
     pub scene: Scene,
     /// How the nodes are placed.
     pub placement: Placement,
-    /// Whether the legend goes into the margin's `#legend` element, and not under the drawing.
-    pub has_margin: bool,
 }
 
 /// The drawing of the run, with its legend.
 #[component]
-pub fn Stage(StageProps { scene, placement, has_margin }: &StageProps) -> Html {
+pub fn Stage(StageProps { scene, placement }: &StageProps) -> Html {
     let root = use_node_ref();
     let size = use_element_size(&root);
     let input = use_mut_ref(Input::default);
     let geometries = use_mut_ref(GeometryCache::default);
     let drawings = use_mut_ref(DrawingCache::default);
     let legend = use_mut_ref(Legend::default);
-    let legend_host = use_legend_host(*has_margin);
+    let marked = use_concerned_nodes(scene);
 
     let drawing = size.zip(root.cast::<Element>()).map(|(size, root)| {
         let geometry = geometries.borrow_mut().geometry(&root, &scene.frame, *placement, size);
@@ -92,34 +64,34 @@ pub fn Stage(StageProps { scene, placement, has_margin }: &StageProps) -> Html {
         &input,
         drawing.clone().map(|drawing| Shown { scene: scene.clone(), drawing }),
     );
-    use_animation(&root, scene, drawing.clone());
+    let endings = drawings.borrow().endings();
+    use_animation(&root, scene, drawing.clone(), endings.clone());
     use_focus_recovery(&root, &input);
 
-    let legend = legend.borrow_mut().draw(scene, drawing.as_deref(), *has_margin);
+    let view = drawing
+        .as_ref()
+        .map(|drawing| View { marked: &marked, ..view(scene, drawing, &endings, &input.borrow()) });
+    let guide =
+        scene.suggested_cut.as_ref().zip(view).map(|(cut, view)| draw_guide(cut, &view.drawing.geometry));
+    let legend = legend.borrow_mut().draw(scene, view.as_ref());
     html! {
         <div class="stage">
             <div class="stage-figure" ref={root}>
-                if let Some(drawing) = &drawing {
-                    { draw_figure(scene, drawing, &input.borrow()) }
+                if let Some(view) = &view {
+                    { draw_figure(view, guide, input.borrow().stroke.as_ref()) }
                 }
             </div>
-            if !has_margin {
-                { legend }
-            } else if let Some(host) = legend_host {
-                { create_portal(legend, host) }
-            }
+            { legend }
             <Announcer scene={scene.clone()} />
         </div>
     }
 }
 
-/// Returns the margin's element for the legend. A later sibling renders it, so it can only be looked up after a render.
+/// Returns the nodes that the run's latest finding concerns; none if the scene shows another run.
 #[hook]
-fn use_legend_host(has_margin: bool) -> Option<Element> {
-    let host = use_state_eq(|| None);
-    let set_host = host.setter();
-    use_effect(move || set_host.set(has_margin.then(|| dom::by_id(LEGEND_ID)).flatten()));
-    (*host).clone()
+pub(super) fn use_concerned_nodes(scene: &Scene) -> Vec<NodeId> {
+    let run = use_run();
+    if Rc::ptr_eq(&run.frame, &scene.frame) { concerned_nodes(&run.findings, &run.frame) } else { vec![] }
 }
 
 /// Handles pointer, focus and key events on the drawing, and renders again when they change how it looks.
@@ -135,14 +107,14 @@ fn use_input_listeners(root: &NodeRef, input: &Rc<RefCell<Input>>, shown: Option
 
 /// After each render, hands the moving elements to the painter.
 #[hook]
-fn use_animation(root: &NodeRef, scene: &Scene, drawing: Option<Rc<Drawing>>) {
+fn use_animation(root: &NodeRef, scene: &Scene, drawing: Option<Rc<Drawing>>, endings: Vec<Ending>) {
     let measured = use_mut_ref(|| None);
     let (root, scene) = (root.clone(), scene.clone());
     use_effect(move || {
         let guard = root
             .cast::<Element>()
             .zip(drawing)
-            .map(|(root, drawing)| animate(&root, &scene, &drawing, &mut measured.borrow_mut()));
+            .map(|(root, drawing)| animate(&root, &scene, drawing, &endings, &mut measured.borrow_mut()));
         move || drop(guard)
     });
 }
@@ -150,13 +122,13 @@ fn use_animation(root: &NodeRef, scene: &Scene, drawing: Option<Rc<Drawing>>) {
 fn animate(
     root: &Element,
     scene: &Scene,
-    drawing: &Drawing,
+    drawing: Rc<Drawing>,
+    endings: &[Ending],
     measured: &mut Option<MeasuredToolbar>,
 ) -> PaintGuard {
-    endings::start_early_deliveries(root, &drawing.endings);
+    animation::start_early_deliveries(root, endings);
     let toolbar = ToolbarPosition::find(root, scene, &drawing.geometry, &drawing.routes, measured);
-    let traffic = (&drawing.routes[..], &drawing.bundles[..]);
-    let animation = Animation::collect(root, scene, &drawing.geometry, traffic, &drawing.unfolded, toolbar);
+    let animation = Animation::collect(root, scene, drawing, toolbar);
     animation.paint(scene.displayed_time_us());
     scene.painter.register(move |now_us| animation.paint(now_us))
 }

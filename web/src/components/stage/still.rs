@@ -1,15 +1,13 @@
 //! The stage as a picture that takes no input.
 
 use super::cache::{DrawingCache, GeometryCache};
-use super::figure::{describe, draw_figure};
+use super::figure::{draw_figure, view};
 use super::input::Input;
-use super::layout::geometry::Geometry;
-use super::shapes::circle;
-use super::{labels, use_animation};
+use super::use_animation;
 use crate::state::{Scene, use_settings};
 use crate::ui::hooks::use_element_size;
 use playground_core::id::NodeId;
-use playground_scene::path::{px, translate};
+use playground_scene::topology::{describe, describe_node, draw_halos};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -34,32 +32,18 @@ pub fn StillStage(StillStageProps { scene, marked }: &StillStageProps) -> Html {
         let geometry = geometries.borrow_mut().geometry(&root, &scene.frame, placement, size);
         drawings.borrow_mut().drawing(scene, geometry, &mut input)
     });
-    use_animation(&root, scene, drawing.clone());
-    let nodes = scene.frame.nodes.iter().map(labels::describe_node);
-    let label = std::iter::once(describe(scene)).chain(nodes).collect::<Vec<_>>().join(". ");
+    let endings = drawings.borrow().endings();
+    use_animation(&root, scene, drawing.clone(), endings.clone());
+    let nodes = scene.frame.nodes.iter().map(describe_node);
+    let label =
+        std::iter::once(describe(scene.meta, &scene.frame)).chain(nodes).collect::<Vec<_>>().join(". ");
     html! {
         <div class="stage" role="img" aria-label={label}>
             <div class="stage-figure" ref={root} inert=true>
                 if let Some(drawing) = &drawing {
-                    { draw_figure(scene, drawing, &input) }
-                    { draw_halos(&drawing.geometry, marked) }
+                    { draw_figure(&view(scene, drawing, &endings, &input), Some(draw_halos(&drawing.geometry, marked)), None) }
                 }
             </div>
         </div>
-    }
-}
-
-fn draw_halos(geometry: &Geometry, marked: &[NodeId]) -> Html {
-    html! {
-        <svg
-            class="stage-halos"
-            viewBox={format!("0 0 {} {}", px(geometry.w), px(geometry.h))}
-            width={px(geometry.w * geometry.zoom)}
-            height={px(geometry.h * geometry.zoom)}
-        >
-            for spot in marked.iter().filter_map(|node| geometry.spot(*node)) {
-                <g transform={translate(spot.center)}>{ circle("halo", spot.reach.max(spot.radius * 1.45) + 2.0) }</g>
-            }
-        </svg>
     }
 }

@@ -1,11 +1,9 @@
 //! Positions the toolbar of the selection.
 
-use super::curve::Lane;
-use super::layout::geometry::{Geometry, Spot};
-use super::routes::Route;
 use crate::state::{Scene, Selection};
 use playground_scene::geometry::{Point, Rect, clamp_or_low};
 use playground_scene::path::px;
+use playground_scene::topology::{Geometry, Lane, Route, Spot};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
@@ -139,9 +137,9 @@ fn beside(anchor: Rect, (w, h): (f64, f64), geometry: &Geometry, flying: &[(Rect
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::components::stage::layout::geometry::Roster;
     use crate::state::Placement;
     use playground_core::view::MemberKind;
+    use playground_scene::topology::Roster;
 
     #[test]
     fn the_toolbar_never_covers_a_node() {

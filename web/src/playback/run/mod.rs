@@ -22,7 +22,7 @@ use playground_core::view::{Findings, Frame, Lens, SpaceTime};
 use std::rc::Rc;
 
 /// With more nodes than this, nobody can read them one by one: they are drawn as dots, and time runs by the clock.
-pub const LARGE_CLUSTER_NODES: usize = 200;
+pub const LARGE_CLUSTER_NODES: usize = playground_scene::topology::large_cluster::LARGE_CLUSTER_NODES;
 /// The refusal of a change after which the run's link could not be opened, so that a reload would lose the run.
 pub const LINK_FULL: Refusal = Refusal::Full("commands for a link");
 

@@ -2,7 +2,6 @@
 
 use super::recipe_of;
 use playground_core::measure::{Milli, Unit};
-use playground_core::protocol::Tone;
 use playground_core::timeline::GaugeView;
 use playground_core::view::Curve;
 use playground_scene::words::grouped;
@@ -43,8 +42,8 @@ pub struct SentRow {
     pub code: String,
     /// Its name.
     pub name: String,
-    /// Its hue, from `a` to `e`.
-    pub tone: char,
+    /// The index of its tone.
+    pub tone: u8,
     /// Whether it is a reply, which is drawn hollow.
     pub is_reply: bool,
     /// The number sent.
@@ -78,13 +77,7 @@ pub(super) fn run(link: &str) -> Result<RunMeasures, String> {
     let sent = kinds.map(|(at, kind)| SentRow {
         code: kind.code.into(),
         name: kind.name.into(),
-        tone: match kind.tone {
-            Tone::A => 'a',
-            Tone::B => 'b',
-            Tone::C => 'c',
-            Tone::D => 'd',
-            Tone::E => 'e',
-        },
+        tone: kind.tone as u8,
         is_reply: kind.reply,
         count: grouped(measures.sent.get(at).copied().unwrap_or(0)),
     });

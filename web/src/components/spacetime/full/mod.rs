@@ -2,7 +2,7 @@
 
 mod drawing;
 
-use crate::components::highlight::{Subject, set_highlight};
+use crate::components::highlight::{Subject, set_highlight, subject_of};
 use crate::playback::LARGE_CLUSTER_NODES;
 use crate::state::{Action, LayoutAction, RunAction, Selection, use_dispatcher, use_run};
 use crate::ui::hooks::use_element_size;
@@ -60,7 +60,7 @@ pub fn FullDiagram() -> Html {
                 tabindex="0"
                 aria-label="Space-time diagram"
                 {onclick}
-                onpointerover={|event: PointerEvent| set_highlight(Subject::of(&event))}
+                onpointerover={|event: PointerEvent| set_highlight(subject_of(&event))}
                 onpointerleave={|_| set_highlight(None)}
             >
                 if nodes > LARGE_CLUSTER_NODES {
@@ -75,7 +75,7 @@ pub fn FullDiagram() -> Html {
 
 /// Returns what a click does: on an event it goes to that step, and on a message or a node's name it selects that.
 fn click_action(event: &MouseEvent) -> Option<Action> {
-    match Subject::of(event) {
+    match subject_of(event) {
         Some(Subject::Message(id)) => Some(LayoutAction::Select(Selection::Message(id)).into()),
         Some(Subject::Node(id)) => Some(LayoutAction::Select(Selection::Node(id)).into()),
         _ => {

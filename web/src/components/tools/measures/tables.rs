@@ -1,7 +1,9 @@
 //! The tables of a run's measures and of the messages that it sent.
 
-use crate::components::symbols::capsule_half_width;
+use crate::ui::paint;
 use crate::worker::jobs::measure::{MeasureRow, SentRow};
+use playground_scene::Color;
+use playground_scene::topology::symbols::MessageLook;
 use yew::prelude::*;
 
 /// Renders the measures. Under each is a row with its definition and the formula that theory gives.
@@ -70,20 +72,7 @@ pub(super) fn table_head(titles: &[&str]) -> Html {
 
 /// Renders the symbol of a message kind, as in the stage's legend.
 fn capsule(row: &SentRow) -> Html {
-    let half_width = capsule_half_width(&row.code) as u64;
-    let outer_width = half_width * 2 + 2;
-    let direction = if row.is_reply { "is-reply" } else { "is-request" };
-    html! {
-        <svg
-            class={classes!("legend-mark", format!("tone-{}", row.tone), direction)}
-            width={outer_width.to_string()}
-            height="24"
-            viewBox={format!("-{} -12 {outer_width} 24", half_width + 1)}
-            aria-hidden="true"
-        >
-            <rect class="body" x={format!("-{half_width}")} y="-11" rx="11"
-                width={(half_width * 2).to_string()} height="22" />
-            <text y="4.5">{ &row.code }</text>
-        </svg>
-    }
+    let look =
+        MessageLook { code: &row.code, color: Color::TONES[usize::from(row.tone)], is_reply: row.is_reply };
+    html! { <span class="legend-mark" aria-hidden="true">{ paint::picture(&look.sample()) }</span> }
 }

@@ -1,0 +1,71 @@
+//! Fills the nodes that something has reached, such as the infected nodes of an epidemic, and finds the messages between them.
+//!
+//! A protocol asks for this by giving a role the same word as one of its marks: the node is in the state that the mark announced.
+//! Shared marks do not count, because they announce an outcome of the whole cluster.
+
+use crate::{Color, Shape};
+use playground_core::protocol::Meta;
+use playground_core::view::{FlightFrame, Frame, MarkKind, NodeFrame, Status};
+
+/// How a node is filled.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Fill {
+    /// Its role is the word for [`MarkKind::Decided`]: it has the value.
+    Reached,
+    /// Its role is the word for [`MarkKind::Lost`]: it has the value, but no longer passes it on.
+    Spent,
+}
+
+impl Fill {
+    /// Returns the fill of a node. A crashed node has none, and neither has one without a headline.
+    pub(super) fn of(meta: &Meta, node: &NodeFrame) -> Option<Self> {
+        let (kind, _) = meta.marks.iter().find(|(_, words)| words[0] == node.view.role)?;
+        match kind {
+            _ if meta.shared_marks.contains(kind) => None,
+            _ if node.status == Status::Crashed || node.view.headline.is_none() => None,
+            MarkKind::Decided => Some(Self::Reached),
+            MarkKind::Lost => Some(Self::Spent),
+            _ => None,
+        }
+    }
+
+    /// Paints the outline of a node.
+    pub(super) fn paint(self, outline: Shape) -> Shape {
+        outline.tint(Color::ToneA, if self == Self::Reached { 1.0 } else { 0.25 }).stroke(Color::ToneA, 2.0)
+    }
+}
+
+/// Returns the value that a node holds and its colour, if its headline has exactly one of the words that operations offer.
+///
+/// The colour follows the word's place among those offered, so it is the same at every step.
+pub(super) fn held_value(meta: &Meta, node: &NodeFrame) -> Option<(&'static str, Color)> {
+    const COLORS: [Color; 5] = [Color::ToneB, Color::ToneC, Color::ToneD, Color::ToneA, Color::ToneE];
+    if node.status == Status::Crashed || Fill::of(meta, node).is_some() {
+        return None;
+    }
+    let headline = node.headline();
+    // Keys and the names of nodes are shorter.
+    let words = headline.split(|letter: char| !letter.is_alphabetic()).filter(|word| word.len() > 2);
+    let mut values = words.filter_map(|word| {
+        let args = meta.operations.iter().filter_map(|operation| operation.args.last());
+        args.flat_map(|arg| arg.words.iter().enumerate()).find(|(_, name)| **name == word)
+    });
+    let (index, value) = values.next().filter(|first| values.all(|other| other == *first))?;
+    Some((value, *COLORS.get(index)?))
+}
+
+/// Returns whether a message is a request between two filled nodes that show the same value.
+pub(super) fn is_redundant(meta: &Meta, frame: &Frame, flight: &FlightFrame) -> bool {
+    let value = |index: usize| {
+        frame.nodes.get(index).filter(|node| Fill::of(meta, node).is_some())?.view.headline.as_ref()
+    };
+    let is_request = meta.messages.get(usize::from(flight.kind)).is_some_and(|kind| !kind.reply);
+    is_request && value(flight.to.index()).is_some_and(|known| value(flight.from.index()) == Some(known))
+}
+
+/// Returns the legend's text for redundant messages, if any is in flight: `both ends have the same news`.
+pub fn redundancy_note(meta: &Meta, frame: &Frame) -> Option<String> {
+    let flight = frame.flights.iter().find(|flight| is_redundant(meta, frame, flight))?;
+    let headline = frame.nodes.get(flight.to.index())?.view.headline.as_ref()?;
+    Some(format!("both ends have the same {}", headline.label))
+}

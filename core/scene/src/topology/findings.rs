@@ -1,0 +1,23 @@
+//! Finds the nodes that a violation or an anomaly concerns.
+
+use playground_core::id::NodeId;
+use playground_core::view::{Findings, Frame};
+
+/// Returns the nodes that the latest violation names, or else the latest anomaly.
+///
+/// If it names none and happened in the frame's step, the result is the node that took the step.
+pub fn concerned_nodes(findings: &Findings, frame: &Frame) -> Vec<NodeId> {
+    let failures = findings.properties.iter().rev().filter_map(|property| property.failure.as_ref());
+    let anomalies = findings.anomalies.iter().map(|anomaly| &anomaly.latest);
+    let latest = failures.max_by_key(|found| found.step).or_else(|| anomalies.max_by_key(|found| found.step));
+    let Some(finding) = latest else { return vec![] };
+    // A ballot such as `2.p1` is one word, and does not name its owner.
+    let words = finding.text.split(|letter: char| !letter.is_alphanumeric() && letter != '.');
+    let words: Vec<&str> = words.map(|word| word.trim_end_matches('.')).collect();
+    let named = frame.nodes.iter().filter(|node| words.contains(&node.name.as_str()));
+    let mut nodes: Vec<NodeId> = named.map(|node| node.id).collect();
+    if nodes.is_empty() && finding.step == frame.step {
+        nodes.extend(frame.last.as_ref().and_then(|step| step.node));
+    }
+    nodes
+}

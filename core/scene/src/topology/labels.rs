@@ -1,0 +1,144 @@
+//! The texts beside the nodes, and the accessible names of nodes and messages.
+
+use super::View;
+use crate::words::counted;
+use playground_core::protocol::Meta;
+use playground_core::view::Frame;
+use playground_core::view::{FlightFate, FlightFrame, LogView, MemberKind, NodeFrame, Panel, Status};
+
+/// Returns the log that is drawn beside a node: its first.
+pub(super) fn log(node: &NodeFrame) -> Option<&LogView> {
+    node.view.panels.iter().find_map(|panel| match panel {
+        Panel::Log(log) => Some(log),
+        _ => None,
+    })
+}
+
+/// Returns a log's commit index, if it has a flag for committed or chosen entries.
+pub(super) fn committed(log: &LogView) -> Option<u64> {
+    let says = |label: &str| label.starts_with("commit") || label == "chosen";
+    log.flags.iter().find(|flag| says(flag.label)).map(|flag| flag.index)
+}
+
+/// Returns a short summary of a log: its length and its commit index.
+pub(super) fn log_summary(log: &LogView) -> String {
+    match committed(log) {
+        Some(index) => format!("{} ✓{index}", log.last_index),
+        // A number alone could mean anything.
+        None => format!("log {}", log.last_index),
+    }
+}
+
+/// Returns a node's role, status and count of answers, in the longest form that fits.
+pub(super) fn role_line(node: &NodeFrame, fits: &dyn Fn(&str) -> bool) -> String {
+    let role = node.view.role;
+    // A node with a false belief shows the belief in place of its role.
+    if let Some(belief) = node.view.belief.as_ref().filter(|_| node.status == Status::Up) {
+        return format!("“{}”", node.say(&belief.thinks));
+    }
+    let mut line = match node.status {
+        Status::Crashed => return "crashed".into(),
+        Status::Paused if node.waiting > 0 => format!("{role}, paused, {} queued", node.waiting),
+        Status::Paused => format!("{role}, paused"),
+        Status::Up => match node.behaviour {
+            Some(_) if !fits(&format!("{role}, Byzantine")) => "Byzantine".into(),
+            Some(_) => format!("{role}, Byzantine"),
+            None => role.to_string(),
+        },
+    };
+    if !fits(&line) && node.status == Status::Paused {
+        line = if node.waiting > 0 { format!("paused, {} queued", node.waiting) } else { "paused".into() };
+    }
+    if let Some(quorum) = &node.view.quorum {
+        let short = format!("{line} · {}", quorum.short());
+        let long = if short.contains('+') { short.clone() } else { short.replace('/', " of ") };
+        let tight = format!("{line} {}", quorum.short());
+        // The square shape already says that it is a client; nothing else shows its count of replies.
+        let alone = if node.kind == MemberKind::Client { quorum.short() } else { tight.clone() };
+        if let Some(counted) = [long, short, tight, alone].into_iter().find(|text| fits(text)) {
+            line = counted;
+        }
+    }
+    line
+}
+
+/// Returns the accessible name of the whole drawing.
+pub fn describe(meta: &Meta, frame: &Frame) -> String {
+    let messages = match frame.flights.len() {
+        0 => "no message".into(),
+        count => counted(count, "message"),
+    };
+    format!("{}: {}, {messages} in flight", meta.title, counted(frame.nodes.len(), "node"))
+}
+
+/// Returns the accessible name of a node: `n3, leader, term 3, 5 log entries, 4 committed`.
+pub fn describe_node(node: &NodeFrame) -> String {
+    // Some protocols give a crashed node the role “crashed”, which must not be said twice.
+    let role = if node.status == Status::Crashed { "crashed" } else { node.view.role };
+    let mut parts = vec![node.name.clone(), role.to_string()];
+    if node.status == Status::Paused {
+        parts.push("paused".into());
+    }
+    if let Some(behaviour) = node.behaviour {
+        parts.push(format!("Byzantine: {behaviour}"));
+    }
+    if let Some(headline) = &node.view.headline {
+        parts.push(format!("{} {}", headline.label, node.headline()));
+    }
+    if let Some(quorum) = &node.view.quorum {
+        parts.push(format!("{}: {}", quorum.purpose, quorum.told()));
+    }
+    if let Some(log) = log(node) {
+        parts.push(counted(log.last_index as usize, "log entry"));
+        if let Some(index) = committed(log) {
+            parts.push(format!("{index} committed"));
+        }
+    }
+    if node.waiting > 0 {
+        parts.push(counted(node.waiting, "queued message"));
+    }
+    if let Some(belief) = &node.view.belief {
+        let [thinks, truth] = [&belief.thinks, &belief.truth].map(|value| node.say(value));
+        parts.push(format!("wrongly believes “{thinks}”: {truth}"));
+    }
+    parts.join(", ")
+}
+
+/// Returns the accessible name of a message: `RequestVote #17 from n1 to n2, term 2, will be lost in transit`.
+pub(super) fn describe_flight(view: &View<'_>, flight: &FlightFrame) -> String {
+    let kind = view.meta.messages.get(usize::from(flight.kind)).map_or("message", |kind| kind.name);
+    let fate = match flight.fate {
+        FlightFate::Arrives => "",
+        FlightFate::Dies { at_cut: true, .. } => ", will be lost in the partition",
+        FlightFate::Dies { .. } => ", will be lost in transit",
+        FlightFate::HeldByHand => ", held for manual delivery",
+        FlightFate::HeldAtCut => ", held by the partition",
+        FlightFate::HeldAtDoor => ", queued at a paused node",
+        FlightFate::HeldAtDisk => ", waiting for a disk write",
+    };
+    let (from, to) = (view.node_name(flight.from), view.node_name(flight.to));
+    let copy = flight.copy_of.map_or_else(String::new, |id| format!(", a duplicate of {id}"));
+    let forged = if flight.forged { ", forged" } else { "" };
+    format!("{kind} {} from {from} to {to}, {}{forged}{copy}{fate}", flight.id, flight.summary)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use playground_core::action::Command;
+    use playground_core::id::NodeId;
+    use playground_core::registry::catalogue;
+    use playground_core::view::Lens;
+
+    #[test]
+    fn a_crashed_node_is_called_crashed_once() {
+        for entry in catalogue() {
+            let mut session = entry.scenario(entry.scenarios[0].id).unwrap().session;
+            let command = Command::Crash(NodeId(0));
+            if session.command(command).is_ok() {
+                let label = describe_node(&session.frame(&Lens::default()).nodes[0]);
+                assert_eq!(label.matches("crashed").count(), 1, "{}: {label}", entry.meta.slug);
+            }
+        }
+    }
+}

@@ -1,0 +1,95 @@
+//! Draws the layers of the topology.
+
+use super::cuts::{draw_fence_stops, draw_fences, draw_grounds};
+use super::endings::draw_endings;
+use super::link_stops::draw_link_stops;
+use super::links::draw_links;
+use super::messages::{draw_capsules, draw_copy_lines, draw_ways};
+use super::node::draw_nodes;
+use super::{Drawing, Ending};
+use crate::{Shape, Subject};
+use playground_core::id::NodeId;
+use playground_core::protocol::Meta;
+use playground_core::view::Frame;
+
+/// Everything that the shapes of one frame depend on.
+#[derive(Clone, Copy)]
+pub struct View<'a> {
+    /// The protocol's description.
+    pub meta: &'a Meta,
+    /// The frame.
+    pub frame: &'a Frame,
+    /// The frame's layout.
+    pub drawing: &'a Drawing,
+    /// The messages that have just arrived or been lost.
+    pub endings: &'a [Ending],
+    /// The nodes that a finding concerns.
+    pub marked: &'a [NodeId],
+    /// The simulated time in microseconds; `None` leaves messages and timers for the page to place.
+    pub now_us: Option<f64>,
+    /// What the user is doing.
+    pub interaction: Interaction,
+}
+
+/// The state of the page that changes the drawing. The default is a paused page with nothing selected.
+#[derive(Debug, Clone, Copy, Default)]
+pub struct Interaction {
+    /// What is selected.
+    pub selected: Option<Subject>,
+    /// The node at which Tab stops.
+    pub tab_stop: NodeId,
+    /// Whether time runs.
+    pub playing: bool,
+    /// Whether the user prefers reduced motion.
+    pub reduced_motion: bool,
+}
+
+impl View<'_> {
+    /// Returns the layers, from back to front. Their number and order never change.
+    pub fn layers(&self) -> Vec<Shape> {
+        let Self { meta, frame, drawing, .. } = *self;
+        let dots_at =
+            |now_us| drawing.dots.iter().map(move |dot| dot.shape(meta).translate(dot.route.at(now_us)));
+        vec![
+            draw_grounds(&drawing.fences, &drawing.geometry),
+            draw_links(self),
+            draw_fences(&drawing.fences, frame, &drawing.geometry),
+            draw_ways(self),
+            // The dots lie under the nodes, because many of them would hide the names.
+            decoration("dots", self.now_us.into_iter().flat_map(dots_at)),
+            draw_nodes(self),
+            draw_link_stops(self),
+            draw_endings(self),
+            draw_fence_stops(&drawing.fences, frame),
+            draw_copy_lines(self),
+            draw_capsules(self),
+        ]
+    }
+
+    pub(super) fn is_selected(&self, subject: Subject) -> bool {
+        self.interaction.selected == Some(subject)
+    }
+
+    pub(super) fn node_name(&self, id: NodeId) -> &str {
+        self.frame.nodes.get(id.index()).map_or("?", |node| &node.name)
+    }
+}
+
+/// Returns a group that screen readers skip.
+pub(super) fn decoration(class: &'static str, shapes: impl IntoIterator<Item = Shape>) -> Shape {
+    Shape::group(shapes).class(class).attribute("aria-hidden", "true")
+}
+
+/// Makes a shape a toggle button with an accessible name.
+pub(super) fn button(shape: Shape, label: String, is_tab_stop: bool, is_pressed: bool) -> Shape {
+    shape
+        .attribute("role", "button")
+        .attribute("tabindex", if is_tab_stop { "0" } else { "-1" })
+        .attribute("aria-label", label)
+        .attribute("aria-pressed", if is_pressed { "true" } else { "false" })
+}
+
+/// Returns a group that shows a subject.
+pub(super) fn subject_group(subject: Subject, shapes: impl IntoIterator<Item = Shape>) -> Shape {
+    Shape::group(shapes).attribute("data-lit", subject.attribute())
+}
