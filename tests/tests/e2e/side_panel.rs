@@ -133,7 +133,7 @@ fn a_question_has_the_same_answer_after_a_reload() {
             ))
         };
         says(page, "Not yet.")?;
-        (0..4).try_for_each(|_| page.key("Shift+ArrowRight"))?;
+        (0..6).try_for_each(|_| page.key("Shift+ArrowRight"))?;
         at_step(page, 25)?;
         page.reload()?;
         says(page, "Yes, at step 7.")
