@@ -42,13 +42,17 @@ impl Arrow {
             );
             passed.filter(|at| at.distance_to_polyline(&points) < clearance).count()
         };
+        let straight = Self::new(from, to, 0.0, gap);
+        if hits(&straight) == 0 {
+            return straight;
+        }
         let arrows =
             [0.0, -0.8, 0.8, -1.6, 1.6, -2.4, 2.4].map(|bend| Self::new(from, to, bend * clearance, gap));
         // No part of an arrow may point back in time.
         let forward = arrows
             .into_iter()
             .filter(|it| it.control.is_none_or(|control| (from.x..to.x).contains(&control.x)));
-        forward.min_by_key(hits).unwrap_or(arrows[0])
+        forward.min_by_key(hits).unwrap_or(straight)
     }
 
     /// Returns the part between two fractions of the way.
@@ -229,6 +233,15 @@ fn crosses([a, b]: [Point; 2], area: &Rect) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn an_arrow_bends_only_around_an_event_in_its_way() {
+        let past = |y| {
+            Arrow::avoiding(Point::new(0.0, 0.0), Point::new(100.0, 0.0), 0.0, &[Point::new(50.0, y)], 5.0)
+                .shaft()
+        };
+        assert_eq!([0.0, 6.0].map(past), ["M0 0Q50 16 100 0", "M0 0L100 0"]);
+    }
 
     #[test]
     fn an_arrow_is_cut_at_both_edges() {

@@ -9,7 +9,9 @@ use crate::{Anchor, Color, Font, Picture, Shape};
 /// The height of a line of the axis.
 pub(super) const AXIS_LINE: f64 = 17.0;
 /// Among more messages than this there is no room for their labels.
-const LABELLED_MESSAGES_MAX: usize = 300;
+pub(super) const LABELLED_MESSAGES_MAX: usize = 300;
+/// Among more messages than this, a broadcast is labelled only once.
+const ALL_LABELLED_MAX: usize = 12;
 
 /// The parts of a space-time diagram, at their positions.
 #[derive(Debug, Clone, Default)]
@@ -88,7 +90,7 @@ impl Diagram {
         Shape::group(grid.into_iter().chain(shapes))
     }
 
-    /// Finds room for the labels. Those of events choose first, because they matter most. A broadcast is labelled once.
+    /// Finds room for the labels. Those of events choose first, because they matter most.
     pub(super) fn place_labels(&mut self) {
         let (area, mut labels) = (self.area, Labels::new(self.area));
         for lane in &self.lanes {
@@ -111,11 +113,11 @@ impl Diagram {
         for at in self.messages.iter().flat_map(|it| it.signs().map(|(at, _)| at).chain([it.arrow.to])) {
             labels.avoid(Rect::around(at, 13.0, 13.0));
         }
-        let mut labelled = vec![];
+        let (mut labelled, has_room) = (vec![], self.messages.len() <= ALL_LABELLED_MAX);
         for Message { arrow, label, .. } in &mut self.messages {
             let broadcast = (arrow.from, label.lines.clone());
             if !label.lines.is_empty()
-                && !labelled.contains(&broadcast)
+                && (has_room || !labelled.contains(&broadcast))
                 && let Some(visible) = arrow.between(area.x, area.right())
             {
                 let (width, height) = label.size();

@@ -10,6 +10,8 @@ use playground_core::view::figure::sequence::{Fault, Row};
 
 /// The least distance between lanes at which a role stands under its name, and not beside it.
 pub(super) const TWO_LINES: f64 = 34.0;
+/// How much wider than its text a heading must be.
+pub(super) const HEADING_PADDING: f64 = 4.0;
 const NAME_FONT: Font = Font::new(13.0).bold();
 const NOTE_HEIGHT: f64 = 16.0;
 
@@ -167,7 +169,7 @@ impl Span {
                 Shape::group([bar].into_iter().chain(back).chain(label.shapes()))
             }
             SpanKind::Heading(long, short) => {
-                let (font, room) = (Font::SMALL, area.w - 4.0);
+                let (font, room) = (Font::SMALL, area.w - HEADING_PADDING);
                 let text = font.shorten(if font.width(long) <= room { long } else { short }, room);
                 let is_readable = !text.ends_with('…') || text.chars().count() > 4;
                 let text = is_readable.then(|| Shape::label(area.center(), Anchor::Middle, font, &text));

@@ -88,6 +88,7 @@ fn pbft_shows_every_phase_and_threshold_in_a_frame_and_on_a_phone() {
     for (width, height) in [(900.0, 520.0), (620.0, 520.0), (660.0, 220.0), (420.0, 150.0), (340.0, 300.0)] {
         let picture = draw(&figure, &Canvas { width, height, meta: session.meta(), frame });
         let mut shown: Vec<_> = words(&picture).iter().map(|word| word.replace(' ', "")).collect();
+        assert_eq!(shown.iter().filter(|word| *word == "primary").count(), 1, "n2 is no primary in view 0");
         shown.retain(|word| word.contains('=') || word == "request");
         assert_eq!(shown, ["request", "2f=2", "2f+1=3", "2f+1=3", "2f=2", "2f+1=3", "f+1=2"], "{width}");
         assert_eq!(faults(&format!("phases {width}"), &Picture { width, ..picture }), [""; 0]);
@@ -100,6 +101,13 @@ fn a_still_of_two_thousand_steps_numbers_each_once() {
     session.seek(2_100);
     let picture = handout(&mut session, (100, 2_100), &Annotations::default(), 2_100);
     assert!(words(&picture).iter().filter_map(|word| word.parse::<u64>().ok()).eq(100..=2_100));
+}
+
+#[test]
+fn a_still_names_a_phase_of_one_step_in_a_note() {
+    let mut session = played("pbft", find("pbft").unwrap().scenarios[0].id);
+    let picture = handout(&mut session, (0, 30), &Annotations::default(), 30);
+    assert!(words(&picture).contains(&"Phase “pre-prepare” of request 1 from c1: x ← 5".into()));
 }
 
 #[test]

@@ -10,6 +10,7 @@ pub use order::{Ordered, Stamps};
 pub use page::RunPage;
 pub use still::{Annotations, Note, Still, still};
 
+use super::diagram::LABELLED_MESSAGES_MAX;
 use super::legend::{Legend, sample};
 use super::message::{dashes, short_share, tone};
 use super::{Diagram, End, Event, Label, Lane, Message, Sign, Span, SpanKind, mark};
@@ -26,6 +27,8 @@ use std::collections::BTreeSet;
 const PHASE_HEIGHT: f64 = 21.0;
 /// The least distance between two lanes.
 const LANE_PITCH_MIN: f64 = 18.0;
+/// The distance that arrows keep from the centre of a dot or a mark.
+const CLEARANCE: f64 = 6.0;
 /// The margin right of the lanes, which keeps the last event whole.
 const MARGIN: f64 = 7.0;
 
@@ -191,8 +194,8 @@ impl<'a> Grid<'a> {
         self.run.ordered.events.iter().filter(|it| self.shows(it.step, Some(it.step)))
     }
 
-    /// Returns the diagram, without an axis and before its labels are placed.
-    fn diagram(&self) -> Diagram {
+    /// Returns the diagram, without an axis and before its labels are placed. Arrows keep `clearance` from events.
+    fn diagram(&self, clearance: f64) -> Diagram {
         let events = self.events().map(|event| {
             let mark = |kind| {
                 Sign::Mark(kind, format!("Step {}: {}", event.step, self.run.meta.mark_words(kind)[0]))
@@ -204,34 +207,39 @@ impl<'a> Grid<'a> {
                 label: Label::new(&[&event.stamp], Font::SMALL),
             }
         });
+        let events: Vec<_> = events.collect();
+        let has_room = self.messages().count() <= LABELLED_MESSAGES_MAX;
+        let centers: Vec<_> = events.iter().filter(|_| has_room).map(|event| event.at).collect();
         Diagram {
             area: self.area,
             lanes: self.run.lanes.iter().map(|(node, name)| Lane::new(name, self.y(*node))).collect(),
             spans: self.spans(),
-            messages: self.messages().map(|message| self.message(message)).collect(),
-            events: events.collect(),
+            messages: self.messages().map(|message| self.message(message, &centers, clearance)).collect(),
+            events,
             ..Diagram::default()
         }
     }
 
-    fn message(&self, message: &ExcerptMessage) -> Message {
+    fn message(&self, message: &ExcerptMessage, events: &[Point], clearance: f64) -> Message {
         let (look, (left, right)) =
             (self.run.look(message), self.interval(message.sent_step, end_step(message)));
         let (from, to) = (Point::new(left, self.y(message.from)), Point::new(right, self.y(message.to)));
-        let bend = if message.from == message.to {
-            (self.area.h / self.run.lanes.len() as f64).min(40.0) / 3.0
-        } else {
-            0.0
-        };
         let short = from.lerp(to, short_share(self.run.row(message.from), self.run.row(message.to)));
-        let (to, gap) =
-            if look.end == End::Delivered { (to, 4.0) } else { (Point::new(right, short.y), 0.0) };
+        let (to, gap) = if look.end == End::Delivered {
+            (to, clearance - 1.0)
+        } else {
+            (Point::new(right, short.y), 0.0)
+        };
+        let arrow = if message.from == message.to {
+            Arrow::new(from, to, (self.area.h / self.run.lanes.len() as f64).min(40.0) / 3.0, gap)
+        } else if left < self.area.x || right > self.area.right() {
+            // It goes on in another diagram, and stays straight so that its parts meet.
+            Arrow::new(from, to, 0.0, gap)
+        } else {
+            Arrow::avoiding(from, to, gap, events, clearance)
+        };
         let code = self.run.meta.messages.get(usize::from(message.kind)).map_or("", |kind| kind.code);
-        Message {
-            arrow: Arrow::new(from, to, bend, gap),
-            label: Label::new(&[code], Font::SMALL.bold()),
-            ..look
-        }
+        Message { arrow, label: Label::new(&[code], Font::SMALL.bold()), ..look }
     }
 
     /// Returns the phases and downtimes. A single line of phases also shades the lanes.

@@ -1,7 +1,7 @@
 //! The steps around the current one that fit the screen, and their text equivalent.
 
 use super::order::end_step;
-use super::{Columns, Grid, LANE_PITCH_MIN, Ordered, Run};
+use super::{CLEARANCE, Columns, Grid, LANE_PITCH_MIN, Ordered, Run};
 use crate::geometry::Point;
 use crate::space_time::diagram::AXIS_LINE;
 use crate::time_scale::TimeScale;
@@ -64,7 +64,7 @@ impl RunPage {
         let least = if ordered.stamp_width > 0.0 { 44.0 } else { LANE_PITCH_MIN };
         let pitch = (room / lanes.len().max(1) as f64).clamp(least, 120.0);
         let grid = Grid::new(&run, columns, run.area(width, pitch), is_to_scale);
-        let mut diagram = grid.diagram();
+        let mut diagram = grid.diagram(CLEARANCE);
         diagram.axis = axis(&grid, frame.head);
         diagram.lanes.iter_mut().zip(&lanes).for_each(|(lane, (node, _))| lane.node = Some(*node));
         diagram.place_labels();

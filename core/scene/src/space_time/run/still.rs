@@ -2,9 +2,9 @@
 
 use super::order::end_step;
 use super::page::column_times;
-use super::{Columns, Grid, LANE_PITCH_MIN, Ordered, Run};
-use crate::arrows::Arrow;
+use super::{CLEARANCE, Columns, Grid, LANE_PITCH_MIN, Ordered, Run};
 use crate::geometry::Point;
+use crate::space_time::lane::HEADING_PADDING;
 use crate::space_time::legend::sample;
 use crate::space_time::{Diagram, End, Label, Message, Sign, Span, SpanKind};
 use crate::{Anchor, Color, Font, Picture, Shape, flow};
@@ -84,8 +84,9 @@ pub fn still(still: &Still<'_>, up_to: u64) -> Picture {
         if up_to < excerpt.last_step() {
             cut(&mut diagram, &grid, up_to);
         }
-        let own: Vec<_> =
-            annotations.notes.iter().filter(|note| grid.shows(note.step, Some(note.step))).collect();
+        let own = annotations.notes.iter().filter(|note| grid.shows(note.step, Some(note.step)));
+        let mut own: Vec<_> = own.cloned().chain(short_phases(&grid)).collect();
+        own.sort_by_key(|note| note.step);
         flow::column([diagram.picture(width), notes(&own, width, number_width, up_to)], 6.0, Anchor::Start)
     });
 
@@ -107,7 +108,8 @@ pub fn still(still: &Still<'_>, up_to: u64) -> Picture {
 
 /// Returns the diagram of some columns with step numbers, partitions, clocks and forgeries.
 fn annotated(grid: &Grid<'_>, annotations: &Annotations) -> Diagram {
-    let mut diagram = grid.diagram();
+    let mut diagram =
+        grid.diagram(if annotations.stamps.is_empty() { CLEARANCE } else { BADGE_RADIUS + 3.0 });
     let numbers = (grid.steps.0..=grid.steps.1).map(|step| (grid.x(step), step.to_string()));
     diagram.axis = vec![numbers.collect(), column_times(grid)];
     for (from, until) in &annotations.partitions {
@@ -124,22 +126,21 @@ fn annotated(grid: &Grid<'_>, annotations: &Annotations) -> Diagram {
             drawn.label = Label::new(lines, Font::SMALL);
         }
     }
-    let centers: Vec<_> = diagram.events.iter().map(|event| event.at).collect();
-    let radius = if annotations.stamps.is_empty() { 5.0 } else { BADGE_RADIUS + 2.0 };
     for (message, drawn) in grid.messages().zip(&mut diagram.messages) {
         drawn.is_forged = annotations.forged.contains(&message.id);
-        if let Some(step) =
-            end_step(message).filter(|_| drawn.end == End::Delivered && message.from != message.to)
-        {
-            // An arrow that goes on in another diagram stays straight, so that its parts meet.
-            let is_whole = message.sent_step >= grid.steps.0 && step <= grid.steps.1;
-            let to = Point::new(grid.x(step), grid.y(message.to));
-            drawn.arrow =
-                Arrow::avoiding(drawn.arrow.from, to, radius, if is_whole { &centers } else { &[] }, radius);
-        }
     }
     diagram.place_labels();
     diagram
+}
+
+/// Returns a note for each phase that begins in these columns and has no room for its name.
+fn short_phases(grid: &Grid<'_>) -> impl Iterator<Item = Note> {
+    grid.run.phases.iter().flatten().filter(|it| grid.shows(it.from, Some(it.from))).filter_map(|phase| {
+        let (left, right) = grid.interval(phase.from, phase.until);
+        let text = format!("Phase “{}” of {}", phase.phase, phase.instance);
+        (Font::SMALL.width(phase.phase) + HEADING_PADDING > right.min(grid.area.right()) - left)
+            .then_some(Note { step: phase.from, text, is_key: false, is_harmful: false })
+    })
 }
 
 /// Removes what happens after a step. A message that is in flight then does not show its end.
@@ -160,7 +161,7 @@ fn cut(diagram: &mut Diagram, grid: &Grid<'_>, step: u64) {
 }
 
 /// Draws notes after their step numbers, in columns. Those after `up_to` only take their room.
-fn notes(notes: &[&Note], width: f64, number_width: f64, up_to: u64) -> Picture {
+fn notes(notes: &[Note], width: f64, number_width: f64, up_to: u64) -> Picture {
     let columns = (width / NOTES_WIDTH).floor().max(1.0);
     let (mut shapes, mut height) = (vec![], 0.0_f64);
     for (column, notes) in notes.chunks(notes.len().div_ceil(columns as usize).max(1)).enumerate() {

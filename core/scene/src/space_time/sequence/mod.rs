@@ -96,6 +96,10 @@ impl<'a> Layout<'a> {
         });
         let (mut diagram, mut front) =
             (Diagram { area, lanes: lanes.collect(), ..Diagram::default() }, vec![]);
+        // Roles are those of the latest stage. Beside earlier stages alone they would be wrong.
+        if self.lines[line].last().map(|column| column.stage) != figure.stages.last() {
+            diagram.lanes.iter_mut().for_each(|lane| (lane.row.role, lane.row.is_leader) = ("", false));
+        }
         for columns in self.lines[line].chunk_by(|a, b| std::ptr::eq(a.stage, b.stage)) {
             let Column { stage: view::Stage { title, detail, .. }, x, .. } = columns[0];
             let long = if detail.is_empty() { title.clone() } else { format!("{title}: {detail}") };
