@@ -57,7 +57,7 @@ impl Diagram {
     pub fn backdrop(&self) -> Shape {
         let pitch = self.area.h / self.lanes.len().max(1) as f64;
         // The names of thin lanes would overlap, so only some are written.
-        let interval = (13.0 / pitch).ceil().max(1.0) as usize;
+        let interval = (11.0 / pitch).ceil().max(1.0) as usize;
         let lanes = self
             .lanes
             .iter()

@@ -76,11 +76,12 @@ impl Lane {
             fault.map(|it| (it.word(), Font::SMALL.bold(), color)),
         ];
         let notes: Vec<_> = notes.into_iter().flatten().filter(|_| !(is_beside && *is_group)).collect();
-        let (width, step) = (NAME_FONT.width(name), if is_beside { 0.0 } else { NOTE_HEIGHT });
+        let font = if pitch < 16.0 { Font::SMALL } else { NAME_FONT };
+        let (width, step) = (font.width(name), if is_beside { 0.0 } else { NOTE_HEIGHT });
         let at = Point::new(right, self.y - step * notes.len() as f64 / 2.0);
         let chip = Rect { x: right - width - 5.0, y: at.y - 8.0, w: width + 10.0, h: 16.0 };
         let mut shapes = Vec::from_iter(is_leader.then(|| Shape::rect(chip, 8.0).fill(color)));
-        shapes.push(Shape::label(at, Anchor::End, NAME_FONT, name).fill(if *is_leader {
+        shapes.push(Shape::label(at, Anchor::End, font, name).fill(if *is_leader {
             Color::Surface
         } else {
             color
@@ -165,7 +166,10 @@ impl Span {
             }
             SpanKind::Buffer(label) => {
                 let bar = bar.fill(Color::Changed).stroke(Color::Ink, 1.0).dashes(&[4.0, 2.0]);
-                let back = label.place.map(|place| Shape::rect(place, 3.0).fill(Color::Changed));
+                let is_inside = label.place.is_some_and(|place| place.overlaps(&area));
+                let back = label.place.map(|place| {
+                    Shape::rect(place, 3.0).fill(if is_inside { Color::Changed } else { Color::Page })
+                });
                 Shape::group([bar].into_iter().chain(back).chain(label.shapes()))
             }
             SpanKind::Heading(long, short) => {

@@ -72,6 +72,8 @@ fn the_diagrams_of_every_system_can_be_read_at_every_size() {
             }
             let strip = Strip::new((Time(0), frame.now), size.0, 80.0 / frame.nodes.len() as f64);
             let diagram = strip.diagram(meta, &frame, &session.space_time(Time(0), frame.now, 100), false);
+            let names = words(&diagram.picture(size.0));
+            assert!(frame.nodes.len() > 7 || frame.nodes.iter().all(|node| names.contains(&node.name)));
             found.extend(faults(&format!("strip {} {}", meta.slug, size.0), &diagram.picture(size.0)));
         }
         let picture = handout(&mut session, (0, 80), &Annotations::default(), 80);
