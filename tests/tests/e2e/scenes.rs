@@ -31,6 +31,23 @@ fn one_switch_plays_the_same_cut_under_another_design_and_gives_the_run_back() {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_click_on_an_event_of_the_space_time_picture_goes_to_its_step() {
+    Visit::wide().still().run("spacetime-clicked", "#pbft@30", |page| {
+        ready(page)?;
+        page.eval(
+            "[...document.querySelectorAll('button')].find(e => e.textContent === 'Space-time').click()",
+        )?;
+        page.wait_for(".full-event")?;
+        page.click(".full-event[data-step='2']")?;
+        page.wait_for(".scrubber[aria-valuenow='2']")?;
+        assert_eq!(page.count(".full-svg .is-in-flight")?, 3, "a pre-prepare for each backup");
+        assert_eq!(page.count(".full-event:not(.is-future)")?, 2);
+        Ok(())
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
 fn events_stay_at_their_times_when_the_run_is_played() {
     Visit::wide().manual_clock().run("spacetime-played", "#paxos", |page| {
         ready(page)?;

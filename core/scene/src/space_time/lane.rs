@@ -3,7 +3,7 @@
 use super::Label;
 use crate::arrows::{Labels, places_around};
 use crate::geometry::{Point, Rect};
-use crate::{Anchor, Color, Font, Shape};
+use crate::{Anchor, Color, Font, Shape, Subject};
 use playground_core::id::NodeId;
 use playground_core::view::Status;
 use playground_core::view::figure::sequence::{Fault, Row};
@@ -58,10 +58,9 @@ impl Lane {
         let mut name = if has_name { self.name(area.x - 8.0, pitch) } else { vec![] };
         let Some(node) = self.node else { return Shape::group(lines.chain(name)) };
         name.push(Shape::rect(Rect { x: 0.0, y: self.y - pitch / 2.0, w: area.x - 6.0, h: pitch }, 0.0));
-        Shape::group(
-            lines
-                .chain([Shape::group(name).class("lane-name").attribute("data-lit", format!("n{}", node.0))]),
-        )
+        Shape::group(lines.chain([
+            Shape::group(name).class("lane-name").attribute("data-lit", Subject::Node(node).attribute()),
+        ]))
     }
 
     /// Draws the name and the role. Where there is no room for both, a fault takes the place of the role.

@@ -3,7 +3,7 @@
 use super::Label;
 use crate::arrows::Arrow;
 use crate::geometry::{Point, Rect};
-use crate::{Color, Shape};
+use crate::{Color, Shape, Subject};
 use playground_core::id::MessageId;
 use playground_core::protocol::Meta;
 
@@ -89,9 +89,10 @@ impl Message {
             shapes.extend(signs.map(|(at, data)| sign(data).translate(at)).chain(self.label.shapes()));
         }
         match self.id {
-            Some(id) => {
-                Shape::group(shapes).key(id.0).class("stroke").attribute("data-lit", format!("m{}", id.0))
-            }
+            Some(id) => Shape::group(shapes)
+                .key(id.0)
+                .class("stroke")
+                .attribute("data-lit", Subject::Message(id).attribute()),
             None => Shape::group(shapes),
         }
     }

@@ -77,7 +77,7 @@ pub(super) fn Diagram(DiagramProps { scene, excerpt, width, figure_ref }: &Diagr
     let legend = is_large.then(|| causality_legend((width - 80.0).max(200.0)).padded(8.0, 2.0));
     let height = px(diagram.bottom() + legend.as_ref().map_or(1.0, |legend| legend.height));
     let legend = legend.filter(|_| !scene.playing).map(|legend| legend.at(Point::new(0.0, diagram.bottom())));
-    let [backdrop, messages, events] = diagram.layers().map(|layer| paint::shape(&layer));
+    let [backdrop, messages, events] = diagram.layers().map(paint::memoised);
     let (view_box, bottom) = (format!("0 0 {} {height}", px(*width)), px(diagram.area.y + diagram.area.h));
     html! {
         <div class="spacetime-figure" ref={figure_ref}>
