@@ -15,7 +15,7 @@ const LARGE_ROW_HEIGHT_MAX: f64 = 90.0;
 /// A page narrower than this many pixels is on a phone, which has no height for a large diagram.
 const LARGE_PAGE_WIDTH_MIN: i32 = 768;
 /// Matches an embedded page that shows only the diagram.
-const DIAGRAM_ONLY: &str = "[data-stageless][data-side=none]";
+const DIAGRAM_ONLY: &str = "[data-stageless]:not(:has(.side))";
 /// The height of the step summary and the playback controls on such a page, in pixels.
 const DIAGRAM_ONLY_RESERVED: i32 = 230;
 
