@@ -12,7 +12,6 @@ const COMPONENTS: &[&str] = &[
     "highlight",
     "mark_shape",
     "panel",
-    "symbols",
     "thumbnail",
     "verdict_icon",
     "charts",

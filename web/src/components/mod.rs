@@ -18,7 +18,6 @@ pub mod page;
 pub mod panel;
 pub mod spacetime;
 pub mod stage;
-pub mod symbols;
 mod thumbnail;
 pub mod tools;
 pub mod verdict_icon;
