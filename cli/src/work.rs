@@ -24,6 +24,11 @@ pub(crate) struct TimeLimit {
     time_limit: Option<Duration>,
 }
 
+impl TimeLimit {
+    /// For work that has no partial result.
+    pub(crate) const NONE: Self = Self { time_limit: None };
+}
+
 /// The option `--threads`.
 #[derive(clap::Args)]
 pub(crate) struct Threads {

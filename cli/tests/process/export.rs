@@ -1,13 +1,18 @@
 //! `quorum export`.
 
-use crate::support::{Folder, output};
+use crate::support::{Folder, Process, output, quorum};
+use std::fs;
+
+const RUN: &str = "protocol ping-pong\nrun 3 steps\n";
 
 #[test]
 fn the_extension_chooses_the_format() {
     let folder = Folder::new("export-formats");
-    let starts: [(&str, &[u8]); 4] = [
+    let starts: [(&str, &[u8]); 6] = [
         ("a.svg", b"<svg "),
         ("a.PNG", b"\x89PNG"),
+        ("a.pdf", b"%PDF-1.4"),
+        ("a.gif", b"GIF89a"),
         ("a.mmd", b"sequenceDiagram\n"),
         ("a.log", b"(?<event>"),
     ];
@@ -25,12 +30,53 @@ fn steps_are_chosen_by_options_or_by_the_address() {
 }
 
 #[test]
+fn the_figure_of_pbft_has_its_phases() {
+    let figure = output("export pbft --figure --at 30 --format svg --width 600", "").to_lowercase();
+    for part in ["width=\"600\"", ">pre-prepare<", ">prepare<", ">commit<"] {
+        assert!(figure.contains(part), "{part}");
+    }
+}
+
+#[test]
+fn a_series_is_written_as_numbered_files() {
+    let folder = Folder::new("export-series");
+    let answer = folder.run("export paxos --figure --steps all --from 4 --to 5 -o v1.2.svg");
+    assert_eq!(answer, (0, "v1.2-1.svg\nv1.2-2.svg\n".into(), String::new()));
+    assert!(String::from_utf8(folder.read("v1.2-2.svg")).unwrap().contains("After step 5,"));
+}
+
+#[test]
+fn the_input_is_not_overwritten_under_any_name() {
+    let folder = Folder::new("export-input");
+    folder.write("runs/a-2.svg", RUN);
+    let input = folder.path("runs/a-2.svg");
+    fs::hard_link(&input, folder.path("hard.svg")).unwrap();
+    #[cfg(unix)]
+    std::os::unix::fs::symlink(&input, folder.path("soft.svg")).unwrap();
+    let outputs = ["runs/a-2.svg", "./runs/../runs/a-2.svg", "hard.svg", "runs/a.svg --steps all"];
+    for output in outputs.into_iter().chain(cfg!(unix).then_some("soft.svg")) {
+        assert!(folder.refusal(&format!("export runs/a-2.svg -o {output}")).contains("would be overwritten"));
+    }
+    let redirected = quorum(["export", "-", "-o"]).arg(&input).stdin(fs::File::open(&input).unwrap()).spawn();
+    assert_eq!(Process(redirected.unwrap()).status(), 2);
+    assert_eq!((folder.read("runs/a-2.svg"), folder.path("runs/a-1.svg").exists()), (RUN.into(), false));
+
+    folder.write("copy.svg", RUN);
+    assert_eq!(folder.run("export runs/a-2.svg -o copy.svg").0, 0);
+}
+
+#[test]
 fn what_cannot_be_exported_is_refused() {
     let folder = Folder::new("export-refusals");
     for (line, reason) in [
-        ("export clocks -o a.pdf", "wanted --format"),
+        ("export clocks -o a.jpg", "wanted --format"),
         ("export clocks --format png", "a PNG needs a file"),
-        ("export clocks --stage -o a.mmd", "the stage is a figure"),
+        ("export clocks --stage -o a.mmd", "hold one space-time diagram"),
+        ("export clocks --steps all -o a.log", "hold one space-time diagram"),
+        ("export clocks --steps all --format svg", "numbered pictures need a name"),
+        ("export clocks --stage --from 2 -o a.svg", "shows one step"),
+        ("export clocks --at 2 -o a.svg", "--at is for one picture"),
+        ("export clocks --figure --at 2 -o a.gif", "--at is for one picture"),
         ("export clocks --to 99 -o a.svg", "there is no step 99"),
         ("export clocks -o missing/a.svg", "can't be written"),
     ] {

@@ -1,7 +1,7 @@
 //! `quorum` on a pseudo-terminal: summaries, colours, the progress bar and Ctrl-C.
 
 use crate::support::{
-    ENDLESS_SEARCH, ENDLESS_SWEEP, PATIENCE, Process, collect, finish, json, output, quorum,
+    ENDLESS_SEARCH, ENDLESS_SWEEP, Folder, PATIENCE, Process, collect, finish, json, output, quorum,
 };
 use nix::pty::{Winsize, openpty};
 use nix::sys::signal::{Signal, kill};
@@ -142,6 +142,16 @@ fn an_interrupted_search_prints_what_it_has_and_claims_no_proof() {
     assert_eq!([&result["partial"], &result["complete"]], [&json!("interrupted"), &json!(false)]);
     let result = interrupt("explore raft --max-states 1 --futures 4000000000", "Random runs [");
     assert_eq!([&result["partial"], &result["complete"]], [&json!("interrupted"), &json!(false)]);
+}
+
+#[test]
+fn an_export_shows_its_progress_and_writes_nothing_if_it_is_interrupted() {
+    let (file, (mut screen, terminal)) = (Folder::new("export-interrupted").path("a.gif"), Screen::open());
+    let line = "export raft/figure-8 --stage --width 2000 --to 100 -o";
+    let mut process = Process(quorum(line.split(' ')).arg(&file).stderr(terminal).spawn().unwrap());
+    screen.wait_for("of 100 pictures");
+    kill(Pid::from_raw(process.0.id().try_into().unwrap()), Signal::SIGINT).unwrap();
+    assert_eq!((process.status(), file.exists()), (130, false));
 }
 
 #[test]

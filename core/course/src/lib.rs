@@ -7,13 +7,11 @@
 //! | [`stops`] | goes from one event or phase of a run to the next |
 //! | [`lesson`] | reads a lesson's Markdown, plays its runs, and grades one answer to a task |
 //! | [`homework`] | reads a list of answers, grades them all, and writes the results |
-//! | [`export`] | writes a run as a Mermaid diagram, a ShiViz log or a figure for print |
 //! | [`side_by_side`] | keeps two runs in step, and finds their first difference |
 //! | [`text`] | decodes a file as editors and spreadsheets save it |
 
 pub mod address;
 pub mod arguments;
-pub mod export;
 pub mod homework;
 pub mod lesson;
 pub mod side_by_side;

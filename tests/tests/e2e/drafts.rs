@@ -25,7 +25,7 @@ fn until_value(page: &Page, selector: &str, text: &str) -> Result<()> {
 pub(crate) fn open_text(page: &Page) -> Result<()> {
     ready(page)?;
     from_header(page, "Share")?;
-    click_text(page, "dialog button", "Export text")?;
+    click_text(page, ".share-tabs button", "Text")?;
     page.wait_until("return document.querySelector('#run-text')?.value")
 }
 
@@ -36,7 +36,7 @@ fn close_dialog(page: &Page) -> Result<()> {
 
 fn open_question_form(page: &Page) -> Result<()> {
     open_text(page)?;
-    page.click(".question-form > summary")
+    click_text(page, ".share-tabs button", "Question")
 }
 
 fn submit_question(page: &Page) -> Result<()> {

@@ -164,10 +164,9 @@ fn frames_do_not_store_the_site() {
     });
 }
 
-/// Opens the part of Share that has the button, and clicks it.
+/// Opens Share, and clicks the button.
 fn save_run(page: &Page) -> Result<()> {
     page.click("button.share")?;
-    click_text(page, ".run-text button", "Export")?;
     page.click(".save-as-html button")
 }
 

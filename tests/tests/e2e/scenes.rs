@@ -100,8 +100,7 @@ fn a_million_lines_are_refused_before_they_are_pasted() {
     Visit::wide().still().run("paste", "#lock", |page| {
         ready(page)?;
         from_header(page, "Share")?;
-        says(page, "dialog button", "Export text")?;
-        click_text(page, "dialog button", "Export text or images, or set a question")?;
+        click_text(page, ".share-tabs button", "Text")?;
         page.wait_for("#run-text")?;
         let is_pasted = page.eval(
             "const clipboardData = new DataTransfer(); clipboardData.setData('text', 'step\\n'.repeat(1e6)); \

@@ -1,4 +1,4 @@
-//! Opens, fetches and saves text files.
+//! Opens, fetches and saves files.
 
 use super::dom;
 use js_sys::{Array, Uint8Array};
@@ -75,7 +75,15 @@ pub async fn fetch_text(address: &str) -> Option<String> {
 /// # Errors
 /// The browser refuses.
 pub fn save_text(text: &str, file_name: &str) -> Result<(), JsValue> {
-    let blob = Blob::new_with_str_sequence(&Array::of1(&text.into()))?;
+    save_bytes(text.as_bytes(), file_name)
+}
+
+/// Has the browser save a file.
+///
+/// # Errors
+/// The browser refuses.
+pub fn save_bytes(bytes: &[u8], file_name: &str) -> Result<(), JsValue> {
+    let blob = Blob::new_with_u8_array_sequence(&Array::of1(&Uint8Array::from(bytes)))?;
     let link: HtmlAnchorElement = dom::document().create_element("a")?.unchecked_into();
     let url = Url::create_object_url_with_blob(&blob)?;
     link.set_href(&url);

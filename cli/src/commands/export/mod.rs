@@ -1,109 +1,170 @@
 //! `quorum export`.
 
-mod png;
+mod files;
+mod fonts;
 
+use crate::args::values;
 use crate::error::{Result, Status, error};
 use crate::input::run::{RUN_FORMS, Run};
 use crate::output::Console;
-use playground_course::export::{Kind, Options, export};
+use crate::work::{self, Monitor, TimeLimit};
+use playground_core::registry::catalogue;
+use playground_export::{Format, Options, Request, Steps, Subject, WIDTH, WIDTH_MAX, WIDTH_MIN};
+use playground_service::Task;
 use std::path::{Path, PathBuf};
 
 const EXAMPLES: &str = "\
 Examples:
-  quorum export two-phase-commit -o commit.svg
+  quorum export pbft --figure --at 30 -o pbft.pdf
+  quorum export pbft --figure --steps key -o overlays.pdf
+  quorum export pbft --figure -o pbft.gif
+  quorum export raft --stage --at 130 --grey -o stage.svg
   quorum export raft/figure-8 --from 20 --to 60 -o figure-8.png
-  quorum export raft --stage --at 130 -o stage.svg
-  quorum export pbft --format mermaid
-  quorum export my-run.txt --format shiviz -o my-run.log";
+  quorum export my-run.txt --format mermaid";
 
-/// Write a run as a figure for print, a Mermaid diagram or a ShiViz log
+const FORMATS: [(&str, Format, &str); 6] = [
+    ("svg", Format::Svg, "a vector picture"),
+    ("png", Format::Png, "a picture at 288 dpi"),
+    ("pdf", Format::Pdf, "a page for each picture"),
+    ("gif", Format::Gif, "an animation"),
+    ("mermaid", Format::Mermaid, "a sequence diagram (.mmd)"),
+    ("shiviz", Format::Shiviz, "a log with vector clocks (.log)"),
+];
+const STEPS: [(&str, Steps, &str); 2] = [
+    ("all", Steps::All, "every step; the default of a GIF"),
+    ("key", Steps::Key, "the first, the last, and those at which “Next event” stops"),
+];
+
+/// Write a run as pictures, an animation, a Mermaid diagram or a ShiViz log
 ///
-/// An SVG or PNG shows the space-time diagram of the whole run or, with --stage, the nodes at one step. An export holds at most
-/// 2000 steps; choose part of a longer run with --from and --to.
+/// A picture shows the system's own figure (--figure), the topology (--stage), or else the space-time diagram. An export holds at
+/// most 2000 steps and 200 pictures; choose part of a longer run with --from and --to.
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub(crate) struct Export {
     #[arg(help = format!("The run; for a protocol, its first scenario\n{RUN_FORMS}"))]
     run: String,
-    /// The format; by default that of the file's extension: .svg, .png, .mmd or .log
-    #[arg(long, value_enum)]
+    /// The format; by default that of the file's extension
+    #[arg(long, value_parser = values::choice(FORMATS.into()))]
     format: Option<Format>,
     /// Write to this file instead of standard output
     #[arg(short, long, value_name = "FILE")]
     output: Option<PathBuf>,
+    /// Draw the system's own figure or, if it has none, the topology
+    #[arg(long, conflicts_with = "stage")]
+    figure: bool,
+    /// Draw the topology
+    #[arg(long)]
+    stage: bool,
+    /// The step of the figure or topology; by default the one at which the run opens
+    #[arg(long, value_name = "STEP", value_parser = step, conflicts_with_all = ["from", "to", "steps"])]
+    at: Option<u64>,
     /// The first step
     #[arg(long, value_name = "STEP", value_parser = step)]
     from: Option<u64>,
     /// The last step
     #[arg(long, value_name = "STEP", value_parser = step)]
     to: Option<u64>,
-    /// Draw the stage instead of the space-time diagram
-    #[arg(long, conflicts_with_all = ["from", "to"])]
-    stage: bool,
-    /// The step of the stage; by default the one at which the run opens
-    #[arg(long, value_name = "STEP", value_parser = step, requires = "stage")]
-    at: Option<u64>,
-    /// The heading; by default the name of the system
+    /// Draw a picture for each of these steps: numbered files, the pages of a PDF, or the frames of a GIF
+    #[arg(long, value_name = "WHICH", value_parser = values::choice(STEPS.into()))]
+    steps: Option<Steps>,
+    /// Use only black, white and greys, for print
+    #[arg(long, alias = "gray")]
+    grey: bool,
+    /// The width of the layout; text keeps its size
+    #[arg(long, value_name = "PIXELS", value_parser = values::within(WIDTH_MIN, WIDTH_MAX), default_value_t = WIDTH)]
+    width: u32,
+    /// The heading, or '' for none; by default the name of the system
     #[arg(long, value_name = "TEXT")]
     title: Option<String>,
-}
-
-#[derive(Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
-enum Format {
-    Svg,
-    Png,
-    Mermaid,
-    Shiviz,
-}
-
-impl Format {
-    fn of_file(path: &Path) -> Option<Self> {
-        match path.extension()?.to_str()?.to_ascii_lowercase().as_str() {
-            "svg" => Some(Self::Svg),
-            "png" => Some(Self::Png),
-            "mmd" | "mermaid" => Some(Self::Mermaid),
-            "log" | "shiviz" => Some(Self::Shiviz),
-            _ => None,
-        }
-    }
 }
 
 impl Export {
     pub(super) fn run(&self, console: &mut Console<'_>) -> Result<Status> {
         let file = self.output.as_deref().filter(|path| *path != Path::new("-"));
-        let format = self.format.or_else(|| Format::of_file(file?)).ok_or_else(|| {
-            error!("wanted --format svg, png, mermaid or shiviz, or -o with a file that ends in .svg, .png, .mmd or .log")
-        })?;
-        if format == Format::Png && file.is_none() {
-            return Err(error!("a PNG needs a file: add -o FILE"));
+        let mut options = self.options(file)?;
+        let run = Run::named(&self.run, console)?;
+        let opened = run.open(console)?;
+        if !options.has_range() {
+            options.last = self.at.or(Some(opened.opens_at));
         }
-        let kind = match (format, self.stage) {
-            (Format::Svg | Format::Png, true) => Kind::Stage,
-            (Format::Svg | Format::Png, false) => Kind::SpaceTime,
-            (Format::Mermaid, false) => Kind::Mermaid,
-            (Format::Shiviz, false) => Kind::Shiviz,
-            (_, true) => return Err(error!("the stage is a figure: wanted the format svg or png")),
+        let is_numbered = options.has_numbered_files();
+        let mut task =
+            playground_export::Export::start(catalogue(), Request { run: opened.session.recipe(), options })?;
+        task.set_font_finder(fonts::finder());
+        let paths = match file {
+            Some(path) if is_numbered => files::numbered(path, task.progress().total),
+            _ => Vec::from_iter(file.map(PathBuf::from)),
         };
-        let mut opened = Run::named(&self.run, console)?.open(console)?;
-        let last = if self.stage { self.at.or(Some(opened.opens_at)) } else { self.to };
-        let options = Options { kind, first: self.from, last, title: self.title.clone() };
-        let exported = export(&mut *opened.session, &options)?;
-        match file {
-            Some(path) => {
-                let bytes = match exported.size.filter(|_| format == Format::Png) {
-                    Some(size) => png::render(&exported.text, size)?,
-                    None => exported.text.into_bytes(),
-                };
-                std::fs::write(path, bytes)
-                    .map_err(|error| error!("“{}” can't be written: {error}", path.display()))?;
-            }
-            None => console.print_user_text(&exported.text)?,
+        paths.iter().try_for_each(|path| files::check(path, &run))?;
+
+        let monitor = Monitor::start(console.environment, &TimeLimit::NONE);
+        monitor.phase("[{bar:30}] {pos} of {len} pictures, {eta} left");
+        let partial = work::drive(&mut task, &monitor, Task::advance, |progress| {
+            monitor.show(progress.done as u64, progress.total as u64, String::new);
+        });
+        if partial.or(monitor.stop()).is_some() {
+            console.note("interrupted: nothing was written".into());
+            return Ok(Status::Interrupted);
         }
+        drop(monitor);
+
+        let exported = task.report()?;
+        if file.is_none() {
+            console.print_user_text(&String::from_utf8_lossy(&exported.files[0]))?;
+        }
+        paths.iter().zip(&exported.files).try_for_each(|(path, bytes)| files::write(path, bytes))?;
         if let Some(warning) = exported.warning {
             console.note(warning);
         }
+        if is_numbered {
+            paths.iter().try_for_each(|path| console.print_user_text(&format!("{}\n", path.display())))?;
+        }
         Ok(Status::Success)
     }
+
+    /// Returns the options that do not depend on the run, if the flags fit together.
+    fn options(&self, file: Option<&Path>) -> Result<Options> {
+        let format = self.format.or_else(|| format_of(file?)).ok_or_else(|| {
+            error!("wanted --format, or -o with a file that ends in .svg, .png, .pdf, .gif, .mmd or .log")
+        })?;
+        let subject = match (self.figure, self.stage) {
+            (true, _) => Subject::Figure,
+            (_, true) => Subject::Topology,
+            _ => Subject::SpaceTime,
+        };
+        let options = Options {
+            first: self.from,
+            last: self.to,
+            series: self.steps,
+            is_grey: self.grey,
+            width: self.width,
+            title: self.title.clone(),
+            ..Options::new(subject, format)
+        };
+        if self.at.is_some() && options.has_range() {
+            Err(error!(
+                "--at is for one picture of --figure or --stage: a diagram or a GIF takes --from and --to"
+            ))
+        } else if self.from.or(self.to).is_some() && !options.has_range() {
+            Err(error!(
+                "this picture shows one step: choose it with --at, or add --steps all for a picture of each"
+            ))
+        } else if file.is_none() && matches!(format, Format::Png | Format::Pdf | Format::Gif) {
+            Err(error!("a {} needs a file: add -o FILE", format.extension().to_uppercase()))
+        } else if file.is_none() && options.has_numbered_files() {
+            Err(error!("numbered pictures need a name: add -o FILE"))
+        } else {
+            Ok(options)
+        }
+    }
+}
+
+fn format_of(path: &Path) -> Option<Format> {
+    let extension = path.extension()?.to_ascii_lowercase();
+    let known =
+        FORMATS.into_iter().find(|(name, format, _)| extension == *name || extension == format.extension());
+    known.map(|(_, format, _)| format)
 }
 
 fn step(text: &str) -> std::result::Result<u64, String> {

@@ -78,10 +78,11 @@ fn has_the_drafts_of_its_dialogs(page: &Page) -> Result<()> {
     until_values(page, &[("Search systems", "2PC")])?;
     says(page, "tour done")?;
     close_dialog(page)?;
-    for name in ["Share", "Export text", "Ask a question"] {
+    for name in ["Share", "Text"] {
         press(page, name)?;
     }
     until_values(page, &[("The run as text", "protocol paxos\n# my notes")])?;
+    press(page, "Question")?;
     until_values(page, &[("Question", "Why?"), ("Success condition", "violation")])?;
     close_dialog(page)
 }

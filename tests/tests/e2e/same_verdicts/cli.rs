@@ -99,7 +99,7 @@ fn verdict(question: Question, json: &Value, summary: &str) -> Option<String> {
 }
 
 /// Runs the `quorum` that Cargo has built beside this test's folder.
-fn quorum<'a>(words: impl Iterator<Item = &'a str>, input: Option<&str>) -> Result<Output> {
+pub(crate) fn quorum<'a>(words: impl Iterator<Item = &'a str>, input: Option<&str>) -> Result<Output> {
     let test = env::current_exe()?;
     let folder = test.ancestors().nth(2).context("the test is not in Cargo's deps folder")?;
     let program = folder.join(format!("quorum{}", env::consts::EXE_SUFFIX));

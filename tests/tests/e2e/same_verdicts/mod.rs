@@ -1,6 +1,6 @@
 //! Gives the same questions to `quorum`, the npm package and the page, and requires the same verdicts.
 
-mod cli;
+pub(crate) mod cli;
 mod npm;
 mod page;
 mod questions;

@@ -9,6 +9,7 @@ pub mod text;
 
 pub use history::CheckHistory;
 pub use likelihood::MeasureCurve;
+pub use playground_export::Export;
 pub use playground_service::compare::protocols::CompareProtocols;
 pub use playground_service::explore::Explore;
 pub use playground_service::find::Find;
@@ -25,7 +26,6 @@ use crate::protocols;
 use playground_core::recipe::Recipe;
 use playground_core::registry::{Entry, find_among};
 use playground_core::session::Session;
-use playground_course::export::{self, Export};
 use playground_course::lesson::{self, Checked};
 use playground_service::Task;
 
@@ -75,6 +75,7 @@ jobs! {
         CheckProtection;
         CompareProtocols;
         Explore;
+        Export;
         Grading;
         Shorten;
         SweepVariants;
@@ -99,9 +100,6 @@ jobs! {
             |(link, look), call| diagram::draw(&mut call.cache.diagram, &link, look);
         /// Writes the history of a run: as JSON lines if the flag is set, or else as EDN.
         ExportHistory((String, bool)) -> history::Exported, () = |(link, as_json), _| history::export(&link, as_json);
-        /// Writes a run in a format for other programs or for print.
-        ExportRun((String, export::Options)) -> Export, () =
-            |(link, options), _| export::export(&mut *session_of(&link)?, &options).map_err(|error| error.to_string());
         /// Finds the first step at which a goal holds. The report is that step, or why the goal cannot be checked.
         FindGoal(text::Goal) -> Result<Option<u64>, String>, () = |goal, _| Ok(text::reach(&goal));
         /// Tells whether a run's protocol has interchangeable nodes.

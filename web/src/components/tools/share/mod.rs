@@ -1,7 +1,7 @@
-//! The content of the share dialog: the run as a link, as embed code, as text, as images, and with a question.
+//! The content of the share dialog: the run as a link, as embed code, as pictures, as text, and with a question.
 
 mod clipboard;
-mod image;
+mod export;
 mod links;
 mod question_form;
 mod run_text;
@@ -13,32 +13,51 @@ pub(crate) use clipboard::copy_with_notice;
 pub use standalone::SaveAsHtml;
 
 use crate::components::panel::ToolPanel;
-use image::ImageButtons;
-use links::Links;
+use export::ExportTab;
+use links::{EmbedTab, LinkTab};
 use question_form::QuestionForm;
 use run_text::RunText;
 use yew::prelude::*;
 
-/// The ways to share the run at its current step. Most users want only the link, so the rest appears on request.
+#[derive(Clone, Copy, PartialEq)]
+enum Tab {
+    Link,
+    Embed,
+    Export,
+    Text,
+    Question,
+}
+
+const TABS: [(Tab, &str); 5] = [
+    (Tab::Link, "Link"),
+    (Tab::Embed, "Embed"),
+    (Tab::Export, "Export"),
+    (Tab::Text, "Text"),
+    (Tab::Question, "Question"),
+];
+
+/// The ways to share the run at its current step, one at a time.
 #[component]
 pub fn SharePanel() -> Html {
-    let is_expanded = use_state(|| false);
-    let set_expanded = is_expanded.setter();
+    let open_tab = use_state_eq(|| Tab::Link);
+    let content = match *open_tab {
+        Tab::Link => html! { <><LinkTab /><SaveAsHtml /></> },
+        Tab::Embed => html! { <EmbedTab /> },
+        Tab::Export => html! { <ExportTab /> },
+        Tab::Text => html! { <RunText /> },
+        Tab::Question => html! { <QuestionForm /> },
+    };
     html! {
-        <ToolPanel id="tool-export" class="run-text" label="Export the run">
-            <Links />
-            if *is_expanded {
-                <ImageButtons />
-                <SaveAsHtml />
-                <RunText />
-                <QuestionForm />
-            } else {
-                <div class="field">
-                    <button type="button" class="button" onclick={move |_| set_expanded.set(true)}>
-                        { "Export text or images, or set a question" }
+        <ToolPanel id="tool-export" class="run-text" label="Share the run">
+            <div class="share-tabs" role="group" aria-label="Way to share">
+                for (tab, label) in TABS {
+                    <button type="button" aria-pressed={(*open_tab == tab).to_string()}
+                        onclick={let open_tab = open_tab.setter(); move |_| open_tab.set(tab)}>
+                        { label }
                     </button>
-                </div>
-            }
+                }
+            </div>
+            { content }
         </ToolPanel>
     }
 }

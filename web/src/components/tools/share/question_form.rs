@@ -38,7 +38,7 @@ const CONDITIONS: [(&str, &str); 8] = [
     ("nothing is in flight", "every message is delivered or lost"),
 ];
 
-/// The form, folded under its heading.
+/// The question, its condition, and the button that copies their link.
 #[component]
 pub(super) fn QuestionForm() -> Html {
     let (status, on_submit) = use_submission();
@@ -50,12 +50,12 @@ pub(super) fn QuestionForm() -> Html {
         ("Can you break a property?", "violation")
     };
     let help = format!(
-        "Write the success condition as you would after “until” in the text above: for example “violation”, “n3 is leader” or, in a \
+        "Write the success condition as you would after “until” in a run text: for example “violation”, “n3 is leader” or, in a \
          system that can lose one, “{lost_write}”."
     );
     html! {
-        <details class="question-form">
-            <summary>{ "Ask a question with this run" }</summary>
+        <div class="question-form">
+            <p>{ "Make a link that opens at this step with a question, and tells the reader when it is solved." }</p>
             <DraftField id={QUESTION_ID} label="Question" placeholder={example_question} on_enter={&on_submit} />
             <DraftField id={GOAL_ID} label="Success condition" placeholder={example_goal} on_enter={&on_submit} />
             <p class="fine">{ help }</p>
@@ -68,14 +68,14 @@ pub(super) fn QuestionForm() -> Html {
             if let Submission::Accepted { is_already_true: true, .. } = &status {
                 <p class="lost" role="alert">{ ALREADY_TRUE }</p>
             }
-            <button type="button" class="button" onclick={on_submit.reform(|_| ())}>{ "Copy link with this question" }</button>
+            <button type="button" class="button primary" onclick={on_submit.reform(|_| ())}>{ "Copy link with this question" }</button>
             if let Submission::Accepted { link, .. } = &status {
                 <label class="asked">
                     { "Link with this question" }
                     <input id="question-link" readonly=true value={link.clone()} onfocus={select_all_text} />
                 </label>
             }
-        </details>
+        </div>
     }
 }
 

@@ -1,6 +1,6 @@
 //! A range of steps of a run, with everything that the exports say about them.
 
-use super::{Error, MESSAGES_MAX, NODES_MAX, STEPS_MAX, words};
+use crate::{Error, MESSAGES_MAX, NODES_MAX, words};
 use playground_core::action::Command;
 use playground_core::id::{MessageId, NodeId};
 use playground_core::protocol::MessageKind;
@@ -9,19 +9,19 @@ use playground_core::time::Time;
 use playground_core::view::figure::FigureBody;
 use playground_core::view::figure::stamped::Stamped;
 use playground_core::view::{
-    Downtime, ExcerptMessage, FlightFate, Frame, Lens, Loss, MarkKind, StepKind, StepView, StrokeEnd, Weight,
+    ExcerptMessage, FlightFate, Frame, Lens, Loss, MarkKind, RunExcerpt, StepKind, StepView, StrokeEnd,
+    Weight,
 };
 use std::collections::BTreeSet;
+use std::ops::RangeInclusive;
 
 /// In a larger cluster, nodes that take no part in the steps get no lane.
 const ALL_LANES_MAX: usize = 12;
 
 /// Consecutive steps of a run.
-pub(super) struct Trace {
+pub(crate) struct Trace {
     /// The step before the first; 0 if the trace begins with the run.
     pub since: u64,
-    /// The simulated time of that step.
-    pub since_at: Time,
     /// Sentences about the trace as a whole: its range, the enabled twins, the omitted nodes.
     pub remarks: Vec<String>,
     /// The cut links before the first step, as sentences.
@@ -32,14 +32,16 @@ pub(super) struct Trace {
     pub steps: Vec<Step>,
     /// The messages that are in flight at any time, ordered by id.
     pub messages: Vec<Message>,
-    /// The intervals in which a node is crashed or paused. They may begin or end outside the trace.
-    pub downtimes: Vec<Downtime>,
+    /// The same range as the engine gives it, without messages that were never sent and downtimes that have no lane.
+    pub excerpt: RunExcerpt,
+    /// The messages that Byzantine nodes forged.
+    pub forged: BTreeSet<MessageId>,
     /// How to read the stamps; `None` if the system has no logical clocks.
     pub stamp_key: Option<String>,
 }
 
 /// One step of a [`Trace`].
-pub(super) struct Step {
+pub(crate) struct Step {
     pub number: u64,
     pub at: Time,
     pub event: Event,
@@ -62,15 +64,11 @@ pub(super) struct Step {
 
 /// What happens in a [`Step`].
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Event {
+pub(crate) enum Event {
     Receipt,
-    Loss(Loss),
+    Loss,
     Timer,
     Operation,
-    Crash,
-    Restart,
-    Pause,
-    Resume,
     /// Links are cut or healed.
     Partition,
     /// Any other fault, or its repair.
@@ -80,7 +78,7 @@ pub(super) enum Event {
 }
 
 /// The logical clocks of an event, as the protocol itself computed them.
-pub(super) struct Stamp {
+pub(crate) struct Stamp {
     pub lamport: String,
     pub vector: String,
     /// Readings of other clocks.
@@ -88,9 +86,7 @@ pub(super) struct Stamp {
 }
 
 /// One message of a [`Trace`].
-pub(super) struct Message {
-    /// Index into the protocol's message kinds.
-    pub kind_index: u8,
+pub(crate) struct Message {
     pub kind: &'static MessageKind,
     pub from: NodeId,
     pub to: NodeId,
@@ -106,7 +102,7 @@ pub(super) struct Message {
 
 impl Message {
     /// Returns its kind and its details: `prepare (view 0)`.
-    pub(super) fn describe(&self) -> String {
+    pub(crate) fn describe(&self) -> String {
         if self.details.is_empty() {
             self.kind.name.into()
         } else {
@@ -116,10 +112,10 @@ impl Message {
 }
 
 impl Trace {
-    /// Reads the steps from `first` to `last`, which the run must have.
-    pub(super) fn read(session: &mut dyn Session, first: u64, last: u64) -> Result<Self, Error> {
-        check_range(first, last, session.length())?;
-        let excerpt = session.excerpt(first - 1, last);
+    /// Reads a range of steps that the run has. It is not empty, and begins after step 0.
+    pub(crate) fn read(session: &mut dyn Session, range: RangeInclusive<u64>) -> Result<Self, Error> {
+        let (first, last) = range.into_inner();
+        let mut excerpt = session.excerpt(first - 1, last);
         if excerpt.messages.len() > MESSAGES_MAX {
             return Err(Error(format!(
                 "these steps have {} messages, and an export holds at most {MESSAGES_MAX}: choose fewer steps",
@@ -129,15 +125,15 @@ impl Trace {
         let views = session.steps(first..last + 1);
         let (start, end) = (frame_at(session, first - 1), frame_at(session, last));
         // A message that waits for its sender's disk vanishes in a crash. It was never sent.
-        let was_sent = |message: &&ExcerptMessage| {
+        excerpt.messages.retain(|message| {
             !matches!(message.end, StrokeEnd::InFlight { .. })
                 || end.flights.binary_search_by_key(&message.id, |flight| flight.id).is_ok()
-        };
-        let sent: Vec<&ExcerptMessage> = excerpt.messages.iter().filter(was_sent).collect();
-        let lanes = lanes(&end, &views, &sent)?;
+        });
+        let sent = &excerpt.messages;
+        let lanes = lanes(&end, &views, sent)?;
 
         let commands = session.recipe().commands;
-        let mut steps: Vec<Step> = views.iter().map(|view| step(view, &commands, &sent, &end)).collect();
+        let mut steps: Vec<Step> = views.iter().map(|view| step(view, &commands, sent, &end)).collect();
         let forged = read_faults(session, &start, &mut steps);
         let stamp_key = read_stamps(session, &mut steps);
         let kinds = session.meta().messages;
@@ -153,41 +149,19 @@ impl Trace {
                 end.nodes.len()
             ));
         }
-        let mut downtimes = excerpt.downtimes.clone();
-        downtimes.retain(|downtime| lanes.iter().any(|(id, _)| *id == downtime.node));
-        let (since, since_at, initial_cuts) = (excerpt.since, excerpt.since_at, words::cuts(&start));
-        Ok(Self { since, since_at, remarks, initial_cuts, lanes, steps, messages, downtimes, stamp_key })
-    }
-
-    /// Returns the index of a node's lane. Every node that a step, message or downtime names has one.
-    pub(super) fn lane(&self, node: NodeId) -> usize {
-        self.lanes.partition_point(|(id, _)| *id < node)
+        excerpt.downtimes.retain(|downtime| lanes.iter().any(|(id, _)| *id == downtime.node));
+        let (since, initial_cuts) = (excerpt.since, words::cuts(&start));
+        Ok(Self { since, remarks, initial_cuts, lanes, steps, messages, excerpt, forged, stamp_key })
     }
 
     /// Returns the name of a node that has a lane.
-    pub(super) fn name(&self, node: NodeId) -> &str {
-        &self.lanes[self.lane(node)].1
+    pub(crate) fn name(&self, node: NodeId) -> &str {
+        &self.lanes[self.lanes.partition_point(|(id, _)| *id < node)].1
     }
 
     /// Returns the messages that a step sent.
-    pub(super) fn sent_in(&self, step: u64) -> impl Iterator<Item = &Message> {
+    pub(crate) fn sent_in(&self, step: u64) -> impl Iterator<Item = &Message> {
         self.messages.iter().filter(move |message| message.sent_step == step)
-    }
-}
-
-fn check_range(first: u64, last: u64, length: u64) -> Result<(), Error> {
-    if length == 0 {
-        Err(Error("the run has no steps yet".into()))
-    } else if first > last {
-        Err(Error(format!("the first step, {first}, is after the last, {last}")))
-    } else if last - first >= STEPS_MAX {
-        Err(Error(format!(
-            "these are {} steps, and an export holds at most {STEPS_MAX}: choose a range, such as steps {first} to {}",
-            last - first + 1,
-            first + STEPS_MAX - 1
-        )))
-    } else {
-        Ok(())
     }
 }
 
@@ -199,7 +173,7 @@ fn frame_at(session: &mut dyn Session, step: u64) -> Frame {
 fn lanes(
     end: &Frame,
     views: &[StepView],
-    messages: &[&ExcerptMessage],
+    messages: &[ExcerptMessage],
 ) -> Result<Vec<(NodeId, String)>, Error> {
     let mut involved: BTreeSet<NodeId> = views.iter().filter_map(|view| view.node).collect();
     involved.extend(messages.iter().flat_map(|message| [message.from, message.to]));
@@ -214,21 +188,20 @@ fn lanes(
     Ok(shown.map(|node| (node.id, node.name.clone())).collect())
 }
 
-fn step(view: &StepView, commands: &[(u64, Command)], messages: &[&ExcerptMessage], end: &Frame) -> Step {
+fn step(view: &StepView, commands: &[(u64, Command)], messages: &[ExcerptMessage], end: &Frame) -> Step {
     let message = view.message.and_then(|id| messages.binary_search_by_key(&id, |message| message.id).ok());
     let command = commands.binary_search_by_key(&(view.step - 1), |(after, _)| *after).ok();
     let event = match (view.kind, command.map(|index| &commands[index].1)) {
         (StepKind::Delivered, _) => Event::Receipt,
         (StepKind::Dropped, _) => match message.map(|index| messages[index].end) {
-            Some(StrokeEnd::Lost { how, .. }) => Event::Loss(how),
+            Some(StrokeEnd::Lost { .. }) => Event::Loss,
             _ => Event::Other,
         },
         (StepKind::Fired, _) => Event::Timer,
         (StepKind::Operated, _) => Event::Operation,
-        (_, Some(Command::Crash(_))) => Event::Crash,
-        (_, Some(Command::Restart(_))) => Event::Restart,
-        (_, Some(Command::Pause(_))) => Event::Pause,
-        (_, Some(Command::Resume(_))) => Event::Resume,
+        (_, Some(Command::Crash(_) | Command::Restart(_) | Command::Pause(_) | Command::Resume(_))) => {
+            Event::Fault
+        }
         (_, Some(Command::Cut { .. } | Command::Heal { .. } | Command::HealAll)) => Event::Partition,
         (StepKind::Fault, _) => Event::Fault,
         (StepKind::Hand, _) => Event::Other,
@@ -241,7 +214,7 @@ fn step(view: &StepView, commands: &[(u64, Command)], messages: &[&ExcerptMessag
         number: view.step,
         at: view.at,
         event,
-        node: view.node.filter(|_| !matches!(event, Event::Loss(_) | Event::Other)),
+        node: view.node.filter(|_| !matches!(event, Event::Loss | Event::Other)),
         title: view.title.plain(),
         message,
         outcome: why.filter(|_| is_told).map(|why| why.thought.plain()),
@@ -269,7 +242,6 @@ fn message(sent: &ExcerptMessage, kinds: &'static [MessageKind], is_forged: bool
     ];
     let details: Vec<&str> = details.iter().filter_map(|(applies, text)| applies.then_some(*text)).collect();
     Message {
-        kind_index: sent.kind,
         kind: &kinds[usize::from(sent.kind)],
         from: sent.from,
         to: sent.to,

@@ -1,41 +1,14 @@
-//! Tests of all formats, on whole runs.
+//! Mermaid and ShiViz.
 
-use super::{Export, Kind, Options, Size, export};
+use crate::{FAULTS, export, first_scenario, play, text_of};
 use expect_test::expect;
-use playground_core::registry::{catalogue, find};
-use playground_core::script::Script;
-use playground_core::session::Session;
+use playground_core::registry::catalogue;
 use playground_core::view::Cone;
+use playground_export::{Format, Options, Subject};
 use std::collections::BTreeMap;
 
-/// A run with a duplicate, a dropped message, a crash, a restart and a partition.
-const FAULTS: &str = "protocol two-phase-commit
-with n 2, begin-ms 0
-t1 begins
-duplicate t1 -> r1
-drop t1 -> r2
-run 2 steps
-crash r1
-cut t1 | r2
-run 1 step
-restart r1";
-
-fn play(text: &str) -> Box<dyn Session> {
-    Script::parse(text).unwrap().play_with_notes(&mut |_| ()).unwrap().0.session
-}
-
-fn first_scenario(slug: &str) -> Box<dyn Session> {
-    let entry = find(slug).unwrap();
-    entry.scenario(entry.scenarios[0].id).unwrap().session
-}
-
-fn whole(session: &mut dyn Session, kind: Kind) -> Export {
-    export(session, &Options::new(kind)).unwrap()
-}
-
-/// Returns the contents of the `<text>` elements.
-fn texts(svg: &str) -> Vec<&str> {
-    svg.lines().filter_map(|line| Some(line.strip_suffix("</text>")?.split_once('>')?.1)).collect()
+fn diagram(format: Format) -> Options {
+    Options::new(Subject::SpaceTime, format)
 }
 
 /// Returns the step, host and clock of each event of a ShiViz log.
@@ -72,7 +45,7 @@ fn mermaid_marks_a_send_whose_arrow_would_misplace_it() {
             Note over r1: 9. r1 restarts from the state on its disk
             Note over r1: 9. r1 is in doubt, and asks for the outcome
             Note over r1: 9. sends ask (transaction 1) to t1, in<br>flight at the end
-    "#]].assert_eq(&whole(&mut *play(FAULTS), Kind::Mermaid).text);
+    "#]].assert_eq(&text_of(&*play(FAULTS), diagram(Format::Mermaid)));
 }
 
 #[test]
@@ -92,24 +65,14 @@ fn shiviz_clocks_count_duplicates_and_survive_a_crash() {
         t1 {"t1":2,"r1":1}
         step 9 at 28.246 ms: r1 restarts from the state on its disk; r1 is in doubt, and asks for the outcome; sends ask (transaction 1) to t1
         r1 {"t1":1,"r1":4}
-    "#]].assert_eq(&whole(&mut *play(FAULTS), Kind::Shiviz).text);
-}
-
-#[test]
-fn the_diagram_has_every_step_and_a_legend_of_what_appears() {
-    expect!["Two-phase commit|Steps 1 to 9 of 9. Time runs down, one row for each step, and is not to scale.|step|time|0|0 µs|1|0 µs|2|0 µs|3|0 µs|4|13.924 ms|5|13.924 ms|6|13.924 ms|7|13.924 ms|8|28.246 ms|9|28.246 ms|t1|r1|r2|Begin at t1|Prepare from t1 to r1 is duplicated manually|prepare|transaction 1|prepare|transaction 1|prepare|duplicate · transaction 1|r1 crashes: it loses its memory and keeps its|disk|Messages between t1 and r2 are lost from|now on|yes|transaction 1|r1 restarts from the state on its disk|r1 is in doubt, and asks for the outcome|yes|in flight to t1 · transaction 1|ask|in flight to t1 · transaction 1|prepare|yes|ask|dropped on purpose|in flight at the end|an operation is invoked|key event|receives a message|crashes|down|links are cut or healed|partition: some links are cut|restarts"].assert_eq(&texts(&whole(&mut *play(FAULTS), Kind::SpaceTime).text).join("|"));
-}
-
-#[test]
-fn the_stage_describes_nodes_cuts_and_messages() {
-    expect!["Two-phase commit|After step 9, at 28.246 ms: r1 restarts from the state on its disk.|YES|ASK|t1|r1|r2|t1|coordinator, txn: 1|votes for transaction 1: 1 of 2, 2 needed|timer “reply timeout” in 171.754 ms|r1|in doubt, txn: 1|timer “in doubt” in 415.097 ms|r2|manager|Messages between t1 and r2 are lost|YES: yes, in flight|ASK: ask, in flight|cut link|link|coordinator|in doubt|node|time left on the next timer"].assert_eq(&texts(&whole(&mut *play(FAULTS), Kind::Stage).text).join("|"));
+    "#]].assert_eq(&text_of(&*play(FAULTS), diagram(Format::Shiviz)));
 }
 
 #[test]
 fn a_shiviz_clock_counts_the_causal_past_of_its_event() {
     for entry in catalogue() {
         let mut session = first_scenario(entry.meta.slug);
-        let log = whole(&mut *session, Kind::Shiviz).text;
+        let log = text_of(&*session, diagram(Format::Shiviz));
         let events = events(&log);
         let engine_events = session.timeline_mut().events();
         for (step, _, clock) in events.iter().filter(|(step, ..)| *step > 0).step_by(7) {
@@ -135,44 +98,29 @@ fn a_shiviz_clock_counts_the_causal_past_of_its_event() {
 #[test]
 fn every_first_scenario_is_exported_whole_and_in_part() {
     for entry in catalogue() {
-        let mut session = first_scenario(entry.meta.slug);
+        let session = first_scenario(entry.meta.slug);
         let length = session.length();
         for (first, last) in [(1, length), (length / 2, length - 1)] {
-            for kind in [Kind::SpaceTime, Kind::Stage, Kind::Mermaid, Kind::Shiviz] {
-                let options = Options { first: Some(first), last: Some(last), ..Options::new(kind) };
-                let text = export(&mut *session, &options).unwrap().text;
-                assert!(!text.contains("NaN"), "{} {options:?}", entry.meta.slug);
-                if kind == Kind::SpaceTime {
-                    let texts = texts(&text);
-                    assert!((first..=last).all(|step| texts.contains(&step.to_string().as_str())));
-                }
+            for format in [Format::Svg, Format::Mermaid, Format::Shiviz] {
+                let text =
+                    text_of(&*session, Options { first: Some(first), last: Some(last), ..diagram(format) });
+                assert!(!text.contains("NaN"), "{} {format:?}", entry.meta.slug);
+                assert!(
+                    format != Format::Svg
+                        || (first..=last).all(|step| text.contains(&format!(">{step}</text>")))
+                );
             }
         }
     }
 }
 
 #[test]
-fn events_of_the_clocks_system_carry_the_protocols_stamps() {
-    let svg = whole(&mut *first_scenario("clocks"), Kind::SpaceTime).text;
-    let vectors: Vec<&str> =
-        texts(&svg).into_iter().filter(|text| text.starts_with('[') && !text.contains('p')).collect();
-    assert_eq!(vectors, ["[1,0,0]", "[1,1,0]", "[1,2,0]", "[2,2,0]", "[1,2,1]", "[1,2,2]"]);
-}
-
-#[test]
-fn a_title_stays_text() {
-    let options = Options { title: Some("<script>&\u{1}".into()), ..Options::new(Kind::Stage) };
-    assert_eq!(texts(&export(&mut *play(FAULTS), &options).unwrap().text)[0], "&lt;script&gt;&amp; ");
-}
-
-#[test]
 fn limits_are_reported() {
     let mut session = first_scenario("raft");
     session.seek(2_500);
-    let mut mermaid =
-        |first, last| export(&mut *session, &Options { first, last, ..Options::new(Kind::Mermaid) });
+    let mermaid = |first, last| export(&*session, Options { first, last, ..diagram(Format::Mermaid) });
     let errors = [(None, None), (Some(9), Some(8)), (None, Some(2_501))];
-    let errors = errors.map(|(first, last)| mermaid(first, last).unwrap_err().to_string());
+    let errors = errors.map(|(first, last)| mermaid(first, last).unwrap_err());
     expect![[r#"
         these are 2500 steps, and an export holds at most 2000: choose a range, such as steps 1 to 2000
         the first step, 9, is after the last, 8
@@ -180,12 +128,4 @@ fn limits_are_reported() {
     .assert_eq(&errors.join("\n"));
     assert!(mermaid(Some(501), None).unwrap().warning.unwrap().contains("maxTextSize"));
     assert_eq!(mermaid(None, Some(100)).unwrap().warning, None);
-}
-
-#[test]
-fn a_png_shrinks_to_its_limits_but_not_below_the_figure() {
-    let png =
-        |height| Size { width: 100, height }.for_png(1_000, 160_000).map(|size| (size.width, size.height));
-    assert_eq!([png(100), png(400), png(1_000)], [Ok((300, 300)), Ok((200, 800)), Ok((100, 1_000))]);
-    assert!(png(1_001).is_err());
 }

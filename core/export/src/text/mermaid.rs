@@ -4,8 +4,8 @@
 //! loss. That is also right for the sender unless it has had another event since. In that case a note marks the send, and the
 //! arrow is dotted.
 
-use super::trace::{Event, Message, Step, Trace};
-use super::{Export, words};
+use crate::trace::{Event, Message, Step, Trace};
+use crate::{Exported, words};
 use playground_core::id::NodeId;
 use playground_core::view::Status;
 
@@ -14,8 +14,9 @@ const TEXT_SIZE_MAX: usize = 50_000;
 /// The length at which a note or label continues on a new line, in characters.
 const LINE_CHARS: usize = 44;
 
-pub(super) fn write(trace: &Trace, title: &str) -> Export {
-    let mut diagram = Diagram { trace, lines: vec![format!("title {}", escape(title))] };
+pub(crate) fn write(trace: &Trace, title: &str) -> Exported {
+    let heading = (!title.trim().is_empty()).then(|| format!("title {}", escape(title)));
+    let mut diagram = Diagram { trace, lines: Vec::from_iter(heading) };
     diagram.write_start();
     for step in &trace.steps {
         diagram.write_step(step);
@@ -29,7 +30,7 @@ pub(super) fn write(trace: &Trace, title: &str) -> Export {
              raise its maxTextSize"
         )
     });
-    Export { text, size: None, warning }
+    Exported::text(text, warning)
 }
 
 struct Diagram<'a> {
@@ -55,7 +56,7 @@ impl Diagram<'_> {
         for cut in &trace.initial_cuts {
             self.note(None, cut);
         }
-        for downtime in trace.downtimes.iter().filter(|downtime| downtime.from <= trace.since) {
+        for downtime in trace.excerpt.downtimes.iter().filter(|downtime| downtime.from <= trace.since) {
             let status = if downtime.status == Status::Paused { "paused" } else { "crashed" };
             self.note(Some(downtime.node), &format!("{status} since step {}", downtime.from));
         }

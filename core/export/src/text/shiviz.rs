@@ -3,8 +3,8 @@
 //! ShiViz requires that a host's own counter starts at 1 and grows by 1 with each of its events, and that a clock names only
 //! logged events. So the clocks are an observer's: they count from the first exported step, and a crash does not reset them.
 
-use super::trace::{Message, Trace};
-use super::{Error, Export, words};
+use crate::trace::{Message, Trace};
+use crate::{Error, Exported, words};
 use playground_core::id::NodeId;
 use std::collections::BTreeMap;
 
@@ -14,7 +14,7 @@ const PATTERN: &str = r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})";
 /// A vector clock, without its zeros.
 type Clock = BTreeMap<NodeId, u32>;
 
-pub(super) fn write(trace: &Trace) -> Result<Export, Error> {
+pub(crate) fn write(trace: &Trace) -> Result<Exported, Error> {
     let mut log =
         Log { trace, text: format!("{PATTERN}\n\n"), clocks: BTreeMap::new(), events: BTreeMap::new() };
     if trace.since == 0 {
@@ -37,7 +37,7 @@ pub(super) fn write(trace: &Trace) -> Result<Export, Error> {
             "no node has an event in these steps, and ShiViz needs one: choose more steps".into(),
         ));
     }
-    Ok(Export { text: log.text, size: None, warning: None })
+    Ok(Exported::text(log.text, None))
 }
 
 struct Log<'a> {

@@ -5,12 +5,12 @@ use playground_core::view::{CutLink, Frame, Loss, VerdictView};
 use std::collections::BTreeMap;
 
 /// Returns a sentence for each enabled twin, so that nobody takes its run for that of the real protocol.
-pub(super) fn twins(frame: &Frame) -> impl Iterator<Item = String> {
-    frame.twins.iter().map(|title| format!("A variant that is broken on purpose: {title}."))
+pub(crate) fn twins(frame: &Frame) -> impl Iterator<Item = String> {
+    frame.twins.iter().map(|title| format!("Faulty variant: {title}."))
 }
 
 /// Describes the failure of a property.
-pub(super) fn violation(verdict: &VerdictView) -> String {
+pub(crate) fn violation(verdict: &VerdictView) -> String {
     match &verdict.witness {
         Some(witness) => format!("The property “{}” fails: {witness}", verdict.id),
         None => format!("The property “{}” fails", verdict.id),
@@ -18,7 +18,7 @@ pub(super) fn violation(verdict: &VerdictView) -> String {
 }
 
 /// Returns what became of a lost message.
-pub(super) const fn loss(how: Loss) -> &'static str {
+pub(crate) const fn loss(how: Loss) -> &'static str {
     match how {
         Loss::Chance => "lost in transit",
         Loss::Cut => "lost in the partition",
@@ -28,7 +28,7 @@ pub(super) const fn loss(how: Loss) -> &'static str {
 }
 
 /// Returns a sentence for each group of cut links: `Messages between n1, n2 and n3 are lost`.
-pub(super) fn cuts(frame: &Frame) -> Vec<String> {
+pub(crate) fn cuts(frame: &Frame) -> Vec<String> {
     let mut receivers: BTreeMap<(bool, NodeId), Vec<NodeId>> = BTreeMap::new();
     for CutLink { from, to, holds } in frame.cuts.iter() {
         receivers.entry((*holds, *from)).or_default().push(*to);
@@ -53,7 +53,7 @@ pub(super) fn cuts(frame: &Frame) -> Vec<String> {
 }
 
 /// Breaks a text at spaces into lines that satisfy `fits`. A word that is too long for a line is broken anywhere.
-pub(super) fn wrap(text: &str, fits: impl Fn(&str) -> bool) -> Vec<String> {
+pub(crate) fn wrap(text: &str, fits: impl Fn(&str) -> bool) -> Vec<String> {
     let mut lines: Vec<String> = vec![];
     for word in text.split_whitespace() {
         if let Some(line) = lines.last_mut().filter(|line| fits(&format!("{line} {word}"))) {

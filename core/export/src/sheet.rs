@@ -1,0 +1,205 @@
+//! Composes what a file shows of a step: a heading, the drawings, and under a rule the step's sentence.
+
+use crate::trace::{Event, Trace};
+use crate::{Error, Options, Size, Steps, Subject, words};
+use playground_core::session::Session;
+use playground_core::view::{Frame, Lens};
+use playground_course::stops;
+use playground_scene::figures::{self, Canvas};
+use playground_scene::geometry::Point;
+use playground_scene::space_time::{self, Annotations, Note};
+use playground_scene::topology::{self, Placement};
+use playground_scene::{Anchor, Color, Font, Picture, Shape, flow};
+use std::ops::RangeInclusive;
+
+/// The margin on each side, in pixels.
+const MARGIN: f64 = 20.0;
+/// The gap between two rows, in pixels.
+const GAP: f64 = 12.0;
+/// The least height that the drawings are given, in pixels. Wider ones get half their width.
+const HEIGHT_MIN: f64 = 400.0;
+
+const HEADING_FONT: Font = Font::new(20.0).bold();
+const SENTENCE_FONT: Font = Font::new(15.0);
+const REMARK_FONT: Font = Font::new(13.0);
+
+/// Lays out the sheets of one export.
+pub(crate) struct Sheets {
+    pub options: Options,
+    pub title: String,
+    session: Box<dyn Session>,
+    /// What the space-time diagram shows; `None` for another subject.
+    diagram: Option<(Trace, Annotations)>,
+}
+
+/// The parts of one step's picture.
+pub(crate) struct Sheet {
+    /// The heading and the drawings, from the top.
+    rows: Vec<Picture>,
+    footer: Picture,
+    /// The sentences that a viewer needs time to read.
+    pub words: String,
+}
+
+impl Sheets {
+    pub(crate) fn new(
+        mut session: Box<dyn Session>,
+        options: Options,
+        title: String,
+        steps: RangeInclusive<u64>,
+    ) -> Result<Self, Error> {
+        let trace =
+            (options.subject == Subject::SpaceTime).then(|| Trace::read(&mut *session, steps)).transpose()?;
+        let annotations = trace.as_ref().map(annotations);
+        Ok(Self { options, title, session, diagram: trace.zip(annotations) })
+    }
+
+    pub(crate) fn at(&mut self, step: u64) -> Sheet {
+        self.session.seek(step);
+        let frame = self.session.frame(&Lens { panels: false, ..Lens::default() });
+        let (meta, width) = (self.session.meta(), self.width());
+        let canvas = Canvas { width, height: HEIGHT_MIN.max(width / 2.0), meta, frame: &frame };
+        let own = if self.options.subject == Subject::Figure { self.session.figures() } else { vec![] };
+        let mut words = self.sentence(&frame);
+        let footer = self.footer(&frame, &words);
+
+        let mut rows = vec![self.paragraph(&self.title, HEADING_FONT, Color::Ink)];
+        if let Some((Trace { excerpt, lanes, .. }, annotations)) = &self.diagram {
+            rows.push(space_time::still(
+                &space_time::Still { meta, excerpt, lanes, width, annotations },
+                step,
+            ));
+        } else if own.is_empty() {
+            rows.push(self.topology(&canvas));
+        }
+        for figure in &own {
+            rows.push(figures::with_captions(figure, &canvas.shared_by(own.len())));
+            words.extend([" ", &figure.conclusion]);
+        }
+        Sheet { rows, footer, words }
+    }
+
+    fn topology(&mut self, &Canvas { width, height, meta, frame }: &Canvas<'_>) -> Picture {
+        let marked = &topology::concerned_nodes(&self.session.findings(), frame);
+        let before = self.session.back().then(|| self.session.frame(&Lens::BARE));
+        let placement = if self.options.is_in_line { Placement::Line } else { Placement::Ring };
+        let (now_us, before) = (frame.now.us() as f64, before.as_ref());
+        topology::still(meta, frame, &topology::Still { width, height, placement, now_us, marked, before })
+    }
+
+    /// Returns what happens in the current step; nothing for a diagram of a whole range.
+    fn sentence(&mut self, frame: &Frame) -> String {
+        let series = self.options.pictured_steps();
+        let Some(step) = frame.last.as_ref().filter(|_| self.diagram.is_none() || series.is_some()) else {
+            return String::new();
+        };
+        let sentence = stops::main_reason(step).map_or(&step.title, |why| &why.thought).plain();
+        let others = if series == Some(Steps::Key) { stops::others(&mut *self.session) } else { vec![] };
+        match &others[..] {
+            [] => format!("{sentence}."),
+            [only] => format!("{sentence}. The same goes for {only}."),
+            [most @ .., last] => format!("{sentence}. The same goes for {} and {last}.", most.join(", ")),
+        }
+    }
+
+    /// Names the faulty variants and the failed properties too, since a file has no page around it that would.
+    fn footer(&self, frame: &Frame, sentence: &str) -> Picture {
+        let mut lines = vec![];
+        if let Some((trace, _)) = &self.diagram {
+            lines.push(self.paragraph(&trace.remarks.join(" "), REMARK_FONT, Color::Ink3));
+        } else {
+            let remarks = [format!("After step {}, at {}.", frame.step, frame.now)]
+                .into_iter()
+                .chain(words::twins(frame));
+            lines.push(self.paragraph(&Vec::from_iter(remarks).join(" "), REMARK_FONT, Color::Ink3));
+            let failed = frame.verdicts.iter().filter(|verdict| !verdict.holds);
+            lines.extend(
+                failed.map(|it| {
+                    self.paragraph(&(words::violation(it) + "."), REMARK_FONT.bold(), Color::Danger)
+                }),
+            );
+        }
+        let rule =
+            Shape::line(Point::new(0.0, 0.5), Point::new(self.width(), 0.5)).stroke(Color::Hairline, 1.0);
+        let top =
+            [Picture::new(self.width(), 7.0, [rule]), self.paragraph(sentence, SENTENCE_FONT, Color::Ink)];
+        flow::column(top.into_iter().chain(lines), 4.0, Anchor::Start)
+    }
+
+    fn paragraph(&self, text: &str, font: Font, color: Color) -> Picture {
+        flow::paragraph(text, font, color, self.width(), Anchor::Start)
+    }
+
+    fn width(&self) -> f64 {
+        f64::from(self.options.width) - 2.0 * MARGIN
+    }
+}
+
+/// The room that each row has in every sheet of a series, so that none moves from one picture to the next.
+#[derive(Default)]
+pub(crate) struct Rows {
+    width: f64,
+    /// The height of each row with the gap under it.
+    heights: Vec<f64>,
+    footer_height: f64,
+}
+
+impl Rows {
+    pub(crate) fn make_room_for(&mut self, Sheet { rows, footer, .. }: &Sheet) {
+        self.heights.resize(self.heights.len().max(rows.len()), 0.0);
+        for (height, row) in self.heights.iter_mut().zip(rows).filter(|(_, row)| row.height > 0.0) {
+            *height = height.max(row.height.round() + GAP);
+        }
+        self.width = rows.iter().chain([footer]).map(|row| row.width).fold(self.width, f64::max);
+        self.footer_height = self.footer_height.max(footer.height);
+    }
+
+    pub(crate) fn size(&self) -> Size {
+        Size::around(self.width + 2.0 * MARGIN, self.top(self.heights.len()) + self.footer_height + MARGIN)
+    }
+
+    pub(crate) fn arrange(&self, Sheet { rows, footer, .. }: Sheet) -> Picture {
+        let Size { width, height } = self.size();
+        let rows = rows.into_iter().enumerate().chain([(self.heights.len(), footer)]);
+        Picture::new(
+            width.into(),
+            height.into(),
+            rows.map(|(index, row)| row.at(Point::new(MARGIN, self.top(index)))),
+        )
+    }
+
+    fn top(&self, row: usize) -> f64 {
+        MARGIN + self.heights[..row].iter().sum::<f64>()
+    }
+}
+
+/// Returns what the space-time diagram says beside its arrows.
+fn annotations(trace: &Trace) -> Annotations {
+    let note = |step: u64, text: &String| Note { step, text: text.clone(), is_key: false, is_harmful: false };
+    let mut all = Annotations {
+        notes: trace.initial_cuts.iter().map(|cut| note(trace.since, cut)).collect(),
+        partitions: Vec::from_iter(trace.initial_cuts.first().map(|_| (trace.since, None))),
+        forged: trace.forged.clone(),
+        stamp_key: trace.stamp_key.clone().unwrap_or_default(),
+        ..Annotations::default()
+    };
+    for step in &trace.steps {
+        if matches!(step.event, Event::Operation | Event::Partition | Event::Fault) {
+            all.notes.push(note(step.number, &step.title));
+        }
+        all.notes
+            .extend(step.outcome.iter().map(|text| Note { is_key: step.is_key, ..note(step.number, text) }));
+        all.notes
+            .extend(step.violations.iter().map(|text| Note { is_harmful: true, ..note(step.number, text) }));
+        match (all.partitions.last_mut().filter(|(_, until)| until.is_none()), step.is_partitioned) {
+            (Some((_, until)), false) => *until = Some(step.number),
+            (None, true) => all.partitions.push((step.number, None)),
+            _ => {}
+        }
+        if let Some(stamp) = &step.stamp {
+            let readings = [&stamp.vector].into_iter().chain(&stamp.others).cloned().collect();
+            all.stamps.insert(step.number, (stamp.lamport.clone(), readings));
+        }
+    }
+    all
+}
