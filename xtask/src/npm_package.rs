@@ -85,6 +85,8 @@ fn files(bindings: &Path) -> Result<Files> {
     for name in LICENCES {
         files.insert(name.into(), read(&root().join(name))?);
     }
+    // The module holds the font of its exports.
+    files.insert("LICENSE-Inter.txt".into(), read(&root().join("static/fonts/LICENSE-Inter.txt"))?);
     for name in ["engine.js", "engine.d.ts", "engine_bg.wasm"] {
         files.insert(format!("{BINDINGS_FOLDER}/{name}"), read(&bindings.join(name))?);
     }

@@ -64,7 +64,14 @@ fn run(command: &mut Command) -> Result<()> {
 #[test]
 #[ignore = "needs Node.js and the npm tarball: cargo xtask test"]
 fn node_runs_the_package_and_the_examples_of_its_manual() -> Result<()> {
-    run(node().args(["--test", "engine.test.js", "errors.test.js", "manual.test.js", "released.test.js"]))
+    run(node().args([
+        "--test",
+        "engine.test.js",
+        "errors.test.js",
+        "export.test.js",
+        "manual.test.js",
+        "released.test.js",
+    ]))
 }
 
 #[test]

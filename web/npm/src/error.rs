@@ -74,6 +74,12 @@ impl From<AddressError> for Error {
     }
 }
 
+impl From<playground_export::Error> for Error {
+    fn from(error: playground_export::Error) -> Self {
+        Self::new(error.to_string())
+    }
+}
+
 impl From<OpenError> for Error {
     fn from(error: OpenError) -> Self {
         Self::new(error.to_string())

@@ -10,6 +10,7 @@
 //! | `explore` | the model checker |
 //! | `search` | finding a run, shortening it, and the likelihood of its outcome |
 //! | `history` | the linearizability checker |
+//! | `export` | pictures, and diagrams for other programs |
 //! | `task` | runs a task of `playground_service`, with a progress callback |
 //! | `data` | the plain objects that describe a run |
 //! | `arguments`, `error` | check arguments, and throw |
@@ -22,6 +23,7 @@ mod catalogue;
 mod data;
 mod error;
 mod explore;
+mod export;
 mod history;
 mod inspect;
 mod open;

@@ -17,7 +17,10 @@ export const limits: number[] = catalogue()
 export const foundSteps: number[] = run.find("two leaders", { randomRuns: 9 }).found.map((found) => found.step);
 const olderOptions: ShrinkOptions = { onProgress: (progress: ShrinkProgress) => progress.attempts < 9 };
 export const shortened: [ShortenResult, ShrinkResult] = [run.shrink(olderOptions), run.shorten(olderOptions)];
+export const pictures: Uint8Array[] = run.export("png", { picture: "space-time", steps: "key" }).files;
 
+// @ts-expect-error: there is no such format
+run.export("jpeg");
 // @ts-expect-error: the source is a string
 open(3);
 // @ts-expect-error: the step is a number
