@@ -380,6 +380,17 @@ impl Page {
         fs::write(path, png).with_context(|| format!("cannot write {}", path.display()))
     }
 
+    /// Prints the page on A4, as `portrait` or `landscape`, and returns the PDF.
+    ///
+    /// # Errors
+    /// If the browser is gone.
+    pub fn print(&self, orientation: &str) -> Result<Vec<u8>> {
+        let params =
+            json!({ "landscape": orientation == "landscape", "paperWidth": 8.27, "paperHeight": 11.69 });
+        let file = self.driver.devtools("Page.printToPDF", &params)?;
+        Ok(base64::engine::general_purpose::STANDARD.decode(file["data"].as_str().context("no PDF")?)?)
+    }
+
     /// Every console message so far, in order.
     ///
     /// # Errors

@@ -1,15 +1,16 @@
-//! Figures for print, Mermaid and ShiViz.
+//! Share → Export, and printing.
 
 use crate::figures::{KEY_STEPS, open};
-use crate::steps::{axe, click_text, ready, texts};
+use crate::npm_package::node;
+use crate::same_verdicts::cli::quorum;
+use crate::steps::{axe, click_text, from_header, place, press_until, ready};
 use anyhow::{Context, Result, ensure};
-use playground_tests::{Page, Visit};
+use playground_tests::{Page, Visit, target_folder};
 use serde_json::json;
+use std::fs;
 use std::path::Path;
 
-/// Records each download in `window.saved`, as its name and its URL.
-const RECORD_DOWNLOADS: &str =
-    "HTMLAnchorElement.prototype.click = function () { window.saved = [this.download, this.href]; }";
+const SAVE: &str = ".export-save button";
 
 /// Returns the faults of a log by ShiViz's rules: its default pattern matches every line, a host's counter grows by 1, and a clock
 /// is the maximum of the clocks of the earlier events that it names.
@@ -40,42 +41,115 @@ return boxes.filter(([, box], at) => box.width > 0 && (box.left < frame.left || 
     || boxes.slice(0, at).some(([, other]) => meet(box, other)))).map(([text]) => text);";
 
 fn open_exports(page: &Page) -> Result<()> {
-    page.eval(RECORD_DOWNLOADS)?;
-    page.click("button.share")?;
-    click_text(page, "dialog button", "Export text")
+    ready(page)?;
+    from_header(page, "Share")?;
+    click_text(page, ".share-tabs button", "Export")
 }
 
-/// Presses an export button, and returns the name and the URL of the download.
-fn download(page: &Page, label: &str) -> Result<(String, String)> {
-    page.eval("window.saved = null")?;
-    click_text(page, ".exports button", label)?;
-    page.wait_until("return window.saved")
-        .with_context(|| format!("{label}: {:?}", page.text(".exports [role=status]")))?;
-    let saved = texts(page, "return window.saved")?;
-    Ok((saved[0].clone(), saved[1].clone()))
+/// Sets fields, each found by its label.
+fn choose(page: &Page, fields: &[(&str, &str)]) -> Result<()> {
+    let set = "const field = document.querySelector(`.export-form [aria-label='${arguments[0]}']`); if (!field) return false; \
+               field.value = arguments[1]; return field.value && field.dispatchEvent(new Event('change', {bubbles: true}))";
+    fields.iter().try_for_each(|(label, value)| page.wait_until_with(set, &[json!(label), json!(value)]))
 }
 
-fn download_text(page: &Page, label: &str) -> Result<String> {
-    download(page, label)?;
-    Ok(texts(page, "return [decodeURIComponent(window.saved[1].split(',')[1])]")?.remove(0))
+/// Saves with some fields set, and returns the name and the content of the file.
+fn download(page: &Page, fields: &[(&str, &str)]) -> Result<(String, Vec<u8>)> {
+    choose(page, fields)?;
+    let path =
+        page.download(|page| page.click(SAVE)).with_context(|| format!("{:?}", page.text(".export-save")))?;
+    Ok((path.file_name().context("no name")?.display().to_string(), fs::read(&path)?))
+}
+
+fn download_text(page: &Page, picture: &str, format: &str) -> Result<String> {
+    Ok(String::from_utf8(download(page, &[("Picture", picture), ("Format", format)])?.1)?)
+}
+
+fn until_preview(page: &Page, words: &str) -> Result<()> {
+    let shows = "const box = document.querySelector('.export-preview'), image = box?.querySelector('img'); \
+                 return (image?.naturalWidth ? decodeURIComponent(image.src) : box?.textContent)?.includes(arguments[0])";
+    page.wait_until_with(shows, &[json!(words)])
+}
+
+/// Returns the file that `quorum export` writes, without a heading.
+fn written_by_quorum(line: &str, name: &str) -> Result<Vec<u8>> {
+    let path = target_folder().join(name).display().to_string();
+    let output = quorum(["export", "--title", "", "-o", &path].into_iter().chain(line.split(' ')), None)?;
+    ensure!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+    Ok(fs::read(path)?)
 }
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn share_saves_figures_of_the_chosen_steps_on_white() {
-    Visit::wide().dark().still().run("exports", "#two-phase-commit@12", |page| {
-        ready(page)?;
+fn the_page_saves_the_picture_on_the_screen_with_the_bytes_of_quorum_in_any_theme() {
+    Visit::wide().dark().still().run("exports", "#pbft/normal-request@12", |page| {
         open_exports(page)?;
-        let stage = download_text(page, "Stage as SVG")?;
-        ensure!(stage.contains("After step 12,") && stage.contains("fill=\"#ffffff\""), "{stage}");
-        ensure!(download_text(page, "Space-time diagram as SVG")?.contains("Steps 1 to 28 of 28."));
-        page.eval("const e = document.querySelector('#export-last'); e.value = 8; e.dispatchEvent(new Event('change', {bubbles: true}))")?;
-        ensure!(download_text(page, "Space-time diagram as SVG")?.contains("Steps 1 to 8 of 28."));
-        let (name, url) = download(page, "Space-time diagram as PNG")?;
-        assert_eq!(name, "two-phase-commit-space-time.png");
-        ensure!(url.starts_with("data:image/png;base64,") && url.len() > 50_000, "{} bytes", url.len());
+        until_preview(page, "After step 12,")?;
+        click_text(page, ".export-form .check", "Heading")?;
+        for (fields, name, flags) in [
+            (&[][..], "pbft-figure-step-12.png", "--figure --at 12"),
+            (
+                &[("Format", "Animated GIF"), ("From step", "11")],
+                "pbft-figure.gif",
+                "--figure --from 11 --to 12",
+            ),
+            (&[("Picture", "Topology"), ("Format", "PDF")], "pbft-topology-step-12.pdf", "--stage --at 12"),
+            (&[("Picture", "Space-time"), ("Format", "SVG")], "pbft-space-time.svg", "--from 11 --to 12"),
+        ] {
+            let (saved_name, bytes) = download(page, fields)?;
+            assert_eq!(saved_name, name);
+            ensure!(
+                bytes == written_by_quorum(&format!("pbft/normal-request {flags}"), name)?,
+                "{name} differs"
+            );
+        }
+        let (name, bytes) = download(page, &[("Steps", "Every step")])?;
+        ensure!(
+            name == "pbft-space-time.zip"
+                && String::from_utf8_lossy(&bytes).contains("pbft-space-time-2.svg")
+        );
         page.screenshot("exports")?;
         axe(page)
+    });
+}
+
+#[test]
+#[ignore = "needs Node.js and the npm tarball: cargo xtask test"]
+fn the_npm_package_writes_the_bytes_of_quorum() -> Result<()> {
+    for format in ["svg", "png", "pdf"] {
+        let script = format!(
+            "import {{ open }} from 'quorum-playground'; \
+             process.stdout.write(open('raft@130').export('{format}', {{ title: '', grey: true, width: 600 }}).files[0])"
+        );
+        let output = node().args(["--input-type=module", "--eval", &script]).output()?;
+        let wanted = written_by_quorum("raft@130 --figure --grey --width 600", &format!("raft.{format}"))?;
+        ensure!(output.stdout == wanted, "{format} differs. {}", String::from_utf8_lossy(&output.stderr));
+    }
+    Ok(())
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_long_export_fits_a_phone_shows_its_progress_and_is_cancelled_by_keyboard() {
+    Visit::phone().sized(390, 664).still().run("long-export", "#raft@130", |page| {
+        open_exports(page)?;
+        choose(page, &[("Steps", "Every step"), ("From step", "9"), ("To step", "8")])?;
+        until_preview(page, "The first step, 9, is after the last, 8.")?;
+        choose(page, &[("To step", "130")])?;
+        until_preview(page, "After step 130,")?;
+        let [_, top, _, height] = place(page, SAVE)?;
+        ensure!(top + height < 664.0, "Save is out of sight");
+        assert_eq!(
+            page.eval("const it = document.querySelector('dialog'); return it.scrollWidth - it.clientWidth")?,
+            0
+        );
+        press_until(page, "Tab", "return document.activeElement.textContent === 'Save'")?;
+        page.key("Enter")?;
+        page.wait_for(".export-save progress[max='122']")?;
+        page.key("Enter")?;
+        page.wait_until(
+            "return document.querySelector('.export-save [role=status]').textContent.startsWith('Cancelled')",
+        )
     });
 }
 
@@ -101,20 +175,42 @@ fn every_system_exports_what_mermaid_and_shiviz_accept_and_readable_figures() {
         for (slug, step) in KEY_STEPS {
             open(page, slug, step)?;
             open_exports(page)?;
-            let diagram = download_text(page, "Space-time diagram as Mermaid")?;
+            let diagram = download_text(page, "Space-time", "Mermaid")?;
             assert_eq!(page.eval_with(parse, &[json!(diagram)])?, json!(null), "{slug}");
-            for (label, check) in [
-                ("Space-time diagram as ShiViz", CHECK_SHIVIZ),
-                ("Space-time diagram as SVG", CHECK_TEXTS),
-                ("Stage as SVG", CHECK_TEXTS),
+            for (picture, format, check) in [
+                ("Space-time", "ShiViz", CHECK_SHIVIZ),
+                ("Space-time", "SVG", CHECK_TEXTS),
+                ("Topology", "SVG", CHECK_TEXTS),
             ] {
                 assert_eq!(
-                    page.eval_with(check, &[json!(download_text(page, label)?)])?,
+                    page.eval_with(check, &[json!(download_text(page, picture, format)?)])?,
                     json!([]),
-                    "{slug}: {label}"
+                    "{slug}: {picture} as {format}"
                 );
             }
             page.key("Escape")?;
+        }
+        Ok(())
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_printed_picture_and_its_sentence_take_one_page() {
+    Visit::wide().still().run("print", "#raft@1", |page| {
+        ready(page)?;
+        // The caption may follow on a second page.
+        page.eval("document.querySelector('.side').style.setProperty('display', 'none', 'important')")?;
+        for (slug, step) in
+            KEY_STEPS.into_iter().filter(|(slug, _)| ["raft", "pbft", "quorum", "retry"].contains(slug))
+        {
+            open(page, slug, step)?;
+            for orientation in ["portrait", "landscape"] {
+                ensure!(
+                    String::from_utf8_lossy(&page.print(orientation)?).contains("/Count 1\n"),
+                    "{slug}, {orientation}"
+                );
+            }
         }
         Ok(())
     });
