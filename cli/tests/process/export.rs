@@ -31,8 +31,8 @@ fn steps_are_chosen_by_options_or_by_the_address() {
 
 #[test]
 fn the_figure_of_pbft_has_its_phases() {
-    let figure = output("export pbft --figure --at 30 --format svg --width 600", "").to_lowercase();
-    for part in ["width=\"600\"", ">pre-prepare<", ">prepare<", ">commit<"] {
+    let figure = output("export pbft --figure --at 30 --format svg --width 900", "").to_lowercase();
+    for part in ["width=\"900\"", ">pre-prepare<", ">prepare<", ">commit<"] {
         assert!(figure.contains(part), "{part}");
     }
 }

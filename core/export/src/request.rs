@@ -48,6 +48,8 @@ pub struct Options {
     pub is_in_line: bool,
     /// The width that pictures are laid out for, with their margin, in CSS pixels.
     pub width: u32,
+    /// How many times as fast as reading speed a GIF plays.
+    pub speed: u16,
     /// The heading; `None` for the system's name. An empty one takes no room.
     pub title: Option<String>,
     /// If given, [numbered files](Self::has_numbered_files) come in one zip archive, and their names begin with this.
@@ -122,6 +124,7 @@ impl Options {
             is_grey: false,
             is_in_line: false,
             width: WIDTH,
+            speed: 1,
             title: None,
             archive_stem: None,
         }

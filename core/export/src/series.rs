@@ -132,7 +132,8 @@ impl Series {
             Output::Pdf(pdf) => pdf.add(&page),
             Output::Gif(gif) => {
                 let pause_ms = if self.painted == self.steps.len() { END_MS } else { 0 };
-                gif.add(image(), hold_ms(&before, &self.words) + pause_ms).map_err(Error::new)?;
+                let reading_ms = hold_ms(&before, &self.words) / self.sheets.options.speed.max(1);
+                gif.add(image(), reading_ms + pause_ms).map_err(Error::new)?;
             }
         }
         Ok(())

@@ -102,7 +102,7 @@ impl Sheets {
         }
     }
 
-    /// Names the faulty variants and the failed properties too, since a file has no page around it that would.
+    /// Names the faulty variants and the findings too, since a file has no page around it that would.
     fn footer(&self, frame: &Frame, sentence: &str) -> Picture {
         let mut lines = vec![];
         if let Some((trace, _)) = &self.diagram {
@@ -112,12 +112,8 @@ impl Sheets {
                 .into_iter()
                 .chain(words::twins(frame));
             lines.push(self.paragraph(&Vec::from_iter(remarks).join(" "), REMARK_FONT, Color::Ink3));
-            let failed = frame.verdicts.iter().filter(|verdict| !verdict.holds);
-            lines.extend(
-                failed.map(|it| {
-                    self.paragraph(&(words::violation(it) + "."), REMARK_FONT.bold(), Color::Danger)
-                }),
-            );
+            let findings = words::findings(&self.session.findings());
+            lines.extend(findings.iter().map(|text| self.paragraph(text, REMARK_FONT, Color::Danger)));
         }
         let rule =
             Shape::line(Point::new(0.0, 0.5), Point::new(self.width(), 0.5)).stroke(Color::Hairline, 1.0);

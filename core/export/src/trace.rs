@@ -132,8 +132,9 @@ impl Trace {
         let sent = &excerpt.messages;
         let lanes = lanes(&end, &views, sent)?;
 
+        let failures = Vec::from_iter(session.findings().properties.iter().filter_map(words::violation));
         let commands = session.recipe().commands;
-        let mut steps: Vec<Step> = views.iter().map(|view| step(view, &commands, sent, &end)).collect();
+        let mut steps: Vec<Step> = views.iter().map(|view| step(view, &commands, sent, &failures)).collect();
         let forged = read_faults(session, &start, &mut steps);
         let stamp_key = read_stamps(session, &mut steps);
         let kinds = session.meta().messages;
@@ -188,7 +189,12 @@ fn lanes(
     Ok(shown.map(|node| (node.id, node.name.clone())).collect())
 }
 
-fn step(view: &StepView, commands: &[(u64, Command)], messages: &[ExcerptMessage], end: &Frame) -> Step {
+fn step(
+    view: &StepView,
+    commands: &[(u64, Command)],
+    messages: &[ExcerptMessage],
+    failures: &[(u64, String)],
+) -> Step {
     let message = view.message.and_then(|id| messages.binary_search_by_key(&id, |message| message.id).ok());
     let command = commands.binary_search_by_key(&(view.step - 1), |(after, _)| *after).ok();
     let event = match (view.kind, command.map(|index| &commands[index].1)) {
@@ -209,7 +215,7 @@ fn step(view: &StepView, commands: &[(u64, Command)], messages: &[ExcerptMessage
     let why = view.whys.iter().find(|why| why.is_main).or_else(|| view.main_why());
     let is_key = why.is_some_and(|why| why.is_main || why.weight == Weight::TurningPoint);
     let is_told = is_key || event != Event::Operation && view.marks.contains(&MarkKind::Operation);
-    let failed = end.verdicts.iter().filter(|verdict| verdict.broken_at == Some(view.step));
+    let failed = failures.iter().filter(|(step, _)| *step == view.step);
     Step {
         number: view.step,
         at: view.at,
@@ -219,7 +225,7 @@ fn step(view: &StepView, commands: &[(u64, Command)], messages: &[ExcerptMessage
         message,
         outcome: why.filter(|_| is_told).map(|why| why.thought.plain()),
         is_key,
-        violations: failed.map(words::violation).collect(),
+        violations: failed.map(|(_, text)| text.clone()).collect(),
         is_partitioned: false,
         stamp: None,
     }

@@ -1,7 +1,8 @@
 //! Sentences that several formats share.
 
 use playground_core::id::NodeId;
-use playground_core::view::{CutLink, Frame, Loss, VerdictView};
+use playground_core::view::{CutLink, Findings, Frame, Loss, PropertyView};
+use playground_service::text::property_name;
 use std::collections::BTreeMap;
 
 /// Returns a sentence for each enabled twin, so that nobody takes its run for that of the real protocol.
@@ -9,11 +10,28 @@ pub(crate) fn twins(frame: &Frame) -> impl Iterator<Item = String> {
     frame.twins.iter().map(|title| format!("Faulty variant: {title}."))
 }
 
-/// Describes the failure of a property.
-pub(crate) fn violation(verdict: &VerdictView) -> String {
-    match &verdict.witness {
-        Some(witness) => format!("The property “{}” fails: {witness}", verdict.id),
-        None => format!("The property “{}” fails", verdict.id),
+/// Returns the step in which a property failed, and a description. That names a violated assumption, so that nobody blames the protocol.
+pub(crate) fn violation(property: &PropertyView) -> Option<(u64, String)> {
+    let failure = property.failure.as_ref()?;
+    let mut text = format!(
+        "The property {} fails at step {}: {}",
+        property_name(property.id),
+        failure.step,
+        failure.text
+    );
+    text.extend(property.caveat().map(|caveat| format!(". It is not guaranteed here: {caveat}")));
+    Some((failure.step, text))
+}
+
+/// Describes each failed property or, if there is none, the latest anomaly. The topology marks their nodes.
+pub(crate) fn findings(findings: &Findings) -> Vec<String> {
+    let failures =
+        Vec::from_iter(findings.properties.iter().filter_map(violation).map(|(_, text)| text + "."));
+    match findings.anomalies.iter().map(|anomaly| &anomaly.latest).max_by_key(|latest| latest.step) {
+        Some(latest) if failures.is_empty() => {
+            vec![format!("Anomaly at step {}: {}. No property has failed.", latest.step, latest.text)]
+        }
+        _ => failures,
     }
 }
 

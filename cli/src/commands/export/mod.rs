@@ -68,6 +68,9 @@ pub(crate) struct Export {
     /// Draw a picture for each of these steps: numbered files, the pages of a PDF, or the frames of a GIF
     #[arg(long, value_name = "WHICH", value_parser = values::choice(STEPS.into()))]
     steps: Option<Steps>,
+    /// Play a GIF this many times as fast as reading speed
+    #[arg(long, value_name = "N", value_parser = values::within(1_u16, 10), default_value_t = 1)]
+    speed: u16,
     /// Use only black, white and greys, for print
     #[arg(long, alias = "gray")]
     grey: bool,
@@ -139,6 +142,7 @@ impl Export {
             series: self.steps,
             is_grey: self.grey,
             width: self.width,
+            speed: self.speed,
             title: self.title.clone(),
             ..Options::new(subject, format)
         };

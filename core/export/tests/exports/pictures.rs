@@ -75,6 +75,34 @@ fn a_sheet_names_its_faulty_variant_and_a_property_only_once_it_has_failed() {
 }
 
 #[test]
+fn a_failure_outside_the_assumptions_is_not_blamed_on_the_protocol() {
+    let mut session = first_scenario("leader-election");
+    session.seek(19);
+    let caveat = session.findings().property("one-leader").unwrap().caveat().unwrap();
+    for subject in [Subject::Figure, Subject::SpaceTime] {
+        let words = texts(&text_of(&*session, Options { last: Some(19), ..svg(subject) })).join(" ");
+        assert!(
+            words.contains(&format!(
+                "It is not guaranteed here: {}",
+                caveat.replace(char::is_whitespace, " ")
+            )),
+            "{words}"
+        );
+    }
+}
+
+#[test]
+fn a_faster_gif_keeps_the_pause_at_its_end() {
+    let [slow, fast] = [1, 5].map(|speed| {
+        let options =
+            Options { last: Some(2), width: 400, speed, ..Options::new(Subject::Figure, Format::Gif) };
+        let file = export(&*play(FAULTS), options).unwrap().files.remove(0);
+        Vec::from_iter(gif::Decoder::new(&file[..]).unwrap().into_iter().map(|frame| frame.unwrap().delay))
+    });
+    assert_eq!(fast, [slow[0] / 5, (slow[1] - 300) / 5 + 300]);
+}
+
+#[test]
 fn the_diagram_has_every_step_and_a_note_for_each_fault() {
     let file = text_of(&*play(FAULTS), svg(Subject::SpaceTime));
     let (texts, words) = (texts(&file), texts(&file).join(" "));

@@ -112,7 +112,7 @@ fn save(report: &Result<Exported, Error>, name: &str) -> Result<String, String> 
     save_bytes(&files[0], name).map_err(|_| "the browser refused the download")?;
     let pictures = if steps.len() > 1 { counted(steps.len(), "picture") + ", " } else { String::new() };
     let mut sentence =
-        format!("Saved {name}: {pictures}{} kB.", grouped(files[0].len().div_ceil(1_000) as u64));
+        format!("Saved {name}: {pictures}{}\u{a0}kB.", grouped(files[0].len().div_ceil(1_000) as u64));
     sentence.extend(warning.as_ref().map(|warning| format!(" {}.", capitalised(warning))));
     Ok(sentence)
 }
