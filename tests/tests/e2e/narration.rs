@@ -29,7 +29,7 @@ fn buttons_that_would_be_refused_are_not_offered_beside_the_thing() {
         ready(page)?;
         let hands_over = |buttons: &[String]| buttons.iter().any(|button| button.starts_with("Hand over"));
         let (leader, follower) = (select(page, "3")?, select(page, "4")?);
-        assert_eq!(leader, ["Crash", "c2 asks: Put x 10", "Isolate", "More"]);
+        assert_eq!(leader, ["Crash", "c2 asks: Put x 2", "Isolate", "More"]);
         assert!(!hands_over(&follower), "{follower:?}");
         page.click(".toolbar .menu-button")?;
 // Under More it stands with the reason, and of servers only those there are.
@@ -82,7 +82,7 @@ fn what_a_busy_client_is_asked_is_said_to_wait() {
     Visit::wide().still().run("busy-client", "#pbft", |page| {
         opened(page, "PBFT")?;
         let buttons = select(page, "2")?;
-        assert!(buttons.iter().any(|button| button == "c1 asks: Put x 6 (queued)"), "{buttons:?}");
+        assert!(buttons.iter().any(|button| button == "c1 asks: Put x 1 (queued)"), "{buttons:?}");
         from_menu(page, "more-actions", "Client requests")?;
         assert!(page.text(".operation p.fine")?.contains("queues"));
         page.screenshot("busy-client")?;

@@ -27,9 +27,13 @@ fn flaws(page: &Page) -> Result<Vec<String>> {
 
 fn check_everything(page: &Page) -> Result<()> {
     ready(page)?;
-    let mut found = Vec::new();
+    let size = page.eval("return innerWidth")?;
+    let mut count = 0;
     let mut check = |place: String| {
-        found.extend(flaws(page)?.into_iter().map(|flaw| format!("{place}: {flaw}")));
+        for flaw in flaws(page)? {
+            eprintln!("{size}, {place}: {flaw}");
+            count += 1;
+        }
         anyhow::Ok(())
     };
     for (slug, step) in KEY_STEPS.into_iter().chain([("ping-pong", 1)]) {
@@ -56,7 +60,7 @@ fn check_everything(page: &Page) -> Result<()> {
             page.wait_until_with(TURN_PAGE, &[number.into()])?;
         }
     }
-    ensure!(found.is_empty(), "{}", found.join("\n"));
+    ensure!(count == 0, "{count} flaws");
     Ok(())
 }
 

@@ -45,8 +45,9 @@ pub fn Toolbar() -> Html {
     html! {
         if has_more || !quick.is_empty() {
             <div class="toolbar" role="toolbar" aria-label={format!("Actions for {name}")}>
-                for OfferedCommand { label, description, command } in quick {
-                    <button type="button" class="quiet" title={description.clone()} aria-label={description}
+                // With these keys, Restart takes the place of Crash and keeps its focus.
+                for (index, OfferedCommand { label, description, command }) in quick.into_iter().enumerate() {
+                    <button key={index} type="button" class="quiet" title={description.clone()} aria-label={description}
                         onclick={scene.dispatcher.callback(RunAction::command(command))}>
                         { label }
                     </button>
@@ -72,16 +73,15 @@ fn split_quick(scene: &Scene, mut offers: Vec<OfferedCommand>) -> (Vec<OfferedCo
         let others = offers.split_off(QUICK_MAX.min(offers.len()));
         return (offers, others);
     };
-    let first_operation = offers.iter().find(|offer| matches!(offer.command, Command::Operate { .. }));
+    // The first two of the node's own operations are common, or else the first request to it.
+    let operations = offers.iter().filter(|offer| matches!(offer.command, Command::Operate { .. }));
+    let is_own = |offer: &OfferedCommand| matches!(offer.command, Command::Operate { node: performer, .. } if performer == node.id);
+    let common: Vec<_> = operations.take(if offers.iter().any(is_own) { 2 } else { 1 }).collect();
     let mut ranked = offers.clone();
     ranked.sort_by_key(|offer| match offer.command {
         Command::Restart(_) | Command::Resume(_) | Command::Heal { .. } => 0,
         Command::Crash(_) if node.kind == MemberKind::Server => 0,
-        Command::Operate { node: performer, .. }
-            if performer == node.id || Some(offer) == first_operation =>
-        {
-            1
-        }
+        _ if common.contains(&offer) => 1,
         Command::Cut { .. } => 2,
         _ => 3,
     });

@@ -5,6 +5,7 @@
 use super::network::NetworkForm;
 use super::params::ParamsForm;
 use super::scenarios::is_open;
+use crate::components::verdict_icon::readable_id;
 use crate::playback::params::value_of;
 use crate::state::{Dispatcher, RunAction, RunState, use_dispatcher, use_run};
 use crate::ui::{CorrectionOutput, NumberField};
@@ -56,7 +57,9 @@ fn twin_item(twin: &'static Twin, run: &RunState, dispatcher: &Dispatcher) -> Ht
                 <input type="checkbox" checked={is_on} onchange={dispatcher.callback(RunAction::Rerun(toggled))} />
                 <span>
                     { twin.title }
-                    <small>{ format!("Violates: {}", property_text(&run.frame, twin.breaks)) }</small>
+                    <small title={property_text(&run.frame, twin.breaks).to_owned()}>
+                        { format!("Violates “{}”", readable_id(twin.breaks)) }
+                    </small>
                 </span>
             </label>
             if let Some(scenario) = run.entry.shows(twin).filter(|scenario| !is_open(scenario, run)) {

@@ -21,7 +21,7 @@ pub fn Finding() -> Html {
     }
 }
 
-/// Describes a broken property, or else a failed one, or else the latest anomaly, or else an assumption that a fault has violated.
+/// Describes a broken property, or else a failed one, or else the anomalies, or else an assumption that a fault has violated.
 fn worst_finding(findings: &Findings, current_step: u64) -> Option<(Verdict, String)> {
     let failures =
         findings.properties.iter().filter_map(|property| Some((property, property.failure.as_ref()?.step)));
@@ -35,15 +35,14 @@ fn worst_finding(findings: &Findings, current_step: u64) -> Option<(Verdict, Str
         };
         return Some((verdict, text));
     }
-    if let Some(anomaly) = findings.anomalies.iter().max_by_key(|anomaly| anomaly.latest.step) {
-        return Some((
-            Verdict::Anomaly,
-            format!(
-                "Anomaly at step {}: {}. No property has failed",
-                anomaly.latest.step,
-                anomaly.kind.title()
-            ),
-        ));
+    if let [first, others @ ..] = &findings.anomalies[..] {
+        let kinds: Vec<&str> = findings.anomalies.iter().map(|anomaly| anomaly.kind.title()).collect();
+        let heading = if others.is_empty() {
+            format!("Anomaly at step {}", first.latest.step)
+        } else {
+            "Anomalies".into()
+        };
+        return Some((Verdict::Anomaly, format!("{heading}: {}. No property has failed", kinds.join(", "))));
     }
     findings.properties.iter().find_map(|property| {
         // A violation at step 0 comes from the parameters, and only the verdicts list it.

@@ -94,8 +94,9 @@ fn StageBox() -> Html {
     let (scene, settings) = (use_scene(), use_settings());
     let (layout, run) = (use_layout(), use_run());
     let picture = shown_picture(layout.picture, !run.figures.is_empty());
+    let has_room_for_both = !layout.is_narrow && !matches!(layout.panel, SidePanel::Tool(_));
     let shows_topology =
-        picture == MainPicture::Topology || picture == MainPicture::Figure && !layout.is_narrow;
+        picture == MainPicture::Topology || picture == MainPicture::Figure && has_room_for_both;
     html! {
         <div class="stage-box" id={STAGE_ID} tabindex="-1">
             if !shows_topology {

@@ -143,7 +143,7 @@ fn RunNotes() -> Html {
                 if has_overview(&run) && !has_room_for_overview(&run, &layout) {
                     <Fold title="Tables and charts"><h2 class="hidden">{ "The run as a whole" }</h2><OverviewPanels /></Fold>
                 }
-                <Fold title="Simplifications and sources"><About /></Fold>
+                <details class="fold"><summary>{ "Simplifications and sources" }</summary><About /></details>
             </div>
         </section>
     }
