@@ -5,6 +5,7 @@
 use crate::ui::{ByAddress, dom};
 use gloo_events::EventListener;
 use playground_core::registry;
+use playground_scene::Color;
 use playground_scene::geometry::Point;
 use playground_scene::path::px;
 use std::f64::consts::{FRAC_PI_2, TAU};
@@ -102,12 +103,12 @@ fn leader_ring(center: Point, since: u8) -> Html {
 }
 
 fn message_dot([from, to, tone, is_lost, start, end]: [u8; 6], positions: &[Point]) -> Html {
-    const TONES: [&str; 5] = ["tone-a", "tone-b", "tone-c", "tone-d", "tone-e"];
+    let color = Color::TONES[usize::from(tone) % Color::TONES.len()];
     let (from, to) = (positions[usize::from(from)], positions[usize::from(to)]);
     // A lost message gets halfway.
     let to = if is_lost == 1 { from.lerp(to, 0.5) } else { to };
     html! {
-        <circle class={classes!("flies", TONES[usize::from(tone) % TONES.len()])} r="3.5">
+        <circle class="flies" fill={color.css()} r="3.5">
             <animateMotion
                 path={format!("M{:.1} {:.1}L{:.1} {:.1}", from.x, from.y, to.x, to.y)}
                 dur={format!("{DURATION_S}s")}

@@ -87,11 +87,15 @@ pub fn Stage(StageProps { scene, placement }: &StageProps) -> Html {
     }
 }
 
-/// Returns the nodes that the run's latest finding concerns; none if the scene shows another run.
+/// Returns the nodes that the run's latest finding concerns; none if the scene shows another run, or in a tour, which reports no findings.
 #[hook]
 pub(super) fn use_concerned_nodes(scene: &Scene) -> Vec<NodeId> {
     let run = use_run();
-    if Rc::ptr_eq(&run.frame, &scene.frame) { concerned_nodes(&run.findings, &run.frame) } else { vec![] }
+    if run.tour.is_none() && Rc::ptr_eq(&run.frame, &scene.frame) {
+        concerned_nodes(&run.findings, &run.frame)
+    } else {
+        vec![]
+    }
 }
 
 /// Handles pointer, focus and key events on the drawing, and renders again when they change how it looks.
