@@ -1,9 +1,9 @@
 //! The dotted line and the pointing hand with which a tour shows where to cut the network.
 
+use super::cuts::clipped;
 use super::layout::fences::Fences;
 use super::layout::geometry::Geometry;
 use crate::geometry::Point;
-use crate::path::PathData;
 use crate::{Color, Shape};
 use playground_core::view::Frame;
 
@@ -15,7 +15,7 @@ pub fn draw_guide(frame: &Frame, geometry: &Geometry) -> Shape {
     let mut parts = vec![];
     let mut finger = Point::new(f64::MAX, 0.0);
     for segment in Fences::of(frame, geometry).segments {
-        let line = Shape::path(PathData::polyline(&segment.line).0).stroke(Color::Accent, 4.0);
+        let line = Shape::path(clipped(&segment.line, false, geometry)).stroke(Color::Accent, 4.0);
         parts.push(line.dashes(&[0.0, 11.0]).round_caps().class("guide-line"));
         for middle in segment.line.windows(2).map(|ends| ends[0].lerp(ends[1], 0.5)) {
             if middle.distance(geometry.center) < finger.distance(geometry.center) {

@@ -90,7 +90,7 @@ pub(super) fn draw_grounds(fences: &Fences, geometry: &Geometry) -> Shape {
 }
 
 /// Returns the path data of the part of a polygon or a line that is on the stage.
-fn clipped(points: &[Point], is_closed: bool, geometry: &Geometry) -> String {
+pub(super) fn clipped(points: &[Point], is_closed: bool, geometry: &Geometry) -> String {
     let mut points = points.to_vec();
     // Sutherland–Hodgman: each edge of the stage cuts off what is beyond it.
     for (x, y, offset) in [(1.0, 0.0, 0.0), (0.0, 1.0, 0.0), (-1.0, 0.0, geometry.w), (0.0, -1.0, geometry.h)]
@@ -185,14 +185,14 @@ pub(super) fn signs(fences: &Fences, geometry: &Geometry) -> Vec<(Subject, Point
 }
 
 /// Draws a tab stop for each fence. It is invisible until focused, and ignores the pointer.
-pub(super) fn draw_fence_stops(fences: &Fences, frame: &Frame) -> Shape {
+pub(super) fn draw_fence_stops(fences: &Fences, frame: &Frame, geometry: &Geometry) -> Shape {
     let mut stops: Vec<Shape> = Vec::new();
     let mut seen: Vec<Subject> = Vec::new();
     for segment in &fences.segments {
         let subject = segment.subject();
         if !seen.contains(&subject) {
             seen.push(subject);
-            let line = Shape::path(PathData::polyline(&segment.line).0)
+            let line = Shape::path(clipped(&segment.line, false, geometry))
                 .class("fence-stop")
                 .attribute("role", "button")
                 .attribute("tabindex", "0")

@@ -59,7 +59,7 @@ pub(super) fn body(meta: &Meta, node: &NodeFrame, radius: f64) -> Vec<Shape> {
 /// Repaints a node that waits, backs off or has given up. A small node has no label to say so.
 pub(super) fn paint_activity(disc: Shape, activity: Activity) -> Shape {
     match activity {
-        Activity::Waits => disc.fill(Color::Hairline).stroke(Color::Ink2, 3.0),
+        Activity::Waits => disc.fill(Color::Hairline).stroke(Color::Ink2, 3.0).dashes(&[]),
         Activity::BacksOff => disc.dashes(&[3.0, 3.0]),
         Activity::GaveUp => disc.fill(Color::DangerSoft).stroke(Color::Danger, 3.0),
     }

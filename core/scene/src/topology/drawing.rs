@@ -2,7 +2,7 @@
 
 use super::fill::Fill;
 use super::layout::collisions::Outline;
-use super::node::{outline, quorum_radii};
+use super::node::{dot_name, named_dots, outline, quorum_radii};
 use super::role_label::role_labels;
 use super::routes::routes;
 use super::symbols::{BUNDLE, MessageLook};
@@ -53,7 +53,7 @@ impl Drawing {
             let kind = flights[flight].kind;
             if unfolded[flight] {
                 let look = MessageLook::of(meta, kind);
-                let notes = notes(frame, &flights[flight], look.is_reply, &rivals);
+                let notes = notes(frame, &flights[flight], look.is_reply, &rivals, &geometry);
                 capsules.push(Capsule { flight, route, half: look.half_width(), notes });
             } else {
                 dots.push(Dot { route, kind, count: 1 });
@@ -72,7 +72,9 @@ impl Drawing {
             nodes.map(|(node, spot)| outline(node, spot, quorum_radii(node, spot, &geometry))).collect();
         let labels = role_labels(frame, &geometry, &obstacles, &fences);
         let blocks = geometry.spots.iter().map(|spot| spot.block).filter(|block| block.h > 0.0);
-        let texts = labels.iter().flatten().map(Text::bounds);
+        let name = |index: usize| dot_name(&frame.nodes[index], &geometry.spots[index], &geometry).bounds();
+        let names = named_dots(&frame.nodes, &geometry).into_iter().map(name);
+        let texts = labels.iter().flatten().map(Text::bounds).chain(names);
         obstacles.extend(blocks.chain(texts).chain(fences.sign_areas()).map(Outline::rect));
         Self { geometry, fences, routes: Rc::new(routes), dots, capsules, copies, labels, obstacles }
     }
@@ -128,15 +130,22 @@ impl Note {
 }
 
 /// Returns the notes of a message: which of the rivals it belongs to, and its content.
-fn notes(frame: &Frame, flight: &FlightFrame, is_reply: bool, rivals: &[&NodeFrame]) -> Vec<Note> {
+fn notes(
+    frame: &Frame,
+    flight: &FlightFrame,
+    is_reply: bool,
+    rivals: &[&NodeFrame],
+    geometry: &Geometry,
+) -> Vec<Note> {
     // A name alone would look like another node.
     let (word, requester) = if is_reply { ("to", flight.to) } else { ("from", flight.from) };
     let rival = rivals.iter().find(|rival| rival.id == requester);
     let mut notes =
         Vec::from_iter(rival.map(|rival| Note::new("rival", &[&format!("{word} {}", rival.name)])));
     let lines = annotation_lines(frame, flight);
-    if !lines.is_empty() {
-        let class = if frame.flights.len() > ANNOTATED_MAX { "flight-label is-lie" } else { "flight-label" };
+    let is_lie = frame.flights.len() > ANNOTATED_MAX;
+    if !lines.is_empty() && (is_lie || !geometry.is_cramped()) {
+        let class = if is_lie { "flight-label is-lie" } else { "flight-label" };
         notes.push(Note::new(class, &lines));
     }
     notes

@@ -44,11 +44,16 @@ pub(super) fn held_value(meta: &Meta, node: &NodeFrame) -> Option<(&'static str,
         return None;
     }
     let headline = node.headline();
+    // A shortened headline may hide further values.
+    if headline.ends_with('…') {
+        return None;
+    }
     // Keys and the names of nodes are shorter.
     let words = headline.split(|letter: char| !letter.is_alphabetic()).filter(|word| word.len() > 2);
     let mut values = words.filter_map(|word| {
         let args = meta.operations.iter().filter_map(|operation| operation.args.last());
-        args.flat_map(|arg| arg.words.iter().enumerate()).find(|(_, name)| **name == word)
+        args.flat_map(|arg| arg.words.iter().enumerate())
+            .find(|(_, name)| name.trim_end_matches(['?', '!']) == word)
     });
     let (index, value) = values.next().filter(|first| values.all(|other| other == *first))?;
     Some((value, *COLORS.get(index)?))

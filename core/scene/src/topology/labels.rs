@@ -51,11 +51,10 @@ pub(super) fn role_line(node: &NodeFrame, fits: &dyn Fn(&str) -> bool) -> String
     }
     if let Some(quorum) = &node.view.quorum {
         let short = format!("{line} · {}", quorum.short());
-        let long = if short.contains('+') { short.clone() } else { short.replace('/', " of ") };
         let tight = format!("{line} {}", quorum.short());
         // The square shape already says that it is a client; nothing else shows its count of replies.
         let alone = if node.kind == MemberKind::Client { quorum.short() } else { tight.clone() };
-        if let Some(counted) = [long, short, tight, alone].into_iter().find(|text| fits(text)) {
+        if let Some(counted) = [short, tight, alone].into_iter().find(|text| fits(text)) {
             line = counted;
         }
     }

@@ -109,7 +109,7 @@ fn length(cells: &[LogCell], has_keys: bool) -> f64 {
 
 /// Returns the width of an entry with this label and the gap after it, in pixels.
 fn pitch(label: &str) -> f64 {
-    (Font::SMALL.width(label) + if label.len() > 2 { 6.0 } else { 3.0 }).ceil().max(SQUARE)
+    (Font::SMALL.width(label) + if label.len() > 2 { 5.0 } else { 3.0 }).ceil().max(SQUARE)
 }
 
 /// Returns the text in an entry. A long number is cut to its last two digits, which tell neighbours apart.
@@ -213,7 +213,7 @@ mod tests {
             let (title, number, done) = ("log", "term", "committed");
             LogView { title, kept: Kept::Durable, number, done, last_index: 9, cells, flags: vec![] }
         };
-        assert_eq!(["7", "cat"].map(|value| visible_cells(&log(value), 8).len()), [8, 4]);
+        assert_eq!(["7", "cat"].map(|value| visible_cells(&log(value), 8).len()), [8, 5]);
         let labels = ["7", "cat"].map(|value| [true, false].map(|keys| label(&log(value).cells[0], keys)));
         assert_eq!(labels, [["x=7", "7"], ["cat", "cat"]]);
         assert_eq!([13, 14].map(|squares| fits_with_keys(&log("7"), squares)), [false, true]);

@@ -14,6 +14,8 @@ use crate::path::PathData;
 const CAPSULE_SHIFT_MAX: u8 = 16;
 /// The farthest that a dot moves, in pixels: enough to leave the largest node.
 const DOT_SHIFT_MAX: u8 = 96;
+/// Only its own message may be this near to a note, in pixels, or the note could be read as another's.
+const NOTE_CLEARANCE: f64 = 18.0;
 
 /// Where a capsule is at one time.
 #[derive(Debug, Clone, PartialEq, Default)]
@@ -40,9 +42,13 @@ impl Drawing {
         for index in first.into_iter().chain((0..poses.len()).filter(|index| Some(*index) != first)) {
             poses[index] = place_capsule(&self.capsules[index], now_us, &mut space);
         }
+        let messages = space.taken[self.obstacles.len()..].to_vec();
         for (pose, capsule) in poses.iter_mut().zip(&self.capsules) {
-            pose.notes =
-                capsule.notes.iter().map(|note| place_note(note, capsule, pose, &mut space)).collect();
+            pose.notes = capsule
+                .notes
+                .iter()
+                .map(|note| place_note(note, capsule, pose, &messages, &mut space))
+                .collect();
         }
         poses
     }
@@ -70,7 +76,13 @@ fn place_capsule(Capsule { route, half, .. }: &Capsule, now_us: f64, space: &mut
 }
 
 /// Finds room for a note under or over its capsule, towards the middle of the path, or else beside it.
-fn place_note(note: &Note, capsule: &Capsule, pose: &Pose, space: &mut Space<'_>) -> Option<Point> {
+fn place_note(
+    note: &Note,
+    capsule: &Capsule,
+    pose: &Pose,
+    messages: &[Outline],
+    space: &mut Space<'_>,
+) -> Option<Point> {
     if pose.is_folded {
         return None;
     }
@@ -80,7 +92,8 @@ fn place_note(note: &Note, capsule: &Capsule, pose: &Pose, space: &mut Space<'_>
     let offsets = [(x, under), (x, -under), (beside, 0.0), (-beside, 0.0)];
     offsets.into_iter().map(|(x, y)| Point::new(x, y)).find(|by| {
         let area = Rect::around(Point::new(pose.at.x + by.x, pose.at.y + by.y), note.width, note.height);
-        space.take(Outline::rect(area))
+        let near = messages.iter().filter(|message| message.is_within(&Outline::rect(area), NOTE_CLEARANCE));
+        near.count() <= 1 && space.take(Outline::rect(area.grown(3.0)))
     })
 }
 

@@ -14,7 +14,7 @@ use super::symbols::warning;
 use super::view::{button, decoration, subject_group};
 use super::{FONT, ORIGIN, TimerArc, View, labels};
 use crate::geometry::{Point, Rect, clamp_or_low};
-use crate::{Anchor, Color, Shape, Subject};
+use crate::{Anchor, Color, Shape, Subject, Text};
 use playground_core::id::NodeId;
 use playground_core::view::{MemberKind, NodeFrame, Rank, Status};
 
@@ -27,15 +27,16 @@ pub(super) fn draw_nodes(view: &View<'_>) -> Shape {
     let squares = if let Detail::Squares(count) = geometry.detail { Some(count) } else { None };
     let has_keys = squares
         .is_some_and(|count| nodes.iter().filter_map(labels::log).all(|log| fits_with_keys(log, count)));
-    let has_few_leaders = nodes.iter().filter(|node| node.view.rank == Rank::Leads).count() <= 2;
+    let named = named_dots(nodes, geometry);
     let shapes = nodes.iter().zip(&geometry.spots).zip(&view.drawing.labels).map(|((node, spot), label)| {
         let mut block = Vec::from_iter(draw_label(node, label));
         if let Some((count, log)) = squares.zip(labels::log(node)).filter(|_| spot.block.h > 0.0) {
             block.push(draw_log(log, spot, count, NodeSize::flags(spot.block.h), has_keys));
         }
         if geometry.detail == Detail::Dot {
-            let is_named = has_few_leaders && node.view.rank == Rank::Leads;
-            block.push(dot_name(node, spot, geometry).opacity(if is_named { 1.0 } else { 0.0 }));
+            let Text { at, anchor, font, content } = dot_name(node, spot, geometry);
+            let opacity = if named.contains(&node.id.index()) { 1.0 } else { 0.0 };
+            block.push(Shape::text(at, anchor, font, &content).halo().opacity(opacity).class("dot-name"));
         }
         draw_node(view, node, spot, block)
     });
@@ -160,13 +161,20 @@ pub(super) fn outline(node: &NodeFrame, spot: &Spot, quorum: Option<(f64, f64)>)
     }
 }
 
-/// Draws the name of a dot, on the inner side, where there is room. The page also shows it on hover and focus.
-fn dot_name(node: &NodeFrame, spot: &Spot, geometry: &Geometry) -> Shape {
+/// Returns the indexes of the dots that always show their names: the leaders, if there are at most two.
+pub(super) fn named_dots(nodes: &[NodeFrame], geometry: &Geometry) -> Vec<usize> {
+    let leaders: Vec<usize> =
+        (0..nodes.len()).filter(|index| nodes[*index].view.rank == Rank::Leads).collect();
+    if geometry.detail == Detail::Dot && leaders.len() <= 2 { leaders } else { vec![] }
+}
+
+/// Places the name of a dot, on the inner side, where there is room. The page also shows it on hover and focus.
+pub(super) fn dot_name(node: &NodeFrame, spot: &Spot, geometry: &Geometry) -> Text {
     let name = format!("{} {}", node.name, labels::role_line(node, &|_| true));
     let edge = FONT.bold().width(&name) / 2.0 + 8.0;
     let y = if spot.center.y > geometry.center.y { -spot.radius - 8.0 } else { spot.radius + 17.0 };
     let at = Point::new(clamp_or_low(spot.center.x, edge, geometry.w - edge), spot.center.y + y);
-    Shape::text(at, Anchor::Middle, FONT.bold(), &name).halo().class("dot-name")
+    Text { at, anchor: Anchor::Middle, font: FONT.bold(), content: name }
 }
 
 fn pause_icon() -> Shape {

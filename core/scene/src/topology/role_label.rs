@@ -4,6 +4,7 @@ use super::disc::{fitted_headline, halves};
 use super::layout::arrangement::PAD;
 use super::layout::collisions::Outline;
 use super::layout::geometry::{Detail, Geometry, Side, Spot};
+use super::layout::node_size::LINE;
 use super::{FONT, Fences, labels};
 use crate::geometry::{Point, Rect, clamp_or_low};
 use crate::{Anchor, Color, Font, Shape, Text};
@@ -19,7 +20,9 @@ pub(super) fn role_labels(
     outlines: &[Outline],
     fences: &Fences,
 ) -> Vec<Vec<Text>> {
-    let mut taken: Vec<Rect> = fences.sign_areas().collect();
+    // A node reserves its whole block until its label is placed, and for good if it has a log.
+    let mut taken: Vec<Rect> =
+        geometry.spots.iter().map(|spot| spot.block).chain(fences.sign_areas()).collect();
     let labels = frame.nodes.iter().zip(&geometry.spots).map(|(node, spot)| {
         let is_plain =
             node.view.rank == Rank::Plain && node.status != Status::Crashed && node.view.belief.is_none();
@@ -29,9 +32,10 @@ pub(super) fn role_labels(
         {
             return vec![];
         }
+        taken[node.id.index()] = Rect::default();
         let lines =
             Label { node, spot, geometry, outlines, taken: &taken, font: FONT.bold_if(!is_plain) }.lines();
-        taken.extend(lines.iter().map(Text::bounds));
+        taken.extend(lines.iter().map(Text::bounds).chain((spot.block.h > LINE).then_some(spot.block)));
         lines
     });
     labels.collect()
@@ -55,38 +59,48 @@ struct Label<'a> {
     spot: &'a Spot,
     geometry: &'a Geometry,
     outlines: &'a [Outline],
-    /// The areas of the texts that are placed already.
+    /// The areas of the other labels and logs, and of the signs on fences.
     taken: &'a [Rect],
     font: Font,
 }
 
 impl Label<'_> {
-    /// Returns the label in one line if it fits. Otherwise it is wrapped, moved over a client or, as a last resort, shortened.
+    /// Returns the label in one line if it fits. Otherwise it is rearranged, made smaller or, as a last resort, shortened.
     fn lines(&self) -> Vec<Text> {
         let (content, y, spot) = (self.content(), self.baseline(), self.spot);
         let line = self.line(&content, y);
         if self.is_clear(&line) {
             return vec![line];
         }
+        let small = Label { font: Font::SMALL.bold_if(self.font.is_bold), ..*self };
+        let found = self.rearranged(&content).or_else(|| small.rearranged(&content));
+        found.unwrap_or_else(|| vec![small.line(&small.font.shorten(&content, spot.block.w), y)])
+    }
+
+    /// Looks for a free place by moving the label sideways or over a client, and by wrapping it.
+    fn rearranged(&self, content: &str) -> Option<Vec<Text>> {
+        let (y, spot) = (self.baseline(), self.spot);
         // Further lines go away from the node and its log.
-        let grows_up = spot.side == Side::Above || labels::log(self.node).is_some();
+        let grows_up = spot.side == Side::Above || spot.block.h > LINE;
         let over = (spot.kind == MemberKind::Client).then_some((spot.center.y - spot.reach - 12.0, true));
         let word_width = content.split(' ').map(|word| self.font.width(word)).fold(0.0, f64::max);
-        for share in [1.0, 0.65, 0.4] {
-            let rows = self.font.wrap(&content, (self.font.width(&content) * share).max(word_width));
+        for share in [1.0, 0.65, 0.4, 0.0] {
+            let rows = self.font.wrap(content, (self.font.width(content) * share).max(word_width));
             for (y, grows_up) in std::iter::once((y, grows_up)).chain(over) {
                 let first = if grows_up { y - LINE_PITCH * (rows.len() as f64 - 1.0) } else { y };
-                let lines = rows
-                    .iter()
-                    .zip(0..)
-                    .map(|(row, index)| self.line(row, first + LINE_PITCH * f64::from(index)));
-                let lines: Vec<Text> = lines.collect();
-                if lines.iter().all(|line| self.is_clear(line)) {
-                    return lines;
+                for shift in [0.0, -6.0, 6.0, -14.0, 14.0, -22.0, 22.0] {
+                    let lines = rows.iter().zip(0..).map(|(row, index)| {
+                        let mut line = self.line(row, first + LINE_PITCH * f64::from(index));
+                        line.at.x += shift;
+                        line
+                    });
+                    if lines.clone().all(|line| self.is_clear(&line)) {
+                        return Some(lines.collect());
+                    }
                 }
             }
         }
-        vec![self.line(&self.font.shorten(&content, spot.block.w), y)]
+        None
     }
 
     /// Returns the role, followed by the headline or a summary of the log if they have no room elsewhere.
@@ -160,13 +174,14 @@ impl Label<'_> {
 
     fn is_clear(&self, line: &Text) -> bool {
         let area = line.bounds();
-        if area.w <= self.spot.block.w && line.at.y == self.baseline() {
+        let block = self.spot.block;
+        if area.x >= block.x && area.x + area.w <= block.x + block.w + 0.01 && line.at.y == self.baseline() {
             return true;
         }
         let spaced = Rect { x: area.x - 3.0, w: area.w + 6.0, ..area };
         area.grown(PAD).is_inside(self.geometry.w, self.geometry.h)
             && !self.outlines.iter().any(|outline| outline.is_within(&Outline::rect(area), 0.0))
-            && !self.others().map(|other| &other.block).chain(self.taken).any(|other| spaced.overlaps(other))
+            && !self.taken.iter().any(|other| other.h > 0.0 && spaced.overlaps(other))
     }
 
     /// Returns the other nodes that have a block.

@@ -60,7 +60,7 @@ impl View<'_> {
             draw_nodes(self),
             draw_link_stops(self),
             draw_endings(self),
-            draw_fence_stops(&drawing.fences, frame),
+            draw_fence_stops(&drawing.fences, frame, &drawing.geometry),
             draw_copy_lines(self),
             draw_capsules(self),
         ]

@@ -8,7 +8,7 @@ use playground_core::session::Session;
 use playground_core::view::{Frame, Lens};
 use playground_scene::geometry::{Point, Rect};
 use playground_scene::topology::{Placement, Still, concerned_nodes, still};
-use playground_scene::{Form, Picture, Shape};
+use playground_scene::{Font, Form, Picture, Shape};
 
 const BESIDE_FIGURE: (f64, f64) = (400.0, 600.0);
 const FULL: (f64, f64) = (1080.0, 640.0);
@@ -104,7 +104,9 @@ fn shape_faults(name: &str, picture: &Picture, (width, height): (f64, f64)) -> V
         }
     }
     for (text, area) in texts(picture) {
-        let is_shortened = text.content.ends_with('…') && text.content != "…";
+        // A label is shortened only in the smallest font. Any other ellipsis is the protocol's own.
+        let is_shortened =
+            text.font.size == Font::SMALL.size && text.content.ends_with('…') && text.content != "…";
         if is_shortened || !area.grown(6.0).is_inside(width, picture.height) {
             faults.push(format!("{name}: “{}” has no room", text.content));
         }
@@ -116,7 +118,7 @@ fn shape_faults(name: &str, picture: &Picture, (width, height): (f64, f64)) -> V
 fn nothing_touches_the_edge_or_covers_anything_else() {
     let mut found = vec![];
     for entry in catalogue() {
-        for scenario in [entry.scenarios[0].id, entry.scenarios[entry.scenarios.len() - 1].id] {
+        for scenario in entry.scenarios.iter().step_by(5).map(|scenario| scenario.id) {
             let mut session = entry.scenario(scenario).unwrap().session;
             let last = session.frame(&Lens::BARE).head.min(300);
             for (step, placement, fraction) in [
@@ -137,6 +139,18 @@ fn nothing_touches_the_edge_or_covers_anything_else() {
         }
     }
     assert!(found.is_empty(), "{}", found.join("\n"));
+}
+
+#[test]
+fn crowded_labels_and_messages_find_room_on_a_phone() {
+    for (slug, id, step, placement) in [
+        ("pbft", "twin-2f-plus-1", 85, Placement::Ring),
+        ("partition", "three-sides", 150, Placement::Line),
+        ("circuit-breaker", "errors", 115, Placement::Line),
+    ] {
+        let picture = draw(&*scenario_at(slug, Some(id), step), SIZES[2], placement, 0.0);
+        assert_eq!([faults(id, &picture), shape_faults(id, &picture, SIZES[2])].concat(), [""; 0]);
+    }
 }
 
 #[test]

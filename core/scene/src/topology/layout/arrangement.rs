@@ -73,11 +73,13 @@ pub(crate) fn arrange(roster: &Roster, area: Area, size: &NodeSize, place: Arran
     let clients = roster.kinds.len() - servers;
     let square = client_square(size, area);
     let strip = square.reach() * 2.0 + GAP + square.block_h + PAD;
+    // A tall stage has room for messages between the clients and the servers.
+    let tall_strip = strip + ((area.h - area.w) / 2.0).clamp(0.0, CLIENT_GAP / 2.0);
     let (mut ring, mut row) = match place {
         Arrangement::Ring { steep, clients: position } => {
             let column = if clients == 0 { 0.0 } else { square.extents(Side::Below)[1] * 2.0 + PAD };
             let (w, h, left) = match position {
-                ClientPosition::Below if clients > 0 => (area.w, area.h - strip, 0.0),
+                ClientPosition::Below if clients > 0 => (area.w, area.h - tall_strip, 0.0),
                 ClientPosition::Left => (area.w - column, area.h, column),
                 ClientPosition::Sides => (area.w - column * 2.0, area.h, column),
                 ClientPosition::Below | ClientPosition::Corners | ClientPosition::Gap => {
@@ -85,7 +87,7 @@ pub(crate) fn arrange(roster: &Roster, area: Area, size: &NodeSize, place: Arran
                 }
             };
             let is_rotated = match position {
-                _ if clients == 0 => false,
+                _ if clients == 0 => servers == 2 && area.w > area.h,
                 ClientPosition::Left | ClientPosition::Sides => servers.is_multiple_of(4),
                 ClientPosition::Corners => false,
                 ClientPosition::Below | ClientPosition::Gap => servers.is_multiple_of(2),
@@ -105,7 +107,7 @@ pub(crate) fn arrange(roster: &Roster, area: Area, size: &NodeSize, place: Arran
             let (x, y) = match left {
                 _ if clients == 0 => (0.0, 0.0),
                 true => (wide + right + PAD, 0.0),
-                false => (0.0, strip),
+                false => (0.0, tall_strip),
             };
             let rows: Vec<u8> = roster.servers().collect();
             let mut spots = row_spots(&rows, Area { w: area.w - x, h: area.h - y, ..area }, size, beside);
@@ -391,7 +393,7 @@ fn line_spots(rows: &[u8], clients: usize, area: Area, size: &NodeSize, strip: f
 /// Returns the positions of the clients in the line layout: along the top edge, or the left edge if the line is vertical.
 fn line_clients(count: usize, area: Area, square: &NodeSize) -> Vec<Spot> {
     if area.w >= area.h {
-        return client_row(count, area, square, PAD + square.extents(Side::Below)[0], 0.0);
+        return client_row(count, area, square, PAD + square.extents(Side::Below)[0], square.radius * 5.0);
     }
     client_column(count, area, square, PAD + square.extents(Side::Below)[3], area.h / 2.0)
 }

@@ -1,6 +1,7 @@
 //! Moves the clients during a partition: each to the side that it can reach, or into the fence if it reaches several.
 //! Servers stay where they are.
 
+use super::arrangement::PAD;
 use super::fences::Fences;
 use super::geometry::Geometry;
 use super::spokes::{GATE_DISTANCE, meets};
@@ -103,7 +104,10 @@ fn valid_positions<'a>(
         Rect { x: whole.x + at.x - spot.center.x, y: whole.y + at.y - spot.center.y, ..whole }
             .grown(if spot.block.h > 0.0 { MARGIN } else { 0.0 })
     };
-    let is_free = move |at: &Point| geometry.is_free(&area(*at), Some(client));
+    let is_free = move |at: &Point| {
+        let square = Rect::around(*at, spot.reach * 2.0, spot.reach * 2.0);
+        square.grown(PAD).is_inside(geometry.w, geometry.h) && geometry.is_free(&area(*at), Some(client))
+    };
     let Some(side) = fences.sides.side(client) else {
         let along = |ends: &[Point]| {
             let (a, b) = (ends[0], ends[1]);

@@ -297,7 +297,12 @@ fn ticks(frame: &Frame, sides: &Sides, geometry: &Geometry) -> Vec<Tick> {
                 return None;
             }
             let (a, b) = (geometry.spot(cut.from)?.center, geometry.spot(cut.to)?.center);
-            let at = if one_way { geometry.lane(cut.from, cut.to).at(0.5) } else { a.lerp(b, 0.5) };
+            // In a line, the point midway between two nodes can be on a third.
+            let at = if one_way || geometry.layout == Placement::Line {
+                geometry.lane(cut.from, cut.to).at(0.5)
+            } else {
+                a.lerp(b, 0.5)
+            };
             Some(Tick { link: (cut.from, cut.to), at, angle: a.angle_to(b), one_way })
         })
         .take(TICKS_MAX)

@@ -15,7 +15,9 @@ const LOGS_MAX: usize = 15;
 const LONG_LOGS_MAX: usize = 9;
 
 /// The greatest ratio of a ring's height to its width. On a taller stage it is centred.
-const TALLNESS_MAX: f64 = 1.2;
+const TALLNESS_MAX: f64 = 1.25;
+/// The same for rows, which need the height for their messages.
+const ROWS_TALLNESS_MAX: f64 = 1.4;
 
 /// Like [`plan`], but with a wider margin and a limited height, as far as they cost no detail.
 pub(crate) fn plan_with_margin(
@@ -27,7 +29,8 @@ pub(crate) fn plan_with_margin(
 ) -> (Detail, Vec<Spot>) {
     let full = plan(roster, layout, w, h, compact);
     let margin = if compact { 8.0 } else { 14.0 };
-    let limited = (layout == Placement::Ring && h > w * TALLNESS_MAX).then_some(w * TALLNESS_MAX);
+    let limit = w * if roster.is_banded() { ROWS_TALLNESS_MAX } else { TALLNESS_MAX };
+    let limited = (layout == Placement::Ring && h > limit).then_some(limit);
     let inset = limited.into_iter().chain([h]).find_map(|used| {
         let (inner_w, inner_h) = (w - 2.0 * margin, used - 2.0 * margin);
         let (detail, mut spots) = plan(roster, layout, inner_w, inner_h, compact);

@@ -244,11 +244,8 @@ impl Geometry {
         self.w >= self.h
     }
 
-    /// Returns whether the stage is too narrow for a toolbar beside a node.
-    pub fn is_narrow(&self) -> bool {
-        self.w < NARROW_BELOW
+    /// Returns whether the stage is both narrow and low, as on a phone.
+    pub(crate) fn is_cramped(&self) -> bool {
+        self.w < 520.0 && self.h < 420.0
     }
 }
-
-/// Below this width, in pixels, a toolbar would cover half of the stage.
-const NARROW_BELOW: f64 = 520.0;
