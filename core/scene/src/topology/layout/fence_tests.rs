@@ -86,6 +86,7 @@ fn check(frame: &Frame, geometry: &Geometry, context: &str) -> usize {
             is_apart && (fences.segments.iter().any(crosses) || fences.enclaves.iter().any(walled));
         let one_way = has(a, b) != has(b, a);
         let at = match (one_way, has(a, b)) {
+            (false, _) if geometry.layout == Placement::Line => geometry.link(a.min(b), a.max(b)).at(0.5),
             (false, _) => center(a).lerp(center(b), 0.5),
             (true, true) => geometry.lane(a, b).at(0.5),
             (true, false) => geometry.lane(b, a).at(0.5),
