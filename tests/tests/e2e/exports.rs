@@ -28,15 +28,15 @@ return events.filter(({ host, clock }) => {
     return !causes.every(cause => cause && Object.entries(cause).every(([other, count]) => count <= counts[other]));
 }).map(({ event }) => event);";
 
-/// Returns the texts of an SVG document that overlap another or leave the figure.
+/// Returns the texts of an SVG document whose outlines overlap those of another or leave the figure.
 const CHECK_TEXTS: &str = r"
 const svg = new DOMParser().parseFromString(arguments[0], 'image/svg+xml').documentElement;
 if (svg.querySelector('parsererror') || !svg.querySelector('text')) return ['not a figure'];
 document.body.append(svg);
 const frame = svg.querySelector('rect').getBoundingClientRect();
-const boxes = [...svg.querySelectorAll('text')].map(text => [text.textContent, text.getBoundingClientRect()]);
+const boxes = [...svg.querySelectorAll('text')].map(text => [text.textContent, text.previousElementSibling.getBoundingClientRect()]);
 svg.remove();
-const meet = (a, b) => a.left < b.right - 1 && b.left < a.right - 1 && a.top < b.bottom - 2 && b.top < a.bottom - 2;
+const meet = (a, b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 return boxes.filter(([, box], at) => box.width > 0 && (box.left < frame.left || box.right > frame.right
     || boxes.slice(0, at).some(([, other]) => meet(box, other)))).map(([text]) => text);";
 
