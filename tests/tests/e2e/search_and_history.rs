@@ -72,7 +72,7 @@ fn a_counterexample_is_found_stepped_through_and_shared() {
         page.reload()?;
         ready(page)?;
         page.click(".finding button")?;
-        assert!(page.text(".properties .broken")?.contains("n1 and n2 were both elected in term 1"));
+        assert!(page.text(".properties li.broken")?.contains("n1 and n2 were both elected in term 1"));
         assert_eq!(page.text(".readout b")?, "8");
         Ok(())
     });

@@ -96,7 +96,7 @@ fn a_broken_property_is_said_where_it_breaks() {
         let broken = step(page)?;
         page.key("ArrowRight")?;
         page.click(".finding button")?;
-        page.click(".properties .broken .button")?;
+        page.click(".properties li.broken .button")?;
         at_step(page, broken)
     });
 }
