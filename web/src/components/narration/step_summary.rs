@@ -9,7 +9,7 @@ use playground_core::view::{Frame, Sentence, Span, StepView};
 use std::collections::BTreeSet;
 use yew::prelude::*;
 
-/// A reason is shown if it has this many words that the sentence lacks.
+/// A reason is shown if it has this many words that the sentence lacks, or twice as many if it begins by repeating it.
 const NEW_WORDS_MIN: usize = 4;
 
 /// The sentence about the narrated step, with a button that opens all of its reasons.
@@ -57,7 +57,8 @@ fn says_more(reason: &str, sentence: &str) -> bool {
         let telling = words.filter(|word| word.len() > 3 || word.contains(char::is_numeric));
         telling.map(|word| word.to_lowercase().chars().take(4).collect()).collect()
     };
-    stems(reason).difference(&stems(sentence)).count() >= NEW_WORDS_MIN
+    let is_repeated = reason.starts_with(sentence.trim_end_matches('.'));
+    stems(reason).difference(&stems(sentence)).count() >= NEW_WORDS_MIN * if is_repeated { 2 } else { 1 }
 }
 
 /// Returns a frame's step in one sentence: its main reason, or its title if no rule fired.
@@ -227,6 +228,7 @@ mod tests {
     #[test]
     fn a_reason_that_repeats_the_sentence_is_left_out() {
         assert!(!says_more("l1 has learned that apple was chosen.", "l1 learns apple."));
+        assert!(!says_more("g2 pushes its updates to 1 peer, chosen at random.", "g2 pushes its updates."));
         assert!(says_more(
             "n3's election timeout fires, and it becomes a candidate in term 2.",
             "n3 becomes a candidate."
