@@ -112,3 +112,22 @@ impl From<Tone> for Color {
         Self::TONES[tone as usize]
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::Color::*;
+    use super::*;
+
+    #[test]
+    fn exports_have_the_colours_of_the_light_theme() {
+        let (light, _) = include_str!("../../../static/styles/tokens.css").split_once('}').unwrap();
+        let neutral = [Surface, Inset, Ink, Ink2, Ink3, Hairline, Edge, OnTone, OnDanger];
+        let hues = [Accent, AccentSoft, Danger, DangerSoft, Changed, SideA, SideB];
+        for color in neutral.into_iter().chain(hues).chain(Color::TONES) {
+            let (css, value, _) = color.values();
+            let declaration =
+                format!("{}: #{value:06x};", css.trim_start_matches("var(").trim_end_matches(')'));
+            assert!(light.contains(&declaration), "{declaration}");
+        }
+    }
+}

@@ -32,7 +32,7 @@ impl Sizes {
     /// Fits a grid to a width, and to a height as far as its text stays legible.
     pub(super) fn fit(grid: &Grid, width: f64, height: f64, legend_height: f64) -> Self {
         let heading_width = if width < WIDE { 84.0 } else { 112.0 };
-        let (room, count) = (width - heading_width - 2.0, grid.columns.len().max(1));
+        let (room, count) = (width - heading_width - 5.0, grid.columns.len().max(1));
         let width_min = column_width_min(grid);
         let has_results = grid.layout == Layout::Board && room >= (count + 1) as f64 * (width_min + 12.0);
         let result_width = if has_results { (room / (count + 1) as f64).min(120.0) } else { 0.0 };

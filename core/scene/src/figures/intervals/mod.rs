@@ -34,13 +34,12 @@ fn bar_style(kind: BarKind) -> BoxStyle {
     match kind {
         BarKind::Fact => BoxStyle::filled(Color::ToneA, Color::OnTone).edge(Color::Page, 1.0),
         BarKind::Belief => BoxStyle::tinted(Color::ToneA, 1.0),
-        // The toothed edge tells it from other dark bars in black and white.
-        BarKind::Wrong => BoxStyle::filled(Color::Danger, Color::OnDanger).edge(Color::Danger, 2.5).dashed(),
+        BarKind::Wrong => BoxStyle::filled(Color::Danger, Color::OnDanger).edge(Color::Page, 1.0),
         BarKind::Waiting => hollow.edge(Color::Edge, 1.0),
         BarKind::Deadline => hollow.edge(Color::ToneA, 1.0).dashed(),
         BarKind::Paused => BoxStyle::tinted(Color::ToneB, 1.0),
         BarKind::CutOff => BoxStyle::tinted(Color::ToneB, 1.0).dashed(),
-        BarKind::Crashed => BoxStyle::filled(Color::Ink2, Color::Surface).edge(Color::Page, 1.0),
+        BarKind::Crashed => BoxStyle::filled(Color::Inset, Color::Ink).edge(Color::Ink, 2.0),
         _ => BoxStyle::filled(Color::Inset, Color::Ink2).edge(Color::Hairline, 1.0),
     }
 }
