@@ -61,10 +61,10 @@ impl Setup {
         let twin = meta.twins.iter().find(|twin| twin.id == id).ok_or_else(|| {
             let known: Vec<_> = meta.twins.iter().map(|twin| twin.id).collect();
             if known.is_empty() {
-                return error!("“{}” has no twins", meta.slug);
+                return error!("“{}” has no faulty variants", meta.slug);
             }
             let hint = did_you_mean(id, known.iter().copied());
-            error!("there is no twin “{id}”: wanted one of {}{hint}", known.join(", "))
+            error!("there is no faulty variant “{id}”: wanted one of {}{hint}", known.join(", "))
         })?;
         for (id, value) in twin.params {
             self.params.set(id, *value)?;

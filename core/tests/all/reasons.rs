@@ -2,7 +2,7 @@
 //!
 //! - A rule refuses although all its guards hold. Then the deciding guard is missing.
 //! - A rule is recorded once with all its guards holding, and once with a failed guard. Then the guards do not decide, or an
-//!   ignored guard is not marked “not checked”.
+//!   ignored guard is not marked “the node acts anyway”.
 //!
 //! Each protocol's rule texts are also compared with its `testdata/rules_table.txt`. To update those files, run
 //! `UPDATE_EXPECT=1 cargo test -p playground-core-tests --test all reasons`.
@@ -46,7 +46,7 @@ fn refuses(why: &WhyView) -> bool {
 
 /// Whether a guard failed that somebody heeded.
 fn fails(guard: &GuardView) -> bool {
-    !guard.holds && !guard.text.contains(" early") && !guard.text.ends_with("not checked")
+    !guard.holds && !guard.text.contains(" early") && !guard.text.ends_with("the node acts anyway")
 }
 
 /// Notes what a rule said; `Err` if it refuses though nothing stands in the way.
@@ -142,9 +142,11 @@ fn a_contradiction_is_seen() {
     assert_eq!(mixed(&counts), BTreeSet::from([("raft", "refuse")]), "it refuses whether they hold or not");
 
     let grants = |guards| WhyView { sentence: words("n1 grants its vote to n2"), ..why("grant", guards) };
-    for (unheeded, expected) in
-        [("log (1,1) < (1,2), not checked", 0), ("the timer was fired early", 0), ("log (1,1) < (1,2)", 1)]
-    {
+    for (unheeded, expected) in [
+        ("log (1,1) < (1,2); the node acts anyway", 0),
+        ("the timer was fired early", 0),
+        ("log (1,1) < (1,2)", 1),
+    ] {
         let mut counts = Counts::new();
         for guards in [vec![guard(true, "log (1,2) ≥ (1,2)")], vec![guard(false, unheeded)]] {
             assert_eq!(note(&mut counts, "raft", &grants(guards)), Ok(()));

@@ -2,6 +2,7 @@
 
 use crate::support::LoopBound;
 use playground_core::registry::{catalogue, find};
+use playground_core::script::{Script, write};
 
 #[test]
 fn the_stories_of_raft_stand_in_four_groups() {
@@ -60,4 +61,24 @@ fn a_majority_is_drawn_at_the_step_that_reaches_it() {
         let ring = frame.nodes[frame.last.unwrap().node.unwrap().index()].view.quorum.as_ref().expect(slug);
         assert!(ring.is_reached() && ring.purpose.starts_with(purpose), "{slug}: {ring:?}");
     }
+}
+
+#[test]
+fn readers_never_meet_the_word_twin() {
+    for entry in catalogue() {
+        let scenarios = entry.scenarios.iter().flat_map(|own| [own.title, own.caption, own.ends]);
+        let params = entry.meta.params.iter().flat_map(|own| [own.title, own.help]);
+        for text in scenarios.chain(params).chain(entry.simplifications().iter().copied()) {
+            assert!(!text.to_lowercase().contains("twin"), "{}: {text}", entry.meta.slug);
+        }
+    }
+}
+
+#[test]
+fn the_presumed_leader_is_also_read_under_its_released_name() {
+    let recipe = |text: &str| Script::parse(text).unwrap().play().unwrap().session.recipe();
+    let released = recipe("protocol raft\nc1 puts x 2 via who leads");
+    let text = write(find("raft").unwrap(), &released, 0).unwrap();
+    assert!(text.contains("c1 puts x 2 via the presumed leader"), "{text}");
+    assert_eq!(recipe(&text), released);
 }

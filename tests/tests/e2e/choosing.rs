@@ -31,10 +31,10 @@ fn a_scenario_a_twin_a_parameter_and_a_seed_are_chosen() {
         assert_eq!(page.text("[aria-pressed=true].item")?, "Leader crash");
         let groups =
             texts(page, "return [...document.querySelectorAll('.scenarios h2')].map(e => e.textContent)")?;
-        assert_eq!(groups, ["Start here", "Faults", "Membership", "Faulty variants (twins)"]);
+        assert_eq!(groups, ["Start here", "Faults", "Membership", "Faulty variants"]);
         page.key("Escape")?;
         click_text(page, ".twins li:nth-child(3) .quiet", "See it break")?;
-        page.wait_until(&titled("Twin: forget"))?;
+        page.wait_until(&titled("Faulty variant: forget"))?;
 
         page.eval("const e = document.querySelector('.params input[type=number]'); e.focus(); e.select()")?;
         page.type_text("300")?;

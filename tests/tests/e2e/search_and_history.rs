@@ -157,7 +157,7 @@ fn random_runs_go_further_and_else_another_run_shows_the_broken_rule() {
         }
         page.click(".explore .start")?;
         page.wait_for(".shown-by")?;
-        click_text(page, ".shown-by .button", "Open “Twin: record versions early”")
+        click_text(page, ".shown-by .button", "Open “Faulty variant: record versions early”")
     });
 }
 

@@ -81,7 +81,7 @@ fn a_broken_property_is_said_where_it_breaks() {
     Visit::wide().still().run("violation", "", |page| {
         ready(page)?;
         page.eval("location.hash = 'raft/figure-8-twin'")?;
-        page.wait_until("return document.querySelector('h1').textContent.includes('twin')")?;
+        page.wait_until("return document.querySelector('h1').textContent.includes('Faulty variant')")?;
         press_until(page, "Shift+ArrowRight", "return !!document.querySelector('.finding.broken')")?;
         assert!(page.text(".finding")?.contains(&format!("is violated at step {}", step(page)?)));
         // The witness has crashed; the picture still shows that its second entry was committed, and the new leader's not.

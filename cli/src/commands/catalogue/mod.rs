@@ -18,7 +18,7 @@ Examples:
 
 /// List the protocols, or describe one
 ///
-/// Describes each protocol's parameters, operations, properties and their assumptions, anomalies, situations, simplifications, twins,
+/// Describes each protocol's parameters, operations, properties and their assumptions, anomalies, situations, simplifications, faulty variants,
 /// scenarios and measures. The JSON is one array, with an object for each protocol.
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]

@@ -33,7 +33,7 @@ pub(super) fn details(report: &mut Report, entry: &Entry, session: &dyn Session)
     section(report, "Parameters, with their defaults (--set)", params.map(param));
     let twins =
         meta.twins.iter().map(|twin| row(twin.id, &format!("{} (breaks {})", twin.title, twin.breaks)));
-    section(report, "Broken twins (--twin)", twins);
+    section(report, "Faulty variants (--twin)", twins);
     let properties = session.findings().properties.into_iter().flat_map(|property| {
         let assumptions = property.assumptions.into_iter();
         let assumptions =

@@ -49,7 +49,7 @@ pub(crate) struct Explore {
     /// Set parameters, as after “with” in a run text: n=3, 'pre-vote on'. Can be repeated
     #[arg(long, value_name = "K=V")]
     set: Vec<String>,
-    /// Switch off a rule of the protocol; `quorum catalogue PROTOCOL` lists its broken twins. Can be repeated
+    /// Switch off a rule of the protocol; `quorum catalogue PROTOCOL` lists its faulty variants. Can be repeated
     #[arg(long, value_name = "ID")]
     twin: Vec<String>,
     /// `--set` and `--twin` in the order of the command line, since a later one overrides an earlier one.

@@ -108,7 +108,9 @@ pub fn main_reason(step: &StepView) -> Option<&WhyView> {
 
 /// Returns whether a reason is a Byzantine node's lie, or a rule that fired although a guard failed.
 pub fn breaks_rule(why: &WhyView) -> bool {
-    let is_ignored = |guard: &GuardView| !guard.holds && guard.text.ends_with("not checked");
+    // Protocols that were written for a release have the second ending.
+    let endings = ["the node acts anyway", "not checked"];
+    let is_ignored = |guard: &GuardView| !guard.holds && endings.iter().any(|own| guard.text.ends_with(own));
     why.rule.starts_with("lie-") || why.guards.iter().any(is_ignored)
 }
 

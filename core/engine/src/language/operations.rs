@@ -7,7 +7,7 @@ use super::words::Words;
 use crate::base::renamed_labels::released_names;
 use crate::base::suggest::did_you_mean;
 use crate::base::time::S;
-use crate::spec::operation::{AT, ArgSpec, OperationSpec};
+use crate::spec::operation::{AT, ArgSpec, OperationSpec, PRESUMED_LEADER};
 
 /// Synonyms for operations, each with the operation's id without a final `s`. The protocol's own names take precedence.
 const SYNONYMS: [(&str, &str); 12] = [
@@ -121,6 +121,9 @@ pub(super) fn args(
 }
 
 fn arg(cast: &Cast, arg: &ArgSpec, words: &mut Words<'_>) -> Result<Arg, ScriptError> {
+    if let Some(value) = arg.read(PRESUMED_LEADER).filter(|_| words.takes(PRESUMED_LEADER)) {
+        return Ok(Arg::Value(value));
+    }
     let is_named = words.is_at(0, arg.words);
     if is_named && cast.node(words.peek()).is_some() {
         return Ok(Arg::Member { selector: cast.actor_before_name(words)?, words: arg.words });

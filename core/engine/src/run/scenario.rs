@@ -60,7 +60,7 @@ impl Scenario {
 /// | `"open here …"` | the run, in the [run language](crate::script), without its header |
 ///
 /// `Protocol::GROUPS` assigns scenarios, by id, to the groups "Start here" and "Membership". A scenario that enables a twin is
-/// listed under "Faulty variants (twins)".
+/// listed under "Faulty variants".
 #[macro_export]
 macro_rules! scenarios {
     (list $list:ident; $($id:literal = $title:literal, $params:tt $(seed $seed:literal)?, $caption:literal $(ends $ends:literal)?, $text:expr;)*) => {
@@ -79,4 +79,4 @@ macro_rules! scenarios {
 }
 
 /// The headings of the scenario groups, in display order.
-pub const GROUPS: [&str; 4] = ["Start here", "Faults", "Membership", "Faulty variants (twins)"];
+pub const GROUPS: [&str; 4] = ["Start here", "Faults", "Membership", "Faulty variants"];

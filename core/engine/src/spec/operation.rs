@@ -60,6 +60,11 @@ pub const fn operation_named(operations: &[OperationSpec], id: &str) -> u8 {
 /// node; the others are member names. A front end can therefore offer the operation on the named member.
 pub const AT: &str = "at";
 
+/// The released word with which [`AT`] leaves the choice to a client. Catalogues list it, and run texts may use it.
+pub(crate) const WHO_LEADS: &str = "who leads";
+/// How [`WHO_LEADS`] is shown and written.
+pub(crate) const PRESUMED_LEADER: &str = "the presumed leader";
+
 /// Id of an argument that names a member other than the one invoked. A form omits the invoked member from the options.
 pub const TO: &str = "to";
 
@@ -138,6 +143,7 @@ impl ArgSpec {
 
     /// Parses a word, ignoring case, or a number. Does not check the range; see [`ArgSpec::takes`].
     pub fn read(&self, text: &str) -> Option<u64> {
+        let text = if text.eq_ignore_ascii_case(PRESUMED_LEADER) { WHO_LEADS } else { text };
         let named = (self.words_from..).zip(self.words).find(|(_, word)| word.eq_ignore_ascii_case(text));
         named.map_or_else(|| text.parse().ok(), |(value, _)| Some(value))
     }
@@ -169,6 +175,10 @@ impl ArgSpec {
 
     /// Formats a value as its name, or as a number if it has none.
     pub fn show(&self, value: u64) -> String {
-        self.word_for(value).map_or_else(|| value.to_string(), Into::into)
+        match self.word_for(value) {
+            Some(WHO_LEADS) => PRESUMED_LEADER.into(),
+            Some(word) => word.into(),
+            None => value.to_string(),
+        }
     }
 }

@@ -3,7 +3,7 @@
 use super::registers::{KEYS, WORDS, WORDS_FROM};
 use super::servers::SERVERS_MAX;
 use crate::base::member::MemberKind;
-use crate::spec::operation::{AT, ArgSpec, OperationKind, OperationSpec};
+use crate::spec::operation::{AT, ArgSpec, OperationKind, OperationSpec, WHO_LEADS};
 
 /// Declares a client operation that may change state.
 pub const fn operation(id: &'static str, title: &'static str, args: &'static [ArgSpec]) -> OperationSpec {
@@ -36,22 +36,7 @@ pub const fn value(id: &'static str, default: u64) -> ArgSpec {
 }
 
 const ASKED_NAMES: [&str; SERVERS_MAX + 1] = [
-    "who leads",
-    "n1",
-    "n2",
-    "n3",
-    "n4",
-    "n5",
-    "n6",
-    "n7",
-    "n8",
-    "n9",
-    "n10",
-    "n11",
-    "n12",
-    "n13",
-    "n14",
-    "n15",
+    WHO_LEADS, "n1", "n2", "n3", "n4", "n5", "n6", "n7", "n8", "n9", "n10", "n11", "n12", "n13", "n14", "n15",
 ];
 
 /// Declares the argument that selects the server a client tries first. 0 means the presumed leader.

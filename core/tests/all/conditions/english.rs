@@ -23,6 +23,7 @@ fn a_question_means_its_statement() {
             ("Is it possible that n3 restarts?", Some(2)),
             ("Is n2 ever a candidate?", Some(10)),
             ("Can there be a leader?", Some(7)),
+            ("there is one leader", Some(7)),
             ("Can\u{a0}n2 vote\u{a0}for\tn1?", Some(6)),
             ("Does the term reach 2?", Some(10)),
             ("Can the term of n2 increase?", Some(6)),

@@ -1,6 +1,9 @@
 //! The figure of `paxos`.
 
 use super::figures_at;
+use playground_core::protocol::Tone;
+use playground_core::script::Script;
+use playground_core::view::figure::FigureBody;
 
 #[test]
 fn a_later_ballot_adopts_the_value_that_promises_report() {
@@ -31,4 +34,28 @@ fn a_second_chosen_value_is_harm() {
     }
     assert_eq!(figure.conclusion, "Two values are chosen: apple in ballot 1.p1 and banana in ballot 1.p2.");
     assert!(figure.is_harmful);
+}
+
+#[test]
+fn different_values_have_different_tones() {
+    let FigureBody::Grid(grid) = figures_at("paxos", "twin-ignore-accepted", 26).remove(0).body else {
+        panic!("a grid")
+    };
+    let cells = || grid.rows.iter().flat_map(|row| &row.cells);
+    let tone = |value| cells().find(|(_, cell)| cell.text == value).unwrap().1.tone;
+    assert_eq!(["apple", "banana"].map(tone), [Some(Tone::B), Some(Tone::C)]);
+}
+
+#[test]
+fn a_livelock_shows_the_last_refusals_and_the_ballot_that_caused_them() {
+    let text = "protocol paxos\nwith propose-within-ms 0, ask-ms 60000, back-off off, ballot-timeout-ms 25\nlinks take 10 ms\n\
+                p1 proposes apple\nuntil promised of a3 is 1.p1\np2 proposes banana\nrun 200 ms";
+    let mut session = Script::parse(text).unwrap().play().unwrap().session;
+    session.seek(session.length());
+    let described = session.figures()[0].body.describe();
+    for start in
+        ["8.p1 (accept, apple): a1 refused (saw 8.p2)", "8.p2 (prepare): a1 promised", "9.p2 (prepare)"]
+    {
+        assert!(described.iter().any(|own| own.starts_with(start)), "“{start}” is not among {described:#?}");
+    }
 }

@@ -238,7 +238,7 @@ fn what_was_accepted_at_another_ballot_is_not_what_was_chosen() {
     let why = learns.last.unwrap().whys.into_iter().find(|why| why.rule == "learn").unwrap();
     assert_eq!(
         (why.guards[0].text.as_str(), why.guards[0].holds),
-        ("not all accepted at the leader's ballot 2: not checked", false)
+        ("not all accepted at the leader's ballot 2; the node acts anyway", false)
     );
     let end = play.end();
     assert_eq!(broken(&end), ["applied-in-order", "learned-is-chosen"]);

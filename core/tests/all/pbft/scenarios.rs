@@ -228,7 +228,7 @@ fn what_a_twin_does_not_check_is_said_to_be_not_checked() {
         let mut play = play(id);
         let whys = play.session.steps(1..play.length + 1).into_iter().flat_map(|step| step.whys);
         let is_unchecked = |why: &WhyView| {
-            why.guards.iter().any(|guard| !guard.holds && guard.text.ends_with(", not checked"))
+            why.guards.iter().any(|guard| !guard.holds && guard.text.ends_with("; the node acts anyway"))
         };
         let rules: BTreeSet<_> = whys.filter(is_unchecked).map(|why| why.rule).collect();
         rules.into_iter().collect()

@@ -418,5 +418,5 @@ fn a_new_leader_refuses_to_change_members_before_it_has_committed() {
     let said = "n2 starts a change for n1 too early: an earlier change that it does not know of may already be in effect";
     assert_eq!(whys[0].sentence.plain(), said);
     let guards: Vec<_> = whys[0].guards.iter().map(|guard| (guard.holds, guard.text.as_str())).collect();
-    assert_eq!(guards, [(false, "has committed no entry of its term 2 yet, not checked")]);
+    assert_eq!(guards, [(false, "has committed no entry of its term 2 yet; the node acts anyway")]);
 }

@@ -67,7 +67,7 @@ fn write_system(out: &mut Markdown, entry: &Entry) {
         situations.map(|own| [code(own.names[0]), escape(own.meaning)]),
     );
     let twins = meta.twins.iter().map(|twin| twin_row(meta, twin));
-    out.table("### Twins", ["setting", "breaks", "what changes"], twins);
+    out.table("### Faulty variants", ["setting", "breaks", "what changes"], twins);
     out.list("### Simplifications", entry.simplifications().iter().map(|text| escape(text)));
     write_parameters(out, meta);
     let operations = meta.operations.iter().map(operation_row);

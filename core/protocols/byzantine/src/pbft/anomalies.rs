@@ -11,13 +11,13 @@ pub(super) const ANOMALIES: &[Anomaly<Pbft>] = &[
     Anomaly {
         kind: AnomalyKind::LostWrite,
         note: "PBFT never loses an acknowledged write while at most f replicas are Byzantine or lose data. A loss takes more such \
-               replicas, a broken twin, or a client whose disk lost data.",
+               replicas, a faulty variant, or a client whose disk lost data.",
         detect: lost_write,
     },
     Anomaly {
         kind: AnomalyKind::StaleRead,
         note: "Reads are ordered like all requests, so they see every acknowledged write. A stale read takes more than f replicas \
-               that are Byzantine or lose data, a broken twin, or a client whose disk lost data.",
+               that are Byzantine or lose data, a faulty variant, or a client whose disk lost data.",
         detect: stale_read,
     },
     Anomaly {

@@ -1,5 +1,5 @@
 //! The paper's rules, whichever rule a twin has switched off. Reasons are held against it: what a twin does not check
-//! is shown as not checked, and nothing is shown to hold that does not.
+//! is shown as skipped, and nothing is shown to hold that does not.
 
 use super::Pbft;
 use super::message::{Checkpoint, Phase, Proposal, ViewChange};

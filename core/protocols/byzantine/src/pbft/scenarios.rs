@@ -134,7 +134,7 @@ scenarios! { list ALL;
         run at most 400 ms
     ";
 
-    "twin-f-plus-1" = "Twin: quorums of f + 1", [("clients", 2), ("twin-f-plus-1", 1)] seed 3,
+    "twin-f-plus-1" = "Faulty variant: quorums of f + 1", [("clients", 2), ("twin-f-plus-1", 1)] seed 3,
         "A certificate needs only two of four replicas. n1 equivocates, and forms one quorum with n3 and another with n4. The two \
          quorums have no correct replica in common."
         ends "x is 1 at n3 and 10 at n4: with quorums of two, one Byzantine replica can commit both orders.", "
@@ -145,7 +145,7 @@ scenarios! { list ALL;
         run at most 300 ms
     ";
 
-    "twin-2f-plus-1" = "Twin: quorums of 2f + 1 with six replicas", [("n", 6), ("clients", 2), ("twin-2f-plus-1", 1)] seed 2,
+    "twin-2f-plus-1" = "Faulty variant: quorums of 2f + 1 with six replicas", [("n", 6), ("clients", 2), ("twin-2f-plus-1", 1)] seed 2,
         "Six replicas tolerate f = 1, so 2f + 1 is only half of them. A partition splits the cluster in two, and each half \
          commits a different request at sequence number 1. No replica is Byzantine."
         ends "x is 1 in one half and 2 in the other: six replicas need quorums of four, which always overlap.", "
@@ -156,7 +156,7 @@ scenarios! { list ALL;
         run at most 3.2 s
     ";
 
-    "twin-no-certificates" = "Twin: view changes without certificates", [("clients", 2), ("twin-no-certificates", 1)] seed 6,
+    "twin-no-certificates" = "Faulty variant: view changes without certificates", [("clients", 2), ("twin-no-certificates", 1)] seed 6,
         "Only n1 receives the commits for a request. It executes the request and crashes. The others prepared it, but their \
          view-change messages omit the certificates, so view 1 gives its sequence number to another request."
         ends "Number 1 is x ← 2 at n1 and x ← 1 at the others: a new primary must learn what was prepared.", "
@@ -179,7 +179,7 @@ scenarios! { list ALL;
         run at most 100 ms
     ";
 
-    "twin-unmatched-digests" = "Twin: digests not compared",
+    "twin-unmatched-digests" = "Faulty variant: digests not compared",
         [("clients", 2), ("twin-unmatched-digests", 1)] seed 3,
         "n1 equivocates. n3 counts the prepares from n2 and n4 although they are for the other request, so two requests are \
          prepared at the same sequence number in the same view."
@@ -191,7 +191,7 @@ scenarios! { list ALL;
         run at most 300 ms
     ";
 
-    "twin-no-signature-check" = "Twin: signatures not checked", [("clients", 2), ("twin-no-signature-check", 1)] seed 3,
+    "twin-no-signature-check" = "Faulty variant: signatures not checked", [("clients", 2), ("twin-no-signature-check", 1)] seed 3,
         "n1 forges the votes of all other replicas. No replica verifies signatures, so n3 and n4 accept conflicting certificates \
          that n1 made alone."
         ends "x is 1 at n3 and 10 at n4: without signature checks, one replica can cast every vote.", "
@@ -202,7 +202,7 @@ scenarios! { list ALL;
         run at most 300 ms
     ";
 
-    "twin-out-of-order" = "Twin: execute out of order", [("clients", 2), ("twin-out-of-order", 1)],
+    "twin-out-of-order" = "Faulty variant: execute out of order", [("clients", 2), ("twin-out-of-order", 1)],
         "The first pre-prepare is delayed on its way to n4, so n4 commits the second request first. It executes that request at \
          once, and its state diverges from the others’."
         ends "x is 11 at n4 and 10 at the others: replicas must execute requests in sequence-number order.", "
@@ -215,7 +215,7 @@ scenarios! { list ALL;
         run at most 200 ms
     ";
 
-    "twin-first-reply" = "Twin: first reply accepted", [("twin-first-reply", 1)],
+    "twin-first-reply" = "Faulty variant: first reply accepted", [("twin-first-reply", 1)],
         "n2 sends a false result, and its reply arrives first. The client accepts it without waiting for a second."
         ends "x is 5, but c1 read 6: a single reply may be Byzantine, so f + 1 must match.", "
         n2 now lies to clients

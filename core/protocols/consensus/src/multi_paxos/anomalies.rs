@@ -11,12 +11,12 @@ pub(super) const ANOMALIES: &[Anomaly<MultiPaxos>] = &[
     Anomaly {
         kind: AnomalyKind::LostWrite,
         note: "Multi-Paxos never loses an acknowledged write as long as its rules are followed and disks keep their data. A loss \
-         requires a broken twin, or a server or client whose disk lost data.",
+         requires a faulty variant, or a server or client whose disk lost data.",
         detect: lost_write,
     },
     Anomaly {
         kind: AnomalyKind::StaleRead,
-        note: "Reads go through the log, so they see every acknowledged write. A stale read requires a broken twin, or a server or \
+        note: "Reads go through the log, so they see every acknowledged write. A stale read requires a faulty variant, or a server or \
          client whose disk lost data.",
         detect: stale_read,
     },

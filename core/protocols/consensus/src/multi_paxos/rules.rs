@@ -26,7 +26,7 @@ rules! { list SERVER;
     SKIP_PHASE_1 = "skip-phase-1", TurningPoint, (ballot: Ballot, count: usize, majority: usize),
         "{me} becomes the leader without phase 1",
         "{me} leads ballot {ballot} without asking for promises",
-        ["{count:promise} ≥ {majority}" / "{count:promise}, its own, but {majority} are needed: not checked"], "a faulty variant of Lamport 2001 §2.2";
+        ["{count:promise} ≥ {majority}" / "{count:promise}, its own, but {majority} are needed; the node acts anyway"], "a faulty variant of Lamport 2001 §2.2";
     PROMISE = "promise", Ordinary, (candidate: NodeId, ballot: Ballot, promised: Ballot, first: Slot),
         "{me} sends {candidate} a promise that reports what it has accepted",
         "{me} promises ballot {ballot} to {candidate}, and reports what it has accepted from slot {first} on",
@@ -137,7 +137,7 @@ rules! { list SERVER;
     LEARN = "learn", Ordinary, (last: Slot, ballot: Ballot),
         "{me} learns that slots up to {last} are chosen",
         "{me} learns from the leader that all slots up to {last} are chosen",
-        ["accepted there at the leader's ballot {ballot}" / "not all accepted at the leader's ballot {ballot}: not checked"], "Lamport 2001 §2.3";
+        ["accepted there at the leader's ballot {ballot}" / "not all accepted at the leader's ballot {ballot}; the node acts anyway"], "Lamport 2001 §2.3";
     UNSURE = "unsure", Ordinary, (slot: Slot, accepted: Ballot, ballot: Ballot),
         "{me} knows that slot {slot} is chosen, but not its command",
         "{me} hears that slot {slot} is chosen, but the command that it accepted there may not be the chosen one",
@@ -172,7 +172,7 @@ rules! { list SERVER;
     APPLY_OVER_GAP = "apply-over-gap", TurningPoint, (slot: Slot, missing: Slot),
         "{me} applies slot {slot} before slot {missing}",
         "{me} applies slot {slot} immediately, skipping the gap at slot {missing}",
-        ["all slots before {slot} are chosen" / "slot {missing} is not chosen: not checked"], "a faulty variant of Lamport 2001 §3";
+        ["all slots before {slot} are chosen" / "slot {missing} is not chosen; the node acts anyway"], "a faulty variant of Lamport 2001 §3";
 
     // Clients.
     REPLY_APPLIED = "reply-applied", Ordinary, (client: NodeId, sequence: u32),

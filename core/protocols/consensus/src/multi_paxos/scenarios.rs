@@ -154,7 +154,7 @@ scenarios! { list ALL;
         run at most 200 ms
     ";
 
-    "twin-skip-phase-1" = "Twin: skip phase 1", [("clients", 2), SLOW, SLOW_MAX, ("twin-skip-phase-1", 1)] seed 3,
+    "twin-skip-phase-1" = "Faulty variant: skip phase 1", [("clients", 2), SLOW, SLOW_MAX, ("twin-skip-phase-1", 1)] seed 3,
         "n1 and n2 have accepted c1’s x + 1 in slot 1, so it is chosen, and c1 has its reply. n3, partitioned from n1, takes \
          over at ballot 3 without phase 1. It proposes c2’s x + 2 in slot 1, and n2 accepts, because the ballot is higher. c2 \
          is told that x is 2."
@@ -170,7 +170,7 @@ scenarios! { list ALL;
         run at most 300 ms
     ";
 
-    "twin-forget-promise" = "Twin: forget the promise on restart",
+    "twin-forget-promise" = "Faulty variant: forget the promise on restart",
         [("clients", 2), SLOW, SLOW_MAX, ("twin-forget-promise", 1)] seed 3,
         "n3 promises ballot 2 to n2, crashes, and forgets the promise. n1's delayed proposal at ballot 1 arrives, and n3 \
          accepts it, so it is chosen. But n2 relied on the promise, and has proposed another command in the same slot."
@@ -193,7 +193,7 @@ scenarios! { list ALL;
         run at most 300 ms
     ";
 
-    "twin-learn-any-ballot" = "Twin: learn at any ballot", [("clients", 2), SLOW, SLOW_MAX, ("twin-learn-any-ballot", 1)] seed 3,
+    "twin-learn-any-ballot" = "Faulty variant: learn at any ballot", [("clients", 2), SLOW, SLOW_MAX, ("twin-learn-any-ballot", 1)] seed 3,
         "During a partition only n1 has accepted its command in slot 1. n2 leads ballot 2, and another command is chosen \
          there. The partition heals, n1 hears that slot 1 is chosen, and wrongly assumes that its own command is the chosen \
          one."
@@ -214,7 +214,7 @@ scenarios! { list ALL;
         run at most 400 ms
     ";
 
-    "twin-apply-over-gap" = "Twin: apply over a gap", [("clients", 2), SLOW, SLOW_MAX, ("twin-apply-over-gap", 1)] seed 3,
+    "twin-apply-over-gap" = "Faulty variant: apply over a gap", [("clients", 2), SLOW, SLOW_MAX, ("twin-apply-over-gap", 1)] seed 3,
         "The proposals for slot 1 are slow, and slot 2 is chosen first. n1 applies slot 2 immediately, and slot 1 afterwards. \
          The others apply them in order, and end up with a different value of x."
         ends "x is 1 at n1 and 2 at the others: servers must apply the same commands in the same order.", "

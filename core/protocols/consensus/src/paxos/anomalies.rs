@@ -7,7 +7,7 @@ use playground_engine::prelude::*;
 pub(super) const ANOMALIES: &[Anomaly<Paxos>] = &[Anomaly {
     kind: AnomalyKind::LostWrite,
     note: "Paxos never loses a chosen value as long as its rules are followed and disks keep their data. A loss requires a \
-         broken twin, or an acceptor or proposer whose disk lost data.",
+         faulty variant, or an acceptor or proposer whose disk lost data.",
     detect: lost_value,
 }];
 

@@ -16,6 +16,8 @@ pub(super) const STEPS: u64 = 600;
 const BALLOTS_MAX: usize = 3;
 /// The least number of rows, so that the board keeps its size through the first two ballots.
 const ROWS_MIN: usize = 4;
+/// The tones of the values, in their order. The topology tints nodes alike.
+const VALUE_TONES: [Tone; 4] = [Tone::B, Tone::C, Tone::D, Tone::A];
 
 /// What has happened in one ballot. Acceptors are identified by their index among the acceptors.
 #[derive(Default)]
@@ -36,12 +38,7 @@ impl Paxos {
     /// Returns the board.
     pub(super) fn board(&self, past: &Past<'_, Self>) -> Figure {
         let attempts = self.attempts(past);
-        let mut shown: Vec<Ballot> = past.ghost.chosen.iter().map(|chosen| chosen.ballot).take(2).collect();
-        shown.dedup();
-        let latest: Vec<_> =
-            attempts.keys().rev().filter(|ballot| !shown.contains(ballot)).take(BALLOTS_MAX).collect();
-        shown.extend(latest);
-        shown.truncate(BALLOTS_MAX);
+        let shown = shown_ballots(past, &attempts);
 
         let mut rows = vec![];
         for (ballot, attempt) in attempts.iter().filter(|(ballot, _)| shown.contains(ballot)) {
@@ -117,8 +114,9 @@ impl Paxos {
 
     fn accept_row(&self, past: &Past<'_, Self>, attempt: &Attempt, proposal: Proposal, by: RoleSet) -> Row {
         let value = past.nodes.say(proposal.value);
+        let tone = VALUE_TONES[proposal.value as usize % VALUE_TONES.len()];
         let cell = |acceptor: usize| match by.has(acceptor) {
-            true => Some(GridCell::new(Look::Solid, &value).toned(Tone::B).noting("accepted")),
+            true => Some(GridCell::new(Look::Solid, &value).toned(tone).noting("accepted")),
             false => attempt.refused_accept.get(&acceptor).map(|promised| refusal(past, *promised)),
         };
         let cells = (0..self.n).filter_map(|acceptor| Some((acceptor, cell(acceptor)?)));
@@ -184,6 +182,24 @@ impl Paxos {
         };
         figure.concluding(sentence)
     }
+}
+
+/// Chooses the board's ballots: those that chose a value, and the latest. While nothing is chosen, the last ballot whose accept
+/// request was refused and the one that displaced it come before all but the very latest, since they show why.
+fn shown_ballots(past: &Past<'_, Paxos>, attempts: &BTreeMap<Ballot, Attempt>) -> Vec<Ballot> {
+    let chosen = past.ghost.chosen.iter().map(|chosen| chosen.ballot).take(2);
+    let refused =
+        attempts.iter().rev().find_map(|(ballot, own)| Some([*ballot, *own.refused_accept.values().next()?]));
+    let duel = refused.filter(|_| past.ghost.chosen.is_empty()).into_iter().flatten();
+    let mut shown = vec![];
+    for ballot in
+        chosen.chain(duel.filter(|own| attempts.contains_key(own))).chain(attempts.keys().rev().copied())
+    {
+        if shown.len() < BALLOTS_MAX && !shown.contains(&ballot) {
+            shown.push(ballot);
+        }
+    }
+    shown
 }
 
 fn refusal(past: &Past<'_, Paxos>, promised: Ballot) -> GridCell {

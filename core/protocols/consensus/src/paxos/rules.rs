@@ -44,8 +44,8 @@ rules! { list ALL;
     PREPARE = "prepare", Ordinary, (ballot: Ballot, highest: u32),
         "{me} sends a prepare request to every acceptor",
         "{me} begins ballot {ballot}: it asks every acceptor to promise to accept no lower ballot",
-        ["its round is above {highest}, the highest that {me} knows of" / "its round is above {highest}, but it may have forgotten a higher one, not checked",
-         "no other ballot has its number" / "another ballot may have the same number, not checked"], "Lamport 2001 §2.2, phase 1 (a)";
+        ["its round is above {highest}, the highest that {me} knows of" / "its round is above {highest}, but it may have forgotten a higher one; the node acts anyway",
+         "no other ballot has its number" / "another ballot may have the same number; the node acts anyway"], "Lamport 2001 §2.2, phase 1 (a)";
     OUT_OF_ROUNDS = "out-of-rounds", Ordinary, (),
         "{me} has run out of ballot numbers",
         "{me} cannot start a ballot: there is no higher round number", "a choice of this simulation";
@@ -87,7 +87,7 @@ rules! { list ALL;
         "{me} proposes {own}, although it should adopt {value}",
         "{me} proposes its own value {own} in ballot {ballot}, although a promise reports {value}, accepted in {bound}",
         ["promises from {count} of {acceptors:acceptor}: a majority" / "promises from only {count} of {acceptors:acceptor}",
-         "no promise reports an accepted proposal" / "a promise reports {value}, which it must adopt, not checked"], "a faulty variant of Lamport 2001 §2.2, phase 2 (a)";
+         "no promise reports an accepted proposal" / "a promise reports {value}, which it must adopt; the node acts anyway"], "a faulty variant of Lamport 2001 §2.2, phase 2 (a)";
     NOTHING_TO_PROPOSE = "nothing-to-propose", Ordinary, (ballot: Ballot, count: usize, acceptors: usize),
         "{me} has nothing to propose",
         "{me} ends ballot {ballot} without a proposal: no promise reports an accepted value, and it has none of its own",
@@ -147,11 +147,11 @@ rules! { list ALL;
     PROMISE = "promise", Ordinary, (proposer: NodeId, ballot: Ballot, promised: Option<Ballot>),
         "{me} sends {proposer} a promise",
         "{me} promises {proposer} to accept nothing below ballot {ballot}; it has accepted nothing so far",
-        ["promised so far: {promised}; {ballot} is above it" / "promised so far: {promised}, but it may have forgotten a higher one, not checked"], "Lamport 2001 §2.2, phase 1 (b)";
+        ["promised so far: {promised}; {ballot} is above it" / "promised so far: {promised}, but it may have forgotten a higher one; the node acts anyway"], "Lamport 2001 §2.2, phase 1 (b)";
     PROMISE_ACCEPTED = "promise-accepted", Ordinary, (proposer: NodeId, ballot: Ballot, promised: Option<Ballot>, accepted: Ballot, value: Word),
         "{me} sends {proposer} a promise that reports {value}",
         "{me} promises {proposer} to accept nothing below ballot {ballot}, and reports that it accepted {value} in {accepted}",
-        ["promised so far: {promised}; {ballot} is above it" / "promised so far: {promised}, but it may have forgotten a higher one, not checked"], "Lamport 2001 §2.2, phase 1 (b)";
+        ["promised so far: {promised}; {ballot} is above it" / "promised so far: {promised}, but it may have forgotten a higher one; the node acts anyway"], "Lamport 2001 §2.2, phase 1 (b)";
     // The paper answers greater numbers only; a request to prepare may come twice.
     PROMISE_AGAIN = "promise-again", Background, (proposer: NodeId, ballot: Ballot, promised: Option<Ballot>),
         "{me} repeats its promise to {proposer}",
@@ -168,8 +168,8 @@ rules! { list ALL;
         ["promised so far: {promised}; {ballot} is not below it" / "promised so far: {promised}; {ballot} is below it"], "Lamport 2001 §2.2, phase 1 (b)";
     ACCEPT = "accept", Ordinary, (proposer: NodeId, ballot: Ballot, promised: Option<Ballot>, value: Word),
         "{me} accepts {value}",
-        "{me} accepts {value} in ballot {ballot}",
-        ["promised so far: {promised}; {ballot} is not below it" / "promised so far: {promised}, but it may have forgotten a higher one, not checked"], "Lamport 2001 §2.2, phase 2 (b)";
+        "{me} accepts {value} in ballot {ballot}, because it has no higher promise on record",
+        ["promised so far: {promised}; {ballot} is not below it" / "promised so far: {promised}, but it may have forgotten a higher one; the node acts anyway"], "Lamport 2001 §2.2, phase 2 (b)";
     REFUSE_ACCEPT = "refuse-accept", TurningPoint, (proposer: NodeId, ballot: Ballot, promised: Option<Ballot>, value: Word),
         "{me} refuses {value}: it has promised a higher ballot",
         "{me} refuses the request from {proposer} to accept {value} in ballot {ballot}",
@@ -189,7 +189,7 @@ rules! { list ALL;
     LEARN_FIRST = "learn-first", TurningPoint, (value: Word, ballot: Ballot, count: usize, acceptors: usize, majority: usize),
         "{me} treats {value} as chosen after one acceptance",
         "{me} treats {value} as chosen as soon as one acceptor has accepted it, in ballot {ballot}",
-        ["accepted by {count} of {acceptors}, {majority} needed" / "accepted by only {count} of {acceptors}, {majority} needed, not checked"], "a faulty variant of Lamport 2001 §2.3";
+        ["accepted by {count} of {acceptors}, {majority} needed" / "accepted by only {count} of {acceptors}, {majority} needed; the node acts anyway"], "a faulty variant of Lamport 2001 §2.3";
     VOTE_AFTER = "vote-after", Background, (acceptor: NodeId, value: Word, ballot: Ballot, learned: Word),
         "{me} hears that {acceptor} has also accepted {value}",
         "{me} hears that {acceptor} accepted {value} in ballot {ballot}; it has already learned {learned}", "Lamport 2001 §2.3";

@@ -108,7 +108,7 @@ pub(super) const SIMPLIFICATIONS: &[&str] = &[
      heartbeat and every new command, and does not pipeline them as etcd does.",
     "Pre-vote and check-quorum are off by default, as in the paper’s basic algorithm. The check-quorum switch also turns on the \
      rule that a server with a live leader ignores candidates (thesis §4.2.3).",
-    "Reads under a lease (thesis §6.4.1) exist only as a twin. Real systems offer them, and accept that they depend on bounded \
+    "Reads under a lease (thesis §6.4.1) exist only as a faulty variant. Real systems offer them, and accept that they depend on bounded \
      clock drift.",
     "A leader never lowers a follower’s matchIndex. So a follower whose disk is wiped or restored catches up only under the \
      next leader. Raft assumes durable disks; a real cluster replaces such a server by a membership change.",

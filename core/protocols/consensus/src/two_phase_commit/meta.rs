@@ -103,7 +103,7 @@ params! {
         "Roughly how long the coordinator pauses between transactions. With 0, it waits until it is asked.";
     ms patience_us = 200 (1..=60_000), "patience-ms", "Reply timeout",
         "How long the coordinator waits for votes. A participant in doubt asks for the outcome after two to three times this.";
-    twin has_third_phase breaks "all-or-none", "three-phase", "Three-phase commit",
+    twin has_third_phase breaks "all-or-none", "three-phase", "Three-phase commit that trusts its timeouts",
         "Adds a pre-commit phase. A participant that times out decides on its own: it commits if it has pre-committed, and \
          aborts otherwise. Nobody blocks. But a lost or late message, a partition, or one crash and restart of the \
          coordinator can make some commit and others abort.";

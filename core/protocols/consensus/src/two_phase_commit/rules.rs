@@ -17,7 +17,7 @@ rules! { list COORDINATOR;
         ["all {all} voted yes" / "only {count} of {all} voted yes"], "Gray 1978 §5.8.3.3";
     COMMITS_BY_MAJORITY = "commits-by-majority", TurningPoint, (number: u32, count: usize, all: usize),
         "{me} commits on a majority of votes", "{me} commits transaction {number} as soon as a majority has voted yes",
-        ["all {all} voted yes" / "only {count} of {all} voted yes: not checked"], "a faulty variant of Gray 1978 §5.8.3.3";
+        ["all {all} voted yes" / "only {count} of {all} voted yes; the node acts anyway"], "a faulty variant of Gray 1978 §5.8.3.3";
     TELLS_ALL = "tells-all", TurningPoint, (number: u32, count: usize, all: usize),
         "{me} sends pre-commit to every participant", "{me} announces a pre-commit (“all ready”) of transaction {number}, before anyone commits",
         ["all {all} voted yes" / "only {count} of {all} voted yes"], "Skeen 1981 §5";

@@ -4,7 +4,7 @@ use playground_engine::scenarios;
 
 scenarios! { list ALL;
     "worst-moment" = "The coordinator crashes at the worst moment", [("begin-ms", 0)],
-        "All three participants have voted yes. Then the coordinator t1 crashes, and they cannot know what it decided. They \
+        "All three participants vote yes. Then the coordinator t1 crashes, and they cannot know what it decided. They \
          can neither commit nor abort: they are blocked until it restarts."
         ends "All three aborted, so the transaction was atomic. But they were blocked until t1 restarted.", "
         open here
@@ -60,7 +60,7 @@ scenarios! { list ALL;
         until r1, r2, r3 is committed
     ";
 
-    "twin-forget-decision" = "Twin: forget the decision on restart", [("begin-ms", 0), ("twin-forget-decision", 1)],
+    "twin-forget-decision" = "Faulty variant: forget the decision on restart", [("begin-ms", 0), ("twin-forget-decision", 1)],
         "t1 decides to commit without logging the decision, and only r1 receives it. Then t1 crashes. After its restart it \
          finds no commit record, and tells the others to abort."
         ends "r1 committed, but r2 and r3 aborted: the decision must be logged before it is sent.", "
@@ -76,7 +76,7 @@ scenarios! { list ALL;
         run at most 700 ms
     ";
 
-    "twin-majority" = "Twin: commit by majority", [("begin-ms", 0), ("twin-majority", 1)],
+    "twin-majority" = "Faulty variant: commit by majority", [("begin-ms", 0), ("twin-majority", 1)],
         "Two of the three participants vote yes. A majority is enough for an election, but not here: r3 cannot do its part of \
          the transaction."
         ends "r1 and r2 committed, but r3 aborted: a commit needs a yes from every participant.", "

@@ -40,7 +40,7 @@ rules! { list BREAKER;
         ["{failures} of its last {window:call} failed" / "only {failures} of its last {window:call} failed"], "Nygard 2007 §5.2";
     OPENS_LATE = "opens-late", TurningPoint, (failures: u32, window: u64, recovery: Duration),
         "{me} opens its breaker, counting failures from outside its window too", "{me} opens its breaker for {recovery}",
-        ["{failures} of its last {window:call} failed" / "only {failures} of its last {window:call} failed: not checked"],
+        ["{failures} of its last {window:call} failed" / "only {failures} of its last {window:call} failed; the node acts anyway"],
         "a faulty variant of Nygard 2007 §5.2";
     FAILS_FAST = "fails-fast", Background, (number: u32),
         "{me} fails fast: its breaker is open", "{me} does not send call {number}, which fails at once",
@@ -50,7 +50,7 @@ rules! { list BREAKER;
         ["its breaker lets the call through" / "its breaker is half-open, and enough trial calls are pending"], "Nygard 2007 §5.2";
     PASSES_ANYWAY = "passes-anyway", TurningPoint, (number: u32),
         "{me} retries, bypassing its breaker", "{me} sends call {number} again",
-        ["its breaker lets the call through" / "its breaker does not let the call through: not checked"], "a faulty variant of Nygard 2007 §5.2";
+        ["its breaker lets the call through" / "its breaker does not let the call through; the node acts anyway"], "a faulty variant of Nygard 2007 §5.2";
     HALF_OPENS = "half-opens", Background, (trials: u64),
         "{me} half-opens its breaker", "{me} lets {trials:trial call|trial calls} through at a time, to test whether the server has recovered",
         ["the recovery timeout is over" / "the timer was fired early"], "Nygard 2007 §5.2";
@@ -63,5 +63,5 @@ rules! { list BREAKER;
         ["all of them were trials" / "not all of them were trials"], "Nygard 2007 §5.2";
     CLOSES_LATE = "closes-late", TurningPoint, (successes: u32),
         "{me} closes its breaker", "{me} closes its breaker after {successes:successful call|successful calls}",
-        ["all of them were trials" / "not all of them were trials: not checked"], "a faulty variant of Nygard 2007 §5.2";
+        ["all of them were trials" / "not all of them were trials; the node acts anyway"], "a faulty variant of Nygard 2007 §5.2";
 }

@@ -48,7 +48,7 @@ scenarios! { list ALL;
         until c1 is answered
     ";
 
-    "twin-retries-pass" = "Twin: retries bypass the breaker", [("n", 1), ("twin-retries-pass", 1)],
+    "twin-retries-pass" = "Faulty variant: retries bypass the breaker", [("n", 1), ("twin-retries-pass", 1)],
         "The call that opened the breaker is retried at once, without checking the breaker."
         ends "A retry reached the failing server past an open breaker: retries must go through it too.", "
         run at most 600 ms
@@ -58,7 +58,7 @@ scenarios! { list ALL;
         run at most 200 ms
     ";
 
-    "twin-all-try" = "Twin: no limit on trial calls", [("n", 2), ("twin-all-try", 1)],
+    "twin-all-try" = "Faulty variant: no limit on trial calls", [("n", 2), ("twin-all-try", 1)],
         "After a second, each half-open breaker lets all calls through, and the slow server is flooded again."
         ends "Each client sent a second trial before its first had ended, adding load to a slow server.", "
         run at most 600 ms
@@ -68,7 +68,7 @@ scenarios! { list ALL;
         run at most 200 ms
     ";
 
-    "twin-never-forget" = "Twin: count old failures", [("n", 1), ("twin-never-forget", 1)],
+    "twin-never-forget" = "Faulty variant: count old failures", [("n", 1), ("twin-never-forget", 1)],
         "The network loses a message now and then, but most calls succeed. c1 counts five failures, some of them long ago, and \
          opens its breaker although the server is healthy."
         ends "Five scattered failures shut out a healthy server: old failures must leave the window.", "
@@ -78,7 +78,7 @@ scenarios! { list ALL;
         run at most 200 ms
     ";
 
-    "twin-count-late" = "Twin: count late answers",
+    "twin-count-late" = "Faulty variant: count late answers",
         [("n", 1), ("think-ms", 0), ("patience-ms", 3_000), ("attempts", 1), ("failures", 2), ("successes", 1), ("twin-count-late", 1)],
         "The answer to c1’s first call is delayed. Meanwhile the server starts failing, and c1 opens its breaker. The old \
          answer arrives while the breaker is half-open, is mistaken for a successful trial, and closes it."

@@ -55,7 +55,7 @@ rules! { list JUDGEMENT;
         "{me} keeps each clock’s median sample", "{me} applies the clock filter: of up to {samples:sample} from each clock, it keeps the one with the median offset", "a choice of this simulation";
     TAKES_MEAN = "takes-mean", TurningPoint, (samples: u64),
         "{me} averages all samples, including slow ones", "{me} takes the mean offset of up to {samples:sample} from each clock",
-        ["all were equally fast" / "some were slow: not checked"], "a faulty variant of RFC 5905 §10";
+        ["all were equally fast" / "some were slow; the node acts anyway"], "a faulty variant of RFC 5905 §10";
     HEARS_NOBODY = "hears-nobody", Ordinary, (),
         "{me} got no reply, and leaves its clock unchanged", "{me} ends its round without a sample, so it has nothing to correct its clock by", "a choice of this simulation";
     FINDS_MAJORITY = "finds-majority", Ordinary, (agree: ServerSet, low: Offset, high: Offset),
@@ -67,7 +67,7 @@ rules! { list JUDGEMENT;
         "{me} finds no majority, and leaves its clock unchanged", "{me} cannot tell which servers are right: no majority of {heard} agrees", "RFC 5905 §11.2.1";
     TRUSTS_FIRST = "trusts-first", TurningPoint, (server: NodeId),
         "{me} trusts {server}, whatever the others say", "{me} takes the time from {server} without comparing servers",
-        ["the majority agrees with it" / "no majority agrees with it: not checked"], "a faulty variant of RFC 5905 §11.2.1";
+        ["the majority agrees with it" / "no majority agrees with it; the node acts anyway"], "a faulty variant of RFC 5905 §11.2.1";
     AVERAGES = "averages", TurningPoint, (clocks: ServerSet, mean: Offset),
         "{me} averages the clocks, and sends out adjustments",
         "{me} averages the clocks of {clocks}, finds a mean offset of {mean} from its own, and sends each node that replied its adjustment", "TEMPO";
@@ -76,11 +76,11 @@ rules! { list JUDGEMENT;
 rules! { list CORRECTION;
     STEPS = "steps", TurningPoint, (size: Duration, way: Way),
         "{me} sets its clock {way} by {size}", "{me} steps its clock: it jumps {way} by {size} at once",
-        ["the offset exceeds the step threshold of 125 ms" / "the offset is within the step threshold of 125 ms: not checked"], "RFC 5905 §11.3, without its stepout wait";
+        ["the offset exceeds the step threshold of 125 ms" / "the offset is within the step threshold of 125 ms; the node acts anyway"], "RFC 5905 §11.3, without its stepout wait";
     SLEWS = "slews", Ordinary, (size: Duration, pace: Pace, ppm: u64),
         "{me} slews its clock by {size}: it runs {pace} for a while",
         "{me} runs its clock {ppm} ppm {pace} until the offset of {size} is gone, so the clock never jumps",
-        ["the offset is within the step threshold of 125 ms" / "the offset exceeds the step threshold of 125 ms: not checked"], "RFC 5905 §11.3";
+        ["the offset is within the step threshold of 125 ms" / "the offset exceeds the step threshold of 125 ms; the node acts anyway"], "RFC 5905 §11.3";
     MADE_UP = "made-up", Ordinary, (),
         "{me} has finished slewing", "{me} lets its clock run at its normal rate again",
         ["the slew has taken its full time" / "the timer was fired early: the slew continues"], "RFC 5905 §11.3";

@@ -42,7 +42,7 @@ scenarios! { list ALL;
     "asymmetry" = "How large can the error get?",
         [("n", 1), ("servers", 1), ("falsetickers", 0), ("wrong-ms", 0), ("samples", 4), ("every-ms", 500)],
         "n1 synchronises repeatedly. Then its requests take 40 ms longer than the replies, and later 100 ms longer. Its clock \
-         is off by half that difference, which never exceeds half the round trip. Try it yourself with the slider beside n1."
+         is off by half that difference, which never exceeds half the round trip. For a slider, select n1, then More."
         ends "While one direction was slower, the clock was off by half the difference, and n1 could not know.", "
         run at most 600 ms
         open here
@@ -82,7 +82,7 @@ scenarios! { list ALL;
          in the wrong order. So each is slewed: it runs 8 % slower until true time has caught up with it."
         ends "All three clocks were corrected without going back, but n3 needed over three seconds.", "run at most 5 s";
 
-    "twin-mean" = "Twin: the mean of all samples",
+    "twin-mean" = "Faulty variant: the mean of all samples",
         [("n", 1), ("servers", 1), ("falsetickers", 0), ("samples", 4), ("wrong-ms", 0), ("every-ms", 0), ("twin-mean", 1)],
         "Half of the requests are delayed, so their samples are inaccurate. n1 gives them the same weight as the fast ones, and \
          its estimate falls outside the error bound of its best sample."
@@ -98,7 +98,7 @@ scenarios! { list ALL;
         run at most 100 ms
     ";
 
-    "twin-one-server" = "Twin: trust a single server",
+    "twin-one-server" = "Faulty variant: trust a single server",
         [("n", 1), ("samples", 2), ("wrong-ms", 0), ("every-ms", 0), ("twin-one-server", 1)] seed 2,
         "The same four servers, but n1 trusts the first one without comparing. That server is 400 ms ahead, and from then on so \
          is n1."

@@ -27,7 +27,7 @@ rules! { list RULES;
         ["every post it depends on is delivered" / "a post it depends on is missing"], "Birman et al. 1991 §5.1";
     READS = "reads", TurningPoint, (word: Word, from: NodeId),
         "{me} delivers “{word}”", "{me} delivers {from}’s post “{word}” to its reader",
-        ["it has delivered every post that {from} had" / "{from} had delivered more: not checked"], "Birman et al. 1991 §5.1";
+        ["it has delivered every post that {from} had" / "{from} had delivered more; the node acts anyway"], "Birman et al. 1991 §5.1";
     KEEPS_BACK = "keeps-back", TurningPoint, (word: Word, from: NodeId),
         "{me} buffers “{word}”: an earlier post is missing",
         "{me} keeps {from}’s post “{word}” in its hold-back queue until it has delivered every post that {from} had",

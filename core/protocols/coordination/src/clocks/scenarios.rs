@@ -54,12 +54,12 @@ scenarios! { list ALL;
          its last event is before, after or concurrent with those of the others."
         ends "Without a shared clock, vectors tell exactly which events happened before which.", "run at most 600 ms";
 
-    "twin-no-buffer" = "Twin: no hold-back queue", [("whim-ms", 0), ("twin-no-buffer", 1)],
+    "twin-no-buffer" = "Faulty variant: no hold-back queue", [("whim-ms", 0), ("twin-no-buffer", 1)],
         "The same question and answer, but every post is delivered as soon as it arrives. p3 sees “yes” without knowing the \
          question."
         ends "p3 delivered “yes” before “lunch?”: a post must wait for the posts that it depends on.", ANSWER_FIRST;
 
-    "twin-tick-when-told" = "Twin: tick only on receive", [("whim-ms", 0), ("twin-tick-when-told", 1)],
+    "twin-tick-when-told" = "Faulty variant: tick only on receive", [("whim-ms", 0), ("twin-tick-when-told", 1)],
         "p1’s Lamport clock does not advance at local events. Two events, one after the other, get the same timestamp."
         ends "Both events have Lamport time 0: to order them, the clock must tick at every event.", "
         open here
@@ -69,7 +69,7 @@ scenarios! { list ALL;
         run at most 20 ms
     ";
 
-    "twin-no-merge" = "Twin: vectors are not merged", [("whim-ms", 0), ("twin-no-merge", 1)],
+    "twin-no-merge" = "Faulty variant: vectors are not merged", [("whim-ms", 0), ("twin-no-merge", 1)],
         "p2 receives a message from p1, but increments only its own entry. The vectors then say that sending and receiving were \
          concurrent."
         ends "p2’s vector shows nothing of p1: a receiver must take the maximum of both vectors.", "
@@ -78,7 +78,7 @@ scenarios! { list ALL;
         run at most 60 ms
     ";
 
-    "twin-count-in-time" = "Twin: no separate counter", [("whim-ms", 0), ("twin-count-in-time", 1)],
+    "twin-count-in-time" = "Faulty variant: no separate counter", [("whim-ms", 0), ("twin-count-in-time", 1)],
         "p1 has two events at the same physical time. Without a separate counter its hybrid time advances anyway, and gets \
          ahead of every physical clock."
         ends "Hybrid time ran 2 µs ahead of every clock: the counter must be kept separate from the time.", "
@@ -87,7 +87,7 @@ scenarios! { list ALL;
         p1 works
     ";
 
-    "twin-missing-is-more" = "Twin: a missing entry counts as infinite", [("whim-ms", 0), ("twin-missing-is-more", 1)],
+    "twin-missing-is-more" = "Faulty variant: a missing entry counts as infinite", [("whim-ms", 0), ("twin-missing-is-more", 1)],
         "p1 sends p2 two messages and never hears from p2, so its vector has no entry for p2. p2 treats the missing entry as \
          infinite, and concludes that p1 sent the second message after hearing from p2."
         ends "p2 saw an order between concurrent events: a missing entry must count as zero.", "

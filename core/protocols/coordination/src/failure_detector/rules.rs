@@ -43,7 +43,7 @@ rules! { list RETURNS;
     TIMEOUT_WRONG = "timeout-wrong", TurningPoint, (node: NodeId, timeout: Duration),
         "{me} hears from {node}: the timeout was wrong",
         "{me} withdraws its false suspicion of {node} by timeout. The timeout for {node} is now {timeout}",
-        ["a mistake adds the configured increase, if any, up to the outage limit" / "a mistake should make the timeout longer: not checked"],
+        ["a mistake adds the configured increase, if any, up to the outage limit" / "a mistake should make the timeout longer; the node acts anyway"],
         "Chandra and Toueg 1996, Figure 10";
     PHI_WRONG = "phi-wrong", TurningPoint, (node: NodeId),
         "{me} hears from {node}: phi was wrong",
@@ -51,7 +51,7 @@ rules! { list RETURNS;
     BOTH_WRONG = "both-wrong", TurningPoint, (node: NodeId, timeout: Duration),
         "{me} hears from {node}: both detectors were wrong",
         "{me} withdraws both suspicions: the heartbeat shows that {node} has not restarted. The timeout for {node} is now {timeout}",
-        ["a mistake adds the configured increase, if any, up to the outage limit" / "a mistake should make the timeout longer: not checked"],
+        ["a mistake adds the configured increase, if any, up to the outage limit" / "a mistake should make the timeout longer; the node acts anyway"],
         "Chandra and Toueg 1996, Figure 10";
     HEARS_FIRST = "hears-first", TurningPoint, (node: NodeId, timeout: Duration),
         "{me} hears from {node} for the first time",
@@ -71,7 +71,7 @@ rules! { list RETURNS;
         "{me} sends {node} every value that is newer than the versions in its heartbeat", "a choice of this simulation";
     TAKES_BACK = "takes-back", Ordinary, (node: NodeId),
         "{me} readmits {node}", "{me} treats {node} as up to date again",
-        ["its heartbeat shows that it has all the data" / "its heartbeat shows that it lacks data: not checked"],
+        ["its heartbeat shows that it has all the data" / "its heartbeat shows that it lacks data; the node acts anyway"],
         "a choice of this simulation";
 }
 

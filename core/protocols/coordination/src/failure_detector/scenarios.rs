@@ -44,7 +44,7 @@ scenarios! { list ALL;
 
     "fixed-timeout" = "A fixed timeout against phi", [("longer-ms", 0)],
         "The timeout is fixed at 200 ms. As the jitter grows, it is wrong again and again. Phi waits longer and longer, so it \
-         would detect a crash much later. Try the jitter slider beside n1."
+         would detect a crash much later. For the jitter slider, select n1, then More."
         ends "The 200 ms timeout raised 14 false alarms. Phi raised none, but only by waiting longer.", JITTER;
 
     "equal-detection-time" = "A fair comparison", [("n", 2), ("timeout-ms", 525), ("longer-ms", 0)] seed 8,
@@ -67,8 +67,8 @@ scenarios! { list ALL;
 
     "jitter" = "Growing jitter", [],
         "Two detectors watch the same heartbeats. These arrive regularly at first, then up to 60, 140 and 240 ms late. The \
-         timeout adapts after each mistake and phi after each heartbeat, so both become slower to detect a crash. Try the jitter \
-         slider beside n1."
+         timeout adapts after each mistake and phi after each heartbeat, so both become slower to detect a crash. For the jitter \
+         slider, select n1, then More."
         ends "The timeout grew slowly and raised 12 false alarms. Phi raised none: it waited longer.", JITTER;
 
     "all-at-once" = "Phi makes mistakes too", [],
@@ -109,7 +109,7 @@ scenarios! { list ALL;
         run at most 300 ms
     ";
 
-    "twin-never-longer" = "Twin: never wait longer", [("n", 2), ("timeout-ms", 150), ("twin-never-longer", 1)] seed 2,
+    "twin-never-longer" = "Faulty variant: never wait longer", [("n", 2), ("timeout-ms", 150), ("twin-never-longer", 1)] seed 2,
         "n2’s heartbeats may be up to 195 ms late, but the timeout allows for only 50 ms. It does not grow after a false \
          suspicion, so it repeats the same mistake."
         ends "n2 never crashed, yet was suspected three times: a timeout that was wrong must grow.", "
@@ -120,7 +120,7 @@ scenarios! { list ALL;
         run at most 500 ms
     ";
 
-    "twin-learn-outages" = "Twin: learn from outages", [("n", 2), ("window", 5), ("longest-ms", 500), ("twin-learn-outages", 1)],
+    "twin-learn-outages" = "Faulty variant: learn from outages", [("n", 2), ("window", 5), ("longest-ms", 500), ("twin-learn-outages", 1)],
         "n2 is down for a while and then restarts. Phi treats the outage as an ordinary interval between heartbeats. When n2 \
          crashes again, a long silence seems normal, and only the timeout detects the crash."
         ends "n2 is down for 2.7 seconds, and phi still trusts it: it learnt that outages are normal.", "
@@ -134,7 +134,7 @@ scenarios! { list ALL;
         run at most 2.7 s
     ";
 
-    "twin-no-resync" = "Twin: no resynchronisation", [("twin-no-resync", 1)],
+    "twin-no-resync" = "Faulty variant: no resynchronisation", [("twin-no-resync", 1)],
         "n3 crashes, and ada changes her order to coffee. When n3 restarts, n1 treats it as up to date at once, although n3 still \
          has tea."
         ends "n3 still has tea and the others coffee: a returning node must be sent what it missed.", "

@@ -19,7 +19,7 @@ rules! { list HOLDER;
     LEADS_TOO_LONG = "leads-too-long", TurningPoint, (until: LocalTime, lease: Duration),
         "{me} becomes leader, with no margin for clock drift",
         "{me} leads until its own clock reads {until}: the full {lease} after it asked",
-        ["it leaves a safety margin" / "it leaves no safety margin: not checked"], "a faulty variant of Leases §5";
+        ["it leaves a safety margin" / "it leaves no safety margin; the node acts anyway"], "a faulty variant of Leases §5";
     LEADS_ON = "leads-on", Background, (until: LocalTime),
         "{me} remains leader", "{me} remains leader until its own clock reads {until}", "Leases §2";
     TOO_LATE = "too-late", Ordinary, (),
@@ -59,7 +59,7 @@ rules! { list STORE;
         ["{node} holds the lease" / "{node} does not hold the lease"], "Leases §2";
     EXTENDS_ANY = "extends-any", TurningPoint, (node: NodeId),
         "{me} renews the lease without checking its holder", "{me} renews the lease just because {node} asks",
-        ["{node} holds the lease" / "{node} does not hold the lease: not checked"], "a faulty variant of client-go";
+        ["{node} holds the lease" / "{node} does not hold the lease; the node acts anyway"], "a faulty variant of client-go";
     ENDS = "ends", Ordinary, (node: NodeId),
         "{me} refuses {node}’s renewal", "{me} refuses to renew the lease for {node}",
         ["{node} holds the lease" / "{node} does not hold the lease"], "client-go";

@@ -121,12 +121,12 @@ scenarios! { list ALL;
         run at most 100 ms
     ";
 
-    "twin-no-margin" = "Twin: no drift margin", [("twin-no-margin", 1)],
+    "twin-no-margin" = "Faulty variant: no drift margin", [("twin-no-margin", 1)],
         "n1 is cut off, its clock runs 15 % slow, and it uses the whole of its lease. By the time it would step down, the lease \
          has expired at s1 and another node is already leader."
         ends "n1 and n2 both lead: a leader must step down early, in case its clock is slow.", IN_GOOD_TIME;
 
-    "twin-renew-any" = "Twin: renew without comparing", [("twin-renew-any", 1)],
+    "twin-renew-any" = "Faulty variant: renew without comparing", [("twin-renew-any", 1)],
         "n1 is paused until another node holds the lease. When it resumes, s1 accepts its renewal without checking the holder, so \
          both nodes act as leader."
         ends "n1 and n2 both lead: a lease may be renewed only for the node that holds it.", SLEEP;

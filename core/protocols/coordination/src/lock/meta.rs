@@ -93,7 +93,7 @@ pub(super) const SIMPLIFICATIONS: &[&str] = &[
     "A lock service is a single server with a disk. Chubby, ZooKeeper and etcd replicate theirs by consensus.",
     "Services write every lease to disk, and after a restart let it run its full length again. Redis can lose keys in a restart: \
      wipe a service's disk to see that. Redis's remedy, to stay down for one lease after a crash, is not simulated.",
-    "A service times a lease with a timer, which a jump of its clock does not affect. Redis goes by the wall clock, as the twin \
+    "A service times a lease with a timer, which a jump of its clock does not affect. Redis goes by the wall clock, as the faulty variant \
      “Expiry by the clock” does.",
     "The storage learns tokens only from writes, and nobody reads from it. It accepts a write from a client whose lease has \
      expired unless a later holder has written first.",

@@ -107,7 +107,7 @@ rules! { list SERVICE;
     RELEASES_ANY = "releases-any", TurningPoint, (lock: Item, client: NodeId),
         "{me} lets {client} release a lock that it has lost",
         "{me} frees the lock on {lock} at {client}’s request, without checking the owner",
-        ["{client} owns the lock" / "{client} does not own the lock: not checked"],
+        ["{client} owns the lock" / "{client} does not own the lock; the node acts anyway"],
         "a faulty variant of Redis, correct implementation with a single instance";
     KEEPS = "keeps", Ordinary, (lock: Item, client: NodeId),
         "{me} ignores {client}’s release", "{me} leaves the lock on {lock} with its owner, although {client} asks to release it",
@@ -118,7 +118,7 @@ rules! { list SERVICE;
     CLOCK_SAYS_OVER = "clock-says-over", TurningPoint, (lock: Item, client: NodeId),
         "{me} ends {client}’s lease by its wall clock",
         "{me} takes {lock} away from {client}: by its wall clock, the lease has expired",
-        ["the lease timer has fired" / "the lease timer has not fired: not checked"],
+        ["the lease timer has fired" / "the lease timer has not fired; the node acts anyway"],
         "a faulty variant of Gray and Cheriton 1989 §2";
 }
 
@@ -132,7 +132,7 @@ rules! { list STORAGE;
         "Kleppmann 2016";
     STORES_ANY = "stores-any", TurningPoint, (lock: Item, client: NodeId, value: Word),
         "{me} accepts {value} without checking the token", "{me} accepts {client}’s write and stores {value} in {lock}",
-        ["its token is not below that of the last write" / "its token is below that of the last write: not checked"],
+        ["its token is not below that of the last write" / "its token is below that of the last write; the node acts anyway"],
         "a faulty variant of Kleppmann 2016";
     HAS_NO_TOKENS = "has-no-tokens", TurningPoint, (lock: Item, client: NodeId, value: Word),
         "{me} accepts {value}: Redlock has no fencing",

@@ -74,7 +74,7 @@ scenarios! { list ALL;
         run at most 100 ms
     ";
 
-    "twin-no-fencing" = "Twin: no fencing", [("job-ms", 0), ("twin-no-fencing", 1)],
+    "twin-no-fencing" = "Faulty variant: no fencing", [("job-ms", 0), ("twin-no-fencing", 1)],
         "c1 is paused until its lease has expired, and the storage does not check tokens. c1’s stale write of cat overwrites dog, \
          which the current holder c2 wrote."
         ends "The stale write replaced dog: a lock alone cannot stop a client that was paused.", LATE;
@@ -140,7 +140,7 @@ scenarios! { list ALL;
         until two clients hold the lock
     ";
 
-    "twin-delete-any" = "Twin: release without comparing", [("job-ms", 0), ("twin-delete-any", 1)],
+    "twin-delete-any" = "Faulty variant: release without comparing", [("job-ms", 0), ("twin-delete-any", 1)],
         "c1 is paused until its lease has expired, and releases the lock when it resumes. By then c2 holds the lock, but the \
          service frees it anyway."
         ends "c1 released c2’s lock without c2 knowing: a service must check the owner.", "
@@ -155,7 +155,7 @@ scenarios! { list ALL;
         run at most 100 ms
     ";
 
-    "twin-clock-expiry" = "Twin: expiry by the clock", [("job-ms", 0), ("twin-clock-expiry", 1)],
+    "twin-clock-expiry" = "Faulty variant: expiry by the clock", [("job-ms", 0), ("twin-clock-expiry", 1)],
         "The service’s wall clock jumps ahead by two seconds, so it takes the lock away from c1, whose lease has only just begun."
         ends "c1 and c2 both believe they hold x: a clock that can jump must not time a lease.", "
         open here

@@ -48,7 +48,7 @@ rules! { list RULES;
     SERVES = "serve", Ordinary, (ball: u64, rally: u64),
         "{me} counts the rally and serves again",
         "{me} counts the return of ball {ball} as a completed rally",
-        ["ball {ball} = rally {rally}" / "ball {ball} ≠ rally {rally}: not checked"], "the playground's own game";
+        ["ball {ball} = rally {rally}" / "ball {ball} ≠ rally {rally}; the node acts anyway"], "the playground's own game";
     IGNORES = "ignore", Ordinary, (ball: u64, rally: u64),
         "{me} ignores an old ball",
         "{me} ignores the return of ball {ball}",
@@ -183,7 +183,7 @@ scenarios! { list SCENARIOS;
         run at most 400 ms
     ";
 
-    "twin-count-every-ball" = "Twin: count every ball", [("twin-count-every-ball", 1)],
+    "twin-count-every-ball" = "Faulty variant: count every ball", [("twin-count-every-ball", 1)],
         "A ball is delayed and served again. This server does not check rally numbers, so it counts the duplicate too.", "
         run at most 90 ms
         delay n1 -> n2 Ping by 120 ms

@@ -30,7 +30,7 @@ rules! { list CLIENT;
         ["it has attempts left" / "that was its last attempt", "its budget allows it" / "its budget is used up"], "Brooker 2015";
     ASKS_ANYWAY = "asks-anyway", TurningPoint, (number: u32, cause: Cause, attempt: u32, wait: Duration),
         "{me} will retry, breaking its own limits", "{me} gets {cause} for attempt {attempt} of order {number}, and will retry in {wait}",
-        ["it has attempts left" / "that was its last attempt: not checked", "its budget allows it" / "its budget is used up: not checked"],
+        ["it has attempts left" / "that was its last attempt; the node acts anyway", "its budget allows it" / "its budget is used up; the node acts anyway"],
         "a faulty variant of Brooker 2022";
     SENDS_AGAIN = "sends-again", Background, (number: u32, attempt: u32),
         "{me} retries", "{me} sends attempt {attempt} of order {number}, with the same idempotency key", "Leach 2017";
@@ -62,5 +62,5 @@ rules! { list SERVER;
         ["key {number} of {client} is new" / "key {number} of {client} is already recorded"], "Leach 2017";
     SELLS_TWICE = "sells-twice", TurningPoint, (client: NodeId, number: u32),
         "{me} sells {client} a second ticket for the same order", "{me} sells {client} a ticket without checking the idempotency key",
-        ["key {number} of {client} is new" / "key {number} of {client} is already recorded: not checked"], "a faulty variant of Leach 2017";
+        ["key {number} of {client} is new" / "key {number} of {client} is already recorded; the node acts anyway"], "a faulty variant of Leach 2017";
 }

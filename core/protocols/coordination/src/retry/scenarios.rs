@@ -107,11 +107,11 @@ scenarios! { list ALL;
         until in time again
     ";
 
-    "twin-no-key" = "Twin: no idempotency key", [("n", 1), ("think-ms", 0), ("twin-no-key", 1)],
+    "twin-no-key" = "Faulty variant: no idempotency key", [("n", 1), ("think-ms", 0), ("twin-no-key", 1)],
         "The answer is lost and c1 retries. The server does not check for duplicates, so it sells a second ticket."
         ends "One order, two tickets: a retry is safe only if the server detects duplicates.", LOST_ANSWER;
 
-    "twin-no-budget" = "Twin: an overdrawn budget", [("budget", 1), ("twin-no-budget", 1)],
+    "twin-no-budget" = "Faulty variant: an overdrawn budget", [("budget", 1), ("twin-no-budget", 1)],
         "The clients have a retry budget, but keep retrying when it is used up. Nothing then limits a storm."
         ends "c3 retried with its budget used up: a budget helps only if clients respect it.", "
         run at most 600 ms
@@ -121,7 +121,7 @@ scenarios! { list ALL;
         run at most 200 ms
     ";
 
-    "twin-no-limits" = "Twin: no limits", [("n", 1), ("think-ms", 0), ("twin-no-limits", 1)],
+    "twin-no-limits" = "Faulty variant: no limits", [("n", 1), ("think-ms", 0), ("twin-no-limits", 1)],
         "c1 is cut off from the server, and retries for ever."
         ends "Four attempts failed, and c1 plans a fifth: without a limit it never gives up.", "
         open here

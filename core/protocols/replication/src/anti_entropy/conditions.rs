@@ -89,7 +89,7 @@ pub(super) const SITUATIONS: &[Situation<AntiEntropy>] = &[
             "a tombstone expires",
             "a tombstone is garbage-collected",
         ],
-        "A replica forgets a tombstone, which only a twin does.",
+        "A replica forgets a tombstone, which only a faulty variant does.",
         |why| why.is(&rules::DROPS),
     ),
 ];

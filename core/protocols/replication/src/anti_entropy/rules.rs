@@ -11,7 +11,7 @@ rules! { list RULES;
         "{me} deletes {key}, leaving a tombstone", "{me} stores a tombstone for {key} as version {version}, so that the deletion wins over older values", "Cassandra, tombstones";
     TAKES = "takes", Ordinary, (key: Key, from: NodeId, version: Version),
         "{me} updates {key} from {from}", "{me} replaces its entry for {key} with version {version} from {from}",
-        ["that version is higher than its own" / "that version is not higher than its own: not checked"], "Demers et al. 1987 §1.3";
+        ["that version is higher than its own" / "that version is not higher than its own; the node acts anyway"], "Demers et al. 1987 §1.3";
     TAKES_UNKNOWN = "takes-unknown", Ordinary, (key: Key, from: NodeId, version: Version),
         "{me} copies {key} from {from}", "{me} stores version {version} of {key} from {from}, since it has neither a value nor a tombstone for that key", "Dynamo 2007 §4.7";
     KEEPS = "keeps", Background, (key: Key, from: NodeId),
@@ -27,7 +27,7 @@ rules! { list RULES;
         "{me} descends where the hashes differ", "{me} compares the children of tree node {place}, finds {differ:difference}, and skips any equal subtree", "Dynamo 2007 §4.7";
     SKIPS = "skips", Ordinary, (place: u8),
         "{me} skips the second subtree", "{me} does not descend into tree node {place}",
-        ["its hashes are equal" / "its hashes differ too: not checked"], "a faulty variant of Dynamo 2007 §4.7";
+        ["its hashes are equal" / "its hashes differ too; the node acts anyway"], "a faulty variant of Dynamo 2007 §4.7";
     GIVES = "gives", TurningPoint, (place: u8, peer: NodeId),
         "{me} reaches a leaf that differs, and sends its keys", "{me} sends {peer} what it holds in one key range only, that of the leaf at tree node {place}", "Dynamo 2007 §4.7";
     ENDS = "ends", TurningPoint, (peer: NodeId),

@@ -97,12 +97,12 @@ scenarios! { list ALL;
         run at most 800 ms
     ";
 
-    "twin-drop-tombstones" = "Twin: drop tombstones", [("compare-ms", 0), ("write-ms", 0), ("twin-drop-tombstones", 1)],
+    "twin-drop-tombstones" = "Faulty variant: drop tombstones", [("compare-ms", 0), ("write-ms", 0), ("twin-drop-tombstones", 1)],
         "r1 deletes ada during a partition, but drops the tombstone after 200 ms. r2 still has ada and r1 has no record of it, so \
          the comparison brings the deleted key back."
         ends "ada is back on r1: without a tombstone, a deletion looks like a missed write.", DELETED;
 
-    "twin-one-way-down" = "Twin: follow only one branch", [("compare-ms", 0), ("write-ms", 0), ("twin-one-way-down", 1)],
+    "twin-one-way-down" = "Faulty variant: follow only one branch", [("compare-ms", 0), ("write-ms", 0), ("twin-one-way-down", 1)],
         "r2 has missed two writes that lie far apart in the tree. r1 descends to the first, sends it, and assumes that the replicas \
          are now equal."
         ends "r2 received ada but still lacks radia: every branch that differs must be followed.", "
@@ -116,7 +116,7 @@ scenarios! { list ALL;
         run at most 400 ms
     ";
 
-    "twin-first-wins" = "Twin: ignore versions", [("compare-ms", 0), ("write-ms", 0), ("twin-first-wins", 1)],
+    "twin-first-wins" = "Faulty variant: ignore versions", [("compare-ms", 0), ("write-ms", 0), ("twin-first-wins", 1)],
         "r2 has the newer value, coffee. r1 starts the comparison, and r2 accepts whatever r1 sends without checking its version, \
          so the old tea is back."
         ends "They swapped values: r1 has coffee, r2 the old tea. The higher version must win.", "

@@ -20,7 +20,7 @@ rules! { list RULES;
         "{me} sends its state to {other}", "{me} sends {other} its whole state, including the metadata needed to merge it", "Shapiro et al. 2011 §2.2.1";
     JOINS = "joins", TurningPoint, (from: NodeId),
         "{me} merges the state of {from}", "{me} merges the state of {from} into its own, and now has the updates of both",
-        ["{from} has updates that it lacks" / "{from} has no update that it lacks: not checked"], "Shapiro et al. 2011 §2.2.1";
+        ["{from} has updates that it lacks" / "{from} has no update that it lacks; the node acts anyway"], "Shapiro et al. 2011 §2.2.1";
     LOSES_IN_JOIN = "loses-in-join", TurningPoint, (lost: Word, kept: Word),
         "{me} keeps {kept}, not {lost}: the last writer wins",
         "{me} merges two concurrent states, and keeps only {kept}, which has the higher timestamp", "Shapiro et al. 2011 §3.2.1";
@@ -35,7 +35,7 @@ rules! { list RULES;
         "{me} has nothing new for {other}", "{me} sends nothing, because no update is waiting for an acknowledgement from {other}", "Almeida et al. 2018, algorithm 2";
     JOINS_DELTA = "joins-delta", TurningPoint, (from: NodeId),
         "{me} merges a delta from {from}", "{me} merges the delta from {from} into its own state, as it would a whole state",
-        ["it has every update that precedes the delta" / "it lacks an update that precedes the delta: not checked"], "Almeida et al. 2018, definition 6";
+        ["it has every update that precedes the delta" / "it lacks an update that precedes the delta; the node acts anyway"], "Almeida et al. 2018, definition 6";
     LACKS_BEFORE = "lacks-before", Ordinary, (from: NodeId),
         "{me} cannot merge this delta yet", "{me} ignores the delta, and asks {from} to send everything again",
         ["it has every update that precedes the delta" / "it lacks an update that precedes the delta"], "Almeida et al. 2018, definition 6";
@@ -43,7 +43,7 @@ rules! { list RULES;
         "{me} sends its operations to {other}", "{me} sends the {count:operation} that {other} has not acknowledged", "Shapiro et al. 2011 §2.2.2";
     DOES = "does", TurningPoint, (by: NodeId, count: u32),
         "{me} applies an operation of {by}", "{me} applies operation {count} of {by} to its own state",
-        ["it is new, and next in causal order" / "it is a duplicate, or an earlier operation is missing: not checked"], "Shapiro et al. 2011 §2.2.2";
+        ["it is new, and next in causal order" / "it is a duplicate, or an earlier operation is missing; the node acts anyway"], "Shapiro et al. 2011 §2.2.2";
     KEEPS_BACK = "keeps-back", Ordinary, (by: NodeId, count: u32),
         "{me} buffers an operation that came too early", "{me} puts operation {count} of {by} in its hold-back queue, to apply it in causal order",
         ["it has applied all that {by} had applied before" / "it lacks an operation that {by} had applied before"], "Shapiro et al. 2011 §2.2.2";

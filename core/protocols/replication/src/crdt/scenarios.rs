@@ -96,7 +96,7 @@ scenarios! { list ALL;
         run at most 100 ms
     ";
 
-    "twin-plain-remove" = "Twin: remove without a tombstone", [("type", 1), ("change-ms", 0), ("twin-plain-remove", 1)],
+    "twin-plain-remove" = "Faulty variant: remove without a tombstone", [("type", 1), ("change-ms", 0), ("twin-plain-remove", 1)],
         "r2 removes milk from a grow-only set and keeps no record of the removal. r1 still has milk, so the next merge brings it \
          back."
         ends "Milk is in both sets again: a removal that leaves no record does not survive a merge.", "
@@ -107,7 +107,7 @@ scenarios! { list ALL;
         run at most 400 ms
     ";
 
-    "twin-add-up" = "Twin: merge counters by adding", [("type", 3), ("change-ms", 0), ("twin-add-up", 1)],
+    "twin-add-up" = "Faulty variant: merge counters by adding", [("type", 3), ("change-ms", 0), ("twin-add-up", 1)],
         "r1 increments the counter once. The replicas keep exchanging their states, and every merge adds that increment again."
         ends "After one increment, r1 reads 5 and r2 reads 3: a merge must be idempotent.", "
         open here
@@ -115,7 +115,7 @@ scenarios! { list ALL;
         run at most 600 ms
     ";
 
-    "twin-no-tie-break" = "Twin: no tie-break", [("type", 5), ("change-ms", 0), ("twin-no-tie-break", 1)],
+    "twin-no-tie-break" = "Faulty variant: no tie-break", [("type", 5), ("change-ms", 0), ("twin-no-tie-break", 1)],
         "r1 writes tea and r2 writes jam with the same timestamp. Each keeps its own value, so they never converge."
         ends "r1 holds tea and r2 holds jam, even after merging: equal timestamps need a tie-break.", "
         open here
@@ -124,7 +124,7 @@ scenarios! { list ALL;
         run at most 600 ms
     ";
 
-    "twin-send-once" = "Twin: send each delta once", [("sends", 1), ("change-ms", 0), ("send-ms", 60_000), ("twin-send-once", 1)],
+    "twin-send-once" = "Faulty variant: send each delta once", [("sends", 1), ("change-ms", 0), ("send-ms", 60_000), ("twin-send-once", 1)],
         "r1 adds milk, and that delta is lost. Then r1 adds tea and sends only tea. r2 merges it, and wrongly believes that it has \
          all of r1’s updates."
         ends "r1 holds milk and tea, r2 only tea: a delta must be resent until it is acknowledged.", "
@@ -137,7 +137,7 @@ scenarios! { list ALL;
         run at most 60 ms
     ";
 
-    "twin-do-at-once" = "Twin: apply operations on arrival", [("type", 3), ("sends", 2), ("change-ms", 0), ("twin-do-at-once", 1)],
+    "twin-do-at-once" = "Faulty variant: apply operations on arrival", [("type", 3), ("sends", 2), ("change-ms", 0), ("twin-do-at-once", 1)],
         "r1 increments twice before r2 has acknowledged the first increment. The second message therefore carries both operations, \
          and r2 applies the first one twice."
         ends "r1 reads 2 and r2 reads 3: each operation must be applied exactly once.", "

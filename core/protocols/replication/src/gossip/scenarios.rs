@@ -55,12 +55,12 @@ scenarios! { list ALL;
          some nodes: the residue."
         ends "The rumour died out and missed one of sixteen nodes: stopping saves messages, at a risk.", RUMOUR;
 
-    "twin-tell-once" = "Twin: tell once", [("begin", 0), ("mode", 3), ("twin-tell-once", 1)],
+    "twin-tell-once" = "Faulty variant: tell once", [("begin", 0), ("mode", 3), ("twin-tell-once", 1)],
         "Each node stops after sending the rumour once. The rumour follows a single chain, which ends at the first redundant \
          message."
         ends "Only six of sixteen have the update: sending it once is not enough.", RUMOUR;
 
-    "twin-take-older" = "Twin: ignore versions", [("begin", 0), ("n", 2), ("twin-take-older", 1)],
+    "twin-take-older" = "Faulty variant: ignore versions", [("begin", 0), ("n", 2), ("twin-take-older", 1)],
         "Both nodes know that it is raining. Then g1 learns that the sun is out, but before it can pass that on, g2 pushes the \
          old update. g1 does not compare versions, and accepts it."
         ends "The newer update is lost: the message that arrives last need not be the newest.", "
@@ -72,7 +72,7 @@ scenarios! { list ALL;
         run at most 30 ms
     ";
 
-    "twin-claim-early" = "Twin: record versions early", [("begin", 0), ("n", 2), ("mode", 2), ("twin-claim-early", 1)],
+    "twin-claim-early" = "Faulty variant: record versions early", [("begin", 0), ("n", 2), ("mode", 2), ("twin-claim-early", 1)],
         "g2 records the version numbers in a request from g1. The update itself is then lost in transit. From now on g2 claims \
          to have it, so no node will ever send it again."
         ends "g2 never gets the update: a node that claims to have a version is not sent it again.", "

@@ -16,13 +16,13 @@ pub(super) const ANOMALIES: &[Anomaly<Partition>] = &[
     Anomaly {
         kind: AnomalyKind::LostWrite,
         note: "With every-side, last-writer-wins keeps one of two concurrent writes and drops the other. Keep-all and the other \
-               policies lose an accepted write only if a disk loses data or a twin is on.",
+               policies lose an accepted write only if a disk loses data or a faulty variant is on.",
         detect: |step| step.ghost.tracker.0.lost_write.clone(),
     },
     Anomaly {
         kind: AnomalyKind::TwoLeaders,
         note: "With every-side, split brain is by design: each side has a leader. Under the other policies an old leader may not know of its \
-               successor yet; the voters that follow the new one refuse its writes, unless a disk loses data or a twin is on.",
+               successor yet; the voters that follow the new one refuse its writes, unless a disk loses data or a faulty variant is on.",
         detect: two_leaders,
     },
     Anomaly {

@@ -192,7 +192,7 @@ const MEASURES: &[Measure] = &[
     count(
         "lost",
         "Accepted writes lost",
-        "Acknowledged writes that last-writer-wins dropped for a concurrent one. Losses caused by a twin or a disk are not counted.",
+        "Acknowledged writes that last-writer-wins dropped for a concurrent one. Losses caused by a faulty variant or a disk are not counted.",
         |run| marked(run, MarkKind::Lost),
     ),
     count("conflicting", "Writes in conflict", "Concurrent writes that were kept as siblings.", |run| {

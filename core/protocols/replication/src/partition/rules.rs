@@ -80,7 +80,7 @@ rules! { list WRITES;
         ["epoch {epoch} ≥ {own}" / "epoch {epoch} < {own}"], "Kleppmann 2016";
     STORES_ANY = "stores-any", TurningPoint, (leader: NodeId),
         "{me} stores the write from {leader} unchecked", "{me} stores the write from {leader} without checking its fencing token",
-        ["it knows of no newer leader" / "there is a newer leader: not checked"], "a faulty variant of Kleppmann 2016";
+        ["it knows of no newer leader" / "there is a newer leader; the node acts anyway"], "a faulty variant of Kleppmann 2016";
     LEARNS = "learns", Ordinary, (from: NodeId, newer: Epoch),
         "{me} learns that it is no longer the leader", "{me} steps down, because {from} reports the newer epoch {newer}", "Kleppmann 2016";
     CATCHES_UP = "catches-up", Background, (from: NodeId),
@@ -93,7 +93,7 @@ rules! { list WRITES;
         "{me} keeps {count:write} that were concurrent as siblings, until a client resolves the conflict by writing again", "Shapiro et al. 2011 §3.2.2";
     TAKES_COPY = "takes-copy", TurningPoint, (leader: NodeId),
         "{me} discards its own copy", "{me} overwrites its copy with that of {leader}, instead of merging the two",
-        ["{leader} has seen every write in it" / "{leader} has not seen every write in it: not checked"],
+        ["{leader} has seen every write in it" / "{leader} has not seen every write in it; the node acts anyway"],
         "a faulty variant of Shapiro et al. 2011 §3.2";
 }
 

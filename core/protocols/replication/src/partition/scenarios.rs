@@ -109,17 +109,17 @@ scenarios! { list ALL;
         run at most 50 ms
     ";
 
-    "twin-no-merge" = "Twin: no merge", [("twin-no-merge", 1)],
+    "twin-no-merge" = "Faulty variant: no merge", [("twin-no-merge", 1)],
         "Both sides accept a write. After healing, n1 and n2 overwrite their copies with n3’s. The pizza that was acknowledged to \
          c1 is gone, and no server has any record of it."
         ends "The accepted pizza vanished without a trace: copies must be merged, not replaced.", SPLIT;
 
-    "twin-half" = "Twin: half is enough", [("policy", 1), ("twin-half", 1)],
+    "twin-half" = "Faulty variant: half is enough", [("policy", 1), ("twin-half", 1)],
         "A leader needs only two of four votes. After an even split each side has two, so both accept a write, each believing that \
          the other cannot. This is split brain."
         ends "Both writes were accepted, and the pizza is lost: a quorum must be more than half.", SPLIT;
 
-    "twin-no-fencing" = "Twin: no fencing", [("policy", 3), ("twin-no-fencing", 1)],
+    "twin-no-fencing" = "Faulty variant: no fencing", [("policy", 3), ("twin-no-fencing", 1)],
         "The storage has stored sushi for the new leader n3. Then the old leader n1 writes pizza. The storage checks no fencing \
          token, so the sushi is overwritten."
         ends "The pizza overwrote the accepted sushi: the storage must fence off an old leader.", SPLIT;

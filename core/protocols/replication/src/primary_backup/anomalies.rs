@@ -25,13 +25,13 @@ pub(super) const ANOMALIES: &[Anomaly<PrimaryBackup>] = &[
     Anomaly {
         kind: AnomalyKind::LostWrite,
         note: "Under async, a failover loses the writes that the new primary had not received. Sync and semi-sync prevent that, \
-               unless a disk loses data or a twin is on.",
+               unless a disk loses data or a faulty variant is on.",
         detect: lost_write,
     },
     Anomaly {
         kind: AnomalyKind::StaleRead,
         note: "Under async, a read can reach a new primary that lacks a write, or an old primary that does not know of its \
-               successor. Sync and semi-sync prevent both, unless a disk loses data or a twin is on.",
+               successor. Sync and semi-sync prevent both, unless a disk loses data or a faulty variant is on.",
         detect: |step| step.ghost.tracker.0.stale_read.clone(),
     },
     Anomaly {

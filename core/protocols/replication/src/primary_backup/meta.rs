@@ -164,7 +164,7 @@ pub(super) const SIMPLIFICATIONS: &[&str] = &[
     "Logs are never compacted, and each view change sends the whole log in one message.",
     "The monitor removes a silent backup from the view, so by default a primary under sync may end up alone. Patroni does the same unless it is in strict mode; PostgreSQL by itself waits. Set a minimum of synchronous backups to wait.",
     "Every update is on disk before a message about it is sent, also under async.",
-    "In the twin that imitates Redis, a restarted primary waits until its backups have copied its log. A Redis master serves clients at once.",
+    "In the faulty variant that imitates Redis, a restarted primary waits until its backups have copied its log. A Redis master serves clients at once.",
 ];
 
 /// The median time to answer a write, where it is a whole number of mean message delays.

@@ -25,7 +25,7 @@ rules! { list PRIMARY;
         "{me} acknowledges: it has no backup to wait for", "{me} acknowledges entry {number}: it is the only member of its view", "Alsberg and Day 1976";
     SAYS_OK_EARLY = "says-ok-early", TurningPoint, (number: u64, needed: usize),
         "{me} acknowledges before its backups have the entry", "{me} acknowledges entry {number} before replicating it",
-        ["{needed:backup has|backups have} it" / "{needed:backup|backups} should have it: not checked"], "a faulty variant of Alsberg and Day 1976";
+        ["{needed:backup has|backups have} it" / "{needed:backup|backups} should have it; the node acts anyway"], "a faulty variant of Alsberg and Day 1976";
     LACKS_BACKUPS = "lacks-backups", TurningPoint, (number: u64, backups: usize, minimum: usize),
         "{me} cannot acknowledge: it has too few backups", "{me} logs entry {number}, and waits for a view with more backups",
         ["it has {backups:backup}, at least {minimum}" / "it has {backups:backup}, and the minimum is {minimum}"], "Patroni, synchronous_mode_strict";
@@ -72,7 +72,7 @@ rules! { list BACKUP;
         "{me} has nothing new to log", "{me} tells {primary} that it has {last:entry|entries}", "Alsberg and Day 1976";
     WRITES_TWICE = "writes-twice", TurningPoint, (primary: NodeId, last: u64),
         "{me} logs the same entry twice", "{me} appends everything that {primary} sends after its own entry {last}",
-        ["all the entries are new" / "it already has some of the entries, up to {last}: not checked"], "a faulty variant of Alsberg and Day 1976";
+        ["all the entries are new" / "it already has some of the entries, up to {last}; the node acts anyway"], "a faulty variant of Alsberg and Day 1976";
     LACKS_COPY = "lacks-copy", Background, (primary: NodeId, view: u32),
         "{me} ignores an update: it needs a state transfer first", "{me} ignores an update from {primary}",
         ["it has the log of view {view}" / "it does not have the log of view {view}"], "Lamport 2009";
@@ -81,7 +81,7 @@ rules! { list BACKUP;
         ["no later view has begun" / "view {promised} has begun"], "Liskov 2012 §4.1";
     TAKES_LATE = "takes-late", TurningPoint, (primary: NodeId, view: u32, promised: u32),
         "{me} accepts an update from the old primary {primary}", "{me} accepts what {primary} sends for the old view {view}",
-        ["no later view has begun" / "view {promised} has begun: not checked"], "a faulty variant of Liskov 2012 §4.1";
+        ["no later view has begun" / "view {promised} has begun; the node acts anyway"], "a faulty variant of Liskov 2012 §4.1";
     SAYS_HOW_MUCH = "says-how-much", Ordinary, (last: u64, view: u32),
         "{me} reports a log of {last:entry|entries}", "{me} reports {last:entry|entries}, and from now on rejects views before {view}", "Liskov 2012 §4.2";
     LETS_GO = "lets-go", Ordinary, (last: u64, view: u32, primary: NodeId),
@@ -98,7 +98,7 @@ rules! { list BACKUP;
         "Lamport 2009";
     FOLLOWS_BLINDLY = "follows-blindly", TurningPoint, (dropped: u64, primary: NodeId),
         "{me} follows {primary}, and discards {dropped:entry|entries}", "{me} replaces its log with that of {primary}, and discards {dropped:entry|entries}",
-        ["a view change has compared the logs" / "no view change has compared the logs: not checked"], "a faulty variant of Liskov 2012 §4.3";
+        ["a view change has compared the logs" / "no view change has compared the logs; the node acts anyway"], "a faulty variant of Liskov 2012 §4.3";
     HEARS_OF_PRIMARY = "hears-of-primary", Background, (primary: NodeId, view: u32),
         "{me} learns that {primary} is the primary", "{me} learns that view {view} is active, with {primary} as its primary", "Budhiraja 1993";
     IGNORES_MONITOR = "ignores-monitor", Background, (view: u32),
@@ -116,7 +116,7 @@ rules! { list MONITOR;
         "{me} tells {server} who the primary is", "{me} reminds {server} that view {view} is active", "Lamport 2009";
     REINSTATES = "reinstates", TurningPoint, (server: NodeId, view: u32),
         "{me} reinstates {server} without checking its log", "{me} lets {server} resume view {view}",
-        ["it still has its log" / "it may have lost its log: not checked"], "a faulty variant of Liskov 2012 §4.3";
+        ["it still has its log" / "it may have lost its log; the node acts anyway"], "a faulty variant of Liskov 2012 §4.3";
     ALL_WELL = "all-well", Background, (),
         "{me} has heard from every member", "{me} has had heartbeats from exactly the members of the current view, so it changes nothing", "Budhiraja 1993";
     MISSES_PRIMARY = "misses-primary", TurningPoint, (primary: NodeId, view: u32),
@@ -145,7 +145,7 @@ rules! { list MONITOR;
         ["no reported log is newer" / "another reported log is newer"], "Liskov 2012 §4.2";
     TAKES_ANY = "takes-any", TurningPoint, (server: NodeId, last: u64, view: u32),
         "{me} promotes {server}, which replied first", "{me} makes {server}, which has {last:entry|entries}, the primary of view {view}",
-        ["no reported log is newer" / "another reported log is newer: not checked"], "a faulty variant of Liskov 2012 §4.2";
+        ["no reported log is newer" / "another reported log is newer; the node acts anyway"], "a faulty variant of Liskov 2012 §4.2";
     PUTS_IN_FORCE = "puts-in-force", Ordinary, (primary: NodeId, view: u32),
         "{me} activates view {view}, with {primary} as the primary", "{me} records on disk that view {view} is active, and announces it, so that {primary} can accept commands", "Lamport 2009";
     IGNORES_ANSWER = "ignores-answer", Background, (server: NodeId),

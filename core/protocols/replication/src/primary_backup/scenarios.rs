@@ -131,7 +131,7 @@ scenarios! { list ALL;
         until c1 is answered
     ";
 
-    "twin-any-backup" = "Twin: promote any backup", [("twin-any-backup", 1)],
+    "twin-any-backup" = "Faulty variant: promote any backup", [("twin-any-backup", 1)],
         "n2 is down while c1 writes. It restarts after n1 crashes, replies to the monitor sooner than n3, and becomes the \
          primary without the write."
         ends "The acknowledged write is lost: the fastest backup is not always the most up to date.", "
@@ -150,17 +150,17 @@ scenarios! { list ALL;
         run at most 50 ms
     ";
 
-    "twin-no-fencing" = "Twin: no fencing", [("clients", 2), ("twin-no-fencing", 1)],
+    "twin-no-fencing" = "Faulty variant: no fencing", [("clients", 2), ("twin-no-fencing", 1)],
         "n1 is partitioned from the monitor, and n2 takes over. But the backups still accept updates from n1, so n1 and n2 \
          each acknowledge a different write as entry 1."
         ends "n2 acknowledged 9, and n1 acknowledged 7, which n2 lacks: an old primary must be fenced off.", CUT_OFF;
 
-    "twin-early-ok" = "Twin: acknowledge before replicating", [("twin-early-ok", 1)],
+    "twin-early-ok" = "Faulty variant: acknowledge before replicating", [("twin-early-ok", 1)],
         "The mode is sync, but n1 acknowledges the write before it has sent it to any backup. So its crash loses a write that \
          should have been safe."
         ends "The write of 7 was acknowledged, yet c1 read 0: a write is safe only once the backups have it.", LOST;
 
-    "twin-no-numbers" = "Twin: updates without numbers", [("twin-no-numbers", 1)],
+    "twin-no-numbers" = "Faulty variant: updates without numbers", [("twin-no-numbers", 1)],
         "c1 adds 1 to x. The ack from n2 is lost, so n1 resends the update, and n2 logs it a second time. Its log no longer \
          matches the primary's. Only c1's sequence number keeps x from being incremented twice."
         ends "c1 added once, but n2 logged it twice: without entry numbers a retransmission looks new.", "
@@ -174,7 +174,7 @@ scenarios! { list ALL;
         run at most 50 ms
     ";
 
-    "twin-returning-primary" = "Twin: an empty primary leads again", [ASYNC, ("twin-returning-primary", 1)],
+    "twin-returning-primary" = "Faulty variant: an empty primary leads again", [ASYNC, ("twin-returning-primary", 1)],
         "All three servers have the write. n1 restarts with an empty disk before the monitor notices its crash. It resumes as \
          the primary, and its backups copy its empty log, as the replicas of a Redis master without persistence do."
         ends "One empty disk erased all three replicas: a returning primary's log must be compared with its backups'.", "

@@ -22,7 +22,7 @@ rules! { list CLIENT;
         "{me} completes its write of {value} on a sloppy quorum", "{me} has enough acknowledgements for {value}, but only {count} from the replicas that reads ask first", "Dynamo §4.6, sloppy quorum";
     COUNTS_STAND_INS = "counts-stand-ins", TurningPoint, (value: u32, count: u8),
         "{me} counts stand-ins as replicas, and assumes that {value} is safe", "{me} counts {count:acknowledgement} for {value}",
-        ["all are from replicas" / "some are from stand-ins: not checked"], "a faulty variant of Dynamo §4.6";
+        ["all are from replicas" / "some are from stand-ins; the node acts anyway"], "a faulty variant of Dynamo §4.6";
     READS = "reads", Ordinary, (value: u32),
         "{me} reads {value}", "{me} returns {value}: a quorum has replied, and its read found no newer version", "Gifford 1979, Dynamo §4.5";
     TAKES_NEWER = "takes-newer", TurningPoint, (value: u32, old: u32),
@@ -30,7 +30,7 @@ rules! { list CLIENT;
     SIBLINGS = "siblings", TurningPoint, (count: usize),
         "{me} reads {count:sibling}, written concurrently", "{me} returns {count:sibling}: their version vectors are concurrent, so none replaces another", "Dynamo §4.4";
     TRUSTS_FIRST = "trusts-first", TurningPoint, (value: u32, needed: u8),
-        "{me} trusts the first reply: {value}", "{me} returns {value} without waiting for a read quorum", ["{needed} have replied" / "fewer than {needed} have replied: not checked"], "a faulty variant of Gifford 1979";
+        "{me} trusts the first reply: {value}", "{me} returns {value} without waiting for a read quorum", ["{needed} have replied" / "fewer than {needed} have replied; the node acts anyway"], "a faulty variant of Gifford 1979";
     LEARNS_LATE = "learns-late", TurningPoint, (value: u32, newer: u32),
         "{me} learns of {newer} too late: it has already returned {value}", "{me} receives a late reply with {newer}, which is newer than {value}", "PBS, staleness detection";
     IS_BEING_WRITTEN = "is-being-written", Background, (newer: u32),
@@ -44,7 +44,7 @@ rules! { list CLIENT;
     WRITES_BACK_SAME = "writes-back-same", Ordinary, (value: u32, needed: u8),
         "{me} gets {value} in every reply, but still writes it back", "{me} writes {value} back to {needed:replica}, so that later reads can find it", "ABD, read";
     SAYS_AT_ONCE = "says-at-once", TurningPoint, (value: u32),
-        "{me} returns {value} without writing it back", "{me} skips the write-back phase and returns {value}", ["enough replicas have it" / "some that replied lack it: not checked"], "a faulty variant of ABD, read";
+        "{me} returns {value} without writing it back", "{me} skips the write-back phase and returns {value}", ["enough replicas have it" / "some that replied lack it; the node acts anyway"], "a faulty variant of ABD, read";
     ASKS_AGAIN = "asks-again", Ordinary, (silent: ServerSet),
         "{me} has no reply from {silent}, and retries", "{me} resends its request to {silent}", ["the request timed out" / "the timer was fired early"], "a choice of this simulation";
     ASKS_STAND_INS = "asks-stand-ins", TurningPoint, (silent: ServerSet, others: ServerSet),
@@ -90,7 +90,7 @@ rules! { list REPLICA;
     KEEPS = "keeps", Ordinary, (value: u32, own: u32),
         "{me} ignores {value}: it is not newer", "{me} ignores {value} and keeps {own}", ["the version is new to it" / "it already has this version or a newer one"], "Dynamo §4.4";
     TAKES_ANY = "takes-any", TurningPoint, (value: u32, own: u32),
-        "{me} overwrites {own} with {value} without comparing versions", "{me} replaces {own} with {value}", ["the version is newer" / "the version is older: not checked"], "a faulty variant of Dynamo §4.4";
+        "{me} overwrites {own} with {value} without comparing versions", "{me} replaces {own} with {value}", ["the version is newer" / "the version is older; the node acts anyway"], "a faulty variant of Dynamo §4.4";
     STANDS_IN = "stands-in", Ordinary, (value: u32, home: NodeId),
         "{me} holds {value} for {home}", "{me} stores {value} with a hint that it belongs to {home}", "Dynamo §4.6, hinted handoff";
     HANDS_OVER = "hands-over", Ordinary, (value: u32, homes: ServerSet),

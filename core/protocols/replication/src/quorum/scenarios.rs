@@ -169,11 +169,11 @@ scenarios! { list ALL;
          arrives, n2 has forgotten the delete and stores 20. Read repair then spreads it to the others."
         ends "The deleted 20 is back on all replicas: a tombstone must outlive every older copy.", LATE_HINT;
 
-    "twin-first-answer" = "Twin: trust the first reply", [("load-ms", 0), ("twin-first-answer", 1)],
+    "twin-first-answer" = "Faulty variant: trust the first reply", [("load-ms", 0), ("twin-first-answer", 1)],
         "n3 has missed a write, and is the first to reply. c2 should wait for a second reply, but does not."
         ends "c2 read 20 after 25 was written: the second reply would have carried the newer version.", MISSED;
 
-    "twin-count-stand-ins" = "Twin: a sloppy quorum treated as strict",
+    "twin-count-stand-ins" = "Faulty variant: a sloppy quorum treated as strict",
         [("load-ms", 0), ("stand-ins", 2), ("twin-count-stand-ins", 1)],
         "c1 reaches only n1 and two stand-ins, and assumes that every read will now see 25. c2 reads from n2 and n3, which never \
          received it."
@@ -189,7 +189,7 @@ scenarios! { list ALL;
         until c2 is answered
     ";
 
-    "twin-blind-repair" = "Twin: repair without comparing", [("load-ms", 0), ("twin-blind-repair", 1)],
+    "twin-blind-repair" = "Faulty variant: repair without comparing", [("load-ms", 0), ("twin-blind-repair", 1)],
         "c2 reads 20 and sends a repair to n3, which missed that write. The repair is slow, and meanwhile c1 writes 25 everywhere. \
          When the repair arrives, n3 goes back to 20."
         ends "A late repair took n3 from 25 back to 20: a replica must compare versions before it overwrites.", "
@@ -205,7 +205,7 @@ scenarios! { list ALL;
         run at most 80 ms
     ";
 
-    "twin-no-write-back" = "Twin: read without writing back",
+    "twin-no-write-back" = "Faulty variant: read without writing back",
         [("load-ms", 0), ("versions", 2), ("clients", 3), ("twin-no-write-back", 1)],
         "c2 finds 25 on one replica and returns it at once. c3 reads later and gets 20. A single copy could never behave like this, \
          so the register is not linearizable."

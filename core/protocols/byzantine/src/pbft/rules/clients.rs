@@ -25,7 +25,7 @@ rules! { list CLIENTS;
     ACCEPT_FIRST = "accept-first", TurningPoint, (timestamp: u32, count: usize, needed: usize),
         "{me} accepts the first reply",
         "{me} accepts the first reply to request {timestamp}, although it may come from a Byzantine replica",
-        ["{count:matching reply|matching replies}, f + 1 = {needed} needed" / "only {count} of f + 1 = {needed:matching reply|matching replies}, not checked"], "a faulty variant of PBFT §4.1";
+        ["{count:matching reply|matching replies}, f + 1 = {needed} needed" / "only {count} of f + 1 = {needed:matching reply|matching replies}; the node acts anyway"], "a faulty variant of PBFT §4.1";
     LATE_REPLY = "late-reply", Background, (replica: NodeId, timestamp: u32),
         "{me} ignores a late reply",
         "{me} ignores the reply from {replica} to request {timestamp}: that request is no longer outstanding", "PBFT §4.1";

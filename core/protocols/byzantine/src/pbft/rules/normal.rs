@@ -14,7 +14,7 @@ rules! { list NORMAL;
     BELIEVE_SIGNATURE = "believe-signature", TurningPoint, (signer: NodeId),
         "{me} accepts a message forged in {signer}’s name",
         "{me} accepts a message as {signer}’s without verifying the signature",
-        ["signed with {signer}’s key" / "not signed with {signer}’s key, not checked"], "a faulty variant of PBFT §2";
+        ["signed with {signer}’s key" / "not signed with {signer}’s key; the node acts anyway"], "a faulty variant of PBFT §2";
     REJECT_SIGNER = "reject-signer", Ordinary, (signer: NodeId),
         "{me} rejects a message that {signer} may not send",
         "{me} rejects a message signed by {signer}: its role does not allow it to send that type of message", "PBFT §4.2";
@@ -118,14 +118,14 @@ rules! { list NORMAL;
     COUNT_PREPARE = "count-prepare", Background, (voter: NodeId, seq: Seq, count: usize, needed: usize),
         "{me} counts {voter}’s prepare for number {seq}",
         "{me} counts the prepare from {voter} for sequence number {seq}: it matches the pre-prepare’s view and number",
-        ["{count:matching prepare}, {needed} needed" / "only {count} of {needed:matching prepare}, not checked"], "PBFT §4.2";
+        ["{count:matching prepare}, {needed} needed" / "only {count} of {needed:matching prepare}; the node acts anyway"], "PBFT §4.2";
     AWAIT_PREPARES = "await-prepares", Background, (voter: NodeId, seq: Seq, count: usize, needed: usize),
         "{me} counts {voter}’s prepare for number {seq}",
         "{me} counts the prepare from {voter} for sequence number {seq} and waits for more: besides the pre-prepare it has {count} of {needed}", "PBFT §4.2";
     COUNT_COMMIT = "count-commit", Background, (voter: NodeId, seq: Seq, count: usize, needed: usize),
         "{me} counts {voter}’s commit for number {seq}",
         "{me} counts the commit from {voter} for sequence number {seq}: it matches the pre-prepare’s view, number and digest",
-        ["{count:matching commit}, {needed} needed" / "only {count} of {needed:matching commit}, not checked",
+        ["{count:matching commit}, {needed} needed" / "only {count} of {needed:matching commit}; the node acts anyway",
          "prepared at {seq}" / "not prepared at {seq} yet"], "PBFT §4.2";
     AWAIT_COMMITS = "await-commits", Background, (voter: NodeId, seq: Seq, count: usize, needed: usize),
         "{me} counts {voter}’s commit for number {seq}",
@@ -133,20 +133,20 @@ rules! { list NORMAL;
     PREPARED = "prepared", Ordinary, (view: View, seq: Seq, digest: Digest, count: usize, needed: usize),
         "{me} has prepared sequence number {seq} and sends a commit",
         "{me} has a prepared certificate for {digest} at sequence number {seq} in view {view}, so it multicasts a commit",
-        ["the pre-prepare and {count:matching prepare}, {needed} needed" / "the pre-prepare and only {count} of {needed:matching prepare}, not checked"], "PBFT §4.2";
+        ["the pre-prepare and {count:matching prepare}, {needed} needed" / "the pre-prepare and only {count} of {needed:matching prepare}; the node acts anyway"], "PBFT §4.2";
     PREPARED_UNMATCHED = "prepared-unmatched", Ordinary, (view: View, seq: Seq, digest: Digest, count: usize, needed: usize),
         "{me} treats number {seq} as prepared without comparing digests",
         "{me} treats {digest} as prepared at sequence number {seq} in view {view}, whichever digests the prepares name",
-        ["{count:matching prepare}, {needed} needed" / "only {count} of {needed:prepare matches|prepares match}, not checked"], "a faulty variant of PBFT §4.2";
+        ["{count:matching prepare}, {needed} needed" / "only {count} of {needed:prepare matches|prepares match}; the node acts anyway"], "a faulty variant of PBFT §4.2";
     COMMITTED = "committed", TurningPoint, (seq: Seq, digest: Digest, count: usize, needed: usize),
         "{me} commits sequence number {seq}: it has enough matching commits",
         "{me} has a commit certificate for {digest} at sequence number {seq}, so it may execute the request in its turn",
-        ["prepared" / "prepared by fewer than a quorum, not checked",
-         "{count:matching commit}, {needed} needed" / "only {count} of {needed:matching commit}, not checked"], "PBFT §4.2";
+        ["prepared" / "prepared by fewer than a quorum; the node acts anyway",
+         "{count:matching commit}, {needed} needed" / "only {count} of {needed:matching commit}; the node acts anyway"], "PBFT §4.2";
     EXECUTE = "execute", Ordinary, (seq: Seq, client: NodeId, timestamp: u32),
         "{me} executes {client}’s request and replies",
         "{me} executes request {timestamp} from {client} at sequence number {seq}, and sends the result directly to the client",
-        ["all before {seq} executed" / "not all before {seq} executed, not checked"], "PBFT §4.2";
+        ["all before {seq} executed" / "not all before {seq} executed; the node acts anyway"], "PBFT §4.2";
     EXECUTE_AGAIN = "execute-again", Background, (seq: Seq, client: NodeId, timestamp: u32, last: u32),
         "{me} skips a duplicate request",
         "{me} skips request {timestamp} from {client} at sequence number {seq}: it has already executed this request or a later one",

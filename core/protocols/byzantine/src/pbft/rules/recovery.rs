@@ -19,7 +19,7 @@ rules! { list RECOVERY;
     COUNT_CHECKPOINT = "count-checkpoint", Background, (sender: NodeId, seq: Seq, count: usize, needed: usize),
         "{me} counts {sender}’s checkpoint",
         "{me} counts the checkpoint message from {sender} for sequence number {seq}",
-        ["{count:matching checkpoint}, {needed} needed" / "only {count} of {needed:matching checkpoint}, not checked"], "PBFT §4.3";
+        ["{count:matching checkpoint}, {needed} needed" / "only {count} of {needed:matching checkpoint}; the node acts anyway"], "PBFT §4.3";
     AWAIT_CHECKPOINTS = "await-checkpoints", Background, (sender: NodeId, seq: Seq, count: usize, needed: usize),
         "{me} counts {sender}’s checkpoint",
         "{me} counts the checkpoint message from {sender} for sequence number {seq} and waits for more: it has {count} of {needed}", "PBFT §4.3";
@@ -30,7 +30,7 @@ rules! { list RECOVERY;
     STABLE = "stable", Ordinary, (seq: Seq, count: usize, needed: usize, discarded: usize),
         "{me} has a stable checkpoint and truncates its log",
         "{me} has a stable checkpoint at sequence number {seq}, so it discards {discarded:log entry|log entries} and advances its watermarks",
-        ["{count:matching checkpoint}, {needed} needed" / "only {count} of {needed:matching checkpoint}, not checked"], "PBFT §4.3";
+        ["{count:matching checkpoint}, {needed} needed" / "only {count} of {needed:matching checkpoint}; the node acts anyway"], "PBFT §4.3";
     LEARN_STABLE = "learn-stable", Ordinary, (seq: Seq, executed: Seq),
         "{me} learns that it has fallen behind",
         "{me} learns of a stable checkpoint at sequence number {seq}, but lacks its state",
@@ -38,12 +38,12 @@ rules! { list RECOVERY;
     FETCH_STATE = "fetch-state", Ordinary, (sender: NodeId, seq: Seq, executed: Seq),
         "{me} catches up by state transfer from {sender}",
         "{me} installs the state at sequence number {seq} from {sender}",
-        ["a quorum signed its digest" / "no quorum signed its digest, not checked",
+        ["a quorum signed its digest" / "no quorum signed its digest; the node acts anyway",
          "executed {executed} < {seq}" / "executed {executed} ≥ {seq}"], "PBFT §4.4";
     FETCH_PROOF = "fetch-proof", Background, (sender: NodeId, seq: Seq),
         "{me} learns from {sender} that a checkpoint is stable",
         "{me} receives proof from {sender} that the checkpoint at sequence number {seq} is stable",
-        ["a quorum signed its digest" / "no quorum signed its digest, not checked"], "PBFT §4.3";
+        ["a quorum signed its digest" / "no quorum signed its digest; the node acts anyway"], "PBFT §4.3";
     REJECT_STATE = "reject-state", Ordinary, (sender: NodeId),
         "{me} rejects {sender}’s state: the proof is invalid",
         "{me} rejects the state from {sender}: the attached checkpoint messages do not prove it",
@@ -76,11 +76,11 @@ rules! { list RECOVERY;
     SEND_VIEW_CHANGE_BARE = "send-view-change-bare", TurningPoint, (view: View, stable: Seq, prepared: usize),
         "{me} sends a view-change without its prepared certificates",
         "{me} multicasts a view-change for view {view}, but leaves out {prepared:prepared certificate}",
-        ["reports every prepared request" / "omits prepared requests, not checked"], "a faulty variant of PBFT §4.4";
+        ["reports every prepared request" / "omits prepared requests; the node acts anyway"], "a faulty variant of PBFT §4.4";
     COUNT_VIEW_CHANGE = "count-view-change", Background, (sender: NodeId, view: View, count: usize, needed: usize),
         "{me} counts {sender}’s view-change",
         "{me} counts the view-change from {sender} for view {view}",
-        ["{count:valid view-change}, {needed} needed" / "only {count} of {needed:valid view-change}, not checked"], "PBFT §4.4";
+        ["{count:valid view-change}, {needed} needed" / "only {count} of {needed:valid view-change}; the node acts anyway"], "PBFT §4.4";
     AWAIT_VIEW_CHANGES = "await-view-changes", Ordinary, (sender: NodeId, view: View, count: usize, needed: usize),
         "{me} counts {sender}’s view-change",
         "{me} counts the view-change from {sender} for view {view}: it has {count} of {needed}", "PBFT §4.4";
@@ -110,15 +110,15 @@ rules! { list RECOVERY;
     AWAIT_NEW_VIEW = "await-new-view", Ordinary, (view: View, patience: Duration, count: usize, needed: usize),
         "{me} waits for the next primary’s new-view message",
         "{me} waits {patience} for view {view} to start, and will then try the next view",
-        ["{count:replica is|replicas are} changing view, {needed} needed" / "only {count} of {needed:replica is|replicas are} changing view, not checked"], "PBFT §4.5.2";
+        ["{count:replica is|replicas are} changing view, {needed} needed" / "only {count} of {needed:replica is|replicas are} changing view; the node acts anyway"], "PBFT §4.5.2";
     NEW_VIEW = "new-view", TurningPoint, (view: View, count: usize, needed: usize, stable: Seq, again: usize, nulls: usize),
         "{me} becomes the primary and sends a new-view message",
         "{me} starts view {view} as its primary; after the stable checkpoint at {stable}, it proposes {again:prepared request} again and fills {nulls:gap} with null requests",
-        ["{count:valid view-change}, {needed} needed" / "only {count} of {needed:valid view-change}, not checked"], "PBFT §4.4";
+        ["{count:valid view-change}, {needed} needed" / "only {count} of {needed:valid view-change}; the node acts anyway"], "PBFT §4.4";
     ENTER_VIEW = "enter-view", Ordinary, (primary: NodeId, view: View, count: usize, needed: usize, again: usize, nulls: usize),
         "{me} enters the new view, with {primary} as primary",
         "{me} verifies the new-view from {primary} and enters view {view}, taking over {again:prepared request} and {nulls:null request}",
-        ["{count:valid view-change}, {needed} needed" / "only {count} of {needed:valid view-change}, not checked",
+        ["{count:valid view-change}, {needed} needed" / "only {count} of {needed:valid view-change}; the node acts anyway",
          "the pre-prepares follow from the view-changes" / "the pre-prepares do not follow from the view-changes"], "PBFT §4.4";
     // The pre-prepares that follow from the view-changes are not worked out here.
     REJECT_NEW_VIEW = "reject-new-view", Ordinary, (primary: NodeId, view: View, count: usize, needed: usize),
@@ -128,7 +128,7 @@ rules! { list RECOVERY;
     REJECT_PRE_PREPARES = "reject-pre-prepares", Ordinary, (primary: NodeId, view: View, count: usize, needed: usize),
         "{me} rejects {primary}’s new-view: its pre-prepares are wrong",
         "{me} rejects the new-view from {primary} for view {view}: recomputing the pre-prepares from its view-change messages gives a different result",
-        ["{count:valid view-change}, {needed} needed" / "only {count} of {needed:valid view-change}, not checked",
+        ["{count:valid view-change}, {needed} needed" / "only {count} of {needed:valid view-change}; the node acts anyway",
          "the pre-prepares follow from the view-changes" / "the pre-prepares do not follow from the view-changes"], "PBFT §4.4";
     CHOOSE = "choose", Ordinary, (seq: Seq, digest: Digest, view: View),
         "{me} proposes number {seq} again: it may already be committed",
@@ -170,7 +170,7 @@ rules! { list RECOVERY;
     TAKE_COMMITTED = "take-committed", Ordinary, (sender: NodeId, seq: Seq, digest: Digest, count: usize, needed: usize),
         "{me} learns from {sender} that number {seq} is committed",
         "{me} receives a commit certificate from {sender}, which proves that {digest} is committed at sequence number {seq}",
-        ["{count:valid commit}, {needed} needed" / "only {count} of {needed:valid commit}, not checked"], "a choice of this simulation";
+        ["{count:valid commit}, {needed} needed" / "only {count} of {needed:valid commit}; the node acts anyway"], "a choice of this simulation";
     REJECT_COMMITTED = "reject-committed", Ordinary, (sender: NodeId),
         "{me} rejects an invalid certificate from {sender}",
         "{me} rejects a commit certificate from {sender}: it is not a quorum of valid, matching commits", "a choice of this simulation";

@@ -15,8 +15,8 @@ rules! { list CLIENTS;
     LOCAL_READ = "local-read", TurningPoint, (client: NodeId, applied: Index),
         "{me} answers {client} without confirming its leadership",
         "{me} answers {client} from its own state, applied up to {applied}, without confirming that it is still the leader",
-        ["is a majority by itself" / "no majority has confirmed its leadership since the read arrived, not checked",
-         "has committed an entry of its term" / "has committed no entry of its term, not checked"], "a faulty variant of Raft §8";
+        ["is a majority by itself" / "no majority has confirmed its leadership since the read arrived; the node acts anyway",
+         "has committed an entry of its term" / "has committed no entry of its term; the node acts anyway"], "a faulty variant of Raft §8";
     REPLY_AGAIN = "reply-again", Ordinary, (client: NodeId, sequence: u32),
         "{me} repeats its reply to {client}",
         "{me} answers {client} from the client’s session: command {sequence} was already applied",
@@ -67,7 +67,7 @@ rules! { list CLIENTS;
     FOLLOWER_LOCAL_READ = "follower-local-read", TurningPoint, (client: NodeId, applied: Index),
         "{me} answers {client} without asking the leader",
         "{me} answers {client} from its own state, applied up to {applied}, without asking for the read index",
-        ["has applied up to the read index" / "has no read index from a leader, not checked"], "a faulty variant of Raft thesis §6.4";
+        ["has applied up to the read index" / "has no read index from a leader; the node acts anyway"], "a faulty variant of Raft thesis §6.4";
     LEASE = "lease", Background, (round: u32, length: Duration),
         "{me} holds a read lease",
         "{me} may serve reads locally for {length} from the start of round {round}",
@@ -75,7 +75,7 @@ rules! { list CLIENTS;
     LEASE_READ = "lease-read", Ordinary, (client: NodeId, left: Duration),
         "{me} answers {client} under its lease",
         "{me} answers {client} from its state machine without contacting anyone: it trusts its clock",
-        ["is a majority by itself" / "no majority has confirmed its leadership since the read arrived, not checked",
+        ["is a majority by itself" / "no majority has confirmed its leadership since the read arrived; the node acts anyway",
          "the lease lasts {left} more by its own clock" / "the lease has expired",
          "has committed an entry of its term" / "has committed no entry of its term"], "Raft thesis §6.4.1";
 }

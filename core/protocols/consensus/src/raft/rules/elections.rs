@@ -60,7 +60,7 @@ rules! { list ELECTIONS;
     STAND_UNASKED = "stand-unasked", Ordinary, (term: Term),
         "{me} asks for votes without a pre-vote",
         "{me}’s election timeout fires, and it becomes a candidate in term {term} without a pre-vote",
-        ["won a pre-vote" / "held no pre-vote, not checked",
+        ["won a pre-vote" / "held no pre-vote; the node acts anyway",
          "no leader heard for an election timeout" / "the timer was fired early"], "a faulty variant of Raft thesis §9.6";
     ASK_PRE_VOTES = "ask-pre-votes", Ordinary, (term: Term),
         "{me} asks whether it could win an election",
@@ -91,12 +91,12 @@ rules! { list ELECTIONS;
     GRANT_VOTE_UNCHECKED = "grant-vote-unchecked", TurningPoint, (candidate: NodeId, term: Term, its_term: Term, its_index: Index, own_term: Term, own_index: Index),
         "{me} votes for {candidate}, although its own log is more up to date",
         "{me} grants its vote to {candidate} without comparing logs",
-        ["has not voted for anyone else in term {term}" / "has voted for someone else in term {term} and forgotten it, not checked",
-         "log ({its_term},{its_index}) ≥ ({own_term},{own_index})" / "log ({its_term},{its_index}) < ({own_term},{own_index}), not checked"], "a faulty variant of Raft §5.4.1";
+        ["has not voted for anyone else in term {term}" / "has voted for someone else in term {term} and forgotten it; the node acts anyway",
+         "log ({its_term},{its_index}) ≥ ({own_term},{own_index})" / "log ({its_term},{its_index}) < ({own_term},{own_index}); the node acts anyway"], "a faulty variant of Raft §5.4.1";
     GRANT_VOTE_FORGOTTEN = "grant-vote-forgotten", TurningPoint, (candidate: NodeId, term: Term, its_term: Term, its_index: Index, own_term: Term, own_index: Index),
         "{me} votes for {candidate}: it has forgotten that it voted",
         "{me} grants its vote to {candidate} in term {term}: it has forgotten that it voted",
-        ["has not voted for anyone else in term {term}" / "has voted for someone else in term {term} and forgotten it, not checked",
+        ["has not voted for anyone else in term {term}" / "has voted for someone else in term {term} and forgotten it; the node acts anyway",
          "log ({its_term},{its_index}) ≥ ({own_term},{own_index})" / "log ({its_term},{its_index}) < ({own_term},{own_index})"], "a faulty variant of Raft §5.2";
     GRANT_PRE_VOTE = "grant-pre-vote", Ordinary, (candidate: NodeId, term: Term, its_term: Term, its_index: Index, own_term: Term, own_index: Index),
         "{me} would vote for {candidate}",
@@ -114,14 +114,14 @@ rules! { list ELECTIONS;
         "{me} would vote for {candidate}, although its own log is more up to date",
         "{me} would vote for {candidate} without comparing logs",
         ["believes that no leader is alive" / "believes that a leader is alive",
-         "log ({its_term},{its_index}) ≥ ({own_term},{own_index})" / "log ({its_term},{its_index}) < ({own_term},{own_index}), not checked",
-         "has not voted for anyone else in term {term}" / "has voted for someone else in term {term} and forgotten it, not checked"], "a faulty variant of Raft thesis §9.6";
+         "log ({its_term},{its_index}) ≥ ({own_term},{own_index})" / "log ({its_term},{its_index}) < ({own_term},{own_index}); the node acts anyway",
+         "has not voted for anyone else in term {term}" / "has voted for someone else in term {term} and forgotten it; the node acts anyway"], "a faulty variant of Raft thesis §9.6";
     GRANT_PRE_VOTE_FORGOTTEN = "grant-pre-vote-forgotten", Ordinary, (candidate: NodeId, term: Term, its_term: Term, its_index: Index, own_term: Term, own_index: Index),
         "{me} would vote for {candidate}: it has forgotten that it voted",
         "{me} would vote for {candidate} in term {term}: it has forgotten that it voted",
         ["believes that no leader is alive" / "believes that a leader is alive",
          "log ({its_term},{its_index}) ≥ ({own_term},{own_index})" / "log ({its_term},{its_index}) < ({own_term},{own_index})",
-         "has not voted for anyone else in term {term}" / "has voted for someone else in term {term} and forgotten it, not checked"], "a faulty variant of Raft thesis §9.6";
+         "has not voted for anyone else in term {term}" / "has voted for someone else in term {term} and forgotten it; the node acts anyway"], "a faulty variant of Raft thesis §9.6";
     REFUSE_PRE_VOTE_STALE = "refuse-pre-vote-term", Ordinary, (candidate: NodeId, term: Term, own: Term),
         "{me} would not vote for {candidate}: that election is over",
         "{me} would not vote for {candidate}: term {term} is over",

@@ -70,11 +70,11 @@ rules! { list MEMBERS;
          "no change is under way" / "the change at index {config} is not committed yet",
          "is not handing over" / "is handing over",
          "the change is valid" / "the change is not valid",
-         "has committed an entry of its term {term}" / "has committed no entry of its term {term} yet, not checked"], "Raft thesis §4.1";
+         "has committed an entry of its term {term}" / "has committed no entry of its term {term} yet; the node acts anyway"], "Raft thesis §4.1";
     CHANGE_EARLY = "change-early", TurningPoint, (server: NodeId, config: Index, committed: Index, term: Term, matches: Index),
         "{me} starts a membership change too early",
         "{me} starts a change for {server} too early: an earlier change that it does not know of may already be in effect",
-        ["has committed an entry of its term {term}" / "has committed no entry of its term {term} yet, not checked"], "a faulty variant of Raft thesis §4.1";
+        ["has committed an entry of its term {term}" / "has committed no entry of its term {term} yet; the node acts anyway"], "a faulty variant of Raft thesis §4.1";
     REFUSE_LAGGING = "refuse-lagging", Ordinary, (server: NodeId, config: Index, committed: Index, term: Term, matches: Index),
         "{me} does not promote {server}: it is too far behind",
         "{me} does not promote {server} yet: commits could have to wait for it",
@@ -183,7 +183,7 @@ rules! { list MEMBERS;
         "{me} commits up to index {index} by counting replicas, although that entry is from the earlier term {term}",
         ["on {old_holders} of {old_servers:server} of the old configuration" / "only on {old_holders} of {old_servers:server} of the old configuration",
          "on {holders} of {servers:server} of the new one" / "only on {holders} of {servers:server} of the new one",
-         "from its own term {term}" / "from the earlier term {term}, not checked"], "a faulty variant of Raft §5.4.2";
+         "from its own term {term}" / "from the earlier term {term}; the node acts anyway"], "a faulty variant of Raft §5.4.2";
     HOLD_COMMIT_JOINT = "hold-commit-joint", Ordinary, (index: Index, old_holders: usize, old_servers: usize, holders: usize, servers: usize, term: Term),
         "{me} does not commit entry {index} yet: it may still be lost",
         "{me} does not commit index {index} by counting replicas: the entry is from the earlier term {term}",

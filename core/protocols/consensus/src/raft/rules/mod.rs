@@ -1,7 +1,7 @@
 //! The rules a step can be explained with: a sentence, its guards said both ways, and where the source says so.
 //!
 //! A guard is a condition of the source, also where a broken twin does not heed it: then what it says when it fails ends in
-//! “not checked”.
+//! “the node acts anyway”.
 
 mod clients;
 mod elections;

@@ -82,7 +82,7 @@ rules! { list REPLICATION;
         "{me} commits entry {index}, although it may still be lost",
         "{me} commits up to index {index} by counting replicas, although that entry is from the earlier term {term}",
         ["on {holders} of {servers:server}, {majority} needed" / "only on {holders} of {servers:server}",
-         "from its own term {own}" / "from term {term}, not {own}, not checked"], "a faulty variant of Raft §5.4.2";
+         "from its own term {own}" / "from term {term}, not {own}; the node acts anyway"], "a faulty variant of Raft §5.4.2";
     HOLD_COMMIT = "hold-commit", Ordinary, (index: Index, holders: usize, servers: usize, majority: usize, term: Term, own: Term),
         "{me} does not commit entry {index} yet: it may still be lost",
         "{me} does not commit index {index} by counting replicas: the entry is from the earlier term {term}",

@@ -118,7 +118,7 @@ scenarios! { list ALL;
          n5 can’t win, because every majority includes a server with the later entry."
         ends "n3 leads, and all five have n1’s entries: a server that lacks a committed entry can’t win.", FIGURE_8_E;
 
-    "figure-8-twin" = "Figure 8 with the twin that counts",
+    "figure-8-twin" = "Faulty variant: Figure 8, committed by count",
         [("clients", 0), SLOW, SLOW_MAX, ("heartbeat-ms", 400), ("entries-max", 1), ("twin-commit-old-term", 1)] seed 8,
         "As in Figure 8, but n1 commits (2,2) as soon as it is on three servers. n5 still wins, and overwrites a committed entry."
         ends "A committed entry is lost: counting replicas is safe only for entries of the leader’s own term.", FIGURE_8;
@@ -133,7 +133,7 @@ scenarios! { list ALL;
          rejoins with its term unchanged, and the leader is not disturbed."
         ends "n2 still leads term 1: a server that asks first does not raise its term while it is cut off.", REJOIN;
 
-    "twin-no-pre-vote" = "Twin: no pre-vote", [("pre-vote", 1), ("check-quorum", 1), ("twin-no-pre-vote", 1)],
+    "twin-no-pre-vote" = "Faulty variant: no pre-vote", [("pre-vote", 1), ("check-quorum", 1), ("twin-no-pre-vote", 1)],
         "Check-quorum alone is not enough. The rejoining server’s replies carry its high term, so without pre-vote the leader is \
          deposed, although it is in contact with a majority."
         ends "n5 leads in place of a healthy n2: check-quorum alone does not stop a term from climbing.", REJOIN;
@@ -150,7 +150,7 @@ scenarios! { list ALL;
          n4. The entry that n1 could not commit is committed during the partition."
         ends "n2 leads, and x ← 2 did not wait for the partition to heal: the stuck leader stepped down.", HALF_A_CUT;
 
-    "twin-no-up-to-date-check" = "Twin: no up-to-date check", [("n", 3), SLOW, SLOW_MAX, ("twin-no-up-to-date-check", 1)] seed 3,
+    "twin-no-up-to-date-check" = "Faulty variant: no up-to-date check", [("n", 3), SLOW, SLOW_MAX, ("twin-no-up-to-date-check", 1)] seed 3,
         "n3 was partitioned while a command was committed. The leader crashes, n3 rejoins, and n2 votes for it without comparing \
          logs. The new leader lacks a committed entry."
         ends "n2 has dropped the committed x ← 5: a voter must refuse a candidate whose log is behind its own.", "
@@ -169,7 +169,7 @@ scenarios! { list ALL;
         run at most 300 ms
     ";
 
-    "twin-forget-vote" = "Twin: forget the vote on restart",
+    "twin-forget-vote" = "Faulty variant: forget the vote on restart",
         [("n", 3), ("clients", 0), SLOW, SLOW_MAX, ("twin-forget-vote", 1)] seed 3,
         "n3 votes for n1, crashes, and forgets its vote. n2’s request for the same term arrives late, and n3 votes again. Term 1 \
          now has two leaders."
@@ -186,7 +186,7 @@ scenarios! { list ALL;
         run at most 300 ms
     ";
 
-    "twin-local-read" = "Twin: leaders read locally", [("clients", 2), SLOW, SLOW_MAX, ("twin-local-read", 1)] seed 3,
+    "twin-local-read" = "Faulty variant: leaders read locally", [("clients", 2), SLOW, SLOW_MAX, ("twin-local-read", 1)] seed 3,
         "n1 is partitioned and still believes that it leads. The others elect n3 and commit x ← 9. A client asks n1 for x, and n1 \
          answers from its own state: a stale read."
         ends "c1 read 1 when x was already 9: a leader must check that it still leads before it answers.", "
@@ -243,13 +243,13 @@ scenarios! { list ALL;
          changes."
         ends "c2 read 5 from n2, then 9 from n3: a follower that asks the leader first never returns a stale value.", READ_AT_FOLLOWER;
 
-    "twin-follower-read" = "Twin: followers read locally",
+    "twin-follower-read" = "Faulty variant: followers read locally",
         [("n", 3), ("clients", 2), SLOW, SLOW_MAX, ("heartbeat-ms", 500), ("reads", 2), ("twin-local-read", 1)] seed 3,
         "n2 answers from its own state without asking the leader. It returns 1, although x ← 5 has already been acknowledged. Once \
          partitioned, it keeps serving stale reads."
         ends "c2 read 1 twice, when x was 5 and then 9: a follower can’t tell by itself that it is behind.", READ_AT_FOLLOWER;
 
-    "twin-lease-read" = "Twin: a lease and a faulty clock",
+    "twin-lease-read" = "Faulty variant: a lease and a faulty clock",
         [("clients", 2), ("check-quorum", 1), ("twin-lease-read", 1)] seed 3,
         "A majority has answered the leader’s heartbeat, so it holds a lease to serve reads locally for 150 ms. Then it is \
          partitioned, and its clock jumps back a second, which makes the lease seem valid. The others elect a leader and commit x ← \
@@ -376,7 +376,7 @@ scenarios! { list ALL;
          n5, nothing committed is lost."
         ends "n5 is added, and every committed entry stands: n2 held back a second, conflicting change.", CHANGE_EARLY;
 
-    "twin-early-change" = "Twin: members changed too early",
+    "twin-early-change" = "Faulty variant: members changed too early",
         [("members", 4), ("clients", 0), SLOW, SLOW_MAX, ("twin-early-change", 1)] seed 3,
         "n1 started to add n5 and was partitioned: for n1 and n5, a majority is three of five. The new leader n2 removes n1 at \
          once: for n2 and n3, a majority is two of three, and they commit. These two majorities do not overlap. n1 returns and wins \
