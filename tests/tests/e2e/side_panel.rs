@@ -11,7 +11,7 @@ fn is_shown(page: &Page, selector: &str) -> Result<bool> {
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn the_nodes_take_most_of_the_window_and_move_only_for_a_tool() {
-    for (width, height, share) in [(1366, 657, 0.35), (1440, 900, 0.45)] {
+    for (width, height, share) in [(1366, 657, 0.45), (1440, 900, 0.6)] {
         Visit::wide().plain().still().sized(width, height).run("side-panel", "#raft", |page| {
             ready(page)?;
             assert_eq!(step(page)?, 0);

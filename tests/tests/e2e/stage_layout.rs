@@ -144,7 +144,7 @@ fn a_phone_shows_logs_and_roles_and_keeps_the_buttons_off_the_stage() {
 fn the_stage_is_the_page() {
     Visit::wide().plain().still().run("stage-share", "", |page| {
         ready(page)?;
-        for (width, height, least) in [(1366, 657, 0.45), (1440, 900, 0.5)] {
+        for (width, height, least) in [(1366, 657, 0.45), (1440, 900, 0.6)] {
             page.become_viewer(&Visit::wide().still().sized(width, height))?;
             page.wait_until(&format!("return innerWidth === {width}"))?;
             // The figure alone, without its legend.
@@ -153,7 +153,7 @@ fn the_stage_is_the_page() {
             assert!(share >= least, "the stage has {share:.3} of a screen of {width}×{height}");
         }
         let [_, top, ..] = place(page, ".stage-box")?;
-        assert!(top <= 52.0, "{top} px over the stage");
+        assert!(top <= 44.0, "{top} px over the stage");
         page.click("[data-lit=n0] > [role=button]")?;
         page.wait_for(".inspected")?;
         let [x, _, w, _] = place(page, ".stage-box")?;
