@@ -2,27 +2,21 @@
 
 mod lesson;
 mod lesson_opening;
+mod replacing;
 
 use super::loader::{LessonLoading, Loader};
 use super::{GuideAction, RunAction, TourAction};
 use crate::navigation::embed::{self, PageMessage};
 use crate::navigation::query::Query;
-use crate::navigation::{
-    AddressChange, AddressError, BrowserHistory, EarlierRun, Index, Opening, location, open_fragment,
-};
+use crate::navigation::{AddressError, BrowserHistory, EarlierRun, Opening, location};
 use crate::playback::lesson::{Grading, LessonState};
-use crate::playback::rerun::{RerunError, rerun};
 use crate::playback::speed::Speed;
-use crate::playback::{LINK_FULL, Player, PlayerEvent, Run, tour};
+use crate::playback::{Player, PlayerEvent, Run, tour};
 use crate::state::{LayoutAction, Notice, NoticeAction, Offer, Selection, Severity};
 use crate::ui::dom;
 use crate::ui::storage::Storage;
 use lesson_opening::FirstFragment;
-use playground_core::recipe::Recipe;
-use playground_core::registry::OpenError;
-use playground_core::script::Aliases;
 use playground_service::address::TOUR_NAME;
-use std::rc::Rc;
 use yew::Callback;
 
 /// The storage key of the playback speed.
@@ -32,7 +26,6 @@ const OFFER_MS: f64 = 30_000.0;
 /// Random seeds run from 1 to this, so that they are short enough to say aloud.
 const RANDOM_SEED_MAX: u32 = 9_999;
 
-const REPLACED: &str = "Another run has replaced the one with your changes.";
 const STILL_LOADING: &str =
     "This run is still loading. Wait, or press “Stop here” to continue from the current step.";
 const NO_STORAGE: &str = "This browser blocks storage, so your settings will not be saved. Links still work.";
@@ -251,28 +244,6 @@ impl Controller {
         }
     }
 
-    fn rerun(&mut self, params: Vec<(String, u64)>) {
-        let was_playing = self.player.is_playing();
-        self.player.pause();
-        match rerun(self.player.run(), params) {
-            Ok(rerun) => {
-                let earlier = self.replace_run(rerun.run, None, true);
-                self.offer_back(&rerun.message, earlier);
-                if was_playing && rerun.is_by_time {
-                    self.player.play();
-                }
-            }
-            Err(RerunError::LinkFull) => self.notify(Notice::hint(format!("Not possible: {LINK_FULL}."))),
-            Err(RerunError::Open(error)) => self.open(Err(error)),
-        }
-    }
-
-    fn restart(&mut self, seed: u64) {
-        let run = self.player.run();
-        let recipe = Recipe { params: run.recipe.params.clone(), seed, ..Recipe::new(run.entry.meta.slug) };
-        self.open(Run::open(&recipe, None));
-    }
-
     fn start_tour(&mut self) {
         self.open(tour::open(self.player.run().entry));
         self.player.set_speed(Speed::default());
@@ -308,111 +279,6 @@ impl Controller {
             self.player.end_tour();
         }
         self.check_storage();
-    }
-
-    fn open_fragment(&mut self, fragment: &str) {
-        self.open_with_aliases(fragment, Aliases::default());
-    }
-
-    fn open_with_aliases(&mut self, fragment: &str, aliases: Aliases) {
-        match open_fragment(fragment, None) {
-            Ok(Some(mut run)) => {
-                run.aliases = Rc::new(aliases);
-                self.open(Ok(run));
-            }
-            Ok(None) => self.notify(Notice::error("The link is empty.")),
-            Err(error) => self.notify(Notice::error(format!("This link can't be opened: {}.", error.text))),
-        }
-    }
-
-    fn open_answer(&mut self, fragment: &str) {
-        match open_fragment(fragment, None) {
-            Ok(Some(mut run)) => {
-                // An answer about an earlier run may have other nodes.
-                let open = self.player.run();
-                let names =
-                    |run: &Run| run.frame.nodes.iter().map(|node| node.name.clone()).collect::<Vec<_>>();
-                if names(&run) == names(open) {
-                    run.aliases = open.aliases.clone();
-                }
-                let earlier = self.replace_run(run, None, true);
-                self.offer_back("The run from the search is open.", earlier);
-            }
-            // This reports what is wrong.
-            _ => self.open_fragment(fragment),
-        }
-    }
-
-    fn open(&mut self, opened: Result<Run, OpenError>) {
-        match opened {
-            Ok(run) => self.replace_and_offer_back(run, None, true, REPLACED),
-            Err(error) => self.notify(Notice::error(format!("This run can't be opened: {error}."))),
-        }
-    }
-
-    fn restore(&mut self, earlier: &EarlierRun) {
-        match self.history.take_kept(earlier.id) {
-            Some(run) => {
-                self.replace_and_offer_back(run, Some(earlier.id), true, "Your earlier run is restored.");
-            }
-            None => self.open_fragment(&earlier.fragment),
-        }
-    }
-
-    fn on_address_changed(&mut self) {
-        let index = Index::current();
-        self.outputs.layout.emit(LayoutAction::FollowAddress(index));
-        if index.is_some() {
-            return;
-        }
-        match self.history.read_address(&self.player) {
-            AddressChange::SameRun(step) => {
-                if let Some(step) = step.filter(|_| !self.player.run().is_loading()) {
-                    self.player.seek(step);
-                }
-                self.history.overwrite(&self.player);
-            }
-            AddressChange::OtherRun { id, run, is_typed: true } => {
-                self.replace_and_offer_back(*run, Some(id), false, REPLACED);
-            }
-            AddressChange::OtherRun { id, run, is_typed: false } => {
-                drop(self.replace_run(*run, Some(id), false))
-            }
-            AddressChange::Invalid(AddressError { text, link }) => {
-                let text = format!("This link can't be opened: {text}. Your run is unchanged.");
-                self.notify(Notice { link, ..Notice::error(text) });
-            }
-        }
-    }
-
-    /// Replaces the run, and offers the old one back if the user had changed it outside a tour or lesson.
-    fn replace_and_offer_back(&mut self, run: Run, id: Option<u32>, is_new_entry: bool, message: &str) {
-        let old = self.player.run();
-        let was_changed =
-            !self.is_guided() && (!old.user_command_steps().is_empty() || old.branch_count() > 1);
-        let earlier = self.replace_run(run, id, is_new_entry);
-        if was_changed {
-            self.offer_back(message, earlier);
-        }
-    }
-
-    /// Replaces the run; see [`BrowserHistory::replace_run`]. Every change of run goes through here, except a lesson's own.
-    fn replace_run(&mut self, run: Run, id: Option<u32>, is_new_entry: bool) -> EarlierRun {
-        self.cancel_loading();
-        // Another answer to the same task differs only in its fragment, so the browser does not load the page again.
-        let is_next_answer =
-            self.is_showing_answer() && !is_new_entry && Query::parse(&location::query()).0.task.is_some();
-        if !is_next_answer {
-            self.leave_lesson();
-        }
-        let earlier = self.history.replace_run(&mut self.player, run, id, is_new_entry);
-        self.run_id += 1;
-        self.outputs.notices.emit(NoticeAction::Clear);
-        self.clear_selection();
-        if is_next_answer {
-            self.adopt_run();
-        }
-        earlier
     }
 
     fn is_guided(&self) -> bool {
