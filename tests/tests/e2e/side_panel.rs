@@ -10,13 +10,16 @@ fn is_shown(page: &Page, selector: &str) -> Result<bool> {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn the_nodes_take_most_of_the_window_and_move_only_for_a_tool() {
+fn the_nodes_fill_a_large_stage_but_for_a_margin_and_move_only_for_a_tool() {
     for (width, height, share) in [(1366, 657, 0.45), (1440, 900, 0.6)] {
         Visit::wide().plain().still().sized(width, height).run("side-panel", "#raft", |page| {
             ready(page)?;
             assert_eq!(step(page)?, 0);
-            let [_, _, w, h] = place(page, ".nodes")?;
+            let [x, y, w, h] = place(page, ".stage-figure")?;
             assert!(w * h >= f64::from(width * height) * share, "{w}×{h} of {width}×{height}");
+            let [left, top, across, down] = place(page, ".nodes")?;
+            let margins = [left - x, top - y, x + w - left - across, y + h - top - down];
+            assert!(margins.iter().all(|margin| (12.0..64.0).contains(margin)), "{margins:?}");
             axe(page)?;
             let before = place(page, "[data-lit=n3] .disc")?;
             choose(page)?;
@@ -26,7 +29,7 @@ fn the_nodes_take_most_of_the_window_and_move_only_for_a_tool() {
             assert_eq!(place(page, "[data-lit=n3] .disc")?, before);
             page.key("Escape")?;
             let side_width = |page: &Page| anyhow::Ok(place(page, ".side")?[2].round());
-            assert_eq!(side_width(page)?, 325.0);
+            assert_eq!(side_width(page)?, 286.0);
             for (key, opens) in [("x", ".explore .start"), ("m", ".measures")] {
                 page.key(key)?;
                 page.wait_for(opens)?;
