@@ -166,7 +166,7 @@ fn frames_do_not_store_the_site() {
 
 /// Opens Share, and clicks the button.
 fn save_run(page: &Page) -> Result<()> {
-    page.click("button.share")?;
+    from_header(page, "Share")?;
     page.click(".save-as-html button")
 }
 

@@ -23,8 +23,9 @@ pub(crate) fn at_step(page: &Page, step: u64) -> Result<()> {
     page.wait_until(&shown).with_context(|| format!("step {step}"))
 }
 
-/// The accessible name of each node, in order.
+/// The accessible name of each node, in order. It waits for the nodes, which are drawn a frame later than the rest of the page.
 pub(crate) fn labels(page: &Page) -> Result<Vec<String>> {
+    page.wait_for(".node")?;
     texts(
         page,
         "return [...document.querySelectorAll('.node > [role=button]')].map(e => e.getAttribute('aria-label'))",
