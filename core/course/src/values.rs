@@ -47,3 +47,11 @@ pub(crate) fn find(node: &NodeFrame, label: &str, row: Option<&str>) -> Option<S
 pub(crate) fn words(text: &str) -> impl Iterator<Item = &str> {
     text.split([' ', ',', ':', '“', '”', '(', ')']).filter(|word| !word.is_empty())
 }
+
+/// Joins names as a sentence does: `n1, n2 and n3`.
+pub(crate) fn listed(names: &[String]) -> String {
+    match names {
+        [others @ .., last] if !others.is_empty() => format!("{} and {last}", others.join(", ")),
+        _ => names.concat(),
+    }
+}

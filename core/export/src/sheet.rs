@@ -50,7 +50,7 @@ impl Sheets {
     ) -> Result<Self, Error> {
         let trace =
             (options.subject == Subject::SpaceTime).then(|| Trace::read(&mut *session, steps)).transpose()?;
-        let annotations = trace.as_ref().map(annotations);
+        let annotations = trace.as_ref().map(|trace| annotations(trace, options.pictured_steps().is_none()));
         Ok(Self { options, title, session, diagram: trace.zip(annotations) })
     }
 
@@ -90,16 +90,13 @@ impl Sheets {
     /// Returns what happens in the current step; nothing for a diagram of a whole range.
     fn sentence(&mut self, frame: &Frame) -> String {
         let series = self.options.pictured_steps();
-        let Some(step) = frame.last.as_ref().filter(|_| self.diagram.is_none() || series.is_some()) else {
+        let Some(mut step) = frame.last.clone().filter(|_| self.diagram.is_none() || series.is_some()) else {
             return String::new();
         };
-        let sentence = stops::main_reason(step).map_or(&step.title, |why| &why.thought).plain();
-        let others = if series == Some(Steps::Key) { stops::others(&mut *self.session) } else { vec![] };
-        match &others[..] {
-            [] => format!("{sentence}."),
-            [only] => format!("{sentence}. The same goes for {only}."),
-            [most @ .., last] => format!("{sentence}. The same goes for {} and {last}.", most.join(", ")),
+        if series == Some(Steps::Key) {
+            stops::append_other_nodes(&mut step, &stops::others(&mut *self.session));
         }
+        stops::sentence(&step).plain() + "."
     }
 
     /// Names the faulty variants and the findings too, since a file has no page around it that would.
@@ -169,8 +166,8 @@ impl Rows {
     }
 }
 
-/// Returns what the space-time diagram says beside its arrows.
-fn annotations(trace: &Trace) -> Annotations {
+/// Returns what the space-time diagram says beside its arrows. A series, which must fit a slide, lists no delivered messages.
+fn annotations(trace: &Trace, lists_deliveries: bool) -> Annotations {
     let note = |step: u64, text: &String| Note { step, text: text.clone(), is_key: false, is_harmful: false };
     let mut all = Annotations {
         notes: trace.initial_cuts.iter().map(|cut| note(trace.since, cut)).collect(),
@@ -182,6 +179,19 @@ fn annotations(trace: &Trace) -> Annotations {
     for step in &trace.steps {
         if matches!(step.event, Event::Operation | Event::Partition | Event::Fault) {
             all.notes.push(note(step.number, &step.title));
+        }
+        if let Some(message) = step.message.map(|index| &trace.messages[index]) {
+            let text =
+                format!("{} → {}: {}", trace.name(message.from), trace.name(message.to), message.describe());
+            match (step.event, message.loss) {
+                (Event::Loss, Some(how)) => {
+                    all.notes.push(note(step.number, &format!("{text}, {}", words::loss(how))))
+                }
+                (Event::Receipt, _) if lists_deliveries && !message.details.is_empty() => {
+                    all.notes.push(note(step.number, &text))
+                }
+                _ => {}
+            }
         }
         all.notes
             .extend(step.outcome.iter().map(|text| Note { is_key: step.is_key, ..note(step.number, text) }));

@@ -1,20 +1,7 @@
 //! Chooses the sentence that summarises a step, and explains why a run is idle.
 
-use playground_core::view::{Frame, Idle, MemberKind, Span, StepView};
-pub use playground_course::stops::{breaks_rule, is_routine, main_reason};
-
-/// Appends to a step's summary the nodes that did the same just before: `n4 gives up on n1. The same goes for n2 and n3`.
-pub fn append_other_nodes(step: &mut StepView, names: &[String]) {
-    let names = match names {
-        [] => return,
-        [only] => only.clone(),
-        [others @ .., last] => format!("{} and {last}", others.join(", ")),
-    };
-    let main = main_reason(step).and_then(|main| step.whys.iter().position(|why| std::ptr::eq(why, main)));
-    if let Some(index) = main {
-        step.whys[index].thought.0.push(Span::Text(format!(". The same goes for {names}")));
-    }
-}
+use playground_core::view::{Frame, Idle, MemberKind};
+pub use playground_course::stops::{append_other_nodes, breaks_rule, is_routine, main_reason, sentence};
 
 /// Returns what the user must do at step 0 of a run in which nothing happens by itself; `None` in any other state.
 pub fn start_hint(frame: &Frame) -> Option<&'static str> {

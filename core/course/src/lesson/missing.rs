@@ -4,7 +4,7 @@
 //! if it has one of the common forms. Any other part is quoted.
 
 use super::task::Task;
-use crate::values;
+use crate::values::{self, listed};
 use playground_core::protocol::OperationKind;
 use playground_core::script::Predicate;
 use playground_core::session::Session;
@@ -49,7 +49,7 @@ pub(super) fn explain(task: &Task, session: &dyn Session, since: u64) -> String 
 }
 
 fn quote(condition: &str) -> String {
-    format!("Still missing: {condition}")
+    format!("Not true yet: “{condition}”")
 }
 
 /// A student's run at its last step. The sentences of its methods have no full stop.
@@ -249,13 +249,14 @@ impl Attempt<'_> {
         };
         let (name, call) = (self.session.name(last.node), &last.call);
         let is_recent = self.frame.now.since(last.invoked_at) < PATIENCE_US;
-        Some(match () {
-            () if last.is_refused => format!("“{call}” at {name} has failed"),
-            () if self.frame.next_at.is_none() => format!("{name} got no answer to “{call}”"),
-            () if needs_time || is_recent => format!("{name} has no answer to “{call}” yet: press Play"),
-            () => {
-                format!("{name} still has no answer to “{call}”: play on, or check which nodes it can reach")
-            }
+        Some(if last.is_refused {
+            format!("“{call}” at {name} has failed")
+        } else if self.frame.next_at.is_none() {
+            format!("{name} got no answer to “{call}”")
+        } else if needs_time || is_recent {
+            format!("{name} has no answer to “{call}” yet: press Play")
+        } else {
+            format!("{name} still has no answer to “{call}”: play on, or check which nodes it can reach")
         })
     }
 }
@@ -274,11 +275,4 @@ fn grouped(nodes: &[&NodeFrame], verbs: [&str; 2], state: impl Fn(&NodeFrame) ->
         .iter()
         .map(|(state, names)| format!("{} {} {state}", listed(names), verbs[usize::from(names.len() > 1)]));
     clauses.collect::<Vec<_>>().join(", ")
-}
-
-fn listed(names: &[String]) -> String {
-    match names {
-        [others @ .., last] if !others.is_empty() => format!("{} and {last}", others.join(", ")),
-        _ => names.concat(),
-    }
 }

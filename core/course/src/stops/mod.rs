@@ -6,16 +6,20 @@ mod phases;
 mod summary;
 
 pub use summary::{
-    GROUP_STEPS_MAX, StepSummary, breaks_rule, is_repeated_by, is_routine, main_reason, may_overtake,
+    GROUP_STEPS_MAX, StepSummary, append_other_nodes, breaks_rule, is_repeated_by, is_routine, main_reason,
+    may_overtake, sentence,
 };
 
 use phases::Phase;
 use playground_core::session::Session;
 use playground_core::trace::MarkSet;
+use std::collections::BTreeSet;
 use std::ops::Range;
 
 /// How far ahead the next marked step is looked for.
 const MARK_STEPS_MAX: u64 = 20_000;
+/// The longest stretch without a mark that is replayed to find its named phases.
+const NAMED_PHASE_STEPS_MAX: u64 = 1_000;
 /// The most marked steps that make one stop.
 const GROUP_SIZE_MAX: usize = 16;
 
@@ -23,7 +27,7 @@ const GROUP_SIZE_MAX: usize = 16;
 pub fn next(session: &mut dyn Session, end: Option<u64>) -> bool {
     let (here, length) = (session.present(), session.length());
     let mark = next_marked(session, end).then(|| session.present());
-    let mut steps = phases_around(session, here).into_iter().map(|phase| phase.step);
+    let mut steps = phase_stops(session, here).into_iter();
     let Some(step) = steps.find(|step| (here + 1..mark.unwrap_or(u64::MAX)).contains(step)) else {
         return mark.is_some();
     };
@@ -78,18 +82,44 @@ fn next_marked(session: &mut dyn Session, end: Option<u64>) -> bool {
 
 /// Returns the last phase strictly between two steps that have no mark between them.
 fn last_phase_between(session: &mut dyn Session, after: u64, before: u64) -> Option<u64> {
-    phases_around(session, after)
-        .into_iter()
-        .map(|phase| phase.step)
-        .rfind(|step| (after + 1..before).contains(step))
+    phase_stops(session, after).into_iter().rfind(|step| (after + 1..before).contains(step))
 }
 
-/// Returns the phases from the last mark up to `step` to the first one after it. There are none inside a group of marks.
-fn phases_around(session: &mut dyn Session, step: u64) -> Vec<Phase> {
+/// Returns the last marked step up to `step` and the first one after it, or else the ends of the run.
+fn marks_around(session: &dyn Session, step: u64) -> (u64, u64) {
     let (earlier, later) =
         session.marks().split_at(session.marks().partition_point(|mark| mark.step <= step));
-    let first = earlier.last().map_or(0, |mark| mark.step);
-    let last = later.first().map_or_else(|| session.length(), |mark| mark.step);
+    (
+        earlier.last().map_or(0, |mark| mark.step),
+        later.first().map_or_else(|| session.length(), |mark| mark.step),
+    )
+}
+
+/// Returns the stops between the marks around `step`: each round of messages, and each named phase that no other stop shows.
+fn phase_stops(session: &mut dyn Session, step: u64) -> BTreeSet<u64> {
+    let (first, last) = marks_around(session, step);
+    let mut stops: BTreeSet<u64> = phases_around(session, step).iter().map(|phase| phase.step).collect();
+    if last - first > NAMED_PHASE_STEPS_MAX || is_repeated(session, first) {
+        return stops;
+    }
+    let named = session.excerpt(first, last).phases;
+    for phase in &named {
+        let is_shown = named.iter().filter(|same| same.phase == phase.phase).any(|same| {
+            stops
+                .iter()
+                .chain(&[first, last])
+                .any(|stop| (same.from..same.until.unwrap_or(u64::MAX)).contains(stop))
+        });
+        if !is_shown {
+            stops.insert(phase.from);
+        }
+    }
+    stops
+}
+
+/// Returns the rounds of messages between the marks around `step`. There are none inside a group of marks.
+fn phases_around(session: &mut dyn Session, step: u64) -> Vec<Phase> {
+    let (first, last) = marks_around(session, step);
     if !phases::SYSTEMS.contains(&session.meta().slug) || is_repeated(session, first) {
         return vec![];
     }

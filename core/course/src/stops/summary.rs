@@ -1,5 +1,6 @@
 //! Summarises a step, and tells whether another step repeats it.
 
+use crate::values::listed;
 use playground_core::rule::Weight;
 use playground_core::tour::reading_ms;
 use playground_core::view::{GuardView, Sentence, Span, StepKind, StepView, WhyView};
@@ -55,7 +56,7 @@ impl StepSummary {
                 None if step.kind == StepKind::Dropped => "lost".into(),
                 None => step.title.0.iter().map(text).collect(),
             },
-            words: count(main.map_or(&step.title, |why| &why.thought).plain()),
+            words: count(sentence(step).plain()),
             is_turning_point: !step.marks.is_empty()
                 || step.whys.iter().any(|why| why.weight == Weight::TurningPoint || breaks_rule(why)),
             is_decision: step.whys.iter().any(|why| why.is_main || !why.guards.is_empty()),
@@ -94,6 +95,11 @@ pub fn may_overtake(first: &StepSummary, later: &StepSummary) -> bool {
     later.rule == first.rule && (later.action == first.action || !later.names_another)
 }
 
+/// Returns a step in one sentence, without a full stop: its main reason, or its title if no rule fired.
+pub fn sentence(step: &StepView) -> &Sentence {
+    main_reason(step).map_or(&step.title, |why| &why.thought)
+}
+
 /// Returns the reason that summarises a step.
 ///
 /// A rule that fired in spite of a failed guard comes first, then the weightiest, then one with guards. Among equals it is the
@@ -117,4 +123,12 @@ pub fn breaks_rule(why: &WhyView) -> bool {
 /// Returns whether a step is routine, such as a heartbeat, and gets no sentence while the run plays.
 pub fn is_routine(step: &StepView) -> bool {
     !step.whys.is_empty() && step.whys.iter().all(|why| why.weight == Weight::Background && !breaks_rule(why))
+}
+
+/// Appends to a step's summary the nodes that did the same just before: `n4 gives up on n1. The same goes for n2 and n3`.
+pub fn append_other_nodes(step: &mut StepView, names: &[String]) {
+    let main = main_reason(step).and_then(|main| step.whys.iter().position(|why| std::ptr::eq(why, main)));
+    if let Some(index) = main.filter(|_| !names.is_empty()) {
+        step.whys[index].thought.0.push(Span::Text(format!(". The same goes for {}", listed(names))));
+    }
 }

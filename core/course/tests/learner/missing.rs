@@ -61,7 +61,7 @@ fn a_goal_that_is_no_plain_conjunction_is_quoted_whole() {
     ] {
         assert_eq!(
             missing(&Task { goal: goal.into(), ..task.clone() }, ""),
-            format!("Still missing: {goal}.")
+            format!("Not true yet: “{goal}”.")
         );
     }
 }

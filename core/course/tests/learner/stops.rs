@@ -5,7 +5,8 @@ use playground_core::registry::{catalogue, find};
 use playground_core::script::play_on;
 use playground_core::session::Session;
 use playground_core::view::Lens;
-use playground_course::stops::{StepSummary, has_event_between, main_reason, next, others, previous};
+use playground_course::stops::{StepSummary, has_event_between, next, others, previous, sentence};
+use std::collections::BTreeSet;
 use std::fmt::Write;
 
 const SCENARIOS: [(&str, &str); 11] = [
@@ -45,12 +46,40 @@ fn each_phase_has_a_stop_with_its_sentence() {
             let phases: Vec<_> =
                 frame.phases.iter().filter_map(|own| Some(own.phases[own.current?])).collect();
             let step = frame.last.unwrap();
-            let sentence = main_reason(&step).map_or(&step.title, |why| &why.thought).plain();
+            let sentence = sentence(&step).plain();
             let others: String = others(session).iter().flat_map(|name| [" +", name]).collect();
             writeln!(text, "{stop} [{}] {sentence}{others}", phases.join(", ")).unwrap();
         }
     }
     expect_file!["stops.txt"].assert_eq(&text);
+}
+
+/// Returns the current phase of each instance at these steps.
+fn phases_at(session: &mut dyn Session, steps: impl Iterator<Item = u64>) -> BTreeSet<&'static str> {
+    let tracks = steps.flat_map(|step| {
+        session.seek(step);
+        session.frame(&Lens::BARE).phases
+    });
+    tracks.filter_map(|track| Some(track.phases[track.current?])).collect()
+}
+
+#[test]
+fn no_scenario_has_a_phase_without_a_stop() {
+    let mut skipped = vec![];
+    for entry in catalogue() {
+        for scenario in entry.scenarios {
+            let session = &mut *entry.scenario(scenario.id).unwrap().session;
+            let (start, end) = (session.present(), session.length());
+            if session.timeline().members().len() > 100 {
+                continue;
+            }
+            let stops = stops(session);
+            let shown = phases_at(session, stops.into_iter().chain([start]));
+            let all = phases_at(session, start..=end);
+            skipped.extend(all.difference(&shown).map(|phase| (entry.meta.slug, scenario.id, *phase)));
+        }
+    }
+    assert_eq!(skipped, []);
 }
 
 #[test]

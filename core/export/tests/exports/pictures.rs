@@ -115,6 +115,14 @@ fn the_diagram_has_every_step_and_a_note_for_each_fault() {
 }
 
 #[test]
+fn the_diagram_says_what_messages_carry_and_how_they_were_lost() {
+    let words = |session: Box<_>| texts(&text_of(&*session, svg(Subject::SpaceTime))).join(" ");
+    let (faults, pbft) = (words(play(FAULTS)), words(first_scenario("pbft")));
+    assert!(faults.contains("t1 → r2: prepare (transaction 1), dropped on purpose"), "{faults}");
+    assert!(pbft.contains("n4 → c1: Reply (view 0, request 1: ok)"), "{pbft}");
+}
+
+#[test]
 fn events_of_the_clocks_system_carry_the_protocols_stamps() {
     let file = text_of(&*first_scenario("clocks"), svg(Subject::SpaceTime));
     let vectors = texts(&file).into_iter().filter(|text| text.starts_with('[') && !text.contains('p'));

@@ -45,6 +45,12 @@ const NO_MATCH: &str =
 const NO_STORAGE: &str =
     "This browser blocks storage, so the tours that you finish are not marked. Links still work.";
 
+/// Returns the number of systems, without the examples for protocol authors.
+pub fn system_count() -> usize {
+    let groups = SECTIONS.iter().flat_map(|(_, groups)| *groups);
+    protocols::all().iter().filter(|entry| groups.clone().any(|group| *group == entry.meta.group)).count()
+}
+
 /// The content of the catalogue dialog.
 #[component]
 pub fn Catalogue() -> Html {

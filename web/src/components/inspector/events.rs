@@ -1,6 +1,6 @@
 //! The list of steps. Only the rows near the visible ones are rendered, so that a run of any length scrolls.
 
-use crate::playback::summary::start_hint;
+use crate::playback::summary::{sentence, start_hint};
 use crate::state::{RunAction, Scene, use_layout, use_scene};
 use crate::ui::hooks::{use_element_size, use_latest};
 use gloo_timers::callback::Timeout;
@@ -11,7 +11,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 /// The height of a row. It must match `static/styles/inspector-panels.css`.
-const ROW_HEIGHT_PX: u64 = 44;
+const ROW_HEIGHT_PX: u64 = 52;
 /// How many rows are rendered above and below the visible ones.
 const OVERSCAN_ROWS: u64 = 6;
 /// How many rows are taken to be visible until the list has been measured.
@@ -117,7 +117,6 @@ fn spacer(rows: u64) -> Html {
 
 fn event_row(scene: &Scene, step: &StepView) -> Html {
     let number = step.step;
-    let reason = step.whys.iter().rev().find(|why| why.is_main).or(step.whys.first());
     let class = match number.cmp(&scene.frame.step) {
         Ordering::Less => "event",
         Ordering::Equal => "event now",
@@ -128,15 +127,11 @@ fn event_row(scene: &Scene, step: &StepView) -> Html {
             <button
                 type="button"
                 aria-current={(number == scene.frame.step).then_some("step")}
-                title={format!("Step {number}, at {}", step.at)}
+                title={format!("At {}: {}", step.at, step.title.plain())}
                 onclick={scene.dispatcher.callback(RunAction::Seek(number))}
             >
                 <span class="number">{ number }</span>
-                <span class="title">{ step.title.plain() }</span>
-                if let Some(mark) = step.marks.iter().max() {
-                    <span class="mark">{ scene.meta.mark_words(*mark)[0] }</span>
-                }
-                <span class="because">{ reason.map(|why| why.sentence.plain()).unwrap_or_default() }</span>
+                <span class={classes!("title", step.marks.first().map(|_| "is-marked"))}>{ sentence(step).plain() }</span>
             </button>
         </li>
     }

@@ -2,7 +2,7 @@
 
 use super::caption::{Caption, has_ended};
 use super::terms::with_terms;
-use crate::playback::summary::{is_routine, main_reason, start_hint};
+use crate::playback::summary::{is_routine, main_reason, sentence, start_hint};
 use crate::state::{LayoutAction, RunState, Scene, Selection, use_query, use_run, use_scene};
 use playground_core::action::Command;
 use playground_core::view::{Frame, Sentence, Span, StepView};
@@ -61,13 +61,13 @@ fn says_more(reason: &str, sentence: &str) -> bool {
     stems(reason).difference(&stems(sentence)).count() >= NEW_WORDS_MIN * if is_repeated { 2 } else { 1 }
 }
 
-/// Returns a frame's step in one sentence: its main reason, or its title if no rule fired.
+/// Returns a frame's step in one sentence.
 pub(super) fn summary_sentence(frame: &Frame) -> Sentence {
     let Some(step) = &frame.last else {
         let text = start_hint(frame).unwrap_or("Nothing has happened yet. Press Play or Step.");
         return Sentence(vec![Span::Text(text.into())]);
     };
-    let mut spans = main_reason(step).map_or(&step.title, |reason| &reason.thought).0.clone();
+    let mut spans = sentence(step).0.clone();
     spans.push(Span::Text(".".into()));
     Sentence(spans)
 }

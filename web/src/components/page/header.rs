@@ -1,8 +1,8 @@
 //! The header: the product's name, the title of the run or the guide, and the ways to everything else.
 
 use super::guide::{OPEN_CATALOGUE, OPEN_COURSE};
+use crate::components::catalogue::system_count;
 use crate::components::controls::ScenarioList;
-use crate::protocols;
 use crate::state::{
     Action, DialogKind, GuideAction, LayoutAction, SidePanel, Tool, use_dispatcher, use_layout, use_query,
     use_run,
@@ -51,7 +51,7 @@ pub(super) fn Header() -> Html {
                     <p class="brand">
                         <b>{ "Quorum Playground" }</b>
                         if is_tour {
-                            { format!(" {} and a course", counted(protocols::all().len(), "system")) }
+                            { format!(" {} and a course", counted(system_count(), "system")) }
                         }
                     </p>
                     if !is_compact {
