@@ -117,6 +117,19 @@ fn a_cut_is_healed_where_it_is_drawn_by_mouse_and_by_keyboard() {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_swipe_over_the_nodes_scrolls_and_cuts_nothing() {
+    Visit::phone().plain().still().sized(390, 664).run("scroll-touch", "#raft", |page| {
+        ready(page)?;
+        let [x, y, width, height] = place(page, ".stage-svg")?;
+        page.drag_as("touch", &[0.95, 0.7, 0.4, 0.05].map(|share| (x + 0.6 * width, y + share * height)))?;
+        page.wait_until("return scrollY > 0")?;
+        assert_eq!(page.count(".fence")?, 0);
+        Ok(())
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
 fn a_finger_cuts_on_a_phone() {
     Visit::phone().still().run("cut-touch", "", |page| {
         ready(page)?;
