@@ -38,7 +38,7 @@ const SYMBOLS: &[(Paint, &str, &str)] = &[
         PILL,
         "A pill is a message in flight. The legend explains its letters.",
     ),
-    (OUTLINE, TORN, "A jagged edge marks a Byzantine node, or a message that one has forged."),
+    (OUTLINE, TORN, "A jagged edge marks a Byzantine node, or a message in which one lies."),
     (
         |shape| paint_cell(shape, CellState::Committed),
         CELL,

@@ -43,7 +43,7 @@ impl Legend {
     /// Explains the ends and signs that these messages have.
     pub(super) fn explain(&mut self, messages: &[Message]) {
         if messages.iter().any(|message| message.is_forged) {
-            self.add(None, Some(Message { is_forged: true, ..sample() }), "forged");
+            self.add(None, Some(Message { is_forged: true, ..sample() }), "a lie");
         }
         for (end, meaning) in [(End::Lost, "lost"), (End::InFlight, "in flight")] {
             if messages.iter().any(|message| message.end == end) {

@@ -117,7 +117,7 @@ pub(super) fn describe_flight(view: &View<'_>, flight: &FlightFrame) -> String {
     };
     let (from, to) = (view.node_name(flight.from), view.node_name(flight.to));
     let copy = flight.copy_of.map_or_else(String::new, |id| format!(", a duplicate of {id}"));
-    let forged = if flight.forged { ", forged" } else { "" };
+    let forged = if flight.forged { ", a lie" } else { "" };
     format!("{kind} {} from {from} to {to}, {}{forged}{copy}{fate}", flight.id, flight.summary)
 }
 

@@ -107,7 +107,7 @@ pub fn symbol_entries(view: &View<'_>) -> Vec<Entry> {
     let mut entries = Vec::from_iter((!view.marked.is_empty()).then(finding_entry));
     push_dot_entries(view, &mut entries);
     for (is_drawn, path, label) in [
-        (view.frame.flights.iter().any(|flight| flight.forged), FORGED, "forged message"),
+        (view.frame.flights.iter().any(|flight| flight.forged), FORGED, "a lie"),
         (
             fences.enclaves.iter().any(|enclave| enclave.side.is_none()),
             GATE,
