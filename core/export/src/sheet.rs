@@ -3,7 +3,7 @@
 use crate::trace::{Event, Trace};
 use crate::{Error, Options, Size, Steps, Subject, words};
 use playground_core::session::Session;
-use playground_core::view::{Frame, Lens};
+use playground_core::view::{Frame, Lens, Panel};
 use playground_course::stops;
 use playground_scene::figures::{self, Canvas};
 use playground_scene::geometry::Point;
@@ -70,13 +70,26 @@ impl Sheets {
                 step,
             ));
         } else if own.is_empty() {
+            let charts = if self.session.figures().is_empty() { self.charts() } else { vec![] };
             rows.push(self.topology(&canvas));
+            rows.extend(charts);
         }
         for figure in &own {
             rows.push(figures::with_captions(figure, &canvas.shared_by(own.len())));
             words.extend([" ", &figure.conclusion]);
         }
         Sheet { rows, footer, words }
+    }
+
+    /// Returns the line charts that the page shows beside the topology, such as the spread of gossip.
+    fn charts(&mut self) -> Vec<Picture> {
+        let overview = self.session.frame(&Lens::default()).overview;
+        let charts = overview.iter().filter_map(|panel| {
+            let Panel::Series(series) = panel else { return None };
+            let title = self.paragraph(series.title, SENTENCE_FONT.bold(), Color::Ink);
+            Some(flow::column([title, figures::plot::draw_series(series, self.width())], 4.0, Anchor::Start))
+        });
+        charts.collect()
     }
 
     fn topology(&mut self, &Canvas { width, height, meta, frame }: &Canvas<'_>) -> Picture {

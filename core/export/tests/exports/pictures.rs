@@ -50,6 +50,14 @@ fn a_systems_figures_come_with_their_captions_and_one_without_any_gets_its_topol
 }
 
 #[test]
+fn gossip_comes_with_its_curve() {
+    let file = text_of(&*first_scenario("gossip"), Options { last: Some(60), ..svg(Subject::Figure) });
+    for label in ["g16", "Spread of the update", "this run", "logistic model"] {
+        assert!(texts(&file).contains(&label), "{label}");
+    }
+}
+
+#[test]
 fn a_sheet_names_its_faulty_variant_and_a_property_only_once_it_has_failed() {
     let entry = find("paxos").unwrap();
     let mut runs = entry.scenarios.iter().map(|scenario| entry.scenario(scenario.id).unwrap().session);

@@ -10,6 +10,7 @@ use crate::{Anchor, Color, Picture, Shape, flow};
 use axes::Axes;
 pub use axes::horizontal_ticks;
 use names::Name;
+use playground_core::view::SeriesView;
 use playground_core::view::figure::plot::{Band, Line, LineKind, Plot};
 
 /// A measured line with at most this many points has a marker at each.
@@ -22,6 +23,21 @@ const THEORY_DASHES: [&[f64]; 4] = [&[6.0, 3.0], &[1.5, 3.0], &[12.0, 3.0, 2.0, 
 const MARGIN: f64 = 30.0;
 /// The length of the piece of line beside a name.
 const SAMPLE_WIDTH: f64 = 18.0;
+/// The height of a panel's chart, as a share of its width and at its extremes in pixels.
+const ASPECT: f64 = 0.72;
+const HEIGHT_MIN: f64 = 180.0;
+const HEIGHT_MAX: f64 = 300.0;
+
+/// Lays out the line chart of a panel, without its heading.
+pub fn draw_series(series: &SeriesView, width: f64) -> Picture {
+    let mut plot = Plot::new(series.axes[0], series.axes[1]);
+    for curve in &series.curves {
+        let kind = if curve.is_theory { LineKind::Theory } else { LineKind::Measured };
+        plot = plot.line(&curve.label, kind, curve.points.clone());
+    }
+    let plot = series.limits.iter().fold(plot, |plot, (name, level)| plot.limit(*name, *level));
+    draw(&plot, width, (width * ASPECT).clamp(HEIGHT_MIN, HEIGHT_MAX))
+}
 
 /// Lays out a plot. Lines are named at their ends, or in a legend below `height` if there is no room.
 pub fn draw(plot: &Plot, width: f64, height: f64) -> Picture {

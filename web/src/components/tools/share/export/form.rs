@@ -2,7 +2,7 @@
 
 use crate::state::{MainPicture, RunState};
 use crate::ui::{Checkbox, CorrectionOutput, NumberField, Select, SelectOption};
-use playground_export::{Format, Options, PICTURES_MAX, Steps, Subject};
+use playground_export::{Format, Options, PICTURES_MAX, Steps, Subject, WIDTH};
 use yew::prelude::*;
 
 const SUBJECTS: [(Subject, &str); 3] =
@@ -18,6 +18,8 @@ const FORMATS: [(Format, &str); 6] = [
 ];
 const SERIES: [(Option<Steps>, &str); 3] =
     [(None, "One picture"), (Some(Steps::All), "Every step"), (Some(Steps::Key), "Key steps")];
+/// The width of a picture with large text, in pixels.
+const NARROW_WIDTH: u32 = 600;
 
 /// What the user has chosen. A choice that does not apply is kept for when it does again.
 #[derive(Clone, Copy, PartialEq)]
@@ -29,6 +31,7 @@ pub(super) struct Choices {
     last: u64,
     is_grey: bool,
     has_heading: bool,
+    has_large_text: bool,
 }
 
 impl Choices {
@@ -42,7 +45,16 @@ impl Choices {
         let (step, steps_max) = (run.frame.step, PICTURES_MAX as u64);
         let last = if step > 1 { step } else { run.session.borrow().length().min(steps_max) };
         let first = last.saturating_sub(steps_max) + 1;
-        Self { subject, format: Format::Png, series: None, first, last, is_grey: false, has_heading: true }
+        Self {
+            subject,
+            format: Format::Png,
+            series: None,
+            first,
+            last,
+            is_grey: false,
+            has_heading: true,
+            has_large_text: false,
+        }
     }
 
     /// Returns the choices that apply.
@@ -53,6 +65,7 @@ impl Choices {
             first: Some(self.first),
             series: self.series.filter(|_| format.is_picture()),
             is_grey: self.is_grey,
+            width: if self.has_large_text { NARROW_WIDTH } else { WIDTH },
             title: Some(if self.has_heading { run.title() } else { String::new() }),
             ..Options::new(self.subject, format)
         };
@@ -90,6 +103,8 @@ pub(super) fn form(choices: &UseStateHandle<Choices>, run: &RunState) -> Html {
                         on_change={setter::<bool>(choices, |it, is_on| it.has_heading = is_on)} />
                     <Checkbox label="Black and white" checked={choices.is_grey}
                         on_change={setter::<bool>(choices, |it, is_on| it.is_grey = is_on)} />
+                    <Checkbox label="Large text" checked={choices.has_large_text}
+                        on_change={setter::<bool>(choices, |it, is_on| it.has_large_text = is_on)} />
                 </div>
             }
         </div>
