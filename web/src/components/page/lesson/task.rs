@@ -49,9 +49,9 @@ pub(super) fn TaskBox() -> Html {
                 <p>{ "This run comes from the link. Your own progress in the lesson is unchanged." }</p>
             } else {
                 <p>
-                    { "Select a node or a message to act on it. " }
+                    { "Select a node or a message to act on it; the keys 1 to 9 select nodes. " }
                     if state.permissions().allows_kind(ActionKind::Cut) {
-                        { "Drag a line between nodes to partition them. " }
+                        { "To partition the network, drag a line across the picture, or use a node’s More. " }
                     }
                     { "Play lets time pass." }
                 </p>
