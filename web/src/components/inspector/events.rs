@@ -4,7 +4,7 @@ use crate::playback::summary::{sentence, start_hint};
 use crate::state::{RunAction, Scene, use_layout, use_scene};
 use crate::ui::hooks::{use_element_size, use_latest};
 use gloo_timers::callback::Timeout;
-use playground_core::view::StepView;
+use playground_core::view::{StepKind, StepView};
 use std::cmp::Ordering;
 use std::ops::Range;
 use web_sys::Element;
@@ -122,6 +122,8 @@ fn event_row(scene: &Scene, step: &StepView) -> Html {
         Ordering::Equal => "event now",
         Ordering::Greater => "event ahead",
     };
+    // What a node does with an operation, such as queueing it, need not say what was asked.
+    let text = if step.kind == StepKind::Operated { &step.title } else { sentence(step) };
     html! {
         <li key={number} {class}>
             <button
@@ -131,7 +133,7 @@ fn event_row(scene: &Scene, step: &StepView) -> Html {
                 onclick={scene.dispatcher.callback(RunAction::Seek(number))}
             >
                 <span class="number">{ number }</span>
-                <span class={classes!("title", step.marks.first().map(|_| "is-marked"))}>{ sentence(step).plain() }</span>
+                <span class={classes!("title", step.marks.first().map(|_| "is-marked"))}>{ text.plain() }</span>
             </button>
         </li>
     }
