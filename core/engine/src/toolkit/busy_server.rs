@@ -329,10 +329,19 @@ impl BusyServer {
             }
             3 => {
                 self.sheds = !self.sheds;
+                self.tally
+                    .changes
+                    .push((if self.sheds { "load shedding on" } else { "load shedding off" }, 0));
                 ctx.why(if self.sheds { &BEGINS_TO_SHED } else { &STOPS_SHEDDING }, [], ());
             }
             _ => {
                 let defence = Defence::at(arg);
+                let change = match defence {
+                    Defence::Nothing => "defences off",
+                    Defence::Budget => "retry budget on",
+                    Defence::Breaker => "breakers on",
+                };
+                self.tally.changes.push((change, 0));
                 ctx.why(&ADVISES, [], (defence, self.tally.per_second()[0]));
                 (1..ctx.node_count())
                     .for_each(|client| ctx.send(NodeId::at(client), Msg::Advice { defence }));

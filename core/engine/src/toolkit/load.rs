@@ -30,6 +30,8 @@ pub struct Tally {
     now: [u16; 2],
     /// The server's health at each tick of `past`; `None` before its first tick.
     troubles: [Option<Trouble>; TICKS_MAX],
+    /// The recent changes of a defence against overload, each with the number of ticks since.
+    pub(super) changes: Vec<(&'static str, u64)>,
     is_overloaded: bool,
     /// The number of jobs finished since the server started.
     finished: u32,
@@ -89,6 +91,10 @@ impl Tally {
 
     /// Ends the current tick. Returns the start or end of an overload, if there is one.
     pub fn tick(&mut self, trouble: Trouble) -> Option<Turn> {
+        self.changes.retain_mut(|(_, ticks_ago)| {
+            *ticks_ago += 1;
+            *ticks_ago <= (TICKS_MAX - SECOND) as u64
+        });
         self.troubles.rotate_left(1);
         self.troubles[TICKS_MAX - 1] = Some(trouble);
         self.past.rotate_left(1);

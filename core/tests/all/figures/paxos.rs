@@ -53,9 +53,11 @@ fn a_livelock_shows_the_last_refusals_and_the_ballot_that_caused_them() {
     let mut session = Script::parse(text).unwrap().play().unwrap().session;
     session.seek(session.length());
     let described = session.figures()[0].body.describe();
-    for start in
-        ["8.p1 (accept, apple): a1 refused (saw 8.p2)", "8.p2 (prepare): a1 promised", "9.p2 (prepare)"]
-    {
+    for start in [
+        "8.p1 (accept, apple): a1 refused (saw 8.p2)",
+        "8.p2 (prepare): a1 promised",
+        "9.p1 (prepare): a1 promised",
+    ] {
         assert!(described.iter().any(|own| own.starts_with(start)), "“{start}” is not among {described:#?}");
     }
 }

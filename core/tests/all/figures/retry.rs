@@ -39,3 +39,10 @@ fn without_jitter_each_burst_overflows_the_queue() {
         "The queue holds 5, and the server rejects the rest of a burst: 70 in the time shown."
     );
 }
+
+#[test]
+fn the_defence_that_ends_a_storm_is_marked() {
+    let last_line = |scenario, step| figures_at("retry", scenario, step)[1].body.describe().pop().unwrap();
+    assert_eq!(last_line("storm", 575), "retry budget on: at 2.5 s");
+    assert_eq!(last_line("shedding", 432), "load shedding on: at 2.75 s");
+}

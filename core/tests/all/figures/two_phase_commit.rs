@@ -8,6 +8,7 @@ fn prepared_participants_are_blocked_while_the_coordinator_is_down() {
     let described = figure.body.describe();
     for line in [
         "t1 (crashed, coordinator): no decision in its log",
+        "votes (received): r1 none (“yes” lost); r2 none (“yes” lost); r3 none (“yes” lost)",
         "log (record 1): r1 prepared; r2 prepared; r3 prepared",
         "time (in doubt): r1 859 ms; r2 858 ms; r3 859 ms",
     ] {

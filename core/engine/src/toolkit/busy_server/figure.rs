@@ -94,6 +94,10 @@ pub fn load_figure<P: Protocol>(past: &Past<'_, P>, server: Option<&BusyServer>,
         };
         plot = plot.period(label, plot::time(time(first)), plot::time(time(last)));
     }
+    // A change is marked at the last sample that it has not affected.
+    for (label, ticks_ago) in server.iter().flat_map(|server| &server.tally.changes) {
+        plot = plot.event(*label, plot::time(Time(last_us.saturating_sub(ticks_ago * TICK_US)).max(from)));
+    }
     let figure = Figure::new("Load and goodput (answers in time)", FigureBody::Plot(plot));
     let name = past.name(SERVER);
     let Some(&Sample { requests, in_time, .. }) = samples.last() else {

@@ -36,6 +36,8 @@ pub struct Plot {
     pub limits: Vec<(String, i64)>,
     /// Labelled stretches of the horizontal axis, such as an outage.
     pub periods: Vec<Period>,
+    /// Labelled vertical lines, such as a change of a setting, each with its x value.
+    pub events: Vec<(String, i64)>,
 }
 
 /// A curve.
@@ -89,7 +91,16 @@ pub struct Period {
 impl Plot {
     /// Creates an empty plot.
     pub const fn new(x: Axis, y: Axis) -> Self {
-        Self { x, y, extent: vec![], lines: vec![], bands: vec![], limits: vec![], periods: vec![] }
+        Self {
+            x,
+            y,
+            extent: vec![],
+            lines: vec![],
+            bands: vec![],
+            limits: vec![],
+            periods: vec![],
+            events: vec![],
+        }
     }
 
     /// Creates an empty plot whose horizontal axis is the time, at least from `from` to `to`.
@@ -132,7 +143,14 @@ impl Plot {
         self
     }
 
-    /// Returns the text equivalent: the axes, then a line for each curve, band, limit and period.
+    /// Adds a vertical line at `x`.
+    #[must_use]
+    pub fn event(mut self, label: impl Into<String>, x: i64) -> Self {
+        self.events.push((label.into(), x));
+        self
+    }
+
+    /// Returns the text equivalent: the axes, then a line for each curve, band, limit, period and event.
     pub fn describe(&self) -> Vec<String> {
         let (x, y) = (self.x, self.y);
         let axes = format!("{} against {}", y.label, x.label);
@@ -146,7 +164,8 @@ impl Plot {
             .periods
             .iter()
             .map(|it| format!("{}: from {} to {}", it.label, x.show(it.from), x.show(it.to)));
-        [axes].into_iter().chain(lines).chain(bands).chain(limits).chain(periods).collect()
+        let events = self.events.iter().map(|(label, at)| format!("{label}: at {}", x.show(*at)));
+        [axes].into_iter().chain(lines).chain(bands).chain(limits).chain(periods).chain(events).collect()
     }
 
     /// Describes a curve by its ends, and by its lowest and highest points if they lie beyond both ends.

@@ -37,11 +37,12 @@ struct Attempt {
 impl Paxos {
     /// Returns the board.
     pub(super) fn board(&self, past: &Past<'_, Self>) -> Figure {
-        let attempts = self.attempts(past);
-        let shown = shown_ballots(past, &attempts);
+        let mut attempts = self.attempts(past);
+        let (shown, count) = (shown_ballots(past, &attempts), attempts.len());
+        attempts.retain(|ballot, _| shown.contains(ballot));
 
         let mut rows = vec![];
-        for (ballot, attempt) in attempts.iter().filter(|(ballot, _)| shown.contains(ballot)) {
+        for (ballot, attempt) in &attempts {
             if attempt.has_known_start {
                 rows.push(self.prepare_row(past, *ballot, attempt));
             }
@@ -61,7 +62,7 @@ impl Paxos {
             )
         };
         let mut grid = Grid::new(Layout::Board, "acceptor", self.acceptors().map(column).collect(), rows);
-        if attempts.len() > shown.len() {
+        if count > shown.len() {
             grid.omitted = "Other ballots are not shown.".into();
         }
         let title = format!("Ballots and acceptors: a majority is {} of {}", self.majority(), self.n);
@@ -185,12 +186,14 @@ impl Paxos {
 }
 
 /// Chooses the board's ballots: those that chose a value, and the latest. While nothing is chosen, the last ballot whose accept
-/// request was refused and the one that displaced it come before all but the very latest, since they show why.
+/// request was refused and the one that displaced it come first, since they show why, and then the latest with a promise.
 fn shown_ballots(past: &Past<'_, Paxos>, attempts: &BTreeMap<Ballot, Attempt>) -> Vec<Ballot> {
     let chosen = past.ghost.chosen.iter().map(|chosen| chosen.ballot).take(2);
     let refused =
         attempts.iter().rev().find_map(|(ballot, own)| Some([*ballot, *own.refused_accept.values().next()?]));
-    let duel = refused.filter(|_| past.ghost.chosen.is_empty()).into_iter().flatten();
+    let promised = attempts.iter().rfind(|(_, own)| !own.promises.is_empty()).map(|(ballot, _)| *ballot);
+    let duel = refused.filter(|_| past.ghost.chosen.is_empty()).into_iter();
+    let duel = duel.flat_map(|pair| pair.into_iter().chain(promised));
     let mut shown = vec![];
     for ballot in
         chosen.chain(duel.filter(|own| attempts.contains_key(own))).chain(attempts.keys().rev().copied())

@@ -44,6 +44,7 @@ impl PrimaryBackup {
             GridCell::new(Look::Outline, "not acknowledged"),
             GridCell::new(Look::Struck, "to be discarded"),
         ];
+        grid.legend.extend((lost_count > 0).then(|| GridCell::new(Look::Harm, "lost")));
         if first > 1 {
             grid.omitted = format!("Shown from entry {first} on.");
         }

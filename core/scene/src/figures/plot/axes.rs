@@ -1,4 +1,4 @@
-//! The frame of a plot: its scales, ticks, grid lines, axis titles and periods.
+//! The frame of a plot: its scales, ticks, grid lines, axis titles, periods and events.
 
 use crate::geometry::{Point, Rect, clamp_or_low};
 use crate::scale::Scale;
@@ -62,7 +62,7 @@ impl Axes {
     pub(super) fn draw(&self, plot: &Plot) -> Shape {
         let (area, font) = (self.area, self.font);
         let bottom = area.y + area.h;
-        let mut shapes = self.periods(plot);
+        let mut shapes = self.periods_and_events(plot);
         for tick in &self.y_ticks {
             let [left, right] = self.level(tick.value);
             let at = Point::new(area.x - 2.0 * TICK_LENGTH, left.y);
@@ -101,21 +101,36 @@ impl Axes {
         clamp_or_low(x, half, self.size.0 - half)
     }
 
-    /// Shades the periods, and names each above the plot unless its name would touch the previous one.
-    fn periods(&self, plot: &Plot) -> Vec<Shape> {
-        let (area, mut free_from, mut shapes) = (self.area, f64::MIN, vec![]);
-        for period in &plot.periods {
+    /// Shades the periods, and draws a line at each event.
+    fn periods_and_events(&self, plot: &Plot) -> Vec<Shape> {
+        let area = self.area;
+        let periods = plot.periods.iter().map(|period| {
             let (from, to) = (self.x.position(period.from), self.x.position(period.to));
-            shapes
-                .push(Shape::rect(Rect { x: from, w: (to - from).max(1.0), ..area }, 0.0).fill(Color::Inset));
-            let half = self.font.width(&period.label) / 2.0;
-            let middle = clamp_or_low((from + to) / 2.0, area.x + half, area.x + area.w - half);
-            if middle - half >= free_from {
-                free_from = middle + half + self.font.size;
-                shapes.push(caption(Point::new(middle, area.y - 4.0), self.font, &period.label));
-            }
-        }
-        shapes
+            Shape::rect(Rect { x: from, w: (to - from).max(1.0), ..area }, 0.0).fill(Color::Inset)
+        });
+        let events = plot.events.iter().map(|(_, at)| {
+            let [top, bottom] = [area.y, area.y + area.h].map(|y| Point::new(self.x.position(*at), y));
+            Shape::line(top, bottom).stroke(Color::Ink, 1.5).dashes(&[3.0, 3.0])
+        });
+        periods.chain(events).collect()
+    }
+
+    /// Names the periods and events above the plot. A name that would touch another moves a line down, or else is left out.
+    pub(super) fn draw_annotations(&self, plot: &Plot) -> Shape {
+        let periods = plot.periods.iter().map(|period| (&period.label, period.from.midpoint(period.to)));
+        let mut names = Vec::from_iter(periods.chain(plot.events.iter().map(|(label, at)| (label, *at))));
+        names.sort_by_key(|(_, at)| *at);
+        let (area, font, mut free_from) = (self.area, self.font, [f64::MIN; 2]);
+        Shape::group(names.into_iter().filter_map(|(name, at)| {
+            let half = font.width(name) / 2.0;
+            let middle = clamp_or_low(self.x.position(at), area.x + half, area.x + area.w - half);
+            let line = free_from.iter().position(|free| middle - half >= *free)?;
+            free_from[line] = middle + half + font.size;
+            Some(
+                caption(Point::new(middle, area.y - 4.0 + line as f64 * (font.size + 4.0)), font, name)
+                    .halo(),
+            )
+        }))
     }
 }
 

@@ -53,6 +53,7 @@ pub fn draw(plot: &Plot, width: f64, height: f64) -> Picture {
         let marked = if points.len() <= MARKERS_MAX { &points[..] } else { &points[points.len() - 1..] };
         shapes.push(line(&plot.lines, index, &points, marked));
     }
+    shapes.push(axes.draw_annotations(plot));
     if let Some(column) = column {
         shapes.push(column.draw(&axes));
         return Picture::new(width, height, shapes);

@@ -122,11 +122,25 @@ impl Drawing<'_> {
                 }))
             }
             None if self.transaction.number == 0 || !self.shows_start() => None,
-            None if self.transaction.decision == Decision::Voting => {
-                Some(GridCell::new(Look::Pending, "awaited"))
+            None => {
+                let text = if self.transaction.decision == Decision::Voting { "awaited" } else { "none" };
+                Some(GridCell::new(Look::Pending, text).noting(self.undelivered_vote(own)))
             }
-            None => Some(GridCell::new(Look::Pending, "none")),
         })
+    }
+
+    /// Says what has become of a vote that was sent but has not arrived; nothing if there is none.
+    fn undelivered_vote(&self, own: &Participant) -> String {
+        let mut sent = self.past.messages.iter().rev().filter(|it| it.from == own.id && !it.is_delivered());
+        let fate = sent.find_map(|message| {
+            let vote = match *message.msg {
+                Msg::Yes { transaction } if transaction == self.transaction.number => "yes",
+                Msg::No { transaction } if transaction == self.transaction.number => "no",
+                _ => return None,
+            };
+            Some(format!("“{vote}” {}", if message.is_lost() { "lost" } else { "sent" }))
+        });
+        fate.unwrap_or_default()
     }
 
     /// Returns the row with each participant's log record of this index.
