@@ -9,6 +9,7 @@ use flate2::write::DeflateEncoder;
 use playground_core::session::Session;
 use playground_course::stops;
 use playground_scene::Palette;
+use rawzip::time::UtcDateTime;
 use std::io::Write;
 use std::ops::RangeInclusive;
 
@@ -20,6 +21,8 @@ const PIXELS_MAX: f64 = 64e6;
 const SERIES_PIXELS_MAX: f64 = 1e9;
 /// The most bytes in all files.
 const BYTES_MAX: usize = 200_000_000;
+/// The date of the files in an archive, in Unix seconds: 2 January 1980, which is valid in every time zone.
+const ZIP_EPOCH_S: i64 = 315_619_200;
 
 /// How long an animation shows a picture that has no new words.
 const HOLD_MIN_MS: u16 = 600;
@@ -215,8 +218,11 @@ fn zip(files: Vec<Vec<u8>>, stem: &str, format: Format) -> Result<Vec<u8>, rawzi
     let level = if format == Format::Png { Compression::none() } else { Compression::fast() };
     for (number, file) in file_numbers(files.len()).zip(files) {
         let name = format!("{stem}{number}.{}", format.extension());
-        let (mut entry, config) =
-            archive.new_file(name.as_str()).compression_method(rawzip::CompressionMethod::DEFLATE).start()?;
+        let (mut entry, config) = archive
+            .new_file(name.as_str())
+            .last_modified(UtcDateTime::from_unix(ZIP_EPOCH_S))
+            .compression_method(rawzip::CompressionMethod::DEFLATE)
+            .start()?;
         let mut writer = config.wrap(DeflateEncoder::new(&mut entry, level));
         writer.write_all(&file)?;
         let (encoder, descriptor) = writer.finish()?;

@@ -122,8 +122,11 @@ impl Sheets {
                 .into_iter()
                 .chain(words::twins(frame));
             lines.push(self.paragraph(&Vec::from_iter(remarks).join(" "), REMARK_FONT, Color::Ink3));
-            let findings = words::findings(&self.session.findings());
-            lines.extend(findings.iter().map(|text| self.paragraph(text, REMARK_FONT, Color::Danger)));
+            let findings = self.session.findings();
+            let mut failures = findings.properties.iter().filter_map(words::violation).peekable();
+            let anomaly = words::anomaly(&findings, frame.step).filter(|_| failures.peek().is_none());
+            lines.extend(anomaly.map(|text| self.paragraph(&text, REMARK_FONT, Color::Ink2)));
+            lines.extend(failures.map(|(_, text)| self.paragraph(&(text + "."), REMARK_FONT, Color::Danger)));
         }
         let rule =
             Shape::line(Point::new(0.0, 0.5), Point::new(self.width(), 0.5)).stroke(Color::Hairline, 1.0);

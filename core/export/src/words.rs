@@ -1,7 +1,7 @@
 //! Sentences that several formats share.
 
 use playground_core::id::NodeId;
-use playground_core::view::{CutLink, Findings, Frame, Loss, PropertyView};
+use playground_core::view::{AnomalyView, CutLink, Findings, Frame, Loss, PropertyView};
 use playground_service::text::property_name;
 use std::collections::BTreeMap;
 
@@ -23,16 +23,12 @@ pub(crate) fn violation(property: &PropertyView) -> Option<(u64, String)> {
     Some((failure.step, text))
 }
 
-/// Describes each failed property or, if there is none, the latest anomaly. The topology marks their nodes.
-pub(crate) fn findings(findings: &Findings) -> Vec<String> {
-    let failures =
-        Vec::from_iter(findings.properties.iter().filter_map(violation).map(|(_, text)| text + "."));
-    match findings.anomalies.iter().map(|anomaly| &anomaly.latest).max_by_key(|latest| latest.step) {
-        Some(latest) if failures.is_empty() => {
-            vec![format!("Anomaly at step {}: {}. No property has failed.", latest.step, latest.text)]
-        }
-        _ => failures,
-    }
+/// Describes the latest anomaly. Its own text is in the present tense, so at a later step only its kind is named.
+pub(crate) fn anomaly(findings: &Findings, step: u64) -> Option<String> {
+    let AnomalyView { kind, latest, .. } =
+        findings.anomalies.iter().max_by_key(|anomaly| anomaly.latest.step)?;
+    let text = if latest.step == step { &latest.text } else { kind.title() };
+    Some(format!("Anomaly at step {}: {text}. No property has failed.", latest.step))
 }
 
 /// Returns what became of a lost message.

@@ -224,3 +224,30 @@ fn too_many_pictures_are_refused_at_the_start() {
     assert_eq!(gif(200).unwrap().progress().total, 200);
     assert!(gif(201).err().unwrap().ends_with("a range such as steps 1 to 200"));
 }
+
+fn words_at(slug: &str, scenario: &str, step: u64) -> String {
+    let session = playground_core::registry::find(slug).unwrap().scenario(scenario).unwrap().session;
+    texts(&text_of(&*session, Options { last: Some(step), ..svg(Subject::Figure) })).join(" ")
+}
+
+#[test]
+fn a_past_anomaly_is_not_told_as_the_present_state() {
+    let says = [26, 28].map(|step| {
+        let words = words_at("two-phase-commit", "worst-moment", step);
+        (words.contains("Anomaly at step 26"), words.contains("can neither commit nor abort"))
+    });
+    assert_eq!(says, [(true, true), (true, false)]);
+}
+
+#[test]
+fn a_picture_explains_what_could_be_misread() {
+    for (slug, scenario, step, explanation) in [
+        ("raft", "partitioned-leader", 254, "in a square: value; above: term"),
+        ("retry", "storm", 575, "retry budget on"),
+        ("anti-entropy", "one-missed", 19, "repaired"),
+        ("primary-backup", "ok-and-lost", 97, "to be discarded lost"),
+    ] {
+        let words = words_at(slug, scenario, step);
+        assert!(words.contains(explanation), "{words}");
+    }
+}

@@ -20,6 +20,7 @@ const GAP: f64 = 28.0;
 
 const DIFFERS: BoxStyle = BoxStyle::tinted(Color::ToneB, 2.0);
 const COMPARING: BoxStyle = BoxStyle::filled(Color::Accent, Color::Surface).edge(Color::Accent, 2.0);
+const REPAIRED: BoxStyle = BoxStyle::outlined(Color::Accent, 2.0);
 const EQUAL: BoxStyle = BoxStyle::tinted(Color::ToneC, 1.0);
 const TRANSFERRED: BoxStyle =
     BoxStyle::filled(Color::AccentSoft, Color::Ink).edge(Color::Accent, 1.0).dashed();
@@ -107,13 +108,11 @@ pub(super) fn draw(figure: &Trees, canvas: &Canvas<'_>) -> Picture {
     if layout.height + LEGEND_HEIGHT / 2.0 > canvas.height {
         return trees;
     }
-    let legend = [
-        (DIFFERS, "≠ differs"),
-        (COMPARING, "comparing"),
-        (EQUAL, "= equal: skip"),
-        (TRANSFERRED, "transferred"),
-    ]
-    .map(|(style, text)| flow::text(text, Font::SMALL, style.text).padded(6.0, 2.0).boxed(style, 4.0));
+    let legend = [(DIFFERS, "≠ differs"), (COMPARING, "comparing"), (REPAIRED, "repaired")]
+        .into_iter()
+        .filter(|(style, _)| figure.nodes.iter().any(|node| node_style(node) == *style))
+        .chain([(EQUAL, "= equal: skip"), (TRANSFERRED, "transferred")])
+        .map(|(style, text)| flow::text(text, Font::SMALL, style.text).padded(6.0, 2.0).boxed(style, 4.0));
     flow::column(
         [trees].into_iter().chain(flow::rows(legend, 4.0, Anchor::Middle, layout.width)),
         LEGEND_GAP,
@@ -233,7 +232,7 @@ fn node_style(node: &TreeNode) -> BoxStyle {
     match node.visit {
         Visit::Frontier => COMPARING,
         _ if node.differs => DIFFERS,
-        Visit::Followed => BoxStyle::outlined(Color::Accent, 2.0),
+        Visit::Followed => REPAIRED,
         Visit::Matched => EQUAL,
         Visit::Skipped => SKIPPED,
         Visit::NotVisited => BoxStyle::outlined(Color::Edge, 1.0),

@@ -3,7 +3,7 @@
 use super::disc::{VALUE_TINT, paint_activity};
 use super::fill::{Fill, held_value, redundancy_note};
 use super::layout::geometry::Detail;
-use super::log::{STATES, is_flag_drawn, visible_cells};
+use super::log::{EntryLabels, STATES, is_flag_drawn, visible_cells};
 use super::node::has_quorum;
 use super::symbols::{self, BAR, BUNDLE, CELL, MessageLook, PENNANT, ROUND};
 use super::{FONT, View, labels};
@@ -214,8 +214,16 @@ fn push_log_entries(view: &View<'_>, entries: &mut Vec<Entry>) {
             entries.push(Entry { explanation: cell_explanation(state), ..entry });
         }
     }
-    if cells.iter().any(|(_, cell)| cell.is_no_op()) {
-        entries.push(Entry::new(line(ROUND), "no-op").explained(
+    let EntryLabels { has_keys, numbers_no_ops } = EntryLabels::of(view, squares);
+    // Textbooks write the term into an entry, so a bare number would be read as one.
+    if let Some((log, _)) = cells.iter().find(|(_, cell)| !has_keys && cell.value().parse::<u64>().is_ok()) {
+        let above =
+            (geometry.has_flags() && !log.number.is_empty()).then(|| format!("; above: {}", log.number));
+        entries.push(Entry::note(format!("in a square: value{}", above.unwrap_or_default())));
+    }
+    if let Some((log, _)) = cells.iter().find(|(_, cell)| cell.is_no_op()) {
+        let label = if numbers_no_ops { format!("no-op, with its {}", log.number) } else { "no-op".into() };
+        entries.push(Entry::new(line(ROUND), &label).explained(
             "an entry that writes nothing. A new leader uses one to commit earlier entries or to fill a gap.",
         ));
     }

@@ -4,20 +4,44 @@
 use super::layout::geometry::{Side, Spot};
 use super::layout::node_size::{LINE, LOG, SQUARE};
 use super::symbols::{paint_cell, paint_flag};
+use super::{View, labels};
 use crate::geometry::{Point, Rect};
 use crate::path::PathData;
 use crate::{Anchor, Color, Font, Shape};
 use playground_core::view::{CellState, Kept, LogCell, LogView};
 
+/// What the entries show. It is decided for all nodes together, so that their logs can be compared.
+#[derive(Clone, Copy)]
+pub(super) struct EntryLabels {
+    /// Whether a write reads `x=3`, and not `3`.
+    pub has_keys: bool,
+    /// Whether a no-op shows its term. With no terms over them, nothing else tells a row of no-ops apart.
+    pub numbers_no_ops: bool,
+}
+
+impl EntryLabels {
+    pub(super) fn of(view: &View<'_>, squares_max: usize) -> Self {
+        let logs = || view.frame.nodes.iter().filter_map(labels::log);
+        let is_row_of_no_ops = |log: &LogView| {
+            let cells = visible_cells(log, squares_max);
+            !log.number.is_empty() && cells.len() > 1 && cells.iter().all(LogCell::is_no_op)
+        };
+        Self {
+            has_keys: logs().all(|log| fits_with_keys(log, squares_max)),
+            numbers_no_ops: !view.drawing.geometry.has_flags() && logs().any(is_row_of_no_ops),
+        }
+    }
+}
+
 /// Draws the last entries of a log under the node's role.
 ///
-/// `flags_height` is the space over the squares, in pixels; 0 hides flags and terms. With `has_keys` an entry reads `x=3`, else `3`.
+/// `flags_height` is the space over the squares, in pixels; 0 hides flags and terms.
 pub(super) fn draw_log(
     log: &LogView,
     spot: &Spot,
     squares_max: usize,
     flags_height: f64,
-    has_keys: bool,
+    EntryLabels { has_keys, numbers_no_ops }: EntryLabels,
 ) -> Shape {
     let visible_cells = visible_cells(log, squares_max);
     let hidden = log.last_index.saturating_sub(visible_cells.len() as u64);
@@ -43,11 +67,8 @@ pub(super) fn draw_log(
     }
     let mut before = u64::MAX;
     let mut at = Point::new(lead, flags_height);
-    // With no terms over them, only their own terms tell a row of no-ops apart.
-    let has_only_numbers =
-        flags_height == 0.0 && visible_cells.len() > 1 && visible_cells.iter().all(LogCell::is_no_op);
     for cell in visible_cells {
-        let label = if has_only_numbers { number(log, cell) } else { label(cell, has_keys) };
+        let label = if numbers_no_ops && cell.is_no_op() { number(log, cell) } else { label(cell, has_keys) };
         parts.push(square(log, cell, at, &label));
         // The term is shown once for each run of entries that share it.
         if flags_height > 0.0 && before != cell.term {
@@ -93,7 +114,7 @@ pub(super) fn visible_cells(log: &LogView, squares_max: usize) -> &[LogCell] {
 }
 
 /// Returns whether the whole log fits if its entries show their keys.
-pub(super) fn fits_with_keys(log: &LogView, squares_max: usize) -> bool {
+fn fits_with_keys(log: &LogView, squares_max: usize) -> bool {
     log.last_index == log.cells.len() as u64
         && log.cells.len() <= squares_max
         && length(&log.cells, true) <= available_width(log, squares_max) + ELLIPSIS_WIDTH

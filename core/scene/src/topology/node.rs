@@ -7,7 +7,7 @@ use super::disc::{body, name_and_headline};
 use super::layout::collisions::Outline;
 use super::layout::geometry::{Detail, Geometry, Side, Spot};
 use super::layout::node_size::NodeSize;
-use super::log::{draw_log, fits_with_keys};
+use super::log::{EntryLabels, draw_log};
 use super::quorum_ring::quorum_ring;
 use super::role_label::draw_label;
 use super::symbols::warning;
@@ -24,14 +24,17 @@ const CORNER: f64 = 1.3;
 /// Draws all nodes.
 pub(super) fn draw_nodes(view: &View<'_>) -> Shape {
     let (nodes, geometry) = (&view.frame.nodes, &view.drawing.geometry);
-    let squares = if let Detail::Squares(count) = geometry.detail { Some(count) } else { None };
-    let has_keys = squares
-        .is_some_and(|count| nodes.iter().filter_map(labels::log).all(|log| fits_with_keys(log, count)));
+    let squares = match geometry.detail {
+        Detail::Squares(count) => Some((count, EntryLabels::of(view, count))),
+        _ => None,
+    };
     let named = named_dots(nodes, geometry);
     let shapes = nodes.iter().zip(&geometry.spots).zip(&view.drawing.labels).map(|((node, spot), label)| {
         let mut block = Vec::from_iter(draw_label(node, label));
-        if let Some((count, log)) = squares.zip(labels::log(node)).filter(|_| spot.block.h > 0.0) {
-            block.push(draw_log(log, spot, count, NodeSize::flags(spot.block.h), has_keys));
+        if let Some(((count, entry_labels), log)) =
+            squares.zip(labels::log(node)).filter(|_| spot.block.h > 0.0)
+        {
+            block.push(draw_log(log, spot, count, NodeSize::flags(spot.block.h), entry_labels));
         }
         if geometry.detail == Detail::Dot {
             let Text { at, anchor, font, content } = dot_name(node, spot, geometry);

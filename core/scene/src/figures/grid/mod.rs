@@ -121,9 +121,7 @@ impl Block<'_> {
         let ends = ((height - 30.0) * 0.2).max(1.5);
         let sides = ((self.sizes.column_width - 70.0) * 0.12).clamp(2.0, 12.0);
         match self.grid.layout {
-            Layout::Board => {
-                (whole.inset(sides, ends), if height < 44.0 { 10.0 } else { height / 2.0 - ends })
-            }
+            Layout::Board => (whole.inset(sides, ends), 10.0),
             Layout::Strips => (whole.inset(0.0, ends * 1.5), 0.0),
             Layout::Cards { .. } => (whole.inset(sides + 2.0, ends * 0.7), 4.0),
             _ => (whole.inset(sides.min(4.0), ends * 0.6), 6.0),

@@ -33,7 +33,7 @@ fn bar_style(kind: BarKind) -> BoxStyle {
     let hollow = BoxStyle::filled(Color::Surface, Color::Ink2);
     match kind {
         BarKind::Fact => BoxStyle::filled(Color::ToneA, Color::OnTone).edge(Color::Page, 1.0),
-        BarKind::Belief => BoxStyle::tinted(Color::ToneA, 1.0),
+        BarKind::Belief => BoxStyle::tinted(Color::ToneA, 2.5),
         BarKind::Wrong => BoxStyle::filled(Color::Danger, Color::OnDanger).edge(Color::Page, 1.0),
         BarKind::Waiting => hollow.edge(Color::Edge, 1.0),
         BarKind::Deadline => hollow.edge(Color::ToneA, 1.0).dashed(),
@@ -192,8 +192,14 @@ fn bar(
     let ending = bar.ending.filter(|ending| layout.font.width(ending) <= spare);
     let ending = ending.and_then(|ending| place(ending, right - layout.font.width(ending) / 2.0 - 8.0));
     let mut labels = [&bar.label, &bar.short_label].into_iter().filter(|label| !label.is_empty());
+    // A stored value stands beside the request that wrote it, and not beside a later one that was rejected.
+    let is_target = figure.requests.iter().any(|request| (top..bottom).contains(&layout.arrow(request).1.y));
     let wanted = |label: &str| {
-        if ending.is_some() { left + layout.font.width(label) / 2.0 + 8.0 } else { left.midpoint(right) }
+        if ending.is_some() || is_target {
+            left + layout.font.width(label) / 2.0 + 8.0
+        } else {
+            left.midpoint(right)
+        }
     };
     let label = labels.find_map(|label| place(label, wanted(label)));
     let cap =

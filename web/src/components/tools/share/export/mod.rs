@@ -43,6 +43,7 @@ fn SaveButton(SaveButtonProps { options }: &SaveButtonProps) -> Html {
     let stem = file_stem(run.entry.meta.slug, options);
     let name =
         format!("{stem}.{}", if options.has_numbered_files() { "zip" } else { options.format.extension() });
+    let is_refused = !is_busy && options.check(run.session.borrow().length()).is_err();
     let status = match &*outcome {
         _ if is_busy => "Drawing…".into(),
         Some(outcome) => outcome.clone(),
@@ -51,7 +52,7 @@ fn SaveButton(SaveButtonProps { options }: &SaveButtonProps) -> Html {
     let options = Options { archive_stem: Some(stem), ..options.clone() };
     let onclick = move |event: MouseEvent| {
         // The second half of a double click would cancel what the first has started.
-        if event.detail() > 1 && is_busy {
+        if event.detail() > 1 && is_busy || is_refused {
             return;
         }
         if is_busy {
@@ -67,7 +68,7 @@ fn SaveButton(SaveButtonProps { options }: &SaveButtonProps) -> Html {
     };
     html! {
         <div class="export-save">
-            <button type="button" class={classes!("button", (!is_busy).then_some("primary"))} {onclick}>
+            <button type="button" class={classes!("button", (!is_busy).then_some("primary"))} aria-disabled={is_refused.then_some("true")} {onclick}>
                 { if is_busy { "Cancel" } else { "Save" } }
             </button>
             <p class="fine" role="status">{ status }</p>
