@@ -128,24 +128,27 @@ fn a_slide_has_its_title_whole_and_nothing_beside_the_story() {
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn the_catalogue_and_the_course_have_addresses_that_back_returns_to() {
     Visit::wide().new().still().run("indexes", "#course", |page| {
-let is_open = |page: &Page, title: &str, fragment: &str| page.wait_until(&format!("return document.querySelector('#window-title')?.textContent === '{title}' && location.hash === '{fragment}'"));
-is_open(page, "Course", "#course")?;
-assert_eq!(page.count(".notice")?, 0);
-page.eval("location.hash = 'paxos@7'")?;
-until_gone(page, "dialog")?;
-opened(page)?;
-page.reload()?;
-is_open(page, "All systems", "#systems")?;
-page.click(".card")?;
-page.wait_for(".tour")?;
-page.back()?;
-is_open(page, "All systems", "#systems")?;
-page.back()?;
-page.wait_for("[data-protocol=paxos]:not(:has(dialog))")?;
-at_step(page, 7)?;
+        let is_open = |page: &Page, title: &str, fragment: &str| {
+            let shown = "document.querySelector('#window-title')?.textContent";
+            page.wait_until(&format!("return {shown} === '{title}' && location.hash === '{fragment}'"))
+        };
+        is_open(page, "Course", "#course")?;
+        assert_eq!(page.count(".notice")?, 0);
+        page.eval("location.hash = 'paxos@7'")?;
+        until_gone(page, "dialog")?;
+        opened(page)?;
+        page.reload()?;
+        is_open(page, "All systems", "#systems")?;
+        page.click(".card")?;
+        page.wait_for(".tour")?;
+        page.back()?;
+        is_open(page, "All systems", "#systems")?;
+        page.back()?;
+        page.wait_for("[data-protocol=paxos]:not(:has(dialog))")?;
+        at_step(page, 7)?;
 
-from_header(page, "Course")?;
-page.key("Escape")?;
-page.wait_until("return location.hash.endsWith('@7')")
-});
+        from_header(page, "Course")?;
+        page.key("Escape")?;
+        page.wait_until("return location.hash.endsWith('@7')")
+    });
 }

@@ -32,7 +32,7 @@ fn a_thousand_nodes_hear_the_news_and_a_cut_parts_them() {
         page.key("Enter")?;
         page.wait_until("return document.querySelector('.inspected h2')?.textContent.startsWith('g500')")?;
         assert!(page.text(".inspected")?.contains("What it knows"));
-assert!(page.text(".toolbar")?.contains("Crash"));
+        assert!(page.text(".toolbar")?.contains("Crash"));
         page.eval("[...document.querySelectorAll('.large-cluster-legend button')].pop().click()")?;
         page.wait_until(
             "return document.querySelector('.large-cluster-legend').textContent.includes('Heal the partition')",

@@ -109,9 +109,11 @@ fn a_lesson_is_played_to_its_end_and_its_task_handed_in() {
         until_gone(page, "dialog")?;
         page.key("ArrowRight")?;
         shows(page, ".lesson-summary dl", "Predictions right0 of 1Tasks solved1 of 1")?;
-page.eval("navigator.clipboard.writeText = async text => { window.copied = text }")?;
-page.click(".lesson-summary .hand-in")?;
-assert_eq!(page.eval("return copied")?, link);
+        // The page after the task shows the student's solution.
+        page.wait_until("return document.querySelectorAll('.node.is-crashed').length === 2")?;
+        page.eval("navigator.clipboard.writeText = async text => { window.copied = text }")?;
+        page.click(".lesson-summary .hand-in")?;
+        assert_eq!(page.eval("return copied")?, link);
 
         let stored = "return JSON.stringify(Object.entries(localStorage).filter(([key]) => key.includes('.lesson')).sort())";
         let progress = page.eval(stored)?;
@@ -141,6 +143,7 @@ fn an_attempt_keeps_to_the_rules_and_survives_exploring_and_a_reload() {
         shows(page, ".task-faults", "1 of 1 used")?;
         let attempt = step(page)?;
         select(page, "leader")?;
+        assert_eq!(page.text(".toolbar")?, "More", "no fault is left to offer");
         page.key("c")?;
         shows(page, ".notice", "allows only 1 fault")?;
         assert_eq!(step(page)?, attempt);
@@ -203,19 +206,54 @@ fn a_lesson_that_cannot_be_opened_says_why() {
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn a_task_has_few_buttons_and_keeps_its_question_on_the_screen() {
     Visit::phone().plain().still().sized(390, 664).run("task-buttons", "?lesson=course/challenge-raft.md", |page| {
-page.wait_for("[data-lesson=task] .node")?;
-page.key("5")?;
-page.wait_for(".toolbar")?;
-let buttons = "return [...document.querySelectorAll('button:not(.name), summary, select, input')] \
+        page.wait_for("[data-lesson=task] .node")?;
+        page.key("5")?;
+        page.wait_for(".toolbar")?;
+        let buttons = "return [...document.querySelectorAll('button:not(.name), summary, select, input')] \
                 .filter(e => e.checkVisibility()).map(e => e.textContent || e.title)";
-assert_eq!(texts(page, buttons)?.join(", "), "Menu, Clear the selection, Hint, More, Topology, Space-time, Put x 2, Get x, Isolate, More, Why?, \
+        assert_eq!(texts(page, buttons)?.join(", "), "Menu, Clear the selection, Hint, More, Topology, Space-time, Put x 2, Get x, Isolate, More, Why?, \
                  Back, Play, Step, Next event, More");
-page.tap(".toolbar .menu-button")?;
-let offered = "return [...document.querySelectorAll('#more-actions :is(button, summary)')].map(e => e.textContent)";
-assert_eq!(texts(page, offered)?, ["Crash", "Pause", "Put", "Get", "Partition the network"]);
-page.eval("scrollTo(0, document.documentElement.scrollHeight)")?;
-assert_eq!(place(page, ".task")?[1].round(), 0.0);
-assert_ne!(page.text(".task-status")?, "Goal not reached yet.", "it says what is missing");
-Ok(())
-});
+        page.tap(".toolbar .menu-button")?;
+        let offered = "return [...document.querySelectorAll('#more-actions :is(button, summary)')].map(e => e.textContent)";
+        assert_eq!(texts(page, offered)?, ["Crash", "Pause", "Put", "Get", "Partition the network"]);
+        page.eval("scrollTo(0, document.documentElement.scrollHeight)")?;
+        assert_eq!(place(page, ".task")?[1].round(), 0.0);
+        assert_ne!(page.text(".task-status")?, "Goal not reached yet.", "it says what is missing");
+        Ok(())
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn on_a_phone_a_task_is_solved_and_left_without_scrolling() {
+    Visit::phone().plain().still().sized(390, 664).run("task-phone", "", |page| {
+        open(page, LESSON)?;
+        page.wait_for(".prediction")?;
+        reach_task(page)?;
+        select(page, "leader")?;
+        page.eval("scrollTo(0, 0)")?;
+        let [_, top, _, height] = place(page, ".stage-svg")?;
+        assert!(top + height <= place(page, ".toolbar")?[1], "the actions cover the picture");
+        click_text(page, ".toolbar button", "Crash")?;
+        shows(page, ".task-status", "Solved at step")?;
+        page.tap(".task .primary")?;
+        page.wait_for(".lesson-summary")
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_drawn_line_costs_one_fault_or_none() {
+    Visit::wide().still().run("task-line", "", |page| {
+        open(page, &LESSON.replace("faults: 1\nallow: crash", "faults: 3\nallow: crash, cut"))?;
+        page.wait_for(".prediction")?;
+        reach_task(page)?;
+        let node = |index: usize| page.center(&format!("[data-lit=n{index}] .disc"));
+        let (upper_left, lower_left) = (node(4)?, node(3)?);
+        let (y, [x, _, width, _]) = (upper_left.1 * 0.6 + lower_left.1 * 0.4, place(page, ".stage-svg")?);
+        page.drag(&[(x + width - 8.0, y), (node(0)?.0, y), (lower_left.0, y)])?;
+        shows(page, ".notice", "That line would cost")?;
+        page.drag(&[(x + width - 8.0, y), (node(0)?.0, y), (x + 8.0, y)])?;
+        shows(page, ".task-faults", "1 of 3 used")
+    });
 }

@@ -32,7 +32,7 @@ fn buttons_that_would_be_refused_are_not_offered_beside_the_thing() {
         assert_eq!(leader, ["Crash", "c2 asks: Put x 2", "Isolate", "More"]);
         assert!(!hands_over(&follower), "{follower:?}");
         page.click(".toolbar .menu-button")?;
-// Under More it stands with the reason, and of servers only those there are.
+        // Under More it stands with the reason, and of servers only those there are.
         let form = "return [...document.querySelectorAll('.operation')].find(e => e.textContent.startsWith('Hand over')).textContent";
         let said = page.eval(form)?;
         assert!(said.as_str().is_some_and(|said| said.contains("n4 refuses to transfer leadership to")), "{said}");
@@ -40,13 +40,13 @@ fn buttons_that_would_be_refused_are_not_offered_beside_the_thing() {
         assert_eq!(texts(page, to)?, ["n1", "n2", "n3", "n5"]);
         // A crashed node is asked for nothing.
         page.key("Escape")?;
-page.key("c")?;
+        page.key("c")?;
         until_label(page, 3, "crashed")?;
         let crashed = buttons(page)?;
         assert!(crashed.iter().all(|button| ["Restart", "Rejoin", "More"].contains(&button.as_str())), "{crashed:?}");
         page.click(".toolbar .menu-button")?;
-page.wait_for(".node-actions")?;
-let enabled = "return document.querySelectorAll('.operation .button:not([aria-disabled=true])').length";
+        page.wait_for(".node-actions")?;
+        let enabled = "return document.querySelectorAll('.operation .button:not([aria-disabled=true])').length";
         assert_eq!(page.eval(enabled)?, 0);
         Ok(())
     });

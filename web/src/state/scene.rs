@@ -1,7 +1,7 @@
 //! The part of the state that most components draw from.
 
 use super::{Dispatcher, Selection, use_dispatcher, use_layout, use_run};
-use crate::playback::lesson::{LessonState, Permissions};
+use crate::playback::lesson::Permissions;
 use crate::playback::{Painter, SharedSession};
 use playground_core::id::NodeId;
 use playground_core::protocol::Meta;
@@ -80,7 +80,10 @@ pub fn use_scene() -> Scene {
         selection,
         tour_action: tour_action.map(AttrValue::from),
         suggested_cut: tour.and_then(|tour| tour.suggested_cut.clone()),
-        permissions: run.lesson.as_ref().map_or(Permissions::All, LessonState::permissions),
+        permissions: run
+            .lesson
+            .as_ref()
+            .map_or(Permissions::All, |state| state.permissions(&run.recipe, run.frame.step)),
         playing: run.playing,
         reduced_motion: run.reduced_motion,
         painter: run.painter.clone(),

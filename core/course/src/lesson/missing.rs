@@ -245,7 +245,7 @@ impl Attempt<'_> {
         let needs_time = is_own(self.frame.step) && self.frame.next_at.is_some();
         let last = self.operations.iter().rfind(|own| is_own(own.invoked_step));
         let Some(last) = last.filter(|own| own.is_refused || own.returned.is_none()) else {
-            return needs_time.then(|| "Press Play to see what follows".into());
+            return needs_time.then(|| "Let the run play to see what follows".into());
         };
         let (name, call) = (self.session.name(last.node), &last.call);
         let is_recent = self.frame.now.since(last.invoked_at) < PATIENCE_US;
@@ -254,7 +254,7 @@ impl Attempt<'_> {
         } else if self.frame.next_at.is_none() {
             format!("{name} got no answer to “{call}”")
         } else if needs_time || is_recent {
-            format!("{name} has no answer to “{call}” yet: press Play")
+            format!("{name} has no answer to “{call}” yet: let the run play")
         } else {
             format!("{name} still has no answer to “{call}”: play on, or check which nodes it can reach")
         })

@@ -44,7 +44,7 @@ fn each_way_to_miss_a_stale_read_has_its_reason() {
     ];
     expect![[r#"
         No new write has been acknowledged yet.
-        No new write has been acknowledged yet. c1 has no answer to “put x 25” yet: press Play.
+        No new write has been acknowledged yet. c1 has no answer to “put x 25” yet: let the run play.
         “put x 20” repeats the value that was already stored: write a new one.
         “put x 25” is acknowledged, but no read that began after it has returned.
         c2 read 25, which was not stale.

@@ -35,7 +35,9 @@ pub(super) fn MoreActions(MoreActionsProps { others }: &MoreActionsProps) -> Htm
             if let Some(node) = node {
                 { node_forms(&scene, node) }
             }
-            if matches!(scene.permissions, Permissions::Task(_)) {
+            if scene.permissions.faults_left() == Some(0) {
+                <p class="fine">{ "The task allows no further fault." }</p>
+            } else if matches!(scene.permissions, Permissions::Task(..)) {
                 <p class="fine">{ "The task allows nothing else here." }</p>
             }
         </div>
@@ -48,7 +50,7 @@ fn node_forms(scene: &Scene, node: &NodeFrame) -> Html {
         scene.permissions.allows(&(slider.command)(&*scene.session.borrow(), node, slider.range.1))
     });
     // Outside a task, the network's form is under Setup.
-    let has_network = matches!(scene.permissions, Permissions::Task(_))
+    let has_network = matches!(scene.permissions, Permissions::Task(..))
         && [ActionKind::Links, ActionKind::Deliver].into_iter().any(allows);
     html! {
         <>
@@ -56,7 +58,7 @@ fn node_forms(scene: &Scene, node: &NodeFrame) -> Html {
                 <Slider scene={scene.clone()} node={node.id} slider={ByAddress(slider)} />
             }
             <Operations scene={scene.clone()} node={node.id} />
-            if allows(ActionKind::Cut) {
+            if allows(ActionKind::Cut) && scene.permissions.faults_left() != Some(0) {
                 <Fold title="Partition the network"><CutForm first={node.id} /></Fold>
             }
             if has_network {

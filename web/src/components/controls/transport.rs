@@ -76,6 +76,8 @@ fn PlaybackButtons(&PlaybackButtonsProps { controls }: &PlaybackButtonsProps) ->
     let is_at_page_end = page_end.is_some_and(|end| run.frame.step >= end);
     let at_end = if is_at_page_end {
         Some(AttrValue::from(PAGE_ENDS))
+    } else if lesson.is_some() && run.frame.idle == Some(Idle::NothingPending) {
+        Some("Nothing happens until you act: select a node.".into())
     } else {
         run.frame.next_at.is_none().then(|| AttrValue::from(why_no_step(&run.frame)))
     };
@@ -125,7 +127,10 @@ fn PlaybackButtons(&PlaybackButtonsProps { controls }: &PlaybackButtonsProps) ->
 fn describe_play_button(run: &RunState) -> (Icon, &'static str, &'static str) {
     if run.playing {
         (Icon::Pause, "Pause", "Pause (Space)")
-    } else if run.frame.idle == Some(Idle::NothingPending) && run.frame.step > 0 {
+    } else if run.frame.idle == Some(Idle::NothingPending)
+        && run.frame.step > 0
+        && run.shown_lesson().is_none()
+    {
         (Icon::Play, "Ended", "Ended: nothing is left to play")
     } else if run.is_at_end {
         (Icon::Play, "Continue", "Continue past the end of the scenario (Space)")

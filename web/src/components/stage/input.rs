@@ -202,6 +202,12 @@ impl Shown {
                 "That line crosses no working link. Drag it between the nodes that you want to separate.",
             )
             .into()
+        } else if commands.len() > 1 && self.scene.permissions.faults_left().is_some_and(|left| left > 0) {
+            let count = commands.len();
+            NoticeAction::hint(format!(
+                "That line would cost {count} faults. Draw it across the whole picture."
+            ))
+            .into()
         } else {
             RunAction::Apply(commands).into()
         }

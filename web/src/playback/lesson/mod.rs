@@ -38,6 +38,8 @@ pub struct LessonState {
     pub task: Option<Rc<Task>>,
     /// The grade of the run on the screen, if that is an answer to the task.
     pub grade: Option<Rc<Grade>>,
+    /// The student's solution of the previous page's task, if this page shows it.
+    own_solution: Option<Rc<Recipe>>,
 }
 
 /// Where a lesson came from.
@@ -79,6 +81,7 @@ impl LessonState {
             choice: None,
             task: None,
             grade: None,
+            own_solution: None,
         };
         state.go_to(page, Mode::OnPage);
         state
@@ -92,6 +95,15 @@ impl LessonState {
             _ => None,
         };
         (self.mode, self.choice, self.grade) = (mode, None, None);
+        self.own_solution = self.solution_before(page).map(Rc::new);
+    }
+
+    /// Returns the student's solution of the task that a page discusses, unless the lesson goes on from that task's start.
+    fn solution_before(&self, page: usize) -> Option<Recipe> {
+        let (previous, pages) = (page.checked_sub(1)?, &self.lesson.pages);
+        let ends_run =
+            pages[page].run == pages[previous].run && matches!(pages[page].next, Next::NewRun | Next::End);
+        Recipe::from_link(&self.progress.pages[previous].passed.as_ref().filter(|_| ends_run)?.link).ok()
     }
 
     /// Returns the current page.
@@ -141,7 +153,7 @@ impl LessonState {
         }
     }
 
-    /// Returns the steps that lead to the page, or those of the sample solution. Playback does not go beyond them.
+    /// Returns the steps that lead to the page, or those of a solution. Playback does not go beyond them.
     ///
     /// Returns `None` where the run has no end: in a task, and in the main view.
     pub fn steps(&self) -> Option<StepRange> {
@@ -157,16 +169,23 @@ impl LessonState {
         Some(StepRange { start: continued.map_or(0, |page| page.run.length), end: own })
     }
 
-    /// Returns the run of the sample solution, while that is shown.
+    /// Returns the solution that is shown: the sample or, on the page after a task, the student's own.
     pub fn solution(&self) -> Option<&Recipe> {
-        let solution = self.task.as_ref()?.solution.as_ref()?;
-        (self.mode == Mode::Solution).then_some(&solution.run)
+        match self.mode {
+            Mode::Solution => Some(&self.task.as_ref()?.solution.as_ref()?.run),
+            _ => self.own_solution.as_deref(),
+        }
     }
 
-    /// Returns the commands that the student may give.
-    pub fn permissions(&self) -> Permissions {
+    /// Returns the commands that the student may give at a step of a run.
+    pub fn permissions(&self, run: &Recipe, step: u64) -> Permissions {
         match self.active_task() {
-            Some(task) => Permissions::Task(task.clone()),
+            Some(task) => {
+                let given =
+                    run.commands.iter().filter(|(after, _)| (task.start.length..step).contains(after));
+                let faults = given.map(|(_, command)| command).filter(|command| command.injects_fault());
+                Permissions::Task(task.clone(), faults.cloned().collect())
+            }
             None if self.mode == Mode::Away => Permissions::All,
             None => Permissions::Nothing,
         }

@@ -2,7 +2,6 @@
 
 use playground_core::action::Command;
 use playground_core::protocol::Meta;
-use playground_core::recipe::Recipe;
 use playground_course::lesson::{ActionKind, Task, count_faults};
 use playground_scene::words::counted;
 use std::rc::Rc;
@@ -12,57 +11,58 @@ use std::rc::Rc;
 pub enum Permissions {
     /// All, as outside a lesson.
     All,
-    /// Those that a task allows.
-    Task(Rc<Task>),
+    /// Those that a task allows, after the faults that the student has injected so far.
+    Task(Rc<Task>, Vec<Command>),
     /// None, as on a page without a task.
     Nothing,
 }
 
 impl Permissions {
-    /// Returns whether this kind of command is allowed. How much of the budget of faults is left is not considered.
+    /// Returns whether a command is allowed, and within the budget of faults.
     pub fn allows(&self, command: &Command) -> bool {
         match self {
             Self::All => true,
-            Self::Task(task) => {
-                task.allows(command) && !(task.faults_max == Some(0) && command.injects_fault())
+            Self::Task(task, faults) => {
+                task.allows(command) && exceeded_budget(task, faults, std::slice::from_ref(command)).is_none()
             }
             Self::Nothing => false,
         }
+    }
+
+    /// Returns how many more faults a task allows; `None` without a budget.
+    pub fn faults_left(&self) -> Option<u32> {
+        let Self::Task(task, faults) = self else { return None };
+        Some(task.faults_max?.saturating_sub(count_faults(faults)))
     }
 
     /// Returns whether a kind of action is allowed.
     pub fn allows_kind(&self, kind: ActionKind) -> bool {
         match self {
             Self::All => true,
-            Self::Task(task) => {
+            Self::Task(task, _) => {
                 task.allowed.as_ref().is_none_or(|allowed| allowed.iter().any(|own| own.covers(kind)))
             }
             Self::Nothing => false,
         }
     }
 
-    /// Returns why these commands may not follow `run`, as a message for the user; `None` if they may.
-    pub fn refusal(&self, meta: &Meta, run: &Recipe, commands: &[Command]) -> Option<String> {
-        let task = match self {
+    /// Returns why these commands may not follow a step, as a message for the user; `None` if they may.
+    pub fn refusal(&self, meta: &Meta, step: u64, commands: &[Command]) -> Option<String> {
+        let (task, faults) = match self {
             Self::All => return None,
-            Self::Task(task) => task,
+            Self::Task(task, faults) => (task, faults),
             Self::Nothing => {
                 return Some("This page shows a fixed run. To change it, explore freely.".into());
             }
         };
         let start = task.start.length;
-        if run.length < start {
+        if step < start {
             return Some(format!("The task starts at step {start}. Go forward to that step before you act."));
         }
         if let Some(kind) = commands.iter().find(|command| !task.allows(command)).and_then(ActionKind::of) {
             return Some(format!("This task does not allow you to {}.", kind.describe(meta)));
         }
-        let earlier = run.commands.iter().filter(|(step, _)| *step >= start).map(|(_, command)| command);
-        let faults = count_faults(earlier.chain(commands));
-        match task
-            .faults_max
-            .filter(|allowed| commands.iter().any(Command::injects_fault) && faults > *allowed)?
-        {
+        match exceeded_budget(task, faults, commands)? {
             0 => Some("This task allows no faults.".into()),
             allowed => Some(format!(
                 "This task allows only {}. Step back to undo one, or choose “Try again” under More.",
@@ -70,4 +70,10 @@ impl Permissions {
             )),
         }
     }
+}
+
+/// Returns a task's budget of faults, if the new commands would exceed it.
+fn exceeded_budget(task: &Task, earlier: &[Command], new: &[Command]) -> Option<u32> {
+    let faults = count_faults(earlier.iter().chain(new));
+    task.faults_max.filter(|allowed| new.iter().any(Command::injects_fault) && faults > *allowed)
 }

@@ -1,7 +1,9 @@
 //! A task: its goal and rules, how the run stands against them, and its buttons.
 
 use crate::playback::lesson::{LessonState, Mode};
-use crate::state::{Action, Dispatcher, GuideAction, LessonAction, RunState, use_dispatcher, use_run};
+use crate::state::{
+    Action, Dispatcher, GuideAction, LessonAction, RunState, use_dispatcher, use_layout, use_run,
+};
 use crate::ui::{Menu, menu_item};
 use playground_core::protocol::Meta;
 use playground_course::lesson::{ActionKind, GoalStatus, Grade, Task, count_faults};
@@ -12,7 +14,7 @@ use yew::prelude::*;
 /// The task's question and status, which never leave the screen. Renders nothing on a page without a task.
 #[component]
 pub(in crate::components::page) fn TaskHead() -> Html {
-    let run = use_run();
+    let (run, layout, dispatcher) = (use_run(), use_layout(), use_dispatcher());
     let Some((state, task)) = shown_task(&run) else { return Html::default() };
     let kind = if task.protection.is_some() { "Challenge" } else { "Task" };
     html! {
@@ -27,6 +29,10 @@ pub(in crate::components::page) fn TaskHead() -> Html {
                     { status(grade, best_known(task)) }
                 }
             </p>
+            // In one column, the lesson's own button is far below.
+            if layout.is_column() && state.mode == Mode::OnPage && state.passing_step().is_some() {
+                <button type="button" class="button primary" onclick={dispatcher.callback(GuideAction::Next)}>{ "Next" }</button>
+            }
         </section>
     }
 }
@@ -50,7 +56,7 @@ pub(super) fn TaskBox() -> Html {
             } else {
                 <p>
                     { "Select a node or a message to act on it; the keys 1 to 9 select nodes. " }
-                    if state.permissions().allows_kind(ActionKind::Cut) {
+                    if state.permissions(&run.recipe, run.frame.step).allows_kind(ActionKind::Cut) {
                         { "To partition the network, drag a line across the picture, or use a node’s More. " }
                     }
                     { "Play lets time pass." }

@@ -261,10 +261,11 @@ impl Controller {
     }
 
     fn apply_if_permitted(&mut self, commands: Vec<Command>) {
-        let permissions = self.lesson.as_ref().map_or(Permissions::All, LessonState::permissions);
         let run = self.player.run();
         let so_far = run.session.borrow().recipe_here();
-        match (permissions.refusal(run.entry.meta, &so_far, &commands), permissions) {
+        let permissions =
+            self.lesson.as_ref().map_or(Permissions::All, |state| state.permissions(&so_far, so_far.length));
+        match (permissions.refusal(run.entry.meta, so_far.length, &commands), permissions) {
             (None, _) => self.player.apply_commands(commands),
             (Some(reason), Permissions::Nothing) => {
                 self.offer(&reason, "Explore freely", RunAction::Guide(GuideAction::Leave));
