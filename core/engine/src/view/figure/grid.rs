@@ -209,6 +209,7 @@ impl Grid {
     /// Formats a cell, with what the legend says about its look.
     fn describe_cell(&self, cell: &GridCell) -> String {
         let key = self.legend.iter().find(|key| (key.look, key.tone) == (cell.look, cell.tone));
+        let key = key.filter(|key| key.text != cell.note);
         let notes = [cell.note.as_str(), key.map_or("", |key| key.text.as_str())];
         with_note(
             &cell.text,
