@@ -76,6 +76,11 @@ pub(super) fn FileBar(FileBarProps { draft, passed, is_current }: &FileBarProps)
                     <SaveAsHtml lesson={(title, AttrValue::from(markdown))} />
                 }
             </div>
+            <p class="fine">
+                { "For a link to give students, put their copy on your site beside this page, and add " }
+                <code>{ format!("?lesson={}-students.md", file_stem(title_of(&draft.text))) }</code>
+                { " to the page’s address. Without a site, send them the HTML file." }
+            </p>
             if let Some(message) = &*error {
                 <p class="course-error" role="alert">{ message }</p>
             }
