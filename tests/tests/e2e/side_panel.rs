@@ -83,7 +83,7 @@ fn next_tells_once_what_two_servers_do() {
         assert_eq!(page.text(".square.is-doomed text")?, "x=7");
         page.click(".playback-buttons .next")?;
         at_step(page, 176)?;
-        assert!(page.text(".why-sentence")?.ends_with("The same goes for n2."));
+        assert!(page.text(".why-sentence")?.ends_with("Similarly for n2."));
         Ok(())
     });
 }

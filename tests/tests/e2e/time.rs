@@ -56,7 +56,7 @@ fn played_as_a_story_each_turning_point_can_be_read() {
         assert_eq!(page.text(".speed-pick option:checked")?, "Guided");
         page.click(TOGGLE)?;
         // The two losses are told together.
-        let is_said = "return /n1 drops x ← 7.*The same goes for n2/ \
+        let is_said = "return /n1 drops x ← 7.*Similarly for n2/ \
             .test(document.querySelector('.why-sentence').textContent)";
         page.advance_until(is_said)?;
         page.advance(2_000)?;

@@ -249,8 +249,11 @@ impl Attempt<'_> {
         };
         let (name, call) = (self.session.name(last.node), &last.call);
         let is_recent = self.frame.now.since(last.invoked_at) < PATIENCE_US;
+        let cut_links = self.frame.cuts.iter().filter(|cut| cut.from == last.node).count();
         Some(if last.is_refused {
             format!("“{call}” at {name} has failed")
+        } else if cut_links > 0 && cut_links + 1 == self.frame.nodes.len() {
+            format!("{name} has no answer to “{call}”, and can reach no other node")
         } else if self.frame.next_at.is_none() {
             format!("{name} got no answer to “{call}”")
         } else if needs_time || is_recent {

@@ -144,7 +144,7 @@ fn is_repeated(session: &mut dyn Session, step: u64) -> bool {
 pub fn others(session: &mut dyn Session) -> Vec<String> {
     let (here, mut names) = (session.present(), vec![]);
     if let Some(phase) = phases_around(session, here).into_iter().find(|phase| phase.step == here) {
-        return phase.others;
+        return phase.others();
     }
     let Some(current) = summary(session, here) else { return names };
     for step in marked(session, 0..here).into_iter().rev().take(GROUP_SIZE_MAX) {

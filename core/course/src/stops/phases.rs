@@ -3,7 +3,7 @@
 //! A phase is a round of messages: it begins when a rule sends to several nodes for the first time since the last mark. The answers
 //! belong to that phase. Only the answers to a marked step, such as votes or promises, are a phase of their own.
 
-use super::summary::{StepSummary, is_repeated_by};
+use super::summary::{StepSummary, is_repeated_by, main_reason};
 use playground_core::rule::Weight;
 use playground_core::view::{StepKind, StepView};
 
@@ -15,8 +15,8 @@ pub(super) const SYSTEMS: [&str; 7] =
 pub(super) struct Phase {
     /// The last step in which a node joins it before the next phase begins.
     pub(super) step: u64,
-    /// The nodes that joined it earlier.
-    pub(super) others: Vec<String>,
+    /// The nodes that have joined it, each with the guards of its rule.
+    members: Vec<(String, Vec<String>)>,
     summary: StepSummary,
 }
 
@@ -30,12 +30,15 @@ pub(super) fn among(steps: &[StepView]) -> Vec<Phase> {
         if summary.is_background || marked_rules.contains(&summary.rule) {
             continue;
         }
+        let guards = main_reason(step).into_iter().flat_map(|why| &why.guards);
+        let member =
+            (summary.node.clone(), guards.map(|guard| guard.text.replace(&summary.node, "")).collect());
         let is_new = phases.iter().all(|phase| phase.summary.rule != summary.rule);
         if is_new && (step.sent.len() > 1 || answers(step, &steps[0], phases.is_empty())) {
-            phases.push(Phase { step: step.step, others: vec![], summary });
+            phases.push(Phase { step: step.step, members: vec![member], summary });
         } else if let Some(phase) = phases.last_mut().filter(|phase| phase.is_joined_by(&summary)) {
-            phase.step = step.step;
-            phase.others.push(std::mem::replace(&mut phase.summary, summary).node);
+            (phase.step, phase.summary) = (step.step, summary);
+            phase.members.push(member);
         }
     }
     phases
@@ -52,7 +55,13 @@ fn answers(step: &StepView, marked: &StepView, is_first: bool) -> bool {
 }
 
 impl Phase {
+    /// Returns the nodes that joined earlier, with the same guards as the last. A backup that accepted another digest is not one.
+    pub(super) fn others(mut self) -> Vec<String> {
+        let Some((_, last)) = self.members.pop() else { return vec![] };
+        self.members.into_iter().filter(|(_, guards)| *guards == last).map(|(node, _)| node).collect()
+    }
+
     fn is_joined_by(&self, step: &StepSummary) -> bool {
-        is_repeated_by(&self.summary, step) && !self.others.contains(&step.node)
+        is_repeated_by(&self.summary, step) && self.members.iter().all(|(node, _)| *node != step.node)
     }
 }

@@ -125,10 +125,10 @@ pub fn is_routine(step: &StepView) -> bool {
     !step.whys.is_empty() && step.whys.iter().all(|why| why.weight == Weight::Background && !breaks_rule(why))
 }
 
-/// Appends to a step's summary the nodes that did the same just before: `n4 gives up on n1. The same goes for n2 and n3`.
+/// Appends to a step's summary the nodes that did the same just before: `n4 gives up on n1. Similarly for n2 and n3`.
 pub fn append_other_nodes(step: &mut StepView, names: &[String]) {
     let main = main_reason(step).and_then(|main| step.whys.iter().position(|why| std::ptr::eq(why, main)));
     if let Some(index) = main.filter(|_| !names.is_empty()) {
-        step.whys[index].thought.0.push(Span::Text(format!(". The same goes for {}", listed(names))));
+        step.whys[index].thought.0.push(Span::Text(format!(". Similarly for {}", listed(names))));
     }
 }

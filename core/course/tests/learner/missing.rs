@@ -41,6 +41,7 @@ fn each_way_to_miss_a_stale_read_has_its_reason() {
         "c1 puts x 25\nc2 gets x\nrun 200 ms",
         "c1 puts x 25\nrun 100 ms\nc2 gets x\nuntil c2 is answered",
         "cut c1 | others\nc1 puts x 25\nrun 20 s",
+        "cut c1 | n1, n2, n3\nc1 puts x 25\nrun 20 s",
     ];
     expect![[r#"
         No new write has been acknowledged yet.
@@ -48,6 +49,7 @@ fn each_way_to_miss_a_stale_read_has_its_reason() {
         “put x 20” repeats the value that was already stored: write a new one.
         “put x 25” is acknowledged, but no read that began after it has returned.
         c2 read 25, which was not stale.
+        No new write has been acknowledged yet. c1 has no answer to “put x 25”, and can reach no other node.
         No new write has been acknowledged yet. c1 still has no answer to “put x 25”: play on, or check which nodes it can reach."#]].assert_eq(&attempts.map(|lines| missing(task, lines)).join("\n"));
 }
 

@@ -142,3 +142,17 @@ fn previous_stops_where_next_did() {
         }
     }
 }
+
+#[test]
+fn a_backup_that_accepted_another_digest_is_not_named_with_the_others() {
+    let session = &mut *find("pbft").unwrap().scenario("equivocating-primary").unwrap().session;
+    session.seek(10);
+    assert_eq!(others(session), ["n2"]);
+}
+
+#[test]
+fn a_transaction_is_not_done_while_a_participant_is_in_doubt() {
+    let session = &mut *find("two-phase-commit").unwrap().scenario("worst-moment").unwrap().session;
+    assert_eq!(phases_at(session, 22..=27), ["decision"].into());
+    assert_eq!(phases_at(session, 28..=28), ["done"].into());
+}

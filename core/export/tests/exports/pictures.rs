@@ -251,3 +251,9 @@ fn a_picture_explains_what_could_be_misread() {
         assert!(words.contains(explanation), "{words}");
     }
 }
+
+#[test]
+fn a_reply_that_arrived_after_the_quorum_is_not_called_awaited() {
+    let file = text_of(&*first_scenario("quorum"), Options { last: Some(7), ..svg(Subject::Topology) });
+    assert_eq!([">awaited<", ">not counted<"].map(|word| file.contains(word)), [false, true]);
+}

@@ -6,7 +6,7 @@ use super::layout::geometry::Detail;
 use super::log::{EntryLabels, STATES, is_flag_drawn, visible_cells};
 use super::node::has_quorum;
 use super::symbols::{self, BAR, BUNDLE, CELL, MessageLook, PENNANT, ROUND};
-use super::{FONT, View, labels};
+use super::{FONT, View, labels, unanswered_word};
 use crate::geometry::Point;
 use crate::words::counted;
 use crate::{Anchor, Color, Picture, Shape};
@@ -152,7 +152,11 @@ fn push_answer_entries(view: &View<'_>, entries: &mut Vec<Entry>) {
     const CROSSED: &str = "M-7-4H7V4H-7ZM-3-2.5L3 2.5M3-2.5L-3 2.5";
     let drawn =
         view.frame.nodes.iter().zip(&view.drawing.geometry.spots).filter(|(_, spot)| has_quorum(spot));
-    let notches = drawn.filter_map(|(node, _)| node.view.quorum.as_ref()).flat_map(|quorum| &quorum.notches);
+    let quorums = drawn.filter_map(|(node, _)| node.view.quorum.as_ref());
+    let notches = quorums.clone().flat_map(|quorum| &quorum.notches);
+    let incomplete =
+        quorums.filter(|quorum| quorum.notches.iter().any(|notch| notch.answer == Answer::Awaited));
+    let unanswered = incomplete.max_by_key(|quorum| quorum.is_reached()).map_or("", unanswered_word);
     for (answer, path, label, explanation) in [
         (
             Answer::Yes,
@@ -161,7 +165,12 @@ fn push_answer_entries(view: &View<'_>, entries: &mut Vec<Entry>) {
             "this node has said yes. The tick on the ring marks how many must do so.",
         ),
         (Answer::No, CROSSED, "refused", "this node has said no."),
-        (Answer::Awaited, BAR, "awaited", "this node has not answered yet."),
+        (
+            Answer::Awaited,
+            BAR,
+            unanswered,
+            "this node has not answered yet, or only after enough others had.",
+        ),
         (Answer::Unreachable, BAR, "unreachable", "this node is down or cut off, so it can’t answer."),
     ] {
         if notches.clone().any(|notch| notch.answer == answer) {

@@ -52,6 +52,7 @@ pub use layout::fences::Fences;
 pub use layout::geometry::{Geometry, Roster, Spot};
 pub use motion::Pose;
 pub use node::draw_halos;
+pub use quorum_ring::unanswered_word;
 pub use routes::{Attention, Ending, Route, unfolded};
 pub use still::{Still, still};
 pub use timer_arc::TimerArc;

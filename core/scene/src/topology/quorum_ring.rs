@@ -18,7 +18,14 @@ pub(super) fn quorum_ring(quorum: &QuorumView, inner: f64, outer: f64, view: &Vi
     let mut parts = Vec::with_capacity(notches.len() + 3);
     for (position, notch) in notches.iter().enumerate() {
         let from = step * position as f64 + gap / 2.0;
-        parts.push(one_notch(notch, inner, outer, (from, from + step - gap), view.node_name(notch.node)));
+        parts.push(one_notch(
+            quorum,
+            notch,
+            inner,
+            outer,
+            (from, from + step - gap),
+            view.node_name(notch.node),
+        ));
     }
     if let Threshold::Of(needed) = quorum.threshold {
         threshold_mark(needed as f64 * step, inner, outer, &mut parts);
@@ -31,11 +38,23 @@ pub(super) fn quorum_ring(quorum: &QuorumView, inner: f64, outer: f64, view: &Vi
     Shape::group(parts).class("quorum is-reached")
 }
 
-fn one_notch(notch: &Notch, inner: f64, outer: f64, (from, to): (f64, f64), name: &str) -> Shape {
+/// Returns the word for a voter without an answer. Once the quorum is reached, a node may ignore answers that do arrive.
+pub fn unanswered_word(quorum: &QuorumView) -> &'static str {
+    if quorum.is_reached() { "not counted" } else { "awaited" }
+}
+
+fn one_notch(
+    quorum: &QuorumView,
+    notch: &Notch,
+    inner: f64,
+    outer: f64,
+    (from, to): (f64, f64),
+    name: &str,
+) -> Shape {
     let (class, word) = match notch.answer {
         Answer::Yes => ("notch is-yes", "yes"),
         Answer::No => ("notch is-no", "no"),
-        Answer::Awaited => ("notch is-awaited", "awaited"),
+        Answer::Awaited => ("notch is-awaited", unanswered_word(quorum)),
         Answer::Unreachable => ("notch is-unreachable", "unreachable"),
     };
     let mut parts = vec![

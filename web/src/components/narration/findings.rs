@@ -2,14 +2,15 @@
 
 use crate::components::verdict_icon::{Verdict, VerdictIcon, readable_id};
 use crate::state::{LayoutAction, SidePanel, use_dispatcher, use_run};
-use playground_core::view::Findings;
+use playground_core::view::{Findings, Frame};
+use playground_scene::topology::concerned_nodes;
 use yew::prelude::*;
 
 /// The worst finding so far, as a button that opens the verdicts. Renders nothing if there is none.
 #[component]
 pub fn Finding() -> Html {
     let (run, dispatcher) = (use_run(), use_dispatcher());
-    let Some((verdict, text)) = worst_finding(&run.findings, run.frame.step) else { return Html::default() };
+    let Some((verdict, text)) = worst_finding(&run.findings, &run.frame) else { return Html::default() };
     html! {
         <p class={classes!("finding", verdict.class())} role="alert">
             <button type="button" onclick={dispatcher.callback(LayoutAction::ShowPanel(SidePanel::Verdicts))}>
@@ -22,11 +23,11 @@ pub fn Finding() -> Html {
 }
 
 /// Describes a broken property, or else a failed one, or else the anomalies, or else an assumption that a fault has violated.
-fn worst_finding(findings: &Findings, current_step: u64) -> Option<(Verdict, String)> {
+fn worst_finding(findings: &Findings, frame: &Frame) -> Option<(Verdict, String)> {
     let failures =
         findings.properties.iter().filter_map(|property| Some((property, property.failure.as_ref()?.step)));
     if let Some((property, step)) =
-        failures.rev().max_by_key(|(property, step)| (property.standing(), *step == current_step))
+        failures.rev().max_by_key(|(property, step)| (property.standing(), *step == frame.step))
     {
         let (verdict, name) = (Verdict::of(property), readable_id(property.id));
         let text = match verdict {
@@ -38,7 +39,12 @@ fn worst_finding(findings: &Findings, current_step: u64) -> Option<(Verdict, Str
     if let [first, others @ ..] = &findings.anomalies[..] {
         let kinds: Vec<&str> = findings.anomalies.iter().map(|anomaly| anomaly.kind.title()).collect();
         let heading = if others.is_empty() {
-            format!("Anomaly at step {}", first.latest.step)
+            // The picture goes on marking these nodes after the anomaly has ended.
+            let nodes =
+                concerned_nodes(findings, frame).into_iter().map(|id| frame.nodes[id.index()].name.as_str());
+            let names = Vec::from_iter(nodes).join(", ");
+            let place = if names.is_empty() { names } else { format!(" ({names})") };
+            format!("Anomaly at step {}{place}", first.latest.step)
         } else {
             "Anomalies".into()
         };

@@ -221,8 +221,8 @@ mod tests {
             summary_sentence(&frame).plain()
         };
         assert_eq!(summary(&[]), "n4 gives up on n1.");
-        assert_eq!(summary(&["n2"]), "n4 gives up on n1. The same goes for n2.");
-        assert_eq!(summary(&["n2", "n3", "n5"]), "n4 gives up on n1. The same goes for n2, n3 and n5.");
+        assert_eq!(summary(&["n2"]), "n4 gives up on n1. Similarly for n2.");
+        assert_eq!(summary(&["n2", "n3", "n5"]), "n4 gives up on n1. Similarly for n2, n3 and n5.");
     }
 
     #[test]

@@ -1,5 +1,6 @@
 //! The views of the coordinator and the participants.
 
+use super::properties::record_of;
 use super::{COORDINATOR, Coordinator, Disk, Part, Phase, Record, Standing, TwoPhaseCommit};
 use playground_engine::id::NodeId;
 use playground_engine::protocol::{Cell, Nodes};
@@ -44,10 +45,16 @@ impl TwoPhaseCommit {
         const THREE: &[&str] = &["prepare", "pre-commit", "decision", "done"];
         let Some(Part::Coordinator(c)) = nodes.state(COORDINATOR) else { return vec![] };
         let phases = if self.has_third_phase { THREE } else { TWO };
+        let is_in_doubt = |id| {
+            let record = record_of(nodes, id);
+            record.transaction == c.transaction && record.standing.is_open()
+        };
         let current = match c.stage {
             Phase::Voting { .. } => 0,
             Phase::Telling { .. } => 1,
             Phase::Committed { .. } => phases.len() - 2,
+            // The coordinator forgets an abort at once, but the participants have yet to learn of it.
+            Phase::Over if self.managers().any(is_in_doubt) => phases.len() - 2,
             Phase::Over => phases.len() - 1,
         };
         let track =

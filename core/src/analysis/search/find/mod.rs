@@ -318,8 +318,8 @@ impl Finder {
             [false, false] => "no crashes or duplicates, at most".into(),
         };
         format!(
-            "The model checker tried every order, delay and loss of messages, with {faults} {} and {}.{} A run with more \
-             timeouts may still reach the condition.",
+            "The model checker tried every order, delay and loss of messages, with {faults} {} and {}.{} Runs with more \
+             timeouts were not checked.",
             counted(operations, "operation", "operations"),
             counted(timers, "timeout", "timeouts"),
             if self.skips_settings { " No operation changed a setting." } else { "" },

@@ -3,6 +3,7 @@
 use crate::state::Scene;
 use crate::ui::Section;
 use playground_core::view::{Answer, QuorumView};
+use playground_scene::topology::unanswered_word;
 use yew::prelude::*;
 
 /// Renders the tally of a quorum and each node's answer.
@@ -12,17 +13,17 @@ pub(super) fn render(scene: &Scene, quorum: &QuorumView) -> Html {
         <Section title={quorum.purpose.clone()}>
             <p class="tally">{ format!("{}: {outcome}", quorum.told()) }</p>
             <ul class="notches">
-                { for quorum.notches.iter().map(|notch| answer_row(scene.node_name(notch.node), notch.answer)) }
+                { for quorum.notches.iter().map(|notch| answer_row(quorum, scene.node_name(notch.node), notch.answer)) }
             </ul>
         </Section>
     }
 }
 
-fn answer_row(node_name: String, answer: Answer) -> Html {
+fn answer_row(quorum: &QuorumView, node_name: String, answer: Answer) -> Html {
     let (class, label) = match answer {
         Answer::Yes => ("yes", "in favour"),
         Answer::No => ("no", "refused"),
-        Answer::Awaited => ("awaited", "awaited"),
+        Answer::Awaited => ("awaited", unanswered_word(quorum)),
         Answer::Unreachable => ("unreachable", "unreachable"),
     };
     html! {
