@@ -266,7 +266,7 @@ fn the_bounds_of_a_proof_name_its_budgets_and_the_settings_that_it_left_alone() 
     let bounds = |protocol, kinds: &[FaultKind], settings| {
         let query = FindQuery { kinds: kinds.into(), ..checked("violation", 1, 2, 0) };
         let text = with_options(protocol, query, |own| own.settings = settings).proof_bounds();
-        text.split_once("with ").unwrap().1.split_once(" A run with").unwrap().0.to_owned()
+        text.split_once("with ").unwrap().1.split_once(" Runs with").unwrap().0.to_owned()
     };
     assert_eq!(
         [
