@@ -285,8 +285,6 @@ pub(super) fn contains(outline: &[Point], point: Point) -> bool {
 
 /// The most cut links that are marked.
 const TICKS_MAX: usize = 80;
-/// The side of the square around a tick that should be free of nodes and labels, in pixels.
-const TICK_ROOM: f64 = 14.0;
 
 fn ticks(frame: &Frame, sides: &Sides, geometry: &Geometry) -> Vec<Tick> {
     frame
@@ -300,15 +298,11 @@ fn ticks(frame: &Frame, sides: &Sides, geometry: &Geometry) -> Vec<Tick> {
             }
             let (a, b) = (geometry.spot(cut.from)?.center, geometry.spot(cut.to)?.center);
             // In a line, the point midway between two nodes can be on a third.
-            let is_on_lane = one_way || geometry.layout == Placement::Line;
-            let places = [0.5, 0.4, 0.6, 0.3, 0.7].map(|share| {
-                if is_on_lane { geometry.lane(cut.from, cut.to).at(share) } else { a.lerp(b, share) }
-            });
-            let is_free = |at: &Point| {
-                let tick = Rect::around(*at, TICK_ROOM, TICK_ROOM);
-                geometry.spots.iter().all(|spot| !tick.overlaps(&spot.disc()) && !tick.overlaps(&spot.block))
+            let at = if one_way || geometry.layout == Placement::Line {
+                geometry.lane(cut.from, cut.to).at(0.5)
+            } else {
+                a.lerp(b, 0.5)
             };
-            let at = places.into_iter().find(is_free).unwrap_or(places[0]);
             Some(Tick { link: (cut.from, cut.to), at, angle: a.angle_to(b), one_way })
         })
         .take(TICKS_MAX)
