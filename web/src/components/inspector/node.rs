@@ -38,11 +38,8 @@ pub(super) fn NodeDetails(NodeProps { scene, node }: &NodeProps) -> Html {
     use_effect_with((run.id, node.id), move |_| set_log_page.set(None));
 
     let previous = run.previous_frame.as_ref().and_then(|frame| frame.nodes.get(node.id.index()));
-    let disk_label = if node.disk == DiskState::Works {
-        "survives a crash"
-    } else {
-        "meant for the disk, which is faulty"
-    };
+    let disk_label =
+        if node.disk == DiskState::Works { "on disk" } else { "meant for the disk, which is faulty" };
     html! {
         <DetailsCard title={node.name.clone()} subtitle={describe_role(node)}>
             { headline(scene, node, previous) }
