@@ -361,6 +361,13 @@ impl Page {
     pub fn center(&self, selector: &str) -> Result<(f64, f64)> {
         let middle = "(e.scrollIntoView({block: 'nearest', inline: 'nearest'}), \
                       (r => [r.x + r.width / 2, r.y + r.height / 2])(e.getBoundingClientRect()))";
+        // A picture is drawn a frame after its box, and on a phone it then pushes down what follows. A frame that is out of sight
+        // draws nothing, so the element is scrolled into view before the wait too.
+        let is_drawn =
+            "return ![...document.querySelectorAll('.stage-box :is(.figures, .stage-figure):empty')]
+                            .some(box => box.clientWidth && box.clientHeight)";
+        self.read(selector, middle, Value::Null)?;
+        self.wait_until(is_drawn)?;
         let middle = self.read(selector, middle, Value::Null)?;
         Ok((middle[0].as_f64().context("no x")?, middle[1].as_f64().context("no y")?))
     }
