@@ -57,6 +57,17 @@ fn a_frame_and_a_phone_show_that_there_is_an_anomaly() {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
+fn an_anomaly_of_an_earlier_step_is_not_told_as_the_present_state() {
+    Visit::wide().still().run("earlier-anomaly", "#two-phase-commit@22", |page| {
+        ready(page)?;
+        assert!(page.text(".finding")?.starts_with("Earlier anomaly at step"));
+        assert_eq!(page.count(".finding-mark")?, 0);
+        Ok(())
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
 fn simplifications_and_sources_stand_in_the_side_panel() {
     Visit::wide().plain().still().run("about", "#raft", |page| {
         ready(page)?;

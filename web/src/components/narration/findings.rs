@@ -3,7 +3,6 @@
 use crate::components::verdict_icon::{Verdict, VerdictIcon, readable_id};
 use crate::state::{LayoutAction, SidePanel, use_dispatcher, use_run};
 use playground_core::view::{Findings, Frame};
-use playground_scene::topology::concerned_nodes;
 use yew::prelude::*;
 
 /// The worst finding so far, as a button that opens the verdicts. Renders nothing if there is none.
@@ -38,15 +37,10 @@ fn worst_finding(findings: &Findings, frame: &Frame) -> Option<(Verdict, String)
     }
     if let [first, others @ ..] = &findings.anomalies[..] {
         let kinds: Vec<&str> = findings.anomalies.iter().map(|anomaly| anomaly.kind.title()).collect();
-        let heading = if others.is_empty() {
-            // The picture goes on marking these nodes after the anomaly has ended.
-            let nodes =
-                concerned_nodes(findings, frame).into_iter().map(|id| frame.nodes[id.index()].name.as_str());
-            let names = Vec::from_iter(nodes).join(", ");
-            let place = if names.is_empty() { names } else { format!(" ({names})") };
-            format!("Anomaly at step {}{place}", first.latest.step)
-        } else {
-            "Anomalies".into()
+        let heading = match (others, first.latest.step) {
+            ([], step) if step == frame.step => format!("Anomaly at step {step}"),
+            ([], step) => format!("Earlier anomaly at step {step}"),
+            _ => "Anomalies so far".into(),
         };
         return Some((Verdict::Anomaly, format!("{heading}: {}. No property has failed", kinds.join(", "))));
     }
