@@ -257,3 +257,11 @@ fn a_drawn_line_costs_one_fault_or_none() {
         shows(page, ".task-faults", "1 of 3 used")
     });
 }
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_page_that_ends_with_a_wait_tells_the_last_event() {
+    Visit::wide().still().run("lesson-wait", "?lesson=course/quorums.md", |page| {
+        shows(page, ".why-sentence", "Earlier, at step 6: c1 completes its write of 20")
+    });
+}

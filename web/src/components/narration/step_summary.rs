@@ -20,7 +20,7 @@ pub fn StepSummary() -> Html {
     let (run, scene, query) = (use_run(), use_scene(), use_query());
     let frame = &scene.narrated_frame;
     let (is_at_start, is_lesson) = (is_at_scenario_start(&run), run.shown_lesson().is_some());
-    let status = status_text(&run, is_at_start);
+    let status = before_wait(&run).or_else(|| status_text(&run, is_at_start).map(String::from));
     let step = frame.last.as_ref().filter(|step| status.is_none() && !step.whys.is_empty());
     let sentence = summary_sentence(frame);
     let reason = step.and_then(main_reason).map(|reason| reason.sentence.plain() + ".");
@@ -84,10 +84,7 @@ fn status_text(run: &RunState, is_at_start: bool) -> Option<&'static str> {
     let step = run.narrated_frame.last.as_ref();
     let is_uninteresting =
         |step: &StepView| is_routine(step) || step.marks.is_empty() && step.step < run.frame.step;
-    if run.shown_lesson().is_some() && !run.playing && step.is_some_and(|step| is_wait(run, step)) {
-        // A page that ends at a given time ends with a wait, whose length means nothing to the student.
-        Some("Some time has passed.")
-    } else if run.shown_lesson().is_some_and(|state| state.active_task().is_none()) {
+    if run.shown_lesson().is_some_and(|state| state.active_task().is_none()) {
         // On a lesson's page without a task, the user can neither act nor play on.
         step.is_none().then_some("Nothing has happened yet.")
     } else if let Some(hint) = start_hint(&run.narrated_frame) {
@@ -101,6 +98,20 @@ fn status_text(run: &RunState, is_at_start: bool) -> Option<&'static str> {
     } else {
         None
     }
+}
+
+/// Returns the last marked step in a sentence, if a lesson stands at a wait.
+///
+/// A page that ends at a given time ends with a wait, whose length means nothing to the student.
+fn before_wait(run: &RunState) -> Option<String> {
+    let is_paused_lesson = run.shown_lesson().is_some() && !run.playing;
+    let wait = run.narrated_frame.last.as_ref().filter(|step| is_paused_lesson && is_wait(run, step))?;
+    let mut session = run.session.borrow_mut();
+    let marked = session.marks().iter().map(|mark| mark.step).rfind(|step| *step < wait.step);
+    Some(match marked.and_then(|step| session.steps(step..step + 1).pop()) {
+        Some(step) => format!("Earlier, at step {}: {}.", step.step, sentence(&step).plain()),
+        None => "Some time has passed.".into(),
+    })
 }
 
 /// Returns whether a step only lets time pass.
