@@ -45,13 +45,13 @@ pub(super) fn MoreActions(MoreActionsProps { others }: &MoreActionsProps) -> Htm
 }
 
 fn node_forms(scene: &Scene, node: &NodeFrame) -> Html {
-    let allows = |kind| scene.permissions.allows_kind(kind);
+    let allows = |kind| scene.permissions.offers_fault(kind);
     let sliders = scene.meta.dials.iter().filter(|slider| {
         scene.permissions.allows(&(slider.command)(&*scene.session.borrow(), node, slider.range.1))
     });
     // Outside a task, the network's form is under Setup.
     let has_network = matches!(scene.permissions, Permissions::Task(..))
-        && [ActionKind::Links, ActionKind::Deliver].into_iter().any(allows);
+        && (allows(ActionKind::Links) || scene.permissions.allows_kind(ActionKind::Deliver));
     html! {
         <>
             for slider in sliders {

@@ -44,7 +44,7 @@ pub fn NetworkForm() -> Html {
                     on_change={dispatcher.reform(|is_manual| RunAction::command(Command::Manual(is_manual)))}
                 />
             }
-            if permissions.allows_kind(ActionKind::Links) {
+            if permissions.offers_fault(ActionKind::Links) {
                 { latency_row(&profile.latency, on_latency) }
                 { percent_row("Loss", "network-loss", profile.loss_permille, &on_loss) }
                 { percent_row("Duplicates", "network-copies", profile.duplicate_permille, &on_copies) }

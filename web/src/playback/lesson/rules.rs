@@ -46,6 +46,12 @@ impl Permissions {
         }
     }
 
+    /// Returns whether a form for a kind of fault is of use: a fault is left, or one of this kind can be adjusted or undone.
+    pub fn offers_fault(&self, kind: ActionKind) -> bool {
+        let is_injected = matches!(self, Self::Task(_, faults) if faults.iter().any(|fault| ActionKind::of(fault) == Some(kind)));
+        self.allows_kind(kind) && (self.faults_left() != Some(0) || is_injected)
+    }
+
     /// Returns why these commands may not follow a step, as a message for the user; `None` if they may.
     pub fn refusal(&self, meta: &Meta, step: u64, commands: &[Command]) -> Option<String> {
         let (task, faults) = match self {
@@ -76,4 +82,25 @@ impl Permissions {
 fn exceeded_budget(task: &Task, earlier: &[Command], new: &[Command]) -> Option<u32> {
     let faults = count_faults(earlier.iter().chain(new));
     task.faults_max.filter(|allowed| new.iter().any(Command::injects_fault) && faults > *allowed)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use playground_core::id::NodeId;
+    use playground_core::registry::catalogue;
+    use playground_course::lesson::check;
+
+    #[test]
+    fn a_spent_budget_leaves_only_the_kinds_of_fault_that_were_used() {
+        let text = "# T\n~~~run\nprotocol raft\n~~~\n~~~task\nquestion: Q\ngoal: there are two leaders\nfaults: 1\n~~~";
+        let lesson = check(catalogue(), text, &mut |_| ()).lesson.unwrap();
+        let task = Rc::new(lesson.tasks().next().unwrap().clone());
+        let offers = |faults| {
+            let permissions = Permissions::Task(task.clone(), faults);
+            [ActionKind::Pause, ActionKind::Clock].map(|kind| permissions.offers_fault(kind))
+        };
+        assert_eq!(offers(vec![]), [true, true]);
+        assert_eq!(offers(vec![Command::Pause(NodeId(0))]), [true, false]);
+    }
 }
