@@ -192,3 +192,20 @@ fn a_story_ends_with_what_was_decided_and_what_to_try() {
         ))
     });
 }
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn on_a_slow_machine_autoplay_starts_at_the_step_of_the_link() {
+    let address = "?autoplay=1&speed=0.001#v1.BHJhZnQBAW4DAQEGBQEHjqc@1";
+    Visit::wide().manual_clock().run("slow-autoplay", address, |page| {
+        // Every slice of work overruns its time, so opening is interrupted at the run's last step.
+        page.before_each_load("{ let now = 0; performance.now = () => now += 1000; }")?;
+        page.reload()?;
+        page.wait_for(".playback-buttons .primary")?;
+        page.advance_until(
+            "return document.querySelector('.playback-buttons .primary').innerText === 'Pause'",
+        )?;
+        assert_eq!(page.text(".readout b")?, "1");
+        Ok(())
+    });
+}

@@ -160,7 +160,7 @@ impl Player {
 
     /// Starts playing; a run that is still loading starts once it has loaded.
     pub fn play(&mut self) {
-        if self.run.is_loading() {
+        if self.run.is_opening() {
             self.plays_when_loaded = true;
             return;
         }
@@ -187,7 +187,7 @@ impl Player {
     /// Pauses. A run that is still loading goes on loading, since stopping would cut it short.
     pub fn pause(&mut self) {
         self.plays_when_loaded = false;
-        if self.run.is_loading() {
+        if self.run.is_opening() {
             return;
         }
         if self.run.pending_seek.is_some() {

@@ -195,6 +195,11 @@ impl Run {
         self.pending_seek.as_ref().is_some_and(Seek::is_loading)
     }
 
+    /// Returns whether the run is loading, or on its way back to the step at which it opens.
+    pub fn is_opening(&self) -> bool {
+        self.pending_seek.as_ref().is_some_and(Seek::is_initial)
+    }
+
     /// Returns whether the run stands at the end of its story.
     pub fn is_at_end(&self) -> bool {
         self.steps_to_end() == Some(0)

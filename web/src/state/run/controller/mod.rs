@@ -127,7 +127,7 @@ impl Controller {
         {
             return false;
         }
-        if self.player.run().is_loading() && action.needs_loaded_run() {
+        if self.player.run().is_opening() && action.needs_loaded_run() {
             self.notify(Notice::hint(STILL_LOADING));
             return false;
         }
