@@ -5,7 +5,7 @@
 //!
 //! Each replica applies an update at once, even during a partition. From time to time it sends its whole state to another replica,
 //! which *merges* (or *joins*) it with its own. Merging is commutative, associative and idempotent, so neither order nor duplicates
-//! matter, and replicas that have received the same updates are equal: they *converge* (2011, definition 2.3).
+//! matter, and replicas that have received the same updates are equal: they *converge* (strong convergence, in the second paper).
 //!
 //! # Conflicts
 //!

@@ -7,7 +7,7 @@ use playground_engine::prelude::*;
 use playground_engine::toolkit::vector_clock::Relation;
 
 properties! { Crdt;
-    "equal-updates" = "Strong convergence: replicas that have received the same updates have the same state (Shapiro et al. 2011, definition 2.3).",
+    "equal-updates" = "Strong convergence: replicas that have received the same updates have the same state (Shapiro et al. 2011, “Conflict-free replicated data types”).",
         |_, _, nodes, actor| {
             let mine = replica(nodes, actor);
             // A wiped disk holds no copy at all.

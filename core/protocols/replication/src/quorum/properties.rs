@@ -9,7 +9,7 @@ use playground_engine::protocol::Assumption;
 properties! { Quorum;
     "fresh-read" = "If R + W > N, a read returns the latest write that completed before it began, or a newer one. Versions decide what is \
                newer, so a wrong clock can still lose a write (Gifford 1979; Dynamo 2007 §4.5).", fresh_read;
-    "never-older" = "No replica replaces a version on its disk with an older one (Dynamo 2007 §4.4).", never_older;
+    "never-older" = "No replica replaces a version on its disk with an older one (Dynamo 2007 §4.4, §6).", never_older;
     "linearizable" = "If R + W > N, the ABD register is linearizable: it behaves like a single copy (Attiya, Bar-Noy and Dolev 1995; with \
                several writers, Lynch and Shvartsman 1997).", linearizable;
     goal "replicas-agree" = "Once faults have ended, and as long as clients keep reading with read repair, all replicas converge and all hints are \

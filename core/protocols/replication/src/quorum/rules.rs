@@ -26,7 +26,7 @@ rules! { list CLIENT;
     READS = "reads", Ordinary, (value: u32),
         "{me} reads {value}", "{me} returns {value}: a quorum has replied, and its read found no newer version", "Gifford 1979, Dynamo §4.5";
     TAKES_NEWER = "takes-newer", TurningPoint, (value: u32, old: u32),
-        "{me} receives {old} and {value}, and returns the newer: {value}", "{me} returns {value}: its version is newer than the version of {old}", "Gifford 1979, Dynamo §4.4";
+        "{me} receives {old} and {value}, and returns the newer: {value}", "{me} returns {value}: its version is newer than the version of {old}", "Gifford 1979, Dynamo §4.4, §6";
     SIBLINGS = "siblings", TurningPoint, (count: usize),
         "{me} reads {count:sibling}, written concurrently", "{me} returns {count:sibling}: their version vectors are concurrent, so none replaces another", "Dynamo §4.4";
     TRUSTS_FIRST = "trusts-first", TurningPoint, (value: u32, needed: u8),
@@ -86,11 +86,11 @@ rules! { list REPLICA;
     TELLS = "tells", Ordinary, (value: u32),
         "{me} replies with {value}", "{me} replies with its value, {value}, and the version", "Gifford 1979, Dynamo §4.5";
     STORES = "stores", Ordinary, (value: u32),
-        "{me} stores {value}", "{me} writes {value} and its version to its disk", ["the version is new to it" / "it already has this version or a newer one"], "Dynamo §4.4";
+        "{me} stores {value}", "{me} writes {value} and its version to its disk", ["the version is new to it" / "it already has this version or a newer one"], "Dynamo §4.4, §6";
     KEEPS = "keeps", Ordinary, (value: u32, own: u32),
-        "{me} ignores {value}: it is not newer", "{me} ignores {value} and keeps {own}", ["the version is new to it" / "it already has this version or a newer one"], "Dynamo §4.4";
+        "{me} ignores {value}: it is not newer", "{me} ignores {value} and keeps {own}", ["the version is new to it" / "it already has this version or a newer one"], "Dynamo §4.4, §6";
     TAKES_ANY = "takes-any", TurningPoint, (value: u32, own: u32),
-        "{me} overwrites {own} with {value} without comparing versions", "{me} replaces {own} with {value}", ["the version is newer" / "the version is older; the node acts anyway"], "a faulty variant of Dynamo §4.4";
+        "{me} overwrites {own} with {value} without comparing versions", "{me} replaces {own} with {value}", ["the version is newer" / "the version is older; the node acts anyway"], "a faulty variant of Dynamo §4.4, §6";
     STANDS_IN = "stands-in", Ordinary, (value: u32, home: NodeId),
         "{me} holds {value} for {home}", "{me} stores {value} with a hint that it belongs to {home}", "Dynamo §4.6, hinted handoff";
     HANDS_OVER = "hands-over", Ordinary, (value: u32, homes: ServerSet),
