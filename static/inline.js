@@ -1,6 +1,22 @@
 // The part of loading that cannot wait for `loader.js`, or depend on it. Trunk inlines this file into the page.
 
 (function () {
+  const isInElement = window.name === "quorum-playground-element";
+
+  /** Tells a `<quorum-playground>` element if the server has redirected its frame and dropped the query, as npm's `serve` does. */
+  function reportRedirection() {
+    if (!isInElement || location.search || location.pathname.endsWith("/index.html")) return;
+    parent.postMessage({ source: "quorum-playground", v: 1, type: "redirected" }, "*");
+  }
+
+  /** Returns whether the page's address names its folder without the last slash, so that relative addresses miss the folder. */
+  async function lacksSlash() {
+    if (origin === "null" || /(\/|\.html?)$/.test(location.pathname)) return false;
+    // A server that removes the slash would send the page round in a circle.
+    const response = await fetch(`${origin}${location.pathname}/`, { redirect: "manual" }).catch(() => undefined);
+    return Boolean(response && response.ok);
+  }
+
   /** Applies the requested or stored theme, before the first paint. */
   function applyTheme() {
     try {
@@ -18,8 +34,7 @@
     const waitsForClick = new URLSearchParams(location.search).get("load") === "click";
     const canRun = typeof WebAssembly === "object" && location.protocol !== "file:";
     // The frames of `<quorum-playground>` elements share one download, which `loader.js` starts.
-    const isShared = window.name === "quorum-playground-element";
-    if (!(address instanceof HTMLMetaElement) || waitsForClick || isShared || !canRun) return;
+    if (!(address instanceof HTMLMetaElement) || waitsForClick || isInElement || !canRun) return;
     const link = document.createElement("link");
     // With these attributes the loader's `fetch` receives this response.
     Object.assign(link, { rel: "preload", as: "fetch", crossOrigin: "anonymous", href: address.content });
@@ -43,13 +58,14 @@
   }
 
   /**
-   * Shows the load failure page if `loader.js` is what failed.
+   * Shows the load failure page if `loader.js` is what failed, unless a slash in the address mends that.
    *
    * @param {Event} event
    */
   async function onError(event) {
     const script = event.target;
     if (!(script instanceof HTMLScriptElement) || script.id !== "loader") return;
+    if (await lacksSlash()) return location.replace(`${origin}${location.pathname}/${location.search}${location.hash}`);
     const cause = await findCause(script.src);
     if (cause) document.body.dataset.cause = cause;
     document.body.dataset.state = "no-load";
@@ -65,6 +81,7 @@
     if (event.target instanceof Element && event.target.id === "load-again") location.reload();
   }
 
+  reportRedirection();
   applyTheme();
   preloadModule();
   // The error events of elements do not bubble.

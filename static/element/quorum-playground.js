@@ -9,7 +9,8 @@
   const TAG = "quorum-playground";
   const script = document.currentScript;
   if (!(script instanceof HTMLScriptElement) || customElements.get(TAG)) return;
-  const site = new URL("../index.html", script.src);
+  /** The site's page. Some servers have it only under this name; others redirect the name, and then it becomes the folder. */
+  let site = new URL("../index.html", script.src);
   // A classic script is read in the host page's encoding unless it has a `charset`. This file is therefore ASCII.
   /** @type {Promise<SourceReader>} */
   const sourceReader = new Promise((resolve, reject) => {
@@ -19,7 +20,7 @@
     reader.addEventListener("error", () => reject(new Error(`${reader.src} could not be loaded.`)));
   });
 
-  const PARAMETERS = ["controls", "panel", "autoplay", "speed", "theme", "step", "links", "question", "goal", "since", "task"];
+  const PARAMETERS = ["controls", "panel", "autoplay", "speed", "theme", "step", "links", "question", "goal", "since", "task", "student"];
   const HEIGHT_MAX_PX = 2000;
   /** After this time a frame that is not ready is uncovered: it shows its progress, or why it cannot start. */
   const UNCOVER_MS = 15_000;
@@ -101,6 +102,35 @@
     }
   }
 
+  /**
+   * Defines a method that has the name of an attribute. Vue and React assign to a property if there is one, and mean the attribute.
+   *
+   * @param {HTMLElement} element
+   * @param {string} name
+   * @param {Function} method
+   */
+  function defineMethodAndAttribute(element, name, method) {
+    const set = (/** @type {unknown} */ value) => {
+      if (typeof value === "function") method = value;
+      else if (value === undefined || value === null || value === false) element.removeAttribute(name);
+      else element.setAttribute(name, String(value));
+    };
+    Object.defineProperty(element, name, { get: () => method, set, configurable: true, enumerable: true });
+  }
+
+  /**
+   * Makes a bubbling event skip the element of a reveal.js deck: it ends below the deck, and a copy goes on above it.
+   *
+   * @param {Event} event
+   */
+  function skipDeck(event) {
+    if (event.cancelBubble) return;
+    event.stopPropagation();
+    const { type, target, detail, currentTarget } = /** @type {CustomEvent} */ (event);
+    const copy = Object.defineProperty(new CustomEvent(type, { detail, bubbles: true }), "target", { value: target });
+    /** @type {Element} */ (currentTarget).parentNode?.parentNode?.dispatchEvent(copy);
+  }
+
   /** @type {Set<Playground>} */
   const elements = new Set();
 
@@ -142,6 +172,8 @@
       root.adoptedStyleSheets = [sheet, this.#sizeSheet];
       root.append(this.#box);
       this.#box.append(this.#placeholder);
+      defineMethodAndAttribute(this, "step", () => this.#run({ type: "step" }));
+      defineMethodAndAttribute(this, "load", this.load);
     }
 
     connectedCallback() {
@@ -174,7 +206,6 @@
 
     play = () => this.#run({ type: "play" });
     pause = () => this.#run({ type: "pause" });
-    step = () => this.#run({ type: "step" });
     back = () => this.#run({ type: "back" });
     reset = () => this.#run({ type: "reset" });
     seek = (/** @type {number} */ step) => this.#run({ type: "seek", step: Number(step) });
@@ -259,12 +290,22 @@
       this.#placeholder.hidden = false;
     }
 
+    /**
+     * Returns an attribute as the value of its query parameter. Vue writes a boolean as a word.
+     *
+     * @param {string} name
+     */
+    #parameter(name) {
+      const value = this.getAttribute(name) || "1";
+      return ["autoplay", "links"].includes(name) ? value.replace(/^true$/, "1").replace(/^false$/, "0") : value;
+    }
+
     #startIfWanted() {
       const isWanted = this.getAttribute("load") === "click" ? this.#is.clicked : this.#is.near || this.#calls.length;
       if (!isWanted || !this.#source || this.#connection || this.#failure) return;
       const { fragment = "", text } = this.#source;
       const query = new URLSearchParams([["embed", "1"], ...(this.#source.query ?? [])]);
-      for (const name of PARAMETERS.filter((parameter) => this.hasAttribute(parameter))) query.set(name, this.getAttribute(name) || "1");
+      for (const name of PARAMETERS.filter((parameter) => this.hasAttribute(parameter))) query.set(name, this.#parameter(name));
       // These two are meant for the text's run, which opens later.
       if (text) query.delete("step");
       if (text && query.get("autoplay") === "1") query.delete("autoplay");
@@ -295,7 +336,7 @@
       try {
         if (text) await send({ type: isLesson ? "loadLesson" : "loadText", text, address });
         if (text && this.hasAttribute("step")) await send({ type: "seek", step: Number(this.getAttribute("step")) });
-        const autoplays = ["", "1"].includes(this.getAttribute("autoplay") ?? "0");
+        const autoplays = this.hasAttribute("autoplay") && this.#parameter("autoplay") === "1";
         if (text && autoplays && !matchMedia("(prefers-reduced-motion: reduce)").matches) await send({ type: "play" });
       } catch (error) {
         if (connection === this.#connection) this.#fail(/** @type {Error} */ (error), text);
@@ -324,8 +365,11 @@
       const { line = 0, column = 1, message } = error;
       const start = Math.max(0, column - 30);
       const quoted = text.split(/\r?\n/)[line - 1]?.replaceAll("\t", " ").slice(start, start + 120);
+      // Vue and JSX join the lines of an element's text.
+      const hint = quoted && !text.includes("\n") ? "\nIf line breaks were lost, put the text in a <pre> (in JSX, a string)." : "";
+      const sentence = message.charAt(0).toUpperCase() + message.slice(1) + hint;
       this.#showPlaceholder(
-        Object.assign(document.createElement("p"), { role: "alert", textContent: message.charAt(0).toUpperCase() + message.slice(1) }),
+        Object.assign(document.createElement("p"), { role: "alert", textContent: sentence }),
         Object.assign(document.createElement("pre"), { textContent: quoted ? `${quoted}\n${"^".padStart(column - start)}` : "" }),
       );
     }
@@ -334,6 +378,7 @@
     #onMessage(message) {
       const detail = Object.fromEntries(Object.entries(message).filter(([name]) => !["source", "v", "type"].includes(name)));
       if (message.type === "ready") void this.#open();
+      if (message.type === "redirected") this.#loadFromFolder();
       if (message.type === "reply") this.#sendNext();
       // With the focus on the box, Tab goes on from here.
       const mayFocus = document.activeElement === this || document.activeElement === document.body;
@@ -349,13 +394,23 @@
       if (["result", "error"].includes(message.type) || (message.type === "state" && this.#is.ready)) this.#emit(message.type, detail);
     }
 
+    /** Starts again at the folder's address, because the server has redirected `index.html` and dropped the query. */
+    #loadFromFolder() {
+      site = new URL(".", site);
+      if (!this.#connection?.frame.src.startsWith(`${site}?`)) void this.#restart();
+    }
+
     /**
      * @param {string} type
      * @param {object} detail
      */
     #emit(type, detail) {
+      // A deck has a `ready` event of its own.
+      const slides = type === "ready" ? this.closest(".reveal > *") : null;
+      slides?.addEventListener(type, skipDeck);
       // An `error` that reached the window would be taken for an uncaught exception.
       this.dispatchEvent(new CustomEvent(type, { detail, bubbles: type !== "error" }));
+      slides?.removeEventListener(type, skipDeck);
     }
 
     #resize() {

@@ -15,9 +15,12 @@
 
 (function () {
   /** The parameters that belong to a run, and so are taken from a whole URL in `link`. */
-  const RUN_PARAMETERS = ["question", "goal", "since", "lesson", "task"];
+  const RUN_PARAMETERS = ["question", "goal", "since", "lesson", "task", "student"];
   const TEXT_BYTES_MAX = 1024 * 1024;
   const LESSON_BYTES_MAX = 256 * 1024;
+  const LESSON_DOWNLOAD_MS = 60_000;
+  /** Matches the start of a `run` block after the first line, also in a quotation or with pandoc's attributes. */
+  const RUN_BLOCK = /\n[ \t>]*(`{3,}|~{3,})[ \t]*(\{([^}\n]*\.)?)?run\b/i;
 
   /**
    * Returns a text without its leading blank lines and the indentation that all its lines share.
@@ -31,32 +34,56 @@
   }
 
   /**
-   * Fetches a lesson in UTF-8, or in UTF-16 with a byte order mark. It stops reading at the size limit.
+   * Returns whether a file that is not UTF-8 is probably Windows-1252, by the rule of `core/course/src/text.rs`.
+   *
+   * @param {Uint8Array} bytes
+   */
+  function isWindows1252(bytes) {
+    const [legacy, utf8] = [new TextDecoder("windows-1252").decode(bytes), new TextDecoder().decode(bytes)];
+    const count = (/** @type {RegExp} */ pattern) => utf8.match(pattern)?.length ?? 0;
+    const hasMarkOrOtherScript = /^(\xff\xfe|\xfe\xff|\xef\xbb\xbf)|\P{ASCII}{4}/u.test(legacy);
+    return !hasMarkOrOtherScript && !bytes.includes(0) && 2 * count(/\ufffd/g) >= count(/\P{ASCII}/gu);
+  }
+
+  /**
+   * Returns the text of a file in UTF-8, in UTF-16 with a byte order mark, or in Windows-1252; else nothing.
+   *
+   * @param {Uint8Array} bytes
+   */
+  function decode(bytes) {
+    const encoding = { "255,254": "utf-16le", "254,255": "utf-16be" }[bytes.slice(0, 2).join()] ?? "utf-8";
+    try {
+      return new TextDecoder(encoding, { fatal: true }).decode(bytes);
+    } catch {
+      return isWindows1252(bytes) ? new TextDecoder("windows-1252").decode(bytes) : undefined;
+    }
+  }
+
+  /**
+   * Fetches a lesson. It stops reading at the size limit.
    *
    * @param {URL} url
    */
   async function fetchLesson(url) {
     const failure = (/** @type {string} */ why) => new Error(`The lesson ${url.pathname.split("/").pop()} ${why}.`);
-    const response = await fetch(url).catch(() => undefined);
+    const signal = AbortSignal.timeout(LESSON_DOWNLOAD_MS);
+    const unfinished = () => Promise.reject(failure("could not be fetched: the server has stopped answering"));
+    const response = await fetch(url, { signal }).catch(() => (signal.aborted ? unfinished() : undefined));
     if (!response) throw failure("could not be fetched. It must be on this page's web server, or on one that allows CORS");
     if (!response.ok) throw failure(`could not be fetched: the server answered ${response.status}`);
     if (response.headers.get("content-type")?.includes("html")) throw failure("is a web page, not a Markdown file");
     const reader = response.body?.getReader();
     /** @type {BlobPart[]} */
     const chunks = [];
-    for (let size = 0, chunk; (chunk = (await reader?.read())?.value); chunks.push(chunk)) {
+    for (let size = 0, chunk; (chunk = (await reader?.read().catch(unfinished))?.value); chunks.push(chunk)) {
       size += chunk.length;
       if (size <= LESSON_BYTES_MAX) continue;
       void reader?.cancel();
       throw failure("is larger than 256 KiB");
     }
-    const bytes = new Uint8Array(await new Blob(chunks).arrayBuffer());
-    const encoding = { "255,254": "utf-16le", "254,255": "utf-16be" }[bytes.slice(0, 2).join()] ?? "utf-8";
-    try {
-      return new TextDecoder(encoding, { fatal: true }).decode(bytes);
-    } catch {
-      throw failure("is no text in UTF-8: save it in that encoding");
-    }
+    const text = decode(new Uint8Array(await new Blob(chunks).arrayBuffer()));
+    if (text === undefined) throw failure("is no text in UTF-8: save it in that encoding");
+    return text;
   }
 
   /**
@@ -83,7 +110,7 @@
     const content = (element.querySelector("script, pre") ?? element).textContent ?? "";
     if (new Blob([content]).size > TEXT_BYTES_MAX) throw new Error("The text in this element is larger than 1 MiB.");
     const text = dedent(content);
-    return { text, isLesson: /\n[ \t]*(```|~~~)+ *run\b/.test(text), address: document.baseURI };
+    return { text, isLesson: RUN_BLOCK.test(text), address: document.baseURI };
   }
 
   /**
@@ -93,7 +120,7 @@
    */
   function subject({ fragment = "", query, text }) {
     if (text) return /^[ \t]*protocol +([\w-]+)/im.exec(text)?.[1]?.toLowerCase() ?? "";
-    if (!fragment && query?.has("lesson")) return "a lesson";
+    if ((!fragment || fragment.startsWith("answers/")) && query?.has("lesson")) return "a lesson";
     const link = /^v1\.((?:[\w-]{4}){1,22})/.exec(fragment)?.[1];
     if (!link) return fragment.split("@")[0] || "raft";
     // A link is base64url, and begins with the length of the slug and the slug.
@@ -101,10 +128,20 @@
     return bytes.slice(1, 1 + bytes.charCodeAt(0));
   }
 
+  /**
+   * Returns the heading before a lesson's first run, or else the title in its front matter.
+   *
+   * @param {string} markdown
+   */
+  function lessonTitle(markdown) {
+    const [start = ""] = markdown.split(RUN_BLOCK, 1);
+    return /^# +(.{1,200})/m.exec(start)?.[1] ?? /^title *[:=] *(["']?)(.{1,200})\1 *$/m.exec(start)?.[2];
+  }
+
   /** @type {SourceReader} */
   const detail = async (element, site) => {
     const source = await readSource(element, site);
-    const heading = source.isLesson ? /^# +(.{1,200})/m.exec(source.text ?? "")?.[1] : undefined;
+    const heading = source.isLesson ? lessonTitle(source.text ?? "") : undefined;
     const words = subject(source).slice(0, 100).replaceAll("-", " ").replace("/", ", ");
     return { ...source, title: heading ?? `Quorum Playground: ${words || "a run"}` };
   };

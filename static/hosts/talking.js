@@ -4,7 +4,7 @@
 const frame = /** @type {HTMLIFrameElement} */ (document.getElementById("run"));
 const output = /** @type {HTMLOutputElement} */ (document.getElementById("said"));
 
-frame.src = `../index.html?embed=1&host=${encodeURIComponent(location.origin)}`;
+frame.src = `../?embed=1&host=${encodeURIComponent(location.origin)}`;
 
 for (const button of document.querySelectorAll("button")) {
   button.addEventListener("click", () => frame.contentWindow?.postMessage({ type: button.dataset.type }, location.origin));
