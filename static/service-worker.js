@@ -26,6 +26,12 @@ const LESSON_CACHE = `quorum-playground lessons ${FOLDER}`;
 const HASHED_PATH = /^[\w-]+-[0-9a-f]{10,16}[._/]/;
 /** How long a page may take to name its build, in milliseconds. */
 const REPLY_MS = 10_000;
+/** How long a page waits for the server before it gets the stored copy of a lesson, in milliseconds. */
+const LESSON_WAIT_MS = 3_000;
+/** How long the download of a lesson may take, in milliseconds. One that comes too late for the page still replaces the copy. */
+const LESSON_DOWNLOAD_MS = 60_000;
+/** Marks a stored file that the server has redirected to another name. */
+const RENAMED_HEADER = "x-quorum-playground-renamed";
 
 /** Returns the names of this site's caches of builds. */
 async function buildCaches() {
@@ -61,6 +67,7 @@ async function verified(path, response) {
   const headers = new Headers(response.headers);
   headers.delete("content-encoding");
   headers.set("content-length", String(bytes.byteLength));
+  if (response.redirected && !new URL(response.url).pathname.endsWith(path)) headers.set(RENAMED_HEADER, "1");
   return new Response(bytes, { headers });
 }
 
@@ -123,17 +130,60 @@ async function deleteOldBuilds() {
 }
 
 /**
- * Fetches a lesson that is not part of the build. Its last copy is used only if the server cannot be reached.
+ * Replaces or deletes the copy of a lesson. Returns false, and keeps the copy, if the response says nothing about the lesson.
  *
  * @param {Request} request
+ * @param {Response} response
  */
-async function fetchLesson(request) {
-  const cache = await caches.open(LESSON_CACHE);
-  const response = await fetch(request, { cache: "no-cache" }).catch(() => undefined);
-  if (!response) return (await cache.match(request, { ignoreVary: true })) ?? Response.error();
-  // The page does not wait for the copy, and a full disk does not keep it from the lesson.
-  (response.ok ? cache.put(request, response.clone()) : cache.delete(request)).catch(() => undefined);
-  return response;
+async function updateLesson(request, response) {
+  const isGone = [404, 410].includes(response.status);
+  if (!isGone && !(await holdsLesson(response.clone()))) return false;
+  try {
+    const cache = await caches.open(LESSON_CACHE);
+    await (isGone ? cache.delete(request, { ignoreVary: true }) : cache.put(request, response));
+  } catch {
+    // A full disk does not keep the page from the lesson.
+  }
+  return true;
+}
+
+/**
+ * Reads a response to its end, and returns false for an error, an empty file, or a login or maintenance page.
+ *
+ * @param {Response} response
+ */
+async function holdsLesson(response) {
+  if (response.status !== 200) return false;
+  const text = (await response.text()).trim();
+  const pageStart = response.headers.get("content-type")?.includes("html") ? /^</ : /^<(!doctype html|html|head)\b/i;
+  return text !== "" && !pageStart.test(text);
+}
+
+/**
+ * Fetches a lesson that is not part of the build. Its last copy is used if the server fails or is slow.
+ *
+ * @param {FetchEvent} event
+ */
+async function fetchLesson(event) {
+  const { request } = event;
+  const stored = await caches.match(request, { cacheName: LESSON_CACHE, ignoreVary: true }).catch(() => undefined);
+  const fetching = fetch(request, { cache: "no-cache", signal: AbortSignal.timeout(LESSON_DOWNLOAD_MS) });
+  const updating = fetching.then((response) => updateLesson(request, response.clone())).catch(() => false);
+  event.waitUntil(updating);
+  if (!stored) return fetching.catch(() => Response.error());
+  const isUpdated = await Promise.race([updating, new Promise((resolve) => setTimeout(resolve, LESSON_WAIT_MS, false))]);
+  return isUpdated ? fetching : stored;
+}
+
+/**
+ * Returns the stored page. Where the server redirects `index.html`, so does this: links that are copied there must work for others.
+ *
+ * @param {string} path
+ * @param {string} search
+ */
+async function storedPage(path, search) {
+  const page = await findStored(PAGE, [CACHE]);
+  return path === PAGE && page?.headers.has(RENAMED_HEADER) ? Response.redirect(FOLDER + search) : page;
 }
 
 /**
@@ -142,11 +192,12 @@ async function fetchLesson(request) {
  * @param {FetchEvent} event
  * @param {string} path
  */
-async function fromOwnBuild({ request, clientId }, path) {
+async function fromOwnBuild(event, path) {
+  const { request, clientId } = event;
   const pageCache = await cacheOfPage(clientId);
   const stored = await findStored(path, [pageCache ?? CACHE]);
   if (stored) return stored;
-  return pageCache && isLesson(request) ? fetchLesson(request) : fetch(request);
+  return pageCache && isLesson(request) ? fetchLesson(event) : fetch(request);
 }
 
 /**
@@ -166,7 +217,7 @@ function isLesson(request) {
  */
 function answer(event) {
   const { request } = event;
-  const { origin, pathname } = new URL(request.url);
+  const { origin, pathname, search } = new URL(request.url);
   if (request.method !== "GET" || origin !== location.origin) return undefined;
   const address = origin + pathname;
   // Outside the folder, this is a path that no build has.
@@ -174,7 +225,7 @@ function answer(event) {
   /** @param {Promise<Response | undefined>} stored */
   const orFetch = async (stored) => (await stored.catch(() => undefined)) ?? fetch(request);
 
-  if (request.mode === "navigate") return path === "" || path === PAGE ? orFetch(findStored(PAGE, [CACHE])) : undefined;
+  if (request.mode === "navigate") return path === "" || path === PAGE ? orFetch(storedPage(path, search)) : undefined;
   if (HASHED_PATH.test(path) && !isLesson(request)) return orFetch(buildCaches().then((names) => findStored(path, names)));
   return Object.hasOwn(BUILD.files, path) || isLesson(request) ? fromOwnBuild(event, path) : undefined;
 }
