@@ -252,7 +252,7 @@ const playgroundLoader = {
  */
 function guessSlug(fragment) {
   const link = /^#v1\.([\w-]{4,88})/.exec(fragment)?.[1];
-  if (!link) return /^#([a-z0-9-]+)/.exec(fragment)?.[1] ?? "";
+  if (!link) return /^#(?!answers\/)([a-z0-9-]+)/.exec(fragment)?.[1] ?? "";
   // A link is base64url, and begins with the length of the slug and the slug.
   const wholeGroups = link.slice(0, link.length - (link.length % 4));
   const bytes = atob(wholeGroups.replaceAll("-", "+").replaceAll("_", "/"));

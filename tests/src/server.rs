@@ -66,6 +66,7 @@ impl Server {
             host,
             compressed: Mutex::default(),
             mounts: Mutex::default(),
+            overrides: Mutex::default(),
             requests: Mutex::default(),
             is_stopped: AtomicBool::new(false),
         });
@@ -93,6 +94,12 @@ impl Server {
         self.site.mounts.lock().unwrap_or_else(PoisonError::into_inner).push((prefix.into(), folder.into()));
     }
 
+    /// Answers requests for a path, whatever their query, with this raw HTTP. If it is incomplete or empty, they hang.
+    pub fn answer_with(&self, path: &str, response: &str) {
+        let mut overrides = self.site.overrides.lock().unwrap_or_else(PoisonError::into_inner);
+        overrides.insert(path.into(), response.into());
+    }
+
     /// Returns the path and query of every request so far, in order, whichever frame or worker has sent it.
     #[must_use]
     pub fn requests(&self) -> Vec<String> {
@@ -118,6 +125,8 @@ struct Site {
     compressed: Mutex<HashMap<PathBuf, Vec<u8>>>,
     /// Further folders, each after its prefix.
     mounts: Mutex<Vec<(String, PathBuf)>>,
+    /// The raw responses that are sent in place of files, by path.
+    overrides: Mutex<HashMap<String, String>>,
     /// The target of each request so far.
     requests: Mutex<Vec<String>>,
     is_stopped: AtomicBool,
@@ -144,6 +153,10 @@ impl Site {
 
     /// Returns the head and the body of the response to a request.
     fn response(&self, target: &str) -> (String, Vec<u8>) {
+        let path = target.split_once('?').map_or(target, |(path, _)| path);
+        if let Some(raw) = self.overrides.lock().unwrap_or_else(PoisonError::into_inner).get(path) {
+            return (raw.clone(), Vec::new());
+        }
         let mounts = self.mounts.lock().unwrap_or_else(PoisonError::into_inner).clone();
         let mounted = mounts.iter().find_map(|(prefix, folder)| locate(folder, prefix, target));
         let path = mounted.or_else(|| locate(&self.folder, &self.prefix, target));

@@ -24,6 +24,12 @@ pub(crate) fn read_text(
     bytes_max: usize,
     kind: &str,
 ) -> Result<(String, Encoding)> {
+    let bytes = read_whole(path, input, bytes_max, kind)?;
+    decode(bytes).map_err(|why| error!("“{}” {why}: save it as UTF-8", path.display()))
+}
+
+/// Like [`read_text`], without decoding.
+pub(crate) fn read_whole(path: &Path, input: &mut dyn Read, bytes_max: usize, kind: &str) -> Result<Vec<u8>> {
     let name = path.display();
     let bytes = read_bytes(path, input, bytes_max).map_err(|error| match error.kind() {
         std::io::ErrorKind::NotFound => error!("there is no file “{name}”"),
@@ -32,5 +38,5 @@ pub(crate) fn read_text(
     if bytes.len() > bytes_max {
         return Err(error!("“{name}” has more than {bytes_max} bytes, the most that {kind} may have"));
     }
-    decode(bytes).map_err(|why| error!("“{name}” {why}: save it as UTF-8"))
+    Ok(bytes)
 }

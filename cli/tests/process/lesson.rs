@@ -104,3 +104,22 @@ fn a_challenge_fails_the_check_if_its_protection_does_not_protect() {
     assert_eq!(challenge("ship-ms 200"), (1, json!("wins")));
     assert_eq!(challenge("mode sync"), (0, json!("sampled")));
 }
+
+#[test]
+fn variants_are_checked_for_a_list_of_students() {
+    let folder = Folder::new("lesson-students");
+    let varied = LESSON.replace("seed 9", "vary: s from 9 to 999999\nseed {s}");
+    folder.write("good.md", &varied);
+    folder.write("bad.md", varied.replace("seed {s}", "vary: n among 5, 99\nwith n {n}"));
+    folder.write("ids.txt", "\u{feff}\"0042\",\r\n42\r\n\r\ns7\r\n");
+    let (status, out, _) = folder.run("lesson check good.md --students ids.txt --strict --summary");
+    assert!(status == 0 && out.contains("passes for 2 of 2 ids"), "{out}");
+    let (status, out, _) = folder.run("lesson check bad.md --summary");
+    assert!(status == 1 && out.contains("of 200 ids, such as"), "{out}");
+    folder.write("ids.txt", "1\nStudent 2,2");
+    assert!(
+        folder
+            .refusal("lesson check good.md --students ids.txt")
+            .starts_with("ids.txt, line 2: wanted one id")
+    );
+}

@@ -3,7 +3,7 @@
 use divan::Bencher;
 use playground_core::registry::catalogue;
 use playground_core::script::Script;
-use playground_course::homework::{Plan, read};
+use playground_course::homework::{Assignment, Input, Plan};
 use playground_course::lesson::check;
 
 const LINKS: usize = 1_000;
@@ -45,18 +45,18 @@ fn grade(bencher: Bencher<'_, '_>, start: &str, goal: &str, most_pass: bool, act
     let markdown =
         format!("# Homework\n~~~run\n{start}\n~~~\n~~~task\nquestion: Do it.\ngoal: {goal}\nfaults: 1\n~~~");
     let lesson = check(catalogue(), &markdown, &mut |_| ()).lesson.expect("the lesson has no mistake");
-    let tasks: Vec<_> = lesson.tasks().cloned().collect();
+    let assignment = Assignment::new(&lesson, &markdown);
     let rows = (0..LINKS).map(|student| {
         let run = Script::parse(&format!("{start}\n{}", actions(student))).and_then(|script| script.play());
         let link = run.expect("the answer can be played").session.recipe().to_link();
         format!("Student {student},https://example.org/?lesson=week1.md&task=1#{link}@99\n")
     });
     let list: String = std::iter::once("Name,Link\n".into()).chain(rows).collect();
+    let input = Input::of_file("answers.csv", list);
     bencher.counter(LINKS).bench(|| {
-        let list = read(catalogue(), list.as_bytes()).expect("the list can be read");
-        let plan = Plan::new(catalogue(), &tasks, None, list).expect("the lesson has a task");
-        let results = plan.grade(&mut |_| ());
-        assert!(plan.replay_count() == LINKS && (results.totals().passed > LINKS / 2) == most_pass);
+        let plan = Plan::new(catalogue(), assignment.clone(), &input).expect("the list can be read");
+        let results = plan.grade();
+        assert!(plan.job_count() == LINKS && (results.totals().passed > LINKS / 2) == most_pass);
         results.to_csv("")
     });
 }

@@ -6,14 +6,18 @@
 //! | [`arguments`] | chooses useful arguments for an operation at the current step |
 //! | [`stops`] | goes from one event or phase of a run to the next |
 //! | [`lesson`] | reads a lesson's Markdown, plays its runs, and grades one answer to a task |
+//! | [`hand_in`] | writes and reads the link that hands in all tasks of a lesson |
 //! | [`homework`] | reads a list of answers, grades them all, and writes the results |
+//! | [`progress`] | merges a student's stored work, and applies it to an edited lesson |
 //! | [`side_by_side`] | keeps two runs in step, and finds their first difference |
 //! | [`text`] | decodes a file as editors and spreadsheets save it |
 
 pub mod address;
 pub mod arguments;
+pub mod hand_in;
 pub mod homework;
 pub mod lesson;
+pub mod progress;
 pub mod side_by_side;
 pub mod stops;
 pub mod text;

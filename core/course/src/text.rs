@@ -51,6 +51,34 @@ const WINDOWS_1252: [char; 32] = [
     '‘', '’', '“', '”', '•', '–', '—', '˜', '™', 'š', '›', 'œ', '\u{9d}', 'ž', 'Ÿ',
 ];
 
+fn windows_1252(byte: u8) -> char {
+    WINDOWS_1252.get(usize::from(byte.wrapping_sub(0x80))).copied().unwrap_or(char::from(byte))
+}
+
+/// Returns the text of a lesson. Unlike [`decode`], it also reads Windows-1252, which Notepad calls ANSI in Western Europe and
+/// the Americas.
+///
+/// # Errors
+/// The file is in another encoding. The message continues a sentence that begins with the file's name.
+pub fn decode_lesson(bytes: Vec<u8>) -> Result<String, String> {
+    if is_windows_1252(&bytes) {
+        return Ok(bytes.into_iter().map(windows_1252).collect());
+    }
+    decode(bytes).map(|(text, _)| text).map_err(|why| format!("{why}: save it as UTF-8"))
+}
+
+/// Returns whether a file is more likely in Windows-1252 than in UTF-8, UTF-16 or the code page of another script.
+fn is_windows_1252(bytes: &[u8]) -> bool {
+    let has_mark = matches!(bytes, [0xff, 0xfe, ..] | [0xfe, 0xff, ..] | [0xef, 0xbb, 0xbf, ..]);
+    // Some pairs, such as `ß“`, are valid UTF-8 by chance.
+    let valid =
+        bytes.utf8_chunks().flat_map(|chunk| chunk.valid().chars()).filter(|letter| !letter.is_ascii());
+    let invalid = bytes.utf8_chunks().flat_map(|chunk| chunk.invalid());
+    // In other scripts whole words lie outside ASCII.
+    let is_other_script = bytes.split(u8::is_ascii).any(|word| word.len() >= 4);
+    !has_mark && !bytes.contains(&0) && !is_other_script && invalid.count() >= valid.count().max(1)
+}
+
 /// Returns the text of a spreadsheet's export, without a byte order mark, and whether some of it was read as Windows-1252.
 ///
 /// Unlike [`decode`], it also reads UTF-16 without a byte order mark, and takes whatever is not UTF-8 for Windows-1252, which
@@ -83,7 +111,7 @@ fn utf8_or_windows_1252(bytes: &[u8]) -> (String, bool) {
     for chunk in bytes.utf8_chunks() {
         text += chunk.valid();
         for byte in chunk.invalid() {
-            text.push(WINDOWS_1252.get(usize::from(byte & 0x7f)).copied().unwrap_or(char::from(*byte)));
+            text.push(windows_1252(*byte));
             is_legacy = true;
         }
     }

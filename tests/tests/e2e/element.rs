@@ -7,10 +7,10 @@ use serde_json::{Value, json};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-const VISIT: Visit = Visit::wide().sized(800, 800).still();
+pub(crate) const VISIT: Visit = Visit::wide().sized(800, 800).still();
 
 /// The page at which the tests start. It does not load the engine.
-const IDLE_PAGE: &str = "?load=click";
+pub(crate) const IDLE_PAGE: &str = "?load=click";
 
 /// Records the events of all elements in `events`, and the messages of all frames in `messages`.
 const RECORDER: &str = "self.events = []; self.messages = []; \
@@ -22,7 +22,7 @@ const LESSON: &str =
     "# One crash\n\nA leader is elected.\n\n```run\nprotocol raft\nuntil there is a leader\n```\n";
 
 /// Returns the empty folder of a test's host page.
-fn host_folder(name: &str) -> Result<PathBuf> {
+pub(crate) fn host_folder(name: &str) -> Result<PathBuf> {
     let folder = target_folder().join(format!("host-{name}"));
     let _ = fs::remove_dir_all(&folder);
     fs::create_dir_all(&folder)?;
@@ -30,7 +30,7 @@ fn host_folder(name: &str) -> Result<PathBuf> {
 }
 
 /// Opens a host page with a strict content policy. It includes the element's script twice. `SITE/` in `body` is the playground.
-fn open_host(page: &mut Page, folder: &Path, body: &str) -> Result<()> {
+pub(crate) fn open_host(page: &mut Page, folder: &Path, body: &str) -> Result<()> {
     let html = format!(
         "<!doctype html><html lang=en><meta charset=utf-8><title>Host</title><link rel=icon href=data:,>\
          <meta http-equiv=Content-Security-Policy content=\"default-src 'self' data:; script-src 'self' SITE/; frame-src SITE/\">\
@@ -44,7 +44,7 @@ fn open_host(page: &mut Page, folder: &Path, body: &str) -> Result<()> {
 }
 
 /// Waits for an event of the element with this id, and returns the first.
-fn event(page: &Page, id: &str, kind: &str) -> Result<Value> {
+pub(crate) fn event(page: &Page, id: &str, kind: &str) -> Result<Value> {
     let script = format!("return events.find(event => event.id === '{id}' && event.type === '{kind}')");
     page.wait_until(&script)?;
     page.eval(&script)
@@ -273,5 +273,53 @@ fn a_clicker_steps_a_plain_frame_and_other_keys_stay_the_decks() {
         page.wait_until(&format!("return document.activeElement === a && {LAST_STATE}"))?;
         assert_eq!(press(page, "ArrowLeft")?.0, 0);
         Ok(())
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_figures_ready_event_reaches_every_ancestor_but_the_deck() {
+    VISIT.run("deck-ready", IDLE_PAGE, |page| {
+        open_deck(page, "deck-ready", "<quorum-playground id=a autoplay=0></quorum-playground>")?;
+        event(page, "a", "ready")?;
+        let heard = page.eval(
+            "const heard = []; Reveal.on('ready', () => heard.push('deck')); \
+             for (const node of [a, a.parentNode, document]) \
+               node.addEventListener('ready', ({target}) => heard.push(`${node.nodeName} ${target.id}`)); \
+             a.setAttribute('scenario', 'paxos'); return a.getState().then(() => heard)",
+        )?;
+        assert_eq!(heard, json!(["QUORUM-PLAYGROUND a", "SECTION a", "#document a"]));
+        Ok(())
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_placeholder_names_a_lesson_as_notepad_or_pandoc_saved_it() {
+    VISIT.run("element-dialects", IDLE_PAGE, |page| {
+        let folder = host_folder("dialects")?;
+        fs::write(folder.join("western.md"), b"# Gr\xf6\xdfe \x80\r\n")?;
+        fs::write(folder.join("cyrillic.md"), b"# \xcb\xe8\xe4\xe5\xf0\r\n")?;
+        let body = "<quorum-playground id=a load=click lesson=western.md></quorum-playground>\
+             <quorum-playground id=b load=click>---\ntitle: 'Week 1'\n---\n\n``` {.run}\nprotocol raft\n```</quorum-playground>\
+             <quorum-playground id=c load=click lesson=cyrillic.md></quorum-playground>";
+        open_host(page, &folder, body)?;
+        page.wait_until("return [a, b].every(figure => figure.shadowRoot.querySelector('button'))")?;
+        let titles = page.eval("return [a, b].map(figure => figure.shadowRoot.querySelector('.title').textContent)")?;
+        assert_eq!(titles, json!(["Größe €", "Week 1"]));
+        assert_eq!(event(page, "c", "error")?["text"], "The lesson cyrillic.md is no text in UTF-8: save it in that encoding.");
+        Ok(())
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_lesson_in_a_text_column_fits_a_laptops_screen() {
+    VISIT.run("element-column", IDLE_PAGE, |page| {
+        let body = "<quorum-playground id=a load=click lesson=SITE/course/raft.md></quorum-playground>";
+        open_host(page, &host_folder("column")?, body)?;
+        page.eval("a.style.width = '760px'; a.removeAttribute('load')")?;
+        event(page, "a", "ready")?;
+        page.wait_until("return a.offsetHeight === 660")
     });
 }

@@ -31,7 +31,7 @@ fn says(page: &Page, selector: &str, words: &str) -> Result<()> {
         .with_context(|| format!("{selector}: {words}"))
 }
 
-fn source(page: &Page) -> Result<String> {
+pub(crate) fn source(page: &Page) -> Result<String> {
     Ok(page
         .eval("return document.querySelector('#lesson-text').value")?
         .as_str()
@@ -39,7 +39,7 @@ fn source(page: &Page) -> Result<String> {
         .to_owned())
 }
 
-fn choose_file(page: &Page, input: &str, bytes: &[u8]) -> Result<()> {
+pub(crate) fn choose_file(page: &Page, input: &str, bytes: &[u8]) -> Result<()> {
     let script = "const data = new DataTransfer(); data.items.add(new File([new Uint8Array(arguments[1])], 'week1.md')); \
                   const input = document.querySelector(arguments[0]); input.files = data.files; \
                   input.dispatchEvent(new Event('change', {bubbles: true}))";
@@ -52,7 +52,7 @@ fn utf16_with_crlf(text: &str) -> Vec<u8> {
     format!("\u{feff}{}", text.replace('\n', "\r\n")).encode_utf16().flat_map(u16::to_le_bytes).collect()
 }
 
-fn open_editor(page: &Page) -> Result<()> {
+pub(crate) fn open_editor(page: &Page) -> Result<()> {
     from_header(page, "Course")?;
     click_text(page, ".course button", "Write a lesson")?;
     page.wait_for(".editor-status[aria-busy=false]")
@@ -79,8 +79,8 @@ fn the_index_opens_a_built_in_lesson_and_a_file_and_shows_the_progress() {
         assert_eq!(page.count(".course-status")?, 0);
         choose_file(page, "#lesson-file", &vec![b'a'; 256 * 1024 + 1])?;
         says(page, ".course-error", "week1.md is larger than the limit of 256 KiB.")?;
-        choose_file(page, "#lesson-file", b"# A\n\xfc")?;
-        says(page, ".course-error", "week1.md is no text in UTF-8, at line 2.")?;
+        choose_file(page, "#lesson-file", b"# A\n\xb7\xa8\xb6\xa8")?;
+        says(page, ".course-error", "week1.md is no text in UTF-8, at line 2: save it as UTF-8.")?;
         axe(page)?;
         page.click(".course-lesson")?;
         until_gone(page, "dialog")?;

@@ -7,7 +7,7 @@ use serde_json::json;
 
 const MAIN: &str = ".guide-buttons .button";
 
-const LESSON: &str = "# Losing the <b>leader</b>
+pub(crate) const LESSON: &str = "# Losing the <b>leader</b>
 
 Five servers <img src=x onerror=alert(1)> have a leader. [A link](javascript:alert(1))
 
@@ -41,7 +41,7 @@ That is all.
 ";
 
 /// Opens `?lesson=week1.md`, for which the page's `fetch` answers with this text in UTF-16.
-fn open(page: &mut Page, text: &str) -> Result<()> {
+pub(crate) fn open(page: &mut Page, text: &str) -> Result<()> {
     let units: Vec<u16> = "\u{feff}".encode_utf16().chain(text.encode_utf16()).collect();
     page.before_each_load(&format!(
         "{{ const real = fetch; window.fetch = (url, ...rest) => String(url).endsWith('/week1.md')
@@ -51,25 +51,25 @@ fn open(page: &mut Page, text: &str) -> Result<()> {
     go(page, "?lesson=week1.md")
 }
 
-fn go(page: &mut Page, suffix: &str) -> Result<()> {
+pub(crate) fn go(page: &mut Page, suffix: &str) -> Result<()> {
     let base = page.eval("return location.origin + location.pathname")?;
     page.goto(&format!("{}{suffix}", base.as_str().unwrap_or_default()))
 }
 
-fn shows(page: &Page, selector: &str, words: &str) -> Result<()> {
+pub(crate) fn shows(page: &Page, selector: &str, words: &str) -> Result<()> {
     let script = "return document.querySelector(arguments[0])?.textContent.includes(arguments[1])";
     page.wait_until_with(script, &[json!(selector), json!(words)])
 }
 
 /// Answers the prediction wrongly, and waits for the task.
-fn reach_task(page: &Page) -> Result<()> {
+pub(crate) fn reach_task(page: &Page) -> Result<()> {
     click_text(page, ".prediction .option", "Nobody")?;
     page.click(MAIN)?;
     shows(page, ".task-status", "Goal not reached yet")
 }
 
 /// Selects the leader, or a follower, with its number key.
-fn select(page: &Page, role: &str) -> Result<()> {
+pub(crate) fn select(page: &Page, role: &str) -> Result<()> {
     let script = "return [...document.querySelectorAll('.stage .node')].findIndex(node =>
         node.querySelector('.role')?.textContent.startsWith(arguments[0])) + 1";
     page.key(&page.eval_with(script, &[json!(role)])?.to_string())?;
@@ -113,7 +113,8 @@ fn a_lesson_is_played_to_its_end_and_its_task_handed_in() {
         page.wait_until("return document.querySelectorAll('.node.is-crashed').length === 2")?;
         page.eval("navigator.clipboard.writeText = async text => { window.copied = text }")?;
         page.click(".lesson-summary .hand-in")?;
-        assert_eq!(page.eval("return copied")?, link);
+        let all_tasks = link.replace("&task=1#", "#answers/1/1/");
+        assert_eq!(page.eval("return copied")?.as_str(), all_tasks.split('@').next());
 
         let stored = "return JSON.stringify(Object.entries(localStorage).filter(([key]) => key.includes('.lesson')).sort())";
         let progress = page.eval(stored)?;

@@ -103,3 +103,37 @@ fn a_thousand_pasted_rows_fit_a_phone_and_stay_text() {
         Ok(())
     });
 }
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn an_unclear_column_is_asked_for_and_a_roster_gives_marks_for_canvas() {
+    Visit::wide().still().run("marking-columns", "#raft", |page| {
+        ready(page)?;
+        open_marking(page)?;
+        let link = ANSWERS.lines().nth(1).and_then(|row| row.rsplit(',').next()).unwrap_or_default();
+        choose_file(page, "marking-lesson", "week1.md", LESSON)?;
+        choose_file(
+            page,
+            "marking-answers",
+            "a.csv",
+            &format!("Numero,Vastaus,Palaute\n1001,{link},\n1002,,{link}"),
+        )?;
+        page.wait_for("#marking-roster")?;
+        let roster = "Student,ID,SIS User ID,SIS Login ID,Section\nA,7,1001,a,S\nB,8,1002,b,S";
+        choose_file(page, "marking-roster", "gradebook.csv", roster)?;
+        until_gone(page, "#marking-roster")?;
+        grade(page)?;
+        assert_eq!(page.text(".marking-columns[open] label")?, "Column 2 “Vastaus” links in 1 of 2 rows");
+        assert_eq!(page.count(".marking-results")?, 0);
+        axe(page)?;
+        page.click(".marking-columns input")?;
+        grade(page)?;
+        ensure!(page.text(".marking-notes")?.contains("The answers are in column 2 “Vastaus”."));
+        page.eval(
+            "URL.createObjectURL = blob => { blob.text().then(text => window.saved = text); return '' }; \
+                   HTMLAnchorElement.prototype.click = () => {}",
+        )?;
+        click_text(page, ".marking button", "Download marks for Canvas")?;
+        page.wait_until("return window.saved?.endsWith('Points Possible,,,1\\r\\nA,7,,1\\r\\nB,8,,0\\r\\n')")
+    });
+}

@@ -20,12 +20,12 @@ const NEW_WORKER: &str = "worker-0123456789abcdef";
 const LESSON: &str = "course/raft.md";
 
 /// Waits until the service worker of the page's own folder has stored the site and serves the page.
-fn wait_until_stored(page: &Page) -> Result<()> {
+pub(crate) fn wait_until_stored(page: &Page) -> Result<()> {
     page.wait_until("return navigator.serviceWorker.controller?.scriptURL === new URL('service-worker.js', location).href")
 }
 
 /// Returns the text of a file as the page gets it, or null.
-fn fetched(page: &Page, path: &str) -> Result<Value> {
+pub(crate) fn fetched(page: &Page, path: &str) -> Result<Value> {
     page.eval_with("return fetch(arguments[0]).then(response => response.text(), () => null)", &[json!(path)])
 }
 

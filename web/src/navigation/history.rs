@@ -6,7 +6,7 @@
 use super::fragment;
 use super::opening::{AddressError, default_run, open_fragment};
 use super::rate_limit::{self, RateLimit};
-use super::{Index, location, saved_branches, saved_position};
+use super::{Index, index, lesson, location, saved_branches, saved_position};
 use crate::playback::{Player, Run};
 use crate::ui::{dom, panic};
 use gloo_timers::callback::Timeout;
@@ -158,6 +158,19 @@ impl BrowserHistory {
         }
     }
 
+    /// Takes over the entry to which the browser has just gone, so that Back leads to another run.
+    pub fn adopt_entry(&mut self) {
+        self.id = new_id();
+        location::set_entry_id(self.id);
+    }
+
+    /// Gives the run a new history entry if the address holds a lesson's answers.
+    pub fn leave_answers(&mut self, player: &Player) {
+        if lesson::answers_in_address().is_some() {
+            self.push_entry(player);
+        }
+    }
+
     /// Leaves the invalid link in the address bar until the run on the screen changes.
     pub fn keep_invalid_link(&mut self, player: &Player) {
         // The entry gets an id that no run has, so that going back to it is not taken for going to the current run.
@@ -173,7 +186,7 @@ impl BrowserHistory {
             self.write_now(player);
         }
         // The entry can also be that of an address that has just been typed, or of an invalid link.
-        if location::entry_id() == Some(self.id) && Index::current().is_none() {
+        if location::entry_id() == Some(self.id) && !index::names_no_run() {
             self.write(player, false);
             saved_position::save(self.id, &address_fragment(player), &self.earlier);
             saved_branches::save(&*player.run().session.borrow());
@@ -247,7 +260,7 @@ impl BrowserHistory {
 
     fn write(&mut self, player: &Player, mut is_new_entry: bool) {
         set_recovery_link(player);
-        if !is_new_entry && Index::current().is_some() {
+        if !is_new_entry && index::names_no_run() {
             return;
         }
         let fragment = address_fragment(player);

@@ -1,6 +1,11 @@
 //! The addresses that name no run.
 
-use super::location;
+use super::{lesson, location};
+
+/// Returns whether the address bar holds an index or a lesson's answers. The run behind them does not write the address.
+pub(super) fn names_no_run() -> bool {
+    Index::current().is_some() || lesson::answers_in_address().is_some()
+}
 
 /// A list that has an address of its own. It is shown over whichever run is open.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

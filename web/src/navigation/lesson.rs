@@ -1,11 +1,12 @@
 //! Lessons in addresses: `?lesson=`, hand-in links, fetching, and what a reload must remember.
 
 use super::location;
-use crate::playback::lesson::Origin;
+use crate::playback::lesson::{LessonState, Origin};
 use crate::ui::dom;
 use crate::ui::storage::Storage;
 use js_sys::Uint8Array;
 use playground_core::id::NodeId;
+use playground_course::hand_in::Answers;
 use playground_course::lesson::{LESSON_BYTES_MAX, Task};
 use playground_course::text;
 use wasm_bindgen::JsCast;
@@ -36,9 +37,14 @@ pub fn resolve(address: &str) -> Result<Url, &'static str> {
     }
 }
 
+/// Returns the path of the page's folder, with its final slash.
+pub fn site_folder() -> String {
+    resolve(".").map_or_else(|_| "/".into(), |url| url.pathname())
+}
+
 /// Returns the value of `?lesson=` for an address of this site: relative to the page if it lies under the page's folder.
 pub fn short_address(address: &str) -> Option<String> {
-    let (url, folder) = (resolve(address).ok()?, resolve(".").ok()?.pathname());
+    let (url, folder) = (resolve(address).ok()?, site_folder());
     let path = url.pathname() + &url.search();
     Some(path.strip_prefix(&folder).filter(|rest| !rest.contains(':')).unwrap_or(&path).to_owned())
 }
@@ -72,7 +78,7 @@ pub async fn fetch_text(url: &Url) -> Result<String, String> {
         return Err(too_large());
     }
     let buffer = JsFuture::from(blob.array_buffer()).await.map_err(offline)?;
-    let (text, _) = text::decode(Uint8Array::new(&buffer).to_vec())?;
+    let text = text::decode_lesson(Uint8Array::new(&buffer).to_vec())?;
     if is_html(&text) {
         return Err(
             "is a web page, not a Markdown file. The server may show a login or error page in its place"
@@ -109,11 +115,11 @@ pub fn remember(origin: Option<&Origin>, is_away: bool) {
     }
 }
 
-/// Sets or removes `lesson` in the address bar, and removes `task`. A sandboxed frame may refuse.
+/// Sets or removes `lesson` in the address bar, and removes `task` and `student`. A sandboxed frame may refuse.
 pub fn write_address(address: Option<&str>) {
     let Ok(history) = dom::window().history() else { return };
     let (query, own) = (location::query(), address.map(|address| format!("lesson={}", encoded(address))));
-    let is_kept = |pair: &&str| !matches!(pair.split('=').next(), Some("" | "lesson" | "task"));
+    let is_kept = |pair: &&str| !matches!(pair.split('=').next(), Some("" | "lesson" | "task" | "student"));
     let pairs: Vec<&str> = own.as_deref().into_iter().chain(query.split('&').filter(is_kept)).collect();
     let path = dom::window().location().pathname().unwrap_or_default();
     let separator = if pairs.is_empty() { "" } else { "?" };
@@ -123,19 +129,37 @@ pub fn write_address(address: Option<&str>) {
 
 /// Returns the link that hands in the run of `fragment` as an answer to a task. `name_of` names the nodes of the task's run.
 pub fn hand_in_url(
-    origin: &Origin,
+    state: &LessonState,
     task: &Task,
     fragment: &str,
     name_of: &dyn Fn(NodeId) -> String,
 ) -> String {
-    let query = match &origin.address {
+    let query = match &state.origin.address {
         Some(address) => format!("lesson={}&task={}", encoded(address), task.id),
         None => {
             let (question, goal) = (encoded_question(&task.question), encoded(&plain_goal(task, name_of)));
             format!("question={question}&goal={goal}&since={}", task.start.length)
         }
     };
-    format!("{}?{query}#{fragment}", location::base_url())
+    url_with_student(state, Some(query), fragment)
+}
+
+/// Returns the link that hands in all solved tasks.
+pub fn answers_url(state: &LessonState) -> String {
+    let query = state.origin.address.as_deref().map(|address| format!("lesson={}", encoded(address)));
+    url_with_student(state, query, &state.progress.answers().to_fragment())
+}
+
+/// Returns the answers in the address bar, if it holds a link for all tasks. The error says how that is damaged.
+pub fn answers_in_address() -> Option<Result<Answers, String>> {
+    Answers::parse(&location::fragment())
+}
+
+fn url_with_student(state: &LessonState, query: Option<String>, fragment: &str) -> String {
+    let student = state.lesson.student.as_ref().map(|id| format!("student={}", encoded(id.as_str())));
+    let pairs: Vec<String> = query.into_iter().chain(student).collect();
+    let separator = if pairs.is_empty() { "" } else { "?" };
+    format!("{}{separator}{}#{fragment}", location::base_url(), pairs.join("&"))
 }
 
 /// Returns a task's goal with the nodes' own names in the place of those that the lesson gave with `call`.

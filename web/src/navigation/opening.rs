@@ -2,7 +2,7 @@
 
 use super::fragment::{self, FRAGMENT_BYTES_MAX};
 use super::query::{Query, QueryError, describe_malformed};
-use super::{Index, lesson, location, saved_branches, saved_position};
+use super::{index, lesson, location, saved_branches, saved_position};
 use crate::playback::{Run, tour};
 use crate::protocols;
 use crate::ui::dom;
@@ -41,8 +41,8 @@ impl Opening {
         let restored = saved_position::take();
         let is_restored = restored.is_some();
         let fragment = restored.unwrap_or_else(location::fragment);
-        let names_index = !is_restored && Index::current().is_some();
-        let opened = if names_index { Ok(None) } else { open_fragment(&fragment, query.step) };
+        let has_no_run = !is_restored && index::names_no_run();
+        let opened = if has_no_run { Ok(None) } else { open_fragment(&fragment, query.step) };
         let is_substitute = opened.is_err();
         // The step belongs to the link, not to its substitute.
         let step = query.step.or_else(|| own_step(&fragment)).filter(|_| !is_substitute);

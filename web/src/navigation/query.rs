@@ -5,6 +5,7 @@
 use crate::playback::speed::Speed;
 use crate::ui::theme::Theme;
 use js_sys::Array;
+use playground_course::lesson::StudentId;
 use playground_service::address::parse_step;
 use web_sys::UrlSearchParams;
 
@@ -50,6 +51,8 @@ pub struct Query {
     pub lesson: Option<String>,
     /// `task`: the id of the lesson's task that the fragment's run answers.
     pub task: Option<String>,
+    /// `student`: whose variant of the lesson the fragment answers.
+    pub student: Option<StudentId>,
 }
 
 /// Which playback controls are shown. Pause and “Open in full” always are.
@@ -166,6 +169,9 @@ impl Query {
             "since" => self.since = Some(value.parse().map_err(|_| STEP)?),
             "lesson" => self.lesson = Some(text().ok_or("the address of a Markdown file")?),
             "task" => self.task = Some(text().ok_or("the id of a task")?),
+            "student" => {
+                self.student = Some(text().and_then(|id| StudentId::parse(&id).ok()).ok_or("a student id")?)
+            }
             _ => return Ok(false),
         }
         Ok(true)
@@ -229,7 +235,7 @@ mod tests {
     use super::*;
 
     /// A valid value other than the default for each parameter.
-    const EXAMPLES: [(&str, &str); 15] = [
+    const EXAMPLES: [(&str, &str); 16] = [
         ("embed", "1"),
         ("controls", "min"),
         ("panel", "stage,log"),
@@ -245,6 +251,7 @@ mod tests {
         ("since", "12"),
         ("lesson", "course/raft.md"),
         ("task", "1"),
+        ("student", "s1234"),
     ];
 
     fn parse(name: &str, value: &str) -> (Query, Vec<QueryError>) {

@@ -64,11 +64,16 @@ impl Dispatcher {
 
     /// Copies a link that opens at `step` to the clipboard. If the browser refuses, a notice shows the link.
     pub fn copy_link(&self, url: &str, step: u64) {
+        self.copy_link_with(url, format!("It opens at step {step}."));
+    }
+
+    /// Like [`Dispatcher::copy_link`], with a sentence that says what the link holds.
+    pub fn copy_link_with(&self, url: &str, remark: String) {
         self.dismiss_hints(None);
         let (dispatcher, copied, link) = (self.clone(), dom::copy_to_clipboard(url), url.to_owned());
         wasm_bindgen_futures::spawn_local(async move {
             let notice = if copied.await {
-                Notice::hint(format!("Link copied. It opens at step {step}."))
+                Notice::hint(format!("Link copied. {remark}"))
             } else {
                 let text = "The browser blocked the clipboard. Select the link and copy it yourself.";
                 Notice { link: Some(link), ..Notice::error(text) }

@@ -181,17 +181,20 @@ fn use_browser_events(dispatcher: &Dispatcher) {
     use_media_listener(dom::REDUCED_MOTION, run.reform(RunAction::SetReducedMotion));
     use_media_listener(NARROW, layout.reform(LayoutAction::SetNarrow));
     use_effect_with(dispatcher.clone(), move |dispatcher| {
-        let (dispatcher, on_page_hide) = (dispatcher.clone(), run.clone());
+        let (dispatcher, on_page_hide, on_focus) = (dispatcher.clone(), run.clone(), run.clone());
         let listeners = [
             // Browsers fire this for a typed fragment too.
             EventListener::new(&dom::window(), "popstate", move |_| {
                 dispatcher.send(RunAction::AddressChanged)
             }),
             EventListener::new(&dom::window(), "pagehide", move |_| on_page_hide.emit(RunAction::PageHidden)),
+            EventListener::new(&dom::window(), "focus", move |_| on_focus.emit(RunAction::RefreshProgress)),
             EventListener::new(&dom::document(), "visibilitychange", move |_| {
-                if dom::document().hidden() {
-                    run.emit(RunAction::PageHidden);
-                }
+                run.emit(if dom::document().hidden() {
+                    RunAction::PageHidden
+                } else {
+                    RunAction::RefreshProgress
+                });
             }),
         ];
         move || drop(listeners)

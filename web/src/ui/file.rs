@@ -2,7 +2,7 @@
 
 use super::dom;
 use js_sys::{Array, Uint8Array};
-use playground_course::text::decode;
+use playground_course::text::decode_lesson;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{Blob, File, HtmlAnchorElement, HtmlInputElement, Response, Url};
@@ -53,7 +53,7 @@ async fn read_text(file: &File, bytes_max: usize) -> Result<String, String> {
         return Err(format!("is larger than the limit of {} KiB", bytes_max >> 10));
     }
     let buffer = JsFuture::from(file.array_buffer()).await.map_err(|_| "could not be read by the browser")?;
-    let (text, _) = decode(Uint8Array::new(&buffer).to_vec())?;
+    let text = decode_lesson(Uint8Array::new(&buffer).to_vec())?;
     if text.contains('\0') {
         return Err("has NUL bytes, as binary files do: save it as plain text in UTF-8".into());
     }

@@ -29,6 +29,13 @@ impl Storage {
         self.open().is_some_and(|storage| storage.set_item(&key(name), value).is_ok())
     }
 
+    /// Returns the names of all stored values.
+    pub fn names(self) -> Vec<String> {
+        let Some(storage) = self.open() else { return vec![] };
+        let keys = (0..storage.length().unwrap_or(0)).filter_map(|index| storage.key(index).ok()?);
+        keys.filter_map(|own| own.strip_prefix(&key("")).map(String::from)).collect()
+    }
+
     /// Removes a value.
     pub fn remove(self, name: &str) {
         if let Some(storage) = self.open() {

@@ -2,7 +2,7 @@
 
 use crate::output::report::{BAD, FAINT, GOOD, PLAIN, Report, STRONG, WARNING, cell, number_cell};
 use crate::work::Partial;
-use playground_course::homework::{Answer, Results, Verdict};
+use playground_course::homework::{Answer, Mark, Purpose, Results, Verdict};
 use serde_json::{Value, json};
 
 /// The greatest width of a name in the summary, in characters.
@@ -10,8 +10,6 @@ const NAME_CHARS_MAX: usize = 28;
 
 /// The results of a list.
 pub(super) struct Outcome {
-    /// The title of the lesson.
-    pub(super) title: String,
     pub(super) results: Results,
     /// The totals as a sentence.
     pub(super) sentence: String,
@@ -20,7 +18,7 @@ pub(super) struct Outcome {
 
 impl Outcome {
     pub(super) fn summarize(&self, report: &mut Report) {
-        report.paragraph(STRONG, &self.title);
+        report.paragraph(STRONG, &self.results.title);
         self.results.notes.iter().for_each(|note| report.paragraph(FAINT, note));
         report.blank();
         let header =
@@ -39,15 +37,47 @@ impl Outcome {
                 cell(style, answer.verdict.name()),
                 cell(PLAIN, answer.goal_step.map_or(missed.into(), |step| format!("step {step}"))),
                 number_cell(PLAIN, answer.faults.map(|faults| faults.to_string()).unwrap_or_default()),
-                cell(PLAIN, self.results.remarks(answer).join("; ")),
+                cell(PLAIN, self.results.remarks(answer, str::to_owned).join("; ")),
             ]
         });
         report.table(std::iter::once(header).chain(rows));
         report.blank();
+        if self.results.points_max() > 1 {
+            self.summarize_points(report);
+        }
         report.paragraph(STRONG, &self.sentence);
         if let Some(partial) = self.partial {
             report.paragraph(WARNING, partial.notice());
         }
+    }
+
+    fn summarize_points(&self, report: &mut Report) {
+        let rows = self.results.marks.iter().map(|mark| {
+            let total =
+                mark.total().map(|total| cell(PLAIN, format!("{total} of {}", self.results.points_max())));
+            [
+                cell(PLAIN, shortened(mark.student.label())),
+                total.unwrap_or_else(|| cell(WARNING, "not graded")),
+            ]
+        });
+        report.table(std::iter::once(["student", "points"].map(|text| cell(FAINT, text))).chain(rows));
+        report.blank();
+    }
+
+    /// Returns the numbers of the columns that were used for a purpose.
+    fn columns(&self, purpose: Purpose) -> Vec<usize> {
+        self.results
+            .choices
+            .iter()
+            .filter(|choice| choice.purpose == purpose)
+            .flat_map(|choice| choice.chosen())
+            .collect()
+    }
+
+    fn mark_json(&self, mark: &Mark) -> Value {
+        let points: Value =
+            self.results.tasks.iter().zip(&mark.points).map(|((id, _), points)| (id, *points)).collect();
+        json!({ "student": mark.student, "points": points, "total": mark.total() })
     }
 
     pub(super) fn json(&self) -> Value {
@@ -55,10 +85,14 @@ impl Outcome {
         let totals = self.results.totals();
         let lines = |group: &Vec<usize>| group.iter().map(|index| answers[*index].line).collect::<Value>();
         let mut json = json!({
-            "lesson": self.title,
+            "lesson": self.results.title,
             "totals": { "answers": totals.answers, "passed": totals.passed, "failed": totals.failed, "identical": totals.identical },
             "answers": answers.iter().map(answer_json).collect::<Value>(),
             "identical_groups": groups.iter().map(lines).collect::<Value>(),
+            "marks": self.results.marks.iter().map(|mark| self.mark_json(mark)).collect::<Value>(),
+            "points_max": self.results.points_max(),
+            "answer_columns": self.columns(Purpose::Answers),
+            "id_column": self.columns(Purpose::Ids).first(),
             "notes": notes,
         });
         if let Some(partial) = self.partial {

@@ -1,12 +1,16 @@
 //! `quorum lesson`.
 
 mod report;
+mod variants;
 
 use crate::error::{Result, Status, error};
-use crate::input::file::read_text;
+use crate::input::file::read_whole;
 use crate::output::{Console, FormatOptions};
 use playground_core::registry::catalogue;
-use playground_course::lesson::{self, LESSON_BYTES_MAX, ProtectionVerdict, Task, without_solutions};
+use playground_course::lesson::{
+    self, LESSON_BYTES_MAX, ProtectionVerdict, Severity, StudentId, Task, VariantCheck, without_solutions,
+};
+use playground_course::text::decode_lesson;
 use playground_service::Task as _;
 use playground_service::protection::{self, CheckProtection};
 use report::FileResult;
@@ -51,6 +55,9 @@ struct Check {
     /// For each challenge, search for a play that wins with its protecting rule on. One that does is an error
     #[arg(long)]
     protections: bool,
+    /// Play the variants of these students, with one id on each line, instead of those of the ids 1 to 200
+    #[arg(long, value_name = "FILE")]
+    students: Option<PathBuf>,
     #[command(flatten)]
     format: FormatOptions,
 }
@@ -71,18 +78,13 @@ impl Lesson {
 impl Check {
     fn run(&self, console: &mut Console<'_>) -> Result<Status> {
         let texts = self.files.iter().map(|file| read(file, console)).collect::<Result<Vec<_>>>()?;
+        let students = match &self.students {
+            Some(file) => variants::read_students(file, console)?,
+            None => VariantCheck::sample_students(),
+        };
         let mut results = vec![];
         for (file, text) in self.files.iter().zip(texts) {
-            let checked = lesson::check(catalogue(), &text, &mut |_| ());
-            let tasks = checked.lesson.iter().flat_map(lesson::Lesson::tasks);
-            let challenges = tasks.filter(|task| self.protections && task.protection.is_some());
-            let protections =
-                challenges.map(|task| check_protection(file, task)).collect::<Result<Vec<_>>>()?;
-            let is_protected =
-                !protections.iter().any(|(_, report)| matches!(report.verdict, ProtectionVerdict::Wins(_)));
-            let passes =
-                checked.lesson.is_some() && is_protected && (!self.strict || checked.diagnostics.is_empty());
-            let result = FileResult { name: file.display().to_string(), checked, protections, passes };
+            let result = self.check_file(file, &text, &students, console)?;
             if self.format.wants_summary(console) {
                 console.report(|report| result.summarize(report))?;
             }
@@ -93,6 +95,37 @@ impl Check {
             console.print_json(format_args!("{json:#}"))?;
         }
         Ok(if results.iter().all(|result| result.passes) { Status::Success } else { Status::TestFailed })
+    }
+
+    fn check_file(
+        &self,
+        file: &Path,
+        text: &str,
+        students: &[StudentId],
+        console: &Console<'_>,
+    ) -> Result<FileResult> {
+        let mut checked = lesson::check(catalogue(), text, &mut |_| ());
+        let mut variants = vec![];
+        if checked.lesson.as_ref().is_some_and(lesson::Lesson::is_varied) {
+            let check = variants::check(text, students, console);
+            checked.diagnostics.extend(check.diagnostics());
+            variants = check.tasks();
+        }
+        let tasks = checked.lesson.iter().flat_map(lesson::Lesson::tasks);
+        let challenges = tasks.filter(|task| self.protections && task.protection.is_some());
+        let protections = challenges.map(|task| check_protection(file, task)).collect::<Result<Vec<_>>>()?;
+        let is_protected =
+            !protections.iter().any(|(_, report)| matches!(report.verdict, ProtectionVerdict::Wins(_)));
+        let passes = is_protected
+            && checked.diagnostics.iter().all(|own| own.severity == Severity::Warning && !self.strict);
+        Ok(FileResult {
+            name: file.display().to_string(),
+            checked,
+            protections,
+            students: students.len(),
+            variants,
+            passes,
+        })
     }
 }
 
@@ -106,5 +139,6 @@ fn check_protection(file: &Path, task: &Task) -> Result<(String, protection::Rep
 
 /// Returns the Markdown of a lesson's file.
 pub(super) fn read(file: &Path, console: &mut Console<'_>) -> Result<String> {
-    read_text(file, console.input, LESSON_BYTES_MAX, "a lesson").map(|(text, _)| text)
+    let bytes = read_whole(file, console.input, LESSON_BYTES_MAX, "a lesson")?;
+    decode_lesson(bytes).map_err(|why| error!("“{}” {why}", file.display()))
 }

@@ -1,7 +1,9 @@
 //! The summary and the JSON of `quorum lesson check`.
 
 use crate::output::report::{BAD, FAINT, GOOD, PLAIN, Report, WARNING, cell};
-use playground_course::lesson::{Checked, Diagnostic, Next, Page, ProtectionVerdict, Severity, Task};
+use playground_course::lesson::{
+    Checked, Diagnostic, Next, Page, ProtectionVerdict, Severity, Task, TaskVariants,
+};
 use playground_service::protection;
 use serde_json::{Value, json};
 
@@ -11,6 +13,9 @@ pub(super) struct FileResult {
     pub(super) checked: Checked,
     /// The id of each challenge that was checked, with its verdict.
     pub(super) protections: Vec<(String, protection::Report)>,
+    /// The number of students for whom a varied lesson is played.
+    pub(super) students: usize,
+    pub(super) variants: Vec<TaskVariants>,
     pub(super) passes: bool,
 }
 
@@ -35,6 +40,15 @@ impl FileResult {
         report.table(rows.map(|(line, what, result)| {
             [cell(FAINT, format!("line {line}")), cell(PLAIN, what), cell(PLAIN, result)]
         }));
+        for TaskVariants { task, solved, .. } in &self.variants {
+            report.line(&[(
+                PLAIN,
+                &format!(
+                    "  Task {task} varies: its sample solution passes for {solved} of {} ids.",
+                    self.students
+                ),
+            )]);
+        }
         for (id, protection) in &self.protections {
             let (_, text) = protection_words(protection);
             report.paragraph(PLAIN, &format!("With the protection of task {id}: {text}"));
@@ -50,7 +64,11 @@ impl FileResult {
             let (verdict, text) = protection_words(protection);
             json!({ "task": id, "verdict": verdict, "text": text })
         });
+        let variants = self.variants.iter().map(|own| {
+            json!({ "task": own.task, "students": self.students, "solved": own.solved, "shared": own.shared })
+        });
         json!({
+            "variants": variants.collect::<Value>(),
             "protections": protections.collect::<Value>(),
             "file": self.name,
             "ok": self.passes,
@@ -97,8 +115,7 @@ fn page_json(page: &Page) -> Value {
             let solution = task.solution.as_ref().map(
                 |own| json!({ "step": own.run.length, "faults": own.faults, "link": own.run.to_link() }),
             );
-            json["task"] =
-                json!({ "line": task.line, "id": task.id, "goal": task.goal, "solution": solution });
+            json["task"] = json!({ "line": task.line, "id": task.id, "goal": task.goal, "points": task.points, "solution": solution });
         }
         Next::Play | Next::NewRun | Next::End => {}
     }

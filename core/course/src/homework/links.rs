@@ -3,12 +3,15 @@
 //! It looks for the fragment, not for an address. A recipe has a checksum, so a repair can be tried without risk of reading
 //! another run. The step after `@` is only where the student was looking, and is not read.
 
+use super::ROW_LINKS_MAX;
+use crate::hand_in;
+use crate::lesson::StudentId;
 use percent_encoding::percent_decode_str;
 use playground_core::recipe::{LinkError, Recipe};
 use playground_core::registry::Entry;
 
 /// What a link begins with.
-const VERSION: &str = "v1.";
+pub(super) const VERSION: &str = "v1.";
 /// The greatest number of lines over which a link is joined.
 pub(super) const PIECES_MAX: usize = 64;
 /// Without a `#` before it, anything shorter after [`VERSION`] is taken for a version number.
@@ -24,8 +27,19 @@ const BREAKS: [&str; 7] = ["<br>", "<br/>", "<br />", "</p>", "<p>", ">", "=\n"]
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct Link {
     pub(super) target: Target,
-    /// The value of `task=` in its address.
+    /// The task that its address names.
     pub(super) task: Option<String>,
+    /// The value of `student=` in its address. Anyone can edit it, so it never makes an answer pass.
+    pub(super) student: Option<StudentId>,
+}
+
+impl Link {
+    pub(super) fn run(&self) -> Option<&Recipe> {
+        match &self.target {
+            Target::Run(run) => Some(run),
+            _ => None,
+        }
+    }
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -36,23 +50,89 @@ pub(super) enum Target {
     Damaged {
         /// The link as far as it goes.
         text: String,
-        error: LinkError,
+        error: String,
     },
 }
 
-/// Returns the first `count` links in a cell: the runs in order, and then the scenarios.
-pub(super) fn find(entries: &[Entry], cell: &str, count: usize) -> Vec<Link> {
+/// Returns the first links in a cell: the runs in order, and then the scenarios.
+pub(super) fn find(entries: &[Entry], cell: &str) -> Vec<Link> {
     if !cell.contains(['.', '#', '/', '%']) {
         return vec![];
     }
     let text = unwrapped(cell);
-    let mut previous = 0;
+    let count = declared_count(&text);
+    let text = if count.is_some() { with_whole_versions(&text) } else { text };
+    let (mut previous, mut student) = (0, None);
     let runs = text.match_indices(VERSION).filter_map(|(at, _)| {
         let before = &text[std::mem::replace(&mut previous, at)..at];
-        Some(Link { target: read_run(&text[at..], before)?, task: task_of(before) })
+        let listed_task = count.and_then(|_| before.strip_suffix('/')?.rsplit('/').next());
+        // The later runs of a link for all tasks share the address of the first.
+        if listed_task.is_none() || before.contains('#') {
+            // Proofpoint replaces marks by `*`, which leaves the id unknown.
+            student = parameter(before, "student=")
+                .filter(|id| !id.contains('*'))
+                .and_then(|id| StudentId::parse(id).ok());
+        }
+        let task = listed_task.map(String::from).or_else(|| task_of(before));
+        Some(Link { target: read_run(&text[at..], before)?, task, student: student.clone() })
     });
     let scenarios = entries.iter().filter_map(|entry| find_scenario(&text, entry.meta.slug));
-    runs.chain(scenarios).take(count).collect()
+    // HTML has each link twice: as the address and as the text.
+    let mut links: Vec<_> = runs.chain(scenarios).take(2 * ROW_LINKS_MAX + 1).collect();
+    links.extend(count.and_then(|count| missing_answers(&links, count)));
+    links
+}
+
+/// Returns the number of answers that a link for all tasks declares, if the text has one.
+fn declared_count(text: &str) -> Option<usize> {
+    let fragments = text.split('#').filter_map(|fragment| fragment.strip_prefix(hand_in::PREFIX));
+    fragments.filter_map(|rest| split_payload(rest).0.parse().ok()).max()
+}
+
+/// Removes the line breaks within each `/v1.`.
+fn with_whole_versions(text: &str) -> String {
+    let parts = text.split('/').map(|part| {
+        let rest = VERSION.chars().try_fold(part, |rest, letter| skip_break(rest).strip_prefix(letter));
+        rest.map_or_else(|| part.into(), |rest| format!("{VERSION}{rest}"))
+    });
+    parts.collect::<Vec<String>>().join("/")
+}
+
+/// Returns a damaged link that stands for the lost runs, if there are fewer than `count`.
+fn missing_answers(links: &[Link], count: usize) -> Option<Link> {
+    let found = distinct(links).iter().filter_map(Link::run).count();
+    let target = Target::Damaged { text: hand_in::PREFIX.into(), error: hand_in::miscounted(found, count) };
+    (found < count).then_some(Link { target, task: None, student: None })
+}
+
+/// Returns the different links, up to one more than [`ROW_LINKS_MAX`].
+pub(super) fn distinct<'a>(links: impl IntoIterator<Item = &'a Link>) -> Vec<Link> {
+    let mut distinct: Vec<Link> = vec![];
+    for link in links {
+        let is_same = |own: &&mut Link| {
+            own.target == link.target && (own.task == link.task || own.task.is_none() || link.task.is_none())
+        };
+        match distinct.iter_mut().find(is_same) {
+            Some(own) => {
+                own.task = own.task.take().or_else(|| link.task.clone());
+                own.student = own.student.take().or_else(|| link.student.clone());
+            }
+            None => distinct.push(link.clone()),
+        }
+        if distinct.len() > ROW_LINKS_MAX {
+            return distinct;
+        }
+    }
+    // The text of a link in HTML is often a shortened copy of its address.
+    if distinct.iter().all(|link| link.run().is_some()) {
+        return distinct;
+    }
+    let whole: Vec<String> = distinct.iter().filter_map(Link::run).map(Recipe::to_link).collect();
+    distinct.retain(|link| match &link.target {
+        Target::Damaged { text, .. } => !whole.iter().any(|own| own.starts_with(text)),
+        _ => true,
+    });
+    distinct
 }
 
 /// Returns the words of a cell before its first address, markup or link: all of it if there is none.
@@ -91,7 +171,7 @@ pub(super) fn is_payload(letter: char) -> bool {
 
 /// Undoes the encodings of mail filters, HTML and Markdown.
 fn unwrapped(cell: &str) -> String {
-    let mut text = without_proofpoint(cell);
+    let mut text = without_proofpoint(cell).replace("&amp;", "&");
     for _ in 0..ENCODINGS_MAX {
         if text.contains('%') {
             text = percent_decode_str(&text).decode_utf8_lossy().into_owned();
@@ -131,7 +211,7 @@ fn read_run(text: &str, before: &str) -> Option<Target> {
         }
     }
     (before.ends_with('#') || first.len() >= BARE_CHARS_MIN && !ends_in_word(before))
-        .then(|| Target::Damaged { text: format!("{VERSION}{first}"), error })
+        .then(|| Target::Damaged { text: format!("{VERSION}{first}"), error: error.to_string() })
 }
 
 /// Returns whether a text ends within a word or an address, as it does before the `v1.` of `srv1.example.org`.
@@ -161,14 +241,17 @@ fn skip_break(mut text: &str) -> &str {
     }
 }
 
-/// Returns the value of `task=` in the address with which `before` ends.
 fn task_of(before: &str) -> Option<String> {
+    parameter(before, "task=").map(|value| split_payload(value).0.into())
+}
+
+/// Returns the value after `name` in the query of the address with which `before` ends.
+fn parameter<'a>(before: &'a str, name: &str) -> Option<&'a str> {
     let address = before.rsplit(['\n', '"', '<', '>']).next()?;
     let query = address.rsplit_once('?')?.1;
-    let value = query.split('&').find_map(|pair| pair.strip_prefix("task="))?;
-    let (id, rest) = split_payload(value);
+    let value = query.split('&').find_map(|pair| pair.strip_prefix(name))?;
     // After a space, the link is not part of this address.
-    (!rest.contains(' ')).then(|| id.into())
+    value.split('#').next().filter(|_| !value.contains(' '))
 }
 
 /// Finds `#SLUG`, `#SLUG/SCENARIO`, or `SLUG/SCENARIO` as the whole cell.
@@ -178,7 +261,7 @@ fn find_scenario(text: &str, slug: &str) -> Option<Link> {
     in_fragments.chain(alone).find_map(|(before, fragment)| {
         let rest = fragment.strip_prefix(slug).filter(|rest| !rest.starts_with(is_payload))?;
         let length = rest.strip_prefix('/').map_or(0, |id| 1 + split_payload(id).0.len());
-        let address = super::columns::label(&fragment[..slug.len() + length]);
-        Some(Link { target: Target::Scenario(address), task: task_of(before) })
+        let address = super::read::label(&fragment[..slug.len() + length]);
+        Some(Link { target: Target::Scenario(address), task: task_of(before), student: None })
     })
 }

@@ -1,12 +1,12 @@
 //! Homework: reads a list of answers, grades each against the teacher's lesson, and writes the results.
 //! `docs/homework.md` describes the rules.
 //!
-//! [`read`] finds the students and their links. A [`Plan`] lists the distinct replays that they need, which a caller may share
-//! among threads, and turns their grades into [`Results`].
+//! A [`Plan`] finds the students and their links in an [`Input`], and lists the jobs that they need, which a caller may share among
+//! threads. Its [`Results`] have a verdict for each answer and a [`Mark`] for each student.
 //!
 //! ```
 //! use playground_core::registry::catalogue;
-//! use playground_course::homework::{Plan, read};
+//! use playground_course::homework::{Assignment, Input, Plan, Refusal};
 //! use playground_course::lesson::check;
 //!
 //! let markdown = "
@@ -22,32 +22,41 @@
 //!   crash leader
 //! ~~~";
 //! let lesson = check(catalogue(), markdown, &mut |_| ()).lesson.expect("it has no mistake");
-//! let tasks: Vec<_> = lesson.tasks().cloned().collect();
-//! let link = tasks[0].solution.as_ref().expect("it has one").run.to_link();
-//! let list = read(catalogue(), format!("Name;Link\nStudent 1;{link}\nStudent 2;#raft").as_bytes())?;
-//! let totals = Plan::new(catalogue(), &tasks, None, list)?.grade(&mut |_| ()).totals();
+//! let assignment = Assignment::new(&lesson, markdown);
+//! let link = assignment.tasks[0].solution.as_ref().expect("it has one").run.to_link();
+//! let input = Input::of_file("answers.csv", format!("Name;Link\nStudent 1;{link}\nStudent 2;#raft"));
+//! let totals = Plan::new(catalogue(), assignment, &input)?.grade().totals();
 //! assert_eq!((totals.passed, totals.failed), (1, 1));
-//! # Ok::<(), String>(())
+//! # Ok::<(), Refusal>(())
 //! ```
 
-mod columns;
+mod ids;
+mod input;
 mod links;
 mod list;
+mod marks;
 mod output;
 mod plan;
+mod read;
 mod results;
-mod table;
 #[cfg(test)]
 mod tests;
 mod verdicts;
 
-pub use list::{AnswerList, Student, read};
-pub use plan::{Plan, Replayer};
+pub use input::{Choice, Column, File, Input, Purpose, Refusal, Source};
+pub use list::{Platform, Student};
+pub use marks::{Import, Mark};
+pub use plan::{Assignment, Plan, Replayer};
+pub use read::check_folder_size;
 pub use results::{Answer, Results, Totals, Verdict};
 
 /// Maximum size of a list of answers, in bytes.
 pub const LIST_BYTES_MAX: usize = 8 * 1024 * 1024;
-/// Maximum number of rows in a list, not counting empty ones.
+/// Maximum size of a workbook, an archive or a folder, both packed and unpacked, in bytes.
+pub const ARCHIVE_BYTES_MAX: usize = 64 * 1024 * 1024;
+/// Maximum size of a student's file that is searched for links, in bytes.
+pub const FILE_BYTES_MAX: usize = 1024 * 1024;
+/// Maximum number of students' rows in a list, and of files in a folder.
 pub const ROWS_MAX: usize = 10_000;
-/// The number of different links that are read in one row.
-pub const ROW_LINKS_MAX: usize = 20;
+/// The number of different links that are read in one row. No lesson has more tasks.
+pub const ROW_LINKS_MAX: usize = crate::lesson::BLOCKS_MAX;

@@ -28,20 +28,17 @@ const FORMULA_STARTS: &str = "=+-@＝＋－＠";
 
 impl Results {
     /// Returns the results as CSV. Each link begins with `link_prefix`, such as `https://example.org/playground/#`.
+    pub fn to_csv(&self, link_prefix: &str) -> String {
+        let rows = self.answers.iter().map(|answer| self.cells(answer, link_prefix));
+        self.for_spreadsheet(std::iter::once(HEADER.map(String::from)).chain(rows).map(Vec::from).collect())
+    }
+
+    /// Returns rows as CSV that a spreadsheet opens.
     ///
     /// Excel needs the byte order mark to read UTF-8, and ignores it after a `sep=` line. So there is none, and the delimiter is a
     /// semicolon if the list's was: that is the best sign of what the teacher's spreadsheet expects.
-    pub fn to_csv(&self, link_prefix: &str) -> String {
-        let mut writer = WriterBuilder::new()
-            .delimiter(if self.delimiter == b';' { b';' } else { b',' })
-            .terminator(Terminator::CRLF)
-            .from_writer(Vec::from("\u{feff}"));
-        let rows =
-            self.answers.iter().map(|answer| self.cells(answer, link_prefix).map(|cell| as_text(&cell)));
-        for row in std::iter::once(HEADER.map(String::from)).chain(rows) {
-            writer.write_record(row).expect("rows of one width can be written to memory");
-        }
-        String::from_utf8_lossy(&writer.into_inner().unwrap_or_default()).into_owned()
+    pub(super) fn for_spreadsheet(&self, rows: Vec<Vec<String>>) -> String {
+        format!("\u{feff}{}", write_csv(rows, if self.has_semicolons { b';' } else { b',' }))
     }
 
     fn cells(&self, answer: &Answer, link_prefix: &str) -> [String; HEADER.len()] {
@@ -68,7 +65,19 @@ impl Results {
     }
 }
 
-fn or_empty(value: Option<impl ToString>) -> String {
+/// Returns rows of one width as CSV in which no cell is a formula.
+pub(super) fn write_csv(rows: Vec<Vec<String>>, delimiter: u8) -> String {
+    let mut writer =
+        WriterBuilder::new().delimiter(delimiter).terminator(Terminator::CRLF).from_writer(vec![]);
+    for row in rows {
+        // A dash alone is no formula, and is how Moodle writes “never”.
+        let cells = row.into_iter().map(|cell| if cell == "-" { cell } else { as_text(&cell) });
+        writer.write_record(cells).expect("rows of one width can be written to memory");
+    }
+    String::from_utf8_lossy(&writer.into_inner().unwrap_or_default()).into_owned()
+}
+
+pub(super) fn or_empty(value: Option<impl ToString>) -> String {
     value.map(|value| value.to_string()).unwrap_or_default()
 }
 

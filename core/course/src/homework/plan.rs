@@ -1,119 +1,219 @@
-//! Decides which link is replayed against which task.
+//! Decides which link is replayed against which task, in whose variant.
 
-use super::links::{Link, Target};
+use super::input::{Input, Refusal};
+use super::links::Link;
 use super::list::AnswerList;
 use super::results::Results;
-use super::verdicts;
-use crate::lesson::{Grade, Grader, Progress, Task};
+use super::{ids, read, verdicts};
+use crate::lesson::{Checked, Grade, Grader, Lesson, Severity, StudentId, Task, check_for};
 use playground_core::recipe::Recipe;
-use playground_core::registry::Entry;
+use playground_core::registry::{Entry, find_among};
+use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
 use std::collections::HashMap;
+use std::sync::OnceLock;
 
-/// The replays that a list needs. Equal links share one.
+/// What the answers are graded against.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Assignment {
+    /// The title of the teacher's lesson.
+    pub title: String,
+    /// Its tasks, in the example variant.
+    pub tasks: Vec<Task>,
+    /// Its text, from which each student's variant is built.
+    pub markdown: String,
+    /// The id of the only task to grade.
+    pub selected: Option<String>,
+}
+
+impl Assignment {
+    /// Creates the assignment of all tasks of a lesson, which was checked from `markdown`.
+    pub fn new(lesson: &Lesson, markdown: &str) -> Self {
+        Self {
+            title: lesson.title.clone(),
+            tasks: lesson.tasks().cloned().collect(),
+            markdown: markdown.into(),
+            selected: None,
+        }
+    }
+}
+
+/// The jobs that a list needs, with the results of those that are done. A job builds a variant or replays a link, and equal
+/// links share one.
 pub struct Plan {
     entries: &'static [Entry],
-    pub(super) tasks: Vec<Task>,
+    pub(super) assignment: Assignment,
     /// The index of the only task that is graded, if there is only one.
     pub(super) only_task: Option<usize>,
     pub(super) list: AnswerList,
-    /// For each submission, what is done with each of its links.
-    pub(super) assignments: Vec<Vec<Assignment>>,
-    /// Each replay: the index of a task, and a run.
-    pub(super) replays: Vec<(usize, Recipe)>,
+    /// For each submission, its jobs, or why it cannot be graded.
+    pub(super) work: Vec<Result<Work, String>>,
+    pub(super) variants: Vec<Variant>,
+    pub(super) replays: Vec<Replay>,
 }
 
-/// What is done with one link.
-#[derive(Default)]
-pub(super) struct Assignment {
-    /// The indices of its replays, one for each task that it may answer, the likeliest first. Only a run has any.
-    pub(super) replays: Vec<usize>,
+/// The jobs of one submission, as indices.
+pub(super) struct Work {
+    /// `None` if no graded task varies.
+    pub(super) variant: Option<usize>,
+    /// The replay of each link. Only a run has one.
+    pub(super) replays: Vec<Option<usize>>,
+}
+
+/// One student's tasks.
+pub(super) struct Variant {
+    pub(super) student: StudentId,
+    pub(super) tasks: OnceLock<Result<Vec<Task>, String>>,
+}
+
+pub(super) struct Replay {
+    variant: Option<usize>,
+    run: Recipe,
+    named_task: Option<usize>,
+    pub(super) outcome: OnceLock<Outcome>,
+}
+
+/// The result of a replay.
+pub(super) struct Outcome {
+    /// The index of each task that the run may answer, the likeliest first, with its grade.
+    pub(super) grades: Vec<(usize, Grade)>,
     /// The index of the task that it answers, if that is not the one being graded.
     pub(super) other_task: Option<usize>,
 }
 
+/// What one thread keeps between the jobs of one [`Plan`]: the graders of the last variant.
+#[derive(Default)]
+pub struct Replayer {
+    variant: Option<usize>,
+    graders: Vec<Grader>,
+}
+
 impl Plan {
-    /// Plans to grade a list against a lesson's tasks, or only against the one with the id `selected`.
+    /// Reads the answers, and plans their grading.
     ///
     /// # Errors
-    /// There is no such task, or its protocol is not among `entries`.
-    pub fn new(
-        entries: &'static [Entry],
-        tasks: &[Task],
-        selected: Option<&str>,
-        list: AnswerList,
-    ) -> Result<Self, String> {
-        let only_task = select(tasks, selected)?;
-        let graders = tasks.iter().map(|task| Grader::new(entries, task)).collect::<Result<Vec<_>, _>>()?;
-        let (mut replays, mut indices) = (vec![], HashMap::new());
-        let mut assignments = vec![];
-        for submission in &list.submissions {
-            let mut row = vec![];
-            for link in &submission.links {
-                let Target::Run(run) = &link.target else {
-                    let other_task =
-                        named_task(tasks, link).filter(|task| only_task.is_some_and(|own| own != *task));
-                    row.push(Assignment { replays: vec![], other_task });
-                    continue;
-                };
-                let (likely, is_continued) = likely_tasks(&graders, run, named_task(tasks, link));
-                let is_for_another = is_continued && only_task.is_some_and(|task| !likely.contains(&task));
-                let other_task = is_for_another.then(|| likely[0]);
-                let own = only_task.map_or(likely, |task| vec![task]).into_iter().map(|task| {
-                    *indices.entry((task, run)).or_insert_with(|| {
-                        replays.push((task, run.clone()));
-                        replays.len() - 1
+    /// A file cannot be read, a column has to be chosen, there is no such task, or its protocol is not among `entries`.
+    pub fn new(entries: &'static [Entry], assignment: Assignment, input: &Input) -> Result<Self, Refusal> {
+        let tasks = &assignment.tasks;
+        let only_task = select(tasks, assignment.selected.as_deref())?;
+        for task in tasks {
+            find_among(entries, &task.start.protocol).map_err(|error| error.to_string())?;
+        }
+        let list = read::read(entries, input)?;
+        let mut plan =
+            Self { entries, assignment, only_task, list, work: vec![], variants: vec![], replays: vec![] };
+        let ids = if plan.graded_tasks().any(|(_, task)| task.is_varied) {
+            ids::assign(&mut plan.list, input.id_column.as_deref())?
+                .into_iter()
+                .map(|id| id.map(Some))
+                .collect()
+        } else {
+            plan.list.notes.extend(
+                input.id_column.as_ref().map(|_| "No graded task varies, so no ids were needed.".into()),
+            );
+            vec![Ok(None); plan.list.submissions.len()]
+        };
+        plan.add_jobs(ids);
+        Ok(plan)
+    }
+
+    fn add_jobs(&mut self, ids: Vec<Result<Option<StudentId>, String>>) {
+        let (mut variants, mut replays) = (HashMap::new(), HashMap::new());
+        for (submission, id) in self.list.submissions.iter().zip(ids) {
+            let work = id.map(|id| {
+                let variant = id.map(|student| {
+                    *variants.entry(student.clone()).or_insert_with(|| {
+                        self.variants.push(Variant { student, tasks: OnceLock::new() });
+                        self.variants.len() - 1
                     })
                 });
-                row.push(Assignment { replays: own.collect(), other_task });
-            }
-            assignments.push(row);
+                let own = submission.links.iter().map(|link| {
+                    let (run, named_task) = (link.run()?, named_task(&self.assignment.tasks, link));
+                    Some(*replays.entry((variant, run, named_task)).or_insert_with(|| {
+                        self.replays.push(Replay {
+                            variant,
+                            run: run.clone(),
+                            named_task,
+                            outcome: OnceLock::new(),
+                        });
+                        self.replays.len() - 1
+                    }))
+                });
+                Work { variant, replays: own.collect() }
+            });
+            self.work.push(work);
         }
-        Ok(Self { entries, tasks: tasks.to_vec(), only_task, list, assignments, replays })
     }
 
-    /// Returns the number of replays.
-    pub fn replay_count(&self) -> usize {
-        self.replays.len()
+    /// Returns the tasks that are graded, with their indices.
+    pub(super) fn graded_tasks(&self) -> impl Iterator<Item = (usize, &Task)> {
+        self.assignment
+            .tasks
+            .iter()
+            .enumerate()
+            .filter(|(index, _)| self.only_task.is_none_or(|only| only == *index))
     }
 
-    /// Returns what one thread needs to do replays.
-    pub fn replayer(&self) -> Replayer {
-        Replayer { graders: self.tasks.iter().map(|_| None).collect() }
+    /// Returns the number of jobs.
+    pub fn job_count(&self) -> usize {
+        self.variants.len() + self.replays.len()
     }
 
-    /// Returns the results, given the grade of each replay. An answer that lacks one is reported as not graded.
-    pub fn results(&self, grades: &[Option<Grade>]) -> Results {
-        verdicts::results(self, grades)
-    }
-
-    /// Does all replays in this thread, and calls `on_progress` before each.
-    pub fn grade(&self, on_progress: &mut dyn FnMut(Progress)) -> Results {
-        let (mut replayer, total) = (self.replayer(), self.replay_count());
-        let grades = (0..total).map(|done| {
-            on_progress(Progress { done, total });
-            Some(replayer.grade(self, done))
-        });
-        self.results(&grades.collect::<Vec<_>>())
-    }
-}
-
-/// Does replays of a [`Plan`], in any order.
-pub struct Replayer {
-    /// The grader of each task, once it has been needed.
-    graders: Vec<Option<Grader>>,
-}
-
-impl Replayer {
-    /// Does one replay of `plan`, which must be the plan that made this replayer.
+    /// Does one job. Jobs may be done in any order, and on several threads.
     ///
     /// # Panics
-    /// If `index` is not below [`Plan::replay_count`].
-    pub fn grade(&mut self, plan: &Plan, index: usize) -> Grade {
-        let Plan { entries, tasks, replays, .. } = plan;
-        let (task, run) = &replays[index];
-        let create = || Grader::new(entries, &tasks[*task]).expect("the plan has found the protocol");
-        self.graders[*task].get_or_insert_with(create).grade(run)
+    /// If `index` is not below [`Plan::job_count`].
+    pub fn run_job(&self, index: usize, replayer: &mut Replayer) {
+        let replay = index.checked_sub(self.variants.len()).map(|index| &self.replays[index]);
+        let variant = replay.map_or(Some(index), |replay| replay.variant);
+        let tasks = variant.map_or(Ok(&self.assignment.tasks), |index| {
+            let Variant { student, tasks } = &self.variants[index];
+            tasks.get_or_init(|| self.build_variant(student)).as_ref()
+        });
+        let (Some(replay), Ok(tasks)) = (replay, tasks) else { return };
+        if replayer.graders.is_empty() || replayer.variant != variant {
+            let graders = tasks
+                .iter()
+                .map(|task| Grader::new(self.entries, task).expect("its protocol has been found"));
+            *replayer = Replayer { variant, graders: graders.collect() };
+        }
+        replay.outcome.get_or_init(|| self.replay(replay, &mut replayer.graders));
+    }
+
+    /// Returns the results so far. An answer whose jobs are not done is reported as not graded.
+    pub fn results(&self) -> Results {
+        verdicts::results(self)
+    }
+
+    /// Does all jobs in this thread.
+    pub fn grade(&self) -> Results {
+        let mut replayer = Replayer::default();
+        (0..self.job_count()).for_each(|index| self.run_job(index, &mut replayer));
+        self.results()
+    }
+
+    fn build_variant(&self, student: &StudentId) -> Result<Vec<Task>, String> {
+        let Checked { lesson, diagnostics } =
+            check_for(self.entries, &self.assignment.markdown, Some(student), &mut |_| ());
+        let tasks = lesson.map(|lesson| lesson.tasks().cloned().collect::<Vec<_>>());
+        tasks.filter(|tasks| tasks.len() == self.assignment.tasks.len()).ok_or_else(|| {
+            let first = diagnostics.iter().find(|own| own.severity == Severity::Error);
+            let cause = first.map(|own| format!(": in line {} of the lesson, {}", own.line, own.text));
+            format!("the variant for the id {student} cannot be built{}", cause.unwrap_or_default())
+        })
+    }
+
+    fn replay(&self, Replay { run, named_task, .. }: &Replay, graders: &mut [Grader]) -> Outcome {
+        let (likely, is_continued) = likely_tasks(graders, run, *named_task);
+        // Another student's variant of a task does not continue its start here.
+        let is_known = is_continued || *named_task == Some(likely[0]) && graders[likely[0]].task().is_varied;
+        let other_task =
+            (is_known && self.only_task.is_some_and(|task| !likely.contains(&task))).then(|| likely[0]);
+        let tasks = self.only_task.map_or(likely, |task| vec![task]);
+        Outcome {
+            grades: tasks.into_iter().map(|task| (task, graders[task].grade(run))).collect(),
+            other_task,
+        }
     }
 }
 

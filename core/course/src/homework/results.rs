@@ -1,6 +1,8 @@
 //! The results of grading a list, as plain data.
 
-use super::list::Student;
+use super::input::Choice;
+use super::list::{Gradebook, Student};
+use super::marks::Mark;
 use serde::{Deserialize, Serialize};
 
 /// The number of other students that are named for an identical answer. A whole class may have found the same one.
@@ -9,23 +11,33 @@ const NAMES_MAX: usize = 5;
 /// The results of a list.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Results {
+    /// The title of the lesson.
+    pub title: String,
+    /// The id and the points of each graded task.
+    pub tasks: Vec<(String, u32)>,
+    /// The points of each student.
+    pub marks: Vec<Mark>,
     /// The answers, in the order of the file. Each student's row has one for each task that it answers, and at least one.
     pub answers: Vec<Answer>,
     /// The groups of identical answers, as indices into `answers`. Group 1 is the first.
     pub groups: Vec<Vec<usize>>,
     /// Sentences about the file. They name each row that was not taken for a student's.
     pub notes: Vec<String>,
-    /// The delimiter of the list.
-    pub(super) delimiter: u8,
+    /// The columns that were used, and the alternatives.
+    pub choices: Vec<Choice>,
+    pub(super) gradebook: Option<Gradebook>,
+    pub(super) has_semicolons: bool,
 }
 
 /// The result of one student for one task. A fact that could not be established is `None`.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Answer {
-    /// The line of the file on which the row begins, from 1.
+    /// The line of the file on which the row begins, or the number of the student's files, from 1; 0 if only the roster has the student.
     pub line: u32,
     /// Who handed it in.
     pub student: Student,
+    /// The index of the student in [`Results::marks`].
+    pub mark: usize,
     /// The id of the task.
     pub task: Option<String>,
     /// Whether it passes.
@@ -40,7 +52,7 @@ pub struct Answer {
     pub has_changed_start: Option<bool>,
     /// Whether the protocol, a parameter or the seed is not the task's.
     pub has_changed_settings: Option<bool>,
-    /// Every reason why it fails, as clauses.
+    /// Every reason why it fails or is not graded, as clauses.
     pub problems: Vec<String>,
     /// Remarks that do not affect the verdict, as clauses.
     pub notes: Vec<String>,
@@ -60,7 +72,7 @@ pub enum Verdict {
     /// It does not, or there is no run to grade.
     #[default]
     Fail,
-    /// Grading was stopped before its turn.
+    /// Grading was stopped before its turn, or something is missing that is not the student's fault.
     NotGraded,
 }
 
@@ -84,15 +96,10 @@ pub struct Totals {
     pub passed: usize,
     /// Those that fail.
     pub failed: usize,
+    /// Those that neither pass nor fail.
+    pub not_graded: usize,
     /// Those that are identical to another student's.
     pub identical: usize,
-}
-
-impl Answer {
-    /// Returns whether two answers are in one row, or in rows that name the same student.
-    pub(super) fn is_by_same_student(&self, other: &Self) -> bool {
-        self.line == other.line || self.student == other.student && !self.student.label().is_empty()
-    }
 }
 
 impl Results {
@@ -103,18 +110,23 @@ impl Results {
             answers: self.answers.len(),
             passed: count(Verdict::Pass),
             failed: count(Verdict::Fail),
+            not_graded: count(Verdict::NotGraded),
             identical: self.groups.iter().map(Vec::len).sum(),
         }
     }
 
     /// Names the other answers in an answer's group: `Student 2 (line 3), line 7 and 12 more`.
     pub fn identical_to(&self, answer: &Answer) -> Option<String> {
+        self.others(answer, str::to_owned)
+    }
+
+    fn others(&self, answer: &Answer, show: fn(&str) -> String) -> Option<String> {
         let group = self.groups.get(answer.group?.checked_sub(1)?)?;
         let others =
             group.iter().map(|index| &self.answers[*index]).filter(|other| other.line != answer.line);
         let names = others.take(NAMES_MAX).map(|other| match other.student.label() {
             "" => format!("line {}", other.line),
-            name => format!("{name} (line {})", other.line),
+            name => format!("{} (line {})", show(name), other.line),
         });
         let names = names.collect::<Vec<_>>().join(", ");
         Some(match group.len().saturating_sub(1 + NAMES_MAX) {
@@ -124,9 +136,10 @@ impl Results {
     }
 
     /// Returns all that there is to say about an answer, as clauses: its problems, what it is identical to, and its notes.
-    pub fn remarks(&self, answer: &Answer) -> Vec<String> {
+    /// `show` formats the names of other students.
+    pub fn remarks(&self, answer: &Answer, show: fn(&str) -> String) -> Vec<String> {
         let mut remarks = answer.problems.clone();
-        remarks.extend(self.identical_to(answer).map(|names| format!("identical to {names}")));
+        remarks.extend(self.others(answer, show).map(|names| format!("identical to {names}")));
         remarks.extend(answer.is_sample_solution.then(|| "same as the sample solution".into()));
         remarks.extend_from_slice(&answer.notes);
         remarks

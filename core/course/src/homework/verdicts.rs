@@ -1,10 +1,13 @@
 //! Turns the grades of a row's links into its results, and finds identical answers.
 
+use super::input::listed;
 use super::links::{Link, Target};
-use super::list::Submission;
-use super::plan::{Assignment, Plan, named_task};
+use super::list::{Submission, by_student};
+use super::marks::Mark;
+use super::plan::{Plan, Work, named_task};
 use super::results::{Answer, Results, Verdict};
-use crate::lesson::{GoalStatus, Grade, Problem};
+use crate::lesson::{GoalStatus, Grade, Problem, StudentId, Task};
+use playground_core::action::Command;
 use playground_core::recipe::Recipe;
 use std::collections::HashMap;
 
@@ -27,6 +30,8 @@ struct Attempt<'a> {
     task: Option<usize>,
     other_task: Option<usize>,
     grade: Option<&'a Grade>,
+    /// Why it is not an answer to this student's variant, as a clause.
+    mismatch: Option<String>,
 }
 
 impl Attempt<'_> {
@@ -34,7 +39,7 @@ impl Attempt<'_> {
         let is_built_in = |problem: &Problem| matches!(problem, Problem::BuiltInScenario(_));
         match (&self.link.target, self.grade) {
             (Target::Scenario(_), _) => Rank::Question,
-            (_, Some(grade)) if grade.passes() => Rank::Passed,
+            (_, Some(grade)) if grade.passes() && self.mismatch.is_none() => Rank::Passed,
             (Target::Run(_), None) => Rank::NotGraded,
             _ if self.other_task.is_some() => Rank::OtherTask,
             (_, None) => Rank::Damaged,
@@ -45,90 +50,231 @@ impl Attempt<'_> {
     }
 }
 
-pub(super) fn results(plan: &Plan, grades: &[Option<Grade>]) -> Results {
-    let (mut answers, mut groups, mut indices) = (vec![], Vec::<Vec<usize>>::new(), HashMap::new());
-    for (submission, assignments) in plan.list.submissions.iter().zip(&plan.assignments) {
-        let attempts = attempts(plan, grades, submission, assignments);
-        if attempts.is_empty() {
-            let problems = vec!["the row has no link to a run".into()];
-            answers.push(Answer { problems, ..blank_answer(plan, submission, plan.only_task) });
+/// What identical answers share: the task, the seed and parameters if those can vary, and the commands.
+type Likeness<'a> = (usize, Option<(u64, &'a [(String, u64)])>, &'a [(u64, Command)]);
+
+pub(super) fn results(plan: &Plan) -> Results {
+    let (list, students) = (&plan.list, by_student(&plan.list.submissions));
+    let mut rows: Vec<_> =
+        list.submissions.iter().zip(&plan.work).map(|(own, work)| answers_of(plan, own, work)).collect();
+    let tasks: Vec<_> = plan.graded_tasks().map(|(_, task)| (task.id.clone(), task.points)).collect();
+    let mut marks = vec![];
+    for indices in &students {
+        for index in indices {
+            rows[*index].iter_mut().for_each(|(answer, _)| answer.mark = marks.len());
         }
+        let answers: Vec<_> =
+            indices.iter().flat_map(|index| &rows[*index]).map(|(answer, _)| answer).collect();
+        marks.push(Mark::new(&list.submissions[indices[0]], &tasks, &answers));
+    }
+    let (mut answers, likenesses): (Vec<_>, Vec<_>) = rows.into_iter().flatten().unzip();
+    let groups = group_identical(&mut answers, &likenesses);
+    let repeated = students
+        .iter()
+        .filter(|own| own.len() > 1)
+        .map(|own| list.submissions[own[0]].student.label().into());
+    let repeated = Some(listed(repeated)).filter(|names| !names.is_empty());
+    let note = repeated
+        .map(|names| format!("Each of these has several rows, and one total of the best answers: {names}."));
+    Results {
+        title: plan.assignment.title.clone(),
+        tasks,
+        marks,
+        answers,
+        groups,
+        notes: list.notes.iter().cloned().chain(note).collect(),
+        choices: list.choices.clone(),
+        gradebook: list.gradebook.clone(),
+        has_semicolons: list.has_semicolons,
+    }
+}
+
+fn group_identical(answers: &mut [Answer], likenesses: &[Option<Likeness<'_>>]) -> Vec<Vec<usize>> {
+    let (mut groups, mut indices) = (Vec::<Vec<usize>>::new(), HashMap::new());
+    for (index, likeness) in likenesses.iter().enumerate().filter(|(_, own)| own.is_some()) {
+        let group = *indices.entry(likeness).or_insert(groups.len());
+        groups.resize(groups.len().max(group + 1), vec![]);
+        groups[group].push(index);
+    }
+    // A student who hands in the same answer twice has copied from nobody.
+    groups.retain(|group| group.iter().any(|index| answers[*index].mark != answers[group[0]].mark));
+    for (number, group) in (1..).zip(&groups) {
+        group.iter().for_each(|index| answers[*index].group = Some(number));
+    }
+    groups
+}
+
+/// Returns the answers of one submission, at least one.
+fn answers_of<'a>(
+    plan: &'a Plan,
+    submission: &'a Submission,
+    work: &'a Result<Work, String>,
+) -> Vec<(Answer, Option<Likeness<'a>>)> {
+    let mut row = Row { plan, submission, tasks: &plan.assignment.tasks, student: None };
+    let work = match work {
+        Ok(work) => work,
+        Err(why) => return vec![(row.not_graded(plan.only_task, Some(why.clone())), None)],
+    };
+    if let Some(variant) = work.variant.map(|index| &plan.variants[index]) {
+        match variant.tasks.get() {
+            Some(Ok(tasks)) => (row.tasks, row.student) = (tasks, Some(&variant.student)),
+            unbuilt => {
+                return vec![(row.not_graded(plan.only_task, unbuilt.cloned().and_then(Result::err)), None)];
+            }
+        }
+    }
+    row.answers(&row.attempts(work))
+}
+
+/// A submission with the tasks of its student.
+struct Row<'a> {
+    plan: &'a Plan,
+    submission: &'a Submission,
+    tasks: &'a [Task],
+    student: Option<&'a StudentId>,
+}
+
+impl<'a> Row<'a> {
+    /// Returns the links that are answers, sorted by task.
+    fn attempts(&self, work: &Work) -> Vec<Attempt<'a>> {
+        let (plan, mut attempts) = (self.plan, Vec::<Attempt<'a>>::new());
+        for (link, replay) in self.submission.links.iter().zip(&work.replays) {
+            let outcome = replay.and_then(|index| plan.replays[index].outcome.get());
+            let options = outcome.into_iter().flat_map(|outcome| {
+                outcome.grades.iter().map(|(task, grade)| Attempt {
+                    link,
+                    task: Some(*task),
+                    other_task: outcome.other_task,
+                    grade: Some(grade),
+                    mismatch: self.mismatch(link, *task, grade),
+                })
+            });
+            let fit = |option: &Attempt<'_>| {
+                let is_open =
+                    !attempts.iter().any(|own| own.task == option.task && own.rank() == Rank::Passed);
+                let is_reached =
+                    option.grade.is_some_and(|grade| matches!(grade.goal, GoalStatus::Reached(_)));
+                (option.rank().max(Rank::Failed), is_reached, is_open)
+            };
+            let best = options.rev().max_by_key(fit).unwrap_or_else(|| {
+                let named = named_task(self.tasks, link);
+                let task = plan.only_task.or(named);
+                Attempt {
+                    link,
+                    task,
+                    other_task: named.filter(|_| named != task),
+                    grade: None,
+                    mismatch: None,
+                }
+            });
+            attempts.push(best);
+        }
+        if attempts.iter().any(|attempt| attempt.rank() > Rank::OtherTask) {
+            attempts.retain(|attempt| attempt.rank() > Rank::OtherTask);
+        }
+        attempts.sort_by_key(|attempt| attempt.task.unwrap_or(usize::MAX));
+        attempts
+    }
+
+    fn mismatch(&self, link: &Link, task: usize, grade: &Grade) -> Option<String> {
+        let own = self.student.filter(|_| self.tasks[task].is_varied)?;
+        if let Some(other) = link.student.as_ref().filter(|other| *other != own) {
+            return Some(format!("the link was made for the id {other}, and this student's id is {own}"));
+        }
+        let change = grade
+            .problems
+            .iter()
+            .find(|own| matches!(own, Problem::ChangedSettings(_) | Problem::ChangedStart(_)))?;
+        Some(format!("the run is not from the variant for the id {own} ({change})"))
+    }
+
+    fn answers(&self, attempts: &[Attempt<'a>]) -> Vec<(Answer, Option<Likeness<'a>>)> {
+        let mut answers = vec![];
         for same_task in attempts.chunk_by(|one, other| one.task == other.task) {
             // Of equally good links, this is the last.
             let Some(best) = same_task.iter().max_by_key(|attempt| attempt.rank()) else { continue };
-            if let Some(grade) = best.grade.filter(|grade| !grade.actions.is_empty()) {
-                let group = *indices.entry((best.task, &grade.actions)).or_insert(groups.len());
-                groups.resize(groups.len().max(group + 1), vec![]);
-                groups[group].push(answers.len());
-            }
-            let mut answer = answer(plan, submission, best);
+            let mut answer = self.answer(best);
             let count = same_task.iter().filter(|attempt| attempt.rank() > Rank::OtherTask).count();
             if count > 1 {
                 answer.notes.push(format!("the row has {count} links for this task, and the best counts"));
             }
-            answers.push(answer);
+            answers.push((answer, self.likeness(best)));
+        }
+        for (task, _) in
+            self.plan.graded_tasks().filter(|(task, _)| attempts.iter().all(|own| own.task != Some(*task)))
+        {
+            let doubt = self.submission.doubt.clone().or_else(|| self.unproven(task));
+            answers.extend(doubt.map(|doubt| (self.not_graded(Some(task), Some(doubt)), None)));
+        }
+        if answers.is_empty() {
+            answers.push((
+                Answer { problems: vec![self.submission.absence.into()], ..self.blank(self.plan.only_task) },
+                None,
+            ));
+        }
+        answers
+    }
+
+    fn answer(&self, attempt: &Attempt<'_>) -> Answer {
+        let mut answer = self.blank(attempt.task);
+        match (&attempt.link.target, attempt.task.zip(attempt.grade)) {
+            (Target::Scenario(address), _) => {
+                answer
+                    .problems
+                    .push(format!("#{address} is a scenario's address, not the student's own run"));
+            }
+            (Target::Damaged { error, .. }, _) => answer.problems.push(error.clone()),
+            (Target::Run(_), None) => answer.verdict = Verdict::NotGraded,
+            (Target::Run(run), Some((task, grade))) => {
+                record(&mut answer, grade, run, &self.tasks[task].start)
+            }
+        }
+        if let Some(mismatch) = &attempt.mismatch {
+            (answer.verdict, answer.problems) = (Verdict::Fail, vec![mismatch.clone()]);
+        } else if let (Verdict::Fail, Some(why)) =
+            (answer.verdict, attempt.task.and_then(|task| self.unproven(task)))
+        {
+            answer.verdict = Verdict::NotGraded;
+            answer.problems.push(why);
+        }
+        answer
+            .notes
+            .extend(attempt.other_task.map(|task| format!("the link is for task {}", self.tasks[task].id)));
+        answer.notes.extend(self.submission.doubt.clone());
+        answer
+    }
+
+    /// Returns a clause if this student's variant of a task may have no solution.
+    fn unproven(&self, task: usize) -> Option<String> {
+        let is_lost =
+            self.plan.assignment.tasks[task].solution.is_some() && self.tasks[task].solution.is_none();
+        is_lost.then(|| "the sample solution fails in this student's variant, which may be impossible".into())
+    }
+
+    fn likeness(&self, attempt: &Attempt<'a>) -> Option<Likeness<'a>> {
+        let (task, run) = (attempt.task?, attempt.link.run()?);
+        let actions = &attempt.grade?.actions;
+        let (last_step, _) = actions.last()?;
+        if !self.tasks[task].is_varied {
+            return Some((task, None, actions));
+        }
+        let count = run.commands.partition_point(|(step, _)| step <= last_step);
+        Some((task, Some((run.seed, &run.params)), &run.commands[..count]))
+    }
+
+    fn not_graded(&self, task: Option<usize>, why: Option<String>) -> Answer {
+        Answer { verdict: Verdict::NotGraded, problems: Vec::from_iter(why), ..self.blank(task) }
+    }
+
+    fn blank(&self, task: Option<usize>) -> Answer {
+        Answer {
+            line: self.submission.line,
+            student: self.submission.student.clone(),
+            task: task.map(|task| self.plan.assignment.tasks[task].id.clone()),
+            notes: self.submission.notes.clone(),
+            ..Answer::default()
         }
     }
-    // A student who hands in the same answer twice has copied from nobody.
-    groups.retain(|group| group.iter().any(|index| !answers[*index].is_by_same_student(&answers[group[0]])));
-    for (number, group) in (1..).zip(&groups) {
-        group.iter().for_each(|index| answers[*index].group = Some(number));
-    }
-    Results { answers, groups, notes: plan.list.notes.clone(), delimiter: plan.list.delimiter }
-}
-
-/// Returns the links of a row that are answers, sorted by task.
-fn attempts<'a>(
-    plan: &Plan,
-    grades: &'a [Option<Grade>],
-    submission: &'a Submission,
-    assignments: &[Assignment],
-) -> Vec<Attempt<'a>> {
-    let mut attempts: Vec<Attempt<'a>> = vec![];
-    for (link, Assignment { replays, other_task }) in submission.links.iter().zip(assignments) {
-        let attempt = |task, grade| Attempt { link, task, other_task: *other_task, grade };
-        let options =
-            replays.iter().map(|index| attempt(Some(plan.replays[*index].0), grades[*index].as_ref()));
-        let fit = |option: &Attempt<'_>| {
-            let is_open = !attempts.iter().any(|own| own.task == option.task && own.rank() == Rank::Passed);
-            let is_reached = option.grade.is_some_and(|grade| matches!(grade.goal, GoalStatus::Reached(_)));
-            (option.rank().max(Rank::Failed), is_reached, is_open)
-        };
-        let best = options.rev().max_by_key(fit);
-        attempts
-            .push(best.unwrap_or_else(|| attempt(plan.only_task.or(named_task(&plan.tasks, link)), None)));
-    }
-    if attempts.iter().any(|attempt| attempt.rank() > Rank::OtherTask) {
-        attempts.retain(|attempt| attempt.rank() > Rank::OtherTask);
-    }
-    attempts.sort_by_key(|attempt| attempt.task.unwrap_or(usize::MAX));
-    attempts
-}
-
-fn blank_answer(plan: &Plan, submission: &Submission, task: Option<usize>) -> Answer {
-    Answer {
-        line: submission.line,
-        student: submission.student.clone(),
-        task: task.map(|task| plan.tasks[task].id.clone()),
-        notes: submission.notes.clone(),
-        ..Answer::default()
-    }
-}
-
-fn answer(plan: &Plan, submission: &Submission, attempt: &Attempt<'_>) -> Answer {
-    let mut answer = blank_answer(plan, submission, attempt.task);
-    match (&attempt.link.target, attempt.task.zip(attempt.grade)) {
-        (Target::Scenario(address), _) => {
-            answer.problems.push(format!("#{address} is a scenario's address, not the student's own run"));
-        }
-        (Target::Damaged { error, .. }, _) => answer.problems.push(error.to_string()),
-        (Target::Run(_), None) => answer.verdict = Verdict::NotGraded,
-        (Target::Run(run), Some((task, grade))) => record(&mut answer, grade, run, &plan.tasks[task].start),
-    }
-    answer
-        .notes
-        .extend(attempt.other_task.map(|task| format!("the link is for task {}", plan.tasks[task].id)));
-    answer
 }
 
 fn record(answer: &mut Answer, grade: &Grade, run: &Recipe, start: &Recipe) {

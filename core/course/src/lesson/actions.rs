@@ -1,9 +1,10 @@
-//! The kinds of action that a task can allow, and how its faults are counted.
+//! The kinds of action that a task can allow.
 
 use playground_core::action::Command;
 use playground_core::protocol::Meta;
+use playground_core::session::Session;
+use playground_core::toolkit::busy_server;
 use serde::{Deserialize, Serialize};
-use std::mem::discriminant;
 
 /// A kind of action, as a task's `allow:` line names it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -106,6 +107,13 @@ impl ActionKind {
         general.map(|(_, description, _)| (*description).into()).unwrap_or_default()
     }
 
+    /// Returns the kinds that count as no fault, but can do the work of one or change the system.
+    pub(super) fn outside_budget(session: &dyn Session) -> Vec<Self> {
+        let ids = [session.vocabulary().settings, &[busy_server::SLOW.id, busy_server::BREAK.id]].concat();
+        let operations = Self::words(session.meta()).filter(|(word, _)| ids.contains(word));
+        [Self::Deliver, Self::Choose].into_iter().chain(operations.map(|(_, kind)| kind)).collect()
+    }
+
     /// Returns the words that an `allow:` line may use for a protocol, each with its kind.
     pub(super) fn words(meta: &Meta) -> impl Iterator<Item = (&'static str, Self)> + Clone + use<> {
         let own = (0..=u8::MAX)
@@ -113,25 +121,4 @@ impl ActionKind {
             .map(|(index, operation)| (operation.id, Self::Operation(index)));
         GENERAL_KINDS.iter().map(|(word, _, kind)| (*word, *kind)).chain(own)
     }
-}
-
-/// Returns the number of [faults](Command::injects_fault) among some commands.
-///
-/// Changing the speed of the same clock again, or the behaviour of the same links, only adjusts a fault. A slider gives many such
-/// commands.
-pub fn count_faults<'a>(commands: impl IntoIterator<Item = &'a Command>) -> u32 {
-    let mut settings = vec![];
-    let mut is_new = |command: &Command| {
-        let setting = match command {
-            Command::ClockSpeed { node, .. } | Command::ClockDrift { node, .. } => {
-                (discriminant(command), Some(*node), None)
-            }
-            Command::Link { from, to, .. } => (discriminant(command), *from, *to),
-            _ => return true,
-        };
-        let is_new = !settings.contains(&setting);
-        settings.extend(is_new.then_some(setting));
-        is_new
-    };
-    commands.into_iter().filter(|command| command.injects_fault() && is_new(command)).count() as u32
 }

@@ -1,13 +1,27 @@
 //! Splits a lesson's Markdown into prose and the fenced blocks that the engine plays.
+//!
+//! The file first becomes a [`Source`]: CommonMark without front matter and comments. The lesson and its handout are both made
+//! from that. Whatever may be a block or a hidden answer, but is read as neither, is a *doubt*: a warning for the lesson, and an
+//! error for its handout.
 
-use super::diagnostic::{Diagnostic, Position, quoted};
+mod comments;
+mod dialects;
+mod doubts;
+mod front_matter;
+mod marks;
+mod source;
+
+pub(super) use comments::LIST_SEPARATOR;
+pub(super) use marks::unmarked;
+pub(super) use source::Source;
+
+use super::diagnostic::{Diagnostic, Position};
 use super::prose::{Prose, ProseBuilder, ProseProblem};
 use super::{BLOCKS_MAX, LESSON_BYTES_MAX};
-use playground_core::script::did_you_mean;
-use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd};
+use pulldown_cmark::{CodeBlockKind, Event, Tag};
 use std::ops::Range;
 
-/// The kind of a block, which is the first word after its opening fence.
+/// The kind of a block, which is the language of its opening fence.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum BlockKind {
     Run,
@@ -23,10 +37,14 @@ const KINDS: [(&str, BlockKind); 4] = [
     ("task", BlockKind::Task),
 ];
 
-/// Languages of ordinary code blocks that are spelled like a kind.
-const SIMILAR_LANGUAGES: [&str; 6] = ["rust", "ruby", "ron", "text", "bash", "toml"];
+impl BlockKind {
+    /// Returns the kind with a name, in any case.
+    pub(super) fn named(word: &str) -> Option<Self> {
+        KINDS.iter().find(|(name, _)| name.eq_ignore_ascii_case(word)).map(|(_, kind)| *kind)
+    }
+}
 
-/// Only this many warnings about the prose are reported.
+/// Only this many warnings about the prose are reported, and as many doubts.
 const WARNINGS_MAX: usize = 20;
 
 /// A block, and the prose before it.
@@ -35,7 +53,7 @@ pub(super) struct Block {
     pub(super) kind: BlockKind,
     /// The position of the opening fence.
     pub(super) position: Position,
-    /// The lines between the fences, as they stand in the file.
+    /// The lines between the fences, as they stand in the file, but with spaces for the `>` of enclosing quotes.
     pub(super) text: String,
 }
 
@@ -53,15 +71,17 @@ impl Block {
 
 /// A lesson that has been split but not played.
 pub(super) struct Document {
+    /// The title that the front matter gives.
+    pub(super) title: Option<String>,
+    /// The language that the front matter gives, as a BCP 47 tag.
+    pub(super) language: Option<String>,
     pub(super) blocks: Vec<Block>,
     /// The prose after the last block.
     pub(super) last_prose: Vec<Prose>,
+    /// The warnings, including the doubts.
     pub(super) warnings: Vec<Diagnostic>,
-}
-
-/// Returns a text with `\n` for every line end, and without a byte order mark.
-pub(super) fn normalized(markdown: &str) -> String {
-    markdown.trim_start_matches('\u{feff}').replace("\r\r\n", "\n").replace("\r\n", "\n").replace('\r', "\n")
+    pub(super) first_doubt: Option<Diagnostic>,
+    pub(super) source: Source,
 }
 
 /// Splits a lesson.
@@ -75,71 +95,105 @@ pub(super) fn split(markdown: &str) -> Result<Document, Diagnostic> {
         return Err(Position::START
             .error("the lesson has NUL bytes, as binary files do: save it as plain text in UTF-8"));
     }
-    let source = normalized(markdown);
-    let options = Options::ENABLE_TABLES | Options::ENABLE_YAML_STYLE_METADATA_BLOCKS;
-    let mut events = Parser::new_ext(&source, options).into_offset_iter();
-    let (mut blocks, mut warnings, mut prose) = (vec![], vec![], ProseBuilder::default());
-    while let Some((event, range)) = events.next() {
-        let position = || position_of(&source, range.start);
-        match &event {
-            // Front matter, as static site generators use it.
-            Event::Start(Tag::MetadataBlock(_)) if range.start == 0 => {
-                events.find(|(event, _)| matches!(event, Event::End(TagEnd::MetadataBlock(_))));
+    let source = Source::new(markdown);
+    let mut reader =
+        Reader { source: &source, blocks: vec![], prose: ProseBuilder::default(), warnings: vec![] };
+    reader.read()?;
+    let Reader { blocks, mut prose, mut warnings, .. } = reader;
+    let language = source.front_matter.language().unwrap_or_else(|warning| {
+        warnings.push(warning);
+        None
+    });
+    let doubts = doubts::find(&source, &blocks);
+    let first_doubt = doubts.first().cloned();
+    warnings.extend(doubts);
+    let title = source.front_matter.plain_title();
+    Ok(Document { title, language, blocks, last_prose: prose.take(), warnings, first_doubt, source })
+}
+
+/// Returns the language in the text after an opening fence: `task` for `task`, `{task}` and pandoc's `{#id .task}`.
+pub(super) fn language_of(info: &str) -> &str {
+    let mut words = info.split(|letter: char| letter.is_whitespace() || "{}".contains(letter));
+    let word = words.find(|word| !word.is_empty() && !word.contains(['=', '"']) && !word.starts_with('#'));
+    word.unwrap_or_default().trim_start_matches('.')
+}
+
+struct Reader<'a> {
+    source: &'a Source,
+    blocks: Vec<Block>,
+    prose: ProseBuilder,
+    warnings: Vec<Diagnostic>,
+}
+
+impl Reader<'_> {
+    fn read(&mut self) -> Result<(), Diagnostic> {
+        let mut events = self.source.events();
+        while let Some((event, range)) = events.next() {
+            let Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) = &event else {
+                self.add_prose(event, range.start)?;
                 continue;
-            }
-            Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) => {
-                let word = info.split_whitespace().next().unwrap_or_default().to_lowercase();
-                if let Some((_, kind)) = KINDS.iter().find(|(name, _)| *name == word) {
-                    if !prose.is_at_top() {
-                        return Err(position().error(format!(
-                            "a “{word}” block cannot stand inside a list or quote: remove its indentation"
-                        )));
-                    }
-                    if blocks.len() == BLOCKS_MAX {
-                        return Err(position().error(format!("a lesson has at most {BLOCKS_MAX} blocks")));
-                    }
-                    let text = fenced_text(&source, range.clone()).map_err(|why| position().error(why))?;
-                    blocks.push(Block { prose: prose.take(), kind: *kind, position: position(), text });
-                    events.find(|(event, _)| matches!(event, Event::End(TagEnd::CodeBlock)));
-                    continue;
+            };
+            let content = events.by_ref().map_while(|(event, _)| match event {
+                Event::Text(text) => Some(text.into_string()),
+                _ => None,
+            });
+            let language = language_of(info);
+            match BlockKind::named(language) {
+                Some(kind) if !self.prose.is_in_list() => {
+                    content.for_each(drop);
+                    self.add_block(kind, range)?;
                 }
-                if let Some(text) = misspelling(&word).filter(|_| warnings.len() < WARNINGS_MAX) {
-                    warnings.push(position().warning(text));
+                // With attributes it is only a doubt, since such a file has always opened.
+                Some(_) if info.split_whitespace().next() == Some(language) => {
+                    let text =
+                        format!("a “{language}” block cannot stand inside a list: remove its indentation");
+                    return Err(self.source.position(range.start).error(text));
                 }
+                None if language == "math" => {
+                    self.add_prose(Event::DisplayMath(String::from_iter(content).into()), range.start)?
+                }
+                _ => self.add_prose(event, range.start)?,
             }
-            _ => {}
         }
-        match prose.push(event) {
-            Some(problem @ ProseProblem::TooDeep) => return Err(position().error(problem.text())),
-            Some(problem) if warnings.len() < WARNINGS_MAX => {
-                warnings.push(position().warning(problem.text()))
-            }
-            _ => {}
-        }
+        Ok(())
     }
-    Ok(Document { blocks, last_prose: prose.take(), warnings })
+
+    fn add_block(&mut self, kind: BlockKind, range: Range<usize>) -> Result<(), Diagnostic> {
+        let position = self.source.position(range.start);
+        if self.blocks.len() == BLOCKS_MAX {
+            return Err(position.error(format!("a lesson has at most {BLOCKS_MAX} blocks")));
+        }
+        let quotes = self.source.line_before(range.start).matches('>').count();
+        let text = fenced_text(&self.source.text[range], quotes).map_err(|why| position.error(why))?;
+        self.blocks.push(Block { prose: self.prose.take(), kind, position, text });
+        Ok(())
+    }
+
+    fn add_prose(&mut self, event: Event<'_>, offset: usize) -> Result<(), Diagnostic> {
+        match self.prose.push(event) {
+            Some(problem @ ProseProblem::TooDeep) => {
+                return Err(self.source.position(offset).error(problem.text()));
+            }
+            Some(problem) if self.warnings.len() < WARNINGS_MAX => {
+                self.warnings.push(self.source.position(offset).warning(problem.text()));
+            }
+            _ => {}
+        }
+        Ok(())
+    }
 }
 
 /// Returns the lines between a block's fences. The parser's own text has lost its indentation, and so its columns.
-fn fenced_text(source: &str, block: Range<usize>) -> Result<String, &'static str> {
-    let is_fence = |line: &&str| ["```", "~~~"].iter().any(|fence| line.trim_start().starts_with(fence));
-    let mut lines: Vec<&str> = source[block].lines().skip(1).collect();
+fn fenced_text(block: &str, quotes: usize) -> Result<String, &'static str> {
+    let mut lines: Vec<String> =
+        block.lines().skip(1).map(|line| line.replacen('>', " ", quotes) + "\n").collect();
     // An unclosed block takes in the next block's opening fence, or the rest of the file.
-    if lines.pop().filter(is_fence).is_none() || lines.iter().any(is_fence) {
+    if !lines.pop().is_some_and(|line| is_fence(&line)) || lines.iter().any(|line| is_fence(line)) {
         return Err("this block is not closed: end it with a line of three backticks");
     }
-    Ok(lines.into_iter().flat_map(|line| [line, "\n"]).collect())
+    Ok(unmarked(&lines.concat()))
 }
 
-/// Returns a warning if the language of a code block looks like a misspelled kind.
-fn misspelling(language: &str) -> Option<String> {
-    let hint = did_you_mean(language, KINDS.iter().map(|(name, _)| *name));
-    let is_suspect = language.len() > 2 && !hint.is_empty() && !SIMILAR_LANGUAGES.contains(&language);
-    is_suspect.then(|| format!("a {} block is shown as code and not played{hint}", quoted(language)))
-}
-
-fn position_of(source: &str, offset: usize) -> Position {
-    let before = &source[..offset];
-    let last_line = before.rsplit('\n').next().unwrap_or_default();
-    Position { line: before.matches('\n').count() as u32 + 1, column: last_line.chars().count() as u32 + 1 }
+fn is_fence(line: &str) -> bool {
+    ["```", "~~~"].iter().any(|fence| line.trim_start().starts_with(fence))
 }

@@ -88,9 +88,8 @@ impl ProtectionCheck {
     pub fn new(entries: &'static [Entry], task: &Task) -> Result<Self, String> {
         let protection = task.protection.as_ref().ok_or("the task names no protecting rule")?;
         let entry = find_among(entries, &task.start.protocol).map_err(|error| error.to_string())?;
-        let allows =
-            |action: ActionKind| task.allowed.as_ref().is_none_or(|allowed| allowed.contains(&action));
-        let mut query = FindQuery::new(&task.goal);
+        let allows = |action| task.allows_kind(action);
+        let mut query = FindQuery::new(&task.whole_goal());
         query.kinds = FAULTS.iter().filter(|(_, action)| allows(*action)).map(|(kind, _)| *kind).collect();
         query.faults = task.faults_max.map_or(query.faults, |budget| budget.min(u8::MAX.into()) as u8);
         // The bounds must hold at least as many operations as the known solution needs.
@@ -139,9 +138,7 @@ impl ProtectionCheck {
             (FindVerdict::Found(_), _) => sampled(REACHED_OTHERWISE),
             _ if self.forbidden > 0 => sampled(REACHED_OTHERWISE),
             // One change to a link can duplicate any number of messages.
-            _ if self.task.allowed.as_ref().is_none_or(|allowed| allowed.contains(&ActionKind::Links)) => {
-                sampled(NoProof::Unmodelled.reason())
-            }
+            _ if self.task.allows_kind(ActionKind::Links) => sampled(NoProof::Unmodelled.reason()),
             (FindVerdict::Impossible, _) if self.query.timers < TIMERS_MAX => {
                 self.begin(Stage::Deeper(Some(self.finder.proof_bounds())), self.query.timers + 1)
             }

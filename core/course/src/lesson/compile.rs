@@ -5,7 +5,9 @@ use super::diagnostic::{Diagnostic, Position, Severity};
 use super::fields::Fields;
 use super::prose::{Prose, Tag};
 use super::run::LessonRun;
-use super::{Checked, Lesson, Next, Page};
+use super::variant::Variant;
+use super::{Checked, Lesson, Next, Page, StudentId, Task};
+use playground_core::recipe::Recipe;
 use playground_core::registry::Entry;
 
 /// How far [`check`] has come.
@@ -19,15 +21,48 @@ pub struct Progress {
 
 /// Reads a lesson, and plays its runs, stops, predictions and sample solutions. Its protocols must be among `entries`.
 ///
-/// After a mistake in a run, the blocks up to the next `run` block are not played.
+/// After a mistake in a run, the blocks up to the next `run` block are not played. Whatever varies has its first value.
 pub fn check(entries: &'static [Entry], markdown: &str, on_progress: &mut dyn FnMut(Progress)) -> Checked {
-    let Document { mut blocks, last_prose, warnings } = match blocks::split(markdown) {
+    check_for(entries, markdown, None, on_progress)
+}
+
+/// Like [`check`], for a student's variant of the lesson.
+///
+/// A sample solution that fails in that variant is left out, so that a lesson and its handout open for the same students.
+pub fn check_for(
+    entries: &'static [Entry],
+    markdown: &str,
+    student: Option<&StudentId>,
+    on_progress: &mut dyn FnMut(Progress),
+) -> Checked {
+    let failed_solution = if student.is_some() { Severity::Warning } else { Severity::Error };
+    compile(entries, markdown, student, failed_solution, on_progress)
+}
+
+/// Plays a lesson. `failed_solution` is the severity of a varied task's sample solution that does not pass.
+pub(super) fn compile(
+    entries: &'static [Entry],
+    markdown: &str,
+    student: Option<&StudentId>,
+    failed_solution: Severity,
+    on_progress: &mut dyn FnMut(Progress),
+) -> Checked {
+    let Document { mut blocks, last_prose, warnings, title, language, .. } = match blocks::split(markdown) {
         Ok(document) => document,
         Err(error) => return Checked { lesson: None, diagnostics: vec![error] },
     };
-    let mut compiler =
-        Compiler { entries, pages: vec![], prose: vec![], line: 1, run: None, diagnostics: warnings };
-    let title = take_title(&mut blocks).map_err(|error| compiler.diagnostics.push(error));
+    let mut compiler = Compiler {
+        entries,
+        student: student.cloned(),
+        failed_solution,
+        variant: Variant::default(),
+        pages: vec![],
+        prose: vec![],
+        line: 1,
+        run: None,
+        diagnostics: warnings,
+    };
+    let title = take_title(&mut blocks, title).map_err(|error| compiler.diagnostics.push(error));
     let total = blocks.len();
     for (done, block) in blocks.into_iter().enumerate() {
         on_progress(Progress { done, total });
@@ -38,11 +73,15 @@ pub fn check(entries: &'static [Entry], markdown: &str, on_progress: &mut dyn Fn
     let Compiler { pages, mut diagnostics, .. } = compiler;
     diagnostics.sort_by_key(|diagnostic| (diagnostic.line, diagnostic.column));
     let is_sound = diagnostics.iter().all(|diagnostic| diagnostic.severity == Severity::Warning);
-    Checked { lesson: title.ok().filter(|_| is_sound).map(|title| Lesson { title, pages }), diagnostics }
+    let lesson = title.ok().filter(|_| is_sound).map(|title| {
+        let lesson = Lesson { title, language, student: None, pages };
+        Lesson { student: student.filter(|_| lesson.is_varied()).cloned(), ..lesson }
+    });
+    Checked { lesson, diagnostics }
 }
 
-/// Checks that a lesson begins with a heading and a run, and removes the heading from its prose.
-fn take_title(blocks: &mut [Block]) -> Result<String, Diagnostic> {
+/// Checks that a lesson begins with a run, and returns its title: the first heading, which is removed, or else `declared`.
+fn take_title(blocks: &mut [Block], declared: Option<String>) -> Result<String, Diagnostic> {
     let Some(first) = blocks.first_mut() else {
         return Err(Position::START
             .error("a lesson needs a “run” block: a line “```run”, a run text, and a line “```”"));
@@ -53,12 +92,16 @@ fn take_title(blocks: &mut [Block]) -> Result<String, Diagnostic> {
     let is_title =
         |part: &Prose| matches!(part, Prose::Element(Tag::Heading(_), content) if !content.is_empty());
     let index = first.prose.iter().position(is_title);
-    let index = index.ok_or_else(|| Position::START.error("a lesson begins with its title: “# Title”"))?;
-    Ok(first.prose.remove(index).plain_text())
+    let title = index.map(|index| first.prose.remove(index).plain_text()).or(declared);
+    title.ok_or_else(|| Position::START.error("a lesson begins with its title: “# Title”"))
 }
 
 struct Compiler {
     entries: &'static [Entry],
+    student: Option<StudentId>,
+    failed_solution: Severity,
+    /// The student's values in the current run.
+    variant: Variant,
     pages: Vec<Page>,
     /// The prose of the page that is not yet finished.
     prose: Vec<Prose>,
@@ -72,7 +115,7 @@ struct Compiler {
 impl Compiler {
     fn add(&mut self, mut block: Block) {
         self.prose.append(&mut block.prose);
-        if let Err(error) = Fields::read(&block).and_then(|fields| self.play(&block, &fields)) {
+        if let Err(error) = self.read(&mut block).and_then(|fields| self.play(&block, &fields)) {
             self.diagnostics.push(error);
             // A task leaves the run as it is, so the later blocks can still be played.
             if block.kind != BlockKind::Task {
@@ -81,9 +124,20 @@ impl Compiler {
         }
     }
 
+    /// Fills in a block's placeholders, and reads its fields.
+    fn read(&mut self, block: &mut Block) -> Result<Fields, Diagnostic> {
+        if block.kind == BlockKind::Run {
+            self.end_run(block);
+            self.variant = Variant::choose(block, self.student.as_ref())?;
+        }
+        self.variant.fill(block);
+        Fields::read(block)
+    }
+
     fn play(&mut self, block: &Block, fields: &Fields) -> Result<(), Diagnostic> {
         if block.kind == BlockKind::Run {
-            return self.start_run(block, fields);
+            self.run = Some(LessonRun::start(self.entries, block, fields)?);
+            return Ok(());
         }
         let Some(run) = &mut self.run else { return Ok(()) };
         let before = run.recipe();
@@ -94,22 +148,21 @@ impl Compiler {
                     Next::Task(task) => Some(task.id.as_str()),
                     _ => None,
                 });
-                Next::Task(Box::new(run.task(
-                    block,
-                    fields,
-                    &ids.collect::<Vec<_>>(),
-                    &mut self.diagnostics,
-                )?))
+                let is_varied = self.variant.is_varied();
+                let failed_solution = if is_varied { self.failed_solution } else { Severity::Error };
+                let task =
+                    run.task(block, fields, &Vec::from_iter(ids), failed_solution, &mut self.diagnostics)?;
+                Next::Task(Box::new(Task { is_varied, ..task }))
             }
             _ => run.play_on(block, fields).map(|()| Next::Play)?,
         };
-        self.pages.push(Page { line: self.line, prose: std::mem::take(&mut self.prose), run: before, next });
+        self.push_page(before, next);
         self.line = block.line_after();
         Ok(())
     }
 
-    /// Starts another run. The prose before a lesson's first run is shown with that run.
-    fn start_run(&mut self, block: &Block, fields: &Fields) -> Result<(), Diagnostic> {
+    /// Ends the current run at a `run` block. The prose before a lesson's first run is shown with that run.
+    fn end_run(&mut self, block: &Block) {
         // After a task there is no step to look at, so a page without prose would be empty.
         let is_empty =
             self.prose.is_empty() && self.pages.last().is_some_and(|page| matches!(page.next, Next::Task(_)));
@@ -117,18 +170,18 @@ impl Compiler {
             self.end_page(Next::NewRun);
             self.line = block.position.line;
         }
-        self.run = Some(LessonRun::start(self.entries, block, fields)?);
-        Ok(())
     }
 
     fn end_page(&mut self, next: Next) {
         if let Some(run) = &self.run {
-            self.pages.push(Page {
-                line: self.line,
-                prose: std::mem::take(&mut self.prose),
-                run: run.recipe(),
-                next,
-            });
+            self.push_page(run.recipe(), next);
         }
+    }
+
+    fn push_page(&mut self, run: Recipe, next: Next) {
+        let prose = std::mem::take(&mut self.prose);
+        let text: String = prose.iter().map(Prose::plain_text).collect();
+        self.diagnostics.extend(self.variant.check_prose(&text, Position { line: self.line, column: 1 }));
+        self.pages.push(Page { line: self.line, prose, run, next });
     }
 }

@@ -90,10 +90,21 @@ impl Fields {
 
 const fn keys_of(kind: BlockKind) -> &'static [&'static str] {
     match kind {
-        BlockKind::Run => &["scenario", "link", "expect"],
+        BlockKind::Run => &["scenario", "link", "expect", "vary"],
         BlockKind::Stop => &["expect"],
         BlockKind::Predict => &["question", "option", "expect"],
-        BlockKind::Task => &["id", "question", "goal", "faults", "allow", "hint", "protection", "solution"],
+        BlockKind::Task => &[
+            "id",
+            "question",
+            "goal",
+            "lasts",
+            "points",
+            "faults",
+            "allow",
+            "hint",
+            "protection",
+            "solution",
+        ],
     }
 }
 

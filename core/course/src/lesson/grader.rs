@@ -1,14 +1,14 @@
 //! Grades an answer to a task by replaying it. Only the task says what counts: nothing but the run is read from an answer.
 
 use super::TASK_STEPS_MAX;
-use super::actions::{ActionKind, count_faults};
+use super::actions::ActionKind;
+use super::faults::count_faults;
 use super::missing;
+use super::replay::Replay;
 use super::task::Task;
 use playground_core::action::Command;
 use playground_core::recipe::Recipe;
 use playground_core::registry::{Entry, find_among};
-use playground_core::script::{Evaluator, Predicate};
-use playground_core::session::Session;
 use playground_core::view::Lens;
 use serde::{Deserialize, Serialize};
 use std::fmt;
@@ -23,7 +23,7 @@ pub struct Grade {
     pub goal: GoalStatus,
     /// The student's own commands up to the goal, or else to the end, each with the step that it follows.
     pub actions: Vec<(u64, Command)>,
-    /// The number of faults among them.
+    /// The number of faults among them, with the messages that were held by hand.
     pub faults: u32,
     /// Why the answer does not pass, besides the goal.
     pub problems: Vec<Problem>,
@@ -111,15 +111,6 @@ pub struct Grader {
     last: Option<Replay>,
 }
 
-/// A run that has been replayed up to the goal, or to where it ended.
-struct Replay {
-    session: Box<dyn Session>,
-    goal: Evaluator,
-    /// The step from which the goal counts.
-    since: u64,
-    is_reached: bool,
-}
-
 impl Grader {
     /// Creates the grader of a task, whose protocol must be among `entries`.
     ///
@@ -171,14 +162,14 @@ impl Grader {
         if since < self.task.start.length {
             problems.push(Problem::ChangedStart(since + 1));
         }
-        let goal = self.replay(run, since, has_settings).unwrap_or_else(|problem| {
+        let (goal, held) = self.replay(run, since, has_settings).unwrap_or_else(|problem| {
             problems.push(problem);
-            GoalStatus::Unknown
+            (GoalStatus::Unknown, 0)
         });
         let end = if let GoalStatus::Reached(step) = goal { step } else { run.length };
         let actions: Vec<_> =
             run.commands.iter().filter(|(step, _)| (since..end).contains(step)).cloned().collect();
-        let faults = count_faults(actions.iter().map(|(_, command)| command));
+        let faults = held + count_faults(actions.iter().map(|(_, command)| command));
         problems.extend(self.broken_rules(&actions, faults));
         if goal == GoalStatus::Reached(end) {
             problems.extend(self.scenario_of(run, end).map(Problem::BuiltInScenario));
@@ -193,7 +184,10 @@ impl Grader {
     pub fn grade_and_explain(&mut self, run: &Recipe) -> Grade {
         let grade = self.grade(run);
         let replay = self.last.as_ref().filter(|_| grade.goal == GoalStatus::NotReached);
-        let missing = replay.map(|replay| missing::explain(&self.task, &*replay.session, replay.since));
+        let missing = replay.map(|replay| match &self.task.lasts {
+            Some(time) if replay.holds => format!("The goal holds now, but it would not last for {time}."),
+            _ => missing::explain(&self.task, &*replay.session, replay.since),
+        });
         Grade { missing, ..grade }
     }
 
@@ -225,7 +219,8 @@ impl Grader {
         found.map(|(address, _)| address.clone())
     }
 
-    fn replay(&mut self, run: &Recipe, since: u64, has_settings: bool) -> Result<GoalStatus, Problem> {
+    /// Returns whether a run reaches the goal, and the number of messages that it holds by hand until then.
+    fn replay(&mut self, run: &Recipe, since: u64, has_settings: bool) -> Result<(GoalStatus, u32), Problem> {
         let is_prefix = |last: &Replay| {
             has_settings
                 && last.since == since
@@ -235,9 +230,9 @@ impl Grader {
             Some(last) => last,
             None => self.begin(run, since, has_settings)?,
         };
-        let status = replay.advance(run)?;
+        let result = (replay.advance(run)?, replay.held.len() as u32);
         self.last = has_settings.then_some(replay);
-        Ok(status)
+        Ok(result)
     }
 
     /// Replays a run up to step `since`.
@@ -248,32 +243,8 @@ impl Grader {
             return Err(unplayable(&format_args!("it has more than {CHANGED_NODES_MAX} nodes")));
         }
         session.approach(since, u64::MAX).map_err(|error| unplayable(&error))?;
-        let goal = Predicate::parse_with(&*session, &self.task.goal, &self.task.aliases);
-        let goal = goal.map_err(|_| unplayable(&"the goal does not apply to its settings"))?;
-        Ok(Replay { goal: goal.evaluator(&*session, since), session, since, is_reached: false })
-    }
-}
-
-impl Replay {
-    /// Takes the steps of `run` that follow, until the goal holds or the run ends.
-    fn advance(&mut self, run: &Recipe) -> Result<GoalStatus, Problem> {
-        let first = self.session.present();
-        let mut commands = run.commands.iter().skip_while(|(step, _)| *step < first).peekable();
-        while !self.is_reached && self.session.present() < run.length {
-            let present = self.session.present();
-            if present >= self.since + TASK_STEPS_MAX {
-                return Err(Problem::TooLong);
-            }
-            if let Some((_, command)) = commands.next_if(|(step, _)| *step == present) {
-                let refused =
-                    |refusal| Problem::Unplayable(format!("step {} is refused: {refusal}", present + 1));
-                self.session.command(command.clone()).map_err(refused)?;
-            } else if !self.session.step() {
-                break;
-            }
-            self.is_reached = self.goal.observe(&*self.session);
-        }
-        Ok(if self.is_reached { GoalStatus::Reached(self.session.present()) } else { GoalStatus::NotReached })
+        Replay::new(session, since, &self.task)
+            .map_err(|_| unplayable(&"the goal does not apply to its settings"))
     }
 }
 

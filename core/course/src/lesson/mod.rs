@@ -30,22 +30,32 @@ mod blocks;
 mod challenge;
 mod compile;
 mod diagnostic;
+mod faults;
 mod fields;
 mod grader;
+mod handout;
 mod missing;
 mod prose;
+mod replay;
 mod run;
+mod student;
 mod task;
 #[cfg(test)]
 mod tests;
+mod variant;
+mod variant_check;
 
-pub use actions::{ActionKind, count_faults};
+pub use actions::ActionKind;
 pub use challenge::{Protection, ProtectionCheck, ProtectionVerdict};
-pub use compile::{Progress, check};
+pub use compile::{Progress, check, check_for};
 pub use diagnostic::{Diagnostic, Severity};
+pub use faults::count_faults;
 pub use grader::{GoalStatus, Grade, Grader, Problem};
-pub use prose::{Prose, Tag};
-pub use task::{Solution, Task, without_solutions};
+pub use handout::without_solutions;
+pub use prose::{MATH_ATTRIBUTES, MATH_ELEMENTS, Prose, Tag, is_right_to_left};
+pub use student::StudentId;
+pub use task::{Solution, Task};
+pub use variant_check::{TaskVariants, VariantCheck};
 
 use playground_core::recipe::Recipe;
 use serde::{Deserialize, Serialize};
@@ -75,11 +85,20 @@ pub struct Checked {
 pub struct Lesson {
     /// The text of the first heading.
     pub title: String,
+    /// The language that the file declares, as a BCP 47 tag.
+    pub language: Option<String>,
+    /// The student whose variant this is; `None` for the example variant, and if no task varies.
+    pub student: Option<StudentId>,
     /// The pages, at least one. The last one's `next` is [`Next::End`].
     pub pages: Vec<Page>,
 }
 
 impl Lesson {
+    /// Returns whether a task depends on the student's id.
+    pub fn is_varied(&self) -> bool {
+        self.tasks().any(|task| task.is_varied)
+    }
+
     /// Returns the tasks, in order.
     pub fn tasks(&self) -> impl Iterator<Item = &Task> {
         self.pages.iter().filter_map(|page| match &page.next {

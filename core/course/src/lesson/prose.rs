@@ -1,10 +1,22 @@
 //! A lesson's prose as a tree of known elements. No part of it is ever HTML.
 
+mod formula;
+mod writing_system;
+
+pub use formula::{MATH_ATTRIBUTES, MATH_ELEMENTS};
+pub use writing_system::is_right_to_left;
+pub(super) use writing_system::is_wide;
+
+use super::blocks::{LIST_SEPARATOR, unmarked};
 use pulldown_cmark::{Event, HeadingLevel, Tag as MarkdownTag};
 use serde::{Deserialize, Serialize};
+use writing_system::is_unspaced;
 
 /// Elements nested deeper than this are refused, because the tree is sent and drawn recursively.
 const DEPTH_MAX: usize = 16;
+
+/// Stands for a line end until its element is closed, when the text after it is known. No lesson has this character.
+const SOFT_BREAK: &str = "\0";
 
 /// A piece of prose.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -46,12 +58,16 @@ pub enum Tag {
     Emphasis,
     /// Strongly emphasised text.
     Strong,
+    /// Text that is struck through.
+    Struck,
     /// Code within a line.
     Code,
     /// A link. Its address begins with `https://`, or is relative to the lesson's.
     Link(String),
     /// An image, whose content is its description. Its address is relative to the lesson's.
     Image(String),
+    /// A formula or a part of one: one of [`MATH_ELEMENTS`], with values for some of [`MATH_ATTRIBUTES`].
+    Math(String, Vec<(String, String)>),
 }
 
 impl Prose {
@@ -70,6 +86,8 @@ pub(super) enum ProseProblem {
     TooDeep,
     /// Something is shown as plain text.
     ShownAsText(&'static str),
+    /// A formula is shown as it was typed, for this reason.
+    Formula(String),
 }
 
 impl ProseProblem {
@@ -77,6 +95,7 @@ impl ProseProblem {
         match self {
             Self::TooDeep => format!("lists, quotes and emphasis may be nested at most {DEPTH_MAX} deep"),
             Self::ShownAsText(why) => (*why).into(),
+            Self::Formula(why) => format!("this formula is shown as text: {why}"),
         }
     }
 }
@@ -87,18 +106,21 @@ pub(super) struct ProseBuilder {
     finished: Vec<Prose>,
     /// The open elements, outermost first. One without a tag is replaced by its content.
     open: Vec<(Option<Tag>, Vec<Prose>)>,
-    /// Whether an HTML comment has begun and not ended.
-    is_in_comment: bool,
 }
 
 impl ProseBuilder {
-    /// Returns whether no element is open.
-    pub(super) fn is_at_top(&self) -> bool {
-        self.open.is_empty()
+    /// Returns whether an element other than a quote is open.
+    pub(super) fn is_in_list(&self) -> bool {
+        self.open.iter().any(|(tag, _)| *tag != Some(Tag::Quote))
     }
 
-    /// Returns the prose so far, and starts anew.
+    /// Returns the prose so far, and starts anew. Open quotes go on in the new prose.
     pub(super) fn take(&mut self) -> Vec<Prose> {
+        let reopened = self.open.iter().map(|(tag, _)| (tag.clone(), vec![])).collect();
+        while !self.open.is_empty() {
+            self.close();
+        }
+        self.open = reopened;
         std::mem::take(&mut self.finished)
     }
 
@@ -111,17 +133,20 @@ impl ProseBuilder {
                 self.open.push((tag.clone().ok().flatten(), vec![]));
                 return tag.err().map(ProseProblem::ShownAsText);
             }
-            Event::End(_) => match self.open.pop() {
-                // An HTML block that held only a comment.
-                Some((Some(Tag::Paragraph), content)) if content.is_empty() => {}
-                Some((Some(tag), content)) => self.add(Prose::Element(tag, content)),
-                Some((None, content)) => content.into_iter().for_each(|part| self.add(part)),
-                None => {}
-            },
-            Event::Text(text) => self.add(Prose::Text(text.into_string())),
-            Event::Code(code) => self.add(Prose::Element(Tag::Code, vec![Prose::Text(code.into_string())])),
-            Event::Html(html) | Event::InlineHtml(html) => return self.push_html(&html),
-            Event::SoftBreak => self.add(Prose::Text(" ".into())),
+            Event::End(_) => self.close(),
+            Event::Text(text) => self.add(Prose::Text(unmarked(&text))),
+            Event::Code(code) => self.add(Prose::Element(Tag::Code, vec![Prose::Text(unmarked(&code))])),
+            Event::Html(html) | Event::InlineHtml(html) => return self.push_html(&unmarked(&html)),
+            Event::InlineMath(tex) => return self.push_formula(&unmarked(&tex), false),
+            Event::DisplayMath(tex) => return self.push_formula(&unmarked(&tex), true),
+            Event::SoftBreak => {
+                let ends_title = self.end_callout_title();
+                self.add(if ends_title {
+                    Prose::Element(Tag::Break, vec![])
+                } else {
+                    Prose::Text(SOFT_BREAK.into())
+                });
+            }
             Event::HardBreak => self.add(Prose::Element(Tag::Break, vec![])),
             Event::Rule => self.add(Prose::Element(Tag::Rule, vec![])),
             // The other events belong to extensions that are off.
@@ -130,27 +155,87 @@ impl ProseBuilder {
         None
     }
 
-    /// Leaves out comments, which are the author's notes, and adds other HTML as text.
-    fn push_html(&mut self, html: &str) -> Option<ProseProblem> {
-        let mut rest = html;
-        if self.is_in_comment || html.trim_start().starts_with("<!--") {
-            let end = html.split_once("-->");
-            self.is_in_comment = end.is_none();
-            rest = end.map_or("", |(_, rest)| rest);
+    fn close(&mut self) {
+        self.end_callout_title();
+        let Some((tag, mut content)) = self.open.pop() else { return };
+        join_lines(&mut content);
+        match tag {
+            Some(Tag::Paragraph | Tag::Quote) if content.is_empty() => {}
+            Some(tag) => self.add(Prose::Element(tag, content)),
+            None => content.into_iter().for_each(|part| self.add(part)),
         }
-        if rest.trim().is_empty() {
+    }
+
+    /// Sets the line so far as a title if it begins a callout, as in `> [!note] Title`. Returns whether it does.
+    fn end_callout_title(&mut self) -> bool {
+        let [.., (Some(Tag::Quote), _), (Some(Tag::Paragraph), line)] = &mut self.open[..] else {
+            return false;
+        };
+        let [Prose::Text(text), others @ ..] = &mut line[..] else { return false };
+        let Some((kind, title)) = text.strip_prefix("[!").and_then(|rest| rest.split_once(']')) else {
+            return false;
+        };
+        let title = title.trim_start_matches(['+', '-']).trim_start();
+        *text = match kind.split_at_checked(1) {
+            Some((first, rest)) if title.is_empty() && others.is_empty() => {
+                first.to_ascii_uppercase() + &rest.to_ascii_lowercase()
+            }
+            _ => title.into(),
+        };
+        join_lines(line);
+        *line = vec![Prose::Element(Tag::Strong, std::mem::take(line))];
+        true
+    }
+
+    fn push_html(&mut self, html: &str) -> Option<ProseProblem> {
+        if ["", LIST_SEPARATOR].contains(&html.trim()) {
             return None;
         }
-        self.add(Prose::Text(rest.into()));
-        rest.contains('<').then_some(ProseProblem::ShownAsText("HTML is shown as text: use Markdown"))
+        self.add(Prose::Text(html.into()));
+        html.contains('<').then_some(ProseProblem::ShownAsText("HTML is shown as text: use Markdown"))
+    }
+
+    fn push_formula(&mut self, tex: &str, is_block: bool) -> Option<ProseProblem> {
+        // GitHub and pandoc also write a formula with backticks inside its dollars.
+        match formula::convert(tex.trim_matches('`'), is_block) {
+            Ok(formula) => {
+                self.add(formula);
+                None
+            }
+            Err(why) => {
+                let dollars = if is_block { "$$" } else { "$" };
+                self.add(Prose::Text([dollars, tex, dollars].concat()));
+                Some(ProseProblem::Formula(why))
+            }
+        }
     }
 
     fn add(&mut self, part: Prose) {
         let content = self.open.last_mut().map_or(&mut self.finished, |(_, content)| content);
         match (content.last_mut(), part) {
+            (_, Prose::Text(text)) if text.is_empty() => {}
             (Some(Prose::Text(before)), Prose::Text(text)) => *before += &text,
             (_, part) => content.push(part),
         }
+    }
+}
+
+/// Replaces each [`SOFT_BREAK`] with a space, or with nothing between two Chinese or Japanese characters.
+fn join_lines(content: &mut [Prose]) {
+    for index in 0..content.len() {
+        let Prose::Text(text) = &content[index] else { continue };
+        let Some((first, rest)) = text.split_once(SOFT_BREAK) else { continue };
+        let before = content[..index].last().and_then(|part| part.plain_text().pop());
+        let after = content.get(index + 1).and_then(|part| part.plain_text().chars().next());
+        let mut joined = first.to_owned();
+        for line in rest.split(SOFT_BREAK) {
+            let sides = [joined.chars().next_back().or(before), line.chars().next().or(after)];
+            if !is_unspaced(sides.map(Option::unwrap_or_default)) {
+                joined.push(' ');
+            }
+            joined += line;
+        }
+        content[index] = Prose::Text(joined);
     }
 }
 
@@ -169,14 +254,15 @@ fn tag_of(tag: MarkdownTag<'_>) -> Result<Option<Tag>, &'static str> {
         MarkdownTag::TableCell => Tag::TableCell,
         MarkdownTag::Emphasis => Tag::Emphasis,
         MarkdownTag::Strong => Tag::Strong,
+        MarkdownTag::Strikethrough => Tag::Struck,
         MarkdownTag::Link { link_type: pulldown_cmark::LinkType::Email, .. } => return Ok(None),
         MarkdownTag::Link { dest_url, .. } if dest_url.starts_with("https://") || is_relative(&dest_url) => {
-            Tag::Link(dest_url.into_string())
+            Tag::Link(unmarked(&dest_url))
         }
         MarkdownTag::Link { .. } => {
             return Err("a link must be relative or begin with “https://”: this one is shown as text");
         }
-        MarkdownTag::Image { dest_url, .. } if is_relative(&dest_url) => Tag::Image(dest_url.into_string()),
+        MarkdownTag::Image { dest_url, .. } if is_relative(&dest_url) => Tag::Image(unmarked(&dest_url)),
         MarkdownTag::Image { .. } => {
             return Err("an image must have a relative address: its description is shown instead");
         }

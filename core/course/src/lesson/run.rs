@@ -1,10 +1,12 @@
 //! One run of a lesson, and what each kind of block does to it.
 
+use super::actions::ActionKind;
 use super::blocks::Block;
 use super::challenge::Protection;
-use super::diagnostic::{Diagnostic, Position, quoted};
+use super::diagnostic::{Diagnostic, Position, Severity, quoted};
+use super::faults::first_faults;
 use super::fields::{Field, Fields};
-use super::grader::{GoalStatus, Grader, truncated};
+use super::grader::{GoalStatus, Grade, Grader, Problem, truncated};
 use super::task::{self, Solution, Task};
 use super::{OPTIONS_MAX, Prediction, RUN_STEPS_MAX};
 use crate::address::{Address, Target};
@@ -117,11 +119,14 @@ impl LessonRun {
     }
 
     /// Reads a `task` block, and plays its sample solution on a copy of the run. `ids` are those of the earlier tasks.
+    ///
+    /// `failed_solution` is the severity of a sample solution that does not pass.
     pub(super) fn task(
         &self,
         block: &Block,
         fields: &Fields,
         ids: &[&str],
+        failed_solution: Severity,
         warnings: &mut Vec<Diagnostic>,
     ) -> Result<Task, Diagnostic> {
         let goal = fields.required("goal")?;
@@ -130,6 +135,9 @@ impl LessonRun {
             line: block.position.line,
             question: fields.required("question")?.value.clone(),
             goal: goal.value.clone(),
+            lasts: fields.optional("lasts")?.map(|field| field.value.trim_start_matches("for ").into()),
+            points: fields.optional("points")?.map_or(Ok(1), task::read_points)?,
+            is_varied: false,
             aliases: self.aliases.clone(),
             start: self.recipe(),
             faults_max: fields.optional("faults")?.map(task::read_budget).transpose()?,
@@ -137,15 +145,32 @@ impl LessonRun {
                 .optional("allow")?
                 .map(|field| task::read_allowed(field, self.session.meta()))
                 .transpose()?,
+            excluded: vec![],
             hints: fields.all("hint").map(|hint| hint.value.clone()).collect(),
             protection: fields.optional("protection")?.map(|field| self.protection(field)).transpose()?,
             solution: None,
         };
+        if task.faults_max.is_some() {
+            let is_implied = |kind: &ActionKind| {
+                task.allows_kind(*kind) && !task.allowed.iter().flatten().any(|own| own == kind)
+            };
+            task.excluded =
+                ActionKind::outside_budget(&*self.session).into_iter().filter(is_implied).collect();
+        }
         if ids.contains(&task.id.as_str()) {
             return Err(block.position.error(format!("an earlier task has the id {} too", quoted(&task.id))));
         }
         if self.predicate(&goal.value, goal.position)?.holds(&*self.session, task.start.length) {
             return Err(goal.position.error("the goal is true already when the task begins"));
+        }
+        if let Some(lasts) = fields.optional("lasts")? {
+            self.predicate(&task.whole_goal(), lasts.position).map_err(|error| {
+                lasts.position.error(format!(
+                    "this is read as {}: {}",
+                    quoted(&task.whole_goal()),
+                    error.text
+                ))
+            })?;
         }
         let mut grader = Grader::new(self.entries, &task).map_err(|why| block.position.error(why))?;
         let without_actions = Recipe { length: task.start.length + RUN_ON_STEPS, ..task.start.clone() };
@@ -154,7 +179,13 @@ impl LessonRun {
                 .position
                 .error(format!("the run reaches the goal at step {step} without any action")));
         }
-        task.solution = self.solution(block, fields, &mut grader)?;
+        task.solution = match self.solution(block, fields, &mut grader, warnings) {
+            Err(error) if failed_solution == Severity::Warning => {
+                warnings.push(Diagnostic { severity: failed_solution, ..error });
+                None
+            }
+            result => result?,
+        };
         if let Some(address) = grader.solving_scenario() {
             let text = format!(
                 "the built-in scenario {address} solves this task. It does not pass, but students can copy its idea: choose another seed or start"
@@ -194,6 +225,7 @@ impl LessonRun {
         block: &Block,
         fields: &Fields,
         grader: &mut Grader,
+        warnings: &mut Vec<Diagnostic>,
     ) -> Result<Option<Solution>, Diagnostic> {
         let field = fields.optional("solution")?;
         let first_line = field.map_or(u32::MAX, |field| field.position.line);
@@ -208,11 +240,16 @@ impl LessonRun {
         let mut run = copy.recipe();
         run.length += RUN_ON_STEPS;
         let grade = grader.grade(&run);
-        match (grade.goal, grade.problems.first()) {
-            (_, Some(problem)) => {
-                Err(field.position.error(format!("the sample solution does not pass: {problem}")))
+        for problem in &grade.problems {
+            let text = format!("the sample solution does not pass: {problem}");
+            // A release has accepted such solutions, and their lessons must still open.
+            if !only_evades_budget(problem, &grade, grader.task()) {
+                return Err(field.position.error(text));
             }
-            (GoalStatus::Reached(step), None) => {
+            warnings.push(field.position.warning(text + ". Change “allow:” or “faults:”"));
+        }
+        match grade.goal {
+            GoalStatus::Reached(step) => {
                 let text = fields.script_lines().flat_map(|(_, line)| [line, "\n"]).collect();
                 Ok(Some(Solution { text, run: truncated(&run, step), faults: grade.faults }))
             }
@@ -252,6 +289,17 @@ impl LessonRun {
     fn predicate(&self, condition: &str, position: Position) -> Result<Predicate, Diagnostic> {
         Predicate::parse_with(&*self.session, condition, &self.aliases)
             .map_err(|error| position.script_error(error))
+    }
+}
+
+/// Returns whether a problem comes only from the rules against getting round the budget of faults.
+fn only_evades_budget(problem: &Problem, grade: &Grade, task: &Task) -> bool {
+    let commands: Vec<_> = grade.actions.iter().map(|(_, command)| command).collect();
+    match problem {
+        Problem::TooManyFaults { allowed, .. } => first_faults(&commands) <= *allowed as usize,
+        Problem::ForbiddenAction { .. } => (commands.into_iter().filter_map(ActionKind::of))
+            .all(|kind| task.allows_kind(kind) || task.excluded.contains(&kind)),
+        _ => false,
     }
 }
 

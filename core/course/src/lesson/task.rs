@@ -1,10 +1,9 @@
 //! A task: a goal that the student must reach by acting on the run.
 
 use super::actions::ActionKind;
-use super::blocks::{self, BlockKind};
 use super::challenge::Protection;
 use super::diagnostic::{Diagnostic, quoted};
-use super::fields::{Field, Fields};
+use super::fields::Field;
 use playground_core::action::Command;
 use playground_core::protocol::Meta;
 use playground_core::recipe::Recipe;
@@ -13,6 +12,9 @@ use serde::{Deserialize, Serialize};
 
 /// Maximum length of a task's id, in characters.
 const ID_CHARS_MAX: usize = 64;
+
+/// Maximum number of points of a task.
+const POINTS_MAX: u32 = 1_000;
 
 /// A task of a lesson. A [`Grader`](super::Grader) grades answers to it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -25,6 +27,12 @@ pub struct Task {
     pub question: String,
     /// The condition to reach, as after `until` in the run language.
     pub goal: String,
+    /// How long the goal must go on holding without further actions, as the lesson gives it: `2 s`.
+    pub lasts: Option<String>,
+    /// The points for a passing answer.
+    pub points: u32,
+    /// Whether its run depends on the student's id.
+    pub is_varied: bool,
     /// The names that the goal may use.
     pub aliases: Aliases,
     /// The run that every answer must continue.
@@ -33,6 +41,8 @@ pub struct Task {
     pub faults_max: Option<u32>,
     /// The actions that the student may take; `None` for all.
     pub allowed: Option<Vec<ActionKind>>,
+    /// The exceptions from those: actions that would get round the budget of faults, unless `allow:` names them.
+    pub excluded: Vec<ActionKind>,
     /// Hints, to be shown one by one on request.
     pub hints: Vec<String>,
     /// The rule that should make the task impossible. A task that has one is a challenge.
@@ -55,10 +65,18 @@ pub struct Solution {
 impl Task {
     /// Returns whether the task allows a command. The budget of faults is not considered.
     pub fn allows(&self, command: &Command) -> bool {
-        match (&self.allowed, ActionKind::of(command)) {
-            (Some(allowed), Some(kind)) => allowed.iter().any(|own| own.covers(kind)),
-            _ => true,
-        }
+        ActionKind::of(command).is_none_or(|kind| self.allows_kind(kind))
+    }
+
+    /// Returns whether the task allows a kind of action.
+    pub fn allows_kind(&self, kind: ActionKind) -> bool {
+        !self.excluded.contains(&kind)
+            && self.allowed.as_ref().is_none_or(|allowed| allowed.iter().any(|own| own.covers(kind)))
+    }
+
+    /// Returns the goal and its duration as one condition.
+    pub fn whole_goal(&self) -> String {
+        self.lasts.as_ref().map_or_else(|| self.goal.clone(), |time| format!("({}) for {time}", self.goal))
     }
 }
 
@@ -71,6 +89,15 @@ pub(super) fn read_id(field: &Field) -> Result<String, Diagnostic> {
         "an id is at most {ID_CHARS_MAX} letters, digits and hyphens, not {}",
         quoted(&field.value)
     )))
+}
+
+pub(super) fn read_points(field: &Field) -> Result<u32, Diagnostic> {
+    field.value.parse().ok().filter(|points| *points <= POINTS_MAX).ok_or_else(|| {
+        field.position.error(format!(
+            "wanted a whole number of points up to {POINTS_MAX}, not {}",
+            quoted(&field.value)
+        ))
+    })
 }
 
 pub(super) fn read_budget(field: &Field) -> Result<u32, Diagnostic> {
@@ -99,23 +126,4 @@ pub(super) fn read_allowed(field: &Field, meta: &Meta) -> Result<Vec<ActionKind>
         offset += part.len();
     }
     Ok(kinds)
-}
-
-/// Returns a lesson's Markdown without the sample solutions of its tasks: the copy to give to students.
-///
-/// # Errors
-/// The blocks of the lesson cannot be read.
-pub fn without_solutions(markdown: &str) -> Result<String, Diagnostic> {
-    let mut removed = vec![];
-    for block in blocks::split(markdown)?.blocks.iter().filter(|block| block.kind == BlockKind::Task) {
-        let fields = Fields::read(block)?;
-        removed.extend(fields.all("solution").map(|field| field.position.line));
-        // Comments go too, since they may explain the solution.
-        let lines = (block.text_start().line..).zip(fields.script.lines());
-        removed.extend(lines.filter(|(_, line)| !line.trim().is_empty()).map(|(number, _)| number));
-    }
-    removed.sort_unstable();
-    let source = blocks::normalized(markdown);
-    let lines = (1..).zip(source.split_inclusive('\n'));
-    Ok(lines.filter(|(number, _)| removed.binary_search(number).is_err()).map(|(_, line)| line).collect())
 }

@@ -1,8 +1,13 @@
-//! What guides a student through a run: default arguments, the status of a task, and the stops of Next event.
+//! What guides a student through a run: default arguments, the rules and the status of a task, and the stops of Next event.
 
 mod arguments;
+mod budget;
+mod handout;
+mod lesson_text;
 mod missing;
+mod progress;
 mod stops;
+mod variants;
 
 use playground_core::recipe::Recipe;
 use playground_core::registry::{self, catalogue};

@@ -7,38 +7,32 @@ use crate::text::{counted, grouped};
 use crate::{Status, Task};
 use playground_core::explore::Job;
 use playground_core::registry::Entry;
-use playground_course::homework::{self, Plan, Replayer, Results, Totals};
-use playground_course::lesson::{self, Grade};
+use playground_course::homework::{Assignment, Choice, Input, Plan, Refusal, Replayer, Results, Totals};
 use serde::{Deserialize, Serialize};
-use std::sync::OnceLock;
 use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
 
 /// What to grade.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Request {
-    /// The tasks of the teacher's lesson.
-    pub tasks: Vec<lesson::Task>,
-    /// The id of the only task to grade.
-    pub selected: Option<String>,
-    /// What an error calls the list.
-    pub name: String,
-    /// The list, in any encoding.
-    pub bytes: Vec<u8>,
+    /// The teacher's lesson.
+    pub assignment: Assignment,
+    /// The students' answers.
+    pub input: Input,
 }
 
-/// How far grading has come. Equal links share one replay.
+/// How far grading has come. A job builds a variant or replays a link.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct Progress {
-    /// The number of replays done.
+    /// The number of jobs done.
     pub done: usize,
-    /// The number of replays.
+    /// The number of jobs.
     pub total: usize,
 }
 
 /// The results of a list.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Report {
-    /// Whether every answer was graded.
+    /// Whether grading came to its end.
     pub verdict: Verdict,
     /// The totals as a sentence.
     pub sentence: String,
@@ -46,7 +40,7 @@ pub struct Report {
     pub results: Results,
 }
 
-/// Whether every answer was graded.
+/// Whether grading came to its end.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Verdict {
     /// Every link was replayed.
@@ -57,27 +51,27 @@ pub enum Verdict {
 
 /// The grading of one list.
 pub struct Grading {
-    replays: Replays,
+    queue: Queue,
     /// The replayer of [`Task::advance`].
     replayer: Replayer,
 }
 
 impl Grading {
-    /// Returns up to `workers` jobs that share the remaining replays, to be run in parallel. A job asks `should_stop` before each
+    /// Returns up to `workers` jobs that share the remaining work, to be run in parallel. A job asks `should_stop` before each
     /// replay.
     pub fn jobs<'a>(
         &'a self,
         workers: usize,
         should_stop: &'a (dyn Fn(Progress) -> bool + Sync),
     ) -> Vec<Job<'a>> {
-        let replays = &self.replays;
+        let queue = &self.queue;
         let job = |_| -> Job<'a> {
             Box::new(move || {
-                let mut replayer = replays.plan.replayer();
-                while !should_stop(replays.progress()) && replays.do_next(&mut replayer) {}
+                let mut replayer = Replayer::default();
+                while !should_stop(queue.progress()) && queue.do_next(&mut replayer) {}
             })
         };
-        (0..workers.min(replays.grades.len())).map(job).collect()
+        (0..workers.min(queue.progress().total)).map(job).collect()
     }
 
     fn is_finished(&self) -> bool {
@@ -90,61 +84,68 @@ impl Task for Grading {
     type Request = Request;
     type Error = String;
     type Progress = Progress;
-    type Report = Report;
+    /// The results, or the choice that the teacher has to make first.
+    type Report = Result<Report, Choice>;
 
     fn start(protocols: &'static [Entry], request: Request) -> Result<Self, String> {
-        let Request { tasks, selected, name, bytes } = request;
-        let list = homework::read(protocols, &bytes).map_err(|why| format!("{name} {why}"))?;
-        let plan = Plan::new(protocols, &tasks, selected.as_deref(), list)?;
-        let (replayer, grades) = (plan.replayer(), vec![OnceLock::new(); plan.replay_count()]);
-        Ok(Self { replays: Replays { plan, grades, taken: 0.into(), done: 0.into() }, replayer })
+        let plan = match Plan::new(protocols, request.assignment, &request.input) {
+            Ok(plan) => Ok(plan),
+            Err(Refusal::Unclear(choice)) => Err(choice),
+            Err(Refusal::Unusable(why)) => return Err(why),
+        };
+        Ok(Self { queue: Queue { plan, taken: 0.into(), done: 0.into() }, replayer: Replayer::default() })
     }
 
     fn advance(&mut self) -> Status {
-        self.replays.do_next(&mut self.replayer);
+        self.queue.do_next(&mut self.replayer);
         if self.is_finished() { Status::Finished } else { Status::Running }
     }
 
     fn progress(&self) -> Progress {
-        self.replays.progress()
+        self.queue.progress()
     }
 
-    fn report(&self) -> Report {
-        let grades: Vec<_> = self.replays.grades.iter().map(|grade| grade.get().cloned()).collect();
-        let results = self.replays.plan.results(&grades);
-        let Totals { answers, passed, failed, identical } = results.totals();
+    fn report(&self) -> Self::Report {
+        let results = self.queue.plan.as_ref().map_err(Choice::clone)?.results();
+        let Totals { answers, passed, failed, not_graded, identical } = results.totals();
+        let open = if not_graded > 0 {
+            format!(" {} not graded,", grouped(not_graded as u64))
+        } else {
+            String::new()
+        };
         let [passed, failed, identical] = [passed, failed, identical].map(|count| grouped(count as u64));
         let answers = counted(answers as u64, "answer");
-        Report {
+        Ok(Report {
             verdict: if self.is_finished() { Verdict::Complete } else { Verdict::Partial },
             sentence: format!(
-                "{answers}: {passed} passed, {failed} failed, {identical} identical to another."
+                "{answers}: {passed} passed, {failed} failed,{open} {identical} identical to another."
             ),
             results,
-        }
+        })
     }
 }
 
-/// The replays of a plan, which several threads may share.
-struct Replays {
-    plan: Plan,
-    grades: Vec<OnceLock<Grade>>,
-    /// The index of the first replay that no thread has taken.
+/// The jobs of a plan, which several threads may share.
+struct Queue {
+    plan: Result<Plan, Choice>,
+    /// The index of the first job that no thread has taken.
     taken: AtomicUsize,
     done: AtomicUsize,
 }
 
-impl Replays {
-    /// Does the next replay. Returns `false` if none is left.
+impl Queue {
+    /// Does the next job. Returns `false` if none is left.
     fn do_next(&self, replayer: &mut Replayer) -> bool {
         let index = self.taken.fetch_add(1, Relaxed);
-        let Some(grade) = self.grades.get(index) else { return false };
-        grade.get_or_init(|| replayer.grade(&self.plan, index));
+        let Some(plan) = self.plan.as_ref().ok().filter(|plan| index < plan.job_count()) else {
+            return false;
+        };
+        plan.run_job(index, replayer);
         self.done.fetch_add(1, Relaxed);
         true
     }
 
     fn progress(&self) -> Progress {
-        Progress { done: self.done.load(Relaxed), total: self.grades.len() }
+        Progress { done: self.done.load(Relaxed), total: self.plan.as_ref().map_or(0, Plan::job_count) }
     }
 }

@@ -3,6 +3,7 @@
 use super::*;
 use playground_core::recipe::Recipe;
 use playground_core::registry::catalogue;
+use playground_course::lesson;
 
 const LESSON: &str = "# Elections
 ```run
@@ -21,20 +22,20 @@ fn request() -> Request {
     let lesson = lesson::check(catalogue(), LESSON, &mut |_| ()).lesson.unwrap();
     let tasks: Vec<_> = lesson.tasks().cloned().collect();
     let links = [&tasks[0].solution.as_ref().unwrap().run, &tasks[0].start].map(Recipe::to_link);
-    Request { tasks, selected: None, name: "The list".into(), bytes: links.join("\n").into() }
+    Request { assignment: Assignment::new(&lesson, LESSON), input: Input::of_file("a.csv", links.join("\n")) }
 }
 
 #[test]
 fn an_answer_that_was_not_reached_neither_passes_nor_fails() {
     let mut grading = Grading::start(catalogue(), request()).unwrap();
     assert_eq!((grading.advance(), grading.progress()), (Status::Running, Progress { done: 1, total: 2 }));
-    let Report { verdict, sentence, .. } = grading.report();
+    let Report { verdict, sentence, .. } = grading.report().unwrap();
     assert_eq!(
         (verdict, &*sentence),
-        (Verdict::Partial, "2 answers: 1 passed, 0 failed, 0 identical to another.")
+        (Verdict::Partial, "2 answers: 1 passed, 0 failed, 1 not graded, 0 identical to another.")
     );
     assert_eq!([grading.advance(), grading.advance()], [Status::Finished; 2]);
-    let Report { verdict, sentence, .. } = grading.report();
+    let Report { verdict, sentence, .. } = grading.report().unwrap();
     assert_eq!(
         (verdict, &*sentence),
         (Verdict::Complete, "2 answers: 1 passed, 1 failed, 0 identical to another.")
@@ -53,6 +54,8 @@ fn jobs_give_the_same_report_as_slices_and_stop_when_told() {
 
 #[test]
 fn an_error_names_the_list() {
-    let error = Grading::start(catalogue(), Request { bytes: vec![], ..request() }).err().unwrap();
-    assert!(error.starts_with("The list "), "{error}");
+    let error = Grading::start(catalogue(), Request { input: Input::of_file("a.csv", ""), ..request() })
+        .err()
+        .unwrap();
+    assert!(error.starts_with("“a.csv” "), "{error}");
 }

@@ -1,7 +1,9 @@
 //! The index of the built-in course, and the ways to a teacher's own lessons.
 
+use super::ProgressFile;
 use crate::components::panel::ToolPanel;
 use crate::navigation::location;
+use crate::playback::lesson::store;
 use crate::protocols;
 use crate::state::{DialogKind, Dispatcher, LayoutAction, LessonSource, RunAction, use_dispatcher};
 use crate::ui::file::TextFileButton;
@@ -9,6 +11,7 @@ use crate::ui::storage::Storage;
 use playground_core::registry::Entry;
 use playground_course::lesson::LESSON_BYTES_MAX;
 use serde::Deserialize;
+use std::rc::Rc;
 use std::sync::LazyLock;
 use yew::prelude::*;
 
@@ -51,6 +54,12 @@ impl BuiltInLesson {
         rest.find(|own| own.is_challenge == current.is_challenge)
     }
 
+    /// Returns its number among the lessons, or among the challenges, from 1.
+    pub(super) fn number(&self) -> usize {
+        let earlier = Self::all().iter().take_while(|own| own.file != self.file);
+        1 + earlier.filter(|own| own.is_challenge == self.is_challenge).count()
+    }
+
     /// Returns its protocols.
     pub fn systems(&self) -> impl Iterator<Item = &'static Entry> {
         self.systems.iter().filter_map(|slug| protocols::find(slug).ok())
@@ -66,17 +75,9 @@ impl BuiltInLesson {
 #[component]
 pub fn CourseIndex() -> Html {
     let dispatcher = use_dispatcher();
-    let error = use_state(|| None);
-    let on_read = {
-        let (dispatcher, set_error) = (dispatcher.clone(), error.setter());
-        move |text: Result<String, String>| match text {
-            Ok(text) => {
-                let source = LessonSource { markdown: text.into(), address: None, page: None };
-                dispatcher.send(RunAction::OpenLesson(source));
-            }
-            Err(message) => set_error.set(Some(message)),
-        }
-    };
+    let rerender = use_force_update();
+    let on_read = dispatcher
+        .reform(|markdown| RunAction::OpenLesson(LessonSource { markdown, address: None, page: None }));
     let open = |dialog| dispatcher.callback(LayoutAction::OpenDialog(dialog));
     html! {
         <ToolPanel id="course" class="course" label="Lessons">
@@ -100,17 +101,42 @@ pub fn CourseIndex() -> Html {
                 <p class="fine">{ "This browser blocks storage, so your progress is not kept." }</p>
             }
             <div class="course-own">
-                if let Some(message) = &*error {
-                    <p class="course-error" role="alert">{ message }</p>
-                }
                 <div class="button-row">
-                    <TextFileButton id="lesson-file" label="Open a lesson file" accept={LESSON_FILES}
-                        bytes_max={LESSON_BYTES_MAX} {on_read} />
+                    <LessonFileButton {on_read} />
                     <button type="button" class="button" onclick={open(DialogKind::LessonEditor)}>{ "Write a lesson" }</button>
                     <button type="button" class="button" onclick={open(DialogKind::Marking)}>{ "Mark homework" }</button>
                 </div>
+                <ProgressFile on_import={move |()| rerender.force_update()} />
             </div>
         </ToolPanel>
+    }
+}
+
+/// Properties of [`LessonFileButton`].
+#[derive(Properties, PartialEq)]
+pub struct LessonFileButtonProps {
+    /// Called with the file's Markdown.
+    pub on_read: Callback<Rc<str>>,
+}
+
+/// The button that reads a lesson file, and why the last one could not be read. It belongs in a row of buttons.
+#[component]
+pub fn LessonFileButton(props: &LessonFileButtonProps) -> Html {
+    let error = use_state(|| None::<String>);
+    let (set_error, on_text) = (error.setter(), props.on_read.clone());
+    let on_read = move |text: Result<String, String>| {
+        set_error.set(text.as_ref().err().cloned());
+        if let Ok(text) = text {
+            on_text.emit(text.into());
+        }
+    };
+    html! {
+        <>
+            if let Some(message) = &*error {
+                <p class="course-error" role="alert">{ message }</p>
+            }
+            <TextFileButton id="lesson-file" label="Open a lesson file" accept={LESSON_FILES} bytes_max={LESSON_BYTES_MAX} {on_read} />
+        </>
     }
 }
 
@@ -129,19 +155,14 @@ pub fn lesson_list(indexes: impl IntoIterator<Item = usize>, dispatcher: &Dispat
 
 fn lesson_item(index: usize, dispatcher: &Dispatcher) -> Html {
     let (lesson, dispatcher) = (&BuiltInLesson::all()[index], dispatcher.clone());
-    let status = Storage::Local.get(&format!("lesson-status.{}", lesson.title));
-    let label = match status.as_deref() {
-        Some("finished") => Some("✓ Finished"),
-        Some("started") => Some("Started"),
-        _ => None,
-    };
-    let number = indexes(lesson.is_challenge).take_while(|own| *own <= index).count();
+    let words = |is_finished| if is_finished { ("finished", "✓ Finished") } else { ("started", "Started") };
+    let (status, label) = store::is_finished(&lesson.title).map(words).unzip();
     let onclick = move |_| dispatcher.send(RunAction::FetchLesson(lesson.address()));
     html! {
         <li key={index}>
             <button type="button" class="course-lesson" data-status={status} {onclick}
                 title={lesson.is_challenge.then_some(lesson.summary.as_str())}>
-                <span class="course-number">{ number }</span>
+                <span class="course-number">{ lesson.number() }</span>
                 <b>{ &lesson.title }</b>
                 if !lesson.is_challenge {
                     <span>{ &lesson.summary }</span>

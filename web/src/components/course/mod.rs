@@ -3,9 +3,13 @@
 mod editor;
 mod index;
 mod marking;
+mod progress_file;
 mod prose;
+mod rules;
 
 pub use editor::LessonEditor;
-pub use index::{BuiltInLesson, CourseIndex, lesson_list};
+pub use index::{BuiltInLesson, CourseIndex, LessonFileButton, lesson_list};
 pub use marking::Marking;
-pub use prose::prose_html;
+pub use progress_file::ProgressFile;
+pub use prose::{lesson_line, prose_html};
+pub use rules::allowed_actions;

@@ -1,13 +1,41 @@
 //! Draws a lesson's prose as elements. Its text never passes through an HTML parser.
 
 use crate::state::use_query;
-use playground_course::lesson::{Prose, Tag};
+use playground_course::lesson::{MATH_ATTRIBUTES, MATH_ELEMENTS, Prose, Tag, is_right_to_left};
+use std::rc::Rc;
 use web_sys::Url;
 use yew::prelude::*;
+use yew::virtual_dom::VTag;
 
 /// Returns the elements of some prose. Relative links and images start from `base`, the lesson's absolute address; a lesson
-/// without one shows their text instead.
-pub fn prose_html(prose: &[Prose], base: Option<&str>) -> Html {
+/// without one shows their text instead. `language` is the lesson's.
+pub fn prose_html(prose: &[Prose], base: Option<&str>, language: Option<&str>) -> Html {
+    let block = |part: &Prose| {
+        let is_left_to_right = matches!(part, Prose::Element(Tag::CodeBlock | Tag::Math(..), _));
+        let text = if is_left_to_right { String::new() } else { part.plain_text() };
+        with_language(part_html(part, base), &text, language)
+    };
+    prose.iter().map(block).collect()
+}
+
+/// Returns a lesson's title, question, option or hint, with its language and direction.
+pub fn lesson_line(text: &str, language: Option<&str>) -> Html {
+    with_language(html! { <span class="lesson-line">{ text }</span> }, text, language)
+}
+
+/// Gives an element the lesson's language, and the direction of its text.
+fn with_language(mut html: Html, text: &str, language: Option<&str>) -> Html {
+    if let Html::VTag(element) = &mut html {
+        let element = Rc::make_mut(element);
+        element.add_attribute("dir", if is_right_to_left(text, language) { "rtl" } else { "ltr" });
+        if let Some(language) = language {
+            element.add_attribute("lang", language.to_owned());
+        }
+    }
+    html
+}
+
+fn parts_html(prose: &[Prose], base: Option<&str>) -> Html {
     prose.iter().map(|part| part_html(part, base)).collect()
 }
 
@@ -16,7 +44,7 @@ fn part_html(part: &Prose, base: Option<&str>) -> Html {
         Prose::Text(text) => return html! { text },
         Prose::Element(tag, parts) => (tag, parts),
     };
-    let content = || prose_html(parts, base);
+    let content = || parts_html(parts, base);
     match tag {
         Tag::Paragraph => html! { <p>{ content() }</p> },
         // The lesson's title is the only heading of level 1.
@@ -34,6 +62,8 @@ fn part_html(part: &Prose, base: Option<&str>) -> Html {
         Tag::Break => html! { <br /> },
         Tag::Emphasis => html! { <em>{ content() }</em> },
         Tag::Strong => html! { <strong>{ content() }</strong> },
+        Tag::Struck => html! { <s>{ content() }</s> },
+        Tag::Math(name, attributes) => math_html(name, attributes, content()),
         Tag::Code => html! { <code>{ content() }</code> },
         Tag::Link(address) => match resolve(address, base) {
             Some(href) => html! { <ProseLink {href}>{ content() }</ProseLink> },
@@ -45,6 +75,18 @@ fn part_html(part: &Prose, base: Option<&str>) -> Html {
             None => content(),
         },
     }
+}
+
+fn math_html(name: &str, attributes: &[(String, String)], content: Html) -> Html {
+    let Some(name) = MATH_ELEMENTS.iter().find(|own| **own == name) else { return content };
+    let mut element = VTag::new(*name);
+    for (key, value) in attributes {
+        if let Some(key) = MATH_ATTRIBUTES.iter().find(|own| *own == key) {
+            element.add_attribute(key, value.clone());
+        }
+    }
+    element.add_child(content);
+    element.into()
 }
 
 #[derive(Properties, PartialEq)]
@@ -65,7 +107,7 @@ fn ProseLink(ProseLinkProps { href, children }: &ProseLinkProps) -> Html {
 
 fn header_cell(cell: &Prose, base: Option<&str>) -> Html {
     let Prose::Element(_, parts) = cell else { return Html::default() };
-    html! { <th scope="col">{ prose_html(parts, base) }</th> }
+    html! { <th scope="col">{ parts_html(parts, base) }</th> }
 }
 
 /// Returns an address made absolute, if it is one of the web.

@@ -3,6 +3,7 @@
 use super::guide::{OPEN_CATALOGUE, OPEN_COURSE};
 use crate::components::catalogue::system_count;
 use crate::components::controls::ScenarioList;
+use crate::components::course::lesson_line;
 use crate::state::{
     Action, DialogKind, GuideAction, LayoutAction, SidePanel, Tool, use_dispatcher, use_layout, use_query,
     use_run,
@@ -91,9 +92,10 @@ pub(super) fn Header() -> Html {
 fn Title() -> Html {
     let run = use_run();
     if let Some(guide) = run.guide() {
+        let language = run.shown_lesson().and_then(|state| state.lesson.language.as_deref());
         return html! {
             <div class="top-title">
-                <h1>{ guide.title }</h1>
+                <h1>{ lesson_line(&guide.title, language) }</h1>
                 <span class="guide-question">{ guide.subtitle }</span>
                 <span class="guide-place">{ format!("{} of {}", guide.place.0, guide.place.1) }</span>
             </div>

@@ -4,17 +4,19 @@
 //! keeps the outcome of a prediction off the timeline.
 
 mod grading;
-mod progress;
 mod rules;
+pub mod store;
+pub mod transfer;
 
 pub use grading::Grading;
-pub use progress::{PageProgress, Progress, SavedRun};
 pub use rules::Permissions;
 
 use super::StepRange;
 use playground_core::recipe::Recipe;
 use playground_course::lesson::{GoalStatus, Grade, Lesson, Next, Page, Prediction, Task};
+use playground_course::progress::{PageProgress, Progress};
 use std::rc::Rc;
+use store::ProgressStore;
 
 /// Why the run does not go beyond a page's step.
 pub const PAGE_ENDS: &str = "The lesson's run waits here. Go to the next page, or explore freely.";
@@ -40,6 +42,9 @@ pub struct LessonState {
     pub grade: Option<Rc<Grade>>,
     /// The student's solution of the previous page's task, if this page shows it.
     own_solution: Option<Rc<Recipe>>,
+    /// Whether `progress` holds the answers of a link for all tasks.
+    pub has_all_answers: bool,
+    store: Rc<ProgressStore>,
 }
 
 /// Where a lesson came from.
@@ -62,20 +67,28 @@ pub enum Mode {
     Arriving,
     /// The sample solution of the page's task.
     Solution,
-    /// An answer from a hand-in link. No progress is stored.
+    /// An answer from a hand-in link, or the summary of its answers. No progress is stored.
     HandedIn,
     /// Any run: the student has left for the main view.
     Away,
 }
 
+impl Mode {
+    /// Returns whether the run opens at the first of its steps, and plays to the last.
+    pub fn plays_by_itself(self) -> bool {
+        matches!(self, Self::Arriving | Self::Solution)
+    }
+}
+
 impl LessonState {
-    /// Opens a lesson at the page of `progress`.
-    pub fn new(lesson: Lesson, origin: Origin, progress: Progress) -> Self {
-        let page = progress.page;
+    /// Opens a lesson at its first page, without any progress.
+    pub fn new(lesson: Lesson, origin: Origin) -> Self {
         let mut state = Self {
+            store: Rc::new(ProgressStore::new(&lesson, &origin)),
+            progress: Rc::new(Progress::new(&lesson)),
             lesson: Rc::new(lesson),
             origin: Rc::new(origin),
-            progress: Rc::new(progress),
+            has_all_answers: false,
             before_reset: None,
             mode: Mode::OnPage,
             choice: None,
@@ -83,7 +96,15 @@ impl LessonState {
             grade: None,
             own_solution: None,
         };
-        state.go_to(page, Mode::OnPage);
+        state.go_to(0, Mode::OnPage);
+        state
+    }
+
+    /// Opens a lesson where the student left off.
+    pub fn resume(lesson: Lesson, origin: Origin) -> Self {
+        let mut state = Self::new(lesson, origin);
+        state.load(&|_| ());
+        state.go_to(state.progress.page, Mode::OnPage);
         state
     }
 
@@ -183,8 +204,7 @@ impl LessonState {
             Some(task) => {
                 let given =
                     run.commands.iter().filter(|(after, _)| (task.start.length..step).contains(after));
-                let faults = given.map(|(_, command)| command).filter(|command| command.injects_fault());
-                Permissions::Task(task.clone(), faults.cloned().collect())
+                Permissions::Task(task.clone(), given.map(|(_, command)| command.clone()).collect())
             }
             None if self.mode == Mode::Away => Permissions::All,
             None => Permissions::Nothing,
@@ -202,10 +222,40 @@ impl LessonState {
         self.progress.pages.iter().filter(|page| page.passed.is_some()).count()
     }
 
-    /// Stores the progress, unless the run is a handed-in answer.
-    pub fn save(&self) {
-        if self.mode != Mode::HandedIn {
-            self.progress.save(&self.lesson, &self.origin);
+    /// Returns the points of the passed tasks and of all, if the lesson sets any.
+    pub fn points(&self) -> Option<(usize, usize)> {
+        let (mut earned, mut total) = (0, 0);
+        for (page, done) in self.lesson.pages.iter().zip(&self.progress.pages) {
+            let points = if let Next::Task(task) = &page.next { task.points as usize } else { 0 };
+            earned += if done.passed.is_some() { points } else { 0 };
+            total += points;
         }
+        self.lesson.tasks().any(|task| task.points != 1).then_some((earned, total))
+    }
+
+    /// Stores the progress, unless the run is a handed-in answer.
+    pub fn save(&mut self) {
+        if self.mode != Mode::HandedIn {
+            Rc::make_mut(&mut self.store).save(&self.lesson, &self.progress);
+        }
+    }
+
+    /// Takes in what other tabs or an import have stored, and returns whether there was any. The run on the screen stays.
+    pub fn refresh(&mut self) -> bool {
+        if self.mode == Mode::HandedIn {
+            return false;
+        }
+        self.save();
+        let (page, attempt) = (self.progress.page, self.page_progress().attempt.clone());
+        self.load(&|progress| {
+            progress.page = page;
+            progress.pages[page].replace_attempt(attempt.clone());
+        })
+    }
+
+    fn load(&mut self, keep: &dyn Fn(&mut Progress)) -> bool {
+        let Some(progress) = Rc::make_mut(&mut self.store).refresh(&self.lesson, keep) else { return false };
+        self.progress = Rc::new(progress);
+        true
     }
 }

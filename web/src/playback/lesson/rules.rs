@@ -11,7 +11,7 @@ use std::rc::Rc;
 pub enum Permissions {
     /// All, as outside a lesson.
     All,
-    /// Those that a task allows, after the faults that the student has injected so far.
+    /// Those that a task allows, after the commands that the student has given so far.
     Task(Rc<Task>, Vec<Command>),
     /// None, as on a page without a task.
     Nothing,
@@ -22,8 +22,8 @@ impl Permissions {
     pub fn allows(&self, command: &Command) -> bool {
         match self {
             Self::All => true,
-            Self::Task(task, faults) => {
-                task.allows(command) && exceeded_budget(task, faults, std::slice::from_ref(command)).is_none()
+            Self::Task(task, given) => {
+                task.allows(command) && exceeded_budget(task, given, std::slice::from_ref(command)).is_none()
             }
             Self::Nothing => false,
         }
@@ -31,32 +31,30 @@ impl Permissions {
 
     /// Returns how many more faults a task allows; `None` without a budget.
     pub fn faults_left(&self) -> Option<u32> {
-        let Self::Task(task, faults) = self else { return None };
-        Some(task.faults_max?.saturating_sub(count_faults(faults)))
+        let Self::Task(task, given) = self else { return None };
+        Some(task.faults_max?.saturating_sub(count_faults(given)))
     }
 
     /// Returns whether a kind of action is allowed.
     pub fn allows_kind(&self, kind: ActionKind) -> bool {
         match self {
             Self::All => true,
-            Self::Task(task, _) => {
-                task.allowed.as_ref().is_none_or(|allowed| allowed.iter().any(|own| own.covers(kind)))
-            }
+            Self::Task(task, _) => task.allows_kind(kind),
             Self::Nothing => false,
         }
     }
 
     /// Returns whether a form for a kind of fault is of use: a fault is left, or one of this kind can be adjusted or undone.
     pub fn offers_fault(&self, kind: ActionKind) -> bool {
-        let is_injected = matches!(self, Self::Task(_, faults) if faults.iter().any(|fault| ActionKind::of(fault) == Some(kind)));
+        let is_injected = matches!(self, Self::Task(_, given) if given.iter().any(|own| own.injects_fault() && ActionKind::of(own) == Some(kind)));
         self.allows_kind(kind) && (self.faults_left() != Some(0) || is_injected)
     }
 
     /// Returns why these commands may not follow a step, as a message for the user; `None` if they may.
     pub fn refusal(&self, meta: &Meta, step: u64, commands: &[Command]) -> Option<String> {
-        let (task, faults) = match self {
+        let (task, given) = match self {
             Self::All => return None,
-            Self::Task(task, faults) => (task, faults),
+            Self::Task(task, given) => (task, given),
             Self::Nothing => {
                 return Some("This page shows a fixed run. To change it, explore freely.".into());
             }
@@ -68,7 +66,7 @@ impl Permissions {
         if let Some(kind) = commands.iter().find(|command| !task.allows(command)).and_then(ActionKind::of) {
             return Some(format!("This task does not allow you to {}.", kind.describe(meta)));
         }
-        match exceeded_budget(task, faults, commands)? {
+        match exceeded_budget(task, given, commands)? {
             0 => Some("This task allows no faults.".into()),
             allowed => Some(format!(
                 "This task allows only {}. Step back to undo one, or choose “Try again” under More.",

@@ -61,7 +61,7 @@ enum End {
     Worker(u32),
     /// It has succeeded if the run with this id has been replaced.
     Replaced(u32),
-    /// It has succeeded once the lesson has opened.
+    /// It has succeeded once the lesson has opened, or asks for the student's id.
     Lesson,
     /// It has succeeded if the run, up to its current step, is this one.
     Reaches(Box<Recipe>),
@@ -176,7 +176,8 @@ impl End {
             Self::Known(ok) => Some(*ok),
             Self::Worker(_) => None,
             Self::Replaced(id) => Some(run.id != *id),
-            Self::Lesson => (!is_loading_lesson(run)).then_some(run.lesson_loading.is_none()),
+            Self::Lesson => (!is_loading_lesson(run))
+                .then_some(!matches!(run.lesson_loading, Some(LessonLoading::Failed { .. }))),
             Self::Reaches(recipe) => {
                 let is_reached = run.session.borrow().recipe_here() == **recipe;
                 if !is_reached {

@@ -99,6 +99,8 @@ pub enum RunAction {
     WriteAddress,
     /// The page has been hidden, and may be closed.
     PageHidden,
+    /// Another tab or an import may have changed the stored progress.
+    RefreshProgress,
     /// The user's preference for reduced motion has changed.
     SetReducedMotion(bool),
     /// One of the player's timers has fired.
@@ -138,8 +140,14 @@ pub enum LessonAction {
     TryAgain,
     /// Brings back the progress that starting over, or trying again, has discarded.
     UndoReset,
-    /// Shows the student's latest run that passed the task.
+    /// Shows the student's latest run that passed the task, or another version of it.
     ShowPassed,
+    /// Swaps the attempt with the one from another tab or device.
+    SwapAttempts,
+    /// Asks for the student's id again.
+    ChangeStudent,
+    /// Saves the progress in all lessons as a file.
+    ExportProgress,
     /// Plays the task's sample solution.
     WatchSolution,
     /// Goes to the page with this index.

@@ -2,10 +2,12 @@
 
 use super::{LessonSource, RunAction};
 use crate::navigation::lesson::{fetch_text, resolve};
-use crate::worker::jobs::CheckLesson;
+use crate::playback::lesson::store;
+use crate::worker::jobs::CheckVariant;
 use crate::worker::messages::Request;
 use crate::worker::pool::{WorkerEvent, WorkerPool};
-use playground_course::lesson::{Checked, Diagnostic, Lesson, Severity};
+use playground_course::hand_in::Answers;
+use playground_course::lesson::{Checked, Diagnostic, Lesson, Severity, StudentId};
 use std::rc::Rc;
 use yew::Callback;
 
@@ -21,6 +23,13 @@ pub enum LessonLoading {
         /// The number of blocks.
         total: usize,
     },
+    /// Its tasks depend on the student's id, which is asked for.
+    NeedsStudent {
+        /// Why the variant of the last id cannot be played, as a sentence.
+        problem: Option<String>,
+    },
+    /// A hand-in link answers a lesson without an address, whose file is asked for.
+    NeedsFile,
     /// It cannot be opened.
     Failed {
         /// Why, as a sentence.
@@ -30,7 +39,7 @@ pub enum LessonLoading {
     },
 }
 
-/// A result of a loader's background work.
+/// What a loader waits for.
 #[derive(Debug, Clone, PartialEq)]
 pub enum LoadEvent {
     /// The fetch of an address has ended.
@@ -42,6 +51,10 @@ pub enum LoadEvent {
     },
     /// The worker has reported.
     Worker(Box<WorkerEvent>),
+    /// The student has entered an id.
+    Student(StudentId),
+    /// The user has chosen the file with this Markdown.
+    File(Rc<str>),
 }
 
 /// What to show once a lesson has loaded.
@@ -57,6 +70,15 @@ pub(super) enum Arrival {
     Task(String),
     /// The task with this id, and the run with which the page started.
     HandedIn(String),
+    /// The summary of the answers in a link for all tasks.
+    Answers(Answers),
+}
+
+impl Arrival {
+    /// Returns whether the work that is shown comes from a link.
+    pub(super) fn is_handed_in(&self) -> bool {
+        matches!(self, Self::HandedIn(_) | Self::Answers(_))
+    }
 }
 
 /// Loads one lesson. Dropping it cancels that.
@@ -65,8 +87,14 @@ pub(super) struct Loader {
     pub(super) arrival: Arrival,
     /// The address that is being fetched.
     address: Option<String>,
-    /// The lesson that is being checked, and its worker.
-    check: Option<(LessonSource, WorkerPool)>,
+    /// Whose variant to open.
+    pub(super) student: Option<StudentId>,
+    /// Why the student's variant has failed its check.
+    variant_problem: Option<String>,
+    /// The lesson, once it is there.
+    source: Option<LessonSource>,
+    /// The worker that is checking it.
+    worker: Option<WorkerPool>,
     on_event: Callback<LoadEvent>,
 }
 
@@ -74,7 +102,16 @@ impl Loader {
     /// Creates a loader that has nothing to do yet. Its events must come back to [`Loader::handle`].
     pub(super) fn new(arrival: Arrival, dispatch: &Callback<RunAction>) -> Self {
         let on_event = dispatch.reform(RunAction::LessonLoad);
-        Self { status: LessonLoading::Waiting, arrival, address: None, check: None, on_event }
+        Self {
+            status: LessonLoading::Waiting,
+            arrival,
+            address: None,
+            student: store::student(),
+            variant_problem: None,
+            source: None,
+            worker: None,
+            on_event,
+        }
     }
 
     /// Starts fetching a lesson.
@@ -90,13 +127,21 @@ impl Loader {
     /// Starts checking a lesson.
     pub(super) fn check(&mut self, source: LessonSource) {
         let worker = WorkerPool::start(self.on_event.reform(|event| LoadEvent::Worker(Box::new(event))));
-        worker.send(&Request::start::<CheckLesson>(&source.markdown.to_string()));
-        self.check = Some((source, worker));
+        // The editor's preview, which names a page, has the example variant.
+        let student = self.student.clone().filter(|_| source.page.is_none());
+        worker.send(&Request::start::<CheckVariant>(&(source.markdown.to_string(), student)));
+        (self.status, self.source, self.worker) = (LessonLoading::Waiting, Some(source), Some(worker));
+    }
+
+    /// Waits for the student's id, and then checks a lesson.
+    pub(super) fn ask_for_student(&mut self, source: LessonSource) {
+        self.status = LessonLoading::NeedsStudent { problem: self.variant_problem.take() };
+        (self.source, self.worker) = (Some(source), None);
     }
 
     /// Ends the loading with a reason.
     pub(super) fn fail(&mut self, reason: String, mistakes: Vec<Diagnostic>) {
-        (self.address, self.check) = (None, None);
+        (self.address, self.worker) = (None, None);
         self.status = LessonLoading::Failed { reason, mistakes: mistakes.into() };
     }
 
@@ -111,23 +156,45 @@ impl Loader {
                     Err(reason) => self.fail(reason, vec![]),
                 }
             }
+            LoadEvent::Student(id) => {
+                store::set_student(&id);
+                self.student = Some(id);
+                self.check(self.source.clone()?);
+            }
+            LoadEvent::File(markdown) => self.check(LessonSource { markdown, address: None, page: None }),
             LoadEvent::Worker(event) => match *event {
                 WorkerEvent::Update(update) => {
-                    if let Some((done, total)) = update.progress::<CheckLesson>() {
+                    if let Some((done, total)) = update.progress::<CheckVariant>() {
                         self.status = LessonLoading::Checking { done, total };
                     }
-                    let Checked { lesson, mut diagnostics } = update.report::<CheckLesson>()?;
-                    if let Some(lesson) = lesson {
-                        return self.check.take().map(|(source, _)| (lesson, source));
-                    }
-                    diagnostics.retain(|diagnostic| diagnostic.severity == Severity::Error);
-                    let count = if diagnostics.len() == 1 { "a mistake" } else { "mistakes" };
-                    self.fail(format!("Its text has {count}."), diagnostics);
+                    return self.on_checked(update.report::<CheckVariant>()?);
                 }
                 WorkerEvent::Refused(reason) | WorkerEvent::Failed(reason) => {
                     self.fail(format!("It could not be checked: {reason}."), vec![]);
                 }
             },
+        }
+        None
+    }
+
+    fn on_checked(&mut self, Checked { lesson, mut diagnostics }: Checked) -> Option<(Lesson, LessonSource)> {
+        let source = self.source.take()?;
+        let is_own = source.page.is_none() && !self.arrival.is_handed_in();
+        diagnostics.retain(|diagnostic| diagnostic.severity == Severity::Error);
+        match (lesson, self.student.take()) {
+            (Some(lesson), None) if is_own && lesson.is_varied() => self.ask_for_student(source),
+            (Some(lesson), _) => return Some((lesson, source)),
+            // If only this variant is at fault, the student must still be able to correct the id.
+            (None, Some(id)) if is_own => {
+                let describe =
+                    |mistake| format!("The variant for “{id}” has a mistake. Tell your lecturer: {mistake}.");
+                self.variant_problem = diagnostics.first().map(describe);
+                self.check(source);
+            }
+            (None, _) => {
+                let count = if diagnostics.len() == 1 { "a mistake" } else { "mistakes" };
+                self.fail(format!("Its text has {count}."), diagnostics);
+            }
         }
         None
     }

@@ -113,7 +113,7 @@ impl RunState {
             let query = if self.lesson.is_some() { String::new() } else { location::question_query() };
             return format!("{}{query}#{}", location::base_url(), self.fragment());
         };
-        lesson::hand_in_url(&state.origin, task, &self.fragment(), &|node| self.session.borrow().name(node))
+        lesson::hand_in_url(state, task, &self.fragment(), &|node| self.session.borrow().name(node))
     }
 
     fn snapshot(shared: &Rc<RefCell<Controller>>, version: u64) -> Self {

@@ -85,15 +85,20 @@ jobs! {
         MeasureCurve;
     }
     calls {
-        /// Checks a lesson as [`CheckLesson`] does. If it passes, the report also has its Markdown without the sample solutions.
-        CheckDraft(String) -> (Checked, Option<String>), (usize, usize) = |markdown, call| {
+        /// Checks a lesson as [`CheckLesson`] does. The report also has its Markdown without the sample solutions, or why not.
+        CheckDraft(String) -> (Checked, Result<String, String>), (usize, usize) = |markdown, call| {
             let checked = lesson::check(protocols::all(), &markdown, &mut |own| (call.on_progress)((own.done, own.total)));
-            let handout = checked.lesson.as_ref().and_then(|_| lesson::without_solutions(&markdown).ok());
-            Ok((checked, handout))
+            Ok((checked, lesson::without_solutions(&markdown).map_err(|error| error.to_string())))
         };
         /// Reads a lesson's Markdown and plays its blocks. The progress is the number of blocks played, and their total.
         CheckLesson(String) -> Checked, (usize, usize) = |markdown, call| {
             Ok(lesson::check(protocols::all(), &markdown, &mut |own| (call.on_progress)((own.done, own.total))))
+        };
+        /// Returns the students' copy of a lesson's Markdown.
+        MakeHandout(String) -> String, () = |markdown, _| lesson::without_solutions(&markdown).map_err(|error| error.to_string());
+        /// Like [`CheckLesson`], for a student's variant.
+        CheckVariant((String, Option<lesson::StudentId>)) -> Checked, (usize, usize) = |(markdown, student), call| {
+            Ok(lesson::check_for(protocols::all(), &markdown, student.as_ref(), &mut |own| (call.on_progress)((own.done, own.total))))
         };
         /// Draws a time span of a run as a space-time diagram.
         DrawDiagram((String, Viewport)) -> DiagramDrawing, () =

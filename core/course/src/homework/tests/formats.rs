@@ -76,7 +76,11 @@ fn rows_that_are_not_students_are_named() {
     let results = grade("Week 1\nStudent,ID,Link\n  Points Possible,,1\nStudent 1,7,$1");
     assert_eq!(
         results.notes,
-        ["Line 1 was skipped: “Week 1”.", "Line 2 is the header.", "Line 3 was skipped: “Points Possible”."]
+        [
+            "Line 1 was skipped: “Week 1”.",
+            "Line 2 is the header. The answers are in column 3 “Link”.",
+            "Line 3 was skipped: “Points Possible”."
+        ]
     );
 }
 
@@ -98,20 +102,19 @@ fn an_unclosed_quote_swallows_no_row() {
 #[test]
 fn a_file_that_is_no_list_is_refused_with_the_cause() {
     for (bytes, wanted) in [
-        (
-            b"PK\x03\x04\x14\0".to_vec(),
-            "is a workbook (.xlsx, .ods) or a ZIP archive: save the list as “CSV UTF-8”",
-        ),
+        (b"PK\x03\x04\x14\0".to_vec(), "is a workbook or ZIP archive that cannot be read"),
         (b"\x89PNG\0\0".to_vec(), "is not a text file"),
         (b"Name,Link\n".to_vec(), "has no answers"),
         (vec![], "has no answers"),
         (vec![b'a'; LIST_BYTES_MAX + 1], "is larger than 8 MiB"),
         (b"a\n".repeat(ROWS_MAX + 1), "has more than 10000 rows"),
     ] {
-        let error = read(catalogue(), &bytes).unwrap_err();
-        assert!(error.starts_with(wanted), "{error}");
+        let Err(Refusal::Unusable(error)) = plan(EXAMPLE, None, &Input::of_file("a.csv", bytes)) else {
+            panic!("{wanted}")
+        };
+        assert!(error.starts_with(&format!("“a.csv” {wanted}")), "{error}");
     }
-    assert_eq!(read(catalogue(), "a\n".repeat(ROWS_MAX).as_bytes()).unwrap().submissions.len(), ROWS_MAX);
+    assert_eq!(grade(&format!("Name,Link\n{}", "a,\n".repeat(ROWS_MAX))).answers.len(), ROWS_MAX);
 }
 
 #[test]

@@ -80,11 +80,13 @@ fn each_link_is_graded_against_the_task_whose_start_it_continues() {
     let list = with_links(&format!(
         "A,{depose},{crash},$1\nB,?task=crash#{depose},,\nC,?task=lose-write#{crash},,\nD,?task=depose#v1.AA,#v1.AB,\nE,,,"
     ));
+    let input =
+        Input { answer_columns: ["2", "3", "4"].map(String::from).into(), ..Input::of_file("a.csv", list) };
     assert_eq!(
-        by_task(&grade_against(&three_tasks(), None, &list)),
+        by_task(&plan(&three_tasks(), None, &input).unwrap().grade()),
         "1 lose-write pass | 1 crash pass | 1 depose pass | 2 depose pass | 3 lose-write fail | 4 depose fail | 4 ? fail | 5 ? fail"
     );
-    let selected = grade_against(&three_tasks(), Some("depose"), &list);
+    let selected = plan(&three_tasks(), Some("depose"), &input).unwrap().grade();
     assert_eq!(
         by_task(&selected),
         "1 depose pass | 2 depose pass | 3 depose fail | 4 depose fail | 5 depose fail"
@@ -97,7 +99,7 @@ fn answers_with_the_same_actions_up_to_the_goal_are_identical() {
     let (longer, untouched) = (link_of(&format!("{START}{LOSE}\ncrash n2")), link_of(START));
     let results = grade(&format!("A,$1\nB,$2\nC,{longer}\nB,$2\nD,{untouched}\nE,{untouched}"));
     assert_eq!(results.groups, [[0, 2]]);
-    assert_eq!(results.remarks(&results.answers[0]), ["identical to C (line 3)"]);
+    assert_eq!(results.remarks(&results.answers[0], str::to_owned), ["identical to C (line 3)"]);
     let class = grade(&"$1\n".repeat(8));
     assert_eq!(
         class.identical_to(&class.answers[1]).unwrap(),
@@ -107,13 +109,12 @@ fn answers_with_the_same_actions_up_to_the_goal_are_identical() {
 
 #[test]
 fn equal_links_are_replayed_once_and_in_any_order() {
-    let list = read(catalogue(), with_links("$1\n$2\n#$1@3\n$3").as_bytes()).unwrap();
-    let plan = Plan::new(catalogue(), &tasks(EXAMPLE), None, list).unwrap();
-    assert_eq!(plan.replay_count(), 3);
-    let mut replayer = plan.replayer();
-    let mut grades = [2, 1, 0].map(|index| Some(replayer.grade(&plan, index)));
-    grades.reverse();
-    assert_eq!(plan.results(&grades), plan.grade(&mut |_| ()));
-    grades[1] = None;
-    assert_eq!(outline(&plan.results(&grades)), "1  pass | 2  not graded | 3  pass | 4  pass");
+    let list = with_links("$1\n$2\n#$1@3\n$3");
+    let plan = plan(EXAMPLE, None, &Input::of_file("a.csv", &*list)).unwrap();
+    assert_eq!(plan.job_count(), 3);
+    let mut replayer = Replayer::default();
+    [2, 0].into_iter().for_each(|index| plan.run_job(index, &mut replayer));
+    assert_eq!(outline(&plan.results()), "1  pass | 2  not graded | 3  pass | 4  pass");
+    plan.run_job(1, &mut replayer);
+    assert_eq!(plan.results(), grade(&list));
 }

@@ -92,5 +92,5 @@ fn the_best_of_several_links_counts_up_to_a_limit() {
     assert_eq!(answer.verdict, Verdict::Pass);
     assert_eq!(answer.notes, ["the row has 2 links for this task, and the best counts"]);
     let many: Vec<_> = (0..=ROW_LINKS_MAX as u32).map(solution).collect();
-    assert_eq!(only_answer(&many.join(" ")).notes[0], "only the first 20 links of the row were read");
+    assert_eq!(only_answer(&many.join(" ")).notes[0], "only the first 100 links of the row were read");
 }

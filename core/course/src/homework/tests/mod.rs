@@ -4,8 +4,8 @@ mod formats;
 mod grading;
 mod links;
 
-use super::{Answer, Plan, Results, Verdict, read};
-use crate::lesson::{Task, check};
+use super::{Answer, Assignment, Input, Plan, Refusal, Replayer, Results, Verdict};
+use crate::lesson::check;
 use playground_core::registry::catalogue;
 use playground_core::script::Script;
 
@@ -13,9 +13,14 @@ const EXAMPLE: &str = include_str!("../../../../../docs/examples/lost-write.md")
 /// The start of the example's task.
 const START: &str = "protocol primary-backup\nwith mode async, ship-ms 200\nuntil 120 ms\n";
 
-fn tasks(markdown: &str) -> Vec<Task> {
+fn plan(markdown: &str, selected: Option<&str>, input: &Input) -> Result<Plan, Refusal> {
     let checked = check(catalogue(), markdown, &mut |_| ());
-    checked.lesson.unwrap_or_else(|| panic!("{:?}", checked.diagnostics)).tasks().cloned().collect()
+    let lesson = checked.lesson.unwrap_or_else(|| panic!("{:?}", checked.diagnostics));
+    Plan::new(
+        catalogue(),
+        Assignment { selected: selected.map(Into::into), ..Assignment::new(&lesson, markdown) },
+        input,
+    )
 }
 
 fn link_of(text: &str) -> String {
@@ -28,8 +33,7 @@ fn solution(value: u32) -> String {
 }
 
 fn grade_against(markdown: &str, selected: Option<&str>, list: impl AsRef<[u8]>) -> Results {
-    let list = read(catalogue(), list.as_ref()).unwrap();
-    Plan::new(catalogue(), &tasks(markdown), selected, list).unwrap().grade(&mut |_| ())
+    plan(markdown, selected, &Input::of_file("a.csv", list.as_ref())).unwrap().grade()
 }
 
 /// Grades a list against the example. `$1` to `$3` in it stand for links that pass.

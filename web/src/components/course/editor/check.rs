@@ -15,8 +15,8 @@ const DEBOUNCE_MS: u32 = 300;
 pub(super) struct Passed {
     pub(super) markdown: Rc<str>,
     pub(super) lesson: Lesson,
-    /// The text without its sample solutions.
-    pub(super) handout: Option<Rc<str>>,
+    /// The text without its sample solutions, or why they cannot be removed.
+    pub(super) handout: Result<Rc<str>, String>,
 }
 
 /// What the checks have found so far.
@@ -39,7 +39,7 @@ impl Check {
 
 impl Reducible for Check {
     /// A text, and the report of checking it.
-    type Action = (Rc<str>, (Checked, Option<String>));
+    type Action = (Rc<str>, (Checked, Result<String, String>));
 
     fn reduce(self: Rc<Self>, (markdown, (checked, handout)): Self::Action) -> Rc<Self> {
         let (Checked { lesson, diagnostics }, handout) = (checked, handout.map(Rc::from));

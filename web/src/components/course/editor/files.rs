@@ -40,18 +40,19 @@ pub(super) fn FileBar(FileBarProps { draft, passed, is_current }: &FileBarProps)
             }
         })
     };
-    let on_save = |text: Rc<str>, ending: &'static str| {
-        let set_error = error.setter();
+    // In a lesson with errors, a solution may stand outside a task, where it would not be removed.
+    let current = passed.as_ref().filter(|_| *is_current);
+    let handout =
+        current.map_or(Err("the lesson must pass the check first".into()), |passed| passed.handout.clone());
+    let title = current.map_or_else(|| title_of(&draft.text), |passed| &passed.lesson.title);
+    let on_save = |text: Rc<str>, ending: &str| {
+        let (set_error, name) = (error.setter(), file_stem(title) + ending);
         Callback::from(move |_: MouseEvent| {
-            let saved = save_text(&text, &format!("{}{ending}", file_stem(title_of(&text))));
+            let saved = save_text(&text, &name);
             set_error
                 .set(saved.err().map(|_| "The browser blocked the download. Copy the text instead.".into()));
         })
     };
-    // In a lesson with errors, a solution may stand outside a task, where it would not be removed.
-    let current = passed.as_ref().filter(|_| *is_current);
-    let handout = current
-        .and_then(|passed| Some((AttrValue::from(passed.lesson.title.clone()), passed.handout.clone()?)));
     let on_refused = {
         let set_error = error.setter();
         move |reason: String| set_error.set(Some(format!("Nothing was saved: {reason}.")))
@@ -69,18 +70,24 @@ pub(super) fn FileBar(FileBarProps { draft, passed, is_current }: &FileBarProps)
                 <span class="editor-gap" />
                 <Button label="Save as .md" onclick={on_save(draft.text.clone(), ".md")} />
                 <Button label="Save students’ copy" description="the lesson without its sample solutions"
-                    onclick={handout.clone().map(|(_, markdown)| on_save(markdown, "-students.md")).unwrap_or_default()}
-                    disabled_reason={handout.is_none().then_some("the lesson must pass the check first")}
+                    onclick={handout.clone().map(|markdown| on_save(markdown, "-students.md")).unwrap_or_default()}
+                    disabled_reason={handout.clone().err().map(AttrValue::from)}
                     on_disabled_click={on_refused} />
-                if let Some((title, markdown)) = handout {
-                    <SaveAsHtml lesson={(title, AttrValue::from(markdown))} />
+                if let Ok(markdown) = handout {
+                    <SaveAsHtml lesson={(AttrValue::from(title.to_owned()), AttrValue::from(markdown))} />
                 }
             </div>
             <p class="fine">
-                { "For a link to give students, put their copy on your site beside this page, and add " }
-                <code>{ format!("?lesson={}-students.md", file_stem(title_of(&draft.text))) }</code>
-                { " to the page’s address. Without a site, send them the HTML file." }
+                { "Put the students’ copy on the site beside this page, and give them the link " }
+                <code class="editor-link">{ format!("{}?lesson={}-students.md", location::base_url(), file_stem(title)) }</code>
+                { ". Without a site, send them the HTML file." }
             </p>
+            if !draft.is_stored {
+                <div class="not-saved" role="alert">
+                    <p>{ "This browser’s storage is full or blocked: closing the tab will lose your draft." }</p>
+                    <Button label="Download draft" onclick={on_save(draft.text.clone(), ".md")} />
+                </div>
+            }
             if let Some(message) = &*error {
                 <p class="course-error" role="alert">{ message }</p>
             }
@@ -97,7 +104,8 @@ fn start_options(earlier: &[String]) -> Vec<SelectOption> {
     });
     let lessons = if location::site_of_saved_file().is_none() { BuiltInLesson::all() } else { &[] };
     let course = lessons.iter().enumerate().map(|(index, lesson)| {
-        SelectOption::new(format!("course {index}"), format!("Lesson {}: {}", index + 1, lesson.title))
+        let kind = if lesson.is_challenge { "Challenge" } else { "Lesson" };
+        SelectOption::new(format!("course {index}"), format!("{kind} {}: {}", lesson.number(), lesson.title))
     });
     fixed.into_iter().chain(earlier).chain(course).collect()
 }

@@ -2,7 +2,7 @@
 
 use super::check::Passed;
 use super::snapshot::Snapshot;
-use crate::components::course::prose_html;
+use crate::components::course::{allowed_actions, lesson_line, prose_html};
 use crate::protocols;
 use crate::state::{LessonSource, RunAction, use_dispatcher};
 use playground_course::lesson::{Next, Page, Prediction, Task};
@@ -27,6 +27,7 @@ pub(super) fn Preview(PreviewProps { passed, has_errors, on_go_to }: &PreviewPro
     let page = |passed: &Passed, index: usize, page: &Page| {
         let source = LessonSource { markdown: passed.markdown.clone(), address: None, page: Some(index) };
         let (dispatcher, line) = (dispatcher.clone(), page.line);
+        let language = passed.lesson.language.as_deref();
         let on_play = move |_| dispatcher.send(RunAction::OpenLesson(source.clone()));
         html! {
             <li class="preview-page">
@@ -38,9 +39,9 @@ pub(super) fn Preview(PreviewProps { passed, has_errors, on_go_to }: &PreviewPro
                     </button>
                     <button type="button" class="button" onclick={on_play}>{ "Play from here" }</button>
                 </div>
-                <div class="prose">{ prose_html(&page.prose, None) }</div>
+                <div class="prose">{ prose_html(&page.prose, None, language) }</div>
                 <Snapshot run={page.run.clone()} />
-                { next_html(&page.next) }
+                { next_html(&page.next, language) }
             </li>
         }
     };
@@ -56,32 +57,32 @@ pub(super) fn Preview(PreviewProps { passed, has_errors, on_go_to }: &PreviewPro
                 <p class="preview-note">{ note }</p>
             }
             if let Some(passed) = passed {
-                <h3 class="preview-title">{ &passed.lesson.title }</h3>
+                <h3 class="preview-title">{ lesson_line(&passed.lesson.title, passed.lesson.language.as_deref()) }</h3>
                 <ol>{ for passed.lesson.pages.iter().enumerate().map(|(index, own)| page(passed, index, own)) }</ol>
             }
         </section>
     }
 }
 
-fn next_html(next: &Next) -> Html {
+fn next_html(next: &Next, language: Option<&str>) -> Html {
     match next {
         Next::Play => html! { <p class="fine">{ "The student continues, and the run plays on." }</p> },
         Next::NewRun => html! { <p class="fine">{ "The next page starts another run." }</p> },
-        Next::Predict(prediction) => prediction_html(prediction),
-        Next::Task(task) => task_html(task),
+        Next::Predict(prediction) => prediction_html(prediction, language),
+        Next::Task(task) => task_html(task, language),
         Next::End => Html::default(),
     }
 }
 
-fn prediction_html(prediction: &Prediction) -> Html {
+fn prediction_html(prediction: &Prediction, language: Option<&str>) -> Html {
     html! {
         <div class="preview-block">
             <small>{ "Prediction" }</small>
-            <p><b>{ &prediction.question }</b></p>
+            <p><b>{ lesson_line(&prediction.question, language) }</b></p>
             <ul class="preview-options">
                 for (index, option) in prediction.options.iter().enumerate() {
                     <li class={(index == prediction.correct).then_some("is-correct")}>
-                        { option }
+                        { lesson_line(option, language) }
                         if index == prediction.correct {
                             <small>{ "✓ true in this run" }</small>
                         }
@@ -92,26 +93,24 @@ fn prediction_html(prediction: &Prediction) -> Html {
     }
 }
 
-fn task_html(task: &Task) -> Html {
+fn task_html(task: &Task, language: Option<&str>) -> Html {
     let faults = match task.faults_max {
         None => "any number".to_owned(),
         Some(0) => "none".to_owned(),
         Some(count) => format!("at most {count}"),
     };
-    let allowed = task.allowed.as_ref().zip(protocols::find(&task.start.protocol).ok()).map_or_else(
-        || "all".to_owned(),
-        |(kinds, entry)| kinds.iter().map(|kind| kind.describe(entry.meta)).collect::<Vec<_>>().join(", "),
-    );
+    let allowed = protocols::find(&task.start.protocol).ok().map(|entry| allowed_actions(task, entry.meta));
+    let variant = task.is_varied.then_some(" · an example variant");
     html! {
         <div class="preview-block">
-            <small>{ format!("Task {}", task.id) }</small>
-            <p><b>{ &task.question }</b></p>
+            <small>{ format!("Task {} · {}", task.id, counted(task.points as usize, "point")) }{ variant }</small>
+            <p><b>{ lesson_line(&task.question, language) }</b></p>
             <dl class="preview-rules">
-                <dt>{ "Goal" }</dt><dd>{ &task.goal }</dd>
+                <dt>{ "Goal" }</dt><dd>{ task.whole_goal() }</dd>
                 <dt>{ "Faults" }</dt><dd>{ faults }</dd>
                 <dt>{ "Actions" }</dt><dd>{ allowed }</dd>
                 for hint in &task.hints {
-                    <dt>{ "Hint" }</dt><dd>{ hint }</dd>
+                    <dt>{ "Hint" }</dt><dd>{ lesson_line(hint, language) }</dd>
                 }
                 <dt>{ "Solution" }</dt>
                 <dd>

@@ -1,18 +1,18 @@
 //! The fields of the marking view: the lesson with its task, and the answers.
 
-use super::state::{AnswerFile, ChosenLesson, MarkingAction, MarkingState};
+use super::files::{self, Kind};
+use super::state::{MarkingAction, MarkingState};
 use crate::components::course::index::{BuiltInLesson, LESSON_FILES};
 use crate::state::TaskHandle;
 use crate::ui::file::{TextFileButton, fetch_text};
 use crate::ui::{Button, Select, SelectOption};
 use crate::worker::jobs::CheckLesson;
-use js_sys::Uint8Array;
-use playground_course::homework::LIST_BYTES_MAX;
+use playground_course::homework::Assignment;
 use playground_course::lesson::LESSON_BYTES_MAX;
 use std::cell::RefCell;
 use std::rc::Rc;
-use wasm_bindgen_futures::{JsFuture, spawn_local};
-use web_sys::{File, HtmlInputElement, HtmlTextAreaElement};
+use wasm_bindgen_futures::spawn_local;
+use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 /// Returns the fields of the lesson. `choices` counts the lessons chosen, so that a slow download cannot replace a later one.
@@ -34,8 +34,10 @@ pub(super) fn lesson(
                 Ok(markdown) => {
                     let send = send.clone();
                     let stopped = |why| MarkingAction::ShowError(format!("The work stopped: {why}."));
-                    check.start_then(markdown, move |checked| {
-                        send.emit(checked.map_or_else(stopped, MarkingAction::Checked))
+                    check.start_then(markdown.clone(), move |checked| {
+                        send.emit(checked.map_or_else(stopped, |checked| {
+                            MarkingAction::Checked(markdown.clone(), checked)
+                        }))
                     });
                 }
                 Err(why) => send.emit(MarkingAction::ShowError(why)),
@@ -76,16 +78,17 @@ pub(super) fn lesson(
 }
 
 /// Returns the choice of a task, and what the chosen one asks.
-fn tasks(lesson: &ChosenLesson, selected: &str, send: &Callback<MarkingAction>) -> Html {
+fn tasks(lesson: &Assignment, selected: &str, send: &Callback<MarkingAction>) -> Html {
     let own = lesson
         .tasks
         .iter()
         .map(|task| SelectOption::new(task.id.clone(), format!("Task {}: {}", task.id, task.question)));
     let options: Vec<_> = std::iter::once(SelectOption::new("", "All tasks")).chain(own).collect();
     let text = match lesson.tasks.iter().find(|task| task.id == selected || lesson.tasks.len() == 1) {
+        Some(task) if task.is_varied => format!("Each student has a variant, such as: {}", task.question),
         Some(task) => {
             let budget = task.faults_max.map_or("any number".into(), |count| format!("at most {count}"));
-            format!("{} Goal: {}. Faults: {budget}.", task.question, task.goal)
+            format!("{} Goal: {}. Faults: {budget}.", task.question, task.whole_goal())
         }
         None => "Each link is graded against the task whose start it continues.".into(),
     };
@@ -101,18 +104,6 @@ fn tasks(lesson: &ChosenLesson, selected: &str, send: &Callback<MarkingAction>) 
 
 /// Returns the fields of the answers.
 pub(super) fn answers(state: &MarkingState, send: &Callback<MarkingAction>) -> Html {
-    let onchange = {
-        let send = send.clone();
-        move |event: Event| {
-            let input: HtmlInputElement = event.target_unchecked_into();
-            if let Some(file) = input.files().and_then(|files| files.get(0)) {
-                let send = send.clone();
-                spawn_local(async move { send.emit(read_file(file).await) });
-            }
-            // Otherwise choosing the same file again fires no event.
-            input.set_value("");
-        }
-    };
     let oninput = send.reform(|event: InputEvent| {
         MarkingAction::SetPasted(event.target_unchecked_into::<HtmlTextAreaElement>().value())
     });
@@ -120,33 +111,34 @@ pub(super) fn answers(state: &MarkingState, send: &Callback<MarkingAction>) -> H
         <fieldset>
             <legend>{ "Answers" }</legend>
             <div class="marking-row">
-                <label class="button file-button">
-                    { "Open a CSV file" }
-                    <input type="file" id="marking-answers" accept=".csv,.tsv,.txt" {onchange} />
-                </label>
-                if let Some(file) = &state.file {
-                    <span class="marking-file">{ &file.name }</span>
-                    <Button label="Remove" description="Remove the file" onclick={send.reform(|_| MarkingAction::SetFile(None))} />
-                }
+                { files::button(Kind::Answers, send) }
+                { files::button(Kind::Folder, send) }
             </div>
-            if state.file.is_none() {
+            if let Some(source) = &state.source {
+                { opened(source.name(), "Remove the answers", send.reform(|_| MarkingAction::SetSource(None))) }
+            } else {
                 <textarea id="marking-pasted" rows="3" wrap="off" spellcheck="false" aria-label="Pasted answers"
                     placeholder="Or paste rows from a spreadsheet, or one link on each line"
                     value={state.pasted.clone()} {oninput} />
+            }
+            if let Some(roster) = &state.roster {
+                { opened(&format!("Roster: {}", roster.name), "Remove the roster", send.reform(|_| MarkingAction::SetRoster(None))) }
+            } else if state.source.is_some() || !state.pasted.is_empty() {
+                <div class="marking-row">
+                    { files::button(Kind::Roster, send) }
+                    <span class="fine">{ "Optional: Moodle’s worksheet or Canvas’s gradebook" }</span>
+                </div>
             }
         </fieldset>
     }
 }
 
-/// Reads a file, up to one byte over the limit. The worker then refuses it in the same words as `quorum grade`.
-async fn read_file(file: File) -> MarkingAction {
-    let name = file.name();
-    let bytes = async {
-        let start = file.slice_with_f64_and_f64(0.0, (LIST_BYTES_MAX + 1) as f64).ok()?;
-        Some(Uint8Array::new(&JsFuture::from(start.array_buffer()).await.ok()?).to_vec())
-    };
-    match bytes.await {
-        Some(bytes) => MarkingAction::SetFile(Some(AnswerFile { name, bytes })),
-        None => MarkingAction::ShowError(format!("“{name}” could not be read by the browser.")),
+/// Returns the name of a file, with the button that removes it.
+fn opened(name: &str, description: &'static str, onclick: Callback<MouseEvent>) -> Html {
+    html! {
+        <div class="marking-row">
+            <span class="marking-file">{ name }</span>
+            <Button label="Remove" {description} {onclick} />
+        </div>
     }
 }

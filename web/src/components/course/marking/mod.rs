@@ -1,5 +1,7 @@
 //! The marking view: grades a list of answers against the teacher's lesson.
 
+mod columns;
+mod files;
 mod inputs;
 mod state;
 mod table;
@@ -41,6 +43,7 @@ pub fn Marking() -> Html {
                 { inputs::lesson(&state, &send, &check, choices) }
                 { inputs::answers(&state, &send) }
             </div>
+            { columns::questions(&state, &send) }
             { controls(&state, &send, &grading) }
             if let Some(error) = &state.error {
                 <p class="marking-error" role="alert">{ error }</p>
@@ -62,9 +65,10 @@ fn controls(state: &MarkingState, send: &Callback<MarkingAction>, grading: &Task
             let grade = move |_: MouseEvent| {
                 let on_end = on_end.clone();
                 grading.start_then(request(), move |report| {
-                    on_end.emit(match report {
-                        Ok(report) => MarkingAction::Graded(report.results.clone()),
-                        Err(why) => MarkingAction::ShowError(format!("{}.", capitalised(&why))),
+                    on_end.emit(match report.as_deref() {
+                        Ok(Ok(report)) => MarkingAction::Graded(report.results.clone().into()),
+                        Ok(Err(choice)) => MarkingAction::Ask(choice.clone()),
+                        Err(why) => MarkingAction::ShowError(format!("{}.", capitalised(why))),
                     });
                 });
                 MarkingAction::Grade
@@ -83,7 +87,7 @@ fn controls(state: &MarkingState, send: &Callback<MarkingAction>, grading: &Task
             <Button {label} {class} {onclick} {disabled_reason} />
             <span class="fine" role="status">{ status }</span>
             if let Some(&Progress { done, total: total @ 1.. }) = grading.progress().as_deref() {
-                <progress aria-label="Links replayed" value={done.to_string()} max={total.to_string()} />
+                <progress aria-label="Runs played" value={done.to_string()} max={total.to_string()} />
                 <span class="fine">{ format!("{} of {}", grouped(done as u64), grouped(total as u64)) }</span>
             }
         </div>

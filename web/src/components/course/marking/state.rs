@@ -1,7 +1,7 @@
 //! The inputs and the results of the marking view.
 
-use playground_course::homework::Results;
-use playground_course::lesson::{Checked, Severity, Task};
+use playground_course::homework::{Assignment, Choice, File, Input, Purpose, Results, Source};
+use playground_course::lesson::{Checked, Severity};
 use playground_service::grade::Request;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -10,18 +10,6 @@ use yew::prelude::*;
 thread_local! {
     /// The state while the dialog is closed. Names and marks are personal data, so they stay out of the browser's storage.
     static KEPT: RefCell<MarkingState> = RefCell::default();
-}
-
-/// The teacher's lesson.
-pub(super) struct ChosenLesson {
-    pub(super) title: String,
-    pub(super) tasks: Vec<Task>,
-}
-
-/// A list of answers as a file.
-pub(super) struct AnswerFile {
-    pub(super) name: String,
-    pub(super) bytes: Vec<u8>,
 }
 
 /// What the view waits for.
@@ -35,10 +23,13 @@ pub(super) enum Work {
 pub(super) struct MarkingState {
     /// The address of the built-in lesson that is chosen; empty for a file.
     pub(super) address: String,
-    pub(super) lesson: Option<Rc<ChosenLesson>>,
+    pub(super) lesson: Option<Rc<Assignment>>,
     /// The id of the only task to grade; empty for all.
     pub(super) task: String,
-    pub(super) file: Option<Rc<AnswerFile>>,
+    pub(super) source: Option<Rc<Source>>,
+    pub(super) roster: Option<Rc<File>>,
+    /// The columns of the present answers and roster, as far as grading has found them or asked for them.
+    pub(super) choices: Vec<Choice>,
     /// The pasted answers, which count if there is no file.
     pub(super) pasted: AttrValue,
     pub(super) work: Option<Work>,
@@ -52,14 +43,19 @@ pub(super) enum MarkingAction {
     /// A lesson is being loaded: the built-in one with this address, or a file if it is empty.
     LoadLesson(String),
     SetTask(String),
-    SetFile(Option<AnswerFile>),
+    SetSource(Option<Source>),
+    SetRoster(Option<File>),
+    /// The column with this number was clicked.
+    Choose(Purpose, usize),
     SetPasted(String),
     Grade,
     Cancel,
     ShowError(String),
-    /// The lesson has been checked.
-    Checked(Rc<Checked>),
-    Graded(Results),
+    /// The lesson with this text has been checked.
+    Checked(String, Rc<Checked>),
+    /// Grading needs this choice first.
+    Ask(Choice),
+    Graded(Rc<Results>),
 }
 
 impl MarkingState {
@@ -73,18 +69,44 @@ impl MarkingState {
     /// Returns the request that grades the inputs, or else what is missing.
     pub(super) fn request(&self) -> Result<impl Fn() -> Request + use<>, &'static str> {
         let lesson = self.lesson.clone().ok_or("Choose a lesson first.")?;
-        if self.file.is_none() && self.pasted.trim().is_empty() {
+        if self.source.is_none() && self.pasted.trim().is_empty() {
             return Err("Open a file of answers, or paste them.");
         }
-        let Self { task, file, pasted, .. } = self.clone();
+        if self.choices.iter().any(|choice| choice.chosen().count() == 0) {
+            return Err("The list leaves a question open. Choose a column.");
+        }
+        let Self { task, source, roster, choices, pasted, .. } = self.clone();
         Ok(move || {
-            let (name, bytes) = match &file {
-                Some(file) => (format!("“{}”", file.name), file.bytes.clone()),
-                None => ("The pasted text".into(), pasted.as_bytes().to_vec()),
+            let chosen = |purpose| {
+                let numbers =
+                    choices.iter().filter(move |choice| choice.purpose == purpose).flat_map(Choice::chosen);
+                numbers.map(|number| number.to_string())
+            };
+            let pasted =
+                || Source::File(File { name: "Pasted answers".into(), bytes: pasted.as_bytes().into() });
+            let input = Input {
+                answers: source.as_deref().cloned().unwrap_or_else(pasted),
+                roster: roster.as_deref().cloned(),
+                answer_columns: chosen(Purpose::Answers).collect(),
+                id_column: chosen(Purpose::Ids).next(),
             };
             let selected = Some(task.clone()).filter(|id| !id.is_empty());
-            Request { tasks: lesson.tasks.clone(), selected, name, bytes }
+            Request { assignment: Assignment { selected, ..Assignment::clone(&lesson) }, input }
         })
+    }
+
+    fn choose(&mut self, purpose: Purpose, number: usize) {
+        let choices = self.choices.iter_mut().filter(|choice| choice.purpose == purpose);
+        for column in choices.flat_map(|choice| &mut choice.options) {
+            match purpose {
+                Purpose::Answers => column.is_chosen ^= column.number == number,
+                Purpose::Ids => column.is_chosen = column.number == number,
+            }
+        }
+    }
+
+    fn forget_id_column(&mut self) {
+        self.choices.retain(|choice| choice.purpose != Purpose::Ids);
     }
 
     fn stop(&mut self) {
@@ -105,18 +127,17 @@ impl MarkingState {
         self.work = self.work.filter(|work| *work == Work::Lesson);
     }
 
-    fn on_checked(&mut self, Checked { lesson, diagnostics }: &Checked) {
+    fn on_checked(&mut self, markdown: &str, Checked { lesson, diagnostics }: &Checked) {
         let Some(lesson) = lesson else {
             let first = diagnostics.iter().find(|own| own.severity == Severity::Error);
             let mistake =
                 first.map(|own| format!(" in line {}, column {}: {}", own.line, own.column, own.text));
             return self.fail(format!("The lesson has a mistake{}.", mistake.unwrap_or_default()));
         };
-        let tasks: Vec<Task> = lesson.tasks().cloned().collect();
-        if tasks.is_empty() {
+        if lesson.tasks().next().is_none() {
             return self.fail("The lesson has no task, and only tasks are graded.".into());
         }
-        (self.lesson, self.work) = (Some(Rc::new(ChosenLesson { title: lesson.title.clone(), tasks })), None);
+        (self.lesson, self.work) = (Some(Rc::new(Assignment::new(lesson, markdown))), None);
     }
 }
 
@@ -132,15 +153,24 @@ impl Reducible for MarkingState {
             MarkingAction::LoadLesson(address) => {
                 state =
                     Self { address, lesson: None, task: String::new(), work: Some(Work::Lesson), ..state };
+                state.forget_id_column();
             }
             MarkingAction::SetTask(task) => state.task = task,
-            MarkingAction::SetFile(file) => state.file = file.map(Rc::new),
-            MarkingAction::SetPasted(text) => state.pasted = text.into(),
+            MarkingAction::SetSource(source) => (state.source, state.choices) = (source.map(Rc::new), vec![]),
+            MarkingAction::SetPasted(text) => (state.pasted, state.choices) = (text.into(), vec![]),
+            MarkingAction::SetRoster(file) => {
+                state.roster = file.map(Rc::new);
+                state.forget_id_column();
+            }
+            MarkingAction::Choose(purpose, number) => state.choose(purpose, number),
+            MarkingAction::Ask(choice) => state.choices.push(choice),
             MarkingAction::Grade => state.work = Some(Work::Grading),
             MarkingAction::Cancel => state.stop(),
             MarkingAction::ShowError(error) => state.fail(error),
-            MarkingAction::Checked(checked) => state.on_checked(&checked),
-            MarkingAction::Graded(results) => state.results = Some(Rc::new(results)),
+            MarkingAction::Checked(markdown, checked) => state.on_checked(&markdown, &checked),
+            MarkingAction::Graded(results) => {
+                (state.choices, state.results) = (results.choices.clone(), Some(results))
+            }
         }
         KEPT.set(state.clone());
         Rc::new(state)

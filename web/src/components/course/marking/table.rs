@@ -3,7 +3,7 @@
 use crate::navigation::location;
 use crate::ui::file::save_text;
 use crate::ui::{Button, dom};
-use playground_course::homework::{Answer, Results, Verdict};
+use playground_course::homework::{Answer, Import, Results, Verdict};
 use playground_scene::words::{capitalised, grouped};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -15,14 +15,17 @@ const FIRST_ROWS: usize = 100;
 enum Filter {
     All,
     Failed,
+    NotGraded,
     Identical,
 }
 
 impl Filter {
     fn apply(self, results: &Results) -> Vec<&Answer> {
+        let with = |verdict| results.answers.iter().filter(|answer| answer.verdict == verdict).collect();
         match self {
             Self::All => results.answers.iter().collect(),
-            Self::Failed => results.answers.iter().filter(|answer| answer.verdict == Verdict::Fail).collect(),
+            Self::Failed => with(Verdict::Fail),
+            Self::NotGraded => with(Verdict::NotGraded),
             Self::Identical => {
                 results.groups.iter().flatten().map(|index| &results.answers[*index]).collect()
             }
@@ -44,20 +47,16 @@ pub(super) fn ResultTable(ResultTableProps { results }: &ResultTableProps) -> Ht
         Callback::from(move |_: MouseEvent| view.set((filter, shown)))
     };
     let prefix = format!("{}#", location::base_url());
-    let download = {
-        let (results, prefix) = (results.clone(), prefix.clone());
-        move |_| {
-            if save_text(&results.to_csv(&prefix), "marks.csv").is_err() {
-                dom::warn("The browser refused to save the file.");
-            }
-        }
-    };
+    let import = results.import();
+    let notes = [&results.notes[..], import.as_ref().map_or(&[], |import| &import.notes)].concat();
     let (totals, answers) = (results.totals(), filter.apply(results));
     let filters = [
         (Filter::All, "All", totals.answers),
         (Filter::Failed, "Failed", totals.failed),
+        (Filter::NotGraded, "Not graded", totals.not_graded),
         (Filter::Identical, "Identical", totals.identical),
     ];
+    let filters = filters.into_iter().filter(|(own, _, count)| *own != Filter::NotGraded || *count > 0);
     let has_tasks = results.answers.windows(2).any(|pair| pair[0].task != pair[1].task);
     let hidden = answers.len().saturating_sub(shown);
     html! {
@@ -75,10 +74,10 @@ pub(super) fn ResultTable(ResultTableProps { results }: &ResultTableProps) -> Ht
                         </button>
                     }
                 </div>
-                <Button label="Download CSV" class="primary" onclick={download} />
+                { downloads(results, import, prefix.clone()) }
             </div>
-            if !results.notes.is_empty() {
-                <p class="fine">{ results.notes.join(" ") }</p>
+            if !notes.is_empty() {
+                <p class="fine marking-notes">{ notes.join(" ") }</p>
             }
             if answers.is_empty() {
                 <p>{ if filter == Filter::Failed { "No answer failed." } else { "No two students gave the same answer." } }</p>
@@ -95,6 +94,38 @@ pub(super) fn ResultTable(ResultTableProps { results }: &ResultTableProps) -> Ht
     }
 }
 
+/// Returns the buttons that save each answer's result, and each student's points.
+fn downloads(results: &Rc<Results>, import: Option<Import>, link_prefix: String) -> Html {
+    let label = import
+        .as_ref()
+        .map_or("Download totals".into(), |import| format!("Download marks for {}", import.platform.name()));
+    let (for_details, results) = (results.clone(), results.clone());
+    let save_details = move |_| save(&for_details.to_csv(&link_prefix), "marks.csv");
+    let save_marks = move |_| match &import {
+        Some(import) => {
+            save(&import.csv, &format!("marks-for-{}.csv", import.platform.name().to_lowercase()))
+        }
+        None => save(&results.totals_csv(), "totals.csv"),
+    };
+    html! {
+        <div class="button-row">
+            <Button label="Download CSV" onclick={save_details} />
+            <Button {label} class="primary" onclick={save_marks} />
+        </div>
+    }
+}
+
+fn save(csv: &str, file_name: &str) {
+    if save_text(csv, file_name).is_err() {
+        dom::warn("The browser refused to save the file.");
+    }
+}
+
+/// Returns a name that cannot reorder the sentence around it, as `<bdi>` does.
+fn isolated(name: &str) -> String {
+    if name.is_ascii() { name.into() } else { format!("\u{2068}{name}\u{2069}") }
+}
+
 fn table(results: &Results, answers: &[&Answer], has_tasks: bool, link_prefix: &str) -> Html {
     html! {
         <table class="marking-table">
@@ -102,6 +133,9 @@ fn table(results: &Results, answers: &[&Answer], has_tasks: bool, link_prefix: &
                 <tr>
                     <th scope="col" class="marking-line">{ "Line" }</th>
                     <th scope="col">{ "Student" }</th>
+                    if results.points_max() > 1 {
+                        <th scope="col">{ "Total" }</th>
+                    }
                     if has_tasks {
                         <th scope="col">{ "Task" }</th>
                     }
@@ -121,8 +155,11 @@ fn table(results: &Results, answers: &[&Answer], has_tasks: bool, link_prefix: &
 
 fn row(results: &Results, answer: &Answer, has_tasks: bool, link_prefix: &str) -> Html {
     let name = Some(answer.student.label()).filter(|name| !name.is_empty()).unwrap_or("No name");
-    let (class, mark) =
-        if answer.verdict == Verdict::Pass { (None, "✓ ") } else { (Some("marking-failed"), "✗ ") };
+    let (class, mark) = match answer.verdict {
+        Verdict::Pass => (None, "✓ "),
+        Verdict::Fail => (Some("marking-failed"), "✗ "),
+        Verdict::NotGraded => (None, "– "),
+    };
     let goal = match (answer.goal_step, answer.is_goal_reached) {
         (Some(step), _) => Some(format!("at step {}", grouped(step))),
         (None, is_reached) => is_reached.map(|_| "not reached".to_owned()),
@@ -132,11 +169,14 @@ fn row(results: &Results, answer: &Answer, has_tasks: bool, link_prefix: &str) -
         html! { <td class="marking-fact" data-label={value.is_some().then_some(label)}>{ value.unwrap_or_default() }</td> }
     };
     let remarks: Vec<_> =
-        results.remarks(answer).iter().map(|clause| format!("{}.", capitalised(clause))).collect();
+        results.remarks(answer, isolated).iter().map(|clause| format!("{}.", capitalised(clause))).collect();
     html! {
         <tr {class}>
-            <td class="marking-fact marking-line" data-label="Line">{ answer.line }</td>
-            <th scope="row">{ name }</th>
+            <td class="marking-fact marking-line" data-label="Line">{ if answer.line > 0 { answer.line.to_string() } else { "–".into() } }</td>
+            <th scope="row"><bdi>{ name }</bdi></th>
+            if results.points_max() > 1 {
+                { fact("Total", results.marks[answer.mark].total().map(|total| format!("{total} of {}", results.points_max()))) }
+            }
             if has_tasks {
                 { fact("Task", answer.task.clone()) }
             }

@@ -1,23 +1,42 @@
 //! The page while a lesson loads, and when it cannot be opened.
 
+use super::student::StudentForm;
+use crate::components::course::LessonFileButton;
 use crate::components::page::dialogs::Dialogs;
 use crate::components::page::guide::OPEN_COURSE;
-use crate::state::{LessonAction, LessonLoading, use_dispatcher, use_query, use_run};
+use crate::state::{LessonAction, LessonLoading, LoadEvent, RunAction, use_dispatcher, use_query, use_run};
 use yew::prelude::*;
 
 /// The most mistakes that are listed.
 const MISTAKES_MAX: usize = 20;
 
-/// The progress with a button that cancels, or the reason for the failure.
+/// The progress with a button that cancels, a question that must be answered first, or the reason for the failure.
 #[component]
 pub(in crate::components::page) fn LoadingPage() -> Html {
     let (run, query, dispatcher) = (use_run(), use_query(), use_dispatcher());
     let Some(loading) = &run.lesson_loading else { return Html::default() };
     let has_failed = matches!(loading, LessonLoading::Failed { .. });
+    let title = match loading {
+        LessonLoading::Waiting | LessonLoading::Checking { .. } => "Opening the lesson",
+        LessonLoading::NeedsStudent { .. } => "Your student id",
+        LessonLoading::NeedsFile => "Handed-in answers",
+        LessonLoading::Failed { .. } => "This lesson can't be opened",
+    };
     let content = match loading {
         LessonLoading::Waiting => html! { <progress aria-label="Opening the lesson" /> },
         LessonLoading::Checking { done, total } => html! {
             <progress aria-label="Blocks played" max={total.to_string()} value={done.to_string()} />
+        },
+        LessonLoading::NeedsStudent { problem } => html! {
+            <>
+                <StudentForm />
+                if let Some(problem) = problem {
+                    <p class="course-error" role="alert">{ problem }</p>
+                }
+            </>
+        },
+        LessonLoading::NeedsFile => html! {
+            <p>{ "This link holds answers to a lesson that came from a file. To see them, open the lesson’s Markdown file." }</p>
         },
         LessonLoading::Failed { reason, mistakes } => html! {
             <div role="alert">
@@ -36,12 +55,17 @@ pub(in crate::components::page) fn LoadingPage() -> Html {
     html! {
         <div class="layout" data-tour="">
             <main class={classes!("lesson-loading", has_failed.then_some("has-failed"))}>
-                <h1>{ if has_failed { "This lesson can't be opened" } else { "Opening the lesson" } }</h1>
+                <h1>{ title }</h1>
                 { content }
                 <div class="button-row">
-                    <button type="button" class="button" onclick={dispatcher.callback(LessonAction::CancelLoading)}>
-                        { if has_failed { "Close" } else { "Cancel" } }
-                    </button>
+                    if *loading == LessonLoading::NeedsFile {
+                        <LessonFileButton on_read={dispatcher.reform(|text| RunAction::LessonLoad(LoadEvent::File(text)))} />
+                    }
+                    if !matches!(loading, LessonLoading::NeedsStudent { .. }) {
+                        <button type="button" class="button" onclick={dispatcher.callback(LessonAction::CancelLoading)}>
+                            { if has_failed { "Close" } else { "Cancel" } }
+                        </button>
+                    }
                     if has_failed && !query.embed {
                         <button type="button" class="button" onclick={dispatcher.callback(OPEN_COURSE)}>{ "Choose another lesson" }</button>
                     }

@@ -3,6 +3,7 @@
 mod loading;
 mod prediction;
 mod reveal;
+mod student;
 mod summary;
 mod task;
 
@@ -14,9 +15,10 @@ use super::side_panel::ClosableVerdicts;
 use crate::components::course::{BuiltInLesson, prose_html};
 use crate::components::inspector::SelectionDetails;
 use crate::components::tools::find::ProtectionSearch;
-use crate::playback::lesson::{LessonState, Mode};
+use crate::playback::lesson::{LessonState, Mode, store};
 use crate::state::{
-    GuideAction, RunAction, Selection, SidePanel, use_dispatcher, use_layout, use_query, use_run,
+    GuideAction, LessonAction, RunAction, Selection, SidePanel, use_dispatcher, use_layout, use_query,
+    use_run,
 };
 use summary::Summary;
 use task::{TaskBox, task_buttons};
@@ -33,9 +35,15 @@ pub(super) fn LessonCard() -> Html {
     reveal::use_reveal(text.clone());
     // The card renders at every step of the run, and its prose changes only with the page.
     let prose = use_memo((run.id, index), |_| {
-        state.map(|state| prose_html(&state.lesson.pages[index].prose, state.origin.base.as_deref()))
+        let state = state.filter(|state| !(state.has_all_answers && state.is_on_last_page()))?;
+        Some(prose_html(
+            &state.lesson.pages[index].prose,
+            state.origin.base.as_deref(),
+            state.lesson.language.as_deref(),
+        ))
     });
     let Some(state) = state else { return Html::default() };
+    let language = state.lesson.language.as_deref();
     let has_arrived = state.mode != Mode::Arriving;
     let is_attempt = state.mode == Mode::OnPage && state.task.is_some();
     let is_solved = state.page_progress().passed.is_some();
@@ -47,9 +55,20 @@ pub(super) fn LessonCard() -> Html {
     html! {
         <section class="lesson-card" aria-label="Lesson">
             <div class="lesson-text" ref={text} tabindex="0" role="group" aria-label={format!("Page {}", index + 1)}>
+                if store::has_unsaved_work() {
+                    <div class="not-saved" role="alert">
+                        <p>{ "This browser’s storage is full, so your progress is not saved." }</p>
+                        <button type="button" class="button" onclick={dispatcher.callback(LessonAction::ExportProgress)}>
+                            { "Download progress" }
+                        </button>
+                    </div>
+                }
+                if state.lesson.is_varied() {
+                    { student::student_line(state, &dispatcher) }
+                }
                 <div aria-live="polite">
                     if let Some((asked, Some(answer))) = index.checked_sub(1).and_then(|page| state.prediction(page)) {
-                        { prediction::outcome(asked, answer) }
+                        { prediction::outcome(asked, answer, language) }
                     }
                     <div class="prose">{ (*prose).clone().unwrap_or_default() }</div>
                 </div>
@@ -67,7 +86,7 @@ pub(super) fn LessonCard() -> Html {
                 }
                 <div class="lesson-next">
                     if let Some((asked, answer)) = state.prediction(index) {
-                        { prediction::question(asked, answer, state.choice, &dispatcher) }
+                        { prediction::question(asked, answer, state.choice, language, &dispatcher) }
                     }
                     <div class="button-row guide-buttons">
                         if is_solved || !is_attempt {
@@ -89,6 +108,9 @@ fn main_button(state: &LessonState, next_lesson: Option<&BuiltInLesson>, is_embe
     let is_unanswered = matches!(state.prediction(state.progress.page), Some((_, None)));
     match state.mode {
         Mode::Arriving => MainButton::plain("Skip ahead", GuideAction::Next),
+        Mode::HandedIn if state.has_all_answers && !state.is_on_last_page() => {
+            MainButton::primary("All answers", LessonAction::ShowPage(state.lesson.pages.len() - 1))
+        }
         Mode::HandedIn => MainButton::plain("Open the lesson", GuideAction::Next),
         _ if state.is_on_last_page() => match next_lesson {
             Some(next) => {

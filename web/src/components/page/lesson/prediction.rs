@@ -1,5 +1,6 @@
 //! A prediction: the question with its options, and afterwards the student's answer beside what happened.
 
+use crate::components::course::lesson_line;
 use crate::state::{Dispatcher, LessonAction};
 use playground_course::lesson::Prediction;
 use yew::prelude::*;
@@ -9,12 +10,13 @@ pub(super) fn question(
     prediction: &Prediction,
     answer: Option<usize>,
     choice: Option<usize>,
+    language: Option<&str>,
     dispatcher: &Dispatcher,
 ) -> Html {
     html! {
         <div class="lesson-box prediction" role="group" aria-labelledby="prediction-question">
             <h2>{ "Predict" }</h2>
-            <p class="asked" id="prediction-question">{ &prediction.question }</p>
+            <p class="asked" id="prediction-question">{ lesson_line(&prediction.question, language) }</p>
             for (index, option) in prediction.options.iter().enumerate() {
                 <button
                     type="button"
@@ -23,7 +25,7 @@ pub(super) fn question(
                     disabled={answer.is_some()}
                     onclick={dispatcher.callback(LessonAction::Choose(index))}
                 >
-                    { option }
+                    { lesson_line(option, language) }
                 </button>
             }
         </div>
@@ -31,15 +33,15 @@ pub(super) fn question(
 }
 
 /// Renders the student's answer beside the option that came true.
-pub(super) fn outcome(prediction: &Prediction, answer: usize) -> Html {
+pub(super) fn outcome(prediction: &Prediction, answer: usize, language: Option<&str>) -> Html {
     let is_correct = answer == prediction.correct;
     html! {
         <div class={classes!("lesson-box", "revealed", is_correct.then_some("is-passed"))}>
             <h2>{ if is_correct { "✓ You predicted it" } else { "✗ It went differently" } }</h2>
-            <p class="fine">{ &prediction.question }</p>
+            <p class="fine">{ lesson_line(&prediction.question, language) }</p>
             <dl>
-                <div><dt>{ "Your answer" }</dt><dd>{ &prediction.options[answer] }</dd></div>
-                <div><dt>{ "What happened" }</dt><dd>{ &prediction.options[prediction.correct] }</dd></div>
+                <div><dt>{ "Your answer" }</dt><dd>{ lesson_line(&prediction.options[answer], language) }</dd></div>
+                <div><dt>{ "What happened" }</dt><dd>{ lesson_line(&prediction.options[prediction.correct], language) }</dd></div>
             </dl>
         </div>
     }

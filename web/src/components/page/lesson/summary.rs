@@ -1,81 +1,91 @@
-//! The end of a lesson: how its predictions and tasks went.
+//! The end of a lesson: how its predictions and tasks went, and the link that hands them in.
 
+use crate::components::course::{BuiltInLesson, ProgressFile, lesson_line};
 use crate::components::tools::SaveAsHtml;
-use crate::navigation::{fragment, lesson};
-use crate::playback::Run;
-use crate::playback::lesson::{Origin, SavedRun};
-use crate::state::{Dispatcher, LessonAction, Notice, NoticeAction, use_dispatcher, use_query, use_run};
-use playground_course::lesson::{Next, Task};
+use crate::navigation::lesson;
+use crate::playback::lesson::{LessonState, Mode};
+use crate::state::{Dispatcher, LessonAction, use_dispatcher, use_query, use_run};
+use playground_course::lesson::Next;
+use playground_scene::words::counted;
 use yew::prelude::*;
 
-/// The student's results, each with a button that goes back to its page.
+/// The student's results or those of a hand-in link, each with a button that goes to its page.
 #[component]
 pub(super) fn Summary() -> Html {
     let (run, query, dispatcher) = (use_run(), use_query(), use_dispatcher());
     let Some(state) = run.shown_lesson() else { return Html::default() };
-    let rows = state.lesson.pages.iter().zip(&state.progress.pages).enumerate().filter_map(
-        |(index, (page, done))| {
-            let (question, result) = match &page.next {
-                Next::Predict(prediction) => (
-                    &prediction.question,
-                    match done.answer {
-                        Some(answer) if answer == prediction.correct => "✓ Right",
-                        Some(_) => "✗ Wrong",
-                        None => "Skipped",
-                    },
-                ),
-                Next::Task(task) => {
-                    (&task.question, if done.passed.is_some() { "✓ Solved" } else { "Unsolved" })
-                }
-                Next::Play | Next::NewRun | Next::End => return None,
-            };
-            let onclick = dispatcher.callback(LessonAction::ShowPage(index));
-            Some(html! {
-                <li>
-                    <b>{ result }</b>
-                    <button type="button" class="quiet" {onclick}>{ question }</button>
-                    if let (Next::Task(task), Some(passed)) = (&page.next, &done.passed) {
-                        { hand_in_button(&state.origin, task, passed, &dispatcher) }
-                    }
-                </li>
-            })
-        },
-    );
+    let is_own = state.mode != Mode::HandedIn;
     let scores = [
-        ("Predictions right", state.correct_predictions(), state.lesson.predictions().count()),
-        ("Tasks solved", state.passed_tasks(), state.lesson.tasks().count()),
+        is_own.then(|| {
+            ("Predictions right", (state.correct_predictions(), state.lesson.predictions().count()))
+        }),
+        Some(("Tasks solved", (state.passed_tasks(), state.lesson.tasks().count()))),
+        state.points().map(|points| ("Points", points)),
     ];
     let file = (AttrValue::from(state.lesson.title.clone()), AttrValue::from(state.origin.markdown.clone()));
+    let is_built_in = BuiltInLesson::all().iter().any(|own| Some(own.address()) == state.origin.address);
     html! {
-        <div class="lesson-box lesson-summary">
-            <h2>{ "End of the lesson" }</h2>
+        <div class={classes!("lesson-box", "lesson-summary", (!is_own).then_some("is-handed-in"))}>
+            <h2>{ if is_own { "End of the lesson" } else { "Handed-in answers" } }</h2>
             <dl>
-                for (label, count, total) in scores.into_iter().filter(|(.., total)| *total > 0) {
+                for (label, (count, total)) in scores.into_iter().flatten().filter(|(_, (_, total))| *total > 0) {
                     <div><dt>{ label }</dt><dd>{ format!("{count} of {total}") }</dd></div>
                 }
             </dl>
-            <ul>{ for rows }</ul>
-            if !query.embed {
-                <div class="button-row"><SaveAsHtml lesson={Some(file)} /></div>
+            if is_own && state.passed_tasks() > 0 {
+                { hand_in_button(state, &dispatcher) }
+            }
+            <ul>{ for (0..state.lesson.pages.len()).filter_map(|page| row(state, page, &dispatcher)) }</ul>
+            if !is_own {
+                <p class="fine">{ "Choose a task to see its run. Your own progress in the lesson is unchanged." }</p>
+            } else if query.embed {
+                <ProgressFile />
+            } else {
+                <div class="button-row"><SaveAsHtml lesson={Some(file)} removes_solutions={!is_built_in} /></div>
             }
         </div>
     }
 }
 
-/// Renders the button that copies the link to a run that has passed a task.
-fn hand_in_button(origin: &Origin, task: &Task, passed: &SavedRun, dispatcher: &Dispatcher) -> Html {
-    let (origin, task, passed, dispatcher) =
-        (origin.clone(), task.clone(), passed.clone(), dispatcher.clone());
-    // The task's nodes may have other names than those on the screen.
-    let onclick = move |_| match Run::open(&task.start, Some(0)) {
-        Ok(run) => {
-            let fragment = fragment::with_step(&passed.link, passed.step);
-            let url = lesson::hand_in_url(&origin, &task, &fragment, &|node| run.session.borrow().name(node));
-            dispatcher.copy_link(&url, passed.step);
-        }
-        Err(error) => {
-            dispatcher.send(NoticeAction::Show(Notice::error(format!("This run can't be opened: {error}."))))
-        }
+/// Renders the result of a page, if it asks something.
+fn row(state: &LessonState, page: usize, dispatcher: &Dispatcher) -> Option<Html> {
+    let (done, is_own) = (&state.progress.pages[page], state.mode != Mode::HandedIn);
+    let is_missing = !is_own && done.attempt.is_none();
+    let (question, result) = match &state.lesson.pages[page].next {
+        Next::Predict(prediction) if is_own => (
+            &prediction.question,
+            match done.answer {
+                Some(answer) if answer == prediction.correct => "✓ Right",
+                Some(_) => "✗ Wrong",
+                None => "Skipped",
+            },
+        ),
+        Next::Task(task) if done.passed.is_some() => (&task.question, "✓ Solved"),
+        Next::Task(task) if done.outdated.is_some() => (&task.question, "Solve again"),
+        Next::Task(task) => (&task.question, if is_missing { "No answer" } else { "Unsolved" }),
+        _ => return None,
     };
-    html! { <button type="button" class="button hand-in" {onclick}>{ "Copy link to hand in" }</button> }
+    Some(html! {
+        <li>
+            <b>{ result }</b>
+            <button type="button" class="quiet" disabled={is_missing} onclick={dispatcher.callback(LessonAction::ShowPage(page))}>
+                { lesson_line(question, state.lesson.language.as_deref()) }
+            </button>
+        </li>
+    })
+}
+
+/// Renders the button that copies one link with all passing runs.
+fn hand_in_button(state: &LessonState, dispatcher: &Dispatcher) -> Html {
+    let (state, dispatcher) = (state.clone(), dispatcher.clone());
+    let onclick = move |_| {
+        let tasks = counted(state.lesson.tasks().count(), "task");
+        let remark = format!("It holds your answers to {} of {tasks}.", state.passed_tasks());
+        dispatcher.copy_link_with(&lesson::answers_url(&state), remark);
+    };
+    html! {
+        <button type="button" class="button hand-in" title="Copies one link with all your solved tasks" {onclick}>
+            { "Copy link to hand in" }
+        </button>
+    }
 }

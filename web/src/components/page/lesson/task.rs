@@ -1,11 +1,11 @@
 //! A task: its goal and rules, how the run stands against them, and its buttons.
 
+use crate::components::course::{allowed_actions, lesson_line};
 use crate::playback::lesson::{LessonState, Mode};
 use crate::state::{
     Action, Dispatcher, GuideAction, LessonAction, RunState, use_dispatcher, use_layout, use_run,
 };
 use crate::ui::{Menu, menu_item};
-use playground_core::protocol::Meta;
 use playground_course::lesson::{ActionKind, GoalStatus, Grade, Task, count_faults};
 use playground_scene::words::{capitalised, counted};
 use std::cmp::Ordering;
@@ -17,11 +17,12 @@ pub(in crate::components::page) fn TaskHead() -> Html {
     let (run, layout, dispatcher) = (use_run(), use_layout(), use_dispatcher());
     let Some((state, task)) = shown_task(&run) else { return Html::default() };
     let kind = if task.protection.is_some() { "Challenge" } else { "Task" };
+    let points = state.points().map(|_| format!(" · {}", counted(task.points as usize, "point")));
     html! {
         <section class={classes!("task", state.passing_step().map(|_| "is-passed"))} aria-label={kind}>
-            <h2>{ if state.mode == Mode::HandedIn { format!("{kind}: a handed-in answer") } else { kind.to_owned() } }</h2>
+            <h2>{ if state.mode == Mode::HandedIn { format!("{kind}: a handed-in answer") } else { kind.to_owned() } }{ points }</h2>
             <p class="task-faults">{ format!("Faults: {}", faults_used(state, task, run.frame.step)) }</p>
-            <p class="asked">{ &task.question }</p>
+            <p class="asked">{ lesson_line(&task.question, state.lesson.language.as_deref()) }</p>
             <p class="task-status" role="status">
                 if state.mode == Mode::Solution {
                     { "This is a sample solution." }
@@ -44,6 +45,15 @@ pub(super) fn TaskBox() -> Html {
     let Some((state, task)) = shown_task(&run) else { return Html::default() };
     html! {
         <div class="task-rules">
+            if state.mode == Mode::OnPage && state.page_progress().outdated.is_some() && state.page_progress().passed.is_none() {
+                <div class="task-outdated">
+                    <p>
+                        { if task.is_varied { "This task or the student id" } else { "This task" } }
+                        { " has changed since you solved it. Your run is kept, but does not pass now." }
+                    </p>
+                    { button(&dispatcher, "Show that run", LessonAction::ShowPassed) }
+                </div>
+            }
             <p><b>{ "You may " }</b>{ allowed_actions(task, run.entry.meta) }{ "." }</p>
             if let Some(faults) = best_known(task) {
                 <p class="task-best">{ format!("The best known solution has {}.", counted(faults as usize, "fault")) }</p>
@@ -63,7 +73,7 @@ pub(super) fn TaskBox() -> Html {
                 </p>
                 <ol class="task-hints" aria-label="Hints" aria-live="polite">
                     for hint in task.hints.iter().take(state.page_progress().hints) {
-                        <li>{ hint }</li>
+                        <li>{ lesson_line(hint, state.lesson.language.as_deref()) }</li>
                     }
                 </ol>
             }
@@ -85,6 +95,11 @@ pub(super) fn task_buttons(state: &LessonState, run: &RunState, dispatcher: &Dis
             "Show my passing run",
             progress.passed.is_some() && !passes,
             dispatcher.callback(LessonAction::ShowPassed),
+        ),
+        (
+            "Show my other attempt",
+            progress.other_attempt.is_some(),
+            dispatcher.callback(LessonAction::SwapAttempts),
         ),
         ("Watch the solution", task.solution.is_some(), dispatcher.callback(LessonAction::WatchSolution)),
         ("Copy link to hand in (unsolved)", !passes, on_copy.clone()),
@@ -123,20 +138,15 @@ fn button(dispatcher: &Dispatcher, label: &'static str, action: impl Into<Action
     html! { <button type="button" class="button" onclick={dispatcher.callback(action)}>{ label }</button> }
 }
 
-/// Returns the allowed actions, so that they complete “You may”.
-fn allowed_actions(task: &Task, meta: &Meta) -> String {
-    match task.allowed.as_deref() {
-        None => "take any action".into(),
-        Some([]) => "only let time pass".into(),
-        Some(kinds) => kinds.iter().map(|kind| kind.describe(meta)).collect::<Vec<_>>().join("; "),
-    }
-}
-
 /// Describes the budget, and how much of it the run has used up to a step.
 fn faults_used(state: &LessonState, task: &Task, step: u64) -> String {
     let actions = state.grade.iter().flat_map(|grade| &grade.actions);
     let used = match task.solution.as_ref().filter(|_| state.mode == Mode::Solution) {
         Some(solution) => solution.faults,
+        // Only the grade counts the messages that are held by hand.
+        None if actions.clone().all(|(after, _)| *after < step) => {
+            state.grade.as_ref().map_or(0, |grade| grade.faults)
+        }
         None => count_faults(actions.filter(|(after, _)| *after < step).map(|(_, command)| command)),
     };
     match task.faults_max {

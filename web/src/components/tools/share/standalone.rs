@@ -1,6 +1,7 @@
 //! The button that saves a run or a lesson as one HTML file. `static/standalone/save.js` assembles the file.
 
-use crate::state::use_run;
+use crate::state::{use_run, use_task};
+use crate::worker::jobs::MakeHandout;
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::spawn_local;
@@ -12,16 +13,20 @@ pub struct SaveAsHtmlProps {
     /// The title and the Markdown of the lesson to save, in place of the open run.
     #[prop_or_default]
     pub lesson: Option<(AttrValue, AttrValue)>,
+    /// Whether to save the students' copy of that lesson.
+    #[prop_or_default]
+    pub removes_solutions: bool,
 }
 
 /// The button that saves the open run or a lesson as one HTML file, with its progress and outcome.
 #[component]
 pub fn SaveAsHtml(props: &SaveAsHtmlProps) -> Html {
-    let run = use_run();
+    let (run, handout) = (use_run(), use_task::<MakeHandout>());
     let status = use_state(|| Status::Idle);
     let is_saving = matches!(*status, Status::Saving { .. });
     let onclick = {
-        let (lesson, set_status) = (props.lesson.clone(), status.setter());
+        let (lesson, removes_solutions, set_status) =
+            (props.lesson.clone(), props.removes_solutions, status.setter());
         move |_| {
             if is_saving {
                 return;
@@ -31,11 +36,26 @@ pub fn SaveAsHtml(props: &SaveAsHtmlProps) -> Html {
                 None => Content::Run { title: run.title(), fragment: run.fragment() },
             };
             set_status.set(Status::Saving { share: 0.0 });
-            spawn_local(save(content, set_status.clone()));
+            let set_status = set_status.clone();
+            match content {
+                Content::Lesson { title, lesson } if removes_solutions => {
+                    handout.start_then(lesson, move |copy| match copy {
+                        Ok(copy) => {
+                            let content = Content::Lesson { title: title.clone(), lesson: copy.to_string() };
+                            spawn_local(save(content, set_status.clone()));
+                        }
+                        Err(why) => set_status.set(Status::Failed {
+                            reason: format!("Its solutions could not be removed: {why}."),
+                        }),
+                    })
+                }
+                content => spawn_local(save(content, set_status)),
+            }
         }
     };
     let message = match &*status {
         Status::Idle if props.lesson.is_none() => "Opens this run in a browser, without a network.".into(),
+        Status::Idle if props.removes_solutions => "Without sample solutions.".into(),
         Status::Idle | Status::Failed { .. } => String::new(),
         Status::Saving { .. } => "Packing the simulator…".into(),
         Status::Saved(SavedFile { name, bytes }) => format!("Downloading {name} ({:.1} MB).", bytes / 1e6),

@@ -2,14 +2,15 @@
 
 use super::Controller;
 use crate::navigation::embed::{self, PageMessage, ReaderResult};
-use crate::navigation::{fragment, lesson};
+use crate::navigation::lesson;
 use crate::playback::Run;
-use crate::playback::lesson::{Grading, LessonState, Mode, PAGE_ENDS, Permissions, Progress, SavedRun};
+use crate::playback::lesson::{Grading, LessonState, Mode, PAGE_ENDS, Permissions};
 use crate::state::{GuideAction, LessonAction, Notice, NoticeAction, RunAction};
 use playground_core::action::Command;
 use playground_core::recipe::Recipe;
 use playground_core::registry::OpenError;
-use playground_course::lesson::{GoalStatus, Grade, Next};
+use playground_course::lesson::Next;
+use playground_course::progress::{Progress, SavedRun};
 use std::rc::Rc;
 
 const CHOOSE_FIRST: &str = "Choose an answer first. Then the run plays on.";
@@ -59,8 +60,10 @@ impl Controller {
                 self.history.show_index(&self.player, None);
             }
             (LessonAction::Close, _) => self.close_lesson(),
+            (LessonAction::ExportProgress, _) => self.export_progress(),
             (_, None) => {}
-            (LessonAction::Return, Some(_)) => self.enter_lesson(true),
+            (LessonAction::Return, Some(_)) => self.enter_own_lesson(true),
+            (LessonAction::ChangeStudent, Some(_)) => self.change_student(),
             (LessonAction::Choose(option), Some(state)) => state.choice = Some(option),
             (LessonAction::Hint, Some(state)) => {
                 state.page_progress_mut().hints += 1;
@@ -71,18 +74,26 @@ impl Controller {
             }
             (LessonAction::UndoReset, Some(state)) => {
                 if let Some(progress) = state.before_reset.take() {
-                    state.progress = progress;
+                    Rc::make_mut(&mut state.progress).revert_to(&progress);
                     self.enter_lesson(false);
                 }
             }
-            (LessonAction::ShowPassed, Some(state)) => {
-                let progress = state.page_progress_mut();
-                progress.attempt = progress.passed.clone();
-                self.show_current_page(Mode::OnPage);
+            (LessonAction::ShowPassed, Some(_)) => {
+                self.reset("Your earlier run has replaced your attempt.", |progress| {
+                    let page = &mut progress.pages[progress.page];
+                    page.attempt = page.passed.clone().or(page.outdated.clone());
+                })
             }
+            (LessonAction::SwapAttempts, Some(_)) => self.reset("This is your other attempt.", |progress| {
+                let page = &mut progress.pages[progress.page];
+                std::mem::swap(&mut page.attempt, &mut page.other_attempt);
+            }),
             (LessonAction::WatchSolution, Some(_)) => {
                 self.save_attempt();
                 self.show_current_page(Mode::Solution);
+            }
+            (LessonAction::ShowPage(page), Some(state)) if state.mode == Mode::HandedIn => {
+                self.turn_to(page, Mode::HandedIn)
             }
             (LessonAction::ShowPage(page), Some(_)) => self.turn_to(page, Mode::OnPage),
         }
@@ -104,8 +115,8 @@ impl Controller {
         let Some(state) = self.lesson.as_mut().filter(|state| state.mode != Mode::Away) else { return };
         if state.mode == Mode::HandedIn {
             let (lesson, origin) = ((*state.lesson).clone(), (*state.origin).clone());
-            let progress = Progress::load(&lesson, &origin);
-            *state = LessonState::new(lesson, origin, progress);
+            *state = LessonState::resume(lesson, origin);
+            self.history.leave_answers(&self.player);
             lesson::write_address(state.origin.address.as_deref());
         }
         (state.mode, self.grading) = (Mode::Away, None);
@@ -135,7 +146,7 @@ impl Controller {
         let (steps, mut has_changed) = (state.steps(), std::mem::take(&mut self.is_lesson_run_new));
         if has_changed {
             self.player.set_story(steps);
-            if let Some(steps) = steps.filter(|_| state.mode != Mode::OnPage) {
+            if let Some(steps) = steps.filter(|_| state.mode.plays_by_itself()) {
                 self.player.glide_to(steps.end);
             }
         }
@@ -154,16 +165,6 @@ impl Controller {
         grade.map(|grade| self.on_grade(grade)).is_some() || has_changed
     }
 
-    /// Stores the run on the screen, if it is the student's attempt at a task.
-    pub(super) fn save_attempt(&mut self) {
-        let is_attempt = |state: &&mut LessonState| state.mode == Mode::OnPage && state.task.is_some();
-        if let Some(state) = self.lesson.as_mut().filter(is_attempt) {
-            let attempt = SavedRun { link: self.player.run().link(), step: self.player.target_step() };
-            state.page_progress_mut().attempt = Some(attempt);
-            state.save();
-        }
-    }
-
     fn guide_lesson(&mut self, action: GuideAction) {
         match action {
             GuideAction::Next => self.next_page(),
@@ -175,23 +176,13 @@ impl Controller {
         }
     }
 
-    /// Discards some of the student's progress, and offers it back.
-    fn reset(&mut self, message: &str, discard: fn(&mut Progress)) {
-        self.save_attempt();
-        let Some(state) = &mut self.lesson else { return };
-        state.before_reset = Some(state.progress.clone());
-        discard(Rc::make_mut(&mut state.progress));
-        self.show_current_page(Mode::OnPage);
-        self.offer(message, "Undo", RunAction::Lesson(LessonAction::UndoReset));
-    }
-
     fn next_page(&mut self) {
         let Some(state) = &mut self.lesson else { return };
         let page = state.progress.page;
         let mode = match (state.mode, &state.page().next) {
             (Mode::HandedIn, _) => {
                 self.leave_lesson();
-                return self.enter_lesson(false);
+                return self.enter_own_lesson(false);
             }
             (Mode::Arriving, _) => return self.show_current_page(Mode::OnPage),
             (_, Next::End) => return,
@@ -234,13 +225,14 @@ impl Controller {
     fn turn_to(&mut self, page: usize, mode: Mode) {
         self.save_attempt();
         if let Some(state) = self.lesson.as_mut().filter(|state| page < state.lesson.pages.len()) {
+            state.refresh();
             state.go_to(page, mode);
             self.show_current_page(mode);
         }
     }
 
     /// Opens the run that the current page has in a mode. All pages share one history entry.
-    fn show_current_page(&mut self, mode: Mode) {
+    pub(super) fn show_current_page(&mut self, mode: Mode) {
         let Some(state) = &mut self.lesson else { return };
         state.go_to(state.progress.page, mode);
         state.save();
@@ -273,34 +265,6 @@ impl Controller {
             (Some(reason), _) => self.notify(Notice::hint(reason)),
         }
     }
-
-    /// Records a new grade. If the student has just reached the goal, the run stops there and the host is told.
-    fn on_grade(&mut self, grade: Grade) {
-        let Some(state) = &mut self.lesson else { return };
-        let (goal, faults, passed) = (grade.goal, grade.faults, grade.passes());
-        let is_news = state.grade.replace(Rc::new(grade)).is_some_and(|old| old.goal != goal);
-        let (GoalStatus::Reached(step), Mode::OnPage, Some(task)) = (goal, state.mode, state.task.clone())
-        else {
-            return;
-        };
-        let session = self.player.run().session.clone();
-        let mut recipe = session.borrow().recipe();
-        recipe.commands.retain(|(after, _)| *after < step);
-        let link = Recipe { length: step, ..recipe }.to_link();
-        if passed {
-            state.page_progress_mut().passed = Some(SavedRun { link: link.clone(), step });
-            state.save();
-        }
-        if is_news {
-            let fragment = fragment::with_step(&link, step);
-            let link =
-                lesson::hand_in_url(&state.origin, &task, &fragment, &|node| session.borrow().name(node));
-            let id = task.id.clone();
-            embed::post(&PageMessage::Result(ReaderResult::Task { id, passed, step, faults, link }));
-            self.player.seek(step);
-            self.clear_selection();
-        }
-    }
 }
 
 /// Opens the current page's run. An attempt that cannot be opened gives way to the task's start.
@@ -310,6 +274,6 @@ fn open_run(state: &LessonState) -> Result<Run, OpenError> {
     if let Some(run) = attempt.and_then(reopen) {
         return Ok(run);
     }
-    let start = state.steps().filter(|_| state.mode != Mode::OnPage).map(|steps| steps.start);
+    let start = state.steps().filter(|_| state.mode.plays_by_itself()).map(|steps| steps.start);
     Run::open(state.solution().unwrap_or(&state.page().run), start)
 }

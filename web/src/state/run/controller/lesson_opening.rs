@@ -4,11 +4,15 @@ use super::Controller;
 use crate::navigation::embed::{self, PageMessage};
 use crate::navigation::lesson;
 use crate::navigation::query::Query;
-use crate::playback::lesson::{LessonState, Mode, Origin, Progress};
+use crate::playback::lesson::{LessonState, Mode, Origin, store};
+use crate::protocols;
 use crate::state::run::loader::{Arrival, LessonLoading, LoadEvent, Loader};
 use crate::state::{LessonSource, Notice};
 use crate::ui::storage::Storage;
+use playground_course::hand_in::Answers;
 use playground_course::lesson::{Lesson, Next};
+use playground_course::progress::Progress;
+use std::rc::Rc;
 
 const NO_STORAGE: &str =
     "This browser blocks storage, so a reload will lose your progress. Links still work.";
@@ -24,6 +28,9 @@ pub(super) enum FirstFragment {
 impl Controller {
     /// Starts loading the lesson of the address or the document, or the one that was open before a reload, if there is one.
     pub(super) fn load_first_lesson(&mut self, query: &Query, fragment: FirstFragment) {
+        if let Some(answers) = lesson::answers_in_address() {
+            return self.load_answers(answers, query);
+        }
         // The frames of a tab share its session storage, so only a full page uses that.
         let arrival = match query.task.clone() {
             Some(id) if fragment == FirstFragment::Empty => Arrival::Task(id),
@@ -32,6 +39,9 @@ impl Controller {
             None => Arrival::AtStart,
         };
         let mut loader = Loader::new(arrival, &self.outputs.run);
+        if loader.arrival.is_handed_in() {
+            loader.student.clone_from(&query.student);
+        }
         let before_reload = lesson::markdown_before_reload().filter(|_| !query.embed);
         if let Some(address) = &query.lesson {
             loader.fetch(address.clone());
@@ -45,6 +55,36 @@ impl Controller {
             self.fail_loading(
                 "The answer in this link can't be read. The link may have been cut off.".into(),
             );
+        }
+    }
+
+    /// Starts loading the lesson that a link for all tasks answers.
+    pub(super) fn load_answers(&mut self, answers: Result<Answers, String>, query: &Query) {
+        let loader = self.new_loader();
+        loader.arrival = Arrival::Answers(answers.clone().unwrap_or_default());
+        loader.student.clone_from(&query.student);
+        match (answers, &query.lesson) {
+            (Err(why), _) => self.fail_loading(format!("The answers in this link can't be read: {why}.")),
+            (Ok(_), Some(address)) => loader.fetch(address.clone()),
+            (Ok(_), None) => loader.status = LessonLoading::NeedsFile,
+        }
+    }
+
+    /// Asks for the student's id, and opens the lesson again with it.
+    pub(super) fn change_student(&mut self) {
+        if let Some(source) = self.lesson.as_ref().map(source_of) {
+            self.new_loader().ask_for_student(source);
+        }
+    }
+
+    /// Like [`Controller::enter_lesson`], but loads the student's own variant if a link has opened another.
+    pub(super) fn enter_own_lesson(&mut self, is_new_entry: bool) {
+        let is_own = |lesson: &Lesson| {
+            !lesson.is_varied() || (lesson.student.is_some() && lesson.student == store::student())
+        };
+        match self.lesson.as_ref().filter(|state| !is_own(&state.lesson)).map(source_of) {
+            Some(source) => self.new_loader().check(source),
+            None => self.enter_lesson(is_new_entry),
         }
     }
 
@@ -66,6 +106,7 @@ impl Controller {
     pub(super) fn close_lesson(&mut self) {
         self.leave_lesson();
         self.lesson = None;
+        self.history.leave_answers(&self.player);
         lesson::write_address(None);
         self.remember_lesson();
     }
@@ -94,18 +135,19 @@ impl Controller {
         let on_site = source.address.as_deref().filter(|_| source.page.is_none());
         let address = on_site.and_then(lesson::short_address);
         let origin = Origin { markdown: source.markdown, base: source.address, address };
-        let is_own = source.page.is_none() && !matches!(arrival, Arrival::HandedIn(_));
-        let progress = if is_own { Progress::load(&lesson, &origin) } else { Progress::new(&lesson) };
+        let is_own = source.page.is_none() && !arrival.is_handed_in();
+        let mut state =
+            if is_own { LessonState::resume(lesson, origin) } else { LessonState::new(lesson, origin) };
         let page = match &arrival {
-            Arrival::Task(id) | Arrival::HandedIn(id) => page_of_task(&lesson, id)?,
-            _ => source.page.unwrap_or(progress.page).min(lesson.pages.len() - 1),
+            Arrival::Task(id) | Arrival::HandedIn(id) => page_of_task(&state.lesson, id)?,
+            _ => source.page.unwrap_or(state.progress.page).min(state.lesson.pages.len() - 1),
         };
-        let mut state = LessonState::new(lesson, origin, progress);
-        state.go_to(page, if matches!(arrival, Arrival::HandedIn(_)) { Mode::HandedIn } else { Mode::Away });
+        state.go_to(page, if arrival.is_handed_in() { Mode::HandedIn } else { Mode::Away });
         (self.lesson, self.grading) = (Some(state), None);
         match arrival {
             Arrival::Away => {}
             Arrival::HandedIn(_) => self.adopt_run(),
+            Arrival::Answers(answers) => self.show_answers(&answers),
             Arrival::Opened => self.enter_lesson(true),
             Arrival::AtStart | Arrival::Task(_) => self.enter_lesson(false),
         }
@@ -113,6 +155,17 @@ impl Controller {
             self.notify(Notice::hint(NO_STORAGE));
         }
         Ok(())
+    }
+
+    fn show_answers(&mut self, answers: &Answers) {
+        let Some(state) = &mut self.lesson else { return };
+        state.progress = Rc::new(Progress::of_answers(protocols::all(), &state.lesson, answers));
+        state.has_all_answers = true;
+        let unknown = answers.0.iter().find_map(|(id, _)| page_of_task(&state.lesson, id).err());
+        self.show_current_page(Mode::HandedIn);
+        if let Some(reason) = unknown {
+            self.notify(Notice::error(format!("An answer does not belong to this lesson. {reason}")));
+        }
     }
 
     fn fail_loading(&mut self, reason: String) {
@@ -131,6 +184,10 @@ impl Controller {
             });
         }
     }
+}
+
+fn source_of(state: &LessonState) -> LessonSource {
+    LessonSource { markdown: state.origin.markdown.clone(), address: state.origin.base.clone(), page: None }
 }
 
 fn page_of_task(lesson: &Lesson, id: &str) -> Result<usize, String> {

@@ -2,6 +2,7 @@
 
 mod lesson;
 mod lesson_opening;
+mod lesson_progress;
 mod replacing;
 
 use super::loader::{LessonLoading, Loader};
@@ -190,6 +191,7 @@ impl Controller {
             RunAction::AddressChanged => self.on_address_changed(),
             RunAction::SetReducedMotion(reduced_motion) => self.player.set_reduced_motion(reduced_motion),
             RunAction::Timer(timer) => return self.player.on_timer(timer),
+            RunAction::RefreshProgress => return self.lesson.as_mut().is_some_and(LessonState::refresh),
             RunAction::ShowIndex(index) => {
                 self.history.show_index(&self.player, index);
                 return false;

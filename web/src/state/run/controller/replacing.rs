@@ -2,7 +2,7 @@
 
 use super::Controller;
 use crate::navigation::query::Query;
-use crate::navigation::{AddressChange, AddressError, EarlierRun, Index, location, open_fragment};
+use crate::navigation::{AddressChange, AddressError, EarlierRun, Index, lesson, location, open_fragment};
 use crate::playback::rerun::{RerunError, rerun};
 use crate::playback::{LINK_FULL, Run};
 use crate::state::{LayoutAction, Notice, NoticeAction};
@@ -90,6 +90,10 @@ impl Controller {
         self.outputs.layout.emit(LayoutAction::FollowAddress(index));
         if index.is_some() {
             return;
+        }
+        if let Some(answers) = lesson::answers_in_address() {
+            self.history.adopt_entry();
+            return self.load_answers(answers, &Query::parse(&location::query()).0);
         }
         match self.history.read_address(&self.player) {
             AddressChange::SameRun(step) => {

@@ -1,5 +1,11 @@
 //! `quorum grade`.
 
+mod class;
+mod columns;
+mod files;
+mod platforms;
+mod variants;
+
 use crate::support::{Folder, json, output, run, run_line};
 use serde_json::json;
 
@@ -27,12 +33,16 @@ fn csv_goes_to_standard_output_and_its_notes_to_standard_error() {
     let (status, csv, notes) = run("grade", &[LESSON, "-", "--csv"], b"Name;Link\r\n=Stud\xe9nt 1;#raft\r\n");
     assert!(status == 0 && csv.starts_with("\u{feff}Line;Student;"), "{csv}");
     assert!(csv.contains("\r\n2;'=Studént 1;;;lose-write;fail;"), "{csv}");
-    assert!(notes.contains("Windows-1252") && notes.ends_with("note: Line 1 is the header.\n"), "{notes}");
+    assert!(
+        notes.contains("Windows-1252")
+            && notes.ends_with("note: Line 1 is the header. The answers are in column 2 “Link”.\n"),
+        "{notes}"
+    );
 }
 
 #[test]
 fn the_lesson_can_come_from_standard_input() {
-    let lesson = include_str!("../../../docs/examples/lost-write.md").replace("faults: 1", "faults: 2");
+    let lesson = include_str!("../../../../docs/examples/lost-write.md").replace("faults: 1", "faults: 2");
     let summary = output(&format!("grade - {ANSWERS} --summary"), &lesson);
     assert!(summary.ends_with("8 answers: 4 passed, 4 failed, 2 identical to another.\n"), "{summary}");
 }
@@ -46,17 +56,14 @@ fn answers_that_the_time_limit_leaves_are_neither_passed_nor_failed() {
 #[test]
 fn unusable_input_is_refused_in_one_line() {
     let folder = Folder::new("grade-refusals");
-    folder.write("a.md", include_str!("../../../docs/examples/lost-write.md"));
+    folder.write("a.md", include_str!("../../../../docs/examples/lost-write.md"));
     folder.write("no-task.md", "# A\n~~~run\nprotocol raft\n~~~\n");
     folder.write("wrong.md", "# A\n~~~run\nprotocol raft\ncrash\n~~~\n");
     folder.write("a.csv", "Student 1,\n");
     folder.write("a.xlsx", b"PK\x03\x04\x14\0");
     folder.write("long.csv", "a\n".repeat(10_001));
     for (words, wanted) in [
-        (
-            "a.md a.xlsx",
-            "“a.xlsx” is a workbook (.xlsx, .ods) or a ZIP archive: save the list as “CSV UTF-8”",
-        ),
+        ("a.md a.xlsx", "“a.xlsx” is a workbook or ZIP archive that cannot be read"),
         ("a.md long.csv", "“long.csv” has more than 10000 rows"),
         ("a.md b.csv", "there is no file “b.csv”"),
         ("a.md a.csv --task 2", "the lesson has no task “2”: wanted one of lose-write"),

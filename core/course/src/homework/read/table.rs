@@ -1,9 +1,16 @@
 //! Splits the text of a list into rows and cells.
 
-use super::ROWS_MAX;
-use super::columns::known_headings;
+use super::headings::known_headings;
+use crate::homework::{LIST_BYTES_MAX, ROWS_MAX};
+use crate::text::decode_export;
 use csv::{ReaderBuilder, StringRecord};
 
+/// The number of first rows among which the header is looked for.
+pub(super) const HEADER_ROWS_MAX: usize = 30;
+/// Maximum number of rows, with titles and the header.
+pub(super) const TABLE_ROWS_MAX: usize = ROWS_MAX + HEADER_ROWS_MAX;
+/// Maximum number of columns.
+pub(super) const COLUMNS_MAX: usize = 1_000;
 /// The delimiters that are tried. Of two that fit equally well the later wins, since commas also occur in names.
 const DELIMITERS: [u8; 3] = *b",;\t";
 /// The number of first lines from which the delimiter is chosen.
@@ -17,6 +24,8 @@ pub(super) struct Table {
     pub(super) rows: Vec<Row>,
     /// The lines on which a quote is opened and not closed, in rising order.
     pub(super) unclosed_quotes: Vec<u32>,
+    /// Sentences about how the file was read.
+    pub(super) notes: Vec<String>,
 }
 
 pub(super) struct Row {
@@ -25,19 +34,36 @@ pub(super) struct Row {
     pub(super) cells: StringRecord,
 }
 
-/// Parses a list.
-///
-/// # Errors
-/// It has too many rows. The message continues a sentence that begins with the file's name.
-pub(super) fn parse(text: &str) -> Result<Table, String> {
+/// Parses a list in any encoding.
+pub(super) fn parse(bytes: &[u8]) -> Result<Table, String> {
+    if bytes.len() > LIST_BYTES_MAX {
+        return Err(too_large());
+    }
+    let (text, is_legacy) =
+        decode_export(bytes).map_err(|why| format!("{why}: save the list as “CSV UTF-8”"))?;
     // The semicolon of `&amp;` is no delimiter, even where a link in HTML was pasted without quotes.
     let text = text.replace("\r\n", "\n").replace('\r', "\n").replace("&amp;", "&");
     let (delimiter, text) = declared_delimiter(&text).unwrap_or_else(|| (likely_delimiter(&text), &text));
-    let table = split(text, delimiter);
-    if table.rows.len() > ROWS_MAX {
-        return Err(format!("has more than {ROWS_MAX} rows, the most that a list of answers may have"));
+    let mut table = split(text, delimiter);
+    if table.rows.len() > TABLE_ROWS_MAX {
+        return Err(too_long());
+    }
+    if is_legacy {
+        table.notes.push("The list is not in UTF-8, and was read as Windows-1252. Check the names.".into());
     }
     Ok(table)
+}
+
+pub(super) fn too_large() -> String {
+    format!("is larger than {} MiB, the most that a list of answers may be", LIST_BYTES_MAX >> 20)
+}
+
+pub(super) fn too_long() -> String {
+    format!("has more than {ROWS_MAX} rows of answers, the most that a list may have")
+}
+
+pub(super) fn too_wide() -> String {
+    format!("has more than {COLUMNS_MAX} columns, the most that a list may have")
 }
 
 /// Reads Excel's first line `sep=;`. Returns the delimiter and the text from that line's end on.
@@ -66,7 +92,7 @@ fn likely_delimiter(text: &str) -> u8 {
     fits.max_by_key(|(fit, _)| *fit).map_or(b',', |(_, delimiter)| delimiter)
 }
 
-/// Splits a text whose lines end with `\n`. Stops one row after [`ROWS_MAX`].
+/// Splits a text whose lines end with `\n`. Stops one row after [`TABLE_ROWS_MAX`].
 fn split(text: &str, delimiter: u8) -> Table {
     let mut bytes = text.as_bytes().to_vec();
     let unclosed_quotes = blank_unclosed_quotes(&mut bytes, delimiter);
@@ -74,14 +100,14 @@ fn split(text: &str, delimiter: u8) -> Table {
         ReaderBuilder::new().has_headers(false).flexible(true).delimiter(delimiter).from_reader(&bytes[..]);
     let (mut rows, mut cells) = (vec![], StringRecord::new());
     // Reading cannot fail: the bytes are UTF-8 in memory, and rows may differ in width.
-    while rows.len() <= ROWS_MAX && reader.read_record(&mut cells).unwrap_or(false) {
+    while rows.len() <= TABLE_ROWS_MAX && reader.read_record(&mut cells).unwrap_or(false) {
         if let Some(position) = cells.position().filter(|_| !cells.as_slice().trim().is_empty()) {
             // The position is that of the empty lines before the record.
             let empty = bytes[position.byte() as usize..].iter().take_while(|byte| **byte == b'\n').count();
             rows.push(Row { line: position.line() as u32 + empty as u32, cells: std::mem::take(&mut cells) });
         }
     }
-    Table { delimiter, rows, unclosed_quotes }
+    Table { delimiter, rows, unclosed_quotes, notes: vec![] }
 }
 
 /// Replaces by a space each opening quote that would swallow the following rows, and returns their lines.

@@ -1,0 +1,45 @@
+//! Reads the answers and the roster from disk.
+
+use crate::error::{Result, error};
+use crate::input::file::read_bytes;
+use playground_course::homework::{ARCHIVE_BYTES_MAX, FILE_BYTES_MAX, File, Source, check_folder_size};
+use std::io::Read;
+use std::path::{MAIN_SEPARATOR, Path};
+use walkdir::WalkDir;
+
+/// Reads a file, a folder, or `input` for `-`.
+pub(super) fn read_source(path: &Path, input: &mut dyn Read) -> Result<Source> {
+    if !path.is_dir() {
+        return read_file(path, input).map(Source::File);
+    }
+    let (folder, mut files, mut total) = (path.display().to_string(), vec![], 0);
+    for entry in WalkDir::new(path) {
+        let entry = entry.map_err(|error| error!("“{folder}” can't be read: {error}"))?;
+        if entry.path().is_file() {
+            let name = entry
+                .path()
+                .strip_prefix(path)
+                .unwrap_or(entry.path())
+                .to_string_lossy()
+                .replace(MAIN_SEPARATOR, "/");
+            let bytes = read(entry.path(), input, FILE_BYTES_MAX)?;
+            total += bytes.len();
+            files.push(File { name, bytes });
+            check_folder_size(files.len(), total).map_err(|why| error!("“{folder}” {why}"))?;
+        }
+    }
+    Ok(Source::Folder(folder, files))
+}
+
+/// Reads a file, or `input` for `-`.
+pub(super) fn read_file(path: &Path, input: &mut dyn Read) -> Result<File> {
+    Ok(File { name: path.display().to_string(), bytes: read(path, input, ARCHIVE_BYTES_MAX)? })
+}
+
+fn read(path: &Path, input: &mut dyn Read, bytes_max: usize) -> Result<Vec<u8>> {
+    let name = path.display();
+    read_bytes(path, input, bytes_max).map_err(|error| match error.kind() {
+        std::io::ErrorKind::NotFound => error!("there is no file “{name}”"),
+        _ => error!("“{name}” can't be read: {error}"),
+    })
+}

@@ -1,0 +1,96 @@
+//! Finds each student's id for a lesson with variants.
+//!
+//! An id is always read from the list. The ids in the links only show which column the class was told to enter.
+
+use super::input::{Choice, Column, Purpose, Refusal, column_name, find_column};
+use super::list::{AnswerList, Submission, by_student};
+use crate::lesson::StudentId;
+use std::collections::HashMap;
+
+/// Returns the id of each submission, or why it has none, and notes the column in the list.
+pub(super) fn assign(
+    list: &mut AnswerList,
+    wanted: Option<&str>,
+) -> Result<Vec<Result<StudentId, String>>, Refusal> {
+    let (claims, agreeing) = count_agreement(list);
+    let best = (0..agreeing.len()).rev().max_by_key(|column| agreeing[*column]);
+    let column = match wanted {
+        Some(name) => Some(find_column(&list.headings, name)?),
+        None if claims == 0 => list.number_field,
+        // The student number goes before a column in which the students may have typed any id.
+        None => list.number_field.into_iter().chain(best).find(|column| 2 * agreeing[*column] >= claims),
+    };
+    let filled = (0..agreeing.len())
+        .filter(|own| column == Some(*own) || list.submissions.iter().any(|row| id_in(row, *own).is_some()));
+    let options = filled.map(|own| Column {
+        number: own + 1,
+        name: column_name(&list.headings, own),
+        evidence: format!("matches {} of {claims} ids in links", agreeing[own]),
+        is_chosen: column == Some(own),
+    });
+    let choice = Choice { purpose: Purpose::Ids, options: options.collect() };
+    if choice.options.is_empty() {
+        return Ok(vec![
+            Err(
+                "the list has only links, and a variant needs the student's id beside them".into()
+            );
+            list.submissions.len()
+        ]);
+    }
+    let Some(column) = column else { return Err(Refusal::Unclear(choice)) };
+    let name = column_name(&list.headings, column);
+    list.choices.push(choice);
+    list.notes.push(format!("The ids for the variants are in {name}."));
+    note_shared_ids(&mut list.submissions, column);
+    Ok(list
+        .submissions
+        .iter()
+        .map(|own| id_in(own, column).ok_or_else(|| format!("there is no id in {name}")))
+        .collect())
+}
+
+/// Returns the number of different ids in the links, and how many of them each column confirms.
+fn count_agreement(list: &AnswerList) -> (usize, Vec<usize>) {
+    let mut claims = HashMap::<&StudentId, Vec<&Submission>>::new();
+    for own in &list.submissions {
+        if let Some(id) = own.links.iter().find_map(|link| link.student.as_ref()) {
+            claims.entry(id).or_default().push(own);
+        }
+    }
+    let confirmed = |column| {
+        claims
+            .iter()
+            .filter(|(id, rows)| rows.iter().any(|row| id_in(row, column).as_ref() == Some(**id)))
+            .count()
+    };
+    (claims.len(), (0..list.headings.len()).map(confirmed).collect())
+}
+
+fn id_in(submission: &Submission, column: usize) -> Option<StudentId> {
+    in_cell(submission.fields.get(column)?)
+}
+
+/// Reads an id as spreadsheets write it: also as `'1001`, `="1001"`, `1,001` or `1001.0`.
+pub(super) fn in_cell(cell: &str) -> Option<StudentId> {
+    let cell = cell.trim_start_matches(['\'', '=']).trim_matches('"');
+    // A long number that was shortened to `2.02412E+11` is nobody's id.
+    let is_rounded = cell.to_lowercase().contains("e+") && cell.replace(',', ".").parse::<f64>().is_ok();
+    let number = cell.trim_end_matches(".0").trim_end_matches(",0").replace(',', "");
+    let id = if number.bytes().all(|byte| byte.is_ascii_digit()) { &number } else { cell };
+    StudentId::parse(id).ok().filter(|_| !is_rounded && cell != "anonymous")
+}
+
+/// Notes the students who have the same id as another, which a form allows if they type it in.
+fn note_shared_ids(submissions: &mut [Submission], column: usize) {
+    let mut holders = HashMap::<StudentId, Vec<usize>>::new();
+    for group in by_student(submissions) {
+        id_in(&submissions[group[0]], column)
+            .into_iter()
+            .for_each(|id| holders.entry(id).or_default().push(group[0]));
+    }
+    for (id, indices) in holders.iter().filter(|(_, indices)| indices.len() > 1) {
+        indices.iter().for_each(|index| {
+            submissions[*index].notes.push(format!("{} students have the id {id}", indices.len()))
+        });
+    }
+}

@@ -1,0 +1,170 @@
+//! Decides what each column of a table holds, and reads who a row's student is.
+
+use super::headings::{Role, role};
+use super::platforms::Layout;
+use super::shapes::{Shape, cells};
+use crate::homework::links::{VERSION, text_before_link};
+use crate::homework::list::Student;
+use csv::StringRecord;
+use std::collections::HashSet;
+
+/// Longer names and headings are cut, in characters.
+const LABEL_CHARS_MAX: usize = 100;
+const NAMES: [Role; 3] = [Role::FullName, Role::FirstName, Role::Surname];
+const IDS: [Role; 3] = [Role::StudentId, Role::UserName, Role::OtherId];
+
+/// The role of each column. It is empty for a list without a header.
+#[derive(Default)]
+pub(super) struct Columns(Vec<Option<Role>>);
+
+impl Columns {
+    pub(super) fn new(
+        header: &StringRecord,
+        rows: &[&StringRecord],
+        shapes: &[Shape],
+        layout: Option<&Layout>,
+    ) -> Self {
+        let headings: HashSet<&str> = header.iter().map(str::trim).collect();
+        // Microsoft Forms follows a question with “Points - QUESTION” and “Feedback - QUESTION”, in the teacher's language.
+        let is_about_another = |heading: &str| {
+            let mut rests =
+                [" - ", " – ", ": "].into_iter().filter_map(|mark| Some(heading.split_once(mark)?.1.trim()));
+            rests.any(|rest| !rest.is_empty() && headings.contains(rest))
+        };
+        let roles = header.iter().enumerate().map(|(column, heading)| {
+            let by_position = layout.and_then(|layout| layout.role(column));
+            by_position.or(is_about_another(heading).then_some(Role::TeacherText)).or_else(|| role(heading))
+        });
+        let mut columns = Self(roles.collect());
+        // Beside “First name”, “Name” is the surname.
+        if columns.has(&[Role::FirstName]) && !columns.has(&[Role::Surname]) {
+            columns
+                .0
+                .iter_mut()
+                .filter(|own| **own == Some(Role::FullName))
+                .for_each(|own| *own = Some(Role::Surname));
+        }
+        columns.infer(rows, shapes, Shape::Email, &[Role::Email]);
+        let has_link = |column: &usize| cells(rows, *column).any(|cell| cell.contains(VERSION));
+        let first_link = (0..shapes.len()).find(has_link).unwrap_or(shapes.len());
+        if !columns.has(&[Role::StudentId]) {
+            columns.infer(rows, &shapes[..first_link], Shape::Id, &[Role::UserName]);
+        }
+        // Words in or after the column of links are answers and feedback.
+        columns.infer_name(rows, &shapes[..if first_link == 0 { shapes.len() } else { first_link }]);
+        columns
+    }
+
+    /// Unless a column has one of `roles`, gives the first of them to an unknown column of a shape, and returns that.
+    ///
+    /// It is the first that tells the rows apart about as well as any, so that a group or a course is not taken for a student.
+    fn infer(
+        &mut self,
+        rows: &[&StringRecord],
+        shapes: &[Shape],
+        shape: Shape,
+        roles: &[Role],
+    ) -> Option<usize> {
+        if self.has(roles) {
+            return None;
+        }
+        let unknown =
+            (0..shapes.len()).filter(|column| shapes[*column] == shape && self.0[*column].is_none());
+        let counts: Vec<_> = unknown.map(|column| (column, distinct_count(rows, column))).collect();
+        let most = counts.iter().map(|(_, count)| *count).max()?;
+        let (column, _) = counts.into_iter().find(|(_, count)| 2 * count >= most)?;
+        self.0[column] = Some(roles[0]);
+        Some(column)
+    }
+
+    /// Takes a column of words for the name, with the next if both have single words that differ between students.
+    fn infer_name(&mut self, rows: &[&StringRecord], shapes: &[Shape]) {
+        let Some(first) = self.infer(rows, shapes, Shape::Text, &NAMES) else { return };
+        let second = first + 1;
+        let is_part = |column| {
+            cells(rows, column).all(|cell| Shape::of(cell) == Shape::Text && !cell.contains(char::is_numeric))
+                && 2 * cells(rows, column).filter(|cell| cell.contains(' ')).count() < rows.len()
+        };
+        let count = |column| distinct_count(rows, column);
+        if self.0.get(second) == Some(&None)
+            && is_part(first)
+            && is_part(second)
+            && 2 * count(second) > count(first)
+        {
+            (self.0[first], self.0[second]) = (Some(Role::FirstName), Some(Role::Surname));
+        }
+    }
+
+    pub(super) fn role(&self, column: usize) -> Option<Role> {
+        self.0.get(column).copied().flatten()
+    }
+
+    pub(super) fn has(&self, roles: &[Role]) -> bool {
+        self.0.iter().flatten().any(|role| roles.contains(role))
+    }
+
+    /// Returns a row's student, and the numbers, user names and addresses by which other lists may know them.
+    pub(super) fn student(&self, row: &StringRecord) -> (Student, Vec<String>) {
+        if !self.has(&NAMES) && !self.has(&IDS) && !self.has(&[Role::Email]) {
+            let student = unlabelled_student(row);
+            let aliases = vec![student.email.clone(), student.id.clone()];
+            return (student, aliases);
+        }
+        let first = |wanted: &[Role]| {
+            let cells =
+                row.iter().zip(&self.0).filter(|(_, role)| role.is_some_and(|role| wanted.contains(&role)));
+            // Microsoft Forms writes “anonymous” where it recorded nobody.
+            cells.map(|(cell, _)| label(cell)).find(|text| !text.is_empty() && text != "anonymous")
+        };
+        let parts: Vec<_> =
+            [Role::FirstName, Role::Surname].into_iter().filter_map(|role| first(&[role])).collect();
+        let name = if parts.len() == 2 { None } else { first(&[Role::FullName]) };
+        let student = Student {
+            name: name.unwrap_or_else(|| parts.join(" ")),
+            id: first(&[Role::StudentId]).or_else(|| first(&IDS)).unwrap_or_default(),
+            email: first(&[Role::Email]).unwrap_or_default(),
+        };
+        let aliases =
+            [Role::Email, Role::StudentId, Role::UserName].into_iter().filter_map(|role| first(&[role]));
+        (student, aliases.collect())
+    }
+}
+
+fn distinct_count(rows: &[&StringRecord], column: usize) -> usize {
+    cells(rows, column).collect::<HashSet<_>>().len()
+}
+
+/// Takes the first two cells before the link for the name, apart from times, addresses and numbers.
+fn unlabelled_student(row: &StringRecord) -> Student {
+    let (mut student, mut names) = (Student::default(), vec![]);
+    for cell in row {
+        let before = text_before_link(cell);
+        // Text around a link is a name only if nothing else is.
+        if before.len() < cell.len() && !names.is_empty() {
+            break;
+        }
+        let text = label(before);
+        if text.contains('@') && !text.contains(' ') {
+            student.email = text;
+        } else if text.starts_with(char::is_alphabetic) && names.len() < 2 {
+            names.push(text);
+        } else if student.id.is_empty() && text.chars().all(char::is_alphanumeric) {
+            student.id = text;
+        }
+        if before.len() < cell.len() {
+            break;
+        }
+    }
+    Student { name: names.join(" "), ..student }
+}
+
+/// Returns a cell as one short line, without the marks that would reverse the text after it.
+pub(in crate::homework) fn label(cell: &str) -> String {
+    let words = cell
+        .split(|letter: char| letter.is_whitespace() || letter.is_control())
+        .filter(|word| !word.is_empty());
+    let letters = words.flat_map(|word| word.chars().chain([' ']));
+    let letters =
+        letters.filter(|letter| !matches!(letter, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}'));
+    letters.take(LABEL_CHARS_MAX).collect::<String>().trim().into()
+}

@@ -1,0 +1,126 @@
+//! Reads one submission for each student from files, whose names say whose they are.
+
+use super::label;
+use super::platforms::canvas_record;
+use super::shapes::{Shape, is_digits};
+use crate::homework::list::{AnswerList, Gradebook, Platform, Student, Submission};
+use crate::homework::{FILE_BYTES_MAX, File, links};
+use crate::text::decode_export;
+use playground_core::registry::Entry;
+use std::collections::HashMap;
+
+/// What operating systems leave in folders and archives, besides names that begin with a dot.
+const SYSTEM_FILES: [&str; 3] = ["__MACOSX", "Thumbs.db", "desktop.ini"];
+
+/// Returns the submissions, numbered in the order of the files' names.
+pub(super) fn answers(entries: &[Entry], files: &[File]) -> AnswerList {
+    let files = visible(files);
+    let (mut submissions, mut indices) = (Vec::<Submission>::new(), HashMap::new());
+    let shared = shared_folder(&files).len();
+    for file in files {
+        let owner = on_platform(&file.name).unwrap_or_else(|| by_name(&file.name[shared..]));
+        let index = *indices.entry(owner.fields.clone()).or_insert(submissions.len());
+        if index == submissions.len() {
+            submissions.push(Submission {
+                line: index as u32 + 1,
+                absence: "the files have no link to a run",
+                ..owner
+            });
+        }
+        add_file(entries, file, &mut submissions[index]);
+    }
+    let platform = submissions.iter().find_map(|own| Some(own.account.as_ref()?.0));
+    let id =
+        platform.map_or("ID in the file name".into(), |platform| format!("{}'s own id", platform.name()));
+    AnswerList {
+        submissions,
+        headings: vec!["File name".into(), id],
+        notes: vec!["The students are named and numbered by their files.".into()],
+        gradebook: (platform == Some(Platform::Canvas)).then_some(Gradebook::Canvas),
+        ..AnswerList::default()
+    }
+}
+
+/// Returns the only file if it is a table, as in the archive from Google Forms. It is a whole class's, not one student's.
+pub(super) fn only_list(files: &[File]) -> Option<&File> {
+    let [file] = visible(files)[..] else { return None };
+    let is_table = [".csv", ".tsv", ".xlsx"].iter().any(|ending| file.name.to_lowercase().ends_with(ending));
+    (is_table && on_platform(&file.name).is_none()).then_some(file)
+}
+
+/// Returns the files that are not the operating system's, sorted by name.
+fn visible(files: &[File]) -> Vec<&File> {
+    let is_hidden = |part: &str| {
+        part.starts_with('.') && part != "." && in_moodle(part).is_none() || SYSTEM_FILES.contains(&part)
+    };
+    let mut files: Vec<_> = files.iter().filter(|file| !file.name.split('/').any(is_hidden)).collect();
+    files.sort_by_key(|file| &file.name);
+    files
+}
+
+/// Returns the path of the deepest folder that holds all of some sorted files, with its last slash.
+fn shared_folder<'a>(files: &[&'a File]) -> &'a str {
+    let Some((first, last)) = files.first().zip(files.last()) else { return "" };
+    let mut folders = first.name.rmatch_indices('/').map(|(at, _)| &first.name[..=at]);
+    folders.find(|folder| last.name.starts_with(folder)).unwrap_or_default()
+}
+
+fn add_file(entries: &[Entry], file: &File, submission: &mut Submission) {
+    let text = if file.bytes.len() > FILE_BYTES_MAX {
+        Err(format!("is larger than {} MiB", FILE_BYTES_MAX >> 20))
+    } else {
+        decode_export(&file.bytes).map_err(|_| "is not plain text or HTML".into())
+    };
+    match text {
+        Ok((text, _)) => {
+            let found = links::find(entries, &text.replace("\r\n", "\n"));
+            submission.links = links::distinct(submission.links.iter().chain(&found));
+        }
+        Err(why) => {
+            let name = label(file.name.rsplit('/').next().unwrap_or_default());
+            submission.doubt = Some(format!("“{name}” {why}, and was not read"));
+        }
+    }
+}
+
+fn on_platform(path: &str) -> Option<Submission> {
+    path.split('/').find_map(in_moodle).or_else(|| in_canvas(path.rsplit('/').next()?))
+}
+
+/// Reads `NAME_PARTICIPANT_assignsubmission_…`, as in Moodle's `mod/assign/classes/downloader.php`.
+fn in_moodle(part: &str) -> Option<Submission> {
+    let (name, id) = part.split_once("_assignsubmission_")?.0.rsplit_once('_')?;
+    is_digits(id).then(|| Submission { account: Some((Platform::Moodle, id.into())), ..owner(name, id) })
+}
+
+/// Reads `NAME[_LATE]_USER_` and then `text.html`, `link.html` or `ATTACHMENT_…`, as in Canvas's `lib/content_zipper.rb`.
+fn in_canvas(file_name: &str) -> Option<Submission> {
+    let parts: Vec<&str> = file_name.split('_').collect();
+    let (name, rest) = parts.split_at(parts.iter().skip(1).position(|part| is_digits(part))? + 1);
+    let id = match rest {
+        [id, "text.html" | "link.html"] => *id,
+        [id, attachment, _, ..] if is_digits(attachment) => *id,
+        _ => return None,
+    };
+    let before_late = name.strip_suffix(&["LATE"]).or_else(|| name.strip_suffix(&["late"]));
+    let name = label(&before_late.unwrap_or(name).join("_"));
+    (name == name.to_lowercase()).then(|| Submission {
+        account: Some((Platform::Canvas, id.into())),
+        record: canvas_record(&name, id),
+        notes: Vec::from_iter(before_late.map(|_| "handed in late".into())),
+        ..owner(&name, id)
+    })
+}
+
+/// Takes the first folder of a path for the student's name, or else the file's name without its extension.
+fn by_name(path: &str) -> Submission {
+    let name = path.split_once('/').or_else(|| path.rsplit_once('.')).map_or(path, |(name, _)| name);
+    let ids = name.split(['_', '-', ' ', '(', ')']).filter(|word| Shape::of(word) == Shape::Id);
+    let id = ids.max_by_key(|word| word.matches(char::is_numeric).count()).unwrap_or_default();
+    Submission { aliases: vec![label(name), label(id)], ..owner(name, id) }
+}
+
+fn owner(name: &str, id: &str) -> Submission {
+    let student = Student { name: label(name), id: label(id), email: String::new() };
+    Submission { fields: vec![name.into(), id.into()], student, ..Submission::default() }
+}

@@ -1,0 +1,116 @@
+//! Reads the answers of a class from a table, an archive or a folder.
+//!
+//! An error of the modules below continues a sentence that begins with the file's name.
+
+mod answer_columns;
+mod archive;
+mod columns;
+mod files;
+mod header;
+mod headings;
+mod platforms;
+mod roster;
+mod rows;
+mod shapes;
+mod sheet;
+mod table;
+mod workbook;
+
+pub(super) use columns::label;
+
+use super::input::{File, Input, Refusal, Source};
+use super::list::AnswerList;
+use super::{ARCHIVE_BYTES_MAX, FILE_BYTES_MAX, ROW_LINKS_MAX, ROWS_MAX};
+use archive::Archive;
+use playground_core::registry::Entry;
+use sheet::Sheet;
+use std::borrow::Cow;
+use table::Table;
+
+/// What a file or folder turns out to hold.
+enum Content<'a> {
+    Table(Table),
+    Files(Cow<'a, [File]>),
+}
+
+/// Reads the answers and the roster. The protocols in `entries` tell a scenario's address from other text.
+pub(super) fn read(entries: &[Entry], input: &Input) -> Result<AnswerList, Refusal> {
+    let named = |why: String| format!("“{}” {why}", input.answers.name());
+    let content = match &input.answers {
+        Source::File(file) => open(&file.bytes),
+        Source::Folder(_, files) => open_folder(files.into()),
+    };
+    let mut list = match content.map_err(named)? {
+        Content::Table(table) => {
+            let sheet = Sheet::new(entries, table).map_err(named)?;
+            let columns = answer_columns::choose(&sheet, &input.answer_columns)?;
+            rows::answers(&sheet, columns)
+        }
+        Content::Files(_) if !input.answer_columns.is_empty() => {
+            return Err(named("holds files, and has no columns of answers to choose from".into()).into());
+        }
+        Content::Files(files) => files::answers(entries, &files),
+    };
+    if list.submissions.is_empty() {
+        return Err(
+            named("has no answers: wanted one row or file for each student, with a link".into()).into()
+        );
+    }
+    for submission in list.submissions.iter_mut().filter(|own| own.links.len() > ROW_LINKS_MAX) {
+        submission.links.truncate(ROW_LINKS_MAX);
+        submission.notes.push(format!("only the first {ROW_LINKS_MAX} links of the row were read"));
+    }
+    if let Some(File { name, bytes }) = &input.roster {
+        let joined = read_roster(entries, bytes).and_then(|class| roster::join(list, class));
+        list = joined.map_err(|why| format!("“{name}” {why}"))?;
+    }
+    Ok(list)
+}
+
+fn read_roster(entries: &[Entry], bytes: &[u8]) -> Result<AnswerList, String> {
+    match open(bytes)? {
+        Content::Table(table) => Ok(rows::students(&Sheet::new(entries, table)?)),
+        Content::Files(_) => {
+            Err("is an archive of files: wanted a roster with one row for each student".into())
+        }
+    }
+}
+
+fn open(bytes: &[u8]) -> Result<Content<'static>, String> {
+    if !matches!(bytes, [b'P', b'K', 3, 4, ..] | [b'P', b'K', 5, 6, ..]) {
+        return table::parse(bytes).map(Content::Table);
+    }
+    let mut archive = Archive::open(bytes)?;
+    if archive.has("xl/workbook.xml") {
+        workbook::parse(bytes, &mut archive).map(Content::Table)
+    } else if archive.has("mimetype") || archive.has("[Content_Types].xml") {
+        Err("is a document, but no .xlsx workbook: save the list as .xlsx or as “CSV UTF-8”".into())
+    } else {
+        open_folder(archive.unpack(FILE_BYTES_MAX)?.into())
+    }
+}
+
+fn open_folder(files: Cow<'_, [File]>) -> Result<Content<'_>, String> {
+    check_folder_size(files.len(), files.iter().map(|file| file.bytes.len()).sum())?;
+    match files::only_list(&files) {
+        Some(file) if file.bytes.len() <= FILE_BYTES_MAX && !file.name.ends_with(".xlsx") => {
+            table::parse(&file.bytes).map(Content::Table)
+        }
+        Some(file) => Err(format!("holds only the list “{}”: open that file itself", label(&file.name))),
+        None => Ok(Content::Files(files)),
+    }
+}
+
+/// Checks the number of files in a folder, and the bytes that have been read of them.
+///
+/// # Errors
+/// One is over its limit. The message continues a sentence that begins with the folder's name.
+pub fn check_folder_size(files: usize, bytes: usize) -> Result<(), String> {
+    if files > ROWS_MAX {
+        return Err(format!("has more than {ROWS_MAX} files, the most that are read"));
+    }
+    if bytes > ARCHIVE_BYTES_MAX {
+        return Err(format!("holds more than {} MiB, the most that is read", ARCHIVE_BYTES_MAX >> 20));
+    }
+    Ok(())
+}

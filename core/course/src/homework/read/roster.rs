@@ -1,0 +1,104 @@
+//! Matches the submissions with the list of the class, by ids and addresses. Names are not unique, so they never make a match.
+
+use super::headings::normalized;
+use crate::homework::ids;
+use crate::homework::list::{AnswerList, Platform, Submission};
+use crate::lesson::StudentId;
+use std::collections::{BTreeSet, HashMap};
+
+/// Gives each submission the identity of its row in the roster, and adds the students who handed in nothing.
+pub(super) fn join(mut list: AnswerList, roster: AnswerList) -> Result<AnswerList, String> {
+    let index = Index::new(&roster.submissions);
+    let (mut found, mut strangers) = (BTreeSet::new(), 0);
+    for own in &mut list.submissions {
+        if let Some(row) = index.find(own) {
+            let Submission { student, account, aliases, fields, record, .. } =
+                roster.submissions[row].clone();
+            *own = Submission { student, account, aliases, fields, record, ..std::mem::take(own) };
+            found.insert(row);
+        } else {
+            (own.account, own.fields, own.record) = (None, vec![], vec![]);
+            own.notes.push("not found in the roster".into());
+            strangers += 1;
+        }
+    }
+    if found.is_empty() {
+        return Err(
+            "has none of the students who handed in: wanted a roster with their ids or email addresses"
+                .into(),
+        );
+    }
+    list.notes.push(format!(
+        "{} of the {} students in the roster handed something in.",
+        found.len(),
+        roster.submissions.len()
+    ));
+    let doubt = (strangers > 0)
+        .then(|| "an answer that was not found in the roster may be this student's".to_owned());
+    let absent = roster.submissions.into_iter().enumerate().filter(|(row, _)| !found.contains(row));
+    list.submissions.extend(absent.map(|(_, own)| Submission {
+        line: 0,
+        absence: "nothing was handed in",
+        doubt: doubt.clone(),
+        ..own
+    }));
+    Ok(AnswerList {
+        headings: roster.headings,
+        number_field: roster.number_field,
+        gradebook: roster.gradebook,
+        ..list
+    })
+}
+
+/// The rows of a roster by what identifies them.
+struct Index<'a> {
+    rows: &'a [Submission],
+    accounts: HashMap<&'a (Platform, String), usize>,
+    /// `None` for an alias that several rows have.
+    aliases: HashMap<StudentId, Option<usize>>,
+}
+
+impl<'a> Index<'a> {
+    fn new(rows: &'a [Submission]) -> Self {
+        let (mut accounts, mut by_alias) = (HashMap::new(), HashMap::new());
+        for (index, row) in rows.iter().enumerate() {
+            accounts.extend(row.account.as_ref().map(|account| (account, index)));
+            // In a teacher's own roster, “ID” is the student's.
+            let id = ids::in_cell(&row.student.id).filter(|_| row.account.is_none());
+            for alias in aliases(row).chain(id) {
+                by_alias.entry(alias).or_insert(Some(index)).take_if(|other| *other != index);
+            }
+        }
+        Self { rows, accounts, aliases: by_alias }
+    }
+
+    /// Returns the one row that a submission belongs to.
+    fn find(&self, submission: &Submission) -> Option<usize> {
+        if let Some(row) = submission.account.as_ref().and_then(|account| self.accounts.get(account)) {
+            return (!is_moodle_group(submission, &self.rows[*row])).then_some(*row);
+        }
+        let mut rows = aliases(submission).filter_map(|alias| *self.aliases.get(&alias)?);
+        let first = rows.next()?;
+        rows.all(|row| row == first).then_some(first)
+    }
+}
+
+fn aliases(submission: &Submission) -> impl Iterator<Item = StudentId> {
+    submission.aliases.iter().filter_map(|alias| ids::in_cell(alias))
+}
+
+/// Returns whether the number in a Moodle file's name cannot be that of a row's participant. Groups have numbers of their own.
+fn is_moodle_group(submission: &Submission, row: &Submission) -> bool {
+    // Accents are left out, since file systems compose them in different ways.
+    let letters = |text: &str| normalized(text).replace(|letter: char| !letter.is_ascii_alphanumeric(), "");
+    let name = letters(&submission.student.name);
+    let is_in_name = |word: &str| {
+        let mut rest = name.chars();
+        letters(word).chars().all(|letter| rest.any(|own| own == letter))
+    };
+    let is_anonymous =
+        row.record.first().is_some_and(|participant| participant.starts_with(&submission.student.name));
+    matches!(submission.account, Some((Platform::Moodle, _)))
+        && !is_anonymous
+        && !row.student.name.split(' ').all(is_in_name)
+}

@@ -1,0 +1,110 @@
+//! Turns the rows of a table into submissions.
+
+use super::columns::{Columns, label};
+use super::headings::Role;
+use super::shapes::Shape;
+use super::sheet::{Sheet, StudentRow};
+use crate::homework::input::{Choice, column_names};
+use crate::homework::links;
+use crate::homework::list::{AnswerList, Submission, by_student};
+use std::collections::{BTreeSet, HashSet};
+
+/// Returns a submission without links for each row.
+pub(super) fn students(sheet: &Sheet) -> AnswerList {
+    AnswerList {
+        submissions: sheet.rows.iter().map(|row| student(sheet, row)).collect(),
+        headings: sheet.headings.clone(),
+        number_field: (0..sheet.headings.len())
+            .find(|column| sheet.columns.role(*column) == Some(Role::StudentId)),
+        notes: sheet.notes.clone(),
+        choices: vec![],
+        gradebook: sheet
+            .layout
+            .as_ref()
+            .zip(sheet.header.as_ref())
+            .map(|(layout, header)| layout.gradebook(header)),
+        has_semicolons: sheet.has_semicolons,
+    }
+}
+
+/// Returns the submissions, with the links in the chosen columns.
+pub(super) fn answers(sheet: &Sheet, choice: Choice) -> AnswerList {
+    let chosen: BTreeSet<_> = choice.chosen().map(|number| number - 1).collect();
+    let (mut list, mut ignored) = (students(sheet), BTreeSet::new());
+    for (row, submission) in sheet.rows.iter().zip(&mut list.submissions) {
+        let (own, other): (Vec<_>, Vec<_>) =
+            row.links.iter().partition(|(column, _)| row.is_above_header || chosen.contains(column));
+        submission.links = links::distinct(own.iter().flat_map(|(_, links)| links));
+        chosen.range(..submission.fields.len()).for_each(|column| submission.fields[*column].clear());
+        let other = other.iter().map(|(column, _)| *column);
+        if own.is_empty() && other.len() > 0 {
+            submission
+                .notes
+                .push(format!("the link in {} does not count", column_names(&sheet.headings, other.clone())));
+        }
+        ignored.extend(other);
+    }
+    let sentence = match column_names(&sheet.headings, chosen) {
+        names if names.is_empty() => "No column has a student's link.".into(),
+        names => format!("The answers are in {names}."),
+    };
+    match sheet.header_note {
+        Some(index) => list.notes[index] += &format!(" {sentence}"),
+        None if sheet.headings.len() > 1 => list.notes.push(sentence),
+        None => {}
+    }
+    if !ignored.is_empty() {
+        list.notes.push(format!("The links in {} do not count.", column_names(&sheet.headings, ignored)));
+    }
+    list.choices.extend((choice.chosen().count() > 0).then_some(choice));
+    join_questions(sheet, &mut list);
+    list
+}
+
+fn student(sheet: &Sheet, row: &StudentRow) -> Submission {
+    let columns = if row.is_above_header { &Columns::default() } else { &sheet.columns };
+    let (student, aliases) = columns.student(&row.cells);
+    let mut submission = Submission {
+        line: row.line,
+        student,
+        aliases,
+        absence: "the row has no link to a run",
+        ..Submission::default()
+    };
+    if row.has_unclosed_quote {
+        submission.notes.push("a quote is not closed, so the row ends with its line".into());
+    }
+    if !row.is_above_header {
+        submission.fields = row.cells.iter().take(sheet.headings.len()).map(label).collect();
+        sheet.layout.iter().for_each(|layout| layout.identify(&row.cells, &mut submission));
+    }
+    submission
+}
+
+/// Joins each student's rows if the list has a row for each question, as Blackboard's can.
+fn join_questions(sheet: &Sheet, list: &mut AnswerList) {
+    let groups = by_student(&list.submissions);
+    let most = groups.iter().map(Vec::len).max().unwrap_or(0);
+    // Such a column differs between a student's rows, and is the same for all students unless questions are drawn at random.
+    let names_questions = |column: usize| {
+        let value =
+            |index: &usize| list.submissions[*index].fields.get(column).filter(|value| !value.is_empty());
+        let count = |indices: &[usize]| indices.iter().filter_map(value).collect::<HashSet<_>>().len();
+        let role = sheet.columns.role(column);
+        groups.iter().all(|group| count(group) == group.len())
+            && (role == Some(Role::Question)
+                || role.is_none() && sheet.shapes[column] != Shape::Time && count(&groups.concat()) == most)
+    };
+    let repeated = groups.iter().filter(|group| group.len() > 1).count();
+    if repeated == 0 || 2 * repeated < groups.len() || !(0..sheet.headings.len()).any(names_questions) {
+        return;
+    }
+    let joined = groups.iter().map(|group| {
+        let rows = || group.iter().map(|index| &list.submissions[*index]);
+        let first = rows().find(|row| !row.links.is_empty()).unwrap_or(&list.submissions[group[0]]);
+        Submission { links: links::distinct(rows().flat_map(|row| &row.links)), ..first.clone() }
+    });
+    list.submissions = joined.collect();
+    list.notes
+        .push("The list has a row for each question or attempt. Each student's rows were joined.".into());
+}

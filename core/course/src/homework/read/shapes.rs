@@ -1,0 +1,72 @@
+//! Tells what a cell or a column holds from its form, in any language.
+
+use crate::homework::links::text_before_link;
+use csv::StringRecord;
+
+/// The number of rows from which the shape of a column is judged.
+const SAMPLE_ROWS: usize = 200;
+/// Shorter numbers are scores or counts, not ids.
+const ID_CHARS_MIN: usize = 4;
+/// Longer cells are text, whatever numbers they hold, in bytes.
+const VALUE_BYTES_MAX: usize = 120;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Shape {
+    /// No letter and no digit.
+    Empty,
+    Link,
+    Email,
+    Time,
+    /// One word with a digit, such as a student number or a user name.
+    Id,
+    Number,
+    Text,
+}
+
+impl Shape {
+    pub(super) fn of(cell: &str) -> Self {
+        let cell = cell.trim();
+        let numbers = || cell.split(|letter: char| !letter.is_numeric()).filter(|number| !number.is_empty());
+        let has_year = || numbers().any(|number| number.chars().count() == 4);
+        let has_letters = cell.contains(char::is_alphabetic);
+        if !cell.contains(char::is_alphanumeric) {
+            Self::Empty
+        } else if text_before_link(cell).len() < cell.len() {
+            Self::Link
+        } else if cell.len() > VALUE_BYTES_MAX {
+            Self::Text
+        } else if cell.contains('@') && !cell.contains(' ') {
+            Self::Email
+        } else if cell.chars().all(char::is_alphanumeric)
+            && cell.chars().count() >= ID_CHARS_MIN
+            && numbers().count() > 0
+        {
+            Self::Id
+        } else if numbers().count() >= 3 && (has_year() || cell.contains(':') || !has_letters) {
+            Self::Time
+        } else if has_letters {
+            Self::Text
+        } else {
+            Self::Number
+        }
+    }
+
+    /// Returns the commonest shape among the filled cells of a column.
+    pub(super) fn of_column(rows: &[&StringRecord], column: usize) -> Self {
+        let shapes: Vec<_> =
+            cells(rows, column).take(SAMPLE_ROWS).map(Self::of).filter(|own| *own != Self::Empty).collect();
+        let all = [Self::Text, Self::Number, Self::Id, Self::Time, Self::Email, Self::Link, Self::Empty];
+        all.into_iter()
+            .max_by_key(|shape| shapes.iter().filter(|own| *own == shape).count())
+            .unwrap_or(Self::Empty)
+    }
+}
+
+/// Returns the cell of each row in a column.
+pub(super) fn cells<'a>(rows: &[&'a StringRecord], column: usize) -> impl Iterator<Item = &'a str> {
+    rows.iter().map(move |row| row.get(column).unwrap_or_default().trim())
+}
+
+pub(super) fn is_digits(text: &str) -> bool {
+    !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
+}

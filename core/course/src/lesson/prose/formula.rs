@@ -1,0 +1,129 @@
+//! Converts TeX to MathML. The library's markup is read back into known elements, so none of it is trusted.
+
+use super::{Prose, Tag};
+use math_core::{LatexToMathML, MathDisplay};
+use roxmltree::{Document, Node};
+
+/// The elements that a formula may have.
+pub const MATH_ELEMENTS: &[&str] = &[
+    "math",
+    "mfrac",
+    "mi",
+    "mmultiscripts",
+    "mn",
+    "mo",
+    "mover",
+    "mprescripts",
+    "mroot",
+    "mrow",
+    "mspace",
+    "msqrt",
+    "msub",
+    "msubsup",
+    "msup",
+    "mtable",
+    "mtd",
+    "mtext",
+    "mtr",
+    "munder",
+    "munderover",
+];
+
+/// The attributes that a formula may have. None of them takes an address, a script or a style.
+pub const MATH_ATTRIBUTES: &[&str] = &[
+    "accent",
+    "accentunder",
+    "data-layout",
+    "display",
+    "displaystyle",
+    "form",
+    "largeop",
+    "linethickness",
+    "lspace",
+    "mathvariant",
+    "maxsize",
+    "minsize",
+    "movablelimits",
+    "rspace",
+    "scriptlevel",
+    "stretchy",
+    "symmetric",
+    "width",
+];
+
+/// The library's styles, which the page's content policy forbids, and the words for them in `data-layout`.
+const LAYOUTS: [(&str, &str); 6] = [
+    ("text-align: left", "left"),
+    ("text-align: right", "right"),
+    ("padding-left: 0;", "tight-left"),
+    ("padding-right: 0;", "tight-right"),
+    ("border-left", "rule-left"),
+    ("border-right", "rule-right"),
+];
+
+/// Maximum length of a formula, in characters.
+const CHARS_MAX: usize = 2_000;
+/// Maximum number of commands in a formula. The library may recurse for each.
+const COMMANDS_MAX: usize = 100;
+/// Maximum nesting of braces, and of elements.
+const DEPTH_MAX: usize = 20;
+
+/// Returns a formula's `math` element, or why there is none.
+pub(super) fn convert(tex: &str, is_block: bool) -> Result<Prose, String> {
+    check_size(tex)?;
+    let display = if is_block { MathDisplay::Block } else { MathDisplay::Inline };
+    let markup = LatexToMathML::default().convert_with_local_counter(tex, display);
+    let markup = markup.map_err(|error| error.error_message().trim_end_matches('.').to_owned())?;
+    let document = Document::parse(&markup).map_err(|_| "it has a character that cannot stand there")?;
+    read_node(document.root_element(), 0)
+}
+
+fn check_size(tex: &str) -> Result<(), String> {
+    if tex.chars().count() > CHARS_MAX || tex.matches(['\\', '^', '_']).count() > COMMANDS_MAX {
+        return Err(format!(
+            "it may have at most {CHARS_MAX} characters, and {COMMANDS_MAX} commands and indices"
+        ));
+    }
+    // A brace that is escaped or commented out closes nothing.
+    let tex = tex.replace("\\\\", "").replace("\\{", "").replace("\\}", "").replace("\\%", "");
+    let mut depth = 0_usize;
+    for letter in tex.lines().flat_map(|line| line.chars().take_while(|letter| *letter != '%')) {
+        match letter {
+            '{' if depth == DEPTH_MAX => return Err(too_deep()),
+            '{' => depth += 1,
+            '}' => depth = depth.saturating_sub(1),
+            _ => {}
+        }
+    }
+    Ok(())
+}
+
+fn read_node(node: Node<'_, '_>, depth: usize) -> Result<Prose, String> {
+    // The library sets `\textbf` and the like with HTML inside `mtext`.
+    if !node.is_element() || node.parent().is_some_and(|parent| parent.has_tag_name("mtext")) {
+        return Ok(Prose::Text(
+            node.descendants().filter(Node::is_text).filter_map(|own| own.text()).collect(),
+        ));
+    }
+    let name = node.tag_name().name();
+    if !MATH_ELEMENTS.contains(&name) {
+        return Err(format!("it needs “{name}”, which not every browser draws"));
+    }
+    if depth > DEPTH_MAX {
+        return Err(too_deep());
+    }
+    let known = node.attributes().filter(|own| MATH_ATTRIBUTES.contains(&own.name()));
+    let mut attributes: Vec<_> = known.map(|own| (own.name().into(), own.value().into())).collect();
+    let style = node.attribute("style").unwrap_or_default();
+    let layout: Vec<_> =
+        LAYOUTS.iter().filter(|(own, _)| style.contains(own)).map(|(_, word)| *word).collect();
+    if !layout.is_empty() {
+        attributes.push(("data-layout".into(), layout.join(" ")));
+    }
+    let content = node.children().map(|child| read_node(child, depth + 1)).collect::<Result<_, _>>()?;
+    Ok(Prose::Element(Tag::Math(name.into(), attributes), content))
+}
+
+fn too_deep() -> String {
+    format!("it may be nested at most {DEPTH_MAX} deep")
+}

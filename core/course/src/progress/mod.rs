@@ -1,0 +1,150 @@
+//! A student's progress in a lesson.
+//!
+//! [`Progress`] is what applies to the lesson as it is now. A [`Record`] is what is stored: it also keeps the work on other
+//! versions and variants of the lesson, and every run that has ever passed.
+
+mod record;
+mod restore;
+
+pub use record::Record;
+
+use crate::hand_in::Answers;
+use crate::lesson::{GoalStatus, Grader, Lesson, Next};
+use playground_core::recipe::Recipe;
+use playground_core::registry::Entry;
+use serde::{Deserialize, Serialize};
+
+/// A student's progress in one version of a lesson.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Progress {
+    /// The index of the current page.
+    pub page: usize,
+    /// The work on each page.
+    pub pages: Vec<PageProgress>,
+}
+
+/// What a student has done on one page.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub struct PageProgress {
+    /// A hash of what the page asks.
+    fingerprint: String,
+    /// The id of the page's task.
+    task: Option<String>,
+    /// The index of the option that the student committed to.
+    pub answer: Option<usize>,
+    /// The number of hints shown.
+    pub hints: usize,
+    /// The attempt at the task that is under way.
+    pub attempt: Option<SavedRun>,
+    /// An attempt that was made meanwhile in another tab or on another device.
+    pub other_attempt: Option<SavedRun>,
+    /// The latest run that passed the task.
+    pub passed: Option<SavedRun>,
+    /// The other runs that have passed, oldest first.
+    #[serde(default)]
+    earlier: Vec<SavedRun>,
+    /// A run that passed another version of the task, if none passes this one.
+    #[serde(skip)]
+    pub outdated: Option<SavedRun>,
+}
+
+/// A run at one of its steps.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SavedRun {
+    /// The run's link.
+    pub link: String,
+    /// The step.
+    pub step: u64,
+}
+
+impl Progress {
+    /// Returns the progress of a student who has done nothing yet.
+    pub fn new(lesson: &Lesson) -> Self {
+        let pages = lesson.pages.iter().enumerate().map(|(index, page)| PageProgress {
+            fingerprint: fingerprint(lesson, index),
+            task: if let Next::Task(task) = &page.next { Some(task.id.clone()) } else { None },
+            ..PageProgress::default()
+        });
+        Self { page: 0, pages: pages.collect() }
+    }
+
+    /// Grades handed-in answers, and returns them as attempts, at the last page. Answers to unknown tasks are left out.
+    pub fn of_answers(entries: &'static [Entry], lesson: &Lesson, answers: &Answers) -> Self {
+        let mut progress = Self { page: lesson.pages.len() - 1, ..Self::new(lesson) };
+        for (page, own) in lesson.pages.iter().zip(&mut progress.pages) {
+            let Next::Task(task) = &page.next else { continue };
+            let Some((_, link)) = answers.0.iter().find(|(id, _)| *id == task.id) else { continue };
+            let run =
+                SavedRun { link: link.clone(), step: Recipe::from_link(link).map_or(0, |run| run.length) };
+            own.passed = Grader::new(entries, task).ok().and_then(|mut grader| run.passing(&mut grader));
+            own.attempt = Some(run);
+        }
+        progress
+    }
+
+    /// Returns the passing runs, to hand in.
+    pub fn answers(&self) -> Answers {
+        let answer = |page: &PageProgress| Some((page.task.clone()?, page.passed.clone()?.link));
+        Answers(self.pages.iter().filter_map(answer).collect())
+    }
+
+    /// Goes back to the first page, and forgets everything but the runs that passed: those may be homework.
+    pub fn start_over(&mut self) {
+        self.page = 0;
+        for page in &mut self.pages {
+            (page.answer, page.hints, page.attempt, page.other_attempt) = (None, 0, None, None);
+        }
+    }
+
+    /// Goes back to an earlier state of this progress, but keeps the runs that have passed since.
+    pub fn revert_to(&mut self, earlier: &Self) {
+        self.page = earlier.page;
+        for (page, earlier) in self.pages.iter_mut().zip(&earlier.pages) {
+            *page = PageProgress { passed: page.passed.take(), ..earlier.clone() };
+        }
+    }
+}
+
+impl PageProgress {
+    /// Returns every run that has passed, latest first.
+    fn solutions(&self) -> impl DoubleEndedIterator<Item = &SavedRun> {
+        self.passed.iter().chain(self.earlier.iter().rev())
+    }
+}
+
+impl SavedRun {
+    /// Returns the run if it has the settings and the start of a grader's task.
+    fn continuing(&self, grader: &Grader) -> Option<Recipe> {
+        Recipe::from_link(&self.link).ok().filter(|run| grader.is_continued_by(run))
+    }
+
+    /// Returns the run at the step that reaches the goal, if it passes.
+    fn passing(&self, grader: &mut Grader) -> Option<Self> {
+        let grade = grader.grade(&self.continuing(grader)?);
+        match grade.goal {
+            GoalStatus::Reached(step) if grade.passes() => Some(Self { link: self.link.clone(), step }),
+            _ => None,
+        }
+    }
+}
+
+/// Returns a hash of a page's run and of what it asks. Prose, hints and sample solutions do not count.
+///
+/// It must not change: stored answers find their page by it.
+fn fingerprint(lesson: &Lesson, index: usize) -> String {
+    let page = &lesson.pages[index];
+    let asked = match &page.next {
+        Next::Predict(prediction) => {
+            let outcome = lesson.pages.get(index + 1).map(|next| next.run.to_link());
+            serde_json::to_string(&(&prediction.question, &prediction.options, prediction.correct, outcome))
+        }
+        Next::Task(task) => {
+            serde_json::to_string(&(&task.goal, &task.aliases, task.faults_max, &task.allowed))
+        }
+        Next::Play | Next::NewRun | Next::End => Ok(String::new()),
+    };
+    // FNV-1a: the standard library's hash may change from one release to the next.
+    let text = page.run.to_link() + &asked.unwrap_or_default();
+    let mix = |hash: u64, byte: u8| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
+    format!("{:016x}", text.bytes().fold(0xcbf2_9ce4_8422_2325, mix))
+}

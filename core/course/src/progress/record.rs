@@ -1,0 +1,119 @@
+//! The stored form of progress, and how several writers' work is merged into it.
+
+use super::{PageProgress, Progress, SavedRun};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+
+/// All work on a lesson. No method removes a run that has passed.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub struct Record {
+    /// The index of the current page.
+    pub(super) page: usize,
+    /// The pages of the version that was saved last, and then those of other versions that have work, latest first.
+    pub(super) pages: Vec<PageProgress>,
+}
+
+impl Record {
+    /// Applies what one writer has changed from `before` to `after`. What others have changed meanwhile stays.
+    pub fn update(&mut self, before: &Progress, after: &Progress) {
+        let places = self.places_of(&after.pages);
+        let mut stored: Vec<_> = self.pages.drain(..).map(Some).collect();
+        for ((place, before), after) in places.into_iter().zip(&before.pages).zip(&after.pages) {
+            let mut page = place.and_then(|place| stored[place].take()).unwrap_or_else(|| before.clone());
+            page.update(before, after);
+            self.pages.push(page);
+        }
+        self.pages.extend(stored.into_iter().flatten().filter(PageProgress::has_work));
+        self.page = after.page;
+    }
+
+    /// Adds the work of another record. Where both have an answer or a place in the lesson, this one's stays.
+    pub fn merge(&mut self, other: Self) {
+        let places = self.places_of(&other.pages);
+        for (index, (place, page)) in places.into_iter().zip(other.pages).enumerate() {
+            if self.page == 0 && index == other.page && index > 0 {
+                self.page = place.unwrap_or(self.pages.len());
+            }
+            match place {
+                Some(place) => self.pages[place].merge(page),
+                None => self.pages.push(page),
+            }
+        }
+    }
+
+    /// Returns the record with nothing but the runs that have passed.
+    pub fn only_solutions(self) -> Self {
+        let mut progress = Progress { page: self.page, pages: self.pages };
+        progress.start_over();
+        progress.pages.retain(PageProgress::has_work);
+        Self { page: progress.page, pages: progress.pages }
+    }
+
+    /// Returns the index of each page in this record. Pages that ask the same are paired in order.
+    pub(super) fn places_of(&self, pages: &[PageProgress]) -> Vec<Option<usize>> {
+        let mut places = BTreeMap::<&str, Vec<usize>>::new();
+        for (place, page) in self.pages.iter().enumerate().rev() {
+            places.entry(&page.fingerprint).or_default().push(place);
+        }
+        pages.iter().map(|page| places.get_mut(page.fingerprint.as_str())?.pop()).collect()
+    }
+}
+
+impl PageProgress {
+    /// Replaces the attempt, which becomes the other attempt.
+    pub fn replace_attempt(&mut self, attempt: Option<SavedRun>) {
+        let replaced = std::mem::replace(&mut self.attempt, attempt);
+        self.keep_attempt(replaced);
+    }
+
+    fn has_work(&self) -> bool {
+        self.answer.is_some() || self.hints > 0 || self.attempt.is_some() || self.passed.is_some()
+    }
+
+    fn update(&mut self, before: &Self, after: &Self) {
+        self.task.clone_from(&after.task);
+        if after.answer != before.answer {
+            self.answer = after.answer;
+        }
+        if after.hints != before.hints {
+            self.hints = if after.hints < before.hints { after.hints } else { after.hints.max(self.hints) };
+        }
+        if after.other_attempt != before.other_attempt {
+            self.other_attempt.clone_from(&after.other_attempt);
+        }
+        if after.attempt != before.attempt {
+            let replaced = std::mem::replace(&mut self.attempt, after.attempt.clone());
+            if replaced != before.attempt {
+                self.keep_attempt(replaced);
+            }
+        }
+        if let Some(run) = after.passed.clone().filter(|_| after.passed != before.passed) {
+            self.earlier.retain(|own| *own != run);
+            if let Some(replaced) = self.passed.replace(run) {
+                self.keep_solution(&replaced);
+            }
+        }
+    }
+
+    fn merge(&mut self, other: Self) {
+        self.answer = self.answer.or(other.answer);
+        self.hints = self.hints.max(other.hints);
+        self.passed = self.passed.take().or_else(|| other.passed.clone());
+        other.solutions().rev().for_each(|run| self.keep_solution(run));
+        self.attempt = self.attempt.take().or_else(|| other.attempt.clone());
+        self.keep_attempt(other.other_attempt);
+        self.keep_attempt(other.attempt);
+    }
+
+    fn keep_attempt(&mut self, run: Option<SavedRun>) {
+        if let Some(run) = run.filter(|run| self.attempt.as_ref().is_none_or(|own| own.link != run.link)) {
+            self.other_attempt = Some(run);
+        }
+    }
+
+    fn keep_solution(&mut self, run: &SavedRun) {
+        if self.solutions().all(|own| own != run) {
+            self.earlier.push(run.clone());
+        }
+    }
+}

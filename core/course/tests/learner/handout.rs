@@ -1,0 +1,190 @@
+//! The students' copy has no solution and no note, and plays like the original. `LEAK` stands for what must not reach it.
+
+use playground_core::registry::catalogue;
+use playground_course::lesson::{Lesson, Next, Severity, StudentId, check, check_for, without_solutions};
+
+pub(crate) const RUN: &str = "```run\nprotocol raft\nuntil there is a leader\n```\n";
+const FIELDS: &str = "question: Q\ngoal: there is no leader\n";
+const SOLUTION: &str = "solution:\n  crash leader\n";
+
+fn task(info: &str) -> String {
+    format!("```{info}\n{FIELDS}{SOLUTION}```\n")
+}
+
+/// Returns a lesson whose further text begins at line 8.
+fn lesson(rest: &str) -> String {
+    format!("# T\n\n{RUN}\n{rest}\n")
+}
+
+fn indented(prefix: &str, text: &str) -> String {
+    text.lines().flat_map(|line| [prefix, line, "\n"]).collect()
+}
+
+/// Returns what a student is to see of a lesson.
+fn played(markdown: &str) -> Lesson {
+    let checked = check_for(catalogue(), markdown, Some(&StudentId::parse("7").unwrap()), &mut |_| ());
+    let mut lesson = checked.lesson.unwrap_or_else(|| panic!("{markdown}\n{:?}", checked.diagnostics));
+    for page in &mut lesson.pages {
+        page.line = 0;
+        match &mut page.next {
+            Next::Task(task) => (task.line, task.solution) = (0, None),
+            Next::Predict(prediction) => prediction.line = 0,
+            _ => {}
+        }
+    }
+    lesson
+}
+
+/// Returns a lesson's handout, which must play like the lesson and be its own handout.
+pub(crate) fn handout(markdown: &str) -> String {
+    let handout = without_solutions(markdown).unwrap_or_else(|error| panic!("{markdown}\n{error}"));
+    assert!(!handout.contains("LEAK") && !handout.contains("\nsolution:"), "{handout}");
+    assert_eq!(played(&handout), played(markdown), "{handout}");
+    assert_eq!(without_solutions(&handout).as_ref(), Ok(&handout));
+    handout
+}
+
+#[test]
+fn the_built_in_lessons_play_the_same_as_handouts() {
+    let files = std::fs::read_dir(crate::COURSE).unwrap().map(|entry| entry.unwrap().path());
+    let lessons = files.filter(|file| file.extension().is_some_and(|own| own == "md"));
+    let handouts: Vec<_> = lessons.map(|file| handout(&std::fs::read_to_string(file).unwrap())).collect();
+    assert!(handouts.iter().any(|own| own.contains("```task")));
+}
+
+#[test]
+fn a_task_is_read_with_attributes_and_in_a_callout() {
+    let wanted = format!("```task\n{FIELDS}```\n");
+    for info in [" task", "{.task}", " {#a .task key=\"b LEAK\"}", "{task}", "task{#LEAK}", "task LEAK"] {
+        assert_eq!(handout(&lesson(&task(info))), lesson(&wanted));
+    }
+    for prefix in ["> ", ">", "> > "] {
+        let callout = |task: &str| lesson(&indented(prefix, &format!("[!question] Homework\n{task}After.")));
+        assert_eq!(handout(&callout(&task("task"))), callout(&wanted));
+        assert_eq!(played(&callout(&wanted)).tasks().count(), 1);
+    }
+}
+
+#[test]
+fn notes_are_left_out() {
+    for note in [
+        "<!-- LEAK -->",
+        "a <!-- LEAK\n\nLEAK --> b",
+        "<!-- LEAK --> a <!-- LEAK -->",
+        "<div>\n<!-- LEAK -->\n</div>",
+        "    <!-- LEAK -->",
+        "> a <!-- LEAK\n> LEAK --> b",
+        "1. a\n\n<!-- LEAK -->\n\n1. b",
+        "<!--\n```task\nsolution: LEAK\n```\n-->",
+        "a `<!-- LEAK -->`{=html}\n\n```{=html}\n<!-- LEAK -->\n```",
+        "a %%LEAK%% b\n\n%%\n# LEAK\n\n```\nLEAK\n```\n%%",
+        "$5 %% LEAK$ %%",
+        "{/* LEAK */} {>> LEAK <<} {# LEAK #} <?LEAK?> {% comment %}LEAK{% endcomment %}",
+        "[//]: # (LEAK)\n[LEAK]: <> 'a\nLEAK'\n\nb",
+        "[a][LEAK] [b][] [b]\n\n[LEAK]: a.html \"LEAK\"\n[b]: <b (1).html>\n[b]: LEAK",
+        "> [x]: LEAK\n> a\n\n- [y]: LEAK\n  b",
+        "[**a**](b 'LEAK') ![c](d.png \"LEAK\"){alt=\"LEAK\"} [](LEAK)",
+        "## a {#LEAK}",
+        "| a |\n|---|\n| b | LEAK |\n| c |",
+        "```rust LEAK\nfn a() {}\n```",
+        "```stop\n# LEAK\nstep // LEAK\n> LEAK\nexpect: there is a leader # it's LEAK\n```",
+        "```predict\nquestion: #1?\n# LEAK\n  step\noption: #2 => there is a leader # LEAK\noption: B ⇒ otherwise\n```",
+    ] {
+        handout(&lesson(note));
+    }
+    let commented = lesson(&task("task").replace("no leader", "no leader # LEAK"));
+    assert_eq!(without_solutions(&commented), Ok(lesson(&format!("```task\n{FIELDS}```\n"))));
+}
+
+#[test]
+fn front_matter_keeps_only_the_title_and_the_language() {
+    for front in [
+        "---\ntitle: It's # LEAK\nanswer: |\n  title: LEAK\nlang: de\n...",
+        "\n---\n\nanswer: LEAK\ntitle: >-\n  It's\nlanguage: 'de'\n---",
+        "+++\ntitle = \"It's\" # LEAK\nanswer = 'LEAK'\nlang = 'de'\n+++",
+    ] {
+        assert_eq!(
+            handout(&format!("{front}\n{RUN}")),
+            format!("---\ntitle: 'It''s'\nlang: de\n---\n\n{RUN}")
+        );
+    }
+}
+
+#[test]
+fn all_else_stays_as_it_was_typed() {
+    for text in [
+        "Head\n===\n\n3) a\\*b &amp;  \n   c\\\n   d\n\n   * _e_ <https://a.org> <b>f</b>\n\n***\n\n    code\n\n| a | b |\n|:--|--:|\n| `\\|` | 2 |",
+        "Write `solution:` after `goal:`, and `%%` or `<!--` for a note.\n\n~~~mermaid\n%% a\nb --> c\n~~~",
+        "Goal: agree.\nQuestion: how?\n\n## Solution\n\nA majority[^1].\n\n[^1]: More than half.",
+        "```run\nvary: s from 1 to 99\nprotocol raft\nseed {s}\nuntil there is a leader\n```\n\n\
+         ```task\nquestion: Seed\n  {s}\ngoal: there is no leader\npoints: 3\nlasts: 10 ms\nhint: # of leaders\n```",
+    ] {
+        assert_eq!(handout(&lesson(text)), lesson(text));
+    }
+}
+
+#[test]
+fn what_may_be_a_block_or_an_answer_opens_with_a_warning_and_has_no_handout() {
+    let (plain, lines) = (task("task"), format!("{FIELDS}{SOLUTION}"));
+    let mut cases =
+        ["tsak", "task:", "yaml task", "{.yaml .task}", "solution"].map(|info| (task(info), 8)).to_vec();
+    cases.extend([
+        (task(""), 9),
+        (task("aufgabe"), 9),
+        (indented("    ", &plain), 8),
+        (indented("\u{a0}", &plain), 8),
+        (format!("- a\n{}", indented("  ", &task("{.task}"))), 9),
+        (format!("<div>\n{plain}</div>"), 8),
+        (format!("<pre><code>{lines}</code></pre>"), 8),
+        (format!("````markdown\n{plain}````"), 9),
+        (format!("```text\n{plain}"), 9),
+        (format!("::: task\n{lines}:::"), 8),
+        (format!("---\nText\n{plain}---"), 8),
+        (format!("%%\n{plain}%%"), 8),
+        (format!("$$\n{lines}$$"), 8),
+        (plain.replace("```", "``"), 8),
+        (plain.replace("```", "'''"), 8),
+        (lines.replace('\n', " "), 8),
+        (format!("```task\n{FIELDS}```\n{SOLUTION}"), 12),
+        (format!("{plain}**Solution:** crash it."), 14),
+        (format!("```task\n{FIELDS}hint: H\n{}```", indented("  ", SOLUTION)), 12),
+        (format!("```task\n{FIELDS}hint: H\n  solutoin: crash leader\n```"), 12),
+        (format!("```task\n{FIELDS}hint: H <!-- LEAK -->\n```"), 11),
+    ]);
+    let notes = [
+        "    ```stop\n    step\n    ```",
+        "::: Lösung\nLEAK\n:::",
+        "::: {.callout-tip collapse=\"true\"}\nLEAK\n:::",
+        "> [!solution]\n> LEAK",
+        "> [!tip]- Look\n> LEAK",
+        "<details>\n\nLEAK\n\n</details>",
+        "a <span style=\"display: none\">LEAK</span>",
+        "[LEAK]{.answer}",
+        "![LEAK](a.png){hidden=true}",
+        "<div class=\"loesung\">\n\nLEAK\n\n</div>",
+        "%% LEAK",
+        "\ta %%LEAK%%",
+        "<!-- LEAK",
+        "<!-- cut n1 --> n2 LEAK -->",
+        "<!--\n```task\ncut n1 --> n2\nLEAK\n```\n-->",
+        "[^unused]: A LEAK note.",
+        "[//]: # (a (LEAK))",
+        "---\nanswer: LEAK\n---",
+        "$$a % LEAK\n$$",
+    ];
+    for (text, line) in cases.into_iter().chain(notes.map(|note| (note.into(), 8))) {
+        let error = without_solutions(&lesson(&text)).expect_err(&text);
+        assert_eq!((error.line, error.severity), (line, Severity::Error), "{text}\n{error}");
+        let checked = check(catalogue(), &lesson(&text), &mut |_| ());
+        assert!(
+            checked.lesson.is_some() && checked.diagnostics.iter().any(|own| own.text == error.text),
+            "{text}"
+        );
+    }
+}
+
+#[test]
+fn a_hint_cannot_take_the_rest_of_a_solution_into_the_handout() {
+    let text = format!("```task\n{FIELDS}solution:\n  step\nhint: H\n  crash leader\n```");
+    assert_eq!(without_solutions(&lesson(&text)).map_err(|error| error.line), Err(11));
+}

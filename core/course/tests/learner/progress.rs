@@ -1,0 +1,133 @@
+//! Stored progress outlasts other tabs, other devices and edits of the lesson.
+
+use super::{COURSE, attempt};
+use playground_core::registry::catalogue;
+use playground_course::hand_in::Answers;
+use playground_course::lesson::{Lesson, Next, check};
+use playground_course::progress::{Progress, Record, SavedRun};
+use std::fs::read_to_string;
+
+const RELEASED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../cli/tests/process/released/inputs");
+const LESSON: &str = "# Leaders\n~~~run\nprotocol raft\nuntil there is a leader\n~~~\n\
+    ~~~predict\nquestion: Who leads?\noption: Somebody => there is a leader\noption: Nobody => otherwise\nrun 1 s\n~~~\n\
+    ~~~task\nquestion: Remove the leader.\ngoal: there is no leader\nfaults: 2\nhint: Crash it.\n~~~\nThe end.";
+const TWO_FAULTS: &str = "cut n1 | n2\ncrash leader";
+
+fn checked(markdown: &str) -> Lesson {
+    check(catalogue(), markdown, &mut |_| ()).lesson.unwrap()
+}
+
+fn played(lines: &str) -> Option<SavedRun> {
+    let run = attempt(checked(LESSON).tasks().next().unwrap(), lines).recipe();
+    Some(SavedRun { link: run.to_link(), step: run.length })
+}
+
+/// Opens a lesson and saves it, as the page does.
+fn visit(record: &mut Record, markdown: &str) -> Progress {
+    let progress = record.progress(catalogue(), &checked(markdown));
+    record.update(&progress, &progress);
+    *record = serde_json::from_str(&serde_json::to_string(record).unwrap()).unwrap();
+    progress
+}
+
+/// Saves the work of a tab that was opened before anything was stored.
+fn work(record: &mut Record, change: impl FnOnce(&mut Progress)) {
+    let before = Progress::new(&checked(LESSON));
+    let mut after = before.clone();
+    change(&mut after);
+    record.update(&before, &after);
+}
+
+fn finished(solution: &str) -> Record {
+    let mut record = Record::default();
+    work(&mut record, |own| {
+        (own.page, own.pages[0].answer, own.pages[1].passed) = (2, Some(1), played(solution))
+    });
+    record
+}
+
+#[test]
+fn an_edit_asks_again_only_what_it_must_and_undoing_it_brings_all_back() {
+    // The page, the answer, and whether the task is passed.
+    let edits = [
+        ("The end.", "That is all.", (2, Some(1), true)),
+        ("Nobody", "No server", (0, None, true)),
+        ("faults: 2", "faults: 3", (2, Some(1), true)),
+        ("faults: 2", "id: renamed", (2, Some(1), true)),
+        ("faults: 2", "faults: 1", (2, Some(1), false)),
+        ("faults: 2", "faults: 2\nlasts: 2 s", (2, Some(1), false)),
+        ("protocol raft", "protocol raft\nseed 9", (0, None, false)),
+    ];
+    for (old, new, expected) in edits {
+        let mut record = finished(TWO_FAULTS);
+        let original = visit(&mut record, LESSON);
+        let Progress { page, pages } = visit(&mut record, &LESSON.replace(old, new));
+        assert_eq!((page, pages[0].answer, pages[1].passed.is_some()), expected, "{new}");
+        assert_eq!(pages[1].passed.clone().xor(pages[1].outdated.clone()), played(TWO_FAULTS), "{new}");
+        assert_eq!(visit(&mut record, LESSON).pages, original.pages, "{new}");
+    }
+}
+
+#[test]
+fn each_tab_adds_only_its_own_changes() {
+    let mut record = finished(TWO_FAULTS);
+    work(&mut record, |own| own.pages[1].attempt = played("cut n1 | n2"));
+    work(&mut record, |own| own.pages[1].attempt = played("cut n1 | n3"));
+    work(&mut record, |own| own.pages[1].hints = 1);
+    let pages = visit(&mut record, LESSON).pages;
+    assert_eq!((pages[0].answer, pages[1].hints, &pages[1].passed), (Some(1), 1, &played(TWO_FAULTS)));
+    assert_eq!(
+        [&pages[1].attempt, &pages[1].other_attempt],
+        [&played("cut n1 | n3"), &played("cut n1 | n2")]
+    );
+}
+
+#[test]
+fn a_replaced_or_imported_solution_counts_once_the_latest_fails() {
+    let (mut replaced, mut imported) = (finished("crash leader"), finished(TWO_FAULTS));
+    work(&mut replaced, |own| (own.page, own.pages[1].passed) = (2, played(TWO_FAULTS)));
+    imported.merge(finished("crash leader"));
+    imported.merge(finished("crash leader"));
+    assert_eq!(replaced, imported);
+    assert_eq!(visit(&mut replaced, LESSON).pages[1].passed, played(TWO_FAULTS));
+    let stricter = LESSON.replace("faults: 2", "faults: 1");
+    assert_eq!(visit(&mut replaced, &stricter).pages[1].passed, played("crash leader"));
+}
+
+#[test]
+fn undoing_a_restart_keeps_a_run_that_has_passed_since() {
+    let mut progress = visit(&mut finished(TWO_FAULTS), LESSON);
+    progress.revert_to(&Progress::new(&checked(LESSON)));
+    assert_eq!((progress.pages[0].answer, &progress.pages[1].passed), (None, &played(TWO_FAULTS)));
+}
+
+#[test]
+fn handed_in_answers_are_graded() {
+    for (lines, passed) in [("crash leader", 1), ("cut n1 | n2", 0)] {
+        let answers = Answers(vec![("1".into(), played(lines).unwrap().link)]);
+        let progress = Progress::of_answers(catalogue(), &checked(LESSON), &answers);
+        assert_eq!((progress.answers().0.len(), &progress.pages[1].attempt), (passed, &played(lines)));
+    }
+}
+
+#[test]
+fn solutions_of_the_released_lessons_follow_their_tasks() {
+    for name in ["paxos", "raft", "cap", "challenge-raft"] {
+        let released = checked(&read_to_string(format!("{RELEASED}/{name}.md")).unwrap());
+        let list = read_to_string(format!("{RELEASED}/{name}.csv")).unwrap();
+        let (mut pages, mut expected) =
+            (serde_json::to_value(Progress::new(&released).pages).unwrap(), vec![]);
+        for (index, page) in released.pages.iter().enumerate() {
+            let Next::Task(task) = &page.next else { continue };
+            let row = list.lines().find(|row| row.starts_with(&format!("Solved {},", task.id))).unwrap();
+            let link = row.split_once('#').unwrap().1;
+            // The release stored no id of the task.
+            pages[index] = serde_json::json!({ "fingerprint": pages[index]["fingerprint"], "hints": 0, "passed": { "link": link, "step": 0 } });
+            expected.push((task.id.clone(), link.to_owned()));
+        }
+        let mut record =
+            serde_json::from_value(serde_json::json!({ "version": 1, "page": 0, "pages": pages })).unwrap();
+        let progress = visit(&mut record, &read_to_string(format!("{COURSE}/{name}.md")).unwrap());
+        assert_eq!(progress.answers().0, expected, "{name}");
+    }
+}

@@ -1,0 +1,3 @@
+export default {
+  build: { minify: false, rollupOptions: { input: "app.js", treeshake: false, output: { entryFileNames: "app.js" } } },
+};

@@ -1,0 +1,22 @@
+//! Puts a task's rules into words.
+
+use playground_core::protocol::Meta;
+use playground_course::lesson::{ActionKind, Task};
+
+/// Returns the allowed actions, so that they complete “You may”.
+pub fn allowed_actions(task: &Task, meta: &Meta) -> String {
+    let list = |kinds: &[ActionKind], separator| {
+        kinds.iter().map(|kind| kind.describe(meta)).collect::<Vec<_>>().join(separator)
+    };
+    match task.allowed.as_deref() {
+        None if task.excluded.is_empty() => "take any action".into(),
+        None => "take the actions that are offered, within the budget of faults".into(),
+        Some([]) => "only let time pass".into(),
+        Some(kinds) => {
+            let mut exceptions = task.excluded.clone();
+            exceptions.retain(|excluded| kinds.iter().any(|kind| kind.covers(*excluded)));
+            let but = if exceptions.is_empty() { "" } else { "; but not " };
+            format!("{}{but}{}", list(kinds, "; "), list(&exceptions, " or "))
+        }
+    }
+}

@@ -1,0 +1,132 @@
+//! Keeps progress in local storage, which other tabs and other copies of the site write too.
+//!
+//! A lesson's [`Record`] is JSON under `lesson-progress.PATH`, or `lesson-progress.#TITLE` for a lesson without an address. The
+//! released key, `lesson.ADDRESS` or `lesson.TITLE`, is only read: it lacks the site's folder, so copies of the site share it.
+
+use super::Origin;
+use crate::protocols;
+use crate::ui::storage::Storage;
+use playground_course::lesson::{Lesson, StudentId};
+use playground_course::progress::{Progress, Record};
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+use web_sys::Url;
+
+pub(super) const RECORD_PREFIX: &str = "lesson-progress.";
+pub(super) const RELEASED_PREFIX: &str = "lesson.";
+pub(super) const STATUS_PREFIX: &str = "lesson-status.";
+const STUDENT_KEY: &str = "student";
+
+thread_local! {
+    /// The values that storage has refused, by key. They last until the page is closed.
+    static UNSAVED: RefCell<BTreeMap<String, String>> = RefCell::default();
+}
+
+/// One tab's access to the record of a lesson.
+#[derive(Clone)]
+pub struct ProgressStore {
+    key: String,
+    released_key: String,
+    /// The progress as this tab last read or saved it. Only changes since then are written.
+    saved: Progress,
+    /// What the record would be without other writers.
+    expected: Record,
+}
+
+impl ProgressStore {
+    /// Opens the record of a lesson. Its progress is empty until [`ProgressStore::refresh`].
+    pub fn new(lesson: &Lesson, origin: &Origin) -> Self {
+        let url = origin.address.as_ref().and(origin.base.as_ref()).and_then(|base| Url::new(base).ok());
+        let name = url.map_or_else(|| format!("#{}", lesson.title), |url| url.pathname() + &url.search());
+        Self {
+            key: format!("{RECORD_PREFIX}{name}"),
+            released_key: format!("{RELEASED_PREFIX}{}", origin.address.as_ref().unwrap_or(&lesson.title)),
+            saved: Progress::new(lesson),
+            expected: Record::default(),
+        }
+    }
+
+    /// Returns the stored progress, if another writer has changed it. What `keep` changes in it does not count as new work.
+    pub fn refresh(&mut self, lesson: &Lesson, keep: &dyn Fn(&mut Progress)) -> Option<Progress> {
+        self.expected = Some(self.read()).filter(|record| *record != self.expected)?;
+        self.saved = self.expected.progress(protocols::all(), lesson);
+        keep(&mut self.saved);
+        Some(self.saved.clone())
+    }
+
+    /// Merges the changes since the last call into the record, and stores the status that the course's index shows.
+    pub(super) fn save(&mut self, lesson: &Lesson, progress: &Progress) {
+        if *progress != self.saved || has_unsaved_work() {
+            let mut record = self.read();
+            record.update(&self.saved, progress);
+            write_record(&self.key, &record);
+            self.expected.update(&self.saved, progress);
+            self.saved = progress.clone();
+        }
+        write_status(&lesson.title, progress.page + 1 == progress.pages.len());
+    }
+
+    fn read(&self) -> Record {
+        let released = read_record(&self.released_key).unwrap_or_default();
+        let Some(mut record) = read_record(&self.key) else { return released };
+        // A tab with the released page may still be solving tasks.
+        record.merge(released.only_solutions());
+        record
+    }
+}
+
+/// Returns whether storage is too full for some of the student's work.
+pub fn has_unsaved_work() -> bool {
+    UNSAVED.with_borrow(|unsaved| unsaved.keys().any(|key| key != STUDENT_KEY))
+        && Storage::Local.is_available()
+}
+
+/// Returns the id that the student entered last.
+pub fn student() -> Option<StudentId> {
+    StudentId::parse(&unsaved(STUDENT_KEY).or_else(|| Storage::Local.get(STUDENT_KEY))?).ok()
+}
+
+/// Remembers the student's id.
+pub fn set_student(id: &StudentId) {
+    write(STUDENT_KEY, id.to_string());
+}
+
+/// Returns whether the lesson with a title was finished; `None` if it was not started.
+pub fn is_finished(title: &str) -> Option<bool> {
+    Storage::Local.get(&format!("{STATUS_PREFIX}{title}")).map(|status| status == "finished")
+}
+
+/// Notes that a lesson was started or finished. A finished lesson stays finished.
+pub(super) fn write_status(title: &str, finished: bool) {
+    if is_finished(title) < Some(finished) {
+        Storage::Local.set(&format!("{STATUS_PREFIX}{title}"), if finished { "finished" } else { "started" });
+    }
+}
+
+/// Returns every key, also of unsaved values.
+pub(super) fn keys() -> Vec<String> {
+    UNSAVED.with_borrow(|unsaved| Storage::Local.names().into_iter().chain(unsaved.keys().cloned()).collect())
+}
+
+pub(super) fn read_record(key: &str) -> Option<Record> {
+    let parse = |json: Option<String>| serde_json::from_str::<Record>(&json?).ok();
+    let stored = parse(Storage::Local.get(key));
+    let Some(mut newer) = parse(unsaved(key)) else { return stored };
+    newer.merge(stored.unwrap_or_default().only_solutions());
+    Some(newer)
+}
+
+pub(super) fn write_record(key: &str, record: &Record) {
+    write(key, serde_json::to_string(record).expect("a record is plain data"));
+}
+
+fn unsaved(key: &str) -> Option<String> {
+    UNSAVED.with_borrow(|unsaved| unsaved.get(key).cloned())
+}
+
+fn write(key: &str, value: String) {
+    let is_stored = Storage::Local.set(key, &value);
+    UNSAVED.with_borrow_mut(
+        |unsaved| if is_stored { unsaved.remove(key) } else { unsaved.insert(key.into(), value) },
+    );
+}
