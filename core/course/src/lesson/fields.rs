@@ -27,6 +27,17 @@ impl Field {
     }
 }
 
+/// What a line of a block belongs to.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum LineKind {
+    /// It begins the field with this key.
+    Field(&'static str),
+    /// It continues the value of the field before it.
+    Wrapped,
+    /// It is a line of the run language, a comment, or blank.
+    Script,
+}
+
 /// The content of a block.
 pub(super) struct Fields {
     /// The position of the block.
@@ -34,11 +45,13 @@ pub(super) struct Fields {
     fields: Vec<Field>,
     /// The block's text with every field blanked out, so that errors have the file's lines and columns.
     pub(super) script: String,
+    /// The kind of each line of the block's text.
+    pub(super) line_kinds: Vec<LineKind>,
 }
 
 impl Fields {
     pub(super) fn read(block: &Block) -> Result<Self, Diagnostic> {
-        let (mut fields, mut script): (Vec<Field>, _) = (vec![], String::new());
+        let (mut fields, mut script, mut line_kinds) = (Vec::<Field>::new(), String::new(), vec![]);
         // The indentation of the last line's key, if its value may go on.
         let mut wrapping_indent = None;
         for (number, line) in (block.text_start().line..).zip(block.text.lines()) {
@@ -47,20 +60,23 @@ impl Fields {
             let continues = wrapping_indent.is_some_and(|key| indent > key) && !line.trim().is_empty();
             if let Some(field) = fields.last_mut().filter(|_| continues) {
                 field.value = format!("{} {}", field.value, line.trim()).trim().into();
+                line_kinds.push(LineKind::Wrapped);
             } else if let Some(field) = read_field(line, start, keys_of(block.kind))? {
                 wrapping_indent = WRAPPING_KEYS.contains(&field.key).then_some(indent);
                 if field.key == "solution" {
                     script += &(" ".repeat(field.position.column as usize - 1) + &field.value);
                 }
+                line_kinds.push(LineKind::Field(field.key));
                 fields.push(field);
             } else {
                 wrapping_indent = None;
                 script += line;
+                line_kinds.push(LineKind::Script);
             }
             script.push('\n');
         }
         fields.iter().try_for_each(check_length)?;
-        Ok(Self { position: block.position, fields, script })
+        Ok(Self { position: block.position, fields, script, line_kinds })
     }
 
     /// Returns the fields with a key that may be repeated.

@@ -37,6 +37,7 @@ pub use player::Watch;
 pub(crate) use selector::Cast;
 pub(crate) use source::{Source, cleaned, is_output, lines_of};
 pub(crate) use statement::{Line, Shown, Statement};
+pub use words::without_comment;
 pub(crate) use words::{Place, Words, is_among, quoted};
 pub use write::operation_text;
 pub(crate) use write::{write_recipe, write_timed_commands};

@@ -42,9 +42,20 @@ pub(super) const ARROWS: [&str; 6] = ["->", "→", "-->", "–>", "—>", "=>"];
 const SYMBOLS: [&str; 15] =
     ["<->", "↔", ">=", "<=", "==", "!=", ":=", "=", "←", ",", "|", "{", "}", "[", "]"];
 
+/// Returns a line of the run language without its comment and the space before that. A line with an unclosed quote stays whole.
+pub fn without_comment(line: &str) -> &str {
+    Words::split(line, 1).map_or(line, |split| &line[..split.words.last().map_or(0, |word| word.to)])
+}
+
 impl<'a> Words<'a> {
     /// Splits a line into words. `#` and `//` start a comment.
     pub(crate) fn new(source: &'a str, line: u32) -> Result<Self, ScriptError> {
+        let mut this = Self::split(source, line)?;
+        this.drop_closing_punctuation();
+        Ok(this)
+    }
+
+    fn split(source: &'a str, line: u32) -> Result<Self, ScriptError> {
         let mut this = Self { source, line, words: vec![], next: 0, closing: "" };
         let mut from = 0;
         while let Some(letter) = source[from..].chars().next() {
@@ -72,7 +83,6 @@ impl<'a> Words<'a> {
             };
             from = to;
         }
-        this.drop_closing_punctuation();
         Ok(this)
     }
 
