@@ -4,7 +4,7 @@ use playground_core::action::Command;
 use playground_core::id::NodeId;
 use playground_core::kernel::LinkProfile;
 use std::collections::BTreeSet;
-use std::mem::discriminant;
+use std::mem::{Discriminant, discriminant};
 
 /// Returns the number of [faults](Command::injects_fault) among some commands, which must include the repairs.
 ///
@@ -13,23 +13,14 @@ use std::mem::discriminant;
 pub fn count_faults<'a>(commands: impl IntoIterator<Item = &'a Command>) -> u32 {
     let commands: Vec<&Command> = commands.into_iter().collect();
     let further_sides: usize = commands.iter().map(|command| sides(command).saturating_sub(2)).sum();
-    (first_faults(&commands)
-        + repeated_clock_faults(&commands)
-        + repeated_link_faults(&commands)
-        + further_sides) as u32
+    (first_faults(&commands) + repeated_faults(&commands) + further_sides) as u32
 }
 
 /// Returns the number of faults, with each clock's and each link's setting counted once.
 pub(super) fn first_faults(commands: &[&Command]) -> usize {
     let mut settings = vec![];
     let mut is_new = |command: &Command| {
-        let setting = match command {
-            Command::ClockSpeed { node, .. } | Command::ClockDrift { node, .. } => {
-                (discriminant(command), Some(*node), None)
-            }
-            Command::Link { from, to, .. } => (discriminant(command), *from, *to),
-            _ => return true,
-        };
+        let Some(setting) = Setting::of(command).map(|own| (own.kind, own.ends)) else { return true };
         let is_new = !settings.contains(&setting);
         settings.extend(is_new.then_some(setting));
         is_new
@@ -45,52 +36,62 @@ fn sides(command: &Command) -> usize {
     shared + usize::from(from.len() > shared) + usize::from(to.len() > shared)
 }
 
-/// Returns how often a clock is made wrong again after it was set right.
-fn repeated_clock_faults(commands: &[&Command]) -> usize {
-    let (mut wrong, mut repaired, mut count) = (BTreeSet::new(), BTreeSet::new(), 0);
-    for command in commands {
-        let (Command::ClockSpeed { node, .. } | Command::ClockDrift { node, .. }) = command else { continue };
-        let setting = (*node, matches!(command, Command::ClockSpeed { .. }));
-        if command.injects_fault() {
-            wrong.insert(setting);
-            count += usize::from(repaired.remove(&setting));
-        } else if wrong.remove(&setting) {
-            repaired.insert(setting);
-        }
-    }
-    count
-}
-
-/// The last setting of some links.
-struct LinkSetting {
-    /// The sender and the receiver; `None` for every node.
+/// The last setting of a clock, or of some links.
+struct Setting {
+    kind: Discriminant<Command>,
+    /// The sender and the receiver, or the clock's node twice; `None` for every node.
     ends: [Option<NodeId>; 2],
-    /// The least harm of each kind that one of the links does now.
+    /// The harm of each kind that it does now. Of several links, the least counts.
     harm: [u64; 5],
-    /// Whether one of them has been made better since their last fault.
+    /// Whether it has been made better since its last fault.
     is_improved: bool,
 }
 
-/// Returns how often links are made worse again after they were made better.
-fn repeated_link_faults(commands: &[&Command]) -> usize {
-    let (mut settings, mut count): (Vec<LinkSetting>, _) = (vec![], 0);
-    let exceeds = |one: &[u64; 5], other: &[u64; 5]| one.iter().zip(other).any(|(one, other)| one > other);
-    for command in commands {
-        let Command::Link { from, to, profile } = command else { continue };
-        let (ends, harm) = ([*from, *to], harm(profile));
-        let overlaps = |own: &&mut LinkSetting| {
-            own.ends.iter().zip(ends).all(|(own, end)| own.zip(end).is_none_or(|(own, end)| own == end))
+impl Setting {
+    fn of(command: &Command) -> Option<Self> {
+        let clock = |node, error: i64| {
+            ([Some(node); 2], [error.max(0), error.min(0), 0, 0, 0].map(i64::unsigned_abs))
         };
-        for own in settings.iter_mut().filter(overlaps) {
-            let is_same = own.ends == ends;
-            let is_repeated = is_same && own.is_improved && exceeds(&harm, &own.harm);
+        let (ends, harm) = match command {
+            Command::ClockSpeed { node, percent } => clock(*node, i64::from(*percent) - 100),
+            Command::ClockDrift { node, ppm } => clock(*node, i64::from(*ppm)),
+            Command::Link { from, to, profile } => ([*from, *to], harm(profile)),
+            _ => return None,
+        };
+        Some(Self { kind: discriminant(command), ends, harm, is_improved: false })
+    }
+
+    fn overlaps(&self, other: &Self) -> bool {
+        self.kind == other.kind
+            && self
+                .ends
+                .iter()
+                .zip(other.ends)
+                .all(|(own, end)| own.zip(end).is_none_or(|(own, end)| own == end))
+    }
+
+    fn is_worse_than(&self, other: &Self) -> bool {
+        self.harm.iter().zip(&other.harm).any(|(own, other)| own > other)
+    }
+}
+
+/// Returns how often a clock or some links are made worse again after they were made better.
+fn repeated_faults(commands: &[&Command]) -> usize {
+    let (mut settings, mut count) = (Vec::<Setting>::new(), 0);
+    for new in commands.iter().copied().filter_map(Setting::of) {
+        for own in settings.iter_mut().filter(|own| own.overlaps(&new)) {
+            let is_same = own.ends == new.ends;
+            let is_repeated = is_same && own.is_improved && new.is_worse_than(own);
             count += usize::from(is_repeated);
-            own.is_improved = own.is_improved && !is_repeated || exceeds(&own.harm, &harm);
-            own.harm =
-                if is_same { harm } else { std::array::from_fn(|kind| harm[kind].min(own.harm[kind])) };
+            own.is_improved = own.is_improved && !is_repeated || own.is_worse_than(&new);
+            own.harm = if is_same {
+                new.harm
+            } else {
+                std::array::from_fn(|kind| new.harm[kind].min(own.harm[kind]))
+            };
         }
-        if settings.iter().all(|own| own.ends != ends) {
-            settings.push(LinkSetting { ends, harm, is_improved: false });
+        if settings.iter().all(|own| (own.kind, own.ends) != (new.kind, new.ends)) {
+            settings.push(new);
         }
     }
     count

@@ -72,6 +72,8 @@ fn one_command_or_setting_does_not_give_several_faults() {
         ("links take 5 s; links take 10 ms; links take 5 s", 2),
         ("links lose 100 %; links between n1 and n2 lose 0 %; links lose 100 %", 4),
         ("clock of n1 runs at 0 %; clock of n1 runs at 100 %; clock of n1 runs at 0 %", 2),
+        ("clock of n1 runs at 0 %; clock of n1 runs at 99 %; clock of n1 runs at 0 %", 2),
+        ("clock of n1 runs at 50 %; clock of n1 runs at 0 %; clock of n1 runs at 20 %", 1),
     ];
     for (lines, faults) in cases {
         assert_eq!(grade(&task, &lines.replace("; ", "\n")).faults, faults, "{lines}");
