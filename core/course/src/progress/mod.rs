@@ -36,8 +36,9 @@ pub struct PageProgress {
     pub hints: usize,
     /// The attempt at the task that is under way.
     pub attempt: Option<SavedRun>,
-    /// An attempt that was made meanwhile in another tab or on another device.
-    pub other_attempt: Option<SavedRun>,
+    /// The attempts that were made meanwhile in other tabs or on other devices, oldest first.
+    #[serde(default)]
+    pub other_attempts: Vec<SavedRun>,
     /// The latest run that passed the task.
     pub passed: Option<SavedRun>,
     /// The other runs that have passed, oldest first.
@@ -92,7 +93,7 @@ impl Progress {
     pub fn start_over(&mut self) {
         self.page = 0;
         for page in &mut self.pages {
-            (page.answer, page.hints, page.attempt, page.other_attempt) = (None, 0, None, None);
+            (page.answer, page.hints, page.attempt, page.other_attempts) = (None, 0, None, vec![]);
         }
     }
 

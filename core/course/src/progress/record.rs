@@ -60,14 +60,24 @@ impl Record {
 }
 
 impl PageProgress {
-    /// Replaces the attempt, which becomes the other attempt.
+    /// Replaces the attempt, which joins the other attempts.
     pub fn replace_attempt(&mut self, attempt: Option<SavedRun>) {
         let replaced = std::mem::replace(&mut self.attempt, attempt);
-        self.keep_attempt(replaced);
+        self.keep_attempts(replaced);
+    }
+
+    /// Makes the latest of the other attempts the current one. Repeating this goes through all of them.
+    pub fn rotate_attempts(&mut self) {
+        let replaced = std::mem::replace(&mut self.attempt, self.other_attempts.pop());
+        self.other_attempts.splice(..0, replaced);
     }
 
     fn has_work(&self) -> bool {
-        self.answer.is_some() || self.hints > 0 || self.attempt.is_some() || self.passed.is_some()
+        self.answer.is_some()
+            || self.hints > 0
+            || self.attempt.is_some()
+            || self.passed.is_some()
+            || !self.other_attempts.is_empty()
     }
 
     fn update(&mut self, before: &Self, after: &Self) {
@@ -78,13 +88,15 @@ impl PageProgress {
         if after.hints != before.hints {
             self.hints = if after.hints < before.hints { after.hints } else { after.hints.max(self.hints) };
         }
-        if after.other_attempt != before.other_attempt {
-            self.other_attempt.clone_from(&after.other_attempt);
+        if after.other_attempts != before.other_attempts {
+            self.other_attempts
+                .retain(|run| !before.other_attempts.contains(run) && !after.other_attempts.contains(run));
+            self.other_attempts.extend_from_slice(&after.other_attempts);
         }
         if after.attempt != before.attempt {
             let replaced = std::mem::replace(&mut self.attempt, after.attempt.clone());
             if replaced != before.attempt {
-                self.keep_attempt(replaced);
+                self.keep_attempts(replaced);
             }
         }
         if let Some(run) = after.passed.clone().filter(|_| after.passed != before.passed) {
@@ -101,14 +113,15 @@ impl PageProgress {
         self.passed = self.passed.take().or_else(|| other.passed.clone());
         other.solutions().rev().for_each(|run| self.keep_solution(run));
         self.attempt = self.attempt.take().or_else(|| other.attempt.clone());
-        self.keep_attempt(other.other_attempt);
-        self.keep_attempt(other.attempt);
+        self.keep_attempts(other.other_attempts.into_iter().chain(other.attempt));
     }
 
-    fn keep_attempt(&mut self, run: Option<SavedRun>) {
-        if let Some(run) = run.filter(|run| self.attempt.as_ref().is_none_or(|own| own.link != run.link)) {
-            self.other_attempt = Some(run);
+    fn keep_attempts(&mut self, runs: impl IntoIterator<Item = SavedRun>) {
+        for run in runs {
+            self.other_attempts.retain(|own| own.link != run.link);
+            self.other_attempts.push(run);
         }
+        self.other_attempts.retain(|run| self.attempt.as_ref().is_none_or(|own| own.link != run.link));
     }
 
     fn keep_solution(&mut self, run: &SavedRun) {

@@ -1,6 +1,6 @@
 //! Applies a record to a lesson, which may have been edited since.
 
-use super::{PageProgress, Progress, Record};
+use super::{PageProgress, Progress, Record, SavedRun};
 use crate::lesson::{Grader, Lesson, Next};
 use playground_core::registry::Entry;
 
@@ -57,8 +57,9 @@ impl PageProgress {
         }
         if let Some(old) = same.first() {
             self.hints = old.hints;
-            [self.attempt, self.other_attempt] = [&old.attempt, &old.other_attempt]
-                .map(|run| run.clone().filter(|run| run.continuing(grader).is_some()));
+            let fits = |run: &&SavedRun| run.continuing(grader).is_some();
+            self.attempt = old.attempt.as_ref().filter(fits).cloned();
+            self.other_attempts = old.other_attempts.iter().filter(fits).cloned().collect();
         }
     }
 }

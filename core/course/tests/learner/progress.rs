@@ -73,13 +73,15 @@ fn each_tab_adds_only_its_own_changes() {
     let mut record = finished(TWO_FAULTS);
     work(&mut record, |own| own.pages[1].attempt = played("cut n1 | n2"));
     work(&mut record, |own| own.pages[1].attempt = played("cut n1 | n3"));
+    work(&mut record, |own| own.pages[1].attempt = played("cut n1 | n4"));
     work(&mut record, |own| own.pages[1].hints = 1);
     let pages = visit(&mut record, LESSON).pages;
     assert_eq!((pages[0].answer, pages[1].hints, &pages[1].passed), (Some(1), 1, &played(TWO_FAULTS)));
-    assert_eq!(
-        [&pages[1].attempt, &pages[1].other_attempt],
-        [&played("cut n1 | n3"), &played("cut n1 | n2")]
-    );
+    let mut page = pages[1].clone();
+    for other in ["n4", "n3", "n2", "n4"] {
+        assert_eq!(page.attempt, played(&format!("cut n1 | {other}")));
+        page.rotate_attempts();
+    }
 }
 
 #[test]

@@ -42,6 +42,8 @@ pub enum ReaderResult {
         passed: usize,
         /// The number of tasks.
         tasks: usize,
+        /// The link that hands in all passed tasks.
+        link: String,
     },
     /// The reader has reached the `goal` of the query.
     Goal {

@@ -98,7 +98,7 @@ pub(super) fn task_buttons(state: &LessonState, run: &RunState, dispatcher: &Dis
         ),
         (
             "Show my other attempt",
-            progress.other_attempt.is_some(),
+            !progress.other_attempts.is_empty(),
             dispatcher.callback(LessonAction::SwapAttempts),
         ),
         ("Watch the solution", task.solution.is_some(), dispatcher.callback(LessonAction::WatchSolution)),

@@ -85,8 +85,7 @@ impl Controller {
                 })
             }
             (LessonAction::SwapAttempts, Some(_)) => self.reset("This is your other attempt.", |progress| {
-                let page = &mut progress.pages[progress.page];
-                std::mem::swap(&mut page.attempt, &mut page.other_attempt);
+                progress.pages[progress.page].rotate_attempts();
             }),
             (LessonAction::WatchSolution, Some(_)) => {
                 self.save_attempt();
@@ -209,6 +208,7 @@ impl Controller {
                 predictions: state.lesson.predictions().count(),
                 passed: state.passed_tasks(),
                 tasks: state.lesson.tasks().count(),
+                link: lesson::answers_url(state),
             }));
         }
     }
