@@ -76,6 +76,7 @@ fn a_warning_fails_only_a_strict_check() {
 #[test]
 fn the_handout_leaves_out_only_the_solution() {
     assert_eq!(output("lesson handout -", LESSON), LESSON.replace("solution:\n  crash leader\n", ""));
+    assert!(run_line("lesson handout -", "").2.contains("a lesson needs a “run” block"));
 }
 
 #[test]

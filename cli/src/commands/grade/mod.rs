@@ -8,7 +8,7 @@ use crate::output::{Console, FormatOptions};
 use crate::work::{self, Monitor, Threads, TimeLimit};
 use playground_core::registry::catalogue;
 use playground_course::homework::{Assignment, Choice, Input, Platform, Purpose, Results};
-use playground_course::lesson::{self, Severity};
+use playground_course::lesson;
 use playground_service::Task;
 use playground_service::grade::{Grading, Progress, Request, Verdict};
 use report::Outcome;
@@ -125,9 +125,8 @@ impl Grade {
 fn read_lesson(file: &Path, console: &mut Console<'_>) -> Result<Assignment> {
     let markdown = super::lesson::read(file, console)?;
     let checked = lesson::check(catalogue(), &markdown, &mut |_| ());
-    checked.lesson.map(|lesson| Assignment::new(&lesson, &markdown)).ok_or_else(|| {
-        let first = checked.diagnostics.iter().find(|own| own.severity == Severity::Error);
-        let mistake = first.map(|own| format!(":{}:{}: {}", own.line, own.column, own.text));
+    checked.lesson.as_ref().map(|lesson| Assignment::new(lesson, &markdown)).ok_or_else(|| {
+        let mistake = checked.first_error().map(|own| format!(":{}:{}: {}", own.line, own.column, own.text));
         error!("the lesson has a mistake: {}{}", file.display(), mistake.unwrap_or_default())
     })
 }

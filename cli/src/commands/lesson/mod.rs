@@ -8,7 +8,7 @@ use crate::input::file::read_whole;
 use crate::output::{Console, FormatOptions};
 use playground_core::registry::catalogue;
 use playground_course::lesson::{
-    self, LESSON_BYTES_MAX, ProtectionVerdict, Severity, StudentId, Task, VariantCheck, without_solutions,
+    self, LESSON_BYTES_MAX, ProtectionVerdict, Severity, StudentId, Task, VariantCheck,
 };
 use playground_course::text::decode_lesson;
 use playground_service::Task as _;
@@ -67,8 +67,13 @@ impl Lesson {
         match &self.command {
             LessonCommand::Check(check) => check.run(console),
             LessonCommand::Handout { file } => {
-                let handout = without_solutions(&read(file, console)?);
+                let markdown = read(file, console)?;
+                let checked = lesson::check(catalogue(), &markdown, &mut |_| ());
+                let handout = checked.handout(&markdown);
                 console.print_user_text(&handout.map_err(|error| error!("{}, {error}", file.display()))?)?;
+                if let Some(error) = checked.first_error() {
+                    console.note(format!("The lesson does not open: {}, {error}.", file.display()));
+                }
                 Ok(Status::Success)
             }
         }

@@ -5,7 +5,7 @@ use super::links::Link;
 use super::list::AnswerList;
 use super::results::Results;
 use super::{ids, read, verdicts};
-use crate::lesson::{Checked, Grade, Grader, Lesson, Severity, StudentId, Task, check_for};
+use crate::lesson::{Diagnostic, Grade, Grader, Lesson, StudentId, Task, check_for};
 use playground_core::recipe::Recipe;
 use playground_core::registry::{Entry, find_among};
 use serde::{Deserialize, Serialize};
@@ -22,6 +22,8 @@ pub struct Assignment {
     pub tasks: Vec<Task>,
     /// Its text, from which each student's variant is built.
     pub markdown: String,
+    /// See [`Lesson::unplayed`].
+    pub unplayed: Option<Diagnostic>,
     /// The id of the only task to grade.
     pub selected: Option<String>,
 }
@@ -33,6 +35,7 @@ impl Assignment {
             title: lesson.title.clone(),
             tasks: lesson.tasks().cloned().collect(),
             markdown: markdown.into(),
+            unplayed: lesson.unplayed.clone(),
             selected: None,
         }
     }
@@ -99,7 +102,8 @@ impl Plan {
         for task in tasks {
             find_among(entries, &task.start.protocol).map_err(|error| error.to_string())?;
         }
-        let list = read::read(entries, input)?;
+        let mut list = read::read(entries, input)?;
+        list.notes.extend(assignment.unplayed.iter().map(|why| format!("In the lesson's {why}.")));
         let mut plan =
             Self { entries, assignment, only_task, list, work: vec![], variants: vec![], replays: vec![] };
         let ids = if plan.graded_tasks().any(|(_, task)| task.is_varied) {
@@ -193,12 +197,12 @@ impl Plan {
     }
 
     fn build_variant(&self, student: &StudentId) -> Result<Vec<Task>, String> {
-        let Checked { lesson, diagnostics } =
-            check_for(self.entries, &self.assignment.markdown, Some(student), &mut |_| ());
-        let tasks = lesson.map(|lesson| lesson.tasks().cloned().collect::<Vec<_>>());
+        let checked = check_for(self.entries, &self.assignment.markdown, Some(student), &mut |_| ());
+        let tasks = checked.lesson.as_ref().map(|lesson| lesson.tasks().cloned().collect::<Vec<_>>());
         tasks.filter(|tasks| tasks.len() == self.assignment.tasks.len()).ok_or_else(|| {
-            let first = diagnostics.iter().find(|own| own.severity == Severity::Error);
-            let cause = first.map(|own| format!(": in line {} of the lesson, {}", own.line, own.text));
+            let cause = checked
+                .first_error()
+                .map(|own| format!(": in line {} of the lesson, {}", own.line, own.text));
             format!("the variant for the id {student} cannot be built{}", cause.unwrap_or_default())
         })
     }

@@ -84,8 +84,16 @@ pub(super) struct Document {
     pub(super) source: Source,
 }
 
+/// How a block with its kind in braces, such as `{.task}`, is read.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Braced {
+    Played,
+    /// As the release `2f9cfc85` reads it.
+    ShownAsCode,
+}
+
 /// Splits a lesson.
-pub(super) fn split(markdown: &str) -> Result<Document, Diagnostic> {
+pub(super) fn split(markdown: &str, braced: Braced) -> Result<Document, Diagnostic> {
     if markdown.len() > LESSON_BYTES_MAX {
         let size = markdown.len();
         return Err(Position::START
@@ -98,7 +106,7 @@ pub(super) fn split(markdown: &str) -> Result<Document, Diagnostic> {
     let source = Source::new(markdown);
     let mut reader =
         Reader { source: &source, blocks: vec![], prose: ProseBuilder::default(), warnings: vec![] };
-    reader.read()?;
+    reader.read(braced)?;
     let Reader { blocks, mut prose, mut warnings, .. } = reader;
     let language = source.front_matter.language().unwrap_or_else(|warning| {
         warnings.push(warning);
@@ -109,6 +117,12 @@ pub(super) fn split(markdown: &str) -> Result<Document, Diagnostic> {
     warnings.extend(doubts);
     let title = source.front_matter.plain_title();
     Ok(Document { title, language, blocks, last_prose: prose.take(), warnings, first_doubt, source })
+}
+
+/// Returns whether it matters how blocks with braces are read.
+pub(super) fn has_braced_block(markdown: &str) -> bool {
+    let count = |braced| split(markdown, braced).ok().map(|document| document.blocks.len());
+    count(Braced::Played) != count(Braced::ShownAsCode)
 }
 
 /// Returns the language in the text after an opening fence: `task` for `task`, `{task}` and pandoc's `{#id .task}`.
@@ -126,7 +140,7 @@ struct Reader<'a> {
 }
 
 impl Reader<'_> {
-    fn read(&mut self) -> Result<(), Diagnostic> {
+    fn read(&mut self, braced: Braced) -> Result<(), Diagnostic> {
         let mut events = self.source.events();
         while let Some((event, range)) = events.next() {
             let Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) = &event else {
@@ -138,13 +152,14 @@ impl Reader<'_> {
                 _ => None,
             });
             let language = language_of(info);
-            match BlockKind::named(language) {
+            let is_plain = info.split_whitespace().next() == Some(language);
+            match BlockKind::named(language).filter(|_| is_plain || braced == Braced::Played) {
                 Some(kind) if !self.prose.is_in_list() => {
                     content.for_each(drop);
                     self.add_block(kind, range)?;
                 }
                 // With attributes it is only a doubt, since such a file has always opened.
-                Some(_) if info.split_whitespace().next() == Some(language) => {
+                Some(_) if is_plain => {
                     let text =
                         format!("a “{language}” block cannot stand inside a list: remove its indentation");
                     return Err(self.source.position(range.start).error(text));

@@ -1,6 +1,6 @@
 //! Plays the blocks of a lesson in order, and collects its pages and its mistakes.
 
-use super::blocks::{self, Block, BlockKind, Document};
+use super::blocks::{self, Block, BlockKind, Braced, Document};
 use super::diagnostic::{Diagnostic, Position, Severity};
 use super::fields::Fields;
 use super::prose::{Prose, Tag};
@@ -36,21 +36,37 @@ pub fn check_for(
     on_progress: &mut dyn FnMut(Progress),
 ) -> Checked {
     let failed_solution = if student.is_some() { Severity::Warning } else { Severity::Error };
-    compile(entries, markdown, student, failed_solution, on_progress)
+    let checked = compile(entries, markdown, Braced::Played, student, failed_solution, on_progress);
+    let Some(error) = checked.first_error().filter(|_| blocks::has_braced_block(markdown)) else {
+        return checked;
+    };
+    // A file that opened while such blocks were not played must keep opening.
+    let Checked { lesson, mut diagnostics } =
+        compile(entries, markdown, Braced::ShownAsCode, student, failed_solution, on_progress);
+    let Some(lesson) = lesson else { return checked };
+    let text = format!(
+        "no block with its kind in braces is played or graded, because of this mistake: {}",
+        error.text
+    );
+    let warning = Diagnostic { severity: Severity::Warning, text, ..*error };
+    diagnostics.insert(diagnostics.partition_point(|own| own.line < warning.line), warning.clone());
+    Checked { lesson: Some(Lesson { unplayed: Some(warning), ..lesson }), diagnostics }
 }
 
 /// Plays a lesson. `failed_solution` is the severity of a varied task's sample solution that does not pass.
 pub(super) fn compile(
     entries: &'static [Entry],
     markdown: &str,
+    braced: Braced,
     student: Option<&StudentId>,
     failed_solution: Severity,
     on_progress: &mut dyn FnMut(Progress),
 ) -> Checked {
-    let Document { mut blocks, last_prose, warnings, title, language, .. } = match blocks::split(markdown) {
-        Ok(document) => document,
-        Err(error) => return Checked { lesson: None, diagnostics: vec![error] },
-    };
+    let Document { mut blocks, last_prose, warnings, title, language, .. } =
+        match blocks::split(markdown, braced) {
+            Ok(document) => document,
+            Err(error) => return Checked { lesson: None, diagnostics: vec![error] },
+        };
     let mut compiler = Compiler {
         entries,
         student: student.cloned(),
@@ -74,7 +90,7 @@ pub(super) fn compile(
     diagnostics.sort_by_key(|diagnostic| (diagnostic.line, diagnostic.column));
     let is_sound = diagnostics.iter().all(|diagnostic| diagnostic.severity == Severity::Warning);
     let lesson = title.ok().filter(|_| is_sound).map(|title| {
-        let lesson = Lesson { title, language, student: None, pages };
+        let lesson = Lesson { title, language, student: None, unplayed: None, pages };
         Lesson { student: student.filter(|_| lesson.is_varied()).cloned(), ..lesson }
     });
     Checked { lesson, diagnostics }

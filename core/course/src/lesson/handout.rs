@@ -5,18 +5,30 @@
 
 mod block;
 
-use super::blocks::{self, Block, BlockKind, Document, Source, language_of, unmarked};
+use super::Checked;
+use super::blocks::{self, Block, BlockKind, Braced, Document, Source, language_of, unmarked};
 use super::diagnostic::{Diagnostic, Position, Severity};
 use super::prose::{self, Prose};
 use pulldown_cmark::{CodeBlockKind, Event, LinkType, Tag, TagEnd};
 use std::ops::Range;
+
+impl Checked {
+    /// Like [`without_solutions`], for the Markdown that was checked.
+    ///
+    /// # Errors
+    /// Also if the lesson has [unplayed blocks](super::Lesson::unplayed), which the copy would play.
+    pub fn handout(&self, markdown: &str) -> Result<String, Diagnostic> {
+        let unplayed = self.lesson.as_ref().and_then(|lesson| lesson.unplayed.clone());
+        unplayed.map_or_else(|| without_solutions(markdown), Err)
+    }
+}
 
 /// Returns a lesson's Markdown without its sample solutions and the author's notes: the copy to give to students.
 ///
 /// # Errors
 /// The blocks of the lesson cannot be read, or something else in it looks like a block or a hidden answer.
 pub fn without_solutions(markdown: &str) -> Result<String, Diagnostic> {
-    let document = blocks::split(markdown)?;
+    let document = blocks::split(markdown, Braced::Played)?;
     if let Some(doubt) = document.first_doubt {
         return Err(Diagnostic { severity: Severity::Error, ..doubt });
     }
@@ -48,7 +60,7 @@ fn check_copy(original: &Document, handout: &str) -> Result<(), Diagnostic> {
             document.blocks.iter().map(|own| (words(&own.prose), block::lines_for_students(own).ok()));
         blocks.chain([(words(&document.last_prose), None)]).collect()
     };
-    let copy = blocks::split(handout).map_err(|error| {
+    let copy = blocks::split(handout, Braced::Played).map_err(|error| {
         Position::START.error(format!("the students' copy would not open: {}", error.text))
     })?;
     let Some(page) = pages(original).iter().zip(&pages(&copy)).position(|(own, other)| own != other) else {

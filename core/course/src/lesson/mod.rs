@@ -80,6 +80,13 @@ pub struct Checked {
     pub diagnostics: Vec<Diagnostic>,
 }
 
+impl Checked {
+    /// Returns the first mistake that keeps the lesson from opening.
+    pub fn first_error(&self) -> Option<&Diagnostic> {
+        self.diagnostics.iter().find(|own| own.severity == Severity::Error)
+    }
+}
+
 /// A lesson whose blocks have all been played.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Lesson {
@@ -89,6 +96,8 @@ pub struct Lesson {
     pub language: Option<String>,
     /// The student whose variant this is; `None` for the example variant, and if no task varies.
     pub student: Option<StudentId>,
+    /// Why the blocks with their kind in braces, such as `{.task}`, are only shown as code.
+    pub unplayed: Option<Diagnostic>,
     /// The pages, at least one. The last one's `next` is [`Next::End`].
     pub pages: Vec<Page>,
 }

@@ -1,5 +1,6 @@
 //! Checks that the variants of a lesson can be solved, and that they differ.
 
+use super::blocks::Braced;
 use super::compile::compile;
 use super::diagnostic::{Diagnostic, Position, Severity, quoted};
 use super::grader::Grader;
@@ -49,7 +50,8 @@ impl<'a> VariantCheck<'a> {
     /// Plays one student's variant, with its sample solutions.
     pub fn add(&mut self, student: &StudentId) {
         self.students += 1;
-        let checked = compile(self.entries, self.markdown, Some(student), Severity::Error, &mut |_| ());
+        let checked =
+            compile(self.entries, self.markdown, Braced::Played, Some(student), Severity::Error, &mut |_| ());
         for error in checked.diagnostics.into_iter().filter(|own| own.severity == Severity::Error) {
             self.errors.entry(error.line).or_insert_with(|| (error, student.clone(), 0)).2 += 1;
         }

@@ -188,3 +188,15 @@ fn a_hint_cannot_take_the_rest_of_a_solution_into_the_handout() {
     let text = format!("```task\n{FIELDS}solution:\n  step\nhint: H\n  crash leader\n```");
     assert_eq!(without_solutions(&lesson(&text)).map_err(|error| error.line), Err(11));
 }
+
+#[test]
+fn a_lesson_with_a_broken_block_in_braces_opens_but_gives_no_handout() {
+    let broken = lesson(&(task("{.task}").replace("crash leader", "crash n9") + &task("task")));
+    let checked = check(catalogue(), &broken, &mut |_| ());
+    assert_eq!(
+        Vec::from_iter(checked.lesson.as_ref().unwrap().tasks().map(|own| (&*own.id, own.line))),
+        [("1", 14)]
+    );
+    assert_eq!(checked.handout(&broken).map_err(|error| error.line), Err(12));
+    assert_eq!(check(catalogue(), &broken.replace("{.task}", "task"), &mut |_| ()).lesson, None);
+}

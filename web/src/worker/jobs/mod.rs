@@ -88,14 +88,17 @@ jobs! {
         /// Checks a lesson as [`CheckLesson`] does. The report also has its Markdown without the sample solutions, or why not.
         CheckDraft(String) -> (Checked, Result<String, String>), (usize, usize) = |markdown, call| {
             let checked = lesson::check(protocols::all(), &markdown, &mut |own| (call.on_progress)((own.done, own.total)));
-            Ok((checked, lesson::without_solutions(&markdown).map_err(|error| error.to_string())))
+            let handout = checked.handout(&markdown).map_err(|error| error.to_string());
+            Ok((checked, handout))
         };
         /// Reads a lesson's Markdown and plays its blocks. The progress is the number of blocks played, and their total.
         CheckLesson(String) -> Checked, (usize, usize) = |markdown, call| {
             Ok(lesson::check(protocols::all(), &markdown, &mut |own| (call.on_progress)((own.done, own.total))))
         };
         /// Returns the students' copy of a lesson's Markdown.
-        MakeHandout(String) -> String, () = |markdown, _| lesson::without_solutions(&markdown).map_err(|error| error.to_string());
+        MakeHandout(String) -> String, () = |markdown, _| {
+            lesson::check(protocols::all(), &markdown, &mut |_| ()).handout(&markdown).map_err(|error| error.to_string())
+        };
         /// Like [`CheckLesson`], for a student's variant.
         CheckVariant((String, Option<lesson::StudentId>)) -> Checked, (usize, usize) = |(markdown, student), call| {
             Ok(lesson::check_for(protocols::all(), &markdown, student.as_ref(), &mut |own| (call.on_progress)((own.done, own.total))))

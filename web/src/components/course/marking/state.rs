@@ -1,7 +1,7 @@
 //! The inputs and the results of the marking view.
 
 use playground_course::homework::{Assignment, Choice, File, Input, Purpose, Results, Source};
-use playground_course::lesson::{Checked, Severity};
+use playground_course::lesson::Checked;
 use playground_service::grade::Request;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -127,11 +127,9 @@ impl MarkingState {
         self.work = self.work.filter(|work| *work == Work::Lesson);
     }
 
-    fn on_checked(&mut self, markdown: &str, Checked { lesson, diagnostics }: &Checked) {
-        let Some(lesson) = lesson else {
-            let first = diagnostics.iter().find(|own| own.severity == Severity::Error);
-            let mistake =
-                first.map(|own| format!(" in line {}, column {}: {}", own.line, own.column, own.text));
+    fn on_checked(&mut self, markdown: &str, checked: &Checked) {
+        let Some(lesson) = &checked.lesson else {
+            let mistake = checked.first_error().map(|own| format!(" in {own}"));
             return self.fail(format!("The lesson has a mistake{}.", mistake.unwrap_or_default()));
         };
         if lesson.tasks().next().is_none() {
