@@ -38,6 +38,10 @@ fn a_column_that_is_not_certain_must_be_given() {
         ("Name,Answer,Solution link\nA,$1,$2", "A: 1"),
         ("Name,Vastaus 1,Oikea vastaus 1\nA,$1,$2", "A: 1"),
         ("Name,Status,Feedback\nA,,$1", "A: 0"),
+        ("Name,Homework,Solution link\nA,my run,$1\nB,,$1", "A: 0, B: 0"),
+        ("Nimi,Arvosana,Palaute\nA,1,\nB,0,Katso $1", "A: 0, B: 0"),
+        ("Name,Link,Corrected link\nA,$1,\nB,,$1", "A: 1, B: 0"),
+        ("Name,Link,Second try: Link\nA,$1,\nB,,$1", "A: 1, B: 0"),
         ("A,$1,\nB,,$1", "A: 1, B: 0"),
         ("A,,$1\nB,,$1", "A: 0, B: 0"),
         ("A,$1\nB,none,$1", "A: 1, B none: 0"),
@@ -97,6 +101,20 @@ fn a_row_for_each_question_gives_one_result_for_each_student() {
             "{header}"
         );
     }
+}
+
+#[test]
+fn namesakes_have_their_own_totals() {
+    let folder = folder_with("grade-namesakes", PLAIN);
+    for (list, wanted) in [
+        ("Họ,Tên,Link\nA a,B,$1\nA a,C,", "A a B: 1, A a C: 0"),
+        ("Nome,Matricola,Link\nA,101,$1\nA,102,", "A: 1, A: 0"),
+        ("Nome,Matricola,Link\nA,21-934-567,$1\nA,2021/0012,\nA,21-934-567,$2", "A: 3, A: 0"),
+    ] {
+        folder.write("a.csv", with_links(list));
+        assert_eq!(totals(&graded(&folder, "a.csv")), wanted);
+    }
+    assert_eq!(graded(&folder, "a.csv")["marks"][0]["student"]["id"], "21-934-567");
 }
 
 #[test]

@@ -102,3 +102,17 @@ fn a_small_file_cannot_unpack_beyond_the_limits() {
         assert!(refusal.contains(wanted), "{refusal}");
     }
 }
+
+#[test]
+fn a_file_counts_only_for_its_owner() {
+    let folder = folder_with("grade-owners", PLAIN);
+    for (names, wanted) in [
+        (["A/answer.txt", "B/feedback.txt"], "A: 1, B: null"),
+        (["Group A/1001.txt", "Group B/1002.txt"], "1001: 1, 1002: 2"),
+        (["HW_aa_attempt_2026-10-05.txt", "HW_aa_attempt_2026-10-05_run.txt"], "aa: 3"),
+        (["1001_12_10_2026.txt", "team_103_101_text.html"], "1001_12_10_2026: 1, team_103: 2"),
+    ] {
+        folder.write("a.zip", zipped(&[(names[0], with_links("$1")), (names[1], with_links("$2"))]));
+        assert_eq!(totals(&graded(&folder, "a.zip")), wanted);
+    }
+}

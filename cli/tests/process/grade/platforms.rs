@@ -73,3 +73,31 @@ fn a_form_is_matched_by_address_and_never_by_the_number_of_the_response() {
     folder.write("a.csv", with_links("ID,Name,Link\n2,B,$1"));
     assert!(folder.refusal("grade a.md a.csv --roster g.csv").contains("has none of the students"));
 }
+
+#[test]
+fn a_groups_file_gives_nobody_else_a_mark() {
+    let folder = folder_with("grade-groups", PLAIN);
+    folder.write("g.csv", GRADEBOOK.replace("Posting", "Posting (scores hidden from instructors)"));
+    for (name, wanted) in [("b", "B: 1, A, a: 0, C: 0"), ("team", "B: 1, A, a: null, C: null")] {
+        folder.write("a.zip", zipped(&[(format!("{name}_2_text.html"), with_links("$1"))]));
+        assert_eq!(totals(&graded(&folder, "a.zip --roster g.csv")), wanted);
+    }
+    folder.write("a.zip", zipped(&[("Replication team_7_assignsubmission_file/run.txt", with_links("$1"))]));
+    for name in ["Li Na", "Ли", ""] {
+        folder.write("w.csv", format!("{WORKSHEET_HEADER}Participant 7,{name},,New,,3.00,Yes,-,,-,\n"));
+        assert!(
+            folder.refusal("grade a.md a.zip --roster w.csv").contains("has none of the students"),
+            "{name}"
+        );
+    }
+}
+
+#[test]
+fn a_worksheet_without_online_text_is_refused() {
+    let folder = folder_with("grade-files-only", PLAIN);
+    folder.write(
+        "w.csv",
+        WORKSHEET_HEADER.replace("Online text,", "") + "Participant 7,A,,New,,3.00,Yes,-,-,\n",
+    );
+    assert!(folder.refusal("grade a.md w.csv").contains("Download all submissions"));
+}

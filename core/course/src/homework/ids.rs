@@ -2,10 +2,10 @@
 //!
 //! An id is always read from the list. The ids in the links only show which column the class was told to enter.
 
-use super::input::{Choice, Column, Purpose, Refusal, column_name, find_column};
+use super::input::{Choice, Column, Purpose, Refusal, column_name, find_column, listed};
 use super::list::{AnswerList, Submission, by_student};
 use crate::lesson::StudentId;
-use std::collections::HashMap;
+use std::collections::{BTreeMap, HashMap};
 
 /// Returns the id of each submission, or why it has none, and notes the column in the list.
 pub(super) fn assign(
@@ -41,7 +41,7 @@ pub(super) fn assign(
     let name = column_name(&list.headings, column);
     list.choices.push(choice);
     list.notes.push(format!("The ids for the variants are in {name}."));
-    note_shared_ids(&mut list.submissions, column);
+    note_shared_ids(list, column);
     Ok(list
         .submissions
         .iter()
@@ -81,14 +81,21 @@ pub(super) fn in_cell(cell: &str) -> Option<StudentId> {
 }
 
 /// Notes the students who have the same id as another, which a form allows if they type it in.
-fn note_shared_ids(submissions: &mut [Submission], column: usize) {
-    let mut holders = HashMap::<StudentId, Vec<usize>>::new();
+fn note_shared_ids(AnswerList { submissions, notes, .. }: &mut AnswerList, column: usize) {
+    let mut holders = BTreeMap::<StudentId, Vec<usize>>::new();
     for group in by_student(submissions) {
         id_in(&submissions[group[0]], column)
             .into_iter()
             .for_each(|id| holders.entry(id).or_default().push(group[0]));
     }
-    for (id, indices) in holders.iter().filter(|(_, indices)| indices.len() > 1) {
+    holders.retain(|_, indices| indices.len() > 1);
+    if !holders.is_empty() {
+        notes.push(format!(
+            "Several students have the same id, and so the same variant: {}.",
+            listed(holders.keys().map(StudentId::to_string))
+        ));
+    }
+    for (id, indices) in &holders {
         indices.iter().for_each(|index| {
             submissions[*index].notes.push(format!("{} students have the id {id}", indices.len()))
         });

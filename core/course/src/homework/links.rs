@@ -16,6 +16,10 @@ pub(super) const VERSION: &str = "v1.";
 pub(super) const PIECES_MAX: usize = 64;
 /// Without a `#` before it, anything shorter after [`VERSION`] is taken for a version number.
 const BARE_CHARS_MIN: usize = 8;
+/// The longest word that is removed from the end of a link. Moodle's worksheet joins the next line to it, and RTF has `\par`.
+const JOINED_CHARS_MAX: usize = 24;
+/// The same for a link of several lines, which a dash or Markdown's `__` may follow.
+const JOINED_MARKS_MAX: usize = 3;
 /// How often an address may have been percent-encoded, once for each mail filter.
 const ENCODINGS_MAX: usize = 3;
 /// What editors put into a long word to let it wrap, and Markdown's escape.
@@ -195,7 +199,7 @@ fn without_proofpoint(cell: &str) -> String {
 fn read_run(text: &str, before: &str) -> Option<Target> {
     let (first, mut rest) = split_payload(&text[VERSION.len()..]);
     let mut link = format!("{VERSION}{first}");
-    let error = match decode(&link) {
+    let error = match decode(&link, JOINED_CHARS_MAX) {
         Ok(recipe) => return Some(Target::Run(recipe)),
         Err(error) => error,
     };
@@ -206,7 +210,7 @@ fn read_run(text: &str, before: &str) -> Option<Target> {
         }
         link += piece;
         rest = after;
-        if let Ok(recipe) = decode(&link) {
+        if let Ok(recipe) = decode(&link, JOINED_MARKS_MAX) {
             return Some(Target::Run(recipe));
         }
     }
@@ -219,11 +223,14 @@ fn ends_in_word(text: &str) -> bool {
     text.ends_with(|letter: char| letter.is_alphanumeric() || "/.@".contains(letter))
 }
 
-/// Decodes a link, which a dash or Markdown's `__` may follow.
-fn decode(link: &str) -> Result<Recipe, LinkError> {
+/// Decodes a link without up to `extra_max` characters at its end.
+fn decode(link: &str, extra_max: usize) -> Result<Recipe, LinkError> {
     Recipe::from_link(link).or_else(|error| {
-        let marks = link.bytes().rev().take(3).take_while(|byte| b"-_".contains(byte)).count();
-        (1..=marks).find_map(|cut| Recipe::from_link(&link[..link.len() - cut]).ok()).ok_or(error)
+        (0..link.len())
+            .rev()
+            .take(extra_max)
+            .find_map(|end| Recipe::from_link(&link[..end]).ok())
+            .ok_or(error)
     })
 }
 

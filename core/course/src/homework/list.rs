@@ -97,11 +97,14 @@ pub(super) enum Gradebook {
 /// Returns the indices of each student's submissions. One that names nobody stands alone.
 pub(super) fn by_student(submissions: &[Submission]) -> Vec<Vec<usize>> {
     let (mut groups, mut indices) = (Vec::<Vec<usize>>::new(), HashMap::new());
-    for (index, Submission { student, account, aliases, .. }) in submissions.iter().enumerate() {
+    for (index, Submission { student, account, aliases, fields, .. }) in submissions.iter().enumerate() {
         let key = match account {
             Some((platform, id)) => format!("{} {id}", platform.name()),
             None if student.label().is_empty() => index.to_string(),
-            None if aliases.is_empty() => format!("{}\n{}", student.name, student.id),
+            // Names are not unique, so any other difference makes two students.
+            None if aliases.iter().all(String::is_empty) => {
+                format!("{}\n{}", student.name, fields.join("\n"))
+            }
             None => format!("{}\n{}", student.name, aliases.join("\n")).to_lowercase(),
         };
         let group = *indices.entry(key).or_insert(groups.len());

@@ -82,8 +82,11 @@ impl Results {
                 (Platform::Moodle, vec![headings.clone()], *maximum_hundredths)
             }
             Gradebook::Canvas => {
-                // Canvas reads a number in parentheses as an assignment's id.
-                let (title, possible) = (self.title.replace(['(', ')'], ""), points_max.to_string());
+                // Canvas reads a final number in parentheses as an assignment's id.
+                let ends_in_id =
+                    self.title.strip_suffix(')').is_some_and(|rest| rest.ends_with(char::is_numeric));
+                let title = if ends_in_id { self.title.replace(['(', ')'], "") } else { self.title.clone() };
+                let possible = points_max.to_string();
                 let rows = [["Student", "ID", "Section", &title], ["Points Possible", "", "", &possible]];
                 (
                     Platform::Canvas,

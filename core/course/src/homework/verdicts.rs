@@ -231,6 +231,8 @@ impl<'a> Row<'a> {
         }
         if let Some(mismatch) = &attempt.mismatch {
             (answer.verdict, answer.problems) = (Verdict::Fail, vec![mismatch.clone()]);
+            // They were measured from a start that this run does not have.
+            (answer.is_goal_reached, answer.goal_step, answer.faults) = (None, None, None);
         } else if let (Verdict::Fail, Some(why)) =
             (answer.verdict, attempt.task.and_then(|task| self.unproven(task)))
         {

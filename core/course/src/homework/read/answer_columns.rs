@@ -69,9 +69,18 @@ impl Survey<'_> {
         if suggests_teacher(heading) || rivals.iter().any(|other| self.is_answer(*other)) {
             return false;
         }
+        if rivals.is_empty() {
+            // A list of marks may have no column but the feedback.
+            let is_alone = self.columns(|other| !self.links[other].is_empty()) == [column];
+            return !is_alone
+                || heading.is_empty()
+                || asks_for_link(heading)
+                || 2 * self.run_count(column) > self.rows;
+        }
         let is_only_request =
             asks_for_link(heading) && !rivals.iter().any(|other| asks_for_link(&self.sheet.headings[*other]));
-        rivals.is_empty() || is_only_request || self.has_variety(column)
+        // One run beside a column without links may be the teacher's, under a heading such as “Link to the solution”.
+        is_only_request && self.run_count(column) > 1 || self.has_variety(column)
     }
 
     /// Returns whether a column without links could be the one in which the students should have put them.
@@ -94,8 +103,13 @@ impl Survey<'_> {
 
     /// Returns whether most rows have a run of their own in a column. A teacher repeats a few.
     fn has_variety(&self, column: usize) -> bool {
-        let runs: HashSet<_> = self.links[column].iter().filter_map(|link| link.run()).collect();
-        runs.len() >= RUNS_MIN && 2 * runs.len() > self.rows
+        let runs = self.run_count(column);
+        runs >= RUNS_MIN && 2 * runs > self.rows
+    }
+
+    /// Returns the number of different runs in a column.
+    fn run_count(&self, column: usize) -> usize {
+        self.links[column].iter().filter_map(|link| link.run()).collect::<HashSet<_>>().len()
     }
 
     /// Returns whether the headings are like “Response 1” and “Response 2”.

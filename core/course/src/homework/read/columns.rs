@@ -28,7 +28,7 @@ impl Columns {
         // Microsoft Forms follows a question with “Points - QUESTION” and “Feedback - QUESTION”, in the teacher's language.
         let is_about_another = |heading: &str| {
             let mut rests =
-                [" - ", " – ", ": "].into_iter().filter_map(|mark| Some(heading.split_once(mark)?.1.trim()));
+                [" - ", " – "].into_iter().filter_map(|mark| Some(heading.split_once(mark)?.1.trim()));
             rests.any(|rest| !rest.is_empty() && headings.contains(rest))
         };
         let roles = header.iter().enumerate().map(|(column, heading)| {
@@ -77,18 +77,21 @@ impl Columns {
         Some(column)
     }
 
-    /// Takes a column of words for the name, with the next if both have single words that differ between students.
+    /// Takes a column of words for the name, with the next if that differs between students and may be the name's other part.
     fn infer_name(&mut self, rows: &[&StringRecord], shapes: &[Shape]) {
         let Some(first) = self.infer(rows, shapes, Shape::Text, &NAMES) else { return };
         let second = first + 1;
-        let is_part = |column| {
+        let are_words = |column| {
             cells(rows, column).all(|cell| Shape::of(cell) == Shape::Text && !cell.contains(char::is_numeric))
-                && 2 * cells(rows, column).filter(|cell| cell.contains(' ')).count() < rows.len()
         };
+        let is_short =
+            |column| 2 * cells(rows, column).filter(|cell| cell.contains(' ')).count() < rows.len();
         let count = |column| distinct_count(rows, column);
+        let is_incomplete = is_short(first) && is_short(second) || count(first) < count(second);
         if self.0.get(second) == Some(&None)
-            && is_part(first)
-            && is_part(second)
+            && are_words(first)
+            && are_words(second)
+            && is_incomplete
             && 2 * count(second) > count(first)
         {
             (self.0[first], self.0[second]) = (Some(Role::FirstName), Some(Role::Surname));

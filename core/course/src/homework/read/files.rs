@@ -1,5 +1,6 @@
 //! Reads one submission for each student from files, whose names say whose they are.
 
+use super::headings::suggests_teacher;
 use super::label;
 use super::platforms::canvas_record;
 use super::shapes::{Shape, is_digits};
@@ -71,20 +72,33 @@ fn add_file(entries: &[Entry], file: &File, submission: &mut Submission) {
     } else {
         decode_export(&file.bytes).map_err(|_| "is not plain text or HTML".into())
     };
+    let name = label(file.name.rsplit('/').next().unwrap_or_default());
     match text {
         Ok((text, _)) => {
             let found = links::find(entries, &text.replace("\r\n", "\n"));
-            submission.links = links::distinct(submission.links.iter().chain(&found));
+            // Moodle's and Canvas's archives hold only what students handed in.
+            let is_in_own_folder = submission.account.is_none() && !name.contains(&submission.student.name);
+            if is_in_own_folder && suggests_teacher(&name) && !found.is_empty() {
+                submission.doubt =
+                    Some(format!("“{name}” may be the teacher's feedback, so its link does not count"));
+            } else {
+                submission.links = links::distinct(submission.links.iter().chain(&found));
+            }
         }
-        Err(why) => {
-            let name = label(file.name.rsplit('/').next().unwrap_or_default());
-            submission.doubt = Some(format!("“{name}” {why}, and was not read"));
-        }
+        Err(why) => submission.doubt = Some(format!("“{name}” {why}, and was not read")),
     }
 }
 
 fn on_platform(path: &str) -> Option<Submission> {
-    path.split('/').find_map(in_moodle).or_else(|| in_canvas(path.rsplit('/').next()?))
+    let name = path.rsplit('/').next()?;
+    path.split('/').find_map(in_moodle).or_else(|| in_blackboard(name)).or_else(|| in_canvas(name))
+}
+
+/// Reads `ASSIGNMENT_USER_attempt_TIME…`.
+fn in_blackboard(file_name: &str) -> Option<Submission> {
+    let (before, time) = file_name.split_once("_attempt_")?;
+    let user = before.rsplit_once('_')?.1;
+    is_digits(time.split_once('-')?.0).then(|| Submission { aliases: vec![label(user)], ..owner(user, user) })
 }
 
 /// Reads `NAME_PARTICIPANT_assignsubmission_…`, as in Moodle's `mod/assign/classes/downloader.php`.
@@ -96,15 +110,14 @@ fn in_moodle(part: &str) -> Option<Submission> {
 /// Reads `NAME[_LATE]_USER_` and then `text.html`, `link.html` or `ATTACHMENT_…`, as in Canvas's `lib/content_zipper.rb`.
 fn in_canvas(file_name: &str) -> Option<Submission> {
     let parts: Vec<&str> = file_name.split('_').collect();
-    let (name, rest) = parts.split_at(parts.iter().skip(1).position(|part| is_digits(part))? + 1);
-    let id = match rest {
-        [id, "text.html" | "link.html"] => *id,
-        [id, attachment, _, ..] if is_digits(attachment) => *id,
-        _ => return None,
+    let at = match parts[..] {
+        [_, .., _, "text.html" | "link.html"] => parts.len() - 2,
+        _ => 1 + parts.windows(3).skip(1).position(|own| is_digits(own[0]) && is_digits(own[1]))?,
     };
+    let (name, id) = (&parts[..at], Some(parts[at]).filter(|id| is_digits(id))?);
     let before_late = name.strip_suffix(&["LATE"]).or_else(|| name.strip_suffix(&["late"]));
     let name = label(&before_late.unwrap_or(name).join("_"));
-    (name == name.to_lowercase()).then(|| Submission {
+    (name == name.to_lowercase() && !is_digits(parts[0])).then(|| Submission {
         account: Some((Platform::Canvas, id.into())),
         record: canvas_record(&name, id),
         notes: Vec::from_iter(before_late.map(|_| "handed in late".into())),
@@ -114,10 +127,15 @@ fn in_canvas(file_name: &str) -> Option<Submission> {
 
 /// Takes the first folder of a path for the student's name, or else the file's name without its extension.
 fn by_name(path: &str) -> Submission {
+    // A file that is named by an id may be in the folder of a group.
+    let is_id = |file: &&str| {
+        file.split('.').next().is_some_and(|stem| is_digits(stem) && Shape::of(stem) == Shape::Id)
+    };
+    let path = path.rsplit('/').next().filter(is_id).unwrap_or(path);
     let name = path.split_once('/').or_else(|| path.rsplit_once('.')).map_or(path, |(name, _)| name);
     let ids = name.split(['_', '-', ' ', '(', ')']).filter(|word| Shape::of(word) == Shape::Id);
-    let id = ids.max_by_key(|word| word.matches(char::is_numeric).count()).unwrap_or_default();
-    Submission { aliases: vec![label(name), label(id)], ..owner(name, id) }
+    let id = ids.clone().max_by_key(|word| word.matches(char::is_numeric).count()).unwrap_or_default();
+    Submission { aliases: ids.chain([name]).map(label).collect(), ..owner(name, id) }
 }
 
 fn owner(name: &str, id: &str) -> Submission {

@@ -63,7 +63,7 @@ const HEADINGS: [(Role, &str); 11] = [
 ];
 
 /// Parts of words that suggest the teacher's text.
-const TEACHER_STEMS: &str = "feedback|comment|coment|komment|koment|teacher|instructor|lecturer|tutor|grader|marker|correct|model|sample|example|hint";
+const TEACHER_STEMS: &str = "feedback|comment|coment|komment|koment|teacher|instructor|lecturer|tutor|grader|marker|model|sample|example|hint";
 /// Words with which a question asks for a link.
 const LINK_WORDS: [&str; 5] = ["link", "links", "url", "lien", "enlace"];
 

@@ -43,6 +43,10 @@ pub(super) fn read(entries: &[Entry], input: &Input) -> Result<AnswerList, Refus
     let mut list = match content.map_err(named)? {
         Content::Table(table) => {
             let sheet = Sheet::new(entries, table).map_err(named)?;
+            if sheet.is_worksheet_without_text() && input.answer_columns.is_empty() {
+                let why = "is a grading worksheet without online text: grade the ZIP from “Download all submissions”, with this file as the roster";
+                return Err(named(why.into()).into());
+            }
             let columns = answer_columns::choose(&sheet, &input.answer_columns)?;
             rows::answers(&sheet, columns)
         }

@@ -1,6 +1,5 @@
 //! Matches the submissions with the list of the class, by ids and addresses. Names are not unique, so they never make a match.
 
-use super::headings::normalized;
 use crate::homework::ids;
 use crate::homework::list::{AnswerList, Platform, Submission};
 use crate::lesson::StudentId;
@@ -9,9 +8,16 @@ use std::collections::{BTreeSet, HashMap};
 /// Gives each submission the identity of its row in the roster, and adds the students who handed in nothing.
 pub(super) fn join(mut list: AnswerList, roster: AnswerList) -> Result<AnswerList, String> {
     let index = Index::new(&roster.submissions);
-    let (mut found, mut strangers) = (BTreeSet::new(), 0);
+    let (mut found, mut doubt) = (BTreeSet::new(), None);
     for own in &mut list.submissions {
         if let Some(row) = index.find(own) {
+            // Canvas would give the 0 of another member to the whole group.
+            if is_canvas_group(own, &roster.submissions[row]) {
+                doubt = Some(
+                    "a file with another name than its owner's may be that of this student's group"
+                        .to_owned(),
+                );
+            }
             let Submission { student, account, aliases, fields, record, .. } =
                 roster.submissions[row].clone();
             *own = Submission { student, account, aliases, fields, record, ..std::mem::take(own) };
@@ -19,7 +25,7 @@ pub(super) fn join(mut list: AnswerList, roster: AnswerList) -> Result<AnswerLis
         } else {
             (own.account, own.fields, own.record) = (None, vec![], vec![]);
             own.notes.push("not found in the roster".into());
-            strangers += 1;
+            doubt = Some("an answer that was not found in the roster may be this student's".to_owned());
         }
     }
     if found.is_empty() {
@@ -33,8 +39,6 @@ pub(super) fn join(mut list: AnswerList, roster: AnswerList) -> Result<AnswerLis
         found.len(),
         roster.submissions.len()
     ));
-    let doubt = (strangers > 0)
-        .then(|| "an answer that was not found in the roster may be this student's".to_owned());
     let absent = roster.submissions.into_iter().enumerate().filter(|(row, _)| !found.contains(row));
     list.submissions.extend(absent.map(|(_, own)| Submission {
         line: 0,
@@ -89,16 +93,23 @@ fn aliases(submission: &Submission) -> impl Iterator<Item = StudentId> {
 
 /// Returns whether the number in a Moodle file's name cannot be that of a row's participant. Groups have numbers of their own.
 fn is_moodle_group(submission: &Submission, row: &Submission) -> bool {
-    // Accents are left out, since file systems compose them in different ways.
-    let letters = |text: &str| normalized(text).replace(|letter: char| !letter.is_ascii_alphanumeric(), "");
-    let name = letters(&submission.student.name);
-    let is_in_name = |word: &str| {
-        let mut rest = name.chars();
-        letters(word).chars().all(|letter| rest.any(|own| own == letter))
-    };
-    let is_anonymous =
-        row.record.first().is_some_and(|participant| participant.starts_with(&submission.student.name));
-    matches!(submission.account, Some((Platform::Moodle, _)))
-        && !is_anonymous
-        && !row.student.name.split(' ').all(is_in_name)
+    let Some((Platform::Moodle, _)) = submission.account else { return false };
+    let (name, own) = (letters(&submission.student.name), letters(&row.student.name));
+    let is_anonymous = row.record.first().is_some_and(|participant| letters(participant) == name);
+    // The name may follow that of the student's group.
+    let is_own = submission.student.name == row.student.name || !own.is_empty() && name.ends_with(&own);
+    !is_anonymous && !is_own
+}
+
+/// Returns whether a Canvas file has another name than the user whose id it has. The order of a name's parts does not count.
+fn is_canvas_group(submission: &Submission, row: &Submission) -> bool {
+    let [name, own] = [submission, row].map(|own| BTreeSet::from_iter(letters(&own.student.name)));
+    matches!(submission.account, Some((Platform::Canvas, _))) && !name.is_empty() && name != own
+}
+
+/// Returns the letters of a name in lower case, except Latin ones with accents, which file systems compose in different ways.
+fn letters(name: &str) -> Vec<char> {
+    let name = Vec::from_iter(name.to_lowercase().chars().chain([' ']));
+    let has_accent = |pair: &[char]| matches!(pair, ['À'..='ɏ' | 'Ḁ'..='ỿ', _] | [_, '\u{300}'..='\u{36f}']);
+    name.windows(2).filter(|pair| pair[0].is_alphabetic() && !has_accent(pair)).map(|pair| pair[0]).collect()
 }

@@ -29,6 +29,10 @@ impl Shape {
         let numbers = || cell.split(|letter: char| !letter.is_numeric()).filter(|number| !number.is_empty());
         let has_year = || numbers().any(|number| number.chars().count() == 4);
         let has_letters = cell.contains(char::is_alphabetic);
+        // `21-934-567` and `2021/0012` are ids, but `2021-10-05` is a date and `80/100` a score.
+        let is_grouped_id = cell.chars().all(|letter| letter.is_alphanumeric() || "-/".contains(letter))
+            && numbers().filter(|number| number.chars().count() >= 3).count() >= 2
+            && cell.len() > "100/100".len();
         if !cell.contains(char::is_alphanumeric) {
             Self::Empty
         } else if text_before_link(cell).len() < cell.len() {
@@ -37,7 +41,7 @@ impl Shape {
             Self::Text
         } else if cell.contains('@') && !cell.contains(' ') {
             Self::Email
-        } else if cell.chars().all(char::is_alphanumeric)
+        } else if (is_grouped_id || cell.chars().all(char::is_alphanumeric))
             && cell.chars().count() >= ID_CHARS_MIN
             && numbers().count() > 0
         {

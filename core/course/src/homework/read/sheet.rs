@@ -2,7 +2,7 @@
 
 use super::columns::{Columns, label};
 use super::header;
-use super::headings::{known_headings, normalized};
+use super::headings::{Role, known_headings, normalized};
 use super::platforms::Layout;
 use super::shapes::Shape;
 use super::table::{self, COLUMNS_MAX, Row, Table};
@@ -69,6 +69,11 @@ impl Sheet {
         Ok(sheet)
     }
 
+    /// Returns whether this is Moodle's worksheet of an assignment that takes only files.
+    pub(super) fn is_worksheet_without_text(&self) -> bool {
+        matches!(self.layout, Some(Layout::Moodle { .. })) && !self.columns.has(&[Role::Answer])
+    }
+
     /// Adds the students' rows, and a note for each other row.
     fn add_rows(&mut self, entries: &[Entry], table: &Table, header: Option<&Row>) {
         let mut rows = &table.rows[..];
@@ -93,7 +98,7 @@ impl Sheet {
             let links: Vec<_> = links.filter(|(_, links)| !links.is_empty()).take(COLUMNS_MAX).collect();
             let is_above_header = header.is_some_and(|header| *line < header.line);
             let is_summary = !cells.as_slice().contains(char::is_alphanumeric)
-                || SUMMARY_ROWS.contains(&&*normalized(&first));
+                || SUMMARY_ROWS.contains(&&*normalized(first.split('(').next().unwrap_or_default()));
             if links.is_empty() && (is_above_header || is_summary) {
                 self.notes.push(format!("Line {line} was skipped: “{first}”."));
                 continue;

@@ -15,6 +15,8 @@ fn a_link_is_found_however_it_is_wrapped() {
         format!("<a href=\"{html}\">{head}…</a>"),
         format!("[my answer]({})", url.replace('_', "\\_")),
         format!("__{link}__"),
+        format!("{link}Afterwards I crashed n1."),
+        format!("{link}\\par}}"),
         format!("=HYPERLINK(\"{url}\";\"answer\")"),
         format!("With v1.2 I got this ({link}). Thanks!"),
         format!("https://filter.example/?url={encoded}&data=05"),
