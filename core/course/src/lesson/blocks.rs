@@ -9,6 +9,7 @@ mod dialects;
 mod doubts;
 mod front_matter;
 mod marks;
+mod solutions;
 mod source;
 
 pub(super) use comments::LIST_SEPARATOR;

@@ -151,7 +151,25 @@ fn what_may_be_a_block_or_an_answer_opens_with_a_warning_and_has_no_handout() {
         (format!("```task\n{FIELDS}hint: H\n  solutoin: crash leader\n```"), 12),
         (format!("```task\n{FIELDS}hint: H <!-- LEAK -->\n```"), 11),
     ]);
+    let after_task = [
+        "## Solution to task 1",
+        "## 2. Solutions",
+        "**Solution.** Crash it.",
+        "## Answer key",
+        "| Task | Solution |\n|-|-|",
+        "||LEAK||",
+        "## Musterlösung",
+        "## 参考答案",
+        "> [!note] Corrigé",
+        "1. `crash leader`",
+    ];
+    cases.extend(after_task.map(|text| (format!("{plain}{text}"), 14)));
+    cases.push((format!("```task\n{FIELDS}hint: Who leads?\n  crash leader\n```"), 12));
     let notes = [
+        "<!-- BEGIN SOLUTION -->\nLEAK\n<!-- END SOLUTION -->",
+        "```ad-note\ncollapse: closed\nLEAK\n```",
+        "```{r, include=FALSE}\nLEAK\n```",
+        "<!– LEAK –>",
         "    ```stop\n    step\n    ```",
         "::: Lösung\nLEAK\n:::",
         "::: {.callout-tip collapse=\"true\"}\nLEAK\n:::",

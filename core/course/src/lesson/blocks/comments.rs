@@ -156,6 +156,12 @@ impl Finder<'_> {
                 format!("this comment ends inside a block, at its first “{closing}”: remove that one"),
             );
         }
+        if self.text[start..end].to_ascii_lowercase().contains("begin solution") {
+            self.doubt(
+                start,
+                "the text after this comment is shown: put all of the solution into one comment".into(),
+            );
+        }
         Some(end)
     }
 

@@ -2,7 +2,7 @@
 
 use super::front_matter::key_and_value;
 use super::source::{Source, lines};
-use super::{Block, BlockKind, KINDS, WARNINGS_MAX, comments, language_of};
+use super::{Block, BlockKind, KINDS, WARNINGS_MAX, comments, language_of, solutions};
 use crate::lesson::diagnostic::{Diagnostic, Position, quoted};
 use crate::lesson::fields::Fields;
 use playground_core::script::did_you_mean;
@@ -12,7 +12,7 @@ use std::collections::BTreeSet;
 /// Languages of ordinary code blocks that are spelled like a kind.
 const SIMILAR_LANGUAGES: [&str; 6] = ["rust", "ruby", "ron", "text", "bash", "toml"];
 /// Names, classes and attributes with which other tools keep something from the reader.
-const HIDING_WORDS: &str = "answer answers aside collapse comment details endcomment hidden hide instructor none noscript notes \
+const HIDING_WORDS: &str = "answer answers aside collapse comment details endcomment hidden hide include instructor none noscript notes \
     private script secret solution solutions speaker spoiler teacher template";
 /// The kinds of div and callout that are meant for every reader. Any other may mean "solution" in some language.
 const PLAIN_CONTAINERS: &str = "abstract attention bug caution center check cite column columns corollary danger definition done \
@@ -31,6 +31,10 @@ pub(super) fn find(source: &Source, blocks: &[Block]) -> Vec<Diagnostic> {
     let mut finder = Finder::new(&source.text);
     finder.check_elements(source);
     finder.check_lines();
+    let repeated = blocks.iter().find_map(|block| {
+        solutions::repeated_in(&source.text, block, |offset| finder.shown[offset] != Shown::Not)
+    });
+    finder.doubts.extend(repeated.map(|offset| (offset, STRAY_SOLUTION.into())));
     finder.doubts.sort_by_key(|(offset, _)| *offset);
     let in_text =
         finder.doubts.into_iter().take(WARNINGS_MAX).map(|(offset, why)| (source.position(offset), why));
@@ -149,14 +153,9 @@ impl<'a> Finder<'a> {
     }
 
     fn in_line(&self, offset: usize, line: &str, shown: Shown) -> Option<&'static str> {
-        let label = line
-            .split([':', '：'])
-            .next()?
-            .trim_matches(|letter: char| !letter.is_alphabetic() && !"`.".contains(letter));
         // Before the first task, "Solution" in prose is more likely that of a problem which the lesson explains.
         let is_solution = if shown == Shown::AsCode || offset > self.first_task {
-            ["solution", "solutions", "sample solution", "model solution"]
-                .contains(&label.to_ascii_lowercase().as_str())
+            solutions::is_announced_by(line)
         } else {
             line.trim() == "solution:"
         };
@@ -194,6 +193,9 @@ impl<'a> Finder<'a> {
             .filter_map(|rest| rest.split('}').next());
         ["% ", "???", "\\iffalse", "\\begin{solution"].iter().any(|start| content.starts_with(start))
             || line.trim_start().starts_with(">! ")
+            || content.starts_with("||") && content.trim_end().ends_with("||")
+            // A comment that a converter has escaped, or a word processor has corrected.
+            || line.split('`').step_by(2).any(|part| ["\\<!-", "!–", "!—"].iter().any(|own| part.contains(own) && part.contains(['<', '‹'])))
             || braces.any(|list| list.starts_with(['.', '#', '%', ':', '<', '=']) && is_suspect_label(list))
     }
 }
@@ -213,7 +215,9 @@ fn hides(event: &Event<'_>, rest: &str, typed: &str) -> bool {
             .is_some_and(is_suspect_label),
         Event::InlineMath(_) | Event::DisplayMath(_) => has_tex_comment(),
         Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) => {
-            info.starts_with("{=") || language_of(info) == "math" && has_tex_comment()
+            info.starts_with("{=")
+                || info.starts_with("ad-") && typed.contains("\ncollapse:")
+                || language_of(info) == "math" && has_tex_comment()
         }
         // It may be prose that was indented by mistake.
         Event::Start(Tag::CodeBlock(CodeBlockKind::Indented)) => comments::is_in(typed),
@@ -254,7 +258,7 @@ fn in_block(block: &Block) -> Option<Diagnostic> {
     let fields = Fields::read(block).ok()?;
     let lines = (block.text_start().line..).zip(block.text.lines().zip(fields.script.lines()));
     // These are the lines of the fields. A wrapped value has its later lines among them.
-    lines.filter(|(_, (_, script))| script.is_empty()).find_map(|(number, (line, _))| {
+    let labelled = lines.filter(|(_, (_, script))| script.is_empty()).find_map(|(number, (line, _))| {
         let line = line.trim().to_ascii_lowercase();
         let key = line.split_once([':', '：']).map(|(key, _)| key.trim()).filter(|key| !key.contains(' '));
         let is_solution = line == "solution"
@@ -262,8 +266,11 @@ fn in_block(block: &Block) -> Option<Diagnostic> {
             || key.is_some_and(|key| key.starts_with('s') && !did_you_mean(key, ["solution"]).is_empty());
         let is_comment = line.starts_with("# ") || line.starts_with("//") || comments::is_in(&line);
         let why = if is_solution { STRAY_SOLUTION } else { is_comment.then_some(HIDDEN)? };
-        Some(Position { line: number, column: 1 }.warning(why))
-    })
+        Some((number, why))
+    });
+    let (line, why) =
+        labelled.or_else(|| Some((solutions::unlabelled_in(block, &fields)?, STRAY_SOLUTION)))?;
+    Some(Position { line, column: 1 }.warning(why))
 }
 
 /// Returns whether a line ends in something like `` ```task ``, also with the signs that people type in place of backticks.
