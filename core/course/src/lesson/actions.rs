@@ -4,6 +4,7 @@ use playground_core::action::Command;
 use playground_core::protocol::Meta;
 use playground_core::session::Session;
 use playground_core::toolkit::busy_server;
+use playground_core::view::Lens;
 use serde::{Deserialize, Serialize};
 
 /// A kind of action, as a task's `allow:` line names it.
@@ -109,9 +110,12 @@ impl ActionKind {
 
     /// Returns the kinds that count as no fault, but can do the work of one or change the system.
     pub(super) fn outside_budget(session: &dyn Session) -> Vec<Self> {
-        let ids = [session.vocabulary().settings, &[busy_server::SLOW.id, busy_server::BREAK.id]].concat();
+        let ids = [session.vocabulary().settings, &[busy_server::SLOW.id, busy_server::BREAK.id, "transfer"]]
+            .concat();
         let operations = Self::words(session.meta()).filter(|(word, _)| ids.contains(word));
-        [Self::Deliver, Self::Choose].into_iter().chain(operations.map(|(_, kind)| kind)).collect()
+        // A run that starts by hand cannot go on without deliveries.
+        let deliver = (!session.frame(&Lens::BARE).manual).then_some(Self::Deliver);
+        deliver.into_iter().chain([Self::Choose]).chain(operations.map(|(_, kind)| kind)).collect()
     }
 
     /// Returns the words that an `allow:` line may use for a protocol, each with its kind.

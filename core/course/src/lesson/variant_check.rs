@@ -1,7 +1,7 @@
 //! Checks that the variants of a lesson can be solved, and that they differ.
 
 use super::blocks::Braced;
-use super::compile::compile;
+use super::compile::{check_for, compile};
 use super::diagnostic::{Diagnostic, Position, Severity, quoted};
 use super::grader::Grader;
 use super::student::StudentId;
@@ -55,7 +55,13 @@ impl<'a> VariantCheck<'a> {
         for error in checked.diagnostics.into_iter().filter(|own| own.severity == Severity::Error) {
             self.errors.entry(error.line).or_insert_with(|| (error, student.clone(), 0)).2 += 1;
         }
-        for task in checked.lesson.iter().flat_map(|lesson| lesson.tasks()).filter(|task| task.is_varied) {
+        let has_failed = checked.lesson.is_none();
+        // One failed sample solution says nothing about the other tasks.
+        let lesson = checked
+            .lesson
+            .or_else(|| check_for(self.entries, self.markdown, Some(student), &mut |_| ()).lesson);
+        let is_counted = |task: &&Task| task.is_varied && (task.solution.is_some() || !has_failed);
+        for task in lesson.iter().flat_map(|lesson| lesson.tasks()).filter(is_counted) {
             let empty = || (TaskVariants { task: task.id.clone(), solved: 0, shared: 0 }, BTreeMap::new());
             let (result, by_start) = self.tasks.entry(task.line).or_insert_with(empty);
             let earlier = by_start.entry(task.start.to_link()).or_default();

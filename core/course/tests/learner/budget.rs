@@ -27,6 +27,7 @@ fn a_budget_excludes_free_actions_unless_they_are_named() {
     let cases = [
         ("raft", "by hand", "deliver"),
         ("raft", "reseed 9", "choose"),
+        ("raft", "n1 transfers to n2", "transfer"),
         ("quorum", "c1 turns 1 1", "turn"),
         ("retry", "s1 slows 2", "slow"),
     ];
@@ -52,6 +53,12 @@ fn holding_a_message_by_hand_is_a_fault_and_reordering_is_not() {
 }
 
 #[test]
+fn a_task_that_starts_by_hand_allows_deliveries() {
+    let task = task("protocol raft\nby hand\nfire n1 election timeout", "goal: n1 is leader\nfaults: 0");
+    assert!(grade(&task, "settle").passes());
+}
+
+#[test]
 fn a_lesson_whose_solution_gets_round_the_budget_opens_with_warnings() {
     let Checked { lesson, diagnostics } =
         checked(RAFT, &format!("goal: there are two leaders\nfaults: 0\nsolution:\n{BY_HAND}"));
@@ -73,6 +80,7 @@ fn one_command_or_setting_does_not_give_several_faults() {
         ("links lose 100 %; links between n1 and n2 lose 0 %; links lose 100 %", 4),
         ("clock of n1 runs at 0 %; clock of n1 runs at 100 %; clock of n1 runs at 0 %", 2),
         ("clock of n1 runs at 0 %; clock of n1 runs at 99 %; clock of n1 runs at 0 %", 2),
+        ("clock of n1 runs at 0 %; clock of n1 runs at 101 %; clock of n1 runs at 0 %", 2),
         ("clock of n1 runs at 50 %; clock of n1 runs at 0 %; clock of n1 runs at 20 %", 1),
     ];
     for (lines, faults) in cases {
