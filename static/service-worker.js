@@ -136,7 +136,8 @@ async function deleteOldBuilds() {
  * @param {Response} response
  */
 async function updateLesson(request, response) {
-  const isGone = [404, 410].includes(response.status);
+  // A server that has lost the whole site answers 404 for this script too.
+  const isGone = [404, 410].includes(response.status) && (await fetch(location.href, { cache: "no-cache" })).ok;
   if (!isGone && !(await holdsLesson(response.clone()))) return false;
   try {
     const cache = await caches.open(LESSON_CACHE);
@@ -148,15 +149,16 @@ async function updateLesson(request, response) {
 }
 
 /**
- * Reads a response to its end, and returns false for an error, an empty file, or a login or maintenance page.
+ * Reads a response to its end, and returns false for an error, a login page, or any other text that is no lesson.
  *
  * @param {Response} response
  */
 async function holdsLesson(response) {
   if (response.status !== 200) return false;
-  const text = (await response.text()).trim();
+  const text = (await response.text()).replaceAll("\0", "").trim();
   const pageStart = response.headers.get("content-type")?.includes("html") ? /^</ : /^<(!doctype html|html|head)\b/i;
-  return text !== "" && !pageStart.test(text);
+  // Every lesson has a heading or a fence.
+  return /^# |```|~~~/m.test(text) && !pageStart.test(text);
 }
 
 /**

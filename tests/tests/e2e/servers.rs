@@ -90,14 +90,17 @@ fn a_stored_lesson_outlasts_every_failure_and_goes_only_with_its_file() {
         }
         store()?;
         let errors = [403, 429, 500, 503].map(|status| text_response(status, "Sorry"));
-        let no_lessons = ["", "<!DOCTYPE html><p>Log in"].map(|body| text_response(200, body));
+        let no_lessons = ["", "<!DOCTYPE html><p>Log in", "Down for maintenance", "{}"]
+            .map(|body| text_response(200, body));
         let unfinished = [text_response(200, "# Week 2, whole").replace(", whole", ""), String::new()];
         for answer in errors.iter().chain(&no_lessons).chain(&unfinished) {
             assert_eq!(fetched_after(answer)?, "# Week 1", "{answer}");
         }
+        page.server().answer_with("/service-worker.js", &text_response(404, "No site"));
+        assert_eq!(fetched_after(&text_response(404, "No site"))?, "# Week 1");
         page.server().stop();
         assert_eq!(fetched(page, "week1.md")?, "# Week 1");
-        page.expect_errors(&["week1.md"])
+        page.expect_errors(&["week1.md", "404"])
     });
 }
 
