@@ -27,7 +27,7 @@ pub(crate) fn grade(page: &Page) -> Result<()> {
 }
 
 fn shows_students(page: &Page, wanted: &str) -> Result<()> {
-    let script = "return [...document.querySelectorAll('.marking tbody th')].map(e => e.textContent.slice(8)).join() === arguments[0]";
+    let script = "return [...document.querySelectorAll('.marking tbody th bdi:first-child')].map(e => e.textContent.slice(8)).join() === arguments[0]";
     page.wait_until_with(script, &[json!(wanted)])
 }
 
@@ -44,7 +44,7 @@ fn a_file_of_answers_is_graded_filtered_saved_and_kept() {
         choose_file(page, "marking-answers", "answers.csv", ANSWERS)?;
         until_gone(page, ".marking-error")?;
         grade(page)?;
-        assert_eq!(page.text("#marking-totals")?, "3 of 8 passed");
+        assert_eq!(page.text("#marking-totals")?, "3 of 8 answers passed");
         page.screenshot("marking")?;
         axe(page)?;
         click_text(page, ".marking button", "Failed")?;
@@ -92,8 +92,8 @@ fn a_thousand_pasted_rows_fit_a_phone_and_stay_text() {
                    .observe(button, { subtree: true, characterData: true, childList: true }); button.click()")?;
         page.wait_until("return window.label === 'Cancel'")?;
         grade(page)?;
-        assert_eq!(page.text("#marking-totals")?, "375 of 1,000 passed");
-        assert_eq!(page.text(".marking tbody th")?, "Student <b>1</b>");
+        assert_eq!(page.text("#marking-totals")?, "375 of 1,000 answers passed");
+        assert_eq!(page.text(".marking tbody th bdi:first-child")?, "Student <b>1</b>");
         assert_eq!(page.count(".marking tbody tr")?, 100);
         page.screenshot("marking-phone")?;
         click_text(page, ".marking button", "Show more")?;

@@ -7,12 +7,14 @@ mod state;
 mod table;
 
 use crate::state::{TaskHandle, use_task};
-use crate::ui::Button;
+use crate::ui::{Button, dom};
 use crate::worker::jobs::{CheckLesson, Grading};
 use playground_scene::words::{capitalised, grouped};
 use playground_service::grade::Progress;
 use state::{MarkingAction, MarkingState, Work};
 use table::ResultTable;
+use wasm_bindgen::JsCast;
+use web_sys::HtmlElement;
 use yew::prelude::*;
 
 /// The content of the marking dialog.
@@ -32,6 +34,17 @@ pub fn Marking() -> Html {
         }
         if *work != Some(Work::Grading) {
             grading.clear();
+        }
+    });
+    // What grading gives may lie outside a small screen.
+    use_effect_with((state.results.is_some(), state.choices.len()), |(has_results, _)| {
+        let selector = if *has_results {
+            "#marking-totals"
+        } else {
+            ".marking-columns fieldset:not(:has(:checked)) input"
+        };
+        if let Ok(Some(element)) = dom::document().query_selector(selector) {
+            let _ = element.unchecked_into::<HtmlElement>().focus();
         }
     });
     html! {

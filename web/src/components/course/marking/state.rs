@@ -73,7 +73,7 @@ impl MarkingState {
             return Err("Open a file of answers, or paste them.");
         }
         if self.choices.iter().any(|choice| choice.chosen().count() == 0) {
-            return Err("The list leaves a question open. Choose a column.");
+            return Err("Choose a column first.");
         }
         let Self { task, source, roster, choices, pasted, .. } = self.clone();
         Ok(move || {

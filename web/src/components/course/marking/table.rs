@@ -62,9 +62,9 @@ pub(super) fn ResultTable(ResultTableProps { results }: &ResultTableProps) -> Ht
     html! {
         <section class="marking-results" aria-labelledby="marking-totals">
             <div class="marking-summary">
-                <h3 id="marking-totals">
+                <h3 id="marking-totals" tabindex="-1">
                     <span role="status">
-                        { format!("{} of {} passed", grouped(totals.passed as u64), grouped(totals.answers as u64)) }
+                        { format!("{} of {} answers passed", grouped(totals.passed as u64), grouped(totals.answers as u64)) }
                     </span>
                 </h3>
                 <div class="button-row" role="group" aria-label="Filter">
@@ -77,7 +77,7 @@ pub(super) fn ResultTable(ResultTableProps { results }: &ResultTableProps) -> Ht
                 { downloads(results, import, prefix.clone()) }
             </div>
             if !notes.is_empty() {
-                <p class="fine marking-notes">{ notes.join(" ") }</p>
+                <p class="marking-notes">{ notes.join(" ") }</p>
             }
             if answers.is_empty() {
                 <p>{ if filter == Filter::Failed { "No answer failed." } else { "No two students gave the same answer." } }</p>
@@ -173,7 +173,12 @@ fn row(results: &Results, answer: &Answer, has_tasks: bool, link_prefix: &str) -
     html! {
         <tr {class}>
             <td class="marking-fact marking-line" data-label="Line">{ if answer.line > 0 { answer.line.to_string() } else { "–".into() } }</td>
-            <th scope="row"><bdi>{ name }</bdi></th>
+            <th scope="row">
+                <bdi>{ name }</bdi>
+                if !["", name].contains(&answer.student.id.as_str()) {
+                    { " " }<bdi class="fine">{ &answer.student.id }</bdi>
+                }
+            </th>
             if results.points_max() > 1 {
                 { fact("Total", results.marks[answer.mark].total().map(|total| format!("{total} of {}", results.points_max()))) }
             }
