@@ -146,7 +146,20 @@ fn answers_to_a_lesson_file_ask_for_the_file_and_a_cut_link_says_so() {
         page.wait_until("return location.hash.startsWith('#v1.')")?;
         from_header(page, "Course")?;
         choose_file(page, "#lesson-file", LESSON.as_bytes())?;
-        shows(page, ".lesson-summary", "Predictions right0 of 1Tasks solved1 of 1")
+        shows(page, ".lesson-summary", "Predictions right0 of 1Tasks solved1 of 1")?;
+
+        from_header(page, "Course")?;
+        choose_file(page, "#lesson-file", LESSON.replacen("# ", "# Corrected: ", 1).as_bytes())?;
+        reach_task(page)?;
+        assert_eq!(hand_in(page)?, link);
+
+        page.goto(&format!(
+            "{}#{}",
+            page.server().url("?lesson=index.html"),
+            link.split_once('#').context("a fragment")?.1
+        ))?;
+        choose_file(page, ".lesson-loading #lesson-file", LESSON.as_bytes())?;
+        shows(page, ".lesson-summary", "Handed-in answersTasks solved1 of 1")
     });
 }
 
@@ -173,5 +186,28 @@ fn the_editor_keeps_another_tabs_draft_and_warns_of_a_full_store() {
         page.eval("localStorage.removeItem(0)")?;
         fill(page, "#lesson-text", &LESSON.replace("That is all", "The end"))?;
         until_gone(page, ".not-saved")
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_task_solved_in_the_full_page_counts_and_the_next_task_hands_in_both() {
+    let second = "```task\nquestion: Again\ngoal: there is no leader\n```\n\nThat is all";
+    Visit::wide().still().run("progress-full-page", "?load=click", |page| {
+        open(page, &LESSON.replace("That is all", second))?;
+        go(page, "?embed=1&lesson=week1.md&task=1")?;
+        shows(page, ".task-status", "Goal not reached yet")?;
+        let link = page.eval("return document.querySelector('a.full').href")?;
+        for address in [link.as_str().context("a link")?, &page.server().url("?lesson=week1.md&task=2")] {
+            page.goto(address)?;
+            shows(page, ".task-status", "Goal not reached yet")?;
+            select(page, "leader")?;
+            page.key("c")?;
+            shows(page, ".task-status", "Solved at step")?;
+        }
+        page.eval("navigator.clipboard.writeText = async text => { window.copied = text }")?;
+        page.click(".guide-buttons .hand-in")?;
+        assert!(page.eval("return copied")?.to_string().contains("#answers/2/"));
+        Ok(())
     });
 }

@@ -22,6 +22,10 @@ const FILE_BYTES_MAX: usize = 2 * LESSON_BYTES_MAX + 2;
 /// The most bytes of a query that a task's question may take.
 const QUESTION_BYTES_MAX: usize = 2_000;
 
+/// The error of [`fetch_text`] for HTML.
+pub const IS_WEB_PAGE: &str =
+    "is a web page, not a Markdown file. The server may show a login or error page in its place";
+
 /// Returns an address made absolute, if it is one of this site.
 ///
 /// # Errors
@@ -80,10 +84,7 @@ pub async fn fetch_text(url: &Url) -> Result<String, String> {
     let buffer = JsFuture::from(blob.array_buffer()).await.map_err(offline)?;
     let text = text::decode_lesson(Uint8Array::new(&buffer).to_vec())?;
     if is_html(&text) {
-        return Err(
-            "is a web page, not a Markdown file. The server may show a login or error page in its place"
-                .into(),
-        );
+        return Err(IS_WEB_PAGE.into());
     }
     Ok(text)
 }
@@ -148,6 +149,12 @@ pub fn hand_in_url(
 pub fn answers_url(state: &LessonState) -> String {
     let query = state.origin.address.as_deref().map(|address| format!("lesson={}", encoded(address)));
     url_with_student(state, query, &state.progress.answers().to_fragment())
+}
+
+/// Returns the link at which a student goes on with a lesson, if that is a file of the site.
+pub fn own_url(state: &LessonState) -> Option<String> {
+    let task = state.active_task().map(|task| format!("&task={}", task.id)).unwrap_or_default();
+    Some(format!("{}?lesson={}{task}", location::base_url(), encoded(state.origin.file_address()?)))
 }
 
 /// Returns the answers in the address bar, if it holds a link for all tasks. The error says how that is damaged.

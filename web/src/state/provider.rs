@@ -8,9 +8,10 @@ use super::{Dispatcher, Drafts, Layout, LayoutAction, NoticeAction, Notices, Run
 use crate::navigation::Opening;
 use crate::navigation::embed::HostReporter;
 use crate::navigation::query::Query;
+use crate::playback::lesson::store;
 use crate::ui::hooks::use_media_listener;
 use crate::ui::{dom, focus};
-use gloo_events::EventListener;
+use gloo_events::{EventListener, EventListenerOptions};
 use gloo_timers::callback::Timeout;
 use playground_core::drawing;
 use std::cell::{Cell, OnceCell, RefCell};
@@ -188,6 +189,16 @@ fn use_browser_events(dispatcher: &Dispatcher) {
                 dispatcher.send(RunAction::AddressChanged)
             }),
             EventListener::new(&dom::window(), "pagehide", move |_| on_page_hide.emit(RunAction::PageHidden)),
+            EventListener::new_with_options(
+                &dom::window(),
+                "beforeunload",
+                EventListenerOptions::enable_prevent_default(),
+                |event| {
+                    if store::is_full() {
+                        event.prevent_default();
+                    }
+                },
+            ),
             EventListener::new(&dom::window(), "focus", move |_| on_focus.emit(RunAction::RefreshProgress)),
             EventListener::new(&dom::document(), "visibilitychange", move |_| {
                 run.emit(if dom::document().hidden() {

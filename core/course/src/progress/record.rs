@@ -49,6 +49,12 @@ impl Record {
         Self { page: progress.page, pages: progress.pages }
     }
 
+    /// Like [`Record::only_solutions`], for the pages that ask the same as one of a lesson's.
+    pub fn solutions_for(mut self, progress: &Progress) -> Self {
+        self.pages.retain(|page| progress.pages.iter().any(|own| own.fingerprint == page.fingerprint));
+        self.only_solutions()
+    }
+
     /// Returns the index of each page in this record. Pages that ask the same are paired in order.
     pub(super) fn places_of(&self, pages: &[PageProgress]) -> Vec<Option<usize>> {
         let mut places = BTreeMap::<&str, Vec<usize>>::new();

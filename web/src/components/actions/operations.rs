@@ -119,6 +119,13 @@ fn OperationForm(OperationFormProps { scene, spec, command, fixed_argument }: &O
         Forecast::Fails(reason) => ((!may_succeed).then(|| AttrValue::from(reason.clone())), Some(reason)),
     };
     let operate = Command::Operate { node: *node, operation: *operation, args };
+    let (start, is_enabled) =
+        (scene.dispatcher.callback(RunAction::command(operate.clone())), disabled_reason.is_none());
+    let onkeydown = move |event: KeyboardEvent| {
+        if is_enabled && event.key() == "Enter" && event.target_dyn_into::<HtmlInputElement>().is_some() {
+            start.emit(());
+        }
+    };
     html! {
         <div class="operation">
             <Button
@@ -127,7 +134,7 @@ fn OperationForm(OperationFormProps { scene, spec, command, fixed_argument }: &O
                 onclick={scene.dispatcher.callback(RunAction::command(operate))}
                 on_disabled_click={scene.dispatcher.reform(|reason: String| NoticeAction::hint(reason))}
             />
-            <span class="arguments">{ for fields }</span>
+            <span class="arguments" {onkeydown}>{ for fields }</span>
             if let Some(note) = note {
                 <p class="fine">{ format!("{note}.") }</p>
             }

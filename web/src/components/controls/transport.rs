@@ -47,8 +47,8 @@ pub fn Transport(TransportProps { children }: &TransportProps) -> Html {
                         <IconImage icon={Icon::Unfold} />
                     </button>
                 }
-                if query.embed && !query.hides_links {
-                    <a class="quiet full" href={run.url()} target="_blank" rel="noopener" title="Open the full page at this step">
+                if let Some(href) = (query.embed && !query.hides_links).then(|| run.full_page_url()).flatten() {
+                    <a class="quiet full" {href} target="_blank" rel="noopener" title="Open the full page at this step">
                         <IconImage icon={Icon::Full} />
                         <span class="hidden">{ "Open full page" }</span>
                     </a>

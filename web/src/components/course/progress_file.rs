@@ -43,7 +43,7 @@ pub fn ProgressFile(props: &ProgressFileProps) -> Html {
 fn import(text: &str) -> Result<(), String> {
     transfer::import(text, &site_folder()).map_err(|why| format!("Nothing was imported: {why}."))?;
     if store::has_unsaved_work() {
-        return Err("This browser’s storage is full. The progress lasts only until you close the page, so keep the file.".into());
+        return Err("This browser’s storage is full or blocked. The progress lasts only until you close the page, so keep the file.".into());
     }
     Ok(())
 }

@@ -29,8 +29,9 @@ pub(super) fn Figure() -> Html {
     let (run, query) = (use_run(), use_query());
     // In one column the user may have opened the run from far below. The fields of Setup stay where they are.
     let is_in_setup = use_layout().panel == SidePanel::Setup && run.scenario.is_none();
+    let is_handing_in = run.shown_lesson().is_some_and(|state| state.is_ready_to_hand_in());
     use_change(run.id, move |_| {
-        if !is_in_setup {
+        if !is_in_setup && !is_handing_in {
             dom::scroll_page_to(0.0);
         }
     });

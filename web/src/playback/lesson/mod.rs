@@ -58,6 +58,15 @@ pub struct Origin {
     pub address: Option<String>,
 }
 
+impl Origin {
+    /// Returns `address` if it is that of a file. A lesson that is written inside an element has that of its host page.
+    pub fn file_address(&self) -> Option<&str> {
+        let address = self.address.as_deref()?;
+        let extension = address.split('?').next()?.rsplit('.').next()?.to_ascii_lowercase();
+        ["md", "markdown", "txt"].contains(&extension.as_str()).then_some(address)
+    }
+}
+
 /// What the run on the screen is to the lesson.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Mode {
@@ -140,6 +149,11 @@ impl LessonState {
     /// Returns whether the current page is the last.
     pub fn is_on_last_page(&self) -> bool {
         self.progress.page + 1 == self.lesson.pages.len()
+    }
+
+    /// Returns whether the student has reached the last page with a solved task.
+    pub fn is_ready_to_hand_in(&self) -> bool {
+        self.is_on_last_page() && self.passed_tasks() > 0
     }
 
     /// Returns the prediction of a page, with the student's answer if there is one.

@@ -1,6 +1,6 @@
 //! Keeps progress in local storage, which other tabs and other copies of the site write too.
 //!
-//! A lesson's [`Record`] is JSON under `lesson-progress.PATH`, or `lesson-progress.#TITLE` for a lesson without an address. The
+//! A lesson's [`Record`] is JSON under `lesson-progress.PATH`, or `lesson-progress.HOST#TITLE` for one that is no file of the site. The
 //! released key, `lesson.ADDRESS` or `lesson.TITLE`, is only read: it lacks the site's folder, so copies of the site share it.
 
 use super::Origin;
@@ -9,11 +9,11 @@ use crate::ui::storage::Storage;
 use playground_course::lesson::{Lesson, StudentId};
 use playground_course::progress::{Progress, Record};
 use std::cell::RefCell;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use web_sys::Url;
 
 pub(super) const RECORD_PREFIX: &str = "lesson-progress.";
-pub(super) const RELEASED_PREFIX: &str = "lesson.";
+const RELEASED_PREFIX: &str = "lesson.";
 pub(super) const STATUS_PREFIX: &str = "lesson-status.";
 const STUDENT_KEY: &str = "student";
 
@@ -37,7 +37,10 @@ impl ProgressStore {
     /// Opens the record of a lesson. Its progress is empty until [`ProgressStore::refresh`].
     pub fn new(lesson: &Lesson, origin: &Origin) -> Self {
         let url = origin.address.as_ref().and(origin.base.as_ref()).and_then(|base| Url::new(base).ok());
-        let name = url.map_or_else(|| format!("#{}", lesson.title), |url| url.pathname() + &url.search());
+        let name = match url {
+            Some(url) if origin.file_address().is_some() => url.pathname() + &url.search(),
+            host => format!("{}#{}", host.map(|url| url.pathname()).unwrap_or_default(), lesson.title),
+        };
         Self {
             key: format!("{RECORD_PREFIX}{name}"),
             released_key: format!("{RELEASED_PREFIX}{}", origin.address.as_ref().unwrap_or(&lesson.title)),
@@ -67,18 +70,26 @@ impl ProgressStore {
     }
 
     fn read(&self) -> Record {
-        let released = read_record(&self.released_key).unwrap_or_default();
-        let Some(mut record) = read_record(&self.key) else { return released };
+        let mut record =
+            read_record(&self.key).or_else(|| read_record(&self.released_key)).unwrap_or_default();
         // A tab with the released page may still be solving tasks.
-        record.merge(released.only_solutions());
+        record.merge(read_record(&self.released_key).unwrap_or_default().only_solutions());
+        // The same task may have been solved under another title or address.
+        for other in record_keys().iter().filter_map(|key| read_record(key)) {
+            record.merge(other.solutions_for(&self.saved));
+        }
         record
     }
 }
 
-/// Returns whether storage is too full for some of the student's work.
+/// Returns whether storage has refused some of the student's work, because it is full or blocked.
 pub fn has_unsaved_work() -> bool {
     UNSAVED.with_borrow(|unsaved| unsaved.keys().any(|key| key != STUDENT_KEY))
-        && Storage::Local.is_available()
+}
+
+/// Returns whether it has refused some because it is full.
+pub fn is_full() -> bool {
+    has_unsaved_work() && Storage::Local.is_available()
 }
 
 /// Returns the id that the student entered last.
@@ -103,9 +114,14 @@ pub(super) fn write_status(title: &str, finished: bool) {
     }
 }
 
-/// Returns every key, also of unsaved values.
-pub(super) fn keys() -> Vec<String> {
-    UNSAVED.with_borrow(|unsaved| Storage::Local.names().into_iter().chain(unsaved.keys().cloned()).collect())
+/// Returns the key of every record, also of unsaved ones.
+pub(super) fn record_keys() -> BTreeSet<String> {
+    let unsaved = UNSAVED.with_borrow(|unsaved| Vec::from_iter(unsaved.keys().cloned()));
+    Storage::Local.names().into_iter().chain(unsaved).filter(|key| is_of_record(key)).collect()
+}
+
+pub(super) fn is_of_record(key: &str) -> bool {
+    key.starts_with(RECORD_PREFIX) || key.starts_with(RELEASED_PREFIX)
 }
 
 pub(super) fn read_record(key: &str) -> Option<Record> {

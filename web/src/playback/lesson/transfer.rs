@@ -1,6 +1,7 @@
 //! The file that carries the progress in all lessons to another browser.
 
-use super::store::{self, RECORD_PREFIX, RELEASED_PREFIX, STATUS_PREFIX};
+use super::store::{self, RECORD_PREFIX, STATUS_PREFIX, is_of_record};
+use crate::ui::storage::Storage;
 use playground_course::lesson::StudentId;
 use playground_course::progress::Record;
 use serde::{Deserialize, Serialize};
@@ -23,16 +24,17 @@ struct ProgressFile {
 
 /// Returns the file, with the work that storage has refused. `folder` is the path of the site's folder.
 pub fn export(folder: &str) -> String {
-    let mut keys = store::keys();
+    let mut keys = Storage::Local.names();
     keys.sort();
-    keys.dedup();
-    let records = keys.iter().filter(|key| is_of_record(key));
     let titles = keys.iter().filter_map(|key| key.strip_prefix(STATUS_PREFIX));
     let file = ProgressFile {
         format: FORMAT.into(),
         folder: folder.into(),
         student: store::student().map(|id| id.to_string()),
-        records: records.filter_map(|key| Some((key.clone(), store::read_record(key)?))).collect(),
+        records: store::record_keys()
+            .iter()
+            .filter_map(|key| Some((key.clone(), store::read_record(key)?)))
+            .collect(),
         started: titles.filter_map(|title| Some((title.into(), store::is_finished(title)?))).collect(),
     };
     serde_json::to_string(&file).expect("the file is plain data")
@@ -72,10 +74,6 @@ fn parse(text: &str) -> Result<ProgressFile, String> {
         return Err(format!("wanted a file in the format {FORMAT}"));
     }
     Ok(file)
-}
-
-fn is_of_record(key: &str) -> bool {
-    key.starts_with(RECORD_PREFIX) || key.starts_with(RELEASED_PREFIX)
 }
 
 #[cfg(test)]

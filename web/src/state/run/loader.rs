@@ -1,7 +1,7 @@
 //! Fetches a lesson, and has a worker check it.
 
 use super::{LessonSource, RunAction};
-use crate::navigation::lesson::{fetch_text, resolve};
+use crate::navigation::lesson::{IS_WEB_PAGE, fetch_text, resolve};
 use crate::playback::lesson::store;
 use crate::worker::jobs::CheckVariant;
 use crate::worker::messages::Request;
@@ -153,6 +153,10 @@ impl Loader {
                 self.address.take_if(|own| *own == address)?;
                 match result {
                     Ok(source) => self.check(source),
+                    // A lesson that is written inside an element has the address of its host page.
+                    Err(reason) if self.arrival.is_handed_in() && reason.contains(IS_WEB_PAGE) => {
+                        self.status = LessonLoading::NeedsFile
+                    }
                     Err(reason) => self.fail(reason, vec![]),
                 }
             }

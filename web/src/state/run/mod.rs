@@ -14,7 +14,7 @@ pub use guide::GuideView;
 pub use loader::{LessonLoading, LoadEvent};
 
 use crate::navigation::{fragment, lesson, location};
-use crate::playback::lesson::LessonState;
+use crate::playback::lesson::{LessonState, Mode};
 use crate::playback::speed::Speed;
 use crate::playback::tour::TourView;
 use crate::playback::{Painter, Seek, SharedSession, StepRange, TimeWindow};
@@ -114,6 +114,14 @@ impl RunState {
             return format!("{}{query}#{}", location::base_url(), self.fragment());
         };
         lesson::hand_in_url(state, task, &self.fragment(), &|node| self.session.borrow().name(node))
+    }
+
+    /// Returns where a frame's reader can go on in the full page; `None` if a task that is solved there would not count.
+    pub fn full_page_url(&self) -> Option<String> {
+        match self.shown_lesson().filter(|state| state.mode != Mode::HandedIn) {
+            Some(state) => lesson::own_url(state).or_else(|| state.task.is_none().then(|| self.url())),
+            None => Some(self.url()),
+        }
     }
 
     fn snapshot(shared: &Rc<RefCell<Controller>>, version: u64) -> Self {

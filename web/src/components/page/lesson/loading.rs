@@ -36,7 +36,7 @@ pub(in crate::components::page) fn LoadingPage() -> Html {
             </>
         },
         LessonLoading::NeedsFile => html! {
-            <p>{ "This link holds answers to a lesson that came from a file. To see them, open the lesson’s Markdown file." }</p>
+            <p>{ "This link holds answers to a lesson that came from a file or another page. To see them, open the lesson’s Markdown file." }</p>
         },
         LessonLoading::Failed { reason, mistakes } => html! {
             <div role="alert">
@@ -61,7 +61,7 @@ pub(in crate::components::page) fn LoadingPage() -> Html {
                     if *loading == LessonLoading::NeedsFile {
                         <LessonFileButton on_read={dispatcher.reform(|text| RunAction::LessonLoad(LoadEvent::File(text)))} />
                     }
-                    if !matches!(loading, LessonLoading::NeedsStudent { .. }) {
+                    if !(matches!(loading, LessonLoading::NeedsStudent { .. }) || has_failed && query.embed) {
                         <button type="button" class="button" onclick={dispatcher.callback(LessonAction::CancelLoading)}>
                             { if has_failed { "Close" } else { "Cancel" } }
                         </button>

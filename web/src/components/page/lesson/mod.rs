@@ -55,9 +55,9 @@ pub(super) fn LessonCard() -> Html {
     html! {
         <section class="lesson-card" aria-label="Lesson">
             <div class="lesson-text" ref={text} tabindex="0" role="group" aria-label={format!("Page {}", index + 1)}>
-                if store::has_unsaved_work() {
+                if store::is_full() || store::has_unsaved_work() && state.passed_tasks() > 0 {
                     <div class="not-saved" role="alert">
-                        <p>{ "This browser’s storage is full, so your progress is not saved." }</p>
+                        <p>{ "This browser’s storage is full or blocked, so your progress is not saved." }</p>
                         <button type="button" class="button" onclick={dispatcher.callback(LessonAction::ExportProgress)}>
                             { "Download progress" }
                         </button>
@@ -118,6 +118,7 @@ fn main_button(state: &LessonState, next_lesson: Option<&BuiltInLesson>, is_embe
                 MainButton::primary(label, RunAction::FetchLesson(next.address()))
             }
             None if is_embedded => MainButton::plain("Replay", RunAction::Replay),
+            None if state.points().is_some() => MainButton::plain("All lessons", OPEN_COURSE),
             None => MainButton::primary("All lessons", OPEN_COURSE),
         },
         _ if is_unanswered && state.choice.is_none() => MainButton::plain("Check answer", GuideAction::Next),

@@ -34,6 +34,13 @@ pub(super) fn use_reveal(text: NodeRef) {
             scroll_to(text, ".task-hints li:last-child", false);
         }
     });
+    // In one column, the picture would hide the link to hand in.
+    let has_answers = state.is_some_and(LessonState::is_ready_to_hand_in);
+    use_change((text.clone(), has_answers && is_column && !query.embed), |(text, is_hidden)| {
+        if *is_hidden {
+            scroll_to(text, ".prose", true);
+        }
+    });
     // A narrow screen has room for one picture, and faults are made on the topology.
     use_effect_with(has_task && layout.is_narrow, move |&needs_topology| {
         let show = move |picture| {

@@ -1,7 +1,7 @@
 //! The student's id, in a lesson whose tasks depend on it.
 
 use crate::playback::lesson::{LessonState, Mode, store};
-use crate::state::{Dispatcher, LessonAction, LoadEvent, RunAction, use_dispatcher, use_query};
+use crate::state::{Dispatcher, LessonAction, LoadEvent, RunAction, use_dispatcher, use_query, use_run};
 use playground_course::lesson::StudentId;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -10,7 +10,7 @@ use yew::prelude::*;
 #[component]
 pub(super) fn StudentForm() -> Html {
     let (dispatcher, input, error) = (use_dispatcher(), use_node_ref(), use_state(|| None::<String>));
-    let query = use_query();
+    let (query, run) = (use_query(), use_run());
     use_effect_with((input.clone(), query.embed), |(input, is_embedded)| {
         let Some(input) = input.cast::<HtmlInputElement>() else { return };
         input.set_value(store::student().as_ref().map_or("", StudentId::as_str));
@@ -46,7 +46,10 @@ pub(super) fn StudentForm() -> Html {
                 <input ref={input} id="student-id" type="text" aria-label="Student id" aria-describedby="student-why"
                     autocomplete="off" autocapitalize="none" spellcheck="false" {onkeydown} />
                 <button type="button" class="button primary" onclick={on_open.reform(|_| ())}>{ "Open the lesson" }</button>
-                <button type="button" class="quiet" onclick={on_cancel}>{ "Cancel" }</button>
+                // A frame has nothing to show but its lesson.
+                if !query.embed || run.shown_lesson().is_some() {
+                    <button type="button" class="quiet" onclick={on_cancel}>{ "Cancel" }</button>
+                }
             </div>
             if let Some(message) = &*error {
                 <p class="course-error" role="alert">{ message }</p>

@@ -76,7 +76,12 @@ fn row(state: &LessonState, page: usize, dispatcher: &Dispatcher) -> Option<Html
 }
 
 /// Renders the button that copies one link with all passing runs.
-fn hand_in_button(state: &LessonState, dispatcher: &Dispatcher) -> Html {
+pub(super) fn hand_in_button(state: &LessonState, dispatcher: &Dispatcher) -> Html {
+    let class = classes!(
+        "button",
+        "hand-in",
+        (state.is_on_last_page() && state.points().is_some()).then_some("primary")
+    );
     let (state, dispatcher) = (state.clone(), dispatcher.clone());
     let onclick = move |_| {
         let tasks = counted(state.lesson.tasks().count(), "task");
@@ -84,7 +89,7 @@ fn hand_in_button(state: &LessonState, dispatcher: &Dispatcher) -> Html {
         dispatcher.copy_link_with(&lesson::answers_url(&state), remark);
     };
     html! {
-        <button type="button" class="button hand-in" title="Copies one link with all your solved tasks" {onclick}>
+        <button type="button" {class} title="Copies one link with all your solved tasks" {onclick}>
             { "Copy link to hand in" }
         </button>
     }

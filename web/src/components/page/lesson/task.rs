@@ -1,5 +1,6 @@
 //! A task: its goal and rules, how the run stands against them, and its buttons.
 
+use super::summary::hand_in_button;
 use crate::components::course::{allowed_actions, lesson_line};
 use crate::playback::lesson::{LessonState, Mode};
 use crate::state::{
@@ -53,6 +54,9 @@ pub(super) fn TaskBox() -> Html {
                     </p>
                     { button(&dispatcher, "Show that run", LessonAction::ShowPassed) }
                 </div>
+            }
+            if state.mode == Mode::OnPage && state.page_progress().passed.is_some() && state.passing_step().is_none() {
+                <p>{ "You have solved this task before, and that run still counts." }</p>
             }
             <p><b>{ "You may " }</b>{ allowed_actions(task, run.entry.meta) }{ "." }</p>
             if let Some(faults) = best_known(task) {
@@ -108,7 +112,9 @@ pub(super) fn task_buttons(state: &LessonState, run: &RunState, dispatcher: &Dis
     ];
     html! {
         <>
-            if passes {
+            if passes && state.passed_tasks() > 1 {
+                { hand_in_button(state, dispatcher) }
+            } else if passes {
                 <button type="button" class="button hand-in" title="Copies a link to the run on the screen" onclick={on_copy}>
                     { "Copy link to hand in" }
                 </button>

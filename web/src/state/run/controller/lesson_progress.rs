@@ -11,7 +11,7 @@ use playground_course::lesson::{GoalStatus, Grade};
 use playground_course::progress::{Progress, SavedRun};
 use std::rc::Rc;
 
-const NOT_SAVED: &str = "Your solution is not saved: this browser’s storage is full.";
+const NOT_SAVED: &str = "Your solution is not saved: this browser’s storage is full or blocked.";
 
 impl Controller {
     /// Stores the run on the screen, if it is the student's attempt at a task.
