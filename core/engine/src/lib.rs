@@ -96,11 +96,13 @@ pub mod script {
 #[doc(hidden)]
 pub mod internal {
     pub use crate::base::duration::time_text;
-    pub use crate::base::protocol_names::PROTOCOL_NAMES;
+    pub use crate::base::protocol_names::{PROGRAM_PREFIX, PROTOCOL_NAMES};
     pub use crate::base::random::Stream;
     pub use crate::checker::{Enumeration, ExtraOperations, Question, Transitions, Wanted};
     pub use crate::entry::run_text::{RunText, annotate};
     pub use crate::language::{Dependence, operation_text, play_within};
+    pub use crate::protocol::declarations::Declarations;
+    pub use crate::protocol::recovery::Recovery;
     pub use crate::spec::message::is_same;
     pub use crate::world::timeline::run_steps;
 }

@@ -26,3 +26,6 @@ pub const PROTOCOL_NAMES: &[(&str, &str)] = &[
 pub(crate) fn slugs() -> impl Iterator<Item = &'static str> {
     PROTOCOL_NAMES.iter().map(|(slug, _)| *slug)
 }
+
+/// What the slug of a program begins with. A hash of its source follows.
+pub const PROGRAM_PREFIX: &str = "js-";

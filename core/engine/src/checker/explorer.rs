@@ -58,7 +58,9 @@ impl<P: Protocol> Explorer<P> {
         let (model, locals, envelopes) = Typed::new(world, &mut parts);
         let table = Table::new(meta, Box::new(model), parts, Invocations::new(world, extra), bounds.commands);
         let start = Start { table, locals, envelopes, has_ghost: size_of::<P::Ghost>() > 0 };
-        Ok(Self { search: Search::new(world, start, bounds), protocol: PhantomData })
+        let mut search = Search::new(world, start, bounds);
+        search.known.table.omissions.choices |= world.protocol().starts_randomly();
+        Ok(Self { search, protocol: PhantomData })
     }
 
     /// Returns the number of renamings under which states are merged; 1 without symmetry.

@@ -18,6 +18,10 @@ use crate::run::timeline::Timeline;
 use crate::run::tour::Tour;
 use crate::spec::param::Twin;
 use crate::view::{GaugeView, Measures};
+use std::sync::{Mutex, PoisonError};
+
+/// The protocols that were defined at run time.
+static REGISTERED: Mutex<Vec<&'static Entry>> = Mutex::new(vec![]);
 
 /// One protocol of the catalogue, with its type erased.
 #[derive(Clone, Copy)]
@@ -184,7 +188,15 @@ impl Entry {
 /// There is no such protocol.
 pub fn find_among(entries: &'static [Entry], slug: &str) -> Result<&'static Entry, OpenError> {
     let entry = entries.iter().find(|entry| entry.meta.slug == slug);
-    entry.ok_or_else(|| OpenError::UnknownProtocol { slug: shortened(slug) })
+    let registered = || REGISTERED.lock().ok()?.iter().copied().rfind(|entry| entry.meta.slug == slug);
+    entry.or_else(registered).ok_or_else(|| OpenError::UnknownProtocol { slug: shortened(slug) })
+}
+
+/// Lets [`find_among`] find a protocol that was defined at run time, whatever the list. Its slug must be a hash of its
+/// definition, so that a recipe means the same wherever it opens.
+#[doc(hidden)]
+pub fn register(entry: &'static Entry) {
+    REGISTERED.lock().unwrap_or_else(PoisonError::into_inner).push(entry);
 }
 
 /// Declares the modules `entries` and `entries_without_checker`, with a function for each protocol of a crate that returns its [`Entry`].

@@ -30,7 +30,7 @@ use queue::{Entry, Queue};
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
-use trace::{Effect, Effects, MilestoneKind, StepRecord, Trigger, Why};
+use trace::{Effect, Effects, MilestoneKind, StepRecord, Trigger, Why, WhyText};
 
 /// Maximum number of pending events in a run. Beyond it, sends are dropped, as with a full buffer.
 pub const PENDING_MAX: usize = 1 << 20;
@@ -100,6 +100,7 @@ pub(crate) struct StepLog {
     /// Filled only while recording.
     pub(crate) effects: Vec<Effect>,
     pub(crate) whys: Vec<Why>,
+    pub(crate) texts: Vec<WhyText>,
     pub(crate) marks: Vec<(MarkKind, Option<NodeId>, u64)>,
     pub(crate) operations: Vec<OperationEvent>,
     /// Kind, decision number and fingerprint of the value. Filled only while recording.
@@ -109,7 +110,7 @@ pub(crate) struct StepLog {
 impl StepLog {
     /// Returns the step's effects and the rules that fired.
     pub(crate) fn effects_and_rules(&self) -> Effects<'_> {
-        Effects { all: &self.effects, whys: &self.whys }
+        Effects { all: &self.effects, whys: &self.whys, texts: &self.texts }
     }
 }
 
@@ -280,6 +281,7 @@ impl Kernel {
         self.early = false;
         self.log.effects.clear();
         self.log.whys.clear();
+        self.log.texts.clear();
         self.log.marks.clear();
         self.log.operations.clear();
         self.log.milestones.clear();
@@ -320,6 +322,16 @@ impl Kernel {
     /// Returns whether the user fired this step's timer before it was due.
     pub(crate) fn is_early(&self) -> bool {
         self.early
+    }
+
+    /// Returns an upper bound on the pending events that are not held. The model checker schedules nothing.
+    pub(crate) fn scheduled_count(&self) -> usize {
+        if self.script.is_some() { 0 } else { self.queue.len().min(self.slots.len() - self.free.len()) }
+    }
+
+    pub(crate) fn because_with_text(&mut self, why: Why, text: Arc<str>) {
+        self.log.texts.push((self.log.whys.len(), text));
+        self.because(why);
     }
 
     pub(crate) fn because(&mut self, why: Why) {

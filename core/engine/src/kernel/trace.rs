@@ -121,7 +121,11 @@ pub(crate) struct Effects<'a> {
     pub(crate) all: &'a [Effect],
     /// One for each [`Effect::Because`], in their order.
     pub(crate) whys: &'a [Why],
+    pub(crate) texts: &'a [WhyText],
 }
+
+/// The index of one of a step's rules, and the text with which its sentences go on.
+pub(crate) type WhyText = (usize, std::sync::Arc<str>);
 
 /// The record of one step. Its effects are stored in the step log or in the timeline.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

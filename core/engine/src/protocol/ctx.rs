@@ -7,9 +7,10 @@ use crate::base::operation::Outcome;
 use crate::base::time::LocalTime;
 use crate::kernel::Kernel;
 use crate::kernel::trace::{MilestoneKind, Why};
-use crate::spec::rule::{Rule, Values};
+use crate::spec::rule::{Rule, Values, Wording};
 use crate::view::{MarkKind, Weight};
 use std::hash::Hash;
+use std::sync::Arc;
 
 /// What a node can do in a handler: send messages, set timers, read its clock and record explanations.
 pub struct Ctx<'a, P: Protocol> {
@@ -127,6 +128,20 @@ impl<P: Protocol> Ctx<'_, P> {
         if self.kernel.is_recording() {
             self.kernel.because(Why::new(rule, holds, values));
         }
+    }
+
+    /// Like [`Ctx::why`], for a rule without guards or values whose sentences go on with a text.
+    #[doc(hidden)]
+    pub fn why_with_text(&mut self, rule: &'static Wording, text: &Arc<str>) {
+        if self.kernel.is_recording() {
+            self.kernel.because_with_text(Why { rule, values: ().told(), holds: 0 }, text.clone());
+        }
+    }
+
+    /// Returns about how many events are scheduled. No node could know that: use it only to stop a runaway protocol.
+    #[doc(hidden)]
+    pub fn scheduled_count(&self) -> usize {
+        self.kernel.scheduled_count()
     }
 
     /// Marks this step as notable, so that the timeline shows it.

@@ -10,6 +10,7 @@ mod anomaly;
 mod assumption;
 mod byzantine;
 mod ctx;
+pub(crate) mod declarations;
 mod nodes;
 mod observation;
 mod parts;
@@ -17,6 +18,7 @@ mod past;
 mod payloads;
 pub mod prelude;
 mod property;
+pub(crate) mod recovery;
 mod renaming;
 mod situation;
 
@@ -50,11 +52,15 @@ pub use situation::{Situation, StateTest};
 use crate::base::id::NodeId;
 use crate::base::quantity::Milli;
 use crate::run::measure::Disturbances;
+use crate::run::open::OpenError;
+use crate::run::recipe::Recipe;
 use crate::run::scenario::Scenario;
+use crate::run::timeline::params_of;
 use crate::run::tour::Tour;
 use crate::spec::param::Params;
 use crate::view::figure::Figure;
 use crate::view::{Fact, Lens, NodeView, Panel, PhaseTrack};
+use declarations::Declarations;
 use std::fmt::Debug;
 use std::hash::Hash;
 
@@ -67,6 +73,12 @@ pub trait Protocol: Clone + Send + Sync + 'static {
     const META: Meta;
     /// Whether properties or views use [`Nodes::clock_error_us`]. If set, every step reads all clocks.
     const SEES_CLOCKS: bool = false;
+    /// Whether properties use [`Nodes::recovery`].
+    #[doc(hidden)]
+    const SEES_RECOVERY: bool = false;
+    /// Whether the properties are checked at step 0 too.
+    #[doc(hidden)]
+    const CHECKS_START: bool = false;
     /// Named runs. The first is the default.
     const SCENARIOS: &'static [Scenario] = &[];
     /// Scenario ids in two groups: introductory ones, and those about membership. Other scenarios are listed under faults,
@@ -126,6 +138,30 @@ pub trait Protocol: Clone + Send + Sync + 'static {
 
     /// Creates the protocol from its parameters, which are already validated.
     fn open(params: &Params) -> Self;
+
+    /// Creates the protocol of a recipe, and returns it with its parameters. A type that stands for several protocols tells
+    /// them apart by the recipe's slug.
+    #[doc(hidden)]
+    fn open_for_recipe(recipe: &Recipe) -> Result<(Self, Params), OpenError> {
+        params_of(recipe, Self::META.params).map(|params| (Self::open(&params), params))
+    }
+
+    /// Returns whether other seeds give other initial states. The model checker sees only one, and then gives no proof.
+    #[doc(hidden)]
+    fn starts_randomly(&self) -> bool {
+        false
+    }
+
+    /// Returns the declarations that can differ between the protocols of such a type.
+    #[doc(hidden)]
+    fn declarations(&self) -> Declarations<Self> {
+        Declarations {
+            meta: const { &Self::META },
+            values: Self::VALUES,
+            situations: Self::SITUATIONS,
+            assumptions: Self::ASSUMPTIONS,
+        }
+    }
 
     /// Receives the run's seed, once, before any node starts. Use it for values that differ between runs but are fixed
     /// within one, such as signing keys. Random choices during a run go through `ctx`.

@@ -1,5 +1,6 @@
 //! The nodes of a world, as properties and views see them.
 
+use super::recovery::Recovery;
 use super::{Playing, Protocol};
 use crate::base::id::NodeId;
 use crate::base::member::Member;
@@ -42,6 +43,7 @@ pub struct Nodes<P: Protocol> {
     pub(crate) now: Option<Time>,
     /// The disk that lost data in the last step.
     pub(crate) disk_loss: Option<(NodeId, DiskLoss)>,
+    pub(crate) recovery: Option<Recovery>,
 }
 
 impl<P: Protocol> Clone for Nodes<P> {
@@ -53,6 +55,7 @@ impl<P: Protocol> Clone for Nodes<P> {
             roster: Arc::clone(&self.roster),
             now: self.now,
             disk_loss: self.disk_loss,
+            recovery: self.recovery,
         }
     }
 }
@@ -61,12 +64,20 @@ impl<P: Protocol> Nodes<P> {
     /// Creates an empty list for the members in `roster`.
     pub(crate) fn of(roster: Arc<[Member]>) -> Self {
         let cells = Vec::with_capacity(roster.len());
-        Self { cells, byzantine: vec![], clocks: vec![], roster, now: Some(Time(0)), disk_loss: None }
+        Self {
+            cells,
+            byzantine: vec![],
+            clocks: vec![],
+            roster,
+            now: Some(Time(0)),
+            disk_loss: None,
+            recovery: None,
+        }
     }
 
     /// Returns a copy for the model checker, which models neither time nor disk faults.
     pub(crate) fn for_exploration(&self) -> Self {
-        Self { now: None, disk_loss: None, ..self.clone() }
+        Self { now: None, disk_loss: None, recovery: None, ..self.clone() }
     }
 
     /// Returns the true time of the last step, or `None` in the model checker, which orders events without timing them.
@@ -78,6 +89,13 @@ impl<P: Protocol> Nodes<P> {
     /// [`Protocol::observe`] can discard what the ghost recorded of its earlier state.
     pub fn disk_loss(&self) -> Option<(NodeId, DiskLoss)> {
         self.disk_loss
+    }
+
+    /// Returns the period without faults in which the last step lies. It is `None` during a fault, in the model checker, and
+    /// unless the protocol sets [`Protocol::SEES_RECOVERY`].
+    #[doc(hidden)]
+    pub fn recovery(&self) -> Option<Recovery> {
+        self.recovery
     }
 
     /// Returns the members with their names.

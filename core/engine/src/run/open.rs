@@ -53,6 +53,9 @@ pub enum OpenError {
 impl fmt::Display for OpenError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
+            Self::UnknownProtocol { slug } if slug.starts_with(protocol_names::PROGRAM_PREFIX) => {
+                f.write_str("this run needs its program: give it to quorum as “PROGRAM.js#RUN”")
+            }
             Self::UnknownProtocol { slug } => {
                 let known: Vec<_> = protocol_names::slugs().collect();
                 write!(f, "there is no protocol “{slug}”: wanted one of {}", known.join(", "))

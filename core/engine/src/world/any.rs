@@ -28,7 +28,7 @@ impl<P: Protocol> World<P> {
 
 impl<P: Protocol> AnyWorld for World<P> {
     fn meta(&self) -> &'static Meta {
-        const { &P::META }
+        self.protocol.declarations().meta
     }
 
     fn roster(&self) -> &[Member] {
@@ -85,12 +85,12 @@ impl<P: Protocol> AnyWorld for World<P> {
     }
 
     fn assumptions(&self) -> Vec<AssumptionSpec> {
-        let all = P::ASSUMPTIONS.iter();
+        let all = self.protocol.declarations().assumptions.iter();
         all.map(|own| AssumptionSpec { id: own.id, text: own.text, properties: own.properties }).collect()
     }
 
     fn check_assumption(&self, assumption: usize, command: Option<&Command>) -> Option<String> {
-        (P::ASSUMPTIONS[assumption].violated)(&self.observation(command))
+        (self.protocol.declarations().assumptions[assumption].violated)(&self.observation(command))
     }
 
     fn anomalies(&self) -> Vec<(AnomalyKind, &'static str)> {
@@ -115,8 +115,14 @@ impl<P: Protocol> AnyWorld for World<P> {
 
     fn vocabulary(&self) -> Vocabulary {
         Vocabulary {
-            values: P::VALUES,
-            situations: P::SITUATIONS.iter().map(|situation| situation.spec).collect(),
+            values: self.protocol.declarations().values,
+            situations: self
+                .protocol
+                .declarations()
+                .situations
+                .iter()
+                .map(|situation| situation.spec)
+                .collect(),
             nouns: P::NOUNS,
             condition_caveat: P::CONDITION_CAVEAT,
             settings: P::SETTINGS,
@@ -128,7 +134,9 @@ impl<P: Protocol> AnyWorld for World<P> {
     }
 
     fn is_in_situation(&self, situation: usize) -> bool {
-        P::SITUATIONS[situation].test.is_some_and(|test| test(&self.protocol, &self.ghost, &self.nodes))
+        self.protocol.declarations().situations[situation]
+            .test
+            .is_some_and(|test| test(&self.protocol, &self.ghost, &self.nodes))
     }
 
     fn node_view(&self, node: NodeId, lens: &Lens) -> NodeView {

@@ -15,10 +15,11 @@ use crate::base::member::Member;
 use crate::base::time::Time;
 use crate::kernel::trace::Trigger;
 use crate::kernel::{Due, Flight, Kernel, PendingLoss, StepLog, Timer as KernelTimer};
+use crate::protocol::recovery::Recovery;
 use crate::protocol::{Cell, Ctx, Nodes, Payloads, Protocol};
 use crate::run::any_world::AnyWorld;
 use crate::run::refusal::Refusal;
-use crate::view::{Loss, Status};
+use crate::view::{DiskState, Loss, Status};
 use disk::Disks;
 pub(crate) use sandbox::{Handled, Local, NodeEvent};
 use std::hash::{Hash, Hasher};
@@ -68,7 +69,7 @@ impl<P: Protocol> World<P> {
             roster,
             ghost: P::Ghost::default(),
             disks: Disks::default(),
-            actor: None,
+            actor: P::CHECKS_START.then_some(NodeId(0)),
         };
         for at in 0..world.roster.len() {
             let state = world.start(NodeId::at(at), P::Durable::default());
@@ -82,6 +83,9 @@ impl<P: Protocol> World<P> {
             protocol.observe(&mut world.ghost, &world.nodes, NodeId::at(at));
         }
         world.kernel.settle();
+        if P::SEES_RECOVERY {
+            world.nodes.recovery = Recovery::beginning(&world.kernel);
+        }
         world
     }
 
@@ -167,11 +171,24 @@ impl<P: Protocol> World<P> {
         if P::SEES_CLOCKS {
             self.nodes.set_clocks(self.kernel.clocks());
         }
+        if P::SEES_RECOVERY {
+            self.kernel.settle();
+            self.nodes.recovery = self.recovery_after(action);
+        }
         if let Some(actor) = self.actor {
             self.protocol.observe(&mut self.ghost, &self.nodes, actor);
         }
         self.kernel.settle();
         Ok(())
+    }
+
+    fn recovery_after(&self, action: &Action) -> Option<Recovery> {
+        if let Action::Next | Action::Command(Command::Operate { .. } | Command::Wait { .. }) = action {
+            let before = self.nodes.recovery?;
+            return Some(Recovery { was_idle: before.is_idle, is_idle: self.next_at().is_none(), ..before });
+        }
+        let disks_work = self.nodes.iter().all(|(node, _)| self.disks.state(node) == DiskState::Works);
+        Recovery::beginning(&self.kernel).filter(|_| disks_work)
     }
 
     /// Changes a node's state outside any handler, and lets the ghost observe it.

@@ -5,7 +5,7 @@ use crate::kernel::trace::Trigger;
 use crate::protocol::Protocol;
 use crate::run::open::OpenError;
 use crate::run::recipe::Recipe;
-use crate::run::timeline::{Keeper, Timeline, params_of};
+use crate::run::timeline::{Keeper, Timeline};
 
 impl Timeline {
     /// Opens a recipe of a protocol and runs it to its length.
@@ -23,8 +23,8 @@ impl Timeline {
     /// # Errors
     /// A parameter is invalid.
     pub fn begin<P: Protocol>(recipe: &Recipe) -> Result<Self, OpenError> {
-        let params = params_of(recipe, P::META.params)?;
-        let world = World::new(P::open(&params), recipe.seed);
+        let (protocol, params) = P::open_for_recipe(recipe)?;
+        let world = World::new(protocol, recipe.seed);
         Ok(Self::new(recipe, params, Box::new(world)))
     }
 

@@ -54,11 +54,23 @@ impl Literal {
 
     /// Returns whether the literal stands in a value, as whole words.
     pub(super) fn is_in(&self, value: &Phrase, roster: &[Member]) -> bool {
+        // Among typed numbers in brackets, 4 is neither −4 nor 1.4.
+        let is_bracketed = matches!(value, Phrase::Parts(parts) if parts.starts_with(&["[".phrase()]) || parts.starts_with(&["{".phrase()]));
+        if is_bracketed && matches!(self.quantity, Some(Quantity::Number(_))) && !value.numbers().is_empty() {
+            return self.is_part_of(value, roster);
+        }
         let (text, part) = (value.say(roster).to_lowercase(), self.text.to_lowercase());
         text.match_indices(&part).any(|(at, _)| {
             !text[..at].ends_with(char::is_alphanumeric)
                 && !text[at + part.len()..].starts_with(char::is_alphanumeric)
         })
+    }
+
+    fn is_part_of(&self, value: &Phrase, roster: &[Member]) -> bool {
+        match value {
+            Phrase::Parts(parts) => parts.iter().any(|part| self.is_part_of(part, roster)),
+            _ => self.equals(value, roster),
+        }
     }
 
     /// Compares a value with this literal. A number without a unit is compared with the first whole number that a time or a

@@ -85,7 +85,8 @@ impl Timeline {
     pub(crate) fn new(recipe: &Recipe, params: Params, mut world: Box<dyn AnyWorld>) -> Self {
         world.set_recording(true);
         let properties = world.properties();
-        let branch = Branch::new(&*world, properties.len());
+        let mut branch = Branch::new(&*world, properties.len());
+        check_properties(&mut branch, &*world);
         let mut timeline = Self {
             params,
             seed: recipe.seed,
@@ -315,7 +316,8 @@ fn check_properties(branch: &mut Branch, world: &dyn AnyWorld) {
 }
 
 /// Returns the default parameters with the recipe's overrides applied.
-pub(crate) fn params_of(recipe: &Recipe, specs: &'static [ParamSpec]) -> Result<Params, OpenError> {
+#[doc(hidden)]
+pub fn params_of(recipe: &Recipe, specs: &'static [ParamSpec]) -> Result<Params, OpenError> {
     let mut params = Params::defaults(specs);
     for (id, value) in &recipe.params {
         params.set(id, *value).map_err(OpenError::Param)?;

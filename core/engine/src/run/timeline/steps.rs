@@ -3,6 +3,7 @@
 use super::{Timeline, reason, sentence};
 use crate::base::action::Command;
 use crate::base::id::{MessageId, NodeId};
+use crate::base::sentence::Span;
 use crate::base::sentence::{Sentence, SentenceBuilder};
 use crate::base::time::Time;
 use crate::kernel::trace::{About, Effect, Effects, StepRecord, Trigger};
@@ -205,6 +206,10 @@ pub(super) fn whys(effects: Effects<'_>, me: NodeId, roster: &[crate::base::memb
             _ => {}
         }
         follows_why = matches!(effect, Effect::Because);
+    }
+    for (index, text) in effects.texts {
+        let WhyView { thought, sentence, .. } = &mut whys[*index];
+        [thought, sentence].into_iter().for_each(|own| own.0.push(Span::Text(text.to_string())));
     }
     whys
 }

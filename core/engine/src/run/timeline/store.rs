@@ -2,7 +2,7 @@
 
 use crate::base::time::Time;
 use crate::kernel::StepLog;
-use crate::kernel::trace::{Effect, Effects, StepRecord, Why};
+use crate::kernel::trace::{Effect, Effects, StepRecord, Why, WhyText};
 
 /// Maximum number of steps whose records are cached.
 pub const TRACED_STEPS_MAX: usize = 1 << 16;
@@ -14,13 +14,15 @@ pub(super) struct Store {
     steps: Vec<(StepRecord, Ends)>,
     effects: Vec<Effect>,
     whys: Vec<Why>,
+    texts: Vec<WhyText>,
 }
 
-/// The end offsets of a step's entries in `effects` and `whys`.
+/// The end offsets of a step's entries in `effects`, `whys` and `texts`.
 #[derive(Debug, Clone, Copy, Default)]
 struct Ends {
     effects: u32,
     whys: u32,
+    texts: u32,
 }
 
 impl Store {
@@ -39,7 +41,10 @@ impl Store {
         }
         self.effects.extend_from_slice(&log.effects);
         self.whys.extend_from_slice(&log.whys);
-        self.steps.push((record, Ends { effects: self.effects.len() as u32, whys: self.whys.len() as u32 }));
+        self.texts.extend_from_slice(&log.texts);
+        let (effects, whys, texts) =
+            (self.effects.len() as u32, self.whys.len() as u32, self.texts.len() as u32);
+        self.steps.push((record, Ends { effects, whys, texts }));
     }
 
     fn forget_older_half(&mut self) {
@@ -48,9 +53,11 @@ impl Store {
         self.steps.drain(..half);
         self.effects.drain(..gone.effects as usize);
         self.whys.drain(..gone.whys as usize);
+        self.texts.drain(..gone.texts as usize);
         for (_, ends) in &mut self.steps {
             ends.effects -= gone.effects;
             ends.whys -= gone.whys;
+            ends.texts -= gone.texts;
         }
         self.first += half as u64;
     }
@@ -59,6 +66,7 @@ impl Store {
         self.steps.clear();
         self.effects.clear();
         self.whys.clear();
+        self.texts.clear();
     }
 
     /// Discards the steps after `step`, where another branch diverges.
@@ -70,6 +78,7 @@ impl Store {
             let ends = self.ends(self.steps.len());
             self.effects.truncate(ends.effects as usize);
             self.whys.truncate(ends.whys as usize);
+            self.texts.truncate(ends.texts as usize);
         }
     }
 
@@ -96,7 +105,8 @@ impl Store {
         let (record, end) = self.steps.get(at)?;
         let start = self.ends(at);
         let all = &self.effects[start.effects as usize..end.effects as usize];
-        Some((record, Effects { all, whys: &self.whys[start.whys as usize..end.whys as usize] }))
+        let texts = &self.texts[start.texts as usize..end.texts as usize];
+        Some((record, Effects { all, texts, whys: &self.whys[start.whys as usize..end.whys as usize] }))
     }
 
     /// Returns the last step at or before a time, or `None` if the cache cannot determine it. That needs the following step too.
@@ -114,5 +124,6 @@ impl Store {
         self.steps.capacity() * size_of::<(StepRecord, Ends)>()
             + self.effects.capacity() * size_of::<Effect>()
             + self.whys.capacity() * size_of::<Why>()
+            + self.texts.capacity() * size_of::<WhyText>()
     }
 }

@@ -1,0 +1,15 @@
+//! What a protocol that is defined at run time cannot declare as constants.
+
+use super::{Assumption, Meta, Protocol, Situation, ValueSpec};
+
+/// Each field takes the place of the constant of that name in [`Protocol`].
+pub struct Declarations<P: Protocol> {
+    /// The description.
+    pub meta: &'static Meta,
+    /// The labelled values of the views.
+    pub values: &'static [ValueSpec],
+    /// The situations that conditions can name.
+    pub situations: &'static [Situation<P>],
+    /// What the properties depend on.
+    pub assumptions: &'static [Assumption<P>],
+}
