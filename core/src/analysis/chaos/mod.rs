@@ -7,6 +7,8 @@
 mod mix;
 mod search;
 mod shrink;
+#[doc(hidden)]
+pub mod test_run;
 
 #[allow(deprecated, reason = "the released paths")]
 pub use crate::deprecated::{BadFuture, Far, Hunt, JUDGE_STEPS_MAX};

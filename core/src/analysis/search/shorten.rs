@@ -104,7 +104,8 @@ impl Shortener {
 
     /// Starts to shorten a session's run, so that a property fails at the same step or sooner. Actions may also move
     /// earlier. Commands before step `from` stay. Returns `None` if the property has not failed.
-    pub(crate) fn for_failure(mut session: Box<dyn Session>, from: u64, property: &str) -> Option<Self> {
+    #[doc(hidden)]
+    pub fn for_failure(mut session: Box<dyn Session>, from: u64, property: &str) -> Option<Self> {
         let findings = session.findings();
         let verdict = findings.property(property)?;
         let step = session.seek(verdict.failure.as_ref()?.step);
