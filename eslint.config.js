@@ -7,7 +7,7 @@ export default [
   { rules: { eqeqeq: "error", "no-shadow": "error", "no-var": "error", "prefer-const": "error" } },
   { files: ["static/**/*.js"], ignores: ["static/start-worker.js"], languageOptions: { globals: globals.browser } },
   { files: ["static/start-worker.js"], languageOptions: { globals: globals.worker } },
-  { files: ["static/inline.js"], languageOptions: { sourceType: "script" } },
+  { files: ["static/inline.js", "core/program/runtime/*.js"], languageOptions: { sourceType: "script" } },
   { files: ["static/element/**/*.js"], ignores: ["static/element/fetch-once.js"], languageOptions: { sourceType: "script" } },
   { files: ["web/npm/package/**/*.js", "web/npm/tests/{page,worker}.js"], languageOptions: { globals: globals.browser } },
   { files: ["web/npm/tests/{*.test,serve}.js"], languageOptions: { globals: globals.nodeBuiltin } },

@@ -5,7 +5,7 @@
 pub(crate) enum Status {
     /// The command gave its answer, whatever the verdict.
     Success = 0,
-    /// `quorum test` found a difference, or `quorum lesson check` a mistake.
+    /// `quorum test` found a difference, `quorum lesson check` a mistake, or `quorum check` no pass.
     TestFailed = 1,
     /// The input was unusable, or the output could not be written.
     Unusable = 2,

@@ -1,6 +1,7 @@
 //! The subcommands.
 
 mod catalogue;
+mod check;
 mod compare;
 mod completions;
 mod explore;
@@ -32,6 +33,7 @@ pub(crate) enum Command {
     Sweep(sweep::Sweep),
     Merge(merge::Merge),
     Linearizable(linearizable::Linearizable),
+    Check(check::Check),
     Test(test::Test),
     Export(export::Export),
     Lesson(lesson::Lesson),
@@ -52,6 +54,7 @@ impl Command {
             Self::Sweep(command) => command.run(console),
             Self::Merge(command) => command.run(console),
             Self::Linearizable(command) => command.run(console),
+            Self::Check(command) => command.run(console),
             Self::Test(command) => command.run(console),
             Self::Export(command) => command.run(console),
             Self::Lesson(command) => command.run(console),

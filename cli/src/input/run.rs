@@ -1,6 +1,7 @@
 //! A run as a command line names it: a file, a link, or an address such as `#raft/figure-8`.
 
 use super::file::read_text;
+use super::program;
 use crate::error::{Result, error};
 use crate::output::Console;
 use playground_core::registry::{Entry, Opened, catalogue};
@@ -13,7 +14,8 @@ pub(crate) const RUN_FORMS: &str = "\
 raft            a protocol, by its slug or title
 raft/figure-8   a scenario; '#raft/figure-8' works too
 v1.…            a link, or an address of the page; v1.…@174 opens at step 174
-my-run.txt      a file in the run language, or - for standard input";
+my-run.txt      a file in the run language, or - for standard input
+mine.js         a program; mine.js#RUN names its scenario, link or run text";
 
 /// A run that was named, and not yet played.
 pub(crate) enum Run {
@@ -28,6 +30,9 @@ pub(crate) enum Run {
 impl Run {
     /// Finds out whether a word is an address or a file, and reads it.
     pub(crate) fn named(word: &str, console: &mut Console<'_>) -> Result<Self> {
+        if let Some((file, run)) = program::split(word) {
+            return program::run(file, run, console);
+        }
         if word.contains('#') || word.starts_with("v1.") {
             return Ok(Self::Address(Address::parse(word)?));
         }
@@ -92,7 +97,11 @@ impl Run {
     }
 }
 
-/// Finds a protocol by its slug or its title, in any letter case.
-pub(crate) fn protocol(name: &str) -> Result<&'static Entry> {
-    Ok(find_protocol(catalogue(), name)?)
+/// Finds a protocol by its slug or its title, in any letter case, or loads a program.
+pub(crate) fn protocol(name: &str, console: &mut Console<'_>) -> Result<&'static Entry> {
+    if program::is_file_name(name) {
+        program::load(name, console)
+    } else {
+        Ok(find_protocol(catalogue(), name)?)
+    }
 }

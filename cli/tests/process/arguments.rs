@@ -3,7 +3,7 @@
 use crate::support::{Folder, json, output, run, run_line};
 use std::collections::BTreeSet;
 
-const SUBCOMMANDS: [&str; 15] = [
+const SUBCOMMANDS: [&str; 16] = [
     "catalogue",
     "replay",
     "explore",
@@ -14,6 +14,7 @@ const SUBCOMMANDS: [&str; 15] = [
     "sweep",
     "merge",
     "linearizable",
+    "check",
     "test",
     "export",
     "lesson",
@@ -27,7 +28,7 @@ fn every_mistake_in_the_arguments_is_one_line() {
     for (line, wanted) in [
         (
             "explor",
-            "there is no command “explor”: wanted catalogue, replay, explore, find, shorten, likelihood, compare, sweep, merge, linearizable, test, export, lesson, grade or completions (did you mean “explore”?)",
+            "there is no command “explor”: wanted catalogue, replay, explore, find, shorten, likelihood, compare, sweep, merge, linearizable, check, test, export, lesson, grade or completions (did you mean “explore”?)",
         ),
         ("--fast", "there is no option “--fast”: “quorum --help” lists them"),
         (

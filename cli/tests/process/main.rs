@@ -10,6 +10,7 @@ mod limits;
 mod linearizable;
 mod manual;
 mod merge;
+mod programs;
 mod recorded_runs;
 mod released;
 mod search;

@@ -5,6 +5,7 @@
 //!
 //! The crate does no I/O and reads no clock. It is internal to the three front ends, and its Rust API may change.
 
+pub mod check;
 pub mod compare;
 pub mod explore;
 pub mod find;

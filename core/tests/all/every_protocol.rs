@@ -1,4 +1,4 @@
-//! Requirements on every protocol of the catalogue. A new one is picked up from there.
+//! Requirements on every protocol of the catalogue, where a new one is picked up, and on some programs.
 
 use crate::support::LoopBound;
 use crate::support::{is_small, random_command, seeds};
@@ -13,9 +13,30 @@ use playground_core::time::{MS, Time};
 use playground_core::view::{Answer, Lens, Panel, Standing, Status, Threshold};
 use std::collections::BTreeSet;
 
+fn program(source: &str) -> &'static Entry {
+    &playground_program::load(source, playground_quickjs::start).unwrap().entry
+}
+
+/// The systems that send messages without any request.
+fn active_systems() -> impl Iterator<Item = &'static Entry> {
+    let programs = [
+        include_str!("../../program/templates/election.js"),
+        include_str!("../../program/quickjs/tests/programs/raft.js"),
+    ];
+    catalogue().iter().chain(programs.map(program))
+}
+
+fn systems() -> impl Iterator<Item = &'static Entry> {
+    let programs = [
+        include_str!("../../program/templates/broadcast.js"),
+        include_str!("../../program/templates/counter.js"),
+    ];
+    active_systems().chain(programs.map(program))
+}
+
 /// Every scenario of every protocol, played.
 fn scenarios() -> impl Iterator<Item = (&'static Entry, &'static str, Box<dyn Session>)> {
-    catalogue().iter().flat_map(|entry| {
+    systems().flat_map(|entry| {
         entry.scenarios.iter().filter(|scenario| is_small(scenario)).map(move |scenario| {
             let opened =
                 entry.scenario(scenario.id).unwrap_or_else(|error| panic!("{}: {error}", scenario.id));
@@ -82,7 +103,7 @@ fn a_link_reopens_the_run() {
 
 #[test]
 fn every_twin_breaks_the_property_it_names_in_a_scenario_and_nothing_else_breaks() {
-    for entry in catalogue() {
+    for entry in systems() {
         let mut broken_by_twins = BTreeSet::new();
         for scenario in entry.scenarios {
             let mut session = entry.scenario(scenario.id).unwrap().session;
@@ -111,7 +132,7 @@ fn every_twin_breaks_the_property_it_names_in_a_scenario_and_nothing_else_breaks
 
 #[test]
 fn no_command_makes_a_run_panic_and_a_refusal_changes_nothing() {
-    for entry in catalogue() {
+    for entry in systems() {
         for seed in seeds(15) {
             let mut session = open(&Recipe { seed, ..Recipe::new(entry.meta.slug) }).unwrap();
             let mut chance = crate::support::Chance::new(seed);
@@ -200,9 +221,11 @@ fn a_picture_is_bounded_and_agrees_with_itself() {
                 }
             }
             if let Some(last) = frame.last {
+                // A program's sentences quote JSON.
+                let holes: &[&str] = if entry.meta.group == "Programs" { &["{me}"] } else { &["{", "}"] };
                 for why in &last.whys {
                     assert!(
-                        !why.sentence.plain().contains(['{', '}']),
+                        !holes.iter().any(|hole| why.sentence.plain().contains(hole)),
                         "{place}: a hole in “{}”",
                         why.sentence.plain()
                     );
@@ -244,7 +267,7 @@ fn measures_are_of_the_present_step_however_it_was_reached() {
 
 #[test]
 fn a_fork_keeps_the_branch_it_came_from() {
-    for entry in catalogue() {
+    for entry in systems() {
         let mut opened = entry.scenario(entry.scenarios[0].id).unwrap();
         let session = &mut *opened.session;
         let head = session.recipe().length;
@@ -268,7 +291,7 @@ fn a_fork_keeps_the_branch_it_came_from() {
 /// A hand crashes a node twenty steps on; from before that, the run goes on as if nobody had.
 #[test]
 fn left_alone_a_run_goes_on_without_later_hands() {
-    for entry in catalogue() {
+    for entry in systems() {
         let slug = entry.meta.slug;
         let mut untouched = open(&Recipe::new(slug)).unwrap();
         let reached = untouched.seek(40);
@@ -290,7 +313,7 @@ fn left_alone_a_run_goes_on_without_later_hands() {
 
 #[test]
 fn a_bounded_run_stops_for_a_reason() {
-    for entry in catalogue() {
+    for entry in active_systems() {
         let mut session = open(&Recipe::new(entry.meta.slug)).unwrap();
         assert_ne!(session.run_until(Time(50 * MS), 1_000_000), Ran::OutOfSteps);
         assert_eq!(session.run_until(Time(u64::MAX), 10), Ran::OutOfSteps, "{} goes on", entry.meta.slug);
@@ -301,7 +324,7 @@ fn a_bounded_run_stops_for_a_reason() {
 
 #[test]
 fn what_is_done_to_a_message_says_to_which() {
-    for entry in catalogue() {
+    for entry in active_systems() {
         let mut session = open(&Recipe::new(entry.meta.slug)).expect("it opens");
         let mut bound = LoopBound::default();
         while session.frame(&Lens::default()).flights.is_empty() {

@@ -31,7 +31,7 @@ pub(crate) struct Catalogue {
 
 impl Catalogue {
     pub(super) fn run(&self, console: &mut Console<'_>) -> Result<Status> {
-        let chosen = self.protocol.as_deref().map(protocol).transpose()?;
+        let chosen = self.protocol.as_deref().map(|name| protocol(name, console)).transpose()?;
         if !self.format.wants_summary(console) {
             let entries = chosen.map_or(catalogue(), std::slice::from_ref);
             let entries = entries.iter().map(json::entry).collect::<Result<Value>>()?;

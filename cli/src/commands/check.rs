@@ -1,0 +1,117 @@
+//! `quorum check`.
+
+use crate::args::values;
+use crate::error::{Result, Status, error};
+use crate::input::program;
+use crate::input::setup::{Setup, title};
+use crate::output::report::{BAD, GOOD, LITERAL, PLAIN, Report, STRONG, WARNING};
+use crate::output::text::grouped;
+use crate::output::{Console, FormatOptions};
+use crate::work::{self, Monitor, TimeLimit};
+use playground_core::recipe::Recipe;
+use playground_core::registry::catalogue;
+use playground_service::Task;
+use playground_service::check::{self, DEFAULT_RUNS, Fault, Progress, Request, Verdict};
+use serde_json::json;
+
+const EXAMPLES: &str = "\
+Examples:
+  quorum check broadcast.js
+  quorum check raft.js --set n=5 --faults partition,crash --runs 1000";
+
+/// Test a program in JavaScript under many seeds and faults
+///
+/// Prints the verdict, and the first failing run without the actions that it does not need. The exit status is 0 if the program
+/// passes, 1 if it fails or the test is inconclusive, and 2 if it cannot be loaded.
+#[derive(clap::Args)]
+#[command(after_help = EXAMPLES)]
+pub(crate) struct Check {
+    /// The program: a file that ends in .js or .mjs
+    file: String,
+    /// Set a parameter; repeat it for several
+    #[arg(long, value_name = "K=V")]
+    set: Vec<String>,
+    /// Some of partition, delay, loss, duplication, crash and pause, or none [default: the program's own]
+    #[arg(long, value_name = "LIST", value_delimiter = ',')]
+    faults: Option<Vec<String>>,
+    /// The number of runs
+    #[arg(long, value_name = "N", default_value_t = DEFAULT_RUNS, value_parser = values::within(1_u64, 1_000_000_000))]
+    runs: u64,
+    /// The seed of the first run
+    #[arg(long, value_name = "N", default_value_t = 1, value_parser = values::within(0, u64::MAX))]
+    seed: u64,
+    #[command(flatten)]
+    time_limit: TimeLimit,
+    #[command(flatten)]
+    format: FormatOptions,
+}
+
+impl Check {
+    pub(super) fn run(&self, console: &mut Console<'_>) -> Result<Status> {
+        if !program::is_file_name(&self.file) {
+            return Err(error!("wanted a program's file, which ends in .js or .mjs, not “{}”", self.file));
+        }
+        let mut setup = Setup::new(&self.file, None, console)?;
+        self.set.iter().try_for_each(|text| setup.set(text))?;
+        let start = Recipe { seed: self.seed, ..setup.start(console)? };
+        let title = title(setup.entry, &start.params);
+        let request =
+            Request { start, runs: self.runs, faults: self.faults.as_deref().map(faults).transpose()? };
+        let mut task = check::Check::start(catalogue(), request).map_err(|why| error!("{why}"))?;
+        let monitor = Monitor::start(console.environment, &self.time_limit);
+        monitor.phase("[{bar:30}] {human_pos} of {human_len} runs");
+        let partial = work::drive(&mut task, &monitor, Task::advance, |progress| {
+            monitor.show(progress.runs, self.runs, String::new)
+        });
+        drop(monitor);
+        let result = task.report();
+        if self.format.wants_summary(console) {
+            console.report(|report| self.summarize(&title, &result, report))?;
+        } else {
+            let failure = result.failure.as_ref().map(|own| {
+                json!({
+                    "property": own.property, "witness": own.witness, "step": own.recipe.length,
+                    "link": own.recipe.to_link(), "text": own.text,
+                })
+            });
+            console.print_json(json!({
+                "verdict": result.verdict, "sentence": result.sentence, "faults": result.faults,
+                "tried": result.progress, "failure": failure, "partial": partial,
+            }))?;
+        }
+        Ok(match work::status(partial) {
+            Status::Success if result.verdict != Verdict::Passed => Status::TestFailed,
+            status => status,
+        })
+    }
+
+    fn summarize(&self, title: &str, result: &check::Report, report: &mut Report) {
+        let Progress { runs, requests, faults, .. } = result.progress;
+        let kinds =
+            if result.faults.is_empty() { String::new() } else { format!(" ({})", result.faults.join(", ")) };
+        report.paragraph(STRONG, title);
+        report.facts([
+            ("runs", grouped(runs)),
+            ("requests", grouped(requests)),
+            ("faults", grouped(faults) + &kinds),
+        ]);
+        report.blank();
+        let style = match result.verdict {
+            Verdict::Passed => GOOD,
+            Verdict::Failed => BAD,
+            Verdict::Inconclusive => WARNING,
+        };
+        report.paragraph(style, &result.sentence);
+        let Some(failure) = &result.failure else { return };
+        report.blank();
+        failure.text.lines().for_each(|line| report.line(&[(PLAIN, "  "), (PLAIN, line)]));
+        report.blank();
+        let run = format!("{}#{}", self.file.replace('\'', r"'\''"), failure.recipe.to_link());
+        report.line(&[(PLAIN, "  "), (LITERAL, &format!("quorum replay --all-steps '{run}'"))]);
+    }
+}
+
+fn faults(names: &[String]) -> Result<Vec<Fault>> {
+    let names = names.iter().map(|name| name.trim()).filter(|name| *name != "none");
+    names.map(|name| Fault::named(name).map_err(|why| error!("{why}, or none"))).collect()
+}

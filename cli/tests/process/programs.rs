@@ -1,0 +1,75 @@
+//! A program's file in the place of a protocol.
+
+use crate::support::Folder;
+use serde_json::Value;
+
+const FLOOD: &str = include_str!("../../../docs/examples/flood.js");
+const ELECTION: &str = include_str!("../../../core/program/templates/election.js");
+
+fn json(folder: &Folder, line: &str, wanted_status: u8) -> Value {
+    let (status, out, errors) = folder.run(line);
+    assert_eq!(status, wanted_status, "{line}: {out}{errors}");
+    serde_json::from_str(&out).unwrap()
+}
+
+#[test]
+fn the_tutorial_breaks_a_broadcast_and_repairs_it() {
+    let folder = Folder::new("program-tutorial");
+    let page = include_str!("../../../docs/programs.md");
+    let blocks = Vec::from_iter(page.split("```js\n").skip(1).filter_map(|rest| rest.split("```").next()));
+    assert_eq!(blocks[0], FLOOD);
+    for (added, options, status) in [
+        ("", "", 0),
+        ("", " --faults partition,crash", 1),
+        ("durable: ['messages'],", " --faults partition,crash", 0),
+    ] {
+        folder.write("a.js", FLOOD.replace("  on: {", &format!("{}{added} on: {{", blocks[1])));
+        json(&folder, &format!("check a.js --runs 50{options}"), status);
+    }
+}
+
+#[test]
+fn a_failing_run_opens_as_a_link_and_as_a_text_also_after_an_edit() {
+    let folder = Folder::new("program-runs");
+    folder.write("a.js", FLOOD);
+    let failure = json(&folder, "check a.js", 1)["failure"].take();
+    let [link, text, witness] = ["link", "text", "witness"].map(|key| failure[key].as_str().unwrap());
+    folder.write("run.txt", text);
+    folder.write("a.js", format!("// edited\n{FLOOD}"));
+    for run in [link, "run.txt"] {
+        assert!(folder.run(&format!("replay a.js#{run}")).1.contains(witness), "{run}");
+        assert_eq!(json(&folder, &format!("shorten a.js#{run}"), 0)["minimal"], true);
+        assert!(folder.refusal(&format!("replay {run}")).contains("this run needs its program"));
+    }
+}
+
+#[test]
+fn the_tools_take_a_program() {
+    let folder = Folder::new("program-tools");
+    folder.write("a.js", ELECTION);
+    folder.write("b.js", ELECTION.replace(", \"votedFor\"]", "]"));
+    for (line, wanted) in [
+        ("catalogue a.js", "votedFor"),
+        ("sweep a.js --seeds 1..3 --measure messages", "messages"),
+        ("explore a.js --timers 1 --crashes 1", "\"proof\":true"),
+        ("explore b.js --timers 2 --crashes 1", "one-leader-in-a-term"),
+        ("export a.js --format mermaid", "request_vote"),
+    ] {
+        let (status, out, errors) = folder.run(line);
+        assert!(status == 0 && out.replace(' ', "").contains(wanted), "{line}: {out}{errors}");
+    }
+}
+
+#[test]
+fn unusable_input_names_its_cause() {
+    let folder = Folder::new("program-refusals");
+    folder.write("a.js", FLOOD);
+    folder.write("b.js", "\nexport default { nodes 3 }");
+    for (line, wanted) in [
+        ("check b.js", "b.js, line 2: "),
+        ("check raft", "wanted a program's file"),
+        ("check a.js --faults fire", "there is no fault “fire”"),
+    ] {
+        assert!(folder.refusal(line).starts_with(wanted), "{line}");
+    }
+}

@@ -1,0 +1,91 @@
+/** A message's content. It must be plain data. */
+export interface Body {
+  type: string;
+  /** Any id. A reply repeats it as `in_reply_to`. */
+  msg_id?: any;
+  [field: string]: any;
+}
+
+/** A message that has arrived. It is plain data, so a node can store it and reply later. */
+export interface Message extends Body {
+  /** The sender: a node, a service, or `"client"`. */
+  src: string;
+}
+
+/** What a handler can do. */
+export interface Actions {
+  /** Sends a message to a node or a service. */
+  send(to: string, body: Body): void;
+  /** Sends a message to every other node. */
+  broadcast(body: Body): void;
+  /** Answers a message. The type is the request's with `_ok`, unless `body` has one. */
+  reply(request: Message, body?: Partial<Body>): void;
+  /** Starts or restarts a timer. It fires once: after `ms`, or at a random time up to `maxMs`. */
+  setTimer(name: string, ms: number, maxMs?: number): void;
+  /** Stops a timer, if it runs. */
+  clearTimer(name: string): void;
+  /** Returns the time on this node's clock, in milliseconds. */
+  now(): number;
+  /** Returns a whole number from 0 to below `count`, or else a fraction below 1. */
+  random(count?: number): number;
+  /** Adds a line to this step's explanation. */
+  log(...values: unknown[]): void;
+}
+
+/** The node at which a handler runs. */
+export interface Node<State = any> extends Actions {
+  /** Its name, such as `n1`. */
+  readonly id: string;
+  /** The names of all nodes. */
+  readonly nodes: string[];
+  /** The names of the other nodes. */
+  readonly peers: string[];
+  /** The run's parameters. */
+  readonly params: Readonly<Record<string, any>>;
+  /** All that it remembers. */
+  state: State;
+}
+
+/** A node as a property sees it. While it is crashed, the fields that are not durable have their initial values. */
+export interface Snapshot<State = any> {
+  id: string;
+  up: boolean;
+  state: State;
+}
+
+/** A program's default export. */
+export interface Program<State = any> {
+  title?: string;
+  /** The number of nodes, 3 by default; or that for each prefix of their names, as in `{ t: 1, p: 3 }`. */
+  nodes?: number | Record<string, number>;
+  /** Parameters with their defaults: whole numbers, flags, or lists of words of which the first is the default. */
+  params?: Record<string, number | boolean | string[]>;
+  /** Every field of a node's state, with its initial value. */
+  state?: State;
+  /** The fields that survive a crash. */
+  durable?: (keyof State)[];
+  /** Runs when a node starts or restarts. */
+  start?(node: Node<State>): void;
+  /** A handler for each type of message. */
+  on?: Record<string, (node: Node<State>, msg: Message) => void>;
+  /** A handler for each timer. */
+  timers?: Record<string, (node: Node<State>) => void>;
+  /** What must hold at the start and after every step. A string says what is wrong. */
+  always?: Record<string, (nodes: Snapshot<State>[], params: Node["params"]) => boolean | string>;
+  /** What must happen in at least one run of a test. */
+  sometimes?: Record<string, (nodes: Snapshot<State>[], params: Node["params"]) => boolean>;
+  /** The clients' requests, and the checker of their replies. */
+  workload?: "echo" | "unique-ids" | "broadcast" | "g-set" | "g-counter" | "pn-counter" | "lin-kv";
+  /** The key-value stores that nodes can use. */
+  services?: ("lin-kv" | "seq-kv" | "lww-kv")[];
+  /** The faults of a test. By default partitions and delays, and crashes if a field is durable. */
+  faults?: ("partition" | "delay" | "loss" | "duplication" | "crash" | "pause")[];
+  /** How long the nodes may take to catch up or to reply once there is no fault; 3,000 by default. */
+  settleMs?: number;
+  /** The values of the field `role`, which is then drawn. */
+  roles?: string[];
+  /** The fields that are drawn: inside the node, as its log, and as the number of committed entries. */
+  show?: { headline?: keyof State; log?: keyof State; commit?: keyof State };
+  /** Named runs in the run language, without a header. The first is the default. */
+  scenarios?: Record<string, string>;
+}

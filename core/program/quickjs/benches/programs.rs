@@ -1,0 +1,58 @@
+//! The speed of programs. `docs/performance.md` has the results.
+
+use divan::Bencher;
+use playground_core::recipe::Recipe;
+use playground_program::{Program, load};
+use playground_service::Task;
+use playground_service::check::{Check, DEFAULT_RUNS, Request, Verdict};
+use std::sync::atomic::{AtomicU32, Ordering};
+
+const RAFT: &str = include_str!("../tests/programs/raft.js");
+const FLOOD: &str = include_str!("../../../../docs/examples/flood.js");
+
+fn main() {
+    divan::main();
+}
+
+/// Loads a source as after an edit, so that no call is cached.
+fn edited(source: &str) -> &'static Program {
+    static EDITS: AtomicU32 = AtomicU32::new(0);
+    load(&format!("{source}// {}", EDITS.fetch_add(1, Ordering::Relaxed)), playground_quickjs::start).unwrap()
+}
+
+fn test(source: &str) -> Verdict {
+    let start = Recipe::new(edited(source).entry.meta.slug);
+    let mut check = Check::start(&[], Request { start, runs: DEFAULT_RUNS, faults: None }).unwrap();
+    check.advance_until(|_| false);
+    check.report().verdict
+}
+
+/// One call without the cache: a follower with ten log entries gets an eleventh.
+#[divan::bench]
+fn raft_handler(bencher: Bencher) {
+    let entry = r#"{"term":1,"request":{"key":0,"msg_id":1,"type":"write","value":1,"src":"client"}}"#;
+    let setup = r#"{"nodes":["n1","n2","n3"],"params":{},"services":[]}"#;
+    let state = format!(r#"["follower",1,"n1",[{}],10,[],{{}},{{}},{{"0":1}}]"#, [entry; 10].join(","));
+    let message =
+        format!(r#"{{"type":"entries","term":1,"commit":10,"after":10,"afterTerm":1,"entries":[{entry}]}}"#);
+    let input = format!(r#"handle [{setup},"n2","on","entries",{state},{message},"n1",[]]"#);
+    let mut interpreter = playground_quickjs::start();
+    interpreter.call(&format!("load {RAFT}")).unwrap();
+    bencher.counter(1_u32).bench_local(|| interpreter.call(&input).unwrap());
+}
+
+#[divan::bench(sample_count = 10)]
+fn load_raft_and_play_500_steps() {
+    let entry = edited(RAFT).entry;
+    assert_eq!(entry.open(&Recipe { length: 500, ..Recipe::new(entry.meta.slug) }).unwrap().present(), 500);
+}
+
+#[divan::bench(sample_count = 10)]
+fn find_and_shorten_a_lost_broadcast() {
+    assert_eq!(test(FLOOD), Verdict::Failed);
+}
+
+#[divan::bench(sample_count = 3)]
+fn pass_raft() {
+    assert_eq!(test(RAFT), Verdict::Passed);
+}

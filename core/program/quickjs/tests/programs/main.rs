@@ -1,0 +1,59 @@
+//! Programs, run in the native interpreter. `core/tests/all/every_protocol.rs` has the tests that they share with all protocols.
+
+mod api;
+mod mistakes;
+mod workloads;
+
+use playground_core::recipe::Recipe;
+use playground_core::script::play_on;
+use playground_core::session::Session;
+use playground_service::Task;
+use playground_service::check::{Check, DEFAULT_RUNS, Report, Request};
+
+const ECHO: &str = include_str!("../../../templates/echo.js");
+const BROADCAST: &str = include_str!("../../../templates/broadcast.js");
+const COUNTER: &str = include_str!("../../../templates/counter.js");
+const ELECTION: &str = include_str!("../../../templates/election.js");
+const FLOOD: &str = include_str!("../../../../../docs/examples/flood.js");
+const RAFT: &str = include_str!("raft.js");
+
+/// Loads a program, and returns the start of its default run.
+fn start(source: &str) -> Recipe {
+    let program = playground_program::load(source, playground_quickjs::start);
+    Recipe::new(program.unwrap_or_else(|error| panic!("{error}\n{source}")).entry.meta.slug)
+}
+
+/// Plays lines of the run language, which semicolons separate.
+fn play(source: &str, lines: &str) -> Box<dyn Session> {
+    let mut session = playground_core::registry::open(&start(source)).unwrap();
+    play_on(&mut *session, &lines.replace("; ", "\n")).unwrap_or_else(|error| panic!("{lines}: {error}"));
+    session
+}
+
+/// Returns the first failed property with its step and witness, or an empty text.
+fn failure(session: &dyn Session) -> String {
+    let mut properties = session.findings().properties.into_iter();
+    properties
+        .find_map(|own| own.failure.map(|at| format!("{} at {}: {}", own.id, at.step, at.text)))
+        .unwrap_or_default()
+}
+
+fn test(source: &str) -> Report {
+    let mut check =
+        Check::start(&[], Request { start: start(source), runs: DEFAULT_RUNS, faults: None }).unwrap();
+    check.advance_until(|_| false);
+    check.report()
+}
+
+fn edited(source: &str, old: &str, new: &str) -> String {
+    assert!(source.contains(old), "{old}");
+    source.replace(old, new)
+}
+
+/// Returns a program whose first step runs `body`, in line 4. `top` is line 1.
+fn with_handler(top: &str, body: &str) -> String {
+    format!(
+        "{top}\nexport default {{ nodes: 1, state: {{ x: 0 }}, start: (node) => node.setTimer('tick', 5), timers: {{\n\
+         tick(node) {{\n{body}\n}} }}, on: {{ ping(node, msg) {{ node.send('n1', msg); node.send('n1', msg) }} }} }}"
+    )
+}

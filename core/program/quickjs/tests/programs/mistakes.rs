@@ -1,0 +1,179 @@
+//! Each kind of mistake gives a message with its line, at its step.
+
+use super::*;
+use expect_test::expect;
+
+fn first_error((top, body): (&str, &str)) -> String {
+    let mut session = play(&with_handler(top, body), "");
+    session.run_until(playground_core::time::Time::NEVER, 20_000);
+    failure(&*session).replace("no-errors at ", "")
+}
+
+#[test]
+fn a_program_that_cannot_be_loaded() {
+    let sources = [
+        "",
+        "export default {\n  nodes: 3\n  state: {} }",
+        "export default {\n  on: {\n",
+        "import fs from 'fs'\nexport default {}",
+        "\nwhile (true);\nexport default {}",
+        "const x = Math.random()\nexport default {}",
+        "export default {\n  timer: {} }",
+        "export default {\n  nodes: 0 }",
+        "export default {\n  workload: 'echo' }",
+        "export default {\n  workload: 'kafka' }",
+        "export default {\n  faults: ['fire'] }",
+        "export default {\n  state: { term: 0 },\n  durable: ['trem'] }",
+        "export default {\n  state: { seen: new Set() } }",
+        "export default {\n  on: { 'a b'() {} } }",
+        "export default {\n  on: { async ping() {} } }",
+        "// async (really)\nconst f = async () => 1\nexport default {}",
+        &" ".repeat(playground_program::SOURCE_BYTES_MAX + 1),
+    ];
+    let error =
+        |source| playground_program::load(source, playground_quickjs::start).err().unwrap().to_string();
+    expect![[r#"
+        a program needs “export default { … }”
+        line 3: Unexpected identifier 'state'
+        line 2: the program ends too early, or its brackets do not match
+        a program is one file, and cannot import another
+        line 1: it takes more than a million loop iterations and calls. A loop may be endless
+        line 1: only a handler can send, set timers, read the clock or draw random numbers
+        line 2: a program has no key “timer”: wanted one of durable, faults, title, nodes, params, state, start, on, timers, always, sometimes, workload, services, settleMs, roles, show, scenarios (did you mean “timers”?)
+        line 2: “nodes” needs 1 to 32 nodes
+        line 2: “workload” needs a handler on.echo
+        line 2: “workload” needs echo, unique-ids, broadcast, g-set, g-counter, pn-counter or lin-kv
+        line 2: there is no fault “fire”: wanted one of partition, delay, loss, duplication, crash, pause
+        line 3: “durable” needs a field “trem” under “state” (did you mean “term”?)
+        state.seen is a Set: wanted plain data, which is null, a boolean, a finite number, a string, an array or an object
+        line 2: “on” needs a name of up to 40 letters and digits, not “a b”
+        line 2: a program has no async functions: handle each reply in a handler of its own
+        line 2: a program has no async functions: handle each reply in a handler of its own
+        a program has at most 64 KiB"#]].assert_eq(&sources.map(error).join("\n"));
+}
+
+#[test]
+fn a_handler_that_throws_or_misuses_its_node() {
+    let bodies = [
+        "node.state.y.z = 1",
+        "throw 'up'",
+        "node.send('n2', { type: 'ping' })",
+        "node.send('n1', { type: 'pong' })",
+        "node.reply({ value: 1 })",
+        "node.setTimer('tock', 1)",
+        "node.setTimer('tick')",
+        "Date.now()",
+        "node.state.y = 1",
+    ];
+    expect![[r#"
+        1: n1, line 4: timers.tick fails: cannot set property 'z' of undefined
+        1: n1, line 3: timers.tick fails: it throws "up"
+        1: n1, line 4: timers.tick fails: there is no node "n2": wanted one of n1
+        1: n1, line 4: timers.tick fails: there is no handler on.pong for this message
+        1: n1, line 4: timers.tick fails: wanted the received message first, as in node.reply(msg, { value: 1 })
+        1: n1, line 4: timers.tick fails: there is no handler timers.tock
+        1: n1, line 4: timers.tick fails: wanted a delay from 1 to 3600000 ms, or two with the shorter first, not undefined
+        1: n1, line 4: timers.tick fails: a program has no Date: use node.now()
+        1: n1, line 3: timers.tick fails: it sets state.y: declare that field under “state”"#]].assert_eq(&bodies.map(|body| first_error(("", body))).join("\n"));
+}
+
+#[test]
+fn a_handler_that_exceeds_a_limit() {
+    let bodies = [
+        "for (;;) try { for (;;); } catch {}",
+        "/(a+)+b/.test('a'.repeat(50))",
+        "for (const all = []; !all.includes(-1); ) all.push(1)",
+        "const f = () => f() + 1; f()",
+        "for (const all = []; ; ) all.push('a'.repeat(1e6))",
+        "node.state.x = 'a'.repeat(1e5)",
+        "for (;;) node.send('n1', { type: 'ping' })",
+        "node.send('n1', { type: 'ping' })",
+    ];
+    expect![[r#"
+        1: n1, line 3: timers.tick fails: it takes more than a million loop iterations and calls. A loop may be endless
+        1: n1, line 4: timers.tick fails: it takes more than a million loop iterations and calls. A loop may be endless
+        1: n1, line 4: timers.tick fails: it goes through more than 20 million elements. A loop may be endless
+        1: n1, line 4: timers.tick fails: its calls are nested too deeply. A recursion may be endless
+        1: n1, line 4: timers.tick fails: it needs more than 64 MiB of memory
+        1: n1, line 3: timers.tick fails: its state or a message is larger than 64 KiB
+        1: n1, line 4: timers.tick fails: it sends more than 1000 messages in one step
+        10002: n1, line 5: on.ping fails: more than 10000 messages are in flight. Each message may be causing several more"#]].assert_eq(&bodies.map(|body| first_error(("", body))).join("\n"));
+}
+
+#[test]
+fn a_state_that_is_not_plain_data() {
+    let values = [
+        "new Map()",
+        "{ a: [NaN] }",
+        "undefined",
+        "() => 1",
+        "1n",
+        "new (class Log {})()",
+        "node.state",
+        "Object.assign([], { n1: 1 })",
+    ];
+    let errors = values.map(|value| first_error(("", &format!("node.state.x = {value}"))));
+    expect![[r#"
+        1: n1, line 3: timers.tick fails: state.x is a Map
+        1: n1, line 3: timers.tick fails: state.x.a[0] is NaN
+        1: n1, line 3: timers.tick fails: state.x is undefined
+        1: n1, line 3: timers.tick fails: state.x is a function
+        1: n1, line 3: timers.tick fails: state.x is a bigint
+        1: n1, line 3: timers.tick fails: state.x is a Log
+        1: n1, line 3: timers.tick fails: a value contains itself, or is nested more than 32 deep
+        1: n1, line 3: timers.tick fails: state.x is an array with named properties"#]]
+    .assert_eq(&errors.each_ref().map(|error| error.split(": wanted").next().unwrap()).join("\n"));
+}
+
+#[test]
+fn state_outside_the_node() {
+    let cases = [
+        ("let count = 0", "if (++count > 100) node.state.x = 1"),
+        ("const seen = new Set()", "seen.add(node.id)"),
+        ("const all = { ids: [] }", "all.ids.push(1)"),
+        ("function f() {}", "f.count = 1"),
+        ("const next = ((n) => () => n++)(0)", "node.state.x = next()"),
+        ("", "node.count = 1"),
+        ("", "this.count = 1"),
+        ("", "globalThis.count = 1"),
+        ("", "Array.prototype.count = 1"),
+        ("", "node.send.count = 1"),
+    ];
+    expect![[r#"
+        1: n1, line 3: timers.tick fails: it changes “count”, which is outside the node. Nodes share no memory, and only node.state lasts from one step to the next
+        1: n1, line 3: timers.tick fails: it changes “seen”, which is outside the node. Nodes share no memory, and only node.state lasts from one step to the next
+        1: n1, line 3: timers.tick fails: it changes “all”, which is outside the node. Nodes share no memory, and only node.state lasts from one step to the next
+        1: n1, line 3: timers.tick fails: it changes “f”, which is outside the node. Nodes share no memory, and only node.state lasts from one step to the next
+        1: n1, line 3: timers.tick fails: it gives another result when it is repeated. Nodes share no memory, and only node.state lasts from one step to the next
+        1: n1, line 3: timers.tick fails: it sets node.count, which would not last: use node.state.count
+        1: n1, line 4: timers.tick fails: cannot set property 'count' of undefined
+        1: n1, line 4: timers.tick fails: object is not extensible
+        1: n1, line 4: timers.tick fails: object is not extensible
+        1: n1, line 4: timers.tick fails: object is not extensible"#]].assert_eq(&cases.map(first_error).join("\n"));
+}
+
+#[test]
+fn hidden_state_that_is_not_noticed_does_not_last_either() {
+    let source = with_handler(
+        "const next = ((n) => () => n++)(0)",
+        "if (next() > 5) throw 1; node.state.x++; node.setTimer('tick', 1)",
+    );
+    assert_eq!(failure(&*play(&source, "until x of n1 is 50")), "");
+}
+
+#[test]
+fn a_mistake_at_the_start_or_in_a_property_fails_the_test() {
+    let sources = [
+        "export default {\nstart(node) {\nnode.go() } }".to_owned(),
+        "export default { always: { never: () => false } }".into(),
+        edited(ELECTION, "=> state.term)", "=> state.trem)"),
+        edited(ELECTION, "return new Set", "new Set"),
+        edited(ELECTION, "state.role = \"leader\"", "state.role = \"boss\""),
+    ];
+    expect![[r#"
+        Error at step 0: n1, line 3: start fails: it calls something that is not a function, in “node.go() } }”.
+        Failed: “never” is violated at step 0: the function at line 1 returns false.
+        Error at step 4: line 42: a property fails: there is no field “trem” under “state”.
+        Error at step 0: line 41: a property fails: “one leader in a term” returns undefined: wanted true or false.
+        Error at step 4: n2, line 22: on.request_vote_ok fails: state.role is "boss": wanted one of follower, candidate, leader."#]].assert_eq(&sources.map(|source| test(&source).sentence).join("\n"));
+}

@@ -1,0 +1,139 @@
+//! Each checker passes a correct program, and fails wrong ones.
+
+use super::*;
+use expect_test::expect;
+use playground_service::check::Verdict;
+
+const IDS: &str = "export default { workload: 'unique-ids', state: { count: 0 }, durable: ['count'],
+    on: { generate(node, msg) { node.reply(msg, { id: [node.id, node.state.count++] }) } } }";
+const PROXY: &str = "const forward = (node, msg) => node.send('lin-kv', { ...msg, msg_id: msg });
+    const answer = (node, msg) => node.reply(msg.in_reply_to, msg);
+    export default { workload: \"lin-kv\", services: ['lin-kv'],
+        on: { read: forward, write: forward, cas: forward, read_ok: answer, write_ok: answer, cas_ok: answer, error: answer } }";
+
+/// Turns a program for the broadcast workload into one for the g-set.
+fn as_set(source: &str) -> String {
+    let source = source.replace("\"broadcast\"", "'g-set'").replace("  broadcast(", "add(");
+    source.replace("(msg, { messages:", "(msg, { value:").replace("message", "element")
+}
+
+fn with_all_faults(source: &str) -> String {
+    edited(
+        source,
+        "title:",
+        "faults: ['partition', 'delay', 'loss', 'duplication', 'crash', 'pause'], title:",
+    )
+}
+
+#[test]
+fn correct_programs_pass() {
+    let g_counter = edited(COUNTER, "pn-counter", "g-counter");
+    for source in [
+        ECHO,
+        IDS,
+        BROADCAST,
+        &as_set(BROADCAST),
+        COUNTER,
+        &g_counter,
+        PROXY,
+        &with_all_faults(ELECTION),
+        &with_all_faults(RAFT),
+    ] {
+        let Report { verdict, sentence, failure, .. } = test(source);
+        assert_eq!(verdict, Verdict::Passed, "{sentence}\n{failure:?}\n{source}");
+    }
+}
+
+#[test]
+fn wrong_programs_fail_at_the_last_step_of_their_run() {
+    let sources = [
+        edited(ECHO, "msg.echo", "'hello'"),
+        edited(ECHO, "node.reply", "void "),
+        edited(IDS, "node.id, ", ""),
+        edited(IDS, "durable: ['count']", "faults: ['crash']"),
+        FLOOD.into(),
+        as_set(FLOOD),
+        with_all_faults(BROADCAST),
+        edited(BROADCAST, "messages: [],", "messages: [1000],"),
+        edited(BROADCAST, "if (!state.messages.includes(msg.message))", ""),
+        edited(BROADCAST, "{ messages: state", "{ value: state"),
+        edited(COUNTER, "lin-kv", "seq-kv"),
+        edited(PROXY, "'lin-kv'", "'lww-kv'"),
+        edited(COUNTER, "sum + request", "sum + 100 * request"),
+        edited(PROXY, "'lin-kv'", "'seq-kv'"),
+        edited(RAFT, "read: append", "read: (node, msg) => node.reply(msg, execute(node.state.values, msg))"),
+        edited(RAFT, ", \"log\"]", "]"),
+        edited(RAFT, "if (state.role === \"leader\") reply", "if (request.type !== 'read') reply"),
+        edited(RAFT, "start: resetTimeout,", ""),
+        edited(RAFT, "if (state.role === \"leader\") reply", "if (request.type === 'read') reply"),
+        edited(PROXY, "services:", "faults: ['duplication'], services:"),
+        edited(ELECTION, "(state.votedFor ?? msg.src) === msg.src", "true"),
+    ];
+    let sentences = sources.map(|source| {
+        let Report { sentence, failure: found, .. } = test(&source);
+        let found = found.unwrap_or_else(|| panic!("{sentence}\n{source}"));
+        let replayed = failure(&*playground_core::registry::open(&found.recipe).unwrap());
+        assert_eq!(replayed, format!("{} at {}: {}", found.property, found.recipe.length, found.witness));
+        sentence
+    });
+    expect![[r#"
+        Failed: “valid replies” is violated at step 1: n1 answers “echo” without "Please echo 238" as “echo”: {"type":"echo_ok","echo":"hello","in_reply_to":1}.
+        Failed: “recovery” is violated at step 1: without any fault, n1 has not answered “echo” and nothing is pending.
+        Failed: “valid replies” is violated at step 3: n1 gives out the id [0], as n2 did before.
+        Failed: “valid replies” is violated at step 4: n2 gives out the id ["n2",0], as n2 did before.
+        Failed: “recovery” is violated at step 7: after the run has settled, n2 lacks 238, which n1 has acknowledged.
+        Failed: “recovery” is violated at step 7: after the run has settled, n2 lacks 238, which n1 has acknowledged.
+        Failed: “recovery” is violated at step 11: after the run has settled, n1 lacks 1, which n1 has acknowledged.
+        Failed: “valid replies” is violated at step 2: n1 returns 1000, which no client has added.
+        Failed: “valid replies” is violated at step 12: n3 returns 3 more often than it was added.
+        Failed: “valid replies” is violated at step 2: n1 answers “read” without an array as “messages”: {"type":"read_ok","value":[],"in_reply_to":1}.
+        Failed: “recovery” is violated at step 9: after the run has settled, n2 returns 0, but the acknowledged updates add up to −2.
+        Failed: “valid replies” is violated at step 11: n3 answers “read” of key 0 with {"type":"error","code":20,"in_reply_to":3,"text":"the key does not exist","src":"lww-kv"}, which no order of the requests explains.
+        Failed: “valid replies” is violated at step 9: n3 returns −200, which is no sum of any of the updates.
+        Failed: “valid replies” is violated at step 11: n3 answers “read” of key 0 with {"type":"error","code":20,"in_reply_to":3,"text":"the key does not exist","src":"seq-kv"}, which no order of the requests explains.
+        Failed: “valid replies” is violated at step 15: n3 answers “read” of key 1 with {"type":"error","code":20,"in_reply_to":2}, which no order of the requests explains.
+        Failed: “valid replies” is violated at step 74: n1 answers “read” of key 0 with {"type":"error","code":20,"in_reply_to":2}, which no order of the requests explains.
+        Failed: “recovery” is violated at step 617: without any fault, n2 has not answered “read” for 3 s.
+        Failed: “recovery” is violated at step 4: after the run has settled, n3 answers “read” with an error, as all nodes do.
+        Failed: “recovery” is violated at step 602: without any fault, n2 has not answered “write” for 3 s.
+        Failed: “valid replies” is violated at step 21: n3 answers “read” of key 1 with {"type":"read_ok","in_reply_to":3,"value":1,"src":"lin-kv"}, which no order of the requests explains.
+        Failed: “one leader in a term” is violated at step 11: the leaders' terms are 1 and 1."#]].assert_eq(&sentences.join("\n"));
+}
+
+#[test]
+fn a_program_that_shows_nothing_does_not_pass() {
+    let sources = [
+        "export default {}".into(),
+        edited(COUNTER, "add: readSum", "add: (node, msg) => node.reply(msg, { type: 'error', code: 11 })"),
+        edited(ELECTION, "start: resetTimeout,", ""),
+    ];
+    let reports = sources.map(|source| test(&source));
+    assert!(reports.iter().all(|report| report.verdict == Verdict::Inconclusive));
+    expect![[r#"
+        Inconclusive: no run fails, but the program has no workload and no property to check.
+        Inconclusive: no run fails, but no “add” has ever succeeded.
+        Inconclusive: no run fails, but “a later election succeeds” has never held."#]]
+    .assert_eq(&reports.map(|report| report.sentence).join("\n"));
+}
+
+#[test]
+fn a_stale_read_fails_only_once_the_run_has_settled() {
+    let ticking = edited(
+        FLOOD,
+        "on: {",
+        "start: (node) => node.setTimer('t', 99), timers: { t: (node) => node.setTimer('t', 99) }, on: {",
+    );
+    for (source, lines, fails) in [
+        (FLOOD, "run 10 s", false),
+        (FLOOD, "heal", true),
+        (FLOOD, "heal; pause n3", false),
+        (FLOOD, "heal; links lose 10 %", false),
+        (&ticking, "heal; run 2 s", false),
+        (&ticking, "heal; run 4 s", true),
+        (&ticking, "heal; run 4 s; n1 broadcasts 2", false),
+    ] {
+        let session = play(source, &format!("cut n1 | n2, n3; n1 broadcasts 1; run 1 s; {lines}; n2 reads"));
+        assert_eq!(failure(&*session).starts_with("recovery"), fails, "{lines}");
+    }
+    assert_eq!(failure(&*play(FLOOD, "links take 9 s; n1 broadcasts 1; run 4 s; n2 reads")), "");
+}

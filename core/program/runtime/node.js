@@ -1,0 +1,150 @@
+// The `node` that a handler gets. `program.d.ts` describes it, and `src/call.rs` reads its effects.
+
+/* exported NODE, runHandler */
+/* global fail, isRecord, stateOf, toJson */
+
+const SENDS_MAX = 1000;
+const LOGS_MAX = 20;
+const TIMER_MS_MAX = 3_600_000;
+/** The number of a call's random numbers that the simulator draws one by one. It draws a seed for the others. */
+const CHOICES_MAX = 3;
+const SEEDS = 2 ** 31;
+/** The question for the node's clock. Any other is the number of options of a random choice. */
+const CLOCK = 0;
+
+/**
+ * @typedef {object} Setup What all calls of a run share.
+ * @property {string[]} nodes
+ * @property {string[]} services
+ * @property {Record<string, unknown>} params
+ *
+ * @typedef {object} Call
+ * @property {any} definition
+ * @property {Setup} setup
+ * @property {string} id
+ * @property {number[]} answers The simulator's answers that have not been used.
+ * @property {number} choices
+ * @property {number} [seed]
+ * @property {number} [now]
+ * @property {{ question?: number, sent: [string, string, string][], timers: [string, number[]?][], logs: string[] }} effects
+ */
+
+/** @type {Call | undefined} */
+let running;
+
+function current() {
+  return running ?? fail("only a handler can send, set timers, read the clock or draw random numbers");
+}
+
+/**
+ * Returns the simulator's next answer. If there is none, the call is abandoned, and the simulator repeats it with one more.
+ *
+ * @param {number} question
+ */
+function ask(question) {
+  const { answers, effects } = current();
+  if (answers.length === 0) effects.question ??= question;
+  return answers.shift() ?? fail("the call is abandoned");
+}
+
+/** Returns the next number of a Weyl sequence, mixed by MurmurHash3's finaliser, as a fraction. */
+function nextFraction() {
+  const call = current();
+  let bits = (call.seed = ((call.seed ?? ask(SEEDS)) + 0x9e3779b9) | 0);
+  bits = Math.imul(bits ^ (bits >>> 16), 0x85ebca6b);
+  bits = Math.imul(bits ^ (bits >>> 13), 0xc2b2ae35);
+  return ((bits ^ (bits >>> 16)) >>> 0) / 2 ** 32;
+}
+
+/**
+ * @param {string} name
+ * @param {number[]} [delayUs]
+ */
+function changeTimer(name, delayUs) {
+  const { definition, effects } = current();
+  if (!Object.hasOwn(definition.timers ?? {}, name)) fail(`there is no handler timers.${name}`);
+  effects.timers.push([String(name), delayUs]);
+}
+
+/** @type {import("../program.js").Actions} */
+const NODE = {
+  send(to, body) {
+    const { definition, setup, effects } = current();
+    if (!isRecord(body) || typeof body.type !== "string") fail(`wanted a message such as { type: "ping" }`);
+    if (setup.nodes.includes(to)) {
+      if (!Object.hasOwn(definition.on ?? {}, body.type)) fail(`there is no handler on.${body.type} for this message`);
+    } else if (setup.services.includes(to)) {
+      if (!["read", "write", "cas"].includes(body.type)) fail(`${to} takes read, write and cas, not ${body.type}`);
+    } else if (to !== "client" || !definition.workload) {
+      fail(`there is no node ${JSON.stringify(to)}: wanted one of ${[...setup.nodes, ...setup.services].join(", ")}`);
+    }
+    if (effects.sent.length === SENDS_MAX) fail(`it sends more than ${SENDS_MAX} messages in one step`);
+    effects.sent.push([to, body.type, toJson(body, "message")]);
+  },
+  broadcast(body) {
+    const { setup, id } = current();
+    for (const to of setup.nodes) if (to !== id) NODE.send(to, body);
+  },
+  reply(request, body) {
+    if (typeof request?.src !== "string") fail("wanted the received message first, as in node.reply(msg, { value: 1 })");
+    if (body !== undefined && !isRecord(body)) fail("wanted the reply's fields as an object, as in node.reply(msg, { value: 1 })");
+    NODE.send(request.src, { type: `${request.type}_ok`, ...body, in_reply_to: request.msg_id });
+  },
+  setTimer(name, minMs, maxMs = minMs) {
+    if (!(1 <= minMs && +minMs <= +maxMs && maxMs <= TIMER_MS_MAX)) {
+      fail(`wanted a delay from 1 to ${TIMER_MS_MAX} ms, or two with the shorter first, not ${[...new Set([minMs, maxMs])].map(String)}`);
+    }
+    changeTimer(name, [Math.round(minMs * 1000), Math.round(maxMs * 1000)]);
+  },
+  clearTimer(name) {
+    changeTimer(name);
+  },
+  now() {
+    return (current().now ??= ask(CLOCK) / 1000);
+  },
+  random(count) {
+    if (count === undefined) return nextFraction();
+    if (!Number.isInteger(count) || count < 1 || count > SEEDS) fail(`wanted a whole number of options from 1 to ${SEEDS}, not ${count}`);
+    return current().choices++ < CHOICES_MAX ? ask(count) : Math.floor(nextFraction() * count);
+  },
+  log(...values) {
+    const logs = running?.effects.logs;
+    if (!logs || logs.length > LOGS_MAX) return;
+    const words = values.map((value) => (typeof value === "object" ? JSON.stringify(value) : String(value)));
+    logs.push(logs.length === LOGS_MAX ? "(further lines are left out)" : words.join(" ").toWellFormed());
+  },
+};
+
+/**
+ * Runs a handler. Returns its effects as a line of JSON, and then a line for each field of the new state.
+ *
+ * @param {any} definition
+ * @param {string} input
+ */
+function runHandler(definition, input) {
+  /** @type {[Setup, string, string, string, unknown[], any, string, number[]]} */
+  const [setup, id, group, name, fields, message, src, answers] = JSON.parse(input);
+  const names = Object.keys(definition.state ?? {});
+  const peers = setup.nodes.filter((own) => own !== id);
+  const node = { __proto__: NODE, id, nodes: [...setup.nodes], peers, params: Object.freeze(setup.params), state: stateOf(names, fields, {}) };
+  const keyCount = Object.keys(node).length;
+  const handler = group ? definition[group][name] : definition[name];
+  /** @type {Call["effects"]} */
+  const effects = { sent: [], timers: [], logs: [] };
+  running = { definition, setup, id, answers, choices: 0, effects };
+  try {
+    if (message) message.src = src;
+    handler(node, message);
+  } catch (error) {
+    if (effects.question === undefined) throw error;
+  } finally {
+    running = undefined;
+  }
+  if (effects.question !== undefined) return JSON.stringify({ question: effects.question });
+  const added = Object.keys(node)[keyCount];
+  if (added) fail(`it sets node.${added}, which would not last: use node.state.${added}`);
+  for (const key in node.state) if (!names.includes(key)) fail(`it sets state.${key}: declare that field under “state”`);
+  let output = JSON.stringify(effects);
+  for (const key of names) output += `\n${toJson(node.state[key], `state.${key}`)}`;
+  return output;
+}

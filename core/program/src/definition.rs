@@ -1,0 +1,262 @@
+//! A program's default export, read and validated. `program.d.ts` describes its keys.
+
+use crate::error::{ProgramError, one_line};
+use crate::properties::{BUILT_IN_IDS, PROPERTIES_MAX, id_of};
+use crate::services::Service;
+use crate::workload::Workload;
+use playground_core::chaos::test_run::Fault;
+use playground_core::protocol::ROLES_MAX;
+use playground_core::script::did_you_mean;
+use serde::Deserialize;
+use serde::de::DeserializeOwned;
+use serde_json::{Map, Value};
+
+/// The most nodes with one prefix.
+pub(crate) const NODES_MAX: u64 = 32;
+/// The largest value of a numeric parameter.
+pub(crate) const PARAM_MAX: u64 = 1_000_000;
+/// The most fields, timers, parameters, roles and scenarios, each.
+const NAMES_MAX: usize = 32;
+const NAME_CHARS_MAX: usize = 40;
+
+/// The entries of an object, in their order.
+type Entries<T> = Vec<(String, T)>;
+
+/// What a program declares. A function is represented by its line.
+pub(crate) struct Definition {
+    pub(crate) title: String,
+    pub(crate) nodes: Entries<u64>,
+    pub(crate) params: Entries<Parameter>,
+    /// The initial value of each field, as JSON.
+    pub(crate) state: Entries<String>,
+    pub(crate) durable: Vec<String>,
+    pub(crate) start: Option<u32>,
+    pub(crate) on: Entries<u32>,
+    pub(crate) timers: Entries<u32>,
+    pub(crate) always: Entries<u32>,
+    pub(crate) sometimes: Entries<u32>,
+    pub(crate) workload: Option<Workload>,
+    pub(crate) services: Vec<Service>,
+    pub(crate) faults: Vec<Fault>,
+    pub(crate) settle_ms: u32,
+    pub(crate) roles: Vec<String>,
+    pub(crate) show: Show,
+    pub(crate) scenarios: Entries<String>,
+}
+
+/// A parameter's default, or its options.
+#[derive(Deserialize)]
+#[serde(untagged)]
+pub(crate) enum Parameter {
+    Number(u64),
+    Flag(bool),
+    Choice(Vec<String>),
+}
+
+/// The names of the fields that are drawn.
+#[derive(Default, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Show {
+    pub(crate) headline: Option<String>,
+    pub(crate) log: Option<String>,
+    pub(crate) commit: Option<String>,
+}
+
+impl Definition {
+    /// Reads the runtime's description of a source.
+    pub(crate) fn read(json: &str, source: &str) -> Result<Self, ProgramError> {
+        let unread = serde_json::from_str(json)
+            .map_err(|_| ProgramError::new("a name or text is not valid Unicode"))?;
+        let mut keys = Keys { unread, known: vec![], source };
+        let durable: Vec<String> = keys.take("durable", "a list of fields")?;
+        let faults = match keys.take::<Option<Vec<String>>>("faults", "a list of faults")? {
+            Some(names) => names.iter().map(|name| Fault::named(name)).collect(),
+            None if durable.is_empty() => Ok(vec![Fault::Partition, Fault::Delay]),
+            None => Ok(vec![Fault::Partition, Fault::Delay, Fault::Crash]),
+        };
+        let definition = Self {
+            title: one_line(
+                keys.take::<Option<String>>("title", "a string")?.as_deref().unwrap_or("Program"),
+            ),
+            nodes: keys
+                .take::<Option<_>>("nodes", "a whole number, or one for each prefix")?
+                .unwrap_or(vec![("n".into(), 3)]),
+            params: keys.take("params", "whole numbers, booleans or lists of words")?,
+            state: keys.take("state", "an object")?,
+            durable,
+            start: keys.take("start", "a function")?,
+            on: keys.take("on", "functions")?,
+            timers: keys.take("timers", "functions")?,
+            always: keys.take("always", "functions")?,
+            sometimes: keys.take("sometimes", "functions")?,
+            workload: keys
+                .take("workload", "echo, unique-ids, broadcast, g-set, g-counter, pn-counter or lin-kv")?,
+            services: keys.take("services", "a list of lin-kv, seq-kv or lww-kv")?,
+            faults: faults.map_err(|why| keys.error("faults", &why))?,
+            settle_ms: keys.take::<Option<_>>("settleMs", "a whole number")?.unwrap_or(3_000),
+            roles: keys.take("roles", "a list of words")?,
+            show: keys.take("show", "the names of fields under headline, log or commit")?,
+            scenarios: keys.take("scenarios", "texts in the run language")?,
+        };
+        keys.refuse_unread()?;
+        definition.check_names(&keys)?;
+        definition.check_values(&keys)?;
+        definition.check_references(&keys)?;
+        Ok(definition)
+    }
+
+    /// Returns the index of a field.
+    pub(crate) fn field(&self, name: &str) -> Option<usize> {
+        names(&self.state).iter().position(|own| *own == name)
+    }
+
+    /// Checks that the run language can spell each name, and tell it from the others although it ignores case.
+    fn check_names(&self, keys: &Keys<'_>) -> Result<(), ProgramError> {
+        for (key, all, signs) in [
+            ("nodes", names(&self.nodes), ""),
+            ("params", [names(&self.params), vec!["n", "seed"]].concat(), "-"),
+            ("state", names(&self.state), "_"),
+            ("on", names(&self.on), "_-"),
+            ("timers", names(&self.timers), "_-"),
+            ("scenarios", names(&self.scenarios), "-"),
+            ("roles", self.roles.iter().map(String::as_str).collect(), "-"),
+            ("services", self.services.iter().map(|own| own.name()).collect(), "-"),
+        ] {
+            keys.require(key, all.len() <= NAMES_MAX, &format!("at most {NAMES_MAX} names"))?;
+            for (index, name) in all.iter().enumerate() {
+                let is_word = name.starts_with(|letter: char| letter.is_ascii_alphabetic())
+                    && name.chars().all(|letter| letter.is_ascii_alphanumeric() || signs.contains(letter));
+                keys.require(
+                    key,
+                    is_word && name.len() <= NAME_CHARS_MAX,
+                    &format!("a name of up to {NAME_CHARS_MAX} letters and digits, not “{name}”"),
+                )?;
+                let is_new = !all[..index].iter().any(|own| own.eq_ignore_ascii_case(name));
+                keys.require(
+                    key,
+                    is_new,
+                    &format!("another name than “{name}”, which is taken in this or another case"),
+                )?;
+            }
+        }
+        let mut ids = Vec::from(BUILT_IN_IDS.map(String::from));
+        for (key, properties) in [("always", &self.always), ("sometimes", &self.sometimes)] {
+            keys.require(
+                key,
+                properties.len() <= PROPERTIES_MAX,
+                &format!("at most {PROPERTIES_MAX} properties"),
+            )?;
+            for name in names(properties) {
+                let id = id_of(name);
+                keys.require(key, !id.is_empty() && one_line(name) == name, "a line of words as each name")?;
+                keys.require(
+                    key,
+                    !ids.contains(&id),
+                    &format!("another name than “{name}”, since another property is “{id}” too"),
+                )?;
+                ids.push(id);
+            }
+        }
+        Ok(())
+    }
+
+    fn check_values(&self, keys: &Keys<'_>) -> Result<(), ProgramError> {
+        keys.require(
+            "nodes",
+            (1..=ROLES_MAX).contains(&self.nodes.len()),
+            &format!("1 to {ROLES_MAX} prefixes"),
+        )?;
+        for (prefix, count) in &self.nodes {
+            keys.require(
+                "nodes",
+                prefix.bytes().all(|letter| letter.is_ascii_lowercase()),
+                "prefixes of lower-case letters",
+            )?;
+            keys.require("nodes", (1..=NODES_MAX).contains(count), &format!("1 to {NODES_MAX} nodes"))?;
+        }
+        self.params.iter().try_for_each(|(_, parameter)| match parameter {
+            Parameter::Number(value) => {
+                keys.require("params", *value <= PARAM_MAX, &format!("at most {PARAM_MAX}"))
+            }
+            Parameter::Choice(words) => {
+                keys.require("params", !words.is_empty(), "at least one word in a list")
+            }
+            Parameter::Flag(_) => Ok(()),
+        })
+    }
+
+    fn check_references(&self, keys: &Keys<'_>) -> Result<(), ProgramError> {
+        let Show { headline, log, commit } = &self.show;
+        let shown = [headline, log, commit].into_iter().flatten().map(|name| ("show", name.as_str()));
+        let durable = self.durable.iter().map(|name| ("durable", name.as_str()));
+        for (key, name) in shown.chain(durable).chain(self.roles.first().map(|_| ("roles", "role"))) {
+            let hint = did_you_mean(name, names(&self.state));
+            keys.require(key, self.field(name).is_some(), &format!("a field “{name}” under “state”{hint}"))?;
+        }
+        let initial = Vec::from_iter(self.state.iter().map(|(_, json)| json.as_str()));
+        self.role(&initial).map_err(|why| keys.error("roles", &why))?;
+        for request in self.workload.iter().flat_map(|workload| workload.request_types()) {
+            keys.require("workload", names(&self.on).contains(&request), &format!("a handler on.{request}"))?;
+        }
+        Ok(())
+    }
+
+    /// Returns the role of a node whose fields have these values, if the program has roles.
+    pub(crate) fn role(&self, fields: &[&str]) -> Result<Option<&str>, String> {
+        let Some(index) = self.roles.first().and_then(|_| self.field("role")) else { return Ok(None) };
+        match self.roles.iter().find(|role| *role == fields[index].trim_matches('"')) {
+            Some(role) => Ok(Some(role)),
+            None => Err(format!(
+                "state.role is {}: wanted one of {}",
+                one_line(fields[index]),
+                self.roles.join(", ")
+            )),
+        }
+    }
+}
+
+pub(crate) fn names<T>(entries: &Entries<T>) -> Vec<&str> {
+    entries.iter().map(|(name, _)| name.as_str()).collect()
+}
+
+/// The keys of the default export.
+struct Keys<'a> {
+    unread: Map<String, Value>,
+    known: Vec<&'static str>,
+    source: &'a str,
+}
+
+impl Keys<'_> {
+    fn take<T: DeserializeOwned + Default>(
+        &mut self,
+        key: &'static str,
+        wanted: &str,
+    ) -> Result<T, ProgramError> {
+        self.known.push(key);
+        let value = self.unread.remove(key).map_or_else(|| Ok(T::default()), serde_json::from_value);
+        value.map_err(|_| self.error(key, &format!("“{key}” needs {wanted}")))
+    }
+
+    fn refuse_unread(&self) -> Result<(), ProgramError> {
+        let Some(key) = self.unread.keys().next() else { return Ok(()) };
+        let hint = did_you_mean(key, self.known.iter().copied());
+        Err(self.error(
+            key,
+            &format!("a program has no key “{key}”: wanted one of {}{hint}", self.known.join(", ")),
+        ))
+    }
+
+    fn require(&self, key: &str, is_met: bool, wanted: &str) -> Result<(), ProgramError> {
+        if is_met { Ok(()) } else { Err(self.error(key, &format!("“{key}” needs {wanted}"))) }
+    }
+
+    /// Returns an error at the first line that declares a key.
+    fn error(&self, key: &str, text: &str) -> ProgramError {
+        let declares =
+            |line: &str| line.trim_start().strip_prefix(key).is_some_and(|rest| rest.starts_with([':', '(']));
+        ProgramError {
+            line: self.source.lines().position(declares).map(|index| index as u32 + 1),
+            text: one_line(text),
+        }
+    }
+}

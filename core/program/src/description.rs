@@ -1,0 +1,141 @@
+//! Turns a program's definition into the declarations that the engine expects.
+//!
+//! The engine's released types borrow for `'static`, so these values are leaked: a few kilobytes for each different source.
+
+use crate::definition::{Definition, NODES_MAX, PARAM_MAX, Parameter, names};
+use crate::services;
+use crate::view::{PLAIN_ROLE, SERVICE_ROLE};
+use playground_core::param::{ParamGroup, ParamKind, ParamSpec};
+use playground_core::prelude::{Measure, Milli, Unit};
+use playground_core::protocol::{MessageKind, Meta, Tone};
+use playground_core::rule::{Weight, Wording};
+use playground_core::scenario::Scenario;
+
+const MEASURES: &[Measure] = &[Measure {
+    id: "messages",
+    title: "Messages",
+    unit: Unit::Count,
+    text: "All messages that were sent to other nodes.",
+    value: |run| Milli::ratio(run.sent_all(), 1),
+    theory: None,
+}];
+
+/// One of a program's handlers.
+pub(crate) struct Handler {
+    /// `on`, `timers`, or empty for `start`.
+    pub(crate) group: &'static str,
+    pub(crate) name: &'static str,
+    pub(crate) line: u32,
+    /// The rule that names it. Its id is the handler's path, such as `on.ping`.
+    pub(crate) runs: Wording,
+    /// The rule for each line that it logs and each reply to a client.
+    pub(crate) reports: Wording,
+}
+
+impl Handler {
+    pub(crate) fn new(group: &'static str, name: &'static str, line: u32) -> Self {
+        let path: &str = if group.is_empty() { name } else { format!("{group}.{name}").leak() };
+        let section: &str = format!("line {line}").leak();
+        let runs = wording(path, format!("{{me}} runs {path}").leak(), section);
+        Self { group, name, line, runs, reports: wording("report", "{me} ", section) }
+    }
+}
+
+/// Returns a rule whose sentence goes on with a text.
+pub(crate) const fn wording(id: &'static str, says: &'static str, section: &'static str) -> Wording {
+    Wording { id, weight: Weight::Ordinary, values: &[], thought: says, says, guards: &[], section }
+}
+
+pub(crate) fn leaked<T>(items: impl IntoIterator<Item = T>) -> &'static [T] {
+    Vec::from_iter(items).leak()
+}
+
+pub(crate) fn meta(slug: String, definition: &'static Definition) -> Meta {
+    let roles = definition.roles.iter().map(String::as_str);
+    let other_roles = [
+        definition.roles.is_empty().then_some(PLAIN_ROLE),
+        definition.services.first().map(|_| SERVICE_ROLE),
+    ];
+    Meta {
+        group: "Programs",
+        params: params(definition),
+        operations: definition.workload.map_or(&[], |workload| workload.operations()),
+        measures: MEASURES,
+        messages: messages(definition),
+        roles: leaked(roles.chain(other_roles.into_iter().flatten())),
+        ..Meta::new(slug.leak(), &definition.title)
+    }
+}
+
+/// Returns the program's scenarios, or else one without faults that makes each request of the workload.
+pub(crate) fn scenarios(definition: &'static Definition) -> &'static [Scenario] {
+    let scenario = |id, text| Scenario { id, title: id, caption: "", ends: "", params: &[], seed: 1, text };
+    if !definition.scenarios.is_empty() {
+        return leaked(definition.scenarios.iter().map(|(id, text)| scenario(id, text)));
+    }
+    let node = format!("{}1", definition.nodes[0].0);
+    let operations = definition.workload.iter().flat_map(|workload| workload.operations());
+    let requests = String::from_iter(operations.map(|own| format!("{node} {}\nrun 200 ms\n", own.id)));
+    leaked([scenario("no-faults", format!("run 500 ms\n{requests}").leak())])
+}
+
+/// Returns `n`, the number of nodes with the last prefix, and then the program's own parameters.
+fn params(definition: &'static Definition) -> &'static [ParamSpec] {
+    let spec = |id, title, group, kind| ParamSpec { id, title, help: "", kind, group, bound: None };
+    let number = |min, max, default| ParamKind::Number { min, max, default, unit: "" };
+    let size = definition
+        .nodes
+        .last()
+        .map(|(_, count)| spec("n", "Nodes", ParamGroup::Cluster, number(1, NODES_MAX, *count)));
+    let own = definition.params.iter().map(|(name, parameter)| {
+        let kind = match parameter {
+            Parameter::Number(default) => number(0, PARAM_MAX, *default),
+            Parameter::Flag(default) => ParamKind::Flag { default: *default },
+            Parameter::Choice(words) => {
+                ParamKind::Choice { options: leaked(words.iter().map(String::as_str)), default: 0 }
+            }
+        };
+        spec(name, name, ParamGroup::Feature, kind)
+    });
+    leaked(size.into_iter().chain(own))
+}
+
+/// Returns a kind for each handler of messages, in their order, and then the other kinds that services take and send.
+fn messages(definition: &'static Definition) -> &'static [MessageKind] {
+    const TONES: [Tone; 4] = [Tone::A, Tone::B, Tone::C, Tone::D];
+    let handled = names(&definition.on);
+    let others = services::MESSAGE_TYPES
+        .into_iter()
+        .filter(|name| !definition.services.is_empty() && !handled.contains(name));
+    let (mut kinds, mut requests) = (Vec::<MessageKind>::new(), vec![]);
+    for name in handled.iter().copied().chain(others) {
+        let request = name.trim_end_matches("_ok");
+        let index = requests.iter().position(|own| *own == request).unwrap_or(requests.len());
+        requests.extend((index == requests.len()).then_some(request));
+        let mut code = code_of(name);
+        let is_taken = |other: &str| other != name && other.eq_ignore_ascii_case(&code);
+        if kinds.iter().map(|kind| kind.code).chain(handled.iter().copied()).any(is_taken) {
+            code = format!("{code:.2}{}", kinds.len());
+        }
+        kinds.push(MessageKind {
+            name,
+            code: code.leak(),
+            tone: TONES[index % TONES.len()],
+            reply: request != name,
+        });
+    }
+    kinds.leak()
+}
+
+/// Abbreviates a type of message: `GOSS` for `gossip`, `RV` for `requestVote`, and `RVOK` for `request_vote_ok`.
+fn code_of(name: &str) -> String {
+    if let Some(request) = name.strip_suffix("_ok") {
+        return format!("{:.2}OK", code_of(request));
+    }
+    let pairs = "_".chars().chain(name.chars()).zip(name.chars());
+    let begins_word = |(before, letter): &(char, char)| {
+        "_-".contains(*before) || before.is_lowercase() && letter.is_uppercase()
+    };
+    let initials = String::from_iter(pairs.filter(begins_word).map(|(_, letter)| letter));
+    format!("{:.4}", if initials.len() > 1 { &initials } else { name }).to_uppercase()
+}

@@ -1,0 +1,84 @@
+//! A mistake in a program.
+
+use crate::interpreter::{Exception, MEMORY_BYTES_MAX};
+use std::fmt;
+use std::hash::{Hash, Hasher};
+
+/// Longer texts from a program are cut, in characters.
+const TEXT_CHARS_MAX: usize = 300;
+/// What QuickJS calls the program's source in a stack trace.
+const SOURCE_NAME: &str = "<input>:";
+
+/// A mistake in a program.
+#[derive(Debug, Clone)]
+pub struct ProgramError {
+    /// The line of the source, from 1.
+    pub line: Option<u32>,
+    /// What is wrong, without a full stop.
+    pub text: String,
+}
+
+impl ProgramError {
+    pub(crate) fn new(text: impl Into<String>) -> Self {
+        Self { line: None, text: text.into() }
+    }
+
+    /// Names the function in which it happened. That function's line stands in for an unknown one.
+    pub(crate) fn within(self, name: &str, line: u32) -> Self {
+        Self { line: self.line.or(Some(line)), text: format!("{name} fails: {}", self.text) }
+    }
+
+    /// Explains an exception of the program with a source.
+    pub(crate) fn thrown(Exception { message, stack }: Exception, source: &str) -> Self {
+        let position = stack.split_once(SOURCE_NAME).map(|(_, rest)| rest);
+        let line = position
+            .and_then(|rest| rest.split(|letter: char| !letter.is_ascii_digit()).next()?.parse().ok());
+        let last_line = Some(source.lines().count() as u32);
+        let text = match message.as_str() {
+            // The parser has reached the code that the runtime appends.
+            _ if line > last_line => "the program ends too early, or its brackets do not match".into(),
+            "not a function" => {
+                let code = line.and_then(|line| source.lines().nth((line as usize).checked_sub(1)?));
+                format!(
+                    "it calls something that is not a function, in “{}”",
+                    one_line(code.unwrap_or_default().trim())
+                )
+            }
+            "interrupted" => {
+                "it takes more than a million loop iterations and calls. A loop may be endless".into()
+            }
+            "out of memory" | "string too long" | "invalid string length" => {
+                format!("it needs more than {} MiB of memory", MEMORY_BYTES_MAX >> 20)
+            }
+            "Maximum call stack size exceeded" => {
+                "its calls are nested too deeply. A recursion may be endless".into()
+            }
+            _ => one_line(&message),
+        };
+        Self { line: line.min(last_line), text }
+    }
+}
+
+/// Only the presence of an error is part of a fingerprint. Its wording, and the line at which a limit is reached, depend on the
+/// interpreter.
+impl Hash for ProgramError {
+    fn hash<H: Hasher>(&self, _: &mut H) {}
+}
+
+impl fmt::Display for ProgramError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.line {
+            Some(line) => write!(f, "line {line}: {}", self.text),
+            None => f.write_str(&self.text),
+        }
+    }
+}
+
+impl std::error::Error for ProgramError {}
+
+/// Returns a program's text as one short line.
+pub(crate) fn one_line(text: &str) -> String {
+    let start =
+        text.chars().take(TEXT_CHARS_MAX).map(|letter| if letter.is_control() { ' ' } else { letter });
+    start.chain(text.chars().nth(TEXT_CHARS_MAX).map(|_| '…')).collect()
+}

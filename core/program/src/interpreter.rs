@@ -1,0 +1,68 @@
+//! What a front end supplies to run programs.
+
+/// The most memory of an interpreter.
+pub const MEMORY_BYTES_MAX: usize = 64 << 20;
+/// How often QuickJS may ask whether to stop one call. It asks after every 10,000 jumps and function calls.
+pub const POLLS_MAX: u32 = 100;
+
+/// A script whose value is a function. Called with [`math`], that returns the function behind [`Interpreter::call`].
+pub const RUNTIME: &str = concat!(
+    "(() => { 'use strict';",
+    include_str!("../runtime/data.js"),
+    include_str!("../runtime/sandbox.js"),
+    include_str!("../runtime/module.js"),
+    include_str!("../runtime/node.js"),
+    include_str!("../runtime/main.js"),
+    "return start; })()",
+);
+
+/// An instance of QuickJS that has evaluated [`RUNTIME`], and has no access to its host but [`math`].
+pub trait Interpreter {
+    /// Passes a text to the runtime, and returns its answer.
+    ///
+    /// # Errors
+    /// The call throws, or exceeds [`POLLS_MAX`] or [`MEMORY_BYTES_MAX`]. The interpreter is not used again.
+    fn call(&mut self, input: &str) -> Result<String, Exception>;
+}
+
+/// Starts an interpreter. Each thread starts its own.
+pub type Start = fn() -> Box<dyn Interpreter>;
+
+/// An error that a call has thrown.
+#[derive(Debug, Clone)]
+pub struct Exception {
+    /// Its `message`.
+    pub message: String,
+    /// Its `stack`.
+    pub stack: String,
+}
+
+/// Computes the function of JavaScript's `Math` with a name, with the same result on every target.
+pub fn math(name: &str, x: f64, y: f64) -> f64 {
+    match name {
+        "acos" => libm::acos(x),
+        "acosh" => libm::acosh(x),
+        "asin" => libm::asin(x),
+        "asinh" => libm::asinh(x),
+        "atan" => libm::atan(x),
+        "atan2" => libm::atan2(x, y),
+        "atanh" => libm::atanh(x),
+        "cbrt" => libm::cbrt(x),
+        "cos" => libm::cos(x),
+        "cosh" => libm::cosh(x),
+        "exp" => libm::exp(x),
+        "expm1" => libm::expm1(x),
+        "hypot" => libm::hypot(x, y),
+        "log" => libm::log(x),
+        "log10" => libm::log10(x),
+        "log1p" => libm::log1p(x),
+        "log2" => libm::log2(x),
+        // In the remaining case C gives 1, and JavaScript NaN.
+        "pow" if y.is_finite() || x.abs() != 1.0 => libm::pow(x, y),
+        "sin" => libm::sin(x),
+        "sinh" => libm::sinh(x),
+        "tan" => libm::tan(x),
+        "tanh" => libm::tanh(x),
+        _ => f64::NAN,
+    }
+}

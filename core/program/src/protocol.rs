@@ -1,0 +1,325 @@
+//! The one [`Protocol`] that runs all programs.
+
+use crate::call::{CLIENT, CLOCK, Handled, call};
+use crate::description::{Handler, wording};
+use crate::error::ProgramError;
+use crate::program::{self, Program};
+use crate::properties::{Ghost, RECOVERS};
+use crate::services::{Service, Store};
+use crate::view;
+use crate::workload::{ClientEvent, Reply};
+use playground_core::param::ParamKind;
+use playground_core::prelude::*;
+use playground_core::protocol::Message;
+use playground_core::recipe::Recipe;
+use playground_core::registry::OpenError;
+use playground_core::rule::Wording;
+use playground_engine::internal::Declarations;
+use playground_engine::timeline::params_of;
+use serde_json::json;
+use std::sync::Arc;
+
+/// A node that sends while more events than this are scheduled has flooded the network.
+const SCHEDULED_MAX: usize = 10_000;
+
+static STOPS: Wording = wording("stop", "{me} has stopped: ", "the program");
+static IGNORES: Wording = wording("ignore", "{me} has no handler for ", "the program");
+
+/// A program with the parameters of a run.
+#[derive(Clone)]
+pub(crate) struct Interpreted {
+    pub(crate) program: &'static Program,
+    /// The program's nodes, and then its services.
+    pub(crate) roster: Arc<[Member]>,
+    /// The JSON of the runtime's `Setup`.
+    pub(crate) setup: Arc<str>,
+}
+
+/// The state of a node or a service. A disk holds one too, in which only the durable parts differ from the initial state.
+#[derive(Debug, Clone, Default, Hash)]
+pub(crate) struct State {
+    /// A line of JSON for each of the program's fields.
+    pub(crate) fields: Arc<str>,
+    /// The data of a service.
+    pub(crate) store: Store,
+    /// The error that has stopped the node.
+    pub(crate) error: Option<ProgramError>,
+    /// The requests and replies of its last handler, for the ghost.
+    pub(crate) client_events: Vec<ClientEvent>,
+}
+
+#[derive(Debug, Clone, Hash)]
+pub(crate) struct Msg {
+    kind: u8,
+    json: Arc<str>,
+}
+
+impl Message for Msg {
+    fn kind(&self) -> u8 {
+        self.kind
+    }
+}
+
+impl Interpreted {
+    fn new(program: &'static Program, params: &Params) -> Self {
+        let (definition, mut roster) = (program.definition, vec![]);
+        for (band, (prefix, count)) in definition.nodes.iter().enumerate() {
+            let count = if band + 1 == definition.nodes.len() { params.get("n") } else { *count };
+            roster.extend(
+                (1..=count).map(|number| Member::server(format!("{prefix}{number}")).in_band(band as u8)),
+            );
+        }
+        let values = params.iter().map(|(spec, value)| match spec.kind {
+            ParamKind::Number { .. } => (spec.id, json!(value)),
+            ParamKind::Flag { .. } => (spec.id, json!(value != 0)),
+            ParamKind::Choice { .. } => (spec.id, json!(spec.show(value))),
+        });
+        let nodes = Vec::from_iter(roster.iter().map(|member| &member.name));
+        let services = Vec::from_iter(definition.services.iter().map(|service| service.name()));
+        let setup =
+            json!({ "nodes": nodes, "services": services, "params": serde_json::Value::from_iter(values) });
+        // As clients, services get no operations and no random faults.
+        roster.extend(services.into_iter().map(Member::client));
+        Self { program, roster: roster.into(), setup: setup.to_string().into() }
+    }
+
+    /// Returns the service that a member is, if it is one.
+    pub(crate) fn service(&self, id: NodeId) -> Option<Service> {
+        let services = &self.program.definition.services;
+        (id.index() + services.len()).checked_sub(self.roster.len()).map(|index| services[index])
+    }
+
+    /// Returns the state with which a node starts from a disk.
+    pub(crate) fn restored(&self, disk: Option<State>) -> State {
+        let initial = self.program.definition.state.iter().map(|(_, json)| json.as_str());
+        disk.unwrap_or_else(|| State {
+            fields: Vec::from_iter(initial).join("\n").into(),
+            ..State::default()
+        })
+    }
+
+    /// Runs a handler, unless the node has stopped. `message` is its sender and its JSON.
+    fn run(
+        &self,
+        ctx: &mut Ctx<'_, Self>,
+        state: &mut State,
+        handler: &'static Handler,
+        message: Option<(&str, &str)>,
+    ) {
+        state.client_events.clear();
+        if state.error.is_none() {
+            let me = ctx.me();
+            let mut answer =
+                |question| if question == CLOCK { ctx.clock().0 } else { ctx.choose(question).into() };
+            let result = self.evaluate(me, state, handler, message, &mut answer).and_then(|handled| {
+                ctx.why_with_text(&handler.runs, &handled.summary);
+                handled.reports.iter().for_each(|text| ctx.why_with_text(&handler.reports, text));
+                self.apply(ctx, state, &handled).map_err(ProgramError::new)
+            });
+            state.error = result.err().map(|error| error.within(handler.runs.id, handler.line));
+        }
+        if let Some(error) = &state.error {
+            ctx.why_with_text(&STOPS, &error.to_string().into());
+        }
+    }
+
+    /// Calls a handler again and again, with one more answer each time, until it has no further [question](Handled::question).
+    fn evaluate(
+        &self,
+        node: NodeId,
+        state: &State,
+        handler: &Handler,
+        message: Option<(&str, &str)>,
+        answer: &mut dyn FnMut(u32) -> u64,
+    ) -> Result<Arc<Handled>, ProgramError> {
+        let (Handler { group, name, .. }, (src, json)) = (handler, message.unwrap_or(("", "null")));
+        let (setup, id, fields) =
+            (&self.setup, &self.roster[node.index()].name, state.fields.replace('\n', ","));
+        let mut answers = vec![];
+        loop {
+            let input = format!(
+                r#"handle [{setup},"{id}","{group}","{name}",[{fields}],{json},"{src}",{answers:?}]"#
+            );
+            let read = |output: &str| {
+                Handled::read(self.program, &state.fields, message.map(|(_, json)| json), output)
+            };
+            let handled = call(self.program, input, read)?;
+            let Some(question) = handled.question else { return Ok(handled) };
+            answers.push(answer(question));
+        }
+    }
+
+    fn apply(&self, ctx: &mut Ctx<'_, Self>, state: &mut State, handled: &Handled) -> Result<(), String> {
+        state.fields = handled.fields.clone();
+        for (name, delay) in &handled.timers {
+            let timer = self
+                .program
+                .timers
+                .iter()
+                .position(|own| own.name == name)
+                .ok_or("it sets an unknown timer")?;
+            match *delay {
+                Some((min_us, max_us)) => ctx.set_timer(timer as u8, min_us, max_us),
+                None => ctx.cancel_timer(timer as u8),
+            }
+        }
+        for (to, kind, json) in &handled.sent {
+            match self.roster.iter().position(|member| member.name == *to) {
+                Some(_) if ctx.scheduled_count() > SCHEDULED_MAX => {
+                    return Err(format!(
+                        "more than {SCHEDULED_MAX} messages are in flight. Each message may be causing several more"
+                    ));
+                }
+                Some(to) => ctx.send(
+                    NodeId::at(to),
+                    self.message(kind, json).ok_or("it sends an unknown type of message")?,
+                ),
+                None => {
+                    let reply = Reply::read(json)?;
+                    reply.outcome().into_iter().for_each(|outcome| ctx.returned(reply.request, outcome));
+                    state.client_events.push(ClientEvent::Reply(reply));
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn message(&self, kind: &str, json: &str) -> Option<Msg> {
+        let kind = self.program.entry.meta.messages.iter().position(|own| own.name == kind)?;
+        Some(Msg { kind: kind as u8, json: json.into() })
+    }
+}
+
+impl Protocol for Interpreted {
+    /// Each program's entry has its own in the place of this one.
+    const META: Meta = Meta::new("program", "Program");
+    const SEES_RECOVERY: bool = true;
+    const CHECKS_START: bool = true;
+    const ROLE_READS: Reads = Reads::OwnNode;
+    const UNPROVABLE_PROPERTIES: &'static [&'static str] = &[RECOVERS];
+
+    type State = State;
+    type Msg = Msg;
+    /// An index among the program's timers.
+    type Timer = u8;
+    type Durable = Option<State>;
+    type Ghost = Ghost;
+
+    fn open(_: &Params) -> Self {
+        unreachable!("only a recipe names a program")
+    }
+
+    fn open_for_recipe(recipe: &Recipe) -> Result<(Self, Params), OpenError> {
+        let program = program::find(&recipe.protocol)
+            .ok_or_else(|| OpenError::UnknownProtocol { slug: recipe.protocol.clone() })?;
+        params_of(recipe, program.entry.meta.params).map(|params| (Self::new(program, &params), params))
+    }
+
+    fn declarations(&self) -> Declarations<Self> {
+        let Program { entry, values, checks, .. } = self.program;
+        Declarations {
+            meta: entry.meta,
+            values,
+            situations: checks.situations,
+            assumptions: checks.assumptions,
+        }
+    }
+
+    fn starts_randomly(&self) -> bool {
+        let (Some(start), mut draws) = (&self.program.start, false) else { return false };
+        for node in (0..self.roster.len()).map(NodeId::at).filter(|node| self.service(*node).is_none()) {
+            // An error is reported by the run itself.
+            _ = self.evaluate(node, &self.restored(None), start, None, &mut |question| {
+                draws |= question != CLOCK;
+                0
+            });
+        }
+        draws
+    }
+
+    fn properties(&self) -> &'static [Property<Self>] {
+        self.program.checks.properties
+    }
+
+    fn cast(&self) -> Cast {
+        unreachable!("only the default roster needs a cast")
+    }
+
+    fn roster(&self) -> Vec<Member> {
+        self.roster.to_vec()
+    }
+
+    fn on_start(&self, ctx: &mut Ctx<'_, Self>, disk: Option<State>) -> State {
+        let mut state = self.restored(disk);
+        if let (Some(handler), None) = (&self.program.start, self.service(ctx.me())) {
+            self.run(ctx, &mut state, handler, None);
+        }
+        state
+    }
+
+    fn durable(&self, state: &State) -> Option<State> {
+        let definition = self.program.definition;
+        let fields = definition.state.iter().zip(state.fields.lines());
+        let kept = fields
+            .map(|((name, initial), value)| if definition.durable.contains(name) { value } else { initial });
+        Some(State {
+            fields: Vec::from_iter(kept).join("\n").into(),
+            store: state.store.clone(),
+            ..State::default()
+        })
+    }
+
+    fn on_message(&self, ctx: &mut Ctx<'_, Self>, state: &mut State, from: NodeId, msg: Msg) {
+        let kind = usize::from(msg.kind);
+        if let Some(service) = self.service(ctx.me()) {
+            let (kind, json) =
+                state.store.answer(service, from, &msg.json, &mut |count| ctx.choose(count as u32) as usize);
+            ctx.send(from, self.message(kind, &json).expect("the kinds include those of services"));
+        } else if let Some(handler) = self.program.on.get(kind) {
+            self.run(ctx, state, handler, Some((&self.roster[from.index()].name, &msg.json)));
+        } else {
+            ctx.why_with_text(&IGNORES, &self.program.entry.meta.messages[kind].name.into());
+        }
+    }
+
+    fn on_timer(&self, ctx: &mut Ctx<'_, Self>, state: &mut State, timer: u8) {
+        self.run(ctx, state, &self.program.timers[usize::from(timer)], None);
+    }
+
+    fn on_operation(&self, ctx: &mut Ctx<'_, Self>, state: &mut State, operation: &Operation) {
+        let request =
+            self.program.definition.workload.expect("only a workload has operations").request(operation);
+        let handler = self
+            .program
+            .on
+            .iter()
+            .find(|own| request["type"] == own.name)
+            .expect("each request has a handler");
+        self.run(ctx, state, handler, Some((CLIENT, &request.to_string())));
+        state.client_events.insert(0, ClientEvent::Request(operation.clone()));
+    }
+
+    fn observe(&self, ghost: &mut Ghost, nodes: &Nodes<Self>, actor: NodeId) {
+        ghost.observe(self, nodes, actor);
+    }
+
+    fn view(&self, nodes: &Nodes<Self>, id: NodeId, lens: &Lens) -> NodeView {
+        view::node(self, nodes, id, lens)
+    }
+
+    fn summary(&self, msg: &Msg, roster: &[Member]) -> String {
+        Vec::from_iter(self.fields(msg).into_iter().map(|fact| (fact.label, " ", fact.value))).say(roster)
+    }
+
+    fn fields(&self, msg: &Msg) -> Vec<Fact> {
+        view::message(&msg.json, &self.roster)
+    }
+
+    fn timer_label(&self, timer: u8) -> &'static str {
+        self.program.timers[usize::from(timer)].name
+    }
+
+    fn heap_bytes(&self, state: &State) -> usize {
+        state.fields.len()
+    }
+}

@@ -1,0 +1,134 @@
+//! Shows states and messages, which are any JSON.
+
+use crate::definition::Definition;
+use crate::description::leaked;
+use crate::error::one_line;
+use crate::protocol::Interpreted;
+use playground_core::prelude::*;
+use playground_core::value::Phrase;
+use playground_core::view::{CellState, LogCell, LogView};
+use serde_json::{Map, Value as Json};
+use std::collections::BTreeSet;
+use std::sync::Mutex;
+
+/// The role of each node of a program without roles.
+pub(crate) const PLAIN_ROLE: &str = "running";
+pub(crate) const SERVICE_ROLE: &str = "service";
+/// The most different names of messages' fields that become labels, which are leaked.
+const LABELS_MAX: usize = 10_000;
+
+/// Declares each field for conditions. They see it as it is displayed, rounded or cut, and so must not prove anything about it.
+pub(crate) fn values(definition: &'static Definition) -> &'static [ValueSpec] {
+    leaked(definition.state.iter().map(|(name, _)| {
+        ValueSpec::fact(name, "{number}|{node}|true|false|null|{text}").reads(Reads::History)
+    }))
+}
+
+pub(crate) fn node(protocol: &Interpreted, nodes: &Nodes<Interpreted>, id: NodeId, lens: &Lens) -> NodeView {
+    let (state, is_up) = match nodes.cell(id) {
+        Cell::Up(state) => (state, true),
+        Cell::Down(disk) => (&protocol.restored(disk.clone()), false),
+    };
+    if protocol.service(id).is_some() {
+        let rows = state.store.newest().into_iter().map(|(key, value)| (one_line(&key), one_line(&value)));
+        return NodeView::new(SERVICE_ROLE).with(Panel::table(
+            "Newest values",
+            Kept::Durable,
+            ["key", "value"],
+            rows,
+        ));
+    }
+    let (definition, fields) = (protocol.program.definition, Vec::from_iter(state.fields.lines()));
+    let kept = |name: &String| if definition.durable.contains(name) { Kept::Durable } else { Kept::Volatile };
+    let value = |name: &String| {
+        let json = fields[definition.field(name).filter(|_| is_up || kept(name) == Kept::Durable)?];
+        Some(serde_json::from_str(json).unwrap_or_else(|_| Json::from(json)))
+    };
+    let fact = |name: &'static String| Some(Fact::new(name, phrase(&value(name)?, nodes.roster())));
+    let role = if is_up { definition.role(&fields).ok().flatten().unwrap_or(PLAIN_ROLE) } else { "crashed" };
+    let mut view = NodeView::new(role).ranked(match role {
+        "leader" | "primary" | "coordinator" => Rank::Leads,
+        "candidate" => Rank::Tries,
+        _ => Rank::Plain,
+    });
+    let names = definition.state.iter().map(|(name, _)| name);
+    view.headline =
+        definition.show.headline.as_ref().or(names.clone().find(|name| *name != "role")).and_then(fact);
+    if let Some(name) = &definition.show.log
+        && let Some(Json::Array(entries)) = value(name)
+    {
+        let committed = definition.show.commit.as_ref().and_then(|name| value(name)?.as_u64()).unwrap_or(0);
+        view = view.with(Panel::Log(log(name, kept(name), &entries, committed, lens)));
+    }
+    for (title, wanted) in [("On disk", Kept::Durable), ("In memory", Kept::Volatile)] {
+        let facts =
+            Vec::from_iter(names.clone().filter(|name| lens.panels && kept(name) == wanted).filter_map(fact));
+        view.panels.extend((!facts.is_empty()).then(|| Panel::facts(title, wanted, facts)));
+    }
+    view
+}
+
+/// Returns the fields of a message, without its type.
+pub(crate) fn message(json: &str, roster: &[Member]) -> Vec<Fact> {
+    let facts = serde_json::from_str::<Map<String, Json>>(json).ok().and_then(|fields| {
+        let others = fields.iter().filter(|(name, _)| *name != "type");
+        others.map(|(name, value)| Some(Fact::new(label(name)?, phrase(value, roster)))).collect()
+    });
+    facts.unwrap_or_else(|| vec![Fact::new("content", one_line(json))])
+}
+
+fn label(name: &str) -> Option<&'static str> {
+    static LABELS: Mutex<BTreeSet<&'static str>> = Mutex::new(BTreeSet::new());
+    let (mut labels, name) = (LABELS.lock().ok()?, one_line(name));
+    if !labels.contains(&*name) && labels.len() < LABELS_MAX {
+        labels.insert(name.clone().leak());
+    }
+    labels.get(&*name).copied()
+}
+
+/// Keeps the type of numbers and nodes, so that conditions can compare them.
+fn phrase(value: &Json, roster: &[Member]) -> Phrase {
+    match value {
+        Json::Number(number) => match (number.as_i64(), number.as_f64().map(|own| own * 1e3)) {
+            (Some(whole), _) => whole.phrase(),
+            (_, Some(thousandths)) if thousandths.abs() < 1e18 => {
+                Value::Decimal(thousandths.round() as i64).phrase()
+            }
+            _ => number.to_string().phrase(),
+        },
+        Json::String(text) => match roster.iter().position(|member| member.name == *text) {
+            Some(index) => NodeId::at(index).phrase(),
+            None => one_line(text).phrase(),
+        },
+        Json::Array(items) => {
+            ("[", Vec::from_iter(items.iter().map(|item| phrase(item, roster))), "]").phrase()
+        }
+        Json::Object(fields) => {
+            let fields = fields.iter().map(|(name, value)| (one_line(name), ": ", phrase(value, roster)));
+            ("{", Vec::from_iter(fields), "}").phrase()
+        }
+        Json::Null | Json::Bool(_) => value.to_string().phrase(),
+    }
+}
+
+fn log(title: &'static str, kept: Kept, entries: &[Json], committed: u64, lens: &Lens) -> LogView {
+    let skipped = lens
+        .log_from
+        .map_or(entries.len().saturating_sub(lens.log_entries_max), |first| first.saturating_sub(1) as usize);
+    let cells = (1..).zip(entries).skip(skipped).take(lens.log_entries_max).map(|(index, entry)| LogCell {
+        index,
+        term: entry["term"].as_u64().unwrap_or(0),
+        text: phrase(entry, &[]).say(&[]),
+        state: if index <= committed { CellState::Committed } else { CellState::Uncommitted },
+    });
+    let number = if entries.iter().all(|entry| entry["term"].is_u64()) { "term" } else { "" };
+    LogView {
+        title,
+        kept,
+        number,
+        done: "committed",
+        last_index: entries.len() as u64,
+        cells: cells.collect(),
+        flags: vec![],
+    }
+}

@@ -1,0 +1,197 @@
+//! Checks the latest reply against all calls so far.
+
+use super::clients::Call;
+use super::{KEY_DOES_NOT_EXIST, PRECONDITION_FAILED, Reply, Workload};
+use playground_core::history::{self, History, MISMATCH, NilReads};
+use playground_core::linearizability::{Checker, ModelKind, Spec, Verdict};
+use playground_core::value::{Phrase, Say};
+use serde_json::Value;
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+/// The most steps of one check for linearizability.
+const CHECK_STEPS_MAX: u64 = 200_000;
+
+/// What is wrong with a reply. A phrase continues a sentence that begins with the node's name.
+pub(super) enum Problem {
+    /// No correct system gives it.
+    Invalid(Phrase),
+    /// It is allowed only until the run has settled.
+    Behind(Phrase),
+    /// The check has given up.
+    Undecided,
+}
+
+fn invalid(text: impl Say) -> Problem {
+    Problem::Invalid(text.phrase())
+}
+
+pub(super) fn check(
+    workload: Workload,
+    calls: &[Arc<Call>],
+    call: &Call,
+    reply: &Reply,
+) -> Result<(), Problem> {
+    let (request, body) = (workload.request(&call.operation), &*reply.body);
+    let malformed =
+        |wanted: &str| invalid(format!("answers “{}” without {wanted}: {}", call.name, reply.json));
+    let kind = format!("{}_ok", request["type"].as_str().unwrap_or_default());
+    match (workload, call.name) {
+        _ if reply.is_error() && !body["code"].is_u64() => Err(malformed("a number as the error's “code”")),
+        (Workload::LinKv, _) if reply.is_error() => linearizable(calls, call, reply),
+        (_, "read" | "echo" | "generate") if reply.is_error() => {
+            Err(Problem::Behind(("answers “", call.name, "” with an error").phrase()))
+        }
+        _ if reply.is_error() => Ok(()),
+        _ if body["type"] != kind => Err(malformed(&format!("the type “{kind}”"))),
+        (Workload::Echo, _) if body["echo"] != request["echo"] => {
+            Err(malformed(&format!("{} as “echo”", request["echo"])))
+        }
+        (Workload::UniqueIds, _) => unique(calls, call, body.get("id").ok_or_else(|| malformed("an “id”"))?),
+        (Workload::Broadcast, "read") => {
+            set(calls, call, body["messages"].as_array().ok_or_else(|| malformed("an array as “messages”"))?)
+        }
+        (Workload::GSet, "read") => {
+            set(calls, call, body["value"].as_array().ok_or_else(|| malformed("an array as “value”"))?)
+        }
+        (Workload::GCounter | Workload::PnCounter, "read") => counter(
+            calls,
+            call,
+            body["value"].as_i64().ok_or_else(|| malformed("a whole number as “value”"))?,
+        ),
+        (Workload::LinKv, "read") if !body["value"].is_null() && !body["value"].is_i64() => {
+            Err(malformed("a whole number as “value”"))
+        }
+        (Workload::LinKv, _) => linearizable(calls, call, reply),
+        _ => Ok(()),
+    }
+}
+
+/// Checks that some node serves a read, if all were asked at the same moment.
+pub(super) fn available(calls: &[Arc<Call>], latest: &Call, server_count: usize) -> Result<(), Problem> {
+    let is_rejected = |call: &Call| {
+        call.reply
+            .as_ref()
+            .is_some_and(|(_, reply)| reply.is_error() && reply.body["code"] != KEY_DOES_NOT_EXIST)
+    };
+    let reads = calls.iter().filter(|call| call.name == "read" && call.settled == latest.settled);
+    let rejecting = BTreeSet::from_iter(reads.filter(|call| is_rejected(call)).map(|call| call.node));
+    if rejecting.len() < server_count {
+        Ok(())
+    } else {
+        Err(Problem::Behind("answers “read” with an error, as all nodes do".phrase()))
+    }
+}
+
+/// Returns the updates that may have taken effect.
+fn updates(calls: &[Arc<Call>]) -> impl Iterator<Item = &Arc<Call>> {
+    calls.iter().filter(|call| {
+        call.name != "read" && !call.reply.as_ref().is_some_and(|(_, reply)| reply.is_refusal())
+    })
+}
+
+fn is_acknowledged_before(update: &Call, read: &Call) -> bool {
+    update.reply.as_ref().is_some_and(|(position, reply)| *position < read.invoked && !reply.is_error())
+}
+
+fn unique(calls: &[Arc<Call>], call: &Call, id: &Value) -> Result<(), Problem> {
+    let has_id =
+        |other: &Call| other.reply.as_ref().is_some_and(|(_, reply)| reply.body.get("id") == Some(id));
+    match calls.iter().find(|other| other.invoked != call.invoked && has_id(other)) {
+        Some(other) => Err(invalid((format!("gives out the id {id}, as "), other.node, " did before"))),
+        None => Ok(()),
+    }
+}
+
+fn set(calls: &[Arc<Call>], read: &Call, values: &[Value]) -> Result<(), Problem> {
+    for value in values {
+        let added = updates(calls).filter(|update| *value == update.operation.args[0]).count();
+        if added == 0 {
+            return Err(invalid(format!("returns {value}, which no client has added")));
+        } else if values.iter().filter(|own| *own == value).count() > added {
+            return Err(invalid(format!("returns {value} more often than it was added")));
+        }
+    }
+    let is_missing = |update: &&Arc<Call>| {
+        is_acknowledged_before(update, read) && !values.contains(&update.operation.args[0].into())
+    };
+    match updates(calls).find(is_missing) {
+        Some(update) => Err(Problem::Behind(
+            ("lacks ", update.operation.args[0], ", which ", update.node, " has acknowledged").phrase(),
+        )),
+        None => Ok(()),
+    }
+}
+
+fn counter(calls: &[Arc<Call>], read: &Call, value: i64) -> Result<(), Problem> {
+    let delta = |update: &Arc<Call>| {
+        update.operation.args[0].cast_signed() * if update.name == "subtract" { -1 } else { 1 }
+    };
+    let (certain, open): (Vec<_>, Vec<_>) =
+        updates(calls).partition(|update| is_acknowledged_before(update, read));
+    let sum = certain.into_iter().map(delta).sum();
+    if subset_sums(sum, open.into_iter().map(delta)).contains(&value) {
+        Ok(())
+    } else if subset_sums(0, updates(calls).map(delta)).contains(&value) {
+        Err(Problem::Behind(("returns ", value, ", but the acknowledged updates add up to ", sum).phrase()))
+    } else {
+        Err(invalid(("returns ", value, ", which is no sum of any of the updates")))
+    }
+}
+
+/// Returns `base` plus the sum of each subset of some numbers.
+fn subset_sums(base: i64, numbers: impl Iterator<Item = i64>) -> BTreeSet<i64> {
+    numbers.fold([base].into(), |sums: BTreeSet<i64>, number| {
+        sums.iter().flat_map(|sum| [*sum, sum + number]).collect()
+    })
+}
+
+fn linearizable(calls: &[Arc<Call>], latest: &Call, reply: &Reply) -> Result<(), Problem> {
+    let key = latest.operation.args[0];
+    let calls = Vec::from_iter(calls.iter().map(Arc::as_ref).filter(|call| call.operation.args[0] == key));
+    match Checker::check(&history_of(&calls), &Spec::new(ModelKind::CasRegister), CHECK_STEPS_MAX) {
+        Ok(Verdict::Explained(_)) => Ok(()),
+        Ok(Verdict::Unexplained(_)) => Err(invalid(format!(
+            "answers “{}” of key {key} with {}, which no order of the requests explains",
+            latest.name, reply.json
+        ))),
+        Ok(Verdict::CutShort) | Err(_) => Err(Problem::Undecided),
+    }
+}
+
+/// Returns the calls for one key as the history of a register, each with a client of its own.
+fn history_of(calls: &[&Call]) -> History {
+    use history::Value::{Int, Keyword, Nil};
+    let mut events = vec![];
+    for (index, call) in calls.iter().enumerate() {
+        events.push((call.invoked, index, None));
+        events.extend(call.reply.iter().map(|(position, reply)| (*position, index, Some(reply))));
+    }
+    events.sort_by_key(|(position, ..)| *position);
+    let mut history = History::default().with_nil_reads(NilReads::Value);
+    for (_, index, reply) in events {
+        let Call { name, operation, .. } = calls[index];
+        let input = match operation.args[1..] {
+            [value] => Int(value.cast_signed()),
+            [from, to] => history::Value::list([from, to].map(|own| Int(own.cast_signed()))),
+            _ => Nil,
+        };
+        let Some(reply) = reply else {
+            history.invoke(Int(index as i64), name, input, operation.id.0);
+            continue;
+        };
+        match (*name, reply.body["code"].as_u64()) {
+            ("read", _) if !reply.is_error() => {
+                history.ok(index, reply.body["value"].as_i64().map_or(Nil, Int))
+            }
+            _ if !reply.is_error() => history.ok(index, input),
+            ("read", Some(KEY_DOES_NOT_EXIST)) => history.ok(index, Nil),
+            ("cas", Some(KEY_DOES_NOT_EXIST | PRECONDITION_FAILED)) => {
+                history.fail(index, Keyword(MISMATCH.into()))
+            }
+            _ if reply.is_refusal() => history.fail(index, Nil),
+            _ => {}
+        }
+    }
+    history
+}

@@ -1,0 +1,148 @@
+//! What the clients of a run have asked and been told.
+//!
+//! Liveness is checked only once a run has *settled*: there is no fault, and either nothing is pending, or the program's
+//! `settleMs` have passed since the last fault. A request must then be answered, and a read must not miss old updates. That is a
+//! property of the run itself, so no search or shortening can produce a failure by leaving out the repair or the wait.
+
+use super::checks::{self, Problem};
+use super::{Reply, Workload};
+use crate::error::one_line;
+use playground_core::prelude::*;
+use playground_core::view::MemberKind;
+use playground_engine::internal::Recovery;
+use std::sync::Arc;
+
+/// A message between a client and a node.
+#[derive(Debug, Clone, Hash)]
+pub(crate) enum ClientEvent {
+    Request(Operation),
+    Reply(Reply),
+}
+
+/// The step that is being observed.
+pub(crate) struct Moment<'a> {
+    pub(crate) node: NodeId,
+    pub(crate) roster: &'a [Member],
+    pub(crate) now: Time,
+    pub(crate) recovery: Option<Recovery>,
+    pub(crate) settle_us: u64,
+}
+
+/// A request, with its first reply.
+#[derive(Debug, Clone, Hash)]
+pub(super) struct Call {
+    pub(super) operation: Operation,
+    /// The id of the operation's declaration, such as `read`.
+    pub(super) name: &'static str,
+    pub(super) node: NodeId,
+    /// The position of the request among all requests and replies.
+    pub(super) invoked: u64,
+    /// The reply, with its position.
+    pub(super) reply: Option<(u64, Reply)>,
+    /// If the run had settled at the request: the step at which its recovery began, and the time by which the reply is due.
+    pub(super) settled: Option<(u64, Time)>,
+    /// Whether the last update had had as long to spread.
+    must_be_current: bool,
+}
+
+#[derive(Debug, Clone, Default, Hash)]
+pub(crate) struct Clients {
+    calls: Vec<Arc<Call>>,
+    event_count: u64,
+    /// The time of the last request for an update.
+    updated_us: u64,
+    /// What is wrong with the first reply that no correct system gives.
+    pub(crate) invalid: Option<String>,
+    /// The first reply or update that was missing although the run had settled.
+    pub(crate) overdue: Option<String>,
+    /// Whether a check has given up.
+    pub(crate) is_undecided: bool,
+}
+
+impl Clients {
+    /// Records and checks the events of a node's last handler. Those that it has seen before change nothing.
+    pub(crate) fn observe(&mut self, workload: Workload, events: &[ClientEvent], moment: &Moment<'_>) {
+        for event in events {
+            match event {
+                ClientEvent::Request(operation) => self.on_request(workload, operation, moment),
+                ClientEvent::Reply(reply) => self.on_reply(workload, reply, moment),
+            }
+        }
+        let Some(recovery) = moment.recovery.filter(|_| self.overdue.is_none()) else { return };
+        let is_overdue = |(step, due)| step == recovery.step && (recovery.is_idle || moment.now > due);
+        if let Some(call) =
+            self.calls.iter().find(|call| call.reply.is_none() && call.settled.is_some_and(is_overdue))
+        {
+            let end = if recovery.is_idle {
+                "and nothing is pending".into()
+            } else {
+                format!("for {}", Time(moment.settle_us))
+            };
+            self.overdue = Some(
+                ("without any fault, ", call.node, " has not answered “", call.name, "” ", end)
+                    .say(moment.roster),
+            );
+        }
+    }
+
+    fn on_request(&mut self, workload: Workload, operation: &Operation, moment: &Moment<'_>) {
+        if self.calls.iter().any(|call| call.operation.id == operation.id) {
+            return;
+        }
+        let is_past = |own: &Recovery, time: Time| own.was_idle || moment.now >= time.after(moment.settle_us);
+        let recovery = moment.recovery.filter(|own| is_past(own, own.since));
+        let settled = recovery.map(|own| (own.step, moment.now.after(moment.settle_us)));
+        let must_be_current = recovery.is_some_and(|own| is_past(&own, Time(self.updated_us)));
+        let spec = &workload.operations()[usize::from(operation.operation)];
+        if spec.kind == OperationKind::Write {
+            self.updated_us = moment.now.us();
+        }
+        let (name, invoked) = (spec.id, self.count_event());
+        self.calls.push(
+            Call {
+                operation: operation.clone(),
+                name,
+                node: moment.node,
+                invoked,
+                reply: None,
+                settled,
+                must_be_current,
+            }
+            .into(),
+        );
+    }
+
+    fn on_reply(&mut self, workload: Workload, reply: &Reply, moment: &Moment<'_>) {
+        let Some(index) = self.calls.iter().position(|call| call.operation.id == reply.request) else {
+            self.invalid.get_or_insert(
+                (moment.node, " answers a request that no client has made").say(moment.roster),
+            );
+            return;
+        };
+        if self.calls[index].reply.is_some() {
+            return;
+        }
+        let position = self.count_event();
+        Arc::make_mut(&mut self.calls[index]).reply = Some((position, reply.clone()));
+        let call = &self.calls[index];
+        let has_settled = call.settled.zip(moment.recovery).is_some_and(|((step, _), own)| step == own.step);
+        let server_count = moment.roster.iter().filter(|member| member.kind == MemberKind::Server).count();
+        let checked = checks::check(workload, &self.calls, call, reply)
+            .and_then(|()| checks::available(&self.calls, call, server_count));
+        let (finding, text) = match checked {
+            Err(Problem::Invalid(text)) => (&mut self.invalid, (moment.node, " ", text).phrase()),
+            Err(Problem::Behind(text)) if has_settled && call.must_be_current => {
+                (&mut self.overdue, ("after the run has settled, ", moment.node, " ", text).phrase())
+            }
+            Err(Problem::Undecided) => return self.is_undecided = true,
+            Err(Problem::Behind(_)) | Ok(()) => return,
+        };
+        finding.get_or_insert(one_line(&text.say(moment.roster)));
+    }
+
+    /// Returns the position of a new request or reply.
+    fn count_event(&mut self) -> u64 {
+        self.event_count += 1;
+        self.event_count
+    }
+}

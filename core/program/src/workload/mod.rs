@@ -1,0 +1,156 @@
+//! Workloads: the requests of clients, in Maelstrom's shapes, and the checks of the replies.
+//!
+//! A request is an operation at a node. As in Maelstrom, it and its reply take no time, and no fault affects them.
+
+mod checks;
+mod clients;
+
+pub(crate) use clients::{ClientEvent, Clients, Moment};
+
+use playground_core::id::OperationId;
+use playground_core::protocol::{ArgSpec, Operation, OperationKind, OperationSpec, Outcome};
+use playground_core::view::MemberKind;
+use serde::Deserialize;
+use serde_json::{Value, json};
+use std::sync::Arc;
+
+pub(crate) const KEY_DOES_NOT_EXIST: u64 = 20;
+pub(crate) const PRECONDITION_FAILED: u64 = 22;
+/// The codes of the errors that say that a request has no effect. After any other, it may have one.
+const DEFINITE_CODES: [u64; 9] = [1, 10, 11, 12, 14, KEY_DOES_NOT_EXIST, 21, PRECONDITION_FAILED, 30];
+
+const fn update(id: &'static str, title: &'static str, args: &'static [ArgSpec]) -> OperationSpec {
+    OperationSpec { id, title, on: MemberKind::Server, kind: OperationKind::Write, args }
+}
+
+const fn query(id: &'static str, title: &'static str, args: &'static [ArgSpec]) -> OperationSpec {
+    update(id, title, args).of_kind(OperationKind::Read)
+}
+
+const ELEMENT: &[ArgSpec] = &[ArgSpec::number("value", 999, 1)];
+const DELTA: &[ArgSpec] = &[ArgSpec::number("delta", 5, 1)];
+/// With few keys and values, requests conflict, and a compare-and-swap often finds what it expects.
+const KEY: ArgSpec = ArgSpec::number("key", 1, 0);
+const READ: OperationSpec = query("read", "Read", &[]);
+
+const ECHO: &[OperationSpec] = &[query("echo", "Echo", ELEMENT)];
+const UNIQUE_IDS: &[OperationSpec] = &[query("generate", "Generate", &[])];
+const BROADCAST: &[OperationSpec] = &[update("broadcast", "Broadcast", ELEMENT), READ];
+const G_SET: &[OperationSpec] = &[update("add", "Add", ELEMENT), READ];
+const G_COUNTER: &[OperationSpec] = &[update("add", "Add", DELTA), READ];
+const PN_COUNTER: &[OperationSpec] =
+    &[update("add", "Add", DELTA), update("subtract", "Subtract", DELTA), READ];
+const LIN_KV: &[OperationSpec] = &[
+    update("write", "Write", &[KEY, ArgSpec::number("value", 4, 1)]),
+    update("cas", "Compare and swap", &[KEY, ArgSpec::number("old", 4, 1), ArgSpec::number("new", 4, 2)]),
+    query("read", "Read", &[KEY]),
+];
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum Workload {
+    Echo,
+    UniqueIds,
+    Broadcast,
+    GSet,
+    GCounter,
+    PnCounter,
+    LinKv,
+}
+
+impl Workload {
+    /// Returns its operations. Links store their indices.
+    pub(crate) const fn operations(self) -> &'static [OperationSpec] {
+        match self {
+            Self::Echo => ECHO,
+            Self::UniqueIds => UNIQUE_IDS,
+            Self::Broadcast => BROADCAST,
+            Self::GSet => G_SET,
+            Self::GCounter => G_COUNTER,
+            Self::PnCounter => PN_COUNTER,
+            Self::LinKv => LIN_KV,
+        }
+    }
+
+    /// Returns the types of its requests.
+    pub(crate) fn request_types(self) -> impl Iterator<Item = &'static str> {
+        self.operations().iter().map(|own| own.id).filter(|id| *id != "subtract")
+    }
+
+    /// Returns the message that a client sends for an operation.
+    pub(crate) fn request(self, Operation { id, operation, args }: &Operation) -> Value {
+        let kind = self.operations()[usize::from(*operation)].id;
+        let mut body = match (self, &args[..]) {
+            (_, [delta]) if kind == "subtract" => json!({ "type": "add", "delta": -delta.cast_signed() }),
+            (Self::Echo, [value]) => json!({ "type": kind, "echo": format!("Please echo {value}") }),
+            (Self::Broadcast, [value]) => json!({ "type": kind, "message": value }),
+            (Self::GSet, [value]) => json!({ "type": kind, "element": value }),
+            (Self::GCounter | Self::PnCounter, [delta]) => json!({ "type": kind, "delta": delta }),
+            (Self::LinKv, [key]) => json!({ "type": kind, "key": key }),
+            (Self::LinKv, [key, value]) => json!({ "type": kind, "key": key, "value": value }),
+            (Self::LinKv, [key, from, to]) => json!({ "type": kind, "key": key, "from": from, "to": to }),
+            _ => json!({ "type": kind }),
+        };
+        body["msg_id"] = id.0.into();
+        body
+    }
+
+    /// Returns what must always hold, and what must hold once the system has settled.
+    pub(crate) const fn promises(self) -> [&'static str; 2] {
+        const ANSWERS: &str = "Once faults have ended, requests are answered.";
+        const CONVERGES: &str =
+            "Once faults and updates have ended, a read at any node has every acknowledged update.";
+        match self {
+            Self::Echo => ["A reply repeats its request's text.", ANSWERS],
+            Self::UniqueIds => ["No id is given out twice.", ANSWERS],
+            Self::Broadcast | Self::GSet => ["A read invents and repeats no value.", CONVERGES],
+            Self::GCounter | Self::PnCounter => ["A read returns the sum of some of the updates.", CONVERGES],
+            Self::LinKv => ["The replies are linearizable.", ANSWERS],
+        }
+    }
+}
+
+/// A node's reply to a client. Only its text is hashed, since the hash of a parsed value is not portable.
+#[derive(Debug, Clone)]
+pub(crate) struct Reply {
+    pub(crate) request: OperationId,
+    json: Arc<str>,
+    body: Arc<Value>,
+}
+
+impl Reply {
+    pub(crate) fn read(json: &str) -> Result<Self, &'static str> {
+        let body: Value =
+            serde_json::from_str(json).map_err(|_| "a reply to a client is not valid Unicode")?;
+        let id = body["in_reply_to"]
+            .as_u64()
+            .ok_or("a message to a client must answer a request: use node.reply(msg)")?;
+        Ok(Self { request: OperationId(id), json: json.into(), body: body.into() })
+    }
+
+    /// Returns how the operation has ended, with its result if that consists of natural numbers; `None` if it may yet take effect.
+    pub(crate) fn outcome(&self) -> Option<Outcome> {
+        if self.is_error() {
+            return self.is_refusal().then_some(Outcome::Fail);
+        }
+        let values = match ["value", "messages", "id"].iter().find_map(|name| self.body.get(name)) {
+            Some(Value::Array(values)) => values.iter().map(Value::as_u64).collect(),
+            value => value.and_then(Value::as_u64).map(|number| vec![number]),
+        };
+        Some(Outcome::Ok(values.unwrap_or_default()))
+    }
+
+    fn is_error(&self) -> bool {
+        self.body["type"] == "error"
+    }
+
+    fn is_refusal(&self) -> bool {
+        self.is_error() && DEFINITE_CODES.iter().any(|code| self.body["code"] == *code)
+    }
+}
+
+impl std::hash::Hash for Reply {
+    fn hash<H: std::hash::Hasher>(&self, hasher: &mut H) {
+        self.json.hash(hasher);
+    }
+}

@@ -1,0 +1,11 @@
+/** @type {import("../program.js").Program} */
+export default {
+  title: "Echo",
+  nodes: 1,
+  workload: "echo",
+  on: {
+    echo(node, msg) {
+      node.reply(msg, { echo: msg.echo });
+    },
+  },
+};

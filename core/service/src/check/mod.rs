@@ -1,0 +1,172 @@
+//! Tests a program: plays its workload under many seeds and faults, and shortens the first run that fails.
+
+mod report;
+
+pub use playground_core::chaos::test_run::Fault;
+pub use report::{Failure, Report, Verdict};
+
+use crate::{Status, Task};
+use playground_core::chaos::test_run;
+use playground_core::recipe::Recipe;
+use playground_core::registry::Entry;
+use playground_core::search::Shortener;
+use playground_core::session::{Ran, Session};
+use playground_program::Program;
+use serde::{Deserialize, Serialize};
+
+/// The number of runs of a test, unless the user asks for another.
+pub const DEFAULT_RUNS: u64 = 200;
+/// Shortening ends when its attempts may have taken this many steps.
+const SHORTEN_STEPS_MAX: u64 = 2_000_000;
+
+/// What to test.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Request {
+    /// The program, its parameters and the first seed. The commands are not used.
+    pub start: Recipe,
+    /// The number of runs, each with the next seed.
+    pub runs: u64,
+    /// The kinds of fault; `None` for the program's own.
+    pub faults: Option<Vec<Fault>>,
+}
+
+/// How far a test has come.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Progress {
+    /// The runs so far.
+    pub runs: u64,
+    /// Their steps.
+    pub steps: u64,
+    /// Their requests.
+    pub requests: u64,
+    /// The faults that were injected into them.
+    pub faults: u64,
+}
+
+/// The test of one program. A slice is one run, or one attempt to shorten it.
+pub struct Check {
+    program: &'static Program,
+    request: Request,
+    progress: Progress,
+    /// The “sometimes” properties that have not held yet.
+    unreached: Vec<&'static str>,
+    /// The ids of the operations that have not succeeded yet.
+    unanswered: Vec<&'static str>,
+    /// Why a run could not be judged, as a clause. That ends the test.
+    undecided: Option<String>,
+    failed: Option<FailedRun>,
+}
+
+struct FailedRun {
+    property: &'static str,
+    /// The shortest run so far.
+    recipe: Recipe,
+    /// `None` once shortening has ended.
+    shortener: Option<Shortener>,
+    /// About how many steps the attempts have taken.
+    steps: u64,
+}
+
+impl Task for Check {
+    type Request = Request;
+    type Error = String;
+    type Progress = Progress;
+    type Report = Report;
+
+    fn start(_: &'static [Entry], request: Request) -> Result<Self, String> {
+        let program =
+            playground_program::find(&request.start.protocol).ok_or("only a program can be tested")?;
+        program.entry.begin(&request.start).map_err(|error| error.to_string())?;
+        Ok(Self {
+            program,
+            request,
+            progress: Progress::default(),
+            unreached: program.sometimes().collect(),
+            unanswered: program.entry.meta.operations.iter().map(|own| own.id).collect(),
+            undecided: None,
+            failed: None,
+        })
+    }
+
+    fn advance(&mut self) -> Status {
+        if let Some(failed) = &mut self.failed {
+            return failed.shorten();
+        }
+        if self.progress.runs == self.request.runs || self.undecided.is_some() {
+            return Status::Finished;
+        }
+        self.play();
+        Status::Running
+    }
+
+    fn progress(&self) -> Progress {
+        self.progress
+    }
+
+    fn report(&self) -> Report {
+        Report::of(self)
+    }
+}
+
+impl Check {
+    fn faults(&self) -> &[Fault] {
+        self.request.faults.as_deref().unwrap_or(self.program.faults())
+    }
+
+    fn play(&mut self) {
+        let seed = self.request.start.seed.wrapping_add(self.progress.runs);
+        let start = Recipe { seed, commands: vec![], length: 0, ..self.request.start.clone() };
+        let mut session = self.program.entry.open(&start).expect("the parameters have been checked");
+        let played = test_run::play(&mut *session, self.faults(), self.program.settle_us());
+        self.progress.runs += 1;
+        self.progress.steps += session.present();
+        self.progress.requests += session.operations().len() as u64;
+        self.progress.faults += played.faults;
+
+        let properties = session.findings().properties;
+        let failures = properties.iter().filter_map(|own| Some((own.failure.as_ref()?.step, own.id)));
+        if let Some((step, property)) = failures.min_by_key(|(step, _)| *step) {
+            session.seek(step);
+            let recipe = session.recipe_here();
+            self.failed = Some(FailedRun {
+                property,
+                recipe,
+                shortener: Shortener::for_failure(session, 0, property),
+                steps: 0,
+            });
+        } else if played.end == Some(Ran::OutOfSteps) {
+            self.undecided = Some(format!(
+                "the run with seed {seed} has not ended after {} steps",
+                crate::text::grouped(session.present())
+            ));
+        } else if let Some((_, violation)) = properties.iter().find_map(|own| own.violated_assumption()) {
+            self.undecided = Some(format!("in the run with seed {seed}, {}", violation.text));
+        } else {
+            self.note_coverage(&mut *session);
+        }
+    }
+
+    fn note_coverage(&mut self, session: &mut dyn Session) {
+        for operation in session.operations().iter().filter(|own| own.returned.is_some() && !own.is_refused) {
+            self.unanswered.retain(|id| operation.call.split(' ').next() != Some(id));
+        }
+        for step in 0..=session.present() {
+            if self.unreached.is_empty() {
+                return;
+            }
+            session.seek(step);
+            self.unreached.retain(|name| !self.program.holds(name, session));
+        }
+    }
+}
+
+impl FailedRun {
+    fn shorten(&mut self) -> Status {
+        let Some(mut shortener) = self.shortener.take() else { return Status::Finished };
+        self.steps += self.recipe.length;
+        let goes_on = shortener.advance() && self.steps < SHORTEN_STEPS_MAX;
+        self.recipe = shortener.best().recipe;
+        self.shortener = goes_on.then_some(shortener);
+        Status::Running
+    }
+}

@@ -1,0 +1,108 @@
+//! The verdict of a program's test.
+
+use super::{Check, FailedRun, Fault, Progress};
+use crate::text::{counted, property_name};
+use playground_core::recipe::Recipe;
+use playground_core::registry::Entry;
+use playground_core::script;
+use playground_program::NO_ERRORS;
+use serde::{Deserialize, Serialize};
+
+/// The result of a test.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Report {
+    /// Whether the program has passed.
+    pub verdict: Verdict,
+    /// The verdict, with its reason.
+    pub sentence: String,
+    /// The names of the kinds of fault.
+    pub faults: Vec<String>,
+    /// How much was tried.
+    pub progress: Progress,
+    /// The run that fails.
+    pub failure: Option<Failure>,
+}
+
+/// Whether a program has passed.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Verdict {
+    /// No run fails, and the runs have done all that they should. That is no proof.
+    Passed,
+    /// A run fails.
+    Failed,
+    /// None fails, but the runs show too little, or the test was stopped.
+    Inconclusive,
+}
+
+/// A run in which a property fails.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Failure {
+    /// The property's id.
+    pub property: String,
+    /// What is wrong, without a full stop.
+    pub witness: String,
+    /// The run. The property fails at its last step.
+    pub recipe: Recipe,
+    /// The run in the run language.
+    pub text: String,
+}
+
+impl Report {
+    pub(super) fn of(check: &Check) -> Self {
+        let failure = check.failed.as_ref().map(|failed| Failure::of(&check.program.entry, failed));
+        let (verdict, sentence) = match (&failure, doubt(check)) {
+            (Some(Failure { property, witness, recipe, .. }), _) => {
+                let what = if property == NO_ERRORS {
+                    "Error".into()
+                } else {
+                    format!("Failed: {} is violated", property_name(property))
+                };
+                (Verdict::Failed, format!("{what} at step {}: {witness}.", recipe.length))
+            }
+            (None, Some(doubt)) => {
+                (Verdict::Inconclusive, format!("Inconclusive: no run fails, but {doubt}."))
+            }
+            (None, None) => (
+                Verdict::Passed,
+                format!("Passed {}. Random runs are no proof.", counted(check.progress.runs, "run")),
+            ),
+        };
+        let faults = Fault::ALL
+            .iter()
+            .filter(|(fault, _)| check.faults().contains(fault))
+            .map(|(_, name)| (*name).into());
+        Self { verdict, sentence, faults: faults.collect(), progress: check.progress, failure }
+    }
+}
+
+impl Failure {
+    fn of(entry: &Entry, FailedRun { property, recipe, .. }: &FailedRun) -> Self {
+        let findings = entry.open(recipe).expect("the test has played this run").findings();
+        let witness = findings
+            .property(property)
+            .and_then(|own| Some(own.failure.as_ref()?.text.trim_end_matches('.')));
+        Self {
+            property: (*property).into(),
+            witness: witness.unwrap_or_default().into(),
+            recipe: recipe.clone(),
+            text: script::write(entry, recipe, recipe.length).expect("the test has played this run"),
+        }
+    }
+}
+
+/// Returns why runs without a failure do not make a pass.
+fn doubt(check: &Check) -> Option<String> {
+    if let Some(why) = &check.undecided {
+        Some(why.clone())
+    } else if check.progress.runs < check.request.runs {
+        Some(format!("the test was stopped after {}", counted(check.progress.runs, "run")))
+    } else if let Some(id) = check.unanswered.first() {
+        Some(format!("no “{id}” has ever succeeded"))
+    } else if let Some(name) = check.unreached.first() {
+        Some(format!("“{name}” has never held"))
+    } else {
+        (!check.program.has_requirements())
+            .then(|| "the program has no workload and no property to check".into())
+    }
+}
