@@ -39,6 +39,7 @@ fn a_column_that_is_not_certain_must_be_given() {
         ("Name,Vastaus 1,Oikea vastaus 1\nA,$1,$2", "A: 1"),
         ("Name,Status,Feedback\nA,,$1", "A: 0"),
         ("Name,Homework,Solution link\nA,my run,$1\nB,,$1", "A: 0, B: 0"),
+        ("Name,Grade,Solution link\nA,1,$1\nB,0,$1", "A: 0, B: 0"),
         ("Nimi,Arvosana,Palaute\nA,1,\nB,0,Katso $1", "A: 0, B: 0"),
         ("Name,Link,Corrected link\nA,$1,\nB,,$1", "A: 1, B: 0"),
         ("Name,Link,Second try: Link\nA,$1,\nB,,$1", "A: 1, B: 0"),

@@ -108,8 +108,13 @@ fn a_file_counts_only_for_its_owner() {
     let folder = folder_with("grade-owners", PLAIN);
     for (names, wanted) in [
         (["A/answer.txt", "B/feedback.txt"], "A: 1, B: null"),
-        (["Group A/1001.txt", "Group B/1002.txt"], "1001: 1, 1002: 2"),
-        (["HW_aa_attempt_2026-10-05.txt", "HW_aa_attempt_2026-10-05_run.txt"], "aa: 3"),
+        (["G/1001.txt", "H/1002.txt"], "G/1001: 1, H/1002: 2"),
+        (["A/2026.txt", "B/2026.txt"], "A/2026: 1, B/2026: 2"),
+        (["HW_aa_attempt_2026-10-05-09-00-00.txt", "HW_aa_attempt_2026-10-05-09-00-00_run.txt"], "HW_aa: 3"),
+        (
+            ["HW_a_c_attempt_2026-10-05-09-00-00.txt", "HW_b_c_attempt_2026-10-05-09-00-00.txt"],
+            "HW_a_c: 1, HW_b_c: 2",
+        ),
         (["1001_12_10_2026.txt", "team_103_101_text.html"], "1001_12_10_2026: 1, team_103: 2"),
     ] {
         folder.write("a.zip", zipped(&[(names[0], with_links("$1")), (names[1], with_links("$2"))]));

@@ -69,18 +69,15 @@ impl Survey<'_> {
         if suggests_teacher(heading) || rivals.iter().any(|other| self.is_answer(*other)) {
             return false;
         }
-        if rivals.is_empty() {
-            // A list of marks may have no column but the feedback.
-            let is_alone = self.columns(|other| !self.links[other].is_empty()) == [column];
-            return !is_alone
-                || heading.is_empty()
-                || asks_for_link(heading)
-                || 2 * self.run_count(column) > self.rows;
-        }
+        let runs = self.run_count(column);
+        // A list of marks may have no links but those in the feedback.
+        let is_alone = self.columns(|other| !self.links[other].is_empty()) == [column];
+        let is_only_candidate =
+            rivals.is_empty() && (!is_alone || heading.is_empty() || 2 * runs > self.rows);
         let is_only_request =
             asks_for_link(heading) && !rivals.iter().any(|other| asks_for_link(&self.sheet.headings[*other]));
-        // One run beside a column without links may be the teacher's, under a heading such as “Link to the solution”.
-        is_only_request && self.run_count(column) > 1 || self.has_variety(column)
+        // A single run may be the teacher's, under a heading such as “Link to the solution”.
+        is_only_candidate || is_only_request && runs > 1 || self.has_variety(column)
     }
 
     /// Returns whether a column without links could be the one in which the students should have put them.

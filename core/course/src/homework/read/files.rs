@@ -98,7 +98,9 @@ fn on_platform(path: &str) -> Option<Submission> {
 fn in_blackboard(file_name: &str) -> Option<Submission> {
     let (before, time) = file_name.split_once("_attempt_")?;
     let user = before.rsplit_once('_')?.1;
-    is_digits(time.split_once('-')?.0).then(|| Submission { aliases: vec![label(user)], ..owner(user, user) })
+    let is_time = time.split(['.', '_']).next()?.split('-').filter(|part| is_digits(part)).count() == 6;
+    // A user name may have an underscore too, so only the whole prefix tells students apart.
+    is_time.then(|| Submission { aliases: vec![label(user)], ..owner(before, user) })
 }
 
 /// Reads `NAME_PARTICIPANT_assignsubmission_…`, as in Moodle's `mod/assign/classes/downloader.php`.
@@ -127,13 +129,12 @@ fn in_canvas(file_name: &str) -> Option<Submission> {
 
 /// Takes the first folder of a path for the student's name, or else the file's name without its extension.
 fn by_name(path: &str) -> Submission {
+    let stem = path.rsplit_once('.').map_or(path, |(stem, _)| stem);
     // A file that is named by an id may be in the folder of a group.
-    let is_id = |file: &&str| {
-        file.split('.').next().is_some_and(|stem| is_digits(stem) && Shape::of(stem) == Shape::Id)
-    };
-    let path = path.rsplit('/').next().filter(is_id).unwrap_or(path);
-    let name = path.split_once('/').or_else(|| path.rsplit_once('.')).map_or(path, |(name, _)| name);
-    let ids = name.split(['_', '-', ' ', '(', ')']).filter(|word| Shape::of(word) == Shape::Id);
+    let is_named_by_id =
+        stem.rsplit('/').next().is_some_and(|own| is_digits(own) && Shape::of(own) == Shape::Id);
+    let name = path.split_once('/').filter(|_| !is_named_by_id).map_or(stem, |(folder, _)| folder);
+    let ids = name.split(['_', '-', ' ', '(', ')', '/']).filter(|word| Shape::of(word) == Shape::Id);
     let id = ids.clone().max_by_key(|word| word.matches(char::is_numeric).count()).unwrap_or_default();
     Submission { aliases: ids.chain([name]).map(label).collect(), ..owner(name, id) }
 }
