@@ -48,7 +48,7 @@ pub fn Transport(TransportProps { children }: &TransportProps) -> Html {
                     </button>
                 }
                 if let Some(href) = (query.embed && !query.hides_links).then(|| run.full_page_url()).flatten() {
-                    <a class="quiet full" {href} target="_blank" rel="noopener" title="Open the full page at this step">
+                    <a class="quiet full" {href} target="_blank" rel="noopener" title="Continue in the full page">
                         <IconImage icon={Icon::Full} />
                         <span class="hidden">{ "Open full page" }</span>
                     </a>
