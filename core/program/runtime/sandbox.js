@@ -23,11 +23,11 @@ const ALTERNATIVES = {
 const LINEAR_METHODS = "concat fill flat includes indexOf join lastIndexOf reverse shift slice sort splice split toSorted unshift".split(" ");
 const ELEMENTS_MAX = 20_000_000;
 
-/** Limits the elements that those methods go through in one call. Returns the function that begins the next count. */
+/** Limits the elements that those methods and spreading go through in one call. Returns the function that begins the next count. */
 function limitWork() {
   let elements = 0;
   for (const prototype of [Array.prototype, String.prototype]) {
-    for (const name of LINEAR_METHODS.filter((own) => own in prototype)) {
+    for (const name of [...LINEAR_METHODS, Symbol.iterator].filter((own) => own in prototype)) {
       const method = Reflect.get(prototype, name);
       Reflect.set(prototype, name, /** @type {(this: unknown[], ...values: unknown[]) => unknown} */ function (...values) {
         elements += this.length >>> 0;

@@ -28,7 +28,7 @@ fn test(source: &str) -> Verdict {
 }
 
 /// One call without the cache: a follower with ten log entries gets an eleventh.
-#[divan::bench]
+#[divan::bench(sample_count = 10_000)]
 fn raft_handler(bencher: Bencher) {
     let entry = r#"{"term":1,"request":{"key":0,"msg_id":1,"type":"write","value":1,"src":"client"}}"#;
     let setup = r#"{"nodes":["n1","n2","n3"],"params":{},"services":[]}"#;

@@ -83,6 +83,7 @@ fn a_handler_that_exceeds_a_limit() {
         "for (;;) try { for (;;); } catch {}",
         "/(a+)+b/.test('a'.repeat(50))",
         "for (const all = []; !all.includes(-1); ) all.push(1)",
+        "for (let all = []; ; ) all = [...all, 1]",
         "const f = () => f() + 1; f()",
         "for (const all = []; ; ) all.push('a'.repeat(1e6))",
         "node.state.x = 'a'.repeat(1e5)",
@@ -92,6 +93,7 @@ fn a_handler_that_exceeds_a_limit() {
     expect![[r#"
         1: n1, line 3: timers.tick fails: it takes more than a million loop iterations and calls. A loop may be endless
         1: n1, line 4: timers.tick fails: it takes more than a million loop iterations and calls. A loop may be endless
+        1: n1, line 4: timers.tick fails: it goes through more than 20 million elements. A loop may be endless
         1: n1, line 4: timers.tick fails: it goes through more than 20 million elements. A loop may be endless
         1: n1, line 4: timers.tick fails: its calls are nested too deeply. A recursion may be endless
         1: n1, line 4: timers.tick fails: it needs more than 64 MiB of memory
