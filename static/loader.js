@@ -1,5 +1,6 @@
 // Loads the page's WebAssembly module: shows the progress, waits for a click if the address asks for that, and reports a
-// failure. It also starts the worker, registers the service worker, and loads the script that saves the page as one file.
+// failure. It also starts the worker, registers the service worker, and loads on first use the interpreter, the editor, and the
+// script that saves the page as one file.
 
 /**
  * The JavaScript that wasm-bindgen generates for a module.
@@ -11,11 +12,19 @@
 /** @typedef {Bindings & { serve: (port: MessagePort, sliceMs: number) => void }} WorkerBindings */
 
 /**
- * Where the two WebAssembly modules come from: the site, or the page itself if it is a saved HTML file.
+ * @typedef {object} Scripts
+ * @property {Bindings} page
+ * @property {WorkerBindings} worker
+ * @property {typeof import("./programs/interpreter.js")} interpreter
+ * @property {typeof import("./programs/editor.js")} editor
+ */
+
+/**
+ * Where the WebAssembly modules and their scripts come from: the site, or the page itself if it is a saved HTML file.
  *
  * @typedef {object} Modules
- * @property {(name: "page" | "worker") => Promise<WorkerBindings>} importBindings Only the worker's have `serve`.
- * @property {(name: "page" | "worker") => Promise<Response>} fetchWasm
+ * @property {<Name extends keyof Scripts>(name: Name) => Promise<Scripts[Name]>} importScript
+ * @property {(name: "page" | "worker" | "interpreter") => Promise<Response>} fetchWasm
  * @property {() => Worker} startWorker Starts a Web Worker, which waits for a message with a port to serve.
  */
 
@@ -23,6 +32,9 @@
 const IN_PAGE_SLICE_MS = 6;
 /** The name that a `<quorum-playground>` element gives its frame. */
 const ELEMENT_FRAME = "quorum-playground-element";
+/** How the slug of a program begins. */
+const PROGRAM_PREFIX = "js-";
+const DOWNLOAD_FAILURE = "A script could not be loaded. Check the connection. If the site was updated, reload the page.";
 
 /**
  * Returns an element of `index.html`.
@@ -41,7 +53,7 @@ function find(selector, type) {
 /**
  * Returns an address that the build has written into a `<meta>` element, made absolute.
  *
- * @param {"page-script" | "page-wasm" | "worker-folder" | "standalone-folder"} name
+ * @param {"page-script" | "page-wasm" | "worker-folder" | "standalone-folder" | "programs-folder"} name
  */
 function builtUrl(name) {
   return new URL(find(`meta[name="${name}"]`, HTMLMetaElement).content, document.baseURI).href;
@@ -56,17 +68,21 @@ function show(state) {
   document.body.dataset.state = state;
 }
 
-let importCount = 0;
+/** @type {Map<string, number>} How often the import of each script has failed. */
+const importFailures = new Map();
 
 /**
  * Imports a script that may be asked for again after a failure. A browser remembers a failed import by its address, so each
- * attempt has its own.
+ * further attempt has its own.
  *
  * @param {string} url
  */
-function importAfresh(url) {
-  importCount += 1;
-  return import(`${url}?attempt=${importCount}`);
+function importRetryable(url) {
+  const failures = importFailures.get(url) ?? 0;
+  return import(failures ? `${url}?attempt=${failures + 1}` : url).catch((error) => {
+    importFailures.set(url, failures + 1);
+    throw error;
+  });
 }
 
 /**
@@ -83,13 +99,18 @@ async function fetchModule(url) {
 
 /** @type {Modules} */
 const siteModules = {
-  importBindings(name) {
-    return name === "page" ? import(builtUrl("page-script")) : importAfresh(`${builtUrl("worker-folder")}worker.js`);
+  importScript(name) {
+    if (name === "page") return import(builtUrl("page-script"));
+    return importRetryable(`${builtUrl(name === "worker" ? "worker-folder" : "programs-folder")}${name}.js`);
   },
 
   // If the server answers with an error, the rejection has that `status`.
   async fetchWasm(name) {
-    const url = name === "page" ? builtUrl("page-wasm") : `${builtUrl("worker-folder")}worker_bg.wasm`;
+    const url = {
+      page: builtUrl("page-wasm"),
+      worker: `${builtUrl("worker-folder")}worker_bg.wasm`,
+      interpreter: `${builtUrl("programs-folder")}quickjs.wasm`,
+    }[name];
     const response = await fetchModule(url);
     if (!response.ok) throw Object.assign(new Error(`${url} answered ${response.status}`), { status: response.status });
     return response;
@@ -146,6 +167,29 @@ async function storeSite() {
   if (!registration.installing && navigator.onLine) await registration.update();
 }
 
+/** Has the service worker store the interpreter and the editor, as soon as there is one, and also its successor. */
+async function storePrograms() {
+  if (!(await canStoreSite)) return;
+  navigator.serviceWorker.addEventListener("controllerchange", storePrograms);
+  (await navigator.serviceWorker.ready).active?.postMessage("program-opened");
+}
+
+/**
+ * Waits for the download of the interpreter or the editor, and then has both stored. The message of an error is for the user.
+ *
+ * @template T
+ * @param {Promise<T>} download
+ */
+async function loadForProgram(download) {
+  try {
+    return await download;
+  } catch (cause) {
+    throw new Error(isSavedFile ? "This file was saved without a program, so it cannot open one." : DOWNLOAD_FAILURE, { cause });
+  } finally {
+    storePrograms().catch(() => undefined);
+  }
+}
+
 /**
  * Returns the same module as a response that moves the progress bar while it is read.
  *
@@ -173,7 +217,7 @@ function withProgress(response) {
 async function loadPage() {
   show("loading");
   try {
-    const importing = modules.importBindings("page");
+    const importing = modules.importScript("page");
     // Both requests run at once. The module's failure is reported first, because only it has a status.
     importing.catch(() => undefined);
     const wasm = await modules.fetchWasm("page");
@@ -200,12 +244,12 @@ let inPageWorker;
 /** Loads the worker's module into this thread. */
 async function loadInPageWorker() {
   const wasm = await modules.fetchWasm("worker");
-  const bindings = await modules.importBindings("worker");
+  const bindings = await modules.importScript("worker");
   await bindings.default({ module_or_path: wasm });
   return bindings;
 }
 
-/** The functions that `web/src/worker/client.rs` and `web/src/components/tools/share/standalone.rs` import. */
+/** The functions that the Rust code in `web/src/` imports. */
 const playgroundLoader = {
   startWorker: modules.startWorker,
 
@@ -226,6 +270,27 @@ const playgroundLoader = {
   },
 
   /**
+   * Starts an interpreter of programs. Each call starts another.
+   *
+   * @param {import("./programs/interpreter.js").Settings} settings
+   */
+  async loadInterpreter(...settings) {
+    const fetching = modules.fetchWasm("interpreter").then((response) => response.arrayBuffer());
+    const [{ startInterpreter }, wasm] = await loadForProgram(Promise.all([modules.importScript("interpreter"), fetching]));
+    return startInterpreter(wasm, settings);
+  },
+
+  /**
+   * Creates the editor of a program's source.
+   *
+   * @param {ConstructorParameters<Scripts["editor"]["Editor"]>} settings
+   */
+  async createEditor(...settings) {
+    const { Editor } = await loadForProgram(modules.importScript("editor"));
+    return new Editor(...settings);
+  },
+
+  /**
    * Downloads a run or a lesson as one HTML file. The message of an error is for the user.
    *
    * @param {import("./standalone/save.js").Content} content
@@ -237,11 +302,12 @@ const playgroundLoader = {
       throw new Error(`This page is itself a saved file. Copy it, or make another at ${site}`);
     }
     /** @type {typeof import("./standalone/save.js")} */
-    const { save } = await importAfresh(`${builtUrl("standalone-folder")}save.js`).catch(() => {
-      throw new Error("A script could not be loaded. Check the connection. If the site was updated, reload the page.");
+    const { save } = await importRetryable(`${builtUrl("standalone-folder")}save.js`).catch(() => {
+      throw new Error(DOWNLOAD_FAILURE);
     });
     const [pageScript, pageWasm, workerFolder] = [builtUrl("page-script"), builtUrl("page-wasm"), builtUrl("worker-folder")];
-    return save(content, { body: initialBody, loader: import.meta.url, pageScript, pageWasm, workerFolder }, onProgress);
+    const programsFolder = guessSlug(`#${content.fragment ?? ""}`).startsWith(PROGRAM_PREFIX) ? builtUrl("programs-folder") : undefined;
+    return save(content, { body: initialBody, loader: import.meta.url, pageScript, pageWasm, workerFolder, programsFolder }, onProgress);
   },
 };
 
@@ -274,7 +340,8 @@ function capitalise(word) {
  * @param {string} slug
  */
 function showProtocolName(slug) {
-  const name = /^[a-z0-9-]{1,64}$/.test(slug) ? slug.split("-").filter(Boolean).map(capitalise).join("-") : "";
+  const words = slug.startsWith(PROGRAM_PREFIX) ? ["program"] : slug.split("-").filter(Boolean);
+  const name = /^[a-z0-9-]{1,64}$/.test(slug) ? words.map(capitalise).join("-") : "";
   find(".first-scene", SVGElement).dataset.neutral = "";
   find("#first-title", SVGElement).textContent = `${name}: not yet running`;
   find(".first-name", SVGElement).textContent = name;

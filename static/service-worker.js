@@ -22,6 +22,8 @@ const CACHE_PREFIX = `quorum-playground build ${FOLDER} `;
 const CACHE = CACHE_PREFIX + BUILD.hash;
 /** Holds the last copy of each lesson that is not part of the build. */
 const LESSON_CACHE = `quorum-playground lessons ${FOLDER}`;
+/** An empty cache that exists once a program has been opened. From then on, each build includes the folder `programs-HASH`. */
+const PROGRAMS_MARK = `quorum-playground programs ${FOLDER}`;
 /** Matches a file or folder, of any build, whose name has a hash. Trunk drops a hash's leading zeros. */
 const HASHED_PATH = /^[\w-]+-[0-9a-f]{10,16}[._/]/;
 /** How long a page may take to name its build, in milliseconds. */
@@ -86,18 +88,20 @@ async function obtain(path, cacheNames) {
   return { path, response };
 }
 
-/** Stores all files of this build, or fails and stores none. */
+/** Stores the files of this build that the visitor needs and lacks. A new build is stored whole or not at all. */
 async function storeBuild() {
-  if (await findStored(PAGE, [CACHE])) return;
-  const newestFirst = (await buildCaches()).reverse();
-  const paths = Object.keys(BUILD.files).filter((path) => path !== PAGE);
+  const usesPrograms = await caches.has(PROGRAMS_MARK);
+  const paths = Object.keys(BUILD.files).filter((path) => path !== PAGE && (usesPrograms || !path.startsWith("programs-")));
+  const stored = (await findStored(PAGE, [CACHE])) ? await (await caches.open(CACHE)).keys() : [];
   // The page comes last, so a cache that has it is complete.
-  const files = await Promise.all([...paths, PAGE].map((path) => obtain(path, newestFirst)));
+  const missing = [...paths, PAGE].filter((path) => !stored.some(({ url }) => url === new URL(path, FOLDER).href));
+  const newestFirst = (await buildCaches()).reverse();
+  const files = await Promise.all(missing.map((path) => obtain(path, newestFirst)));
   try {
     const cache = await caches.open(CACHE);
     for (const { path, response } of files) await cache.put(FOLDER + path, response);
   } catch (error) {
-    await caches.delete(CACHE);
+    if (missing.includes(PAGE)) await caches.delete(CACHE);
     throw error;
   }
 }
@@ -243,4 +247,5 @@ worker.addEventListener("fetch", (event) => {
 // if another application of the origin has cleared the caches.
 worker.addEventListener("message", (event) => {
   if (event.data === "page-loaded") event.waitUntil(storeBuild().then(deleteOldBuilds));
+  if (event.data === "program-opened") event.waitUntil(caches.open(PROGRAMS_MARK).then(storeBuild));
 });

@@ -2,26 +2,46 @@
 
 /** How long the module may work before it reads its messages again, in milliseconds. */
 const SLICE_MS = 40;
+/** `xtask/src/post_build.rs` fills in this folder's name. */
+const PROGRAMS = "../PROGRAMS-FOLDER/";
+
+let interpreterAttempts = 0;
 
 /**
- * Fetches the module. The workers of `<quorum-playground>` elements, which have the name of their frame, share one download.
+ * Fetches a module. The workers of `<quorum-playground>` elements, which have the name of their frame, share one download.
  *
+ * @param {string} path
  * @returns {Promise<Response>}
  */
-async function fetchModule() {
-  const url = new URL("worker_bg.wasm", import.meta.url).href;
+async function fetchModule(path) {
+  const url = new URL(path, import.meta.url).href;
   if (self.name !== "quorum-playground-element") return fetch(url);
   const { fetchOnce } = await import(new URL("../element/fetch-once.js", import.meta.url).href);
   return fetchOnce(url);
+}
+
+/**
+ * Starts an interpreter of programs, as `loader.js` does in the page.
+ *
+ * @param {import("./programs/interpreter.js").Settings} settings
+ */
+async function loadInterpreter(...settings) {
+  // A browser remembers a failed import by its address.
+  const script = `${PROGRAMS}interpreter.js${++interpreterAttempts > 1 ? `?attempt=${interpreterAttempts}` : ""}`;
+  /** @type {[typeof import("./programs/interpreter.js"), Response]} */
+  const [{ startInterpreter }, wasm] = await Promise.all([import(script), fetchModule(`${PROGRAMS}quickjs.wasm`)]);
+  if (!wasm.ok) throw new Error(`${wasm.url} answered ${wasm.status}`);
+  return startInterpreter(await wasm.arrayBuffer(), settings);
 }
 
 /** @param {MessagePort} port */
 async function serve(port) {
   /** @type {import("./loader.js").WorkerBindings} */
   const bindings = await import(new URL("worker.js", import.meta.url).href);
-  await bindings.default({ module_or_path: await fetchModule() });
+  await bindings.default({ module_or_path: await fetchModule("worker_bg.wasm") });
   bindings.serve(port, SLICE_MS);
 }
 
+Object.assign(globalThis, { playgroundLoader: { loadInterpreter } });
 // Unlike an unhandled rejection, a reported error reaches the page, as the worker's `error` event.
 addEventListener("message", (event) => serve(event.data).catch((error) => reportError(error)), { once: true });

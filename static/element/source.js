@@ -142,7 +142,7 @@
   const detail = async (element, site) => {
     const source = await readSource(element, site);
     const heading = source.isLesson ? lessonTitle(source.text ?? "") : undefined;
-    const words = subject(source).slice(0, 100).replaceAll("-", " ").replace("/", ", ");
+    const words = subject(source).replace(/^(js-.*|program)$/s, "Program").slice(0, 100).replaceAll("-", " ").replace("/", ", ");
     return { ...source, title: heading ?? `Quorum Playground: ${words || "a run"}` };
   };
   document.currentScript?.dispatchEvent(new CustomEvent("reader", { detail }));

@@ -19,10 +19,13 @@
  * @property {string} pageScript
  * @property {string} pageWasm
  * @property {string} workerFolder
+ * @property {string} [programsFolder] Set only if the file needs the interpreter and the editor.
  */
 
 /** The query parameters that make up a question. */
 const QUESTION_PARAMETERS = ["question", "goal", "since"];
+/** The files that a program needs, by the ids of their data blocks. */
+const PROGRAM_FILES = { "editor-script": "editor.js", "interpreter-script": "interpreter.js", "interpreter-wasm": "quickjs.wasm" };
 const FILE_NAME_CHARS_MAX = 60;
 /** How long the browser has to start the download before the file's memory is freed, in milliseconds. */
 const DOWNLOAD_START_MS = 60_000;
@@ -186,6 +189,7 @@ async function assemble(content, site, onProgress) {
   const blocks = [
     fetchSource("LICENSE-Inter.txt").then((text) => element("script", { type: "text/plain", id: "font-license" }, text)),
     sibling("start-worker.js").then((text) => element("script", { type: "text/plain", id: "start-worker" }, text)),
+    ...Object.entries(PROGRAM_FILES).flatMap(([id, name]) => (site.programsFolder ? packedFile(id, site.programsFolder + name) : [])),
     packedFile("worker-script", `${site.workerFolder}worker.js`),
     packedFile("worker-wasm", `${site.workerFolder}worker_bg.wasm`),
     packedFile("page-script", site.pageScript),

@@ -26,20 +26,26 @@
   }
 
   /**
-   * The worker's bindings and module. Each use of a tool starts a worker, so they are unpacked only once.
+   * Each use of a tool starts a worker, so its files are unpacked only once.
    *
-   * @type {Promise<{ script: Blob, wasm: Blob }> | undefined}
+   * @type {Promise<import("./start-worker.js").Files> | undefined}
    */
   let workerFiles;
 
-  async function unpackWorker() {
-    const [script, wasm] = await Promise.all([unpack("worker-script", SCRIPT), unpack("worker-wasm", WASM)]);
+  /** @param {string} name */
+  async function unpackModule(name) {
+    const [script, wasm] = await Promise.all([unpack(`${name}-script`, SCRIPT), unpack(`${name}-wasm`, WASM)]);
     return { script: await script.blob(), wasm: await wasm.blob() };
+  }
+
+  async function unpackWorker() {
+    const interpreter = document.getElementById("interpreter-wasm") && (await unpackModule("interpreter"));
+    return { ...(await unpackModule("worker")), interpreter };
   }
 
   /** @type {import("../loader.js").Modules} */
   const packedModules = {
-    importBindings: async (name) => import(URL.createObjectURL(await (await unpack(`${name}-script`, SCRIPT)).blob())),
+    importScript: async (name) => import(URL.createObjectURL(await (await unpack(`${name}-script`, SCRIPT)).blob())),
     fetchWasm: (name) => unpack(`${name}-wasm`, WASM),
     startWorker() {
       const url = URL.createObjectURL(new Blob([blockText("start-worker")], { type: SCRIPT }));

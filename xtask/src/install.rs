@@ -72,7 +72,8 @@ const WASM_BINDGEN_HOT_CRATES: [&str; 6] =
 
 const NPM_OPTIONS: [&str; 4] = ["--no-audit", "--no-fund", "--ignore-scripts", "--loglevel=error"];
 
-fn announce(what: &str, why: &str, duration: &str) {
+/// Says what is about to be installed.
+pub(crate) fn announce(what: &str, why: &str, duration: &str) {
     eprintln!("xtask: installing {what} {why} (once, about {duration})");
 }
 
@@ -148,7 +149,7 @@ fn run_silently(command: &mut Command) -> Result<()> {
 }
 
 /// Lets `fill` install into a temporary folder, and then moves that into the cache.
-fn into_cache(name: &str, version: &str, fill: impl FnOnce(&Path) -> Result<()>) -> Result<()> {
+pub(crate) fn into_cache(name: &str, version: &str, fill: impl FnOnce(&Path) -> Result<()>) -> Result<()> {
     let destination = tools::cache_folder(name, version);
     let temporary = tools::cache_folder(name, &format!("{version}.partial-{}", process::id()));
     fs::create_dir_all(&temporary).with_context(|| format!("cannot write to {}", temporary.display()))?;

@@ -7,11 +7,12 @@
 //! |---|---|
 //! | [`tools`], [`browser`] | find the tools |
 //! | [`install`] | install them with rustup, cargo, micromamba, npm or apt |
+//! | [`libraries`], [`bundle`] | download the interpreter and the editor, and bundle them |
 //! | [`site`] | run Trunk |
 //! | [`size`] | measure the compressed site |
 //! | [`package`] | write the site as a zip archive |
 //! | [`npm_package`] | write the engine as an npm tarball |
-//! | [`notices`] | collect the licences of third-party crates |
+//! | [`notices`] | collect the licences of third-party code |
 //! | [`post_build`] | Trunk's hook: joins the style sheets, and adds hashes |
 //! | [`checks`] | the steps of `test` |
 //! | [`imports`] | check that the core's wasm imports nothing |
@@ -19,10 +20,12 @@
 //! | [`command`] | run programs |
 
 mod browser;
+mod bundle;
 mod checks;
 mod command;
 mod imports;
 mod install;
+mod libraries;
 mod notices;
 mod npm_package;
 mod package;
@@ -102,7 +105,11 @@ fn main() -> ExitCode {
 fn perform(task: Task) -> Result<ExitCode> {
     match task {
         Task::Help => print!("{HELP}"),
-        Task::Setup(sudo) => Toolbox::gather(&Tool::ALL, sudo).require(&Tool::ALL)?,
+        Task::Setup(sudo) => {
+            let toolbox = Toolbox::gather(&Tool::ALL, sudo);
+            libraries::Libraries::install()?;
+            toolbox.require(&Tool::ALL)?;
+        }
         Task::Serve(options) => site::serve(&options)?,
         Task::Build(protocols) => site::build(&protocols)?,
         Task::Package(options) => package::run(&options)?,

@@ -1,4 +1,4 @@
-//! The licence notices of the crates that are compiled into a wasm module.
+//! The licence notices of the crates that are compiled into a wasm module, and of the npm packages that come with it.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
@@ -7,9 +7,10 @@ use std::path::Path;
 use std::process::Stdio;
 
 use anyhow::{Context, Result, ensure};
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use crate::command::{WASM_TARGET, cargo};
+use crate::libraries::Libraries;
 
 /// The name of the notices in an archive.
 pub(crate) const FILE_NAME: &str = "THIRD-PARTY-NOTICES.txt";
@@ -18,18 +19,50 @@ pub(crate) const FILE_NAME: &str = "THIRD-PARTY-NOTICES.txt";
 const LICENCE_PREFIXES: [&str; 6] = ["LICENSE", "LICENCE", "UNLICENSE", "COPYING", "COPYRIGHT", "NOTICE"];
 
 const INTRODUCTION: &str = "\
-The WebAssembly code may contain parts of the Rust standard library (MIT OR Apache-2.0, https://www.rust-lang.org) and of the
-crates below. Their licence files follow the list.
+The code may contain parts of the Rust standard library (MIT OR Apache-2.0, https://www.rust-lang.org), of wasi-libc (MIT,
+Apache-2.0 and others, https://github.com/WebAssembly/wasi-libc), and of the crates and npm packages below. Their licence files
+follow the list.
 
 ";
 
-/// Returns the notices for a package of the workspace.
-pub(crate) fn of(package: &str) -> Result<String> {
+/// Returns the notices for a package of the workspace, and for the npm packages whose names pass a test.
+pub(crate) fn of(package: &str, is_shipped: fn(&str) -> bool) -> Result<String> {
     let mut command = cargo();
     command.args(["metadata", "--format-version=1", "--filter-platform", WASM_TARGET]);
     let output = command.stderr(Stdio::inherit()).output().context("cannot start cargo")?;
     ensure!(output.status.success(), "`cargo metadata` failed");
-    write(&linked_crates(&serde_json::from_slice(&output.stdout)?, package)?)
+    let metadata = serde_json::from_slice(&output.stdout)?;
+    let (libraries, quickjs) = (libraries(is_shipped)?, quickjs(&metadata)?);
+    let mut packages = linked_crates(&metadata, package)?;
+    packages.extend(libraries.iter().chain([&quickjs]));
+    write(&packages)
+}
+
+/// Describes npm packages as `cargo metadata` does a crate.
+fn libraries(is_shipped: fn(&str) -> bool) -> Result<Vec<Value>> {
+    let Libraries { folder, packages, .. } = Libraries::install()?;
+    let described = packages.iter().filter(|package| is_shipped(package.name())).map(|package| {
+        json!({
+            "name": package.name(),
+            "version": package.version,
+            "license": package.licence,
+            "manifest_path": folder.join(&package.path).join("package.json"),
+        })
+    });
+    Ok(described.collect())
+}
+
+/// Describes QuickJS likewise. Its npm package lacks its licence file, which the crate of the native interpreter has.
+fn quickjs(metadata: &Value) -> Result<Value> {
+    let native = items(&metadata["packages"]).find(|own| own["name"] == "rquickjs-sys");
+    let manifest = Path::new(text(native.context("no package rquickjs-sys")?, "manifest_path"));
+    Ok(json!({
+        "name": "QuickJS-ng",
+        "version": "in quickjs-wasi",
+        "license": "MIT",
+        "repository": "https://github.com/quickjs-ng/quickjs",
+        "manifest_path": manifest.with_file_name("quickjs").join("Makefile"),
+    }))
 }
 
 fn items(list: &Value) -> impl Iterator<Item = &Value> {
@@ -119,10 +152,11 @@ mod tests {
 
     #[test]
     fn the_notices_name_the_linked_crates_with_their_licence_texts() -> Result<()> {
-        let notices = of("playground-npm")?;
+        let notices = of("playground-npm", |name| name == "quickjs-wasi")?;
         let lists = |name: &str| notices.lines().any(|line| line.starts_with(&format!("{name} ")));
         assert!(lists("serde") && lists("curve25519-dalek"), "direct and indirect dependencies");
-        for name in ["playground-core", "serde_derive", "proptest", "yew"] {
+        assert!(lists("quickjs-wasi") && notices.contains("Fabrice Bellard"), "the interpreter");
+        for name in ["playground-core", "serde_derive", "proptest", "yew", "@codemirror/view"] {
             assert!(!lists(name), "{name} is ours, a macro, for tests, or the page's");
         }
         assert!(

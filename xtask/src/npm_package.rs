@@ -1,4 +1,4 @@
-//! The engine as an npm tarball: the files of `web/npm/package/`, wasm-bindgen's output, and the licences.
+//! The engine as an npm tarball: the files of `web/npm/package/`, wasm-bindgen's output, the interpreter, and the licences.
 //!
 //! It needs no Node.js. The tarball is reproducible: entries are sorted by name, and have fixed permissions, owner and time.
 
@@ -13,6 +13,7 @@ use flate2::write::GzEncoder;
 use walkdir::WalkDir;
 
 use crate::command::{WASM_TARGET, cargo, program, root, target_folder};
+use crate::libraries::{Libraries, QUICKJS};
 use crate::notices;
 use crate::package::{LICENCES, entry_name};
 use crate::tools::{Tool, Toolbox};
@@ -29,6 +30,8 @@ pub(crate) const DEBUG_PROFILE: &str = "serve";
 const BINDINGS_FOLDER: &str = "quorum-playground";
 /// The first declaration of wasm-bindgen's own loader, which the package does not export.
 const LOADER_DECLARATIONS: &str = "export type InitInput";
+/// The functions that only the package's own scripts call.
+const INTERNAL_FUNCTIONS: [&str; 2] = ["connectInterpreter", "defineProgram"];
 /// The time of every entry, in Unix seconds. `npm pack` uses the same.
 const MODIFIED: u64 = 499_162_500;
 
@@ -90,9 +93,15 @@ fn files(bindings: &Path) -> Result<Files> {
     for name in ["engine.js", "engine.d.ts", "engine_bg.wasm"] {
         files.insert(format!("{BINDINGS_FOLDER}/{name}"), read(&bindings.join(name))?);
     }
+    files.insert(format!("{BINDINGS_FOLDER}/quickjs.wasm"), read(&Libraries::install()?.quickjs_wasm())?);
+    files.insert(
+        format!("{BINDINGS_FOLDER}/interpreter.js"),
+        read(&root().join("static/programs/interpreter.js"))?,
+    );
+    files.insert("program.d.ts".into(), read(&root().join("core/program/program.d.ts"))?);
     let declarations = String::from_utf8(read(&bindings.join("engine.d.ts"))?)?;
     files.insert("index.d.ts".into(), public_declarations(&declarations)?.into());
-    files.insert(notices::FILE_NAME.into(), notices::of("playground-npm")?.into());
+    files.insert(notices::FILE_NAME.into(), notices::of("playground-npm", |name| name == QUICKJS)?.into());
 
     // Edited as text, because `serde_json` would sort the conditions of `exports`, whose order matters.
     let manifest = String::from_utf8(read(&source.join("package.json"))?)?;
@@ -101,15 +110,19 @@ fn files(bindings: &Path) -> Result<Files> {
     Ok(files)
 }
 
-/// Returns wasm-bindgen's TypeScript declarations without those of its loader.
+/// Returns wasm-bindgen's TypeScript declarations without those of its loader and of internal functions.
 fn public_declarations(generated: &str) -> Result<String> {
     let (public, _) = generated.split_once(LOADER_DECLARATIONS).context("wasm-bindgen declared no loader")?;
+    let is_internal = |line: &str| {
+        INTERNAL_FUNCTIONS.iter().any(|name| line.starts_with(&format!("export function {name}(")))
+    };
+    let public = String::from_iter(public.split_inclusive('\n').filter(|line| !is_internal(line)));
     // `Run` has a method `[Symbol.dispose]`, which older targets of TypeScript do not know.
     Ok(format!("/// <reference lib=\"esnext.disposable\" />\n{public}"))
 }
 
 /// Returns a gzipped tar archive with the files in the folder `package`, where npm expects them.
-fn tarball(files: &Files) -> Result<Vec<u8>> {
+pub(crate) fn tarball(files: &Files) -> Result<Vec<u8>> {
     let mut archive = tar::Builder::new(GzEncoder::new(Vec::new(), Compression::default()));
     for (name, bytes) in files {
         let mut header = tar::Header::new_ustar();
@@ -130,6 +143,16 @@ mod tests {
     use flate2::read::GzDecoder;
 
     use super::*;
+
+    #[test]
+    fn internal_functions_and_the_loader_are_not_declared() -> Result<()> {
+        let generated = "export function defineProgram(source: string): string;\n\
+                         export function open(): Run;\n\
+                         export type InitInput = URL;\n";
+        let public = public_declarations(generated)?;
+        assert_eq!(Vec::from_iter(public.lines().skip(1)), ["export function open(): Run;"]);
+        Ok(())
+    }
 
     #[test]
     fn the_tarball_has_sorted_entries_and_nothing_of_the_machine_or_the_clock() -> Result<()> {

@@ -50,7 +50,8 @@ pub(crate) fn run(options: &Options) -> Result<()> {
 fn package_site(protocols: &site::Protocols) -> Result<()> {
     site::build(protocols)?;
     let path = target_folder().join(concat!("quorum-playground-", env!("CARGO_PKG_VERSION"), ".zip"));
-    let bytes = archive(&site::dist(), &notices::of("playground-web")?, commit_time().unwrap_or_default())?;
+    let bytes =
+        archive(&site::dist(), &notices::of("playground-web", |_| true)?, commit_time().unwrap_or_default())?;
     fs::write(&path, &bytes).with_context(|| format!("cannot write {}", path.display()))?;
     println!(
         "{} is ready ({} KB); unpack it into any folder of a web server",

@@ -1,8 +1,9 @@
-//! Trunk's hook. It joins the style sheets, so that a visitor makes one request for them, and adds hashes to the built site.
+//! Trunk's hook. It adds the [bundled scripts](crate::bundle), joins the style sheets, so that a visitor makes one request for
+//! them, and adds hashes to the built site.
 //!
-//! **Those of two folders.** Trunk puts a hash into the name of every file but a worker's and those that it copies. The hook
-//! puts one into the names of the folders `worker` and `standalone`, and writes those names into the page. A page therefore
-//! gets its own scripts or none, even if the site is updated while it is open or the browser has cached older ones.
+//! **Those of three folders.** Trunk puts a hash into the name of every file but a worker's and those that it copies. The hook
+//! puts one into the names of the folders `programs`, `worker` and `standalone`, and writes those names into the page. A page
+//! therefore gets its own scripts or none, even if the site is updated while it is open or the browser has cached older ones.
 //!
 //! **The inline script's.** The content policy allows that script by its SHA-256, because `'unsafe-inline'` would also allow
 //! injected scripts. The hash is known only after Trunk has minified the page.
@@ -22,8 +23,8 @@ use walkdir::WalkDir;
 
 /// Stands for the scripts' hashes in the content policy of `static/index.html`.
 const SCRIPT_HASHES: &str = "'sha256-INLINE-SCRIPTS'";
-/// The folders that get a hash in their name, each with what stands for it in `static/index.html`.
-const HASHED_FOLDERS: [(&str, &str); 2] = [("worker", "WORKER-FOLDER"), ("standalone", "STANDALONE-FOLDER")];
+/// Stands for the name of the folder `programs` in `static/index.html` and `static/start-worker.js`.
+const PROGRAMS_FOLDER: &str = "PROGRAMS-FOLDER";
 /// Stands for the build's hash in `static/index.html`.
 const BUILD_HASH: &str = "BUILD-HASH";
 /// Stands for the build's hash and files in `static/service-worker.js`.
@@ -42,18 +43,19 @@ const RELOAD_SCRIPT_MARK: &str = "{{__TRUNK_ADDRESS__}}";
 /// Completes the site in Trunk's staging folder.
 pub(crate) fn run() -> Result<()> {
     let site = PathBuf::from(env::var_os("TRUNK_STAGING_DIR").context("`post-build` is for Trunk to call")?);
+    crate::bundle::write(&site.join("programs"))?;
     complete(&site)
 }
 
 fn complete(site: &Path) -> Result<()> {
-    let mut page = join_style_sheets(site, &fs::read_to_string(site.join(PAGE))?)?;
-    for (name, placeholder) in HASHED_FOLDERS {
-        let folder = site.join(name);
-        let hash = folder_hash(&folder).with_context(|| format!("Trunk built no folder {name}"))?;
-        let hashed_name = format!("{name}-{hash}");
-        fs::rename(folder, site.join(&hashed_name))?;
-        page = replace(&page, placeholder, &hashed_name)?;
-    }
+    let programs = add_hash(site, "programs")?;
+    let worker_script = site.join("worker/start-worker.js");
+    fs::write(&worker_script, fs::read_to_string(&worker_script)?.replace(PROGRAMS_FOLDER, &programs))?;
+
+    let page = join_style_sheets(site, &fs::read_to_string(site.join(PAGE))?)?;
+    let page = replace(&page, PROGRAMS_FOLDER, &programs)?;
+    let page = replace(&page, "WORKER-FOLDER", &add_hash(site, "worker")?)?;
+    let page = replace(&page, "STANDALONE-FOLDER", &add_hash(site, "standalone")?)?;
     let page = allow_inline_scripts(&page)?;
     if page.contains(RELOAD_SCRIPT_MARK) {
         fs::write(site.join(PAGE), replace(&page, BUILD_HASH, "")?)?;
@@ -61,6 +63,15 @@ fn complete(site: &Path) -> Result<()> {
     }
     fs::write(site.join(PAGE), &page)?;
     describe_build(site, &page)
+}
+
+/// Adds a folder's hash to its name, and returns the new name.
+fn add_hash(site: &Path, name: &str) -> Result<String> {
+    let folder = site.join(name);
+    let hash = folder_hash(&folder).with_context(|| format!("Trunk built no folder {name}"))?;
+    let hashed_name = format!("{name}-{hash}");
+    fs::rename(folder, site.join(&hashed_name))?;
+    Ok(hashed_name)
 }
 
 /// Replaces the style sheets that a page links to by one file with all of them, in their order. Returns the changed page.
@@ -127,7 +138,8 @@ fn short_hash(files: &BTreeMap<String, String>) -> String {
     sha256(json!(files).to_string().as_bytes())[..16].to_owned()
 }
 
-fn sha256(bytes: &[u8]) -> String {
+/// Returns a SHA-256 in hexadecimal digits.
+pub(crate) fn sha256(bytes: &[u8]) -> String {
     Sha256::digest(bytes).iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
@@ -177,10 +189,15 @@ mod tests {
     fn completed(lesson: &str, script: &str) -> Result<(String, String)> {
         let site = tempfile::tempdir()?;
         let page = format!(
-            "{SCRIPT_HASHES} WORKER-FOLDER STANDALONE-FOLDER [{BUILD_HASH}]<script>{script}</script>"
+            "{PROGRAMS_FOLDER} WORKER-FOLDER {SCRIPT_HASHES} STANDALONE-FOLDER [{BUILD_HASH}]<script>{script}</script>"
         );
-        let others = ["worker/worker.js", "standalone/save.js", "hosts/plain.html", "course/.DS_Store"];
-        let files = [(PAGE, page.as_str()), (SERVICE_WORKER, EMPTY_BUILD), ("course/a.md", lesson)];
+        let others = ["programs/editor.js", "standalone/save.js", "hosts/plain.html", "course/.DS_Store"];
+        let files = [
+            (PAGE, page.as_str()),
+            (SERVICE_WORKER, EMPTY_BUILD),
+            ("course/a.md", lesson),
+            ("worker/start-worker.js", PROGRAMS_FOLDER),
+        ];
         for (path, text) in files.into_iter().chain(others.map(|path| (path, ""))) {
             let path = site.path().join(path);
             fs::create_dir_all(path.parent().context("a file has a folder")?)?;
@@ -202,8 +219,18 @@ mod tests {
             build["files"]["course/a.md"],
             "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad"
         );
-        assert_eq!(build["files"].as_object().context("files")?.len(), 4, "{build}");
+        assert_eq!(build["files"].as_object().context("files")?.len(), 5, "{build}");
         assert!(!completed("abd", "")?.0.contains(hash), "a changed lesson makes another build");
+        Ok(())
+    }
+
+    #[test]
+    fn the_page_and_the_worker_name_the_same_folder_of_programs() -> Result<()> {
+        let (page, script) = completed("", "")?;
+        let files = &serde_json::from_str::<Value>(&script)?["files"];
+        let [programs, worker, ..] = Vec::from_iter(page.split(' '))[..] else { panic!("{page}") };
+        assert_eq!(files[format!("{programs}/editor.js")], sha256(b""));
+        assert_eq!(files[format!("{worker}/start-worker.js")], sha256(programs.as_bytes()));
         Ok(())
     }
 

@@ -33,6 +33,8 @@ struct Size {
 pub(crate) struct Sizes {
     page: Size,
     worker: Size,
+    /// The interpreter and the editor.
+    programs: Size,
     /// What else the service worker stores.
     rest: Size,
     budget: toml::Table,
@@ -41,15 +43,19 @@ pub(crate) struct Sizes {
 impl Sizes {
     /// Measures the site in a folder.
     pub(crate) fn of(toolbox: &Toolbox, site: &Path) -> Result<Self> {
-        let is_worker = |path: &PathBuf| path.join("worker_bg.wasm").is_file();
-        let worker_folder = entries(site)?.into_iter().find(is_worker).context("the site has no worker")?;
+        let folder_with = |name: &str| {
+            let folder = entries(site)?.into_iter().find(|path| path.join(name).is_file());
+            folder.with_context(|| format!("the site has no {name}"))
+        };
+        let (worker_folder, programs_folder) = (folder_with("worker_bg.wasm")?, folder_with("quickjs.wasm")?);
         let service_worker = site.join("service-worker.js");
         let mut page_files = files(site)?;
         page_files.retain(|path| *path != service_worker);
         let mut other_files = vec![service_worker];
         // The service worker does not store `hosts/`.
-        let is_stored =
-            |path: &&PathBuf| path.is_dir() && **path != worker_folder && !path.ends_with("hosts");
+        let is_stored = |path: &&PathBuf| {
+            path.is_dir() && ![&worker_folder, &programs_folder].contains(path) && !path.ends_with("hosts")
+        };
         for folder in entries(site)?.iter().filter(is_stored) {
             other_files.extend(files(folder)?);
         }
@@ -59,7 +65,8 @@ impl Sizes {
             (measure(&page_files), worker.join().expect("measuring does not panic"))
         });
         let budget = fs::read_to_string(root().join("tests/budget.toml"))?.parse()?;
-        Ok(Self { page: page?, worker: worker?, rest: measure(&other_files)?, budget })
+        let programs = measure(&files(&programs_folder)?)?;
+        Ok(Self { page: page?, worker: worker?, programs, rest: measure(&other_files)?, budget })
     }
 
     /// Returns each part with its size and its ceiling in bytes.
@@ -69,7 +76,7 @@ impl Sizes {
             let bytes_max = self.budget.get(&key).and_then(toml::Value::as_integer);
             Ok((name, size, bytes_max.with_context(|| format!("tests/budget.toml lacks {key}"))?.try_into()?))
         };
-        [("page", self.page), ("worker", self.worker), ("rest", self.rest)]
+        [("page", self.page), ("worker", self.worker), ("programs", self.programs), ("rest", self.rest)]
             .into_iter()
             .map(with_ceiling)
             .collect()
@@ -128,19 +135,20 @@ mod tests {
 
     #[test]
     fn a_part_may_reach_its_ceiling_but_not_exceed_it() {
-        let check = |page, worker| {
+        let check = |page, worker, programs| {
             let size = |brotli_bytes| Size { raw_bytes: 0, gzip_bytes: 0, brotli_bytes };
-            let budget =
-                "page_brotli_bytes_max = 2000\nworker_brotli_bytes_max = 1500\nrest_brotli_bytes_max = 1";
+            let budget = "page_brotli_bytes_max = 2000\nworker_brotli_bytes_max = 1500\n\
+                          programs_brotli_bytes_max = 300\nrest_brotli_bytes_max = 1";
             let sizes = Sizes {
                 page: size(page),
                 worker: size(worker),
+                programs: size(programs),
                 rest: size(1),
                 budget: budget.parse().unwrap(),
             };
             sizes.check().unwrap_or_else(|error| error.to_string())
         };
-        assert_eq!(check(2_000, 1_001), "page 2 KB, worker 2 KB (brotli)");
-        assert_eq!(check(2_000, 1_501), "larger than tests/budget.toml allows: worker");
+        assert_eq!(check(2_000, 1_001, 300), "page 2 KB, worker 2 KB (brotli)");
+        assert_eq!(check(2_000, 1_501, 301), "larger than tests/budget.toml allows: worker and programs");
     }
 }

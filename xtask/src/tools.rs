@@ -231,7 +231,9 @@ fn has_node_packages() -> Option<bool> {
     let manifest = |folder: PathBuf| -> Option<serde_json::Value> {
         serde_json::from_slice(&fs::read(folder.join("package.json")).ok()?).ok()
     };
-    for (name, version) in manifest(root())?["devDependencies"].as_object()? {
+    let own = manifest(root())?;
+    for (name, version) in own["dependencies"].as_object()?.iter().chain(own["devDependencies"].as_object()?)
+    {
         if manifest(root().join("node_modules").join(name))?["version"] != *version {
             return Some(false);
         }

@@ -5,6 +5,7 @@ import * as engine from "./quorum-playground/engine.js";
 
 export { EngineError } from "./error.js";
 export { init } from "./loader.js";
+export { initPrograms, loadProgram } from "./programs.js";
 export { Run } from "./quorum-playground/engine.js";
 
 export const catalogue = whenLoaded(engine.catalogue);

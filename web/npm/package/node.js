@@ -2,7 +2,9 @@
 
 import { readFileSync } from "node:fs";
 import { loadBytes } from "./loader.js";
+import { setFileReader } from "./programs.js";
 
 loadBytes(readFileSync(new URL("./quorum-playground/engine_bg.wasm", import.meta.url)));
+setFileReader(readFileSync);
 
 export * from "./index.js";

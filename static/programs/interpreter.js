@@ -1,0 +1,203 @@
+// Runs programs in QuickJS, compiled to WebAssembly. `core/program/quickjs/src/lib.rs` does the same natively.
+//
+// It calls the C functions of quickjs-wasi's module. That package's own wrapper cannot replace an instance synchronously.
+// Each value of QuickJS is a pointer here.
+
+/** @typedef {(name: string, x: number, y: number) => number} MathFunction */
+/** @typedef {[runtime: string, math: MathFunction, memoryBytesMax: number, pollsMax: number]} Settings */
+
+/**
+ * The stack that a program may use in the module's memory: about 500 calls. A recursive function must exhaust it before the
+ * host's stack, which is smallest in a Web Worker, or the error has no line.
+ */
+const STACK_BYTES_MAX = 128 << 10;
+const PAGE_BYTES = 64 << 10;
+
+const encoder = new TextEncoder();
+const decoder = new TextDecoder("utf-8", { ignoreBOM: true });
+
+/** An error that a call has thrown inside QuickJS. */
+class Exception {
+  /** @param {string} message */
+  constructor(message, stack = "") {
+    this.message = message;
+    this.stack = stack;
+  }
+}
+
+/** One instance of the module. It must not be used after a method has thrown. */
+class Instance {
+  /** @type {any} */
+  #exports;
+  /** How often QuickJS has asked whether to stop the current call. */
+  #polls = 0;
+
+  /**
+   * @param {WebAssembly.Module} module
+   * @param {MathFunction} math
+   * @param {number} pollsMax
+   */
+  constructor(module, math, pollsMax) {
+    /** @type {Record<string, (...values: number[]) => number | boolean>} */
+    const provided = {
+      host_call: (_name, _nameBytes, _receiver, _count, values) => this.#callMath(math, values),
+      host_interrupt: () => this.#polls++ >= pollsMax,
+    };
+    /** @type {WebAssembly.Imports} */
+    const imports = {};
+    // The clock, random numbers and files are functions that do nothing.
+    for (const own of WebAssembly.Module.imports(module)) (imports[own.module] ??= {})[own.name] = provided[own.name] ?? (() => 0);
+    this.#exports = new WebAssembly.Instance(module, imports).exports;
+  }
+
+  /**
+   * Starts QuickJS and evaluates the runtime. Returns its entry point, and a copy of the memory.
+   *
+   * @param {string} runtime
+   * @param {number} memoryBytesMax
+   */
+  start(runtime, memoryBytesMax) {
+    const exports = this.#exports;
+    exports._initialize();
+    exports.qjs_init();
+    const start = this.#checked(exports.qjs_eval(...this.#write(runtime), this.#write("runtime")[0], 0));
+    const entryPoint = this.#apply(start, exports.qjs_new_host_function(...this.#write("math"), 3));
+    exports.qjs_set_interrupt_handler(1);
+    exports.qjs_set_memory_limit(memoryBytesMax);
+    exports.qjs_set_max_stack_size(STACK_BYTES_MAX);
+    return { entryPoint, snapshot: new Uint8Array(exports.memory.buffer).slice() };
+  }
+
+  /**
+   * Continues from the memory of another instance, in the place of `start`.
+   *
+   * @param {Uint8Array} snapshot
+   */
+  restore(snapshot) {
+    const { memory } = this.#exports;
+    memory.grow((snapshot.length - memory.buffer.byteLength) / PAGE_BYTES);
+    new Uint8Array(memory.buffer).set(snapshot);
+    return this;
+  }
+
+  /**
+   * Calls a function from a string to a string.
+   *
+   * @param {number} callee
+   * @param {string} input
+   */
+  call(callee, input) {
+    const exports = this.#exports;
+    this.#polls = 0;
+    const [bytes, length] = this.#write(input);
+    const argument = this.#checked(exports.qjs_new_string(bytes, length));
+    exports.wasm_free(bytes);
+    const result = this.#apply(callee, argument);
+    const output = this.#read(result);
+    exports.qjs_free_value(argument);
+    exports.qjs_free_value(result);
+    return output;
+  }
+
+  /**
+   * @param {number} callee
+   * @param {number} argument
+   */
+  #apply(callee, argument) {
+    const exports = this.#exports;
+    const [receiver, list] = [exports.qjs_get_undefined(), allocated(exports.wasm_malloc(4))];
+    new DataView(exports.memory.buffer).setUint32(list, argument, true);
+    const result = exports.qjs_call(callee, receiver, 1, list);
+    exports.wasm_free(list);
+    exports.qjs_free_value(receiver);
+    return this.#checked(result);
+  }
+
+  /**
+   * @param {MathFunction} math
+   * @param {number} values The array of its arguments.
+   */
+  #callMath(math, values) {
+    const exports = this.#exports;
+    const [name = 0, x, y] = new Uint32Array(exports.memory.buffer, values, 3);
+    return exports.qjs_new_number(math(this.#read(name), exports.qjs_get_float64(x), exports.qjs_get_float64(y)));
+  }
+
+  /**
+   * Returns a result, or throws the exception that it stands for.
+   *
+   * @param {number} result
+   */
+  #checked(result) {
+    const exports = this.#exports;
+    if (!exports.qjs_is_exception(allocated(result))) return result;
+    const error = exports.qjs_get_exception();
+    // The runtime throws only errors. QuickJS throws `null` if it has no memory for one.
+    if (!exports.qjs_is_error(error)) throw new Exception("out of memory");
+    const property = (/** @type {string} */ name) => this.#read(exports.qjs_get_prop_string(error, this.#write(name)[0]));
+    throw new Exception(property("message"), property("stack"));
+  }
+
+  /**
+   * Allocates a C string, and returns it with its length in bytes.
+   *
+   * @param {string} text
+   */
+  #write(text) {
+    const bytesMax = 3 * text.length + 1;
+    const pointer = allocated(this.#exports.wasm_malloc(bytesMax));
+    const bytes = new Uint8Array(this.#exports.memory.buffer, pointer, bytesMax);
+    const { written } = encoder.encodeInto(text, bytes);
+    bytes[written] = 0;
+    return [pointer, written];
+  }
+
+  /**
+   * Converts a value to a string.
+   *
+   * @param {number} value
+   */
+  #read(value) {
+    const exports = this.#exports;
+    const length = allocated(exports.wasm_malloc(4));
+    const pointer = allocated(exports.qjs_get_string_len(value, length));
+    const { buffer } = exports.memory;
+    const text = decoder.decode(new Uint8Array(buffer, pointer, new DataView(buffer).getUint32(length, true)));
+    exports.qjs_free_cstring(pointer);
+    exports.wasm_free(length);
+    return text;
+  }
+}
+
+/** @param {number} pointer */
+function allocated(pointer) {
+  if (!pointer) throw new Exception("out of memory");
+  return pointer;
+}
+
+/**
+ * Starts an interpreter, and returns the runtime's entry point. That throws an object with a `message` and a `stack`, and
+ * the next call then finds the runtime as it was at the start.
+ *
+ * @param {BufferSource} wasm The content of `quickjs.wasm`.
+ * @param {Settings} settings See `core/program/src/interpreter.rs`.
+ * @returns {Promise<(input: string) => string>}
+ */
+export async function startInterpreter(wasm, [runtime, math, memoryBytesMax, pollsMax]) {
+  const module = await WebAssembly.compile(wasm);
+  /** @type {Instance | undefined} */
+  let instance = new Instance(module, math, pollsMax);
+  const { entryPoint, snapshot } = instance.start(runtime, memoryBytesMax);
+  return (input) => {
+    instance ??= new Instance(module, math, pollsMax).restore(snapshot);
+    try {
+      return instance.call(entryPoint, input);
+    } catch (error) {
+      // An instance never gives memory back, and an overflow of the host's stack leaves it in the middle of a C function.
+      instance = undefined;
+      if (error instanceof Exception) throw error;
+      // Each browser has its own words for that overflow.
+      throw new Exception(/call stack|recursion/.test(String(error)) ? "Maximum call stack size exceeded" : String(error));
+    }
+  };
+}
