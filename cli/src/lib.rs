@@ -50,6 +50,7 @@ fn run_process(words: Vec<OsString>, environment: Environment) -> ExitCode {
 }
 
 fn run_on(words: Vec<OsString>, mut console: Console<'_>, errors: &mut dyn Write) -> Status {
+    playground_quickjs::install();
     let result = dispatch(words, &mut console);
     console.finish(result, errors)
 }

@@ -84,8 +84,8 @@ export interface Program<State = any> {
   settleMs?: number;
   /** The values of the field `role`, which is then drawn. */
   roles?: string[];
-  /** The fields that are drawn: inside the node, as its log, and as the number of committed entries. */
-  show?: { headline?: keyof State; log?: keyof State; commit?: keyof State };
+  /** The fields that are drawn: inside the node, as its log, and as the number of committed entries. And the figure, `fields` by default. */
+  show?: { headline?: keyof State; log?: keyof State; commit?: keyof State; figure?: "fields" | "logs" | "timeline" };
   /** Named runs in the run language, without a header. The first is the default. */
   scenarios?: Record<string, string>;
 }

@@ -6,8 +6,10 @@ use crate::error::{Result, error};
 use crate::output::Console;
 use playground_core::recipe::Recipe;
 use playground_core::registry::Entry;
-use playground_program::SOURCE_BYTES_MAX;
+use playground_core::script::{TEXT_BYTES_MAX, protocol_of};
+use playground_program::{ProgramSource, SOURCE_BYTES_MAX};
 use playground_service::address::{Address, Target};
+use playground_service::edit;
 use std::path::Path;
 
 pub(crate) fn is_file_name(word: &str) -> bool {
@@ -17,14 +19,23 @@ pub(crate) fn is_file_name(word: &str) -> bool {
 }
 
 /// Returns the program's file that a word names, and what follows its `#`.
-pub(super) fn split(word: &str) -> Option<(&str, Option<&str>)> {
+pub(crate) fn split(word: &str) -> Option<(&str, Option<&str>)> {
     let with_run = word.rsplit_once('#').map(|(file, run)| (file, Some(run)));
-    [(word, None)].into_iter().chain(with_run).find(|(file, _)| is_file_name(file) && !file.contains("://"))
+    [(word, None)]
+        .into_iter()
+        .chain(with_run)
+        .find(|(file, _)| is_file_name(file) && !file.contains("://") && !holds_run_text(file))
 }
 
-pub(super) fn load(file: &str, console: &mut Console<'_>) -> Result<&'static Entry> {
+/// Returns whether a file is a run text, which may have any name.
+fn holds_run_text(file: &str) -> bool {
+    let text = read_text(Path::new(file), &mut std::io::empty(), TEXT_BYTES_MAX, "a run");
+    text.is_ok_and(|(text, _)| protocol_of(&text).is_some())
+}
+
+pub(crate) fn load(file: &str, console: &mut Console<'_>) -> Result<&'static Entry> {
     let (source, _) = read_text(Path::new(file), console.input, SOURCE_BYTES_MAX, "a program")?;
-    let program = playground_program::load(&source, playground_quickjs::start);
+    let program = playground_program::load(&source);
     Ok(&program
         .map_err(|error| error!("{file}{} {error}", if error.line.is_some() { "," } else { ":" }))?
         .entry)
@@ -32,7 +43,8 @@ pub(super) fn load(file: &str, console: &mut Console<'_>) -> Result<&'static Ent
 
 /// Returns a program's scenario, link or run text. A link or a text may be from an earlier version of the program.
 pub(super) fn run(file: &str, run: Option<&str>, console: &mut Console<'_>) -> Result<Run> {
-    let slug = load(file, console)?.meta.slug;
+    let entry = load(file, console)?;
+    let slug = entry.meta.slug;
     let word = match run {
         None => slug.into(),
         Some(run) if run == "-" || run.contains(['.', '/']) => run.into(),
@@ -40,7 +52,15 @@ pub(super) fn run(file: &str, run: Option<&str>, console: &mut Console<'_>) -> R
     };
     Ok(match Run::named(&word, console)? {
         Run::Address(Address { target: Target::Link { recipe, .. }, step, has_tour }) => {
-            let recipe = Recipe { protocol: slug.into(), ..recipe };
+            let (recipe, step) = if recipe.protocol == slug || ProgramSource::find(&recipe.protocol).is_none()
+            {
+                (Recipe { protocol: slug.into(), ..recipe }, step)
+            } else {
+                let replayed = edit::replay(entry, &recipe, step.unwrap_or(recipe.length))
+                    .map_err(|why| error!("{why}"))?;
+                console.note(format!("the link is of another version of {file}. {}", replayed.sentence));
+                (replayed.recipe, step.map(|_| replayed.step))
+            };
             Run::Address(Address { target: Target::Link { link: recipe.to_link(), recipe }, step, has_tour })
         }
         Run::Text { text, name } => match with_protocol(&text, slug) {
@@ -52,11 +72,11 @@ pub(super) fn run(file: &str, run: Option<&str>, console: &mut Console<'_>) -> R
 }
 
 /// Replaces the word after `protocol` in a run text.
-fn with_protocol(text: &str, slug: &str) -> Option<String> {
+pub(crate) fn with_protocol(text: &str, slug: &str) -> Option<String> {
     let mut lines = Vec::from_iter(text.trim_start_matches('\u{feff}').lines().map(String::from));
     let header =
         lines.iter_mut().find(|line| line.trim_start().to_ascii_lowercase().starts_with("protocol"))?;
     *header =
         Vec::from_iter(["protocol", slug].into_iter().chain(header.split_whitespace().skip(2))).join(" ");
-    Some(lines.join("\n"))
+    Some(lines.join("\n") + "\n")
 }

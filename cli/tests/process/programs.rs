@@ -39,8 +39,30 @@ fn a_failing_run_opens_as_a_link_and_as_a_text_also_after_an_edit() {
     for run in [link, "run.txt"] {
         assert!(folder.run(&format!("replay a.js#{run}")).1.contains(witness), "{run}");
         assert_eq!(json(&folder, &format!("shorten a.js#{run}"), 0)["minimal"], true);
-        assert!(folder.refusal(&format!("replay {run}")).contains("this run needs its program"));
     }
+    assert!(folder.run(&format!("replay {link}")).1.contains(witness), "a link carries its source");
+    folder.write("other.txt", "protocol js-0123456789abcdef");
+    assert!(folder.refusal("replay other.txt").contains("this run needs its program"));
+}
+
+#[test]
+fn a_recorded_run_of_a_program_fails_only_after_an_edit_that_changes_it() {
+    let folder = Folder::new("program-recordings");
+    folder.write("a.js", FLOOD);
+    folder.write("run.txt", "protocol program\nn1 broadcasts 7\nrun 1 s\nn2 reads\n");
+    assert_eq!(folder.run("test --update a.js#run.txt").0, 0);
+    for (source, status) in [(format!("{FLOOD}// edited"), 0), (FLOOD.replace("node.broadcast", "void "), 1)]
+    {
+        folder.write("a.js", source);
+        assert_eq!(folder.run("test a.js#run.txt").0, status);
+    }
+}
+
+#[test]
+fn a_run_text_may_be_named_like_a_program() {
+    let folder = Folder::new("program-named-run");
+    ["a.js", "a.txt"].iter().for_each(|name| folder.write(name, "# A run.\nprotocol raft\nrun 200 ms"));
+    assert_eq!(folder.run("replay a.js"), folder.run("replay a.txt"));
 }
 
 #[test]

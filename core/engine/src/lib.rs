@@ -103,6 +103,7 @@ pub mod internal {
     pub use crate::language::{Dependence, operation_text, play_within};
     pub use crate::protocol::declarations::Declarations;
     pub use crate::protocol::recovery::Recovery;
+    pub use crate::run::program_source::{ProgramSource, SOURCE_BYTES_MAX};
     pub use crate::spec::message::is_same;
     pub use crate::world::timeline::run_steps;
 }

@@ -5,16 +5,15 @@
 use crate::error::{ProgramError, one_line};
 use crate::interpreter::Interpreter;
 use crate::program::Program;
+use playground_engine::internal::ProgramSource;
 use serde::Deserialize;
 use std::any::Any;
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::collections::HashMap;
 use std::sync::Arc;
 
-/// A cache is emptied when its inputs and outputs reach this size.
+/// The cache is emptied when its inputs and outputs reach this size.
 const CACHE_BYTES_MAX: usize = 16 << 20;
-/// The number of programs for which a thread keeps an interpreter. A comparison alternates between two.
-const INSTANCES_MAX: usize = 2;
 /// The largest state of a node, and the largest message, as JSON.
 const DATA_BYTES_MAX: usize = 64 << 10;
 /// A handler's question for its clock.
@@ -23,35 +22,33 @@ pub(crate) const CLOCK: u32 = 0;
 pub(crate) const CLIENT: &str = "client";
 
 thread_local! {
-    /// The latest is first.
-    static INSTANCES: RefCell<Vec<Instance>> = const { RefCell::new(vec![]) };
+    /// The slug of the program that the interpreter has.
+    static CURRENT: Cell<Option<&'static str>> = const { Cell::new(None) };
+    static CACHE: RefCell<Cache> = RefCell::default();
 }
 
-struct Instance {
-    program: &'static Program,
-    interpreter: Option<Box<dyn Interpreter>>,
-    cache: HashMap<String, Result<Arc<dyn Any + Send + Sync>, ProgramError>>,
-    cache_bytes: usize,
+type AnyResult = Result<Arc<dyn Any + Send + Sync>, ProgramError>;
+
+#[derive(Default)]
+struct Cache {
+    /// The results by slug and input.
+    results: HashMap<(&'static str, String), AnyResult>,
+    bytes: usize,
 }
 
-impl Instance {
-    fn call(&mut self, input: &str) -> Result<String, ProgramError> {
-        let mut interpreter = match self.interpreter.take() {
-            Some(interpreter) => interpreter,
-            None => {
-                let mut interpreter = (self.program.start_interpreter)();
-                let source = &self.program.source;
-                interpreter
-                    .call(&format!("load {source}"))
-                    .map_err(|thrown| ProgramError::thrown(thrown, source))?;
-                interpreter
-            }
-        };
-        let output =
-            interpreter.call(input).map_err(|thrown| ProgramError::thrown(thrown, &self.program.source))?;
-        self.interpreter = Some(interpreter);
-        Ok(output)
-    }
+/// Replaces the interpreter's program, and returns its declarations.
+pub(crate) fn load(interpreter: Interpreter, source: &'static ProgramSource) -> Result<String, ProgramError> {
+    send(interpreter, source, &format!("load {}", source.text))
+}
+
+fn send(
+    interpreter: Interpreter,
+    source: &'static ProgramSource,
+    input: &str,
+) -> Result<String, ProgramError> {
+    let output = interpreter(input).map_err(|thrown| ProgramError::thrown(thrown, &source.text));
+    CURRENT.set(output.is_ok().then_some(&source.slug));
+    output
 }
 
 /// Returns what `read` makes of a program's output for an input. It must depend on nothing else.
@@ -60,24 +57,21 @@ pub(crate) fn call<T: Any + Send + Sync>(
     input: String,
     read: impl FnOnce(&str) -> Result<T, String>,
 ) -> Result<Arc<T>, ProgramError> {
-    let result = INSTANCES.with_borrow_mut(|instances| {
-        match instances.iter().position(|own| std::ptr::eq(own.program, program)) {
-            Some(index) => instances.swap(0, index),
-            None => instances
-                .insert(0, Instance { program, interpreter: None, cache: HashMap::new(), cache_bytes: 0 }),
-        }
-        instances.truncate(INSTANCES_MAX);
-        let instance = &mut instances[0];
-        if let Some(result) = instance.cache.get(&input) {
+    let (Program { interpreter, source, .. }, key) = (program, (program.entry.meta.slug, input));
+    let result = CACHE.with_borrow_mut(|cache| {
+        if let Some(result) = cache.results.get(&key) {
             return result.clone();
         }
-        if instance.cache_bytes > CACHE_BYTES_MAX {
-            (instance.cache, instance.cache_bytes) = (HashMap::new(), 0);
+        if cache.bytes > CACHE_BYTES_MAX {
+            *cache = Cache::default();
         }
-        let output = instance.call(&input);
-        instance.cache_bytes += input.len() + output.as_ref().map_or(0, String::len);
+        if CURRENT.get() != Some(key.0) {
+            load(*interpreter, source)?;
+        }
+        let output = send(*interpreter, source, &key.1);
+        cache.bytes += key.1.len() + output.as_ref().map_or(0, String::len);
         let result = output.and_then(|output| Ok(Arc::new(read(&output).map_err(ProgramError::new)?) as _));
-        instance.cache.entry(input).or_insert(result).clone()
+        cache.results.entry(key).or_insert(result).clone()
     });
     Ok(result?.downcast().expect("an input is always read as the same type"))
 }

@@ -1,6 +1,7 @@
 //! A program's default export, read and validated. `program.d.ts` describes its keys.
 
 use crate::error::{ProgramError, one_line};
+use crate::figures::FigureKind;
 use crate::properties::{BUILT_IN_IDS, PROPERTIES_MAX, id_of};
 use crate::services::Service;
 use crate::workload::Workload;
@@ -53,13 +54,15 @@ pub(crate) enum Parameter {
     Choice(Vec<String>),
 }
 
-/// The names of the fields that are drawn.
+/// The names of the fields that are drawn, and the figure.
 #[derive(Default, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Show {
     pub(crate) headline: Option<String>,
     pub(crate) log: Option<String>,
     pub(crate) commit: Option<String>,
+    #[serde(default)]
+    pub(crate) figure: FigureKind,
 }
 
 impl Definition {
@@ -95,7 +98,7 @@ impl Definition {
             faults: faults.map_err(|why| keys.error("faults", &why))?,
             settle_ms: keys.take::<Option<_>>("settleMs", "a whole number")?.unwrap_or(3_000),
             roles: keys.take("roles", "a list of words")?,
-            show: keys.take("show", "the names of fields under headline, log or commit")?,
+            show: keys.take("show", "the names of fields under headline, log or commit, and fields, logs or timeline under figure")?,
             scenarios: keys.take("scenarios", "texts in the run language")?,
         };
         keys.refuse_unread()?;
@@ -108,6 +111,11 @@ impl Definition {
     /// Returns the index of a field.
     pub(crate) fn field(&self, name: &str) -> Option<usize> {
         names(&self.state).iter().position(|own| *own == name)
+    }
+
+    /// Returns the field that is drawn inside a node: by default the first but `role`.
+    pub(crate) fn headline(&self) -> Option<&String> {
+        self.show.headline.as_ref().or(self.state.iter().map(|(name, _)| name).find(|name| *name != "role"))
     }
 
     /// Checks that the run language can spell each name, and tell it from the others although it ignores case.
@@ -186,7 +194,8 @@ impl Definition {
     }
 
     fn check_references(&self, keys: &Keys<'_>) -> Result<(), ProgramError> {
-        let Show { headline, log, commit } = &self.show;
+        let Show { headline, log, commit, figure } = &self.show;
+        keys.require("show", *figure != FigureKind::Logs || log.is_some(), "a log for the figure “logs”")?;
         let shown = [headline, log, commit].into_iter().flatten().map(|name| ("show", name.as_str()));
         let durable = self.durable.iter().map(|name| ("durable", name.as_str()));
         for (key, name) in shown.chain(durable).chain(self.roles.first().map(|_| ("roles", "role"))) {

@@ -11,6 +11,9 @@ use playground_core::protocol::{MessageKind, Meta, Tone};
 use playground_core::rule::{Weight, Wording};
 use playground_core::scenario::Scenario;
 
+/// The id of the rule for a line that a handler logs, and for its reply to a client.
+pub const REPORT_RULE: &str = "report";
+
 const MEASURES: &[Measure] = &[Measure {
     id: "messages",
     title: "Messages",
@@ -37,7 +40,7 @@ impl Handler {
         let path: &str = if group.is_empty() { name } else { format!("{group}.{name}").leak() };
         let section: &str = format!("line {line}").leak();
         let runs = wording(path, format!("{{me}} runs {path}").leak(), section);
-        Self { group, name, line, runs, reports: wording("report", "{me} ", section) }
+        Self { group, name, line, runs, reports: wording(REPORT_RULE, "{me} ", section) }
     }
 }
 
@@ -50,7 +53,7 @@ pub(crate) fn leaked<T>(items: impl IntoIterator<Item = T>) -> &'static [T] {
     Vec::from_iter(items).leak()
 }
 
-pub(crate) fn meta(slug: String, definition: &'static Definition) -> Meta {
+pub(crate) fn meta(slug: &'static str, definition: &'static Definition) -> Meta {
     let roles = definition.roles.iter().map(String::as_str);
     let other_roles = [
         definition.roles.is_empty().then_some(PLAIN_ROLE),
@@ -63,7 +66,7 @@ pub(crate) fn meta(slug: String, definition: &'static Definition) -> Meta {
         measures: MEASURES,
         messages: messages(definition),
         roles: leaked(roles.chain(other_roles.into_iter().flatten())),
-        ..Meta::new(slug.leak(), &definition.title)
+        ..Meta::new(slug, &definition.title)
     }
 }
 
@@ -76,7 +79,10 @@ pub(crate) fn scenarios(definition: &'static Definition) -> &'static [Scenario] 
     let node = format!("{}1", definition.nodes[0].0);
     let operations = definition.workload.iter().flat_map(|workload| workload.operations());
     let requests = String::from_iter(operations.map(|own| format!("{node} {}\nrun 200 ms\n", own.id)));
-    leaked([scenario("no-faults", format!("run 500 ms\n{requests}").leak())])
+    leaked([Scenario {
+        title: "No faults",
+        ..scenario("no-faults", format!("run 500 ms\n{requests}").leak())
+    }])
 }
 
 /// Returns `n`, the number of nodes with the last prefix, and then the program's own parameters.

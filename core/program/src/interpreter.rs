@@ -5,7 +5,7 @@ pub const MEMORY_BYTES_MAX: usize = 64 << 20;
 /// How often QuickJS may ask whether to stop one call. It asks after every 10,000 jumps and function calls.
 pub const POLLS_MAX: u32 = 100;
 
-/// A script whose value is a function. Called with [`math`], that returns the function behind [`Interpreter::call`].
+/// A script whose value is a function. Called with [`math`], that returns the function behind an [`Interpreter`].
 pub const RUNTIME: &str = concat!(
     "(() => { 'use strict';",
     include_str!("../runtime/data.js"),
@@ -16,17 +16,11 @@ pub const RUNTIME: &str = concat!(
     "return start; })()",
 );
 
-/// An instance of QuickJS that has evaluated [`RUNTIME`], and has no access to its host but [`math`].
-pub trait Interpreter {
-    /// Passes a text to the runtime, and returns its answer.
-    ///
-    /// # Errors
-    /// The call throws, or exceeds [`POLLS_MAX`] or [`MEMORY_BYTES_MAX`]. The interpreter is not used again.
-    fn call(&mut self, input: &str) -> Result<String, Exception>;
-}
-
-/// Starts an interpreter. Each thread starts its own.
-pub type Start = fn() -> Box<dyn Interpreter>;
+/// Passes a text to the runtime, and returns its answer.
+///
+/// Behind it is an instance of QuickJS for each thread, which has evaluated [`RUNTIME`] and has no access to its host but [`math`]. A
+/// call fails if it throws, or exceeds [`POLLS_MAX`] or [`MEMORY_BYTES_MAX`]. The instance may then forget its program.
+pub type Interpreter = fn(&str) -> Result<String, Exception>;
 
 /// An error that a call has thrown.
 #[derive(Debug, Clone)]

@@ -7,6 +7,7 @@ mod call;
 mod definition;
 mod description;
 mod error;
+mod figures;
 pub mod interpreter;
 mod program;
 mod properties;
@@ -15,6 +16,17 @@ mod services;
 mod view;
 mod workload;
 
+pub use description::REPORT_RULE;
 pub use error::ProgramError;
-pub use program::{Program, SOURCE_BYTES_MAX, find, load};
+pub use playground_engine::internal::{PROGRAM_PREFIX, ProgramSource, SOURCE_BYTES_MAX};
+pub use program::{Program, find, install, install_without_checker, load};
 pub use properties::NO_ERRORS;
+
+/// Programs to start from, each with a line on what it shows.
+pub const TEMPLATES: [(&str, &str); 5] = [
+    (include_str!("../../../docs/examples/flood.js"), "Short, and wrong under partitions"),
+    (include_str!("../templates/broadcast.js"), "Acknowledgements and a timer"),
+    (include_str!("../templates/election.js"), "Roles, durable fields and properties"),
+    (include_str!("../templates/counter.js"), "Uses a key-value service"),
+    (include_str!("../templates/echo.js"), "The smallest program"),
+];

@@ -3,7 +3,7 @@
 use crate::definition::Definition;
 use crate::description::{self, Handler, leaked};
 use crate::error::ProgramError;
-use crate::interpreter::Start;
+use crate::interpreter::Interpreter;
 use crate::properties::Checks;
 use crate::protocol::Interpreted;
 use playground_core::chaos::test_run::Fault;
@@ -12,13 +12,12 @@ use playground_core::protocol::ValueSpec;
 use playground_core::registry::Entry;
 use playground_core::session::Session;
 use playground_core::time::MS;
-use playground_engine::internal::PROGRAM_PREFIX;
-use sha2::{Digest, Sha256};
-use std::sync::{Mutex, PoisonError};
+use playground_engine::entry::LOAD_PROGRAM;
+use playground_engine::internal::{ProgramSource, SOURCE_BYTES_MAX};
+use std::sync::{Mutex, OnceLock, PoisonError};
 
-/// The largest source.
-pub const SOURCE_BYTES_MAX: usize = 64 << 10;
-
+/// The interpreter, and the entry that each program's is a copy of.
+static INSTALLED: OnceLock<(Interpreter, Entry)> = OnceLock::new();
 static LOADED: Mutex<Vec<&'static Program>> = Mutex::new(vec![]);
 
 /// A program that has been loaded. It stays for the life of the process.
@@ -26,8 +25,8 @@ pub struct Program {
     /// The program as a system. Its slug is a hash of the source, by which every lookup of a protocol finds it.
     pub entry: Entry,
     pub(crate) definition: &'static Definition,
-    pub(crate) source: String,
-    pub(crate) start_interpreter: Start,
+    pub(crate) source: &'static ProgramSource,
+    pub(crate) interpreter: Interpreter,
     pub(crate) start: Option<Handler>,
     pub(crate) on: &'static [Handler],
     pub(crate) timers: &'static [Handler],
@@ -36,6 +35,18 @@ pub struct Program {
 }
 
 impl Program {
+    /// Returns the line of the handler that a step's rule names.
+    pub fn line_of(&self, rule: &str) -> Option<u32> {
+        let mut handlers = self.start.iter().chain(self.on).chain(self.timers);
+        handlers.find(|handler| handler.runs.id == rule).map(|handler| handler.line)
+    }
+
+    /// Returns the error that has stopped a node, or that a property throws, at the current step of one of its runs.
+    pub fn error(&self, session: &dyn Session) -> Option<ProgramError> {
+        let world = session.timeline().world::<Interpreted>()?;
+        world.nodes().up().find_map(|(_, state)| state.error.as_ref()).or(world.ghost().error()).cloned()
+    }
+
     /// Returns the faults under which it is to be tested.
     pub fn faults(&self) -> &[Fault] {
         &self.definition.faults
@@ -65,31 +76,48 @@ impl Program {
     }
 }
 
-/// Returns the loaded program with a slug.
+/// Supplies the interpreter. From then on, a program's link opens wherever a built-in system's does. Further calls do nothing.
+pub fn install(interpreter: Interpreter) {
+    install_with(interpreter, Entry::of::<Interpreted>());
+}
+
+/// Like [`install`], but links no model checker.
+pub fn install_without_checker(interpreter: Interpreter) {
+    install_with(interpreter, Entry::without_checker::<Interpreted>());
+}
+
+fn install_with(interpreter: Interpreter, entry: Entry) {
+    _ = INSTALLED.set((interpreter, entry));
+    _ = LOAD_PROGRAM.set(|source| match load_source(source) {
+        Ok(program) => Ok(&program.entry),
+        Err(error) => Err(format!("its program cannot be loaded: {error}")),
+    });
+}
+
+/// Returns the program with a slug, if its source is known and valid.
 pub fn find(slug: &str) -> Option<&'static Program> {
-    LOADED.lock().ok()?.iter().copied().rfind(|program| program.entry.meta.slug == slug)
+    load_source(ProgramSource::find(slug)?).ok()
 }
 
 /// Loads a program. A byte order mark and the kind of line ends make no difference.
 ///
 /// # Errors
-/// The source is too long, cannot be evaluated, or declares something invalid.
-pub fn load(source: &str, start_interpreter: Start) -> Result<&'static Program, ProgramError> {
-    if source.len() > SOURCE_BYTES_MAX {
-        return Err(ProgramError::new(format!("a program has at most {} KiB", SOURCE_BYTES_MAX >> 10)));
-    }
-    let source = source.trim_start_matches('\u{feff}').trim_end().replace("\r\n", "\n").replace('\r', "\n");
-    let hash = String::from_iter(Sha256::digest(&source)[..8].iter().map(|byte| format!("{byte:02x}")));
-    let slug = format!("{PROGRAM_PREFIX}{hash}");
-    if let Some(program) = find(&slug) {
+/// The source is too long, cannot be evaluated, or declares something invalid. Or no interpreter is [installed](install).
+pub fn load(source: &str) -> Result<&'static Program, ProgramError> {
+    let too_long = || ProgramError::new(format!("a program has at most {} KiB", SOURCE_BYTES_MAX >> 10));
+    load_source(ProgramSource::add(source).ok_or_else(too_long)?)
+}
+
+fn load_source(source: &'static ProgramSource) -> Result<&'static Program, ProgramError> {
+    let loaded = || LOADED.lock().unwrap_or_else(PoisonError::into_inner);
+    if let Some(program) = loaded().iter().rfind(|program| program.source.slug == source.slug) {
         return Ok(program);
     }
-    let json = start_interpreter()
-        .call(&format!("load {source}"))
-        .map_err(|thrown| ProgramError::thrown(thrown, &source))?;
-    let definition: &Definition = Box::leak(Box::new(Definition::read(&json, &source)?));
-    let mut entry = Entry::of::<Interpreted>();
-    entry.meta = Box::leak(Box::new(description::meta(slug, definition)));
+    let (interpreter, mut entry) =
+        *INSTALLED.get().ok_or_else(|| ProgramError::new("the interpreter is not loaded"))?;
+    let json = crate::call::load(interpreter, source)?;
+    let definition: &Definition = Box::leak(Box::new(Definition::read(&json, &source.text)?));
+    entry.meta = Box::leak(Box::new(description::meta(&source.slug, definition)));
     entry.scenarios = description::scenarios(definition);
     if entry.meta.messages.len() > KINDS_MAX {
         return Err(ProgramError::new(format!(
@@ -103,14 +131,13 @@ pub fn load(source: &str, start_interpreter: Start) -> Result<&'static Program, 
         entry,
         definition,
         source,
-        start_interpreter,
+        interpreter,
         start: definition.start.map(|line| Handler::new("", "start", line)),
         on: handlers("on", &definition.on),
         timers: handlers("timers", &definition.timers),
         values: crate::view::values(definition),
         checks: Checks::new(definition),
     }));
-    playground_engine::entry::register(&program.entry);
-    LOADED.lock().unwrap_or_else(PoisonError::into_inner).push(program);
+    loaded().push(program);
     Ok(program)
 }

@@ -131,6 +131,11 @@ impl Ghost {
         }
     }
 
+    /// Returns the error of one of the program's properties. The editor marks its line.
+    pub(crate) fn error(&self) -> Option<&ProgramError> {
+        self.error.as_ref()
+    }
+
     pub(crate) fn has_reached(&self, index: usize) -> bool {
         self.results.sometimes.get(index) == Some(&true)
     }

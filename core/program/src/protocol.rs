@@ -3,6 +3,7 @@
 use crate::call::{CLIENT, CLOCK, Handled, call};
 use crate::description::{Handler, wording};
 use crate::error::ProgramError;
+use crate::figures;
 use crate::program::{self, Program};
 use crate::properties::{Ghost, RECOVERS};
 use crate::services::{Service, Store};
@@ -10,10 +11,11 @@ use crate::view;
 use crate::workload::{ClientEvent, Reply};
 use playground_core::param::ParamKind;
 use playground_core::prelude::*;
-use playground_core::protocol::Message;
+use playground_core::protocol::{Message, Past};
 use playground_core::recipe::Recipe;
 use playground_core::registry::OpenError;
 use playground_core::rule::Wording;
+use playground_core::view::figure::Figure;
 use playground_engine::internal::Declarations;
 use playground_engine::timeline::params_of;
 use serde_json::json;
@@ -305,6 +307,14 @@ impl Protocol for Interpreted {
 
     fn view(&self, nodes: &Nodes<Self>, id: NodeId, lens: &Lens) -> NodeView {
         view::node(self, nodes, id, lens)
+    }
+
+    fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {
+        Vec::from_iter(figures::draw(self, past))
+    }
+
+    fn figure_steps(&self) -> u64 {
+        self.program.definition.show.figure.steps()
     }
 
     fn summary(&self, msg: &Msg, roster: &[Member]) -> String {

@@ -52,8 +52,7 @@ pub(crate) fn node(protocol: &Interpreted, nodes: &Nodes<Interpreted>, id: NodeI
         _ => Rank::Plain,
     });
     let names = definition.state.iter().map(|(name, _)| name);
-    view.headline =
-        definition.show.headline.as_ref().or(names.clone().find(|name| *name != "role")).and_then(fact);
+    view.headline = definition.headline().and_then(fact);
     if let Some(name) = &definition.show.log
         && let Some(Json::Array(entries)) = value(name)
     {
@@ -87,7 +86,7 @@ fn label(name: &str) -> Option<&'static str> {
 }
 
 /// Keeps the type of numbers and nodes, so that conditions can compare them.
-fn phrase(value: &Json, roster: &[Member]) -> Phrase {
+pub(crate) fn phrase(value: &Json, roster: &[Member]) -> Phrase {
     match value {
         Json::Number(number) => match (number.as_i64(), number.as_f64().map(|own| own * 1e3)) {
             (Some(whole), _) => whole.phrase(),

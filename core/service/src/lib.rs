@@ -7,6 +7,7 @@
 
 pub mod check;
 pub mod compare;
+pub mod edit;
 pub mod explore;
 pub mod find;
 pub mod grade;

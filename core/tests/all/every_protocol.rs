@@ -14,7 +14,8 @@ use playground_core::view::{Answer, Lens, Panel, Standing, Status, Threshold};
 use std::collections::BTreeSet;
 
 fn program(source: &str) -> &'static Entry {
-    &playground_program::load(source, playground_quickjs::start).unwrap().entry
+    playground_quickjs::install();
+    &playground_program::load(source).unwrap().entry
 }
 
 /// The systems that send messages without any request.

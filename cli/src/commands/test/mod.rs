@@ -4,6 +4,7 @@ mod diff;
 mod recording;
 
 use crate::error::{Error, Result, Status, error};
+use crate::input::program;
 use crate::output::Console;
 use crate::output::report::{BAD, FAINT, GOOD, PLAIN, Report, WARNING};
 use recording::Recording;
@@ -15,7 +16,8 @@ const EXAMPLES: &str = "\
 Examples:
   quorum test --update my-run.txt    record what the run does
   quorum test my-run.txt             check that it still does
-  quorum test runs/";
+  quorum test runs/
+  quorum test 'mine.js#runs/'        the runs of a program";
 
 /// Play run texts and compare them with their recorded “>” lines
 ///
@@ -78,6 +80,15 @@ impl Test {
     fn read(&self, console: &mut Console<'_>) -> Result<(Vec<Recording>, Vec<PathBuf>)> {
         let (mut recordings, mut skipped, mut seen) = (vec![], vec![], BTreeSet::new());
         for path in &self.paths {
+            let (program, path) = match path.to_str().filter(|_| !path.is_dir()).and_then(program::split) {
+                Some((file, Some(runs))) => (Some(program::load(file, console)?.meta.slug), Path::new(runs)),
+                Some((file, None)) if path.exists() => {
+                    return Err(error!(
+                        "wanted the program's run texts, as “{file}#PATH”; “quorum check {file}” tests it under faults"
+                    ));
+                }
+                _ => (None, path.as_path()),
+            };
             if self.update && path == Path::new("-") {
                 return Err(error!(
                     "--update wants files, not standard input; “replay - --tell” prints the updated text"
@@ -85,14 +96,14 @@ impl Test {
             }
             let is_folder = path.is_dir();
             let mut has_run = false;
-            for file in if is_folder { texts_in(path)? } else { vec![path.clone()] } {
-                let recording = Recording::read(&file, console)?;
+            for file in if is_folder { texts_in(path)? } else { vec![path.into()] } {
+                let recording = Recording::read(&file, program, console)?;
                 if is_folder && !recording.looks_like_a_run() {
                     skipped.push(file);
                     continue;
                 }
                 has_run = true;
-                if seen.insert(file) {
+                if seen.insert((program, file)) {
                     recording.parse()?;
                     recordings.push(recording);
                 }

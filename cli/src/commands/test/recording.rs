@@ -2,6 +2,7 @@
 
 use crate::error::{Result, error};
 use crate::input::file::{Encoding, read_text};
+use crate::input::program::with_protocol;
 use crate::output::Console;
 use playground_core::script::{Script, ScriptError, TEXT_BYTES_MAX, protocol_of, tell};
 use std::path::{Path, PathBuf};
@@ -11,13 +12,19 @@ pub(super) struct Recording {
     pub path: PathBuf,
     /// The text with `\n` line ends, and without invisible characters and colour codes.
     pub text: String,
+    /// The slug of the program that plays its runs, whatever they name.
+    program: Option<&'static str>,
     encoding: Encoding,
     has_byte_order_mark: bool,
     has_crlf: bool,
 }
 
 impl Recording {
-    pub(super) fn read(path: &Path, console: &mut Console<'_>) -> Result<Self> {
+    pub(super) fn read(
+        path: &Path,
+        program: Option<&'static str>,
+        console: &mut Console<'_>,
+    ) -> Result<Self> {
         let (text, encoding) = read_text(path, console.input, TEXT_BYTES_MAX, "a run")?;
         if text.contains('\0') {
             return Err(error!(
@@ -26,7 +33,14 @@ impl Recording {
             ));
         }
         let (has_byte_order_mark, has_crlf) = (text.starts_with('\u{feff}'), text.contains("\r\n"));
-        Ok(Self { path: path.into(), text: normalised(&text), encoding, has_byte_order_mark, has_crlf })
+        Ok(Self {
+            path: path.into(),
+            text: normalised(&text),
+            program,
+            encoding,
+            has_byte_order_mark,
+            has_crlf,
+        })
     }
 
     /// Whether it is meant as a run. Recorded output counts too, so that a mistyped first line does not hide a test.
@@ -41,7 +55,12 @@ impl Recording {
 
     /// Plays every run, and returns the file with fresh `>` lines.
     pub(super) fn play(&self) -> std::result::Result<String, ScriptError> {
-        Ok(self.map_runs(tell)?.concat())
+        let played = self.map_runs(tell)?.concat();
+        // The file keeps its own first lines, because a program's slug changes with every edit.
+        let mut headers =
+            self.text.split_inclusive('\n').filter(|line| self.program.is_some() && begins_run(line));
+        let lines = played.split_inclusive('\n');
+        Ok(lines.map(|line| if begins_run(line) { headers.next().unwrap_or(line) } else { line }).collect())
     }
 
     /// Whether the recorded lines are those of `played`.
@@ -71,7 +90,8 @@ impl Recording {
         let later_starts = (0..lines.len()).filter(|at| begins_run(lines[*at])).skip(1);
         let bounds: Vec<usize> = [0].into_iter().chain(later_starts).chain([lines.len()]).collect();
         let apply_to = |bounds: &[usize]| {
-            let result = apply(&lines[bounds[0]..bounds[1]].concat());
+            let run = lines[bounds[0]..bounds[1]].concat();
+            let result = apply(&self.program.and_then(|slug| with_protocol(&run, slug)).unwrap_or(run));
             result.map_err(|error| ScriptError { line: error.line + bounds[0] as u32, ..error })
         };
         bounds.windows(2).map(apply_to).collect()

@@ -11,6 +11,7 @@ use crate::protocol::Protocol;
 use crate::run::measure::Measure;
 use crate::run::meta::Meta;
 pub use crate::run::open::{OpenError, Opened};
+use crate::run::program_source::ProgramSource;
 use crate::run::recipe::Recipe;
 use crate::run::scenario::Scenario;
 use crate::run::session::Session;
@@ -18,10 +19,14 @@ use crate::run::timeline::Timeline;
 use crate::run::tour::Tour;
 use crate::spec::param::Twin;
 use crate::view::{GaugeView, Measures};
-use std::sync::{Mutex, PoisonError};
+use std::sync::OnceLock;
 
-/// The protocols that were defined at run time.
-static REGISTERED: Mutex<Vec<&'static Entry>> = Mutex::new(vec![]);
+/// Returns the entry of a program, or else why it cannot be loaded, as a clause.
+type LoadProgram = fn(&'static ProgramSource) -> Result<&'static Entry, String>;
+
+/// How [`find_among`] finds a program, whatever its list. It is set by the front ends that have an interpreter.
+#[doc(hidden)]
+pub static LOAD_PROGRAM: OnceLock<LoadProgram> = OnceLock::new();
 
 /// One protocol of the catalogue, with its type erased.
 #[derive(Clone, Copy)]
@@ -187,16 +192,14 @@ impl Entry {
 /// # Errors
 /// There is no such protocol.
 pub fn find_among(entries: &'static [Entry], slug: &str) -> Result<&'static Entry, OpenError> {
-    let entry = entries.iter().find(|entry| entry.meta.slug == slug);
-    let registered = || REGISTERED.lock().ok()?.iter().copied().rfind(|entry| entry.meta.slug == slug);
-    entry.or_else(registered).ok_or_else(|| OpenError::UnknownProtocol { slug: shortened(slug) })
-}
-
-/// Lets [`find_among`] find a protocol that was defined at run time, whatever the list. Its slug must be a hash of its
-/// definition, so that a recipe means the same wherever it opens.
-#[doc(hidden)]
-pub fn register(entry: &'static Entry) {
-    REGISTERED.lock().unwrap_or_else(PoisonError::into_inner).push(entry);
+    if let Some(entry) = entries.iter().find(|entry| entry.meta.slug == slug) {
+        return Ok(entry);
+    }
+    let source =
+        ProgramSource::find(slug).ok_or_else(|| OpenError::UnknownProtocol { slug: shortened(slug) })?;
+    let load =
+        LOAD_PROGRAM.get().ok_or_else(|| "this run is a program's, and the interpreter is not loaded".into());
+    load.and_then(|load| load(source)).map_err(|why| OpenError::Unexplorable { why })
 }
 
 /// Declares the modules `entries` and `entries_without_checker`, with a function for each protocol of a crate that returns its [`Entry`].

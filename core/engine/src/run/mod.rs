@@ -9,6 +9,7 @@ pub(crate) mod any_world;
 pub mod measure;
 pub(crate) mod meta;
 pub(crate) mod open;
+pub(crate) mod program_source;
 pub mod recipe;
 pub(crate) mod refusal;
 pub(crate) mod scenario;

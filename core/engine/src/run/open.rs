@@ -43,7 +43,7 @@ pub enum OpenError {
         /// The line, and what is wrong with it.
         why: String,
     },
-    /// The run cannot be model-checked with the given bounds.
+    /// The run cannot be model-checked with the given bounds, or its program cannot be loaded.
     Unexplorable {
         /// The reason.
         why: String,
@@ -53,9 +53,10 @@ pub enum OpenError {
 impl fmt::Display for OpenError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::UnknownProtocol { slug } if slug.starts_with(protocol_names::PROGRAM_PREFIX) => {
-                f.write_str("this run needs its program: give it to quorum as “PROGRAM.js#RUN”")
-            }
+            Self::UnknownProtocol { slug } if slug.starts_with(protocol_names::PROGRAM_PREFIX) => f
+                .write_str(
+                    "this run needs its program: load its file first, or give it to quorum as “FILE.js#RUN”",
+                ),
             Self::UnknownProtocol { slug } => {
                 let known: Vec<_> = protocol_names::slugs().collect();
                 write!(f, "there is no protocol “{slug}”: wanted one of {}", known.join(", "))

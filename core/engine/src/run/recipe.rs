@@ -4,9 +4,12 @@
 //! checksum, because a damaged link that opens a different run would be worse than one that fails. Links are untrusted: their
 //! size is capped before allocation, their content is checked after decoding, and the format has no recursion.
 //!
-//! Links are not compressed: three hundred commands take about a thousand characters, half of what chat and mail programs accept.
+//! A recipe is not compressed: three hundred commands take about a thousand characters, half of what chat and mail programs accept.
+//! In the link of a program, its deflated source stands between the recipe and the checksum, if it fits.
 
+use super::program_source::ProgramSource;
 use crate::base::action::Command;
+use crate::base::protocol_names::PROGRAM_PREFIX;
 use base64ct::{Base64UrlUnpadded, Encoding};
 use serde::{Deserialize, Serialize};
 use std::fmt;
@@ -23,6 +26,9 @@ pub const NAME_CHARS_MAX: usize = 64;
 pub const LIST_MAX: usize = 1_024;
 /// Maximum length of a run, in steps.
 pub const LENGTH_MAX: u64 = 5_000_000;
+
+/// What a link holds besides its version and its checksum.
+const PAYLOAD_BYTES_MAX: usize = (LINK_CHARS_MAX - "v1.".len()) * 3 / 4 - 2;
 
 /// Everything that determines a run: its protocol, parameters, seed and user commands.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -51,8 +57,20 @@ impl Recipe {
         if plain.is_empty() {
             return String::new();
         }
+        plain.extend(self.source_for_link().unwrap_or_default());
         plain.extend(checksum(&plain));
         format!("v1.{}", Base64UrlUnpadded::encode_string(&plain))
+    }
+
+    /// Returns whether this is the run of a program whose source is unknown, or too long for its link.
+    #[doc(hidden)]
+    pub fn link_lacks_source(&self) -> bool {
+        self.protocol.starts_with(PROGRAM_PREFIX) && self.source_for_link().is_none()
+    }
+
+    fn source_for_link(&self) -> Option<&'static [u8]> {
+        let source = ProgramSource::find(&self.protocol)?.deflated();
+        (self.to_bytes().len() + source.len() <= PAYLOAD_BYTES_MAX).then_some(source)
     }
 
     /// Decodes a link fragment, with or without the `#`.
@@ -81,18 +99,18 @@ impl Recipe {
         Self::from_bytes(plain)
     }
 
-    /// Encodes the recipe as a link's payload, without the checksum.
+    /// Encodes the recipe as a link's payload, without a program's source and the checksum.
     pub fn to_bytes(&self) -> Vec<u8> {
         postcard::to_allocvec(self).unwrap_or_default()
     }
 
-    /// Decodes the output of [`Recipe::to_bytes`].
+    /// Decodes a link's payload. A program's source in it becomes known, and is not run.
     ///
     /// # Errors
     /// The bytes are not exactly one recipe, or it fails [`Recipe::check`].
     pub(crate) fn from_bytes(bytes: &[u8]) -> Result<Self, LinkError> {
         let (recipe, rest) = postcard::take_from_bytes::<Self>(bytes).map_err(|_| LinkError::CutShort)?;
-        if !rest.is_empty() {
+        if !rest.is_empty() && ProgramSource::add_deflated(&recipe.protocol, rest).is_none() {
             return Err(LinkError::Trailing { bytes: rest.len() });
         }
         recipe.check()?;

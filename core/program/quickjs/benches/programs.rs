@@ -11,13 +11,14 @@ const RAFT: &str = include_str!("../tests/programs/raft.js");
 const FLOOD: &str = include_str!("../../../../docs/examples/flood.js");
 
 fn main() {
+    playground_quickjs::install();
     divan::main();
 }
 
 /// Loads a source as after an edit, so that no call is cached.
 fn edited(source: &str) -> &'static Program {
     static EDITS: AtomicU32 = AtomicU32::new(0);
-    load(&format!("{source}// {}", EDITS.fetch_add(1, Ordering::Relaxed)), playground_quickjs::start).unwrap()
+    load(&format!("{source}// {}", EDITS.fetch_add(1, Ordering::Relaxed))).unwrap()
 }
 
 fn test(source: &str) -> Verdict {
@@ -36,9 +37,8 @@ fn raft_handler(bencher: Bencher) {
     let message =
         format!(r#"{{"type":"entries","term":1,"commit":10,"after":10,"afterTerm":1,"entries":[{entry}]}}"#);
     let input = format!(r#"handle [{setup},"n2","on","entries",{state},{message},"n1",[]]"#);
-    let mut interpreter = playground_quickjs::start();
-    interpreter.call(&format!("load {RAFT}")).unwrap();
-    bencher.counter(1_u32).bench_local(|| interpreter.call(&input).unwrap());
+    playground_quickjs::call(&format!("load {RAFT}")).unwrap();
+    bencher.counter(1_u32).bench_local(|| playground_quickjs::call(&input).unwrap());
 }
 
 #[divan::bench(sample_count = 10)]

@@ -1,6 +1,6 @@
-//! The native [`Interpreter`]. It is a crate of its own because it compiles C, which the page's build must not need.
+//! The native interpreter. It is a crate of its own because it compiles C, which the page's build must not need.
 
-use playground_program::interpreter::{Exception, Interpreter, MEMORY_BYTES_MAX, POLLS_MAX, RUNTIME, math};
+use playground_program::interpreter::{Exception, MEMORY_BYTES_MAX, POLLS_MAX, RUNTIME, math};
 use rquickjs::{CaughtError, Context, Ctx, Function, Persistent, Runtime};
 use std::cell::Cell;
 use std::rc::Rc;
@@ -16,11 +16,28 @@ struct QuickJs {
     polls: Rc<Cell<u32>>,
 }
 
-/// Starts an interpreter.
+/// Lets this process load programs.
+pub fn install() {
+    playground_program::install(call);
+}
+
+/// The [`Interpreter`](playground_program::interpreter::Interpreter).
 ///
-/// # Panics
-/// If there is no memory for it.
-pub fn start() -> Box<dyn Interpreter> {
+/// # Errors
+/// The call throws, or exceeds a limit.
+pub fn call(input: &str) -> Result<String, Exception> {
+    thread_local!(static INSTANCE: QuickJs = start());
+    INSTANCE.with(|QuickJs { entry_point, context, polls }| {
+        polls.set(0);
+        context.with(|ctx| {
+            let output = entry_point.clone().restore(&ctx).and_then(|function| function.call((input,)));
+            // Cycles that a failed call has left would count towards the next one's memory.
+            output.map_err(|error| exception(&ctx, error)).inspect_err(|_| ctx.run_gc())
+        })
+    })
+}
+
+fn start() -> QuickJs {
     let runtime = Runtime::new().expect("there is memory for an interpreter");
     let context = Context::full(&runtime).expect("there is memory for an interpreter");
     let entry_point = context.with(|ctx| evaluate_runtime(&ctx).map_err(|error| exception(&ctx, error)));
@@ -29,17 +46,7 @@ pub fn start() -> Box<dyn Interpreter> {
     runtime.set_interrupt_handler(Some(Box::new(move || counted.replace(counted.get() + 1) >= POLLS_MAX)));
     runtime.set_memory_limit(MEMORY_BYTES_MAX);
     runtime.set_max_stack_size(STACK_BYTES_MAX);
-    Box::new(QuickJs { entry_point: entry_point.expect("the runtime has no mistake"), context, polls })
-}
-
-impl Interpreter for QuickJs {
-    fn call(&mut self, input: &str) -> Result<String, Exception> {
-        self.polls.set(0);
-        self.context.with(|ctx| {
-            let output = self.entry_point.clone().restore(&ctx).and_then(|function| function.call((input,)));
-            output.map_err(|error| exception(&ctx, error))
-        })
-    }
+    QuickJs { entry_point: entry_point.expect("the runtime has no mistake"), context, polls }
 }
 
 fn evaluate_runtime(ctx: &Ctx<'_>) -> rquickjs::Result<Persistent<Function<'static>>> {

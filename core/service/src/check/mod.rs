@@ -3,6 +3,7 @@
 mod report;
 
 pub use playground_core::chaos::test_run::Fault;
+pub(crate) use report::failure_sentence;
 pub use report::{Failure, Report, Verdict};
 
 use crate::{Status, Task};

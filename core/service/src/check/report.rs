@@ -53,12 +53,7 @@ impl Report {
         let failure = check.failed.as_ref().map(|failed| Failure::of(&check.program.entry, failed));
         let (verdict, sentence) = match (&failure, doubt(check)) {
             (Some(Failure { property, witness, recipe, .. }), _) => {
-                let what = if property == NO_ERRORS {
-                    "Error".into()
-                } else {
-                    format!("Failed: {} is violated", property_name(property))
-                };
-                (Verdict::Failed, format!("{what} at step {}: {witness}.", recipe.length))
+                (Verdict::Failed, failure_sentence(property, recipe.length, witness))
             }
             (None, Some(doubt)) => {
                 (Verdict::Inconclusive, format!("Inconclusive: no run fails, but {doubt}."))
@@ -89,6 +84,15 @@ impl Failure {
             text: script::write(entry, recipe, recipe.length).expect("the test has played this run"),
         }
     }
+}
+
+pub(crate) fn failure_sentence(property: &str, step: u64, witness: &str) -> String {
+    let what = if property == NO_ERRORS {
+        "Error".into()
+    } else {
+        format!("Failed: {} is violated", property_name(property))
+    };
+    format!("{what} at step {step}: {}.", witness.trim_end_matches('.'))
 }
 
 /// Returns why runs without a failure do not make a pass.

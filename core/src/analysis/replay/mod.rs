@@ -61,7 +61,7 @@ pub fn by_step(entry: &Entry, original: &dyn Session, params: &[(String, u64)]) 
         match translation.command(command) {
             // A command is a step, so leaving one out moves all later ones a step forward.
             Ok(command) => recipe.commands.push((step - left_out, command)),
-            Err(Missing::Operation) => left_out += 1,
+            Err(Missing::Kind) => left_out += 1,
             Err(Missing::Node(node)) => {
                 (end, missing_node) = (step, Some(original.name(node)));
                 break;
@@ -83,21 +83,30 @@ pub fn by_time(
     steps_max: u64,
 ) -> Option<ByTime> {
     let mut original = entry.open(Some(run).filter(|run| run.length < steps_max)?).ok()?;
-    let mut session = entry.open(&without_commands(run, params)).ok()?;
+    let session = entry.open(&without_commands(run, params)).ok()?;
     if session.recipe().params == run.params {
         return Some(ByTime { session: original, left_out: 0 });
     }
-    let mut actions = actions_of(&mut *original, 0);
+    Some(by_time_on(&mut *original, session, ties, steps_max)).filter(|own| own.session.present() < steps_max)
+}
+
+/// Like [`by_time`], on a new session, which may be of another version of a program. It stops at step `steps_max`.
+#[doc(hidden)]
+pub fn by_time_on(
+    original: &mut dyn Session,
+    mut session: Box<dyn Session>,
+    ties: Ties,
+    steps_max: u64,
+) -> ByTime {
+    let mut actions = actions_of(original, 0);
     let wanted = actions.len();
     let translation = Translation { original: &*original, other: &*session };
     actions = actions.into_iter().filter_map(|action| translation.action(action).ok()).collect();
     let trial = Trial { ties, ..Trial::new(original.now(), steps_max) };
-    if trial.play(&mut *session, None, &actions) == TrialEnd::OutOfSteps {
-        return None;
-    }
+    trial.play(&mut *session, None, &actions);
     let commands = session.recipe().commands;
     let given = commands.iter().filter(|(_, command)| !matches!(command, Command::Wait { .. })).count();
-    Some(ByTime { session, left_out: (wanted - given) as u64 })
+    ByTime { session, left_out: (wanted - given) as u64 }
 }
 
 fn without_commands(run: &Recipe, params: &[(String, u64)]) -> Recipe {

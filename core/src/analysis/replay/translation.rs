@@ -1,11 +1,12 @@
-//! Translates commands to a run with other parameters.
+//! Translates commands to a run with other parameters, or of an edited program.
 
 use super::actions::{Target, TimedAction};
 use crate::action::Command;
 use crate::id::NodeId;
+use crate::protocol::Meta;
 use crate::session::Session;
 
-/// Two runs of one protocol.
+/// Two runs of one protocol, or of two versions of a program.
 pub(super) struct Translation<'a> {
     pub(super) original: &'a dyn Session,
     pub(super) other: &'a dyn Session,
@@ -13,7 +14,8 @@ pub(super) struct Translation<'a> {
 
 /// The part of a command that the other run does not have.
 pub(super) enum Missing {
-    Operation,
+    /// Its kind of operation or message.
+    Kind,
     Node(NodeId),
 }
 
@@ -23,7 +25,8 @@ impl Translation<'_> {
         if let Command::Operate { operation, args, .. } = &mut command
             && self.original.translate(*operation, args) == Some((*operation, args.clone()))
         {
-            (*operation, *args) = self.other.translate(*operation, args).ok_or(Missing::Operation)?;
+            let index = self.kind(*operation, |meta| meta.operations.iter().map(|own| own.id).collect())?;
+            (*operation, *args) = self.other.translate(index, args).ok_or(Missing::Kind)?;
         }
         for node in nodes_of(&mut command) {
             *node = self.node(*node)?;
@@ -32,8 +35,9 @@ impl Translation<'_> {
     }
 
     pub(super) fn action(&self, mut action: TimedAction) -> Result<TimedAction, Missing> {
-        if let Target::Message { sort: (from, to, _), .. } = &mut action.target {
+        if let Target::Message { sort: (from, to, kind), .. } = &mut action.target {
             (*from, *to) = (self.node(*from)?, self.node(*to)?);
+            *kind = self.kind(*kind, |meta| meta.messages.iter().map(|own| own.name).collect())?;
         }
         // A cut still applies if one of its nodes, such as a witness, no longer exists.
         if let Command::Cut { from, to, .. } | Command::Heal { from, to, .. } = &mut action.command {
@@ -41,6 +45,16 @@ impl Translation<'_> {
             to.retain(|node| self.node(*node).is_ok());
         }
         Ok(TimedAction { command: self.command(action.command)?, ..action })
+    }
+
+    /// Translates an index into a list of names.
+    fn kind(&self, index: u8, names: fn(&Meta) -> Vec<&'static str>) -> Result<u8, Missing> {
+        let [old, new] = [self.original, self.other].map(|session| names(session.meta()));
+        if old == new {
+            return Ok(index);
+        }
+        let position = new.iter().position(|name| Some(name) == old.get(usize::from(index)));
+        position.map(|position| position as u8).ok_or(Missing::Kind)
     }
 
     fn node(&self, id: NodeId) -> Result<NodeId, Missing> {

@@ -7,6 +7,7 @@ mod workloads;
 use playground_core::recipe::Recipe;
 use playground_core::script::play_on;
 use playground_core::session::Session;
+use playground_program::{Program, ProgramError};
 use playground_service::Task;
 use playground_service::check::{Check, DEFAULT_RUNS, Report, Request};
 
@@ -17,10 +18,14 @@ const ELECTION: &str = include_str!("../../../templates/election.js");
 const FLOOD: &str = include_str!("../../../../../docs/examples/flood.js");
 const RAFT: &str = include_str!("raft.js");
 
+fn load(source: &str) -> Result<&'static Program, ProgramError> {
+    playground_quickjs::install();
+    playground_program::load(source)
+}
+
 /// Loads a program, and returns the start of its default run.
 fn start(source: &str) -> Recipe {
-    let program = playground_program::load(source, playground_quickjs::start);
-    Recipe::new(program.unwrap_or_else(|error| panic!("{error}\n{source}")).entry.meta.slug)
+    Recipe::new(load(source).unwrap_or_else(|error| panic!("{error}\n{source}")).entry.meta.slug)
 }
 
 /// Plays lines of the run language, which semicolons separate.

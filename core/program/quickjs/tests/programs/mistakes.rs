@@ -31,7 +31,7 @@ fn a_program_that_cannot_be_loaded() {
         &" ".repeat(playground_program::SOURCE_BYTES_MAX + 1),
     ];
     let error =
-        |source| playground_program::load(source, playground_quickjs::start).err().unwrap().to_string();
+        |source| crate::load(source).err().unwrap().to_string();
     expect![[r#"
         a program needs “export default { … }”
         line 3: Unexpected identifier 'state'

@@ -1,0 +1,39 @@
+//! The nodes' logs, one under the other.
+
+use super::{field, status, text};
+use crate::protocol::Interpreted;
+use playground_core::prelude::*;
+use playground_core::protocol::Past;
+use playground_core::view::figure::grid::{Grid, GridCell, Heading, Layout, Look, Row};
+use playground_core::view::figure::{Figure, FigureBody};
+use serde_json::Value as Json;
+
+/// The most columns.
+const ENTRIES_MAX: usize = 16;
+
+pub(super) fn draw(protocol: &Interpreted, past: &Past<'_, Interpreted>, nodes: &[NodeId]) -> Figure {
+    let show = &protocol.program.definition.show;
+    let value = |id: &NodeId, name: &Option<String>| field(protocol, past.nodes.cell(*id), name.as_ref()?);
+    let log = |id| if let Some(Json::Array(entries)) = value(id, &show.log) { entries } else { vec![] };
+    let logs = Vec::from_iter(nodes.iter().map(log));
+    let length = logs.iter().map(Vec::len).fold(1, usize::max);
+    let skipped = length.saturating_sub(ENTRIES_MAX);
+    let rows = nodes.iter().zip(&logs).map(|(id, log)| {
+        let committed = value(id, &show.commit).and_then(|count| count.as_u64()).unwrap_or(0);
+        let cells = (1..).zip(log).skip(skipped).map(|(index, entry)| cell(entry, index <= committed));
+        Row::new(Heading::new(past.name(*id), status(protocol, past, *id)), cells.enumerate())
+    });
+    let columns = (skipped + 1..=length).map(|index| Heading::new(index.to_string(), "")).collect();
+    let mut grid = Grid::new(Layout::Tiles, "index", columns, rows.collect());
+    if show.commit.is_some() {
+        grid.legend =
+            vec![GridCell::new(Look::Solid, "known to be committed"), GridCell::new(Look::Outline, "stored")];
+    }
+    Figure::new("The log of each node", FigureBody::Grid(grid))
+}
+
+/// Returns an entry's cell. An entry with a term is drawn as that, as in the Raft paper.
+fn cell(entry: &Json, is_committed: bool) -> GridCell {
+    let label = entry.get("term").map_or_else(|| text(entry), |term| format!("term {}", text(term)));
+    GridCell::new(if is_committed { Look::Solid } else { Look::Outline }, label)
+}

@@ -1,0 +1,86 @@
+//! The figures that a program can name. Each is made from the nodes' fields alone.
+
+mod fields;
+mod logs;
+mod timeline;
+
+use crate::protocol::{Interpreted, State};
+use crate::view::phrase;
+use playground_core::prelude::*;
+use playground_core::protocol::Past;
+use playground_core::view::Status;
+use playground_core::view::figure::Figure;
+use serde::Deserialize;
+use serde_json::Value as Json;
+
+/// The most nodes in a figure.
+const NODES_MAX: usize = 9;
+/// Longer values are cut, in characters. The inspector has them whole.
+const VALUE_CHARS_MAX: usize = 40;
+
+type NodeState = Cell<State, Option<State>>;
+
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub(crate) enum FigureKind {
+    #[default]
+    Fields,
+    Logs,
+    Timeline,
+}
+
+impl FigureKind {
+    /// Returns how many of the last steps it shows.
+    pub(crate) const fn steps(self) -> u64 {
+        match self {
+            Self::Fields => 1,
+            Self::Logs => 0,
+            Self::Timeline => 400,
+        }
+    }
+}
+
+/// Returns a program's figure; `None` if it has no fields.
+pub(crate) fn draw(protocol: &Interpreted, past: &Past<'_, Interpreted>) -> Option<Figure> {
+    let definition = protocol.program.definition;
+    definition.state.first()?;
+    let count = protocol.roster.len() - definition.services.len();
+    let nodes = Vec::from_iter((0..count.min(NODES_MAX)).map(NodeId::at));
+    let figure = match definition.show.figure {
+        FigureKind::Fields => fields::draw(protocol, past, &nodes),
+        FigureKind::Logs => logs::draw(protocol, past, &nodes),
+        FigureKind::Timeline => timeline::draw(protocol, past, &nodes),
+    };
+    Some(if count > NODES_MAX {
+        figure.concluding(format!("These are the first {NODES_MAX} of {count} nodes."))
+    } else {
+        figure
+    })
+}
+
+/// Returns the value of a field; `None` if a crash has erased it.
+fn field(protocol: &Interpreted, node: &NodeState, name: &str) -> Option<Json> {
+    let definition = protocol.program.definition;
+    let state = match node {
+        Cell::Up(state) => state,
+        Cell::Down(disk) if definition.durable.iter().any(|own| own == name) => {
+            &protocol.restored(disk.clone())
+        }
+        Cell::Down(_) => return None,
+    };
+    let json = state.fields.lines().nth(definition.field(name)?)?;
+    Some(serde_json::from_str(json).unwrap_or_else(|_| json.into()))
+}
+
+/// Returns a node's role, or why it takes no steps. It may be empty.
+fn status(protocol: &Interpreted, past: &Past<'_, Interpreted>, id: NodeId) -> String {
+    let Some(state) = past.nodes.state(id) else { return "crashed".into() };
+    let role = protocol.program.definition.role(&Vec::from_iter(state.fields.lines())).ok().flatten();
+    let pause = (past.statuses[id.index()] == Status::Paused).then_some("paused");
+    Vec::from_iter([state.error.as_ref().map(|_| "error"), pause, role].into_iter().flatten()).join(", ")
+}
+
+fn text(value: &Json) -> String {
+    let whole = if value == "" { value.to_string() } else { phrase(value, &[]).say(&[]) };
+    whole.chars().take(VALUE_CHARS_MAX).chain(whole.chars().nth(VALUE_CHARS_MAX).map(|_| '…')).collect()
+}

@@ -1,0 +1,90 @@
+//! Plays a run again after its program has been edited.
+
+use crate::check::failure_sentence;
+use crate::text::{counted, grouped};
+use playground_core::recipe::Recipe;
+use playground_core::registry::{Entry, find_among};
+use playground_core::replay::{ByTime, Ties, by_time_on};
+use playground_core::session::Session;
+use serde::{Deserialize, Serialize};
+
+/// The most steps that a replay may have beyond those of the original.
+const ADDED_STEPS_MAX: u64 = 20_000;
+
+/// A run of an edited program.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Replayed {
+    /// The run.
+    pub recipe: Recipe,
+    /// The step to show: the first at which a property fails, or else that at the same time as before.
+    pub step: u64,
+    /// Whether a property fails.
+    pub has_failed: bool,
+    /// Says so, and what could not be repeated.
+    pub sentence: String,
+}
+
+/// Plays a program's first scenario.
+///
+/// # Errors
+/// It cannot be played. The error is a clause.
+pub fn first_run(edited: &Entry) -> Result<Replayed, String> {
+    let opened = edited.scenario(edited.scenarios[0].id).map_err(|error| error.to_string())?;
+    Ok(describe(opened.session, opened.opens_at, String::new()))
+}
+
+/// Repeats a run of an earlier version, which is shown at `step`. A scenario is played from its new text. In any other run, each
+/// command keeps its time, since the new version may send other messages.
+///
+/// # Errors
+/// The run cannot be opened, or the scenario cannot be played. The error is a clause.
+pub fn replay(edited: &Entry, run: &Recipe, step: u64) -> Result<Replayed, String> {
+    let earlier = find_among(&[], &run.protocol).map_err(|error| error.to_string())?;
+    let mut original = earlier.open(run).map_err(|error| error.to_string())?;
+    let is_run = |id: &&str| earlier.scenario(id).is_ok_and(|opened| opened.session.recipe() == *run);
+    let (mut session, remarks) = match earlier.scenarios.iter().map(|own| own.id).find(is_run) {
+        Some(id) if edited.scenarios.iter().any(|own| own.id == id) => {
+            (edited.scenario(id).map_err(|error| error.to_string())?.session, String::new())
+        }
+        Some(_) => return first_run(edited),
+        None => repeat_commands(edited, &mut *original),
+    };
+    original.seek(step.min(run.length));
+    session.seek(step.min(session.length()));
+    let step = match original.now() {
+        _ if step >= run.length => session.length(),
+        time if time == session.now() => session.present(),
+        time => session.step_at(time),
+    };
+    Ok(describe(session, step, remarks))
+}
+
+/// Returns the new run, and sentences on what it lacks.
+fn repeat_commands(edited: &Entry, original: &mut dyn Session) -> (Box<dyn Session>, String) {
+    let Recipe { mut params, seed, length, .. } = original.recipe();
+    let begin = |params| edited.open(&Recipe { params, seed, ..Recipe::new(edited.meta.slug) });
+    params.retain(|param| begin(vec![param.clone()]).is_ok());
+    let start = begin(params).expect("a program's parameters do not depend on each other");
+    let steps_max = length + ADDED_STEPS_MAX;
+    let ByTime { session, left_out, .. } = by_time_on(original, start, Ties::Kept, steps_max);
+    let mut remarks = String::new();
+    if session.present() >= steps_max {
+        remarks += &format!(" It was stopped after {} steps.", grouped(steps_max));
+    }
+    if left_out > 0 {
+        remarks += &format!(" {} could not be repeated.", counted(left_out, "action"));
+    }
+    (session, remarks)
+}
+
+fn describe(mut session: Box<dyn Session>, step: u64, remarks: String) -> Replayed {
+    let recipe = session.recipe();
+    session.seek(recipe.length);
+    let failures = session.findings().properties.into_iter().filter_map(|own| Some((own.id, own.failure?)));
+    let first = failures.min_by_key(|(_, failure)| failure.step);
+    let (step, verdict) = match &first {
+        Some((id, failure)) => (failure.step, failure_sentence(id, failure.step, &failure.text)),
+        None => (step, format!("Nothing fails in this run of {}.", counted(recipe.length, "step"))),
+    };
+    Replayed { recipe, step, has_failed: first.is_some(), sentence: verdict + &remarks }
+}

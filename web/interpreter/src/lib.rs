@@ -1,0 +1,41 @@
+//! The interpreter of the page, its worker and the npm package. `static/programs/interpreter.js` has the other side.
+
+use js_sys::{Array, Function, Promise, Reflect};
+use playground_program::interpreter::{Exception, Interpreter, MEMORY_BYTES_MAX, POLLS_MAX, RUNTIME, math};
+use std::cell::OnceCell;
+use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::JsFuture;
+
+thread_local!(static ENTRY_POINT: OnceCell<Function> = const { OnceCell::new() });
+
+/// Returns whether [`connect`] has succeeded.
+pub fn is_connected() -> bool {
+    ENTRY_POINT.with(|cell| cell.get().is_some())
+}
+
+/// Starts QuickJS with the host's function `loadInterpreter`, unless it runs already.
+///
+/// # Errors
+/// That function fails.
+pub async fn connect(load: &Function) -> Result<Interpreter, JsValue> {
+    if !is_connected() {
+        let math = Closure::<dyn Fn(String, f64, f64) -> f64>::new(|name: String, x, y| math(&name, x, y));
+        let arguments =
+            Array::of4(&RUNTIME.into(), &math.into_js_value(), &MEMORY_BYTES_MAX.into(), &POLLS_MAX.into());
+        let loading: Promise = load.apply(&JsValue::NULL, &arguments)?.unchecked_into();
+        let entry_point = JsFuture::from(loading).await?;
+        _ = ENTRY_POINT.with(|cell| cell.set(entry_point.unchecked_into()));
+    }
+    Ok(call)
+}
+
+fn call(input: &str) -> Result<String, Exception> {
+    let output =
+        ENTRY_POINT.with(|cell| cell.get().expect("it is connected").call1(&JsValue::NULL, &input.into()));
+    output.map(|text| text.as_string().unwrap_or_default()).map_err(|thrown| {
+        let text = |key: &str| {
+            Reflect::get(&thrown, &key.into()).ok().and_then(|own| own.as_string()).unwrap_or_default()
+        };
+        Exception { message: text("message"), stack: text("stack") }
+    })
+}
