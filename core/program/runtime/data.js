@@ -1,8 +1,28 @@
 // Plain data: what states and messages are made of.
 
-/* exported fail, isRecord, stateOf, toJson */
+/* exported FUNCTION_PROTOTYPE, STRICT_NODE, STRICT_STATE, fail, failAt, isRecord, keysOf, parse, stateOf, stringify, toJson */
 
 const DEPTH_MAX = 32;
+/** `lockDown` removes the global `Function`. */
+const FUNCTION_PROTOTYPE = Function.prototype;
+
+// The runtime's own work is not counted, so it keeps these functions as they are before `limitWork`.
+const { parse, stringify } = JSON;
+const { getPrototypeOf, keys: keysOf, prototype: OBJECT_PROTOTYPE } = Object;
+
+const STRICT_NODE = strictPrototype((key) => `a node has id, up and state, but no ${key}`);
+const STRICT_STATE = strictPrototype((key) => `there is no field “${key}” under “state”`);
+
+/**
+ * Returns a prototype that makes reading an unknown key an error. A property with a misspelt field would otherwise always hold.
+ *
+ * @param {(key: string) => string} message
+ */
+function strictPrototype(message) {
+  return new Proxy(Object.freeze({}), {
+    get: (target, key) => (typeof key === "symbol" || key === "toJSON" || key in target ? Reflect.get(target, key) : fail(message(key))),
+  });
+}
 
 /**
  * @param {string} message
@@ -13,11 +33,24 @@ function fail(message) {
 }
 
 /**
+ * Throws an error whose stack names a line of the program, in the form that `src/error.rs` reads.
+ *
+ * @param {number} line
+ * @param {string} message
+ * @returns {never}
+ */
+function failAt(line, message) {
+  throw Object.defineProperty(new Error(message), "stack", { value: `<input>:${line}` });
+}
+
+/**
  * @param {unknown} value
  * @returns {value is Record<string, any>}
  */
 function isRecord(value) {
-  return typeof value === "object" && value !== null && (Object.getPrototypeOf(value) ?? Object.prototype) === Object.prototype;
+  if (typeof value !== "object" || value === null) return false;
+  const prototype = getPrototypeOf(value);
+  return prototype === OBJECT_PROTOTYPE || prototype === null || prototype === STRICT_STATE || prototype === STRICT_NODE;
 }
 
 /**
@@ -27,21 +60,25 @@ function isRecord(value) {
  * @param {number} depth
  * @returns {string | undefined}
  */
-function firstUnplain(value, depth) {
+function findNonPlainPart(value, depth) {
   const type = typeof value;
-  if (type === "string" || type === "boolean" || value === null || Number.isFinite(value)) return undefined;
-  if (type !== "object") return type === "number" || value === undefined ? ` is ${value}` : ` is a ${type}`;
+  if (type === "number") return isFinite(value) ? undefined : ` is ${value}`;
+  if (type === "string" || type === "boolean" || value === null) return undefined;
+  if (type !== "object") return value === undefined ? " is undefined" : ` is a ${type}`;
   if (depth > DEPTH_MAX) fail(`a value contains itself, or is nested more than ${DEPTH_MAX} deep`);
   if (Array.isArray(value)) {
     for (let index = 0; index < value.length; index++) {
-      const found = firstUnplain(value[index], depth + 1);
+      const found = findNonPlainPart(value[index], depth + 1);
       if (found) return `[${index}]${found}`;
     }
-    return Object.keys(value).length > value.length ? " is an array with named properties" : undefined;
+    return keysOf(value).length > value.length ? " is an array with named properties" : undefined;
   }
   if (!isRecord(value)) return ` is a ${value.constructor?.name}`;
   for (const key in value) {
-    const found = value[key] !== undefined && firstUnplain(value[key], depth + 1);
+    const part = value[key];
+    // Most parts are strings and small integers, and a call is slow.
+    if (typeof part === "number" ? (part | 0) === part : typeof part === "string" || part === undefined) continue;
+    const found = findNonPlainPart(part, depth + 1);
     if (found) return `.${key}${found}`;
   }
   return undefined;
@@ -52,9 +89,9 @@ function firstUnplain(value, depth) {
  * @param {string} name What an error calls the value.
  */
 function toJson(value, name) {
-  const found = firstUnplain(value, 0);
+  const found = findNonPlainPart(value, 0);
   if (found) fail(`${name}${found}: wanted plain data, which is null, a boolean, a finite number, a string, an array or an object`);
-  return JSON.stringify(value);
+  return stringify(value);
 }
 
 /**
@@ -62,9 +99,10 @@ function toJson(value, name) {
  *
  * @param {string[]} names
  * @param {unknown[]} values
- * @param {Record<string, unknown>} state An empty object.
  */
-function stateOf(names, values, state) {
+function stateOf(names, values) {
+  /** @type {Record<string, unknown>} */
+  const state = {};
   names.forEach((name, index) => (state[name] = values[index]));
   return state;
 }

@@ -1,24 +1,11 @@
 // The runtime's entry point. `src/interpreter.rs` joins the scripts of this folder into one function.
 
 /* exported start */
-/* global Module, NODE, fail, isRecord, limitWork, lockDown, runHandler, stateOf, toJson */
+/* global Module, NODE, STRICT_NODE, STRICT_STATE, endHandler, fail, failAt, isRecord, keysOf, limitWork, lockDown, parse, runHandler */
+/* global stateOf, stringify, toJson, withLimits */
 
 const OUTPUT_CHARS_MAX = 1 << 20;
 const FUNCTION_GROUPS = ["on", "timers", "always", "sometimes"];
-
-const STRICT_NODE = strictPrototype((key) => `a node has id, up and state, but no ${key}`);
-const STRICT_STATE = strictPrototype((key) => `there is no field “${key}” under “state”`);
-
-/**
- * Returns a prototype that makes reading an unknown key an error. A property with a misspelt field would otherwise always hold.
- *
- * @param {(key: string) => string} message
- */
-function strictPrototype(message) {
-  return new Proxy(Object.freeze({}), {
-    get: (target, key) => (typeof key === "symbol" || key === "toJSON" || key in target ? Reflect.get(target, key) : fail(message(key))),
-  });
-}
 
 /**
  * Returns a function's line.
@@ -35,44 +22,59 @@ function lineOf(value, name) {
 /**
  * Returns a program's declarations for `src/definition.rs`: each object as a list of entries, and each function as its line.
  *
- * @param {unknown} definition
+ * @param {Module} program
  */
-function describe(definition) {
-  if (!isRecord(definition)) fail("the default export must be an object");
+function describe({ definition, source }) {
+  /** @type {(path: string[], value: unknown, convert: (value: unknown, name: string) => unknown) => unknown} */
+  const convertAt = (path, value, convert) => {
+    try {
+      return convert(value, path.join("."));
+    } catch (error) {
+      return failAt(source.lineOfKey(path), Object(error).message);
+    }
+  };
+  /** @type {(value: unknown, name: string) => unknown} */
+  const plain = (value, name) => parse(toJson(value, name));
+  if (!isRecord(definition)) failAt(source.lineOfKey([]), "the default export must be an object");
   const entries = Object.entries(definition).map(([key, value]) => {
-    if (key === "start") return [key, lineOf(value, key)];
+    if (key === "start") return [key, convertAt([key], value, lineOf)];
     const isGroup = FUNCTION_GROUPS.includes(key);
-    if (!isGroup && !["nodes", "params", "scenarios", "state"].includes(key)) return [key, value];
+    if (!isGroup && !["nodes", "params", "scenarios", "state"].includes(key)) return [key, value && convertAt([key], value, plain)];
     const object = key === "nodes" && typeof value === "number" ? { n: value } : value;
-    if (!isRecord(object)) fail(`“${key}” must be an object`);
-    const convert = isGroup ? lineOf : key === "state" ? toJson : (/** @type {unknown} */ own) => own;
-    return [key, Object.entries(object).map(([name, own]) => [name, convert(own, `${key}.${name}`)])];
+    if (!isRecord(object)) failAt(source.lineOfKey([key]), `“${key}” must be an object`);
+    const convert = isGroup ? lineOf : key === "state" ? toJson : plain;
+    return [key, Object.entries(object).map(([name, own]) => [name, convertAt([key, name], own, convert)])];
   });
   return toJson(Object.fromEntries(entries), "program");
 }
 
 /**
- * Returns the result of each “always” and then each “sometimes” property.
+ * Returns the results of some properties.
  *
  * @param {any} definition
- * @param {string} input
+ * @param {string} input A line with a range of indices among the “always” and then the “sometimes” properties, and one with the nodes.
  */
 function checkProperties(definition, input) {
-  const names = Object.keys(definition.state ?? {});
-  const results = ["always", "sometimes"].flatMap((group) =>
-    Object.entries(definition[group] ?? {}).map(([name, property]) => {
-      // Each property gets its own copy, which it may sort.
-      /** @type {[Setup, [boolean, unknown[]][]]} */
-      const [{ nodes, params }, states] = JSON.parse(input);
-      const snapshots = states.map(([up, values], index) => {
-        return { __proto__: STRICT_NODE, id: nodes[index], up, state: stateOf(names, values, Object.create(STRICT_STATE)) };
-      });
-      const result = property(snapshots, params);
-      if (typeof result === "string" && group === "always") return result.toWellFormed();
-      return typeof result === "boolean" ? result : fail(`“${name}” returns ${JSON.stringify(result)}: wanted true or false`);
-    }),
-  );
-  return JSON.stringify(results);
+  const lineEnd = input.indexOf("\n");
+  const [first, end] = parse(input.slice(0, lineEnd));
+  const json = input.slice(lineEnd);
+  const names = keysOf(definition.state ?? {});
+  const always = keysOf(definition.always ?? {});
+  const results = [...always, ...keysOf(definition.sometimes ?? {})].slice(first, end).map((name, offset) => {
+    // Each property gets its own copy, which it may sort.
+    /** @type {[Setup, [boolean, unknown[]][]]} */
+    const [{ nodes, params }, states] = parse(json);
+    const snapshots = states.map(([up, values], index) => {
+      const state = Object.setPrototypeOf(stateOf(names, values), STRICT_STATE);
+      return { __proto__: STRICT_NODE, id: nodes[index], up, state };
+    });
+    const isAlways = first + offset < always.length;
+    const property = definition[isAlways ? "always" : "sometimes"][name];
+    const result = property(snapshots, params);
+    if (typeof result === "string" && isAlways) return result.toWellFormed();
+    return typeof result === "boolean" ? result : fail(`“${name}” returns ${stringify(result)}: wanted true or false`);
+  });
+  return stringify(results);
 }
 
 /**
@@ -81,23 +83,23 @@ function checkProperties(definition, input) {
  * @param {(name: string, x: number, y: number) => number} math
  */
 function start(math) {
-  const resetWork = limitWork();
+  limitWork();
   lockDown(math, NODE);
-  /** @type {Module} */
+  /** @type {Module | undefined} */
   let program;
   /** @param {string} input */
   const answer = (input) => {
     const content = input.slice(input.indexOf(" ") + 1);
-    if (input.startsWith("load")) return describe((program = new Module(content)).definition);
-    return program.run((definition) => (input.startsWith("handle") ? runHandler : checkProperties)(definition, content));
+    if (input.startsWith("load")) {
+      // The last program is gone even if this one cannot be loaded.
+      program = undefined;
+      return describe((program = new Module(content)));
+    }
+    return program?.run(input.startsWith("handle") ? runHandler : checkProperties, content) ?? fail("no program is loaded");
   };
   return (/** @type {string} */ input) => {
-    resetWork();
-    try {
-      const output = answer(input);
-      return output.length > OUTPUT_CHARS_MAX ? fail("its state, messages and logs together are larger than 1 MiB") : output;
-    } catch (error) {
-      throw error instanceof Error || error === null ? error : new Error(`it throws ${JSON.stringify(error)}`);
-    }
+    endHandler();
+    const output = withLimits(() => answer(input));
+    return output.length > OUTPUT_CHARS_MAX ? fail("its state, messages and logs together are larger than 1 MiB") : output;
   };
 }

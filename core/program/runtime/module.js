@@ -1,102 +1,311 @@
 // A program's module. It is evaluated anew for every call, so nothing outside a node's state can outlast one.
 //
-// That alone makes handlers pure. Looking for changed variables only tells the author why a value does not last.
+// That makes handlers pure, but a program that relies on such state would not be the one that its author means. So every variable
+// that the evaluation creates, also inside a closure, is compared after the call with its initial value. That, and the limits, need
+// calls of `$runtime` in the source. They are inserted without moving any line.
 
 /* exported Module */
-/* global fail, isRecord */
+/* global FUNCTION_PROTOTYPE, fail, failAt, hooks, isRecord, keysOf, stringify */
 
 const HIDDEN_STATE = "Nodes share no memory, and only node.state lasts from one step to the next";
+/** How much of the text around a token is looked at. */
+const CONTEXT_CHARS = 60;
+
+const COMMENT = /\/\/.*|\/\*[^]*?\*\//;
+const STRING = /"(?:[^"\\\n]|\\[^])*"|'(?:[^'\\\n]|\\[^])*'/;
+/** A slash begins a regular expression where an operand is expected. */
+const REGEXP = /\/(?<=(?:[\n=(,:;!&|?{}[>]|return)\s*\/)(?:[^/\\[\n]|\\.|\[(?:[^\]\\\n]|\\.)*\])+\//;
+const ARROW = new RegExp(`=>(?:\\s|${COMMENT.source})*`);
+const KEYWORD = /\b(?<![.$])(?:async|const|export(?: +default)?|for|import|in|let|throw|try|while)(?![\w$])/;
+/** The tokens that matter here, and those in which their text means nothing. Line ends keep each search short of a poll. */
+const TOKEN = new RegExp([/[`{}()[\];#\n]|\.\.\./, COMMENT, STRING, REGEXP, ARROW, KEYWORD].map((own) => own.source).join("|"), "g");
+const TEMPLATE_TEXT = /(?:\\[^]|[^\\])*?(`|\$\{|\\?$)/y;
+const NAME = /(?<![\w$]|[^.]\.)[\p{L}_$][\p{L}\d_$]*/gu;
+
+/** Counts an error, and notes that of a limit, before a program's `catch` or `finally`. It calls nothing, since the stack may be full. */
+const CATCH = `catch ($error) {
+  $runtime.work += 1000;
+  if ($error === null || $error?.message in $runtime.limits) $runtime.exceeded ??= $error;
+  throw $error;
+}`.replaceAll("\n", "");
 
 /**
- * Returns whether two evaluations of a module hold the same in a variable.
+ * @typedef {object} Token
+ * @property {string} text
+ * @property {number} start
+ * @property {number} end
+ * @property {number} close The end of what a bracket or an arrow encloses. For an arrow it may be later.
  *
- * @param {any} one
- * @param {any} other
- * @param {unknown[]} parents
- * @returns {boolean}
+ * @typedef {[position: number, text: string][]} Edit Insertions that are valid only together.
+ * @typedef {[name: string, read: () => unknown]} Variable
  */
-function isSame(one, other, parents) {
-  if (Object.is(one, other) || typeof one === "symbol" || parents.includes(one)) return true;
-  if (Object(one) !== one || Object(other) !== other) return false;
-  if (one instanceof Map || one instanceof Set) return isSame([...one], Array.from(other), [...parents, one]);
-  const keys = Object.keys(one);
-  return keys.length === Object.keys(other).length && keys.every((key) => isSame(one[key], other[key], [...parents, one]));
+
+/** @param {string} source */
+function tokenize(source) {
+  /** @type {[Token[], Token[]]} */
+  const [tokens, open] = [[], []];
+  const closeLast = (/** @type {number} */ close) => Object.assign(open.pop() ?? { text: "" }, { close }).text;
+  TOKEN.lastIndex = 0;
+  for (let match; (match = TOKEN.exec(source)); ) {
+    const text = match[0][0] === "=" ? "=>" : match[0];
+    const token = { text, start: match.index, end: TOKEN.lastIndex, close: source.length };
+    if (/^[{#.=a-z]/.exec(text)) tokens.push(token);
+    if (/^[{([=]/.exec(text)) open.push(token);
+    if (/^([})\];]|const|let|export)/.exec(text)) while (open.at(-1)?.text === "=>") closeLast(token.start);
+    if (text === "`" || (/^[})\]]/.exec(text) && closeLast(token.start) === "${")) {
+      TEMPLATE_TEXT.lastIndex = token.end;
+      const delimiter = { ...token, text: TEMPLATE_TEXT.exec(source)?.[1] ?? "", end: TEMPLATE_TEXT.lastIndex };
+      if (delimiter.text === "${") for (const list of [tokens, open]) list.push(delimiter);
+      TOKEN.lastIndex = delimiter.end;
+    }
+  }
+  return tokens;
+}
+
+/** A module's text, as the body of a function that returns the default export. */
+class Source {
+  /** @param {string} source */
+  constructor(source) {
+    this.text = source;
+    this.tokens = tokenize(source);
+    for (const { text, start, end } of this.tokens.filter((own) => /^(#|import|export)/.exec(own.text))) {
+      const after = this.after(end);
+      const refuse = (/** @type {string} */ message) => failAt(this.lineAt(start), message);
+      const replace = (/** @type {string} */ code) => (this.text = this.text.slice(0, start) + code.padEnd(text.length) + source.slice(end));
+      if (text === "#" && /^[\w$]/.test(after)) refuse("a program has no private fields, which could hide state: leave out the “#”");
+      if (text === "import" && !/^\s*(:|\(\s*[\w{)])/.test(after)) refuse("a program is one file, and cannot import another");
+      if (text === "export" && /^ +(const|let|var|function|class)/.test(after)) replace("");
+      if (text.endsWith("default")) replace("let $default =");
+    }
+    this.compile([]);
+    this.refuseAsync();
+    const exported = this.tokens.find(({ text }) => text.endsWith("default"));
+    this.exportStart = exported?.start ?? failAt(this.lineAt(source.trimEnd().length), "a program needs “export default { … }”");
+  }
+
+  /** Refuses async functions, which would swallow exceptions and never go on after `await`. Only a keyword cannot be renamed. */
+  refuseAsync() {
+    const keyword = this.tokens.find(({ text, start }) => text === "async" && !this.accepts([[[start, "$"]]]));
+    if (keyword) failAt(this.lineAt(keyword.start), "a program has no async functions: handle each reply in a handler of its own");
+  }
+
+  /** @param {number} position */
+  lineAt(position) {
+    return this.text.slice(0, position).split("\n").length;
+  }
+
+  /**
+   * Returns the line that most likely declares a path of keys in the default export.
+   *
+   * @param {string[]} path
+   */
+  lineOfKey(path) {
+    const find = (/** @type {number} */ from, /** @type {string} */ key) => {
+      const pattern = new RegExp(`(?<![\\w.])${key.replace(/\W/g, ".")}["']?\\s*[:(]`);
+      return from + Math.max(0, this.text.slice(from).search(pattern));
+    };
+    return this.lineAt(path.reduce(find, this.exportStart));
+  }
+
+  /**
+   * @param {Edit[]} edits
+   * @returns {(runtime: unknown) => any}
+   */
+  compile(edits) {
+    let [body, copied] = ["", 0];
+    for (const [position, text] of edits.flat().sort((one, other) => one[0] - other[0])) {
+      body += this.text.slice(copied, position) + text;
+      copied = position;
+    }
+    const text = `function ($runtime) {${body}${this.text.slice(copied)}\n;return $default}`;
+    const compiled = (0, eval)(`"use strict";[${text}]`)[0];
+    // A source that closes the function early could keep state outside it.
+    const compiledText = typeof compiled === "function" ? FUNCTION_PROTOTYPE.toString.call(compiled) : "";
+    return compiledText === text ? compiled : failAt(compiledText.split("\n").length, "the program's brackets do not match");
+  }
+
+  /** @param {Edit[]} edits */
+  accepts(edits) {
+    try {
+      return Boolean(this.compile(edits));
+    } catch (error) {
+      if (error instanceof SyntaxError) return false;
+      throw error;
+    }
+  }
+
+  /**
+   * Returns the edits that cause no syntax error. So QuickJS tells a spread from a rest pattern, and a block from a class.
+   *
+   * @param {Edit[]} edits
+   * @returns {Edit[]}
+   */
+  validEdits(edits) {
+    if (edits.length === 0 || this.accepts(edits)) return edits;
+    const half = edits.length >> 1;
+    return half === 0 ? [] : [...this.validEdits(edits.slice(0, half)), ...this.validEdits(edits.slice(half))];
+  }
+
+  /** Returns the edits that report copying, `throw` and `try` to the runtime, and give an endless loop its line. */
+  hookEdits() {
+    /** @type {Edit[]} */
+    const edits = [];
+    this.tokens.forEach(({ text, start, end }, index) => {
+      const next = this.tokens[index + 1];
+      if (text === "...") {
+        // In `{ ...rest } = object`, the value comes after the pattern.
+        const pattern = /^[\w$]+\s*\}\s*=(?![=>])/.exec(this.after(end))?.[0] ?? "";
+        edits.push([[end + pattern.length, " $runtime.copied = "]]);
+      }
+      if (text === "in" && /\bfor\s*\((\w+ +)?[\w$]+\s+$/.test(this.before(start))) edits.push([[end, " $runtime.copied = "]]);
+      if (text === "${") edits.push([[end, "$runtime.interpolated = "]]);
+      if (text === "throw") edits.push([[end, " $runtime.thrown = "]]);
+      if (text === "try" && next) edits.push([[start, "if ($runtime.checkLimits()); else try { "], [next.close, `} ${CATCH}`]]);
+      // An interrupt has the line of the last operation that could have thrown.
+      if (text === "for" || text === "while") edits.push([[start, "if (0 in $runtime.limits); else "]]);
+    });
+    return this.validEdits(edits);
+  }
+
+  /** Returns the whole module, and the blocks, classes and arrow functions whose variables a function inside them may keep. */
+  scopes() {
+    const isScope = (/** @type {Token} */ { text, start, end, close }) => {
+      if (text !== "{" && (text !== "=>" || this.text[end] === "{")) return false;
+      if (!/=>|\)\s*\{/.exec(this.text.slice(end, close))) return false;
+      return text === "=>" || !/([=(,[?]|return|(?<!case .*|default):)\s*$/.exec(this.before(start));
+    };
+    return [{ text: "{", start: 0, end: 0, close: this.text.length }, ...this.tokens.filter(isScope)];
+  }
+
+  /**
+   * Returns the edit that adds values to `$runtime.watched` whenever the module's evaluation enters a scope or instantiates a class.
+   *
+   * @param {Token} scope
+   * @param {string} values
+   * @returns {Edit}
+   */
+  watchEdit({ text, start, end }, values) {
+    const watch = `void $runtime.watched?.push(${values})`;
+    if (text === "=>") return [[end, `${watch} ? 0 : `]];
+    return [[end, /\bclass\b[\w$. ]*\s*$/.exec(this.before(start)) ? `#watched = ${watch};` : `${watch};`]];
+  }
+
+  /** @param {number} position */
+  before(position) {
+    return this.text.slice(Math.max(0, position - CONTEXT_CHARS), position);
+  }
+
+  /** @param {number} position */
+  after(position) {
+    return this.text.slice(position, position + CONTEXT_CHARS);
+  }
 }
 
 /**
- * Returns whether a variable or handler may have state that cannot be seen: it is an instance of a class, or a function that
- * another one has returned.
+ * Evaluates a module. Returns its default export, and what its scopes have reported.
  *
- * @param {[string, unknown]} entry
+ * @param {(runtime: unknown) => any} compiled
  */
-function isOpaque([name, value]) {
-  return typeof value === "function" ? value.name !== name : Object(value) === value && !Array.isArray(value) && !isRecord(value);
-}
-
-/**
- * Rewrites a module as the body of a function, with every line in its place.
- *
- * @param {string} source
- */
-function functionBody(source) {
-  if (/^import\s.*["']/m.test(source)) fail("a program is one file, and cannot import another");
-  const exporting = [/^[ \t]*export +default\b/m, /\bexport +default\b/].find((pattern) => pattern.test(source));
-  if (!exporting) fail("a program needs “export default { … }”");
-  return `"use strict";${source.replace(exporting, "const $default =").replace(/^export (?=const|let|function|class)/gm, "")}\n`;
-}
-
-/**
- * Refuses async functions, which would swallow exceptions and never go on after `await`.
- *
- * @param {string} body It has no syntax error, so one can only come from a keyword that has become a name.
- */
-function refuseAsync(body) {
+function evaluate(compiled) {
+  /** @type {any[]} */
+  const watched = (hooks.watched = []);
   try {
-    (0, eval)(`() => {${body.replace(/\basync\b/g, "$async")}}`);
+    return { definition: compiled(hooks), watched };
+  } finally {
+    hooks.watched = undefined;
+  }
+}
+
+/**
+ * Returns the edits that report each {@link Variable} of a module. A first evaluation shows which of its words are variables.
+ *
+ * @param {Source} source
+ * @param {Edit[]} hookEdits
+ */
+function variableEdits(source, hookEdits) {
+  const scopes = source.scopes();
+  const probes = source.validEdits(scopes.map((scope, index) => source.watchEdit(scope, `[${index}, ($code) => eval($code)]`)));
+  const entered = new Map(evaluate(source.compile([...probes, ...hookEdits])).watched);
+  return scopes.flatMap((scope, index) => {
+    const evaluateInside = entered.get(index);
+    if (!evaluateInside) return [];
+    const isVariable = (/** @type {string} */ name) => {
+      if (/^(\$default|\$code|\$runtime|arguments)$/.exec(name) || Object.hasOwn(globalThis, name)) return false;
+      try {
+        return name === "this" || evaluateInside(`({${name}})`);
+      } catch (error) {
+        return String(error).endsWith("is not initialized");
+      }
+    };
+    const names = [...new Set(source.text.slice(scope.end, scope.close).match(NAME))].filter(isVariable);
+    return [source.watchEdit(scope, names.map((name) => `["${name}", () => ${name}]`).join())];
+  });
+}
+
+/**
+ * Returns a text that changes with anything that a value holds.
+ *
+ * @param {any} value
+ * @param {Map<unknown, number>} seen The number of each object so far.
+ * @returns {string}
+ */
+function snapshot(value, seen) {
+  const isFunction = typeof value === "function";
+  if (!isFunction && (typeof value !== "object" || value === null)) return typeof value === "string" ? stringify(value) : String(value);
+  if (seen.has(value)) return "#" + seen.get(value);
+  seen.set(value, seen.size);
+  let text = isFunction ? value.lineNumber + ":" + value.columnNumber : "";
+  if (!isFunction && !Array.isArray(value) && !isRecord(value)) {
+    const content = value instanceof Map || value instanceof Set ? [...value] : value.lastIndex;
+    text = snapshot([content, Object.getPrototypeOf(value)], seen);
+  }
+  for (const key of keysOf(value)) text += key + ":" + snapshot(value[key], seen) + ",";
+  return "{" + text + "}";
+}
+
+/**
+ * @param {Variable} variable
+ * @param {Map<unknown, number>} seen
+ */
+function snapshotVariable(variable, seen) {
+  try {
+    return snapshot(variable[1](), seen);
   } catch (error) {
-    throw Object.assign(Object(error), { message: "a program has no async functions: handle each reply in a handler of its own" });
+    // A function may have returned before it reached the declaration.
+    if (error instanceof ReferenceError) return "";
+    throw error;
   }
 }
 
 class Module {
-  /** @param {string} source */
-  constructor(source) {
-    const body = functionBody(source);
-    // The two functions have different brackets around them, so no source can close both and declare something outside.
-    const evaluateInside = (0, eval)(`[function () {${body};return ($code) => eval($code)}]`)[0]();
-    refuseAsync(body);
-    const isVariable = (/** @type {string} */ name) => {
-      try {
-        return name !== "arguments" && !Object.hasOwn(globalThis, name) && evaluateInside(`({${name}})`);
-      } catch {
-        return false;
-      }
-    };
-    this.names = [...new Set(source.match(/[\p{L}_$][\p{L}\d_$]*/gu))].filter(isVariable);
-    /** @type {() => [any, () => Record<string, unknown>]} */
-    this.evaluate = (0, eval)(`() => {${body};return [$default, () => ({${this.names}})]}`);
-    const [definition, variables] = this.evaluate();
+  /** @param {string} text */
+  constructor(text) {
+    const source = (this.source = new Source(text));
+    const hookEdits = source.hookEdits();
+    this.compiled = source.compile([...variableEdits(source, hookEdits), ...hookEdits]);
+    const { definition, watched } = evaluate(this.compiled);
     this.definition = definition;
-    this.variables = variables();
-    const declared = Object.values(this.variables);
-    const handlers = Object.entries({ ...definition?.on, ...definition?.timers }).filter(([, own]) => !declared.includes(own));
-    const reachable = [...handlers, ...Object.entries(this.variables)];
-    this.isOpaque = reachable.some(isOpaque) || !/export +default\s*\{/.test(source);
+    const seen = new Map();
+    this.snapshots = watched.map((variable) => snapshotVariable(variable, seen));
+    const hasIterator = (/** @type {Map<unknown, number>} */ objects) => objects.keys().some((own) => own instanceof Iterator);
+    if (!hasIterator(seen)) return;
+    seen.clear();
+    const [name] = watched.find((variable) => snapshotVariable(variable, seen) && hasIterator(seen));
+    const declaration = text.search(`(?<![\\w.])${name.replaceAll("$", "\\$")}\\s*=`);
+    failAt(source.lineAt(Math.max(0, declaration)), `“${name}” holds an iterator, whose position is outside the node. ${HIDDEN_STATE}`);
   }
 
   /**
    * Calls a function with the default export of a new evaluation.
    *
-   * @param {(definition: any) => string} action
+   * @param {(definition: any, input: string) => string} action
+   * @param {string} input
    */
-  run(action) {
-    const [definition, variables] = this.evaluate();
-    const output = action(definition);
-    const after = variables();
-    for (const name of this.names) {
-      if (!isSame(after[name], this.variables[name], [])) fail(`it changes “${name}”, which is outside the node. ${HIDDEN_STATE}`);
-    }
-    if (this.isOpaque && action(definition) !== output) fail(`it gives another result when it is repeated. ${HIDDEN_STATE}`);
-    return output;
+  run(action, input) {
+    const { definition, watched } = evaluate(this.compiled);
+    const output = action(definition, input);
+    const seen = new Map();
+    const changed = watched.find((variable, index) => snapshotVariable(variable, seen) !== this.snapshots[index]);
+    return changed ? fail(`it changes “${changed[0]}”, which is outside the node. ${HIDDEN_STATE}`) : output;
   }
 }

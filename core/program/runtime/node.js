@@ -1,7 +1,7 @@
 // The `node` that a handler gets. `program.d.ts` describes it, and `src/call.rs` reads its effects.
 
-/* exported NODE, runHandler */
-/* global fail, isRecord, stateOf, toJson */
+/* exported NODE, endHandler, runHandler */
+/* global exceed, fail, isRecord, keysOf, parse, stateOf, stringify, toJson */
 
 const SENDS_MAX = 1000;
 const LOGS_MAX = 20;
@@ -9,7 +9,7 @@ const TIMER_MS_MAX = 3_600_000;
 /** The number of a call's random numbers that the simulator draws one by one. It draws a seed for the others. */
 const CHOICES_MAX = 3;
 const SEEDS = 2 ** 31;
-/** The question for the node's clock. Any other is the number of options of a random choice. */
+/** The missing input of a handler that reads its clock. Any other is the number of options of a random choice. */
 const CLOCK = 0;
 
 /**
@@ -26,11 +26,16 @@ const CLOCK = 0;
  * @property {number} choices
  * @property {number} [seed]
  * @property {number} [now]
- * @property {{ question?: number, sent: [string, string, string][], timers: [string, number[]?][], logs: string[] }} effects
+ * @property {{ missingInput?: number, sent: [string, string, string][], timers: [string, number[]?][], logs: string[] }} effects
  */
 
 /** @type {Call | undefined} */
 let running;
+
+/** Forgets the running handler. An interrupt skips `finally`, so each call also begins with this. */
+function endHandler() {
+  running = undefined;
+}
 
 function current() {
   return running ?? fail("only a handler can send, set timers, read the clock or draw random numbers");
@@ -39,11 +44,11 @@ function current() {
 /**
  * Returns the simulator's next answer. If there is none, the call is abandoned, and the simulator repeats it with one more.
  *
- * @param {number} question
+ * @param {number} missingInput
  */
-function ask(question) {
+function ask(missingInput) {
   const { answers, effects } = current();
-  if (answers.length === 0) effects.question ??= question;
+  if (answers.length === 0) effects.missingInput ??= missingInput;
   return answers.shift() ?? fail("the call is abandoned");
 }
 
@@ -66,29 +71,43 @@ function changeTimer(name, delayUs) {
   effects.timers.push([String(name), delayUs]);
 }
 
+/**
+ * Sends a message, and returns its JSON.
+ *
+ * @param {string} to
+ * @param {unknown} body
+ * @param {string} [json] The JSON, if the same message has just been sent to another node.
+ */
+function send(to, body, json) {
+  const { definition, setup, effects } = current();
+  if (!isRecord(body) || typeof body.type !== "string") fail(`wanted a message such as { type: "ping" }`);
+  if (setup.nodes.includes(to)) {
+    if (!Object.hasOwn(definition.on ?? {}, body.type)) fail(`there is no handler on.${body.type} for this message`);
+  } else if (setup.services.includes(to)) {
+    if (!["read", "write", "cas"].includes(body.type)) fail(`${to} takes read, write and cas, not ${body.type}`);
+  } else if (to !== "client" || !definition.workload) {
+    fail(`there is no node ${JSON.stringify(to)}: wanted one of ${[...setup.nodes, ...setup.services].join(", ")}`);
+  }
+  if (effects.sent.length === SENDS_MAX) exceed(`it sends more than ${SENDS_MAX} messages in one step`);
+  json ??= toJson(body, "message");
+  effects.sent.push([to, body.type, json]);
+  return json;
+}
+
 /** @type {import("../program.js").Actions} */
 const NODE = {
   send(to, body) {
-    const { definition, setup, effects } = current();
-    if (!isRecord(body) || typeof body.type !== "string") fail(`wanted a message such as { type: "ping" }`);
-    if (setup.nodes.includes(to)) {
-      if (!Object.hasOwn(definition.on ?? {}, body.type)) fail(`there is no handler on.${body.type} for this message`);
-    } else if (setup.services.includes(to)) {
-      if (!["read", "write", "cas"].includes(body.type)) fail(`${to} takes read, write and cas, not ${body.type}`);
-    } else if (to !== "client" || !definition.workload) {
-      fail(`there is no node ${JSON.stringify(to)}: wanted one of ${[...setup.nodes, ...setup.services].join(", ")}`);
-    }
-    if (effects.sent.length === SENDS_MAX) fail(`it sends more than ${SENDS_MAX} messages in one step`);
-    effects.sent.push([to, body.type, toJson(body, "message")]);
+    send(to, body);
   },
   broadcast(body) {
     const { setup, id } = current();
-    for (const to of setup.nodes) if (to !== id) NODE.send(to, body);
+    let json;
+    for (const to of setup.nodes) if (to !== id) json = send(to, body, json);
   },
   reply(request, body) {
     if (typeof request?.src !== "string") fail("wanted the received message first, as in node.reply(msg, { value: 1 })");
     if (body !== undefined && !isRecord(body)) fail("wanted the reply's fields as an object, as in node.reply(msg, { value: 1 })");
-    NODE.send(request.src, { type: `${request.type}_ok`, ...body, in_reply_to: request.msg_id });
+    send(request.src, { type: `${request.type}_ok`, ...body, in_reply_to: request.msg_id });
   },
   setTimer(name, minMs, maxMs = minMs) {
     if (!(1 <= minMs && +minMs <= +maxMs && maxMs <= TIMER_MS_MAX)) {
@@ -123,11 +142,12 @@ const NODE = {
  */
 function runHandler(definition, input) {
   /** @type {[Setup, string, string, string, unknown[], any, string, number[]]} */
-  const [setup, id, group, name, fields, message, src, answers] = JSON.parse(input);
-  const names = Object.keys(definition.state ?? {});
+  const [setup, id, group, name, fields, message, src, answers] = parse(input);
+  const declared = definition.state ?? {};
+  const names = keysOf(declared);
   const peers = setup.nodes.filter((own) => own !== id);
-  const node = { __proto__: NODE, id, nodes: [...setup.nodes], peers, params: Object.freeze(setup.params), state: stateOf(names, fields, {}) };
-  const keyCount = Object.keys(node).length;
+  const node = { __proto__: NODE, id, nodes: [...setup.nodes], peers, params: Object.freeze(setup.params), state: stateOf(names, fields) };
+  const keyCount = keysOf(node).length;
   const handler = group ? definition[group][name] : definition[name];
   /** @type {Call["effects"]} */
   const effects = { sent: [], timers: [], logs: [] };
@@ -136,15 +156,15 @@ function runHandler(definition, input) {
     if (message) message.src = src;
     handler(node, message);
   } catch (error) {
-    if (effects.question === undefined) throw error;
+    if (effects.missingInput === undefined) throw error;
   } finally {
-    running = undefined;
+    endHandler();
   }
-  if (effects.question !== undefined) return JSON.stringify({ question: effects.question });
-  const added = Object.keys(node)[keyCount];
+  if (effects.missingInput !== undefined) return JSON.stringify({ missingInput: effects.missingInput });
+  const added = keysOf(node)[keyCount];
   if (added) fail(`it sets node.${added}, which would not last: use node.state.${added}`);
-  for (const key in node.state) if (!names.includes(key)) fail(`it sets state.${key}: declare that field under “state”`);
-  let output = JSON.stringify(effects);
-  for (const key of names) output += `\n${toJson(node.state[key], `state.${key}`)}`;
+  for (const key in node.state) if (!Object.hasOwn(declared, key)) fail(`it sets state.${key}: declare that field under “state”`);
+  let output = stringify(effects);
+  for (const key of names) output += "\n" + toJson(node.state[key], "state." + key);
   return output;
 }

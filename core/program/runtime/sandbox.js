@@ -1,7 +1,8 @@
 // Leaves a program only the built-in objects that are deterministic, and freezes them, so that none can hold state.
+// Also limits their work, since QuickJS counts a call as one instruction however much it copies.
 
-/* exported limitWork, lockDown */
-/* global fail, toJson */
+/* exported exceed, hooks, limitWork, lockDown, withLimits */
+/* global FUNCTION_PROTOTYPE, fail, keysOf, stringify, toJson */
 
 const GLOBALS = `Array BigInt Boolean Error Infinity Iterator JSON Map Math NaN Number Object RangeError ReferenceError Reflect RegExp Set String
   Symbol SyntaxError TypeError eval globalThis isFinite isNaN parseFloat parseInt undefined`.split(/\s+/);
@@ -19,24 +20,140 @@ const ALTERNATIVES = {
   fetch: "node.send()",
 };
 
-/** The methods that go through a whole array or string, while QuickJS counts one instruction. */
-const LINEAR_METHODS = "concat fill flat includes indexOf join lastIndexOf reverse shift slice sort splice split toSorted unshift".split(" ");
-const ELEMENTS_MAX = 20_000_000;
+/** The most work of one call. The unit is a comparison of one element or character. */
+const WORK_MAX = 20_000_000;
+/** The work to copy a character or an element, to convert or sort one, to list or add a key, and to insert into a set or map. */
+const [COPY_CHAR, COPY, CONVERT, KEY, INSERT] = [1 / 4, 2, 8, 40, 120];
 
-/** Limits the elements that those methods and spreading go through in one call. Returns the function that begins the next count. */
+/**
+ * The methods whose work grows with the size of their receiver, their result or the argument at an index, and the work per element.
+ *
+ * @type {[owner: object, names: string, measured: "receiver" | "result" | number, work: number][]}
+ */
+const LINEAR_METHODS = [
+  [Array.prototype, "includes indexOf lastIndexOf reverse shift splice unshift", "receiver", 1],
+  [Array.prototype, "copyWithin fill toReversed toSpliced with", "receiver", COPY],
+  [Array.prototype, "entries join keys sort toSorted values", "receiver", CONVERT],
+  [Array.prototype, "concat flat flatMap slice", "result", COPY],
+  [Array.prototype, "join", "result", COPY_CHAR],
+  [Array, "from", "result", CONVERT],
+  [String.prototype, "includes indexOf lastIndexOf toLowerCase toUpperCase trim trimEnd trimStart", "receiver", 1],
+  [String.prototype, "localeCompare match matchAll normalize replace replaceAll search split", "receiver", CONVERT],
+  [String.prototype, "concat padEnd padStart repeat slice substr substring", "result", COPY_CHAR],
+  [String.prototype, "endsWith startsWith", "receiver", COPY_CHAR / 16],
+  [FUNCTION_PROTOTYPE, "apply", 1, COPY],
+  [Map.prototype, "entries keys values", "receiver", CONVERT],
+  [Set.prototype, "entries keys values", "receiver", CONVERT],
+  [RegExp.prototype, "test", 0, COPY],
+  [JSON, "parse", 0, CONVERT],
+  [JSON, "stringify", "result", CONVERT],
+  [Object, "assign entries fromEntries getOwnPropertyNames keys values", "result", KEY],
+  [Reflect, "ownKeys", "result", KEY],
+  [Set.prototype, "difference intersection isDisjointFrom isSubsetOf isSupersetOf symmetricDifference union", "receiver", INSERT],
+];
+
+/** What the code that `module.js` inserts can use. A setter sees a value without a closing bracket after its expression. */
+const HOOKS = {
+  /** The messages of QuickJS's own limits. It throws `null` if it has no memory for an error. */
+  limits: { __proto__: null, "Maximum call stack size exceeded": 1, "out of memory": 1, "string too long": 1, "invalid string length": 1 },
+  checkLimits,
+  /** @param {unknown} value */
+  set copied(value) {
+    addWork(sizeOf(value) * (Array.isArray(value) ? CONVERT : KEY));
+  },
+  /** @param {unknown} value */
+  set interpolated(value) {
+    addWork(sizeOf(value) * (typeof value === "string" ? COPY_CHAR : CONVERT));
+  },
+  /** @param {unknown} value */
+  set thrown(value) {
+    if (value === null) fail("it throws null");
+    if (!(value instanceof Error)) hooks.throwSite = new Error("");
+  },
+};
+
+/**
+ * The program's `$runtime`. Each call has a new one.
+ *
+ * @type {{
+ *   work: number, // The work so far.
+ *   exceeded?: Error | null, // The error of the first limit that was exceeded.
+ *   throwSite?: Error, // An error with the line of the last `throw` of another kind of value.
+ *   watched?: unknown[], // The module's variables, while it is being evaluated.
+ * }}
+ */
+let hooks = { work: 0 };
+
+/**
+ * Throws an error that fails the call even if the program catches it.
+ *
+ * @param {string} message
+ */
+function exceed(message) {
+  throw (hooks.exceeded ??= new Error(message));
+}
+
+/** @param {number} work */
+function addWork(work) {
+  if ((hooks.work += work) > WORK_MAX) exceed("it copies or searches too much data. A loop may be endless");
+}
+
+/** Throws if the call has exceeded a limit, so that a program that has caught that error cannot try again. */
+function checkLimits() {
+  if (hooks.exceeded !== undefined) throw hooks.exceeded;
+  if (hooks.work > WORK_MAX) exceed("it catches too many errors. A loop may be endless");
+}
+
+/** @param {any} value */
+function sizeOf(value) {
+  if (typeof value === "string" || Array.isArray(value)) return value.length;
+  return value instanceof Set || value instanceof Map ? value.size >>> 0 : keysOf(value ?? 0).length;
+}
+
+/** Makes the built-in functions count their work. */
 function limitWork() {
-  let elements = 0;
-  for (const prototype of [Array.prototype, String.prototype]) {
-    for (const name of [...LINEAR_METHODS, Symbol.iterator].filter((own) => own in prototype)) {
-      const method = Reflect.get(prototype, name);
-      Reflect.set(prototype, name, /** @type {(this: unknown[], ...values: unknown[]) => unknown} */ function (...values) {
-        elements += this.length >>> 0;
-        if (elements > ELEMENTS_MAX) fail("it goes through more than 20 million elements. A loop may be endless");
-        return method.apply(this, values);
+  const { apply, construct } = Reflect;
+  for (const [owner, names, measured, work] of LINEAR_METHODS) {
+    for (const name of names.split(" ")) {
+      const method = Reflect.get(owner, name);
+      Reflect.set(owner, name, /** @type {(this: unknown, ...values: unknown[]) => unknown} */ function (...values) {
+        if (measured !== "result") addWork(work * sizeOf(measured === "receiver" ? this : values[measured]));
+        const result = apply(method, this, values);
+        if (measured === "result") addWork(work * sizeOf(result));
+        return result;
       });
     }
   }
-  return () => (elements = 0);
+  for (const type of [Map, Set]) {
+    const counting = new Proxy(type, {
+      construct(target, values, subclass) {
+        const collection = construct(target, values, subclass);
+        addWork(CONVERT * sizeOf(values[0]) + INSERT * sizeOf(collection));
+        return collection;
+      },
+    });
+    Reflect.set(globalThis, type.name, (type.prototype.constructor = counting));
+  }
+}
+
+/**
+ * Runs one call. It throws only errors, or `null` for a lack of memory.
+ *
+ * @param {() => string} action
+ */
+function withLimits(action) {
+  hooks = Object.create(HOOKS);
+  hooks.work = 0;
+  try {
+    const output = action();
+    if (hooks.exceeded === undefined) return output;
+  } catch (error) {
+    if (hooks.exceeded === undefined) {
+      if (error instanceof Error || error === null) throw error;
+      throw Object.assign(hooks.throwSite ?? new Error(""), { message: `it throws ${stringify(error)}` });
+    }
+  }
+  throw hooks.exceeded;
 }
 
 /**
@@ -74,6 +191,12 @@ function lockDown(math, node) {
   Math.random = () => node.random();
   Reflect.set(globalThis, "console", { log: node.log, warn: node.log, error: node.log });
   Reflect.set(globalThis, "structuredClone", (/** @type {unknown} */ value) => JSON.parse(toJson(value, "the clone")));
+  // A bound function keeps values as a closure does.
+  const { bind } = FUNCTION_PROTOTYPE;
+  FUNCTION_PROTOTYPE.bind = function (...values) {
+    hooks.watched?.push([`${this.name}.bind(…)`, () => values]);
+    return bind.apply(this, values);
+  };
   // These setters would store a value even in a frozen object.
   Reflect.deleteProperty(Error, "prepareStackTrace");
   Reflect.deleteProperty(Error, "stackTraceLimit");
@@ -81,5 +204,5 @@ function lockDown(math, node) {
   const iterators = [[], "", new Map(), new Set()].map((own) => own[Symbol.iterator]());
   const helpers = ["".matchAll(/a/g), [].values().drop(0), Iterator.from({ next: () => ({ value: 0 }) })];
   const functions = [function* () {}, async function* () {}, async () => {}, (async () => {})()];
-  deepFreeze([globalThis, builtIns, node, iterators, helpers, functions]);
+  deepFreeze([globalThis, builtIns, HOOKS, node, iterators, helpers, functions]);
 }

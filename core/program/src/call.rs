@@ -16,7 +16,7 @@ use std::sync::Arc;
 const CACHE_BYTES_MAX: usize = 16 << 20;
 /// The largest state of a node, and the largest message, as JSON.
 const DATA_BYTES_MAX: usize = 64 << 10;
-/// A handler's question for its clock.
+/// The [missing input](Handled::missing_input) of a handler that reads its clock.
 pub(crate) const CLOCK: u32 = 0;
 /// The sender of requests.
 pub(crate) const CLIENT: &str = "client";
@@ -78,10 +78,10 @@ pub(crate) fn call<T: Any + Send + Sync>(
 
 /// What a handler has done.
 #[derive(Default, Deserialize)]
-#[serde(default)]
+#[serde(default, rename_all = "camelCase")]
 pub(crate) struct Handled {
     /// What it must know before it can finish: [`CLOCK`], or the number of options of a random choice.
-    pub(crate) question: Option<u32>,
+    pub(crate) missing_input: Option<u32>,
     /// The receiver, the type and the JSON of each message.
     pub(crate) sent: Vec<(String, String, String)>,
     /// The name of each timer that it has changed, with the range of its delay in microseconds unless it was cleared.
@@ -109,7 +109,7 @@ impl Handled {
         let (effects, fields) = output.split_once('\n').unwrap_or((output, ""));
         let handled: Self =
             serde_json::from_str(effects).map_err(|_| "a type of message is not valid Unicode")?;
-        if handled.question.is_some() {
+        if handled.missing_input.is_some() {
             return Ok(handled);
         }
         let (definition, values) = (program.definition, Vec::from_iter(fields.lines()));

@@ -33,7 +33,7 @@ impl ProgramError {
         let position = stack.split_once(SOURCE_NAME).map(|(_, rest)| rest);
         let line = position
             .and_then(|rest| rest.split(|letter: char| !letter.is_ascii_digit()).next()?.parse().ok());
-        let last_line = Some(source.lines().count() as u32);
+        let last_line = Some(source.lines().count().max(1) as u32);
         let text = match message.as_str() {
             // The parser has reached the code that the runtime appends.
             _ if line > last_line => "the program ends too early, or its brackets do not match".into(),

@@ -5,10 +5,11 @@ use crate::definition::Definition;
 use crate::description::leaked;
 use crate::error::{ProgramError, one_line};
 use crate::protocol::Interpreted;
-use crate::workload::{Clients, Moment};
+use crate::workload::{Clients, ObservedStep};
 use playground_core::prelude::*;
 use playground_core::protocol::{Check, StateTest};
 use serde_json::Value as Json;
+use std::ops::Range;
 use std::sync::Arc;
 
 /// The id of the property that no handler or property throws or exceeds a limit.
@@ -95,39 +96,33 @@ pub(crate) fn id_of(name: &str) -> String {
 /// What the checks read.
 #[derive(Debug, Clone, Default, Hash)]
 pub(crate) struct Ghost {
-    results: Arc<Results>,
-    /// The error of one of the program's properties, in the current state.
+    /// The results of the program's “always” and then its “sometimes” properties, in the current state.
+    verdicts: Arc<Vec<Verdict>>,
+    /// The index of the first “sometimes” property.
+    sometimes_start: usize,
+    /// The first error of one of those properties.
     error: Option<ProgramError>,
     clients: Clients,
-}
-
-/// The results of the program's own properties in one state.
-#[derive(Debug, Default, Hash)]
-struct Results {
-    always: Vec<Verdict>,
-    sometimes: Vec<bool>,
 }
 
 impl Ghost {
     pub(crate) fn observe(&mut self, protocol: &Interpreted, nodes: &Nodes<Interpreted>, actor: NodeId) {
         let (program, definition) = (protocol.program, protocol.program.definition);
-        if let Some((_, line)) = definition.always.first().or(definition.sometimes.first()) {
-            (self.results, self.error) = match evaluate(protocol, nodes) {
-                Ok(results) => (results, None),
-                Err(error) => (Arc::default(), Some(error.within("a property", *line))),
-            };
+        if !definition.always.is_empty() || !definition.sometimes.is_empty() {
+            (self.verdicts, self.error) = evaluate(protocol, nodes);
+            self.sometimes_start = definition.always.len();
         }
         if let (Some(workload), Some(state)) = (definition.workload, nodes.state(actor)) {
             // A node that an error has stopped is like one that is down.
             let recovery = nodes.recovery().filter(|_| nodes.up().all(|(_, own)| own.error.is_none()));
-            let moment = Moment {
+            let observed = ObservedStep {
                 node: actor,
                 roster: nodes.roster(),
                 now: nodes.now().unwrap_or(Time(0)),
                 recovery,
                 settle_us: program.settle_us(),
             };
-            self.clients.observe(workload, &state.client_events, &moment);
+            self.clients.observe(workload, &state.client_events, &observed);
         }
     }
 
@@ -137,33 +132,51 @@ impl Ghost {
     }
 
     pub(crate) fn has_reached(&self, index: usize) -> bool {
-        self.results.sometimes.get(index) == Some(&true)
+        self.verdicts.get(self.sometimes_start + index).is_some_and(Result::is_ok)
     }
 
     fn verdict(&self, index: usize) -> Verdict {
-        self.results.always.get(index).cloned().unwrap_or(Ok(()))
+        self.verdicts.get(index).cloned().unwrap_or(Ok(()))
     }
 }
 
-fn evaluate(protocol: &Interpreted, nodes: &Nodes<Interpreted>) -> Result<Arc<Results>, ProgramError> {
+/// Returns the result of each of the program's properties, and the first error. A property that has an error does not hold.
+fn evaluate(protocol: &Interpreted, nodes: &Nodes<Interpreted>) -> (Arc<Vec<Verdict>>, Option<ProgramError>) {
     let states = nodes.iter().filter(|(id, _)| protocol.service(*id).is_none()).map(|(_, cell)| match cell {
         Cell::Up(state) => format!("[true,[{}]]", state.fields),
         Cell::Down(disk) => format!("[false,[{}]]", protocol.restored(disk.clone()).fields),
     });
-    let input =
-        format!("check [{},[{}]]", protocol.setup, Vec::from_iter(states).join(",").replace('\n', ","));
-    call(protocol.program, input, |output| {
-        let mut results =
-            serde_json::from_str::<Vec<Json>>(output).map_err(|error| error.to_string())?.into_iter();
-        let always = protocol.program.definition.always.iter().zip(&mut results).map(
-            |((_, line), result)| match result {
-                Json::Bool(true) => Ok(()),
-                Json::String(text) => Err(one_line(&text)),
-                _ => Err(format!("the function at line {line} returns false")),
-            },
-        );
-        Ok(Results { always: always.collect(), sometimes: results.map(|result| result == true).collect() })
-    })
+    let states = Vec::from_iter(states).join(",").replace('\n', ",");
+    let Definition { always, sometimes, .. } = protocol.program.definition;
+    let lines = Vec::from_iter(always.iter().chain(sometimes).map(|(_, line)| *line));
+    let check = |range: Range<usize>| {
+        let input = format!("check [{},{}]\n[{},[{states}]]", range.start, range.end, protocol.setup);
+        call(protocol.program, input, |output| read_verdicts(output, &lines[range]))
+    };
+    if let Ok(verdicts) = check(0..lines.len()) {
+        return (verdicts, None);
+    }
+    // An error ends the whole call, so each property now gets one of its own.
+    let mut first_error = None;
+    let verdicts = lines.iter().enumerate().map(|(index, line)| match check(index..index + 1) {
+        Ok(verdicts) => verdicts[0].clone(),
+        Err(error) => {
+            first_error.get_or_insert(error.within("a property", *line));
+            Err(format!("the function at line {line} has an error"))
+        }
+    });
+    (Arc::new(verdicts.collect()), first_error)
+}
+
+/// Reads the results of the properties that are declared at some lines.
+fn read_verdicts(output: &str, lines: &[u32]) -> Result<Vec<Verdict>, String> {
+    let results: Json = serde_json::from_str(output).map_err(|error| error.to_string())?;
+    let verdicts = lines.iter().enumerate().map(|(index, line)| match &results[index] {
+        Json::Bool(true) => Ok(()),
+        Json::String(text) => Err(one_line(text)),
+        _ => Err(format!("the function at line {line} returns false")),
+    });
+    Ok(verdicts.collect())
 }
 
 fn no_errors(_: &Interpreted, ghost: &Ghost, nodes: &Nodes<Interpreted>, _: NodeId) -> Verdict {

@@ -6,7 +6,7 @@ use crate::error::ProgramError;
 use crate::figures;
 use crate::program::{self, Program};
 use crate::properties::{Ghost, RECOVERS};
-use crate::services::{Service, Store};
+use crate::services::{CONVERGE_US, Service, Store};
 use crate::view;
 use crate::workload::{ClientEvent, Reply};
 use playground_core::param::ParamKind;
@@ -23,6 +23,8 @@ use std::sync::Arc;
 
 /// A node that sends while more events than this are scheduled has flooded the network.
 const SCHEDULED_MAX: usize = 10_000;
+/// The timer at which `lww-kv` converges.
+const CONVERGE: u8 = u8::MAX;
 
 static STOPS: Wording = wording("stop", "{me} has stopped: ", "the program");
 static IGNORES: Wording = wording("ignore", "{me} has no handler for ", "the program");
@@ -111,8 +113,9 @@ impl Interpreted {
         state.client_events.clear();
         if state.error.is_none() {
             let me = ctx.me();
-            let mut answer =
-                |question| if question == CLOCK { ctx.clock().0 } else { ctx.choose(question).into() };
+            let mut answer = |missing_input| {
+                if missing_input == CLOCK { ctx.clock().0 } else { ctx.choose(missing_input).into() }
+            };
             let result = self.evaluate(me, state, handler, message, &mut answer).and_then(|handled| {
                 ctx.why_with_text(&handler.runs, &handled.summary);
                 handled.reports.iter().for_each(|text| ctx.why_with_text(&handler.reports, text));
@@ -125,7 +128,7 @@ impl Interpreted {
         }
     }
 
-    /// Calls a handler again and again, with one more answer each time, until it has no further [question](Handled::question).
+    /// Calls a handler again and again, with one more answer each time, until it has no [missing input](Handled::missing_input).
     fn evaluate(
         &self,
         node: NodeId,
@@ -146,8 +149,8 @@ impl Interpreted {
                 Handled::read(self.program, &state.fields, message.map(|(_, json)| json), output)
             };
             let handled = call(self.program, input, read)?;
-            let Some(question) = handled.question else { return Ok(handled) };
-            answers.push(answer(question));
+            let Some(missing_input) = handled.missing_input else { return Ok(handled) };
+            answers.push(answer(missing_input));
         }
     }
 
@@ -202,7 +205,7 @@ impl Protocol for Interpreted {
 
     type State = State;
     type Msg = Msg;
-    /// An index among the program's timers.
+    /// An index among the program's timers, or [`CONVERGE`].
     type Timer = u8;
     type Durable = Option<State>;
     type Ghost = Ghost;
@@ -231,8 +234,8 @@ impl Protocol for Interpreted {
         let (Some(start), mut draws) = (&self.program.start, false) else { return false };
         for node in (0..self.roster.len()).map(NodeId::at).filter(|node| self.service(*node).is_none()) {
             // An error is reported by the run itself.
-            _ = self.evaluate(node, &self.restored(None), start, None, &mut |question| {
-                draws |= question != CLOCK;
+            _ = self.evaluate(node, &self.restored(None), start, None, &mut |missing_input| {
+                draws |= missing_input != CLOCK;
                 0
             });
         }
@@ -253,6 +256,8 @@ impl Protocol for Interpreted {
 
     fn on_start(&self, ctx: &mut Ctx<'_, Self>, disk: Option<State>) -> State {
         let mut state = self.restored(disk);
+        // A crash has cleared the timer for this.
+        state.store.converge();
         if let (Some(handler), None) = (&self.program.start, self.service(ctx.me())) {
             self.run(ctx, &mut state, handler, None);
         }
@@ -277,6 +282,9 @@ impl Protocol for Interpreted {
             let (kind, json) =
                 state.store.answer(service, from, &msg.json, &mut |count| ctx.choose(count as u32) as usize);
             ctx.send(from, self.message(kind, &json).expect("the kinds include those of services"));
+            if service == Service::LastWriteWins && !state.store.has_converged() && !ctx.is_set(CONVERGE) {
+                ctx.set_timer(CONVERGE, CONVERGE_US, CONVERGE_US);
+            }
         } else if let Some(handler) = self.program.on.get(kind) {
             self.run(ctx, state, handler, Some((&self.roster[from.index()].name, &msg.json)));
         } else {
@@ -285,7 +293,10 @@ impl Protocol for Interpreted {
     }
 
     fn on_timer(&self, ctx: &mut Ctx<'_, Self>, state: &mut State, timer: u8) {
-        self.run(ctx, state, &self.program.timers[usize::from(timer)], None);
+        match timer {
+            CONVERGE => state.store.converge(),
+            _ => self.run(ctx, state, &self.program.timers[usize::from(timer)], None),
+        }
     }
 
     fn on_operation(&self, ctx: &mut Ctx<'_, Self>, state: &mut State, operation: &Operation) {
@@ -326,7 +337,7 @@ impl Protocol for Interpreted {
     }
 
     fn timer_label(&self, timer: u8) -> &'static str {
-        self.program.timers[usize::from(timer)].name
+        if timer == CONVERGE { "converge" } else { self.program.timers[usize::from(timer)].name }
     }
 
     fn heap_bytes(&self, state: &State) -> usize {

@@ -2,6 +2,7 @@
 
 use crate::workload::{KEY_DOES_NOT_EXIST, PRECONDITION_FAILED};
 use playground_core::id::NodeId;
+use playground_core::time::MS;
 use serde::Deserialize;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, VecDeque};
@@ -11,6 +12,8 @@ pub(crate) const MESSAGE_TYPES: [&str; 7] =
     ["read", "read_ok", "write", "write_ok", "cas", "cas_ok", "error"];
 /// The most writes that a stale read misses.
 const LAG_MAX: usize = 8;
+/// The longest time for which a request to `lww-kv` misses a write.
+pub(crate) const CONVERGE_US: u64 = 500 * MS;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 pub(crate) enum Service {
@@ -93,6 +96,17 @@ impl Store {
             reply["in_reply_to"] = id.clone();
         }
         (kind, reply.to_string())
+    }
+
+    /// Returns whether every request sees all writes.
+    pub(crate) fn has_converged(&self) -> bool {
+        self.recent.is_empty()
+    }
+
+    /// Lets every request see all writes so far.
+    pub(crate) fn converge(&mut self) {
+        self.stable.extend(self.recent.drain(..));
+        self.seen.clear();
     }
 
     /// Returns the result of all writes.

@@ -20,7 +20,7 @@ pub(crate) enum ClientEvent {
 }
 
 /// The step that is being observed.
-pub(crate) struct Moment<'a> {
+pub(crate) struct ObservedStep<'a> {
     pub(crate) node: NodeId,
     pub(crate) roster: &'a [Member],
     pub(crate) now: Time,
@@ -61,48 +61,54 @@ pub(crate) struct Clients {
 
 impl Clients {
     /// Records and checks the events of a node's last handler. Those that it has seen before change nothing.
-    pub(crate) fn observe(&mut self, workload: Workload, events: &[ClientEvent], moment: &Moment<'_>) {
+    pub(crate) fn observe(
+        &mut self,
+        workload: Workload,
+        events: &[ClientEvent],
+        observed: &ObservedStep<'_>,
+    ) {
         for event in events {
             match event {
-                ClientEvent::Request(operation) => self.on_request(workload, operation, moment),
-                ClientEvent::Reply(reply) => self.on_reply(workload, reply, moment),
+                ClientEvent::Request(operation) => self.on_request(workload, operation, observed),
+                ClientEvent::Reply(reply) => self.on_reply(workload, reply, observed),
             }
         }
-        let Some(recovery) = moment.recovery.filter(|_| self.overdue.is_none()) else { return };
-        let is_overdue = |(step, due)| step == recovery.step && (recovery.is_idle || moment.now > due);
+        let Some(recovery) = observed.recovery.filter(|_| self.overdue.is_none()) else { return };
+        let is_overdue = |(step, due)| step == recovery.step && (recovery.is_idle || observed.now > due);
         if let Some(call) =
             self.calls.iter().find(|call| call.reply.is_none() && call.settled.is_some_and(is_overdue))
         {
             let end = if recovery.is_idle {
                 "and nothing is pending".into()
             } else {
-                format!("for {}", Time(moment.settle_us))
+                format!("for {}", Time(observed.settle_us))
             };
             self.overdue = Some(
                 ("without any fault, ", call.node, " has not answered “", call.name, "” ", end)
-                    .say(moment.roster),
+                    .say(observed.roster),
             );
         }
     }
 
-    fn on_request(&mut self, workload: Workload, operation: &Operation, moment: &Moment<'_>) {
+    fn on_request(&mut self, workload: Workload, operation: &Operation, observed: &ObservedStep<'_>) {
         if self.calls.iter().any(|call| call.operation.id == operation.id) {
             return;
         }
-        let is_past = |own: &Recovery, time: Time| own.was_idle || moment.now >= time.after(moment.settle_us);
-        let recovery = moment.recovery.filter(|own| is_past(own, own.since));
-        let settled = recovery.map(|own| (own.step, moment.now.after(moment.settle_us)));
+        let is_past =
+            |own: &Recovery, time: Time| own.was_idle || observed.now >= time.after(observed.settle_us);
+        let recovery = observed.recovery.filter(|own| is_past(own, own.since));
+        let settled = recovery.map(|own| (own.step, observed.now.after(observed.settle_us)));
         let must_be_current = recovery.is_some_and(|own| is_past(&own, Time(self.updated_us)));
         let spec = &workload.operations()[usize::from(operation.operation)];
         if spec.kind == OperationKind::Write {
-            self.updated_us = moment.now.us();
+            self.updated_us = observed.now.us();
         }
         let (name, invoked) = (spec.id, self.count_event());
         self.calls.push(
             Call {
                 operation: operation.clone(),
                 name,
-                node: moment.node,
+                node: observed.node,
                 invoked,
                 reply: None,
                 settled,
@@ -112,10 +118,10 @@ impl Clients {
         );
     }
 
-    fn on_reply(&mut self, workload: Workload, reply: &Reply, moment: &Moment<'_>) {
+    fn on_reply(&mut self, workload: Workload, reply: &Reply, observed: &ObservedStep<'_>) {
         let Some(index) = self.calls.iter().position(|call| call.operation.id == reply.request) else {
             self.invalid.get_or_insert(
-                (moment.node, " answers a request that no client has made").say(moment.roster),
+                (observed.node, " answers a request that no client has made").say(observed.roster),
             );
             return;
         };
@@ -125,19 +131,20 @@ impl Clients {
         let position = self.count_event();
         Arc::make_mut(&mut self.calls[index]).reply = Some((position, reply.clone()));
         let call = &self.calls[index];
-        let has_settled = call.settled.zip(moment.recovery).is_some_and(|((step, _), own)| step == own.step);
-        let server_count = moment.roster.iter().filter(|member| member.kind == MemberKind::Server).count();
+        let has_settled =
+            call.settled.zip(observed.recovery).is_some_and(|((step, _), own)| step == own.step);
+        let server_count = observed.roster.iter().filter(|member| member.kind == MemberKind::Server).count();
         let checked = checks::check(workload, &self.calls, call, reply)
             .and_then(|()| checks::available(&self.calls, call, server_count));
         let (finding, text) = match checked {
-            Err(Problem::Invalid(text)) => (&mut self.invalid, (moment.node, " ", text).phrase()),
+            Err(Problem::Invalid(text)) => (&mut self.invalid, (observed.node, " ", text).phrase()),
             Err(Problem::Behind(text)) if has_settled && call.must_be_current => {
-                (&mut self.overdue, ("after the run has settled, ", moment.node, " ", text).phrase())
+                (&mut self.overdue, ("after the run has settled, ", observed.node, " ", text).phrase())
             }
             Err(Problem::Undecided) => return self.is_undecided = true,
             Err(Problem::Behind(_)) | Ok(()) => return,
         };
-        finding.get_or_insert(one_line(&text.say(moment.roster)));
+        finding.get_or_insert(one_line(&text.say(observed.roster)));
     }
 
     /// Returns the position of a new request or reply.

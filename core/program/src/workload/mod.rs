@@ -5,7 +5,7 @@
 mod checks;
 mod clients;
 
-pub(crate) use clients::{ClientEvent, Clients, Moment};
+pub(crate) use clients::{ClientEvent, Clients, ObservedStep};
 
 use playground_core::id::OperationId;
 use playground_core::protocol::{ArgSpec, Operation, OperationKind, OperationSpec, Outcome};

@@ -28,16 +28,22 @@ fn a_program_that_cannot_be_loaded() {
         "export default {\n  on: { 'a b'() {} } }",
         "export default {\n  on: { async ping() {} } }",
         "// async (really)\nconst f = async () => 1\nexport default {}",
+        "// export default {}\nmodule.exports = {}",
+        "export default {\n  state: { ping: 0 },\n  on: {\n    ping: 1 } }",
+        "export default {\n  timers: [] }",
+        "\nexport default 1",
+        "\n}, function self() {\nexport default {}",
+        "class Counter {\n  #count = 0 }\nexport default {}",
+        "function* count() {}\nconst ids = count()\nexport default {}",
         &" ".repeat(playground_program::SOURCE_BYTES_MAX + 1),
     ];
-    let error =
-        |source| crate::load(source).err().unwrap().to_string();
+    let error = |source| crate::load(source).err().unwrap().to_string();
     expect![[r#"
-        a program needs “export default { … }”
+        line 1: a program needs “export default { … }”
         line 3: Unexpected identifier 'state'
         line 2: the program ends too early, or its brackets do not match
-        a program is one file, and cannot import another
-        line 1: it takes more than a million loop iterations and calls. A loop may be endless
+        line 1: a program is one file, and cannot import another
+        line 2: it takes more than a million loop iterations and calls. A loop may be endless
         line 1: only a handler can send, set timers, read the clock or draw random numbers
         line 2: a program has no key “timer”: wanted one of durable, faults, title, nodes, params, state, start, on, timers, always, sometimes, workload, services, settleMs, roles, show, scenarios (did you mean “timers”?)
         line 2: “nodes” needs 1 to 32 nodes
@@ -45,10 +51,17 @@ fn a_program_that_cannot_be_loaded() {
         line 2: “workload” needs echo, unique-ids, broadcast, g-set, g-counter, pn-counter or lin-kv
         line 2: there is no fault “fire”: wanted one of partition, delay, loss, duplication, crash, pause
         line 3: “durable” needs a field “trem” under “state” (did you mean “term”?)
-        state.seen is a Set: wanted plain data, which is null, a boolean, a finite number, a string, an array or an object
+        line 2: state.seen is a Set: wanted plain data, which is null, a boolean, a finite number, a string, an array or an object
         line 2: “on” needs a name of up to 40 letters and digits, not “a b”
         line 2: a program has no async functions: handle each reply in a handler of its own
         line 2: a program has no async functions: handle each reply in a handler of its own
+        line 2: a program needs “export default { … }”
+        line 4: on.ping must be a function
+        line 2: “timers” must be an object
+        line 2: the default export must be an object
+        line 2: the program's brackets do not match
+        line 2: a program has no private fields, which could hide state: leave out the “#”
+        line 2: “ids” holds an iterator, whose position is outside the node. Nodes share no memory, and only node.state lasts from one step to the next
         a program has at most 64 KiB"#]].assert_eq(&sources.map(error).join("\n"));
 }
 
@@ -57,6 +70,7 @@ fn a_handler_that_throws_or_misuses_its_node() {
     let bodies = [
         "node.state.y.z = 1",
         "throw 'up'",
+        "throw null",
         "node.send('n2', { type: 'ping' })",
         "node.send('n1', { type: 'pong' })",
         "node.reply({ value: 1 })",
@@ -67,7 +81,8 @@ fn a_handler_that_throws_or_misuses_its_node() {
     ];
     expect![[r#"
         1: n1, line 4: timers.tick fails: cannot set property 'z' of undefined
-        1: n1, line 3: timers.tick fails: it throws "up"
+        1: n1, line 4: timers.tick fails: it throws "up"
+        1: n1, line 4: timers.tick fails: it throws null
         1: n1, line 4: timers.tick fails: there is no node "n2": wanted one of n1
         1: n1, line 4: timers.tick fails: there is no handler on.pong for this message
         1: n1, line 4: timers.tick fails: wanted the received message first, as in node.reply(msg, { value: 1 })
@@ -91,15 +106,80 @@ fn a_handler_that_exceeds_a_limit() {
         "node.send('n1', { type: 'ping' })",
     ];
     expect![[r#"
-        1: n1, line 3: timers.tick fails: it takes more than a million loop iterations and calls. A loop may be endless
         1: n1, line 4: timers.tick fails: it takes more than a million loop iterations and calls. A loop may be endless
-        1: n1, line 4: timers.tick fails: it goes through more than 20 million elements. A loop may be endless
-        1: n1, line 4: timers.tick fails: it goes through more than 20 million elements. A loop may be endless
+        1: n1, line 4: timers.tick fails: it takes more than a million loop iterations and calls. A loop may be endless
+        1: n1, line 4: timers.tick fails: it copies or searches too much data. A loop may be endless
+        1: n1, line 4: timers.tick fails: it copies or searches too much data. A loop may be endless
         1: n1, line 4: timers.tick fails: its calls are nested too deeply. A recursion may be endless
         1: n1, line 4: timers.tick fails: it needs more than 64 MiB of memory
         1: n1, line 3: timers.tick fails: its state or a message is larger than 64 KiB
         1: n1, line 4: timers.tick fails: it sends more than 1000 messages in one step
         10002: n1, line 5: on.ping fails: more than 10000 messages are in flight. Each message may be causing several more"#]].assert_eq(&bodies.map(|body| first_error(("", body))).join("\n"));
+}
+
+#[test]
+fn copying_a_growing_value_counts_as_work() {
+    for copy in [
+        "({ ...object })",
+        "const { a, ...rest } = object",
+        "for (const key in object) break",
+        "Object.entries(object)",
+        "Object.assign({}, object)",
+        "JSON.stringify(list)",
+        "JSON.parse(text)",
+        "new Set(list)",
+        "[...set.values()]",
+        "Array.from(set)",
+        "Math.max.apply(null, list)",
+        "text.replace('a', 'b')",
+        "'a'.repeat(10 * i)",
+        "`${text}a`",
+    ] {
+        // The loop ends, so that work that is not counted fails the test in seconds.
+        let body = format!(
+            "let object = {{}}, list = [], set = new Set(), text = '1'; for (let i = 0; i < 5000; i++) \
+             {{ object[i] = list[i] = i; set.add(i); text += '          '; {copy} }}"
+        );
+        let wanted =
+            "1: n1, line 4: timers.tick fails: it copies or searches too much data. A loop may be endless";
+        assert_eq!(first_error(("", &body)), wanted, "{copy}");
+    }
+}
+
+#[test]
+fn a_limit_cannot_be_caught() {
+    for body in [
+        "const f = () => f() + 1; f()",
+        "for (const all = []; ; ) all.push('a'.repeat(1e6))",
+        "for (let all = []; ; ) all = [...all, 1]",
+        "for (;;) node.send('n1', { type: 'ping' })",
+    ] {
+        let uncaught = first_error(("", body));
+        for ending in ["catch {}", "finally { return }"] {
+            assert_eq!(first_error(("", &format!("try {{ {body} }} {ending}"))), uncaught);
+        }
+    }
+    assert!(first_error(("", "const f = () => { try { f() } catch {} }; f()")).contains("nested too deeply"));
+    assert!(first_error(("", "for (;;) try { node.go() } catch {}")).contains("catches too many errors"));
+}
+
+#[test]
+fn nothing_carries_over_to_the_next_program() {
+    let call = |input: &str| playground_quickjs::call(input).map_err(|thrown| thrown.message);
+    let tick = r#"handle [{"nodes":["n1"],"services":[]},"n1","timers","tick",[0],null,"",[7]]"#;
+    for body in [
+        "for (;;);",
+        "const f = () => f() + 1; try { f() } catch {}",
+        "for (let all = []; ; ) all = [...all, 1]",
+        "for (const all = []; ; ) all.push(all, 'a'.repeat(1e6))",
+    ] {
+        call(&format!("load {}", with_handler("", body))).unwrap();
+        call(tick).unwrap_err();
+        let error = call("load Math.random(); export default {}").unwrap_err();
+        assert!(error.starts_with("only a handler"), "{body}: {error}");
+        assert_eq!(call(tick).unwrap_err(), "no program is loaded");
+        call("load 'a'.repeat(3e7); export default {}").unwrap();
+    }
 }
 
 #[test]
@@ -146,7 +226,7 @@ fn state_outside_the_node() {
         1: n1, line 3: timers.tick fails: it changes “seen”, which is outside the node. Nodes share no memory, and only node.state lasts from one step to the next
         1: n1, line 3: timers.tick fails: it changes “all”, which is outside the node. Nodes share no memory, and only node.state lasts from one step to the next
         1: n1, line 3: timers.tick fails: it changes “f”, which is outside the node. Nodes share no memory, and only node.state lasts from one step to the next
-        1: n1, line 3: timers.tick fails: it gives another result when it is repeated. Nodes share no memory, and only node.state lasts from one step to the next
+        1: n1, line 3: timers.tick fails: it changes “n”, which is outside the node. Nodes share no memory, and only node.state lasts from one step to the next
         1: n1, line 3: timers.tick fails: it sets node.count, which would not last: use node.state.count
         1: n1, line 4: timers.tick fails: cannot set property 'count' of undefined
         1: n1, line 4: timers.tick fails: object is not extensible
@@ -155,12 +235,62 @@ fn state_outside_the_node() {
 }
 
 #[test]
-fn hidden_state_that_is_not_noticed_does_not_last_either() {
-    let source = with_handler(
-        "const next = ((n) => () => n++)(0)",
-        "if (next() > 5) throw 1; node.state.x++; node.setTimer('tick', 1)",
-    );
-    assert_eq!(failure(&*play(&source, "until x of n1 is 50")), "");
+fn hidden_state_is_reported_before_it_has_an_effect() {
+    for (top, name) in [
+        ("const next = ((n) => () => n++)(0)", "n"),
+        ("function counter() { let n = 0; return { next() { n++ } } } const { next } = counter()", "n"),
+        ("let next; { const seen = []; next = () => seen.push(1) }", "seen"),
+        ("const [next] = [[], []].map((own) => () => own.push(1))", "own"),
+        ("class Counter { n = 0; next = () => this.n++ } const { next } = new Counter()", "this"),
+        ("function add(all) { all.push(1) } const next = add.bind(null, [])", "add.bind(…)"),
+        ("let phase = () => 1; const next = () => { phase = () => 2 }", "phase"),
+        ("const pattern = /a/g, next = () => pattern.test('aa')", "pattern"),
+    ] {
+        let error = first_error((top, "next()"));
+        assert!(error.contains(&format!("it changes “{name}”, which is outside")), "{top}: {error}");
+    }
+}
+
+#[test]
+fn ordinary_code_is_no_mistake_and_keeps_its_meaning() {
+    for (top, json) in [
+        ("const table = Array.from({ length: 999 }, (_, i) => i * i), f = () => table[3]", "9"),
+        ("const constant = (value) => () => value, f = constant([1])", "[1]"),
+        ("function make(a) { if (a) return () => 1; const b = 2; return () => b } const f = make(1)", "1"),
+        ("const counter = (n) => () => ++n, f = () => [0, 0].map(counter(0))", "[1,2]"),
+        (
+            "class Box { n = 1; get() { return this.n } } const box = new Box(), f = () => [box, box.get()]",
+            r#"[{"n":1},1]"#,
+        ),
+        ("const f = (...all) => { let a, b; [a, ...b] = [1, 2]; return [...all, ...b] }", "[2]"),
+        ("const f = () => { const { a, ...b } = { a: 1, ...{ c: 2 } }; return b }", r#"{"c":2}"#),
+        (
+            "const f = () => ['...a #b', `try {${`...${4 / 2 / 1}`}}`, /'...#a/.source]",
+            r#"["...a #b","try {...2}","'...#a"]"#,
+        ),
+        ("const o = { try() { return 1 }, import: 2, async: 3 }, f = () => o.try() + o.import", "3"),
+        ("function f() { try { throw 1 } catch (thrown) { return thrown } }", "1"),
+        ("function f() { let n = 0; a: for (; n < 3; ) do { n++; continue a } while (true); return n }", "3"),
+        ("function f() { if (false) while (true); else return 1 }", "1"),
+    ] {
+        let wanted = format!("1: n1, line 4: timers.tick fails: {json}");
+        assert_eq!(first_error((top, "throw new Error(JSON.stringify(f()))")), wanted);
+        assert_eq!(first_error((top, "f()")), "", "{top}");
+    }
+}
+
+#[test]
+fn a_property_with_an_error_does_not_hold_and_affects_no_other() {
+    for mistake in ["null.x", "for (;;);"] {
+        let source = format!(
+            "export default {{ state: {{ x: 0 }}, always: {{ good: (nodes) => structuredClone(nodes)[0].state.x === 0,
+                faulty() {{ {mistake} }}, bad: () => false }}, sometimes: {{ unknown() {{ {mistake} }}, reached: () => true }} }}"
+        );
+        let (program, session) = (load(&source).unwrap(), play(&source, ""));
+        let failed = session.findings().properties.into_iter().filter(|own| own.failure.is_some());
+        assert_eq!(Vec::from_iter(failed.map(|own| own.id)), ["no-errors", "faulty", "bad"]);
+        assert_eq!(["unknown", "reached"].map(|name| program.holds(name, &*session)), [false, true]);
+    }
 }
 
 #[test]
