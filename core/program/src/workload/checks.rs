@@ -67,14 +67,16 @@ pub(super) fn check(
     }
 }
 
-/// Checks that some node serves a read, if all were asked at the same moment.
+/// Checks that some node serves a read, if all were asked the same at the same moment.
 pub(super) fn available(calls: &[Arc<Call>], latest: &Call, server_count: usize) -> Result<(), Problem> {
     let is_rejected = |call: &Call| {
         call.reply
             .as_ref()
             .is_some_and(|(_, reply)| reply.is_error() && reply.body["code"] != KEY_DOES_NOT_EXIST)
     };
-    let reads = calls.iter().filter(|call| call.name == "read" && call.settled == latest.settled);
+    let reads = calls.iter().filter(|call| {
+        call.name == "read" && call.settled == latest.settled && call.operation.args == latest.operation.args
+    });
     let rejecting = BTreeSet::from_iter(reads.filter(|call| is_rejected(call)).map(|call| call.node));
     if rejecting.len() < server_count {
         Ok(())

@@ -3,7 +3,7 @@
 use super::{Plan, heal};
 use crate::action::{Command, CutFate, Ways};
 use crate::analysis::faults::{Draw, Generator, nodes_where};
-use crate::protocol::OperationKind;
+use crate::protocol::{OperationKind, OperationSpec};
 use crate::session::{Ran, Session};
 use crate::time::{MS, Time};
 use crate::view::{Frame, Lens, MemberKind, Status};
@@ -102,8 +102,12 @@ fn settle_and_ask(session: &mut dyn Session, settle_us: u64) -> ControlFlow<Ran>
             continue;
         };
         let earlier = session.operations().len();
-        for node in nodes_where(&frame, &|node| node.kind == MemberKind::Server) {
-            session.command(Command::Operate { node, operation: operation as u8, args: vec![] }).ok();
+        for args in final_arguments(&session.meta().operations[operation]) {
+            for node in nodes_where(&frame, &|node| node.kind == MemberKind::Server) {
+                session
+                    .command(Command::Operate { node, operation: operation as u8, args: args.clone() })
+                    .ok();
+            }
         }
         if session.operations()[earlier..].iter().any(|own| own.returned.is_none()) {
             let due = session.now().after(settle_us);
@@ -111,6 +115,14 @@ fn settle_and_ask(session: &mut dyn Session, settle_us: u64) -> ControlFlow<Ran>
         }
     }
     ControlFlow::Continue(())
+}
+
+/// Returns the arguments of the final requests: each key if that is the only argument, or else the defaults.
+fn final_arguments(operation: &OperationSpec) -> Vec<Vec<u64>> {
+    match operation.args {
+        [key] if key.id == "key" => (0..=key.max).map(|key| vec![key]).collect(),
+        _ => vec![vec![]],
+    }
 }
 
 fn run_until(session: &mut dyn Session, time: Time) -> ControlFlow<Ran> {

@@ -2,6 +2,7 @@
 
 use super::*;
 use expect_test::expect;
+use playground_core::chaos::test_run;
 use playground_service::check::Verdict;
 
 const IDS: &str = "export default { workload: 'unique-ids', state: { count: 0 }, durable: ['count'],
@@ -88,15 +89,15 @@ fn wrong_programs_fail_at_the_last_step_of_their_run() {
         Failed: “valid replies” is violated at step 12: n3 returns 3 more often than it was added.
         Failed: “valid replies” is violated at step 2: n1 answers “read” without an array as “messages”: {"type":"read_ok","value":[],"in_reply_to":1}.
         Failed: “recovery” is violated at step 9: after the run has settled, n2 returns 0, but the acknowledged updates add up to −2.
-        Failed: “valid replies” is violated at step 11: n3 answers “read” of key 0 with {"type":"error","code":20,"in_reply_to":3,"text":"the key does not exist","src":"lww-kv"}, which no order of the requests explains.
+        Failed: “valid replies” is violated at step 9: n1 answers “cas” of key 1 with {"type":"error","code":20,"in_reply_to":2,"text":"the key does not exist","src":"lww-kv"}, which no order of the requests explains.
         Failed: “valid replies” is violated at step 9: n3 returns −200, which is no sum of any of the updates.
         Failed: “valid replies” is violated at step 11: n3 answers “read” of key 0 with {"type":"error","code":20,"in_reply_to":3,"text":"the key does not exist","src":"seq-kv"}, which no order of the requests explains.
         Failed: “valid replies” is violated at step 15: n3 answers “read” of key 1 with {"type":"error","code":20,"in_reply_to":2}, which no order of the requests explains.
-        Failed: “valid replies” is violated at step 74: n1 answers “read” of key 0 with {"type":"error","code":20,"in_reply_to":2}, which no order of the requests explains.
+        Failed: “valid replies” is violated at step 91: n3 answers “read” of key 0 with {"type":"error","code":20,"in_reply_to":3}, which no order of the requests explains.
         Failed: “recovery” is violated at step 617: without any fault, n2 has not answered “read” for 3 s.
         Failed: “recovery” is violated at step 4: after the run has settled, n3 answers “read” with an error, as all nodes do.
         Failed: “recovery” is violated at step 602: without any fault, n2 has not answered “write” for 3 s.
-        Failed: “valid replies” is violated at step 21: n3 answers “read” of key 1 with {"type":"read_ok","in_reply_to":3,"value":1,"src":"lin-kv"}, which no order of the requests explains.
+        Failed: “valid replies” is violated at step 18: n3 answers “read” of key 1 with {"type":"read_ok","in_reply_to":3,"value":3,"src":"lin-kv"}, which no order of the requests explains.
         Failed: “one leader in a term” is violated at step 11: the leaders' terms are 1 and 1."#]].assert_eq(&sentences.join("\n"));
 }
 
@@ -136,4 +137,53 @@ fn a_stale_read_fails_only_once_the_run_has_settled() {
         assert_eq!(failure(&*session).starts_with("recovery"), fails, "{lines}");
     }
     assert_eq!(failure(&*play(FLOOD, "links take 9 s; n1 broadcasts 1; run 4 s; n2 reads")), "");
+}
+
+#[test]
+fn a_test_ends_by_reading_every_key_at_every_node() {
+    let mut session = play(PROXY, "");
+    test_run::play(&mut *session, &[], 3_000_000);
+    let calls = Vec::from_iter(session.operations().iter().map(|own| own.call.clone()));
+    expect!["read 0, read 0, read 0, read 1, read 1, read 1, write 0 1, write 0 1, write 0 1"]
+        .assert_eq(&calls[calls.len() - 9..].join(", "));
+}
+
+/// Returns the id of the assumption of `valid-replies` that a run has violated.
+fn violated_assumption(source: &str, lines: &str) -> Option<&'static str> {
+    let findings = play(source, lines).findings();
+    findings.property("valid-replies").unwrap().violated_assumption().map(|(own, _)| own.id)
+}
+
+#[test]
+fn a_disk_that_loses_writes_violates_an_assumption() {
+    for (disk, violated) in
+        [("is copied", None), ("hangs", Some("working-disks")), ("forgets in a crash", Some("working-disks"))]
+    {
+        let lines = format!("disk of n1 {disk}; n1 generates; crash n1; restart n1; n1 generates");
+        assert_eq!(violated_assumption(IDS, &lines), violated, "{disk}");
+    }
+}
+
+#[test]
+fn a_history_that_is_too_large_to_check_violates_an_assumption() {
+    let source = "export default { workload: 'lin-kv', state: { open: [] }, on: { write: hold, cas: hold,
+            read(node, msg) { node.state.open.forEach((own) => node.reply(own)); node.reply(msg, { value: 9 }) } } }
+        function hold(node, msg) { node.state.open.push(msg) }";
+    for (count, violated) in [(3, None), (50, Some("small-history"))] {
+        let swaps = (0..count).map(|index| format!("n1 cas 0 {} {}; ", index % 5, index / 5 % 5));
+        let lines = format!("pause n3; n1 writes 0 0; {}n1 reads 0", String::from_iter(swaps));
+        assert_eq!(violated_assumption(source, &lines), violated);
+    }
+}
+
+#[test]
+fn a_last_write_wins_store_converges() {
+    let source = edited(PROXY, "'lin-kv'", "'lww-kv'");
+    for (lines, is_stale) in [("", true), ("run 1 s; ", false), ("crash lww-kv; restart lww-kv; ", false)] {
+        let session = play(
+            &source,
+            &format!("n1 writes 0 1; run 50 ms; {lines}{}run 50 ms", "n2 reads 0; ".repeat(10)),
+        );
+        assert_eq!(!failure(&*session).is_empty(), is_stale, "{lines}");
+    }
 }
