@@ -62,8 +62,10 @@ fn draw_capsule(view: &View<'_>, capsule: &Capsule, pose: Option<&Pose>, is_tab_
         arrow = arrow.translate(pose.arrow).rotate(pose.angle.to_degrees());
     }
     let ring = capsule_box(half, 3.5).class("focus-ring");
+    // A capsule may touch a node, and must leave it the clicks on its centre.
+    let margin = view.drawing.geometry.spots.iter().map(|spot| spot.radius / 2.0).fold(10.0, f64::min);
     let target = Shape::group([
-        capsule_box(half, 10.0).class("hit"),
+        capsule_box(half, margin).class("hit"),
         if is_selected { ring.stroke(Color::Accent, 2.5) } else { ring },
         paint(body).class("body"),
         dot.opacity(0.0),

@@ -21,7 +21,7 @@ const TURN_PAGE: &str = "
     (find('.prediction:not(:has([aria-pressed=true])) .option') ?? find('#task-menu .item:last-child')
         ?? find('[popovertarget=task-menu]') ?? find('.guide-buttons .button')).click()";
 
-fn flaws(page: &Page) -> Result<Vec<String>> {
+pub(crate) fn flaws(page: &Page) -> Result<Vec<String>> {
     texts(page, concat!(include_str!("flaws.js"), "return findFlaws()"))
 }
 
@@ -110,6 +110,18 @@ fn each_kind_of_flaw_is_found() {
             assert_eq!(flaws(page)?.first().map(String::as_str), Some(flaw));
             set_style("")?;
         }
+        Ok(())
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_message_that_touches_a_small_node_does_not_take_its_clicks() {
+    DESKTOP.sized(700, 740).run("whole-small-nodes", "?embed=1&lesson=course/failure-detection.md", |page| {
+        page.wait_for(".guide-place")?;
+        page.wait_until_with(TURN_PAGE, &[11.into()])?;
+        at_step(page, 635)?;
+        assert_eq!(flaws(page)?, [""; 0]);
         Ok(())
     });
 }
