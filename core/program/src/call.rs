@@ -2,6 +2,7 @@
 //!
 //! A call is a pure function of its input, so results are cached: heartbeats, seeking and shortening repeat most calls.
 
+use crate::definition::names;
 use crate::error::{ProgramError, one_line};
 use crate::interpreter::Interpreter;
 use crate::program::Program;
@@ -18,6 +19,8 @@ const CACHE_BYTES_MAX: usize = 16 << 20;
 const DATA_BYTES_MAX: usize = 64 << 10;
 /// The [missing input](Handled::missing_input) of a handler that reads its clock.
 pub(crate) const CLOCK: u32 = 0;
+/// Longer new values are left out of a step's sentence.
+const SUMMARY_BYTES_MAX: usize = 80;
 /// The sender of requests.
 pub(crate) const CLIENT: &str = "client";
 
@@ -90,20 +93,23 @@ pub(crate) struct Handled {
     /// The new state: a line of JSON for each field.
     #[serde(skip)]
     pub(crate) fields: Arc<str>,
-    /// Its message and the changed fields, as the end of a sentence.
+    /// The changed fields, as the end of a sentence.
     #[serde(skip)]
     pub(crate) summary: Arc<str>,
-    /// What it has logged and told clients, as predicates of sentences.
+    /// The details of the step, as predicates of sentences.
     #[serde(skip)]
     pub(crate) reports: Vec<Arc<str>>,
+    /// Whether it has changed no field, logged nothing, and told no client anything, like most heartbeats.
+    #[serde(skip)]
+    pub(crate) is_routine: bool,
 }
 
 impl Handled {
-    /// Reads the output of a handler that began with the fields `before`.
+    /// Reads the output of a handler that began with the fields `before`. `message` is its sender and its JSON.
     pub(crate) fn read(
         program: &Program,
         before: &str,
-        message: Option<&str>,
+        message: Option<(&str, &str)>,
         output: &str,
     ) -> Result<Self, String> {
         let (effects, fields) = output.split_once('\n').unwrap_or((output, ""));
@@ -121,19 +127,35 @@ impl Handled {
             return Err(format!("its state or a message is larger than {} KiB", DATA_BYTES_MAX >> 10));
         }
         definition.role(&values)?;
-        let changed =
-            definition.state.iter().zip(before.lines().zip(values)).filter(|(_, (old, new))| old != new);
+        let pairs = names(&definition.state).into_iter().zip(before.lines().zip(values));
         let changes =
-            Vec::from_iter(changed.map(|((name, _), (_, new))| format!("{name} = {}", one_line(new))));
-        let changes = if changes.is_empty() { String::new() } else { format!(": {}", changes.join(", ")) };
-        let message = message.map(|json| format!(" with {}", one_line(json))).unwrap_or_default();
-        let logs = handled.logs.iter().map(|line| format!("logs “{}”", one_line(line)));
-        let replies = handled
-            .sent
-            .iter()
-            .filter(|(to, ..)| to == CLIENT)
-            .map(|(.., json)| format!("tells the client {}", one_line(json)));
-        let reports = logs.chain(replies).map(Arc::from).collect();
-        Ok(Self { fields: fields.into(), summary: (message + &changes).into(), reports, ..handled })
+            Vec::from_iter(pairs.filter(|(_, (old, new))| old != new).map(|(name, (_, new))| (name, new)));
+        Ok(Self { fields: fields.into(), ..handled }.described(message, &changes))
+    }
+
+    /// Adds the sentences. `changes` has the name and the new JSON of each changed field.
+    fn described(self, message: Option<(&str, &str)>, changes: &[(&str, &str)]) -> Self {
+        let mut reports =
+            Vec::from_iter(message.map(|(src, json)| format!("gets {} from {src}", one_line(json))));
+        reports.extend(self.logs.iter().map(|line| format!("logs “{}”", one_line(line))));
+        let assignments =
+            Vec::from_iter(changes.iter().map(|(name, json)| format!("{name} = {}", one_line(json))));
+        let summary = match assignments.join(", ") {
+            all if all.is_empty() => all,
+            all if all.len() <= SUMMARY_BYTES_MAX => format!(": {all}"),
+            _ => {
+                reports.extend(assignments.iter().map(|own| format!("sets {own}")));
+                format!(" and changes {}", Vec::from_iter(changes.iter().map(|(name, _)| *name)).join(", "))
+            }
+        };
+        let replies = Vec::from_iter(self.sent.iter().filter(|(to, ..)| to == CLIENT));
+        reports.extend(replies.iter().map(|(.., json)| format!("tells the client {}", one_line(json))));
+        let is_routine = changes.is_empty() && self.logs.is_empty() && replies.is_empty();
+        Self {
+            summary: summary.into(),
+            reports: reports.into_iter().map(Arc::from).collect(),
+            is_routine,
+            ..self
+        }
     }
 }

@@ -11,7 +11,7 @@ use playground_core::protocol::{MessageKind, Meta, Tone};
 use playground_core::rule::{Weight, Wording};
 use playground_core::scenario::Scenario;
 
-/// The id of the rule for a line that a handler logs, and for its reply to a client.
+/// The id of the rule for each detail of a step: its message, a logged line, a long value, or a reply to a client.
 pub const REPORT_RULE: &str = "report";
 
 const MEASURES: &[Measure] = &[Measure {
@@ -31,7 +31,9 @@ pub(crate) struct Handler {
     pub(crate) line: u32,
     /// The rule that names it. Its id is the handler's path, such as `on.ping`.
     pub(crate) runs: Wording,
-    /// The rule for each line that it logs and each reply to a client.
+    /// The same for a step that playback may pass over.
+    pub(crate) runs_routinely: Wording,
+    /// The rule with the id [`REPORT_RULE`].
     pub(crate) reports: Wording,
 }
 
@@ -40,7 +42,10 @@ impl Handler {
         let path: &str = if group.is_empty() { name } else { format!("{group}.{name}").leak() };
         let section: &str = format!("line {line}").leak();
         let runs = wording(path, format!("{{me}} runs {path}").leak(), section);
-        Self { group, name, line, runs, reports: wording(REPORT_RULE, "{me} ", section) }
+        let [runs_routinely, reports] =
+            [wording(path, runs.says, section), wording(REPORT_RULE, "{me} ", section)]
+                .map(|own| Wording { weight: Weight::Background, ..own });
+        Self { group, name, line, runs, runs_routinely, reports }
     }
 }
 

@@ -10,6 +10,7 @@ pub const RUNTIME: &str = concat!(
     "(() => { 'use strict';",
     include_str!("../runtime/data.js"),
     include_str!("../runtime/sandbox.js"),
+    include_str!("../runtime/source.js"),
     include_str!("../runtime/module.js"),
     include_str!("../runtime/node.js"),
     include_str!("../runtime/main.js"),

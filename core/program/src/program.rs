@@ -44,7 +44,7 @@ impl Program {
     /// Returns the error that has stopped a node, or that a property throws, at the current step of one of its runs.
     pub fn error(&self, session: &dyn Session) -> Option<ProgramError> {
         let world = session.timeline().world::<Interpreted>()?;
-        world.nodes().up().find_map(|(_, state)| state.error.as_ref()).or(world.ghost().error()).cloned()
+        world.ghost().error(world.nodes()).cloned()
     }
 
     /// Returns the faults under which it is to be tested.

@@ -126,9 +126,9 @@ impl Ghost {
         }
     }
 
-    /// Returns the error of one of the program's properties. The editor marks its line.
-    pub(crate) fn error(&self) -> Option<&ProgramError> {
-        self.error.as_ref()
+    /// Returns the error that has stopped a node, or else that of a property.
+    pub(crate) fn error<'a>(&'a self, nodes: &'a Nodes<Interpreted>) -> Option<&'a ProgramError> {
+        nodes.up().find_map(|(_, state)| state.error.as_ref()).or(self.error.as_ref())
     }
 
     pub(crate) fn has_reached(&self, index: usize) -> bool {

@@ -11,7 +11,7 @@ use crate::view;
 use crate::workload::{ClientEvent, Reply};
 use playground_core::param::ParamKind;
 use playground_core::prelude::*;
-use playground_core::protocol::{Message, Past};
+use playground_core::protocol::{Message, Past, StateTest};
 use playground_core::recipe::Recipe;
 use playground_core::registry::OpenError;
 use playground_core::rule::Wording;
@@ -117,7 +117,10 @@ impl Interpreted {
                 if missing_input == CLOCK { ctx.clock().0 } else { ctx.choose(missing_input).into() }
             };
             let result = self.evaluate(me, state, handler, message, &mut answer).and_then(|handled| {
-                ctx.why_with_text(&handler.runs, &handled.summary);
+                ctx.why_with_text(
+                    if handled.is_routine { &handler.runs_routinely } else { &handler.runs },
+                    &handled.summary,
+                );
                 handled.reports.iter().for_each(|text| ctx.why_with_text(&handler.reports, text));
                 self.apply(ctx, state, &handled).map_err(ProgramError::new)
             });
@@ -145,9 +148,7 @@ impl Interpreted {
             let input = format!(
                 r#"handle [{setup},"{id}","{group}","{name}",[{fields}],{json},"{src}",{answers:?}]"#
             );
-            let read = |output: &str| {
-                Handled::read(self.program, &state.fields, message.map(|(_, json)| json), output)
-            };
+            let read = |output: &str| Handled::read(self.program, &state.fields, message, output);
             let handled = call(self.program, input, read)?;
             let Some(missing_input) = handled.missing_input else { return Ok(handled) };
             answers.push(answer(missing_input));
@@ -200,6 +201,7 @@ impl Protocol for Interpreted {
     const META: Meta = Meta::new("program", "Program");
     const SEES_RECOVERY: bool = true;
     const CHECKS_START: bool = true;
+    const HAS_ERROR: Option<StateTest<Self>> = Some(|_, ghost, nodes| ghost.error(nodes).is_some());
     const ROLE_READS: Reads = Reads::OwnNode;
     const UNPROVABLE_PROPERTIES: &'static [&'static str] = &[RECOVERS];
 

@@ -103,6 +103,9 @@ pub(crate) fn phrase(value: &Json, roster: &[Member]) -> Phrase {
             ("[", Vec::from_iter(items.iter().map(|item| phrase(item, roster))), "]").phrase()
         }
         Json::Object(fields) => {
+            // Simple values come first, since the end may be cut off.
+            let mut fields = Vec::from_iter(fields);
+            fields.sort_by_key(|(_, value)| value.is_array() || value.is_object());
             let fields = fields.iter().map(|(name, value)| (one_line(name), ": ", phrase(value, roster)));
             ("{", Vec::from_iter(fields), "}").phrase()
         }

@@ -8,9 +8,11 @@ use super::search::Search;
 use super::trail::{Move, Step};
 use crate::language::Evaluator;
 use crate::protocol::Protocol;
+use crate::run::any_world::AnyWorld;
 use crate::run::open::OpenError;
 use crate::run::recipe::Recipe;
 use crate::run::timeline::Timeline;
+use crate::world::World;
 
 /// What an [`Enumeration`] searches, beyond its [`Bounds`].
 pub struct Question {
@@ -63,22 +65,38 @@ pub(crate) fn enumerate_recipe<P: Protocol>(
     let world = timeline.world::<P>().expect("a timeline holds the world it was opened with");
     let explorer =
         Explorer::with_operations(world, Bounds { symmetry: false, ..bounds }, &question.operations);
-    Ok(Enumerator::start(explorer.expect("only symmetry is refused").search, question))
+    Ok(Enumerator::start(
+        explorer.expect("only symmetry is refused").search,
+        question,
+        P::HAS_ERROR.and(Some(has_error::<P>)),
+    ))
 }
+
+fn has_error<P: Protocol>(world: &dyn AnyWorld) -> bool {
+    let world = world.as_any().downcast_ref::<World<P>>();
+    P::HAS_ERROR.zip(world).is_some_and(|(test, world)| test(world.protocol(), world.ghost(), world.nodes()))
+}
+
+type WorldTest = fn(&dyn AnyWorld) -> bool;
 
 struct Enumerator {
     search: Search,
     wanted: Wanted,
+    has_error: Option<WorldTest>,
 }
 
 impl Enumerator {
-    fn start(mut search: Search, Question { wanted, faults, .. }: Question) -> Box<dyn Enumeration> {
+    fn start(
+        mut search: Search,
+        Question { wanted, faults, .. }: Question,
+        has_error: Option<WorldTest>,
+    ) -> Box<dyn Enumeration> {
         // A property may have failed before the search.
         search.pass_over();
         search.known.checks_properties = matches!(wanted, Wanted::ToViolations);
         search.known.faults_max = faults.into();
         search.scratch.transitions = matches!(wanted, Wanted::All).then(Vec::new);
-        Box::new(Self { search, wanted })
+        Box::new(Self { search, wanted, has_error })
     }
 }
 
@@ -92,6 +110,8 @@ impl Enumeration for Enumerator {
             search.end_of_frontier();
             return None;
         };
+        let table = &mut search.known.table;
+        table.omissions.errors |= self.has_error.is_some_and(|test| test(table.model.world_in(&state)));
         if !search.visit(&state) {
             search.frontier.put_back(state.clone());
         }

@@ -42,6 +42,7 @@ pub trait Exploration {
             disks: true,
             duplicates: true,
             repairs: true,
+            errors: true,
         }
     }
 }

@@ -49,6 +49,8 @@ pub struct Omissions {
     pub duplicates: bool,
     /// The repair of a cut, a pause or a Byzantine node of the start.
     pub repairs: bool,
+    /// What a program would have done in the place of an error.
+    pub errors: bool,
 }
 
 /// A path from the initial state to a state that violates a property.

@@ -115,6 +115,9 @@ pub trait Protocol: Clone + Send + Sync + 'static {
     const STATE_ANOMALIES: &'static [AnomalyKind] = &[];
     /// The ids of the properties that depend on time, or on a past that the model checker does not keep. It proves nothing about them.
     const UNPROVABLE_PROPERTIES: &'static [&'static str] = &[];
+    /// Tells whether a program has had an error in a state. A search that meets one proves nothing about what its author has meant.
+    #[doc(hidden)]
+    const HAS_ERROR: Option<StateTest<Self>> = None;
     /// The ids of the operations that change a setting of the system. A search uses them only on request.
     const SETTINGS: &'static [&'static str] = &[];
     /// Where the simulation differs from its sources or from real systems: one or two sentences each, shown on the page.

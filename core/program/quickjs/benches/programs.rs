@@ -41,6 +41,18 @@ fn raft_handler(bencher: Bencher) {
     bencher.counter(1_u32).bench_local(|| playground_quickjs::call(&input).unwrap());
 }
 
+/// The calls of a run, with the cache and the simulator: ten writes, and then mostly heartbeats.
+#[divan::bench(sample_count = 10)]
+fn raft_run_with_ten_entries(bencher: Bencher) {
+    const STEPS: u64 = 10_000;
+    let text = format!("until there is a leader\n{}", "leader writes 0 1\nrun 100 ms\n".repeat(10));
+    bencher.counter(STEPS).with_inputs(|| edited(RAFT).entry).bench_local_values(|entry| {
+        let mut session = entry.open(&Recipe::new(entry.meta.slug)).unwrap();
+        playground_core::script::play_on(&mut *session, &text).unwrap();
+        (session.present()..STEPS).for_each(|_| assert!(session.step()));
+    });
+}
+
 #[divan::bench(sample_count = 10)]
 fn load_raft_and_play_500_steps() {
     let entry = edited(RAFT).entry;

@@ -26,15 +26,16 @@ pub fn install() {
 /// # Errors
 /// The call throws, or exceeds a limit.
 pub fn call(input: &str) -> Result<String, Exception> {
-    thread_local!(static INSTANCE: QuickJs = start());
-    INSTANCE.with(|QuickJs { entry_point, context, polls }| {
-        polls.set(0);
-        context.with(|ctx| {
-            let output = entry_point.clone().restore(&ctx).and_then(|function| function.call((input,)));
-            // Cycles that a failed call has left would count towards the next one's memory.
-            output.map_err(|error| exception(&ctx, error)).inspect_err(|_| ctx.run_gc())
-        })
-    })
+    thread_local!(static INSTANCE: Cell<Option<QuickJs>> = const { Cell::new(None) });
+    // An error drops the instance, because its garbage would count towards the next call's memory.
+    let instance = INSTANCE.take().unwrap_or_else(start);
+    instance.polls.set(0);
+    let output = instance.context.with(|ctx| {
+        let output = instance.entry_point.clone().restore(&ctx).and_then(|function| function.call((input,)));
+        output.map_err(|error| exception(&ctx, error))
+    })?;
+    INSTANCE.set(Some(instance));
+    Ok(output)
 }
 
 fn start() -> QuickJs {

@@ -8,6 +8,8 @@ use playground_core::view::figure::cards::{Card, Cards, Item, Look, Mood, Row};
 use playground_core::view::figure::{Figure, FigureBody};
 use serde_json::Value as Json;
 
+/// An array or object of up to this many characters is drawn as one value.
+const SHORT_CHARS_MAX: usize = 16;
 /// About how many characters of an array or object are drawn.
 const ROW_CHARS_MAX: usize = 70;
 /// The room that an item takes besides its text, in characters.
@@ -18,14 +20,14 @@ pub(super) fn draw(protocol: &Interpreted, past: &Past<'_, Interpreted>, nodes: 
     Figure::new("The state of each node", FigureBody::Cards(Cards { cards, footnote: String::new() }))
 }
 
-/// Returns a card with one row for all simple values, and one for each array or object.
+/// Returns a card with one row for all short values, and one for each longer array or object.
 fn card(protocol: &Interpreted, past: &Past<'_, Interpreted>, id: NodeId) -> Card {
     let (before, after) = (past.states(id)[0].1, past.nodes.cell(id));
     let (mut values, mut rows) = (vec![], vec![]);
     for (name, _) in &protocol.program.definition.state {
         let Some(new) = field(protocol, after, name) else { continue };
         let old = field(protocol, before, name).unwrap_or_else(|| new.clone());
-        if new.is_array() || new.is_object() {
+        if (new.is_array() || new.is_object()) && text(&new).chars().count() > SHORT_CHARS_MAX {
             rows.push(row(name, &old, &new));
         } else {
             values.push(item(name, Some(&old), &new));

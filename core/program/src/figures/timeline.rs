@@ -33,7 +33,11 @@ fn bar(protocol: &Interpreted, since: Time, node: &NodeState) -> Bar {
     let value = |name| field(protocol, node, name).map(|value| text(&value));
     let role = value("role");
     let headline = definition.headline().and_then(|name| Some(format!("{name} {}", value(name)?)));
-    let kind = if role.as_ref() == definition.roles.first() { BarKind::Quiet } else { BarKind::Fact };
+    let kind = match role.as_ref() {
+        role if role == definition.roles.first() => BarKind::Quiet,
+        role if role == definition.roles.last() => BarKind::Fact,
+        _ => BarKind::Waiting,
+    };
     let label = Vec::from_iter(role.clone().into_iter().chain(headline)).join(", ");
     Bar::new(since, None, kind, label).or_short(role.unwrap_or_default())
 }

@@ -25,6 +25,9 @@ pub(super) fn advice(why: NoProof, query: &FindQuery, options: &FindOptions) -> 
             " For a proof, give the operations in a run, and search from there with no further ones."
         }
         NoProof::UnknownLabel => " Compare the text with what the node shows, or use “contains”.",
+        NoProof::ProgramFields => {
+            " For a proof about fields, write a “sometimes” property, and search for its name."
+        }
         _ => "",
     };
     Some(format!(

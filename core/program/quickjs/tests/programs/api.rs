@@ -5,6 +5,7 @@ use expect_test::expect;
 use playground_core::explore::{Bounds, Ending, explore};
 use playground_core::registry;
 use playground_core::script::{Predicate, tell};
+use playground_core::search::{FindQuery, FindVerdict, Finder, NoProof};
 use playground_core::view::Lens;
 
 fn value_of(expression: &str) -> String {
@@ -21,7 +22,8 @@ fn a_step_names_its_handler_its_changes_and_what_it_logged() {
         tell(&format!("protocol {}\nn1 broadcasts 7\nstep\nshow n1", start(&source).protocol)).unwrap();
     expect![[r#"
         n1 broadcasts 7
-        > n1 runs on.broadcast with {"message":7,"msg_id":1,"type":"broadcast"}: messages = [7] — line 6
+        > n1 runs on.broadcast: messages = [7] — line 6
+        > n1 gets {"message":7,"msg_id":1,"type":"broadcast"} from client — line 6
         > n1 logs “{me} client [1]   ” — line 6
         > n1 tells the client {"type":"broadcast_ok","in_reply_to":1} — line 6
         >   n1->n2 GOSS: message 7
@@ -122,4 +124,20 @@ fn the_model_checker_tries_each_choice_and_admits_what_it_leaves_out() {
     assert_eq!(search("node.state.x = Math.random()"), (Ending::Complete, true));
     assert_eq!(search("node.state.x = node.now()"), (Ending::Complete, true));
     assert_eq!(search("globalThis.count = 1"), (Ending::Violation, false));
+}
+
+#[test]
+fn a_search_that_meets_an_error_or_reads_a_field_proves_nothing() {
+    for (body, condition, verdict) in [
+        ("node.state.x = 1", "large", FindVerdict::Impossible),
+        ("node.state.x = 1", "x of n1 is 9", FindVerdict::NotFound(NoProof::ProgramFields)),
+        ("node.state.x = typo", "large", FindVerdict::NotFound(NoProof::Errors)),
+        ("node.state.x = null", "large", FindVerdict::NotFound(NoProof::Errors)),
+    ] {
+        let property = "nodes: 1, sometimes: { large: ([{ state }]) => state.x.valueOf() > 8 },";
+        let start = start(&edited(&with_handler("", body), "nodes: 1,", property));
+        let query = FindQuery { faults: 0, timers: 1, runs: 0, ..FindQuery::new(condition) };
+        let mut finder = Finder::new(registry::find(&start.protocol).unwrap(), &start, query).unwrap();
+        assert_eq!(finder.finish(), verdict, "{body}");
+    }
 }

@@ -1,6 +1,8 @@
 //! Programs, run in the native interpreter. `core/tests/all/every_protocol.rs` has the tests that they share with all protocols.
 
 mod api;
+mod edits;
+mod figures;
 mod mistakes;
 mod workloads;
 

@@ -10,7 +10,9 @@ use crate::registry::{Entry, OpenError};
 use crate::script::{Evaluator, Predicate};
 use crate::session::Session;
 use crate::view::{Lens, Status};
-use playground_engine::internal::{Dependence, Enumeration, ExtraOperations, Question, Transitions, Wanted};
+use playground_engine::internal::{
+    Dependence, Enumeration, ExtraOperations, PROGRAM_PREFIX, Question, Transitions, Wanted,
+};
 
 /// The most states that one call expands.
 const SLICE_STATES: u32 = 64;
@@ -85,6 +87,7 @@ impl Exhaustive {
         )?;
         let may_lie = !entry.meta.behaviours.is_empty() && query.budget_of(FaultKind::Byzantine) > 0;
         let gap = match dependence {
+            Dependence::History if start.protocol.starts_with(PROGRAM_PREFIX) => Some(NoProof::ProgramFields),
             Dependence::History => Some(NoProof::History),
             Dependence::FreeText => Some(NoProof::UnknownLabel),
             Dependence::Faults => Some(NoProof::Unmodelled),

@@ -52,6 +52,10 @@ pub enum NoProof {
     Repairs,
     /// A property depends on time, or on a past that the model checker does not keep.
     Properties,
+    /// A program has an error in some of the runs.
+    Errors,
+    /// Like `History`, for a program, whose fields count as that.
+    ProgramFields,
 }
 
 impl NoProof {
@@ -59,6 +63,7 @@ impl NoProof {
     pub fn of_omissions(omissions: Omissions) -> Option<Self> {
         Some(match omissions {
             _ if omissions == Omissions::default() => return None,
+            Omissions { errors: true, .. } => Self::Errors,
             Omissions { choices: true, .. } => Self::SkippedChoices,
             Omissions { duplicates: true, .. } => Self::Duplicates,
             Omissions { clocks: true, .. } => Self::Clocks,
@@ -96,6 +101,8 @@ impl NoProof {
             Self::Properties => {
                 "a property depends on time or on earlier events, which the model checker does not keep"
             }
+            Self::Errors => "the program has an error in some runs, which a check of its properties shows",
+            Self::ProgramFields => "the condition reads a field as it is displayed, time, or earlier events",
             Self::Duplicates => "a link duplicates any number of messages here, but not in the model checker",
         }
     }

@@ -1,0 +1,51 @@
+//! The figures of programs, as their text equivalents.
+
+use crate::{ELECTION, RAFT, edited, play, with_handler};
+use expect_test::expect;
+
+fn figure(source: &str, lines: &str) -> String {
+    play(source, lines).figures()[0].body.describe().join("\n")
+}
+
+#[test]
+fn the_fields_show_what_the_step_has_changed() {
+    let source = with_handler(
+        "",
+        "node.state = { x: 1, same: '', set: [2000, 3000, 4000], clock: [1, 1, 0, 0, 0, 0], map: { apple: 2, cherry: 0 } }",
+    );
+    let source = edited(
+        &source,
+        "{ x: 0 }",
+        "{ x: 0, same: '', set: [1000, 2000], clock: [0, 1, 0, 0, 0, 0], map: { apple: 1, banana: 0 } }, durable: ['x']",
+    );
+    expect![[r#"
+        n1: 
+        : 1 (x; was 0), "" (same)
+        set: 2000, 3000 (new), 4000 (new), 1000 (struck out; removed)
+        clock: 1 (was 0), 1, 0, 0, 0, 0
+        map: 2 (apple; was 1), 0 (cherry; new), 0 (banana; struck out; removed)"#]]
+    .assert_eq(&figure(&source, "step"));
+    expect![[r#"
+        n1, crashed: 
+        : 1 (x)"#]]
+    .assert_eq(&figure(&source, "step; crash n1"));
+}
+
+#[test]
+fn the_logs_show_what_each_node_knows_to_be_committed() {
+    let source = edited(RAFT, "show: {", "show: { figure: 'logs',");
+    expect![[r#"
+        n1 (follower): index 1 term 1 (known to be committed)
+        n2 (leader): index 1 term 1 (known to be committed); index 2 term 1 (stored)
+        n3 (follower): index 1 term 1 (known to be committed)"#]]
+    .assert_eq(&figure(&source, "until there is a leader; leader writes 0 1; run 1 s; leader writes 0 2"));
+}
+
+#[test]
+fn the_timeline_has_a_bar_for_each_role_and_term() {
+    let source = edited(ELECTION, "  on: {", "show: { figure: 'timeline' }, on: {");
+    expect![[r#"
+        n1: follower, term 0 from 0 µs to 190.181 ms; follower, term 1 since 190.181 ms
+        n2: follower, term 0 from 0 µs to 175.859 ms; candidate, term 1 from 175.859 ms to 204.105 ms; leader, term 1 from 204.105 ms to 304.105 ms; crashed since 304.105 ms
+        n3: follower, term 0 from 0 µs to 192.29 ms; follower, term 1 since 192.29 ms"#]].assert_eq(&figure(&source, "until there is a leader; run 100 ms; crash leader"));
+}

@@ -1,0 +1,197 @@
+// Inserts calls of `$runtime` into a program's text, without moving any line. The limits need them, and so does `module.js`.
+//
+// A parser would have to run inside QuickJS, at every load. So this only finds tokens, and keeps an insertion if QuickJS compiles it.
+
+/* exported Source */
+/* global FUNCTION_PROTOTYPE, failAt */
+
+/** How much of the text around a token is looked at. */
+const CONTEXT_CHARS = 60;
+
+const COMMENT = /\/\/.*|\/\*[^]*?\*\//;
+const STRING = /"(?:[^"\\\n]|\\[^])*"|'(?:[^'\\\n]|\\[^])*'/;
+/** A slash begins a regular expression where an operand is expected. */
+const REGEXP = /\/(?<=(?:[\n=(,:;!&|?{}[>]|return)\s*\/)(?:[^/\\[\n]|\\.|\[(?:[^\]\\\n]|\\.)*\])+\//;
+const ARROW = new RegExp(`=>(?:\\s|${COMMENT.source})*`);
+const KEYWORD = /\b(?<![.$])(?:async|const|export(?: +default)?|for|import|in|let|throw|try|while)(?![\w$])/;
+/** The tokens that matter here, and those in which their text means nothing. Line ends keep each search short of a poll. */
+const TOKEN = new RegExp([/[`{}()[\];#\n]|\.\.\./, COMMENT, STRING, REGEXP, ARROW, KEYWORD].map((own) => own.source).join("|"), "g");
+const TEMPLATE_TEXT = /(?:\\[^]|[^\\])*?(`|\$\{|\\?$)/y;
+
+/** Counts an error, and notes that of a limit, before a program's `catch` or `finally`. It calls nothing, since the stack may be full. */
+const CATCH = `catch ($error) {
+  $runtime.work += 1000;
+  if ($error === null || $error?.message in $runtime.limits) $runtime.exceeded ??= $error;
+  throw $error;
+}`.replaceAll("\n", "");
+
+/**
+ * @typedef {object} Token
+ * @property {string} text
+ * @property {number} start
+ * @property {number} end
+ * @property {number} close The end of what a bracket or an arrow encloses. For an arrow it may be later.
+ *
+ * @typedef {[position: number, text: string][]} Edit Insertions that are valid only together.
+ */
+
+/** @param {string} source */
+function tokenize(source) {
+  /** @type {[Token[], Token[]]} */
+  const [tokens, open] = [[], []];
+  const closeLast = (/** @type {number} */ close) => Object.assign(open.pop() ?? { text: "" }, { close }).text;
+  TOKEN.lastIndex = 0;
+  for (let match; (match = TOKEN.exec(source)); ) {
+    const text = match[0][0] === "=" ? "=>" : match[0];
+    const token = { text, start: match.index, end: TOKEN.lastIndex, close: source.length };
+    if (/^[{#.=a-z]/.exec(text)) tokens.push(token);
+    if (/^[{([=]/.exec(text)) open.push(token);
+    if (/^([})\];]|const|let|export)/.exec(text)) while (open.at(-1)?.text === "=>") closeLast(token.start);
+    if (text === "`" || (/^[})\]]/.exec(text) && closeLast(token.start) === "${")) {
+      TEMPLATE_TEXT.lastIndex = token.end;
+      const delimiter = { ...token, text: TEMPLATE_TEXT.exec(source)?.[1] ?? "", end: TEMPLATE_TEXT.lastIndex };
+      if (delimiter.text === "${") for (const list of [tokens, open]) list.push(delimiter);
+      TOKEN.lastIndex = delimiter.end;
+    }
+  }
+  return tokens;
+}
+
+/** A module's text, as the body of a function that returns the default export. */
+class Source {
+  /** @param {string} source */
+  constructor(source) {
+    this.text = source;
+    this.tokens = tokenize(source);
+    for (const { text, start, end } of this.tokens.filter((own) => /^(#|import|export)/.exec(own.text))) {
+      const after = this.after(end);
+      const refuse = (/** @type {string} */ message) => failAt(this.lineAt(start), message);
+      const replace = (/** @type {string} */ code) => (this.text = this.text.slice(0, start) + code.padEnd(text.length) + source.slice(end));
+      if (text === "#" && /^[\w$]/.test(after)) refuse("a program has no private fields, which could hide state: leave out the “#”");
+      if (text === "import" && !/^\s*(:|\(\s*[\w{)])/.test(after)) refuse("a program is one file, and cannot import another");
+      if (text === "export" && /^ +(const|let|var|function|class)/.test(after)) replace("");
+      if (text.endsWith("default")) replace("let $default =");
+    }
+    this.compile([]);
+    this.refuseAsync();
+    const exported = this.tokens.find(({ text }) => text.endsWith("default"));
+    this.exportStart = exported?.start ?? failAt(this.lineAt(source.trimEnd().length), "a program needs “export default { … }”");
+  }
+
+  /** Refuses async functions, which would swallow exceptions and never go on after `await`. Only a keyword cannot be renamed. */
+  refuseAsync() {
+    const keyword = this.tokens.find(({ text, start }) => text === "async" && !this.accepts([[[start, "$"]]]));
+    if (keyword) failAt(this.lineAt(keyword.start), "a program has no async functions: handle each reply in a handler of its own");
+  }
+
+  /** @param {number} position */
+  lineAt(position) {
+    return this.text.slice(0, position).split("\n").length;
+  }
+
+  /**
+   * Returns the line that most likely declares a path of keys in the default export.
+   *
+   * @param {string[]} path
+   */
+  lineOfKey(path) {
+    const find = (/** @type {number} */ from, /** @type {string} */ key) => {
+      const pattern = new RegExp(`(?<![\\w.])${key.replace(/\W/g, ".")}["']?\\s*[:(]`);
+      return from + Math.max(0, this.text.slice(from).search(pattern));
+    };
+    return this.lineAt(path.reduce(find, this.exportStart));
+  }
+
+  /**
+   * @param {Edit[]} edits
+   * @returns {(runtime: unknown) => any}
+   */
+  compile(edits) {
+    let [body, copied] = ["", 0];
+    for (const [position, text] of edits.flat().sort((one, other) => one[0] - other[0])) {
+      body += this.text.slice(copied, position) + text;
+      copied = position;
+    }
+    const text = `function ($runtime) {${body}${this.text.slice(copied)}\n;return $default}`;
+    const compiled = (0, eval)(`"use strict";[${text}]`)[0];
+    // A source that closes the function early could keep state outside it.
+    const compiledText = typeof compiled === "function" ? FUNCTION_PROTOTYPE.toString.call(compiled) : "";
+    return compiledText === text ? compiled : failAt(compiledText.split("\n").length, "the program's brackets do not match");
+  }
+
+  /** @param {Edit[]} edits */
+  accepts(edits) {
+    try {
+      return Boolean(this.compile(edits));
+    } catch (error) {
+      if (error instanceof SyntaxError) return false;
+      throw error;
+    }
+  }
+
+  /**
+   * Returns the edits that cause no syntax error. So QuickJS tells a spread from a rest pattern, and a block from a class.
+   *
+   * @param {Edit[]} edits
+   * @returns {Edit[]}
+   */
+  validEdits(edits) {
+    if (edits.length === 0 || this.accepts(edits)) return edits;
+    const half = edits.length >> 1;
+    return half === 0 ? [] : [...this.validEdits(edits.slice(0, half)), ...this.validEdits(edits.slice(half))];
+  }
+
+  /** Returns the edits that report copying, `throw` and `try` to the runtime, and give an endless loop its line. */
+  hookEdits() {
+    /** @type {Edit[]} */
+    const edits = [];
+    this.tokens.forEach(({ text, start, end }, index) => {
+      const next = this.tokens[index + 1];
+      if (text === "...") {
+        // In `{ ...rest } = object`, the value comes after the pattern.
+        const pattern = /^[\w$]+\s*\}\s*=(?![=>])/.exec(this.after(end))?.[0] ?? "";
+        edits.push([[end + pattern.length, " $runtime.copied = "]]);
+      }
+      if (text === "in" && /\bfor\s*\((\w+ +)?[\w$]+\s+$/.test(this.before(start))) edits.push([[end, " $runtime.copied = "]]);
+      if (text === "${") edits.push([[end, "$runtime.interpolated = "]]);
+      if (text === "throw") edits.push([[end, " $runtime.thrown = "]]);
+      if (text === "try" && next) edits.push([[start, "if ($runtime.checkLimits()); else try { "], [next.close, `} ${CATCH}`]]);
+      // An interrupt has the line of the last operation that could have thrown.
+      if (text === "for" || text === "while") edits.push([[start, "if (0 in $runtime.limits); else "]]);
+    });
+    return this.validEdits(edits);
+  }
+
+  /** Returns the whole module, and the blocks, classes and arrow functions whose variables a function inside them may keep. */
+  scopes() {
+    const isScope = (/** @type {Token} */ { text, start, end, close }) => {
+      if (text !== "{" && (text !== "=>" || this.text[end] === "{")) return false;
+      if (!/=>|\)\s*\{/.exec(this.text.slice(end, close))) return false;
+      return text === "=>" || !/([=(,[?]|return|(?<!case .*|default):)\s*$/.exec(this.before(start));
+    };
+    return [{ text: "{", start: 0, end: 0, close: this.text.length }, ...this.tokens.filter(isScope)];
+  }
+
+  /**
+   * Returns the edit that adds values to `$runtime.watched` whenever the module's evaluation enters a scope or instantiates a class.
+   *
+   * @param {Token} scope
+   * @param {string} values
+   * @returns {Edit}
+   */
+  watchEdit({ text, start, end }, values) {
+    const watch = `void $runtime.watched?.push(${values})`;
+    if (text === "=>") return [[end, `${watch} ? 0 : `]];
+    return [[end, /\bclass\b[\w$. ]*\s*$/.exec(this.before(start)) ? `#watched = ${watch};` : `${watch};`]];
+  }
+
+  /** @param {number} position */
+  before(position) {
+    return this.text.slice(Math.max(0, position - CONTEXT_CHARS), position);
+  }
+
+  /** @param {number} position */
+  after(position) {
+    return this.text.slice(position, position + CONTEXT_CHARS);
+  }
+}
