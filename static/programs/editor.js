@@ -133,11 +133,6 @@ export class Editor {
     this.#view.focus();
   }
 
-  /** Removes the editor. Its parent can get another. */
-  destroy() {
-    this.#view.destroy();
-  }
-
   /** @param {number} number */
   #line(number) {
     const { doc } = this.#view.state;

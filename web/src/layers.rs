@@ -8,6 +8,7 @@ const LAYERS: [&str; 8] =
 
 const COMPONENTS: &[&str] = &[
     "commands",
+    "draft",
     "highlight",
     "mark_shape",
     "panel",

@@ -1,7 +1,11 @@
-//! The protocols that this build includes: one for each cargo feature that is on.
+//! The protocols that this build includes: one for each cargo feature that is on. And the interpreter of programs.
 
+use js_sys::Reflect;
 use playground_core::registry::{Entry, OpenError, entries, entries_without_checker, find_among, titles};
+use playground_program::PROGRAM_PREFIX;
+use playground_program::interpreter::Interpreter;
 use std::sync::LazyLock;
+use wasm_bindgen::JsCast;
 
 /// Declares the lists of entries. Each protocol is given as its cargo feature and the function that returns its entry.
 ///
@@ -67,11 +71,32 @@ pub fn find(slug: &str) -> Result<&'static Entry, OpenError> {
     find_among(all(), slug)
 }
 
+/// Returns whether a slug is a program's.
+pub fn is_program(slug: &str) -> bool {
+    slug.starts_with(PROGRAM_PREFIX)
+}
+
+/// Loads the interpreter, so that [`find`] finds programs. If that fails, opening one says so.
+pub async fn enable_programs() {
+    if let Some(interpreter) = load_interpreter().await {
+        playground_program::install_without_checker(interpreter);
+    }
+}
+
+/// Downloads and starts the interpreter, unless it runs already.
+pub async fn load_interpreter() -> Option<Interpreter> {
+    let loader = Reflect::get(&js_sys::global(), &"playgroundLoader".into()).ok()?;
+    let load = Reflect::get(&loader, &"loadInterpreter".into()).ok()?;
+    playground_interpreter::connect(load.unchecked_ref()).await.ok()
+}
+
 /// Returns the message for an error. For an unknown protocol it lists those of this build, not those of the whole catalogue.
 pub fn describe(error: &OpenError) -> String {
     let OpenError::UnknownProtocol { slug } = error else { return error.to_string() };
     let included = all().iter().map(|entry| entry.meta.slug).collect::<Vec<_>>().join(", ");
-    if titles().iter().any(|title| title.slug == slug) {
+    if is_program(slug) {
+        "it does not hold its program. Open the program's file in the editor, and then this link again".into()
+    } else if titles().iter().any(|title| title.slug == slug) {
         format!("this site was built without the protocol “{slug}”: it has {included}")
     } else {
         format!("there is no protocol “{slug}”: wanted one of {included}")

@@ -54,6 +54,14 @@ const TIMES_AFTER_CLICK: &str = "const [button, selectors] = arguments; return (
     return times;
 })()";
 
+/// Puts the source `arguments[0]` into the editor, and returns the milliseconds until its run has loaded.
+const TIME_OF_EDIT: &str = "const data = new DataTransfer(); data.items.add(new File([arguments[0]], 'a.js')); return (async () => {
+    const slug = () => document.querySelector('.layout').dataset.protocol, before = slug(), start = performance.now();
+    Object.assign(document.querySelector('#program-file'), { files: data.files }).dispatchEvent(new Event('change', { bubbles: true }));
+    while (slug() === before || document.querySelector('.layout progress')) await new Promise(requestAnimationFrame);
+    return Math.round(performance.now() - start);
+})()";
+
 /// Gives the field `arguments[0]` the value `arguments[1]`.
 const SET_FIELD: &str = "const field = document.querySelector(arguments[0]);
     field.value = arguments[1];
@@ -93,7 +101,23 @@ fn main() -> Result<()> {
     println!("{}", likelihood(&server)?);
     println!("{}", shortening(&server)?);
     println!("{}", model_checking(&server)?);
+    println!("{}", editing(&server)?);
     Ok(())
+}
+
+/// Measures the test of the first template, and the replay of 500 steps of Raft after an edit, with the wait for a pause in typing.
+fn editing(server: &Server) -> Result<Value> {
+    const RAFT: &str = include_str!("../../../core/program/quickjs/tests/programs/raft.js");
+    let page = Page::open(&Visit::wide(), &server.url("#program"))?;
+    page.wait_for(".program-status[aria-busy=false]")?;
+    let test_ms =
+        page.eval_with(TIMES_AFTER_CLICK, &[json!(".program .primary"), json!([".program-step"])])?;
+    let scenario = format!("until there is a leader\n{}step 400", "leader writes 0 1\nstep 9\n".repeat(10));
+    let source = RAFT.replace("  on: {", &format!("scenarios: {{ writes: {scenario:?} }}, on: {{"));
+    let edits = (0..5).map(|edit| page.eval_with(TIME_OF_EDIT, &[json!(format!("{source}// {edit}"))]));
+    let (edit_ms, status) = (edits.collect::<Result<Vec<_>>>()?, page.text(".program-status")?);
+    page.close();
+    Ok(json!({ "bench": "editing a program", "test_ms": test_ms[0], "edit_ms": edit_ms, "status": status }))
 }
 
 /// Measures the time from navigation until `#pbft` is usable, with an empty cache.

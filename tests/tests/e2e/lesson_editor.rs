@@ -25,7 +25,7 @@ run 1 s
 The second page.
 ";
 
-fn says(page: &Page, selector: &str, words: &str) -> Result<()> {
+pub(crate) fn says(page: &Page, selector: &str, words: &str) -> Result<()> {
     let script = "return document.querySelector(arguments[0])?.textContent.includes(arguments[1])";
     page.wait_until_with(script, &[json!(selector), json!(words)])
         .with_context(|| format!("{selector}: {words}"))
@@ -48,7 +48,7 @@ pub(crate) fn choose_file(page: &Page, input: &str, bytes: &[u8]) -> Result<()> 
 }
 
 /// Returns a text as Notepad saves it under “Unicode”.
-fn utf16_with_crlf(text: &str) -> Vec<u8> {
+pub(crate) fn utf16_with_crlf(text: &str) -> Vec<u8> {
     format!("\u{feff}{}", text.replace('\n', "\r\n")).encode_utf16().flat_map(u16::to_le_bytes).collect()
 }
 

@@ -26,6 +26,7 @@ mod narration;
 mod npm_package;
 mod offline;
 mod pointer_input;
+mod programs;
 mod progress;
 mod protocols;
 mod released;

@@ -165,7 +165,7 @@ fn frames_do_not_store_the_site() {
 }
 
 /// Opens Share, and clicks the button.
-fn save_run(page: &Page) -> Result<()> {
+pub(crate) fn save_run(page: &Page) -> Result<()> {
     from_header(page, "Share")?;
     page.click(".save-as-html button")
 }

@@ -7,6 +7,7 @@
 //! | `catalogue` | lists the protocols |
 //! | `open` | opens a link, a scenario or a run text, or starts a new run |
 //! | `run`, `inspect` | the class `Run`: moving and commands, and reading |
+//! | `program` | loads and tests protocols in JavaScript |
 //! | `explore` | the model checker |
 //! | `search` | finding a run, shortening it, and the likelihood of its outcome |
 //! | `history` | the linearizability checker |
@@ -27,6 +28,7 @@ mod export;
 mod history;
 mod inspect;
 mod open;
+mod program;
 mod run;
 mod search;
 mod task;
@@ -34,6 +36,7 @@ mod task;
 pub use catalogue::catalogue;
 pub use history::check_history;
 pub use open::{open, start};
+pub use program::{connect_interpreter, define_program};
 pub use run::Run;
 
 use wasm_bindgen::prelude::*;

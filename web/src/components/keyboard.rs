@@ -115,6 +115,9 @@ impl Shortcut {
             Self::Zoom(zoom) => dispatcher.send_shortcut(RunAction::Zoom(zoom)),
             Self::ToggleTool(tool) => dispatcher.send_shortcut(LayoutAction::ToggleTool(tool)),
             Self::OpenHelp => dispatcher.send_shortcut(LayoutAction::OpenDialog(DialogKind::Help)),
+            Self::CopyLink if run.recipe.link_lacks_source() => {
+                dispatcher.send(LayoutAction::OpenDialog(DialogKind::Share))
+            }
             Self::CopyLink => dispatcher.copy_link(&run.url(), run.frame.step),
             Self::FocusNextLink => {
                 if !stage::focus_next_link() {

@@ -1,8 +1,11 @@
 //! The fragment of the page's address. It never reaches a server.
 
+use crate::protocols;
 use playground_core::session::Session;
 use playground_service::address::{Address, Target};
 
+/// The fragment that opens the editor of programs.
+pub const EDITOR: &str = "program";
 /// The longest fragment that is read.
 pub const FRAGMENT_BYTES_MAX: usize = 32 * 1024;
 /// The longest name of a protocol or scenario. An error repeats an unknown name, so that must be short.
@@ -27,6 +30,11 @@ pub fn parse(text: &str) -> Result<Address, String> {
         }
         _ => Ok(address),
     }
+}
+
+/// Returns whether a fragment is the link of a program's run.
+pub fn names_program(text: &str) -> bool {
+    matches!(parse(text), Ok(Address { target: Target::Link { recipe, .. }, .. }) if protocols::is_program(&recipe.protocol))
 }
 
 /// Returns the fragment of a run at a step: `v1.…@94`.

@@ -263,6 +263,8 @@ impl BrowserHistory {
         if !is_new_entry && index::names_no_run() {
             return;
         }
+        // The editor's address leads to a run at once, so Back could never get past it.
+        is_new_entry &= location::fragment() != fragment::EDITOR;
         let fragment = address_fragment(player);
         if let Some(link) = self.invalid_link.take().filter(|link| link.fragment == location::fragment()) {
             if !is_new_entry && link.substitute == fragment {

@@ -1,10 +1,12 @@
 //! The addresses that name no run.
 
-use super::{lesson, location};
+use super::{fragment, lesson, location};
 
-/// Returns whether the address bar holds an index or a lesson's answers. The run behind them does not write the address.
+/// Returns whether the address bar holds an index, the editor or a lesson's answers. The run behind them does not write the address.
 pub(super) fn names_no_run() -> bool {
-    Index::current().is_some() || lesson::answers_in_address().is_some()
+    Index::current().is_some()
+        || location::fragment() == fragment::EDITOR
+        || lesson::answers_in_address().is_some()
 }
 
 /// A list that has an address of its own. It is shown over whichever run is open.

@@ -27,7 +27,7 @@ pub struct Seek {
 impl Seek {
     /// Starts a seek to a step.
     pub fn to(step: u64) -> Self {
-        Self { phase_end: step, then_to: None, is_initial: false, reached: None, batch_steps: 16 }
+        Self { phase_end: step, then_to: None, is_initial: false, reached: None, batch_steps: 1 }
     }
 
     /// Starts the seek that opens a recipe of `length` steps and shows `step`, or else its end.

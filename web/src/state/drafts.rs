@@ -32,7 +32,12 @@ impl Drafts {
     /// Returns a draft; empty if there is none.
     pub fn get(&self, name: &str) -> String {
         let in_memory = self.0.texts.borrow().get(name).cloned();
-        in_memory.or_else(|| Storage::Session.get(&key(name))).unwrap_or_default()
+        in_memory.or_else(|| Self::stored(name)).unwrap_or_default()
+    }
+
+    /// Returns a draft as it is in storage.
+    pub fn stored(name: &str) -> Option<String> {
+        Storage::Session.get(&key(name))
     }
 
     /// Replaces a draft. An empty text discards it.

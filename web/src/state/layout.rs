@@ -1,9 +1,11 @@
 //! The selection, and which panels and dialogs are open.
 
 use crate::navigation::query::{Controls, PanelName, Query};
-use crate::navigation::{Index, location};
+use crate::navigation::{Index, fragment, location};
+use crate::protocols;
 use crate::ui::dom;
 use crate::ui::storage::Storage;
+use playground_core::drawing;
 use playground_core::id::{MessageId, NodeId};
 use std::rc::Rc;
 use yew::Reducible;
@@ -28,6 +30,8 @@ pub struct Layout {
     pub shows_all_controls: bool,
     /// The open tab of the search.
     pub search_tab: SearchTab,
+    /// The line to which the editor of programs is to go.
+    pub wanted_line: Option<u32>,
     /// The open dialog.
     pub dialog: Option<DialogKind>,
     /// Whether the screen is too narrow for two columns.
@@ -74,6 +78,8 @@ pub enum Tool {
     History,
     /// A run that the user draws.
     Sketch,
+    /// The editor of programs.
+    Program,
 }
 
 /// A tab of the search panel.
@@ -144,6 +150,10 @@ pub enum LayoutAction {
     ToggleTool(Tool),
     /// Opens the search panel at a tab.
     OpenSearch(SearchTab),
+    /// Opens the editor of programs at a line.
+    GoToLine(u32),
+    /// The editor has gone there.
+    LineShown,
     /// Opens a dialog.
     OpenDialog(DialogKind),
     /// Closes the dialog.
@@ -155,18 +165,20 @@ pub enum LayoutAction {
 }
 
 impl Layout {
-    /// Returns the layout that the query and the stored settings ask for. `has_sketch` is whether the run's protocol has one.
-    pub(super) fn load(query: &Query, has_sketch: bool) -> Self {
+    /// Returns the layout that the query and the stored settings ask for. `slug` is that of the run's protocol.
+    pub(super) fn load(query: &Query, slug: &str) -> Self {
         let was_open = |name| !query.embed && Storage::Local.get(name).as_deref() == Some("open");
         let is_named = |panel| query.shows(panel, false);
         let had_sketch =
             location::is_reload() && Storage::Session.get(SKETCH_OPEN_KEY).as_deref() == Some("yes");
         let wanted = [
             (is_named(PanelName::Measures), SidePanel::Tool(Tool::Measures)),
+            (location::fragment() == fragment::EDITOR, SidePanel::Tool(Tool::Program)),
             (query.embed, SidePanel::Run),
-            (has_sketch && had_sketch, SidePanel::Tool(Tool::Sketch)),
+            (slug == drawing::SLUG && had_sketch, SidePanel::Tool(Tool::Sketch)),
             (is_named(PanelName::Properties), SidePanel::Verdicts),
             (is_named(PanelName::Log), SidePanel::Events),
+            (protocols::is_program(slug), SidePanel::Tool(Tool::Program)),
             (was_open("choice"), SidePanel::Setup),
         ];
         Self {
@@ -247,6 +259,11 @@ impl Reducible for Layout {
                 layout.search_tab = tab;
                 layout.show(SidePanel::Tool(Tool::Search));
             }
+            LayoutAction::GoToLine(line) => {
+                layout.wanted_line = Some(line);
+                layout.show(SidePanel::Tool(Tool::Program));
+            }
+            LayoutAction::LineShown => layout.wanted_line = None,
             LayoutAction::OpenDialog(dialog) => layout.dialog = Some(dialog),
             LayoutAction::CloseDialog => layout.dialog = None,
             LayoutAction::SetNarrow(is_narrow) => layout.is_narrow = is_narrow,
@@ -283,6 +300,7 @@ impl Tool {
             Self::Measures => "tool-measures",
             Self::History => "tool-history",
             Self::Sketch => "tool-sketch",
+            Self::Program => "tool-program",
         }
     }
 }

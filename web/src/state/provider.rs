@@ -13,7 +13,6 @@ use crate::ui::hooks::use_media_listener;
 use crate::ui::{dom, focus};
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_timers::callback::Timeout;
-use playground_core::drawing;
 use std::cell::{Cell, OnceCell, RefCell};
 use std::rc::Rc;
 use yew::html::ChildrenProps;
@@ -27,7 +26,7 @@ const DRAFT_NOT_STORED: &str = "The browser cannot store what you have entered: 
 /// What is read from the address bar once, before the page writes to it.
 struct Startup {
     query: Rc<Query>,
-    has_sketch: bool,
+    slug: &'static str,
     host_reporter: Option<Rc<RefCell<HostReporter>>>,
     /// Taken by the run's reducer.
     opening: Cell<Option<Opening>>,
@@ -41,7 +40,7 @@ pub fn StateProvider(props: &ChildrenProps) -> Html {
     let startup = use_memo((), |()| Startup::read());
     let query = startup.query.clone();
     let settings = use_reducer(|| Settings::load(&query));
-    let layout = use_reducer(|| Layout::load(&query, startup.has_sketch));
+    let layout = use_reducer(|| Layout::load(&query, startup.slug));
     let notices = use_reducer(Notices::default);
     let run = use_reducer(|| start_run(&startup, layout.dispatcher().into(), notices.dispatcher().into()));
     startup.run_dispatcher.get_or_init(|| run.dispatcher());
@@ -151,7 +150,7 @@ impl Startup {
         let opening = Opening::from_address_bar();
         Self {
             query: Rc::new(opening.query.clone()),
-            has_sketch: opening.run.entry.meta.slug == drawing::SLUG,
+            slug: opening.run.entry.meta.slug,
             host_reporter,
             opening: Cell::new(Some(opening)),
             run_dispatcher: OnceCell::new(),

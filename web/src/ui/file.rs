@@ -8,6 +8,9 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{Blob, File, HtmlAnchorElement, HtmlInputElement, Response, Url};
 use yew::prelude::*;
 
+/// The most characters of a title in a file's name.
+const FILE_STEM_CHARS_MAX: usize = 60;
+
 /// Properties of [`TextFileButton`].
 #[derive(Properties, PartialEq)]
 pub struct TextFileButtonProps {
@@ -90,4 +93,25 @@ pub fn save_bytes(bytes: &[u8], file_name: &str) -> Result<(), JsValue> {
     link.set_download(file_name);
     link.click();
     Url::revoke_object_url(&url)
+}
+
+/// Returns a title as the name of a file: `losing-the-leader`.
+pub fn file_stem(title: &str, fallback: &str) -> String {
+    let title: String = title.to_lowercase().chars().take(FILE_STEM_CHARS_MAX).collect();
+    let words: Vec<_> =
+        title.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
+    if words.is_empty() { fallback.into() } else { words.join("-") }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_file_is_named_by_the_words_of_its_title() {
+        assert_eq!(
+            ["Week 1: Raft/Paxos?", "Übung", "../"].map(|title| file_stem(title, "lesson")),
+            ["week-1-raft-paxos", "übung", "lesson"]
+        );
+    }
 }

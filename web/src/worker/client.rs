@@ -7,7 +7,9 @@
 use super::messages::{Reply, Request, pack, unpack};
 use gloo_events::EventListener;
 use js_sys::{Array, Uint8Array};
+use playground_program::ProgramSource;
 use std::cell::RefCell;
+use std::collections::VecDeque;
 use std::rc::Rc;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::spawn_local;
@@ -21,7 +23,14 @@ impl WorkerClient {
     /// Starts a worker. `on_event` gets its replies, or a clause that says why it could not be loaded or has stopped. After a
     /// failure to load, a new client requests the worker's files again.
     pub(super) fn start(on_event: Callback<Result<Reply, String>>) -> Self {
-        let state = State { connection: None, is_ready: false, queue: Vec::new(), on_event };
+        let state = State {
+            connection: None,
+            is_ready: false,
+            is_defining: false,
+            source_count: 0,
+            queue: VecDeque::new(),
+            on_event,
+        };
         let state = Rc::new(RefCell::new(state));
         if start_in_thread(&state).is_err() {
             start_in_page(&state);
@@ -32,7 +41,12 @@ impl WorkerClient {
     /// Sends a request, or queues it while the worker loads.
     pub(super) fn send(&self, request: &Request) {
         let mut state = self.0.borrow_mut();
-        state.queue.push(pack(request));
+        // A recipe or a run text names its program only by a hash.
+        let sources =
+            Vec::from_iter(ProgramSource::all()[state.source_count..].iter().map(|own| own.text.clone()));
+        state.source_count += sources.len();
+        state.queue.extend((!sources.is_empty()).then_some(Request::Define(sources)));
+        state.queue.push_back(request.clone());
         state.flush();
     }
 
@@ -89,16 +103,24 @@ struct State {
     connection: Option<Connection>,
     /// Whether the worker's module has loaded.
     is_ready: bool,
-    /// Encoded requests that are not sent yet. They wait here, because a Web Worker that fails to load would lose them.
-    queue: Vec<Vec<u8>>,
+    /// Whether it has yet to answer a [`Request::Define`].
+    is_defining: bool,
+    /// The number of programs' sources that it has been given.
+    source_count: usize,
+    /// Requests that are not sent yet. They wait here, because a Web Worker that fails to load would lose them.
+    queue: VecDeque<Request>,
     on_event: Callback<Result<Reply, String>>,
 }
 
 impl State {
     /// Sends the queued requests if the worker is ready.
     fn flush(&mut self) {
-        if let Some(connection) = self.connection.as_ref().filter(|_| self.is_ready) {
-            self.queue.drain(..).for_each(|request| post_bytes(&connection.port, &request));
+        let Some(connection) = self.connection.as_ref().filter(|_| self.is_ready) else { return };
+        while !self.is_defining
+            && let Some(request) = self.queue.pop_front()
+        {
+            self.is_defining = matches!(request, Request::Define(_));
+            post_bytes(&connection.port, &pack(&request));
         }
     }
 }
@@ -160,9 +182,13 @@ fn start_in_page(state: &Rc<RefCell<State>>) {
 
 fn on_message(state: &Rc<RefCell<State>>, event: &Event) {
     let Some(reply) = unpack(&message_bytes(event)) else { return };
-    if reply == Reply::Ready {
+    if let Reply::Ready | Reply::Defined(_) = reply {
         let mut state = state.borrow_mut();
-        state.is_ready = true;
+        (state.is_ready, state.is_defining) = (true, false);
+        if reply == Reply::Defined(false) {
+            // The next request tries again. Until then, only the jobs that need a program are refused.
+            state.source_count = 0;
+        }
         state.flush();
     }
     emit(state, Ok(reply));

@@ -30,6 +30,8 @@ pub enum Request {
     Play(Vec<Vec<u8>>),
     /// Add these encoded results of parts to the task.
     Add(Vec<Vec<u8>>),
+    /// Learn the sources of these programs, and load the interpreter.
+    Define(Vec<String>),
 }
 
 impl Request {
@@ -44,6 +46,8 @@ impl Request {
 pub enum Reply {
     /// The worker has started.
     Ready,
+    /// The answer to [`Request::Define`]: whether the interpreter has loaded.
+    Defined(bool),
     /// A job has got further, or has finished.
     Update(Update),
     /// A job cannot be done. The reason is a clause.

@@ -4,9 +4,11 @@ use super::any_task::{AnyTask, UNREADABLE};
 use super::client::{message_bytes, post_bytes};
 use super::jobs::{self, Cache};
 use super::messages::{Job, Reply, Request, Update, pack, unpack};
+use crate::protocols;
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use js_sys::Date;
+use playground_program::ProgramSource;
 use playground_service::Status;
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
@@ -107,6 +109,14 @@ impl Server {
                 }
             }
             Request::Join(name, request) => self.replace_task(&name, &request),
+            Request::Define(sources) => {
+                sources.iter().for_each(|text| _ = ProgramSource::add(text));
+                let port = self.port.clone();
+                wasm_bindgen_futures::spawn_local(async move {
+                    let installed = protocols::load_interpreter().await.map(playground_program::install);
+                    reply(&port, &Reply::Defined(installed.is_some()));
+                });
+            }
             Request::Play(parts) => self.play(parts),
             Request::Add(results) => {
                 let Some(task) = &mut self.task else { return };

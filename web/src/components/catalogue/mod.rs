@@ -5,7 +5,7 @@ mod search;
 use super::course::lesson_list;
 use super::thumbnail::{Thumbnail, use_thumbnail_playback};
 use crate::components::panel::ToolPanel;
-use crate::navigation::location;
+use crate::navigation::{fragment, location};
 use crate::playback::tour;
 use crate::protocols;
 use crate::state::{DialogKind, LayoutAction, RunAction, use_dispatcher, use_drafts};
@@ -98,6 +98,7 @@ pub fn Catalogue() -> Html {
                 <button type="button" class="button" onclick={dispatcher.callback(LayoutAction::OpenDialog(DialogKind::Course))}>
                     <IconImage icon={Icon::Course} />{ "Take the course" }
                 </button>
+                <a class="button" href={format!("#{}", fragment::EDITOR)}>{ "Write your own" }</a>
             </div>
             <div class="fine" role="status">
                 if sections.is_empty() && lessons.is_empty() && scenarios.is_empty() {

@@ -42,7 +42,7 @@ pub(super) fn MessageDetails(MessageDetailsProps { scene, id }: &MessageDetailsP
                 </dl>
             </Section>
             <Section title="Why it was sent">
-                { for message.why.iter().map(|why| reason(why, &scene.dispatcher)) }
+                { for message.why.iter().map(|why| reason(why, scene)) }
                 { cause_button(&scene.dispatcher, message.sent_step) }
             </Section>
         </DetailsCard>

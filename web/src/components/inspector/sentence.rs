@@ -1,6 +1,6 @@
 //! Sentences in which nodes and messages are links, and the reasons that are made of them.
 
-use crate::state::{Dispatcher, LayoutAction, Selection};
+use crate::state::{Dispatcher, LayoutAction, Scene, Selection};
 use playground_core::view::{GuardView, Sentence, Span, WhyView};
 use yew::prelude::*;
 
@@ -18,13 +18,21 @@ pub(super) fn linked_sentence(sentence: &Sentence, dispatcher: &Dispatcher) -> H
     spans.collect()
 }
 
-/// Renders why a rule fired: its sentence, its guards with their values, and its section in the paper.
-pub(super) fn reason(why: &WhyView, dispatcher: &Dispatcher) -> Html {
+/// Renders why a rule fired: its sentence, its guards with their values, and its section in the paper or line in the program.
+pub(super) fn reason(why: &WhyView, scene: &Scene) -> Html {
+    let dispatcher = &scene.dispatcher;
+    let line = playground_program::find(scene.meta.slug).and_then(|program| program.line_of(why.rule));
     html! {
         <div class="reason">
             <p>{ linked_sentence(&why.sentence, dispatcher) }{ "." }</p>
             <ul class="guards">{ for why.guards.iter().map(guard) }</ul>
-            <p class="fine">{ why.section }</p>
+            <p class="fine">
+                if let Some(line) = line {
+                    <button class="name" type="button" onclick={dispatcher.callback(LayoutAction::GoToLine(line))}>{ why.section }</button>
+                } else {
+                    { why.section }
+                }
+            </p>
         </div>
     }
 }

@@ -27,11 +27,13 @@ use yew::prelude::*;
 #[component]
 pub(super) fn Figure() -> Html {
     let (run, query) = (use_run(), use_query());
-    // In one column the user may have opened the run from far below. The fields of Setup stay where they are.
-    let is_in_setup = use_layout().panel == SidePanel::Setup && run.scenario.is_none();
+    // In one column the user may have opened the run from far below. The fields of Setup and the editor stay where they are.
+    let panel = use_layout().panel;
+    let is_editing =
+        matches!(panel, SidePanel::Setup | SidePanel::Tool(Tool::Program)) && run.scenario.is_none();
     let is_handing_in = run.shown_lesson().is_some_and(|state| state.is_ready_to_hand_in());
     use_change(run.id, move |_| {
-        if !is_in_setup && !is_handing_in {
+        if !is_editing && !is_handing_in {
             dom::scroll_page_to(0.0);
         }
     });
@@ -95,7 +97,8 @@ fn StageBox() -> Html {
     let (scene, settings) = (use_scene(), use_settings());
     let (layout, run) = (use_layout(), use_run());
     let picture = shown_picture(layout.picture, !run.figures.is_empty());
-    let has_room_for_both = !layout.is_narrow && !matches!(layout.panel, SidePanel::Tool(_));
+    let has_room_for_both =
+        !layout.is_narrow && !matches!(layout.panel, SidePanel::Tool(tool) if tool != Tool::Program);
     let shows_topology =
         picture == MainPicture::Topology || picture == MainPicture::Figure && has_room_for_both;
     html! {
@@ -130,6 +133,7 @@ fn OverviewLine() -> Html {
     let is_free = run.shown_lesson().is_none();
     let has_switches =
         is_free && query.controls != Some(Controls::None) && !run.entry.meta.switches.is_empty();
+    let is_editor_open = use_layout().shows(Tool::Program);
     let has_sketch = is_free && !query.embed && run.entry.meta.slug == drawing::SLUG;
     html! {
         <div class="overview-line">
@@ -139,6 +143,11 @@ fn OverviewLine() -> Html {
             <div class="switches">
                 if has_switches {
                     <Switches />
+                }
+                if run.program().is_some() && !is_editor_open && !query.embed {
+                    <button type="button" class="button" onclick={dispatcher.callback(LayoutAction::ToggleTool(Tool::Program))}>
+                        { "Edit the source" }
+                    </button>
                 }
                 if has_sketch {
                     <button type="button" class="button" onclick={dispatcher.callback(LayoutAction::ToggleTool(Tool::Sketch))}>

@@ -19,7 +19,7 @@ const INDEXES: [Item; 2] = [
     ("Systems", "All systems: browse or search", OPEN_CATALOGUE),
     ("Course", "Lessons with predictions and tasks", OPEN_COURSE),
 ];
-const TOOLS: [Item; 3] = [
+const TOOLS: [Item; 4] = [
     ("Search", "Check properties; find, shorten or compare runs", LayoutAction::ToggleTool(Tool::Search)),
     (
         "History",
@@ -27,6 +27,7 @@ const TOOLS: [Item; 3] = [
         LayoutAction::ToggleTool(Tool::History),
     ),
     ("Metrics", "Measure this run, or many", LayoutAction::ToggleTool(Tool::Measures)),
+    ("Program", "Write and test your own protocol", LayoutAction::ToggleTool(Tool::Program)),
 ];
 const DIALOGS: [Item; 2] = [
     ("Share", "", LayoutAction::OpenDialog(DialogKind::Share)),

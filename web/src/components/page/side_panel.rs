@@ -6,6 +6,7 @@ use crate::components::inspector::{
     EventList, OverviewFacts, OverviewPanels, PropertyList, SelectionDetails,
 };
 use crate::components::narration::{About, Caption, PhaseRibbon};
+use crate::components::tools::program::ProgramTool;
 use crate::components::tools::{HistoryTool, MeasuresTool, SearchTool, SketchTool};
 use crate::components::verdict_icon::Verdict;
 use crate::navigation::query::{PanelName, Query};
@@ -123,6 +124,7 @@ fn tool_panel(tool: Tool) -> Html {
         Tool::Search => html! { <SearchTool /> },
         Tool::Measures => html! { <MeasuresTool /> },
         Tool::History => html! { <HistoryTool /> },
+        Tool::Program => html! { <ProgramTool /> },
         Tool::Sketch => html! { <SketchTool /> },
     }
 }
@@ -143,7 +145,9 @@ fn RunNotes() -> Html {
                 if has_overview(&run) && !has_room_for_overview(&run, &layout) {
                     <Fold title="Tables and charts"><h2 class="hidden">{ "The run as a whole" }</h2><OverviewPanels /></Fold>
                 }
-                <details class="fold"><summary>{ "Simplifications and sources" }</summary><About /></details>
+                if !run.entry.meta.sources.is_empty() {
+                    <details class="fold"><summary>{ "Simplifications and sources" }</summary><About /></details>
+                }
             </div>
         </section>
     }

@@ -4,6 +4,7 @@ pub mod find;
 mod history;
 pub mod likelihood;
 mod measures;
+pub mod program;
 mod question;
 mod search;
 mod share;
@@ -21,6 +22,7 @@ use find::FindProvider;
 use history::HistoryProvider;
 use likelihood::LikelihoodProvider;
 use measures::MeasuresProvider;
+use program::ProgramProvider;
 use question::QuestionProvider;
 use search::SearchProvider;
 use side_by_side::SideBySideProvider;
@@ -36,7 +38,9 @@ pub fn ToolProviders(props: &ChildrenProps) -> Html {
                 <MeasuresProvider>
                     <QuestionProvider>
                         <SideBySideProvider>
-                            <FindProvider><LikelihoodProvider>{ props.children.clone() }</LikelihoodProvider></FindProvider>
+                            <FindProvider>
+                                <LikelihoodProvider><ProgramProvider>{ props.children.clone() }</ProgramProvider></LikelihoodProvider>
+                            </FindProvider>
                         </SideBySideProvider>
                     </QuestionProvider>
                 </MeasuresProvider>

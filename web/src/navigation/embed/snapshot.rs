@@ -42,6 +42,7 @@ impl Snapshot {
             "violated": frame.verdicts.iter().any(|verdict| !verdict.holds),
             "link": url.split_once('#').map(|(_, fragment)| fragment),
             "url": url,
+            "fingerprint": format!("{:016x}", session.fingerprint()),
             "nodes": Value::from_iter(frame.nodes.iter().map(node)),
             "messages": Value::from_iter(frame.flights.iter().map(message)),
             "cuts": Value::from_iter(frame.cuts.iter().map(|cut| json!({ "from": name(cut.from), "to": name(cut.to) }))),

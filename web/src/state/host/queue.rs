@@ -80,7 +80,7 @@ impl CommandQueue {
 
     /// Ends what has ended, and returns the actions to send now. Call it after each render. `play` has a worker play a text.
     pub(super) fn advance(&mut self, run: &RunState, play: &Callback<String>) -> Vec<Action> {
-        let is_busy = run.pending_seek.is_some() || is_loading_lesson(run);
+        let is_busy = run.pending_seek.is_some() || is_loading_lesson(run) || run.awaits_interpreter;
         if !is_busy && self.opening.is_none_or(|(id, _)| id != run.id) {
             self.opening = Some((run.id, run.frame.step));
         }
@@ -175,7 +175,7 @@ impl End {
         match self {
             Self::Known(ok) => Some(*ok),
             Self::Worker(_) => None,
-            Self::Replaced(id) => Some(run.id != *id),
+            Self::Replaced(id) => (!run.awaits_interpreter).then_some(run.id != *id),
             Self::Lesson => (!is_loading_lesson(run))
                 .then_some(!matches!(run.lesson_loading, Some(LessonLoading::Failed { .. }))),
             Self::Reaches(recipe) => {

@@ -1,7 +1,7 @@
 //! The actions that change the run or its playback.
 
 use super::LoadEvent;
-use crate::navigation::{EarlierRun, Index};
+use crate::navigation::{EarlierRun, Index, fragment, location};
 use crate::playback::speed::Speed;
 use crate::playback::{Timer, Zoom};
 use playground_core::action::Command;
@@ -77,6 +77,10 @@ pub enum RunAction {
     OpenPlayed(String, Aliases),
     /// Opens the fragment of a search's answer, and offers the previous run back even if the user had not changed it.
     OpenAnswer(String),
+    /// Replaces the run by the one with this fragment, which repeats it with an edited program. It keeps its history entry.
+    OpenEdited(String),
+    /// The loading of the interpreter, for which another action waits, has ended.
+    InterpreterLoaded,
     /// Shows an earlier run again.
     Restore(EarlierRun),
     /// Controls the tour or lesson on the screen.
@@ -164,6 +168,15 @@ impl RunAction {
     /// Returns the action that applies one command.
     pub fn command(command: Command) -> Self {
         Self::Apply(vec![command])
+    }
+
+    /// Returns whether the action can be the first to open a program's run.
+    pub(super) fn opens_program(&self) -> bool {
+        match self {
+            Self::OpenFragment(text) | Self::OpenPlayed(text, _) => fragment::names_program(text),
+            Self::AddressChanged => fragment::names_program(&location::fragment()),
+            _ => false,
+        }
     }
 
     /// Returns whether the action moves or changes the current run, which must have loaded for that.

@@ -25,6 +25,7 @@ use playground_core::script::Aliases;
 use playground_core::trace::Mark;
 use playground_core::view::figure::Figure;
 use playground_core::view::{Findings, Frame, SpaceTime};
+use playground_program::Program;
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::Reducible;
@@ -74,6 +75,8 @@ pub struct RunState {
     pub lesson: Option<LessonState>,
     /// The lesson that is being opened, if any.
     pub lesson_loading: Option<LessonLoading>,
+    /// Whether another run opens once the interpreter has loaded.
+    pub awaits_interpreter: bool,
     /// Whether time runs.
     pub playing: bool,
     /// The chosen speed.
@@ -99,6 +102,11 @@ impl RunState {
     pub fn title(&self) -> String {
         let protocol = self.entry.meta.title;
         self.scenario.map_or(protocol.to_owned(), |scenario| format!("{protocol} · {}", scenario.title))
+    }
+
+    /// Returns the run's protocol if that is a program.
+    pub fn program(&self) -> Option<&'static Program> {
+        playground_program::find(self.entry.meta.slug)
     }
 
     /// Returns the fragment that opens the current branch at the current step: `v1.…@94`.
@@ -149,6 +157,7 @@ impl RunState {
             tour: player.tour_view(),
             lesson: controller.lesson().cloned(),
             lesson_loading: controller.lesson_loading().cloned(),
+            awaits_interpreter: controller.awaits_interpreter(),
             playing: player.is_playing(),
             speed: player.speed(),
             reduced_motion: player.reduced_motion(),

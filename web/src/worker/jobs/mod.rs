@@ -4,12 +4,14 @@ pub mod diagram;
 pub mod history;
 pub mod likelihood;
 pub mod measure;
+pub mod program;
 pub mod sweep;
 pub mod text;
 
 pub use history::CheckHistory;
 pub use likelihood::MeasureCurve;
 pub use playground_export::Export;
+pub use playground_service::check::Check as TestProgram;
 pub use playground_service::compare::protocols::CompareProtocols;
 pub use playground_service::explore::Explore;
 pub use playground_service::find::Find;
@@ -79,6 +81,7 @@ jobs! {
         Grading;
         Shorten;
         SweepVariants;
+        TestProgram;
     }
     parallel tasks {
         Find then Find::find_another;
@@ -114,6 +117,10 @@ jobs! {
         IsSymmetric(String) -> bool, () = |link, _| recipe_of(&link).map(|(entry, recipe)| entry.is_symmetric(&recipe));
         /// Measures a run up to its last step.
         Measure(String) -> measure::RunMeasures, () = |link, _| measure::run(&link);
+        /// Loads a program, and plays a run with it.
+        PlayProgram(program::Edit) -> Result<program::Replayed, program::Mistake>, () = |edit, _| program::play(edit);
+        /// Plays the scenario with a slug and an id. The report is its fragment.
+        PlayScenario((String, String)) -> String, () = |(slug, id), _| program::scenario(&slug, &id);
         /// Plays a run text or an address. The progress is a step, and the address of the run up to there.
         PlayText(String) -> text::Played, (u64, String) = |text, call| text::play(&text, call.on_progress);
         /// Writes the run with an address in the run language.

@@ -1,20 +1,18 @@
 //! The buttons that replace the draft and that save it.
 
 use super::check::Passed;
-use super::draft::{Draft, DraftAction, STARTER, title_of};
+use super::draft::{STARTER, title_of};
 use crate::components::course::index::{BuiltInLesson, LESSON_FILES};
+use crate::components::draft::{Draft, DraftAction, not_stored_warning};
 use crate::components::tools::SaveAsHtml;
 use crate::navigation::location;
-use crate::ui::file::{TextFileButton, fetch_text, save_text};
+use crate::ui::file::{TextFileButton, fetch_text, file_stem, save_text};
 use crate::ui::{Button, Select, SelectOption};
 use playground_course::lesson::LESSON_BYTES_MAX;
 use playground_scene::words::counted;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
-
-/// The most characters of a title in a file's name.
-const FILE_STEM_CHARS_MAX: usize = 60;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct FileBarProps {
@@ -46,7 +44,7 @@ pub(super) fn FileBar(FileBarProps { draft, passed, is_current }: &FileBarProps)
         current.map_or(Err("the lesson must pass the check first".into()), |passed| passed.handout.clone());
     let title = current.map_or_else(|| title_of(&draft.text), |passed| &passed.lesson.title);
     let on_save = |text: Rc<str>, ending: &str| {
-        let (set_error, name) = (error.setter(), file_stem(title) + ending);
+        let (set_error, name) = (error.setter(), file_stem(title, "lesson") + ending);
         Callback::from(move |_: MouseEvent| {
             let saved = save_text(&text, &name);
             set_error
@@ -79,14 +77,11 @@ pub(super) fn FileBar(FileBarProps { draft, passed, is_current }: &FileBarProps)
             </div>
             <p class="fine">
                 { "Put the students’ copy on the site beside this page, and give them the link " }
-                <code class="editor-link">{ format!("{}?lesson={}-students.md", location::base_url(), file_stem(title)) }</code>
+                <code class="editor-link">{ format!("{}?lesson={}-students.md", location::base_url(), file_stem(title, "lesson")) }</code>
                 { ". Without a site, send them the HTML file." }
             </p>
             if !draft.is_stored {
-                <div class="not-saved" role="alert">
-                    <p>{ "This browser’s storage is full or blocked: closing the tab will lose your draft." }</p>
-                    <Button label="Download draft" onclick={on_save(draft.text.clone(), ".md")} />
-                </div>
+                { not_stored_warning(on_save(draft.text.clone(), ".md")) }
             }
             if let Some(message) = &*error {
                 <p class="course-error" role="alert">{ message }</p>
@@ -135,25 +130,4 @@ fn start_from(
             None => {}
         }
     })
-}
-
-/// Returns a title as the name of a file: `losing-the-leader`.
-fn file_stem(title: &str) -> String {
-    let title: String = title.to_lowercase().chars().take(FILE_STEM_CHARS_MAX).collect();
-    let words: Vec<_> =
-        title.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
-    if words.is_empty() { "lesson".into() } else { words.join("-") }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_file_is_named_by_the_words_of_its_title() {
-        assert_eq!(
-            ["Week 1: Raft/Paxos?", "Übung", "../"].map(file_stem),
-            ["week-1-raft-paxos", "übung", "lesson"]
-        );
-    }
 }

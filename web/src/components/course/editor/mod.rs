@@ -8,10 +8,10 @@ mod preview;
 mod snapshot;
 mod source;
 
+use crate::components::draft::{DraftAction, use_draft};
 use crate::components::panel::{ToolPanel, WorkerFailure};
 use crate::state::TaskHandle;
 use check::{Check, use_check};
-use draft::{DraftAction, use_draft};
 use files::FileBar;
 use insert::InsertBar;
 use playground_course::lesson::{Diagnostic, Severity};
@@ -31,7 +31,7 @@ enum Pane {
 #[component]
 pub fn LessonEditor() -> Html {
     let area = use_node_ref();
-    let draft = use_draft();
+    let draft = use_draft(&draft::LESSONS);
     let on_edit = use_callback(draft.dispatcher(), |text, draft| draft.dispatch(DraftAction::Edit(text)));
     let (check, task) = use_check(draft.text.clone());
     let pane = use_state_eq(|| Pane::Source);

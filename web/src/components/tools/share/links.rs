@@ -3,8 +3,10 @@
 use super::copy_with_notice;
 use super::snippet::Snippet;
 use super::snippet_form::SnippetForm;
+use crate::components::tools::program::on_save;
 use crate::state::{use_dispatcher, use_run};
 use crate::ui::select_all_text;
+use playground_program::ProgramSource;
 use yew::prelude::*;
 
 /// The link, with a copy button and a field to copy from where the browser forbids the clipboard.
@@ -13,8 +15,9 @@ pub(super) fn LinkTab() -> Html {
     let (run, dispatcher) = (use_run(), use_dispatcher());
     let url = run.url();
     let help = format!(
-        "It opens at step {}. The whole run is in the link, after “#”: nothing is stored anywhere, and no server sees it. {} characters.",
+        "It opens at step {}. The whole run{} is in the link, after “#”: nothing is stored anywhere, and no server sees it. {} characters.",
         run.frame.step,
+        if run.program().is_some() { ", with the program’s source," } else { "" },
         url.chars().count()
     );
     let value = url.clone();
@@ -26,6 +29,22 @@ pub(super) fn LinkTab() -> Html {
                 <button type="button" class="button primary" {onclick}>{ "Copy link" }</button>
             </div>
             <p class="fine">{ help }</p>
+        </>
+    }
+}
+
+/// The offer of a file, for a program that does not fit into a link.
+#[component]
+pub(super) fn LongProgram() -> Html {
+    let (run, dispatcher) = (use_run(), use_dispatcher());
+    let source = ProgramSource::find(run.entry.meta.slug).map_or("", |source| &source.text);
+    html! {
+        <>
+            <p>{ "This program is too long for a link. Send its file too: the link works once that has been opened in the editor." }</p>
+            <div class="field">
+                <input id="share-link" aria-label="Link without the program" readonly=true value={run.url()} onfocus={select_all_text} />
+                <button type="button" class="button primary" onclick={on_save(source.into(), &dispatcher)}>{ "Save the program" }</button>
+            </div>
         </>
     }
 }

@@ -13,8 +13,9 @@ pub(crate) use clipboard::copy_with_notice;
 pub use standalone::SaveAsHtml;
 
 use crate::components::panel::ToolPanel;
+use crate::state::use_run;
 use export::ExportTab;
-use links::{EmbedTab, LinkTab};
+use links::{EmbedTab, LinkTab, LongProgram};
 use question_form::QuestionForm;
 use run_text::RunText;
 use yew::prelude::*;
@@ -40,7 +41,10 @@ const TABS: [(Tab, &str); 5] = [
 #[component]
 pub fn SharePanel() -> Html {
     let open_tab = use_state_eq(|| Tab::Link);
+    let run = use_run();
+    let lacks_source = run.recipe.link_lacks_source();
     let content = match *open_tab {
+        Tab::Link | Tab::Embed | Tab::Question if lacks_source => html! { <LongProgram /> },
         Tab::Link => html! { <><LinkTab /><SaveAsHtml /></> },
         Tab::Embed => html! { <EmbedTab /> },
         Tab::Export => html! { <ExportTab /> },

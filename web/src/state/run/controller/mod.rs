@@ -16,6 +16,7 @@ use crate::playback::{Player, PlayerEvent, Run, tour};
 use crate::state::{LayoutAction, Notice, NoticeAction, Offer, Selection, Severity};
 use crate::ui::dom;
 use crate::ui::storage::Storage;
+use crate::worker::pool::WorkerPool;
 use lesson_opening::FirstFragment;
 use playground_service::address::TOUR_NAME;
 use yew::Callback;
@@ -45,6 +46,10 @@ pub(in crate::state) struct Controller {
     /// Grades the run, if it answers a task.
     grading: Option<Grading>,
     loader: Option<Loader>,
+    /// The action that waits for the interpreter.
+    deferred: Option<RunAction>,
+    /// The worker that plays a program's scenario.
+    scenario_worker: Option<WorkerPool>,
     outputs: Outputs,
 }
 
@@ -86,6 +91,8 @@ impl Controller {
             is_lesson_run_new: false,
             grading: None,
             loader: None,
+            deferred: None,
+            scenario_worker: None,
             outputs,
         };
         for AddressError { text, link } in errors {
@@ -120,8 +127,16 @@ impl Controller {
         self.loader.as_ref().map(|loader| &loader.status)
     }
 
+    pub(super) fn awaits_interpreter(&self) -> bool {
+        self.deferred.is_some()
+    }
+
     /// Carries out an action, and returns whether the page must render.
     pub(super) fn handle(&mut self, action: RunAction) -> bool {
+        if !playground_interpreter::is_connected() && action.opens_program() {
+            self.defer(action);
+            return true;
+        }
         // The run is hidden while a lesson loads.
         if self.loader.is_some()
             && (action.needs_loaded_run() || matches!(action, RunAction::Play | RunAction::Guide(_)))
@@ -139,7 +154,6 @@ impl Controller {
     }
 
     fn apply(&mut self, action: RunAction) -> bool {
-        let entry = self.player.run().entry;
         match action {
             RunAction::StepBack if self.player.has_tour() => self.player.previous_tour_step(),
             RunAction::TogglePlay | RunAction::Play | RunAction::Step if self.player.is_reviewing_tour() => {
@@ -176,10 +190,14 @@ impl Controller {
                 self.open_fragment(&format!("{slug}/{}", TOUR_NAME));
             }
             RunAction::OpenProtocol(slug) => self.open_fragment(slug),
-            RunAction::OpenScenario(id) => self.open(Run::scenario(entry, &id)),
+            RunAction::OpenScenario(id) => self.open_scenario(&id),
             RunAction::OpenFragment(fragment) => self.open_fragment(&fragment),
             RunAction::OpenPlayed(fragment, aliases) => self.open_with_aliases(&fragment, aliases),
             RunAction::OpenAnswer(fragment) => self.open_answer(&fragment),
+            RunAction::OpenEdited(fragment) => self.open_edited(&fragment),
+            RunAction::InterpreterLoaded => {
+                return self.deferred.take().is_some_and(|action| self.apply(action));
+            }
             RunAction::Restore(earlier) => self.restore(&earlier),
             RunAction::Tour(TourAction::Start) => self.start_tour(),
             RunAction::Tour(TourAction::Act) => self.player.take_tour_action(),

@@ -2,14 +2,21 @@
 
 use super::Controller;
 use crate::navigation::query::Query;
-use crate::navigation::{AddressChange, AddressError, EarlierRun, Index, lesson, location, open_fragment};
+use crate::navigation::{
+    AddressChange, AddressError, EarlierRun, Index, fragment, lesson, location, open_fragment,
+};
 use crate::playback::rerun::{RerunError, rerun};
 use crate::playback::{LINK_FULL, Run};
-use crate::state::{LayoutAction, Notice, NoticeAction};
+use crate::protocols;
+use crate::state::{GuideAction, LayoutAction, Notice, NoticeAction, RunAction, SidePanel, Tool};
+use crate::worker::jobs::PlayScenario;
+use crate::worker::messages::Request;
+use crate::worker::pool::{WorkerEvent, WorkerPool};
 use playground_core::recipe::Recipe;
 use playground_core::registry::OpenError;
 use playground_core::script::Aliases;
 use std::rc::Rc;
+use yew::Callback;
 
 const REPLACED: &str = "Another run has replaced the one with your changes.";
 
@@ -69,6 +76,50 @@ impl Controller {
         }
     }
 
+    /// Opens a scenario. A program's may take any time, so a worker plays it first.
+    pub(super) fn open_scenario(&mut self, id: &str) {
+        let entry = self.player.run().entry;
+        if !protocols::is_program(entry.meta.slug) {
+            return self.open(Run::scenario(entry, id));
+        }
+        let (dispatch, notices) = (self.outputs.run.clone(), self.outputs.notices.clone());
+        let worker = WorkerPool::start(Callback::from(move |event| match event {
+            WorkerEvent::Update(update) => {
+                if let Some(fragment) = update.report::<PlayScenario>() {
+                    dispatch.emit(RunAction::OpenFragment(fragment));
+                }
+            }
+            WorkerEvent::Refused(why) | WorkerEvent::Failed(why) => {
+                notices.emit(NoticeAction::Show(Notice::error(format!("This run can't be opened: {why}."))));
+            }
+        }));
+        worker.send(&Request::start::<PlayScenario>(&(entry.meta.slug.into(), id.into())));
+        self.scenario_worker = Some(worker);
+        self.notify(Notice::hint("Playing the scenario. Opening another run stops that."));
+    }
+
+    pub(super) fn open_edited(&mut self, fragment: &str) {
+        let Ok(Some(run)) = open_fragment(fragment, None) else { return self.open_fragment(fragment) };
+        if self.player.run().branch_count() > 1 {
+            let earlier = self.replace_run(run, None, true);
+            return self.offer_back("Only this branch was played with the edited program.", earlier);
+        }
+        self.scenario_worker = None;
+        self.history.swap_run(&mut self.player, run);
+        self.run_id += 1;
+        self.clear_selection();
+    }
+
+    /// Loads the interpreter, and then carries out an action unless another run has been opened meanwhile.
+    pub(super) fn defer(&mut self, action: RunAction) {
+        self.deferred = Some(action);
+        let dispatch = self.outputs.run.clone();
+        wasm_bindgen_futures::spawn_local(async move {
+            protocols::enable_programs().await;
+            dispatch.emit(RunAction::InterpreterLoaded);
+        });
+    }
+
     pub(super) fn open(&mut self, opened: Result<Run, OpenError>) {
         match opened {
             Ok(run) => self.replace_and_offer_back(run, None, true, REPLACED),
@@ -90,6 +141,11 @@ impl Controller {
         self.outputs.layout.emit(LayoutAction::FollowAddress(index));
         if index.is_some() {
             return;
+        }
+        if location::fragment() == fragment::EDITOR {
+            self.handle(RunAction::Guide(GuideAction::Leave));
+            self.history.push_entry(&self.player);
+            return self.outputs.layout.emit(LayoutAction::ShowPanel(SidePanel::Tool(Tool::Program)));
         }
         if let Some(answers) = lesson::answers_in_address() {
             self.history.adopt_entry();
@@ -129,6 +185,7 @@ impl Controller {
     /// Replaces the run; see [`BrowserHistory::replace_run`]. Every change of run goes through here, except a lesson's own.
     pub(super) fn replace_run(&mut self, run: Run, id: Option<u32>, is_new_entry: bool) -> EarlierRun {
         self.cancel_loading();
+        (self.deferred, self.scenario_worker) = (None, None);
         // Another answer to the same task differs only in its fragment, so the browser does not load the page again.
         let is_next_answer =
             self.is_showing_answer() && !is_new_entry && Query::parse(&location::query()).0.task.is_some();

@@ -1,0 +1,97 @@
+//! Writing, testing and keeping a program.
+
+use super::{EDITOR, ELECTION, FLOOD, VISIT, find_lost_value, in_editor, open_source, status, type_at};
+use crate::lesson_editor::{choose_file, says, utf16_with_crlf};
+use crate::loading::search;
+use crate::steps::{at_step, axe, click_text, from_header, from_menu, ready, until_gone};
+use crate::whole::flaws;
+use playground_tests::Visit;
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn the_tutorial_breaks_a_broadcast_and_an_edit_repairs_the_same_run() {
+    VISIT.run("program-tutorial", "#raft", |page| {
+        ready(page)?;
+        from_header(page, "Program")?;
+        status(page, "Nothing fails in this run")?;
+        find_lost_value(page)?;
+        at_step(page, 7)?;
+        in_editor(page, ".cm-marked-line", "read(node, msg)")?;
+        axe(page)?;
+        page.screenshot("program-failure")?;
+
+        click_text(page, ".program-step button", "on.read, line 13")?;
+        page.wait_until(&format!("return {EDITOR}.activeElement !== null"))?;
+        page.key("End")?;
+        page.type_text(" node.lo")?;
+        in_editor(page, ".cm-tooltip-autocomplete", "log(...values")?;
+        page.type_text("g('<b>has', node.state.messages.length);")?;
+        says(page, ".program-step", "n2 logs “<b>has 0”")?;
+        status(page, "is violated at step 7")?;
+
+        let manual = include_str!("../../../../docs/programs.md");
+        let repair = manual.split("```js\n").nth(2).and_then(|rest| rest.split("```").next()).unwrap();
+        open_source(page, &FLOOD.replace("  on: {", &format!("{repair}  on: {{")))?;
+        status(page, "Nothing fails in this run")?;
+        says(page, ".program-step", r#""messages":[238]"#)?;
+        page.key("Control+Enter")?;
+        status(page, "Passed 200 runs")
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_draft_survives_a_reload_a_template_and_a_link() {
+    VISIT.run("program-drafts", "#program", |page| {
+        status(page, "Nothing fails")?;
+        type_at(page, 3, "my mistake")?;
+        for _ in ["typed", "reloaded"] {
+            status(page, "Error at line 3")?;
+            in_editor(page, ".cm-content", "my mistake")?;
+            page.reload()?;
+        }
+        status(page, "Error at line 3")?;
+        from_menu(page, "program-templates", "Raft election")?;
+        says(page, "h1", "Raft election")?;
+        page.back()?;
+        in_editor(page, ".cm-content", "Flooding broadcast")?;
+        from_menu(page, "program-templates", "Flooding broadcast 23 lines")?;
+        in_editor(page, ".cm-content", "my mistake")?;
+
+        choose_file(page, "#program-file", &utf16_with_crlf(ELECTION))?;
+        says(page, "h1", "Raft election")?;
+        let file = page.download(|page| click_text(page, ".program button", "Save"))?;
+        assert!(file.ends_with("raft-election.js"));
+        assert_eq!(std::fs::read_to_string(file)?, ELECTION);
+        Ok(())
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn the_model_checker_takes_a_program_and_another_system_closes_the_editor() {
+    VISIT.run("program-search", "#program", |page| {
+        open_source(page, ELECTION)?;
+        says(page, "h1", "Raft election")?;
+        from_header(page, "Search")?;
+        search(page, 1)?;
+        click_text(page, ".overview-line button", "Edit the source")?;
+        in_editor(page, ".cm-content", "Raft election")?;
+        page.eval("location.hash = 'paxos'")?;
+        until_gone(page, "#tool-program")
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn the_editor_and_its_pictures_are_whole() {
+    for (name, visit) in [("program-wide", VISIT), ("program-phone", Visit::phone().still().sized(390, 664))]
+    {
+        visit.plain().run(name, "#program", |page| {
+            status(page, "Nothing fails")?;
+            find_lost_value(page)?;
+            assert_eq!(flaws(page)?, [""; 0]);
+            Ok(())
+        });
+    }
+}

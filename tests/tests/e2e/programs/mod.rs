@@ -1,0 +1,47 @@
+//! Programs in the page: the editor, bad programs, and links.
+
+mod editing;
+mod mistakes;
+mod sharing;
+
+use crate::lesson_editor::{choose_file, says};
+use crate::steps::click_text;
+use anyhow::{Context, Result};
+use playground_tests::{Page, Visit};
+
+const VISIT: Visit = Visit::wide().still();
+const FLOOD: &str = include_str!("../../../../docs/examples/flood.js");
+const ELECTION: &str = include_str!("../../../../core/program/templates/election.js");
+/// The editor's shadow root, as an expression.
+const EDITOR: &str = "document.querySelector('#program-editor')?.shadowRoot";
+
+/// Waits until the draft has been played, and the line under the editor has these words.
+fn status(page: &Page, words: &str) -> Result<()> {
+    says(page, ".program-status[aria-busy=false]", words)
+}
+
+/// Waits until the first match inside the editor has these words.
+fn in_editor(page: &Page, selector: &str, words: &str) -> Result<()> {
+    let script = format!("return {EDITOR}?.querySelector(arguments[0])?.textContent.includes(arguments[1])");
+    page.wait_until_with(&script, &[selector.into(), words.into()])
+        .with_context(|| format!("{selector}: {words}"))
+}
+
+fn open_source(page: &Page, source: &str) -> Result<()> {
+    choose_file(page, "#program-file", source.as_bytes())
+}
+
+/// Types at the start of a line.
+fn type_at(page: &Page, line: u32, text: &str) -> Result<()> {
+    in_editor(page, ".cm-content", "")?;
+    page.eval(&format!("{EDITOR}.querySelector('.cm-content').focus()"))?;
+    page.key("Control+Home")?;
+    (1..line).try_for_each(|_| page.key("ArrowDown"))?;
+    page.type_text(text)
+}
+
+/// Tests the flooding broadcast, and waits until its failing run is open.
+fn find_lost_value(page: &Page) -> Result<()> {
+    click_text(page, ".program button", "Test")?;
+    status(page, "n2 lacks 238, which n1 has acknowledged. That run is open")
+}

@@ -1,0 +1,94 @@
+//! Templates, drafts and files of programs.
+
+use super::state::use_program;
+use crate::components::draft::{DraftAction, DraftKind};
+use crate::state::{Dispatcher, Drafts, Notice, NoticeAction, use_dispatcher};
+use crate::ui::file::{TextFileButton, file_stem, save_text};
+use crate::ui::storage::Storage;
+use crate::ui::{Button, Menu, menu_item};
+use playground_program::{ProgramSource, SOURCE_BYTES_MAX, TEMPLATES};
+use playground_scene::words::counted;
+use std::rc::Rc;
+use yew::prelude::*;
+
+pub(super) static PROGRAMS: DraftKind =
+    DraftKind { text_key: "program-text", earlier_key: "program-earlier", starter: TEMPLATES[0].0, title_of };
+
+/// Makes the stored drafts known, for a link that has no room for its source.
+pub fn add_stored_sources() {
+    for text in [Drafts::stored(PROGRAMS.text_key), Storage::Local.get(PROGRAMS.text_key)].iter().flatten() {
+        ProgramSource::add(text);
+    }
+}
+
+/// The buttons that replace the draft and that save it.
+#[component]
+pub(super) fn FileButtons() -> Html {
+    let (state, dispatcher) = (use_program(), use_dispatcher());
+    let item = |text: &str, detail: &str, is_built_in| {
+        let own = text.to_owned();
+        menu_item(
+            title_of(text),
+            detail,
+            state.on_change.reform(move |_| DraftAction::Replace { text: own.clone(), is_built_in }),
+        )
+    };
+    let on_read = {
+        let (on_change, dispatcher) = (state.on_change.clone(), dispatcher.clone());
+        move |read| match read {
+            Ok(text) => on_change.emit(DraftAction::Replace { text, is_built_in: false }),
+            Err(sentence) => dispatcher.send_background(NoticeAction::Show(Notice::error(sentence))),
+        }
+    };
+    html! {
+        <>
+            <Menu id="program-templates" label={html! { "Templates and drafts" }} title="Start from another program. This one is kept">
+                <div class="scenarios">
+                    <h2>{ "Templates" }</h2>
+                    { for TEMPLATES.map(|(text, detail)| item(text, detail, true)) }
+                    if !state.draft.earlier.is_empty() {
+                        <h2>{ "Your drafts, latest first" }</h2>
+                    }
+                    { for state.draft.earlier.iter().map(|text| item(text, &counted(text.lines().count(), "line"), false)) }
+                </div>
+            </Menu>
+            <TextFileButton id="program-file" label="Open" accept=".js,.mjs,.txt" bytes_max={SOURCE_BYTES_MAX} {on_read} />
+            <Button label="Save" description="Save as a file" onclick={on_save(state.draft.text.clone(), &dispatcher)} />
+        </>
+    }
+}
+
+/// Returns a callback that saves a source as a file.
+pub(in crate::components::tools) fn on_save(
+    source: Rc<str>,
+    dispatcher: &Dispatcher,
+) -> Callback<MouseEvent> {
+    let dispatcher = dispatcher.clone();
+    Callback::from(move |_| {
+        if save_text(&source, &(file_stem(title_of(&source), "program") + ".js")).is_err() {
+            dispatcher.send(NoticeAction::Show(Notice::error(
+                "The browser blocked the download. Copy the text instead.",
+            )));
+        }
+    })
+}
+
+/// Returns the title of a source, which need not be valid.
+pub(super) fn title_of(source: &str) -> &str {
+    let title = source.lines().find_map(|line| {
+        let quoted = line.split_once("title:")?.1.trim_start();
+        quoted.split(quoted.chars().next().filter(|quote| "\"'`".contains(*quote))?).nth(1)
+    });
+    title.filter(|title| !title.is_empty()).unwrap_or("Program")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_title_is_found_without_running_the_source() {
+        let sources = ["{\n  title: \"Lamport's\",", "{ title:'a b", "{ title: name }", ""];
+        assert_eq!(sources.map(title_of), ["Lamport's", "a b", "Program", "Program"]);
+    }
+}

@@ -1,0 +1,109 @@
+//! What stands under the editor: an error or a verdict, and the current step's handler with its log.
+
+use super::state::ProgramState;
+use crate::components::panel::WorkerFailure;
+use crate::state::{Dispatcher, LayoutAction, RunAction, RunState, TaskHandle};
+use crate::ui::Button;
+use crate::worker::jobs::program::Mistake;
+use playground_program::{Program, REPORT_RULE};
+use playground_scene::words::{counted, grouped};
+use playground_service::check::{DEFAULT_RUNS, Report, Verdict};
+use yew::prelude::*;
+
+/// Returns the name and the line of the handler that the current step has run.
+pub(super) fn handler_of_step(program: &Program, run: &RunState) -> Option<(&'static str, u32)> {
+    run.frame.last.as_ref()?.whys.iter().find_map(|why| Some((why.rule, program.line_of(why.rule)?)))
+}
+
+/// Renders the current step's handler, and what it has logged and told clients.
+pub(super) fn step_log((name, line): (&str, u32), run: &RunState, dispatcher: &Dispatcher) -> Html {
+    let reports = run.frame.last.iter().flat_map(|step| &step.whys).filter(|why| why.rule == REPORT_RULE);
+    html! {
+        <div class="program-step">
+            <p>{ format!("Step {} runs ", run.frame.step) }{ line_button(format!("{name}, line {line}"), line, dispatcher) }</p>
+            for why in reports {
+                <samp>{ why.sentence.plain() }</samp>
+            }
+        </div>
+    }
+}
+
+/// Renders the most urgent of a running test, a mistake, a test's verdict, and the result of the last replay.
+pub(super) fn status(
+    state: &ProgramState,
+    mistake: Option<Mistake>,
+    run: &RunState,
+    dispatcher: &Dispatcher,
+) -> Html {
+    let ProgramState { play, test, .. } = state;
+    let played =
+        play.result().and_then(|result| (*result).clone().ok()).filter(|own| own.recipe == *run.recipe);
+    let (class, content) = if test.phase().is_busy() {
+        ("", html! { "Testing…" })
+    } else if let Some(Mistake { line, text }) = mistake {
+        let place = line
+            .map_or(html! { "Error" }, |line| line_button(format!("Error at line {line}"), line, dispatcher));
+        let is_outdated = !state.is_current && run.program().is_some();
+        let remark =
+            is_outdated.then(|| html! { <small>{ " The picture shows the last version that ran." }</small> });
+        ("failed", html! { <>{ place }{ format!(": {text}.") }{ remark }</> })
+    } else if let Some(report) = test.report() {
+        verdict(&report, run, dispatcher)
+    } else if let Some(played) = played {
+        (if played.has_failed { "failed" } else { "" }, played.sentence.into())
+    } else {
+        ("", html! { "Each edit plays this run again. Test looks for a run that fails." })
+    };
+    html! {
+        <>
+            if let Some(reason) = play.phase().error().filter(|_| !state.is_current) {
+                <WorkerFailure {reason} on_retry={play.callback::<()>(TaskHandle::retry)} />
+            } else if let Some(reason) = test.phase().error() {
+                <WorkerFailure {reason} on_retry={&state.on_test} />
+            }
+            <p class={classes!("program-status", class)} role="status" aria-busy={is_playing(state).to_string()}>{ content }</p>
+            if test.phase().is_busy() {
+                <div class="button-row">
+                    <progress aria-label="Runs" max={DEFAULT_RUNS.to_string()} value={test.progress().map_or(0, |own| own.runs).to_string()} />
+                    <Button label="Cancel" onclick={test.callback(TaskHandle::cancel)} />
+                </div>
+            } else if play.phase().is_busy() && !state.is_current {
+                <p class="fine program-playing">{ "Playing the new version… Another edit stops that." }</p>
+            }
+        </>
+    }
+}
+
+/// Returns whether the result for the draft is still to come.
+fn is_playing(ProgramState { play, draft, is_current, mistake, .. }: &ProgramState) -> bool {
+    let has_ended = !play.phase().is_busy() && play.request().is_some_and(|edit| *edit.source == *draft.text);
+    !(*is_current || has_ended && mistake.is_some())
+}
+
+/// Returns the class and the content for a test's report.
+fn verdict(report: &Report, run: &RunState, dispatcher: &Dispatcher) -> (&'static str, Html) {
+    let class = match report.verdict {
+        Verdict::Passed => "passed",
+        Verdict::Failed => "failed",
+        Verdict::Inconclusive => "inconclusive",
+    };
+    let detail = match &report.failure {
+        Some(failure) if failure.recipe == *run.recipe => {
+            html! { "That run is open, without the actions that it does not need." }
+        }
+        Some(failure) => {
+            let onclick = dispatcher.callback(RunAction::OpenFragment(failure.recipe.to_link()));
+            html! { <button type="button" class="name" {onclick}>{ "Open that run" }</button> }
+        }
+        None => {
+            let kinds = if report.faults.is_empty() { "none".into() } else { report.faults.join(", ") };
+            let faults = counted(report.progress.faults as usize, "fault");
+            format!("{} steps, {faults} ({kinds}).", grouped(report.progress.steps)).into()
+        }
+    };
+    (class, html! { <>{ &report.sentence }<small>{ " " }{ detail }</small></> })
+}
+
+fn line_button(label: String, line: u32, dispatcher: &Dispatcher) -> Html {
+    html! { <button type="button" class="name" onclick={dispatcher.callback(LayoutAction::GoToLine(line))}>{ label }</button> }
+}

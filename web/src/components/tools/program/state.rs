@@ -1,0 +1,181 @@
+//! Keeps the draft and the open run in step, and tests the draft.
+//!
+//! An edit replays the run. A run of another program, from a link or the browser's history, puts its source into the editor.
+
+use super::editor::EditorSlot;
+use super::files::{PROGRAMS, title_of};
+use crate::components::draft::{Draft, DraftAction, use_draft};
+use crate::navigation::fragment::with_step;
+use crate::protocols;
+use crate::state::{
+    LayoutAction, RunAction, RunState, Selection, TaskHandle, Tool, use_dispatcher, use_drafts, use_layout,
+    use_run, use_task,
+};
+use crate::ui::hooks::{use_change, use_latest};
+use crate::worker::jobs::program::{Edit, Mistake};
+use crate::worker::jobs::{PlayProgram, TestProgram};
+use gloo_timers::callback::Timeout;
+use playground_core::recipe::Recipe;
+use playground_program::ProgramSource;
+use playground_service::check::{DEFAULT_RUNS, Request};
+use std::cell::RefCell;
+use std::rc::Rc;
+use yew::html::ChildrenProps;
+use yew::prelude::*;
+
+/// How long typing must pause before the run is played again.
+const DEBOUNCE_MS: u32 = 300;
+/// The name under which [`Origin::slug`] is stored, so that a draft with a mistake stays in the editor after a reload.
+const ORIGIN_DRAFT: &str = "program-origin";
+
+/// What the editor keeps while it is closed.
+#[derive(Clone, PartialEq)]
+pub(super) struct ProgramState {
+    pub(super) draft: Draft,
+    /// Whether the open run is the draft's.
+    pub(super) is_current: bool,
+    /// Why the draft cannot be played.
+    pub(super) mistake: Option<Mistake>,
+    pub(super) play: TaskHandle<PlayProgram>,
+    pub(super) test: TaskHandle<TestProgram>,
+    pub(super) editor: EditorSlot,
+    pub(super) on_change: Callback<DraftAction>,
+    pub(super) on_test: Callback<()>,
+}
+
+/// What the draft is an edit of.
+#[derive(Default)]
+struct Origin {
+    /// The slug of its last version that was open.
+    slug: String,
+    /// Whether it has been replaced by another program, to which the open run means nothing.
+    is_unrelated: bool,
+    /// The last replay, and the run that it repeats. An action that one version leaves out thus comes back in the next.
+    replay: Option<(Recipe, Option<Recipe>)>,
+}
+
+impl Origin {
+    /// Returns the run to repeat with the draft, and its step.
+    fn run_to_repeat(&self, run: &RunState) -> Option<(Recipe, u64)> {
+        run.program().filter(|_| !self.is_unrelated)?;
+        let (open, step) = (run.session.borrow().recipe(), run.frame.step);
+        Some(match &self.replay {
+            Some((replay, Some(original))) if *replay == open => {
+                (original.clone(), if step == open.length { original.length } else { step })
+            }
+            _ => (open, step),
+        })
+    }
+
+    /// Takes note of the open program, and returns whether it is a version of the draft.
+    fn follow(&mut self, slug: &str) -> bool {
+        let is_replay = self.replay.as_ref().is_some_and(|(replay, _)| replay.protocol == slug);
+        let is_version = std::mem::replace(&mut self.slug, slug.into()) == slug || is_replay;
+        if !is_version {
+            (self.replay, self.is_unrelated) = (None, false);
+        }
+        is_version
+    }
+}
+
+#[hook]
+pub(super) fn use_program() -> ProgramState {
+    use_context().expect("the component is inside a ProgramProvider")
+}
+
+/// Provides the editor's state.
+#[component]
+pub(in crate::components::tools) fn ProgramProvider(props: &ChildrenProps) -> Html {
+    let (run, drafts, dispatcher) = (use_run(), use_drafts(), use_dispatcher());
+    let (is_open, draft) = (use_layout().shows(Tool::Program), use_draft(&PROGRAMS));
+    let (play, test) = (use_task::<PlayProgram>(), use_task::<TestProgram>());
+    let origin = use_mut_ref(|| Origin { slug: drafts.get(ORIGIN_DRAFT), ..Origin::default() });
+    let slug = use_memo(draft.text.clone(), |text| ProgramSource::slug_of(text));
+    let is_current = *slug == run.entry.meta.slug;
+    let mistake = play.result().filter(|_| !is_current).and_then(|result| (*result).clone().err());
+    use_change(run.entry.meta.slug, move |slug| {
+        if is_open && !protocols::is_program(slug) {
+            dispatcher.send_background(LayoutAction::ToggleTool(Tool::Program));
+        }
+    });
+    let latest = use_latest((draft.clone(), origin.clone()));
+    let on_change = use_callback((), move |action: DraftAction, ()| {
+        let (draft, origin) = latest.borrow().clone();
+        if let DraftAction::Replace { text, .. } = &action {
+            origin.borrow_mut().is_unrelated |= title_of(text) != title_of(&draft.text);
+        }
+        drafts.set(ORIGIN_DRAFT, &origin.borrow().slug);
+        draft.dispatch(action);
+    });
+    let on_test = use_test(&test, &play, slug);
+    let editor = (*use_memo((), |()| EditorSlot::default())).clone();
+    let state =
+        ProgramState { draft: (*draft).clone(), is_current, mistake, play, test, editor, on_change, on_test };
+    use_replay(state.clone(), draft.dispatcher(), origin);
+    html! { <ContextProvider<ProgramState> context={state}>{ props.children.clone() }</ContextProvider<ProgramState>> }
+}
+
+/// While the editor is open, plays the draft shortly after each change.
+#[hook]
+fn use_replay(state: ProgramState, draft: UseReducerDispatcher<Draft>, origin: Rc<RefCell<Origin>>) {
+    let (run, dispatcher, is_open) = (use_run(), use_dispatcher(), use_layout().shows(Tool::Program));
+    let key = (is_open, run.id, state.draft.text.clone());
+    let latest = use_latest((key.clone(), run.clone()));
+    use_effect_with(key.clone(), move |_| {
+        let open = ProgramSource::find(run.entry.meta.slug).filter(|_| is_open);
+        let other = open.filter(|source| !origin.borrow_mut().follow(&source.slug));
+        let is_due = is_open && !state.is_current;
+        if let Some(source) = other.filter(|_| is_due) {
+            draft.dispatch(DraftAction::Show(source.text.clone()));
+        }
+        let play = move || {
+            let edit = Edit {
+                source: state.draft.text.to_string(),
+                run: origin.borrow().run_to_repeat(&latest.borrow().1),
+            };
+            let original = edit.run.clone().map(|(recipe, _)| recipe);
+            let open = if original.is_some() { RunAction::OpenEdited } else { RunAction::OpenFragment };
+            ProgramSource::add(&edit.source);
+            state.play.take_worker_of(&state.test);
+            state.play.refresh_then(edit, move |result| {
+                let Some(Ok(played)) = result.as_deref().ok().filter(|_| latest.borrow().0 == key) else {
+                    return;
+                };
+                origin.borrow_mut().is_unrelated = false;
+                origin.borrow_mut().replay = Some((played.recipe.clone(), original.clone()));
+                dispatcher.send_background(open(with_step(&played.recipe.to_link(), played.step)));
+            });
+        };
+        let timer = (is_due && other.is_none()).then(|| Timeout::new(DEBOUNCE_MS, play));
+        move || drop(timer)
+    });
+}
+
+/// Returns the callback of the *Test* button. A test waits until the draft, which has this slug, has been played.
+#[hook]
+fn use_test(
+    test: &TaskHandle<TestProgram>,
+    play: &TaskHandle<PlayProgram>,
+    slug: Rc<String>,
+) -> Callback<()> {
+    let (run, dispatcher) = (use_run(), use_dispatcher());
+    let start = (*slug == run.entry.meta.slug)
+        .then(|| Recipe { params: run.recipe.params.clone(), ..Recipe::new(&slug) });
+    let is_wanted = use_state_eq(|| false);
+    let (outdated, set_wanted) = (test.clone(), is_wanted.setter());
+    use_change(start.clone(), move |_| outdated.clear());
+    use_change(slug, move |_| set_wanted.set(false));
+    let (test, play, set_wanted) = (test.clone(), play.clone(), is_wanted.setter());
+    use_effect_with(start.filter(|_| *is_wanted), move |start| {
+        let Some(start) = start.clone() else { return };
+        set_wanted.set(false);
+        dispatcher.send_background(LayoutAction::Select(Selection::Nothing));
+        test.take_worker_of(&play);
+        test.start_then(Request { start, runs: DEFAULT_RUNS, faults: None }, move |report| {
+            if let Some(failure) = report.as_ref().ok().and_then(|report| report.failure.as_ref()) {
+                dispatcher.send_background(RunAction::OpenFragment(failure.recipe.to_link()));
+            }
+        });
+    });
+    use_callback(is_wanted.setter(), |(), set_wanted| set_wanted.set(true))
+}

@@ -1,0 +1,54 @@
+//! Plays an edited program before the page does, so that one which takes long cannot block the editor.
+
+pub use playground_service::edit::Replayed;
+
+use crate::navigation::fragment;
+use crate::protocols;
+use playground_core::recipe::Recipe;
+use playground_program::ProgramError;
+use playground_service::edit;
+use serde::{Deserialize, Serialize};
+
+/// A program to play.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Edit {
+    /// Its source.
+    pub source: String,
+    /// The run of an earlier version, and the step that is shown; `None` for the first scenario.
+    pub run: Option<(Recipe, u64)>,
+}
+
+/// What is wrong with a program.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Mistake {
+    /// The line, from 1.
+    pub line: Option<u32>,
+    /// A clause.
+    pub text: String,
+}
+
+impl From<ProgramError> for Mistake {
+    fn from(error: ProgramError) -> Self {
+        Self { line: error.line, text: error.text }
+    }
+}
+
+/// Returns the run or the program's mistake. It fails only without an interpreter.
+pub(super) fn play(Edit { source, run }: Edit) -> Result<Result<Replayed, Mistake>, String> {
+    if !playground_interpreter::is_connected() && source.len() <= playground_program::SOURCE_BYTES_MAX {
+        return Err("the interpreter could not be loaded".into());
+    }
+    Ok(playground_program::load(&source).map_err(Mistake::from).and_then(|program| {
+        let played = match run {
+            Some((recipe, step)) => edit::replay(&program.entry, &recipe, step),
+            None => edit::first_run(&program.entry),
+        };
+        played.map_err(|text| Mistake { line: None, text })
+    }))
+}
+
+pub(super) fn scenario(slug: &str, id: &str) -> Result<String, String> {
+    let opened =
+        protocols::find(slug).and_then(|entry| entry.scenario(id)).map_err(|error| error.to_string())?;
+    Ok(fragment::of_session(&*opened.session, opened.opens_at))
+}
