@@ -60,7 +60,8 @@ class Instance {
     const exports = this.#exports;
     exports._initialize();
     exports.qjs_init();
-    const start = this.#checked(exports.qjs_eval(...this.#write(runtime), this.#write("runtime")[0], 0));
+    // The script has the same name natively, and a program can read it in a stack.
+    const start = this.#checked(exports.qjs_eval(...this.#write(runtime), this.#write("eval_script")[0], 0));
     const entryPoint = this.#apply(start, exports.qjs_new_host_function(...this.#write("math"), 3));
     exports.qjs_set_interrupt_handler(1);
     exports.qjs_set_memory_limit(memoryBytesMax);

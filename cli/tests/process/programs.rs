@@ -35,7 +35,9 @@ fn a_failing_run_opens_as_a_link_and_as_a_text_also_after_an_edit() {
     let failure = json(&folder, "check a.js", 1)["failure"].take();
     let [link, text, witness] = ["link", "text", "witness"].map(|key| failure[key].as_str().unwrap());
     folder.write("run.txt", text);
-    folder.write("a.js", format!("// edited\n{FLOOD}"));
+    let idle_timer =
+        "start: (node) => node.setTimer('a', 99), timers: { a: (node) => node.setTimer('a', 99) }, on: {";
+    folder.write("a.js", FLOOD.replace("on: {", idle_timer));
     for run in [link, "run.txt"] {
         assert!(folder.run(&format!("replay a.js#{run}")).1.contains(witness), "{run}");
         assert_eq!(json(&folder, &format!("shorten a.js#{run}"), 0)["minimal"], true);
@@ -49,9 +51,10 @@ fn a_failing_run_opens_as_a_link_and_as_a_text_also_after_an_edit() {
 fn a_recorded_run_of_a_program_fails_only_after_an_edit_that_changes_it() {
     let folder = Folder::new("program-recordings");
     folder.write("a.js", FLOOD);
-    folder.write("run.txt", "protocol program\nn1 broadcasts 7\nrun 1 s\nn2 reads\n");
+    folder.write("run.txt", "  protocol program\nn1 broadcasts 7\nrun 1 s\nn2 reads\n");
     assert_eq!(folder.run("test --update a.js#run.txt").0, 0);
-    for (source, status) in [(format!("{FLOOD}// edited"), 0), (FLOOD.replace("node.broadcast", "void "), 1)]
+    for (source, status) in
+        [(format!("// edited\n{FLOOD}"), 0), (FLOOD.replace("node.broadcast", "void "), 1)]
     {
         folder.write("a.js", source);
         assert_eq!(folder.run("test a.js#run.txt").0, status);

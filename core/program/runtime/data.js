@@ -1,6 +1,6 @@
 // Plain data: what states and messages are made of.
 
-/* exported FUNCTION_PROTOTYPE, STRICT_NODE, STRICT_STATE, fail, failAt, isRecord, keysOf, parse, stateOf, stringify, toJson */
+/* exported FUNCTION_PROTOTYPE, STRICT_NODE, STRICT_STATE, fail, failAt, isRecord, keysOf, paramsOf, parse, stateOf, stringify, toJson */
 
 const DEPTH_MAX = 32;
 /** `lockDown` removes the global `Function`. */
@@ -11,6 +11,7 @@ const { parse, stringify } = JSON;
 const { getPrototypeOf, keys: keysOf, prototype: OBJECT_PROTOTYPE } = Object;
 
 const STRICT_NODE = strictPrototype((key) => `a node has id, up and state, but no ${key}`);
+const STRICT_PARAMS = strictPrototype((key) => `there is no parameter “${key}” under “params”`);
 const STRICT_STATE = strictPrototype((key) => `there is no field “${key}” under “state”`);
 
 /**
@@ -50,7 +51,7 @@ function failAt(line, message) {
 function isRecord(value) {
   if (typeof value !== "object" || value === null) return false;
   const prototype = getPrototypeOf(value);
-  return prototype === OBJECT_PROTOTYPE || prototype === null || prototype === STRICT_STATE || prototype === STRICT_NODE;
+  return prototype === OBJECT_PROTOTYPE || [null, STRICT_STATE, STRICT_NODE, STRICT_PARAMS].includes(prototype);
 }
 
 /**
@@ -92,6 +93,11 @@ function toJson(value, name) {
   const found = findNonPlainPart(value, 0);
   if (found) fail(`${name}${found}: wanted plain data, which is null, a boolean, a finite number, a string, an array or an object`);
   return stringify(value);
+}
+
+/** @param {Record<string, unknown>} values */
+function paramsOf(values) {
+  return Object.freeze(Object.setPrototypeOf(values, STRICT_PARAMS));
 }
 
 /**

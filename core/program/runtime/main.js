@@ -2,7 +2,7 @@
 
 /* exported start */
 /* global Module, NODE, STRICT_NODE, STRICT_STATE, endHandler, fail, failAt, isRecord, keysOf, limitWork, lockDown, parse, runHandler */
-/* global stateOf, stringify, toJson, withLimits */
+/* global paramsOf, stateOf, stringify, toJson, withLimits */
 
 const OUTPUT_CHARS_MAX = 1 << 20;
 const FUNCTION_GROUPS = ["on", "timers", "always", "sometimes"];
@@ -70,7 +70,7 @@ function checkProperties(definition, input) {
     });
     const isAlways = first + offset < always.length;
     const property = definition[isAlways ? "always" : "sometimes"][name];
-    const result = property(snapshots, params);
+    const result = property(snapshots, paramsOf(params));
     if (typeof result === "string" && isAlways) return result.toWellFormed();
     return typeof result === "boolean" ? result : fail(`“${name}” returns ${stringify(result)}: wanted true or false`);
   });

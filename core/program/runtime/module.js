@@ -4,9 +4,12 @@
 // that the evaluation creates, also inside a closure, is compared after the call with its initial value.
 
 /* exported Module */
-/* global Source, fail, failAt, hooks, isRecord, keysOf, stringify */
+/* global BUILT_INS, Source, fail, failAt, hooks, isRecord, keysOf, stringify */
 
 const HIDDEN_STATE = "Nodes share no memory, and only node.state lasts from one step to the next";
+/** Matches a source that can make getters, or properties that `Object.keys` leaves out, or a handler that can name itself. */
+const HAS_RARE_PROPERTIES = /\b(prototype|Symbol|defineProp\w+|class)\b|\bget [\w[]|:\s*function\s+\w/;
+const GENERATOR_PROTOTYPE = Object.getPrototypeOf(function* () {}).prototype;
 const NAME = /(?<![\w$]|[^.]\.)[\p{L}_$][\p{L}\d_$]*/gu;
 
 /** @typedef {[name: string, read: () => unknown]} Variable */
@@ -40,9 +43,9 @@ function variableEdits(source, hookEdits) {
     const evaluateInside = entered.get(index);
     if (!evaluateInside) return [];
     const isVariable = (/** @type {string} */ name) => {
-      if (/^(\$default|\$code|\$runtime|arguments)$/.exec(name) || Object.hasOwn(globalThis, name)) return false;
+      if (/^(\$default|\$code|\$runtime|arguments|undefined)$/.exec(name)) return false;
       try {
-        return name === "this" || evaluateInside(`({${name}})`);
+        return name === "this" || !(BUILT_INS.has(evaluateInside(`({${name}})`)[name]) && name in globalThis);
       } catch (error) {
         return String(error).endsWith("is not initialized");
       }
@@ -52,38 +55,48 @@ function variableEdits(source, hookEdits) {
   });
 }
 
-/**
- * Returns a text that changes with anything that a value holds.
- *
- * @param {any} value
- * @param {Map<unknown, number>} seen The number of each object so far.
- * @returns {string}
- */
-function snapshot(value, seen) {
-  const isFunction = typeof value === "function";
-  if (!isFunction && (typeof value !== "object" || value === null)) return typeof value === "string" ? stringify(value) : String(value);
-  if (seen.has(value)) return "#" + seen.get(value);
-  seen.set(value, seen.size);
-  let text = isFunction ? value.lineNumber + ":" + value.columnNumber : "";
-  if (!isFunction && !Array.isArray(value) && !isRecord(value)) {
-    const content = value instanceof Map || value instanceof Set ? [...value] : value.lastIndex;
-    text = snapshot([content, Object.getPrototypeOf(value)], seen);
-  }
-  for (const key of keysOf(value)) text += key + ":" + snapshot(value[key], seen) + ",";
-  return "{" + text + "}";
-}
+/** Describes values by texts that change with anything that they hold. */
+class Snapshots {
+  /** @type {Map<unknown, number>} The number of each object so far. */
+  seen = new Map();
 
-/**
- * @param {Variable} variable
- * @param {Map<unknown, number>} seen
- */
-function snapshotVariable(variable, seen) {
-  try {
-    return snapshot(variable[1](), seen);
-  } catch (error) {
-    // A function may have returned before it reached the declaration.
-    if (error instanceof ReferenceError) return "";
-    throw error;
+  /** @param {boolean} isThorough Whether to look at every kind of property, which is slower. */
+  constructor(isThorough) {
+    this.isThorough = isThorough;
+  }
+
+  /** @param {Variable} variable */
+  ofVariable(variable) {
+    try {
+      return this.ofValue(variable[1]());
+    } catch (error) {
+      // A function may have returned before it reached the declaration.
+      if (error instanceof ReferenceError) return "";
+      throw error;
+    }
+  }
+
+  /**
+   * @param {any} value
+   * @returns {string}
+   */
+  ofValue(value) {
+    const isFunction = typeof value === "function";
+    if (!isFunction && (typeof value !== "object" || value === null)) return typeof value === "string" ? stringify(value) : String(value);
+    if (BUILT_INS.has(value)) return isFunction ? value.name : "";
+    if (this.seen.has(value)) return "#" + this.seen.get(value);
+    this.seen.set(value, this.seen.size);
+    let text = isFunction ? value.lineNumber + ":" + value.columnNumber : "";
+    if (!isFunction && !Array.isArray(value) && !isRecord(value)) {
+      const isCollection = (value instanceof Map || value instanceof Set) && !Object.hasOwn(value, "constructor");
+      text = this.ofValue([isCollection ? [...value] : value.lastIndex, Object.getPrototypeOf(value)]);
+    }
+    // An error's stack depends on who has evaluated the module.
+    const isThorough = this.isThorough && !(value instanceof Error);
+    for (const key of isThorough ? Reflect.ownKeys(value) : keysOf(value)) {
+      text += String(key) + ":" + this.ofValue(isThorough ? Object.getOwnPropertyDescriptor(value, key)?.value : value[key]) + ",";
+    }
+    return "{" + text + "}";
   }
 }
 
@@ -93,16 +106,24 @@ class Module {
     const source = (this.source = new Source(text));
     const hookEdits = source.hookEdits();
     this.compiled = source.compile([...variableEdits(source, hookEdits), ...hookEdits]);
-    const { definition, watched } = evaluate(this.compiled);
+    this.isThorough = HAS_RARE_PROPERTIES.test(source.text);
+    const { definition, watched } = this.evaluate();
     this.definition = definition;
-    const seen = new Map();
-    this.snapshots = watched.map((variable) => snapshotVariable(variable, seen));
-    const hasIterator = (/** @type {Map<unknown, number>} */ objects) => objects.keys().some((own) => own instanceof Iterator);
-    if (!hasIterator(seen)) return;
-    seen.clear();
-    const [name] = watched.find((variable) => snapshotVariable(variable, seen) && hasIterator(seen));
+    const snapshots = new Snapshots(this.isThorough);
+    this.initial = watched.map((variable) => snapshots.ofVariable(variable));
+    // A generator function's prototype is an iterator too, but has no position.
+    const isIterator = (/** @type {unknown} */ own) => own instanceof Iterator && Object.getPrototypeOf(own) !== GENERATOR_PROTOTYPE;
+    if (!snapshots.seen.keys().some(isIterator)) return;
+    snapshots.seen.clear();
+    const [name] = watched.find((variable) => snapshots.ofVariable(variable) && snapshots.seen.keys().some(isIterator));
     const declaration = text.search(`(?<![\\w.])${name.replaceAll("$", "\\$")}\\s*=`);
     failAt(source.lineAt(Math.max(0, declaration)), `“${name}” holds an iterator, whose position is outside the node. ${HIDDEN_STATE}`);
+  }
+
+  evaluate() {
+    const evaluated = evaluate(this.compiled);
+    if (this.isThorough) evaluated.watched.push(["export default", () => evaluated.definition]);
+    return evaluated;
   }
 
   /**
@@ -112,10 +133,10 @@ class Module {
    * @param {string} input
    */
   run(action, input) {
-    const { definition, watched } = evaluate(this.compiled);
+    const { definition, watched } = this.evaluate();
     const output = action(definition, input);
-    const seen = new Map();
-    const changed = watched.find((variable, index) => snapshotVariable(variable, seen) !== this.snapshots[index]);
+    const snapshots = new Snapshots(this.isThorough);
+    const changed = watched.find((variable, index) => snapshots.ofVariable(variable) !== this.initial[index]);
     return changed ? fail(`it changes “${changed[0]}”, which is outside the node. ${HIDDEN_STATE}`) : output;
   }
 }

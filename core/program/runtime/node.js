@@ -1,7 +1,7 @@
 // The `node` that a handler gets. `program.d.ts` describes it, and `src/call.rs` reads its effects.
 
 /* exported NODE, endHandler, runHandler */
-/* global exceed, fail, isRecord, keysOf, parse, stateOf, stringify, toJson */
+/* global exceed, fail, isRecord, keysOf, paramsOf, parse, stateOf, stringify, toJson */
 
 const SENDS_MAX = 1000;
 const LOGS_MAX = 20;
@@ -146,7 +146,7 @@ function runHandler(definition, input) {
   const declared = definition.state ?? {};
   const names = keysOf(declared);
   const peers = setup.nodes.filter((own) => own !== id);
-  const node = { __proto__: NODE, id, nodes: [...setup.nodes], peers, params: Object.freeze(setup.params), state: stateOf(names, fields) };
+  const node = { __proto__: NODE, id, nodes: [...setup.nodes], peers, params: paramsOf(setup.params), state: stateOf(names, fields) };
   const keyCount = keysOf(node).length;
   const handler = group ? definition[group][name] : definition[name];
   /** @type {Call["effects"]} */

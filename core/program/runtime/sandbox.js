@@ -1,8 +1,7 @@
 // Leaves a program only the built-in objects that are deterministic, and freezes them, so that none can hold state.
-// Also limits their work, since QuickJS counts a call as one instruction however much it copies.
 
-/* exported exceed, hooks, limitWork, lockDown, withLimits */
-/* global FUNCTION_PROTOTYPE, fail, keysOf, stringify, toJson */
+/* exported BUILT_INS, lockDown */
+/* global FUNCTION_PROTOTYPE, HOOKS, fail, hooks, toJson */
 
 const GLOBALS = `Array BigInt Boolean Error Infinity Iterator JSON Map Math NaN Number Object RangeError ReferenceError Reflect RegExp Set String
   Symbol SyntaxError TypeError eval globalThis isFinite isNaN parseFloat parseInt undefined`.split(/\s+/);
@@ -20,152 +19,38 @@ const ALTERNATIVES = {
   fetch: "node.send()",
 };
 
-/** The most work of one call. The unit is a comparison of one element or character. */
-const WORK_MAX = 20_000_000;
-/** The work to copy a character or an element, to convert or sort one, to list or add a key, and to insert into a set or map. */
-const [COPY_CHAR, COPY, CONVERT, KEY, INSERT] = [1 / 4, 2, 8, 40, 120];
+/** @type {Set<unknown>} The objects that are frozen, and shared by all calls. */
+const BUILT_INS = new Set();
 
 /**
- * The methods whose work grows with the size of their receiver, their result or the argument at an index, and the work per element.
+ * Lets objects assign the keys that they inherit from a prototype, as in `this.name = …`. Freezing it would forbid that.
  *
- * @type {[owner: object, names: string, measured: "receiver" | "result" | number, work: number][]}
+ * @param {any} prototype
  */
-const LINEAR_METHODS = [
-  [Array.prototype, "includes indexOf lastIndexOf reverse shift splice unshift", "receiver", 1],
-  [Array.prototype, "copyWithin fill toReversed toSpliced with", "receiver", COPY],
-  [Array.prototype, "entries join keys sort toSorted values", "receiver", CONVERT],
-  [Array.prototype, "concat flat flatMap slice", "result", COPY],
-  [Array.prototype, "join", "result", COPY_CHAR],
-  [Array, "from", "result", CONVERT],
-  [String.prototype, "includes indexOf lastIndexOf toLowerCase toUpperCase trim trimEnd trimStart", "receiver", 1],
-  [String.prototype, "localeCompare match matchAll normalize replace replaceAll search split", "receiver", CONVERT],
-  [String.prototype, "concat padEnd padStart repeat slice substr substring", "result", COPY_CHAR],
-  [String.prototype, "endsWith startsWith", "receiver", COPY_CHAR / 16],
-  [FUNCTION_PROTOTYPE, "apply", 1, COPY],
-  [Map.prototype, "entries keys values", "receiver", CONVERT],
-  [Set.prototype, "entries keys values", "receiver", CONVERT],
-  [RegExp.prototype, "test", 0, COPY],
-  [JSON, "parse", 0, CONVERT],
-  [JSON, "stringify", "result", CONVERT],
-  [Object, "assign entries fromEntries getOwnPropertyNames keys values", "result", KEY],
-  [Reflect, "ownKeys", "result", KEY],
-  [Set.prototype, "difference intersection isDisjointFrom isSubsetOf isSupersetOf symmetricDifference union", "receiver", INSERT],
-];
-
-/** What the code that `module.js` inserts can use. A setter sees a value without a closing bracket after its expression. */
-const HOOKS = {
-  /** The messages of QuickJS's own limits. It throws `null` if it has no memory for an error. */
-  limits: { __proto__: null, "Maximum call stack size exceeded": 1, "out of memory": 1, "string too long": 1, "invalid string length": 1 },
-  checkLimits,
-  /** @param {unknown} value */
-  set copied(value) {
-    addWork(sizeOf(value) * (Array.isArray(value) ? CONVERT : KEY));
-  },
-  /** @param {unknown} value */
-  set interpolated(value) {
-    addWork(sizeOf(value) * (typeof value === "string" ? COPY_CHAR : CONVERT));
-  },
-  /** @param {unknown} value */
-  set thrown(value) {
-    if (value === null) fail("it throws null");
-    if (!(value instanceof Error)) hooks.throwSite = new Error("");
-  },
-};
-
-/**
- * The program's `$runtime`. Each call has a new one.
- *
- * @type {{
- *   work: number, // The work so far.
- *   exceeded?: Error | null, // The error of the first limit that was exceeded.
- *   throwSite?: Error, // An error with the line of the last `throw` of another kind of value.
- *   watched?: unknown[], // The module's variables, while it is being evaluated.
- * }}
- */
-let hooks = { work: 0 };
-
-/**
- * Throws an error that fails the call even if the program catches it.
- *
- * @param {string} message
- */
-function exceed(message) {
-  throw (hooks.exceeded ??= new Error(message));
-}
-
-/** @param {number} work */
-function addWork(work) {
-  if ((hooks.work += work) > WORK_MAX) exceed("it copies or searches too much data. A loop may be endless");
-}
-
-/** Throws if the call has exceeded a limit, so that a program that has caught that error cannot try again. */
-function checkLimits() {
-  if (hooks.exceeded !== undefined) throw hooks.exceeded;
-  if (hooks.work > WORK_MAX) exceed("it catches too many errors. A loop may be endless");
-}
-
-/** @param {any} value */
-function sizeOf(value) {
-  if (typeof value === "string" || Array.isArray(value)) return value.length;
-  return value instanceof Set || value instanceof Map ? value.size >>> 0 : keysOf(value ?? 0).length;
-}
-
-/** Makes the built-in functions count their work. */
-function limitWork() {
-  const { apply, construct } = Reflect;
-  for (const [owner, names, measured, work] of LINEAR_METHODS) {
-    for (const name of names.split(" ")) {
-      const method = Reflect.get(owner, name);
-      Reflect.set(owner, name, /** @type {(this: unknown, ...values: unknown[]) => unknown} */ function (...values) {
-        if (measured !== "result") addWork(work * sizeOf(measured === "receiver" ? this : values[measured]));
-        const result = apply(method, this, values);
-        if (measured === "result") addWork(work * sizeOf(result));
-        return result;
-      });
-    }
-  }
-  for (const type of [Map, Set]) {
-    const counting = new Proxy(type, {
-      construct(target, values, subclass) {
-        const collection = construct(target, values, subclass);
-        addWork(CONVERT * sizeOf(values[0]) + INSERT * sizeOf(collection));
-        return collection;
+function allowOverriding(prototype) {
+  for (const key of ["constructor", "message", "name", "toString", "valueOf"].filter((own) => Object.hasOwn(prototype, own))) {
+    const inherited = prototype[key];
+    if (typeof inherited === "function") BUILT_INS.add(inherited);
+    Object.defineProperty(prototype, key, {
+      get: () => inherited,
+      set(value) {
+        Object.defineProperty(this, key, { value, writable: true, enumerable: true, configurable: true });
       },
     });
-    Reflect.set(globalThis, type.name, (type.prototype.constructor = counting));
   }
 }
 
 /**
- * Runs one call. It throws only errors, or `null` for a lack of memory.
- *
- * @param {() => string} action
- */
-function withLimits(action) {
-  hooks = Object.create(HOOKS);
-  hooks.work = 0;
-  try {
-    const output = action();
-    if (hooks.exceeded === undefined) return output;
-  } catch (error) {
-    if (hooks.exceeded === undefined) {
-      if (error instanceof Error || error === null) throw error;
-      throw Object.assign(hooks.throwSite ?? new Error(""), { message: `it throws ${stringify(error)}` });
-    }
-  }
-  throw hooks.exceeded;
-}
-
-/**
- * Freezes all that can be reached from a value.
+ * Freezes all that can be reached from a value or from {@link BUILT_INS}, and adds it to those.
  *
  * @param {unknown} root
  */
 function deepFreeze(root) {
-  const reached = new Set([root]);
+  const reached = new Set([root, ...BUILT_INS]);
   for (const value of reached) {
     if (Object(value) !== value) continue;
-    reached.add(Object.getPrototypeOf(Object.freeze(value)));
+    BUILT_INS.add(Object.freeze(value));
+    reached.add(Object.getPrototypeOf(value));
     for (const key of Reflect.ownKeys(Object(value))) {
       const property = Object.getOwnPropertyDescriptor(value, key);
       reached.add(property?.value).add(property?.get).add(property?.set);
@@ -189,8 +74,18 @@ function lockDown(math, node) {
   for (const name of INEXACT) Reflect.set(Math, name, (x = NaN, y = NaN) => math(name, +x, +y));
   Math.hypot = (...values) => values.reduce((sum, value) => math("hypot", sum, +value), 0);
   Math.random = () => node.random();
-  Reflect.set(globalThis, "console", { log: node.log, warn: node.log, error: node.log });
+  Reflect.set(globalThis, "console", { log: node.log, debug: node.log, info: node.log, warn: node.log, error: node.log });
   Reflect.set(globalThis, "structuredClone", (/** @type {unknown} */ value) => JSON.parse(toJson(value, "the clone")));
+  const parseJson = JSON.parse;
+  JSON.parse = (text, reviver) => {
+    try {
+      return parseJson(text, reviver);
+    } catch (error) {
+      // Its stack begins with a line of the JSON, which would be taken for one of the program.
+      throw error instanceof SyntaxError ? new SyntaxError(error.message) : error;
+    }
+  };
+  for (const { prototype } of [Object, Error, RangeError, ReferenceError, SyntaxError, TypeError]) allowOverriding(prototype);
   // A bound function keeps values as a closure does.
   const { bind } = FUNCTION_PROTOTYPE;
   FUNCTION_PROTOTYPE.bind = function (...values) {

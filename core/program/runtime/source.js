@@ -8,14 +8,12 @@
 /** How much of the text around a token is looked at. */
 const CONTEXT_CHARS = 60;
 
-const COMMENT = /\/\/.*|\/\*[^]*?\*\//;
+const COMMENT = /^#!.*|\/\/.*|\/\*[^]*?\*\//;
 const STRING = /"(?:[^"\\\n]|\\[^])*"|'(?:[^'\\\n]|\\[^])*'/;
-/** A slash begins a regular expression where an operand is expected. */
-const REGEXP = /\/(?<=(?:[\n=(,:;!&|?{}[>]|return)\s*\/)(?:[^/\\[\n]|\\.|\[(?:[^\]\\\n]|\\.)*\])+\//;
-const ARROW = new RegExp(`=>(?:\\s|${COMMENT.source})*`);
-const KEYWORD = /\b(?<![.$])(?:async|const|export(?: +default)?|for|import|in|let|throw|try|while)(?![\w$])/;
+const REGEXP = /\/(?:[^/\\[\n]|\\.|\[(?:[^\]\\\n]|\\.)*\])+\//;
+const KEYWORD = /\b(?<![.$])(?:async|const|do|export(?: +default)?|for|import|in|let|throw|try|while)(?![\w$])/;
 /** The tokens that matter here, and those in which their text means nothing. Line ends keep each search short of a poll. */
-const TOKEN = new RegExp([/[`{}()[\];#\n]|\.\.\./, COMMENT, STRING, REGEXP, ARROW, KEYWORD].map((own) => own.source).join("|"), "g");
+const TOKEN = new RegExp([COMMENT, /[`{}()[\];#\n]|\.\.\.|=>/, STRING, REGEXP, KEYWORD].map((own) => own.source).join("|"), "g");
 const TEMPLATE_TEXT = /(?:\\[^]|[^\\])*?(`|\$\{|\\?$)/y;
 
 /** Counts an error, and notes that of a limit, before a program's `catch` or `finally`. It calls nothing, since the stack may be full. */
@@ -35,14 +33,42 @@ const CATCH = `catch ($error) {
  * @typedef {[position: number, text: string][]} Edit Insertions that are valid only together.
  */
 
-/** @param {string} source */
+/**
+ * Returns whether the slash at a position is a division. A line end may follow that, but cannot be in a regular expression.
+ *
+ * @param {string} source
+ * @param {number} position
+ */
+function isDivision(source, position) {
+  const end = position + (source[position + 1] === "=" ? 2 : 1);
+  const broken = `${source.slice(0, end)}\n${source.slice(end)}`;
+  const script = broken.replace(/^#!.*|\bexport(?= +(const|let|var|function|class)\b)/g, "").replace(/\bexport +default\b/g, "void");
+  try {
+    (0, eval)(`"use strict";() => {${script}\n}`);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/**
+ * Returns a source's tokens, and its text with spaces in the place of comments.
+ *
+ * @param {string} source
+ */
 function tokenize(source) {
+  let code = "";
   /** @type {[Token[], Token[]]} */
   const [tokens, open] = [[], []];
   const closeLast = (/** @type {number} */ close) => Object.assign(open.pop() ?? { text: "" }, { close }).text;
   TOKEN.lastIndex = 0;
   for (let match; (match = TOKEN.exec(source)); ) {
-    const text = match[0][0] === "=" ? "=>" : match[0];
+    const text = match[0];
+    if (/^(#!|\/[/*])/.exec(text)) {
+      code += source.slice(code.length, match.index) + text.replace(/.+/g, (line) => " ".repeat(line.length));
+      continue;
+    }
+    if (text[0] === "/" && isDivision(source, match.index)) TOKEN.lastIndex = match.index + 1;
     const token = { text, start: match.index, end: TOKEN.lastIndex, close: source.length };
     if (/^[{#.=a-z]/.exec(text)) tokens.push(token);
     if (/^[{([=]/.exec(text)) open.push(token);
@@ -54,22 +80,24 @@ function tokenize(source) {
       TOKEN.lastIndex = delimiter.end;
     }
   }
-  return tokens;
+  return { tokens, code: code + source.slice(code.length) };
 }
 
 /** A module's text, as the body of a function that returns the default export. */
 class Source {
   /** @param {string} source */
   constructor(source) {
-    this.text = source;
-    this.tokens = tokenize(source);
+    const { tokens, code } = tokenize(source);
+    this.text = code;
+    this.tokens = tokens;
     for (const { text, start, end } of this.tokens.filter((own) => /^(#|import|export)/.exec(own.text))) {
       const after = this.after(end);
       const refuse = (/** @type {string} */ message) => failAt(this.lineAt(start), message);
-      const replace = (/** @type {string} */ code) => (this.text = this.text.slice(0, start) + code.padEnd(text.length) + source.slice(end));
+      const replace = (/** @type {string} */ other) => (this.text = this.text.slice(0, start) + other.padEnd(text.length) + code.slice(end));
       if (text === "#" && /^[\w$]/.test(after)) refuse("a program has no private fields, which could hide state: leave out the “#”");
-      if (text === "import" && !/^\s*(:|\(\s*[\w{)])/.test(after)) refuse("a program is one file, and cannot import another");
+      if (text === "import" && !/^\s*(:|\([^()]*\)\s*\{)/.test(after)) refuse("a program is one file, and cannot import another");
       if (text === "export" && /^ +(const|let|var|function|class)/.test(after)) replace("");
+      if (text === "export" && /^\s*[{*]/.test(after)) refuse("a program has no list of exports: write “export default { … }”");
       if (text.endsWith("default")) replace("let $default =");
     }
     this.compile([]);
@@ -157,7 +185,7 @@ class Source {
       if (text === "throw") edits.push([[end, " $runtime.thrown = "]]);
       if (text === "try" && next) edits.push([[start, "if ($runtime.checkLimits()); else try { "], [next.close, `} ${CATCH}`]]);
       // An interrupt has the line of the last operation that could have thrown.
-      if (text === "for" || text === "while") edits.push([[start, "if (0 in $runtime.limits); else "]]);
+      if (["do", "for", "while"].includes(text)) edits.push([[start, "if (0 in $runtime.limits); else "]]);
     });
     return this.validEdits(edits);
   }
@@ -165,7 +193,7 @@ class Source {
   /** Returns the whole module, and the blocks, classes and arrow functions whose variables a function inside them may keep. */
   scopes() {
     const isScope = (/** @type {Token} */ { text, start, end, close }) => {
-      if (text !== "{" && (text !== "=>" || this.text[end] === "{")) return false;
+      if (text !== "{" && (text !== "=>" || /^\s*\{/.exec(this.after(end)))) return false;
       if (!/=>|\)\s*\{/.exec(this.text.slice(end, close))) return false;
       return text === "=>" || !/([=(,[?]|return|(?<!case .*|default):)\s*$/.exec(this.before(start));
     };

@@ -84,7 +84,7 @@ impl Definition {
             nodes: keys
                 .take::<Option<_>>("nodes", "a whole number, or one for each prefix")?
                 .unwrap_or(vec![("n".into(), 3)]),
-            params: keys.take("params", "whole numbers, booleans or lists of words")?,
+            params: keys.take("params", "whole numbers from 0, booleans or lists of words")?,
             state: keys.take("state", "an object")?,
             durable,
             start: keys.take("start", "a function")?,
@@ -263,8 +263,12 @@ impl Keys<'_> {
     fn error(&self, key: &str, text: &str) -> ProgramError {
         let declares =
             |line: &str| line.trim_start().strip_prefix(key).is_some_and(|rest| rest.starts_with([':', '(']));
+        let lines = || self.source.lines();
         ProgramError {
-            line: self.source.lines().position(declares).map(|index| index as u32 + 1),
+            line: lines()
+                .position(declares)
+                .or_else(|| lines().position(|line| line.split(['{', ',']).any(declares)))
+                .map(|index| index as u32 + 1),
             text: one_line(text),
         }
     }

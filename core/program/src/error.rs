@@ -44,9 +44,10 @@ impl ProgramError {
                     one_line(code.unwrap_or_default().trim())
                 )
             }
-            "interrupted" => {
-                "it takes more than a million loop iterations and calls. A loop may be endless".into()
+            "object is not extensible" => {
+                "it changes a built-in or frozen object. Only node.state lasts".into()
             }
+            "interrupted" => "it takes more than a million branches and calls. A loop may be endless".into(),
             "out of memory" | "string too long" | "invalid string length" => {
                 format!("it needs more than {} MiB of memory", MEMORY_BYTES_MAX >> 20)
             }

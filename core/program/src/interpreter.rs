@@ -9,6 +9,7 @@ pub const POLLS_MAX: u32 = 100;
 pub const RUNTIME: &str = concat!(
     "(() => { 'use strict';",
     include_str!("../runtime/data.js"),
+    include_str!("../runtime/limits.js"),
     include_str!("../runtime/sandbox.js"),
     include_str!("../runtime/source.js"),
     include_str!("../runtime/module.js"),

@@ -56,11 +56,17 @@ impl Recording {
     /// Plays every run, and returns the file with fresh `>` lines.
     pub(super) fn play(&self) -> std::result::Result<String, ScriptError> {
         let played = self.map_runs(tell)?.concat();
-        // The file keeps its own first lines, because a program's slug changes with every edit.
-        let mut headers =
-            self.text.split_inclusive('\n').filter(|line| self.program.is_some() && begins_run(line));
-        let lines = played.split_inclusive('\n');
-        Ok(lines.map(|line| if begins_run(line) { headers.next().unwrap_or(line) } else { line }).collect())
+        if self.program.is_none() {
+            return Ok(played);
+        }
+        // Any edit can change a program's slug and its line numbers, so neither is recorded.
+        let mut headers = self.text.lines().filter(|line| begins_run(line));
+        let lines = played.lines().map(|line| match line.rsplit_once(" — line ") {
+            _ if begins_run(line) => headers.next().unwrap_or(line),
+            Some((sentence, _)) if has_output(line) => sentence,
+            _ => line,
+        });
+        Ok(lines.flat_map(|line| [line, "\n"]).collect())
     }
 
     /// Whether the recorded lines are those of `played`.
@@ -110,7 +116,9 @@ pub(super) fn comparable_lines(text: &str) -> Vec<&str> {
 
 /// Whether a line names a protocol, known or not.
 fn begins_run(line: &str) -> bool {
-    line.starts_with("protocol ") || protocol_of(line).is_some()
+    let names_program =
+        ["protocol program", "protocol js-"].iter().any(|start| line.trim_start().starts_with(start));
+    names_program || line.starts_with("protocol ") || protocol_of(line).is_some()
 }
 
 /// Removes what the parser of runs ignores, so that it can't show up as a difference.

@@ -10,10 +10,12 @@ use super::selector::Cast;
 use crate::base::action::{CLOCK_SPEED_MAX_PERCENT, Command, CutFate, Ways};
 use crate::base::duration::time_text;
 use crate::base::id::{MessageId, NodeId};
+use crate::base::protocol_names::PROGRAM_PREFIX;
 use crate::run::open::OpenError;
 use crate::run::recipe::Recipe;
 use crate::run::session::Session;
 use crate::spec::operation::OperationSpec;
+use crate::view::Lens;
 
 /// Writes a recipe as a whole run text. `session` is the same run at step 0, without commands.
 pub(crate) fn write_recipe(
@@ -85,6 +87,12 @@ fn repeat(session: &mut dyn Session, at: usize, command: &Command) -> Result<(),
     done.map_err(|refusal| OpenError::Command { position: at + 1, step, why: refusal.to_string() })
 }
 
+/// Returns whether `run` with a duration would do nothing but wait.
+fn is_idle_for(session: &dyn Session, duration_us: u64) -> bool {
+    let is_idle = session.next_at().is_none_or(|next| next.since(session.now()) > duration_us);
+    is_idle && duration_us > 0 && !session.frame(&Lens::BARE).manual
+}
+
 struct Writer {
     cast: Cast,
     text: String,
@@ -149,6 +157,12 @@ impl Writer {
             }
             Command::Heal { from, to, ways } => format!("heal {}", self.sides(from, to, *ways)),
             Command::HealAll => "heal".into(),
+            // A `wait` would end at the first timer that an edit adds to the program.
+            Command::Wait { by_us }
+                if session.meta().slug.starts_with(PROGRAM_PREFIX) && is_idle_for(session, *by_us) =>
+            {
+                format!("run {}", time_text(*by_us))
+            }
             Command::Wait { by_us } => format!("wait {}", time_text(*by_us)),
             Command::Link { from, to, profile } => {
                 let end = |word: &str, node: &Option<NodeId>| {

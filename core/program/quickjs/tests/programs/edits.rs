@@ -26,7 +26,7 @@ fn a_failing_run_fails_again_until_the_program_is_repaired() {
         until 6.962 ms
         heal
         until 400 ms
-        wait 4.663316 s
+        run 4.663316 s
         n2 reads
         open here
     "#]]

@@ -43,7 +43,7 @@ fn a_program_that_cannot_be_loaded() {
         line 3: Unexpected identifier 'state'
         line 2: the program ends too early, or its brackets do not match
         line 1: a program is one file, and cannot import another
-        line 2: it takes more than a million loop iterations and calls. A loop may be endless
+        line 2: it takes more than a million branches and calls. A loop may be endless
         line 1: only a handler can send, set timers, read the clock or draw random numbers
         line 2: a program has no key “timer”: wanted one of durable, faults, title, nodes, params, state, start, on, timers, always, sometimes, workload, services, settleMs, roles, show, scenarios (did you mean “timers”?)
         line 2: “nodes” needs 1 to 32 nodes
@@ -106,8 +106,8 @@ fn a_handler_that_exceeds_a_limit() {
         "node.send('n1', { type: 'ping' })",
     ];
     expect![[r#"
-        1: n1, line 4: timers.tick fails: it takes more than a million loop iterations and calls. A loop may be endless
-        1: n1, line 4: timers.tick fails: it takes more than a million loop iterations and calls. A loop may be endless
+        1: n1, line 4: timers.tick fails: it takes more than a million branches and calls. A loop may be endless
+        1: n1, line 4: timers.tick fails: it takes more than a million branches and calls. A loop may be endless
         1: n1, line 4: timers.tick fails: it copies or searches too much data. A loop may be endless
         1: n1, line 4: timers.tick fails: it copies or searches too much data. A loop may be endless
         1: n1, line 4: timers.tick fails: its calls are nested too deeply. A recursion may be endless
@@ -229,9 +229,9 @@ fn state_outside_the_node() {
         1: n1, line 3: timers.tick fails: it changes “n”, which is outside the node. Nodes share no memory, and only node.state lasts from one step to the next
         1: n1, line 3: timers.tick fails: it sets node.count, which would not last: use node.state.count
         1: n1, line 4: timers.tick fails: cannot set property 'count' of undefined
-        1: n1, line 4: timers.tick fails: object is not extensible
-        1: n1, line 4: timers.tick fails: object is not extensible
-        1: n1, line 4: timers.tick fails: object is not extensible"#]].assert_eq(&cases.map(first_error).join("\n"));
+        1: n1, line 4: timers.tick fails: it changes a built-in or frozen object. Only node.state lasts
+        1: n1, line 4: timers.tick fails: it changes a built-in or frozen object. Only node.state lasts
+        1: n1, line 4: timers.tick fails: it changes a built-in or frozen object. Only node.state lasts"#]].assert_eq(&cases.map(first_error).join("\n"));
 }
 
 #[test]
@@ -243,6 +243,13 @@ fn hidden_state_is_reported_before_it_has_an_effect() {
         ("const [next] = [[], []].map((own) => () => own.push(1))", "own"),
         ("class Counter { n = 0; next = () => this.n++ } const { next } = new Counter()", "this"),
         ("function add(all) { all.push(1) } const next = add.bind(null, [])", "add.bind(…)"),
+        ("function A() {} A.prototype.all = []; const next = () => new A().all.push(1)", "A"),
+        ("const key = Symbol(), all = { [key]: 0 }, next = () => all[key]++", "all"),
+        (
+            "function make() /* why? */ { let n = 0; return function () /**/ { n++ } } const next = make()",
+            "n",
+        ),
+        ("let performance = 0; const next = () => performance++", "performance"),
         ("let phase = () => 1; const next = () => { phase = () => 2 }", "phase"),
         ("const pattern = /a/g, next = () => pattern.test('aa')", "pattern"),
     ] {
@@ -269,6 +276,14 @@ fn ordinary_code_is_no_mistake_and_keeps_its_meaning() {
             r#"["...a #b","try {...2}","'...#a"]"#,
         ),
         ("const o = { try() { return 1 }, import: 2, async: 3 }, f = () => o.try() + o.import", "3"),
+        ("function f() { switch (true) { case /wait for #a/.test('wait for #a'): return 1 } }", "1"),
+        ("const f = () => +{ valueOf: () => 10 } / 2 + 'a/b for c'.length", "14"),
+        (
+            "class No extends Error { constructor() { super(); this.name = 'No' } } const no = new No(), f = () => no.name",
+            r#""No""#,
+        ),
+        ("class Ids extends Set {} function* ids() { yield 1 } const f = () => [...new Ids(ids())]", "[1]"),
+        ("const all = { get zero() { return Math.floor(Math.random()) } }, f = () => all.zero", "0"),
         ("function f() { try { throw 1 } catch (thrown) { return thrown } }", "1"),
         ("function f() { let n = 0; a: for (; n < 3; ) do { n++; continue a } while (true); return n }", "3"),
         ("function f() { if (false) while (true); else return 1 }", "1"),
@@ -308,4 +323,11 @@ fn a_mistake_at_the_start_or_in_a_property_fails_the_test() {
         Error at step 4: line 42: a property fails: there is no field “trem” under “state”.
         Error at step 0: line 41: a property fails: “one leader in a term” returns undefined: wanted true or false.
         Error at step 4: n2, line 22: on.request_vote_ok fails: state.role is "boss": wanted one of follower, candidate, leader."#]].assert_eq(&sources.map(|source| test(&source).sentence).join("\n"));
+}
+
+#[test]
+fn a_misspelt_parameter_and_bad_json_have_their_line() {
+    expect![[r#"
+        1: n1, line 4: timers.tick fails: there is no parameter “typo” under “params”
+        1: n1, line 4: timers.tick fails: Expected property name or '}' in JSON at position 1 (line 1 column 2)"#]].assert_eq(&[("", "node.params.typo"), ("", "JSON.parse('{')")].map(first_error).join("\n"));
 }
