@@ -1,7 +1,7 @@
 // The `node` that a handler gets. `program.d.ts` describes it, and `src/call.rs` reads its effects.
 
 /* exported NODE, endHandler, runHandler */
-/* global exceed, fail, isRecord, keysOf, paramsOf, parse, stateOf, stringify, toJson */
+/* global HOOKS, exceed, fail, isRecord, keysOf, paramsOf, parse, stateOf, stringify, toJson */
 
 const SENDS_MAX = 1000;
 const LOGS_MAX = 20;
@@ -156,7 +156,12 @@ function runHandler(definition, input) {
     if (message) message.src = src;
     handler(node, message);
   } catch (error) {
-    if (effects.missingInput === undefined) throw error;
+    if (effects.missingInput === undefined) {
+      if (!(error instanceof Error) || error.message in HOOKS.limits) throw error;
+      // What it has logged so far helps to find the cause.
+      const [text, stack] = [error.message, error.stack].map((own) => String(own).toWellFormed());
+      return stringify({ logs: effects.logs, thrown: { message: text, stack } });
+    }
   } finally {
     endHandler();
   }

@@ -4,7 +4,7 @@
 
 use crate::definition::names;
 use crate::error::{ProgramError, one_line};
-use crate::interpreter::Interpreter;
+use crate::interpreter::{Exception, Interpreter};
 use crate::program::Program;
 use playground_engine::internal::ProgramSource;
 use serde::Deserialize;
@@ -90,6 +90,8 @@ pub(crate) struct Handled {
     /// The name of each timer that it has changed, with the range of its delay in microseconds unless it was cleared.
     pub(crate) timers: Vec<(String, Option<(u64, u64)>)>,
     logs: Vec<String>,
+    /// Its exception. It then has no effect but its logs.
+    pub(crate) thrown: Option<Exception>,
     /// The new state: a line of JSON for each field.
     #[serde(skip)]
     pub(crate) fields: Arc<str>,
@@ -115,8 +117,8 @@ impl Handled {
         let (effects, fields) = output.split_once('\n').unwrap_or((output, ""));
         let handled: Self =
             serde_json::from_str(effects).map_err(|_| "a type of message is not valid Unicode")?;
-        if handled.missing_input.is_some() {
-            return Ok(handled);
+        if handled.missing_input.is_some() || handled.thrown.is_some() {
+            return Ok(handled.described(message, &[]));
         }
         let (definition, values) = (program.definition, Vec::from_iter(fields.lines()));
         if values.len() != definition.state.len() {
@@ -128,24 +130,28 @@ impl Handled {
         }
         definition.role(&values)?;
         let pairs = names(&definition.state).into_iter().zip(before.lines().zip(values));
-        let changes =
-            Vec::from_iter(pairs.filter(|(_, (old, new))| old != new).map(|(name, (_, new))| (name, new)));
+        let changes = Vec::from_iter(
+            pairs.filter(|(_, (old, new))| old != new).map(|(name, (old, new))| (name, old, new)),
+        );
         Ok(Self { fields: fields.into(), ..handled }.described(message, &changes))
     }
 
-    /// Adds the sentences. `changes` has the name and the new JSON of each changed field.
-    fn described(self, message: Option<(&str, &str)>, changes: &[(&str, &str)]) -> Self {
+    /// Adds the sentences. `changes` has the name, the old and the new JSON of each changed field.
+    fn described(self, message: Option<(&str, &str)>, changes: &[(&str, &str, &str)]) -> Self {
         let mut reports =
             Vec::from_iter(message.map(|(src, json)| format!("gets {} from {src}", one_line(json))));
         reports.extend(self.logs.iter().map(|line| format!("logs “{}”", one_line(line))));
-        let assignments =
-            Vec::from_iter(changes.iter().map(|(name, json)| format!("{name} = {}", one_line(json))));
+        let assignments = Vec::from_iter(
+            changes.iter().map(|(name, old, new)| format!("{name} = {}", from_difference(old, new))),
+        );
         let summary = match assignments.join(", ") {
-            all if all.is_empty() => all,
+            all if all.is_empty() => {
+                self.sent.first().map_or(all, |(_, kind, _)| format!(" and sends {}", one_line(kind)))
+            }
             all if all.len() <= SUMMARY_BYTES_MAX => format!(": {all}"),
             _ => {
                 reports.extend(assignments.iter().map(|own| format!("sets {own}")));
-                format!(" and changes {}", Vec::from_iter(changes.iter().map(|(name, _)| *name)).join(", "))
+                format!(" and changes {}", Vec::from_iter(changes.iter().map(|(name, ..)| *name)).join(", "))
             }
         };
         let replies = Vec::from_iter(self.sent.iter().filter(|(to, ..)| to == CLIENT));
@@ -157,5 +163,14 @@ impl Handled {
             is_routine,
             ..self
         }
+    }
+}
+
+/// Returns a new value as one short line. A long one begins shortly before its first difference from the old one.
+fn from_difference(old: &str, new: &str) -> String {
+    let same_chars = old.chars().zip(new.chars()).take_while(|(old, new)| old == new).count();
+    match same_chars.checked_sub(SUMMARY_BYTES_MAX) {
+        Some(skipped @ 1..) => one_line(&String::from_iter("…".chars().chain(new.chars().skip(skipped)))),
+        _ => one_line(new),
     }
 }

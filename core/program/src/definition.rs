@@ -259,17 +259,15 @@ impl Keys<'_> {
         if is_met { Ok(()) } else { Err(self.error(key, &format!("“{key}” needs {wanted}"))) }
     }
 
-    /// Returns an error at the first line that declares a key.
     fn error(&self, key: &str, text: &str) -> ProgramError {
-        let declares =
-            |line: &str| line.trim_start().strip_prefix(key).is_some_and(|rest| rest.starts_with([':', '(']));
-        let lines = || self.source.lines();
-        ProgramError {
-            line: lines()
-                .position(declares)
-                .or_else(|| lines().position(|line| line.split(['{', ',']).any(declares)))
-                .map(|index| index as u32 + 1),
-            text: one_line(text),
-        }
+        ProgramError { line: line_of_key(self.source, key), text: one_line(text) }
     }
+}
+
+/// Returns the first line that begins with a key, or else the first that has it.
+pub(crate) fn line_of_key(source: &str, key: &str) -> Option<u32> {
+    let declares =
+        |text: &str| text.trim_start().strip_prefix(key).is_some_and(|rest| rest.starts_with([':', '(']));
+    let within_line = || source.lines().position(|line| line.split(['{', ',']).any(declares));
+    source.lines().position(declares).or_else(within_line).map(|index| index as u32 + 1)
 }

@@ -94,10 +94,14 @@ pub(crate) fn scenarios(definition: &'static Definition) -> &'static [Scenario] 
 fn params(definition: &'static Definition) -> &'static [ParamSpec] {
     let spec = |id, title, group, kind| ParamSpec { id, title, help: "", kind, group, bound: None };
     let number = |min, max, default| ParamKind::Number { min, max, default, unit: "" };
-    let size = definition
-        .nodes
-        .last()
-        .map(|(_, count)| spec("n", "Nodes", ParamGroup::Cluster, number(1, NODES_MAX, *count)));
+    let size = definition.nodes.last().map(|(prefix, count)| {
+        let title: &str = if definition.nodes.len() == 1 {
+            "Nodes"
+        } else {
+            format!("Nodes {prefix}1, {prefix}2, …").leak()
+        };
+        spec("n", title, ParamGroup::Cluster, number(1, NODES_MAX, *count))
+    });
     let own = definition.params.iter().map(|(name, parameter)| {
         let kind = match parameter {
             Parameter::Number(default) => number(0, PARAM_MAX, *default),

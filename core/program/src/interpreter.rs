@@ -25,7 +25,7 @@ pub const RUNTIME: &str = concat!(
 pub type Interpreter = fn(&str) -> Result<String, Exception>;
 
 /// An error that a call has thrown.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, serde::Deserialize)]
 pub struct Exception {
     /// Its `message`.
     pub message: String,

@@ -41,6 +41,11 @@ impl Program {
         handlers.find(|handler| handler.runs.id == rule).map(|handler| handler.line)
     }
 
+    /// Returns the line at which it declares its scenarios.
+    pub fn line_of_scenarios(&self) -> Option<u32> {
+        crate::definition::line_of_key(&self.source.text, "scenarios")
+    }
+
     /// Returns the error that has stopped a node, or that a property throws, at the current step of one of its runs.
     pub fn error(&self, session: &dyn Session) -> Option<ProgramError> {
         let world = session.timeline().world::<Interpreted>()?;

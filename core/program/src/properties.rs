@@ -102,7 +102,7 @@ pub(crate) struct Ghost {
     sometimes_start: usize,
     /// The first error of one of those properties.
     error: Option<ProgramError>,
-    clients: Clients,
+    pub(crate) clients: Clients,
 }
 
 impl Ghost {

@@ -8,7 +8,8 @@ use crate::program::{self, Program};
 use crate::properties::{Ghost, RECOVERS};
 use crate::services::{CONVERGE_US, Service, Store};
 use crate::view;
-use crate::workload::{ClientEvent, Reply};
+use crate::workload::{ClientEvent, Reply, Workload};
+use playground_core::history::History;
 use playground_core::param::ParamKind;
 use playground_core::prelude::*;
 use playground_core::protocol::{Message, Past, StateTest};
@@ -117,12 +118,17 @@ impl Interpreted {
                 if missing_input == CLOCK { ctx.clock().0 } else { ctx.choose(missing_input).into() }
             };
             let result = self.evaluate(me, state, handler, message, &mut answer).and_then(|handled| {
+                // After an exception, the step's sentence is that of the error.
+                let is_minor = handled.is_routine || handled.thrown.is_some();
                 ctx.why_with_text(
-                    if handled.is_routine { &handler.runs_routinely } else { &handler.runs },
+                    if is_minor { &handler.runs_routinely } else { &handler.runs },
                     &handled.summary,
                 );
                 handled.reports.iter().for_each(|text| ctx.why_with_text(&handler.reports, text));
-                self.apply(ctx, state, &handled).map_err(ProgramError::new)
+                match handled.thrown.clone() {
+                    Some(thrown) => Err(ProgramError::thrown(thrown, &self.program.source.text)),
+                    None => self.apply(ctx, state, &handled).map_err(ProgramError::new),
+                }
             });
             state.error = result.err().map(|error| error.within(handler.runs.id, handler.line));
         }
@@ -320,6 +326,11 @@ impl Protocol for Interpreted {
 
     fn view(&self, nodes: &Nodes<Self>, id: NodeId, lens: &Lens) -> NodeView {
         view::node(self, nodes, id, lens)
+    }
+
+    fn own_history(&self, ghost: &Ghost) -> Option<History> {
+        let is_linearizable = self.program.definition.workload == Some(Workload::LinKv);
+        Some(if is_linearizable { ghost.clients.history() } else { History::default() })
     }
 
     fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {

@@ -59,7 +59,7 @@ pub(crate) fn node(protocol: &Interpreted, nodes: &Nodes<Interpreted>, id: NodeI
         let committed = definition.show.commit.as_ref().and_then(|name| value(name)?.as_u64()).unwrap_or(0);
         view = view.with(Panel::Log(log(name, kept(name), &entries, committed, lens)));
     }
-    for (title, wanted) in [("On disk", Kept::Durable), ("In memory", Kept::Volatile)] {
+    for (title, wanted) in [("Durable fields", Kept::Durable), ("Fields", Kept::Volatile)] {
         let facts =
             Vec::from_iter(names.clone().filter(|name| lens.panels && kept(name) == wanted).filter_map(fact));
         view.panels.extend((!facts.is_empty()).then(|| Panel::facts(title, wanted, facts)));
@@ -97,6 +97,8 @@ pub(crate) fn phrase(value: &Json, roster: &[Member]) -> Phrase {
         },
         Json::String(text) => match roster.iter().position(|member| member.name == *text) {
             Some(index) => NodeId::at(index).phrase(),
+            // Without its quotes, `"1"` would look like a number.
+            None if serde_json::from_str::<Json>(text).is_ok() => one_line(&value.to_string()).phrase(),
             None => one_line(text).phrase(),
         },
         Json::Array(items) => {

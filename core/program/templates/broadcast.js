@@ -1,4 +1,4 @@
-/** @type {import("../program.js").Program<{ messages: number[], unconfirmed: { to: string, message: number }[] }>} */
+/** @type {import("quorum-playground/program").Program<{ messages: number[], unconfirmed: { to: string, message: number }[] }>} */
 export default {
   title: "Broadcast with retries",
   workload: "broadcast",

@@ -1,7 +1,7 @@
 // A counter in a key-value service. An addition reads the sum, and starts again if another one has changed it meanwhile.
 // Each request to the service has the client's request as its id, so the nodes need no state. Duplicated messages would add twice.
 
-/** @type {import("../program.js").Program} */
+/** @type {import("quorum-playground/program").Program} */
 export default {
   title: "Counter in a store",
   workload: "pn-counter",
@@ -24,7 +24,7 @@ export default {
 
 const KEY_DOES_NOT_EXIST = 20;
 
-/** @import { Message, Node } from "../program.js" */
+/** @import { Message, Node } from "quorum-playground/program" */
 
 /** @type {(node: Node, request: Message) => void} */
 function readSum(node, request) {

@@ -1,4 +1,4 @@
-/** @type {import("../program.js").Program} */
+/** @type {import("quorum-playground/program").Program} */
 export default {
   title: "Echo",
   nodes: 1,

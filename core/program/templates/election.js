@@ -1,6 +1,6 @@
 // Raft's election (Ongaro and Ousterhout 2014, §5.2), without a log.
 
-/** @import { Node, Program } from "../program.js" */
+/** @import { Node, Program } from "quorum-playground/program" */
 
 /** @type {Program} */
 export default {

@@ -5,11 +5,14 @@ use crate::text::{counted, grouped};
 use playground_core::recipe::Recipe;
 use playground_core::registry::{Entry, find_among};
 use playground_core::replay::{ByTime, Ties, by_time_on};
-use playground_core::session::Session;
+use playground_core::session::{Ran, Session};
 use serde::{Deserialize, Serialize};
 
 /// The most steps that a replay may have beyond those of the original.
 const ADDED_STEPS_MAX: u64 = 20_000;
+/// How far a run that no longer fails is continued, in time and in steps.
+const LOOK_AHEAD_US: u64 = 60_000_000;
+const LOOK_AHEAD_STEPS_MAX: u64 = 1_000;
 
 /// A run of an edited program.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -29,8 +32,8 @@ pub struct Replayed {
 /// # Errors
 /// It cannot be played. The error is a clause.
 pub fn first_run(edited: &Entry) -> Result<Replayed, String> {
-    let opened = edited.scenario(edited.scenarios[0].id).map_err(|error| error.to_string())?;
-    Ok(describe(opened.session, opened.opens_at, String::new()))
+    let mut opened = edited.scenario(edited.scenarios[0].id).map_err(|error| error.to_string())?;
+    Ok(describe(&mut *opened.session, opened.opens_at, ""))
 }
 
 /// Repeats a run of an earlier version, which is shown at `step`. A scenario is played from its new text. In any other run, each
@@ -49,6 +52,7 @@ pub fn replay(edited: &Entry, run: &Recipe, step: u64) -> Result<Replayed, Strin
         Some(_) => return first_run(edited),
         None => repeat_commands(edited, &mut *original),
     };
+    let has_failed_before = first_failure(&*original).is_some();
     original.seek(step.min(run.length));
     session.seek(step.min(session.length()));
     let step = match original.now() {
@@ -56,7 +60,15 @@ pub fn replay(edited: &Entry, run: &Recipe, step: u64) -> Result<Replayed, Strin
         time if time == session.now() => session.present(),
         time => session.step_at(time),
     };
-    Ok(describe(session, step, remarks))
+    let replayed = describe(&mut *session, step, &remarks);
+    // A longer timeout may only put the failure off, beyond the run's end.
+    if has_failed_before && !replayed.has_failed {
+        let until = session.now().after(LOOK_AHEAD_US);
+        if session.run_until(until, LOOK_AHEAD_STEPS_MAX) == Ran::Violated {
+            return Ok(describe(&mut *session, step, &remarks));
+        }
+    }
+    Ok(replayed)
 }
 
 /// Returns the new run, and sentences on what it lacks.
@@ -77,14 +89,20 @@ fn repeat_commands(edited: &Entry, original: &mut dyn Session) -> (Box<dyn Sessi
     (session, remarks)
 }
 
-fn describe(mut session: Box<dyn Session>, step: u64, remarks: String) -> Replayed {
+/// Describes a whole run, and leaves the session at its end.
+fn describe(session: &mut dyn Session, step: u64, remarks: &str) -> Replayed {
     let recipe = session.recipe();
     session.seek(recipe.length);
+    let failure = first_failure(session);
+    let has_failed = failure.is_some();
+    let (step, verdict) = failure
+        .unwrap_or((step, format!("Nothing fails in this run of {}.", counted(recipe.length, "step"))));
+    Replayed { recipe, step, has_failed, sentence: verdict + remarks }
+}
+
+/// Returns the step and the sentence of the first failure up to the current step.
+pub fn first_failure(session: &dyn Session) -> Option<(u64, String)> {
     let failures = session.findings().properties.into_iter().filter_map(|own| Some((own.id, own.failure?)));
-    let first = failures.min_by_key(|(_, failure)| failure.step);
-    let (step, verdict) = match &first {
-        Some((id, failure)) => (failure.step, failure_sentence(id, failure.step, &failure.text)),
-        None => (step, format!("Nothing fails in this run of {}.", counted(recipe.length, "step"))),
-    };
-    Replayed { recipe, step, has_failed: first.is_some(), sentence: verdict + &remarks }
+    let (id, first) = failures.min_by_key(|(_, failure)| failure.step)?;
+    Some((first.step, failure_sentence(id, first.step, &first.text)))
 }

@@ -195,7 +195,7 @@ impl Run {
     #[wasm_bindgen(js_name = checkHistory)]
     pub fn check_history(&self) -> Result<Ts<HistoryCheck>> {
         let meta = self.entry.meta;
-        if meta.objects.is_none() {
+        if meta.objects.is_none() && playground_program::find(meta.slug).is_none() {
             return Err(Error::new(format!(
                 "{} has no model of its own: pass run.history() and a model to checkHistory",
                 meta.slug

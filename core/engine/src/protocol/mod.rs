@@ -275,6 +275,12 @@ pub trait Protocol: Clone + Send + Sync + 'static {
         0
     }
 
+    /// Returns the clients' history, if it is not that of the operations and their outcomes.
+    #[doc(hidden)]
+    fn own_history(&self, _: &Self::Ghost) -> Option<crate::history::History> {
+        None
+    }
+
     /// Returns the system's own pictures, the main one first. They cost a run nothing until a front end asks for them.
     fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {
         let _ = past;

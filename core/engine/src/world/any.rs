@@ -206,6 +206,10 @@ impl<P: Protocol> AnyWorld for World<P> {
         self.protocol.level(&self.nodes)
     }
 
+    fn own_history(&self) -> Option<crate::history::History> {
+        self.protocol.own_history(self.ghost())
+    }
+
     fn translate(&self, operation: u8, args: &[u64]) -> Option<(u8, Vec<u64>)> {
         self.protocol.translate(operation, args)
     }

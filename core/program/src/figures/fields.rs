@@ -33,13 +33,20 @@ fn card(protocol: &Interpreted, past: &Past<'_, Interpreted>, id: NodeId) -> Car
             values.push(item(name, Some(&old), &new));
         }
     }
-    rows.splice(0..0, (!values.is_empty()).then(|| Row::vector("", values)));
+    rows.splice(0..0, (!values.is_empty()).then(|| Row::vector("fields", values)));
     let mood = match past.nodes.state(id) {
         None => Mood::Limited,
         Some(state) if state.error.is_some() => Mood::Harmful,
         Some(_) => Mood::Neutral,
     };
-    Card { title: past.name(id), badge: status(protocol, past, id), mood, rows, ..Card::default() }
+    let unreachable =
+        Vec::from_iter(past.cuts.iter().filter(|cut| cut.from == id).map(|cut| past.name(cut.to)));
+    let note = if unreachable.is_empty() {
+        String::new()
+    } else {
+        format!("cannot reach {}", unreachable.join(", "))
+    };
+    Card { note, title: past.name(id), badge: status(protocol, past, id), mood, rows, ..Card::default() }
 }
 
 fn item(key: &str, old: Option<&Json>, new: &Json) -> Item {

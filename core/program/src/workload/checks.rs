@@ -151,7 +151,7 @@ fn subset_sums(base: i64, numbers: impl Iterator<Item = i64>) -> BTreeSet<i64> {
 fn linearizable(calls: &[Arc<Call>], latest: &Call, reply: &Reply) -> Result<(), Problem> {
     let key = latest.operation.args[0];
     let calls = Vec::from_iter(calls.iter().map(Arc::as_ref).filter(|call| call.operation.args[0] == key));
-    match Checker::check(&history_of(&calls), &Spec::new(ModelKind::CasRegister), CHECK_STEPS_MAX) {
+    match Checker::check(&history_of(&calls), &Spec::new(ModelKind::Kv), CHECK_STEPS_MAX) {
         Ok(Verdict::Explained(_)) => Ok(()),
         Ok(Verdict::Unexplained(_)) => Err(invalid(format!(
             "answers “{}” of key {key} with {}, which no order of the requests explains",
@@ -161,8 +161,8 @@ fn linearizable(calls: &[Arc<Call>], latest: &Call, reply: &Reply) -> Result<(),
     }
 }
 
-/// Returns the calls for one key as the history of a register, each with a client of its own.
-fn history_of(calls: &[&Call]) -> History {
+/// Returns calls as the history of a key-value store, each with a client of its own.
+pub(super) fn history_of(calls: &[&Call]) -> History {
     use history::Value::{Int, Keyword, Nil};
     let mut events = vec![];
     for (index, call) in calls.iter().enumerate() {
@@ -173,21 +173,22 @@ fn history_of(calls: &[&Call]) -> History {
     let mut history = History::default().with_nil_reads(NilReads::Value);
     for (_, index, reply) in events {
         let Call { name, operation, .. } = calls[index];
+        let keyed = |value| history::Value::list([Int(operation.args[0].cast_signed()), value]);
         let input = match operation.args[1..] {
             [value] => Int(value.cast_signed()),
             [from, to] => history::Value::list([from, to].map(|own| Int(own.cast_signed()))),
             _ => Nil,
         };
         let Some(reply) = reply else {
-            history.invoke(Int(index as i64), name, input, operation.id.0);
+            history.invoke(Int(index as i64), name, keyed(input), operation.id.0);
             continue;
         };
         match (*name, reply.body["code"].as_u64()) {
             ("read", _) if !reply.is_error() => {
-                history.ok(index, reply.body["value"].as_i64().map_or(Nil, Int))
+                history.ok(index, keyed(reply.body["value"].as_i64().map_or(Nil, Int)))
             }
-            _ if !reply.is_error() => history.ok(index, input),
-            ("read", Some(KEY_DOES_NOT_EXIST)) => history.ok(index, Nil),
+            _ if !reply.is_error() => history.ok(index, keyed(input)),
+            ("read", Some(KEY_DOES_NOT_EXIST)) => history.ok(index, keyed(Nil)),
             ("cas", Some(KEY_DOES_NOT_EXIST | PRECONDITION_FAILED)) => {
                 history.fail(index, Keyword(MISMATCH.into()))
             }

@@ -7,6 +7,7 @@
 use super::checks::{self, Problem};
 use super::{Reply, Workload};
 use crate::error::one_line;
+use playground_core::history::History;
 use playground_core::prelude::*;
 use playground_core::view::MemberKind;
 use playground_engine::internal::Recovery;
@@ -88,6 +89,11 @@ impl Clients {
                     .say(observed.roster),
             );
         }
+    }
+
+    /// Returns the requests and replies of `lin-kv`, as its property reads them.
+    pub(crate) fn history(&self) -> History {
+        checks::history_of(&Vec::from_iter(self.calls.iter().map(Arc::as_ref)))
     }
 
     fn on_request(&mut self, workload: Workload, operation: &Operation, observed: &ObservedStep<'_>) {

@@ -85,6 +85,7 @@ impl Input {
         let history = session.history();
         let spec = match session.meta().objects {
             Some(objects) => Spec { initial: Some(Value::Int(objects.initial)), ..Spec::new(objects.model) },
+            None if playground_program::find(session.meta().slug).is_some() => Spec::new(ModelKind::Kv),
             None => inferred_spec(&history),
         };
         Self { history, spec, notes: vec![] }

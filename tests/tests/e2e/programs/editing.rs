@@ -58,6 +58,12 @@ fn a_draft_survives_a_reload_a_template_and_a_link() {
         from_menu(page, "program-templates", "Flooding broadcast 23 lines")?;
         in_editor(page, ".cm-content", "my mistake")?;
 
+        type_at(page, 2, "another ")?;
+        page.key("Control+a")?;
+        page.type_text("x")?;
+        from_menu(page, "program-templates", "Flooding broadcast 23 lines, with “another")?;
+        in_editor(page, ".cm-content", "another")?;
+
         choose_file(page, "#program-file", &utf16_with_crlf(ELECTION))?;
         says(page, "h1", "Raft election")?;
         let file = page.download(|page| click_text(page, ".program button", "Save"))?;

@@ -43,7 +43,7 @@ pub(super) fn play(Edit { source, run }: Edit) -> Result<Result<Replayed, Mistak
             Some((recipe, step)) => edit::replay(&program.entry, &recipe, step),
             None => edit::first_run(&program.entry),
         };
-        played.map_err(|text| Mistake { line: None, text })
+        played.map_err(|text| Mistake { line: program.line_of_scenarios(), text })
     }))
 }
 

@@ -77,6 +77,8 @@ pub(crate) trait AnyWorld: Send + Sync {
     fn expected(&self, gauge: &str, after_us: u64) -> Option<Milli>;
     /// Returns this world's equivalent of an operation that was given under other parameters.
     fn translate(&self, operation: u8, args: &[u64]) -> Option<(u8, Vec<u64>)>;
+    /// See `Protocol::own_history`.
+    fn own_history(&self) -> Option<crate::history::History>;
     /// Returns a message in flight, with its fields.
     fn flight(&self, id: MessageId) -> Option<(&Flight, Vec<Fact>)>;
     fn next(&self) -> Option<Next>;

@@ -9,6 +9,9 @@ use crate::spec::operation::{AT, ArgSpec, OperationSpec};
 impl Timeline {
     /// Returns the invocations and responses up to the current step. Within one step, invocations come first.
     pub(in crate::run) fn history_until_now(&self) -> History {
+        if let Some(history) = self.world.own_history() {
+            return history;
+        }
         let present = self.world.step();
         let (specs, roster) = (self.world.meta().operations, self.world.roster());
         // The step, whether it is a response, and the operation's index.

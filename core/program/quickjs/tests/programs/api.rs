@@ -31,7 +31,7 @@ fn a_step_names_its_handler_its_changes_and_what_it_logged() {
         step
         show n1
         > running
-        > In memory: messages [7]
+        > Fields: messages [7]
     "#]]
     .assert_eq(told.split_once('\n').unwrap().1);
 }
@@ -84,12 +84,12 @@ fn time_randomness_and_math_have_fixed_values() {
         "[Math.sin(1), Math.pow(2, 0.5), Math.pow(1, NaN), Math.hypot(3, 4)]",
     ];
     expect![[r#"
-        5
+        "5"
         40,8,56,53,13
-        0.7874445649795234
+        "0.7874445649795234"
         0.8414709848078965,1.4142135623730951,NaN,5"#]]
     .assert_eq(&values.map(value_of).join("\n"));
-    assert_eq!(value_of("(() => { try { return node.now() } catch { return -1 } })()"), "5");
+    assert_eq!(value_of("(() => { try { return node.now() } catch { return -1 } })()"), "\"5\"");
 }
 
 #[test]
@@ -139,5 +139,36 @@ fn a_search_that_meets_an_error_or_reads_a_field_proves_nothing() {
         let query = FindQuery { faults: 0, timers: 1, runs: 0, ..FindQuery::new(condition) };
         let mut finder = Finder::new(registry::find(&start.protocol).unwrap(), &start, query).unwrap();
         assert_eq!(finder.finish(), verdict, "{body}");
+    }
+}
+
+#[test]
+fn a_handler_that_throws_keeps_its_message_and_its_log() {
+    let mut session =
+        play(&edited(FLOOD, "node.reply(msg);", "node.log('here'); msg.a.b"), "n1 broadcasts 7");
+    let whys = session.steps(1..2).remove(0).whys;
+    expect![[r#"
+        n1 runs on.broadcast
+        n1 gets {"message":7,"msg_id":1,"type":"broadcast"} from client
+        n1 logs “here”
+        n1 has stopped: line 8: on.broadcast fails: cannot read property 'b' of undefined"#]]
+    .assert_eq(&Vec::from_iter(whys.iter().map(|why| why.sentence.plain())).join("\n"));
+}
+
+#[test]
+fn the_check_of_a_history_agrees_with_the_workload() {
+    use playground_service::history;
+    let forgetful = edited(RAFT, "values[key] = value ?? to;", "");
+    let requests = "until there is a leader; leader reads 0; run 1 s; leader writes 0 0; run 1 s; leader reads 0; run 1 s";
+    for (source, lines, verdict) in [
+        (RAFT, requests, "Linearizable"),
+        (&forgetful, requests, "Not linearizable"),
+        (FLOOD, "n1 broadcasts 7; n1 reads", "Nothing was checked"),
+    ] {
+        let session = play(source, lines);
+        let mut check = history::Check::new(history::Input::of_session(&*session), 10_000).unwrap();
+        check.advance_until(|_| false);
+        assert_eq!(check.report().verdict.title(), verdict);
+        assert_eq!(failure(&*session).is_empty(), verdict != "Not linearizable");
     }
 }

@@ -1,6 +1,6 @@
 //! A run that is played again after an edit.
 
-use crate::{BROADCAST, ECHO, FLOOD, edited, load, play, test};
+use crate::{BROADCAST, ECHO, FLOOD, edited, load, play, test, with_handler};
 use expect_test::expect;
 use playground_core::recipe::Recipe;
 use playground_core::script;
@@ -69,4 +69,11 @@ fn a_scenario_is_played_from_its_new_text_and_a_removed_parameter_is_dropped() {
         open here
     "#]]
     .assert_eq(&replayed(&run, FLOOD));
+}
+
+#[test]
+fn a_failure_that_only_comes_later_is_no_repair() {
+    let source = with_handler("", "throw new Error('late')");
+    let text = replayed(&play(&source, "step").recipe(), &edited(&source, "'tick', 5", "'tick', 5000"));
+    assert!(text.starts_with("Error at step 1"), "{text}");
 }

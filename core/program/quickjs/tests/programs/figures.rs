@@ -11,7 +11,7 @@ fn figure(source: &str, lines: &str) -> String {
 fn the_fields_show_what_the_step_has_changed() {
     let source = with_handler(
         "",
-        "node.state = { x: 1, same: '', set: [2000, 3000, 4000], clock: [1, 1, 0, 0, 0, 0], map: { apple: 2, cherry: 0 } }",
+        "node.state = { x: '0', same: '', set: [2000, 3000, 4000], clock: [1, 1, 0, 0, 0, 0], map: { apple: 2, cherry: 0 } }",
     );
     let source = edited(
         &source,
@@ -20,14 +20,14 @@ fn the_fields_show_what_the_step_has_changed() {
     );
     expect![[r#"
         n1: 
-        : 1 (x; was 0), "" (same)
+        fields: "0" (x; was 0), "" (same)
         set: 2000, 3000 (new), 4000 (new), 1000 (struck out; removed)
         clock: 1 (was 0), 1, 0, 0, 0, 0
         map: 2 (apple; was 1), 0 (cherry; new), 0 (banana; struck out; removed)"#]]
     .assert_eq(&figure(&source, "step"));
     expect![[r#"
         n1, crashed: 
-        : 1 (x)"#]]
+        fields: "0" (x)"#]]
     .assert_eq(&figure(&source, "step; crash n1"));
 }
 

@@ -1,7 +1,7 @@
 //! Templates, drafts and files of programs.
 
 use super::state::use_program;
-use crate::components::draft::{DraftAction, DraftKind};
+use crate::components::draft::{Draft, DraftAction, DraftKind};
 use crate::state::{Dispatcher, Drafts, Notice, NoticeAction, use_dispatcher};
 use crate::ui::file::{TextFileButton, file_stem, save_text};
 use crate::ui::storage::Storage;
@@ -49,13 +49,23 @@ pub(super) fn FileButtons() -> Html {
                     if !state.draft.earlier.is_empty() {
                         <h2>{ "Your drafts, latest first" }</h2>
                     }
-                    { for state.draft.earlier.iter().map(|text| item(text, &counted(text.lines().count(), "line"), false)) }
+                    { for state.draft.earlier.iter().map(|text| item(text, &describe(text, &state.draft), false)) }
                 </div>
             </Menu>
             <TextFileButton id="program-file" label="Open" accept=".js,.mjs,.txt" bytes_max={SOURCE_BYTES_MAX} {on_read} />
             <Button label="Save" description="Save as a file" onclick={on_save(state.draft.text.clone(), &dispatcher)} />
         </>
     }
+}
+
+/// Returns the length of an earlier text, and a line that no other with its title has.
+fn describe(text: &str, draft: &Draft) -> String {
+    let all = draft.earlier.iter().map(String::as_str).chain([&*draft.text]);
+    let namesakes = Vec::from_iter(all.filter(|own| *own != text && title_of(own) == title_of(text)));
+    let unique =
+        text.lines().find(|line| !namesakes.is_empty() && namesakes.iter().all(|own| !own.contains(line)));
+    counted(text.lines().count(), "line")
+        + &unique.map(|line| format!(", with “{:.60}”", line.trim())).unwrap_or_default()
 }
 
 /// Returns a callback that saves a source as a file.

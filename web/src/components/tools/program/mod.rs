@@ -12,13 +12,15 @@ pub(super) use state::ProgramProvider;
 use crate::components::draft::not_stored_warning;
 use crate::components::inspector::SelectionDetails;
 use crate::components::panel::ToolPanel;
-use crate::state::{LayoutAction, Selection, Tool, use_dispatcher, use_layout, use_run};
+use crate::state::{LayoutAction, Phase, Selection, Tool, use_dispatcher, use_layout, use_run};
+use crate::ui::hooks::use_change;
 use crate::ui::{Button, Icon, IconButton};
 use crate::worker::jobs::program::Mistake;
 use editor::CodeEditor;
 use files::FileButtons;
 use output::{handler_of_step, status, step_log};
 use state::use_program;
+use web_sys::Element;
 use yew::prelude::*;
 
 /// The editor's panel.
@@ -29,6 +31,14 @@ pub fn ProgramTool() -> Html {
     let program = run.program().filter(|_| state.is_current);
     let mistake = state.mistake.clone().or_else(|| program?.error(&*run.session.borrow()).map(Mistake::from));
     let handler = program.and_then(|program| handler_of_step(program, &run));
+    let output = use_node_ref();
+    // In one column, the verdict may be below the window's edge.
+    let verdict_box = output.cast::<Element>().filter(|_| layout.is_column());
+    use_change(state.test.phase(), move |phase| {
+        if let Some(element) = verdict_box.filter(|_| *phase != Phase::Idle) {
+            element.scroll_into_view();
+        }
+    });
     html! {
         <ToolPanel id={Tool::Program.element_id()} class="program" label="Program">
             <header class="heading">
@@ -44,11 +54,10 @@ pub fn ProgramTool() -> Html {
                 { not_stored_warning(on_save(state.draft.text.clone(), &dispatcher)) }
             }
             <CodeEditor mistake={mistake.clone()} marked_line={handler.map(|(_, line)| line)} />
-            <div class="program-output" role="group" aria-label="Output" tabindex="0">
-                if layout.selection == Selection::Nothing || state.mistake.is_some() {
-                    { status(&state, mistake, &run, &dispatcher) }
-                    { for handler.map(|handler| step_log(handler, &run, &dispatcher)) }
-                } else {
+            <div ref={output} class="program-output" role="group" aria-label="Output" tabindex="0">
+                { status(&state, mistake, &run, &dispatcher) }
+                { for handler.map(|handler| step_log(handler, &run, &dispatcher)) }
+                if layout.selection != Selection::Nothing {
                     <SelectionDetails />
                 }
             </div>

@@ -6,8 +6,9 @@ use crate::state::{Dispatcher, LayoutAction, RunAction, RunState, TaskHandle};
 use crate::ui::Button;
 use crate::worker::jobs::program::Mistake;
 use playground_program::{Program, REPORT_RULE};
-use playground_scene::words::{counted, grouped};
 use playground_service::check::{DEFAULT_RUNS, Report, Verdict};
+use playground_service::edit::first_failure;
+use playground_service::text::{counted, grouped};
 use yew::prelude::*;
 
 /// Returns the name and the line of the handler that the current step has run.
@@ -38,6 +39,7 @@ pub(super) fn status(
     let ProgramState { play, test, .. } = state;
     let played =
         play.result().and_then(|result| (*result).clone().ok()).filter(|own| own.recipe == *run.recipe);
+    let failure = run.program().and_then(|_| first_failure(&*run.session.borrow()));
     let (class, content) = if test.phase().is_busy() {
         ("", html! { "Testing…" })
     } else if let Some(Mistake { line, text }) = mistake {
@@ -47,10 +49,13 @@ pub(super) fn status(
         let remark =
             is_outdated.then(|| html! { <small>{ " The picture shows the last version that ran." }</small> });
         ("failed", html! { <>{ place }{ format!(": {text}.") }{ remark }</> })
-    } else if let Some(report) = test.report() {
+    } else if let Some(report) = test.report().filter(|own| own.failure.is_some() || failure.is_none()) {
         verdict(&report, run, dispatcher)
     } else if let Some(played) = played {
-        (if played.has_failed { "failed" } else { "" }, played.sentence.into())
+        let hint = (!played.has_failed).then(|| html! { <small>{ " Test tries other runs." }</small> });
+        (if played.has_failed { "failed" } else { "" }, html! { <>{ played.sentence }{ hint }</> })
+    } else if let Some((_, sentence)) = failure {
+        ("failed", sentence.into())
     } else {
         ("", html! { "Each edit plays this run again. Test looks for a run that fails." })
     };
@@ -97,7 +102,7 @@ fn verdict(report: &Report, run: &RunState, dispatcher: &Dispatcher) -> (&'stati
         }
         None => {
             let kinds = if report.faults.is_empty() { "none".into() } else { report.faults.join(", ") };
-            let faults = counted(report.progress.faults as usize, "fault");
+            let faults = counted(report.progress.faults, "fault");
             format!("{} steps, {faults} ({kinds}).", grouped(report.progress.steps)).into()
         }
     };

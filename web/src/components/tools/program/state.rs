@@ -8,8 +8,8 @@ use crate::components::draft::{Draft, DraftAction, use_draft};
 use crate::navigation::fragment::with_step;
 use crate::protocols;
 use crate::state::{
-    LayoutAction, RunAction, RunState, Selection, TaskHandle, Tool, use_dispatcher, use_drafts, use_layout,
-    use_run, use_task,
+    LayoutAction, RunAction, RunState, TaskHandle, Tool, use_dispatcher, use_drafts, use_layout, use_run,
+    use_task,
 };
 use crate::ui::hooks::{use_change, use_latest};
 use crate::worker::jobs::program::{Edit, Mistake};
@@ -48,16 +48,17 @@ pub(super) struct ProgramState {
 struct Origin {
     /// The slug of its last version that was open.
     slug: String,
-    /// Whether it has been replaced by another program, to which the open run means nothing.
-    is_unrelated: bool,
+    /// Whether it has been replaced since. If its title has changed too, the open run means nothing to it.
+    is_replaced: bool,
     /// The last replay, and the run that it repeats. An action that one version leaves out thus comes back in the next.
     replay: Option<(Recipe, Option<Recipe>)>,
 }
 
 impl Origin {
     /// Returns the run to repeat with the draft, and its step.
-    fn run_to_repeat(&self, run: &RunState) -> Option<(Recipe, u64)> {
-        run.program().filter(|_| !self.is_unrelated)?;
+    fn run_to_repeat(&self, run: &RunState, draft: &str) -> Option<(Recipe, u64)> {
+        ProgramSource::find(run.entry.meta.slug)
+            .filter(|open| !self.is_replaced || title_of(&open.text) == title_of(draft))?;
         let (open, step) = (run.session.borrow().recipe(), run.frame.step);
         Some(match &self.replay {
             Some((replay, Some(original))) if *replay == open => {
@@ -72,10 +73,18 @@ impl Origin {
         let is_replay = self.replay.as_ref().is_some_and(|(replay, _)| replay.protocol == slug);
         let is_version = std::mem::replace(&mut self.slug, slug.into()) == slug || is_replay;
         if !is_version {
-            (self.replay, self.is_unrelated) = (None, false);
+            (self.replay, self.is_replaced) = (None, false);
         }
         is_version
     }
+}
+
+/// Returns whether an edit replaces most of a text at once, as pasting another program over it does.
+fn removes_most(old: &str, new: &str) -> bool {
+    let is_same = |(old, new): &(u8, u8)| old == new;
+    let start = old.bytes().zip(new.bytes()).take_while(is_same).count();
+    let end = old.bytes().rev().zip(new.bytes().rev()).take_while(is_same).count();
+    start + end < old.len() / 2
 }
 
 #[hook]
@@ -101,9 +110,13 @@ pub(in crate::components::tools) fn ProgramProvider(props: &ChildrenProps) -> Ht
     let latest = use_latest((draft.clone(), origin.clone()));
     let on_change = use_callback((), move |action: DraftAction, ()| {
         let (draft, origin) = latest.borrow().clone();
-        if let DraftAction::Replace { text, .. } = &action {
-            origin.borrow_mut().is_unrelated |= title_of(text) != title_of(&draft.text);
-        }
+        let action = match action {
+            DraftAction::Edit(text) if removes_most(&draft.text, &text) => {
+                DraftAction::Replace { text, is_built_in: false }
+            }
+            action => action,
+        };
+        origin.borrow_mut().is_replaced |= matches!(action, DraftAction::Replace { .. });
         drafts.set(ORIGIN_DRAFT, &origin.borrow().slug);
         draft.dispatch(action);
     });
@@ -131,7 +144,7 @@ fn use_replay(state: ProgramState, draft: UseReducerDispatcher<Draft>, origin: R
         let play = move || {
             let edit = Edit {
                 source: state.draft.text.to_string(),
-                run: origin.borrow().run_to_repeat(&latest.borrow().1),
+                run: origin.borrow().run_to_repeat(&latest.borrow().1, &state.draft.text),
             };
             let original = edit.run.clone().map(|(recipe, _)| recipe);
             let open = if original.is_some() { RunAction::OpenEdited } else { RunAction::OpenFragment };
@@ -141,7 +154,7 @@ fn use_replay(state: ProgramState, draft: UseReducerDispatcher<Draft>, origin: R
                 let Some(Ok(played)) = result.as_deref().ok().filter(|_| latest.borrow().0 == key) else {
                     return;
                 };
-                origin.borrow_mut().is_unrelated = false;
+                origin.borrow_mut().is_replaced = false;
                 origin.borrow_mut().replay = Some((played.recipe.clone(), original.clone()));
                 dispatcher.send_background(open(with_step(&played.recipe.to_link(), played.step)));
             });
@@ -169,7 +182,6 @@ fn use_test(
     use_effect_with(start.filter(|_| *is_wanted), move |start| {
         let Some(start) = start.clone() else { return };
         set_wanted.set(false);
-        dispatcher.send_background(LayoutAction::Select(Selection::Nothing));
         test.take_worker_of(&play);
         test.start_then(Request { start, runs: DEFAULT_RUNS, faults: None }, move |report| {
             if let Some(failure) = report.as_ref().ok().and_then(|report| report.failure.as_ref()) {

@@ -109,6 +109,11 @@ fn records_own_requests(meta: &Meta) -> bool {
 
 /// Returns the sentences that say which requests the history of a run leaves out.
 fn left_out(meta: &Meta, requested: usize, recorded: usize) -> Vec<String> {
+    if crate::protocols::is_program(meta.slug) {
+        return Vec::from_iter(
+            (recorded == 0).then(|| "This panel lists only the requests of the workload lin-kv.".into()),
+        );
+    }
     let listed: Vec<&str> =
         meta.operations.iter().map(|own| own.id).filter(|id| RECORDED.contains(id)).collect();
     let names = listed.join(", ");

@@ -40,7 +40,9 @@ fn SaveButton(SaveButtonProps { options }: &SaveButtonProps) -> Html {
     let set_outcome = outcome.setter();
     use_effect_with(options.clone(), move |_| set_outcome.set(None));
     let (is_busy, progress) = (task.phase().is_busy(), task.progress().map(|progress| *progress));
-    let stem = file_stem(run.entry.meta.slug, options);
+    let meta = run.entry.meta;
+    let name = run.program().map_or(meta.slug.into(), |_| crate::ui::file::file_stem(meta.title, "program"));
+    let stem = file_stem(&name, options);
     let name =
         format!("{stem}.{}", if options.has_numbered_files() { "zip" } else { options.format.extension() });
     let is_refused = !is_busy && options.check(run.session.borrow().length()).is_err();
