@@ -105,19 +105,25 @@ fn main() -> Result<()> {
     Ok(())
 }
 
-/// Measures the test of the first template, and the replay of 500 steps of Raft after an edit, with the wait for a pause in typing.
+/// Measures the tests of the first template and of Raft, and the replay of 500 steps of Raft after an edit, with the wait for a pause in typing.
 fn editing(server: &Server) -> Result<Value> {
     const RAFT: &str = include_str!("../../../core/program/quickjs/tests/programs/raft.js");
     let page = Page::open(&Visit::wide(), &server.url("#program"))?;
     page.wait_for(".program-status[aria-busy=false]")?;
     let test_ms =
         page.eval_with(TIMES_AFTER_CLICK, &[json!(".program .primary"), json!([".program-step"])])?;
-    let scenario = format!("until there is a leader\n{}step 400", "leader writes 0 1\nstep 9\n".repeat(10));
+    let scenario =
+        format!("until there is a leader\n{}run 400 steps", "leader writes 0 1\nrun 9 steps\n".repeat(10));
     let source = RAFT.replace("  on: {", &format!("scenarios: {{ writes: {scenario:?} }}, on: {{"));
     let edits = (0..5).map(|edit| page.eval_with(TIME_OF_EDIT, &[json!(format!("{source}// {edit}"))]));
     let (edit_ms, status) = (edits.collect::<Result<Vec<_>>>()?, page.text(".program-status")?);
+    let pass_ms = page.eval_with(TIMES_AFTER_CLICK, &[json!(".program .primary"), json!([".passed"])])?;
+    let verdict = page.text(".program-status")?;
     page.close();
-    Ok(json!({ "bench": "editing a program", "test_ms": test_ms[0], "edit_ms": edit_ms, "status": status }))
+    Ok(json!({
+        "bench": "editing a program", "test_ms": test_ms[0], "edit_ms": edit_ms, "status": status,
+        "raft_test_ms": pass_ms[0], "raft_verdict": verdict,
+    }))
 }
 
 /// Measures the time from navigation until `#pbft` is usable, with an empty cache.
