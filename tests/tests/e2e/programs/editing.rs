@@ -55,13 +55,13 @@ fn a_draft_survives_a_reload_a_template_and_a_link() {
         says(page, "h1", "Raft election")?;
         page.back()?;
         in_editor(page, ".cm-content", "Flooding broadcast")?;
-        from_menu(page, "program-templates", "Flooding broadcast 23 lines")?;
+        from_menu(page, "program-templates", "Flooding broadcast 23 lines, with “my mistake")?;
         in_editor(page, ".cm-content", "my mistake")?;
 
         type_at(page, 2, "another ")?;
         page.key("Control+a")?;
         page.type_text("x")?;
-        from_menu(page, "program-templates", "Flooding broadcast 23 lines, with “another")?;
+        from_menu(page, "program-templates", "Flooding broadcast 23 lines")?;
         in_editor(page, ".cm-content", "another")?;
 
         choose_file(page, "#program-file", &utf16_with_crlf(ELECTION))?;
