@@ -102,6 +102,7 @@ pub mod internal {
     pub use crate::base::random::Stream;
     pub use crate::checker::{Enumeration, ExtraOperations, Question, Transitions, Wanted};
     pub use crate::entry::run_text::{RunText, annotate};
+    pub use crate::history::import::{ImportLimits, import_within, read_edn_forms, read_json};
     pub use crate::language::{Dependence, operation_text, play_within};
     pub use crate::protocol::declarations::Declarations;
     pub use crate::protocol::recovery::Recovery;

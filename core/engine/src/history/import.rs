@@ -22,18 +22,42 @@ pub struct Imported {
     pub notes: Vec<Note>,
 }
 
+/// The largest history that is read.
+#[derive(Debug, Clone, Copy)]
+pub struct ImportLimits {
+    /// Maximum input size, in bytes.
+    pub bytes_max: usize,
+    /// Maximum number of operations.
+    pub operations_max: usize,
+}
+
 /// Reads a history from the bytes of a file, as [`read`] does from text. Without a format, [`guess`] chooses it. The
 /// bytes need not be valid UTF-8.
 ///
 /// # Errors
 /// Fails in the same cases as [`read`].
 pub fn import(bytes: &[u8], format: Option<Format>, order: EventOrder) -> Result<Imported, Unreadable> {
-    if bytes.len() > INPUT_BYTES_MAX {
-        return Err(Unreadable { found: "more".into(), ..too_long("") });
+    let limits = ImportLimits { bytes_max: INPUT_BYTES_MAX, operations_max: OPERATIONS_MAX };
+    import_within(bytes, format, order, limits)
+}
+
+/// Like [`import()`], with other limits.
+///
+/// # Errors
+/// Fails in the same cases as [`read`].
+pub fn import_within(
+    bytes: &[u8],
+    format: Option<Format>,
+    order: EventOrder,
+    limits: ImportLimits,
+) -> Result<Imported, Unreadable> {
+    if bytes.len() > limits.bytes_max {
+        return Err(Unreadable { found: "more".into(), ..too_long("", limits.bytes_max) });
     }
     let mut notes = Notes::default();
     let text = decode(bytes, &mut notes);
-    let history = history(&text, format.unwrap_or_else(|| guess(&text)), order, &mut notes)?;
+    let format = format.unwrap_or_else(|| guess(&text));
+    let history = history(&text, format, order, limits.operations_max, &mut notes)?;
     Ok(Imported { history, notes: notes.into_vec() })
 }
 
@@ -46,9 +70,9 @@ pub fn import(bytes: &[u8], format: Option<Format>, order: EventOrder) -> Result
 /// expected.
 pub fn read(text: &str, format: Format) -> Result<History, Unreadable> {
     if text.len() > INPUT_BYTES_MAX {
-        return Err(too_long(text));
+        return Err(too_long(text, INPUT_BYTES_MAX));
     }
-    history(text, format, EventOrder::Time, &mut Notes::default())
+    history(text, format, EventOrder::Time, OPERATIONS_MAX, &mut Notes::default())
 }
 
 /// Reads a single value, as given in a command-line option: `3`, `"a"`, `nil`, `null`, `[1 2]`. A bare word is a string.
@@ -65,6 +89,38 @@ pub fn read_value(text: &str) -> Result<Value, Unreadable> {
         (Value::Keyword(word), None) => Ok(Value::Text(word)),
         (value, None) => Ok(value),
     }
+}
+
+/// Calls `visit` with each top-level EDN form of a file, and the line on which it begins.
+///
+/// # Errors
+/// Fails at the first form that is malformed, or that `visit` refuses.
+pub fn read_edn_forms(
+    bytes: &[u8],
+    visit: &mut dyn FnMut(Value, u32) -> Result<(), Unreadable>,
+) -> Result<(), Unreadable> {
+    let text = decode(bytes, &mut Notes::default());
+    let mut scanner = Scanner::new(text.strip_prefix('\u{feff}').unwrap_or(&text));
+    loop {
+        scanner.begin_event();
+        scanner.skip_edn_blanks(0)?;
+        if scanner.peek().is_none() {
+            return Ok(());
+        }
+        let line = scanner.place().line;
+        visit(scanner.edn(0)?, line)?;
+    }
+}
+
+/// Reads one JSON value. A number that is no `i64` keeps all its digits.
+///
+/// # Errors
+/// Fails if the text is not exactly one value.
+pub fn read_json(text: &str) -> Result<Value, Unreadable> {
+    let mut scanner = Scanner::new(text);
+    let value = scanner.json(0)?;
+    scanner.skip_json_blanks();
+    if scanner.peek().is_some() { Err(scanner.error("a single value")) } else { Ok(value) }
 }
 
 /// Guesses the format of a text: JSON if its first object begins with a double-quoted name, otherwise EDN.
@@ -92,16 +148,22 @@ pub(super) fn record(
     record::events_of(&pairs, place, format, notes).map_err(|invalid| scanner.invalid(place, invalid))
 }
 
-fn too_long(text: &str) -> Unreadable {
-    Scanner::new(text).error(&format!("at most {INPUT_BYTES_MAX} bytes of text"))
+fn too_long(text: &str, bytes_max: usize) -> Unreadable {
+    Scanner::new(text).error(&format!("at most {bytes_max} bytes of text"))
 }
 
-fn history(text: &str, format: Format, order: EventOrder, notes: &mut Notes) -> Result<History, Unreadable> {
+fn history(
+    text: &str,
+    format: Format,
+    order: EventOrder,
+    operations_max: usize,
+    notes: &mut Notes,
+) -> Result<History, Unreadable> {
     let mut scanner = Scanner::new(text.strip_prefix('\u{feff}').unwrap_or(text));
     let events = events(&mut scanner, format, notes)?;
-    if let Some(extra) = events.iter().filter(|event| event.kind == Type::Invoke).nth(OPERATIONS_MAX) {
+    if let Some(extra) = events.iter().filter(|event| event.kind == Type::Invoke).nth(operations_max) {
         return Err(
-            scanner.invalid(extra.place, Invalid(format!("at most {OPERATIONS_MAX} operations"), Value::Nil))
+            scanner.invalid(extra.place, Invalid(format!("at most {operations_max} operations"), Value::Nil))
         );
     }
     let history =

@@ -24,7 +24,7 @@ mod export;
 // Public as `playground_core::workload::histories`.
 #[doc(hidden)]
 pub mod generated;
-mod import;
+pub(crate) mod import;
 mod interval;
 mod json;
 pub mod linearizability;
