@@ -1,0 +1,5 @@
+//! Judges a recording.
+
+mod report;
+
+pub use report::{Finding, Quantiles, Report, Statistics, Verdict};

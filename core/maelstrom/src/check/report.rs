@@ -1,0 +1,83 @@
+//! The result of a check.
+
+use playground_recording::Evidence;
+use playground_transactions::Cycle;
+use serde::{Deserialize, Serialize};
+
+/// The verdict on a recording, with its evidence.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct Report {
+    /// The verdict.
+    pub verdict: Verdict,
+    /// What was checked and held, what failed, or why there is no verdict.
+    pub sentence: String,
+    /// What is wrong, most important first.
+    pub findings: Vec<Finding>,
+    /// Sentences on what weakens the result, with the recording's own warnings.
+    pub warnings: Vec<String>,
+    /// Counts and latencies.
+    pub statistics: Statistics,
+}
+
+/// Whether a run passes.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Verdict {
+    /// Every check holds.
+    Valid,
+    /// There is a finding.
+    Invalid,
+    /// The run shows too little, or a check gave up.
+    Unknown,
+    /// A node did not start, exited or broke the protocol.
+    Error,
+}
+
+/// One kind of failure, with its clearest example.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Finding {
+    /// A stable id, such as `lost-value` or `G-single`.
+    pub kind: String,
+    /// How many cases were found.
+    pub count: usize,
+    /// The example in words.
+    pub sentence: String,
+    /// Where the example is. A finding about the whole run has none.
+    pub evidence: Option<Evidence>,
+    /// The example's dependency cycle, if it is one.
+    pub cycle: Option<Cycle>,
+}
+
+/// The figures of a run, defined as in Maelstrom.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Statistics {
+    /// Operations that succeeded.
+    pub ok: usize,
+    /// Operations that had no effect.
+    pub failed: usize,
+    /// Operations of unknown outcome.
+    pub unknown: usize,
+    /// Messages among nodes and services, if messages were recorded.
+    pub server_messages: Option<usize>,
+    /// Those, divided by the number of operations.
+    pub messages_per_operation: Option<f64>,
+    /// The time from a request to its successful reply.
+    pub latency: Option<Quantiles>,
+    /// The time from a value's acknowledgement to the last read that lacks it.
+    pub stable_latency: Option<Quantiles>,
+}
+
+/// A distribution of times.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Quantiles {
+    /// The shortest.
+    pub min_us: u64,
+    /// The median.
+    pub median_us: u64,
+    /// The 95th percentile.
+    pub p95_us: u64,
+    /// The 99th percentile.
+    pub p99_us: u64,
+    /// The longest.
+    pub max_us: u64,
+}

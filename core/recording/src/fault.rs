@@ -1,0 +1,103 @@
+//! Injected faults.
+
+use crate::EndpointId;
+use serde::{Deserialize, Serialize};
+
+/// A fault, from its start to its repair.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Fault {
+    /// What it does.
+    pub kind: FaultKind,
+    /// When it began.
+    pub start_us: u64,
+    /// When it was repaired, if it was.
+    pub end_us: Option<u64>,
+}
+
+/// What a fault does.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum FaultKind {
+    /// Messages are lost between the nodes of each pair, in both directions.
+    Partition(Vec<(EndpointId, EndpointId)>),
+    /// Messages are lost from the first node of each pair to the second.
+    OneWay(Vec<(EndpointId, EndpointId)>),
+    /// A node's process is killed. The repair starts a new one.
+    Crash(EndpointId),
+    /// A node's process is suspended.
+    Pause(EndpointId),
+    /// This many of 1,000 messages between nodes are lost.
+    Loss(u16),
+    /// This many of 1,000 messages between nodes arrive twice.
+    Duplicate(u16),
+}
+
+impl Fault {
+    /// Returns whether it is in effect at a time.
+    pub fn is_active(&self, time_us: u64) -> bool {
+        self.start_us <= time_us && self.end_us.is_none_or(|end_us| time_us < end_us)
+    }
+}
+
+impl FaultKind {
+    /// Returns whether it cuts the link from one endpoint to another.
+    pub fn cuts(&self, from: EndpointId, to: EndpointId) -> bool {
+        match self {
+            Self::Partition(pairs) => pairs.contains(&(from, to)) || pairs.contains(&(to, from)),
+            Self::OneWay(pairs) => pairs.contains(&(from, to)),
+            _ => false,
+        }
+    }
+
+    /// Returns the nemesis that injects it.
+    pub const fn nemesis(&self) -> Nemesis {
+        match self {
+            Self::Partition(_) => Nemesis::Partition,
+            Self::OneWay(_) => Nemesis::OneWay,
+            Self::Crash(_) => Nemesis::Crash,
+            Self::Pause(_) => Nemesis::Pause,
+            Self::Loss(_) => Nemesis::Loss,
+            Self::Duplicate(_) => Nemesis::Duplicate,
+        }
+    }
+}
+
+/// A kind of fault that a test can ask for.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Nemesis {
+    /// Network partitions.
+    Partition,
+    /// Links that are cut in one direction.
+    OneWay,
+    /// Crashes and restarts.
+    Crash,
+    /// Suspended processes.
+    Pause,
+    /// Random loss of messages.
+    Loss,
+    /// Random duplication of messages.
+    Duplicate,
+}
+
+impl Nemesis {
+    /// All of them.
+    pub const ALL: [Self; 6] =
+        [Self::Partition, Self::OneWay, Self::Crash, Self::Pause, Self::Loss, Self::Duplicate];
+
+    /// Returns its name on the command line.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Partition => "partition",
+            Self::OneWay => "one-way",
+            Self::Crash => "crash",
+            Self::Pause => "pause",
+            Self::Loss => "loss",
+            Self::Duplicate => "duplicate",
+        }
+    }
+
+    /// Returns the one with this name.
+    pub fn named(name: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|own| own.name() == name)
+    }
+}

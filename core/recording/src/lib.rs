@@ -1,0 +1,17 @@
+//! Recordings: what a cluster of real processes did, as seen from the network.
+//!
+//! A recording holds observations, and no verdict. Times are microseconds since the test began. Records refer to each other by index.
+
+mod fault;
+mod message;
+mod operation;
+mod recording;
+
+pub use fault::{Fault, FaultKind, Nemesis};
+pub use message::{Delivery, LossCause, Message};
+pub use operation::{Operation, Outcome};
+pub use playground_workload::Workload;
+pub use recording::{Ending, Endpoint, EndpointId, EndpointKind, Evidence, LogLine, Recording, Setup};
+
+/// The text of one JSON value. Unlike a parsed value, it keeps the order of fields and every digit of a long number.
+pub type Json = Box<str>;
