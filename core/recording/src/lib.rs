@@ -3,6 +3,7 @@
 //! A recording holds observations, and no verdict. Times are microseconds since the test began. Records refer to each other by index.
 
 mod fault;
+pub mod file;
 mod message;
 mod operation;
 mod recording;
