@@ -13,14 +13,18 @@ use wasmparser::{Parser, Payload};
 
 use crate::command::{Log, WASM_TARGET, cargo, program, target_folder};
 
-/// The crates of the core.
-const CRATES: [&str; 6] = [
+/// The crates of the core, and those that check recordings and transactions.
+const CRATES: [&str; 10] = [
     "playground_core",
     "playground_engine",
     "playground_byzantine",
     "playground_consensus",
     "playground_coordination",
     "playground_replication",
+    "playground_maelstrom",
+    "playground_recording",
+    "playground_transactions",
+    "playground_workload",
 ];
 
 /// Links the core as a module of its own, and fails if that imports anything.
@@ -65,17 +69,18 @@ fn compile(log: &Log) -> Result<Vec<PathBuf>> {
 
 /// Links every function of the libraries, with what they use of their dependencies, and returns the module's path.
 fn link(libraries: &[PathBuf], log: &Log) -> Result<PathBuf> {
-    let library = &libraries[0];
     let folder = target_folder().join("core-imports");
     fs::create_dir_all(&folder)?;
     let (source, module) = (folder.join("whole_core.rs"), folder.join("whole_core.wasm"));
-    fs::write(&source, "extern crate playground_core;\n")?;
+    fs::write(&source, CRATES.map(|name| format!("extern crate {name};\n")).concat())?;
 
     let mut command = program("rustc");
     command.arg(source).args(["--crate-type", "cdylib", "--target", WASM_TARGET, "-o"]).arg(&module);
-    command.arg(format!("--extern=playground_core={}", library.display()));
+    for (name, library) in CRATES.iter().zip(libraries) {
+        command.arg(format!("--extern={name}={}", library.display()));
+    }
     // The core's dependencies, and their procedural macros, which are compiled for the host.
-    for dependencies in [library.with_file_name(""), target_folder().join("wasm").join("deps")] {
+    for dependencies in [libraries[0].with_file_name(""), target_folder().join("wasm").join("deps")] {
         command.arg(format!("-Ldependency={}", dependencies.display()));
     }
     // rustc has already named the libraries, and the linker may have taken some of their objects from there.

@@ -11,6 +11,7 @@
 //! | [`site`] | run Trunk |
 //! | [`size`] | measure the compressed site |
 //! | [`package`] | write the site as a zip archive |
+//! | [`installation`] | install `quorum` and the site |
 //! | [`npm_package`] | write the engine as an npm tarball |
 //! | [`notices`] | collect the licences of third-party code |
 //! | [`post_build`] | Trunk's hook: joins the style sheets, and adds hashes |
@@ -25,6 +26,7 @@ mod checks;
 mod command;
 mod imports;
 mod install;
+mod installation;
 mod libraries;
 mod notices;
 mod npm_package;
@@ -36,6 +38,7 @@ mod size;
 mod test_output;
 mod tools;
 
+use std::path::PathBuf;
 use std::process::ExitCode;
 
 use anyhow::Result;
@@ -58,6 +61,8 @@ Installs the tools, and serves, builds, packages and tests Quorum Playground. Se
       --protocols A,B      with only these protocols in the site
       --npm                only the npm package
       --debug              with --npm: a development build
+  cargo xtask install      install quorum, and the site with which it shows recordings
+      --root DIR           into DIR/bin and DIR/share (default: ~/.cargo)
   cargo xtask size         print the compressed sizes of dist/ and check them against tests/budget.toml
   cargo xtask test         run all checks
       --fast               only formatting and the core's quick tests
@@ -78,6 +83,8 @@ enum Task {
     Serve(site::ServeOptions),
     Build(site::Protocols),
     Package(package::Options),
+    /// With the value of `--root`.
+    Install(Option<PathBuf>),
     Size,
     Test(checks::Options),
     BenchPage,
@@ -113,6 +120,7 @@ fn perform(task: Task) -> Result<ExitCode> {
         Task::Serve(options) => site::serve(&options)?,
         Task::Build(protocols) => site::build(&protocols)?,
         Task::Package(options) => package::run(&options)?,
+        Task::Install(root) => installation::run(root)?,
         Task::Size => {
             let sizes = size::Sizes::of(&Toolbox::gather_all(&size::TOOLS)?, &site::dist())?;
             print!("{}", sizes.table()?);
@@ -129,7 +137,11 @@ fn perform(task: Task) -> Result<ExitCode> {
 
 fn parse(mut arguments: lexopt::Parser) -> Result<Task, lexopt::Error> {
     let mut task = match arguments.next()? {
-        None => return Err("which command? serve, build, package, size, test, bench-page or setup".into()),
+        None => {
+            return Err(
+                "which command? serve, build, package, install, size, test, bench-page or setup".into()
+            );
+        }
         Some(Long("help") | Short('h')) => return Ok(Task::Help),
         Some(Value(name)) => match name.to_str() {
             Some("help") => Task::Help,
@@ -137,6 +149,7 @@ fn parse(mut arguments: lexopt::Parser) -> Result<Task, lexopt::Error> {
             Some("serve") => Task::Serve(site::ServeOptions::default()),
             Some("build") => Task::Build(site::Protocols::All),
             Some("package") => Task::Package(package::Options::default()),
+            Some("install") => Task::Install(None),
             Some("size") => Task::Size,
             Some("test") => Task::Test(checks::Options::default()),
             Some("bench-page") => Task::BenchPage,
@@ -166,6 +179,7 @@ fn parse(mut arguments: lexopt::Parser) -> Result<Task, lexopt::Error> {
             }
             (Long("npm"), Task::Package(options)) => options.is_npm_only = true,
             (Long("debug"), Task::Package(options)) => options.is_debug = true,
+            (Long("root"), Task::Install(root)) => *root = Some(arguments.value()?.into()),
             (Long("fast"), Task::Test(options)) => options.is_fast = true,
             (Long("sequential"), Task::Test(options)) => options.is_sequential = true,
             (other, _) => return Err(other.unexpected()),
@@ -200,6 +214,7 @@ mod tests {
         let options =
             site::ServeOptions { port: 9000.try_into().ok(), is_release: true, ..Default::default() };
         assert_eq!(parsed("serve --port 9000 --release"), Ok(Task::Serve(options)));
+        assert_eq!(parsed("install --root opt"), Ok(Task::Install(Some("opt".into()))));
         assert_eq!(parsed("serve --help"), Ok(Task::Help));
         let protocols = site::Protocols::Only(vec!["raft".into(), "multi-paxos".into()]);
         assert_eq!(parsed("build --protocols raft,multi-paxos"), Ok(Task::Build(protocols.clone())));

@@ -48,10 +48,8 @@ pub(crate) fn run(options: &Options) -> Result<()> {
 
 /// Builds the site in `dist/`, and writes its archive.
 fn package_site(protocols: &site::Protocols) -> Result<()> {
-    site::build(protocols)?;
     let path = target_folder().join(concat!("quorum-playground-", env!("CARGO_PKG_VERSION"), ".zip"));
-    let bytes =
-        archive(&site::dist(), &notices::of("playground-web", |_| true)?, commit_time().unwrap_or_default())?;
+    let bytes = site_archive(protocols)?;
     fs::write(&path, &bytes).with_context(|| format!("cannot write {}", path.display()))?;
     println!(
         "{} is ready ({} KB); unpack it into any folder of a web server",
@@ -59,6 +57,12 @@ fn package_site(protocols: &site::Protocols) -> Result<()> {
         bytes.len() / 1000
     );
     Ok(())
+}
+
+/// Builds the site in `dist/`, and returns its archive.
+pub(crate) fn site_archive(protocols: &site::Protocols) -> Result<Vec<u8>> {
+    site::build(protocols)?;
+    archive(&site::dist(), &notices::of("playground-web", |_| true)?, commit_time().unwrap_or_default())
 }
 
 /// Returns the time of the last commit in UTC, or `None` if git cannot tell.
@@ -77,7 +81,7 @@ fn parse_time(text: &str) -> Option<DateTime> {
 }
 
 /// Returns a zip archive of a built site, the licences and the third-party notices, with `index.html` at its top level.
-fn archive(site: &Path, third_party: &str, modified: DateTime) -> Result<Vec<u8>> {
+pub(crate) fn archive(site: &Path, third_party: &str, modified: DateTime) -> Result<Vec<u8>> {
     ensure!(
         site.join("index.html").is_file(),
         "{} is not a built site: it has no index.html",
