@@ -6,6 +6,7 @@ pub mod charts;
 pub mod commands;
 pub mod controls;
 pub mod course;
+pub mod cycle;
 mod draft;
 pub mod figures;
 pub mod help;

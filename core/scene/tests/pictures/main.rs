@@ -2,6 +2,7 @@
 //!
 //! With `PICTURES=FOLDER`, the tests also write what they check as SVG files.
 
+mod cycle;
 mod figures;
 mod space_time;
 mod support;
