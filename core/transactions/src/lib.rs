@@ -1,5 +1,28 @@
 //! Checks histories of transactions for isolation anomalies, by their dependency cycles.
+//!
+//! Adya (*Weak Consistency*, 1999) defines isolation levels by the cycles that they forbid among transactions that read and overwrite
+//! each other's versions. Kingsbury and Alvaro (*Elle*, 2020) infer those dependencies from what clients saw, provided that no value is
+//! written to a key twice.
+//!
+//! `transaction` reads the history, `infer` builds the `graph`, `search` finds its cycles, and `words` tells them. An anomaly rules out
+//! every model that forbids it, whatever the unobserved order of writes and the outcomes of unanswered transactions.
 
+mod checker;
 mod cycle;
+mod findings;
+mod graph;
+mod infer;
+mod kind;
+mod model;
+mod report;
+mod search;
+mod transaction;
+mod words;
 
+pub use checker::{Checker, Options, Progress, check};
 pub use cycle::{Cycle, CycleStep, Dependency};
+pub use kind::{Kind, Order, Shape};
+pub use model::{Model, UnsupportedModel};
+pub use report::{Anomaly, Participant, Report, Verdict, Workload};
+pub use transaction::is_transactional;
+pub use words::TOLD_STEPS_MAX;

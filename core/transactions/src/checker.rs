@@ -1,0 +1,170 @@
+//! Runs the check in slices, and decides the verdict.
+
+use crate::findings::Findings;
+use crate::graph::Graph;
+use crate::infer::{Key, time};
+use crate::search::Search;
+use crate::transaction::{Access, Transactions};
+use crate::{Anomaly, Model, Report, Verdict, Workload};
+use playground_engine::history::History;
+use playground_engine::linearizability::Misfit;
+use serde::{Deserialize, Serialize};
+
+/// A slice takes whole keys until it has this many micro-operations.
+const SLICE_ACCESSES: usize = 10_000;
+
+/// The check of one history.
+pub struct Checker {
+    options: Options,
+    transactions: Transactions,
+    keys: Vec<Vec<Access>>,
+    keys_done: usize,
+    findings: Findings,
+    graph: Graph,
+    /// Begins when the graph is complete.
+    search: Option<Search>,
+}
+
+/// What a history is checked against.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub struct Options {
+    /// The models that must all hold. If there is none, strict serializability.
+    pub models: Vec<Model>,
+    /// Whether to assume that a write to a register comes after the writes that its transaction has read there, as Maelstrom does.
+    /// Read committed implies that. Under read uncommitted, registers show no G0 without it.
+    pub writes_follow_reads: bool,
+}
+
+/// How far a check has come, in parts of unequal duration.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub struct Progress {
+    /// The parts that are done.
+    pub done: u64,
+    /// All parts.
+    pub total: u64,
+}
+
+impl Checker {
+    /// Prepares the check.
+    ///
+    /// # Errors
+    /// An operation is no transaction, or the history has both appends and writes.
+    pub fn new(history: &History, mut options: Options) -> Result<Self, Misfit> {
+        options.models = Model::ALL.into_iter().filter(|model| options.models.contains(model)).collect();
+        if options.models.is_empty() {
+            options.models.push(Model::default());
+        }
+        let mut findings = Findings::default();
+        let transactions = Transactions::read(history, &mut findings)?;
+        let (keys, graph) = (transactions.accesses_by_key(), Graph::new(&transactions));
+        Ok(Self { options, transactions, keys, keys_done: 0, findings, graph, search: None })
+    }
+
+    /// Does a slice of the work, at most about one pass over the history. Returns whether the check is finished.
+    pub fn advance(&mut self) -> bool {
+        if let Some(search) = &mut self.search {
+            search.advance(&self.graph);
+        } else if self.keys_done < self.keys.len() {
+            let mut work = 0;
+            while let Some(accesses) = self.keys.get(self.keys_done).filter(|_| work < SLICE_ACCESSES) {
+                Key::new(&self.transactions, accesses).infer(
+                    &self.options,
+                    &mut self.graph,
+                    &mut self.findings,
+                );
+                work += accesses.len();
+                self.keys_done += 1;
+            }
+        } else {
+            time::infer(&self.transactions, &mut self.graph);
+            self.search = Some(Search::new(&self.graph));
+        }
+        self.is_finished()
+    }
+
+    /// Returns the progress. The keys are its first half, and the search for cycles its second.
+    pub fn progress(&self) -> Progress {
+        let half = Search::class_count();
+        let done = match &self.search {
+            Some(search) => half + search.classes_done,
+            None => half * self.keys_done / self.keys.len().max(1),
+        };
+        Progress { done: done as u64, total: 2 * half as u64 }
+    }
+
+    /// Returns the result. Until the check is finished it has the anomalies so far, and is never valid.
+    pub fn report(&self) -> Report {
+        let cycles = self.search.iter().flat_map(|search| search.anomalies(&self.transactions));
+        let mut found: Vec<Anomaly> = self.findings.anomalies(&self.transactions).chain(cycles).collect();
+        found.sort_by_key(|anomaly| Model::ALL.iter().position(|model| model.forbids(anomaly.kind)));
+        let ruled_out: Vec<Model> = Model::ALL
+            .into_iter()
+            .filter(|model| found.iter().any(|anomaly| model.forbids(anomaly.kind)))
+            .collect();
+        let models = self.options.models.clone();
+        let (anomalies, allowed): (Vec<_>, Vec<_>) =
+            found.into_iter().partition(|anomaly| models.iter().any(|model| model.forbids(anomaly.kind)));
+        let (verdict, sentence) = if anomalies.is_empty() {
+            self.verdict_without_anomalies()
+        } else {
+            let violated =
+                listed(models.iter().filter(|own| ruled_out.contains(own)).map(|own| own.name()), "and");
+            let kinds = listed(anomalies.iter().map(|anomaly| anomaly.kind), "and");
+            (Verdict::Invalid, format!("The history violates {violated}: it shows {kinds}."))
+        };
+        Report {
+            verdict,
+            sentence,
+            workload: self.transactions.workload,
+            models,
+            anomalies,
+            allowed,
+            ruled_out,
+        }
+    }
+
+    fn is_finished(&self) -> bool {
+        self.search.as_ref().is_some_and(Search::is_finished)
+    }
+
+    fn verdict_without_anomalies(&self) -> (Verdict, String) {
+        if !self.transactions.has_reads() {
+            return (
+                Verdict::NothingToCheck,
+                "Nothing was checked: no committed transaction read anything.".into(),
+            );
+        }
+        if !self.is_finished() {
+            return (Verdict::Unknown, "No verdict: the check is unfinished.".into());
+        }
+        if let Some(clause) = &self.findings.ambiguity {
+            return (
+                Verdict::Unknown,
+                format!("No verdict: {clause}, so its reads cannot be traced to one write."),
+            );
+        }
+        let models = listed(self.options.models.iter().map(|model| model.name()), "or");
+        let limit = match self.transactions.workload {
+            Workload::ListAppend => "",
+            Workload::RwRegister => " That is no proof: registers hide much of the order of their writes.",
+        };
+        (Verdict::Valid, format!("No anomaly found that {models} forbids.{limit}"))
+    }
+}
+
+/// Checks a history against all of `models` at once.
+///
+/// # Errors
+/// Fails in the same cases as [`Checker::new`].
+pub fn check(history: &History, models: &[Model]) -> Result<Report, Misfit> {
+    let mut checker = Checker::new(history, Options { models: models.to_vec(), ..Options::default() })?;
+    while !checker.advance() {}
+    Ok(checker.report())
+}
+
+/// Returns `a, b and c`.
+fn listed(items: impl Iterator<Item = impl ToString>, conjunction: &str) -> String {
+    let mut items: Vec<String> = items.map(|item| item.to_string()).collect();
+    let last = items.pop().unwrap_or_default();
+    if items.is_empty() { last } else { format!("{} {conjunction} {last}", items.join(", ")) }
+}

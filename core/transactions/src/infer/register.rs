@@ -1,0 +1,80 @@
+//! Registers. A read shows one write, so only part of the version order is known:
+//!
+//! * The initial state precedes every write.
+//! * A version that a transaction read precedes its own, or else there is a G1c.
+//! * A version precedes those of its client's later transactions, or else there is a G0-process. Likewise in real time.
+//!
+//! Each rule yields only edges whose cycles are forbidden by models that also forbid the alternative.
+
+use super::time::Schedule;
+use super::{Key, Read};
+use crate::Kind;
+use crate::findings::Findings;
+use crate::graph::{Cause, Graph};
+use crate::transaction::Outcome;
+use crate::words::abridged;
+use playground_engine::history::Value;
+use std::collections::BTreeMap;
+
+pub(super) fn infer(key: &Key<'_>, writes_follow_reads: bool, graph: &mut Graph, findings: &mut Findings) {
+    check_internal(key, findings);
+    let writers: Vec<u32> =
+        key.writes.iter().filter(|write| write.is_final).map(|write| write.at.transaction).collect();
+    let writers = Schedule::new(key.transactions, &writers, graph);
+    for (version, reads) in reads_by_version(key, findings) {
+        key.check_lost_update(&reads, findings);
+        let Some(version) = version else {
+            reads.iter().for_each(|read| graph.add_edges(read.at, Cause::Missed, &writers.all, 0));
+            continue;
+        };
+        reads.iter().for_each(|read| key.observe(read, &[version], graph, findings));
+        let write = &key.writes[version];
+        let others = || reads.iter().filter(|read| read.at.transaction != write.at.transaction);
+        let mut updaters: Vec<u32> =
+            others().filter(|read| read.is_before_write).map(|read| read.at.transaction).collect();
+        updaters.dedup();
+        let updaters = graph.add_targets(&updaters);
+        if writes_follow_reads {
+            graph.add_edges(write.at, Cause::Overwrote, &updaters, 0);
+        }
+        if write.is_final && write.outcome != Outcome::Aborted {
+            for read in others() {
+                graph.add_edges(read.at, Cause::MissedUpdate, &updaters, 0);
+                writers.add_edges_after(write.at.transaction, read.at, Cause::MissedLater, graph);
+            }
+        }
+    }
+}
+
+/// Groups the reads by the index of the write that they saw, or `None` for the initial state.
+fn reads_by_version<'a>(
+    key: &'a Key<'_>,
+    findings: &mut Findings,
+) -> BTreeMap<Option<usize>, Vec<&'a Read<'a>>> {
+    let mut versions: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    for read in &key.reads {
+        if *read.value != Value::Nil {
+            if let Some(write) = key.trace(read, read.value, findings) {
+                versions.entry(Some(write)).or_default().push(read);
+            }
+        } else if key.by_value.contains_key(read.value) {
+            let clause = || format!("nil, the initial value, was also written to key {}", key.name);
+            findings.ambiguity.get_or_insert_with(clause);
+        } else {
+            versions.entry(None).or_default().push(read);
+        }
+    }
+    versions
+}
+
+/// Checks that each read returns what its transaction last read or wrote.
+fn check_internal(key: &Key<'_>, findings: &mut Findings) {
+    for pair in key.by_transaction().flat_map(|own| own.windows(2)) {
+        let (before, step) = (key.transactions.step(pair[0]), key.transactions.step(pair[1]));
+        if !step.is_write() && step.value != before.value {
+            findings.add(Kind::Internal, &[pair[0].transaction], || {
+                format!("T1 {}, but then read it as {}.", key.did(pair[0]), abridged(&step.value))
+            });
+        }
+    }
+}

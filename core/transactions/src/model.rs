@@ -1,0 +1,131 @@
+//! The consistency models, and what each forbids. Names and definitions are those of Elle.
+
+use crate::kind::{Kind, Order, Shape};
+use serde::{Deserialize, Serialize};
+use std::fmt;
+use std::str::FromStr;
+
+/// An isolation level. A *strong session* model also keeps each client's order, and a *strong* one real-time order.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Model {
+    /// Adya's PL-1.
+    ReadUncommitted,
+    /// Adya's PL-2.
+    ReadCommitted,
+    /// Adya's PL-2.99.
+    RepeatableRead,
+    /// Every cycle has two adjacent anti-dependencies (Cerone and Gotsman 2016).
+    SnapshotIsolation,
+    /// Adya's PL-3.
+    Serializable,
+    /// Read uncommitted, in each client's order.
+    StrongSessionReadUncommitted,
+    /// Read committed, in each client's order.
+    StrongSessionReadCommitted,
+    /// Snapshot isolation, in each client's order.
+    StrongSessionSnapshotIsolation,
+    /// Serializable, in each client's order.
+    StrongSessionSerializable,
+    /// Read uncommitted, in real-time order.
+    StrongReadUncommitted,
+    /// Read committed, in real-time order.
+    StrongReadCommitted,
+    /// Snapshot isolation, in real-time order.
+    StrongSnapshotIsolation,
+    /// Serializable, in real-time order.
+    #[default]
+    StrictSerializable,
+}
+
+impl Model {
+    /// All models. None is before a weaker one.
+    pub const ALL: [Self; 13] = [
+        Self::ReadUncommitted,
+        Self::ReadCommitted,
+        Self::RepeatableRead,
+        Self::SnapshotIsolation,
+        Self::Serializable,
+        Self::StrongSessionReadUncommitted,
+        Self::StrongSessionReadCommitted,
+        Self::StrongSessionSnapshotIsolation,
+        Self::StrongSessionSerializable,
+        Self::StrongReadUncommitted,
+        Self::StrongReadCommitted,
+        Self::StrongSnapshotIsolation,
+        Self::StrictSerializable,
+    ];
+
+    /// Returns its name in options, such as `read-committed`.
+    pub fn name(self) -> &'static str {
+        self.definition().0
+    }
+
+    /// Returns the model with this name. [`str::parse`] also explains a refusal.
+    pub fn named(name: &str) -> Option<Self> {
+        match name {
+            "strong-serializable" => Some(Self::StrictSerializable),
+            _ => Self::ALL.into_iter().find(|model| model.name() == name),
+        }
+    }
+
+    /// Returns whether a history with this anomaly violates the model.
+    pub fn forbids(self, kind: Kind) -> bool {
+        let (_, widest, kept) = self.definition();
+        match kind {
+            Kind::MismatchedReply | Kind::GarbageRead | Kind::DuplicateElements => true,
+            Kind::AbortedRead
+            | Kind::IntermediateRead
+            | Kind::DirtyUpdate
+            | Kind::FutureRead
+            | Kind::IncompatibleOrder => widest >= Shape::G1c,
+            Kind::Internal => widest > Shape::G1c && self != Self::RepeatableRead,
+            Kind::LostUpdate => widest > Shape::G1c,
+            Kind::Cycle(order, shape) => order <= kept && shape <= widest,
+        }
+    }
+
+    /// Returns the name, the widest class of forbidden cycles, and the order that the model keeps.
+    fn definition(self) -> (&'static str, Shape, Order) {
+        use Order::{Data, Process, RealTime};
+        use Shape::{G0, G1c, G2, Nonadjacent};
+        match self {
+            Self::ReadUncommitted => ("read-uncommitted", G0, Data),
+            Self::ReadCommitted => ("read-committed", G1c, Data),
+            Self::RepeatableRead => ("repeatable-read", G2, Data),
+            Self::SnapshotIsolation => ("snapshot-isolation", Nonadjacent, Data),
+            Self::Serializable => ("serializable", G2, Data),
+            Self::StrongSessionReadUncommitted => ("strong-session-read-uncommitted", G0, Process),
+            Self::StrongSessionReadCommitted => ("strong-session-read-committed", G1c, Process),
+            Self::StrongSessionSnapshotIsolation => {
+                ("strong-session-snapshot-isolation", Nonadjacent, Process)
+            }
+            Self::StrongSessionSerializable => ("strong-session-serializable", G2, Process),
+            Self::StrongReadUncommitted => ("strong-read-uncommitted", G0, RealTime),
+            Self::StrongReadCommitted => ("strong-read-committed", G1c, RealTime),
+            Self::StrongSnapshotIsolation => ("strong-snapshot-isolation", Nonadjacent, RealTime),
+            Self::StrictSerializable => ("strict-serializable", G2, RealTime),
+        }
+    }
+}
+
+impl FromStr for Model {
+    type Err = UnsupportedModel;
+
+    fn from_str(name: &str) -> Result<Self, UnsupportedModel> {
+        Self::named(name).ok_or_else(|| UnsupportedModel(name.into()))
+    }
+}
+
+/// A name that belongs to no [`Model`].
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct UnsupportedModel(String);
+
+impl fmt::Display for UnsupportedModel {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let names = Model::ALL.map(Model::name).join(", ");
+        write!(f, "wanted a supported consistency model ({names}), found {:?}", self.0)
+    }
+}
+
+impl std::error::Error for UnsupportedModel {}

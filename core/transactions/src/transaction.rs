@@ -1,0 +1,187 @@
+//! Reads a history's operations as transactions.
+
+use crate::findings::Findings;
+use crate::words::abridged;
+use crate::{Kind, Workload};
+use playground_engine::history::{End, History, Operation, Value};
+use playground_engine::linearizability::Misfit;
+use std::collections::HashMap;
+
+/// The transactions of a history. A transaction's id is the index of its operation.
+pub(crate) struct Transactions {
+    pub all: Vec<Transaction>,
+    pub processes: Vec<Value>,
+    pub workload: Workload,
+}
+
+pub(crate) struct Transaction {
+    pub process: u32,
+    pub line: u64,
+    /// The event index of the invocation.
+    pub invoked: u32,
+    pub outcome: Outcome,
+    pub steps: Vec<Step>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Outcome {
+    /// With the event index of the return.
+    Committed(u32),
+    Aborted,
+    Unknown,
+}
+
+/// A micro-operation.
+#[derive(PartialEq, Eq)]
+pub(crate) struct Step {
+    pub action: Action,
+    pub key: Value,
+    pub value: Value,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Action {
+    Read,
+    /// A read whose result is unknown.
+    UnansweredRead,
+    Write,
+    Append,
+}
+
+/// The place of a micro-operation in the history.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Access {
+    pub transaction: u32,
+    pub step: u32,
+}
+
+impl Transactions {
+    /// Reads a history, and adds its mismatched replies to `findings`.
+    pub(crate) fn read(history: &History, findings: &mut Findings) -> Result<Self, Misfit> {
+        let all = (0..).zip(history.operations()).map(|(id, operation)| transaction(id, operation, findings));
+        let all = all.collect::<Result<Vec<_>, _>>()?;
+        Ok(Self { workload: workload(&all)?, all, processes: history.processes().to_vec() })
+    }
+
+    pub(crate) fn get(&self, id: u32) -> &Transaction {
+        &self.all[id as usize]
+    }
+
+    pub(crate) fn step(&self, access: Access) -> &Step {
+        &self.get(access.transaction).steps[access.step as usize]
+    }
+
+    /// Returns each key's writes and answered reads, in order.
+    pub(crate) fn accesses_by_key(&self) -> Vec<Vec<Access>> {
+        let mut by_key: HashMap<&Value, Vec<Access>> = HashMap::new();
+        for (transaction, Transaction { steps, .. }) in (0..).zip(&self.all) {
+            for (step, own) in (0..).zip(steps).filter(|(_, own)| own.action != Action::UnansweredRead) {
+                by_key.entry(&own.key).or_default().push(Access { transaction, step });
+            }
+        }
+        let mut keys: Vec<_> = by_key.into_values().collect();
+        keys.sort_unstable_by_key(|accesses| accesses[0]);
+        keys
+    }
+
+    /// Returns whether any read has a result.
+    pub(crate) fn has_reads(&self) -> bool {
+        self.all.iter().flat_map(|own| &own.steps).any(|step| step.action == Action::Read)
+    }
+}
+
+impl Step {
+    pub(crate) fn is_write(&self) -> bool {
+        matches!(self.action, Action::Write | Action::Append)
+    }
+
+    fn is_answered_by(&self, answer: &Self) -> bool {
+        if self.is_write() { self == answer } else { !answer.is_write() && self.key == answer.key }
+    }
+}
+
+/// Returns whether an operation of the history is a transaction of several micro-operations.
+pub fn is_transactional(history: &History) -> bool {
+    let has_several = |value| steps(value, Action::UnansweredRead).is_some_and(|steps| steps.len() > 1);
+    history.operations().iter().any(|operation| has_several(&operation.input))
+}
+
+fn transaction(id: u32, operation: &Operation, findings: &mut Findings) -> Result<Transaction, Misfit> {
+    let request = &operation.input;
+    let mut own = steps(request, Action::UnansweredRead).ok_or_else(|| Misfit {
+        operation: Some(id as usize),
+        source: operation.source,
+        wanted: format!(
+            "wanted a transaction, such as [[:r x nil] [:append y 1]] or [[:w x 1]], found {} {}",
+            operation.f,
+            abridged(request)
+        ),
+    })?;
+    if let Some(reply) = operation.output() {
+        let matches = |answers: &Vec<Step>| {
+            own.len() == answers.len()
+                && own.iter().zip(answers).all(|(step, answer)| step.is_answered_by(answer))
+        };
+        match steps(reply, Action::Read).filter(matches) {
+            Some(answers) => own = answers,
+            None => findings.add(Kind::MismatchedReply, &[id], || {
+                format!("T1 asked for {}, but the reply was {}.", abridged(request), abridged(reply))
+            }),
+        }
+    }
+    let outcome = match operation.end {
+        End::Ok { at, .. } => Outcome::Committed(at),
+        End::Fail { .. } => Outcome::Aborted,
+        End::Unknown { .. } => Outcome::Unknown,
+    };
+    Ok(Transaction {
+        process: operation.process,
+        line: operation.source,
+        invoked: operation.invoked,
+        outcome,
+        steps: own,
+    })
+}
+
+/// Returns the micro-operations of a request or a reply. Its reads get the action `read`.
+fn steps(value: &Value, read: Action) -> Option<Vec<Step>> {
+    let step = |step: &Value| {
+        let Value::List(parts) = step else { return None };
+        let (name, key, value) = match &**parts {
+            [name, key, value] => (name, key, Some(value)),
+            [name, key] => (name, key, None),
+            _ => return None,
+        };
+        let (Value::Keyword(name) | Value::Text(name)) = name else { return None };
+        let action = match name.trim_start_matches(':').to_ascii_lowercase().as_str() {
+            "r" | "read" => read,
+            "w" | "write" => Action::Write,
+            "append" => Action::Append,
+            _ => return None,
+        };
+        let value = if action == Action::UnansweredRead { Value::Nil } else { value?.clone() };
+        Some(Step { action, key: key.clone(), value })
+    };
+    let Value::List(steps) = value else { return None };
+    steps.iter().map(step).collect()
+}
+
+/// Tells the workload from the writes, or from the reads if there are none.
+fn workload(all: &[Transaction]) -> Result<Workload, Misfit> {
+    let first = |test: fn(&Step) -> bool| all.iter().position(|own| own.steps.iter().any(test));
+    match (first(|step| step.action == Action::Append), first(|step| step.action == Action::Write)) {
+        (Some(append), Some(write)) => Err(Misfit {
+            operation: Some(append.max(write)),
+            source: all[append.max(write)].line,
+            wanted: format!(
+                "wanted only appends or only writes, found an append at line {} and a write at line {}",
+                all[append].line, all[write].line
+            ),
+        }),
+        (Some(_), None) => Ok(Workload::ListAppend),
+        (None, None) if first(|step| matches!(step.value, Value::List(_))).is_some() => {
+            Ok(Workload::ListAppend)
+        }
+        (None, _) => Ok(Workload::RwRegister),
+    }
+}
