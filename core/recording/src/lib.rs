@@ -4,9 +4,11 @@
 
 mod fault;
 pub mod file;
+pub mod follow;
 mod message;
 mod operation;
 mod recording;
+pub mod text;
 
 pub use fault::{Fault, FaultKind, Nemesis};
 pub use message::{Delivery, LossCause, Message};

@@ -1,0 +1,110 @@
+//! The parts of Gossip Glomers, the distributed systems challenges of Fly.io and Kyle Kingsbury.
+
+/// One part, as a test.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Challenge {
+    /// Such as `3e`.
+    pub id: &'static str,
+    /// What it asks for.
+    pub title: &'static str,
+    /// The options of its test, without `--bin`.
+    pub options: &'static str,
+    /// Its requirements on performance.
+    pub thresholds: Option<Thresholds>,
+}
+
+/// Figures that a run must stay below.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Thresholds {
+    /// Messages among nodes and services, for each operation.
+    pub messages_per_operation: u32,
+    /// The median stable latency.
+    pub median_latency_us: u64,
+    /// The longest stable latency.
+    pub max_latency_us: u64,
+}
+
+const LARGE_BROADCAST: &str = "-w broadcast --node-count 25 --time-limit 20 --rate 100 --latency 100";
+const REPLICATED_LOG: &str = "-w kafka --node-count 2 --concurrency 2n --time-limit 20 --rate 1000";
+
+impl Challenge {
+    /// All of them, in order.
+    pub const ALL: [Self; 14] = [
+        Self::new("1", "echo", "-w echo --node-count 1 --time-limit 10"),
+        Self::new(
+            "2",
+            "unique ids",
+            "-w unique-ids --time-limit 30 --rate 1000 --node-count 3 --availability total --nemesis partition",
+        ),
+        Self::new("3a", "broadcast on one node", "-w broadcast --node-count 1 --time-limit 20 --rate 10"),
+        Self::new("3b", "broadcast on five nodes", "-w broadcast --node-count 5 --time-limit 20 --rate 10"),
+        Self::new(
+            "3c",
+            "broadcast with partitions",
+            "-w broadcast --node-count 5 --time-limit 20 --rate 10 --nemesis partition",
+        ),
+        Self::new("3d", "broadcast with low latency", LARGE_BROADCAST).below(Thresholds {
+            messages_per_operation: 30,
+            median_latency_us: 400_000,
+            max_latency_us: 600_000,
+        }),
+        Self::new("3e", "broadcast with few messages", LARGE_BROADCAST).below(Thresholds {
+            messages_per_operation: 20,
+            median_latency_us: 1_000_000,
+            max_latency_us: 2_000_000,
+        }),
+        Self::new(
+            "4",
+            "a counter that only grows",
+            "-w g-counter --node-count 3 --rate 100 --time-limit 20 --nemesis partition",
+        ),
+        Self::new(
+            "5a",
+            "logs on one node",
+            "-w kafka --node-count 1 --concurrency 2n --time-limit 20 --rate 1000",
+        ),
+        Self::new("5b", "logs on two nodes", REPLICATED_LOG),
+        Self::new("5c", "logs with few messages", REPLICATED_LOG),
+        Self::new(
+            "6a",
+            "transactions on one node",
+            "-w txn-rw-register --node-count 1 --time-limit 20 --rate 1000 --concurrency 2n \
+             --consistency-models read-uncommitted --availability total",
+        ),
+        Self::new(
+            "6b",
+            "read uncommitted with partitions",
+            "-w txn-rw-register --node-count 2 --time-limit 20 --rate 1000 --concurrency 2n \
+             --consistency-models read-uncommitted --availability total --nemesis partition",
+        ),
+        Self::new(
+            "6c",
+            "read committed with partitions",
+            "-w txn-rw-register --node-count 2 --time-limit 20 --rate 1000 --concurrency 2n \
+             --consistency-models read-committed --availability total --nemesis partition",
+        ),
+    ];
+
+    /// Returns the one with this id.
+    pub fn named(id: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|own| own.id.eq_ignore_ascii_case(id))
+    }
+
+    /// Returns its options as the words of a command line. Each option is followed by one value.
+    pub fn words(self) -> impl Iterator<Item = &'static str> {
+        self.options.split(' ')
+    }
+
+    /// Returns the value of one of its options, such as `--node-count`.
+    pub fn option(self, name: &str) -> Option<&'static str> {
+        self.words().skip_while(|word| *word != name).nth(1)
+    }
+
+    const fn new(id: &'static str, title: &'static str, options: &'static str) -> Self {
+        Self { id, title, options, thresholds: None }
+    }
+
+    const fn below(self, thresholds: Thresholds) -> Self {
+        Self { thresholds: Some(thresholds), ..self }
+    }
+}
