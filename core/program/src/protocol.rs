@@ -8,7 +8,7 @@ use crate::ghost::Ghost;
 use crate::measures;
 use crate::program::{self, Program};
 use crate::properties::{LATENCY, LIVENESS};
-use crate::services::{CONVERGE_US, Service, Store};
+use crate::services::{self, CONVERGE_US, Service, Store};
 use crate::view;
 use crate::workload::{ClientEvent, Reply, Workload};
 use playground_core::history::History;
@@ -314,8 +314,8 @@ impl Protocol for Interpreted {
     fn on_message(&self, ctx: &mut Ctx<'_, Self>, state: &mut State, from: NodeId, msg: Msg) {
         let kind = usize::from(msg.kind);
         if let Some(service) = self.service(ctx.me()) {
-            let (kind, json) =
-                state.store.answer(service, from, &msg.json, &mut |count| ctx.choose(count as u32) as usize);
+            let mut choose = |count| ctx.choose(count as u32) as usize;
+            let (kind, json) = services::answer(&mut state.store, service, from, &msg.json, &mut choose);
             ctx.send(from, self.message(kind, &json).expect("the kinds include those of services"));
             if service == Service::LastWriteWins && !state.store.has_converged() && !ctx.is_set(CONVERGE) {
                 ctx.set_timer(CONVERGE, CONVERGE_US, CONVERGE_US);

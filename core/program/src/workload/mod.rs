@@ -11,14 +11,10 @@ use crate::description::leaked;
 use playground_core::id::OperationId;
 use playground_core::protocol::{ArgSpec, Operation, OperationKind, OperationSpec, Outcome};
 use playground_core::view::MemberKind;
+use playground_workload::error::{self, KEY_DOES_NOT_EXIST, PRECONDITION_FAILED};
 use serde::Deserialize;
 use serde_json::{Value, json};
 use std::sync::Arc;
-
-pub(crate) const KEY_DOES_NOT_EXIST: u64 = 20;
-pub(crate) const PRECONDITION_FAILED: u64 = 22;
-/// The codes of the errors that say that a request has no effect. After any other, it may have one.
-const DEFINITE_CODES: [u64; 9] = [1, 10, 11, 12, 14, KEY_DOES_NOT_EXIST, 21, PRECONDITION_FAILED, 30];
 
 const fn update(id: &'static str, title: &'static str, args: &'static [ArgSpec]) -> OperationSpec {
     OperationSpec { id, title, on: MemberKind::Server, kind: OperationKind::Write, args }
@@ -106,6 +102,21 @@ impl Workload {
         })))
     }
 
+    /// Returns the workload of Maelstrom that has its messages.
+    const fn in_maelstrom(self) -> Option<playground_workload::Workload> {
+        use playground_workload::Workload as Shared;
+        Some(match self {
+            Self::Echo => Shared::Echo,
+            Self::UniqueIds => Shared::UniqueIds,
+            Self::Broadcast => Shared::Broadcast,
+            Self::GSet => Shared::GSet,
+            Self::GCounter => Shared::GCounter,
+            Self::PnCounter => Shared::PnCounter,
+            Self::LinKv | Self::Register => Shared::LinKv,
+            Self::Own(_) => return None,
+        })
+    }
+
     pub(crate) const fn is_linearizable(self) -> bool {
         matches!(self, Self::LinKv | Self::Register)
     }
@@ -136,15 +147,11 @@ impl Workload {
     /// Returns the message that a client sends for an operation.
     pub(crate) fn request(self, Operation { id, operation, args }: &Operation) -> Value {
         let OperationSpec { id: kind, args: specs, .. } = self.operations()[usize::from(*operation)];
-        let mut body = match (self, &args[..]) {
-            (Self::PnCounter, [delta]) if kind == "subtract" => {
-                json!({ "type": "add", "delta": -delta.cast_signed() })
-            }
-            (Self::Echo, [value]) => json!({ "type": kind, "echo": format!("Please echo {value}") }),
-            (Self::Broadcast, [value]) => json!({ "type": kind, "message": value }),
-            (Self::GSet, [value]) => json!({ "type": kind, "element": value }),
-            (Self::LinKv, [key, from, to]) => json!({ "type": kind, "key": key, "from": from, "to": to }),
-            _ => {
+        let numbers = Vec::from_iter(args.iter().map(|arg| arg.cast_signed()));
+        let mut body = match (self.in_maelstrom(), &numbers[..]) {
+            (Some(workload), [delta]) if kind == "subtract" => workload.request("add", &[-delta]),
+            (Some(workload), _) => workload.request(kind, &numbers),
+            (None, _) => {
                 let fields = specs
                     .iter()
                     .zip(args)
@@ -207,7 +214,7 @@ impl Reply {
     }
 
     fn is_refusal(&self) -> bool {
-        self.is_error() && DEFINITE_CODES.iter().any(|code| self.body["code"] == *code)
+        self.is_error() && self.body["code"].as_u64().is_some_and(error::is_definite)
     }
 }
 

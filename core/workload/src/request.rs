@@ -1,0 +1,66 @@
+//! The clients' requests, and the forms of their replies.
+
+use crate::Workload;
+use serde_json::{Value, json};
+
+/// The field that holds the result in a successful reply.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct ReplyField {
+    /// Its name.
+    pub name: &'static str,
+    /// What it may hold.
+    pub form: Form,
+}
+
+/// A set of JSON values.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Form {
+    /// Any value.
+    Any,
+    /// An array.
+    Array,
+    /// A whole number.
+    Integer,
+}
+
+impl ReplyField {
+    /// Returns it as the object of “answers without …”.
+    pub fn description(self) -> String {
+        match (self.form, self.name) {
+            (Form::Any, "value") => "a “value”".into(),
+            (Form::Any, name) => format!("an “{name}”"),
+            (Form::Array, name) => format!("an array as “{name}”"),
+            (Form::Integer, name) => format!("a whole number as “{name}”"),
+        }
+    }
+}
+
+impl Workload {
+    /// Returns the body of a request whose arguments are numbers, without `msg_id`.
+    pub fn request(self, kind: &str, arguments: &[i64]) -> Value {
+        match (self, arguments) {
+            (Self::Echo, [number]) => json!({ "type": kind, "echo": format!("Please echo {number}") }),
+            (Self::Broadcast, [value]) => json!({ "type": kind, "message": value }),
+            (Self::GSet, [value]) => json!({ "type": kind, "element": value }),
+            (Self::GCounter | Self::PnCounter, [delta]) => json!({ "type": kind, "delta": delta }),
+            (Self::LinKv, [key]) => json!({ "type": kind, "key": key }),
+            (Self::LinKv, [key, value]) => json!({ "type": kind, "key": key, "value": value }),
+            (Self::LinKv, [key, from, to]) => json!({ "type": kind, "key": key, "from": from, "to": to }),
+            _ => json!({ "type": kind }),
+        }
+    }
+
+    /// Returns where the reply to such a request has its result, unless it only acknowledges.
+    pub fn reply_field(self, kind: &str) -> Option<ReplyField> {
+        let (name, form) = match (self, kind) {
+            (Self::Echo, "echo") => ("echo", Form::Any),
+            (Self::UniqueIds, "generate") => ("id", Form::Any),
+            (Self::Broadcast, "read") => ("messages", Form::Array),
+            (Self::GSet, "read") => ("value", Form::Array),
+            (Self::GCounter | Self::PnCounter, "read") => ("value", Form::Integer),
+            (Self::LinKv, "read") => ("value", Form::Any),
+            _ => return None,
+        };
+        Some(ReplyField { name, form })
+    }
+}
