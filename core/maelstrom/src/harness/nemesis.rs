@@ -1,0 +1,129 @@
+//! Injects and repairs faults. Each nemesis alternates between the two, at times that depend only on the options.
+
+use super::options::Purpose;
+use super::{Harness, MS, Timer};
+use playground_engine::internal::Stream;
+use playground_recording::{EndpointId, Fault, FaultKind, Nemesis};
+
+/// How many of 1,000 messages are lost or duplicated.
+const CHANCE_PERMILLE: u16 = 250;
+const INTERVAL_MIN_US: u64 = 10 * MS;
+
+type Links = Vec<(EndpointId, EndpointId)>;
+
+/// The state of one nemesis.
+pub(super) struct Schedule {
+    random: Stream,
+    /// The index of its fault that is in effect.
+    active: Option<usize>,
+}
+
+impl Harness {
+    pub(super) fn active_faults(&self) -> impl Iterator<Item = &FaultKind> {
+        self.nemeses.values().filter_map(|schedule| Some(&self.recording.faults[schedule.active?].kind))
+    }
+
+    /// Returns the mean time between a nemesis's actions. Its first fault then begins and ends within the time limit.
+    fn nemesis_interval_us(&self) -> u64 {
+        self.options.nemesis_interval_us.min(self.options.time_limit_us / 2).max(INTERVAL_MIN_US)
+    }
+
+    pub(super) fn start_nemeses(&mut self) {
+        let interval_us = self.nemesis_interval_us();
+        for &nemesis in &self.options.setup.nemeses {
+            let mut random = self.options.stream(Purpose::Nemesis(nemesis));
+            let start_us = self.now_us + random.between(interval_us / 10, interval_us / 2);
+            self.timers.insert((start_us, Timer::Nemesis(nemesis)));
+            self.nemeses.insert(nemesis, Schedule { random, active: None });
+        }
+    }
+
+    pub(super) fn stop_nemeses(&mut self) {
+        for index in std::mem::take(&mut self.nemeses).into_values().filter_map(|schedule| schedule.active) {
+            self.repair(index);
+        }
+    }
+
+    pub(super) fn on_nemesis(&mut self, nemesis: Nemesis, due_us: u64) {
+        let mut schedule = self.nemeses.remove(&nemesis).expect("the nemesis has started");
+        let interval_us = self.nemesis_interval_us();
+        let next_us = due_us + schedule.random.between(interval_us / 2, interval_us * 3 / 2);
+        self.timers.insert((next_us, Timer::Nemesis(nemesis)));
+        if let Some(index) = schedule.active.take() {
+            self.repair(index);
+        } else if let Some(kind) = self.choose_fault(nemesis, &mut schedule.random) {
+            schedule.active = Some(self.recording.faults.len());
+            self.inject(kind);
+        }
+        self.nemeses.insert(nemesis, schedule);
+    }
+
+    /// Returns a fault, unless there is no node or link to apply it to.
+    fn choose_fault(&self, nemesis: Nemesis, random: &mut Stream) -> Option<FaultKind> {
+        let mut nodes = Vec::from_iter(self.node_ids());
+        for last in 1..nodes.len() {
+            nodes.swap(last, random.below(last as u32 + 1) as usize);
+        }
+        let running = nodes.iter().copied().find(|node| self.nodes[node.index()].is_running());
+        Some(match nemesis {
+            Nemesis::Crash => FaultKind::Crash(running?),
+            Nemesis::Pause => FaultKind::Pause(running?),
+            _ if nodes.len() < 2 => return None,
+            Nemesis::Partition => FaultKind::Partition(partition(&nodes, random)),
+            Nemesis::OneWay => {
+                FaultKind::OneWay(split(&nodes, random.between(1, nodes.len() as u64 - 1) as usize))
+            }
+            Nemesis::Loss => FaultKind::Loss(CHANCE_PERMILLE),
+            Nemesis::Duplicate => FaultKind::Duplicate(CHANCE_PERMILLE),
+        })
+    }
+
+    fn inject(&mut self, kind: FaultKind) {
+        let start_us = self.tick();
+        match kind {
+            FaultKind::Crash(node) => self.kill_node(node),
+            FaultKind::Pause(node) => self.pause_node(node),
+            _ => {}
+        }
+        self.recording.faults.push(Fault { kind, start_us, end_us: None });
+    }
+
+    fn repair(&mut self, index: usize) {
+        self.recording.faults[index].end_us = Some(self.tick());
+        match self.recording.faults[index].kind {
+            FaultKind::Crash(node) => self.start_node(node),
+            FaultKind::Pause(node) => self.resume_node(node),
+            _ => {}
+        }
+    }
+}
+
+/// Returns the cut links of one of Jepsen's four partitions. A shape that would cut nothing isolates one node.
+fn partition(nodes: &[EndpointId], random: &mut Stream) -> Links {
+    match random.below(4) {
+        0 => split(nodes, nodes.len() / 2),
+        1 if nodes.len() > 3 => split(nodes, (nodes.len() - 1) / 3),
+        2 if nodes.len() > 3 => ring(nodes),
+        _ => split(nodes, 1),
+    }
+}
+
+/// Returns the links from the first `count` nodes to the others.
+fn split(nodes: &[EndpointId], count: usize) -> Links {
+    links(nodes, |first, second| first < count && count <= second)
+}
+
+/// Returns the links to cut so that each node reaches a majority, but no two reach the same one.
+fn ring(nodes: &[EndpointId]) -> Links {
+    let reach = (nodes.len() / 2).div_ceil(2);
+    links(nodes, |first, second| (second - first).min(nodes.len() + first - second) > reach)
+}
+
+/// Returns the pairs of nodes whose ascending positions satisfy `is_cut`.
+fn links(nodes: &[EndpointId], is_cut: impl Fn(usize, usize) -> bool) -> Links {
+    let positions = (0..nodes.len()).flat_map(|second| (0..second).map(move |first| (first, second)));
+    let cut = positions.filter(|(first, second)| is_cut(*first, *second));
+    let mut links = Vec::from_iter(cut.map(|(first, second)| (nodes[first], nodes[second])));
+    links.sort();
+    links
+}

@@ -1,0 +1,147 @@
+//! The life of a node's process: its start, `init` and `topology`, crashes and pauses.
+
+use super::requests::Caller;
+use super::{Harness, Output, Phase, S};
+use playground_recording::text::excerpt;
+use playground_recording::{EndpointId, EndpointKind, LossCause};
+use playground_workload::Object;
+use serde_json::{Value, json};
+
+/// The time for a reply to `init` or `topology`.
+const SETUP_TIMEOUT_US: u64 = 10 * S;
+
+#[derive(Default)]
+pub(super) struct Node {
+    state: State,
+    is_paused: bool,
+    /// Whether it has been restarted, and may not yet be able to handle messages of nodes and services.
+    is_disconnected: bool,
+    /// The messages that have arrived and wait for it, oldest first.
+    pub(super) held: Vec<usize>,
+}
+
+#[derive(Default, Clone, Copy, PartialEq, Eq)]
+enum State {
+    #[default]
+    Down,
+    /// This client has sent it `init` or `topology`.
+    Starting(EndpointId),
+    Ready,
+}
+
+impl Node {
+    pub(super) fn is_down(&self) -> bool {
+        self.state == State::Down
+    }
+
+    pub(super) fn is_ready(&self) -> bool {
+        self.state == State::Ready
+    }
+
+    /// Returns whether it is neither down nor paused.
+    pub(super) fn is_running(&self) -> bool {
+        !self.is_down() && !self.is_paused
+    }
+
+    pub(super) fn must_hold(&self, sender: EndpointKind) -> bool {
+        self.is_paused || (self.is_disconnected && sender != EndpointKind::Client)
+    }
+}
+
+impl Harness {
+    pub(super) fn start_node(&mut self, node: EndpointId) {
+        self.outputs.push_back(Output::Start(node.index()));
+        self.nodes[node.index()].is_disconnected = self.phase != Phase::Starting;
+        let name = self.recording.name(node);
+        self.send_setup(
+            node,
+            json!({ "type": "init", "node_id": name, "node_ids": self.options.node_names }),
+        );
+    }
+
+    pub(super) fn send_topology(&mut self, node: EndpointId) {
+        let names = |ids: &Vec<EndpointId>| Value::from_iter(ids.iter().map(|id| self.recording.name(*id)));
+        let neighbours = self.recording.setup.topology.iter().map(names);
+        let topology = Value::from_iter(self.options.node_names.iter().zip(neighbours));
+        self.send_setup(node, json!({ "type": "topology", "topology": topology }));
+    }
+
+    fn send_setup(&mut self, node: EndpointId, mut body: Value) {
+        let client = self.add_client();
+        self.nodes[node.index()].state = State::Starting(client);
+        body["msg_id"] = 1.into();
+        // Another fault may delay a restart, so its time counts from the end of all faults.
+        let healed_us = self.started_us.map_or(0, |started_us| started_us + self.options.time_limit_us);
+        self.send_request(Caller::Setup, client, node, body, self.now_us.max(healed_us) + SETUP_TIMEOUT_US);
+    }
+
+    pub(super) fn on_setup_reply(&mut self, node: EndpointId, kind: &str, reply: &Object) {
+        if reply.get("type") != Some(format!("{kind}_ok")) {
+            let body = excerpt(reply.text());
+            return self.fail(node, &format!("answered “{kind}” without the type “{kind}_ok”: {body}"));
+        }
+        if kind == "topology" {
+            self.warn_of_extra_field(node, kind, reply, None);
+        }
+        if kind == "topology" || self.recording.setup.topology.is_empty() {
+            self.nodes[node.index()].state = State::Ready;
+            self.reconnect(node);
+            self.unblock_clients();
+        } else if self.phase != Phase::Starting {
+            // At the start of the test, the topology waits for every node's reply to `init`.
+            self.send_topology(node);
+        }
+    }
+
+    pub(super) fn on_setup_timeout(&mut self, node: EndpointId, kind: &str) {
+        let seconds = SETUP_TIMEOUT_US / S;
+        let predicate = match self.phase {
+            Phase::Starting => format!(
+                "did not answer “{kind}” within {seconds} s. It must print “{kind}_ok” with “in_reply_to”, \
+                 end the line, and flush its output."
+            ),
+            _ => format!("did not answer “{kind}” after its restart."),
+        };
+        self.fail(node, &predicate);
+    }
+
+    /// Lets a restarted node receive all messages. It is ready, or has sent one whose reply it may need to become ready.
+    pub(super) fn reconnect(&mut self, node: EndpointId) {
+        if std::mem::take(&mut self.nodes[node.index()].is_disconnected) {
+            self.deliver_held(node);
+        }
+    }
+
+    pub(super) fn kill_node(&mut self, node: EndpointId) {
+        self.outputs.push_back(Output::Kill(node.index()));
+        let killed = std::mem::take(&mut self.nodes[node.index()]);
+        if let State::Starting(client) = killed.state {
+            self.close_request(client);
+        }
+        for index in killed.held {
+            self.lose(index, LossCause::Crash);
+        }
+    }
+
+    pub(super) fn pause_node(&mut self, node: EndpointId) {
+        self.outputs.push_back(Output::Pause(node.index()));
+        self.nodes[node.index()].is_paused = true;
+    }
+
+    pub(super) fn resume_node(&mut self, node: EndpointId) {
+        self.outputs.push_back(Output::Resume(node.index()));
+        self.nodes[node.index()].is_paused = false;
+        self.deliver_held(node);
+    }
+
+    fn deliver_held(&mut self, node: EndpointId) {
+        for index in std::mem::take(&mut self.nodes[node.index()].held) {
+            let sender = self.recording.kind(self.recording.messages[index].from);
+            if self.nodes[node.index()].must_hold(sender) {
+                self.nodes[node.index()].held.push(index);
+            } else {
+                self.deliver(index);
+            }
+        }
+    }
+}

@@ -1,0 +1,101 @@
+//! Matches the clients' requests with replies and deadlines.
+
+use super::network::Packet;
+use super::{Harness, Timer, Warning, wire};
+use playground_recording::text::excerpt;
+use playground_recording::{EndpointId, Outcome};
+use playground_workload::Object;
+use serde_json::Value;
+
+/// A request that waits for its reply.
+pub(super) struct Request {
+    caller: Caller,
+    pub(super) node: EndpointId,
+    pub(super) body: Value,
+    deadline_us: u64,
+}
+
+impl Request {
+    pub(super) fn kind(&self) -> &str {
+        self.body["type"].as_str().unwrap_or_default()
+    }
+}
+
+/// Who waits for a reply.
+#[derive(Clone, Copy)]
+pub(super) enum Caller {
+    /// The start of a node.
+    Setup,
+    /// The workload's client with this number.
+    Client(usize),
+}
+
+impl Harness {
+    pub(super) fn send_request(
+        &mut self,
+        caller: Caller,
+        client: EndpointId,
+        node: EndpointId,
+        body: Value,
+        deadline_us: u64,
+    ) {
+        self.send(Packet::new(client, node, body.to_string()));
+        self.timers.insert((deadline_us, Timer::Deadline(client)));
+        self.requests.insert(client, Request { caller, node, body, deadline_us });
+    }
+
+    pub(super) fn close_request(&mut self, client: EndpointId) -> Request {
+        let request = self.requests.remove(&client).expect("the client has an open request");
+        self.timers.remove(&(request.deadline_us, Timer::Deadline(client)));
+        request
+    }
+
+    /// Handles a message to a client. As in Maelstrom, any node may reply, and a late or second reply is ignored.
+    pub(super) fn on_reply(&mut self, from: EndpointId, client: EndpointId, body: &str) {
+        let reply = Object::parse(body).unwrap_or_default();
+        let Some(id) = reply.get::<u64>("in_reply_to") else {
+            let (name, body) = (self.recording.name(from), excerpt(body));
+            let sentence = format!(
+                "A client ignored a message from {name} without a request's number as “in_reply_to”: {body}"
+            );
+            return self.warn(Warning::NoReplyId, sentence);
+        };
+        if self.requests.get(&client).is_some_and(|request| request.body["msg_id"] == id) {
+            let request = self.close_request(client);
+            match request.caller {
+                Caller::Setup => self.on_setup_reply(request.node, request.kind(), &reply),
+                Caller::Client(number) => self.on_client_reply(number, &request, &reply),
+            }
+        }
+    }
+
+    pub(super) fn on_deadline(&mut self, client: EndpointId) {
+        let request = self.close_request(client);
+        match request.caller {
+            Caller::Setup => self.on_setup_timeout(request.node, request.kind()),
+            Caller::Client(number) => self.complete(number, Outcome::NoReply),
+        }
+    }
+
+    /// Warns if Maelstrom would reject a successful reply for a field that does not matter here.
+    pub(super) fn warn_of_extra_field(
+        &mut self,
+        node: EndpointId,
+        kind: &str,
+        reply: &Object,
+        result: Option<&str>,
+    ) {
+        let is_allowed = |field: &str| match field {
+            "type" | "in_reply_to" => true,
+            "msg_id" => reply.json(field).is_some_and(wire::is_integer),
+            _ => Some(field) == result,
+        };
+        if let Some(field) = reply.names().find(|field| !is_allowed(field)) {
+            let (name, field, body) = (self.recording.name(node), excerpt(field), excerpt(reply.text()));
+            let sentence = format!(
+                "Maelstrom would reject {name}'s reply to “{kind}” for its field “{field}”, which was ignored here: {body}"
+            );
+            self.warn(Warning::ExtraField, sentence);
+        }
+    }
+}
