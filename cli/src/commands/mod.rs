@@ -15,6 +15,7 @@ mod search;
 mod steps;
 mod sweep;
 mod test;
+mod transactions;
 
 use crate::error::{Result, Status};
 use crate::output::Console;
@@ -33,6 +34,7 @@ pub(crate) enum Command {
     Sweep(sweep::Sweep),
     Merge(merge::Merge),
     Linearizable(linearizable::Linearizable),
+    Transactions(transactions::Transactions),
     Check(check::Check),
     Test(test::Test),
     Export(export::Export),
@@ -54,6 +56,7 @@ impl Command {
             Self::Sweep(command) => command.run(console),
             Self::Merge(command) => command.run(console),
             Self::Linearizable(command) => command.run(console),
+            Self::Transactions(command) => command.run(console),
             Self::Check(command) => command.run(console),
             Self::Test(command) => command.run(console),
             Self::Export(command) => command.run(console),

@@ -3,7 +3,7 @@
 use crate::support::{Folder, json, output, run, run_line};
 use std::collections::BTreeSet;
 
-const SUBCOMMANDS: [&str; 16] = [
+const SUBCOMMANDS: [&str; 17] = [
     "catalogue",
     "replay",
     "explore",
@@ -14,6 +14,7 @@ const SUBCOMMANDS: [&str; 16] = [
     "sweep",
     "merge",
     "linearizable",
+    "transactions",
     "check",
     "test",
     "export",
@@ -28,7 +29,7 @@ fn every_mistake_in_the_arguments_is_one_line() {
     for (line, wanted) in [
         (
             "explor",
-            "there is no command “explor”: wanted catalogue, replay, explore, find, shorten, likelihood, compare, sweep, merge, linearizable, check, test, export, lesson, grade or completions (did you mean “explore”?)",
+            "there is no command “explor”: wanted catalogue, replay, explore, find, shorten, likelihood, compare, sweep, merge, linearizable, transactions, check, test, export, lesson, grade or completions (did you mean “explore”?)",
         ),
         ("--fast", "there is no option “--fast”: “quorum --help” lists them"),
         (

@@ -15,10 +15,12 @@ pub mod history;
 pub mod lab;
 pub mod likelihood;
 pub mod protection;
+pub mod recording;
 pub mod shorten;
 pub mod sweep;
 mod task;
 pub mod text;
+pub mod transactions;
 
 pub use playground_course::address;
 pub use task::{Parallel, Status, Task};

@@ -148,7 +148,12 @@ impl Checker {
             Workload::ListAppend => "",
             Workload::RwRegister => " That is no proof: registers hide much of the order of their writes.",
         };
-        (Verdict::Valid, format!("No anomaly found that {models} forbids.{limit}"))
+        let zero = if self.findings.has_initial_zero {
+            " A 0 that nobody wrote was taken as the initial value."
+        } else {
+            ""
+        };
+        (Verdict::Valid, format!("No anomaly found that {models} forbids.{limit}{zero}"))
     }
 }
 

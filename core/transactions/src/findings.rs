@@ -11,6 +11,8 @@ pub(crate) struct Findings {
     kinds: BTreeMap<Kind, Cases>,
     /// The first read that could not be traced to one write, as a clause.
     pub ambiguity: Option<String>,
+    /// Whether a register was read as 0 that was never written 0.
+    pub has_initial_zero: bool,
 }
 
 struct Cases {

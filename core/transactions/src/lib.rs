@@ -16,6 +16,8 @@ mod kind;
 mod model;
 mod report;
 mod search;
+#[cfg(test)]
+mod tests;
 mod transaction;
 mod words;
 

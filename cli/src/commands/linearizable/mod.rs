@@ -6,11 +6,11 @@ mod options;
 mod summary;
 
 use crate::error::{Result, Status, error};
-use crate::input::file::read_bytes;
+use crate::input::history::{HistoryOptions, read_history};
 use crate::output::{Console, FormatOptions};
 use crate::work::{self, TimeLimit};
 use check::Check;
-use playground_core::history::{EventOrder, Format, INPUT_BYTES_MAX, NilReads};
+use playground_core::history::{INPUT_BYTES_MAX, NilReads};
 use playground_core::linearizability::ModelKind;
 use playground_service::history::{Input, Options};
 use std::path::PathBuf;
@@ -52,12 +52,8 @@ pub(crate) struct Linearizable {
     /// What a successful read of nil means
     #[arg(long, value_name = "MODE", default_value = "auto", value_parser = options::nil_reads())]
     nil_reads: NilReads,
-    /// What orders the events
-    #[arg(long, default_value = "time", value_parser = options::order())]
-    order: EventOrder,
-    /// The format of the file [default: by its name, then by its content]
-    #[arg(long, value_parser = options::format())]
-    format: Option<Format>,
+    #[command(flatten)]
+    history: HistoryOptions,
     #[command(flatten)]
     time_limit: TimeLimit,
     #[command(flatten)]
@@ -79,22 +75,13 @@ impl Linearizable {
 
     fn import(&self, console: &mut Console<'_>) -> Result<Input> {
         let name = self.file.display();
-        let bytes = read_bytes(&self.file, console.input, INPUT_BYTES_MAX)
-            .map_err(|error| error!("{name}: wanted a readable file, found: {error}"))?;
-        if bytes.len() > INPUT_BYTES_MAX {
-            return Err(error!("{name}: wanted at most {INPUT_BYTES_MAX} bytes, found more"));
-        }
-        let by_extension = || match self.file.extension()?.to_str()? {
-            "edn" => Some(Format::Edn),
-            "jsonl" | "json" | "ndjson" => Some(Format::JsonLines),
-            _ => None,
-        };
+        let bytes = read_history(&self.file, console.input, INPUT_BYTES_MAX)?;
         let options = Options {
             model: self.model,
             initial: self.init.clone(),
             nil_reads: self.nil_reads,
-            order: self.order,
-            format: self.format.or_else(by_extension),
+            order: self.history.order,
+            format: self.history.format_of(&self.file),
         };
         Input::of_text(&bytes, &options).map_err(|error| error!("{name}: {error}"))
     }

@@ -2,7 +2,7 @@
 
 use crate::args::values::choice;
 use clap::builder::TypedValueParser;
-use playground_core::history::{EventOrder, Format, NilReads, read_value};
+use playground_core::history::{NilReads, read_value};
 use playground_core::linearizability::ModelKind;
 
 pub(super) fn model() -> impl TypedValueParser<Value = ModelKind> {
@@ -37,19 +37,5 @@ pub(super) fn nil_reads() -> impl TypedValueParser<Value = NilReads> {
         ("auto", NilReads::Auto, auto),
         ("unknown", NilReads::Unknown, "the client got no answer, so the read is ignored, as in Knossos"),
         ("value", NilReads::Value, "the object held nil"),
-    ])
-}
-
-pub(super) fn order() -> impl TypedValueParser<Value = EventOrder> {
-    choice(vec![
-        ("time", EventOrder::Time, "the timestamps, where they contradict the order of the lines"),
-        ("lines", EventOrder::Lines, "the lines alone, for clocks that are not synchronised"),
-    ])
-}
-
-pub(super) fn format() -> impl TypedValueParser<Value = Format> {
-    choice(vec![
-        ("edn", Format::Edn, "EDN, and Jepsen's text files and logs"),
-        ("jsonl", Format::JsonLines, "JSON lines, or one JSON array"),
     ])
 }

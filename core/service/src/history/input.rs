@@ -137,15 +137,15 @@ fn inferred_spec(history: &History) -> Spec {
 /// Declares a module for `#[serde(with)]` that writes one of the core's enums as its position in a list of its values.
 macro_rules! by_position {
     ($module:ident, $type:ty, $values:expr) => {
-        mod $module {
+        pub(crate) mod $module {
             use super::*;
             use serde::{Deserializer, Serializer, de};
 
-            pub(super) fn serialize<S: Serializer>(value: &$type, output: S) -> Result<S::Ok, S::Error> {
+            pub(crate) fn serialize<S: Serializer>(value: &$type, output: S) -> Result<S::Ok, S::Error> {
                 $values.iter().position(|own| own == value).serialize(output)
             }
 
-            pub(super) fn deserialize<'de, D: Deserializer<'de>>(input: D) -> Result<$type, D::Error> {
+            pub(crate) fn deserialize<'de, D: Deserializer<'de>>(input: D) -> Result<$type, D::Error> {
                 let value = Option::<usize>::deserialize(input)?.and_then(|at| $values.get(at).copied());
                 value.ok_or_else(|| de::Error::custom(concat!("unknown ", stringify!($module))))
             }

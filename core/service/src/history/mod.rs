@@ -1,6 +1,6 @@
 //! Checks a history of client operations for linearizability.
 
-mod input;
+pub(crate) mod input;
 mod report;
 #[cfg(test)]
 mod tests;

@@ -98,14 +98,7 @@ impl<'a> Key<'a> {
                 findings.ambiguity.get_or_insert_with(clause);
             }
             None => findings.add(Kind::GarbageRead, &[read.at.transaction], || {
-                let is_default = *read.value == Value::Int(0);
-                let hint =
-                    if is_default { " A key without a value must read as nil (null in JSON)." } else { "" };
-                format!(
-                    "T1 {}, but no transaction wrote {} to that key.{hint}",
-                    self.did(read.at),
-                    abridged(value)
-                )
+                format!("T1 {}, but no transaction wrote {} to that key.", self.did(read.at), abridged(value))
             }),
         }
         None

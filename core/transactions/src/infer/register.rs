@@ -53,16 +53,23 @@ fn reads_by_version<'a>(
 ) -> BTreeMap<Option<usize>, Vec<&'a Read<'a>>> {
     let mut versions: BTreeMap<_, Vec<_>> = BTreeMap::new();
     for read in &key.reads {
-        if *read.value != Value::Nil {
-            if let Some(write) = key.trace(read, read.value, findings) {
-                versions.entry(Some(write)).or_default().push(read);
+        let version = match (read.value, key.by_value.contains_key(read.value)) {
+            (Value::Nil, false) => None,
+            (Value::Int(0), false) => {
+                findings.has_initial_zero = true;
+                None
             }
-        } else if key.by_value.contains_key(read.value) {
-            let clause = || format!("nil, the initial value, was also written to key {}", key.name);
-            findings.ambiguity.get_or_insert_with(clause);
-        } else {
-            versions.entry(None).or_default().push(read);
-        }
+            (Value::Nil, true) => {
+                let clause = || format!("nil, the initial value, was also written to key {}", key.name);
+                findings.ambiguity.get_or_insert_with(clause);
+                continue;
+            }
+            (value, _) => {
+                let Some(write) = key.trace(read, value, findings) else { continue };
+                Some(write)
+            }
+        };
+        versions.entry(version).or_default().push(read);
     }
     versions
 }

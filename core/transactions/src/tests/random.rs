@@ -1,0 +1,194 @@
+//! Compares the checker with the oracle on small random histories.
+
+use super::oracle::{Case, KEYS, Step, Transaction, state, writes};
+use crate::{Kind, Model, Report, check};
+use expect_test::expect;
+use playground_engine::history::{History, Value};
+use playground_engine::internal::Stream;
+use std::collections::BTreeSet;
+
+const CASES: u64 = 1_500;
+
+#[test]
+fn no_model_is_ruled_out_that_could_hold() {
+    for seed in 0..CASES {
+        for is_list in [true, false] {
+            let (case, _) = generate(seed, is_list, true);
+            for model in report(&case).ruled_out {
+                assert!(!case.satisfies(model.name()), "{model:?}, seed {seed}: {case:?}");
+            }
+        }
+    }
+}
+
+#[test]
+fn lists_with_final_reads_are_decided_exactly() {
+    let mut kinds = BTreeSet::new();
+    for seed in 0..CASES {
+        let (case, _) = with_final_reads(seed, true);
+        let report = report(&case);
+        kinds.extend(report.anomalies.iter().map(|anomaly| anomaly.kind));
+        // Like Elle, read uncommitted allows a list to fork. The oracle does not.
+        let is_lenient =
+            |model: &Model| has(&report, Kind::IncompatibleOrder) && model.name().ends_with("uncommitted");
+        for model in Model::ALL.into_iter().filter(|model| !is_lenient(model)) {
+            assert_ne!(
+                report.ruled_out.contains(&model),
+                case.satisfies(model.name()),
+                "{model:?}, seed {seed}: {case:?}"
+            );
+        }
+    }
+    expect![[r#"
+        G1a
+        G1b
+        dirty-update
+        future-read
+        incompatible-order
+        internal
+        lost-update
+        G0
+        G1c
+        G-single
+        G2-item
+        G0-process
+        G1c-process
+        G-single-process
+        G2-item-process
+        G0-realtime
+        G1c-realtime
+        G-single-realtime
+        G2-item-realtime
+    "#]].assert_eq(&kinds.iter().map(|kind| format!("{kind}\n")).collect::<String>());
+}
+
+#[test]
+fn the_shortest_forbidden_cycle_is_reported() {
+    let mut lengths = BTreeSet::new();
+    for seed in 0..CASES {
+        let (case, lists) = with_final_reads(seed, false);
+        let report = report(&case);
+        if has(&report, Kind::IncompatibleOrder) || has(&report, Kind::IntermediateRead) {
+            continue;
+        }
+        for model in Model::ALL {
+            let forbidden = report.anomalies.iter().filter(|anomaly| model.forbids(anomaly.kind));
+            let length = forbidden.filter_map(|anomaly| Some(anomaly.cycle.as_ref()?.steps.len())).min();
+            assert_eq!(length, case.shortest_cycle(model.name(), &lists), "{model:?}, seed {seed}: {case:?}");
+            lengths.extend(length);
+        }
+    }
+    expect!["{2, 3, 4}"].assert_eq(&format!("{lengths:?}"));
+}
+
+fn has(report: &Report, kind: Kind) -> bool {
+    report.anomalies.iter().any(|anomaly| anomaly.kind == kind)
+}
+
+fn below(random: &mut Stream, count: usize) -> usize {
+    random.below(count as u32) as usize
+}
+
+/// Returns transactions of three clients, whose reads have no results yet.
+fn plan(random: &mut Stream, has_failures: bool) -> Vec<Transaction> {
+    let (mut transactions, mut open, mut value) = (Vec::<Transaction>::new(), [None::<usize>; 3], 0);
+    let (count, steps_max) = (3 + below(random, 2), 2 + below(random, 3));
+    let mut time = 0;
+    while transactions.len() < count || open != [None; 3] {
+        let process = below(random, 3);
+        time += 1;
+        if let Some(index) = open[process].take() {
+            transactions[index].end = time;
+        } else if transactions.len() < count {
+            let has_committed = match random.below(10) {
+                0 if has_failures => Some(false),
+                1 | 2 if has_failures => None,
+                _ => Some(true),
+            };
+            let steps = (0..=below(random, steps_max)).map(|_| {
+                value += 1;
+                (
+                    below(random, KEYS),
+                    if random.permille(500) { Step::Write(value) } else { Step::Read(vec![]) },
+                )
+            });
+            open[process] = Some(transactions.len());
+            transactions.push(Transaction {
+                process: process as i64,
+                begin: time,
+                end: 0,
+                has_committed,
+                steps: steps.collect(),
+            });
+        }
+    }
+    transactions
+}
+
+/// Returns a history that is close to a serial one, and each key's writes in their final order.
+fn generate(seed: u64, is_list: bool, has_failures: bool) -> (Case, Vec<Vec<i64>>) {
+    let random = &mut Stream::new(seed, 0);
+    let planned = plan(random, has_failures);
+    let takes_effect = |own: &&Transaction| own.has_committed == Some(true) || random.permille(600);
+    let mut order: Vec<&Transaction> = planned.iter().filter(takes_effect).collect();
+    order.sort_by_cached_key(|own| own.end + below(random, 10));
+    let mut lists: Vec<Vec<i64>> = (0..KEYS).map(|key| state(&order, key)).collect();
+    for list in &mut lists {
+        if list.len() > 1 && random.permille(150) {
+            let index = below(random, list.len() - 1);
+            list.swap(index, index + 1);
+        }
+    }
+    let mut transactions = planned.clone();
+    for own in &mut transactions {
+        let position = order.iter().position(|other| other.begin == own.begin).unwrap_or(0);
+        let snapshot = &order[..position.saturating_sub(below(random, 3))];
+        for index in 0..own.steps.len() {
+            let (key, Step::Read(_)) = own.steps[index] else { continue };
+            own.steps[index].1 = Step::Read(if random.permille(250) {
+                lists[key][..below(random, lists[key].len() + 1)].to_vec()
+            } else {
+                state(snapshot, key).into_iter().chain(writes(&own.steps[..index], key)).collect()
+            });
+        }
+    }
+    (Case { is_list, transactions }, lists)
+}
+
+fn with_final_reads(seed: u64, has_failures: bool) -> (Case, Vec<Vec<i64>>) {
+    let (mut case, lists) = generate(seed, true, has_failures);
+    let steps = lists.iter().cloned().map(Step::Read).enumerate().collect();
+    case.transactions.push(Transaction {
+        process: 3,
+        begin: 1_000,
+        end: 1_001,
+        has_committed: Some(true),
+        steps,
+    });
+    (case, lists)
+}
+
+fn report(case: &Case) -> Report {
+    let step = |(key, step): &(usize, Step)| {
+        let (name, value) = match step {
+            Step::Write(value) => (if case.is_list { "append" } else { "w" }, Value::Int(*value)),
+            Step::Read(seen) if case.is_list => ("r", Value::list(seen.iter().copied().map(Value::Int))),
+            Step::Read(seen) => ("r", seen.last().copied().map_or(Value::Nil, Value::Int)),
+        };
+        Value::list([Value::text(name), Value::Int(*key as i64), value])
+    };
+    let events =
+        case.transactions.iter().enumerate().flat_map(|(index, own)| [(own.begin, index), (own.end, index)]);
+    let mut history = History::default();
+    for (time, index) in events.collect::<BTreeSet<_>>() {
+        let own = &case.transactions[index];
+        let value = Value::list(own.steps.iter().map(step));
+        match own.has_committed {
+            _ if time == own.begin => _ = history.invoke(Value::Int(own.process), "txn", value, 0),
+            Some(true) => history.ok(index, value),
+            Some(false) => history.fail(index, Value::Nil),
+            None => history.info(index, Value::Nil),
+        }
+    }
+    check(&history, &[]).unwrap()
+}
