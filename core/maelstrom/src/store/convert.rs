@@ -6,6 +6,7 @@ use super::journal::Journal;
 use super::operations::{UNNAMED_CODE, mark_final};
 use super::setup::Sources;
 use super::{Error, Overrides, ending, network};
+use playground_recording::file::DURATION_MAX_US;
 use playground_recording::{Ending, EndpointId, LogLine, Outcome, Recording};
 
 /// Maximum number of log lines. Each node has an equal share.
@@ -80,6 +81,9 @@ fn add_journal(recording: &mut Recording, journal: Journal) -> Result<(), String
         None => {}
     }
     let origin_us = origin_us.ok_or("the journal has none of the history's requests")?;
+    if journal.end_us.max(origin_us + recording.duration_us) > DURATION_MAX_US {
+        return Err("the journal's times are out of range".into());
+    }
     let operations = recording.operations.iter_mut().map(|own| (&mut own.invoked_us, &mut own.completed_us));
     let faults = recording.faults.iter_mut().map(|own| (&mut own.start_us, &mut own.end_us));
     for (start_us, end_us) in operations.chain(faults) {

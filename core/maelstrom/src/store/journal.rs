@@ -5,7 +5,6 @@ use super::folder::Folder;
 use super::fressian::Reader;
 use playground_engine::history::Value;
 use playground_recording::Json;
-use playground_recording::file::DURATION_MAX_US;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -123,7 +122,7 @@ impl Journal {
 
     fn start_clock_at_zero(&mut self) {
         let origin_us = self.stamps().map(|stamp| stamp.time_us).min().unwrap_or(0);
-        self.stamps().for_each(|stamp| stamp.time_us = (stamp.time_us - origin_us).min(DURATION_MAX_US));
+        self.stamps().for_each(|stamp| stamp.time_us -= origin_us);
         self.end_us = self.stamps().map(|stamp| stamp.time_us).max().unwrap_or(0);
         self.sends.sort_unstable_by_key(|sent| (sent.stamp.time_us, sent.stamp.number));
     }
