@@ -9,6 +9,8 @@ mod lab;
 mod lesson;
 mod limits;
 mod linearizable;
+#[cfg(unix)]
+mod maelstrom;
 mod manual;
 mod merge;
 mod programs;
@@ -20,3 +22,4 @@ mod support;
 mod sweep;
 #[cfg(unix)]
 mod terminal;
+mod transactions;

@@ -1,6 +1,6 @@
 //! Decides small histories by brute force. It shares no code with the checker, and knows a model only by its name.
 
-pub(super) const KEYS: usize = 3;
+pub(super) const KEYS: usize = 6;
 
 #[derive(Debug, Clone)]
 pub(super) struct Case {

@@ -7,11 +7,14 @@ use playground_engine::history::{History, Value};
 use playground_engine::internal::Stream;
 use std::collections::BTreeSet;
 
-const CASES: u64 = 1_500;
+/// Returns the seeds of the cases. The variable `CASES` sets their number.
+fn seeds() -> std::ops::Range<u64> {
+    0..std::env::var("CASES").map_or(1_500, |text| text.parse().expect("CASES is a number"))
+}
 
 #[test]
 fn no_model_is_ruled_out_that_could_hold() {
-    for seed in 0..CASES {
+    for seed in seeds() {
         for is_list in [true, false] {
             let (case, _) = generate(seed, is_list, true);
             for model in report(&case).ruled_out {
@@ -24,7 +27,7 @@ fn no_model_is_ruled_out_that_could_hold() {
 #[test]
 fn lists_with_final_reads_are_decided_exactly() {
     let mut kinds = BTreeSet::new();
-    for seed in 0..CASES {
+    for seed in seeds() {
         let (case, _) = with_final_reads(seed, true);
         let report = report(&case);
         kinds.extend(report.anomalies.iter().map(|anomaly| anomaly.kind));
@@ -50,6 +53,7 @@ fn lists_with_final_reads_are_decided_exactly() {
         G0
         G1c
         G-single
+        G-nonadjacent
         G2-item
         G0-process
         G1c-process
@@ -59,13 +63,14 @@ fn lists_with_final_reads_are_decided_exactly() {
         G1c-realtime
         G-single-realtime
         G2-item-realtime
-    "#]].assert_eq(&kinds.iter().map(|kind| format!("{kind}\n")).collect::<String>());
+    "#]]
+    .assert_eq(&kinds.iter().map(|kind| format!("{kind}\n")).collect::<String>());
 }
 
 #[test]
 fn the_shortest_forbidden_cycle_is_reported() {
     let mut lengths = BTreeSet::new();
-    for seed in 0..CASES {
+    for seed in seeds() {
         let (case, lists) = with_final_reads(seed, false);
         let report = report(&case);
         if has(&report, Kind::IncompatibleOrder) || has(&report, Kind::IntermediateRead) {
@@ -108,7 +113,7 @@ fn plan(random: &mut Stream, has_failures: bool) -> Vec<Transaction> {
             let steps = (0..=below(random, steps_max)).map(|_| {
                 value += 1;
                 (
-                    below(random, KEYS),
+                    below(random, KEYS / 2),
                     if random.permille(500) { Step::Write(value) } else { Step::Read(vec![]) },
                 )
             });
@@ -125,10 +130,37 @@ fn plan(random: &mut Stream, has_failures: bool) -> Vec<Transaction> {
     transactions
 }
 
-/// Returns a history that is close to a serial one, and each key's writes in their final order.
+/// Returns a history, and each key's writes in their final order.
 fn generate(seed: u64, is_list: bool, has_failures: bool) -> (Case, Vec<Vec<i64>>) {
     let random = &mut Stream::new(seed, 0);
     let planned = plan(random, has_failures);
+    let (transactions, lists) =
+        if random.permille(400) { ring(random, planned) } else { nearly_serial(random, &planned) };
+    (Case { is_list, transactions }, lists)
+}
+
+/// Replaces the steps by a ring of random dependencies and a few chords, each on its own key. Long cycles are rare otherwise.
+fn ring(random: &mut Stream, mut transactions: Vec<Transaction>) -> (Vec<Transaction>, Vec<Vec<i64>>) {
+    transactions.iter_mut().for_each(|own| own.steps.clear());
+    let (count, mut lists) = (transactions.len(), vec![vec![]; KEYS]);
+    let mut order: Vec<usize> = (0..count).collect();
+    order.sort_by_cached_key(|_| random.below(100));
+    for (key, list) in lists.iter_mut().enumerate().take(count - 1 + below(random, 4)) {
+        let distance = if key < count { 1 } else { 1 + below(random, count - 1) };
+        let (first, second, written) = match random.below(4) {
+            0 => (Step::Write(1), Step::Write(2), vec![1, 2]),
+            1 => (Step::Write(1), Step::Read(vec![1]), vec![1]),
+            _ => (Step::Read(vec![]), Step::Write(1), vec![1]),
+        };
+        transactions[order[key % count]].steps.push((key, first));
+        transactions[order[(key + distance) % count]].steps.push((key, second));
+        *list = written;
+    }
+    (transactions, lists)
+}
+
+/// Runs the transactions in some order, with old snapshots, a few arbitrary reads and a few swapped writes.
+fn nearly_serial(random: &mut Stream, planned: &[Transaction]) -> (Vec<Transaction>, Vec<Vec<i64>>) {
     let takes_effect = |own: &&Transaction| own.has_committed == Some(true) || random.permille(600);
     let mut order: Vec<&Transaction> = planned.iter().filter(takes_effect).collect();
     order.sort_by_cached_key(|own| own.end + below(random, 10));
@@ -139,7 +171,7 @@ fn generate(seed: u64, is_list: bool, has_failures: bool) -> (Case, Vec<Vec<i64>
             list.swap(index, index + 1);
         }
     }
-    let mut transactions = planned.clone();
+    let mut transactions = planned.to_vec();
     for own in &mut transactions {
         let position = order.iter().position(|other| other.begin == own.begin).unwrap_or(0);
         let snapshot = &order[..position.saturating_sub(below(random, 3))];
@@ -152,7 +184,7 @@ fn generate(seed: u64, is_list: bool, has_failures: bool) -> (Case, Vec<Vec<i64>
             });
         }
     }
-    (Case { is_list, transactions }, lists)
+    (transactions, lists)
 }
 
 fn with_final_reads(seed: u64, has_failures: bool) -> (Case, Vec<Vec<i64>>) {

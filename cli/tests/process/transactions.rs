@@ -1,0 +1,60 @@
+//! The command `transactions`, as a script runs it.
+
+use crate::support::{json, run_line};
+use serde_json::{Value, json};
+
+const STALE_READ: &str = r#"{"process":0,"type":"invoke","f":"txn","value":[["w","x",1]]}
+{"process":0,"type":"ok","f":"txn","value":[["w","x",1]]}
+{"process":1,"type":"invoke","f":"txn","value":[["r","x",null]]}
+{"process":1,"type":"ok","f":"txn","value":[["r","x",null]]}
+"#;
+
+#[test]
+fn a_cycle_is_told_with_its_lines() {
+    let result = json("transactions -", STALE_READ);
+    assert_eq!(result["valid"], false);
+    assert_eq!(result["ruled_out"], json!(["strong-snapshot-isolation", "strict-serializable"]));
+    let anomaly = &result["anomalies"][0];
+    assert_eq!(anomaly["kind"], "G-single-realtime");
+    assert_eq!(
+        anomaly["transactions"],
+        json!([
+            { "name": "T1", "line": 1, "process": "0", "text": "write 1 to key x" },
+            { "name": "T2", "line": 3, "process": "1", "text": "read key x as nil" },
+        ])
+    );
+    assert_eq!(
+        anomaly["cycle"][0],
+        json!({ "dependency": "real-time", "reason": "T1 precedes T2, because T1 ended before T2 began." })
+    );
+}
+
+#[test]
+fn weaker_models_pass_and_list_what_they_allow() {
+    let result = json("transactions - --consistency-models serializable,read-committed", STALE_READ);
+    assert_eq!(result["valid"], true);
+    assert_eq!(result["models"], json!(["read-committed", "serializable"]));
+    assert_eq!(result["allowed"][0]["kind"], "G-single-realtime");
+}
+
+#[test]
+fn a_stopped_check_has_no_verdict() {
+    let result = json("transactions - --time-limit 1ns", STALE_READ);
+    assert_eq!((&result["valid"], &result["partial"]), (&Value::Null, &json!("time-limit")));
+}
+
+#[test]
+fn a_history_of_failures_is_refused() {
+    let error = "-: wanted a committed transaction that reads, found none (0 ok, 2 failed, 0 open)\n";
+    assert_eq!(
+        run_line("transactions -", &STALE_READ.replace("\"ok", "\"fail")),
+        (2, String::new(), error.into())
+    );
+}
+
+#[test]
+fn an_unsupported_model_is_refused_with_the_supported_ones() {
+    let (status, _, error) = run_line("transactions - --consistency-models read-atomic", "");
+    assert_eq!(status, 2);
+    assert!(error.contains("a supported model (read-uncommitted, read-committed, "), "{error}");
+}
