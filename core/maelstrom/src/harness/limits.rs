@@ -15,7 +15,7 @@ const SENDS_PER_DELIVERY: u64 = 100;
 /// A node may also send one message in each such time.
 const SEND_INTERVAL_US: u64 = 200;
 /// A full recording with more messages than this for each operation is a flood.
-const MESSAGES_PER_OPERATION_MAX: usize = 10_000;
+const MESSAGES_PER_OPERATION_MAX: usize = 2_000;
 
 #[derive(Clone, Copy)]
 pub(super) struct Limits {
@@ -40,7 +40,7 @@ impl Limits {
         log_bytes: 32 * MB,
         body_bytes: 128 * MB,
         history_bytes: 256 * MB,
-        records: 3_000_000,
+        records: 2_000_000,
         pending_bytes: 256 * MB,
         stored_bytes: 512 * MB,
         excess_messages: 200_000,

@@ -12,6 +12,8 @@ mod network;
 mod nodes;
 mod options;
 mod requests;
+#[cfg(test)]
+mod tests;
 mod timing;
 mod topology;
 mod wire;

@@ -1,0 +1,7 @@
+mod cluster;
+mod faults;
+mod kafka;
+mod limits;
+mod nodes;
+mod protocol;
+mod workloads;
