@@ -1,5 +1,160 @@
-//! Judges a recording.
+//! Judges a recording. `docs/maelstrom-checks.md` lists the checks.
 
+mod counter;
+mod echo;
+mod faults;
+mod kafka;
+mod key_value;
+mod operations;
+mod replies;
 mod report;
+mod set;
+mod statistics;
+#[cfg(test)]
+mod tests;
+mod thresholds;
+mod transactions;
+mod unique_ids;
 
 pub use report::{Finding, Quantiles, Report, Statistics, Verdict};
+
+use playground_recording::{Ending, Recording, Workload, text};
+
+/// A check that runs in slices. It borrows nothing, so each call must be given the same recording.
+pub struct Checker {
+    stage: Stage,
+    report: Report,
+}
+
+impl Checker {
+    /// Prepares the check.
+    pub fn new(recording: &Recording) -> Self {
+        let stage = match recording.setup.workload {
+            Workload::Echo => Ok(Stage::OnePass(echo::check)),
+            Workload::UniqueIds => Ok(Stage::OnePass(unique_ids::check)),
+            Workload::Broadcast | Workload::GSet => set::Check::new(recording).map(Stage::sliced),
+            Workload::GCounter | Workload::PnCounter => Ok(Stage::OnePass(counter::check)),
+            Workload::LinKv => key_value::Check::new(recording).map(Stage::sliced),
+            Workload::Kafka => Ok(Stage::OnePass(kafka::check)),
+            Workload::TxnListAppend | Workload::TxnRwRegister => {
+                transactions::Check::new(recording).map(Stage::sliced)
+            }
+        };
+        let report = Report {
+            verdict: Verdict::Unknown,
+            sentence: "The check did not finish.".into(),
+            findings: vec![],
+            warnings: recording.warnings.clone(),
+            statistics: Statistics::of(recording),
+        };
+        Self { stage: stage.unwrap_or_else(Stage::Unreadable), report }
+    }
+
+    /// Does one slice of the work, and returns whether the report is final.
+    pub fn advance(&mut self, recording: &Recording) -> bool {
+        let judgement = match &mut self.stage {
+            Stage::OnePass(check) => check(recording),
+            Stage::Sliced(check) => {
+                let Some(judgement) = check.advance(recording) else { return false };
+                self.report.statistics.stable_latency = check.stable_latency();
+                judgement
+            }
+            Stage::Unreadable(sentence) => Judgement::undecided(sentence.clone()),
+            Stage::Finished => return true,
+        };
+        self.conclude(recording, judgement);
+        self.stage = Stage::Finished;
+        true
+    }
+
+    /// Returns the result. Its verdict is unknown until the check has finished.
+    pub fn report(&self) -> Report {
+        self.report.clone()
+    }
+
+    /// Adds the checks that all workloads have, and decides the verdict.
+    fn conclude(&mut self, recording: &Recording, mut judgement: Judgement) {
+        let report = &mut self.report;
+        replies::check(recording, &mut judgement);
+        if recording.ending == Ending::Completed {
+            thresholds::check(recording, &report.statistics, &mut judgement);
+            judgement.warnings.extend(faults::warnings(recording));
+        }
+        let Judgement { findings, held, undecided, warnings } = judgement;
+        let stopped = format!("The run was stopped at {}", text::time(recording.duration_us));
+        (report.verdict, report.sentence) = match (&recording.ending, findings.is_empty(), undecided) {
+            (Ending::NodeError { sentence, .. }, ..) => (Verdict::Error, sentence.clone()),
+            (Ending::Interrupted, true, _) => {
+                (Verdict::Unknown, format!("{stopped}, with no failure found."))
+            }
+            (Ending::Interrupted, false, _) => {
+                (Verdict::Invalid, format!("{stopped}, and had already failed {}.", summary(&findings)))
+            }
+            (Ending::Completed, false, undecided) => {
+                report.warnings.extend(undecided);
+                (Verdict::Invalid, format!("The run failed {}.", summary(&findings)))
+            }
+            (Ending::Completed, true, Some(sentence)) => (Verdict::Unknown, sentence),
+            (Ending::Completed, true, None) => (Verdict::Valid, held),
+        };
+        report.findings = findings;
+        report.warnings.extend(warnings);
+    }
+}
+
+/// Judges a recording in one call.
+pub fn check(recording: &Recording) -> Report {
+    let mut checker = Checker::new(recording);
+    while !checker.advance(recording) {}
+    checker.report
+}
+
+/// The state of the workload's own check.
+enum Stage {
+    OnePass(fn(&Recording) -> Judgement),
+    Sliced(Box<dyn SlicedCheck>),
+    /// The operations do not fit the workload, as this sentence says.
+    Unreadable(String),
+    Finished,
+}
+
+impl Stage {
+    fn sliced(check: impl SlicedCheck + 'static) -> Self {
+        Self::Sliced(Box::new(check))
+    }
+}
+
+/// A workload's check that can take long.
+trait SlicedCheck {
+    /// Does one slice, and returns the result after the last.
+    fn advance(&mut self, recording: &Recording) -> Option<Judgement>;
+
+    /// Returns the stable latencies that a finished check of a set has measured.
+    fn stable_latency(&self) -> Option<Quantiles> {
+        None
+    }
+}
+
+/// The result of a workload's check.
+#[derive(Debug, Default)]
+struct Judgement {
+    /// What is certainly wrong, even if the run ended early.
+    findings: Vec<Finding>,
+    /// The sentence of a valid run.
+    held: String,
+    /// Why the run is not valid even without a finding, as a sentence.
+    undecided: Option<String>,
+    warnings: Vec<String>,
+}
+
+impl Judgement {
+    fn undecided(sentence: String) -> Self {
+        Self { undecided: Some(sentence), ..Self::default() }
+    }
+}
+
+/// Returns `2 checks: lost-value and availability`.
+fn summary(findings: &[Finding]) -> String {
+    let kinds = text::list(findings.iter().map(|finding| finding.kind.clone()));
+    format!("{}: {kinds}", text::counted(findings.len(), "check"))
+}

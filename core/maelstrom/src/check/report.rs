@@ -33,6 +33,18 @@ pub enum Verdict {
     Error,
 }
 
+impl Verdict {
+    /// Returns it as a heading.
+    pub const fn title(self) -> &'static str {
+        match self {
+            Self::Valid => "Valid",
+            Self::Invalid => "Invalid",
+            Self::Unknown => "Unknown",
+            Self::Error => "Node error",
+        }
+    }
+}
+
 /// One kind of failure, with its clearest example.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Finding {
@@ -46,6 +58,17 @@ pub struct Finding {
     pub evidence: Option<Evidence>,
     /// The example's dependency cycle, if it is one.
     pub cycle: Option<Cycle>,
+}
+
+impl Finding {
+    pub(super) fn new(
+        kind: &str,
+        count: usize,
+        sentence: String,
+        evidence: impl Into<Option<Evidence>>,
+    ) -> Self {
+        Self { kind: kind.into(), count, sentence, evidence: evidence.into(), cycle: None }
+    }
 }
 
 /// The figures of a run, defined as in Maelstrom.

@@ -1,10 +1,13 @@
 //! Checks the latest reply against all calls so far.
 
 use super::clients::Call;
-use super::{KEY_DOES_NOT_EXIST, PRECONDITION_FAILED, Reply, Workload};
-use playground_core::history::{self, History, MISMATCH, NilReads};
+use super::{Reply, Workload};
+use playground_core::history::{self, History};
 use playground_core::linearizability::{Checker, ModelKind, Spec, Verdict};
 use playground_core::value::{Phrase, Say};
+use playground_workload::rules::counter::Sums;
+use playground_workload::rules::key_value;
+use playground_workload::rules::set::{Elements, Read, Surplus};
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -108,16 +111,20 @@ fn unique(calls: &[Arc<Call>], call: &Call, id: &Value) -> Result<(), Problem> {
 }
 
 fn set(calls: &[Arc<Call>], read: &Call, values: &[Value]) -> Result<(), Problem> {
-    for value in values {
-        let added = updates(calls).filter(|update| *value == update.operation.args[0]).count();
-        if added == 0 {
-            return Err(invalid(format!("returns {value}, which no client has added")));
-        } else if values.iter().filter(|own| *own == value).count() > added {
-            return Err(invalid(format!("returns {value} more often than it was added")));
-        }
+    let added = |update: &Arc<Call>| update.operation.args[0].cast_signed();
+    let (elements, mut contents) = (Elements::from_iter(updates(calls).map(added)), Read::default());
+    let element = |update: &Arc<Call>| elements.index(added(update));
+    contents.fill(&elements, values.iter().map(|value| value.as_u64().map(u64::cast_signed)));
+    let times_added = |index| updates(calls).filter(|update| element(update) == Some(index)).count();
+    if let Some((position, surplus)) = contents.surplus(times_added).next() {
+        let value = &values[position];
+        return Err(invalid(match surplus {
+            Surplus::Invented => format!("returns {value}, which no client has added"),
+            Surplus::Duplicated => format!("returns {value} more often than it was added"),
+        }));
     }
     let is_missing = |update: &&Arc<Call>| {
-        is_acknowledged_before(update, read) && !values.contains(&update.operation.args[0].into())
+        is_acknowledged_before(update, read) && element(update).is_some_and(|index| !contents.contains(index))
     };
     match updates(calls).find(is_missing) {
         Some(update) => Err(Problem::Behind(
@@ -133,21 +140,16 @@ fn counter(calls: &[Arc<Call>], read: &Call, value: i64) -> Result<(), Problem> 
     };
     let (certain, open): (Vec<_>, Vec<_>) =
         updates(calls).partition(|update| is_acknowledged_before(update, read));
-    let sum = certain.into_iter().map(delta).sum();
-    if subset_sums(sum, open.into_iter().map(delta)).contains(&value) {
+    let sum: i64 = certain.into_iter().map(delta).sum();
+    let is_among =
+        |sums: Option<Sums>| sums.map(|sums| sums.contains(value.into())).ok_or(Problem::Undecided);
+    if is_among(Sums::new(sum.into(), open.into_iter().map(delta)))? {
         Ok(())
-    } else if subset_sums(0, updates(calls).map(delta)).contains(&value) {
+    } else if is_among(Sums::new(0, updates(calls).map(delta)))? {
         Err(Problem::Behind(("returns ", value, ", but the acknowledged updates add up to ", sum).phrase()))
     } else {
         Err(invalid(("returns ", value, ", which is no sum of any of the updates")))
     }
-}
-
-/// Returns `base` plus the sum of each subset of some numbers.
-fn subset_sums(base: i64, numbers: impl Iterator<Item = i64>) -> BTreeSet<i64> {
-    numbers.fold([base].into(), |sums: BTreeSet<i64>, number| {
-        sums.iter().flat_map(|sum| [*sum, sum + number]).collect()
-    })
 }
 
 fn linearizable(calls: &[Arc<Call>], latest: &Call) -> Result<(), Problem> {
@@ -192,14 +194,14 @@ fn result_of(call: &Call) -> String {
 
 /// Returns calls as the history of a key-value store. A client stays with one node, and has one open call at most.
 pub(super) fn history_of(calls: &[&Call]) -> History {
-    use history::Value::{Int, Keyword, Nil};
+    use history::Value::{Int, Nil};
     let mut events = vec![];
     for (index, call) in calls.iter().enumerate() {
         events.push((call.invoked, index, None));
         events.extend(call.reply.iter().map(|(position, reply)| (*position, index, Some(reply))));
     }
     events.sort_by_key(|(position, ..)| *position);
-    let mut history = History::default().with_nil_reads(NilReads::Value);
+    let mut history = key_value::history();
     let clients = clients_of(calls);
     for (_, index, reply) in events {
         let Call { name, operation, .. } = calls[index];
@@ -213,17 +215,10 @@ pub(super) fn history_of(calls: &[&Call]) -> History {
             history.invoke(Int(clients[index] as i64), name, keyed(input), operation.id.0);
             continue;
         };
-        match (*name, reply.body["code"].as_u64()) {
-            ("read", _) if !reply.is_error() => {
-                history.ok(index, keyed(reply.body["value"].as_i64().map_or(Nil, Int)))
-            }
-            _ if !reply.is_error() => history.ok(index, keyed(input)),
-            ("read", Some(KEY_DOES_NOT_EXIST)) => history.ok(index, keyed(Nil)),
-            ("cas", Some(KEY_DOES_NOT_EXIST | PRECONDITION_FAILED)) => {
-                history.fail(index, Keyword(MISMATCH.into()))
-            }
-            _ if reply.is_refusal() => history.fail(index, Nil),
-            _ => {}
+        if !reply.is_error() {
+            key_value::complete(&mut history, index, Ok(reply.body["value"].as_i64().map_or(Nil, Int)));
+        } else if let Some(code) = reply.body["code"].as_u64() {
+            key_value::complete(&mut history, index, Err(code));
         }
     }
     history

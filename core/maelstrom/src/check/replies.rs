@@ -1,0 +1,87 @@
+//! The checks of every workload: replies are well-formed, each kind of operation succeeds, and enough operations do.
+
+use super::operations::{answer, end_us, evidence, indexed, is_ok};
+use super::{Finding, Judgement};
+use playground_recording::{Ending, Operation, Outcome, Recording, Workload, text};
+use playground_workload::rules::key_value::is_observation;
+use std::collections::BTreeMap;
+
+pub(super) fn check(recording: &Recording, judgement: &mut Judgement) {
+    // A malformed reply comes first, because it often explains the other findings.
+    judgement.findings.splice(..0, malformed(recording));
+    if recording.ending == Ending::Completed {
+        check_each_function(recording, judgement);
+    }
+    if let Some(required) = recording.setup.availability {
+        check_availability(recording, required, judgement);
+    }
+    if recording.operations.is_empty() {
+        judgement.undecided = Some("No operation was requested, so nothing was checked.".into());
+    }
+}
+
+/// Returns the operations that can succeed. Kafka's `crash` only restarts a client.
+fn requests(recording: &Recording) -> impl Iterator<Item = (u32, &Operation)> {
+    indexed(recording).filter(|(_, operation)| &*operation.function != "crash")
+}
+
+fn malformed(recording: &Recording) -> Option<Finding> {
+    let mut cases = indexed(recording).filter_map(|(index, operation)| match &operation.outcome {
+        Outcome::Malformed(predicate) => Some((index, operation, predicate)),
+        _ => None,
+    });
+    let (index, operation, predicate) = cases.next()?;
+    let sentence =
+        format!("At {}, {} {predicate}.", text::time(end_us(operation)), recording.name(operation.node));
+    Some(Finding::new("malformed-reply", 1 + cases.count(), sentence, evidence(recording, &[index])))
+}
+
+fn check_each_function(recording: &Recording, judgement: &mut Judgement) {
+    let mut attempts = BTreeMap::<&str, Vec<_>>::new();
+    for (index, operation) in requests(recording) {
+        attempts.entry(&operation.function).or_default().push((index, operation));
+    }
+    attempts.retain(|_, attempts| !attempts.iter().any(|(_, operation)| is_ok(operation)));
+    let mut failures = vec![];
+    for (function, attempts) in attempts {
+        let lead = format!("No “{function}” succeeded in {}", text::counted(attempts.len(), "attempt"));
+        let reports_state = |(_, operation): &(u32, &Operation)| matches!(operation.outcome, Outcome::Error { code, .. } if is_observation(function, code));
+        if recording.setup.workload == Workload::LinKv && attempts.iter().any(reports_state) {
+            let advice = "In a short run, that can happen to a correct store.";
+            judgement.undecided.get_or_insert(format!("{lead}. {advice}"));
+        } else {
+            let (index, first) = attempts[0];
+            failures.push((index, format!("{lead}: {}.", answer(recording, first))));
+        }
+    }
+    let count = failures.len();
+    if let Some((index, sentence)) = failures.into_iter().min() {
+        judgement.findings.push(Finding::new(
+            "never-succeeded",
+            count,
+            sentence,
+            evidence(recording, &[index]),
+        ));
+    }
+}
+
+fn check_availability(recording: &Recording, required: f64, judgement: &mut Judgement) {
+    let (is_complete, is_total) = (recording.ending == Ending::Completed, required >= 1.0);
+    let ended =
+        || requests(recording).filter(|(_, operation)| is_complete || operation.completed_us.is_some());
+    let failures = Vec::from_iter(ended().filter(|(_, operation)| !is_ok(operation)));
+    let (total, ok) = (ended().count(), ended().count() - failures.len());
+    let succeeded =
+        format!("{} of {} succeeded", text::grouped(ok as u64), text::counted(total, "operation"));
+    // A run that ended early could still have reached a fraction.
+    let is_missed = is_total || (is_complete && (ok as f64 / total as f64) < required);
+    match failures.first() {
+        Some(&(index, first)) if is_missed => {
+            let share = if is_total { "all".into() } else { format!("a fraction of {required}") };
+            let sentence = format!("{succeeded}, but {share} must: {}.", answer(recording, first));
+            let evidence = evidence(recording, &[index]);
+            judgement.findings.push(Finding::new("availability", failures.len(), sentence, evidence));
+        }
+        _ => judgement.held += &format!(" {succeeded}."),
+    }
+}

@@ -1,0 +1,66 @@
+//! Counts and latencies.
+
+use super::operations::{end_us, is_ok, is_refused};
+use super::{Quantiles, Statistics};
+use playground_recording::follow::is_between_servers;
+use playground_recording::{Operation, Recording, text};
+
+impl Statistics {
+    /// Returns all figures but the stable latency, which the check of a set measures.
+    pub(super) fn of(recording: &Recording) -> Self {
+        let Recording { operations, messages, .. } = recording;
+        let successes = || operations.iter().filter(|operation| is_ok(operation));
+        let (ok, failed) = (successes().count(), operations.iter().filter(|own| has_failed(own)).count());
+        let sent = messages.iter().filter(|own| !own.is_duplicate && is_between_servers(recording, own));
+        let server_messages = (!messages.is_empty()).then(|| sent.count());
+        Self {
+            ok,
+            failed,
+            unknown: operations.len() - ok - failed,
+            server_messages,
+            messages_per_operation: server_messages
+                .filter(|_| !operations.is_empty())
+                .map(|count| count as f64 / operations.len() as f64),
+            latency: Quantiles::of(successes().map(|own| end_us(own).saturating_sub(own.invoked_us))),
+            stable_latency: None,
+        }
+    }
+
+    /// Returns the label and text of each figure that the run has.
+    pub fn rows(&self) -> Vec<(&'static str, String)> {
+        let [ok, failed, unknown] =
+            [self.ok, self.failed, self.unknown].map(|count| text::grouped(count as u64));
+        let rows = [
+            ("Operations", Some(format!("{ok} ok, {failed} failed, {unknown} unknown"))),
+            ("Server messages", self.server_messages.map(|count| text::grouped(count as u64))),
+            ("Messages per operation", self.messages_per_operation.map(|ratio| format!("{ratio:.2}"))),
+            ("Reply latency", self.latency.map(Quantiles::text)),
+            ("Stable latency", self.stable_latency.map(Quantiles::text)),
+        ];
+        rows.into_iter().filter_map(|(label, text)| Some((label, text?))).collect()
+    }
+}
+
+impl Quantiles {
+    /// Returns the quantiles of some times. As in Jepsen, quantile q of n times is the one at index ⌊nq⌋.
+    pub(super) fn of(times_us: impl Iterator<Item = u64>) -> Option<Self> {
+        let mut times_us = Vec::from_iter(times_us);
+        times_us.sort_unstable();
+        let max_us = *times_us.last()?;
+        let [min_us, median_us, p95_us, p99_us] =
+            [0, 50, 95, 99].map(|percent| times_us[times_us.len() * percent / 100]);
+        Some(Self { min_us, median_us, p95_us, p99_us, max_us })
+    }
+
+    fn text(self) -> String {
+        let [median, p95, p99, max] =
+            [self.median_us, self.p95_us, self.p99_us, self.max_us].map(text::duration);
+        format!("median {median}, 95% {p95}, 99% {p99}, maximum {max}")
+    }
+}
+
+/// Returns whether an operation ended without a result, and certainly had no effect.
+fn has_failed(operation: &Operation) -> bool {
+    let only_reads = matches!(&*operation.function, "read" | "assign");
+    is_refused(operation) || (only_reads && operation.completed_us.is_some() && !is_ok(operation))
+}

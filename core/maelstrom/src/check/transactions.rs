@@ -1,0 +1,68 @@
+//! Checks the two transactional workloads for isolation anomalies.
+
+use super::operations::{Event, events, evidence, is_refused, misfit, result, value};
+use super::{Finding, Judgement, SlicedCheck};
+use playground_engine::history::{History, Value};
+use playground_recording::{Operation, Recording, text};
+use playground_transactions::{Anomaly, Checker, Model, Options, Verdict};
+
+pub(super) struct Check(Checker);
+
+impl Check {
+    pub(super) fn new(recording: &Recording) -> Result<Self, String> {
+        let models = recording.setup.consistency_models.iter().map(|name| {
+            Model::named(name)
+                .ok_or_else(|| format!("The consistency model “{}” is not supported.", text::excerpt(name)))
+        });
+        // Maelstrom makes the same assumption.
+        let options = Options { models: models.collect::<Result<_, _>>()?, writes_follow_reads: true };
+        Checker::new(&history(recording), options)
+            .map(Self)
+            .map_err(|error| misfit(recording, &recording.operations[error.source as usize]))
+    }
+}
+
+impl SlicedCheck for Check {
+    fn advance(&mut self, recording: &Recording) -> Option<Judgement> {
+        let report = self.0.advance().then(|| self.0.report())?;
+        let is_undecided = matches!(report.verdict, Verdict::Unknown | Verdict::NothingToCheck);
+        Some(Judgement {
+            findings: report.anomalies.into_iter().map(|anomaly| finding(recording, anomaly)).collect(),
+            undecided: is_undecided.then(|| report.sentence.clone()),
+            held: report.sentence,
+            warnings: vec![],
+        })
+    }
+}
+
+/// Returns a history whose operations have the same indices as the recording's.
+fn history(recording: &Recording) -> History {
+    let mut history = History::default();
+    for event in events(recording) {
+        match event {
+            Event::Invocation(index) => {
+                let Operation { process, function, input, .. } = &recording.operations[index];
+                history.invoke(Value::Int((*process).into()), function, value(input), index as u64);
+            }
+            Event::Completion(index) => match result(&recording.operations[index]) {
+                Some(json) => history.ok(index, value(json)),
+                None if is_refused(&recording.operations[index]) => history.fail(index, Value::Nil),
+                None => history.info(index, Value::Nil),
+            },
+        }
+    }
+    history
+}
+
+fn finding(recording: &Recording, anomaly: Anomaly) -> Finding {
+    let places = anomaly.transactions.iter().map(|transaction| {
+        let operation = &recording.operations[transaction.operation as usize];
+        let (node, time) = (recording.name(operation.node), text::time(operation.invoked_us));
+        format!("{} began on {node} at {time}", transaction.name)
+    });
+    let sentence = format!("{} {}.", anomaly.sentence, text::list(places));
+    let indices = Vec::from_iter(anomaly.transactions.iter().map(|transaction| transaction.operation));
+    let finding =
+        Finding::new(&anomaly.kind.to_string(), anomaly.count, sentence, evidence(recording, &indices));
+    Finding { cycle: anomaly.cycle, ..finding }
+}

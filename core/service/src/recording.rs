@@ -1,0 +1,73 @@
+//! Opens a recording or a Maelstrom store, and judges it.
+
+use crate::{Status, Task};
+use playground_core::registry::Entry;
+use playground_maelstrom::check::{self, Checker, Verdict};
+use playground_maelstrom::store::{self, File, Opened, Overrides};
+use playground_recording::Recording;
+use serde::{Deserialize, Serialize};
+
+/// Reads a run from its files, and checks it.
+pub struct Open {
+    opened: Opened,
+    checker: Checker,
+}
+
+/// The files of a run.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct Request {
+    /// A recording, or files of a store. Of several runs, the newest is opened.
+    pub files: Vec<File>,
+    /// Options that replace those of the run.
+    pub overrides: Overrides,
+}
+
+/// A run with its verdict.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct Report {
+    /// The run.
+    pub recording: Recording,
+    /// The result of its check.
+    pub report: check::Report,
+    /// Maelstrom's own verdict, if the run is from a store that has one.
+    pub maelstrom_verdict: Option<Verdict>,
+}
+
+impl Open {
+    /// Returns the same as [`Task::report`], without copying the recording.
+    pub fn into_report(self) -> Report {
+        Report::new(self.opened, &self.checker)
+    }
+}
+
+impl Task for Open {
+    type Request = Request;
+    type Error = String;
+    type Progress = ();
+    type Report = Report;
+
+    fn start(_: &'static [Entry], request: Request) -> Result<Self, String> {
+        let opened = store::read(&request.files, &request.overrides).map_err(|error| error.to_string())?;
+        Ok(Self { checker: Checker::new(&opened.recording), opened })
+    }
+
+    fn advance(&mut self) -> Status {
+        if self.checker.advance(&self.opened.recording) { Status::Finished } else { Status::Running }
+    }
+
+    fn progress(&self) {}
+
+    fn report(&self) -> Report {
+        Report::new(self.opened.clone(), &self.checker)
+    }
+}
+
+impl Report {
+    fn new(opened: Opened, checker: &Checker) -> Self {
+        Self {
+            recording: opened.recording,
+            report: checker.report(),
+            maelstrom_verdict: opened.maelstrom_verdict,
+        }
+    }
+}
