@@ -1,0 +1,96 @@
+//! Checks the `kafka` workload: append-only logs, in which each message has an offset.
+//!
+//! The acknowledgements and polls together show each key's log. `contents` checks that they agree and miss nothing, and `order` that each
+//! client moves through the log from one message to the next. Offsets may have gaps, and a poll may be stale.
+
+mod contents;
+mod history;
+mod order;
+#[cfg(test)]
+mod tests;
+
+use super::operations::evidence;
+use super::{Finding, Judgement};
+use history::History;
+use playground_recording::{Recording, text};
+use std::collections::BTreeMap;
+
+/// Judges a recording of the workload.
+pub(super) fn check(recording: &Recording) -> Judgement {
+    let history = match History::read(recording) {
+        Ok(history) => history,
+        Err(sentence) => return Judgement { undecided: Some(sentence), ..Judgement::default() },
+    };
+    let mut cases = Cases { recording, findings: BTreeMap::new() };
+    contents::check(&history, &mut cases);
+    order::check(&history, &mut cases);
+
+    let tolerated = cases.findings.remove(&Anomaly::AfterEmptyPoll).map(|finding| {
+        format!(
+            "{} As in Maelstrom, this passes because a poll between the two returned an empty list.",
+            finding.sentence
+        )
+    });
+    let acknowledged: usize = history.logs.values().map(|log| log.acknowledged.len()).sum();
+    Judgement {
+        findings: cases.findings.into_values().collect(),
+        held: format!(
+            "Every acknowledged message was polled, at an offset of its own ({}).",
+            text::counted(acknowledged, "message")
+        ),
+        undecided: (acknowledged == 0).then(|| "No message was acknowledged.".to_owned()),
+        warnings: tolerated.into_iter().collect(),
+    }
+}
+
+/// A kind of failure. Causes come before their usual consequences.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Anomaly {
+    Invented,
+    Aborted,
+    ConflictingOffset,
+    Duplicate,
+    Lost,
+    Unseen,
+    PollReversal,
+    PollSkip,
+    SendReversal,
+    /// A skip or reversal that Maelstrom overlooks. It is only a warning.
+    AfterEmptyPoll,
+}
+
+impl Anomaly {
+    const fn id(self) -> &'static str {
+        match self {
+            Self::Invented => "invented-message",
+            Self::Aborted => "aborted-message",
+            Self::ConflictingOffset => "conflicting-offset",
+            Self::Duplicate => "duplicate-message",
+            Self::Lost => "lost-message",
+            Self::Unseen => "unseen-message",
+            Self::PollReversal => "poll-reversal",
+            Self::PollSkip => "poll-skip",
+            Self::SendReversal => "send-reversal",
+            Self::AfterEmptyPoll => "after-empty-poll",
+        }
+    }
+}
+
+/// Counts the cases of each anomaly, and keeps the earliest as its example.
+struct Cases<'a> {
+    recording: &'a Recording,
+    findings: BTreeMap<Anomaly, Finding>,
+}
+
+impl Cases<'_> {
+    /// Adds a case, which these operations show.
+    fn add(&mut self, anomaly: Anomaly, operations: &[u32], sentence: String) {
+        let case = Finding::new(anomaly.id(), 0, sentence, evidence(self.recording, operations));
+        let time_us = |finding: &Finding| finding.evidence.as_ref().map(|evidence| evidence.time_us);
+        let example = self.findings.entry(anomaly).or_insert_with(|| case.clone());
+        if time_us(&case) < time_us(example) {
+            *example = Finding { count: example.count, ..case };
+        }
+        example.count += 1;
+    }
+}
