@@ -397,7 +397,7 @@ Object.assign(globalThis, { playgroundLoader });
 addEventListener("message", recordSlideMessage);
 connectPanicPanel();
 find("#run", HTMLButtonElement).addEventListener("click", loadPage, { once: true });
-if (!["", "#systems", "#course"].includes(location.hash)) showProtocolName(guessSlug(location.hash));
+if (!["", "#systems", "#course", "#recording"].includes(location.hash)) showProtocolName(guessSlug(location.hash));
 
 if (typeof WebAssembly !== "object") show("no-wasm");
 else if (new URLSearchParams(location.search).get("load") === "click") show("waiting");

@@ -9,6 +9,7 @@ mod message;
 mod operation;
 mod recording;
 pub mod text;
+pub mod timeline;
 
 pub use fault::{Fault, FaultKind, Nemesis};
 pub use message::{Delivery, LossCause, Message};

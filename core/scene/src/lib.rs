@@ -11,6 +11,7 @@ pub mod flow;
 pub mod font;
 pub mod geometry;
 pub mod path;
+pub mod recording;
 pub mod scale;
 mod shape;
 pub mod space_time;

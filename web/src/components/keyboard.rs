@@ -25,21 +25,29 @@ const PARTITION_HINT: &str =
     "To partition the network, drag a line between the nodes, or select a node and open More.";
 const FOCUSED_CUT_HINT: &str = "A partition has the focus: r or Enter heals it.";
 
-/// Handles the keyboard shortcuts of the whole document while the component is mounted.
+/// Applies the keyboard shortcuts of the whole document to the run while the component is mounted.
 #[hook]
 pub fn use_keyboard_shortcuts() {
-    let state = (use_scene(), use_run(), use_settings(), use_layout());
-    let latest = use_latest(state);
+    let (scene, run, layout) = (use_scene(), use_run(), use_layout());
+    use_shortcuts(Callback::from(move |shortcut: Shortcut| {
+        let is_run_hidden = run.shown_lab().is_some() && !layout.shows_lab_run;
+        if !is_run_hidden || matches!(shortcut, Shortcut::OpenHelp | Shortcut::CloseTopmost) {
+            shortcut.perform(&scene, &run);
+        }
+    }));
+}
+
+/// Calls `perform` with each shortcut that the user has not switched off, while the component is mounted.
+#[hook]
+pub(super) fn use_shortcuts(perform: Callback<Shortcut>) {
+    let settings = use_settings();
+    let latest = use_latest((perform, settings));
     use_effect_with((), move |()| {
         let on_key_down = listen("keydown", move |event, target| {
             let Some(shortcut) = handle_key_down(event, target) else { return };
-            let (scene, run, settings, layout) = latest.borrow().clone();
-            let is_run_hidden = run.shown_lab().is_some() && !layout.shows_lab_run;
-            if is_run_hidden && !matches!(shortcut, Shortcut::OpenHelp | Shortcut::CloseTopmost) {
-                return;
-            }
+            let (perform, settings) = latest.borrow().clone();
             if settings.letter_keys || !shortcut.is_letter_key() {
-                shortcut.perform(&scene, &run);
+                perform.emit(shortcut);
             }
         });
         // Some browsers click the focused button when Space is released, even if its `keydown` was cancelled.

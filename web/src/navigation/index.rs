@@ -9,22 +9,27 @@ pub(super) fn names_no_run() -> bool {
         || lesson::answers_in_address().is_some()
 }
 
-/// A list that has an address of its own. It is shown over whichever run is open.
+/// A list or a viewer that has an address of its own. It is shown over whichever run is open.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Index {
     /// The catalogue of systems.
     Systems,
     /// The lessons of the course.
     Course,
+    /// The viewer of recordings.
+    Recording,
 }
 
 impl Index {
     /// Every index.
-    pub const ALL: [Self; 2] = [Self::Systems, Self::Course];
+    pub const ALL: [Self; 3] = [Self::Systems, Self::Course, Self::Recording];
 
     /// Returns the index that the address bar names, if any.
     pub fn current() -> Option<Self> {
         let fragment = location::fragment();
+        if fragment.is_empty() && location::query().split('&').any(|pair| pair.starts_with("recording=")) {
+            return Some(Self::Recording);
+        }
         Self::ALL.into_iter().find(|index| index.fragment() == fragment)
     }
 
@@ -33,6 +38,7 @@ impl Index {
         match self {
             Self::Systems => "systems",
             Self::Course => "course",
+            Self::Recording => "recording",
         }
     }
 }

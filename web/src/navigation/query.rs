@@ -49,6 +49,8 @@ pub struct Query {
     pub since: Option<u64>,
     /// `lesson`: the address of a lesson on this site.
     pub lesson: Option<String>,
+    /// `recording`: the address of a recording on this site.
+    pub recording: Option<String>,
     /// `task`: the id of the lesson's task that the fragment's run answers.
     pub task: Option<String>,
     /// `student`: whose variant of the lesson the fragment answers.
@@ -168,6 +170,7 @@ impl Query {
             "goal" => self.goal = Some(text().ok_or("a condition, as after `until` in the run language")?),
             "since" => self.since = Some(value.parse().map_err(|_| STEP)?),
             "lesson" => self.lesson = Some(text().ok_or("the address of a Markdown file")?),
+            "recording" => self.recording = Some(text().ok_or("the address of a recording")?),
             "task" => self.task = Some(text().ok_or("the id of a task")?),
             "student" => {
                 self.student = Some(text().and_then(|id| StudentId::parse(&id).ok()).ok_or("a student id")?)

@@ -131,6 +131,8 @@ pub enum DialogKind {
     LessonEditor,
     /// The marking view, which grades a list of answers.
     Marking,
+    /// The viewer of recordings, which covers the whole page.
+    Recording,
 }
 
 /// A change of the [`Layout`].
@@ -294,6 +296,7 @@ impl From<Index> for DialogKind {
         match index {
             Index::Systems => Self::Catalogue,
             Index::Course => Self::Course,
+            Index::Recording => Self::Recording,
         }
     }
 }

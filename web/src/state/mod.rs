@@ -28,7 +28,8 @@ pub use drafts::Drafts;
 pub use layout::{DialogKind, Layout, LayoutAction, MainPicture, SearchTab, Selection, SidePanel, Tool};
 pub use notices::{Notice, NoticeAction, Notices, Offer, Severity};
 pub use provider::{
-    StateProvider, use_dispatcher, use_drafts, use_layout, use_notices, use_query, use_run, use_settings,
+    RecordingOpener, StateProvider, use_dispatcher, use_drafts, use_layout, use_notices, use_query, use_run,
+    use_settings,
 };
 pub use run::{
     GuideAction, GuideView, LessonAction, LessonLoading, LessonSource, LoadEvent, RunAction, RunState,

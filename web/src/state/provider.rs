@@ -4,7 +4,10 @@ use super::focus::FocusTracker;
 use super::host::use_host;
 use super::layout::NARROW;
 use super::run::{Controller, Outputs};
-use super::{Dispatcher, Drafts, Layout, LayoutAction, NoticeAction, Notices, RunAction, RunState, Settings};
+use super::{
+    DialogKind, Dispatcher, Drafts, Layout, LayoutAction, NoticeAction, Notices, RunAction, RunState,
+    Settings,
+};
 use crate::navigation::Opening;
 use crate::navigation::embed::HostReporter;
 use crate::navigation::query::Query;
@@ -64,7 +67,10 @@ pub fn StateProvider(props: &ChildrenProps) -> Html {
     use_stored((*layout).clone(), Layout::store_changes);
     use_effect_with(settings.theme, |theme| theme.apply());
     let lesson = run.shown_lesson().map(|state| &state.lesson).or(run.shown_lab().map(|state| &state.lesson));
-    let title = lesson.map_or_else(|| run.title(), |lesson| lesson.title.clone());
+    let title = match layout.dialog {
+        Some(DialogKind::Recording) => "Recording".into(),
+        _ => lesson.map_or_else(|| run.title(), |lesson| lesson.title.clone()),
+    };
     use_effect_with(title, |title| dom::document().set_title(&format!("{title} – Quorum Playground")));
     use_effect_with((), |()| show_page());
     use_host(startup.host_reporter.clone(), query.host.clone(), &run, &dispatcher);
@@ -97,6 +103,10 @@ pub fn StateProvider(props: &ChildrenProps) -> Html {
         </ContextProvider<Dispatcher>>
     }
 }
+
+/// Opens a file in the viewer of recordings, which provides this as a context.
+#[derive(Clone, PartialEq)]
+pub struct RecordingOpener(pub Callback<web_sys::File>);
 
 /// Returns the open run. The component renders again at each step.
 #[hook]

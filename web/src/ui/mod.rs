@@ -13,6 +13,7 @@ mod icons;
 mod menu;
 pub mod paint;
 pub mod panic;
+pub mod rows;
 mod section;
 mod select;
 pub mod storage;

@@ -91,7 +91,7 @@ impl Diagram {
     }
 
     /// Finds room for the labels. Those of events choose first, because they matter most.
-    pub(super) fn place_labels(&mut self) {
+    pub(crate) fn place_labels(&mut self) {
         let (area, mut labels) = (self.area, Labels::new(self.area));
         for lane in &self.lanes {
             labels.avoid_line(&[area.x, area.right()].map(|x| Point::new(x, lane.y)));

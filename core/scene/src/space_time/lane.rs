@@ -35,7 +35,7 @@ impl Lane {
     }
 
     /// Returns the room that these names need left of their lanes.
-    pub(super) fn gutter<'a>(names: impl IntoIterator<Item = &'a String>) -> f64 {
+    pub(crate) fn gutter<'a>(names: impl IntoIterator<Item = &'a String>) -> f64 {
         names.into_iter().map(|name| NAME_FONT.width(name)).fold(16.0, f64::max) + 14.0
     }
 
@@ -120,12 +120,12 @@ pub enum SpanKind {
 
 impl Span {
     /// Creates a span between two x coordinates that is centred on `y`.
-    pub(super) fn new(kind: SpanKind, (left, right): (f64, f64), y: f64, height: f64) -> Self {
+    pub(crate) fn new(kind: SpanKind, (left, right): (f64, f64), y: f64, height: f64) -> Self {
         Self { area: Rect { x: left, y: y - height / 2.0, w: (right - left).max(2.0), h: height }, kind }
     }
 
     /// Creates a span across all lanes.
-    pub(super) fn across(kind: SpanKind, ends: (f64, f64), lanes: Rect) -> Self {
+    pub(crate) fn across(kind: SpanKind, ends: (f64, f64), lanes: Rect) -> Self {
         Self::new(kind, ends, lanes.center().y, lanes.h)
     }
 

@@ -169,6 +169,6 @@ pub(super) fn dashes(rank: usize) -> &'static [f64] {
 }
 
 /// Returns the share of its way to the receiver that is drawn of a message between two lanes that has not arrived.
-pub(super) fn short_share(from: usize, to: usize) -> f64 {
+pub(crate) fn short_share(from: usize, to: usize) -> f64 {
     1.0 - SHORT_BY / from.abs_diff(to).max(1) as f64
 }

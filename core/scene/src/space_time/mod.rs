@@ -9,6 +9,7 @@
 //! | [`stamped()`] | events with their clocks | causal order |
 //! | [`RunPage`], [`still()`] | a range of steps | order of steps, or time |
 //! | [`Strip`] | the time around now | time |
+//! | [`crate::recording::space_time`] | the steps of a recording around now | order of steps |
 
 mod diagram;
 mod event;
@@ -24,6 +25,7 @@ pub use diagram::{Diagram, Label};
 pub use event::{Event, Sign, mark, ring};
 pub use lane::{Lane, Span, SpanKind};
 pub use legend::causality_legend;
+pub(crate) use message::short_share;
 pub use message::{End, Message};
 pub use run::{Annotations, Columns, Note, Ordered, RunPage, Stamps, Still, still};
 pub use sequence::sequence;

@@ -74,7 +74,7 @@ impl Enclave {
 }
 
 /// Draws the shaded area of each side.
-pub(super) fn draw_grounds(fences: &Fences, geometry: &Geometry) -> Shape {
+pub(crate) fn draw_grounds(fences: &Fences, geometry: &Geometry) -> Shape {
     let paint = |shape: Shape, side: usize| {
         shape.fill([Color::SideA, Color::SideB, Color::Page][side % 3]).class("side")
     };
@@ -90,7 +90,7 @@ pub(super) fn draw_grounds(fences: &Fences, geometry: &Geometry) -> Shape {
 }
 
 /// Returns the path data of the part of a polygon or a line that is on the stage.
-pub(super) fn clipped(points: &[Point], is_closed: bool, geometry: &Geometry) -> String {
+pub(crate) fn clipped(points: &[Point], is_closed: bool, geometry: &Geometry) -> String {
     let mut points = points.to_vec();
     // Sutherland–Hodgman: each edge of the stage cuts off what is beyond it.
     for (x, y, offset) in [(1.0, 0.0, 0.0), (0.0, 1.0, 0.0), (-1.0, 0.0, geometry.w), (0.0, -1.0, geometry.h)]
@@ -110,12 +110,19 @@ pub(super) fn clipped(points: &[Point], is_closed: bool, geometry: &Geometry) ->
 }
 
 /// Draws a line as a fence with posts.
-pub(super) fn fence(line: Shape) -> Vec<Shape> {
+pub(crate) fn fence(line: Shape) -> Vec<Shape> {
     vec![
         line.clone().class("fence-hit"),
         line.clone().stroke(Color::Ink2, 1.5).class("fence"),
         line.stroke(Color::Ink2, 8.0).dashes(&[2.0, 8.0]).class("fence-posts"),
     ]
+}
+
+/// Draws the mark of a cut link around the origin, for messages that go right.
+pub(crate) fn tick(is_one_way: bool) -> Shape {
+    let mut marks = fence(Shape::path("M0-11V11"));
+    marks.extend(is_one_way.then(|| Shape::path("M-16 0H-5M-9-4L-5 0L-9 4").stroke(Color::Ink2, 1.5)));
+    Shape::group(marks).class("tick")
 }
 
 /// Draws the fences, their gates and the marks of single cut links.
@@ -136,9 +143,7 @@ pub(super) fn draw_fences(fences: &Fences, frame: &Frame, geometry: &Geometry) -
         });
     }
     for Tick { link: (from, to), at, angle, one_way } in &fences.ticks {
-        let mut marks = fence(Shape::path("M0-11V11"));
-        marks.extend(one_way.then(|| Shape::path("M-16 0H-5M-9-4L-5 0L-9 4").stroke(Color::Ink2, 1.5)));
-        let tick = Shape::group(marks).translate(*at).rotate(angle.to_degrees()).class("tick");
+        let tick = tick(*one_way).translate(*at).rotate(angle.to_degrees());
         parts.push(piece(Subject::CutLink(*from, *to), vec![tick]));
     }
     for ((subject, at), area) in fences.signs.iter().zip(fences.sign_areas()) {

@@ -66,7 +66,7 @@ pub(super) fn paint_activity(disc: Shape, activity: Activity) -> Shape {
 }
 
 /// Draws diagonal lines that fill a disc or a square.
-fn hatching(radius: f64, is_square: bool) -> Shape {
+pub(crate) fn hatching(radius: f64, is_square: bool) -> Shape {
     let reach = if is_square { radius * 1.25 } else { radius };
     let (mut data, count) = (PathData::default(), (reach / HATCH_PITCH) as i32);
     for x in (-count..=count).map(|line| f64::from(line) * HATCH_PITCH) {

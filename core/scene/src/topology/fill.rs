@@ -9,7 +9,7 @@ use playground_core::view::{FlightFrame, Frame, MarkKind, NodeFrame, Status};
 
 /// How a node is filled.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Fill {
+pub(crate) enum Fill {
     /// Its role is the word for [`MarkKind::Decided`]: it has the value.
     Reached,
     /// Its role is the word for [`MarkKind::Lost`]: it has the value, but no longer passes it on.
@@ -30,7 +30,7 @@ impl Fill {
     }
 
     /// Paints the outline of a node.
-    pub(super) fn paint(self, outline: Shape) -> Shape {
+    pub(crate) fn paint(self, outline: Shape) -> Shape {
         outline.tint(Color::ToneA, if self == Self::Reached { 1.0 } else { 0.25 }).stroke(Color::ToneA, 2.0)
     }
 }

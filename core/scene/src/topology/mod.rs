@@ -58,6 +58,14 @@ pub use still::{Still, still};
 pub use timer_arc::TimerArc;
 pub use view::{Interaction, View};
 
+// The parts that the topology of a recording shares.
+pub(crate) use cuts::{clipped, draw_grounds, fence, tick};
+pub(crate) use disc::hatching;
+pub(crate) use fill::Fill;
+pub(crate) use layout::sides::Sides;
+pub(crate) use node::pause_icon;
+pub(crate) use view::{button, decoration, subject_group};
+
 use crate::geometry::Point;
 
 /// How the nodes are placed on the stage.
@@ -73,4 +81,4 @@ pub enum Placement {
 /// The font of labels, message codes and the legend.
 pub const FONT: crate::Font = crate::Font::new(13.0);
 
-const ORIGIN: Point = Point::new(0.0, 0.0);
+pub(crate) const ORIGIN: Point = Point::new(0.0, 0.0);

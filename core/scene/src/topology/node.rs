@@ -180,7 +180,7 @@ pub(super) fn dot_name(node: &NodeFrame, spot: &Spot, geometry: &Geometry) -> Te
     Text { at, anchor: Anchor::Middle, font: FONT.bold(), content: name }
 }
 
-fn pause_icon() -> Shape {
+pub(crate) fn pause_icon() -> Shape {
     let circle = Shape::circle(ORIGIN, 11.0).fill(Color::Surface).stroke(Color::Ink, 1.5);
     Shape::group([circle, Shape::path("M-3-5V5M3-5V5").stroke(Color::Ink, 3.0)]).class("bars")
 }

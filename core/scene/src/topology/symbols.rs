@@ -16,7 +16,7 @@ pub const CELL: &str = "M-6-6H6V6H-6Z";
 pub const ROUND: &str = "M-6 0A6 6 0 1 0 6 0A6 6 0 1 0-6 0";
 
 /// Half the height of the capsule that shows a message, in pixels.
-pub(super) const CAPSULE_HALF_HEIGHT: f64 = 12.0;
+pub(crate) const CAPSULE_HALF_HEIGHT: f64 = 12.0;
 
 /// The path of a bundle's mark. It is no arrowhead, because the messages go in several directions.
 pub(super) const BUNDLE: &str = "M-6 0L0-6L6 0L0 6Z";
@@ -47,15 +47,15 @@ impl MessageLook<'_> {
         sample(Shape::group([self.paint(capsule_box(half, -3.0)), self.text()]), half * 2.0 - 4.0, 20.0)
     }
 
-    pub(super) fn half_width(self) -> f64 {
+    pub(crate) fn half_width(self) -> f64 {
         CAPSULE_HALF_HEIGHT.max(7.0 + FONT.bold().width(self.code) / 2.0)
     }
 
-    pub(super) fn paint(self, outline: Shape) -> Shape {
+    pub(crate) fn paint(self, outline: Shape) -> Shape {
         outline.fill(if self.is_reply { Color::Surface } else { self.color }).stroke(self.color, 2.0)
     }
 
-    pub(super) fn text(self) -> Shape {
+    pub(crate) fn text(self) -> Shape {
         Shape::label(ORIGIN, Anchor::Middle, FONT.bold(), self.code).fill(if self.is_reply {
             Color::Ink
         } else {
@@ -103,12 +103,12 @@ pub(super) fn paint_redundant(outline: Shape) -> Shape {
 }
 
 /// Returns a capsule's outline, with a margin of `grow` pixels.
-pub(super) fn capsule_box(half: f64, grow: f64) -> Shape {
+pub(crate) fn capsule_box(half: f64, grow: f64) -> Shape {
     Shape::rect(Rect::around(ORIGIN, half * 2.0, CAPSULE_HALF_HEIGHT * 2.0).grown(grow), f64::MAX)
 }
 
 /// Returns the warning sign of a node that a finding concerns.
-pub(super) fn warning() -> Shape {
+pub(crate) fn warning() -> Shape {
     const TRIANGLE: &str = "M0-7L8 7H-8Z";
     Shape::group([
         Shape::path(TRIANGLE).stroke(Color::Page, 6.0),

@@ -76,12 +76,12 @@ impl View<'_> {
 }
 
 /// Returns a group that screen readers skip.
-pub(super) fn decoration(class: &'static str, shapes: impl IntoIterator<Item = Shape>) -> Shape {
+pub(crate) fn decoration(class: &'static str, shapes: impl IntoIterator<Item = Shape>) -> Shape {
     Shape::group(shapes).class(class).attribute("aria-hidden", "true")
 }
 
 /// Makes a shape a toggle button with an accessible name.
-pub(super) fn button(shape: Shape, label: String, is_tab_stop: bool, is_pressed: bool) -> Shape {
+pub(crate) fn button(shape: Shape, label: String, is_tab_stop: bool, is_pressed: bool) -> Shape {
     shape
         .attribute("role", "button")
         .attribute("tabindex", if is_tab_stop { "0" } else { "-1" })
@@ -90,6 +90,6 @@ pub(super) fn button(shape: Shape, label: String, is_tab_stop: bool, is_pressed:
 }
 
 /// Returns a group that shows a subject.
-pub(super) fn subject_group(subject: Subject, shapes: impl IntoIterator<Item = Shape>) -> Shape {
+pub(crate) fn subject_group(subject: Subject, shapes: impl IntoIterator<Item = Shape>) -> Shape {
     Shape::group(shapes).attribute("data-lit", subject.attribute())
 }

@@ -13,7 +13,7 @@ use yew::prelude::*;
 pub(super) fn Dialogs() -> Html {
     let (layout, dispatcher) = (use_layout(), use_dispatcher());
     let (title, content) = match layout.dialog {
-        None => return Html::default(),
+        None | Some(DialogKind::Recording) => return Html::default(),
         Some(DialogKind::Help) => ("Help", html! { <Help /> }),
         Some(DialogKind::Share) => ("Share", html! { <SharePanel /> }),
         Some(DialogKind::Catalogue) => ("All systems", html! { <Catalogue /> }),

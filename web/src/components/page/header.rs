@@ -19,7 +19,7 @@ const INDEXES: [Item; 2] = [
     ("Systems", "All systems: browse or search", OPEN_CATALOGUE),
     ("Course", "Lessons with predictions and tasks", OPEN_COURSE),
 ];
-const TOOLS: [Item; 4] = [
+const TOOLS: [Item; 5] = [
     ("Search", "Check properties; find, shorten or compare runs", LayoutAction::ToggleTool(Tool::Search)),
     (
         "History",
@@ -28,6 +28,11 @@ const TOOLS: [Item; 4] = [
     ),
     ("Metrics", "Measure this run, or many", LayoutAction::ToggleTool(Tool::Measures)),
     ("Program", "Write and test your own protocol", LayoutAction::ToggleTool(Tool::Program)),
+    (
+        "Recording",
+        "Step through a test of a Maelstrom program",
+        LayoutAction::OpenDialog(DialogKind::Recording),
+    ),
 ];
 const DIALOGS: [Item; 2] = [
     ("Share", "", LayoutAction::OpenDialog(DialogKind::Share)),

@@ -12,6 +12,7 @@ mod side_panel;
 mod tour;
 
 use super::keyboard::use_keyboard_shortcuts;
+use super::recording::RecordingPage;
 use crate::navigation::query::PanelName;
 use crate::state::{use_layout, use_query, use_run};
 use dialogs::Dialogs;
@@ -20,12 +21,19 @@ use footer::Footer;
 use header::Header;
 use lab::LabPage;
 use lesson::{LessonCard, LoadingPage, TaskHead};
+use notices::NoticeList;
 use side_panel::Side;
 use yew::prelude::*;
 
-/// The header, the picture and the playback controls, with a lesson's text or the side panel beside them.
+/// The page of the open run, or the viewer of recordings in its place.
 #[component]
 pub fn Page() -> Html {
+    html! { <RecordingPage notices={html! { <NoticeList /> }}><RunPage /></RecordingPage> }
+}
+
+/// The header, the picture and the playback controls, with a lesson's text or the side panel beside them.
+#[component]
+fn RunPage() -> Html {
     use_keyboard_shortcuts();
     let (layout, query, run) = (use_layout(), use_query(), use_run());
     if run.lesson_loading.is_some() {

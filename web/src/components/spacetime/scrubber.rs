@@ -1,164 +1,25 @@
 //! The scrubber: a slider over all steps of the run, with its marks.
 
-use crate::components::mark_shape::mark_shape;
+use crate::components::step_slider::StepSlider;
 use crate::components::tools::likelihood::ScrubberCurve;
-use crate::playback::marks::thinned;
-use crate::state::{RunAction, Scene, use_run, use_scene};
-use crate::ui::hooks::use_element_size;
+use crate::state::{RunAction, use_run, use_scene};
 use playground_core::trace::Mark;
 use playground_scene::geometry::Point;
-use playground_scene::path::{PathData, px};
-use web_sys::Element;
 use yew::prelude::*;
 
-/// The space left and right of the track, in pixels.
-const MARGIN: f64 = 14.0;
-/// The y coordinates of the track and of the marks over it.
-const TRACK_Y: f64 = 22.0;
-const MARKS_Y: f64 = 8.0;
-/// The width that one mark needs, in pixels.
-const MARK_WIDTH: f64 = 11.0;
-/// A press within this distance of a mark goes to the mark, in pixels.
-const SNAP_DISTANCE: f64 = 5.0;
-/// The number of steps that Page Up and Page Down move.
-const PAGE_STEPS: u64 = 10;
-
-/// A slider from step 0 to the last computed step, for pointer and keyboard.
+/// A slider from step 0 to the last computed step.
 #[component]
 pub fn Scrubber() -> Html {
-    let (scene, marks, node) = (use_scene(), use_run().marks.clone(), use_node_ref());
-    let width = use_element_size(&node).map_or(0.0, |(width, _)| width);
-    let is_dragging = use_mut_ref(|| false);
-    let (step, head) = (scene.frame.step, scene.frame.head);
-    let track = Track::new(head, width);
-
-    let seek_to_pointer = {
-        let (node, marks, dispatcher) = (node.clone(), marks.clone(), scene.dispatcher.clone());
-        move |event: &PointerEvent, snaps: bool| {
-            let Some(element) = node.cast::<Element>() else { return };
-            let x = f64::from(event.client_x()) - element.get_bounding_client_rect().left();
-            let target = track.step_at(x, if snaps { &marks } else { &[] });
-            if target != step {
-                dispatcher.send(RunAction::Seek(target));
-            }
-        }
-    };
-    let onpointerdown = {
-        let (node, is_dragging, seek_to_pointer) =
-            (node.clone(), is_dragging.clone(), seek_to_pointer.clone());
-        move |event: PointerEvent| {
-            is_dragging.replace(true);
-            if let Some(element) = node.cast::<Element>() {
-                let _ = element.set_pointer_capture(event.pointer_id());
-            }
-            seek_to_pointer(&event, true);
-        }
-    };
-    let onpointermove = {
-        let is_dragging = is_dragging.clone();
-        move |event: PointerEvent| {
-            if *is_dragging.borrow() {
-                seek_to_pointer(&event, false);
-            }
-        }
-    };
-    let end_drag = Callback::from(move |_| *is_dragging.borrow_mut() = false);
-    let dispatcher = scene.dispatcher.clone();
-    let onkeydown = move |event: KeyboardEvent| {
-        if let Some(target) = step_for_key(&event, step, head) {
-            event.prevent_default();
-            // The page's shortcuts use the same keys, and would move a second time.
-            event.stop_propagation();
-            dispatcher.send(RunAction::Seek(target));
-        }
-    };
-    html! {
-        <div
-            ref={node}
-            class="scrubber"
-            role="slider"
-            tabindex="0"
-            aria-label="Step of the run"
-            aria-valuemin="0"
-            aria-valuemax={head.to_string()}
-            aria-valuenow={step.to_string()}
-            aria-valuetext={format!("step {step} of {head}, {}", scene.frame.now)}
-            {onkeydown}
-            {onpointerdown}
-            {onpointermove}
-            onpointerup={&end_drag}
-            onpointercancel={&end_drag}
-        >
-            { drawing(&scene, &marks, track, width) }
-        </div>
-    }
-}
-
-/// Maps steps to x coordinates, and back.
-#[derive(Debug, Clone, Copy)]
-struct Track {
-    /// The step at the right end; at least 1.
-    last_step: u64,
-    /// The length, in pixels.
-    length: f64,
-}
-
-impl Track {
-    fn new(head: u64, width: f64) -> Self {
-        Self { last_step: head.max(1), length: (width - 2.0 * MARGIN).max(1.0) }
-    }
-
-    fn x(&self, step: u64) -> f64 {
-        MARGIN + self.length * step as f64 / self.last_step as f64
-    }
-
-    /// Returns the marks that fit on the track, with their x coordinates.
-    fn visible_marks(&self, marks: &[Mark]) -> Vec<(f64, Mark)> {
-        thinned(marks, |mark| self.x(mark.step), MARK_WIDTH)
-    }
-
-    /// Returns the step at an x coordinate, or the step of one of `snap_to` if that mark is close.
-    fn step_at(&self, x: f64, snap_to: &[Mark]) -> u64 {
-        let marks = self.visible_marks(snap_to);
-        if let Some((_, mark)) = marks.iter().find(|(mark_x, _)| (mark_x - x).abs() <= SNAP_DISTANCE) {
-            return mark.step;
-        }
-        let fraction = ((x - MARGIN) / self.length).clamp(0.0, 1.0);
-        (fraction * self.last_step as f64).round() as u64
-    }
-}
-
-/// Renders the track, the marks and the thumb.
-fn drawing(scene: &Scene, marks: &[Mark], track: Track, width: f64) -> Html {
-    let line_to =
-        |step| PathData::polyline(&[Point::new(MARGIN, TRACK_Y), Point::new(track.x(step), TRACK_Y)]).0;
-    let marks = track.visible_marks(marks).into_iter().map(|(x, mark)| {
-        let tooltip = format!("{}: step {}, {}", scene.meta.mark_words(mark.kind)[0], mark.step, mark.at);
-        mark_shape(mark.kind, Point::new(x, MARKS_Y), tooltip)
+    let (scene, marks) = (use_scene(), use_run().marks.clone());
+    let (meta, frame) = (scene.meta, &scene.frame);
+    let describe = Callback::from(move |mark: Mark| {
+        format!("{}: step {}, {}", meta.mark_words(mark.kind)[0], mark.step, mark.at)
     });
+    let backdrop = Callback::from(
+        |(origin, step_width): (Point, f64)| html! { <ScrubberCurve {origin} {step_width} /> },
+    );
     html! {
-        <svg width={px(width)} height="32" viewBox={format!("0 0 {} 32", px(width))} aria-hidden="true">
-            <ScrubberCurve origin={Point::new(MARGIN, TRACK_Y)} step_width={track.x(1) - MARGIN} />
-            <path class="scrubber-line" d={line_to(scene.frame.head)} />
-            <path class="scrubber-past" d={line_to(scene.frame.step)} />
-            { for marks }
-            <circle class="scrubber-thumb" cx={px(track.x(scene.frame.step))} cy={px(TRACK_Y)} r="7" />
-        </svg>
-    }
-}
-
-/// Returns the step to which a key moves the slider; `None` if it is no slider key.
-fn step_for_key(event: &KeyboardEvent, step: u64, head: u64) -> Option<u64> {
-    if event.shift_key() || event.ctrl_key() || event.alt_key() || event.meta_key() {
-        return None;
-    }
-    match event.key().as_str() {
-        "ArrowLeft" | "ArrowDown" => Some(step.saturating_sub(1)),
-        "ArrowRight" | "ArrowUp" => Some(step + 1),
-        "PageUp" => Some(step.saturating_add(PAGE_STEPS).min(head.max(step))),
-        "PageDown" => Some(step.saturating_sub(PAGE_STEPS)),
-        "Home" => Some(0),
-        "End" => Some(head),
-        _ => None,
+        <StepSlider step={frame.step} head={frame.head} time={frame.now.to_string()} {marks} {describe} {backdrop}
+            on_seek={scene.dispatcher.reform(RunAction::Seek)} />
     }
 }

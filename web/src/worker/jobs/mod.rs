@@ -8,7 +8,7 @@ pub mod program;
 pub mod sweep;
 pub mod text;
 
-pub use history::CheckHistory;
+pub use history::{CheckHistory, CheckImport};
 pub use likelihood::MeasureCurve;
 pub use playground_export::Export;
 pub use playground_service::check::Check as TestProgram;
@@ -18,6 +18,7 @@ pub use playground_service::find::Find;
 pub use playground_service::grade::Grading;
 pub use playground_service::lab::TestLab;
 pub use playground_service::protection::CheckProtection;
+pub use playground_service::recording::Open as OpenRecording;
 pub use playground_service::shorten::Shorten;
 pub use sweep::SweepVariants;
 
@@ -75,11 +76,13 @@ macro_rules! jobs {
 jobs! {
     tasks {
         CheckHistory;
+        CheckImport;
         CheckProtection;
         CompareProtocols;
         Explore;
         Export;
         Grading;
+        OpenRecording;
         Shorten;
         SweepVariants;
         TestLab;

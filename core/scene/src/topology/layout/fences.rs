@@ -78,6 +78,15 @@ impl Fences {
         fences
     }
 
+    /// Computes the fences and the grounds of a ring that has only servers.
+    pub(crate) fn on_ring(sides: Sides, geometry: &Geometry) -> Self {
+        let servers: Vec<NodeId> = (0..geometry.spots.len()).map(NodeId::at).collect();
+        let of: Vec<usize> = sides.of.iter().flatten().copied().collect();
+        let mut fences = Self { sides, ..Self::default() };
+        fences.fence_ring(&servers, &of, &[], geometry);
+        fences
+    }
+
     fn along(frame: &Frame, geometry: &Geometry) -> Self {
         if frame.cuts.is_empty() {
             return Self::default();

@@ -190,6 +190,31 @@ impl Geometry {
         Self { w, h, detail, compact, zoom: 1.0, layout, rows, center, spots, lanes, links }
     }
 
+    /// Returns a ring of servers without labels around the centre of the stage, whose positions the caller has chosen.
+    pub(crate) fn of_discs(centers: &[Point], radius: f64, w: f64, h: f64) -> Self {
+        let spot = |&center: &Point| Spot {
+            center,
+            radius,
+            reach: radius,
+            kind: MemberKind::Server,
+            side: Side::Below,
+            block: Rect::around(center, 0.0, 0.0),
+        };
+        Self {
+            w,
+            h,
+            detail: Detail::SmallDisc,
+            compact: super::is_compact(w, h),
+            zoom: 1.0,
+            layout: Placement::Ring,
+            rows: vec![0; centers.len()],
+            center: Point::new(w / 2.0, h / 2.0),
+            spots: centers.iter().map(spot).collect(),
+            lanes: RefCell::default(),
+            links: RefCell::default(),
+        }
+    }
+
     /// Returns the same layout with a zoom factor.
     #[must_use]
     pub fn zoomed(self, zoom: f64) -> Self {

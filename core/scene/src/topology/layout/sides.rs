@@ -25,7 +25,7 @@ impl Sides {
         Self::new(is_server, frame.cuts.iter().map(|cut| (cut.from, cut.to)))
     }
 
-    fn new(is_server: Vec<bool>, links: impl Iterator<Item = (NodeId, NodeId)>) -> Self {
+    pub(crate) fn new(is_server: Vec<bool>, links: impl Iterator<Item = (NodeId, NodeId)>) -> Self {
         let count = is_server.len();
         let mut sides =
             Self { of: vec![None; count], count, is_cut: vec![false; count * count], is_partitioned: false };

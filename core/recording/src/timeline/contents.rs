@@ -1,0 +1,80 @@
+//! What a viewer shows of bodies and values.
+
+use crate::{Operation, Outcome, Workload};
+use serde_json::value::RawValue;
+use std::collections::BTreeMap;
+
+/// The most characters of a message's type.
+const NAME_CHARS_MAX: usize = 40;
+/// The most values that are offered for one operation.
+const VALUES_MAX: usize = 8;
+
+/// What kind of message a body is.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Heading {
+    /// Its `type`, or `(no type)`.
+    pub name: String,
+    /// Whether it has an `in_reply_to`.
+    pub is_reply: bool,
+}
+
+impl Heading {
+    pub(super) fn of(body: &str) -> Self {
+        let fields: BTreeMap<String, &RawValue> = serde_json::from_str(body).unwrap_or_default();
+        let name = fields.get("type").map_or("(no type)", |name| name.get().trim_matches('"'));
+        Self {
+            name: name.chars().take(NAME_CHARS_MAX).collect(),
+            is_reply: fields.get("in_reply_to").is_some_and(|id| id.get() != "null"),
+        }
+    }
+}
+
+/// Returns the values that an operation introduces. Counters and `lin-kv` have none, because they repeat a few small numbers.
+pub fn followable_values(workload: Workload, operation: &Operation) -> Vec<&str> {
+    let values = match (workload, &operation.outcome) {
+        (Workload::Echo | Workload::Broadcast | Workload::GSet, _) => vec![&*operation.input],
+        (Workload::UniqueIds, Outcome::Ok(id)) => vec![&**id],
+        (Workload::Kafka | Workload::TxnListAppend | Workload::TxnRwRegister, _) => {
+            elements(&operation.input)
+                .into_iter()
+                .filter_map(|micro_operation| elements(micro_operation).get(2).copied())
+                .collect()
+        }
+        _ => vec![],
+    };
+    let mut distinct = vec![];
+    for value in values {
+        if value != "null" && !distinct.contains(&value) && distinct.len() < VALUES_MAX {
+            distinct.push(value);
+        }
+    }
+    distinct
+}
+
+fn elements(array: &str) -> Vec<&str> {
+    serde_json::from_str::<Vec<&RawValue>>(array).unwrap_or_default().into_iter().map(RawValue::get).collect()
+}
+
+/// Returns JSON, which may be cut short, with a line for each field of an outermost object and a blank after other commas.
+pub fn indented(json: &str) -> String {
+    let is_object = json.trim_start().starts_with('{');
+    let (mut text, mut depth, mut is_in_string, mut is_escaped) = (String::new(), 0, false, false);
+    for letter in json.chars() {
+        if is_in_string {
+            is_in_string = is_escaped || letter != '"';
+            is_escaped = !is_escaped && letter == '\\';
+            text.push(letter);
+            continue;
+        }
+        is_in_string = letter == '"';
+        depth += i32::from(matches!(letter, '{' | '[')) - i32::from(matches!(letter, '}' | ']'));
+        match letter {
+            '{' | ',' if is_object && depth == 1 => text.extend([letter, '\n', ' ', ' ']),
+            '}' if depth == 0 => text.push_str("\n}"),
+            ',' | ':' => text.extend([letter, ' ']),
+            _ if letter.is_whitespace() => {}
+            _ => text.push(letter),
+        }
+    }
+    text
+}

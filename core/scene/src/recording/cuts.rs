@@ -1,0 +1,87 @@
+//! Draws the links that were offered, and those that are cut.
+
+use super::Moment;
+use super::cluster::Cluster;
+use crate::path::PathData;
+use crate::topology::{Fences, Sides, clipped, draw_grounds, fence, tick};
+use crate::{Color, Shape, Subject};
+use playground_core::id::NodeId;
+use playground_recording::FaultKind;
+
+/// Of more single cuts than this, only those of one node are drawn.
+const CUTS_MAX: usize = 12;
+/// Where a cut is marked on its link. In the middle, links that cross would share a mark.
+const TICK_AT: f64 = 0.27;
+
+/// The links that are cut at a moment.
+pub(super) struct Cuts {
+    pub sides: Sides,
+    /// The cuts that no fence shows, as in overlapping majorities, and whether each is one-way.
+    pub single: Vec<(NodeId, NodeId, bool)>,
+    /// The node to which those are limited, if they are too many: the selected one, or the one of the current step.
+    pub limited_to: Option<NodeId>,
+}
+
+impl Cuts {
+    pub(super) fn at(moment: &Moment<'_>) -> Self {
+        let (places, mut links) = (moment.places, vec![]);
+        for fault in moment.timeline.faults(moment.step) {
+            let (FaultKind::Partition(pairs) | FaultKind::OneWay(pairs)) = &fault.kind else { continue };
+            for (from, to) in
+                pairs.iter().filter_map(|(from, to)| places.node(from.index()).zip(places.node(to.index())))
+            {
+                links.push((from, to));
+                links.extend(matches!(fault.kind, FaultKind::Partition(_)).then_some((to, from)));
+            }
+        }
+        let sides = Sides::new(vec![true; places.node_count], links.iter().copied());
+        let mut single: Vec<_> = links
+            .into_iter()
+            .map(|(from, to)| (from, to, !sides.has_cut(to, from)))
+            .filter(|&(from, to, is_one_way)| !sides.parts(from, to) && (is_one_way || from < to))
+            .collect();
+        let limited_to = (single.len() > CUTS_MAX).then(|| match moment.selected {
+            Some(Subject::Node(node)) => node,
+            _ => moment
+                .event()
+                .place(moment.recording())
+                .and_then(|id| places.node(id.index()))
+                .unwrap_or(single[0].0),
+        });
+        single.retain(|(from, to, _)| limited_to.is_none_or(|node| [*from, *to].contains(&node)));
+        Self { sides, single, limited_to }
+    }
+}
+
+/// Draws what lies under the nodes and the messages.
+pub(super) fn draw_network(moment: &Moment<'_>, cluster: &Cluster) -> Shape {
+    let Cuts { sides, single, .. } = Cuts::at(moment);
+    let fences = Fences::on_ring(sides, &cluster.ring);
+    let mut shapes = vec![draw_grounds(&fences, &cluster.ring), draw_neighbours(moment, cluster)];
+    for segment in &fences.segments {
+        shapes.extend(fence(Shape::path(clipped(&segment.line, false, &cluster.ring))));
+    }
+    for (from, to, is_one_way) in single {
+        let way = cluster.arrow(from.index(), to.index());
+        let at = way.at(TICK_AT);
+        shapes.push(Shape::path(way.shaft()).stroke(Color::Edge, 1.0).dashes(&[2.0, 4.0]));
+        shapes.push(tick(is_one_way).translate(at).rotate(at.angle_to(way.at(TICK_AT + 0.01)).to_degrees()));
+    }
+    Shape::group(shapes)
+}
+
+/// Draws the links to the offered neighbours, and those of the selected node darker.
+fn draw_neighbours(moment: &Moment<'_>, cluster: &Cluster) -> Shape {
+    let (mut all, mut selected) = (PathData::default(), PathData::default());
+    for (node, (neighbours, area)) in moment.recording().setup.topology.iter().zip(&cluster.areas).enumerate()
+    {
+        let path = if moment.is_selected(node) { &mut selected } else { &mut all };
+        for neighbour in neighbours {
+            path.push('M', area.center()).push('L', cluster.areas[moment.places.of(*neighbour)].center());
+        }
+    }
+    Shape::group([
+        Shape::path(all.0).stroke(Color::Hairline, 1.5),
+        Shape::path(selected.0).stroke(Color::Edge, 1.5),
+    ])
+}

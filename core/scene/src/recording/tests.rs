@@ -1,0 +1,125 @@
+use super::cluster::Cluster;
+use super::cuts::Cuts;
+use super::*;
+use crate::{Form, Shape};
+use playground_recording::{Endpoint, Fault, FaultKind, Setup, Workload};
+use std::rc::Rc;
+
+/// Returns a recording in which n0 sends messages to n1 without latency, one in each microsecond.
+fn recording(node_count: u32, message_count: u64) -> Recording {
+    let mut recording =
+        Recording::new(Setup::new(Workload::Broadcast), (0..node_count).map(|node| format!("n{node}")));
+    let others =
+        [("c1", EndpointKind::Client), ("lin-kv", EndpointKind::Service), ("c2", EndpointKind::Client)];
+    recording.endpoints.extend(others.map(|(name, kind)| Endpoint { name: name.into(), kind }));
+    recording.messages.extend((0..message_count).map(|time_us| playground_recording::Message {
+        from: EndpointId(0),
+        to: EndpointId(1),
+        sent_us: time_us,
+        body: r#"{"type":"gossip"}"#.into(),
+        is_truncated: false,
+        is_duplicate: false,
+        delivery: Delivery::Delivered { time_us },
+    }));
+    recording.duration_us = message_count;
+    recording
+}
+
+fn ending_with(kind: FaultKind, recording: Recording) -> Recording {
+    Recording { faults: vec![Fault { kind, start_us: recording.duration_us, end_us: None }], ..recording }
+}
+
+fn pairs(pairs: impl IntoIterator<Item = (u32, u32)>) -> Vec<(EndpointId, EndpointId)> {
+    pairs.into_iter().map(|(from, to)| (EndpointId(from), EndpointId(to))).collect()
+}
+
+fn at<T>(recording: Recording, step: usize, look: impl FnOnce(&Moment<'_>) -> T) -> T {
+    let (places, timeline) = (&Places::new(&recording), &Timeline::new(Rc::new(recording)));
+    look(&Moment {
+        timeline,
+        places,
+        step,
+        now_us: timeline.events()[step].time_us,
+        selected: None,
+        evidence: None,
+        reached: &[],
+    })
+}
+
+/// Counts the shapes of a class.
+fn count(shapes: &[Shape], class: &str) -> usize {
+    let within = |shape: &Shape| {
+        let own =
+            usize::from(shape.attributes.iter().any(|(name, value)| *name == "class" && value == class));
+        own + if let Form::Group(children) = &shape.form { count(children, class) } else { 0 }
+    };
+    shapes.iter().map(within).sum()
+}
+
+#[test]
+fn clients_share_the_last_place() {
+    let places = Places::new(&recording(2, 0));
+    assert_eq!(places.names, ["n0", "n1", "lin-kv", "clients"]);
+    assert_eq!([0, 1, 2, 3, 4].map(|id| places.of(EndpointId(id))), [0, 1, 3, 2, 3]);
+}
+
+#[test]
+fn places_lie_apart_and_on_the_stage() {
+    for (width, height) in [(1_050.0, 620.0), (700.0, 520.0), (390.0, 340.0)] {
+        for node_count in 1..=60 {
+            let Cluster { areas, .. } = Cluster::new(&Places::new(&recording(node_count, 0)), width, height);
+            for (index, area) in areas.iter().enumerate() {
+                let is_apart = areas[..index]
+                    .iter()
+                    .all(|other| other.center().distance(area.center()) > (other.h + area.h) / 2.0);
+                assert!(
+                    is_apart && area.is_inside(width, height),
+                    "place {index} of {node_count} at {width}"
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn only_a_complete_partition_has_sides() {
+    let drawn = |kind| {
+        let shapes =
+            at(ending_with(kind, recording(3, 0)), 1, |moment| topology(moment, 900.0, 600.0).shapes);
+        ["side", "tick"].map(|class| count(&shapes, class))
+    };
+    assert_eq!(drawn(FaultKind::Partition(pairs([(0, 1), (2, 0)]))), [2, 0]);
+    assert_eq!(drawn(FaultKind::Partition(pairs([(0, 1)]))), [0, 1]);
+    assert_eq!(drawn(FaultKind::OneWay(pairs([(1, 0), (2, 0)]))), [0, 2]);
+}
+
+#[test]
+fn of_many_cuts_those_of_the_selected_node_are_drawn_and_the_legend_says_so() {
+    let ring = FaultKind::OneWay(pairs((0..25).map(|node| (node, (node + 12) % 25))));
+    at(ending_with(ring, recording(25, 0)), 1, |moment| {
+        let moment = Moment { selected: Some(Subject::Node(NodeId(3))), ..*moment };
+        assert_eq!(Cuts::at(&moment).single, [(NodeId(3), NodeId(15), true), (NodeId(16), NodeId(3), true)]);
+        assert_eq!(topology_legend(&moment).pop().unwrap().1, "cut in this direction (only those of n3)");
+    });
+}
+
+#[test]
+fn messages_without_latency_stay_for_some_steps_but_not_into_a_fault() {
+    let arrows = |step| {
+        let recording = ending_with(FaultKind::Crash(EndpointId(1)), recording(2, 20));
+        at(recording, step, |moment| count(&topology(moment, 900.0, 600.0).shapes, "stroke"))
+    };
+    assert_eq!([0, 1, 2, 3, 40, 41].map(arrows), [0, 1, 1, 2, 5, 0]);
+}
+
+#[test]
+fn the_space_time_diagram_has_the_current_step_and_does_not_grow_with_the_recording() {
+    let drawn = |message_count, step| {
+        at(recording(2, message_count), step, |moment| space_time(moment, 800.0, 400.0))
+    };
+    for step in 0..=81 {
+        let Form::Group(columns) = &drawn(40, step).shapes[0].form else { panic!("no columns") };
+        assert_eq!(columns.iter().filter(|column| column.style.fill.is_some()).count(), 1, "step {step}");
+    }
+    assert_eq!(drawn(40, 30), drawn(10_000, 30));
+}

@@ -1,0 +1,78 @@
+//! The lists of events and of operations.
+
+use super::details::note;
+use super::state::{Action, Handle, Tab};
+use crate::ui::rows::{ROWS_MAX, row_class, spacer, use_rendered_rows};
+use playground_recording::follow::{CAVEAT, Trail};
+use playground_recording::text;
+use playground_recording::timeline::Item;
+use yew::prelude::*;
+
+/// All steps, or those at which an operation ends.
+#[component]
+pub(super) fn StepList(handle: &Handle) -> Html {
+    let (viewer, list) = (&handle.viewer, use_node_ref());
+    let completions = (viewer.tab == Tab::Operations).then(|| viewer.timeline.completions());
+    let (label, total, current) = match completions {
+        Some(steps) => {
+            ("Operations", steps.len(), steps.partition_point(|step| *step <= viewer.step).saturating_sub(1))
+        }
+        None => ("Events", viewer.timeline.events().len(), viewer.step),
+    };
+    // Of a longer list, the part around the current row is shown.
+    let (count, stride) = (total.min(ROWS_MAX as usize), ROWS_MAX as usize / 4);
+    let first = (current - current % stride).saturating_sub(stride).min(total - count);
+    let (rows, onscroll) =
+        use_rendered_rows(&list, (current - first) as u64, count as u64, viewer.is_playing, ());
+    let steps =
+        rows.clone().map(|row| first + row as usize).map(|row| completions.map_or(row, |steps| steps[row]));
+    html! {
+        <>
+            if let Some((_, trail)) = viewer.followed.as_deref() {
+                { note(&describe(trail)) }
+            }
+            if total == 0 {
+                { note("There are no operations.") }
+            }
+            <section class="events" aria-label={label}>
+                <div ref={list} class="event-list" tabindex="0" role="group" aria-label={label} {onscroll}>
+                    { spacer(rows.start) }
+                    <ul>{ for steps.map(|step| row(handle, step)) }</ul>
+                    { spacer(count as u64 - rows.end) }
+                </div>
+            </section>
+        </>
+    }
+}
+
+fn describe(trail: &Trail) -> String {
+    let (messages, operations) =
+        (text::counted(trail.messages.len(), "message"), text::counted(trail.operations.len(), "operation"));
+    let uncertain = match trail.uncertain_messages.len() {
+        0 => String::new(),
+        count => {
+            format!(" Left out: {} with it in a field of unknown meaning.", text::counted(count, "message"))
+        }
+    };
+    format!("The value is in {messages} and {operations}.{uncertain} {CAVEAT}")
+}
+
+fn row(handle: &Handle, step: usize) -> Html {
+    let viewer = &handle.viewer;
+    let event = viewer.timeline.events()[step];
+    let title = match event.item {
+        Item::Operation(index) if viewer.tab == Tab::Operations => {
+            let operation = &viewer.recording().operations[index as usize];
+            format!("{}: {}", viewer.recording().name(operation.node), text::operation(operation))
+        }
+        _ => viewer.timeline.sentence(event),
+    };
+    html! {
+        <li key={step} class={row_class(step.cmp(&viewer.step))}>
+            <button type="button" aria-current={(step == viewer.step).then_some("step")} onclick={handle.callback(Action::Seek(step))}>
+                <span class="number">{ text::time(event.time_us) }</span>
+                <span class={classes!("title", matches!(event.item, Item::Fault(_)).then_some("is-marked"))}>{ title }</span>
+            </button>
+        </li>
+    }
+}

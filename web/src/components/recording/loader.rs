@@ -1,0 +1,135 @@
+//! Opens a recording: lists its files, lets the user choose among runs, and has the worker read and judge one.
+
+use super::files::{self, Listed, Source};
+use super::state::Opened;
+use crate::state::{TaskHandle, use_task};
+use crate::worker::jobs::OpenRecording;
+use playground_maelstrom::store::{self, Overrides, Run};
+use playground_service::recording::Request;
+use std::cell::RefCell;
+use std::rc::Rc;
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+const NO_RUN: &str = "it has no recording, and no history.edn of a Maelstrom run";
+
+#[derive(Clone, PartialEq, Eq)]
+pub(super) enum Status {
+    /// The user is not opening anything.
+    Closed,
+    /// The user is choosing a file or a run.
+    Choosing,
+    Reading,
+    /// The reason is a clause.
+    Failed(String),
+}
+
+/// The files that were chosen last, and the runs in them. They stay, so that the user can open another of the runs.
+#[derive(Default)]
+pub(super) struct Folder {
+    files: Vec<Listed>,
+    pub runs: Vec<Run>,
+}
+
+#[derive(Clone)]
+pub(super) struct Loader {
+    status: UseStateHandle<Status>,
+    folder: UseStateHandle<Rc<Folder>>,
+    /// Counts attempts, so that a cancelled one ignores what the browser has read for it.
+    attempt: Rc<RefCell<u32>>,
+    task: TaskHandle<OpenRecording>,
+    on_open: Callback<Rc<Opened>>,
+}
+
+#[hook]
+pub(super) fn use_loader(on_open: Callback<Rc<Opened>>) -> Loader {
+    let (status, folder) = (use_state(|| Status::Closed), use_state(Rc::default));
+    Loader { status, folder, attempt: use_mut_ref(|| 0), task: use_task::<OpenRecording>(), on_open }
+}
+
+impl Loader {
+    pub(super) fn status(&self) -> &Status {
+        &self.status
+    }
+
+    pub(super) fn folder(&self) -> &Rc<Folder> {
+        &self.folder
+    }
+
+    /// Returns whether the worker has read the recording, and is judging it.
+    pub(super) fn is_judging(&self) -> bool {
+        self.task.progress().is_some()
+    }
+
+    pub(super) fn callback<E: 'static>(&self, act: impl Fn(&Self, E) + 'static) -> Callback<E> {
+        let loader = self.clone();
+        Callback::from(move |event| act(&loader, event))
+    }
+
+    /// Ends the current attempt, and frees the worker's memory.
+    pub(super) fn reset(&self, status: Status) {
+        *self.attempt.borrow_mut() += 1;
+        self.task.clear();
+        self.task.end_idle_worker();
+        self.status.set(status);
+    }
+
+    /// Opens the only run of a source, or offers its runs.
+    pub(super) fn open(&self, source: Source) {
+        self.read_then(source.list(), |loader, files| {
+            let folder =
+                Rc::new(Folder { runs: store::runs(files.iter().map(|file| file.path.as_str())), files });
+            match folder.runs.len() {
+                0 => loader.reset(Status::Failed(NO_RUN.into())),
+                1 => loader.open_run(folder, 0),
+                _ => {
+                    loader.folder.set(folder);
+                    loader.reset(Status::Choosing);
+                }
+            }
+        });
+    }
+
+    pub(super) fn open_run(&self, folder: Rc<Folder>, index: usize) {
+        let name = folder.runs[index].path.clone();
+        self.read_then(
+            async move { files::read(&folder.files, &folder.runs[index]).await },
+            move |loader, files| {
+                let own = loader.clone();
+                loader.task.start_then(Request { files, overrides: Overrides::default() }, move |end| {
+                    match end {
+                        Ok(report) => {
+                            // After this the task no longer shares the report, so it need not be copied.
+                            own.reset(Status::Closed);
+                            own.on_open.emit(Rc::new(Opened::new(name.clone(), Rc::unwrap_or_clone(report))));
+                        }
+                        Err(reason) => own.reset(Status::Failed(reason)),
+                    }
+                });
+            },
+        );
+    }
+
+    fn read_then<T>(
+        &self,
+        reading: impl Future<Output = Result<T, String>> + 'static,
+        then: impl FnOnce(&Self, T) + 'static,
+    ) {
+        self.reset(Status::Reading);
+        let (loader, attempt) = (self.clone(), *self.attempt.borrow());
+        spawn_local(async move {
+            match reading.await {
+                _ if *loader.attempt.borrow() != attempt => {}
+                Ok(value) => then(&loader, value),
+                Err(reason) => loader.reset(Status::Failed(reason)),
+            }
+        });
+    }
+}
+
+/// The task changes with each [`Loader::reset`], and so with the status and the folder.
+impl PartialEq for Loader {
+    fn eq(&self, other: &Self) -> bool {
+        self.task == other.task
+    }
+}

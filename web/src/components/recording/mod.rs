@@ -1,0 +1,115 @@
+//! The viewer of recordings. It takes the place of the run's page while the address is `#recording`.
+
+mod details;
+mod files;
+mod header;
+mod lists;
+mod loader;
+mod log;
+mod opener;
+mod picture;
+mod side;
+mod state;
+mod transport;
+mod verdict;
+
+use crate::state::{
+    DialogKind, LayoutAction, RecordingOpener, RunAction, use_dispatcher, use_layout, use_query, use_run,
+};
+use crate::ui::Dialog;
+use crate::ui::focus::{self, STAGE_ID};
+use files::Source;
+use loader::{Loader, Status, use_loader};
+use state::{Action, Handle, State};
+use yew::prelude::*;
+
+/// Properties of [`RecordingPage`].
+#[derive(Properties, PartialEq)]
+pub struct RecordingPageProps {
+    /// The list of notices.
+    pub notices: Html,
+    /// The page of the run.
+    pub children: Html,
+}
+
+/// The viewer, or else the page of the run. The open recording and its step stay while the user is away.
+#[component]
+pub fn RecordingPage(RecordingPageProps { notices, children }: &RecordingPageProps) -> Html {
+    let (layout, dispatcher, state) = (use_layout(), use_dispatcher(), use_reducer(State::default));
+    let send = Callback::from(state.dispatcher());
+    let loader = use_loader(send.reform(Action::Open));
+    let is_shown = layout.dialog == Some(DialogKind::Recording);
+    let opener = use_memo((), |()| {
+        let loader = loader.clone();
+        RecordingOpener(dispatcher.reform(move |file| {
+            loader.open(Source::Files(vec![file]));
+            LayoutAction::OpenDialog(DialogKind::Recording)
+        }))
+    });
+    let query = use_query();
+    let address = use_mut_ref(|| query.recording.clone());
+    {
+        let (loader, send) = (loader.clone(), send.clone());
+        use_effect_with(is_shown, move |&is_shown| {
+            if !is_shown {
+                send.emit(Action::Pause);
+            } else if let Some(address) = address.take().filter(|_| matches!(loader.status(), Status::Closed))
+            {
+                loader.open(Source::Address(address));
+            }
+        });
+    }
+    if !is_shown {
+        return html! { <ContextProvider<RecordingOpener> context={(*opener).clone()}>{ children.clone() }</ContextProvider<RecordingOpener>> };
+    }
+    let handle = state.viewer.clone().map(|viewer| Handle { viewer, send });
+    html! { <Shown {handle} {loader} notices={notices.clone()} /> }
+}
+
+#[derive(Properties, PartialEq)]
+struct ShownProps {
+    handle: Option<Handle>,
+    loader: Loader,
+    notices: Html,
+}
+
+#[component]
+fn Shown(ShownProps { handle, loader, notices }: &ShownProps) -> Html {
+    let (is_column, dispatcher) = (use_layout().is_narrow, use_dispatcher());
+    let header = header::header(handle.as_ref(), loader, &dispatcher, is_column);
+    let run = use_run();
+    use_effect_with(run.playing, move |&is_playing| {
+        if is_playing {
+            dispatcher.send_background(RunAction::Pause);
+        }
+    });
+    let is_opening = !matches!(loader.status(), Status::Closed);
+    use_effect_with(is_opening, |_| {
+        if focus::active_element().is_none() {
+            focus::focus_id(STAGE_ID);
+        }
+    });
+    let ondrop = loader.callback(|loader, event: DragEvent| {
+        event.prevent_default();
+        if let Some(source) = Source::dropped(&event) {
+            loader.open(source);
+        }
+    });
+    html! {
+        <div class="layout recording" data-column={is_column.then_some("")} {ondrop} ondragover={|event: DragEvent| event.prevent_default()}>
+            { header }
+            if let Some(handle) = handle {
+                <picture::Figure ..handle.clone() />
+                <footer class="foot">{ notices.clone() }<transport::Transport ..handle.clone() /></footer>
+                <side::Side ..handle.clone() />
+                if is_opening {
+                    <Dialog title="Open a recording" on_close={loader.callback(|loader, ()| loader.reset(Status::Closed))}>
+                        { opener::opener(loader) }
+                    </Dialog>
+                }
+            } else {
+                { opener::welcome(loader) }
+            }
+        </div>
+    }
+}

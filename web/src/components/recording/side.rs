@@ -1,0 +1,61 @@
+//! The side panel: one tab, or the selection.
+
+use super::state::{Action, Handle, Selection, Tab};
+use super::{details, lists, log, verdict};
+use crate::state::use_layout;
+use crate::ui::dom;
+use crate::ui::focus::{self, SIDE_ID, STAGE_ID};
+use crate::ui::hooks::use_change;
+use playground_recording::timeline::Item;
+use std::rc::Rc;
+use web_sys::Element;
+use yew::prelude::*;
+
+const TABS: [(Tab, &str); 4] = [
+    (Tab::Verdict, "Verdict"),
+    (Tab::Details, "Details"),
+    (Tab::Events, "Events"),
+    (Tab::Operations, "Operations"),
+];
+
+#[component]
+pub(super) fn Side(handle: &Handle) -> Html {
+    let (viewer, node) = (&handle.viewer, use_reveal(handle));
+    let content = match (viewer.selection, viewer.tab) {
+        (Some(Selection::Node(node)), _) => html! { <log::NodeLog handle={handle.clone()} {node} /> },
+        (Some(Selection::Message(index)), _) => details::details(handle, Item::Message(index)),
+        (None, Tab::Verdict) => verdict::verdict(handle),
+        (None, Tab::Details) => details::details(handle, viewer.event().item),
+        (None, Tab::Events | Tab::Operations) => html! { <lists::StepList ..handle.clone() /> },
+    };
+    html! {
+        <aside ref={node} class="side" aria-label="Side panel">
+            <nav class="tabs" aria-label="Panels">
+                for (tab, label) in TABS {
+                    { handle.choice("", label, tab == viewer.tab && viewer.selection.is_none(), Action::ShowTab(tab)) }
+                }
+            </nav>
+            <div class="side-body" id={SIDE_ID} tabindex="0">{ content }</div>
+        </aside>
+    }
+}
+
+/// Starts new content at its top. In one column, scrolls to what the user opens, and to the picture when that changes.
+#[hook]
+fn use_reveal(handle: &Handle) -> NodeRef {
+    let (viewer, node, is_column) = (&handle.viewer, use_node_ref(), use_layout().is_narrow);
+    let panel = node.clone();
+    use_change((viewer.tab, viewer.selection), move |_| {
+        if focus::active_element().is_none() {
+            focus::focus_id(STAGE_ID);
+        }
+        if let Some(body) = dom::by_id(SIDE_ID) {
+            body.set_scroll_top(0);
+        }
+        if let Some(panel) = panel.cast::<Element>().filter(|_| is_column) {
+            panel.scroll_into_view();
+        }
+    });
+    use_change((viewer.marked, Rc::as_ptr(&viewer.timeline)), |_| dom::scroll_page_to(0.0));
+    node
+}

@@ -1,0 +1,137 @@
+//! The playback row, its clock and the keyboard shortcuts.
+
+use super::details::exact_time;
+use super::header::{KEYS, NO_FORK, NO_LINK};
+use super::state::{Action, Handle, SPEEDS, Speed, Viewer};
+use crate::components::keyboard::{Shortcut, use_shortcuts};
+use crate::components::step_slider::StepSlider;
+use crate::state::{NoticeAction, RunAction, Tool, use_dispatcher};
+use crate::ui::{Button, Icon, Select, SelectOption, dom, focus};
+use gloo_timers::callback::Interval;
+use playground_core::time::Time;
+use playground_core::trace::{Mark, MarkKind};
+use playground_recording::timeline::{Event, Item};
+use playground_scene::words::grouped;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The time between two pictures when playback follows the recording's clock.
+const FRAME_MS: u32 = 16;
+/// The most time that one tick plays. The timers of a hidden tab are late, and playback must not jump.
+const TICK_MS_MAX: f64 = 250.0;
+
+#[component]
+pub(super) fn Transport(handle: &Handle) -> Html {
+    let viewer = &handle.viewer;
+    let (step, last_step) = (viewer.step, viewer.timeline.last_step());
+    // The memo holds the timeline, so that no other gets its address.
+    let memo = use_memo((Rc::as_ptr(&viewer.timeline), viewer.marked), |_| {
+        (Rc::new(marks(viewer)), viewer.timeline.clone())
+    });
+    let (marks, timeline) = (*memo).clone();
+    let marked_steps = || marks.iter().map(|mark| mark.step as usize);
+    let previous = marked_steps().rfind(|marked| *marked < step).unwrap_or(0);
+    let next = marked_steps().find(|marked| *marked > step).unwrap_or(last_step);
+    use_clock(handle);
+    use_keys(handle, previous, next);
+
+    let button = |class: &'static str, icon: Icon, label: &'static str, description: &'static str, action| {
+        let disabled_reason = match action {
+            Action::TogglePlay => None,
+            Action::Move(-1) => (step == 0).then_some("already at the beginning"),
+            _ => (step == last_step).then_some("the recording ends here"),
+        };
+        html! { <Button {class} {icon} {label} {description} {disabled_reason} onclick={handle.callback(action)} /> }
+    };
+    let (icon, label, description) = match viewer.is_playing {
+        true => (Icon::Pause, "Pause", "Pause (Space)"),
+        false if step == last_step => (Icon::Play, "Replay", "Replay (Space)"),
+        false => (Icon::Play, "Play", "Play (Space)"),
+    };
+    let on_speed = handle.send.reform(|value: String| {
+        focus::release_after_click();
+        Action::SetSpeed(value.parse().unwrap_or_default())
+    });
+    let time = exact_time(viewer.now_us);
+    html! {
+        <div class="transport" role="group" aria-label="Playback">
+            <div class="transport-row">
+                <div class="playback-buttons">
+                    { button("back", Icon::Back, "Back", "Back one step (←)", Action::Move(-1)) }
+                    { button("primary", icon, label, description, Action::TogglePlay) }
+                    { button("step", Icon::Step, "Step", "Step: take one step (→)", Action::Move(1)) }
+                    { button("next", Icon::Next, "Next event", "Next event: skip to a fault or to evidence (Shift →)", Action::Seek(next)) }
+                </div>
+                <div class="transport-track">
+                    <StepSlider step={step as u64} head={last_step as u64} time={time.clone()} marks={marks.clone()}
+                        describe={Callback::from(move |mark: Mark| timeline.sentence(timeline.events()[mark.step as usize]))}
+                        on_seek={handle.send.reform(|step| Action::Seek(step as usize))} />
+                </div>
+                <div class="readout">
+                    <span><span class="spelled">{ "step " }</span><b>{ grouped(step as u64) }</b>{ format!(" of {}", grouped(last_step as u64)) }</span>
+                    <span class="when">{ time }</span>
+                </div>
+                <Select label="Speed" options={SelectOption::numbered(SPEEDS.map(|(_, label)| label))} value={viewer.speed.to_string()} on_change={on_speed} />
+            </div>
+        </div>
+    }
+}
+
+/// Returns the marks of the faults, of each finding, and of all evidence of the marked one, in order.
+fn marks(viewer: &Viewer) -> Vec<Mark> {
+    let (recording, whole) = (viewer.recording(), &viewer.opened.whole);
+    let faults =
+        (0..recording.faults.len() as u32).flat_map(|index| Item::Fault(index).events(recording)).flatten();
+    let findings = viewer.opened.report.findings.iter().filter_map(|finding| finding.evidence.as_ref());
+    let mut events: Vec<Event> =
+        faults.chain(findings.map(|evidence| whole.events()[whole.step_of_evidence(evidence)])).collect();
+    events.extend(viewer.evidence().map_or(vec![], |evidence| Event::of_evidence(recording, evidence)));
+    events.sort();
+    let mark = |event: Event| {
+        let step = viewer.timeline.events().binary_search(&event).ok()? as u64;
+        let kind = if matches!(event.item, Item::Fault(_)) { MarkKind::Fault } else { MarkKind::Violation };
+        Some(Mark { step, at: Time(event.time_us), node: None, kind, number: 0 })
+    };
+    events.into_iter().filter_map(mark).collect()
+}
+
+/// Sends ticks during playback.
+#[hook]
+fn use_clock(handle: &Handle) {
+    let send = handle.send.clone();
+    use_effect_with(handle.viewer.is_playing.then_some(handle.viewer.speed), move |speed| {
+        let interval = speed.map(|speed| {
+            let period_ms = match SPEEDS[speed].0 {
+                Speed::Steps(rate) => 1_000 / rate,
+                Speed::Time(_) => FRAME_MS,
+            };
+            let mut last_ms = dom::wall_ms();
+            Interval::new(period_ms, move || {
+                let before_ms = std::mem::replace(&mut last_ms, dom::wall_ms());
+                send.emit(Action::Tick((last_ms - before_ms).min(TICK_MS_MAX)));
+            })
+        });
+        move || drop(interval)
+    });
+}
+
+/// Handles the page's shortcuts. Those that would change, search or link to a run say why they do not.
+#[hook]
+fn use_keys(handle: &Handle, previous_mark: usize, next_mark: usize) {
+    let (send, dispatcher) = (handle.send.clone(), use_dispatcher());
+    use_shortcuts(Callback::from(move |shortcut| match shortcut {
+        Shortcut::Playback(RunAction::TogglePlay) => send.emit(Action::TogglePlay),
+        Shortcut::Playback(RunAction::Step) => send.emit(Action::Move(1)),
+        Shortcut::Playback(RunAction::StepBack) => send.emit(Action::Move(-1)),
+        Shortcut::Playback(RunAction::NextEvent) => send.emit(Action::Seek(next_mark)),
+        Shortcut::Playback(RunAction::PreviousEvent) => send.emit(Action::Seek(previous_mark)),
+        Shortcut::Playback(RunAction::Seek(step)) => send.emit(Action::Seek(step as usize)),
+        Shortcut::CloseTopmost => send.emit(Action::CloseTopmost),
+        Shortcut::OpenHelp => dispatcher.send(NoticeAction::hint(KEYS)),
+        Shortcut::CopyLink => dispatcher.send(NoticeAction::hint(NO_LINK)),
+        Shortcut::Command(_) | Shortcut::ExplainPartition | Shortcut::ToggleTool(Tool::Search) => {
+            dispatcher.send(NoticeAction::hint(NO_FORK))
+        }
+        _ => {}
+    }));
+}

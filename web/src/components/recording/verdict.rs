@@ -1,0 +1,113 @@
+//! The verdict with its findings, warnings and figures.
+
+use super::details::{facts, follow_button};
+use super::state::{Action, Handle, Selection, Tab};
+use crate::components::verdict_icon::{self, VerdictIcon};
+use crate::ui::focus::SIDE_ID;
+use crate::ui::{Section, dom};
+use playground_maelstrom::check::{Finding, Verdict};
+use playground_recording::timeline::Event;
+use playground_recording::{Ending, Evidence, text};
+use yew::prelude::*;
+
+/// The most events that are listed for a finding: half from the start, and half from the end.
+const EVIDENCE_MAX: usize = 12;
+
+pub(super) fn verdict(handle: &Handle) -> Html {
+    let (opened, recording) = (&handle.viewer.opened, handle.viewer.recording());
+    let report = &opened.report;
+    html! {
+        <div class="inspected recording-verdict">
+            <h2><VerdictIcon verdict={icon(report.verdict)} />{ report.verdict.title() }</h2>
+            <p>{ &report.sentence }</p>
+            if let Ending::NodeError { node, .. } = recording.ending {
+                { handle.button("button", "Show its standard error", Action::Select(Some(Selection::Node(node)))) }
+            }
+            if let Some(own) = opened.maelstrom_verdict {
+                <p class="recording-theirs">{ "Maelstrom's own verdict: " }<b>{ own.title() }</b></p>
+            }
+            { for report.findings.iter().enumerate().map(|(index, own)| finding(handle, index, own)) }
+            if !report.warnings.is_empty() {
+                <Section title="Warnings">
+                    for warning in &report.warnings {
+                        <p class="recording-warning">{ warning }</p>
+                    }
+                </Section>
+            }
+            <Section title="Figures">{ facts(report.statistics.rows().into_iter().map(|(label, value)| (label, value.into())).collect()) }</Section>
+            <Section title="Source">
+                <p class="fine">{ &opened.name }</p>
+                if !recording.setup.command.is_empty() {
+                    <pre class="recording-text">{ &recording.setup.command }</pre>
+                }
+                if let Some(seed) = recording.setup.seed {
+                    <p class="fine">{ format!("Seed {seed} repeats the plan, not the run.") }</p>
+                }
+            </Section>
+        </div>
+    }
+}
+
+/// Renders the verdict in one line, for the top of a page in one column.
+pub(super) fn summary(handle: &Handle) -> Html {
+    let verdict = handle.viewer.opened.report.verdict;
+    let onclick = handle.send.reform(|_| {
+        if let Some(panel) = dom::by_id(SIDE_ID).and_then(|body| body.parent_element()) {
+            panel.scroll_into_view();
+        }
+        Action::ShowTab(Tab::Verdict)
+    });
+    html! {
+        <p class={classes!("finding", icon(verdict).class())}>
+            <button type="button" {onclick}><VerdictIcon verdict={icon(verdict)} /><b>{ verdict.title() }</b><u>{ "Explain" }</u></button>
+        </p>
+    }
+}
+
+const fn icon(verdict: Verdict) -> verdict_icon::Verdict {
+    match verdict {
+        Verdict::Valid => verdict_icon::Verdict::Holds,
+        Verdict::Invalid => verdict_icon::Verdict::Broken,
+        Verdict::Unknown => verdict_icon::Verdict::NotGuaranteed,
+        Verdict::Error => verdict_icon::Verdict::Anomaly,
+    }
+}
+
+fn finding(handle: &Handle, index: usize, finding: &Finding) -> Html {
+    let label = if finding.cycle.is_some() { "Show the cycle" } else { "Show the evidence" };
+    html! {
+        <section class="recording-finding">
+            <h3>{ format!("{} · {}", finding.kind, text::counted(finding.count, "case")) }</h3>
+            <p>{ &finding.sentence }</p>
+            if let Some(evidence) = &finding.evidence {
+                <div class="button-row">
+                    { handle.button(if index == 0 { "button primary" } else { "button" }, label, Action::ShowEvidence(index)) }
+                    { for evidence.value.iter().map(|value| follow_button(handle, value)) }
+                </div>
+                if handle.viewer.marked == Some(index) {
+                    { evidence_list(handle, evidence) }
+                }
+            }
+        </section>
+    }
+}
+
+fn evidence_list(handle: &Handle, evidence: &Evidence) -> Html {
+    let viewer = &handle.viewer;
+    let events = Event::of_evidence(viewer.recording(), evidence);
+    let row = |event: &Event| {
+        let label = format!("{} · {}", text::time(event.time_us), viewer.timeline.sentence(*event));
+        handle.choice("item", &label, *event == viewer.event(), Action::ShowEvent(*event))
+    };
+    let (first, rest) = events.split_at(events.len().min(EVIDENCE_MAX / 2));
+    let (skipped, last) = rest.split_at(rest.len().saturating_sub(EVIDENCE_MAX / 2));
+    html! {
+        <div class="recording-evidence">
+            { for first.iter().map(row) }
+            if !skipped.is_empty() {
+                <p class="note">{ format!("{} more: Next event goes to each.", skipped.len()) }</p>
+            }
+            { for last.iter().map(row) }
+        </div>
+    }
+}
