@@ -13,6 +13,8 @@ mod linearizable;
 mod maelstrom;
 mod manual;
 mod merge;
+#[cfg(unix)]
+mod open;
 mod programs;
 mod recorded_runs;
 mod released;

@@ -1,0 +1,200 @@
+//! `quorum maelstrom open` and `--open`: finding a site, serving it, and starting a browser.
+
+use crate::support::{Folder, PATIENCE, Process, quorum};
+use nix::sys::signal::{Signal, kill};
+use nix::unistd::Pid;
+use playground_recording::file;
+use std::io::{BufRead, BufReader, Cursor, Read, Write};
+use std::net::{Ipv4Addr, TcpStream};
+use std::process::{Command, Stdio};
+use std::sync::mpsc;
+
+/// A page as the minifier writes it.
+const PAGE: &str = "<meta content=./page.wasm name=page-wasm><meta content=1 name=recording-version>";
+/// A node hands out the same id twice.
+const RECORDING: &str = r#"{"format":"quorum-recording","version":1}
+{"test":{"workload":"unique-ids","nodes":["n0"],"duration_us":900}}
+{"operation":{"invoked_us":1,"completed_us":2,"process":0,"node":"n0","function":"generate","input":null,"reply":{"ok":7}}}
+{"operation":{"invoked_us":3,"completed_us":4,"process":0,"node":"n0","function":"generate","input":null,"reply":{"ok":7}}}
+{"end":{"reason":"completed"}}"#;
+
+/// Returns a folder with the recording `run`, and a site in `site/`.
+fn folder(name: &str) -> Folder {
+    let folder = Folder::new(name);
+    folder.write("run", RECORDING);
+    folder.write("site/index.html", format!("{PAGE}<meta content=8b40 name=build>"));
+    for name in ["worker/page.wasm", "service-worker.js", ".hidden"] {
+        folder.write(&format!("site/{name}"), name);
+    }
+    folder
+}
+
+fn command(folder: &Folder, line: &str) -> Command {
+    let mut command = quorum(["maelstrom"].into_iter().chain(line.split(' ')));
+    command.current_dir(folder.path("")).env("BROWSER", "./no-browser").env_remove("QUORUM_SITE");
+    command
+}
+
+/// Calls a function that blocks, and fails if it hangs.
+fn patiently<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'static) -> T {
+    let (sender, receiver) = mpsc::channel();
+    std::thread::spawn(move || sender.send(work()).ok());
+    receiver.recv_timeout(PATIENCE).unwrap()
+}
+
+/// A `quorum` that has printed its address.
+struct Server {
+    process: Process,
+    address: String,
+    port: u16,
+    secret: String,
+}
+
+impl Server {
+    fn start(command: &mut Command) -> Self {
+        let mut process = Process(command.spawn().unwrap());
+        let errors = BufReader::new(process.0.stderr.take().unwrap());
+        let line = patiently(|| errors.lines().next()).unwrap().unwrap();
+        let address = line.strip_prefix("The recording is at ").expect(&line);
+        let page = address.strip_suffix("/?recording=run.recording.gz#recording").unwrap();
+        let (port, secret) = page.strip_prefix("http://127.0.0.1:").unwrap().split_once('/').unwrap();
+        Self { process, address: address.into(), port: port.parse().unwrap(), secret: secret.into() }
+    }
+
+    /// Returns the response's head and body.
+    fn request(&self, method: &str, host: &str, path: &str) -> (String, Vec<u8>) {
+        let (port, path) = (self.port, path.replace("SECRET", &self.secret));
+        let mut stream = TcpStream::connect((Ipv4Addr::LOCALHOST, port)).unwrap();
+        stream.set_read_timeout(Some(PATIENCE)).unwrap();
+        write!(stream, "{method} {path} HTTP/1.1\r\nHost: {host}:{port}\r\nConnection: close\r\n\r\n")
+            .unwrap();
+        let mut head = vec![];
+        stream.read_to_end(&mut head).unwrap();
+        let body = head.split_off(head.windows(4).position(|bytes| bytes == b"\r\n\r\n").unwrap() + 4);
+        (String::from_utf8(head).unwrap(), body)
+    }
+
+    fn get(&self, name: &str) -> (String, Vec<u8>) {
+        self.request("GET", "127.0.0.1", &format!("/SECRET/{name}"))
+    }
+
+    fn page(&self) -> String {
+        String::from_utf8(self.get("?recording=run.recording.gz").1).unwrap()
+    }
+
+    fn interrupt(mut self) -> u8 {
+        kill(Pid::from_raw(self.process.0.id().try_into().unwrap()), Signal::SIGINT).unwrap();
+        self.process.status()
+    }
+}
+
+#[test]
+fn the_site_and_the_recording_are_served_until_ctrl_c() {
+    let folder = folder("open-served");
+    let server = Server::start(command(&folder, "open run --site site").env("QUORUM_SITE", "elsewhere"));
+    std::fs::remove_dir_all(folder.path("site")).unwrap();
+    assert_eq!(server.page(), PAGE, "without a build's hash, the page registers no service worker");
+    let (head, body) = server.get("worker/page.wasm");
+    assert!(head.contains("content-type: application/wasm\r\n"), "{head}");
+    assert_eq!(body, b"worker/page.wasm");
+    assert_eq!(
+        file::read(&server.get("run.recording.gz").1).unwrap(),
+        file::read(RECORDING.as_bytes()).unwrap()
+    );
+    assert_eq!(server.interrupt(), 0);
+}
+
+#[test]
+fn the_json_comes_first_and_the_verdict_stays_the_exit_status() {
+    let folder = folder("open-status");
+    let out = std::fs::File::create(folder.path("out")).unwrap();
+    let server = Server::start(command(&folder, "check run --open --site site").stdout(out));
+    let report: serde_json::Value = serde_json::from_slice(&folder.read("out")).unwrap();
+    assert_eq!(report["verdict"], "invalid");
+    assert_eq!(server.interrupt(), 1);
+}
+
+#[test]
+fn only_the_sites_files_are_served_and_only_at_the_printed_address() {
+    let folder = folder("open-guards");
+    std::os::unix::fs::symlink(folder.path("run"), folder.path("site/link")).unwrap();
+    let [server, other] = [(); 2].map(|()| Server::start(&mut command(&folder, "open run --site site")));
+    let status = |method, host, path: &str| server.request(method, host, path).0[9..12].to_owned();
+    assert_eq!(status("GET", "localhost", "/SECRET/"), "200");
+    assert_eq!(status("GET", "localhost.invalid", "/SECRET/"), "403");
+    assert_eq!(status("DELETE", "localhost", "/SECRET/"), "405");
+    for path in ["/", "/run.recording.gz", &format!("/{}/", other.secret)] {
+        assert_eq!(status("GET", "localhost", path), "404", "{path}");
+    }
+    for name in ["../run", "link", ".hidden", "worker/", "service-worker.js"] {
+        assert_eq!(status("GET", "localhost", &format!("/SECRET/{name}")), "404", "{name}");
+    }
+}
+
+#[test]
+fn the_variable_can_name_a_zip_archive() {
+    let (folder, mut zip) = (folder("open-zip"), zip::ZipWriter::new(Cursor::new(vec![])));
+    zip.start_file("index.html", zip::write::SimpleFileOptions::default()).unwrap();
+    write!(zip, "{PAGE}zipped").unwrap();
+    folder.write("site.zip", zip.finish().unwrap().into_inner());
+    let server = Server::start(command(&folder, "open run").env("QUORUM_SITE", "site.zip"));
+    assert_eq!(server.page(), format!("{PAGE}zipped"));
+}
+
+#[test]
+fn an_installed_quorum_finds_its_site() {
+    let folder = folder("open-installed");
+    folder.write("share/quorum-playground/index.html", format!("{PAGE}installed"));
+    std::fs::create_dir(folder.path("bin")).unwrap();
+    std::fs::hard_link(env!("CARGO_BIN_EXE_quorum"), folder.path("bin/quorum")).unwrap();
+    let mut command = Command::new(folder.path("bin/quorum"));
+    command.args(["maelstrom", "open"]).arg(folder.path("run")).stdout(Stdio::null()).stderr(Stdio::piped());
+    let server = Server::start(command.env_clear().env("BROWSER", "./no-browser"));
+    assert_eq!(server.page(), format!("{PAGE}installed"));
+}
+
+#[test]
+fn the_real_page_is_accepted_and_loses_trunks_reloading_script() {
+    let folder = folder("open-real-page");
+    let page =
+        concat!(include_str!("../../../static/index.html"), r#"<meta name="page-wasm" content="a.wasm">"#);
+    folder.write("site/index.html", page.to_owned() + "<script>connect('{{__TRUNK_ADDRESS__}}')</script>");
+    let server = Server::start(&mut command(&folder, "open run --site site"));
+    assert_eq!(server.page(), page.replace(r#"<meta name="build" content="BUILD-HASH">"#, ""));
+}
+
+#[test]
+fn the_first_browser_that_starts_gets_the_address() {
+    let folder = folder("open-browser");
+    folder.write("browser", r#"printf %s "$*" > opened"#);
+    assert!(Command::new("mkfifo").arg(folder.path("opened")).status().unwrap().success());
+    for (browsers, arguments) in
+        [("./no-browser:sh browser -n", "-n %s"), ("sh browser --app=%s -n", "--app=%s -n")]
+    {
+        let server = Server::start(command(&folder, "open run --site site").env("BROWSER", browsers));
+        let pipe = folder.path("opened");
+        assert_eq!(
+            patiently(|| std::fs::read_to_string(pipe)).unwrap(),
+            arguments.replace("%s", &server.address)
+        );
+    }
+}
+
+#[test]
+fn an_unusable_site_is_refused_with_what_to_do() {
+    let folder = folder("open-refused");
+    folder.write("old/index.html", "<meta content=./page.wasm name=page-wasm>");
+    let checkout = env!("CARGO_MANIFEST_DIR").strip_suffix("/cli").unwrap();
+    for (site, problem) in [
+        ("old", "this site is too old to show the recording"),
+        (".", "this is not a built site of Quorum Playground"),
+        ("run", "wanted a folder or a zip archive"),
+        ("missing", "No such file or directory (os error 2)"),
+    ] {
+        let message = format!(
+            "{site}: {problem}. Run `cargo xtask install` in {checkout} and leave out --site and QUORUM_SITE, or drop the \
+             recording's file on any hosted copy of Quorum Playground, at #recording\n"
+        );
+        assert_eq!(folder.run(&format!("maelstrom open run --site {site}")), (254, String::new(), message));
+    }
+}
