@@ -4,13 +4,32 @@
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Status {
     /// The command gave its answer, whatever the verdict.
-    Success = 0,
-    /// `quorum test` found a difference, `quorum lesson check` a mistake, or `quorum check` no pass.
-    TestFailed = 1,
+    Success,
+    /// `quorum test` found a difference, `quorum lesson check` a mistake, or a program did not pass.
+    TestFailed,
     /// The input was unusable, or the output could not be written.
-    Unusable = 2,
+    Unusable,
     /// Ctrl-C stopped the work. Shells report 128 + SIGINT for that.
-    Interrupted = 130,
+    Interrupted,
+    /// `quorum maelstrom` has no verdict.
+    Undecided,
+    /// What `quorum maelstrom` has in place of `Unusable`.
+    Refused,
+    /// A node of `quorum maelstrom` failed, or the command itself.
+    Crashed,
+}
+
+impl Status {
+    pub(crate) const fn code(self) -> u8 {
+        match self {
+            Self::Success => 0,
+            Self::TestFailed => 1,
+            Self::Unusable | Self::Undecided => 2,
+            Self::Interrupted => 130,
+            Self::Refused => 254,
+            Self::Crashed => 255,
+        }
+    }
 }
 
 /// Why a command gave no answer.

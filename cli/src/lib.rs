@@ -39,20 +39,24 @@ pub fn example(subcommand: &str) -> ExitCode {
 
 /// Runs a command line, without the program's name, on the given streams, as [`example`] does. Returns the exit status.
 pub fn run(words: Vec<OsString>, input: &mut dyn Read, out: &mut dyn Write, errors: &mut dyn Write) -> u8 {
-    run_on(words, Console::new(input, out, Environment::PLAIN), errors) as u8
+    run_on(words, Console::new(input, out, errors, Environment::PLAIN)).code()
 }
 
 fn run_process(words: Vec<OsString>, environment: Environment) -> ExitCode {
     let mut out = BufWriter::new(output::stream(std::io::stdout(), environment.has_color));
     let mut errors = output::stream(std::io::stderr(), environment.has_error_color);
-    let status = run_on(words, Console::new(&mut std::io::stdin(), &mut out, environment), &mut errors);
-    ExitCode::from(status as u8)
+    let status = run_on(words, Console::new(&mut std::io::stdin(), &mut out, &mut errors, environment));
+    ExitCode::from(status.code())
 }
 
-fn run_on(words: Vec<OsString>, mut console: Console<'_>, errors: &mut dyn Write) -> Status {
+fn run_on(words: Vec<OsString>, mut console: Console<'_>) -> Status {
     playground_quickjs::install();
+    let is_maelstrom = words.first().is_some_and(|word| word == "maelstrom");
     let result = dispatch(words, &mut console);
-    console.finish(result, errors)
+    match console.finish(result) {
+        Status::Unusable if is_maelstrom => Status::Refused,
+        status => status,
+    }
 }
 
 fn dispatch(words: Vec<OsString>, console: &mut Console<'_>) -> Result<Status> {

@@ -8,8 +8,8 @@ use playground_core::explore::Job;
 use playground_service::Task;
 use playground_service::lab::Tester;
 use serde::{Deserialize, Serialize};
-use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, LazyLock};
 use std::time::{Duration, Instant};
 
 /// Work that ends sooner shows no progress bar, which would only flicker.
@@ -17,6 +17,8 @@ const BAR_DELAY: Duration = Duration::from_millis(200);
 
 /// Whether Ctrl-C has been pressed.
 static IS_INTERRUPTED: AtomicBool = AtomicBool::new(false);
+/// Whether Ctrl-C is handled. The first use installs the handler.
+static HAS_HANDLER: LazyLock<bool> = LazyLock::new(|| ctrlc::set_handler(on_interrupt).is_ok());
 
 /// The option `--time-limit`.
 #[derive(clap::Args)]
@@ -129,7 +131,7 @@ pub(crate) struct Monitor {
 impl Monitor {
     /// Starts the clock. From here on Ctrl-C asks the work to stop; until here, as while input is read, it ends the process.
     pub(crate) fn start(environment: Environment, limit: &TimeLimit) -> Self {
-        let is_interruptible = environment.handles_interrupts && ctrlc::set_handler(on_interrupt).is_ok();
+        let is_interruptible = environment.handles_interrupts && *HAS_HANDLER;
         let bar = environment.is_error_terminal.then(ProgressBar::no_length);
         Self { started: Instant::now(), time_limit: limit.time_limit, is_interruptible, bar }
     }
@@ -164,6 +166,14 @@ impl Monitor {
         }
     }
 
+    /// Hides the progress bar while `print` writes to standard error.
+    pub(crate) fn suspend(&self, print: impl FnOnce()) {
+        match self.bar.as_ref().filter(|bar| bar.length().is_some()) {
+            Some(bar) => bar.suspend(print),
+            None => print(),
+        }
+    }
+
     /// Shows that `done` of `total` units are done. `message` fills the template's `{msg}`.
     pub(crate) fn show(&self, done: u64, total: u64, message: impl FnOnce() -> String) {
         if let Some(bar) = self.bar.as_ref().filter(|_| self.elapsed() >= BAR_DELAY) {
@@ -194,6 +204,6 @@ fn stop(started: Instant, time_limit: Option<Duration>) -> Option<Partial> {
 /// The first Ctrl-C asks for the result so far. The second does not wait for it.
 fn on_interrupt() {
     if IS_INTERRUPTED.swap(true, Ordering::Relaxed) {
-        std::process::exit(Status::Interrupted as i32);
+        std::process::exit(Status::Interrupted.code().into());
     }
 }

@@ -93,7 +93,7 @@ const NATIVE_STEPS: [Step; 4] = [
     Step::new("formatting", &[Tool::Linters], formatting),
     Step::new("clippy", &[Tool::Linters], clippy),
     Step::new("rustdoc", &[], rustdoc),
-    Step::new("native tests", &[], native_tests),
+    Step::new("native tests", &[Tool::Node], native_tests),
 ];
 
 const BROWSER_STEPS: [Step; 7] = [

@@ -6,7 +6,7 @@ use crate::output::text::alternatives;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 use std::error::Error as _;
 
-/// Returns the line for an error in the arguments of `subcommand`.
+/// Returns the line for an error in the arguments of `subcommand`, such as `replay` or `lesson check`.
 pub(super) fn one_line(error: &clap::Error, subcommand: &str) -> Error {
     // Of several missing arguments, name the positional one first.
     let arguments = context(error, ContextKind::InvalidArg);
@@ -30,7 +30,7 @@ pub(super) fn one_line(error: &clap::Error, subcommand: &str) -> Error {
         }
         ErrorKind::UnknownArgument if argument.starts_with('-') && argument != "-" => {
             let command =
-                if is_subcommand(subcommand) { format!("quorum {subcommand}") } else { "quorum".into() };
+                if find(subcommand).is_some() { format!("quorum {subcommand}") } else { "quorum".into() };
             let hint = hint(error, ContextKind::SuggestedArg);
             error!("there is no option “{argument}”{hint}: “{command} --help” lists them")
         }
@@ -43,9 +43,11 @@ pub(super) fn one_line(error: &clap::Error, subcommand: &str) -> Error {
         ErrorKind::MissingRequiredArgument => error!("{subcommand} {}", missing_operand(subcommand)),
         ErrorKind::InvalidSubcommand => {
             let given = context(error, ContextKind::InvalidSubcommand).concat();
-            let known: Vec<_> = definition().get_subcommands().map(|own| own.get_name().to_owned()).collect();
             let hint = hint(error, ContextKind::SuggestedSubcommand);
-            error!("there is no command “{given}”: wanted {}{hint}", alternatives(&known))
+            error!("there is no command “{given}”: wanted {}{hint}", commands_of(subcommand))
+        }
+        ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand if find(subcommand).is_some() => {
+            error!("{subcommand} wants a command: {}", commands_of(subcommand))
         }
         ErrorKind::InvalidUtf8 => error!("an argument of {subcommand} is not valid UTF-8"),
         kind => error!("{}: see “quorum --help”", kind.as_str().unwrap_or("wanted a command")),
@@ -70,14 +72,21 @@ fn hint(error: &clap::Error, kind: ContextKind) -> String {
     context(error, kind).last().map(|word| format!(" (did you mean “{word}”?)")).unwrap_or_default()
 }
 
-fn is_subcommand(word: &str) -> bool {
-    definition().find_subcommand(word).is_some()
+fn find(subcommand: &str) -> Option<clap::Command> {
+    subcommand.split(' ').try_fold(&definition(), |outer, name| outer.find_subcommand(name)).cloned()
+}
+
+/// Lists the commands within a subcommand, or those of `quorum` if it is none.
+fn commands_of(subcommand: &str) -> String {
+    let outer = find(subcommand).unwrap_or_else(definition);
+    let shown = outer.get_subcommands().filter(|own| !own.is_hide_set());
+    alternatives(&shown.map(|own| own.get_name().to_owned()).collect::<Vec<_>>())
 }
 
 /// Returns the values that an option takes, after a colon.
 fn choices_of(subcommand: &str, option: &str) -> String {
-    let definition = definition();
-    let arguments = definition.find_subcommand(subcommand).into_iter().flat_map(clap::Command::get_arguments);
+    let command = find(subcommand);
+    let arguments = command.iter().flat_map(clap::Command::get_arguments);
     let values = arguments
         .filter(|arg| arg.get_long() == option.strip_prefix("--"))
         .flat_map(clap::Arg::get_possible_values);
@@ -100,6 +109,7 @@ fn missing_operand(subcommand: &str) -> &'static str {
     match subcommand {
         "replay" => "takes one link, file or address, such as raft/figure-8",
         "explore" | "sweep" => "wants the slug of a protocol, or a run",
+        "maelstrom check" | "maelstrom open" => "wants a recording, or a folder such as store",
         "test" => "wants run texts, or folders of them",
         "merge" => "wants the files that “sweep --shard”, “find --shard” or “grade --shard” wrote",
         "completions" => "wants a shell: bash, elvish, fish, powershell or zsh",

@@ -32,7 +32,8 @@ Exit status:
   0    the command gave its answer, whatever the verdict
   1    `quorum test` found a difference, or `quorum lesson check` a mistake
   2    unusable input; one line on standard error says why
-  130  interrupted; the result so far is printed and marked as partial";
+  130  interrupted; the result so far is printed and marked as partial
+`quorum maelstrom` has Maelstrom's statuses instead.";
 
 /// Replay, model-check and measure distributed protocols, and check client histories
 #[derive(Parser)]
@@ -57,12 +58,18 @@ pub(crate) fn definition() -> clap::Command {
         let is_option_with_value = !arg.is_positional() && arg.get_action().takes_values();
         arg.allow_hyphen_values(is_option_with_value)
     };
-    Cli::command().mut_subcommands(|subcommand| subcommand.mut_args(allow_hyphens))
+    // Nested subcommands take only a number, so that a forgotten value does not swallow the next option.
+    let allow_negative = |arg: clap::Arg| {
+        let takes_values = arg.get_action().takes_values();
+        arg.allow_negative_numbers(takes_values)
+    };
+    Cli::command().mut_subcommands(|subcommand| {
+        subcommand.mut_args(allow_hyphens).mut_subcommands(|nested| nested.mut_args(allow_negative))
+    })
 }
 
 /// Parses a command line without the program's name.
 pub(crate) fn parse(words: Vec<OsString>) -> Result<Parsed> {
-    let subcommand = words.first().and_then(|word| word.to_str()).unwrap_or_default().to_owned();
     let words = help_request(&words).unwrap_or(words);
     let parsed = try_parse(&words).or_else(|error| match error.kind() {
         ErrorKind::UnknownArgument => with_file_last(&words).map_or(Err(error), |words| try_parse(&words)),
@@ -71,11 +78,30 @@ pub(crate) fn parse(words: Vec<OsString>) -> Result<Parsed> {
     match parsed {
         Ok(command) => Ok(Parsed::Command(Box::new(command))),
         Err(error) if !error.use_stderr() => Ok(Parsed::Help(error.render())),
-        Err(error) => Err(errors::one_line(&error, &subcommand)),
+        Err(error) => {
+            let names: Vec<_> = subcommand_words(&words).iter().map(|word| word.to_string_lossy()).collect();
+            Err(errors::one_line(&error, &names.join(" ")))
+        }
     }
 }
 
 fn try_parse(words: &[OsString]) -> clap::error::Result<Command> {
+    let mut command = match_words(words)?;
+    if let Command::Maelstrom(maelstrom) = &command
+        && let Some(challenge) = maelstrom.challenge()
+    {
+        // The challenge's options come first, so that the user's override them.
+        let (subcommand, rest) = words.split_at(subcommand_words(words).len());
+        let options: Vec<OsString> = challenge.words().map(OsString::from).collect();
+        command = match_words(&[subcommand, &options, rest].concat())?;
+    }
+    if let Command::Maelstrom(maelstrom) = &mut command {
+        maelstrom.set_words(words);
+    }
+    Ok(command)
+}
+
+fn match_words(words: &[OsString]) -> clap::error::Result<Command> {
     let words = [OsStr::new("quorum")].into_iter().chain(words.iter().map(OsString::as_os_str));
     let matches = definition().try_get_matches_from(words)?;
     let mut command = Cli::from_arg_matches(&matches)?.command;
@@ -87,10 +113,18 @@ fn try_parse(words: &[OsString]) -> clap::error::Result<Command> {
 
 /// Returns a command line that prints help, if `words` is empty or asks for help anywhere, even after a mistake.
 fn help_request(words: &[OsString]) -> Option<Vec<OsString>> {
-    let Some((first, rest)) = words.split_first() else { return Some(vec!["--help".into()]) };
+    let Some((_, rest)) = words.split_first() else { return Some(vec!["--help".into()]) };
     let flag =
         rest.iter().take_while(|word| *word != "--").find(|word| *word == "--help" || *word == "-h")?;
-    Some(vec![first.clone(), flag.clone()])
+    Some(subcommand_words(words).iter().chain([flag]).cloned().collect())
+}
+
+/// Returns the first word, and the second too if it names a nested subcommand.
+fn subcommand_words(words: &[OsString]) -> &[OsString] {
+    let [first, second, ..] = words else { return words };
+    let is_nested =
+        definition().find_subcommand(first).is_some_and(|outer| outer.find_subcommand(second).is_some());
+    &words[..if is_nested { 2 } else { 1 }]
 }
 
 /// Moves an existing file whose name begins with one hyphen behind `--`. The released commands took such a name as a file.

@@ -9,6 +9,7 @@ mod export;
 mod grade;
 mod lesson;
 mod linearizable;
+mod maelstrom;
 mod merge;
 mod replay;
 mod search;
@@ -36,6 +37,7 @@ pub(crate) enum Command {
     Linearizable(linearizable::Linearizable),
     Transactions(transactions::Transactions),
     Check(check::Check),
+    Maelstrom(maelstrom::Maelstrom),
     Test(test::Test),
     Export(export::Export),
     Lesson(lesson::Lesson),
@@ -58,6 +60,7 @@ impl Command {
             Self::Linearizable(command) => command.run(console),
             Self::Transactions(command) => command.run(console),
             Self::Check(command) => command.run(console),
+            Self::Maelstrom(command) => command.run(console),
             Self::Test(command) => command.run(console),
             Self::Export(command) => command.run(console),
             Self::Lesson(command) => command.run(console),

@@ -1,4 +1,4 @@
-//! The standard streams. Answers go to standard output; notes and errors go to standard error when the command has ended.
+//! The standard streams. Answers go to standard output; notes and errors go to standard error.
 
 pub(crate) mod report;
 pub(crate) mod text;
@@ -6,7 +6,7 @@ pub(crate) mod text;
 use crate::error::{Error, Result, Status, error};
 use anstream::stream::{AsLockedWrite, RawStream};
 use anstream::{AutoStream, ColorChoice};
-use report::{BAD, Report, WARNING};
+use report::{BAD, PLAIN, Report, WARNING};
 use std::fmt::Display;
 use std::io::{ErrorKind, IsTerminal, Read, Write};
 
@@ -83,12 +83,18 @@ pub(crate) struct Console<'a> {
     pub input: &'a mut dyn Read,
     pub environment: Environment,
     out: &'a mut dyn Write,
+    errors: &'a mut dyn Write,
     notes: Vec<String>,
 }
 
 impl<'a> Console<'a> {
-    pub(crate) fn new(input: &'a mut dyn Read, out: &'a mut dyn Write, environment: Environment) -> Self {
-        Self { input, environment, out, notes: vec![] }
+    pub(crate) fn new(
+        input: &'a mut dyn Read,
+        out: &'a mut dyn Write,
+        errors: &'a mut dyn Write,
+        environment: Environment,
+    ) -> Self {
+        Self { input, environment, out, errors, notes: vec![] }
     }
 
     /// Writes text that is known to be safe for a terminal.
@@ -114,32 +120,50 @@ impl<'a> Console<'a> {
         let mut report = Report::new(self.environment.width, self.environment.has_color);
         fill(&mut report);
         self.print(&report.into_text())?;
+        self.flush()
+    }
+
+    pub(crate) fn flush(&mut self) -> Result<()> {
         self.out.flush().map_err(write_error)
     }
 
-    /// Records that some input was used, but did less than it seems to say.
+    /// Records that some input was used, but did less than it seems to say. It is written when the command has ended.
     pub(crate) fn note(&mut self, text: String) {
         self.notes.push(text);
     }
 
+    /// Writes a note at once.
+    pub(crate) fn warn(&mut self, text: &str) {
+        self.print_diagnostic(WARNING, "note: ", text);
+    }
+
+    /// Writes a line to standard error at once.
+    pub(crate) fn log(&mut self, line: &str) {
+        self.print_diagnostic(PLAIN, "", line);
+    }
+
+    fn print_diagnostic(&mut self, style: anstyle::Style, label: &str, line: &str) {
+        let label = report::paint(style, label, self.environment.has_error_color);
+        let line = format!("{label}{}\n", text::printable(&line.replace('\n', " ")));
+        // If standard error fails, there is nowhere left to report it.
+        let _ = self.errors.write_all(line.as_bytes());
+    }
+
     /// Flushes the answer, writes the notes or the error, and returns the exit status.
-    pub(crate) fn finish(self, result: Result<Status>, errors: &mut dyn Write) -> Status {
-        let flushed = self.out.flush().map_err(write_error);
-        let Environment { is_error_terminal, has_error_color, .. } = self.environment;
-        // If standard error fails too, there is nowhere left to report it.
-        let mut write = |style, label: &str, line: &str| {
-            let label = report::paint(style, label, has_error_color);
-            let _ = writeln!(errors, "{label}{}", text::printable(&line.replace('\n', " ")));
-        };
-        match (result, flushed) {
+    pub(crate) fn finish(mut self, result: Result<Status>) -> Status {
+        match (result, self.flush()) {
             (Err(Error::Message(line)), _) | (Ok(_), Err(Error::Message(line))) => {
-                write(BAD, if is_error_terminal { "error: " } else { "" }, &line);
+                self.print_diagnostic(
+                    BAD,
+                    if self.environment.is_error_terminal { "error: " } else { "" },
+                    &line,
+                );
                 Status::Unusable
             }
             (Err(Error::ClosedPipe), _) => Status::Success,
             (Ok(status), Err(Error::ClosedPipe)) => status,
             (Ok(status), Ok(())) => {
-                self.notes.iter().for_each(|note| write(WARNING, "note: ", note));
+                std::mem::take(&mut self.notes).iter().for_each(|note| self.warn(note));
                 status
             }
         }

@@ -32,6 +32,18 @@ pub(crate) fn printable_json(json: String) -> String {
     json.chars().map(escaped).collect()
 }
 
+/// Returns a word as it is typed in a shell.
+pub(crate) fn shell_word(word: &str) -> String {
+    let is_plain = |letter: char| {
+        letter.is_alphanumeric() || std::path::is_separator(letter) || "-_.,:+=".contains(letter)
+    };
+    if !word.is_empty() && word.chars().all(is_plain) {
+        word.into()
+    } else {
+        format!("'{}'", word.replace('\'', r"'\''"))
+    }
+}
+
 /// Returns alternatives as `a, b or c`.
 pub(crate) fn alternatives(words: &[String]) -> String {
     match words {

@@ -3,7 +3,7 @@
 use crate::support::{Folder, json, output, run, run_line};
 use std::collections::BTreeSet;
 
-const SUBCOMMANDS: [&str; 17] = [
+const SUBCOMMANDS: [&str; 18] = [
     "catalogue",
     "replay",
     "explore",
@@ -16,6 +16,7 @@ const SUBCOMMANDS: [&str; 17] = [
     "linearizable",
     "transactions",
     "check",
+    "maelstrom",
     "test",
     "export",
     "lesson",
@@ -29,7 +30,7 @@ fn every_mistake_in_the_arguments_is_one_line() {
     for (line, wanted) in [
         (
             "explor",
-            "there is no command “explor”: wanted catalogue, replay, explore, find, shorten, likelihood, compare, sweep, merge, linearizable, transactions, check, test, export, lesson, grade or completions (did you mean “explore”?)",
+            "there is no command “explor”: wanted catalogue, replay, explore, find, shorten, likelihood, compare, sweep, merge, linearizable, transactions, check, maelstrom, test, export, lesson, grade or completions (did you mean “explore”?)",
         ),
         ("--fast", "there is no option “--fast”: “quorum --help” lists them"),
         (
@@ -134,7 +135,7 @@ fn every_subcommand_has_examples_and_every_option_is_in_the_manual() {
         let help = output(&format!("{subcommand} --help"), "");
         assert!(help.contains("\nExamples:\n") && help.contains(&format!("  quorum {subcommand}")), "{help}");
         assert!(manual.contains(&format!("\n## {subcommand}\n")), "{subcommand}");
-        assert_eq!(options(&help).is_empty(), ["lesson", "completions"].contains(&subcommand));
+        assert_eq!(options(&help).is_empty(), ["maelstrom", "lesson", "completions"].contains(&subcommand));
         for option in options(&help) {
             assert!(manual.contains(&format!("`{option}")), "{subcommand} {option}");
         }

@@ -1,0 +1,183 @@
+//! A judged recording: its summary, its JSON and its exit status.
+
+use super::open::Site;
+use crate::error::{Error, Result, Status};
+use crate::output::report::{BAD, FAINT, GOOD, LITERAL, PLAIN, Report, STRONG, WARNING, cell};
+use crate::output::text::shell_word;
+use crate::output::{Console, FormatOptions};
+use crate::work::{Monitor, Partial};
+use playground_maelstrom::check::{self, Checker, Finding, Verdict};
+use playground_recording::text::counted;
+use playground_recording::{Ending, Recording, Workload};
+use serde::Serialize;
+use std::path::PathBuf;
+use std::time::Duration;
+
+/// How many lines of a failed node's standard error are shown.
+const LOG_LINES_MAX: usize = 30;
+/// A check may take this long in spite of Ctrl-C, so that an interrupted test still shows its findings.
+const CHECK_GRACE: Duration = Duration::from_secs(2);
+
+pub(super) struct Outcome {
+    recording: Recording,
+    report: check::Report,
+    /// Where the recording is, unless it could not be written.
+    file: Option<PathBuf>,
+    partial: Option<Partial>,
+    /// The verdict in Maelstrom's own results.
+    pub maelstrom_verdict: Option<Verdict>,
+    /// The options that the recording must be opened with for the same verdict, each after a space.
+    pub overrides: String,
+}
+
+#[derive(Serialize)]
+struct Json<'a> {
+    #[serde(flatten)]
+    report: &'a check::Report,
+    workload: Workload,
+    nodes: Vec<&'a str>,
+    seed: Option<u64>,
+    challenge: Option<&'a str>,
+    failed_node: Option<FailedNode<'a>>,
+    maelstrom_verdict: Option<Verdict>,
+    recording: Option<String>,
+    partial: Option<Partial>,
+}
+
+#[derive(Serialize)]
+struct FailedNode<'a> {
+    name: &'a str,
+    stderr: Vec<&'a str>,
+}
+
+impl Outcome {
+    /// Checks a recording.
+    pub(super) fn judge(recording: Recording, file: Option<PathBuf>, monitor: &Monitor) -> Self {
+        monitor.phase("Checking the history  {elapsed}");
+        let (mut checker, grace_end) = (Checker::new(&recording), monitor.elapsed() + CHECK_GRACE);
+        while !checker.advance(&recording) && (monitor.stop().is_none() || monitor.elapsed() < grace_end) {
+            monitor.show(0, 0, String::new);
+        }
+        let (report, partial) = (checker.report(), monitor.stop());
+        Self { recording, report, file, partial, maelstrom_verdict: None, overrides: String::new() }
+    }
+
+    pub(super) fn status(&self) -> Status {
+        match self.report.verdict {
+            _ if self.partial.is_some() => Status::Interrupted,
+            _ if self.file.is_none() => Status::Crashed,
+            Verdict::Valid => Status::Success,
+            Verdict::Invalid => Status::TestFailed,
+            Verdict::Unknown => Status::Undecided,
+            Verdict::Error => Status::Crashed,
+        }
+    }
+
+    /// Prints the summary or the JSON. A closed pipe is no error, because the exit status must still be the verdict.
+    pub(super) fn print(
+        &self,
+        format: &FormatOptions,
+        follows_another: bool,
+        console: &mut Console<'_>,
+    ) -> Result<()> {
+        let printed = if format.wants_summary(console) {
+            console.report(|summary| {
+                if follows_another {
+                    summary.blank();
+                }
+                self.tell_verdict(summary);
+                self.tell_figures(summary);
+            })
+        } else {
+            console.print_json(serde_json::to_string(&self.json())?).and_then(|()| console.flush())
+        };
+        match printed {
+            Err(Error::ClosedPipe) => Ok(()),
+            other => other,
+        }
+    }
+
+    /// Shows the recording on a site, if there is one, and returns the exit status.
+    pub(super) fn finish(self, site: Option<Site>, console: &mut Console<'_>) -> Result<Status> {
+        if let Some(site) = site.filter(|_| self.partial.is_none()) {
+            site.show(&self.recording, console)?;
+        }
+        Ok(self.status())
+    }
+
+    fn json(&self) -> Json<'_> {
+        let Self { recording, report, .. } = self;
+        Json {
+            report,
+            workload: recording.setup.workload,
+            nodes: recording.nodes().map(|node| recording.name(node)).collect(),
+            seed: recording.setup.seed,
+            challenge: recording.setup.challenge.as_deref(),
+            failed_node: self.failed_node(),
+            maelstrom_verdict: self.maelstrom_verdict,
+            recording: self.file.as_ref().map(|file| file.display().to_string()),
+            partial: self.partial,
+        }
+    }
+
+    fn failed_node(&self) -> Option<FailedNode<'_>> {
+        let Ending::NodeError { node, .. } = self.recording.ending else { return None };
+        let lines = self.recording.logs.iter().rev().filter(|line| line.node == node);
+        let mut stderr: Vec<&str> = lines.take(LOG_LINES_MAX).map(|line| &*line.text).collect();
+        stderr.reverse();
+        Some(FailedNode { name: self.recording.name(node), stderr })
+    }
+
+    fn tell_verdict(&self, summary: &mut Report) {
+        let Self { recording, report, .. } = self;
+        let style = match report.verdict {
+            Verdict::Valid => GOOD,
+            Verdict::Unknown => WARNING,
+            Verdict::Invalid | Verdict::Error => BAD,
+        };
+        let subject = format!(
+            ": {} on {}",
+            recording.setup.workload.name(),
+            counted(recording.nodes().count(), "node")
+        );
+        summary.line(&[(style, report.verdict.title()), (PLAIN, &subject)]);
+        summary.paragraph(PLAIN, &report.sentence);
+        if let Some(FailedNode { name, stderr }) = self.failed_node().filter(|node| !node.stderr.is_empty()) {
+            summary.heading(&format!("The last lines of {name}'s standard error"));
+            stderr.iter().for_each(|line| summary.line(&[(PLAIN, "  "), (PLAIN, line)]));
+        }
+        report.findings.iter().for_each(|finding| tell_finding(finding, summary));
+        for warning in report.warnings.iter().map(String::as_str).chain(self.partial.map(Partial::notice)) {
+            summary.blank();
+            summary.paragraph(WARNING, warning);
+        }
+    }
+
+    fn tell_figures(&self, summary: &mut Report) {
+        if !self.recording.operations.is_empty() {
+            let seed = self.recording.setup.seed;
+            let mut rows = self.report.statistics.rows();
+            rows.extend(seed.map(|seed| ("Seed", format!("{seed} (--seed repeats the plan, not the run)"))));
+            rows.extend(
+                self.maelstrom_verdict.map(|verdict| ("Maelstrom's verdict", verdict.title().into())),
+            );
+            summary.blank();
+            summary.facts(rows);
+        }
+        if let Some(file) = &self.file {
+            let command =
+                format!("quorum maelstrom open {}{}", shell_word(&file.to_string_lossy()), self.overrides);
+            summary.heading("To step through the recording");
+            summary.line(&[(PLAIN, "  "), (LITERAL, &command)]);
+        }
+    }
+}
+
+fn tell_finding(finding: &Finding, summary: &mut Report) {
+    summary.blank();
+    summary.line(&[(STRONG, &finding.kind), (FAINT, &format!(" ({})", counted(finding.count, "case")))]);
+    summary.table([[cell(PLAIN, &finding.sentence)]]);
+    if let Some(cycle) = &finding.cycle {
+        summary.facts(cycle.steps.iter().map(|step| (step.name.as_str(), step.micro_operations.join(", "))));
+    }
+}

@@ -1,0 +1,75 @@
+//! Process groups and pipes on Unix.
+
+use nix::sys::signal::{Signal, kill, killpg};
+use nix::unistd::Pid;
+use std::io::{self, PipeReader, Write};
+use std::os::unix::process::{CommandExt, ExitStatusExt};
+use std::process::{Child, Command, ExitStatus, Stdio};
+
+/// Reads a process group's id, and kills that group when its input ends.
+const WATCHDOG: &str = r#"read group || exit; read end; kill -s KILL -- "-$group" 2>/dev/null"#;
+
+/// A process and its descendants. Dropping it kills them.
+///
+/// If `quorum` ends without dropping it, even by SIGKILL, the system closes the pipe to a watchdog, which kills the group.
+pub(super) struct Group {
+    leader: Pid,
+    watchdog: Child,
+}
+
+impl Group {
+    /// Starts a process in a new group, which the terminal's Ctrl-C does not reach.
+    pub(super) fn spawn(command: &mut Command) -> io::Result<(Child, Self)> {
+        // It inherits standard output and error, so whoever reads them to their end has also waited for the watchdog.
+        let mut watchdog =
+            Command::new("/bin/sh").args(["-c", WATCHDOG]).stdin(Stdio::piped()).process_group(0).spawn()?;
+        let child = command.process_group(0).spawn().inspect_err(|_| _ = watchdog.wait())?;
+        let group = Self { leader: Pid::from_raw(child.id().cast_signed()), watchdog };
+        let mut pipe = group.watchdog.stdin.as_ref().expect("it is piped");
+        pipe.write_all(format!("{}\n", group.leader).as_bytes())?;
+        Ok((child, group))
+    }
+
+    pub(super) fn set_paused(&self, is_paused: bool) {
+        self.signal(if is_paused { Signal::SIGSTOP } else { Signal::SIGCONT });
+    }
+
+    /// Signals the group, and the descendants that have left it, as `timeout` does. Some may have ended already.
+    fn signal(&self, signal: Signal) {
+        let (mut descendants, mut unvisited) = (vec![], children(self.leader));
+        while let Some(process) = unvisited.pop() {
+            descendants.push(process);
+            unvisited.extend(children(process));
+        }
+        _ = killpg(self.leader, signal);
+        for process in descendants {
+            _ = kill(process, signal);
+        }
+    }
+}
+
+impl Drop for Group {
+    fn drop(&mut self) {
+        self.signal(Signal::SIGKILL);
+        _ = self.watchdog.kill();
+        _ = self.watchdog.wait();
+    }
+}
+
+/// Returns the number of bytes that wait in a pipe.
+pub(super) fn unread_bytes(pipe: &PipeReader) -> u64 {
+    rustix::io::ioctl_fionread(pipe).unwrap_or(0)
+}
+
+/// Returns the name of the signal that ended a process.
+pub(super) fn signal_name(status: ExitStatus) -> Option<&'static str> {
+    Signal::try_from(status.signal()?).ok().map(Signal::as_str)
+}
+
+/// Returns a process's children. Only Linux lists them.
+fn children(parent: Pid) -> Vec<Pid> {
+    let threads = std::fs::read_dir(format!("/proc/{parent}/task")).into_iter().flatten().flatten();
+    let list: String =
+        threads.filter_map(|thread| std::fs::read_to_string(thread.path().join("children")).ok()).collect();
+    list.split_whitespace().filter_map(|id| id.parse().ok()).map(Pid::from_raw).collect()
+}
