@@ -30,7 +30,7 @@ fn lists_with_final_reads_are_decided_exactly() {
     for seed in seeds() {
         let (case, _) = with_final_reads(seed, true);
         let report = report(&case);
-        kinds.extend(report.anomalies.iter().map(|anomaly| anomaly.kind));
+        kinds.extend(report.anomalies.iter().map(|anomaly| anomaly.kind.meaning()));
         // Like Elle, read uncommitted allows a list to fork. The oracle does not.
         let is_lenient =
             |model: &Model| has(&report, Kind::IncompatibleOrder) && model.name().ends_with("uncommitted");
@@ -43,26 +43,18 @@ fn lists_with_final_reads_are_decided_exactly() {
         }
     }
     expect![[r#"
-        G1a
-        G1b
-        dirty-update
-        future-read
-        incompatible-order
-        internal
-        lost-update
-        G0
-        G1c
-        G-single
-        G-nonadjacent
-        G2-item
-        G0-process
-        G1c-process
-        G-single-process
-        G2-item-process
-        G0-realtime
-        G1c-realtime
-        G-single-realtime
-        G2-item-realtime
+        a committed append on top of an aborted one
+        a cycle in which adjacent reads miss writes
+        a cycle in which nonadjacent reads miss writes
+        a cycle in which one read misses a write
+        a cycle of writes
+        a read of an aborted write
+        a read of an intermediate write
+        a read of the transaction's own later write
+        a read that contradicts its own transaction
+        circular information flow
+        conflicting orders of appends
+        two updates of the same version
     "#]]
     .assert_eq(&kinds.iter().map(|kind| format!("{kind}\n")).collect::<String>());
 }
