@@ -1,12 +1,13 @@
 //! Combines the files of one of Maelstrom's runs into a recording.
 
-use super::folder::{Folder, JOURNAL, LOG, NODE_LOGS};
+use super::folder::{Folder, JOURNAL, LOG, NODE_LOGS, RESULTS};
 use super::history::History;
 use super::journal::Journal;
-use super::operations::{UNNAMED_CODE, mark_final};
+use super::operations::{UNNAMED_CODE, lacks_poll_result, mark_final};
 use super::setup::Sources;
 use super::{Error, Overrides, ending, network};
 use playground_recording::file::DURATION_MAX_US;
+use playground_recording::text::counted;
 use playground_recording::{Ending, EndpointId, LogLine, Outcome, Recording};
 
 /// Maximum number of log lines. Each node has an equal share.
@@ -48,8 +49,15 @@ fn warnings(folder: &Folder<'_>, history: &History) -> Vec<String> {
     if folder.has_lfs_pointers {
         warnings.push("Some files are only Git LFS pointers. `git lfs pull` fetches them.".into());
     }
-    if history.operations.is_empty() && history.is_complete {
-        warnings.push("The run's history is missing or empty.".into());
+    if history.missing_count > 0 {
+        let missing = counted(history.missing_count, "operation");
+        warnings.push(format!("The history lacks {missing} that {RESULTS} counts."));
+    }
+    if history.operations.iter().any(lacks_poll_result) {
+        warnings.push(
+            "Maelstrom left the final polls' results out of history.edn. Add test.jepsen or history.txt."
+                .into(),
+        );
     }
     if history.is_untimed {
         warnings.push(

@@ -7,6 +7,7 @@ use crate::check::Verdict;
 use playground_engine::history::Value;
 use playground_recording::text::excerpt;
 use playground_recording::{Ending, EndpointId, EndpointKind, Recording};
+use std::collections::BTreeSet;
 
 /// Returns the verdict in `results.edn`.
 pub(super) fn maelstrom_verdict(folder: &Folder<'_>) -> Option<Verdict> {
@@ -56,7 +57,11 @@ fn node_error(recording: &Recording, message: &str) -> Option<(EndpointId, Strin
     } else if first.starts_with("Malformed RPC response") {
         malformed_reply(message)
     } else if first.contains("STDOUT") {
-        format!("printed a line that is not a message: {}", excerpt(lines.find(|line| !line.is_empty())?))
+        // Maelstrom quotes the output as a paragraph, which may have several lines.
+        let output = lines.map(str::trim).skip_while(|line| line.is_empty());
+        let output: Vec<_> =
+            output.take_while(|line| !line.is_empty() && !line.starts_with("Did you mean")).collect();
+        format!("printed a line that is not a message: “{}”", excerpt(&output.join(" ")))
     } else {
         return None;
     };
@@ -69,8 +74,12 @@ fn failed_topology(recording: &Recording) -> Option<(EndpointId, String)> {
         let field = format!(r#""type":"{kind}""#);
         recording.messages.iter().filter(move |message| message.body.contains(&field))
     };
-    let ready: Vec<_> = with_type("topology_ok").map(|reply| reply.from).collect();
+    let replies = with_type("topology_ok").filter(|reply| reply.body.contains("in_reply_to"));
+    let ready: BTreeSet<_> = replies.map(|reply| reply.from).collect();
     let mut asked = with_type("topology").map(|request| request.to);
     let node = asked.find(|id| recording.kind(*id) == EndpointKind::Node && !ready.contains(id))?;
-    Some((node, format!("{} did not reply to `topology` with `topology_ok`.", recording.name(node))))
+    Some((
+        node,
+        format!("{} did not reply to `topology` with `topology_ok` and `in_reply_to`.", recording.name(node)),
+    ))
 }

@@ -1,6 +1,6 @@
 //! Reads a run's history, and pairs its events.
 
-use super::edn::{elements, entries, field, integer, json, word, words};
+use super::edn::{elements, entries, field, integer, json, printed_field, word, words};
 use super::folder::{Folder, HISTORY_EDN, HISTORY_TXT, RESULTS, TEST};
 use super::{Error, operations, test_file};
 use playground_engine::history::{Unreadable, Value, read_value};
@@ -24,8 +24,12 @@ pub(super) struct History {
     pub retired_us: BTreeMap<u32, u64>,
     /// Whether the times are made up.
     pub is_untimed: bool,
-    /// Whether the test ran to its end.
+    /// How many more operations `results.edn` counts.
+    pub missing_count: usize,
+    /// Whether it reaches the end of the test.
     pub is_complete: bool,
+    /// Whether reading stopped at an unreadable event.
+    is_cut_off: bool,
     /// The index of each process's open operation.
     open: BTreeMap<u32, usize>,
     /// When the nemesis began its current action.
@@ -45,15 +49,18 @@ impl History {
     pub(super) fn read(folder: &Folder<'_>) -> Result<Self, Error> {
         let mut history = match folder.file(HISTORY_EDN) {
             Some(file) => Self::from_edn(&file.bytes).map_err(|error| Error::new(&file.path, error))?,
-            None => folder.file(TEST).and_then(|file| Self::from_test_file(&file.bytes)).unwrap_or_default(),
+            None => Self::from_other_files(folder)?,
         };
-        if let Some(file) = folder.file(HISTORY_TXT).filter(|_| history.operations.is_empty()) {
-            history =
-                Self::from_text(&folder.text(HISTORY_TXT)).map_err(|error| Error::new(&file.path, error))?;
+        if history.operations.iter().any(operations::lacks_poll_result) {
+            operations::restore_polls(&mut history.operations, Self::from_other_files(folder)?.operations);
         }
+        let expected =
+            integer(field(&printed_field(&folder.text(RESULTS), "stats"), "count")).unwrap_or(0_usize);
+        history.missing_count = expected.saturating_sub(history.operations.len());
         // Maelstrom writes these only after the last operation.
         let has_ended = [HISTORY_EDN, HISTORY_TXT, RESULTS].iter().any(|name| folder.file(name).is_some());
-        history.is_complete = has_ended && history.open.is_empty();
+        history.is_complete =
+            has_ended && !history.is_cut_off && history.missing_count == 0 && history.open.is_empty();
         Ok(history)
     }
 
@@ -66,10 +73,17 @@ impl History {
         Ok(history)
     }
 
-    fn from_test_file(bytes: &[u8]) -> Option<Self> {
+    fn from_other_files(folder: &Folder<'_>) -> Result<Self, Error> {
         let mut history = Self::default();
-        test_file::events(bytes).try_for_each(|event| history.add(&event)).ok()?;
-        Some(history)
+        if let Some(file) = folder.file(TEST) {
+            history.is_cut_off = test_file::events(&file.bytes).any(|event| history.add(&event).is_err());
+        }
+        match folder.file(HISTORY_TXT).filter(|_| history.is_cut_off || history.operations.is_empty()) {
+            Some(file) => {
+                Self::from_text(&folder.text(HISTORY_TXT)).map_err(|error| Error::new(&file.path, error))
+            }
+            None => Ok(history),
+        }
     }
 
     /// Reads lines of a process, a type, a function, a value and an error, with tabs between them.

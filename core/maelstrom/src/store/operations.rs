@@ -50,6 +50,25 @@ pub(super) fn malformed_reply(complaint: &str) -> String {
     format!("sent a reply that Maelstrom refused as malformed{detail}")
 }
 
+/// Returns whether an operation is a successful poll without its messages. For kafka's final operations, Maelstrom
+/// writes the generator's values to `history.edn`, instead of the real ones.
+pub(super) fn lacks_poll_result(operation: &Operation) -> bool {
+    matches!(&operation.outcome, Outcome::Ok(value) if &**value == r#"[["poll"]]"#)
+}
+
+/// Takes such polls' results, and the assigned keys, from another copy of the history.
+pub(super) fn restore_polls(operations: &mut [Operation], copies: Vec<Operation>) {
+    for (operation, copy) in operations.iter_mut().zip(copies) {
+        if (operation.process, &operation.function) != (copy.process, &copy.function) {
+            return;
+        }
+        let is_assignment = &*operation.function == "assign" && operation.completed_us.is_some();
+        if is_assignment || lacks_poll_result(operation) {
+            (operation.input, operation.outcome) = (copy.input, copy.outcome);
+        }
+    }
+}
+
 /// Returns the smallest number of workers that explains the process numbers. Worker `w` of `n` begins as process `w`,
 /// and adds `n` after each operation of unknown outcome.
 pub(super) fn worker_count(history: &History) -> Option<usize> {

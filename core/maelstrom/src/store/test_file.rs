@@ -33,15 +33,22 @@ pub(super) fn events(bytes: &[u8]) -> impl Iterator<Item = Value> {
 fn event_map(event: Value) -> Value {
     let Some((others, fields)) = elements(&event).split_last() else { return event };
     let named = EVENT_FIELDS.map(Value::text).into_iter().zip(fields.iter().cloned());
-    Value::Map(entries(others).iter().cloned().chain(named).collect())
+    Value::Map(named.chain(entries(others).iter().cloned()).collect())
 }
 
-/// Returns the data of the blocks of a type, up to the first block that was not finished.
+/// Returns the data of the blocks of a type.
 fn blocks(bytes: &[u8], wanted: u8) -> impl Iterator<Item = &[u8]> {
     let mut rest = bytes.get(FILE_HEADER_BYTES..).filter(|_| bytes.starts_with(MAGIC)).unwrap_or_default();
     let all = std::iter::from_fn(move || {
-        let length = usize::try_from(u64::from_be_bytes(*rest.first_chunk()?)).ok()?;
-        rest.split_off(..length)?.split_at_checked(BLOCK_HEADER_BYTES)
+        let header: &[u8; BLOCK_HEADER_BYTES] = rest.first_chunk()?;
+        let (length, kind) = match u64::from_be_bytes(*header.first_chunk()?) {
+            // A header is written last, so an interrupted test's history has none.
+            0 => (rest.len(), STREAM_BLOCK),
+            length => (usize::try_from(length).ok()?.min(rest.len()), *header.last()?),
+        };
+        let data = rest.split_off(..length)?.get(BLOCK_HEADER_BYTES..)?;
+        // Jepsen leaves room for the header twice.
+        Some((kind, data.strip_prefix(&[0; BLOCK_HEADER_BYTES]).unwrap_or(data)))
     });
-    all.filter(move |(header, _)| header.ends_with(&[0, wanted])).map(|(_, data)| data)
+    all.filter(move |(kind, _)| *kind == wanted).map(|(_, data)| data)
 }

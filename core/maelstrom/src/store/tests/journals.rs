@@ -5,11 +5,7 @@ use playground_recording::{Delivery, Ending, EndpointId, EndpointKind, LossCause
 
 /// Milliseconds, direction and message of each event.
 const EVENTS: [(i64, &str, &str); 9] = [
-    (
-        0,
-        "send",
-        r#"0 "c0" "n1" {:type "topology" :topology {"n1" ["n2"] "n2" []}}"#,
-    ),
+    (0, "send", r#"0 "c0" "n1" {:type "topology" :topology {"n1" ["n2"] "n2" []}}"#),
     (1, "recv", r#"0 "c0" "n1" {}"#),
     (510, "send", r#"1 "c0" "n1" {:type "broadcast" :message 7}"#),
     (511, "recv", r#"1 "c0" "n1" {}"#),
@@ -25,16 +21,10 @@ fn run() -> Vec<File> {
     let stripe = |first: usize| {
         let events = EVENTS.iter().enumerate().skip(first).step_by(2).flat_map(
             |(number, (time_ms, direction, message))| {
-                encoded(&format!(
-                    "[{number} {} :{direction} [{message}]]",
-                    (time_ms - 600) * 1_000_000
-                ))
+                encoded(&format!("[{number} {} :{direction} [{message}]]", (time_ms - 600) * 1_000_000))
             },
         );
-        file(
-            &format!("net-journal/{first}.fressian"),
-            events.collect::<Vec<_>>(),
-        )
+        file(&format!("net-journal/{first}.fressian"), events.collect::<Vec<_>>())
     };
     let history = history(
         r#"5 :nemesis info start-partition [:isolated {"n1" #{"n2"}, "n2" #{"n1"}}]
@@ -49,10 +39,7 @@ fn run() -> Vec<File> {
 fn the_history_moves_to_the_journals_clock() {
     let recording = open(&run());
     assert_eq!(recording.operations[0].invoked_us, 510_000);
-    assert_eq!(
-        (recording.faults[0].start_us, recording.faults[0].end_us),
-        (505_000, Some(800_000))
-    );
+    assert_eq!((recording.faults[0].start_us, recording.faults[0].end_us), (505_000, Some(800_000)));
     assert_eq!(recording.duration_us, 5_000_000);
     assert_eq!(recording.warnings, [""; 0]);
 }
@@ -60,37 +47,19 @@ fn the_history_moves_to_the_journals_clock() {
 #[test]
 fn the_journal_gives_bodies_endpoints_and_the_topology() {
     let recording = open(&run());
-    assert_eq!(
-        &*recording.messages[1].body,
-        r#"{"message":7,"type":"broadcast"}"#
-    );
-    assert_eq!(
-        recording.kind(recording.messages[1].from),
-        EndpointKind::Client
-    );
-    assert_eq!(
-        recording.kind(recording.messages[2].to),
-        EndpointKind::Service
-    );
+    assert_eq!(&*recording.messages[1].body, r#"{"message":7,"type":"broadcast"}"#);
+    assert_eq!(recording.kind(recording.messages[1].from), EndpointKind::Client);
+    assert_eq!(recording.kind(recording.messages[2].to), EndpointKind::Service);
     assert_eq!(recording.setup.topology, [vec![EndpointId(1)], vec![]]);
 }
 
 #[test]
 fn a_message_without_a_receipt_is_lost_unless_the_run_ended_first() {
-    let deliveries: Vec<_> = open(&run()).messages[2..]
-        .iter()
-        .map(|message| message.delivery)
-        .collect();
+    let deliveries: Vec<_> = open(&run()).messages[2..].iter().map(|message| message.delivery).collect();
     let expected = [
         Delivery::Delivered { time_us: 612_000 },
-        Delivery::Lost {
-            time_us: 613_000,
-            cause: LossCause::Partition,
-        },
-        Delivery::Lost {
-            time_us: 1_000_000,
-            cause: LossCause::Unknown,
-        },
+        Delivery::Lost { time_us: 613_000, cause: LossCause::Partition },
+        Delivery::Lost { time_us: 1_000_000, cause: LossCause::Unknown },
         Delivery::Pending,
     ];
     assert_eq!(deliveries, expected);
@@ -124,18 +93,10 @@ fn a_journal_may_break_off_after_the_history() {
 fn the_journal_names_the_node_that_ignored_its_topology() {
     let mut files = run();
     files.truncate(2);
-    files.push(file(
-        "jepsen.log",
-        format!("{LOG}jepsen.core: Test crashed!\nException: Client read timeout"),
-    ));
-    let sentence = "n1 did not reply to `topology` with `topology_ok`.".into();
-    assert_eq!(
-        open(&files).ending,
-        Ending::NodeError {
-            node: EndpointId(0),
-            sentence
-        }
-    );
+    files
+        .push(file("jepsen.log", format!("{LOG}jepsen.core: Test crashed!\nException: Client read timeout")));
+    let sentence = "n1 did not reply to `topology` with `topology_ok` and `in_reply_to`.".into();
+    assert_eq!(open(&files).ending, Ending::NodeError { node: EndpointId(0), sentence });
 }
 
 #[test]

@@ -25,17 +25,19 @@ const LOG: &str = r#"2024-01-01 10:00:00,000 INFO jepsen.core: Running test:
 "#;
 
 fn file(name: &str, content: impl AsRef<[u8]>) -> File {
-    File {
-        path: format!("run/{name}"),
-        bytes: content.as_ref().into(),
-    }
+    File { path: format!("run/{name}"), bytes: content.as_ref().into() }
 }
 
 /// Returns a `history.edn`, from lines of milliseconds, process, type, function, and a value with any further fields.
 fn history(lines: &str) -> File {
     let events = lines.lines().map(|line| {
-        let [time_ms, process, kind, function, value] = line.trim().splitn(5, ' ').collect::<Vec<_>>()[..] else { panic!("{line}") };
-        format!("{{:time {time_ms}000000, :process {process}, :type :{kind}, :f :{function}, :value {value}}}\n")
+        let [time_ms, process, kind, function, value] = line.trim().splitn(5, ' ').collect::<Vec<_>>()[..]
+        else {
+            panic!("{line}")
+        };
+        format!(
+            "{{:time {time_ms}000000, :process {process}, :type :{kind}, :f :{function}, :value {value}}}\n"
+        )
     });
     file("history.edn", events.collect::<String>())
 }
@@ -43,10 +45,7 @@ fn history(lines: &str) -> File {
 /// Reads a run, and checks that its recording keeps the invariants that the file reader enforces.
 fn open_with(files: &[File], overrides: &Overrides) -> Result<Opened, String> {
     let opened = read(files, overrides).map_err(|error| error.to_string())?;
-    assert_eq!(
-        playground_recording::file::read(&written(&opened.recording)).as_ref(),
-        Ok(&opened.recording)
-    );
+    assert_eq!(playground_recording::file::read(&written(&opened.recording)).as_ref(), Ok(&opened.recording));
     Ok(opened)
 }
 

@@ -10,41 +10,17 @@ fn runs_are_ordered_by_time_across_workloads_and_zones() {
         "s/lin-kv/20231231T235959.000Z",
         "s/renamed",
     ];
-    let paths = expected.map(|run| {
-        if run.ends_with(".gz") {
-            run.into()
-        } else {
-            format!("{run}/jepsen.log")
-        }
-    });
-    let found = runs(
-        paths
-            .iter()
-            .map(String::as_str)
-            .chain(["s/latest/jepsen.log"]),
-    );
-    assert_eq!(
-        found.iter().map(|run| &run.path).collect::<Vec<_>>(),
-        expected
-    );
+    let paths =
+        expected.map(|run| if run.ends_with(".gz") { run.into() } else { format!("{run}/jepsen.log") });
+    let found = runs(paths.iter().map(String::as_str).chain(["s/latest/jepsen.log"]));
+    assert_eq!(found.iter().map(|run| &run.path).collect::<Vec<_>>(), expected);
 }
 
 #[test]
 fn a_run_lists_only_the_files_that_are_read() {
-    let needed = [
-        "latest/history.edn",
-        "latest/net-journal/0.fressian",
-        "latest/node-logs/n0.log",
-    ];
-    let others = [
-        "latest/rate.png",
-        "latest/independent/3/history.edn",
-        "latest/net-journal/._0.fressian",
-    ];
-    let expected = Run {
-        path: "latest".into(),
-        files: needed.map(Into::into).into(),
-    };
+    let needed = ["latest/history.edn", "latest/net-journal/0.fressian", "latest/node-logs/n0.log"];
+    let others = ["latest/rate.png", "latest/independent/3/history.edn", "latest/net-journal/._0.fressian"];
+    let expected = Run { path: "latest".into(), files: needed.map(Into::into).into() };
     assert_eq!(runs(others.into_iter().chain(needed)), [expected]);
 }
 
@@ -63,12 +39,6 @@ fn files_without_a_run_are_refused() {
         error(&[file("a.recording.gz", b"\x1f\x8b")]),
         "run/a.recording.gz: line 1: the file is truncated"
     );
-    let pointer = file(
-        "history.edn",
-        "version https://git-lfs.github.com/spec/v1\n",
-    );
-    assert_eq!(
-        error(&[pointer]),
-        "run: found only Git LFS pointers: run `git lfs pull`"
-    );
+    let pointer = file("history.edn", "version https://git-lfs.github.com/spec/v1\n");
+    assert_eq!(error(&[pointer]), "run: found only Git LFS pointers: run `git lfs pull`");
 }
