@@ -1,12 +1,6 @@
 //! Numbers and names in sentences.
 
-/// Returns a number with thousands separators: `8,811`.
-pub fn grouped(number: u64) -> String {
-    match number / 1_000 {
-        0 => number.to_string(),
-        thousands => format!("{},{:03}", grouped(thousands), number % 1_000),
-    }
-}
+pub use playground_recording::text::grouped;
 
 /// Returns a number with a regular noun: `1 step`, `1,200 steps`.
 pub fn counted(number: u64, noun: &str) -> String {

@@ -38,7 +38,9 @@ impl Check {
             stuck.key,
             told(stuck.operation)
         );
-        if !indices.is_empty() {
+        if indices.is_empty() {
+            sentence += " Before it was asked, no operation on the key had succeeded.";
+        } else {
             sentence += &format!(" Before it was asked, {}.", text::list(indices.iter().copied().map(told)));
         }
         indices.push(stuck.operation);

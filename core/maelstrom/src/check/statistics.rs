@@ -3,7 +3,7 @@
 use super::operations::{end_us, is_ok, is_refused};
 use super::{Quantiles, Statistics};
 use playground_recording::follow::is_between_servers;
-use playground_recording::{Operation, Recording, text};
+use playground_recording::{Operation, Outcome, Recording, text};
 
 impl Statistics {
     /// Returns all figures but the stable latency, which the check of a set measures.
@@ -62,5 +62,6 @@ impl Quantiles {
 /// Returns whether an operation ended without a result, and certainly had no effect.
 fn has_failed(operation: &Operation) -> bool {
     let only_reads = matches!(&*operation.function, "read" | "assign");
-    is_refused(operation) || (only_reads && operation.completed_us.is_some() && !is_ok(operation))
+    let is_unserved = matches!(operation.outcome, Outcome::Error { .. } | Outcome::NoReply);
+    is_refused(operation) || (only_reads && is_unserved && operation.completed_us.is_some())
 }

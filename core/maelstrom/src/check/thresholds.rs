@@ -1,7 +1,8 @@
 //! Compares a run's figures with the thresholds of its challenge.
 
-use super::{Finding, Judgement, Statistics};
+use super::{Finding, Judgement, Quantiles, Statistics};
 use crate::challenge::{Challenge, Thresholds};
+use playground_recording::follow::{delivered_us, is_between_servers};
 use playground_recording::{Recording, text};
 
 pub(super) fn check(recording: &Recording, statistics: &Statistics, judgement: &mut Judgement) {
@@ -10,13 +11,11 @@ pub(super) fn check(recording: &Recording, statistics: &Statistics, judgement: &
         judgement.undecided.get_or_insert(format!("There is no challenge “{}”.", text::excerpt(id)));
         return;
     };
-    let node_count = recording.nodes().count().to_string();
-    for (option, actual) in [("-w", recording.setup.workload.name()), ("--node-count", &node_count)] {
-        if let Some(wanted) = challenge.option(option).filter(|wanted| *wanted != actual) {
-            judgement
-                .warnings
-                .push(format!("Challenge {id} has “{option} {wanted}”, but this run has {actual}."));
-        }
+    if let Some(option) = unmet_option(recording, challenge) {
+        judgement
+            .undecided
+            .get_or_insert(format!("This run is no test of challenge {id}, which has “{option}”."));
+        return;
     }
     match challenge.thresholds {
         Some(thresholds) if recording.faults.is_empty() => compare(id, thresholds, statistics, judgement),
@@ -25,6 +24,25 @@ pub(super) fn check(recording: &Recording, statistics: &Statistics, judgement: &
         )),
         None => {}
     }
+}
+
+/// Returns an option of the challenge that the run visibly did not have.
+fn unmet_option(recording: &Recording, challenge: Challenge) -> Option<String> {
+    let Recording { setup, messages, .. } = recording;
+    let unmet = |option: &str, is_met: &dyn Fn(&str) -> bool| {
+        challenge.option(option).filter(|value| !is_met(value)).map(|value| format!("{option} {value}"))
+    };
+    let has_latency = |latency_ms: u64| {
+        let sent = messages.iter().filter(|message| is_between_servers(recording, message));
+        let delays =
+            Quantiles::of(sent.filter_map(|message| delivered_us(message)?.checked_sub(message.sent_us)));
+        // Measured delays are not exact, so a tenth less is accepted.
+        delays.is_none_or(|delays| delays.median_us >= latency_ms * 900)
+    };
+    unmet("-w", &|name| name == setup.workload.name())
+        .or_else(|| unmet("--node-count", &|count| count.parse() == Ok(recording.nodes().count())))
+        .or_else(|| unmet("--nemesis", &|name| setup.nemeses.iter().any(|nemesis| nemesis.name() == name)))
+        .or_else(|| unmet("--latency", &|latency_ms| latency_ms.parse().is_ok_and(has_latency)))
 }
 
 fn compare(id: &str, thresholds: Thresholds, statistics: &Statistics, judgement: &mut Judgement) {

@@ -5,11 +5,12 @@
 //! property of the run itself, so no search or shortening can produce a failure by leaving out the repair or the wait.
 
 use super::checks::{self, Problem};
-use super::{KEY_DOES_NOT_EXIST, PRECONDITION_FAILED, Reply, Workload};
+use super::{Reply, Workload};
 use crate::error::one_line;
 use playground_core::history::History;
 use playground_core::prelude::*;
 use playground_engine::internal::Recovery;
+use playground_workload::rules::key_value::is_observation;
 use std::sync::Arc;
 
 /// A message between a client and a node.
@@ -56,13 +57,9 @@ pub(super) struct Call {
 impl Call {
     /// Returns whether its reply is an error that says nothing about the data.
     pub(super) fn is_rejected(&self) -> bool {
-        let results: &[u64] = match self.name {
-            "read" => &[KEY_DOES_NOT_EXIST],
-            "cas" => &[KEY_DOES_NOT_EXIST, PRECONDITION_FAILED],
-            _ => &[],
-        };
         self.reply.as_ref().is_some_and(|(_, reply)| {
-            reply.is_error() && results.iter().all(|code| reply.body["code"] != *code)
+            reply.is_error()
+                && !reply.body["code"].as_u64().is_some_and(|code| is_observation(self.name, code))
         })
     }
 }

@@ -11,7 +11,7 @@ use crate::description::leaked;
 use playground_core::id::OperationId;
 use playground_core::protocol::{ArgSpec, Operation, OperationKind, OperationSpec, Outcome};
 use playground_core::view::MemberKind;
-use playground_workload::error::{self, KEY_DOES_NOT_EXIST, PRECONDITION_FAILED};
+use playground_workload::error;
 use serde::Deserialize;
 use serde_json::{Value, json};
 use std::sync::Arc;

@@ -5,9 +5,10 @@
 //! counter looks like a value that its receiver ignores.
 
 use super::scan::{Path, scan_integers};
-use super::{delivered_us, is_between_servers};
+use super::{delivered_us, is_between_servers, message_type};
 use crate::{EndpointId, EndpointKind, Message, Outcome, Recording, Workload};
 use playground_workload::rules::set::Elements;
+use std::collections::BTreeSet;
 
 /// A set of fields, with one bit for each.
 type FieldSet = u64;
@@ -109,6 +110,24 @@ impl Fields {
             Some(field) if field & self.unrelated != 0 => Meaning::Unrelated,
             _ => Meaning::Uncertain,
         }
+    }
+
+    /// Returns the types of the messages whose carriers hold nothing but 0, if other types carry other values. Go writes 0 into a field
+    /// that was never set, so there it need not be the value.
+    pub(super) fn types_with_only_zero<'a>(&self, recording: &'a Recording) -> BTreeSet<Option<&'a str>> {
+        let (mut with_zero, mut with_others) = (BTreeSet::new(), BTreeSet::new());
+        for message in recording.messages.iter().filter(|message| is_between_servers(recording, message)) {
+            let kind = message_type(message);
+            if !with_others.contains(&kind) {
+                scan_integers(&message.body, |path, number| {
+                    if self.meaning(path) == Meaning::Carrier {
+                        let kinds = if number == 0 { &mut with_zero } else { &mut with_others };
+                        kinds.insert(kind);
+                    }
+                });
+            }
+        }
+        if with_others.is_empty() { BTreeSet::new() } else { &with_zero - &with_others }
     }
 
     fn field(&self, path: Path) -> Option<FieldSet> {

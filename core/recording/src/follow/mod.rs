@@ -11,6 +11,7 @@ mod tests;
 
 use crate::{Delivery, EndpointId, EndpointKind, Message, Outcome, Recording};
 use fields::{Fields, Meaning};
+use playground_workload::Object;
 use scan::{Path, scan};
 
 /// The limits of a [`Trail`], for its reader.
@@ -53,13 +54,18 @@ impl Follower {
             ..Trail::default()
         };
         trail.add_operations(recording, &pattern);
+        let unset_types = (trail.has_known_fields && pattern.text == "0")
+            .then(|| self.fields.types_with_only_zero(recording))
+            .filter(|types| !types.is_empty());
+        let may_be_unset =
+            |message| unset_types.as_ref().is_some_and(|types| types.contains(&message_type(message)));
         for (index, message) in (0..).zip(&recording.messages) {
             let is_between_servers = is_between_servers(recording, message);
             let meaning = if added_us.is_some_and(|added_us| message.sent_us < added_us) {
                 Meaning::Unrelated
             } else if !is_between_servers || !trail.has_known_fields {
                 pattern.find(&message.body, |_| Meaning::Carrier)
-            } else if trail.has_value(message.from, message.sent_us) {
+            } else if trail.has_value(message.from, message.sent_us) && !may_be_unset(message) {
                 pattern.find(&message.body, |path| self.fields.meaning(path))
             } else {
                 pattern.find(&message.body, |path| self.fields.meaning(path).min(Meaning::Uncertain))
@@ -123,6 +129,10 @@ pub const fn delivered_us(message: &Message) -> Option<u64> {
         Delivery::Delivered { time_us } => Some(time_us),
         Delivery::Lost { .. } | Delivery::Pending => None,
     }
+}
+
+fn message_type(message: &Message) -> Option<&str> {
+    Object::parse(&message.body).ok()?.json("type")
 }
 
 /// A value to look for.

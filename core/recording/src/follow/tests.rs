@@ -72,3 +72,17 @@ fn every_part_of_a_body_can_be_scanned() {
         }
     }
 }
+
+#[test]
+fn a_field_that_is_always_zero_does_not_carry_the_value_zero() {
+    let messages = [
+        (20, 0, 1, r#"{"type":"gossip","message":17}"#),
+        (21, 0, 1, r#"{"type":"gossip","message":0}"#),
+        (22, 0, 2, r#"{"type":"gossip_ok","message":0}"#),
+    ];
+    let mut recording = run(Workload::Broadcast, &messages);
+    let first = recording.operations[0].clone();
+    recording.operations.push(Operation { input: "0".into(), outcome: Outcome::Ok("0".into()), ..first });
+    let trail = follow(&recording, "0");
+    assert_eq!([trail.messages, trail.uncertain_messages], [[1], [2]]);
+}

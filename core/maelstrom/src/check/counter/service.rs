@@ -26,7 +26,7 @@ struct Key {
     stored: Option<Access>,
     /// Each node's last read, unless it has written since.
     reads: BTreeMap<EndpointId, KeyRead>,
-    /// The first read whose node then overwrote a value that it had not seen; that value; and the write.
+    /// The first read whose node then overwrote a greater value; that value; and the write.
     overwrite: Option<[Access; 3]>,
 }
 
@@ -94,7 +94,7 @@ impl Key {
 
     fn on_write(&mut self, node: EndpointId, written: Option<Access>) {
         if let (Some(read), Some(stored), Some(written)) = (self.reads.get(&node), self.stored, written)
-            && read.returned.value != stored.value
+            && read.returned.value < stored.value
             && stored.node != node
         {
             self.overwrite.get_or_insert([read.returned, stored, written]);

@@ -4,7 +4,7 @@
 //! them may hold the value in another field.
 
 use crate::check::faults::{crashes, cut_of};
-use crate::check::operations::{clause, end_us, evidence, is_ok, is_read};
+use crate::check::operations::{clause, end_us, evidence, is_ok, is_read, result};
 use playground_recording::follow::{Trail, delivered_us, follow, is_between_servers};
 use playground_recording::{Delivery, EndpointId, Evidence, Message, Nemesis, Operation, Recording, text};
 use std::collections::{BTreeMap, BTreeSet};
@@ -110,7 +110,10 @@ impl<'a> Case<'a> {
     fn sightings(&self) -> Vec<Story> {
         let operations =
             self.trail.operations.iter().rev().map(|index| &self.recording.operations[*index as usize]);
-        let replies = operations.filter(|own| own.node == self.read.node && is_ok(own)).map(|own| {
+        // A read that has it as a string does not return the value.
+        let quoted = format!("\"{}\"", self.value);
+        let shows_value = |own: &Operation| result(own).is_some_and(|json| !json.contains(&quoted));
+        let replies = operations.filter(|own| own.node == self.read.node && shows_value(own)).map(|own| {
             let time_us = end_us(own);
             let text = if is_read(own) {
                 format!("returned it at {}", text::time(time_us))
@@ -155,9 +158,9 @@ impl<'a> Case<'a> {
         let (direction, node, messages) = sides
             .into_iter()
             .find(|(.., messages)| !messages.iter().any(|(_, own)| self.has_arrived(own)))?;
-        let route = format!("{direction} {} since then", self.recording.name(node));
+        let route = format!("{direction} {} after that", self.recording.name(node));
         let cause = match messages[..] {
-            [] => format!("no server message went {route}"),
+            [] => format!("there was no server message {route}"),
             _ => self.fates(&messages, &route),
         };
         self.is_new_to_node().then(|| self.never_got(&cause, &messages))
@@ -200,7 +203,7 @@ impl<'a> Case<'a> {
             return self.never_got(&format!("{nobody}, and {fates}"), &stopped);
         }
         let neighbours = recording.setup.topology.get(self.read.node.index()).into_iter().flatten().copied();
-        let neighbours = Vec::from_iter(neighbours.filter(has_value));
+        let neighbours = BTreeSet::from_iter(neighbours.filter(has_value));
         let (label, holders) = match neighbours.len() {
             0 => ("", recording.nodes().filter(has_value).collect()),
             1 => ("its neighbour ", neighbours),

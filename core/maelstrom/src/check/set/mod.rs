@@ -138,16 +138,17 @@ impl Check {
 
     fn lost(&self, recording: &Recording) -> Option<Finding> {
         let node = |read: &u32| -> EndpointId { recording.operations[*read as usize].node };
-        let mut cases = self.traces.iter().zip(self.elements.values()).filter_map(|(trace, value)| {
+        let cases = self.traces.iter().zip(self.elements.values()).filter_map(|(trace, value)| {
             let (known_us, witness) = trace.known?;
             let is_later = |read: &u32| known_us < recording.operations[*read as usize].invoked_us;
             let mut reads = Vec::from_iter(trace.final_misses.iter().copied().filter(is_later));
             reads.sort_by_key(node);
             (!reads.is_empty()).then_some((value, witness, reads))
         });
-        let (value, witness, reads) = cases.next()?;
+        // Zero is the hardest value to follow, because it is also the default of unset fields.
+        let (value, witness, reads) = cases.clone().min_by_key(|(value, ..)| **value == 0)?;
         let (sentence, evidence) = lost::explain(recording, &value.to_string(), witness, &reads);
-        Some(Finding::new("lost-value", 1 + cases.count(), sentence, evidence))
+        Some(Finding::new("lost-value", cases.count(), sentence, evidence))
     }
 }
 

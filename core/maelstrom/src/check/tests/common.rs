@@ -77,7 +77,7 @@ fn challenge(id: &str, message_count: usize) -> Run {
     run.update(1_000, 0, "broadcast 0");
     run.ask(1_601, 1, "read", ok("[]"));
     for _ in 0..message_count {
-        run.send(2_000, 0, 1, "{}");
+        run.send(2_000, 0, 1, "{}").delivery = Delivery::Delivered { time_us: 2_100_000 };
     }
     run.finish(&["[0]"; 25]);
     run
@@ -95,8 +95,7 @@ fn figures_must_be_below_the_thresholds() {
         median-latency (1): The median stable latency is 600 ms; challenge 3d requires less than 400 ms.
         maximum-latency (1): The maximum stable latency is 600 ms; challenge 3d requires less than 600 ms.
         Unknown: Challenge 3e cannot be judged without recorded messages.
-        Valid: Every acknowledged value reached every node, and none was invented or duplicated (1 value, 25 nodes).
-        warning: Challenge 3b has “--node-count 5”, but this run has 25.
+        Unknown: This run is no test of challenge 3b, which has “--node-count 5”.
         Unknown: There is no challenge “9”."#]].assert_eq(&reports.join("\n"));
     let mut run = challenge("3d", 1);
     run.isolate(500, 1_500, 1);
@@ -131,4 +130,15 @@ fn server_messages_include_services_and_losses_but_no_clients_or_copies() {
 fn quantiles_are_not_interpolated() {
     let expected = Quantiles { min_us: 1, median_us: 101, p95_us: 191, p99_us: 199, max_us: 200 };
     assert_eq!(Quantiles::of((1..=200).rev()), Some(expected));
+}
+
+#[test]
+fn an_easier_run_does_not_pass_a_challenge() {
+    let mut fast = challenge("3e", 0);
+    fast.send(2_000, 0, 1, "{}");
+    assert_eq!(fast.text(), "Unknown: This run is no test of challenge 3e, which has “--latency 100”.");
+    let mut calm = Run::new(Workload::UniqueIds, 3);
+    calm.0.setup.challenge = Some("2".into());
+    calm.ask(1_000, 0, "generate", ok("1"));
+    assert_eq!(calm.text(), "Unknown: This run is no test of challenge 2, which has “--nemesis partition”.");
 }

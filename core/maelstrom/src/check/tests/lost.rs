@@ -139,8 +139,8 @@ fn silence_explains_a_loss_in_any_encoding() {
     let client = run.endpoint("c0", EndpointKind::Client);
     run.update(3_200, 0, "broadcast 17");
     run.send(3_200, 0, client, r#"{"type":"broadcast_ok"}"#);
-    expect!["n0 acknowledged 17 at 3.2 s; n1 never got it; no server message went from n0 since then."]
+    expect!["n0 acknowledged 17 at 3.2 s; n1 never got it; there was no server message from n0 after that."]
         .assert_eq(&run.finish(&["[17]", "[]"]).sentence());
     run.lose(3_201, 0, 1, r#"{"bits":"AAAC"}"#, LossCause::Unknown);
-    expect!["n0 acknowledged 17 at 3.2 s; n1 never got it; the only message from n0 since then was lost for an unknown reason."].assert_eq(&run.sentence());
+    expect!["n0 acknowledged 17 at 3.2 s; n1 never got it; the only message from n0 after that was lost for an unknown reason."].assert_eq(&run.sentence());
 }

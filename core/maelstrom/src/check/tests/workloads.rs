@@ -54,7 +54,12 @@ fn store() -> Run {
 #[test]
 fn results_and_errors_of_a_store_must_be_linearizable() {
     expect!["Valid: The history is linearizable (2 keys)."].assert_eq(&store().text());
-    let cases = [("read [0,null]", ok("[0,1]")), ("read [1,null]", error(20)), ("cas [1,[4,0]]", error(22))];
+    let cases = [
+        ("read [0,null]", ok("[0,1]")),
+        ("read [1,null]", error(20)),
+        ("cas [1,[4,0]]", error(22)),
+        ("read [2,null]", ok("[2,3]")),
+    ];
     let sentences = cases.map(|(request, outcome)| {
         let mut run = store();
         run.ask(6_000, 1, request, outcome);
@@ -63,7 +68,8 @@ fn results_and_errors_of_a_store_must_be_linearizable() {
     expect![[r#"
         On key 0, n1 read 1 at 6 s, which no order of the requests explains. Before it was asked, n0 swapped 1 for 2 at 2 s, n0 read 2 at 4 s and n0 read 2 at 5 s.
         On key 1, n1 read no value at 6 s, which no order of the requests explains. Before it was asked, n0 wrote 4 at 1.5 s.
-        On key 1, n1 did not find 4 for a swap at 6 s, which no order of the requests explains. Before it was asked, n0 wrote 4 at 1.5 s."#]].assert_eq(&sentences.join("\n"));
+        On key 1, n1 did not find 4 for a swap at 6 s, which no order of the requests explains. Before it was asked, n0 wrote 4 at 1.5 s.
+        On key 2, n1 read 3 at 6 s, which no order of the requests explains. Before it was asked, no operation on the key had succeeded."#]].assert_eq(&sentences.join("\n"));
 }
 
 #[test]
