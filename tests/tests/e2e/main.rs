@@ -43,5 +43,6 @@ mod teaching;
 mod time;
 mod tools;
 mod tour;
+mod transactions;
 mod truth;
 mod whole;

@@ -8,7 +8,7 @@ use playground_transactions::Cycle;
 use yew::prelude::*;
 
 /// The most transactions that are drawn, and the most reasons that are listed.
-const STEPS_MAX: usize = 100;
+pub const STEPS_MAX: usize = 100;
 
 /// Properties of [`CycleFigure`].
 #[derive(Properties, PartialEq)]
@@ -50,7 +50,7 @@ pub fn CycleFigure(CycleFigureProps { cycle }: &CycleFigureProps) -> Html {
                 }
             </ol>
             <figcaption>
-                { format!("Each transaction must come before the next, so {} would come before itself.", first.name) }
+                { format!("No serial order fits these arrows: {} would have to precede itself.", first.name) }
             </figcaption>
         </figure>
     }

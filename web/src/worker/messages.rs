@@ -19,7 +19,7 @@ pub trait Job: 'static {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Request {
     /// Start the job with this name, for this encoded request.
-    Start(String, Vec<u8>),
+    Start(String, #[serde(with = "serde_bytes")] Vec<u8>),
     /// Start a job after [`Reply::WantsPrograms`], whether or not they could be loaded.
     Restart(String, Vec<u8>),
     /// Stop advancing the task, and send an update.

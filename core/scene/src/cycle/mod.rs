@@ -87,5 +87,5 @@ fn arrow(points: &[Point], dependency: Dependency) -> Shape {
     shaft.push('L', last.to);
     let look = Look::of(dependency);
     let line = |data| Shape::path(data).stroke(look.color, 2.0).round_caps();
-    Shape::group([line(shaft.0).dashes(look.dashes), line(last.head(9.0))])
+    Shape::group([line(shaft.0).dashes(look.dashes), line(last.head(8.0) + "Z").fill(look.color)])
 }

@@ -1,24 +1,27 @@
 //! The tab that checks a history from a text or a file.
 
+use super::options::OptionsForm;
 use super::state::{HistoryAction, HistoryFile, HistoryState};
-use crate::state::use_drafts;
-use crate::ui::{Checkbox, focus};
-use crate::worker::jobs::history::{ImportOptions, NIL_READS};
+use crate::state::{RecordingOpener, use_drafts};
+use crate::ui::focus;
 use js_sys::Uint8Array;
-use playground_core::history::INPUT_BYTES_MAX;
-use playground_core::linearizability::ModelKind;
+use playground_recording::file::is_recording;
 use playground_scene::words::grouped;
+use playground_service::transactions::BYTES_MAX;
+use std::io::BufRead;
 use std::rc::Rc;
+use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
-use web_sys::{File, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
+use web_sys::{ClipboardEvent, File, HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-/// The name of the draft that holds the options.
-pub(super) const OPTIONS_DRAFT: &str = "history-options";
 /// The name of the draft that holds the text.
 const TEXT_DRAFT: &str = "history-text";
+/// The longest pasted text that enters the text area. The browser takes seconds to lay out a longer one.
+const PASTED_BYTES_MAX: usize = 1 << 20;
 
-const EXAMPLE: &str =
+const WRITE_SKEW: &str = include_str!("write-skew.edn");
+const PLACEHOLDER: &str =
     "{:process 0, :type :invoke, :f :write, :value 3}\n{:process 0, :type :ok, :f :write, :value 3}";
 
 #[derive(Properties, PartialEq)]
@@ -41,19 +44,51 @@ pub(super) fn ImportTab(ImportTabProps { state, text_area, error, send }: &Impor
             focus::focus(&area);
         }
     });
+    let on_example = {
+        let (text_area, drafts) = (text_area.clone(), drafts.clone());
+        send.reform(move |_| {
+            // The example must not replace the user's own text.
+            let is_free =
+                |area: &HtmlTextAreaElement| !area.hidden() && ["", WRITE_SKEW].contains(&&*area.value());
+            let Some(area) = text_area.cast().filter(is_free) else {
+                return HistoryAction::SetFile(HistoryFile::of_text("write-skew.edn", WRITE_SKEW.into()));
+            };
+            area.set_value(WRITE_SKEW);
+            drafts.set(TEXT_DRAFT, WRITE_SKEW);
+            HistoryAction::CheckImport
+        })
+    };
+    let onpaste = {
+        let send = send.clone();
+        move |event: Event| {
+            if let Some(text) = long_pasted_text(&event) {
+                event.prevent_default();
+                send.emit(HistoryAction::SetFile(HistoryFile::of_text("Pasted text", text)));
+            }
+        }
+    };
     let oninput = send.reform(move |event: InputEvent| {
         drafts.set(TEXT_DRAFT, &event.target_unchecked_into::<HtmlTextAreaElement>().value());
         HistoryAction::EditImport
     });
     html! {
         <div class="history-import">
-            <OptionsForm options={state.options.clone()} {send} />
+            <OptionsForm options={state.options.clone()} has_transactions={state.has_transactions} {send} />
+            <div class="button-row">
+                <button type="button" class="button primary check-history" onclick={send.reform(|_| HistoryAction::CheckImport)}>
+                    { "Check" }
+                </button>
+                <FileButton {send} />
+                <button type="button" class="button" title="An example of two transactions" onclick={on_example}>
+                    { "Try write skew" }
+                </button>
+            </div>
             if let Some(file) = &state.file {
                 <ChosenFile file={file.clone()} {send} />
             }
             <textarea ref={text_area} id="history-text" data-draft={TEXT_DRAFT} rows="4" hidden={state.file.is_some()}
                 spellcheck="false" aria-label="A history as text"
-                aria-describedby={error.is_some().then_some("history-error")} placeholder={EXAMPLE} {oninput} />
+                aria-describedby={error.is_some().then_some("history-error")} placeholder={PLACEHOLDER} {oninput} {onpaste} />
             { error.clone().unwrap_or_default() }
             <p class="fine">
                 { "Paste or choose Jepsen’s history.edn, history.txt or jepsen.log, JSON lines, or Porcupine’s operations \
@@ -64,69 +99,34 @@ pub(super) fn ImportTab(ImportTabProps { state, text_area, error, send }: &Impor
 }
 
 #[derive(Properties, PartialEq)]
-struct OptionsFormProps {
-    options: ImportOptions,
+struct FileButtonProps {
     send: Callback<HistoryAction>,
 }
 
-/// The model, the checker's assumptions, and the buttons that start a check.
+/// Lets the user choose a file. A history is checked, and a recording opens in its viewer.
 #[component]
-fn OptionsForm(OptionsFormProps { options, send }: &OptionsFormProps) -> Html {
-    let (drafts, initial_field) = (use_drafts(), use_node_ref());
-    let set_options = send.reform(move |options: ImportOptions| {
-        drafts.save_setting(OPTIONS_DRAFT, &options);
-        HistoryAction::SetOptions(options)
-    });
-    let on_model = edit(options, &set_options, |options, model| options.model = model);
-    let on_nil_reads = edit(options, &set_options, |options, index| options.nil_reads = index);
-    let on_order = edit(options, &set_options, |options, is_checked| options.ignores_times = is_checked);
-    let on_initial = edit(options, &set_options, |options, event: Event| {
-        options.initial = event.target_unchecked_into::<HtmlInputElement>().value();
-    });
-    let on_file = {
-        let send = send.clone();
-        move |event: Event| {
-            let input: HtmlInputElement = event.target_unchecked_into();
-            if let Some(file) = input.files().and_then(|files| files.get(0)) {
-                let send = send.clone();
-                spawn_local(async move {
-                    send.emit(
-                        read_file(file).await.map_or_else(HistoryAction::ShowError, HistoryAction::SetFile),
-                    );
-                });
-            }
-            // Otherwise choosing the same file again fires no event.
-            input.set_value("");
+fn FileButton(FileButtonProps { send }: &FileButtonProps) -> Html {
+    let (send, opener) = (send.clone(), use_context::<RecordingOpener>());
+    let onchange = move |event: Event| {
+        let input: HtmlInputElement = event.target_unchecked_into();
+        if let Some(file) = input.files().and_then(|files| files.get(0)) {
+            let (send, opener) = (send.clone(), opener.clone());
+            spawn_local(async move {
+                match (read_file(&file).await, opener) {
+                    (Ok(read), Some(RecordingOpener(open))) if is_recording(&read.bytes) => open.emit(file),
+                    (Ok(read), _) => send.emit(HistoryAction::SetFile(read)),
+                    (Err(message), _) => send.emit(HistoryAction::ShowError(message)),
+                }
+            });
         }
-    };
-    // A render must not overwrite what the user is typing.
-    let initial = match initial_field.cast::<HtmlInputElement>() {
-        Some(input) if focus::active_element().as_ref() == Some(&input) => input.value(),
-        _ => options.initial.clone(),
+        // Otherwise choosing the same file again fires no event.
+        input.set_value("");
     };
     html! {
-        <>
-            <div class="button-row">
-                <label for="history-model">{ "Data type" }</label>
-                { index_select("history-model", &ModelKind::ALL.map(ModelKind::id), options.model, &on_model) }
-                <label for="history-initial">{ "Initial value" }</label>
-                <input ref={initial_field} id="history-initial" type="text" size="6" placeholder="nothing"
-                    title="The object’s value before the first operation, such as 0" value={initial}
-                    oninput={send.reform(|_| HistoryAction::EditImport)} onchange={on_initial} />
-                <button type="button" class="button primary check-history" onclick={send.reform(|_| HistoryAction::CheckImport)}>
-                    { "Check" }
-                </button>
-                <label class="button file">
-                    { "Choose a file" }
-                    <input type="file" id="history-file" accept=".edn,.jsonl,.json,.txt,.log" onchange={on_file} />
-                </label>
-            </div>
-            <div class="button-row">
-                <label for="history-nil-reads">{ "Reads of nil" }</label>
-                { index_select("history-nil-reads", &NIL_READS.map(|(_, label)| label), options.nil_reads, &on_nil_reads) }
-                <Checkbox label="Order by lines, not timestamps" checked={options.ignores_times} on_change={on_order} />
-            </div>
-        </>
+        <label class="button file">
+            { "Choose a file" }
+            <input type="file" id="history-file" accept=".edn,.jsonl,.json,.txt,.log,.gz" {onchange} />
+        </label>
     }
 }
 
@@ -139,7 +139,9 @@ struct ChosenFileProps {
 /// The name and the length of the file that replaces the text.
 #[component]
 fn ChosenFile(ChosenFileProps { file, send }: &ChosenFileProps) -> Html {
-    let lines = file.bytes.split_inclusive(|byte| *byte == b'\n').count();
+    // `BufRead` searches a word at a time, which matters for a large file.
+    let mut rest = &file.bytes[..];
+    let lines = std::iter::from_fn(|| rest.skip_until(b'\n').ok().filter(|bytes| *bytes > 0)).count();
     html! {
         <p class="history-shown">
             <b>{ &file.name }</b>
@@ -151,44 +153,19 @@ fn ChosenFile(ChosenFileProps { file, send }: &ChosenFileProps) -> Html {
     }
 }
 
-/// Returns a callback that applies its input to a copy of the options, and passes that to `on_change`.
-fn edit<T: 'static>(
-    options: &ImportOptions,
-    on_change: &Callback<ImportOptions>,
-    apply: impl Fn(&mut ImportOptions, T) + 'static,
-) -> Callback<T> {
-    let options = options.clone();
-    on_change.reform(move |input| {
-        let mut options = options.clone();
-        apply(&mut options, input);
-        options
-    })
-}
-
-/// Renders a drop-down list that reports the index of the chosen label.
-fn index_select(
-    id: &'static str,
-    labels: &[&'static str],
-    selected: usize,
-    on_change: &Callback<usize>,
-) -> Html {
-    let onchange = on_change.reform(|event: Event| {
-        usize::try_from(event.target_unchecked_into::<HtmlSelectElement>().selected_index()).unwrap_or(0)
-    });
-    html! {
-        <select {id} {onchange}>
-            for (index, label) in labels.iter().enumerate() {
-                <option selected={index == selected}>{ *label }</option>
-            }
-        </select>
-    }
+/// Returns a pasted text if it is too long for the text area, and would be its whole content.
+fn long_pasted_text(event: &Event) -> Option<String> {
+    let area: HtmlTextAreaElement = event.target_unchecked_into();
+    let selected = area.selection_end().ok()?? - area.selection_start().ok()??;
+    let text = event.dyn_ref::<ClipboardEvent>()?.clipboard_data()?.get_data("text").ok()?;
+    (text.len() > PASTED_BYTES_MAX && selected == area.text_length()).then_some(text)
 }
 
 /// Reads a file. Returns a message for the user if it is unreadable or too large to check.
-async fn read_file(file: File) -> Result<Rc<HistoryFile>, String> {
+async fn read_file(file: &File) -> Result<Rc<HistoryFile>, String> {
     let name = file.name();
-    if file.size() > INPUT_BYTES_MAX as f64 {
-        return Err(format!("{name}: the file is larger than the limit of {} MB", INPUT_BYTES_MAX >> 20));
+    if file.size() > BYTES_MAX as f64 {
+        return Err(format!("{name}: the file is larger than the limit of {} MB", BYTES_MAX >> 20));
     }
     match JsFuture::from(file.array_buffer()).await {
         Ok(buffer) => Ok(Rc::new(HistoryFile { name, bytes: Uint8Array::new(&buffer).to_vec() })),

@@ -5,9 +5,11 @@ mod export;
 mod gestures;
 mod import;
 mod operations;
+mod options;
 mod result;
 mod state;
 mod tasks;
+mod transactions;
 
 use crate::components::panel::ToolPanel;
 use crate::state::{LayoutAction, Phase, Tool, use_dispatcher, use_drafts};
@@ -15,7 +17,7 @@ use crate::ui::{Icon, IconImage, focus};
 use events::EventsTab;
 use export::ExportTab;
 use import::ImportTab;
-use result::{CheckResult, verdict};
+use result::{CheckResult, Checked, verdict};
 use state::{HistoryAction, HistoryState, Tab};
 use std::rc::Rc;
 use tasks::use_tasks;
@@ -45,8 +47,8 @@ pub fn HistoryTool() -> Html {
         actions.dispatch(action);
     });
     let result = match state.tab {
-        Tab::Run => tasks.check.result(),
-        Tab::Import => tasks.import.result(),
+        Tab::Run => tasks.check.result().map(Checked::Run),
+        Tab::Import => tasks.import.result().map(Checked::Import),
         Tab::Events | Tab::Export => None,
     };
     let (phase, on_retry) = tasks.of_tab(state.tab);
@@ -66,7 +68,7 @@ pub fn HistoryTool() -> Html {
         <ToolPanel id={Tool::History.element_id()} class="history" label="Client history">
             <header class="history-head">
                 <h2>{ if state.tab == Tab::Events { "All events of the run" } else { "Client history" } }</h2>
-                { verdict(result.as_deref(), phase.is_busy()) }
+                { verdict(result.as_ref(), phase.is_busy()) }
                 <div class="button-row">
                     for (tab, label) in TABS {
                         <button type="button" class="button" aria-pressed={(state.tab == tab).to_string()}
@@ -101,7 +103,7 @@ pub fn HistoryTool() -> Html {
 #[component]
 pub fn HistoryProvider(props: &ChildrenProps) -> Html {
     let drafts = use_drafts();
-    let state = use_reducer(|| HistoryState::new(drafts.load(import::OPTIONS_DRAFT).unwrap_or_default()));
+    let state = use_reducer(|| HistoryState::new(drafts.load(options::OPTIONS_DRAFT).unwrap_or_default()));
     let context = HistoryContext { state: Rc::new((*state).clone()), actions: state.dispatcher() };
     html! {
         <ContextProvider<HistoryContext> {context}>{ props.children.clone() }</ContextProvider<HistoryContext>>

@@ -18,6 +18,8 @@ pub(super) struct HistoryState {
     pub(super) import_checks: u32,
     /// Whether the import is as it was at the last of them.
     pub(super) is_import_checked: bool,
+    /// Whether the last check found transactions although another data type was chosen.
+    pub(super) has_transactions: bool,
     /// Whether the export is JSON lines rather than EDN.
     pub(super) is_export_json: bool,
     /// The part of the diagram that the user wants to see.
@@ -45,6 +47,13 @@ pub(super) struct HistoryFile {
     pub(super) bytes: Vec<u8>,
 }
 
+impl HistoryFile {
+    /// Returns a text in the form of a file.
+    pub(super) fn of_text(name: &str, text: String) -> Rc<Self> {
+        Rc::new(Self { name: name.into(), bytes: text.into() })
+    }
+}
+
 /// A change of the [`HistoryState`].
 #[derive(Clone)]
 pub(super) enum HistoryAction {
@@ -58,6 +67,8 @@ pub(super) enum HistoryAction {
     EditImport,
     /// Checks the import.
     CheckImport,
+    /// The check of the import has ended.
+    EndCheck { has_transactions: bool },
     /// Checks a file, and shows it in place of the text.
     SetFile(Rc<HistoryFile>),
     /// Returns from the file to the text.
@@ -111,6 +122,10 @@ impl Reducible for HistoryState {
             }
             HistoryAction::EditImport => (state.is_import_checked, state.file_error) = (false, None),
             HistoryAction::CheckImport => state.check_import(),
+            HistoryAction::EndCheck { has_transactions } => {
+                state.has_transactions =
+                    has_transactions && state.options.model != ImportOptions::TRANSACTIONS;
+            }
             HistoryAction::SetFile(file) => {
                 state.file = Some(file);
                 state.check_import();
@@ -118,7 +133,9 @@ impl Reducible for HistoryState {
             HistoryAction::RemoveFile => {
                 state = Self { tab: state.tab, viewport: state.viewport, ..Self::new(state.options) }
             }
-            HistoryAction::ShowError(message) => state.file_error = Some(message),
+            HistoryAction::ShowError(message) => {
+                (state.is_import_checked, state.file_error) = (false, Some(message))
+            }
             HistoryAction::Export { as_json } => state.is_export_json = as_json,
             HistoryAction::ResolveClick(asked, Viewport { about, other, .. }) => {
                 if asked.click == state.viewport.click {

@@ -4,7 +4,8 @@ use super::HistoryContext;
 use super::state::{HistoryAction, Tab};
 use crate::state::{Phase, RunState, TaskHandle, Tool, use_run, use_task, use_task_for};
 use crate::ui::dom;
-use crate::worker::jobs::{CheckHistory, DrawDiagram, ExportHistory};
+use crate::worker::jobs::history::CheckedImport;
+use crate::worker::jobs::{CheckHistory, CheckImport, DrawDiagram, ExportHistory};
 use crate::worker::viewport::Viewport;
 use playground_service::history::Source;
 use web_sys::HtmlTextAreaElement;
@@ -19,7 +20,7 @@ const PADDING_PX: u32 = 32;
 pub(super) struct Tasks {
     pub(super) check: TaskHandle<CheckHistory>,
     pub(super) diagram: TaskHandle<DrawDiagram>,
-    pub(super) import: TaskHandle<CheckHistory>,
+    pub(super) import: TaskHandle<CheckImport>,
     pub(super) export: TaskHandle<ExportHistory>,
 }
 
@@ -68,15 +69,18 @@ pub(super) fn use_tasks(context: &HistoryContext, text_area: &NodeRef) -> Tasks 
         }
     });
 
-    let import = use_task::<CheckHistory>();
-    let own = import.clone();
+    let import = use_task::<CheckImport>();
+    let (own, actions) = (import.clone(), context.actions.clone());
     use_effect_with(state.is_import_checked.then_some(state.import_checks), move |check| {
         if check.is_none() {
             return own.clear();
         }
         let typed = || text_area.cast::<HtmlTextAreaElement>().map(|area| area.value().into_bytes());
         let bytes = state.file.as_ref().map(|file| file.bytes.clone()).or_else(typed);
-        own.start(Source::Text { bytes: bytes.unwrap_or_default(), options: state.options.for_check() });
+        own.start_then(state.options.request(bytes.unwrap_or_default()), move |end| {
+            let has_transactions = matches!(end.as_deref(), Ok(CheckedImport::Transactions(_)));
+            actions.dispatch(HistoryAction::EndCheck { has_transactions });
+        });
     });
     Tasks { check, diagram, import, export }
 }

@@ -1,14 +1,17 @@
 //! The options of an import, and what the page shows of a history.
 
+use super::ImportRequest;
 use playground_core::history::{EventOrder, NilReads};
 use playground_core::linearizability::ModelKind;
 use playground_service::history::{Options, WeakerModel};
+use playground_transactions::Model;
 use serde::{Deserialize, Serialize};
+use std::ops::Not;
 
 /// What the reader chose for an imported history.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct ImportOptions {
-    /// Position of the model in `ModelKind::ALL`.
+    /// Position of the model in `ModelKind::ALL`, or [`Self::TRANSACTIONS`].
     pub model: usize,
     /// The object's initial value, as typed; empty if none was given.
     pub initial: String,
@@ -16,10 +19,33 @@ pub struct ImportOptions {
     pub nil_reads: usize,
     /// Whether the lines order the events even where their timestamps contradict them.
     pub ignores_times: bool,
+    /// What transactions are checked against; `None` for the default.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub consistency: Option<Model>,
+    /// Whether a transaction's write is assumed to come after the writes that it has read.
+    #[serde(default, skip_serializing_if = "Not::not")]
+    pub writes_follow_reads: bool,
 }
 
 impl ImportOptions {
-    /// Returns the options for the check. A position that is out of range stands for the first choice.
+    /// The position of transactions among the data types.
+    pub const TRANSACTIONS: usize = ModelKind::ALL.len();
+
+    /// Returns the request to check a file.
+    pub fn request(&self, bytes: Vec<u8>) -> ImportRequest {
+        let models = vec![self.consistency.unwrap_or_default()];
+        ImportRequest {
+            bytes,
+            options: self.for_check(),
+            isolation: playground_transactions::Options {
+                models,
+                writes_follow_reads: self.writes_follow_reads,
+            },
+            is_transactions: self.model == Self::TRANSACTIONS,
+        }
+    }
+
+    /// Returns the options for linearizability. A position that is out of range stands for the first choice.
     pub fn for_check(&self) -> Options {
         Options {
             initial: Some(self.initial.trim()).filter(|text| !text.is_empty()).map(String::from),

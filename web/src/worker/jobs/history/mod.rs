@@ -1,6 +1,7 @@
 //! Checks a run's history or an imported one for linearizability, and draws and explains the verdict.
 
 mod data;
+mod import;
 mod layout;
 #[cfg(test)]
 mod tests;
@@ -8,6 +9,7 @@ mod tests;
 pub use data::{
     Bar, BarEnd, BarPlace, CheckedHistory, Exported, HistoryLayout, HistoryVerdict, ImportOptions, NIL_READS,
 };
+pub use import::{CheckImport, CheckedImport, ImportRequest};
 
 use super::session_of;
 use layout::arrange;
