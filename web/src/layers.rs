@@ -12,9 +12,11 @@ const COMPONENTS: &[&str] = &[
     "highlight",
     "mark_shape",
     "panel",
+    "step_slider",
     "thumbnail",
     "verdict_icon",
     "charts",
+    "cycle",
     "figures",
     "narration",
     "controls",
@@ -28,6 +30,7 @@ const COMPONENTS: &[&str] = &[
     "spacetime",
     "course",
     "catalogue",
+    "recording",
     "page",
 ];
 
