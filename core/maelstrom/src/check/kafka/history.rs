@@ -21,6 +21,8 @@ pub(super) enum Action {
     Send { key: String, message: String, offset: Option<i64> },
     /// It received these messages of each key.
     Poll(BTreeMap<String, Vec<Sighting>>),
+    /// It polled, but the result is missing, as in the final polls of a store's `history.edn`.
+    UnrecordedPoll,
     /// It polled without success.
     FailedPoll,
     /// It chose the keys that its process polls from now on.
@@ -71,6 +73,10 @@ impl<'a> History<'a> {
 
     pub(super) fn operation(&self, index: u32) -> &'a Operation {
         &self.recording.operations[index as usize]
+    }
+
+    pub(super) fn has_unrecorded_polls(&self) -> bool {
+        self.actions.iter().any(|(_, action)| matches!(action, Action::UnrecordedPoll))
     }
 
     /// Returns the name of the node that an operation asked.
@@ -126,7 +132,7 @@ impl<'a> History<'a> {
                 }
             }
             Action::Assign(keys) => assigned.clone_from(keys),
-            Action::FailedPoll | Action::Nothing => {}
+            Action::UnrecordedPoll | Action::FailedPoll | Action::Nothing => {}
         }
         self.actions.push((index, action));
     }
@@ -155,6 +161,7 @@ impl Action {
                 let [(_, key, message)]: [(IgnoredAny, _, Value); 1] = from_str(&operation.input).ok()?;
                 Self::Send { key, message: message.to_string(), offset: None }
             }
+            ("poll", Outcome::Ok(value)) if *value == operation.input => Self::UnrecordedPoll,
             ("poll", Outcome::Ok(value)) => {
                 let [(_, batches)]: [(IgnoredAny, Batches); 1] = from_str(value).ok()?;
                 let sighting = |(offset, message): (i64, Value)| Sighting {
@@ -168,7 +175,15 @@ impl Action {
                 Self::Poll(batches.collect())
             }
             ("poll", _) => Self::FailedPoll,
-            ("assign", Outcome::Ok(_)) => Self::Assign(from_str(&operation.input).ok()?),
+            ("assign", Outcome::Ok(_)) => {
+                // The final assignments in `history.edn` have numbers as keys.
+                let keys: Vec<Value> = from_str(&operation.input).ok()?;
+                Self::Assign(
+                    keys.iter()
+                        .map(|key| key.as_str().map_or_else(|| key.to_string(), String::from))
+                        .collect(),
+                )
+            }
             ("assign" | "crash", _) => Self::Nothing,
             _ => return None,
         })

@@ -32,13 +32,23 @@ pub(super) fn check(recording: &Recording) -> Judgement {
         )
     });
     let acknowledged: usize = history.logs.values().map(|log| log.acknowledged.len()).sum();
+    let mut undecided = (acknowledged == 0).then(|| "No message was acknowledged.".to_owned());
+    if history.has_unrecorded_polls() {
+        let missing = [Anomaly::Lost, Anomaly::Unseen].map(|anomaly| cases.findings.remove(&anomaly));
+        let count = missing.iter().flatten().map(|finding| finding.count).sum();
+        if count > 0 {
+            let messages = text::counted(count, "acknowledged message");
+            undecided =
+                Some(format!("The results of some polls are missing, and the other polls lack {messages}."));
+        }
+    }
     Judgement {
         findings: cases.findings.into_values().collect(),
         held: format!(
             "Every acknowledged message was polled, at an offset of its own ({}).",
             text::counted(acknowledged, "message")
         ),
-        undecided: (acknowledged == 0).then(|| "No message was acknowledged.".to_owned()),
+        undecided,
         warnings: tolerated.into_iter().collect(),
     }
 }

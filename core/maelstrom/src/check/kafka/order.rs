@@ -17,6 +17,7 @@ pub(super) fn check(history: &History, cases: &mut Cases) {
                     positions.entry(key).or_default().on_poll(history, key, batch, cases);
                 }
             }
+            Action::UnrecordedPoll => positions.clear(),
             Action::FailedPoll => positions.values_mut().for_each(|position| position.has_failed_poll = true),
             Action::Send { key, message, .. } => {
                 // A poll may show the offset of a send that was not acknowledged.

@@ -176,6 +176,23 @@ fn only_the_sends_of_one_client_must_get_rising_offsets() {
 }
 
 #[test]
+fn a_poll_without_its_result_may_have_returned_anything() {
+    let end = |story: Story| {
+        let poll = r#"[["poll"]]"#;
+        story.add(2, "assign", "[0]", Outcome::Ok("[0]".into())).add(
+            2,
+            "poll",
+            poll,
+            Outcome::Ok(poll.into()),
+        )
+    };
+    assert_eq!(check(&end(three_messages()).0).undecided, None);
+    end(three_messages().send(0, 40, 4)).gives(&expect![
+        "The results of some polls are missing, and the other polls lack 1 acknowledged message."
+    ]);
+}
+
+#[test]
 fn an_empty_or_foreign_history_has_no_verdict() {
     Story::new().add(0, "crash", "null", Outcome::NoReply).gives(&expect!["No message was acknowledged."]);
     three_messages().poll(1, "[1]").gives(&expect![[r#"The operation “poll [["poll"]] → [["poll",{"k":[1]}]]” at 4.999 s does not fit the workload kafka."#]]);
