@@ -69,7 +69,10 @@ impl Harness {
             Nemesis::Crash => FaultKind::Crash(running?),
             Nemesis::Pause => FaultKind::Pause(running?),
             _ if nodes.len() < 2 => return None,
-            Nemesis::Partition => FaultKind::Partition(partition(&nodes, random)),
+            Nemesis::Partition => {
+                let is_first = !self.recording.faults.iter().any(|fault| fault.kind.nemesis() == nemesis);
+                FaultKind::Partition(partition(&nodes, is_first, random))
+            }
             Nemesis::OneWay => {
                 FaultKind::OneWay(split(&nodes, random.between(1, nodes.len() as u64 - 1) as usize))
             }
@@ -99,11 +102,13 @@ impl Harness {
 }
 
 /// Returns the cut links of one of Jepsen's four partitions. A shape that would cut nothing isolates one node.
-fn partition(nodes: &[EndpointId], random: &mut Stream) -> Links {
+///
+/// The first may be the only one of a test. It is never the ring, in which messages can go around every cut.
+fn partition(nodes: &[EndpointId], is_first: bool, random: &mut Stream) -> Links {
     match random.below(4) {
         0 => split(nodes, nodes.len() / 2),
         1 if nodes.len() > 3 => split(nodes, (nodes.len() - 1) / 3),
-        2 if nodes.len() > 3 => ring(nodes),
+        2 if nodes.len() > 3 && !is_first => ring(nodes),
         _ => split(nodes, 1),
     }
 }

@@ -14,7 +14,7 @@ const SETUP_TIMEOUT_US: u64 = 10 * S;
 pub(super) struct Node {
     state: State,
     is_paused: bool,
-    /// Whether it has been restarted, and may not yet be able to handle messages of nodes and services.
+    /// Whether it has just started, and may not yet be able to handle messages of nodes and services.
     is_disconnected: bool,
     /// The messages that have arrived and wait for it, oldest first.
     pub(super) held: Vec<usize>,
@@ -51,7 +51,7 @@ impl Node {
 impl Harness {
     pub(super) fn start_node(&mut self, node: EndpointId) {
         self.outputs.push_back(Output::Start(node.index()));
-        self.nodes[node.index()].is_disconnected = self.phase != Phase::Starting;
+        self.nodes[node.index()].is_disconnected = true;
         let name = self.recording.name(node);
         self.send_setup(
             node,
@@ -87,8 +87,10 @@ impl Harness {
             self.nodes[node.index()].state = State::Ready;
             self.reconnect(node);
             self.unblock_clients();
-        } else if self.phase != Phase::Starting {
-            // At the start of the test, the topology waits for every node's reply to `init`.
+        } else if self.phase == Phase::Starting {
+            // The topology waits for every node's reply to `init`, which may depend on this node.
+            self.reconnect(node);
+        } else {
             self.send_topology(node);
         }
     }
@@ -105,7 +107,7 @@ impl Harness {
         self.fail(node, &predicate);
     }
 
-    /// Lets a restarted node receive all messages. It is ready, or has sent one whose reply it may need to become ready.
+    /// Lets a new process receive all messages. It is ready, or has sent one whose reply it may need to become ready.
     pub(super) fn reconnect(&mut self, node: EndpointId) {
         if std::mem::take(&mut self.nodes[node.index()].is_disconnected) {
             self.deliver_held(node);

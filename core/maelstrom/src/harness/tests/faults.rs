@@ -24,7 +24,7 @@ fn gossip_survives_each_fault_and_a_single_send_only_those_that_lose_nothing() {
     expect![[r#"
         partition: Invalid: n2 acknowledged 15 at 1.661 s; n1 never got it; the only message to n1 was lost in the partition.
         one-way: Invalid: n1 acknowledged 14 at 1.476 s; n0 never got it; the only message to n0 was lost in a one-way cut. It is also missing on n2.
-        crash: Invalid: n0 acknowledged 0 at 0.035 s; n1 returned it at 1.722 s, crashed at 1.77 s, and its final read at 12 s lacks it.
+        crash: Invalid: n0 acknowledged 1 at 0.042 s; n1 returned it at 1.722 s, crashed at 1.77 s, and its final read at 12 s lacks it.
         pause: Valid: Every acknowledged value reached every node, and none was invented or duplicated (117 values, 3 nodes).
         loss: Invalid: n2 acknowledged 12 at 1.249 s; n1 never got it; the only message to n1 was lost at random.
         duplicate: Valid: Every acknowledged value reached every node, and none was invented or duplicated (117 values, 3 nodes)."#]].assert_eq(&verdicts.join("\n"));
@@ -94,6 +94,20 @@ fn partitions_have_four_shapes_and_each_cuts_something() {
 }
 
 #[test]
+fn the_first_partition_splits_the_cluster() {
+    let cut_links = (0..20).map(|seed| {
+        let mut options = Options { time_limit_us: S, ..options(Workload::Echo, 5, &[Nemesis::Partition]) };
+        options.setup.seed = Some(seed);
+        match &run(options, silent).faults[0].kind {
+            playground_recording::FaultKind::Partition(links) => links.len(),
+            other => panic!("{other:?} is no partition"),
+        }
+    });
+    // One node from four, or two from three. The ring would cut five.
+    assert_eq!(BTreeSet::from_iter(cut_links), BTreeSet::from([4, 6]));
+}
+
+#[test]
 fn the_first_fault_fits_in_a_short_test() {
     for seed in 0..20 {
         let mut options = Options { time_limit_us: S, ..options(Workload::Echo, 2, &[Nemesis::Partition]) };
@@ -101,6 +115,16 @@ fn the_first_fault_fits_in_a_short_test() {
         let first = &run(options, silent).faults[0];
         assert!(first.start_us <= S / 4 && first.end_us.unwrap() < S, "{first:?}");
     }
+}
+
+#[test]
+fn messages_of_a_faster_node_wait_for_the_reply_to_init() {
+    let mut harness = Harness::new(Options { latency_us: 0, ..options(Workload::Broadcast, 2, &[]) });
+    outputs(&mut harness);
+    print(&mut harness, 0, 0, r#"{"src":"n0","dest":"n1","body":{}}"#);
+    assert_eq!(outputs(&mut harness), "");
+    acknowledge(&mut harness, 0, 1, 1, "init");
+    assert_eq!(outputs(&mut harness).trim(), r#"{"id":2,"src":"n0","dest":"n1","body":{}}"#);
 }
 
 /// Returns a test in which n1 has just been restarted, and n0 has sent it a message.
