@@ -163,7 +163,7 @@ fn transactions_of_one_micro_operation_are_operations() {
     let two = "0 invoke txn [[:w x 1] [:w y 1]]\n0 ok txn [[:w x 1] [:w y 1]]";
     assert_eq!(
         script(ModelKind::Kv, None, two),
-        "line 1: multi-step transactions are not checked (Elle checks them): wanted one step, such as [[:r x nil]], found \
+        "line 1: multi-step transactions are not checked (quorum transactions checks them): wanted one step, such as [[:r x nil]], found \
          [[:w :x 1] [:w :y 1]]"
     );
 }

@@ -25,7 +25,7 @@ pub(super) fn plain(history: &History, model: ModelKind) -> Result<Cow<'_, Histo
     });
     if let Some((at, operation)) = several {
         let wanted = format!(
-            "multi-step transactions are not checked (Elle checks them): wanted one step, such as [[:r x nil]], found {}",
+            "multi-step transactions are not checked (quorum transactions checks them): wanted one step, such as [[:r x nil]], found {}",
             operation.input
         );
         return Err(Misfit::of(at, operation, wanted));
