@@ -77,7 +77,7 @@ fn check_acknowledged(history: &History, key: &str, log: &Log, cases: &mut Cases
             }
             (None, None) => (Anomaly::Unseen, None, "; no later poll of that key succeeded".to_owned()),
         };
-        let clause = format!("{}. No poll returned it{detail}", history.describe(missing));
+        let clause = format!("{}. No successful poll returned it{detail}", history.describe(missing));
         let until_us = poll.map_or(u64::MAX, |poll| history.end_us(poll));
         let operations: Vec<_> = [send].into_iter().chain(poll).collect();
         cases.add(anomaly, &operations, about_key(key, &clause) + &crash_after(history, missing, until_us));

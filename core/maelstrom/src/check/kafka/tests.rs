@@ -121,8 +121,8 @@ fn a_missing_message_is_lost_below_a_polled_one_and_unseen_above() {
         end_us: Some(1_600_000),
     });
     story.gives(&expect![[r#"
-        1 lost-message [0, 4]: For key "k", n0 acknowledged message 1 with offset 0 at 1 s. No poll returned it, although n1 returned message 2 with offset 1 at 5 s. n0 crashed at 1.5 s.
-        1 unseen-message [2, 4]: For key "k", n0 acknowledged message 3 with offset 2 at 3 s. No poll returned it; n1 answered that key's last poll at 5 s."#]]);
+        1 lost-message [0, 4]: For key "k", n0 acknowledged message 1 with offset 0 at 1 s. No successful poll returned it, although n1 returned message 2 with offset 1 at 5 s. n0 crashed at 1.5 s.
+        1 unseen-message [2, 4]: For key "k", n0 acknowledged message 3 with offset 2 at 3 s. No successful poll returned it; n1 answered that key's last poll at 5 s."#]]);
     story.0.ending = Ending::Interrupted;
     assert_eq!(story.kinds(), "lost-message");
 }
@@ -130,7 +130,7 @@ fn a_missing_message_is_lost_below_a_polled_one_and_unseen_above() {
 #[test]
 fn a_message_is_unseen_if_no_poll_succeeds() {
     let story = Story::new().assign(0, "k").poll(0, "[]").send(0, 0, 1);
-    story.add(0, "poll", r#"[["poll"]]"#, Outcome::NoReply).gives(&expect![[r#"1 unseen-message [2]: For key "k", n0 acknowledged message 1 with offset 0 at 3 s. No poll returned it; no later poll of that key succeeded."#]]);
+    story.add(0, "poll", r#"[["poll"]]"#, Outcome::NoReply).gives(&expect![[r#"1 unseen-message [2]: For key "k", n0 acknowledged message 1 with offset 0 at 3 s. No successful poll returned it; no later poll of that key succeeded."#]]);
 }
 
 #[test]

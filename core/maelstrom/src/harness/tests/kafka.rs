@@ -108,7 +108,7 @@ fn logs_in_memory_fail_with_two_nodes_or_a_crash() {
 #[test]
 fn the_final_polls_give_up_after_ten_seconds() {
     let recording = run_with_reply("poll", &json!({ "msgs": {} }));
-    expect![[r#"Invalid: For key "10", n0 acknowledged message 1 with offset 0 at 2.812 s. No poll returned it; n0 answered that key's last poll at 21.8 s."#]].assert_eq(&verdict(&recording));
+    expect![[r#"Invalid: For key "10", n0 acknowledged message 1 with offset 0 at 2.812 s. No successful poll returned it; n0 answered that key's last poll at 21.8 s."#]].assert_eq(&verdict(&recording));
     expect![[r#"{"assign": 1, "crash": 1, "poll": 49}"#]].assert_eq(&functions(&recording, true));
 }
 
