@@ -58,3 +58,17 @@ fn an_unsupported_model_is_refused_with_the_supported_ones() {
     assert_eq!(status, 2);
     assert!(error.contains("a supported model (read-uncommitted, read-committed, "), "{error}");
 }
+
+#[test]
+fn transactions_without_a_process_are_those_of_one_client() {
+    let text = STALE_READ.replace(r#""process":0,"#, "").replace(r#""process":1,"#, "");
+    assert_eq!(json("transactions -", &text)["anomalies"][0]["kind"], "G-single-process");
+}
+
+#[test]
+fn repeatable_read_forbids_a_read_that_does_not_repeat() {
+    let values = ["[[:w :x 1]]", "[[:w :x 2]]", "[[:r :x 1] [:r :x 2]]"];
+    let text = values.map(|value| format!("{{:type :invoke :value {value}}} {{:type :ok :value {value}}}"));
+    let result = json("transactions - --consistency-models repeatable-read", &text.join("\n"));
+    assert_eq!(result["sentence"], "The history violates repeatable-read: it shows internal.");
+}

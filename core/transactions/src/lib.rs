@@ -24,7 +24,7 @@ mod words;
 pub use checker::{Checker, Options, Progress, check};
 pub use cycle::{Cycle, CycleStep, Dependency};
 pub use kind::{Kind, Order, Shape};
-pub use model::{Model, UnsupportedModel};
+pub use model::Model;
 pub use report::{Anomaly, Participant, Report, Verdict, Workload};
 pub use transaction::is_transactional;
 pub use words::TOLD_STEPS_MAX;

@@ -2,8 +2,6 @@
 
 use crate::kind::{Kind, Order, Shape};
 use serde::{Deserialize, Serialize};
-use std::fmt;
-use std::str::FromStr;
 
 /// An isolation level. A *strong session* model also keeps each client's order, and a *strong* one real-time order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
@@ -61,7 +59,7 @@ impl Model {
         self.definition().0
     }
 
-    /// Returns the model with this name. [`str::parse`] also explains a refusal.
+    /// Returns the model with this name.
     pub fn named(name: &str) -> Option<Self> {
         match name {
             "strong-serializable" => Some(Self::StrictSerializable),
@@ -79,8 +77,7 @@ impl Model {
             | Kind::DirtyUpdate
             | Kind::FutureRead
             | Kind::IncompatibleOrder => widest >= Shape::G1c,
-            Kind::Internal => widest > Shape::G1c && self != Self::RepeatableRead,
-            Kind::LostUpdate => widest > Shape::G1c,
+            Kind::Internal | Kind::LostUpdate => widest > Shape::G1c,
             Kind::Cycle(order, shape) => order <= kept && shape <= widest,
         }
     }
@@ -108,24 +105,3 @@ impl Model {
         }
     }
 }
-
-impl FromStr for Model {
-    type Err = UnsupportedModel;
-
-    fn from_str(name: &str) -> Result<Self, UnsupportedModel> {
-        Self::named(name).ok_or_else(|| UnsupportedModel(name.into()))
-    }
-}
-
-/// A name that belongs to no [`Model`].
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct UnsupportedModel(String);
-
-impl fmt::Display for UnsupportedModel {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let names = Model::ALL.map(Model::name).join(", ");
-        write!(f, "wanted a supported consistency model ({names}), found {:?}", self.0)
-    }
-}
-
-impl std::error::Error for UnsupportedModel {}

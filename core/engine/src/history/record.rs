@@ -176,6 +176,8 @@ pub(super) fn events_of(
         return interval::events_of(fields, process, place, notes);
     }
     let key = if format == Format::Edn { ":process 0" } else { "\"process\":0" };
+    // Elle takes transactions without a process for those of one client.
+    let process = process.or(fields.get(&["value"]).is_some_and(is_transaction).then_some(Value::Nil));
     let process = process.ok_or_else(|| Invalid(format!("who asked, such as {key}"), Value::Nil))?;
     let found = fields.take(&["type"])?.cloned().unwrap_or_default();
     let kind = kind.ok_or_else(|| Invalid("a type: invoke, ok, fail or info".into(), found))?;

@@ -86,13 +86,13 @@ impl Case {
                 !self.is_list
                     || seen.iter().filter(|value| all.contains(value)).zip(&all).all(|(a, b)| a == b)
             })
-        } else if model.ends_with("read-committed") || model == "repeatable-read" {
+        } else if model.ends_with("read-committed") {
             own.reads().all(|(step, key, seen)| {
                 (0..=step).any(|steps| saw(key, seen, position, steps))
-                    || (model != "repeatable-read" && (0..position).any(|commits| saw(key, seen, commits, 0)))
+                    || (0..position).any(|commits| saw(key, seen, commits, 0))
             })
         } else {
-            let oldest = if model.ends_with("serializable") { position } else { 0 };
+            let oldest = if model.ends_with("isolation") { 0 } else { position };
             (oldest..=position).any(|snapshot| {
                 let conflicts = |key| {
                     writes(&own.steps, key).count() > 0 && !state(&order[snapshot..position], key).is_empty()
