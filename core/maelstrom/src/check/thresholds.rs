@@ -2,6 +2,7 @@
 
 use super::{Finding, Judgement, Quantiles, Statistics};
 use crate::challenge::{Challenge, Thresholds};
+use playground_engine::time::S;
 use playground_recording::follow::{delivered_us, is_between_servers};
 use playground_recording::{Recording, text};
 
@@ -28,7 +29,7 @@ pub(super) fn check(recording: &Recording, statistics: &Statistics, judgement: &
 
 /// Returns an option of the challenge that the run visibly did not have.
 fn unmet_option(recording: &Recording, challenge: Challenge) -> Option<String> {
-    let Recording { setup, messages, .. } = recording;
+    let Recording { setup, messages, operations, .. } = recording;
     let unmet = |option: &str, is_met: &dyn Fn(&str) -> bool| {
         challenge.option(option).filter(|value| !is_met(value)).map(|value| format!("{option} {value}"))
     };
@@ -39,10 +40,23 @@ fn unmet_option(recording: &Recording, challenge: Challenge) -> Option<String> {
         // Measured delays are not exact, so a tenth less is accepted.
         delays.is_none_or(|delays| delays.median_us >= latency_ms * 900)
     };
+    // More operations share each batch of messages, so a higher rate would make the thresholds easier.
+    let keeps_rate = |rate: u64| {
+        let times_us =
+            Vec::from_iter(operations.iter().filter(|own| !own.is_final).map(|own| own.invoked_us));
+        challenge.thresholds.is_none()
+            || times_us
+                .windows(2 * rate as usize)
+                .all(|times_us| times_us[times_us.len() - 1] - times_us[0] > S)
+    };
+    let has_model = |name: &str| setup.consistency_models.iter().any(|own| own == name);
     unmet("-w", &|name| name == setup.workload.name())
         .or_else(|| unmet("--node-count", &|count| count.parse() == Ok(recording.nodes().count())))
         .or_else(|| unmet("--nemesis", &|name| setup.nemeses.iter().any(|nemesis| nemesis.name() == name)))
         .or_else(|| unmet("--latency", &|latency_ms| latency_ms.parse().is_ok_and(has_latency)))
+        .or_else(|| unmet("--rate", &|rate| rate.parse().is_ok_and(keeps_rate)))
+        .or_else(|| unmet("--consistency-models", &has_model))
+        .or_else(|| unmet("--availability", &|_| setup.availability == Some(1.0)))
 }
 
 fn compare(id: &str, thresholds: Thresholds, statistics: &Statistics, judgement: &mut Judgement) {

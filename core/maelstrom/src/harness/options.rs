@@ -116,11 +116,6 @@ impl LatencyDistribution {
         }
     }
 
-    /// Returns the one with this name.
-    pub fn named(name: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|own| own.name() == name)
-    }
-
     pub(super) fn draw_us(self, mean_us: u64, random: &mut Stream) -> u64 {
         let factor = match self {
             Self::Constant => return mean_us,

@@ -39,11 +39,6 @@ impl Topology {
         }
     }
 
-    /// Returns the one with this name.
-    pub fn named(name: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|own| own.name() == name)
-    }
-
     /// Returns each node's neighbours, in Maelstrom's order.
     pub fn neighbours(self, node_count: usize) -> Vec<Vec<EndpointId>> {
         let count = node_count as u32;

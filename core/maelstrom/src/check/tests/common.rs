@@ -142,3 +142,25 @@ fn an_easier_run_does_not_pass_a_challenge() {
     calm.ask(1_000, 0, "generate", ok("1"));
     assert_eq!(calm.text(), "Unknown: This run is no test of challenge 2, which has “--nemesis partition”.");
 }
+
+#[test]
+fn a_challenge_needs_its_rate_model_and_availability() {
+    let mut busy = Run::new(Workload::Broadcast, 25);
+    busy.0.setup.challenge = Some("3e".into());
+    busy.update(1_000, 0, "broadcast 0");
+    for time_ms in 1_001..1_200 {
+        busy.ask(time_ms, 0, "read", ok("[0]"));
+    }
+    busy.finish(&["[0]"; 25]);
+    assert_eq!(busy.text(), "Unknown: This run is no test of challenge 3e, which has “--rate 100”.");
+
+    let mut run = Run::new(Workload::TxnRwRegister, 1);
+    run.0.setup.challenge = Some("6a".into());
+    run.ask(1_000, 0, r#"txn [["r",1,null]]"#, ok(r#"[["r",1,null]]"#));
+    let lacks = |option| format!("Unknown: This run is no test of challenge 6a, which has “{option}”.");
+    assert_eq!(run.text(), lacks("--consistency-models read-uncommitted"));
+    run.0.setup.consistency_models.push("read-uncommitted".into());
+    assert_eq!(run.text(), lacks("--availability total"));
+    run.0.setup.availability = Some(1.0);
+    assert_eq!(run.report().verdict, Verdict::Valid);
+}
