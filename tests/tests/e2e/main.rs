@@ -29,6 +29,7 @@ mod pointer_input;
 mod programs;
 mod progress;
 mod protocols;
+mod recordings;
 mod released;
 mod same_verdicts;
 mod scenes;

@@ -3,14 +3,15 @@
 use super::{Event, Item, Timeline};
 use crate::{Delivery, Ending, FaultKind, Operation, Outcome, text};
 
+/// The most characters of an operation and its values in a sentence.
+const VALUES_CHARS_MAX: usize = 48;
+
 impl Timeline {
     /// Says what happens in an event.
     pub fn sentence(&self, event: Event) -> String {
         let recording = &self.recording;
         match event.item {
-            Item::Start => {
-                format!("The test begins with {}.", text::counted(recording.nodes().count(), "node"))
-            }
+            Item::Start => "The test begins.".into(),
             Item::Fault(index) => self.fault_sentence(&recording.faults[index as usize].kind, event.is_end),
             Item::Message(index) => self.message_sentence(index, event.is_end),
             Item::Operation(index) => {
@@ -26,29 +27,46 @@ impl Timeline {
         }
     }
 
+    /// Returns the start of what the sentence leaves out: a message's body, or an operation's long values.
+    pub fn excerpt(&self, event: Event) -> Option<String> {
+        match event.item {
+            Item::Message(index) => Some(text::excerpt(&self.recording.messages[index as usize].body)),
+            Item::Operation(index) => {
+                Some(operation_values(&self.recording.operations[index as usize], event.is_end))
+                    .filter(|values| !is_short(values))
+            }
+            _ => None,
+        }
+    }
+
     fn message_sentence(&self, index: u32, is_end: bool) -> String {
         let (message, name) = (&self.recording.messages[index as usize], &self.heading(index).name);
         let [from, to] = [message.from, message.to].map(|id| self.recording.name(id));
-        let copy = if message.is_duplicate { "a copy of " } else { "" };
+        let copy = if message.is_duplicate { "duplicate " } else { "" };
         match (is_end, message.delivery) {
             (false, _) if message.is_duplicate => {
                 format!("The network duplicates {name} from {from} to {to}.")
             }
             (false, _) => format!("{from} sends {name} to {to}."),
             (true, Delivery::Lost { cause, .. }) => {
-                format!("{to} never gets {copy}{name} from {from}: it is lost {}.", text::loss(cause))
+                format!("The {copy}{name} from {from} to {to} is lost {}.", text::loss(cause))
             }
             (true, _) => format!("{to} receives {copy}{name} from {from}."),
         }
     }
 
     fn operation_sentence(&self, operation: &Operation, is_end: bool) -> String {
-        let (node, request) = (self.recording.name(operation.node), text::request(operation));
-        let last = if operation.is_final { "final " } else { "" };
+        let (node, last) =
+            (self.recording.name(operation.node), if operation.is_final { "final " } else { "" });
+        let values = operation_values(operation, is_end);
+        let what = if is_short(&values) { &values } else { &*operation.function };
         match operation.outcome {
-            _ if !is_end => format!("A client asks {node}: {last}{request}."),
-            Outcome::NoReply => format!("A client gets no reply from {node} to its {last}{request}."),
-            _ => format!("{node} has answered: {last}{}", text::operation(operation)),
+            _ if !is_end => format!("A client asks {node}: {last}{what}."),
+            Outcome::NoReply => format!("A client gets no reply from {node} to its {last}{what}."),
+            Outcome::Error { code, .. } if !is_short(&values) => {
+                format!("{node} has answered: {last}{what} → error {code}.")
+            }
+            _ => format!("{node} has answered: {last}{what}."),
         }
     }
 
@@ -68,4 +86,16 @@ impl Timeline {
             (_, false) => format!("From now on {}.", text::fault(&self.recording, kind)),
         }
     }
+}
+
+fn operation_values(operation: &Operation, is_end: bool) -> String {
+    if is_end && operation.outcome != Outcome::NoReply {
+        text::operation(operation)
+    } else {
+        text::request(operation)
+    }
+}
+
+fn is_short(values: &str) -> bool {
+    values.chars().count() <= VALUES_CHARS_MAX
 }

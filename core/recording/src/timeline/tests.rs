@@ -57,17 +57,17 @@ fn sentences(timeline: &Timeline) -> Vec<String> {
 fn at_equal_times_causes_come_before_their_effects() {
     let timeline = Timeline::new(Rc::new(lost_value()));
     let expected = [
-        "The test begins with 3 nodes.",
+        "The test begins.",
         "n0 receives broadcast from c1.",
         "A partition: n2 is cut off from n0 and n1.",
         "n0 sends broadcast to n1.",
         "n1 receives broadcast from n0.",
         "n0 sends broadcast to n2.",
-        "n2 never gets broadcast from n0: it is lost in a partition.",
+        "The broadcast from n0 to n2 is lost in a partition.",
         "n0 sends broadcast_ok to c1.",
-        "n0 has answered: broadcast 17 → ok",
+        "n0 has answered: broadcast 17 → ok.",
         "The partition heals.",
-        "n2 has answered: final read → []",
+        "n2 has answered: final read → [].",
         "The test ends.",
     ];
     assert_eq!(sentences(&timeline), expected);
@@ -84,6 +84,18 @@ fn without_messages_an_invocation_is_a_step() {
 }
 
 #[test]
+fn long_values_stand_under_the_sentence() {
+    let result = format!("{:?}", [1_000; 9]);
+    let timeline = Timeline::new(Rc::new(Recording {
+        operations: vec![operation(2, "read", "null", 50, &result)],
+        ..lost_value()
+    }));
+    let event = timeline.events()[timeline.completions()[0]];
+    assert_eq!(timeline.sentence(event), "n2 has answered: final read.");
+    assert_eq!(timeline.excerpt(event), Some(format!("read → {result}")));
+}
+
+#[test]
 fn a_followed_value_reaches_a_node_only_with_its_delivery() {
     let recording = Rc::new(lost_value());
     let (trail, evidence) =
@@ -92,7 +104,7 @@ fn a_followed_value_reaches_a_node_only_with_its_delivery() {
     let timeline = Timeline::following(recording, &trail, Some(&evidence));
     assert_eq!(
         sentences(&timeline)[timeline.step_of_evidence(&evidence)],
-        "n2 has answered: final read → []"
+        "n2 has answered: final read → []."
     );
     let counts = (0..=10).map(|step| timeline.reached(&trail, step)[..3].iter().filter(|has| **has).count());
     assert_eq!(counts.collect::<Vec<_>>(), [0, 1, 1, 1, 2, 2, 2, 2, 2, 2, 2]);

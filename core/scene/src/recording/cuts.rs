@@ -2,16 +2,20 @@
 
 use super::Moment;
 use super::cluster::Cluster;
+use crate::arrows::Arrow;
 use crate::path::PathData;
 use crate::topology::{Fences, Sides, clipped, draw_grounds, fence, tick};
-use crate::{Color, Shape, Subject};
+use crate::{Anchor, Color, Font, Shape, Subject};
 use playground_core::id::NodeId;
 use playground_recording::FaultKind;
 
 /// Of more single cuts than this, only those of one node are drawn.
 const CUTS_MAX: usize = 12;
 /// Where a cut is marked on its link. In the middle, links that cross would share a mark.
-const TICK_AT: f64 = 0.27;
+const TICK_AT: f64 = 0.58;
+
+/// The number of points at which a way is tested for a fence.
+const SAMPLES: u8 = 50;
 
 /// The links that are cut at a moment.
 pub(super) struct Cuts {
@@ -53,15 +57,48 @@ impl Cuts {
     }
 }
 
+/// Returns the fraction of its way at which a cut stops a message: before its receiver's area, or at the mark of its link.
+pub(super) fn stop(fences: &Fences, from: NodeId, to: NodeId, way: Arrow) -> f64 {
+    if !fences.sides.parts(from, to) {
+        let is_marked_from_receiver = from > to && fences.is_cut(to, from);
+        return if is_marked_from_receiver { 1.0 - TICK_AT } else { TICK_AT };
+    }
+    let mut fractions = (0..SAMPLES).map(|sample| f64::from(sample) / f64::from(SAMPLES));
+    fractions.rfind(|fraction| fences.ground_at(way.at(*fraction)) != fences.sides.side(to)).unwrap_or(0.5)
+}
+
+/// Returns the first node of each area of a partition, with its side.
+pub(super) fn areas(sides: &Sides) -> Vec<(usize, usize)> {
+    let count = sides.of.len();
+    (0..count)
+        .filter(|node| sides.of[*node] != sides.of[(node + count - 1) % count])
+        .filter_map(|node| Some((node, sides.of[node]?)))
+        .collect()
+}
+
 /// Draws what lies under the nodes and the messages.
-pub(super) fn draw_network(moment: &Moment<'_>, cluster: &Cluster) -> Shape {
-    let Cuts { sides, single, .. } = Cuts::at(moment);
-    let fences = Fences::on_ring(sides, &cluster.ring);
-    let mut shapes = vec![draw_grounds(&fences, &cluster.ring), draw_neighbours(moment, cluster)];
+pub(super) fn draw_network(
+    moment: &Moment<'_>,
+    cluster: &Cluster,
+    fences: &Fences,
+    single: &[(NodeId, NodeId, bool)],
+) -> Shape {
+    let mut shapes = vec![draw_grounds(fences, &cluster.ring), draw_neighbours(moment, cluster)];
     for segment in &fences.segments {
         shapes.extend(fence(Shape::path(clipped(&segment.line, false, &cluster.ring))));
     }
-    for (from, to, is_one_way) in single {
+    // A side can have several areas, which only their colour would connect.
+    let areas = areas(&fences.sides);
+    for (node, side) in areas.iter().filter(|_| areas.len() > 2) {
+        let name = ('A'..='Z').nth(*side).map_or_else(|| side.to_string(), String::from);
+        let at = cluster.ring.center.lerp(cluster.areas[*node].center(), 0.55);
+        shapes.push(
+            Shape::label(at, Anchor::Middle, Font::new(15.0).bold(), &name)
+                .fill(Color::Ink3)
+                .class("side-name"),
+        );
+    }
+    for &(from, to, is_one_way) in single {
         let way = cluster.arrow(from.index(), to.index());
         let at = way.at(TICK_AT);
         shapes.push(Shape::path(way.shaft()).stroke(Color::Edge, 1.0).dashes(&[2.0, 4.0]));

@@ -1,6 +1,6 @@
-//! The legends of a recording's pictures. The page names the faults in words, so only single cuts need an entry.
+//! The legends of a recording's pictures.
 
-use super::cuts::Cuts;
+use super::cuts::{Cuts, areas};
 use super::topology::{Look, NODES_MAX};
 use super::traffic::{FLIGHTS_MAX, UNBOUNDED};
 use super::{Moment, NODE_TONE};
@@ -8,7 +8,7 @@ use crate::arrows::Arrow;
 use crate::geometry::Point;
 use crate::space_time::{End, Message, mark};
 use crate::topology::symbols::{sample, warning};
-use crate::topology::{ORIGIN, tick};
+use crate::topology::{ORIGIN, fence, tick};
 use crate::{Color, Picture, Shape};
 use playground_core::view::MarkKind;
 
@@ -36,8 +36,16 @@ pub fn topology_legend(moment: &Moment<'_>) -> Vec<(Picture, String)> {
         let reached = Look { is_reached: true, ..Look::default() };
         entries.push(entry(reached.paint(Shape::circle(ORIGIN, 6.0), 6.0), "has had the value"));
     }
-    entries.extend(moment.evidence.map(|_| entry(warning(), "named by the finding")));
+    entries.extend(moment.evidence.map(|_| entry(warning(), "in the evidence")));
     let cuts = Cuts::at(moment);
+    if cuts.sides.is_partitioned {
+        let label = if areas(&cuts.sides).len() > 2 {
+            "partition of the nodes; one letter for each side"
+        } else {
+            "partition of the nodes"
+        };
+        entries.push(entry(Shape::group(fence(Shape::path(LINE.shaft()))), label));
+    }
     let limit = cuts
         .limited_to
         .map_or(String::new(), |node| format!(" (only those of {})", moment.places.names[node.index()]));

@@ -16,8 +16,8 @@ const LANE_PITCH_MAX: f64 = 110.0;
 /// The room beside the lanes, and for the axis under them.
 const MARGIN: f64 = 12.0;
 const AXIS_HEIGHT: f64 = 26.0;
-/// The most columns by which a message begins or ends outside the picture. Further out, it would lie flat on its lane.
-const OVERHANG_COLUMNS: f64 = 4.0;
+/// The most columns by which a message begins or ends outside the picture. Further out, it would seem to be for another lane.
+const OVERHANG_COLUMNS: f64 = 0.2;
 /// The number of columns from one time on the axis to the next.
 const AXIS_COLUMNS: usize = 3;
 
@@ -112,13 +112,15 @@ impl<'a> Grid<'a> {
             .clone()
             .step_by(AXIS_COLUMNS)
             .map(|step| (self.x(step), text::time(events[step].time_us)));
+        let mut times: Vec<_> = times.collect();
+        times.dedup_by(|later, earlier| later.1 == earlier.1);
         let mut diagram = Diagram {
             area: self.area,
             lanes: lanes.collect(),
             spans: (0..moment.recording().faults.len() as u32).filter_map(|index| self.span(index)).collect(),
             messages: self.steps.clone().filter_map(|step| self.message(step, events[step])).collect(),
             events: self.steps.clone().filter_map(|step| self.sign(step, events[step])).collect(),
-            axis: vec![times.collect()],
+            axis: vec![times],
             is_dense: false,
         };
         diagram.place_labels();
@@ -164,6 +166,7 @@ impl<'a> Grid<'a> {
         );
         Some(Message {
             label: Label::new(&[transfer.name], Font::SMALL),
+            width: if event.item == self.moment.event().item { 2.5 } else { 1.5 },
             ..self.moment.arrow(&transfer, way, tip)
         })
     }

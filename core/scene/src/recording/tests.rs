@@ -1,6 +1,7 @@
 use super::cluster::Cluster;
 use super::cuts::Cuts;
 use super::*;
+use crate::topology::Fences;
 use crate::{Form, Shape};
 use playground_recording::{Endpoint, Fault, FaultKind, Setup, Workload};
 use std::rc::Rc;
@@ -91,6 +92,28 @@ fn only_a_complete_partition_has_sides() {
     assert_eq!(drawn(FaultKind::Partition(pairs([(0, 1), (2, 0)]))), [2, 0]);
     assert_eq!(drawn(FaultKind::Partition(pairs([(0, 1)]))), [0, 1]);
     assert_eq!(drawn(FaultKind::OneWay(pairs([(1, 0), (2, 0)]))), [0, 2]);
+}
+
+#[test]
+fn a_side_that_has_several_areas_is_named() {
+    let alternating = FaultKind::Partition(pairs([(0, 1), (0, 3), (2, 1), (2, 3)]));
+    at(ending_with(alternating, recording(4, 0)), 1, |moment| {
+        assert_eq!(cuts::areas(&Cuts::at(moment).sides), [(0, 0), (1, 1), (2, 0), (3, 1)]);
+        assert_eq!(count(&topology(moment, 900.0, 600.0).shapes, "side-name"), 4);
+    });
+}
+
+#[test]
+fn a_cut_stops_a_message_on_its_senders_side() {
+    at(ending_with(FaultKind::Partition(pairs([(0, 1), (0, 2)])), recording(3, 0)), 1, |moment| {
+        let cluster = Cluster::new(moment.places, 900.0, 600.0);
+        let (fences, way) = (Fences::on_ring(Cuts::at(moment).sides, &cluster.ring), cluster.arrow(0, 1));
+        let stop = cuts::stop(&fences, NodeId(0), NodeId(1), way);
+        assert_eq!(
+            [stop, stop + 0.03].map(|fraction| fences.ground_at(way.at(fraction))),
+            [Some(0), Some(1)]
+        );
+    });
 }
 
 #[test]

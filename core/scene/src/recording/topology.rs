@@ -2,11 +2,11 @@
 
 use super::Moment;
 use super::cluster::Cluster;
-use super::cuts::draw_network;
+use super::cuts::{Cuts, draw_network};
 use super::traffic::draw_traffic;
 use crate::geometry::{Point, Rect};
 use crate::topology::symbols::warning;
-use crate::topology::{Fill, ORIGIN, button, decoration, hatching, pause_icon, subject_group};
+use crate::topology::{Fences, Fill, ORIGIN, button, decoration, hatching, pause_icon, subject_group};
 use crate::{Anchor, Color, Font, Picture, Shape, Subject};
 use playground_recording::{Fault, FaultKind};
 
@@ -26,8 +26,14 @@ pub fn topology(moment: &Moment<'_>, width: f64, height: f64) -> Picture {
         .iter()
         .enumerate()
         .map(|(place, area)| draw_place(moment, place, *area, &faults).key(place as u64));
-    let [arrows, capsules] = draw_traffic(moment, &cluster);
-    Picture::new(width, height, [draw_network(moment, &cluster), arrows, Shape::group(places), capsules])
+    let Cuts { sides, single, .. } = Cuts::at(moment);
+    let fences = Fences::on_ring(sides, &cluster.ring);
+    let [arrows, capsules] = draw_traffic(moment, &cluster, &fences);
+    Picture::new(
+        width,
+        height,
+        [draw_network(moment, &cluster, &fences, &single), arrows, Shape::group(places), capsules],
+    )
 }
 
 pub(super) fn too_large(width: f64, height: f64) -> Picture {
@@ -78,7 +84,7 @@ impl Look {
             (self.is_crashed, ", crashed"),
             (self.is_paused, ", paused"),
             (self.is_reached, ", has had the value"),
-            (self.is_marked, ", named by the finding"),
+            (self.is_marked, ", in the evidence"),
         ];
         notes.into_iter().filter(|(holds, _)| *holds).fold(name.to_owned(), |text, (_, note)| text + note)
     }
@@ -86,7 +92,9 @@ impl Look {
     /// Draws the name and the signs.
     fn face(self, name: &str, area: Rect) -> Vec<Shape> {
         let radius = area.h / 2.0;
-        let font = Font::new((radius / 2.0).clamp(12.0, 20.0).floor()).bold_if(radius > 14.0);
+        let font = Font::new((radius / 2.0).clamp(12.0, 20.0).floor())
+            .bold_if(radius > 14.0)
+            .fitted(name, area.w - 8.0);
         let text = Shape::label(ORIGIN, Anchor::Middle, font, &font.shorten(name, area.w + 4.0));
         let text = match self {
             Self { is_crashed: true, .. } => text.fill(Color::Ink2).stroke(Color::Inset, 5.0),

@@ -1,15 +1,15 @@
 //! Draws the messages on the topology. Most tests have no latency, so the latest messages stay as fading arrows.
 
 use super::cluster::Cluster;
-use super::{Moment, Transfer};
+use super::{Moment, Transfer, cuts};
 use crate::arrows::{Arrow, Labels};
 use crate::geometry::Rect;
 use crate::space_time::{End, Message};
 use crate::topology::symbols::{CAPSULE_HALF_HEIGHT, MessageLook, capsule_box};
-use crate::topology::{FONT, decoration, subject_group};
+use crate::topology::{FONT, Fences, decoration, subject_group};
 use crate::{Color, Shape, Subject};
-use playground_recording::Delivery;
 use playground_recording::timeline::Item;
+use playground_recording::{Delivery, LossCause};
 
 /// The most messages in flight that are drawn.
 pub(super) const FLIGHTS_MAX: usize = 100;
@@ -17,16 +17,24 @@ pub(super) const FLIGHTS_MAX: usize = 100;
 const CAPSULES_MAX: usize = 6;
 /// The number of steps for which a message stays after it has ended.
 const RECENT_STEPS: usize = 10;
-/// The share of its way that is drawn of a lost message.
-const LOST_AT: f64 = 0.85;
+/// The fractions of its way between which a message flies.
+const FLIGHT: (f64, f64) = (0.15, 0.85);
+/// The distance from a cut to the cross of a message that it has stopped.
+const CROSS_GAP: f64 = 12.0;
 const NAME_WIDTH_MAX: f64 = 170.0;
 /// An area that cuts no arrow.
 pub(super) const UNBOUNDED: Rect = Rect { x: f64::MIN / 2.0, y: 0.0, w: f64::MAX, h: 0.0 };
 
 /// Returns the arrows, which lie under the nodes, and the capsules, which lie over them.
-pub(super) fn draw_traffic(moment: &Moment<'_>, cluster: &Cluster) -> [Shape; 2] {
-    let mut traffic =
-        Traffic { moment, cluster, room: Labels::new(cluster.stage), arrows: vec![], capsules: vec![] };
+pub(super) fn draw_traffic(moment: &Moment<'_>, cluster: &Cluster, fences: &Fences) -> [Shape; 2] {
+    let mut traffic = Traffic {
+        moment,
+        cluster,
+        fences,
+        room: Labels::new(cluster.stage),
+        arrows: vec![],
+        capsules: vec![],
+    };
     cluster.areas.iter().for_each(|area| traffic.room.avoid(area.grown(4.0)));
     let flights = moment.timeline.in_flight(moment.step, FLIGHTS_MAX);
     // An arrow from before a fault would seem to pass a partition, or to reach a crashed node.
@@ -56,6 +64,7 @@ pub(super) fn draw_traffic(moment: &Moment<'_>, cluster: &Cluster) -> [Shape; 2]
 struct Traffic<'a> {
     moment: &'a Moment<'a>,
     cluster: &'a Cluster,
+    fences: &'a Fences,
     /// What a capsule must not cover.
     room: Labels,
     arrows: Vec<Shape>,
@@ -67,7 +76,7 @@ impl Traffic<'_> {
         let way = self.cluster.arrow(transfer.from, transfer.to);
         let (way, end) = match transfer.delivery {
             Delivery::Delivered { .. } => (way, End::Delivered),
-            Delivery::Lost { .. } => (way.part(0.0, LOST_AT), End::Lost),
+            Delivery::Lost { .. } => (way.part(0.0, self.reach(transfer, way)), End::Lost),
             Delivery::Pending => (way, End::InFlight),
         };
         let opacity = if age == 0 { 1.0 } else { 0.55 - 0.35 * age as f64 / RECENT_STEPS as f64 };
@@ -83,8 +92,8 @@ impl Traffic<'_> {
         let sent_us = moment.recording().messages[index as usize].sent_us;
         let end_us = Item::Message(index).events(moment.recording())[1].map_or(u64::MAX, |end| end.time_us);
         let progress = moment.now_us.saturating_sub(sent_us) as f64 / (end_us - sent_us).max(1) as f64;
-        let (way, fraction) =
-            (self.cluster.arrow(transfer.from, transfer.to), 0.15 + (LOST_AT - 0.15) * progress);
+        let way = self.cluster.arrow(transfer.from, transfer.to);
+        let fraction = FLIGHT.0 + (self.reach(&transfer, way) - FLIGHT.0) * progress;
         let is_prominent = moment.event().item == Item::Message(index) || self.is_selected(&transfer);
         if has_room || is_prominent {
             self.arrows.push(self.arrow(&transfer, way, End::InFlight, is_prominent));
@@ -94,6 +103,20 @@ impl Traffic<'_> {
         }
         let dot = self.look(&transfer, "").paint(Shape::circle(way.at(fraction), 4.0)).class("hit");
         self.arrows.push(selectable(&transfer, vec![dot]));
+    }
+
+    /// Returns the fraction of its way at which a message's flight ends.
+    fn reach(&self, transfer: &Transfer<'_>, way: Arrow) -> f64 {
+        let nodes = self.moment.places.node(transfer.from).zip(self.moment.places.node(transfer.to));
+        match (transfer.delivery, nodes) {
+            (Delivery::Lost { cause: LossCause::Partition, .. }, Some((from, to)))
+                if self.fences.is_cut(from, to) =>
+            {
+                let stop = cuts::stop(self.fences, from, to, way);
+                (stop - CROSS_GAP / way.from.distance(way.to)).max(stop * 0.8)
+            }
+            _ => FLIGHT.1,
+        }
     }
 
     /// Adds a capsule near a fraction of its way, and returns whether it had room. A prominent one may stand beside the way.

@@ -4,6 +4,7 @@ use crate::navigation::lesson;
 use crate::ui::dom;
 use js_sys::{Array, Function, Promise, Reflect, Uint8Array};
 use playground_maelstrom::store::{self, Run};
+use serde_bytes::ByteBuf;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, DragEvent, File, Response};
@@ -79,7 +80,7 @@ impl Source {
 }
 
 /// Reads the files of a run. The error is a clause.
-pub(super) async fn read(listed: &[Listed], run: &Run) -> Result<Vec<store::File>, String> {
+pub(super) async fn read(listed: &[Listed], run: &Run) -> Result<Vec<(String, ByteBuf)>, String> {
     let needed: Vec<&Listed> = listed.iter().filter(|file| run.files.contains(&file.path)).collect();
     if needed.iter().map(|file| file.blob.size()).sum::<f64>() > store::BYTES_MAX as f64 {
         return Err(format!("{} is larger than the limit of {} MiB", run.path, store::BYTES_MAX >> 20));
@@ -87,7 +88,7 @@ pub(super) async fn read(listed: &[Listed], run: &Run) -> Result<Vec<store::File
     let mut files = vec![];
     for Listed { path, blob } in needed {
         let buffer = JsFuture::from(blob.array_buffer()).await.map_err(|_| unreadable(path))?;
-        files.push(store::File { path: path.clone(), bytes: Uint8Array::new(&buffer).to_vec() });
+        files.push((path.clone(), Uint8Array::new(&buffer).to_vec().into()));
     }
     Ok(files)
 }

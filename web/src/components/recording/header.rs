@@ -4,7 +4,6 @@ use super::loader::{Loader, Status};
 use super::state::Handle;
 use crate::state::{Dispatcher, LayoutAction};
 use crate::ui::{Menu, menu_item};
-use playground_scene::words::counted;
 use yew::prelude::*;
 
 pub(super) const NO_FORK: &str = "A recording can't be changed, forked or searched: real processes can't be copied. \
@@ -20,12 +19,7 @@ pub(super) fn header(
     is_compact: bool,
 ) -> Html {
     let title = handle.map_or("Recording".into(), |handle| {
-        let recording = handle.viewer.recording();
-        format!(
-            "Recording · {}, {}",
-            recording.setup.workload.name(),
-            counted(recording.nodes().count(), "node")
-        )
+        format!("Recording · {}", handle.viewer.recording().setup.workload.name())
     });
     let (leave, open) = (
         dispatcher.callback(LayoutAction::CloseDialog),

@@ -4,8 +4,7 @@ use super::files::{self, Listed, Source};
 use super::state::Opened;
 use crate::state::{TaskHandle, use_task};
 use crate::worker::jobs::OpenRecording;
-use playground_maelstrom::store::{self, Overrides, Run};
-use playground_service::recording::Request;
+use playground_maelstrom::store::{self, Run};
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -96,12 +95,13 @@ impl Loader {
             async move { files::read(&folder.files, &folder.runs[index]).await },
             move |loader, files| {
                 let own = loader.clone();
-                loader.task.start_then(Request { files, overrides: Overrides::default() }, move |end| {
+                loader.task.start_then(files, move |end| {
                     match end {
                         Ok(report) => {
                             // After this the task no longer shares the report, so it need not be copied.
                             own.reset(Status::Closed);
-                            own.on_open.emit(Rc::new(Opened::new(name.clone(), Rc::unwrap_or_clone(report))));
+                            let report = Rc::unwrap_or_clone(report).expect("a finished task has a report");
+                            own.on_open.emit(Rc::new(Opened::new(name.clone(), report)));
                         }
                         Err(reason) => own.reset(Status::Failed(reason)),
                     }

@@ -10,6 +10,8 @@ use yew::prelude::*;
 
 /// The number of lines that are rendered. They wrap, so they are shown in pages and not as rows of one height.
 const PAGE_LINES: usize = 40;
+/// Pages overlap, so that the current line has others before and after it.
+const PAGE_STRIDE: usize = PAGE_LINES / 2;
 /// The most characters that are shown of a line.
 const LINE_CHARS_MAX: usize = 1_000;
 
@@ -28,18 +30,18 @@ pub(super) fn NodeLog(NodeLogProps { handle, node }: &NodeLogProps) -> Html {
     });
     // The page that the user has turned to holds until the node prints another line.
     let (place, turned) = ((*node, printed), use_state(|| None));
-    let first = match *turned {
-        Some((own, first)) if own == place => first,
-        _ => printed.saturating_sub(PAGE_LINES / 2),
+    let last_page = lines.len().saturating_sub(PAGE_LINES).div_ceil(PAGE_STRIDE);
+    let page = match *turned {
+        Some((own, page)) if own == place => page,
+        _ => (printed.saturating_sub(PAGE_STRIDE / 2) / PAGE_STRIDE).min(last_page),
     };
+    let first = page * PAGE_STRIDE;
     let shown = first..(first + PAGE_LINES).min(lines.len());
     let list = use_node_ref();
     use_effect_with((list.clone(), place, first), |(list, ..)| scroll_to_now(list));
     let oninput = move |event: InputEvent| {
-        turned.set(Some((
-            place,
-            event.target_unchecked_into::<HtmlInputElement>().value_as_number() as usize * PAGE_LINES,
-        )));
+        turned
+            .set(Some((place, event.target_unchecked_into::<HtmlInputElement>().value_as_number() as usize)));
     };
     let remark = match lines.first().map(|index| recording.logs[*index].time_us) {
         None => "No standard error was recorded.".into(),
@@ -56,9 +58,9 @@ pub(super) fn NodeLog(NodeLogProps { handle, node }: &NodeLogProps) -> Html {
             { heading(handle, recording.name(*node)) }
             { for neighbours.map(|ids| note(&format!("Offered neighbours: {}.", text::names(recording, ids.iter().copied())))) }
             { note(&remark) }
-            if shown.len() < lines.len() {
+            if last_page > 0 {
                 <label class="slider">
-                    <input type="range" max={((lines.len() - 1) / PAGE_LINES).to_string()} value={first.div_ceil(PAGE_LINES).to_string()} {oninput} />
+                    <input type="range" max={last_page.to_string()} value={page.to_string()} {oninput} />
                     <span class="value">{ format!("Lines {} to {}", shown.start + 1, shown.end) }</span>
                 </label>
             }

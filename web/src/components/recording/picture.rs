@@ -49,12 +49,12 @@ pub(super) fn Figure(handle: &Handle) -> Html {
             <div class="why">
                 <p class="why-sentence" aria-live={if viewer.is_playing { "off" } else { "polite" }}>{ viewer.timeline.sentence(viewer.event()) }</p>
                 { handle.button("quiet why-more", "Details", Action::ShowTab(Tab::Details)) }
-                if let Item::Message(index) = viewer.event().item {
-                    <p class="why-full">{ text::excerpt(&viewer.recording().messages[index as usize].body) }</p>
+                if let Some(excerpt) = viewer.timeline.excerpt(viewer.event()) {
+                    <p class="why-full">{ excerpt }</p>
                 }
                 // The sentence of a fault's beginning has the same words.
                 if faults.len() > usize::from(matches!(viewer.event().item, Item::Fault(_)) && !viewer.event().is_end) {
-                    <p class="why-full recording-faults">{ format!("Meanwhile, {}.", faults.join("; ")) }</p>
+                    <p class="why-full"><b>{ "Faults · " }</b>{ faults.join(" · ") }</p>
                 }
             </div>
         </main>
@@ -78,6 +78,11 @@ fn FollowForm(handle: &Handle) -> Html {
         focus::focus_id(STAGE_ID);
         Action::Follow(input.cast::<HtmlInputElement>().map(|input| input.value()).unwrap_or_default())
     });
+    let show_all = handle.callback(Action::Follow(String::new())).reform(|event: MouseEvent| {
+        // The element becomes the submit button before the click has ended.
+        event.prevent_default();
+        event
+    });
     let status = followed.map(|(_, trail)| {
         if trail.messages.is_empty() && trail.operations.is_empty() {
             return "No message or operation has this value.".into();
@@ -93,7 +98,7 @@ fn FollowForm(handle: &Handle) -> Html {
         <form class="recording-follow" {onsubmit}>
             <input ref={field} id="follow" aria-label="A value to follow" placeholder="A value" autocomplete="off" autocapitalize="off" spellcheck="false" />
             if followed.is_some() {
-                { handle.button("button", "Show all", Action::Follow(String::new())) }
+                <button type="button" class="button" onclick={show_all}>{ "Show all" }</button>
             } else {
                 <button type="submit" class="button">{ "Follow" }</button>
             }

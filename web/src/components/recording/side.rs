@@ -40,7 +40,7 @@ pub(super) fn Side(handle: &Handle) -> Html {
     }
 }
 
-/// Starts new content at its top. In one column, scrolls to what the user opens, and to the picture when that changes.
+/// Starts new content at its top. In one column, scrolls to what the user opens, and to the picture when a value is followed.
 #[hook]
 fn use_reveal(handle: &Handle) -> NodeRef {
     let (viewer, node, is_column) = (&handle.viewer, use_node_ref(), use_layout().is_narrow);
@@ -56,6 +56,6 @@ fn use_reveal(handle: &Handle) -> NodeRef {
             panel.scroll_into_view();
         }
     });
-    use_change((viewer.marked, Rc::as_ptr(&viewer.timeline)), |_| dom::scroll_page_to(0.0));
+    use_change(Rc::as_ptr(&viewer.timeline), |_| dom::scroll_page_to(0.0));
     node
 }

@@ -1,6 +1,6 @@
 //! The open recording, the step that is shown, and what the user has chosen.
 
-use crate::ui::focus;
+use crate::ui::{dom, focus};
 use playground_maelstrom::check::{Finding, Report, Verdict};
 use playground_recording::follow::{Follower, Trail};
 use playground_recording::timeline::{Event, Item, Timeline};
@@ -95,6 +95,8 @@ pub(super) enum Action {
     ShowEvent(Event),
     /// Marks the evidence of the finding with this index, and goes there.
     ShowEvidence(usize),
+    /// Goes to the end, and selects a node.
+    ShowLastLines(EndpointId),
     /// Follows a value from its first event. An empty text shows all events again.
     Follow(String),
     TogglePlay,
@@ -191,6 +193,10 @@ impl Viewer {
             Action::SeekTime(time_us) => {
                 self.seek(self.timeline.step_at(time_us));
                 self.now_us = time_us;
+            }
+            Action::ShowLastLines(node) => {
+                self.seek(usize::MAX);
+                self.selection = Some(Selection::Node(node));
             }
             Action::ShowEvent(event) => self.show_event(event),
             Action::ShowEvidence(index) => self.show_evidence(index),
@@ -307,6 +313,10 @@ impl Handle {
     pub(super) fn callback(&self, action: Action) -> Callback<MouseEvent> {
         self.send.reform(move |_| {
             focus::release_after_click();
+            // In one column the picture may have been scrolled away.
+            if matches!(action, Action::ShowEvidence(_) | Action::ShowEvent(_)) {
+                dom::scroll_page_to(0.0);
+            }
             action.clone()
         })
     }

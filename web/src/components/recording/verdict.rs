@@ -1,8 +1,8 @@
 //! The verdict with its findings, warnings and figures.
 
 use super::details::{facts, follow_button};
-use super::state::{Action, Handle, Selection, Tab};
-use crate::components::verdict_icon::{self, VerdictIcon};
+use super::state::{Action, Handle, Tab};
+use crate::components::verdict_icon::{self, VerdictIcon, readable_id};
 use crate::ui::focus::SIDE_ID;
 use crate::ui::{Section, dom};
 use playground_maelstrom::check::{Finding, Verdict};
@@ -21,7 +21,7 @@ pub(super) fn verdict(handle: &Handle) -> Html {
             <h2><VerdictIcon verdict={icon(report.verdict)} />{ report.verdict.title() }</h2>
             <p>{ &report.sentence }</p>
             if let Ending::NodeError { node, .. } = recording.ending {
-                { handle.button("button", "Show its standard error", Action::Select(Some(Selection::Node(node)))) }
+                { handle.button("button", "Show its standard error", Action::ShowLastLines(node)) }
             }
             if let Some(own) = opened.maelstrom_verdict {
                 <p class="recording-theirs">{ "Maelstrom's own verdict: " }<b>{ own.title() }</b></p>
@@ -74,10 +74,12 @@ const fn icon(verdict: Verdict) -> verdict_icon::Verdict {
 }
 
 fn finding(handle: &Handle, index: usize, finding: &Finding) -> Html {
+    // The name of an anomaly, such as G-single, keeps its hyphen.
+    let title = if finding.kind.starts_with('G') { finding.kind.clone() } else { readable_id(&finding.kind) };
     let label = if finding.cycle.is_some() { "Show the cycle" } else { "Show the evidence" };
     html! {
         <section class="recording-finding">
-            <h3>{ format!("{} · {}", finding.kind, text::counted(finding.count, "case")) }</h3>
+            <h3>{ format!("{} · {}", title, text::counted(finding.count, "case")) }</h3>
             <p>{ &finding.sentence }</p>
             if let Some(evidence) = &finding.evidence {
                 <div class="button-row">

@@ -5,6 +5,7 @@ pub mod history;
 pub mod likelihood;
 pub mod measure;
 pub mod program;
+mod recording;
 pub mod sweep;
 pub mod text;
 
@@ -18,8 +19,8 @@ pub use playground_service::find::Find;
 pub use playground_service::grade::Grading;
 pub use playground_service::lab::TestLab;
 pub use playground_service::protection::CheckProtection;
-pub use playground_service::recording::Open as OpenRecording;
 pub use playground_service::shorten::Shorten;
+pub use recording::OpenRecording;
 pub use sweep::SweepVariants;
 
 use super::any_task::{self, AnyTask};

@@ -1,0 +1,193 @@
+//! The viewer of recordings.
+
+use crate::marking::choose_file;
+use crate::steps::{
+    TOGGLE, at_step, axe, click_text, from_header, labels, open_panel, press_until, ready, texts, until_gone,
+    until_label,
+};
+use anyhow::{Result, ensure};
+use playground_tests::{Page, Visit};
+use serde_json::json;
+use std::path::Path;
+
+/// n0 passes 16 and 17 on, and a partition keeps 17 from n2.
+const LOST: &str = include_str!("lost.jsonl");
+/// A store's history of two transactions that each miss the other's write.
+const WRITE_SKEW: &str = include_str!("write-skew.edn");
+
+fn open(page: &Page, recording: &str) -> Result<()> {
+    page.wait_for(".recording-drop")?;
+    choose_file(page, "recording-file", "run.jsonl", recording)?;
+    page.wait_for(".recording .node")
+}
+
+fn shows(page: &Page, selector: &str, text: &str) -> Result<()> {
+    let script = "return document.querySelector(arguments[0])?.textContent === arguments[1]";
+    page.wait_until_with(script, &[json!(selector), json!(text)])
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_lost_value_is_followed_from_its_finding_to_the_partition() {
+    for visit in [Visit::wide(), Visit::phone().dark()] {
+        visit.still().run("recording-evidence", "#recording", |page| {
+            page.wait_for(".recording-drop")?;
+            axe(page)?;
+            open(page, LOST)?;
+            click_text(page, ".recording-finding button", "Show the evidence")?;
+            page.wait_for(".recording-evidence")?;
+            until_label(page, 2, "n2, in the evidence")?;
+            axe(page)?;
+
+            click_text(page, ".recording-finding button", "Follow 17")?;
+            shows(page, ".why-sentence", "n0 receives broadcast from c1.")?;
+            shows(page, ".recording-follow output", "Seen so far at 1 of 3 nodes")?;
+            (0..4).try_for_each(|_| page.key("ArrowRight"))?;
+            shows(page, ".why-sentence", "The gossip from n0 to n2 is lost in a partition.")?;
+            shows(page, ".recording-follow output", "Seen so far at 2 of 3 nodes")?;
+            assert_eq!(
+                (page.count(".stage-svg .fence")?, labels(page)?[1].as_str()),
+                (1, "n1, has had the value")
+            );
+            page.screenshot("recording")?;
+            click_text(page, ".picture-choice button", "Space-time")?;
+            page.wait_for(".lane-name")?;
+            assert_eq!(page.count(".stage-svg .stroke")?, 3);
+            axe(page)?;
+            click_text(page, ".recording-follow button", "Show all")?;
+            at_step(page, 12)
+        });
+    }
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn the_keyboard_reaches_a_value_a_body_and_standard_error() {
+    Visit::wide().still().run("recording-keyboard", "#recording", |page| {
+        open(page, LOST)?;
+        press_until(page, "Tab", "return document.activeElement.ariaLabel === 'n0'")?;
+        page.key("Enter")?;
+        page.key("Shift+ArrowRight")?;
+        shows(page, ".why-sentence", "A partition: n2 is cut off from n0 and n1.")?;
+        shows(page, ".recording-log .now pre", "got 16")?;
+        shows(page, ".recording-log .ahead pre", "got <b>17</b>")?;
+        axe(page)?;
+        page.key("c")?;
+        ensure!(page.text(".notice p")?.starts_with("A recording can't be changed, forked or searched"));
+        page.key("l")?;
+        shows(page, ".notice p", "A recording can't be shared as a link. Send its file.")?;
+
+        let follow = |value| {
+            press_until(page, "Shift+Tab", "return document.activeElement.id === 'follow'")?;
+            page.type_text(value)?;
+            page.key("Enter")
+        };
+        follow("99")?;
+        shows(page, ".recording-follow output", "No message or operation has this value.")?;
+        at_step(page, 7)?;
+        follow("16")?;
+        at_step(page, 1)?;
+        press_until(page, "Tab", "return document.activeElement.textContent === 'Details'")?;
+        page.key("Enter")?;
+        shows(page, ".side pre", "{\n  \"type\": \"broadcast\",\n  \"message\": 16\n}")?;
+        axe(page)?;
+        page.key("Escape")?;
+        page.key(" ")?;
+        at_step(page, 18)?;
+        shows(page, TOGGLE, "Replay")
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn the_run_and_the_recording_keep_their_steps_and_a_failed_drop_loses_nothing() {
+    Visit::wide().still().run("recording-back", "#raft@20", |page| {
+        ready(page)?;
+        from_header(page, "Recording")?;
+        open(page, LOST)?;
+        page.key("ArrowRight")?;
+        page.back()?;
+        at_step(page, 20)?;
+        page.key("ArrowRight")?;
+        at_step(page, 21)?;
+        page.forward()?;
+        at_step(page, 1)?;
+
+        let drop = "const dataTransfer = new DataTransfer(); dataTransfer.items.add(new File([arguments[0]], 'cut.jsonl')); \
+                    document.querySelector('.figure').dispatchEvent(new DragEvent('drop', { bubbles: true, dataTransfer }))";
+        page.eval_with(drop, &[json!(LOST[..LOST.len() / 2])])?;
+        ensure!(page.text("dialog .recording-error")?.contains("cut.jsonl"));
+        axe(page)?;
+        page.key("Escape")?;
+        until_gone(page, "dialog")?;
+        at_step(page, 1)?;
+        from_header(page, "Simulator")?;
+        at_step(page, 21)
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_store_offers_its_runs_and_shows_both_verdicts_and_the_cycle() {
+    Visit::wide().still().run("recording-store", "#recording", |page| {
+        page.wait_for(".recording-drop")?;
+        let runs = ["store/txn-list-append/20250102T100000.000Z", "store/txn-list-append/20250101T100000.000Z"];
+        let choose = "const [runs, files] = arguments, input = document.getElementById('recording-folder'), data = new DataTransfer(); \
+                      for (const run of runs) for (const name in files) data.items.add(new File([files[name]], `${run}/${name}`)); \
+                      input.files = data.files; input.dispatchEvent(new Event('change', { bubbles: true }))";
+        let files = json!({
+            "history.edn": WRITE_SKEW,
+            "jepsen.log": "INFO jepsen.core: Running test:\n{:nodes [\"n0\" \"n1\"]}\n",
+            "node-logs/n0.log": "started\n",
+            "results.edn": "{:valid? true}",
+        });
+        page.eval_with(choose, &[json!(runs), files])?;
+        page.wait_for(".recording-runs")?;
+        assert_eq!(texts(page, "return [...document.querySelectorAll('.recording-runs button')].map(e => e.textContent)")?, runs);
+        click_text(page, ".recording-runs button", runs[1])?;
+        assert_eq!([page.text(".recording-verdict h2")?, page.text(".recording-theirs b")?], ["Invalid", "Valid"]);
+        page.click(".node .disc")?;
+        shows(page, ".recording-log", "started")?;
+        page.key("Escape")?;
+        click_text(page, ".recording-finding button", "Show the cycle")?;
+        page.wait_for(".cycle-drawing")?;
+        assert_eq!(page.count(".cycle-reasons li")?, 2);
+        page.screenshot("recording-cycle")?;
+        axe(page)
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn an_address_opens_only_a_file_of_the_site_and_can_be_cancelled() {
+    Visit::wide().still().run("recording-address", "?recording=data:,text#recording", |page| {
+        ensure!(page.text(".recording-error")?.contains("is not on this site"));
+        page.server().mount("/runs/", &Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/e2e/recordings"));
+        page.goto(&page.server().url("?recording=runs/lost.jsonl"))?;
+        shows(page, "h1", "Recording · broadcast")?;
+
+        page.server().answer_with("/slow", "");
+        page.goto(&page.server().url("?recording=slow#recording"))?;
+        click_text(page, ".way button", "Cancel")?;
+        until_gone(page, ".way")?;
+        open(page, LOST)
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_recording_of_200_000_events_renders_only_what_is_near_the_step() {
+    Visit::wide().still().run("recording-large", "#recording", |page| {
+        let (start, end) = LOST.split_at(LOST.find("{\"log\"").expect("it has a log"));
+        let message = json!({ "message": { "sent_us": 5_500_000, "arrival_us": 5_600_000, "src": "n0", "dest": "n1", "body": { "type": "ping" } } });
+        open(page, &[start, &format!("{message}\n").repeat(100_000), end].concat())?;
+        open_panel(page, "Events")?;
+        page.click(".scrubber")?;
+        shows(page, ".legend li", "in flight (the latest 100)")?;
+        page.key("End")?;
+        shows(page, ".readout b", "200,018")?;
+        shows(page, ".event.now .title", "The test ends.")?;
+        ensure!(page.count(".event")? < 30, "only the visible rows and a few more are rendered");
+        Ok(())
+    });
+}

@@ -1,0 +1,38 @@
+//! Opens and judges a recording.
+
+use playground_core::registry::Entry;
+use playground_maelstrom::store::{File, Overrides};
+use playground_service::recording::{Open, Report, Request};
+use playground_service::{Status, Task};
+use serde_bytes::ByteBuf;
+
+/// [`Open`] without partial reports, each of which would copy the whole recording to the page.
+pub struct OpenRecording {
+    task: Open,
+    status: Status,
+}
+
+impl Task for OpenRecording {
+    /// Each file's path and content. A plain `Vec<u8>` would be encoded byte by byte.
+    type Request = Vec<(String, ByteBuf)>;
+    type Error = String;
+    type Progress = ();
+    type Report = Option<Report>;
+
+    fn start(protocols: &'static [Entry], files: Self::Request) -> Result<Self, String> {
+        let files = files.into_iter().map(|(path, bytes)| File { path, bytes: bytes.into_vec() }).collect();
+        let request = Request { files, overrides: Overrides::default() };
+        Ok(Self { task: Open::start(protocols, request)?, status: Status::Running })
+    }
+
+    fn advance(&mut self) -> Status {
+        self.status = self.task.advance();
+        self.status
+    }
+
+    fn progress(&self) {}
+
+    fn report(&self) -> Option<Report> {
+        (self.status == Status::Finished).then(|| self.task.report())
+    }
+}
