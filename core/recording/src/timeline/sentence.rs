@@ -1,7 +1,7 @@
 //! Events in words.
 
 use super::{Event, Item, Timeline};
-use crate::{Delivery, Ending, FaultKind, Operation, Outcome, text};
+use crate::{Delivery, Ending, FaultKind, Operation, Outcome, Workload, text};
 
 /// The most characters of an operation and its values in a sentence.
 const VALUES_CHARS_MAX: usize = 48;
@@ -25,6 +25,35 @@ impl Timeline {
                 }
             },
         }
+    }
+
+    /// Like [`Self::sentence`], and adds whether a read of a set has returned a value.
+    pub fn sentence_about(&self, event: Event, value: &str) -> String {
+        let sentence = self.sentence(event);
+        let (Item::Operation(index), true, Ok(value)) = (event.item, event.is_end, value.parse::<u64>())
+        else {
+            return sentence;
+        };
+        let Some(mut elements) = self.set_read_by(&self.recording.operations[index as usize]) else {
+            return sentence;
+        };
+        format!(
+            "{sentence} It {} {value}.",
+            if elements.any(|element| element.parse() == Ok(value)) { "has" } else { "lacks" }
+        )
+    }
+
+    /// Returns the elements that a read of a set has returned, if they are whole numbers.
+    fn set_read_by<'a>(&self, operation: &'a Operation) -> Option<impl Iterator<Item = &'a str>> {
+        let (Workload::Broadcast | Workload::GSet, Outcome::Ok(result)) =
+            (self.recording.setup.workload, &operation.outcome)
+        else {
+            return None;
+        };
+        let list = result.strip_prefix('[')?.strip_suffix(']')?;
+        let is_plain = &*operation.function == "read"
+            && list.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b',' | b' '));
+        is_plain.then(|| list.split(',').map(str::trim))
     }
 
     /// Returns the start of what the sentence leaves out: a message's body, or an operation's long values.
@@ -59,7 +88,11 @@ impl Timeline {
         let (node, last) =
             (self.recording.name(operation.node), if operation.is_final { "final " } else { "" });
         let values = operation_values(operation, is_end);
-        let what = if is_short(&values) { &values } else { &*operation.function };
+        let what = match self.set_read_by(operation).filter(|_| is_end) {
+            _ if is_short(&values) => values.clone(),
+            Some(elements) => format!("read → {}", text::counted(elements.count(), "value")),
+            None => operation.function.to_string(),
+        };
         match operation.outcome {
             _ if !is_end => format!("A client asks {node}: {last}{what}."),
             Outcome::NoReply => format!("A client gets no reply from {node} to its {last}{what}."),

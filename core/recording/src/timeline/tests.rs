@@ -91,7 +91,14 @@ fn long_values_stand_under_the_sentence() {
         ..lost_value()
     }));
     let event = timeline.events()[timeline.completions()[0]];
-    assert_eq!(timeline.sentence(event), "n2 has answered: final read.");
+    assert_eq!(
+        timeline.sentence_about(event, "100"),
+        "n2 has answered: final read → 9 values. It lacks 100."
+    );
+    assert_eq!(
+        timeline.sentence_about(event, "1000"),
+        "n2 has answered: final read → 9 values. It has 1000."
+    );
     assert_eq!(timeline.excerpt(event), Some(format!("read → {result}")));
 }
 

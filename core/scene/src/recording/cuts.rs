@@ -4,10 +4,11 @@ use super::Moment;
 use super::cluster::Cluster;
 use crate::arrows::Arrow;
 use crate::path::PathData;
-use crate::topology::{Fences, Sides, clipped, draw_grounds, fence, tick};
+use crate::topology::{Fences, ORIGIN, Sides, clipped, draw_grounds, fence, tick};
 use crate::{Anchor, Color, Font, Shape, Subject};
 use playground_core::id::NodeId;
 use playground_recording::FaultKind;
+use std::f64::consts::FRAC_PI_4;
 
 /// Of more single cuts than this, only those of one node are drawn.
 const CUTS_MAX: usize = 12;
@@ -59,21 +60,12 @@ impl Cuts {
 
 /// Returns the fraction of its way at which a cut stops a message: before its receiver's area, or at the mark of its link.
 pub(super) fn stop(fences: &Fences, from: NodeId, to: NodeId, way: Arrow) -> f64 {
-    if !fences.sides.parts(from, to) {
+    if fences.grounds.is_empty() || !fences.sides.parts(from, to) {
         let is_marked_from_receiver = from > to && fences.is_cut(to, from);
         return if is_marked_from_receiver { 1.0 - TICK_AT } else { TICK_AT };
     }
     let mut fractions = (0..SAMPLES).map(|sample| f64::from(sample) / f64::from(SAMPLES));
     fractions.rfind(|fraction| fences.ground_at(way.at(*fraction)) != fences.sides.side(to)).unwrap_or(0.5)
-}
-
-/// Returns the first node of each area of a partition, with its side.
-pub(super) fn areas(sides: &Sides) -> Vec<(usize, usize)> {
-    let count = sides.of.len();
-    (0..count)
-        .filter(|node| sides.of[*node] != sides.of[(node + count - 1) % count])
-        .filter_map(|node| Some((node, sides.of[node]?)))
-        .collect()
 }
 
 /// Draws what lies under the nodes and the messages.
@@ -83,28 +75,48 @@ pub(super) fn draw_network(
     fences: &Fences,
     single: &[(NodeId, NodeId, bool)],
 ) -> Shape {
-    let mut shapes = vec![draw_grounds(fences, &cluster.ring), draw_neighbours(moment, cluster)];
+    let mut shapes = vec![draw_grounds(fences, &cluster.nodes), draw_neighbours(moment, cluster)];
     for segment in &fences.segments {
-        shapes.extend(fence(Shape::path(clipped(&segment.line, false, &cluster.ring))));
+        shapes.extend(fence(Shape::path(clipped(&segment.line, false, &cluster.nodes))));
     }
-    // A side can have several areas, which only their colour would connect.
-    let areas = areas(&fences.sides);
-    for (node, side) in areas.iter().filter(|_| areas.len() > 2) {
-        let name = ('A'..='Z').nth(*side).map_or_else(|| side.to_string(), String::from);
-        let at = cluster.ring.center.lerp(cluster.areas[*node].center(), 0.55);
-        shapes.push(
-            Shape::label(at, Anchor::Middle, Font::new(15.0).bold(), &name)
-                .fill(Color::Ink3)
-                .class("side-name"),
-        );
+    if fences.sides.is_partitioned && fences.grounds.is_empty() {
+        shapes.extend(draw_sides(moment, cluster, &fences.sides));
     }
     for &(from, to, is_one_way) in single {
         let way = cluster.arrow(from.index(), to.index());
-        let at = way.at(TICK_AT);
         shapes.push(Shape::path(way.shaft()).stroke(Color::Edge, 1.0).dashes(&[2.0, 4.0]));
-        shapes.push(tick(is_one_way).translate(at).rotate(at.angle_to(way.at(TICK_AT + 0.01)).to_degrees()));
+        shapes.push(tick_on(way, is_one_way));
     }
     Shape::group(shapes)
+}
+
+/// Shows a partition of a grid or a tree, where no one fence would do: each node has its side's letter, and each cut link a mark.
+fn draw_sides(moment: &Moment<'_>, cluster: &Cluster, sides: &Sides) -> Vec<Shape> {
+    let mut shapes = vec![];
+    for (node, (side, area)) in sides.of.iter().flatten().zip(&cluster.areas).enumerate() {
+        shapes.push(side_badge(*side).translate(area.center().towards(FRAC_PI_4, area.w / 2.0 + 7.0)));
+        for other in moment.recording().setup.topology[node].iter().map(|other| other.index()) {
+            if node < other && sides.parts(NodeId::at(node), NodeId::at(other)) {
+                shapes.push(tick_on(cluster.arrow(node, other), false));
+            }
+        }
+    }
+    shapes
+}
+
+/// Draws the letter of a side around the origin. Every second one is dark.
+pub(super) fn side_badge(side: usize) -> Shape {
+    let name = ('A'..='Z').nth(side).map_or_else(|| side.to_string(), String::from);
+    let (ground, ink) =
+        if side.is_multiple_of(2) { (Color::SideA, Color::Ink) } else { (Color::Ink2, Color::Surface) };
+    let letter = Shape::label(ORIGIN, Anchor::Middle, Font::SMALL.bold(), &name).fill(ink);
+    Shape::group([Shape::circle(ORIGIN, 8.0).fill(ground).stroke(Color::Ink2, 1.0), letter])
+        .class("side-name")
+}
+
+fn tick_on(way: Arrow, is_one_way: bool) -> Shape {
+    let at = way.at(TICK_AT);
+    tick(is_one_way).translate(at).rotate(at.angle_to(way.at(TICK_AT + 0.01)).to_degrees())
 }
 
 /// Draws the links to the offered neighbours, and those of the selected node darker.

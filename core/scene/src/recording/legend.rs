@@ -1,6 +1,6 @@
 //! The legends of a recording's pictures.
 
-use super::cuts::{Cuts, areas};
+use super::cuts::{Cuts, side_badge};
 use super::topology::{Look, NODES_MAX};
 use super::traffic::{FLIGHTS_MAX, UNBOUNDED};
 use super::{Moment, NODE_TONE};
@@ -39,12 +39,10 @@ pub fn topology_legend(moment: &Moment<'_>) -> Vec<(Picture, String)> {
     entries.extend(moment.evidence.map(|_| entry(warning(), "in the evidence")));
     let cuts = Cuts::at(moment);
     if cuts.sides.is_partitioned {
-        let label = if areas(&cuts.sides).len() > 2 {
-            "partition of the nodes; one letter for each side"
-        } else {
-            "partition of the nodes"
-        };
-        entries.push(entry(Shape::group(fence(Shape::path(LINE.shaft()))), label));
+        entries.push(match moment.places.offered {
+            None => entry(Shape::group(fence(Shape::path(LINE.shaft()))), "partition of the nodes"),
+            Some(_) => entry(side_badge(0), "side of the partition"),
+        });
     }
     let limit = cuts
         .limited_to

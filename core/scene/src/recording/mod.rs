@@ -5,6 +5,7 @@
 mod cluster;
 mod cuts;
 mod legend;
+mod offered;
 mod space_time;
 #[cfg(test)]
 mod tests;
@@ -18,6 +19,7 @@ pub use topology::topology;
 use crate::arrows::Arrow;
 use crate::space_time::{End, Message};
 use crate::{Color, Subject};
+use offered::Offered;
 use playground_core::id::{MessageId, NodeId};
 use playground_recording::timeline::{Event, Item, Timeline};
 use playground_recording::{Delivery, EndpointId, EndpointKind, Evidence, Outcome, Recording};
@@ -47,12 +49,14 @@ pub struct Moment<'a> {
 }
 
 /// The places of a recording: its nodes, its services, and then its clients as one.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq)]
 pub struct Places {
     /// The endpoint of each place but the last.
     endpoints: Vec<EndpointId>,
     names: Vec<String>,
     node_count: usize,
+    /// `None` if the nodes stand on a ring.
+    offered: Option<Offered>,
 }
 
 impl Places {
@@ -62,7 +66,12 @@ impl Places {
         let endpoints: Vec<_> = all.filter(|id| recording.kind(*id) != EndpointKind::Client).collect();
         let names =
             endpoints.iter().map(|id| recording.name(*id)).chain(["clients"]).map(String::from).collect();
-        Self { endpoints, names, node_count: recording.nodes().count() }
+        Self {
+            endpoints,
+            names,
+            node_count: recording.nodes().count(),
+            offered: Offered::of(&recording.setup.topology),
+        }
     }
 
     fn of(&self, id: EndpointId) -> usize {

@@ -68,7 +68,9 @@ fn clients_share_the_last_place() {
 fn places_lie_apart_and_on_the_stage() {
     for (width, height) in [(1_050.0, 620.0), (700.0, 520.0), (390.0, 340.0)] {
         for node_count in 1..=60 {
-            let Cluster { areas, .. } = Cluster::new(&Places::new(&recording(node_count, 0)), width, height);
+            let Cluster { areas, .. } = at(recording(node_count, 0), 0, |moment| {
+                Cluster::new(moment.places, &Cuts::at(moment).sides, width, height)
+            });
             for (index, area) in areas.iter().enumerate() {
                 let is_apart = areas[..index]
                     .iter()
@@ -95,25 +97,48 @@ fn only_a_complete_partition_has_sides() {
 }
 
 #[test]
-fn a_side_that_has_several_areas_is_named() {
+fn each_side_is_one_area_whichever_nodes_it_has() {
     let alternating = FaultKind::Partition(pairs([(0, 1), (0, 3), (2, 1), (2, 3)]));
     at(ending_with(alternating, recording(4, 0)), 1, |moment| {
-        assert_eq!(cuts::areas(&Cuts::at(moment).sides), [(0, 0), (1, 1), (2, 0), (3, 1)]);
-        assert_eq!(count(&topology(moment, 900.0, 600.0).shapes, "side-name"), 4);
+        assert_eq!(count(&topology(moment, 900.0, 600.0).shapes, "side"), 2);
     });
 }
 
 #[test]
 fn a_cut_stops_a_message_on_its_senders_side() {
     at(ending_with(FaultKind::Partition(pairs([(0, 1), (0, 2)])), recording(3, 0)), 1, |moment| {
-        let cluster = Cluster::new(moment.places, 900.0, 600.0);
-        let (fences, way) = (Fences::on_ring(Cuts::at(moment).sides, &cluster.ring), cluster.arrow(0, 1));
+        let cluster = Cluster::new(moment.places, &Cuts::at(moment).sides, 900.0, 600.0);
+        let (fences, way) = (Fences::on_ring(Cuts::at(moment).sides, &cluster.nodes), cluster.arrow(0, 1));
         let stop = cuts::stop(&fences, NodeId(0), NodeId(1), way);
         assert_eq!(
             [stop, stop + 0.03].map(|fraction| fences.ground_at(way.at(fraction))),
             [Some(0), Some(1)]
         );
     });
+}
+
+/// Returns nine nodes, of which the lower and the higher of a pair are neighbours if `is_link` says so.
+fn offering(is_link: fn(u32, u32) -> bool) -> Recording {
+    let mut recording = recording(9, 0);
+    recording.setup.topology = (0..9)
+        .map(|a: u32| (0..9).filter(|b| a != *b && is_link(a.min(*b), a.max(*b))).map(EndpointId).collect())
+        .collect();
+    recording
+}
+
+#[test]
+fn a_grid_and_a_tree_are_laid_out_by_their_links() {
+    let root = |recording: &Recording| {
+        Places::new(recording).offered.map(|offered| (offered.positions[0].x, offered.positions[0].y))
+    };
+    let grid = offering(|a, b| b == a + 3 || b == a + 1 && b % 3 > 0);
+    let [tree, line, total] =
+        [offering(|a, b| a == (b - 1) / 2), offering(|a, b| b == a + 1), offering(|_, _| true)];
+    assert_eq!([&grid, &tree, &line, &total].map(root), [Some((-1.0, -1.0)), Some((0.0, 0.0)), None, None]);
+
+    let isolated_corner = FaultKind::Partition(pairs((1..9).map(|node| (0, node))));
+    let shapes = at(ending_with(isolated_corner, grid), 1, |moment| topology(moment, 900.0, 600.0).shapes);
+    assert_eq!(["tick", "side", "side-name"].map(|class| count(&shapes, class)), [2, 0, 9]);
 }
 
 #[test]

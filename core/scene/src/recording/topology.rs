@@ -20,14 +20,18 @@ pub fn topology(moment: &Moment<'_>, width: f64, height: f64) -> Picture {
     if moment.places.names.len() > NODES_MAX {
         return too_large(width, height);
     }
-    let (cluster, faults) = (Cluster::new(moment.places, width, height), moment.timeline.faults(moment.step));
+    let Cuts { sides, single, .. } = Cuts::at(moment);
+    let (cluster, faults) =
+        (Cluster::new(moment.places, &sides, width, height), moment.timeline.faults(moment.step));
     let places = cluster
         .areas
         .iter()
         .enumerate()
         .map(|(place, area)| draw_place(moment, place, *area, &faults).key(place as u64));
-    let Cuts { sides, single, .. } = Cuts::at(moment);
-    let fences = Fences::on_ring(sides, &cluster.ring);
+    let fences = match moment.places.offered {
+        None => Fences::on_ring(sides, &cluster.nodes),
+        Some(_) => Fences { sides, ..Fences::default() },
+    };
     let [arrows, capsules] = draw_traffic(moment, &cluster, &fences);
     Picture::new(
         width,

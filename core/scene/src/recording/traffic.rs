@@ -133,7 +133,7 @@ impl Traffic<'_> {
         let mut places =
             [0.0, 0.3, 0.6, 1.0].map(|shift| way.at(fraction + (0.5 - fraction) * shift)).to_vec();
         if is_prominent {
-            let inwards = way.at(0.5).angle_to(self.cluster.ring.center);
+            let inwards = way.at(0.5).angle_to(self.cluster.nodes.center);
             places.extend([20.0, 40.0, 60.0, 80.0].map(|distance| way.at(0.5).towards(inwards, distance)));
         }
         let places: Vec<Rect> = places.into_iter().map(|at| Rect::around(at, width, height)).collect();

@@ -65,7 +65,7 @@ fn row(handle: &Handle, step: usize) -> Html {
             let operation = &viewer.recording().operations[index as usize];
             format!("{}: {}", viewer.recording().name(operation.node), text::operation(operation))
         }
-        _ => viewer.timeline.sentence(event),
+        _ => viewer.sentence(event),
     };
     html! {
         <li key={step} class={row_class(step.cmp(&viewer.step))}>

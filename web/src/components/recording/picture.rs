@@ -47,7 +47,7 @@ pub(super) fn Figure(handle: &Handle) -> Html {
                 }
             </div>
             <div class="why">
-                <p class="why-sentence" aria-live={if viewer.is_playing { "off" } else { "polite" }}>{ viewer.timeline.sentence(viewer.event()) }</p>
+                <p class="why-sentence" aria-live={if viewer.is_playing { "off" } else { "polite" }}>{ viewer.sentence(viewer.event()) }</p>
                 { handle.button("quiet why-more", "Details", Action::ShowTab(Tab::Details)) }
                 if let Some(excerpt) = viewer.timeline.excerpt(viewer.event()) {
                     <p class="why-full">{ excerpt }</p>

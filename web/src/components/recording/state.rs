@@ -185,6 +185,16 @@ impl Viewer {
         self.finding()?.evidence.as_ref()
     }
 
+    /// Tells an event with regard to the followed value, or else to that of the evidence.
+    pub(super) fn sentence(&self, event: Event) -> String {
+        let value = self
+            .followed
+            .as_deref()
+            .map(|(value, _)| value.as_str())
+            .or_else(|| self.evidence()?.value.as_deref());
+        self.timeline.sentence_about(event, value.unwrap_or_default())
+    }
+
     fn apply(&mut self, action: Action) {
         match action {
             Action::Open(opened) => *self = Self::new(opened),

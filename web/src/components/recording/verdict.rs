@@ -16,6 +16,12 @@ const EVIDENCE_MAX: usize = 12;
 pub(super) fn verdict(handle: &Handle) -> Html {
     let (opened, recording) = (&handle.viewer.opened, handle.viewer.recording());
     let report = &opened.report;
+    // A line breaks only after a comma, and never between a number and its unit.
+    let figures = report
+        .statistics
+        .rows()
+        .into_iter()
+        .map(|(label, value)| (label, value.replace(' ', "\u{a0}").replace(",\u{a0}", ", ").into()));
     html! {
         <div class="inspected recording-verdict">
             <h2><VerdictIcon verdict={icon(report.verdict)} />{ report.verdict.title() }</h2>
@@ -34,7 +40,7 @@ pub(super) fn verdict(handle: &Handle) -> Html {
                     }
                 </Section>
             }
-            <Section title="Figures">{ facts(report.statistics.rows().into_iter().map(|(label, value)| (label, value.into())).collect()) }</Section>
+            <Section title="Figures">{ facts(figures.collect()) }</Section>
             <Section title="Source">
                 <p class="fine">{ &opened.name }</p>
                 if !recording.setup.command.is_empty() {
@@ -98,7 +104,7 @@ fn evidence_list(handle: &Handle, evidence: &Evidence) -> Html {
     let viewer = &handle.viewer;
     let events = Event::of_evidence(viewer.recording(), evidence);
     let row = |event: &Event| {
-        let label = format!("{} · {}", text::time(event.time_us), viewer.timeline.sentence(*event));
+        let label = format!("{} · {}", text::time(event.time_us), viewer.sentence(*event));
         handle.choice("item", &label, *event == viewer.event(), Action::ShowEvent(*event))
     };
     let (first, rest) = events.split_at(events.len().min(EVIDENCE_MAX / 2));
