@@ -1,6 +1,6 @@
 //! Combines the files of one of Maelstrom's runs into a recording.
 
-use super::folder::{Folder, JOURNAL, LOG, NODE_LOGS, RESULTS};
+use super::folder::{Folder, HISTORY_EDN, JOURNAL, LOG, NODE_LOGS, RESULTS};
 use super::history::History;
 use super::journal::Journal;
 use super::operations::{UNNAMED_CODE, lacks_poll_result, mark_final};
@@ -20,7 +20,11 @@ pub(super) fn recording(folder: &Folder<'_>, overrides: &Overrides) -> Result<Re
     let mut history = History::read(folder)?;
     let journal = Journal::read(folder);
     let sources = Sources::new(folder, &history, &journal, overrides);
-    let mut recording = sources.empty_recording().map_err(error)?;
+    let log = folder.text(LOG);
+    let mut recording = sources.empty_recording().map_err(|message| match ending::crash_sentence(&log) {
+        Some(crash) => error(format!("{message}. {crash}")),
+        None => error(message),
+    })?;
     let worker_count = sources.worker_count().map_err(error)?;
 
     mark_final(&mut history, recording.setup.workload, worker_count);
@@ -40,7 +44,15 @@ pub(super) fn recording(folder: &Folder<'_>, overrides: &Overrides) -> Result<Re
         recording.warnings.push(format!("No messages are shown or counted, because {reason}."));
     }
     add_logs(&mut recording, folder);
-    ending::add_logged_errors(&mut recording, &folder.text(LOG));
+    ending::add_logged_errors(&mut recording, &log);
+    if recording.operations.is_empty() && log.contains("\t:invoke\t") {
+        if recording.messages.is_empty() && recording.ending == Ending::Interrupted {
+            return Err(error(format!("{LOG} shows operations, but {HISTORY_EDN} is missing or empty")));
+        }
+        recording
+            .warnings
+            .push(format!("The operations in {LOG} are not checked: {HISTORY_EDN} is missing or empty."));
+    }
     Ok(recording)
 }
 

@@ -9,6 +9,8 @@ use playground_recording::text::excerpt;
 use playground_recording::{Ending, EndpointId, EndpointKind, Recording};
 use std::collections::BTreeSet;
 
+const CRASH_HEADING: &str = "jepsen.core: Test crashed!";
+
 /// Returns the verdict in `results.edn`.
 pub(super) fn maelstrom_verdict(folder: &Folder<'_>) -> Option<Verdict> {
     match printed_field(&folder.text(RESULTS), "valid?") {
@@ -23,13 +25,17 @@ pub(super) fn add_logged_errors(recording: &mut Recording, log: &str) {
     // Maelstrom goes on after a line that is no message.
     let bad_output = exception(log, "maelstrom.process: Error!").and_then(|text| node_error(recording, text));
     recording.warnings.extend(bad_output.map(|(_, sentence)| sentence));
-    let Some(crash) = exception(log, "jepsen.core: Test crashed!") else { return };
+    let Some(crash) = exception(log, CRASH_HEADING) else { return };
     match node_error(recording, crash).or_else(|| failed_topology(recording)) {
         Some((node, sentence)) => recording.ending = Ending::NodeError { node, sentence },
-        None => recording
-            .warnings
-            .push(format!("Maelstrom crashed: {}", crash.lines().next().unwrap_or_default())),
+        None => recording.warnings.extend(crash_sentence(log)),
     }
+}
+
+/// Returns why Maelstrom crashed, if it did.
+pub(super) fn crash_sentence(log: &str) -> Option<String> {
+    let crash = exception(log, CRASH_HEADING)?;
+    Some(format!("Maelstrom crashed: {}", crash.lines().next().unwrap_or_default().trim_end()))
 }
 
 /// Returns the message of the Java exception after a heading, without its class and stack trace.

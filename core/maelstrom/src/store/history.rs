@@ -47,7 +47,7 @@ pub(super) struct Partition {
 impl History {
     /// Reads the best of the three files that can hold the history. A run that ended early may have none.
     pub(super) fn read(folder: &Folder<'_>) -> Result<Self, Error> {
-        let mut history = match folder.file(HISTORY_EDN) {
+        let mut history = match folder.file(HISTORY_EDN).filter(|file| !file.bytes.is_empty()) {
             Some(file) => Self::from_edn(&file.bytes).map_err(|error| Error::new(&file.path, error))?,
             None => Self::from_other_files(folder)?,
         };
@@ -58,7 +58,9 @@ impl History {
             integer(field(&printed_field(&folder.text(RESULTS), "stats"), "count")).unwrap_or(0_usize);
         history.missing_count = expected.saturating_sub(history.operations.len());
         // Maelstrom writes these only after the last operation.
-        let has_ended = [HISTORY_EDN, HISTORY_TXT, RESULTS].iter().any(|name| folder.file(name).is_some());
+        let has_ended = [HISTORY_EDN, HISTORY_TXT, RESULTS]
+            .iter()
+            .any(|name| folder.file(name).is_some_and(|file| !file.bytes.is_empty()));
         history.is_complete =
             has_ended && !history.is_cut_off && history.missing_count == 0 && history.open.is_empty();
         Ok(history)

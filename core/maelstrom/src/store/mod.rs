@@ -112,6 +112,9 @@ pub fn read(files: &[File], overrides: &Overrides) -> Result<Opened, Error> {
         Some(file) if is_recording(file) => {
             (file::read(&file.bytes).map_err(|error| Error::new(&file.path, error))?, None)
         }
+        Some(file) if is_archive(&file.bytes) => {
+            return Err(Error::new(&file.path, "found an archive: unpack it first"));
+        }
         _ => {
             let folder = Folder::new(run, files)?;
             (convert::recording(&folder, overrides)?, ending::maelstrom_verdict(&folder))
@@ -121,8 +124,23 @@ pub fn read(files: &[File], overrides: &Overrides) -> Result<Opened, Error> {
     Ok(Opened { recording, path: run.path.clone(), maelstrom_verdict })
 }
 
+/// Returns whether a file is in the format of zip, gzip, xz, zstd or tar.
+pub fn is_archive(bytes: &[u8]) -> bool {
+    let signatures: [(usize, &[u8]); 6] = [
+        (0, b"PK\x03\x04"),
+        (0, b"\x1f\x8b"),
+        (0, b"\xfd7zXZ"),
+        (0, b"\x28\xb5\x2f\xfd"),
+        (257, b"ustar\0"),
+        (257, b"ustar  \0"),
+    ];
+    signatures
+        .iter()
+        .any(|(offset, signature)| bytes.get(*offset..).is_some_and(|rest| rest.starts_with(signature)))
+}
+
 /// The name counts too, so that a damaged recording gets a recording's error.
 fn is_recording(file: &File) -> bool {
-    let has_name = [".gz", ".recording", ".jsonl"].iter().any(|end| file.path.ends_with(end));
+    let has_name = [file::SUFFIX, ".recording", ".jsonl"].iter().any(|end| file.path.ends_with(end));
     !folder::is_lfs_pointer(file) && (has_name || file::is_recording(&file.bytes))
 }

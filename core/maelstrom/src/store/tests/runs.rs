@@ -1,4 +1,4 @@
-use super::{error, file, history, open, written};
+use super::{LOG, error, file, history, open, written};
 use crate::store::{NO_RUN, Run, runs};
 
 #[test]
@@ -41,4 +41,32 @@ fn files_without_a_run_are_refused() {
     );
     let pointer = file("history.edn", "version https://git-lfs.github.com/spec/v1\n");
     assert_eq!(error(&[pointer]), "run: found only Git LFS pointers: run `git lfs pull`");
+}
+
+#[test]
+fn an_archive_must_be_unpacked() {
+    let tar = [&[0; 257][..], b"ustar\0"].concat();
+    for (name, bytes) in [("a.zip", &b"PK\x03\x04"[..]), ("a.tar.gz", b"\x1f\x8b"), ("a.tar", &tar)] {
+        assert_eq!(error(&[file(name, bytes)]), format!("run/{name}: found an archive: unpack it first"));
+    }
+}
+
+#[test]
+fn an_empty_history_gives_way_to_the_next_source() {
+    let text = file("history.txt", "0\t:invoke\t:generate\tnil\n0\t:ok\t:generate\t1\n");
+    assert_eq!(open(&[file("history.edn", ""), text.clone()]), open(&[text]));
+}
+
+#[test]
+fn a_log_without_its_history_is_no_empty_run() {
+    let log = file("jepsen.log", format!("{LOG}INFO jepsen.util: 0\t:invoke\t:read\tnil\n"));
+    assert_eq!(error(&[log]), "run: jepsen.log shows operations, but history.edn is missing or empty");
+}
+
+#[test]
+fn a_crash_before_the_test_is_quoted() {
+    let log =
+        file("jepsen.log", "WARN jepsen.core: Test crashed!\r\njava.io.IOException: no link\r\n\tat a.b");
+    let expected = "run: found no operations: expected Maelstrom's history.edn. Maelstrom crashed: no link";
+    assert_eq!(error(&[log]), expected);
 }
