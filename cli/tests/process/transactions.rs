@@ -72,3 +72,36 @@ fn repeatable_read_forbids_a_read_that_does_not_repeat() {
     let result = json("transactions - --consistency-models repeatable-read", &text.join("\n"));
     assert_eq!(result["sentence"], "The history violates repeatable-read: it shows internal.");
 }
+
+#[test]
+fn operations_without_an_argument_are_skipped_unless_they_return_reads() {
+    let text = "{:process 0 :type :invoke :f :init} {:process 0 :type :ok :f :init :value :done}
+        {:process 0 :type :invoke :f :txn :value [[:w 1 1]]} {:process 0 :type :ok :f :txn :value [[:w 1 1]]}
+        {:process 0 :type :invoke :f :final} {:process 0 :type :ok :f :final :value [[:r 1 nil]]}";
+    let result = json("transactions -", text);
+    assert_eq!(result["anomalies"][0]["kind"], "G-single-process");
+    assert_eq!(result["transactions"], 2);
+    assert_eq!(
+        result["notes"][0]["text"],
+        "Skipped 1 operation without micro-operations, first “init” at line 1."
+    );
+}
+
+#[test]
+fn archives_and_recordings_are_named() {
+    for (text, found) in [
+        ("PK\x03\x04", "an archive: unpack it first"),
+        (r#"{"format":"quorum-recording","version":1}"#, "a recording, which `quorum maelstrom check` reads"),
+    ] {
+        let error = format!("-: line 1, column 1: wanted a history, found {found}\n");
+        assert_eq!(run_line("transactions -", text), (2, String::new(), error));
+    }
+}
+
+#[test]
+fn a_folder_means_its_history() {
+    let folder = tempfile::tempdir().unwrap();
+    let text = "{:type :invoke :value [[:r 1 nil]]} {:type :ok :value [[:r 1 nil]]}";
+    std::fs::write(folder.path().join("history.edn"), text).unwrap();
+    assert_eq!(json(&format!("transactions {}", folder.path().display()), "")["ok"], 1);
+}

@@ -2,10 +2,13 @@
 
 use crate::history::{Error, Note, input};
 use crate::{Status, Task};
-use playground_core::history::{EventOrder, Format, History};
+use playground_core::history::{End, EventOrder, Format, History, Unreadable};
 use playground_core::registry::Entry;
 use playground_engine::internal::{ImportLimits, import_within};
-use playground_transactions::{Checker, Model, Options, Progress};
+use playground_maelstrom::store::is_archive;
+use playground_recording::file::is_recording;
+use playground_recording::text::counted;
+use playground_transactions::{Checker, Model, Options, Progress, skipped_operations};
 use serde::{Deserialize, Serialize};
 
 /// Maximum size of a file, in bytes.
@@ -76,6 +79,7 @@ impl Task for Check {
     type Report = Report;
 
     fn start(_: &'static [Entry], request: Request) -> Result<Self, Error> {
+        refuse_other_files(&request.bytes).map_err(Error::Text)?;
         let limits = ImportLimits { bytes_max: BYTES_MAX, operations_max: TRANSACTIONS_MAX };
         let imported =
             import_within(&request.bytes, request.format, request.order, limits).map_err(Error::Text)?;
@@ -96,13 +100,42 @@ impl Task for Check {
     }
 
     fn report(&self) -> Report {
-        let ends = self.history.ends();
+        let (mut ends, skipped) = (self.history.ends(), skipped_operations(&self.history));
+        for &index in &skipped {
+            match self.history.operations()[index].end {
+                End::Ok { .. } => ends.ok -= 1,
+                End::Fail { .. } => ends.failed -= 1,
+                End::Unknown { .. } => ends.open -= 1,
+            }
+        }
         Report {
             result: self.checker.report(),
             ok: ends.ok,
             failed: ends.failed,
             open: ends.open,
-            notes: self.notes.clone(),
+            notes: self.notes.iter().cloned().chain(skipped_note(&self.history, &skipped)).collect(),
         }
     }
+}
+
+fn refuse_other_files(bytes: &[u8]) -> Result<(), Unreadable> {
+    let found = if is_recording(bytes) {
+        "a recording, which `quorum maelstrom check` reads"
+    } else if is_archive(bytes) {
+        "an archive: unpack it first"
+    } else {
+        return Ok(());
+    };
+    Err(Unreadable { line: 1, column: 1, wanted: "a history".into(), found: found.into() })
+}
+
+fn skipped_note(history: &History, skipped: &[usize]) -> Option<Note> {
+    let first = &history.operations()[*skipped.first()?];
+    let (count, line) = (skipped.len(), first.source);
+    let text = format!(
+        "Skipped {} without micro-operations, first “{}” at line {line}.",
+        counted(count, "operation"),
+        first.f
+    );
+    Some(Note { id: "other-operations".into(), count, line, text })
 }

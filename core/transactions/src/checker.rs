@@ -2,7 +2,7 @@
 
 use crate::findings::Findings;
 use crate::graph::Graph;
-use crate::infer::{Key, time};
+use crate::infer::{Key, ReadsFrom, time};
 use crate::search::Search;
 use crate::transaction::{Access, Transactions};
 use crate::{Anomaly, Model, Report, Verdict, Workload};
@@ -20,6 +20,7 @@ pub struct Checker {
     keys: Vec<Vec<Access>>,
     keys_done: usize,
     findings: Findings,
+    reads_from: ReadsFrom,
     graph: Graph,
     /// Begins when the graph is complete.
     search: Option<Search>,
@@ -57,7 +58,16 @@ impl Checker {
         let mut findings = Findings::default();
         let transactions = Transactions::read(history, &mut findings)?;
         let (keys, graph) = (transactions.accesses_by_key(), Graph::new(&transactions));
-        Ok(Self { options, transactions, keys, keys_done: 0, findings, graph, search: None })
+        Ok(Self {
+            options,
+            transactions,
+            keys,
+            keys_done: 0,
+            findings,
+            reads_from: ReadsFrom::default(),
+            graph,
+            search: None,
+        })
     }
 
     /// Does a slice of the work, at most about one pass over the history. Returns whether the check is finished.
@@ -69,6 +79,7 @@ impl Checker {
             while let Some(accesses) = self.keys.get(self.keys_done).filter(|_| work < SLICE_ACCESSES) {
                 Key::new(&self.transactions, accesses).infer(
                     &self.options,
+                    &mut self.reads_from,
                     &mut self.graph,
                     &mut self.findings,
                 );
@@ -76,6 +87,7 @@ impl Checker {
                 self.keys_done += 1;
             }
         } else {
+            std::mem::take(&mut self.reads_from).infer(&mut self.graph);
             time::infer(&self.transactions, &mut self.graph);
             self.search = Some(Search::new(&self.graph));
         }

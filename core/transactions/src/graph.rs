@@ -53,6 +53,12 @@ pub(crate) enum Cause {
     MissedUpdate,
     /// The first read a value whose writer precedes the second in this order.
     MissedLater(Order),
+    /// The first read a value that was seen before the second's value, in this order.
+    MissedSeen(Order),
+    /// The first read a value from whose writer the second read another key.
+    MissedDependent,
+    /// The first read a value, but saw the second's value of another key that both writers wrote. The number is that read of the first.
+    MissedPart(u32),
     /// The second follows the first in this order.
     Later(Order),
 }
@@ -149,9 +155,13 @@ impl Cause {
         match self {
             Self::Observed(_) => Dependency::WriteRead,
             Self::NextAppend(_) | Self::UnseenAppend | Self::Overwrote => Dependency::WriteWrite,
-            Self::MissedNext(_) | Self::Missed | Self::MissedUpdate | Self::MissedLater(_) => {
-                Dependency::ReadWrite
-            }
+            Self::MissedNext(_)
+            | Self::Missed
+            | Self::MissedUpdate
+            | Self::MissedLater(_)
+            | Self::MissedSeen(_)
+            | Self::MissedDependent
+            | Self::MissedPart(_) => Dependency::ReadWrite,
             Self::Later(Order::Process) => Dependency::Process,
             Self::Later(_) => Dependency::RealTime,
         }
@@ -160,7 +170,7 @@ impl Cause {
     /// Returns the order that a model must keep for the edge to hold.
     pub(crate) fn order(self) -> Order {
         match self {
-            Self::MissedLater(order) | Self::Later(order) => order,
+            Self::MissedLater(order) | Self::MissedSeen(order) | Self::Later(order) => order,
             _ => Order::Data,
         }
     }

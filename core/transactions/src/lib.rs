@@ -26,5 +26,5 @@ pub use cycle::{Cycle, CycleStep, Dependency};
 pub use kind::{Kind, Order, Shape};
 pub use model::Model;
 pub use report::{Anomaly, Participant, Report, Verdict, Workload};
-pub use transaction::is_transactional;
+pub use transaction::{is_transactional, skipped_operations};
 pub use words::TOLD_STEPS_MAX;

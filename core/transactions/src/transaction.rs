@@ -58,7 +58,14 @@ pub(crate) struct Access {
 impl Transactions {
     /// Reads a history, and adds its mismatched replies to `findings`.
     pub(crate) fn read(history: &History, findings: &mut Findings) -> Result<Self, Misfit> {
-        let all = (0..).zip(history.operations()).map(|(id, operation)| transaction(id, operation, findings));
+        let skipped = skipped_operations(history);
+        let all = (0..).zip(history.operations()).map(|(id, operation)| {
+            if skipped.binary_search(&(id as usize)).is_ok() {
+                Ok(Transaction::new(operation, Outcome::Aborted, vec![]))
+            } else {
+                transaction(id, operation, findings)
+            }
+        });
         let all = all.collect::<Result<Vec<_>, _>>()?;
         Ok(Self { workload: workload(&all)?, all, processes: history.processes().to_vec() })
     }
@@ -90,6 +97,18 @@ impl Transactions {
     }
 }
 
+impl Transaction {
+    fn new(operation: &Operation, outcome: Outcome, steps: Vec<Step>) -> Self {
+        Self {
+            process: operation.process,
+            line: operation.source,
+            invoked: operation.invoked,
+            outcome,
+            steps,
+        }
+    }
+}
+
 impl Step {
     pub(crate) fn is_write(&self) -> bool {
         matches!(self.action, Action::Write | Action::Append)
@@ -106,8 +125,33 @@ pub fn is_transactional(history: &History) -> bool {
     history.operations().iter().any(|operation| has_several(&operation.input))
 }
 
+/// Returns the indices of the operations between transactions that have no argument and return no micro-operations, such as `:init`.
+pub fn skipped_operations(history: &History) -> Vec<usize> {
+    let operations = history.operations();
+    let has_steps =
+        |value: &Value| steps(value, Action::UnansweredRead).is_some_and(|steps| !steps.is_empty());
+    if !operations.iter().any(|own| has_steps(&own.input)) {
+        return vec![];
+    }
+    let others = (0..).zip(operations).filter(|(_, own)| {
+        own.input == Value::Nil && &*own.f != "txn" && !own.output().is_some_and(has_steps)
+    });
+    others.map(|(index, _)| index).collect()
+}
+
+/// Returns what an operation asked for. A final read of all keys may name them only in its reply.
+fn request(operation: &Operation) -> &Value {
+    let is_read_only = |reply: &&Value| {
+        steps(reply, Action::Read).is_some_and(|steps| !steps.is_empty() && !steps.iter().any(Step::is_write))
+    };
+    operation
+        .output()
+        .filter(|reply| operation.input == Value::Nil && is_read_only(reply))
+        .unwrap_or(&operation.input)
+}
+
 fn transaction(id: u32, operation: &Operation, findings: &mut Findings) -> Result<Transaction, Misfit> {
-    let request = &operation.input;
+    let request = request(operation);
     let mut own = steps(request, Action::UnansweredRead).ok_or_else(|| Misfit {
         operation: Some(id as usize),
         source: operation.source,
@@ -134,13 +178,7 @@ fn transaction(id: u32, operation: &Operation, findings: &mut Findings) -> Resul
         End::Fail { .. } => Outcome::Aborted,
         End::Unknown { .. } => Outcome::Unknown,
     };
-    Ok(Transaction {
-        process: operation.process,
-        line: operation.source,
-        invoked: operation.invoked,
-        outcome,
-        steps: own,
-    })
+    Ok(Transaction::new(operation, outcome, own))
 }
 
 /// Returns the micro-operations of a request or a reply. Its reads get the action `read`.

@@ -92,6 +92,9 @@ fn cycle_step(all: &Transactions, hop: Hop, own: &Participant, next: &Participan
     let target = target_step(all, hop, next.operation);
     let (did, next_did) =
         target.map(|target| (past(all.step(hop.from)), past(all.step(target)))).unwrap_or_default();
+    let [old, new] =
+        target.map(|target| [hop.from, target].map(|at| abridged(&all.step(at).value))).unwrap_or_default();
+    let newer = format!("{first} {did}, and {second} {next_did}, which must be newer");
     let because = match hop.cause {
         Cause::Observed(_) => format!("{first} {did}, and {second} {next_did}"),
         Cause::NextAppend(_) => {
@@ -112,6 +115,17 @@ fn cycle_step(all: &Transactions, hop: Hop, own: &Participant, next: &Participan
         }
         Cause::MissedLater(_) => {
             format!("{first} {did}, which was committed before {second} began and {next_did}")
+        }
+        Cause::MissedSeen(Order::Process) => {
+            format!("{newer}: one client read or wrote {old}, and later {new}")
+        }
+        Cause::MissedSeen(_) => {
+            format!("{newer}: {new} was read or written after a read or write of {old} had ended")
+        }
+        Cause::MissedDependent => format!("{newer}: {second} read another key from the writer of {old}"),
+        Cause::MissedPart(step) => {
+            let key = &all.step(Access { step, ..hop.from }).key;
+            format!("{newer}: both writers also wrote key {key}, where {first} saw {second}'s value")
         }
         Cause::Later(Order::Process) => "one client ran them in that order".into(),
         Cause::Later(_) => format!("{first} ended before {second} began"),

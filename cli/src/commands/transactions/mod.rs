@@ -42,7 +42,7 @@ const BAR: &str = "Checking [{bar:30}] {elapsed}";
 #[command(after_long_help = format!("Models:\n  {}\n\n{FIELDS}\n\n{EXAMPLES}", names(&Model::ALL)))]
 pub(crate) struct Transactions {
     /// Jepsen's history.edn, history.txt or jepsen.log, or events in JSON, of list-append or rw-register transactions; - reads
-    /// standard input
+    /// standard input, and a folder means its history.edn
     file: PathBuf,
     /// The models that must hold, separated by commas [default: strict-serializable]
     #[arg(long, value_name = "MODELS", value_delimiter = ',', value_parser = model)]
@@ -67,7 +67,7 @@ struct Outcome {
 
 impl Transactions {
     pub(super) fn run(&self, console: &mut Console<'_>) -> Result<Status> {
-        let name = self.file.display().to_string();
+        let name = self.path().display().to_string();
         let outcome = self.check(&name, console)?;
         let Report { result, ok, failed, open, .. } = &outcome.report;
         if result.verdict == Verdict::NothingToCheck {
@@ -83,10 +83,14 @@ impl Transactions {
         Ok(work::status(outcome.partial))
     }
 
+    fn path(&self) -> PathBuf {
+        if self.file.is_dir() { self.file.join("history.edn") } else { self.file.clone() }
+    }
+
     fn check(&self, name: &str, console: &mut Console<'_>) -> Result<Outcome> {
         let request = Request {
-            bytes: read_history(&self.file, console.input, BYTES_MAX)?,
-            format: self.history.format_of(&self.file),
+            bytes: read_history(&self.path(), console.input, BYTES_MAX)?,
+            format: self.history.format_of(&self.path()),
             order: self.history.order,
             options: Options {
                 models: self.consistency_models.clone(),

@@ -106,8 +106,9 @@ fn check_prefixes(
     let (transactions, name) = pair(first.transaction, second.transaction);
     findings.add(Kind::IncompatibleOrder, &transactions, || {
         let position = fork.iter().zip(longest).take_while(|(a, b)| a == b).count() + 1;
+let [one, other] = [fork, longest].map(|list| abridged(key.writes[list[position - 1]].value));
         format!(
-            "T1 {}, and {name} {}. The lists differ at position {position}, so neither grew from the other.",
+            "T1 {}, and {name} {}. The lists differ at position {position} ({one} and {other}), so neither grew from the other.",
             key.did(first),
             key.did(second)
         )

@@ -5,9 +5,13 @@
 //!
 //! A transaction of unknown outcome gets an outgoing edge only if its write was read. Otherwise it is on no cycle.
 
+mod across_keys;
 mod list;
 mod register;
+mod sightings;
 pub(crate) mod time;
+
+pub(crate) use across_keys::ReadsFrom;
 
 use crate::findings::Findings;
 use crate::graph::{Cause, Graph};
@@ -72,10 +76,18 @@ impl<'a> Key<'a> {
     }
 
     /// Adds the key's dependencies and anomalies.
-    pub(crate) fn infer(&self, options: &Options, graph: &mut Graph, findings: &mut Findings) {
+    pub(crate) fn infer(
+        &self,
+        options: &Options,
+        reads_from: &mut ReadsFrom,
+        graph: &mut Graph,
+        findings: &mut Findings,
+    ) {
         match self.transactions.workload {
             Workload::ListAppend => list::infer(self, graph, findings),
-            Workload::RwRegister => register::infer(self, options.writes_follow_reads, graph, findings),
+            Workload::RwRegister => {
+                register::infer(self, options.writes_follow_reads, reads_from, graph, findings)
+            }
         }
     }
 

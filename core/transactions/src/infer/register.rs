@@ -3,11 +3,13 @@
 //! * The initial state precedes every write.
 //! * A version that a transaction read precedes its own, or else there is a G1c.
 //! * A version precedes those of its client's later transactions, or else there is a G0-process. Likewise in real time.
+//! * [`sightings`] and [`ReadsFrom`] add what the times of reads and other keys show.
 //!
 //! Each rule yields only edges whose cycles are forbidden by models that also forbid the alternative.
 
+use super::sightings::{self, Version};
 use super::time::Schedule;
-use super::{Key, Read};
+use super::{Key, Read, ReadsFrom};
 use crate::Kind;
 use crate::findings::Findings;
 use crate::graph::{Cause, Graph};
@@ -16,13 +18,20 @@ use crate::words::abridged;
 use playground_engine::history::Value;
 use std::collections::BTreeMap;
 
-pub(super) fn infer(key: &Key<'_>, writes_follow_reads: bool, graph: &mut Graph, findings: &mut Findings) {
+pub(super) fn infer(
+    key: &Key<'_>,
+    writes_follow_reads: bool,
+    reads_from: &mut ReadsFrom,
+    graph: &mut Graph,
+    findings: &mut Findings,
+) {
     check_internal(key, findings);
     let writers: Vec<u32> =
         key.writes.iter().filter(|write| write.is_final).map(|write| write.at.transaction).collect();
     let writers = Schedule::new(key.transactions, &writers, graph);
-    for (version, reads) in reads_by_version(key, findings) {
-        key.check_lost_update(&reads, findings);
+    let by_version = reads_by_version(key, findings);
+    for (&version, reads) in &by_version {
+        key.check_lost_update(reads, findings);
         let Some(version) = version else {
             reads.iter().for_each(|read| graph.add_edges(read.at, Cause::Missed, &writers.all, 0));
             continue;
@@ -44,6 +53,20 @@ pub(super) fn infer(key: &Key<'_>, writes_follow_reads: bool, graph: &mut Graph,
             }
         }
     }
+    let versions = final_versions(key, &by_version);
+    sightings::infer(key.transactions, &versions, graph);
+    versions.iter().for_each(|version| reads_from.add(key.accesses[0], version.writer, &version.reads));
+}
+
+fn final_versions(key: &Key<'_>, by_version: &BTreeMap<Option<usize>, Vec<&Read<'_>>>) -> Vec<Version> {
+    let writes =
+        (0..).zip(&key.writes).filter(|(_, write)| write.is_final && write.outcome != Outcome::Aborted);
+    let versions = writes.map(|(index, write)| {
+        let writer = write.at.transaction;
+        let reads = by_version.get(&Some(index)).into_iter().flatten().map(|read| read.at);
+        Version { writer, reads: reads.filter(|read| read.transaction != writer).collect() }
+    });
+    versions.collect()
 }
 
 /// Groups the reads by the index of the write that they saw, or `None` for the initial state.

@@ -112,7 +112,7 @@ fn a_list_must_not_fork() {
     let expected = expect![[r#"
         Invalid: The history violates read-committed: it shows incompatible-order.
         incompatible-order [3, 2]: T1 read key 1 as [2], and T2 read key 1 as [1 2].
-          The lists differ at position 1, so neither grew from the other.
+          The lists differ at position 1 (2 and 1), so neither grew from the other.
     "#]];
     assert_check(&history, Model::ReadCommitted, &expected);
 }
@@ -196,6 +196,50 @@ fn a_client_must_read_its_own_last_write() {
           So T1 would have to precede itself.
     "#]];
     assert_check(&history, Model::StrongSessionSerializable, &expected);
+}
+
+#[test]
+fn write_skew_is_found_after_a_transaction_that_set_both_registers() {
+    let history = concurrent(&["[:w :x 1] [:w :y 1]", "[:r :x 1] [:w :y 2]", "[:r :y 1] [:w :x 2]"]);
+    let expected = expect![[r#"
+        Invalid: The history violates serializable: it shows G2-item.
+        G2-item [1, 2]: T1 precedes T2, because T1 read key :x as 1, and T2 wrote 2 to key :x, which must be newer: T2 read another key from the writer of 1.
+          T2 precedes T1, because T2 read key :y as 1, and T1 wrote 2 to key :y, which must be newer: T1 read another key from the writer of 1.
+          So T1 would have to precede itself.
+    "#]];
+    assert_check(&history, Model::Serializable, &expected);
+}
+
+#[test]
+fn read_skew_is_found_in_either_order_of_the_writers() {
+    let history = concurrent(&["[:w :x 1] [:w :y 1]", "[:w :x 2] [:w :y 2]", "[:r :x 1] [:r :y 2]"]);
+    let expected = expect![[r#"
+        Invalid: The history violates snapshot-isolation: it shows G-single.
+        G-single [1, 2]: T1 precedes T2, because T1 wrote 2 to key :y, and T2 read key :y as 2.
+          T2 precedes T1, because T2 read key :x as 1, and T1 wrote 2 to key :x, which must be newer: both writers also wrote key :y, where T2 saw T1's value.
+          So T1 would have to precede itself.
+    "#]];
+    assert_check(&history, Model::SnapshotIsolation, &expected);
+}
+
+#[test]
+fn a_register_must_not_alternate_between_concurrent_writes() {
+    let mut history = concurrent(&["[:w :x 1]", "[:w :x 2]"]);
+    for text in ["[:r :x 1]", "[:r :x 2]", "[:r :x 1]"] {
+        let index = history.invoke(Value::Int(2), "txn", steps(text), 0);
+        history.ok(index, steps(text));
+    }
+    let expected = expect![[r#"
+        Invalid: The history violates strict-serializable: it shows G-single-process and G-single-realtime.
+        G-single-process [1, 3, 4]: T1 precedes T2, because T1 wrote 2 to key :x, and T2 read key :x as 2.
+          T2 precedes T3, because one client ran them in that order.
+          T3 precedes T1, because T3 read key :x as 1, and T1 wrote 2 to key :x, which must be newer: one client read or wrote 1, and later 2.
+          So T1 would have to precede itself.
+        G-single-realtime [1, 2]: T1 precedes T2, because T1 ended before T2 began.
+          T2 precedes T1, because T2 read key :x as 1, and T1 wrote 2 to key :x, which must be newer: 2 was read or written after a read or write of 1 had ended.
+          So T1 would have to precede itself.
+    "#]];
+    assert_check(&history, Model::StrictSerializable, &expected);
 }
 
 #[test]

@@ -25,6 +25,24 @@ fn no_model_is_ruled_out_that_could_hold() {
 }
 
 #[test]
+fn single_reads_and_writes_of_a_register_are_decided_exactly() {
+    for seed in seeds() {
+        let random = &mut Stream::new(seed, 0);
+        let mut transactions = plan(random, true);
+        for (index, own) in (0..).zip(&mut transactions) {
+            let read = Step::Read(vec![1 + i64::from(random.below(2))]);
+            own.steps = vec![(0, if index < 2 { Step::Write(index + 1) } else { read })];
+        }
+        let case = Case { is_list: false, transactions };
+        assert_eq!(
+            report(&case).anomalies.is_empty(),
+            case.satisfies("strict-serializable"),
+            "seed {seed}: {case:?}"
+        );
+    }
+}
+
+#[test]
 fn lists_with_final_reads_are_decided_exactly() {
     let mut kinds = BTreeSet::new();
     for seed in seeds() {

@@ -74,7 +74,7 @@ fn transactions_on_lists_need_one_state() {
     let options = options(Workload::TxnListAppend, 2, &[]);
     expect!["Valid: No anomaly found that strict-serializable forbids."]
         .assert_eq(&verdict(&run(options.clone(), stored_in("lin-kv", false, apply_transaction))));
-    expect!["Invalid: T1 read key 7 as [5], and T2 read key 7 as [1 2 3 4 6 7 11 12 13 14 16]. The lists differ at position 1, so neither grew from the other. T1 began on n0 at 1.691 s and T2 began on n1 at 5.136 s."].assert_eq(&verdict(&run(options, local(apply_transaction))));
+    expect!["Invalid: T1 read key 7 as [5], and T2 read key 7 as [1 2 3 4 6 7 11 12 13 14 16]. The lists differ at position 1 (5 and 1), so neither grew from the other. T1 began on n0 at 1.691 s and T2 began on n1 at 5.136 s."].assert_eq(&verdict(&run(options, local(apply_transaction))));
 }
 
 #[test]

@@ -1,0 +1,64 @@
+//! Orders the versions of a register by when they were seen, which means read or written.
+//!
+//! A version precedes any other that is seen after it, or else there is a G-single or a graver cycle in real time. Likewise for one client.
+
+use crate::Order;
+use crate::graph::{Cause, Graph};
+use crate::transaction::{Access, Outcome, Transactions};
+use std::collections::BTreeMap;
+
+/// A final write that did not abort, with its reads by other transactions.
+pub(super) struct Version {
+    pub writer: u32,
+    pub reads: Vec<Access>,
+}
+
+/// The committed transactions that saw one version.
+struct Sightings {
+    writer: u32,
+    reads: Vec<Access>,
+    first_end: u32,
+    last_begin: u32,
+}
+
+pub(super) fn infer(all: &Transactions, versions: &[Version], graph: &mut Graph) {
+    // The sightings by each process, and under `None` those by all.
+    let mut by_process: BTreeMap<Option<u32>, Vec<Sightings>> = BTreeMap::new();
+    for &Version { writer, ref reads } in versions {
+        for read in reads.iter().copied().map(Some).chain([None]) {
+            let own = all.get(read.map_or(writer, |read| read.transaction));
+            let Outcome::Committed(end) = own.outcome else { continue };
+            for process in [None, Some(own.process)] {
+                let seen = by_process.entry(process).or_default();
+                let first = Sightings { writer, reads: vec![], first_end: end, last_begin: own.invoked };
+                let mut sightings = seen.pop_if(|last| last.writer == writer).unwrap_or(first);
+                sightings.reads.extend(read);
+                sightings.first_end = sightings.first_end.min(end);
+                sightings.last_begin = sightings.last_begin.max(own.invoked);
+                seen.push(sightings);
+            }
+        }
+    }
+    for (process, seen) in by_process {
+        add_edges(all, seen, if process.is_some() { Order::Process } else { Order::RealTime }, graph);
+    }
+}
+
+/// Links the reads of each version to the first version that replaced it. A read that began after any such version began after that one.
+fn add_edges(all: &Transactions, mut seen: Vec<Sightings>, order: Order, graph: &mut Graph) {
+    seen.sort_by_key(|sightings| sightings.first_end);
+    let mut later = seen.iter().peekable();
+    for old in &seen {
+        while later.next_if(|new| new.first_end <= old.first_end || new.last_begin < old.first_end).is_some()
+        {
+        }
+        let Some(new) = later.peek() else { return };
+        // Writers that ran one after the other have an edge with a simpler reason.
+        let (first, second) = (all.get(old.writer), all.get(new.writer));
+        let is_known = matches!(first.outcome, Outcome::Committed(end) if end < second.invoked)
+            && (order == Order::RealTime || first.process == second.process);
+        if !is_known {
+            old.reads.iter().for_each(|&read| graph.add_edge(read, Cause::MissedSeen(order), new.writer));
+        }
+    }
+}
