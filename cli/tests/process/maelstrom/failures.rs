@@ -1,7 +1,7 @@
 //! Programs that do not start, and nodes that misbehave.
 
 use super::{TEST, recording, test, with_node, write_executable};
-use crate::support::Folder;
+use crate::support::{Folder, finish, quorum};
 use expect_test::expect;
 use playground_recording::{Ending, EndpointId};
 use serde_json::json;
@@ -36,6 +36,16 @@ fn a_program_that_does_not_start_gets_the_reason() {
     ] {
         assert_eq!(error(&folder, &format!("--bin {program}")), format!("n0 did not start: {reason}."));
     }
+}
+
+#[test]
+fn a_quoted_command_line_is_no_program() {
+    let folder = with_node("quoted", "");
+    let (status, out, _) =
+        finish(quorum(["maelstrom", "test", "--bin", "sh node.sh"]).current_dir(folder.path(".")), b"");
+    let result: serde_json::Value = serde_json::from_str(&out).unwrap();
+    let sentence = "n1 did not start: there is no file “sh node.sh”: put any arguments outside the quotes.";
+    assert_eq!((status, &result["sentence"]), (255, &json!(sentence)));
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use playground_engine::history::Value;
 use playground_engine::internal::read_json;
-use playground_recording::{EndpointId, Evidence, Fault, Operation, Outcome, Recording, text};
+use playground_recording::{EndpointId, Evidence, Fault, FaultKind, Operation, Outcome, Recording, text};
 use playground_workload::error::is_definite;
 use std::collections::BTreeSet;
 
@@ -88,9 +88,18 @@ pub(super) fn answer(recording: &Recording, operation: &Operation) -> String {
     let (node, request) = (recording.name(operation.node), text::request(operation));
     match operation.outcome {
         Outcome::NoReply => {
+            let stop = recording.faults.iter().filter(|fault| overlaps(operation, fault)).find_map(|fault| {
+                let verb = match fault.kind {
+                    FaultKind::Crash(id) if id == operation.node => "crashed",
+                    FaultKind::Pause(id) if id == operation.node => "paused",
+                    _ => return None,
+                };
+                Some(format!("; the test {verb} it at {}", text::time(fault.start_us)))
+            });
             format!(
-                "{node} did not answer “{request}”, sent at {}, in time",
-                text::time(operation.invoked_us)
+                "{node} did not answer “{request}”, sent at {}, in time{}",
+                text::time(operation.invoked_us),
+                stop.unwrap_or_default()
             )
         }
         _ => {

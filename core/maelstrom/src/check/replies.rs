@@ -1,6 +1,6 @@
 //! The checks of every workload: replies are well-formed, each kind of operation succeeds, and enough operations do.
 
-use super::operations::{answer, end_us, evidence, indexed, is_ok};
+use super::operations::{answer, end_us, evidence, indexed, is_ok, overlaps};
 use super::{Finding, Judgement};
 use playground_recording::{Ending, Operation, Outcome, Recording, Workload, text};
 use playground_workload::rules::key_value::is_observation;
@@ -18,11 +18,33 @@ pub(super) fn check(recording: &Recording, judgement: &mut Judgement) {
     if recording.operations.is_empty() {
         judgement.undecided = Some("No operation was requested, so nothing was checked.".into());
     }
+    if judgement.findings.is_empty() && judgement.undecided.is_none() {
+        judgement.warnings.extend(silent_node(recording));
+    }
 }
 
 /// Returns the operations that can succeed. Kafka's `crash` only restarts a client.
 fn requests(recording: &Recording) -> impl Iterator<Item = (u32, &Operation)> {
     indexed(recording).filter(|(_, operation)| &*operation.function != "crash")
+}
+
+/// Returns a warning if a request timed out without a fault, and its node never answered again, as after a deadlock.
+fn silent_node(recording: &Recording) -> Option<String> {
+    // Kafka's last `assign` succeeds without a node.
+    let asked = || {
+        requests(recording).map(|(_, own)| own).filter(|own| !(own.is_final && &*own.function == "assign"))
+    };
+    let mut answered_us = vec![0; recording.endpoints.len()];
+    for operation in asked().filter(|own| own.outcome != Outcome::NoReply) {
+        let last_us = &mut answered_us[operation.node.index()];
+        *last_us = end_us(operation).max(*last_us);
+    }
+    let first = asked().find(|own| {
+        own.completed_us.is_some()
+            && own.invoked_us > answered_us[own.node.index()]
+            && !recording.faults.iter().any(|fault| overlaps(own, fault))
+    })?;
+    Some(format!("{}, nor any later request. It may be stuck.", answer(recording, first)))
 }
 
 fn malformed(recording: &Recording) -> Option<Finding> {

@@ -3,8 +3,9 @@
 use super::operations::{Event, events, evidence, is_refused, misfit, result, value};
 use super::{Finding, Judgement, SlicedCheck};
 use playground_engine::history::{History, Value};
-use playground_recording::{Operation, Recording, text};
+use playground_recording::{Operation, Recording, Workload, text};
 use playground_transactions::{Anomaly, Checker, Model, Options, Verdict};
+use std::collections::BTreeMap;
 
 pub(super) struct Check(Checker);
 
@@ -26,13 +27,41 @@ impl SlicedCheck for Check {
     fn advance(&mut self, recording: &Recording) -> Option<Judgement> {
         let report = self.0.advance().then(|| self.0.report())?;
         let is_undecided = matches!(report.verdict, Verdict::Unknown | Verdict::NothingToCheck);
+        let has_passed = !is_undecided && report.anomalies.is_empty();
+        let has_registers = recording.setup.workload == Workload::TxnRwRegister;
+        let warning = (has_passed && has_registers).then(|| unread_writes(recording)).flatten();
         Some(Judgement {
             findings: report.anomalies.into_iter().map(|anomaly| finding(recording, anomaly)).collect(),
             undecided: is_undecided.then(|| report.sentence.clone()),
             held: report.sentence,
-            warnings: vec![],
+            warnings: Vec::from_iter(warning),
         })
     }
+}
+
+/// Returns a warning if the nodes may not store or replicate their registers at all, which the weak models allow.
+fn unread_writes(recording: &Recording) -> Option<String> {
+    let steps = |json: Option<&str>, wanted: &'static str| {
+        let steps: Option<Vec<(String, i64, Option<i64>)>> =
+            json.and_then(|json| serde_json::from_str(json).ok());
+        steps
+            .into_iter()
+            .flatten()
+            .filter_map(move |(kind, key, value)| (kind == wanted).then_some((key, value?)))
+    };
+    let operations = || recording.operations.iter();
+    let writers = BTreeMap::from_iter(
+        operations().flat_map(|own| steps(Some(&own.input), "w").map(|write| (write, own.node))),
+    );
+    let is_alone = recording.nodes().count() == 1;
+    let has_read = operations().any(|own| {
+        steps(result(own), "r")
+            .any(|read| writers.get(&read).is_some_and(|node| is_alone || *node != own.node))
+    });
+    let (source, verb) = if is_alone { ("", "stored") } else { (" on another node", "replicated") };
+    (!has_read && !writers.is_empty()).then(|| {
+        format!("No read returned a value that was written{source}, so the run does not show that writes are {verb}.")
+    })
 }
 
 /// Returns a history whose operations have the same indices as the recording's.

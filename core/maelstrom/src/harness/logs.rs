@@ -61,7 +61,7 @@ impl Logs {
 
 impl Harness {
     pub(super) fn on_stderr(&mut self, node: EndpointId, line: &str) {
-        let line = line.trim_end_matches(['\r', '\n']);
+        let line = without_colours(line.trim_end_matches(['\r', '\n']));
         if self.options.log_stderr {
             self.outputs.push_back(Output::Log(format!("{}: {line}", self.recording.name(node))));
         }
@@ -71,4 +71,18 @@ impl Harness {
         };
         self.logs.push(LogLine { node, time_us: Some(self.now_us), text });
     }
+}
+
+/// Removes a terminal's codes for colours and styles, which many loggers also print to a pipe.
+fn without_colours(line: &str) -> String {
+    const START: &str = "\u{1b}[";
+    let mut parts = line.split(START);
+    let mut text = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        match part.trim_start_matches(|own| matches!(own, '0'..='9' | ';')).strip_prefix('m') {
+            Some(rest) => text += rest,
+            None => text.extend([START, part]),
+        }
+    }
+    text
 }

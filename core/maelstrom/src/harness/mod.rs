@@ -76,6 +76,7 @@ enum Timer {
 enum Warning {
     RecordingFull,
     NoReplyId,
+    ReplyToItself,
     ExtraField,
     TrailingText,
     UnknownRequest,

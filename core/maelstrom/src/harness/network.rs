@@ -111,6 +111,14 @@ impl Harness {
                 excerpt(line)
             )
         })?;
+        let is_reply =
+            || Object::parse(&body).is_ok_and(|body| body.json("in_reply_to").is_some_and(|id| id != "null"));
+        if to == from && self.recording.kind(src) == EndpointKind::Client && is_reply() {
+            let (name, line) = (self.recording.name(from), excerpt(line));
+            let sentence =
+                format!("{name} sent a reply to itself. It must swap the request's “src” and “dest”: {line}");
+            self.warn(Warning::ReplyToItself, sentence);
+        }
         if has_trailing_text {
             let name = self.recording.name(from);
             let sentence =

@@ -53,14 +53,16 @@ impl Harness {
     /// Handles a message to a client. As in Maelstrom, any node may reply, and a late or second reply is ignored.
     pub(super) fn on_reply(&mut self, from: EndpointId, client: EndpointId, body: &str) {
         let reply = Object::parse(body).unwrap_or_default();
-        let Some(id) = reply.get::<u64>("in_reply_to") else {
+        let open_id = self.requests.get(&client).and_then(|request| request.body["msg_id"].as_u64());
+        let used_ids = 1..=open_id.unwrap_or(u64::MAX);
+        let Some(id) = reply.get::<u64>("in_reply_to").filter(|id| used_ids.contains(id)) else {
             let (name, body) = (self.recording.name(from), excerpt(body));
             let sentence = format!(
                 "A client ignored a message from {name} without a request's number as “in_reply_to”: {body}"
             );
             return self.warn(Warning::NoReplyId, sentence);
         };
-        if self.requests.get(&client).is_some_and(|request| request.body["msg_id"] == id) {
+        if open_id == Some(id) {
             let request = self.close_request(client);
             match request.caller {
                 Caller::Setup => self.on_setup_reply(request.node, request.kind(), &reply),

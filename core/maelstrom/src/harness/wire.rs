@@ -46,6 +46,9 @@ fn first_object(line: &str) -> Result<Object<'_>, String> {
     let mut values = Deserializer::from_str(line).into_iter::<IgnoredAny>();
     let problem = match values.next() {
         None => return Err("printed an empty line. Standard output is only for messages.".into()),
+        _ if line.starts_with('\u{feff}') => {
+            return Err("printed a byte order mark. Use UTF-8 without one.".into());
+        }
         _ if !line.starts_with('{') => "is not a JSON object (logs belong on standard error)".into(),
         Some(Err(error)) if error.is_eof() => "ends inside its JSON (a message must be on one line)".into(),
         Some(first) => match first.and_then(|_| Object::parse(&line[..values.byte_offset()])) {

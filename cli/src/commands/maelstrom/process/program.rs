@@ -69,6 +69,9 @@ impl Program<'_> {
         match found {
             Ok(file) => std::path::absolute(file).map_err(|error| format!("“{name}” can't be run: {error}")),
             Err(_) if self.path.is_dir() => Err(format!("“{name}” is a folder, not a program")),
+            Err(_) if self.path.to_string_lossy().contains(' ') => {
+                Err(format!("there is no file “{name}”: put any arguments outside the quotes"))
+            }
             Err(_) => Err(format!("there is no file “{name}”")),
         }
     }

@@ -2,14 +2,19 @@
 
 use super::history::{History, Log, Sighting, about_key};
 use super::{Anomaly, Cases};
-use crate::check::operations::is_refused;
+use crate::check::operations::{answer, is_ok, is_refused};
 use playground_recording::{Ending, FaultKind, text};
 
 pub(super) fn check(history: &History, cases: &mut Cases) {
+    let recording = history.recording;
+    let failed_poll =
+        recording.operations.iter().find(|own| own.is_final && &*own.function == "poll" && !is_ok(own));
+    let failure = failed_poll
+        .map_or_else(String::new, |poll| format!(". In the final polls, {}", answer(recording, poll)));
     for (key, log) in &history.logs {
         check_senders(history, key, log, cases);
         check_offsets(history, key, log, cases);
-        check_acknowledged(history, key, log, cases);
+        check_acknowledged(history, key, log, &failure, cases);
     }
 }
 
@@ -58,7 +63,8 @@ fn check_offsets(history: &History, key: &str, log: &Log, cases: &mut Cases) {
 }
 
 /// Some poll must return each acknowledged message. It is lost if a poll went past it, and otherwise unseen.
-fn check_acknowledged(history: &History, key: &str, log: &Log, cases: &mut Cases) {
+/// `failure` tells of a final poll that failed, or is empty.
+fn check_acknowledged(history: &History, key: &str, log: &Log, failure: &str, cases: &mut Cases) {
     let mut polled: Vec<_> = log.polled.values().collect();
     polled.sort_by_key(|sighting| sighting.offset);
     for missing in log.acknowledged.iter().filter(|sighting| !log.polled.contains_key(&sighting.message)) {
@@ -73,9 +79,15 @@ fn check_acknowledged(history: &History, key: &str, log: &Log, cases: &mut Cases
             _ if history.recording.ending != Ending::Completed => continue,
             (None, Some(poll)) => {
                 let (node, end) = (history.node(poll), history.end(poll));
-                (Anomaly::Unseen, Some(poll), format!("; {node} answered that key's last poll at {end}"))
+                (
+                    Anomaly::Unseen,
+                    Some(poll),
+                    format!("; {node} answered that key's last poll at {end}{failure}"),
+                )
             }
-            (None, None) => (Anomaly::Unseen, None, "; no later poll of that key succeeded".to_owned()),
+            (None, None) => {
+                (Anomaly::Unseen, None, format!("; no later poll of that key succeeded{failure}"))
+            }
         };
         let clause = format!("{}. No successful poll returned it{detail}", history.describe(missing));
         let until_us = poll.map_or(u64::MAX, |poll| history.end_us(poll));

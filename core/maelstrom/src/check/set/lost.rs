@@ -6,7 +6,9 @@
 use crate::check::faults::{crashes, cut_of};
 use crate::check::operations::{clause, end_us, evidence, is_ok, is_read, result};
 use playground_recording::follow::{Trail, delivered_us, follow, is_between_servers};
-use playground_recording::{Delivery, EndpointId, Evidence, Message, Nemesis, Operation, Recording, text};
+use playground_recording::{
+    Delivery, EndpointId, EndpointKind, Evidence, Message, Nemesis, Operation, Recording, text,
+};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The most messages in the evidence.
@@ -101,6 +103,13 @@ impl<'a> Case<'a> {
             Some(time_us) => {
                 let text = format!("{had}, crashed at {}, and its {lacks}", text::time(time_us));
                 Story { text, time_us, ..sighting }
+            }
+            None if sighting.time_us > self.read.invoked_us => {
+                let start = text::time(self.read.invoked_us);
+                Story {
+                    text: format!("{had}, but its final read had begun at {start}, and lacks it"),
+                    ..sighting
+                }
             }
             None => Story { text: format!("{had}, but its {lacks}"), ..sighting },
         })
@@ -201,6 +210,17 @@ impl<'a> Case<'a> {
             let receivers = BTreeSet::from_iter(stopped.iter().map(|(_, own)| own.to));
             let fates = self.fates(&stopped, &format!("to {}", text::names(recording, receivers)));
             return self.never_got(&format!("{nobody}, and {fates}"), &stopped);
+        }
+        let is_to_service = |(_, own): &Indexed<'_>| recording.kind(own.to) == EndpointKind::Service;
+        if let Some(request @ (_, message)) = self.carriers().find(is_to_service)
+            && self.traffic().any(|(_, own)| (own.from, own.to) == (message.to, self.read.node))
+        {
+            let (sender, service) = (recording.name(message.from), recording.name(message.to));
+            let (time, name) = (text::time(message.sent_us), self.name());
+            let cause = format!(
+                "{sender} sent it to {service} at {time}, but no reply of {service} to {name} had it"
+            );
+            return self.never_got(&cause, &[request]);
         }
         let neighbours = recording.setup.topology.get(self.read.node.index()).into_iter().flatten().copied();
         let neighbours = BTreeSet::from_iter(neighbours.filter(has_value));

@@ -59,6 +59,7 @@ fn availability_is_a_lower_bound() {
     };
     expect![[r#"
         Valid: No id was given out twice (1 id). 1 of 2 operations succeeded.
+        warning: n0 did not answer “generate”, sent at 2 s, in time, nor any later request. It may be stuck.
         Invalid: The run failed 1 check: availability.
         availability (1): 1 of 2 operations succeeded, but a fraction of 0.6 must: n0 did not answer “generate”, sent at 2 s, in time.
         Invalid: The run failed 1 check: availability.
@@ -163,4 +164,40 @@ fn a_challenge_needs_its_rate_model_and_availability() {
     assert_eq!(run.text(), lacks("--availability total"));
     run.0.setup.availability = Some(1.0);
     assert_eq!(run.report().verdict, Verdict::Valid);
+}
+
+/// n1 does not answer its second request.
+fn unanswered() -> Run {
+    let mut run = Run::new(Workload::UniqueIds, 2);
+    run.ask(1_000, 1, "generate", ok("1"));
+    run.ask(2_000, 1, "generate", Outcome::NoReply).completed_us = Some(7_000_000);
+    run.ask(8_000, 0, "generate", ok("2"));
+    run
+}
+
+#[test]
+fn a_node_that_falls_silent_without_a_fault_gets_a_warning() {
+    expect![[r#"
+        Valid: No id was given out twice (2 ids).
+        warning: n1 did not answer “generate”, sent at 2 s, in time, nor any later request. It may be stuck."#]].assert_eq(&unanswered().text());
+    let (mut recovered, mut isolated) = (unanswered(), unanswered());
+    recovered.ask(9_000, 1, "generate", error(11));
+    isolated.isolate(1_500, 3_000, 1);
+    assert_eq!([recovered.text(), isolated.text()], ["Valid: No id was given out twice (2 ids)."; 2]);
+}
+
+#[test]
+fn a_missing_answer_names_the_crash_or_pause_of_its_node() {
+    let faults =
+        [FaultKind::Crash(EndpointId(1)), FaultKind::Pause(EndpointId(1)), FaultKind::Crash(EndpointId(0))];
+    let sentences = faults.map(|fault| {
+        let mut run = unanswered();
+        run.0.setup.availability = Some(1.0);
+        run.fault(2_001, 8_000, fault);
+        run.sentence()
+    });
+    expect![[r#"
+        2 of 3 operations succeeded, but all must: n1 did not answer “generate”, sent at 2 s, in time; the test crashed it at 2.001 s.
+        2 of 3 operations succeeded, but all must: n1 did not answer “generate”, sent at 2 s, in time; the test paused it at 2.001 s.
+        2 of 3 operations succeeded, but all must: n1 did not answer “generate”, sent at 2 s, in time."#]].assert_eq(&sentences.join("\n"));
 }

@@ -144,3 +144,22 @@ fn silence_explains_a_loss_in_any_encoding() {
     run.lose(3_201, 0, 1, r#"{"bits":"AAAC"}"#, LossCause::Unknown);
     expect!["n0 acknowledged 17 at 3.2 s; n1 never got it; the only message from n0 after that was lost for an unknown reason."].assert_eq(&run.sentence());
 }
+
+#[test]
+fn it_arrived_during_the_final_read() {
+    let mut run = run();
+    run.0.operations[3].completed_us = Some(30_020_000);
+    run.send(30_010, 0, 2, GOSSIP);
+    expect!["n0 acknowledged 17 at 3.2 s; n2 received it from n0 at 30.011 s, but its final read had begun at 30.002 s, and lacks it."].assert_eq(&run.sentence());
+}
+
+#[test]
+fn a_service_did_not_return_it() {
+    let mut run = run();
+    let service = run.endpoint("seq-kv", EndpointKind::Service);
+    run.send(3_202, 0, service, GOSSIP);
+    expect!["n0 acknowledged 17 at 3.2 s; n2 never got it; nobody sent it to n2, although n0 and n1 had it."]
+        .assert_eq(&run.sentence());
+    run.send(9_000, service, 2, r#"{"type":"read_ok","value":[]}"#);
+    expect!["n0 acknowledged 17 at 3.2 s; n2 never got it; n0 sent it to seq-kv at 3.202 s, but no reply of seq-kv to n2 had it."].assert_eq(&run.sentence());
+}

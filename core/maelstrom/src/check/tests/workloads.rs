@@ -108,3 +108,18 @@ fn transactions_are_judged_by_the_model_and_tied_to_their_nodes() {
     run.0.setup.consistency_models = vec!["perfect".into()];
     expect!["Unknown: The consistency model “perfect” is not supported."].assert_eq(&run.text());
 }
+
+#[test]
+fn registers_whose_writes_reach_nobody_get_a_warning() {
+    let warnings = |node_count, reader, value| {
+        let mut run = Run::new(Workload::TxnRwRegister, node_count);
+        run.0.setup.consistency_models = vec!["read-committed".into()];
+        run.update(1_000, 0, r#"txn [["w",9,1]]"#);
+        run.ask(2_000, reader, r#"txn [["r",9,null]]"#, ok(&format!(r#"[["r",9,{value}]]"#)));
+        run.report().warnings.join("\n")
+    };
+    expect!["No read returned a value that was written, so the run does not show that writes are stored."]
+        .assert_eq(&warnings(1, 0, "null"));
+    expect!["No read returned a value that was written on another node, so the run does not show that writes are replicated."].assert_eq(&warnings(2, 0, "1"));
+    assert_eq!([warnings(1, 0, "1"), warnings(2, 1, "1")], ["", ""]);
+}

@@ -1,6 +1,7 @@
 //! The clients of `kafka`, against right and wrong logs.
 
 use super::cluster::{Handler, Node, options, run, verdict};
+use crate::harness::Options;
 use expect_test::expect;
 use playground_recording::{Nemesis, Recording, Workload};
 use serde_json::{Value, json};
@@ -110,6 +111,31 @@ fn the_final_polls_give_up_after_ten_seconds() {
     let recording = run_with_reply("poll", &json!({ "msgs": {} }));
     expect![[r#"Invalid: For key "10", n0 acknowledged message 1 with offset 0 at 2.812 s. No successful poll returned it; n0 answered that key's last poll at 21.8 s."#]].assert_eq(&verdict(&recording));
     expect![[r#"{"assign": 1, "crash": 1, "poll": 49}"#]].assert_eq(&functions(&recording, true));
+}
+
+#[test]
+fn the_final_polls_reach_the_end_of_a_long_log_in_small_batches() {
+    let options = Options {
+        key_count: Some(1),
+        writes_per_key_max: 10_000,
+        rate: 200.0,
+        ..options(Workload::Kafka, 1, &[])
+    };
+    let mut polls = 0;
+    let lagging = logs(move |kind, reply| {
+        polls += u32::from(kind == "poll");
+        if kind == "poll" && polls < 800 {
+            *reply = json!({ "msgs": {} });
+        }
+    });
+    expect!["Valid: Every acknowledged message was polled, at an offset of its own (924 messages)."]
+        .assert_eq(&verdict(&run(options, lagging)));
+}
+
+#[test]
+fn an_unseen_message_names_the_final_poll_that_failed() {
+    let recording = run_with_reply("poll", &json!({ "type": "error", "code": 11 }));
+    expect![[r#"Invalid: For key "9", n0 acknowledged message 1 with offset 0 at 0 s. No successful poll returned it; no later poll of that key succeeded. In the final polls, n0 answered “poll [["poll"]]” at 12.2 s with error 11 (temporarily-unavailable)."#]].assert_eq(&verdict(&recording));
 }
 
 #[test]

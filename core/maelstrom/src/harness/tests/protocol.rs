@@ -36,6 +36,7 @@ fn the_topology_waits_for_all_nodes_and_the_time_limit_for_the_topology() {
 fn a_line_that_is_no_message_ends_the_test() {
     let lines = [
         "",
+        "\u{feff}{}",
         "starting up",
         "[1]",
         "{",
@@ -57,6 +58,7 @@ fn a_line_that_is_no_message_ends_the_test() {
     });
     expect![[r#"
         n0 printed an empty line. Standard output is only for messages.
+        n0 printed a byte order mark. Use UTF-8 without one.
         n0 printed a line that is not a JSON object (logs belong on standard error): starting up
         n0 printed a line that is not a JSON object (logs belong on standard error): [1]
         n0 printed a line that ends inside its JSON (a message must be on one line): {
@@ -80,6 +82,27 @@ fn a_reply_without_the_requests_id_does_not_answer_init() {
     let recording = harness.finish(10 * S);
     expect!["n0 did not answer “init” within 10 s. It must print “init_ok” with “in_reply_to”, end the line, and flush its output."].assert_eq(node_error(&recording));
     expect![[r#"A client ignored a message from n0 without a request's number as “in_reply_to”: {"type":"init_ok"}"#]].assert_eq(&recording.warnings.join("\n"));
+}
+
+#[test]
+fn a_reply_with_a_wrong_number_or_direction_gets_a_warning() {
+    let warnings = [("n0", "c0", 0), ("n0", "c0", 2), ("c0", "n0", 1)].map(|(src, dest, id)| {
+        let mut harness = Harness::new(idle());
+        let line = format!(r#"{{"src":"{src}","dest":"{dest}","body":{{"in_reply_to":{id}}}}}"#);
+        print(&mut harness, 0, 0, &line);
+        harness.finish(0).warnings.join("\n")
+    });
+    expect![[r#"
+        A client ignored a message from n0 without a request's number as “in_reply_to”: {"in_reply_to":0}
+        A client ignored a message from n0 without a request's number as “in_reply_to”: {"in_reply_to":2}
+        n0 sent a reply to itself. It must swap the request's “src” and “dest”: {"src":"c0","dest":"n0","body":{"in_reply_to":1}}"#]].assert_eq(&warnings.join("\n"));
+}
+
+#[test]
+fn standard_error_loses_only_its_colours() {
+    let mut harness = initialised(idle());
+    harness.handle(0, Input::Stderr { node: 0, line: "a \u{1b}[1;31mmap\u{1b}[m [0m \u{1b}[2J" });
+    assert_eq!(&*harness.finish(0).logs[0].text, "a map [0m \u{1b}[2J");
 }
 
 #[test]

@@ -18,6 +18,7 @@ const ASSIGNS_PER_CATCH_UP: u32 = 3;
 const CRASH_INTERVAL_SECONDS: f64 = 30.0;
 /// Keeps crashes from displacing the other operations at a low rate.
 const CRASH_CHANCE_MAX: f64 = 0.1;
+/// The wait after a final poll that had nothing new.
 const FINAL_POLL_INTERVAL_US: u64 = 200_000;
 
 /// An offset for each of some keys.
@@ -95,6 +96,9 @@ impl Kafka {
     fn on_commit_offsets_ok(&mut self, client: usize) -> Step {
         let client = &mut self.clients[client];
         let (value, offsets) = std::mem::take(&mut client.uncommitted);
+        if client.final_step == FinalStep::Wait && !client.has_passed(&offsets) {
+            client.final_step = FinalStep::Poll;
+        }
         for (key, offset) in offsets {
             raise(&mut client.positions, &key, offset.saturating_add(1));
             raise(&mut self.highest, &key, offset);
@@ -159,7 +163,7 @@ impl Generator for Kafka {
             _ if self.highest.is_empty() => return Final::Done,
             FinalStep::Crash => (Final::Invoke(crash()), FinalStep::Assign),
             FinalStep::Assign => (Final::Invoke(client.rewind(&self.highest)), FinalStep::Wait),
-            FinalStep::Wait if client.has_passed(&self.highest) => return Final::Done,
+            FinalStep::Wait | FinalStep::Poll if client.has_passed(&self.highest) => return Final::Done,
             FinalStep::Wait => (Final::Wait(FINAL_POLL_INTERVAL_US), FinalStep::Poll),
             FinalStep::Poll => (Final::Invoke(client.poll()), FinalStep::Wait),
         };
