@@ -4,8 +4,8 @@ pub mod error;
 mod kind;
 mod object;
 mod request;
-pub mod services;
 pub mod rules;
+pub mod services;
 
 pub use kind::Workload;
 pub use object::Object;
