@@ -12,6 +12,8 @@ pub(crate) struct Transactions {
     pub all: Vec<Transaction>,
     pub processes: Vec<Value>,
     pub workload: Workload,
+    /// Whether the reads show that registers begin at 0, and not at nil.
+    pub begins_at_zero: bool,
 }
 
 pub(crate) struct Transaction {
@@ -67,7 +69,12 @@ impl Transactions {
             }
         });
         let all = all.collect::<Result<Vec<_>, _>>()?;
-        Ok(Self { workload: workload(&all)?, all, processes: history.processes().to_vec() })
+        Ok(Self {
+            workload: workload(&all)?,
+            begins_at_zero: begins_at_zero(&all),
+            all,
+            processes: history.processes().to_vec(),
+        })
     }
 
     pub(crate) fn get(&self, id: u32) -> &Transaction {
@@ -222,4 +229,22 @@ fn workload(all: &[Transaction]) -> Result<Workload, Misfit> {
         }
         (None, _) => Ok(Workload::RwRegister),
     }
+}
+
+/// Returns whether no read returned nil, and one returned 0 before anybody began to write that to its key.
+fn begins_at_zero(all: &[Transaction]) -> bool {
+    let steps = |action: Action, value: Value| {
+        let steps = all.iter().flat_map(|own| own.steps.iter().map(move |step| (own, step)));
+        steps.filter(move |(_, step)| step.action == action && step.value == value)
+    };
+    let mut first_writes = HashMap::new();
+    for (writer, write) in steps(Action::Write, Value::Int(0)) {
+        first_writes.entry(&write.key).or_insert(writer.invoked);
+    }
+    let is_before_write = |(reader, read): (&Transaction, &Step)| {
+        let begin = first_writes.get(&read.key);
+        begin.is_none_or(|&begin| matches!(reader.outcome, Outcome::Committed(end) if end < begin))
+    };
+    steps(Action::Read, Value::Nil).next().is_none()
+        && steps(Action::Read, Value::Int(0)).any(is_before_write)
 }

@@ -74,6 +74,7 @@ fn reads_by_version<'a>(
     key: &'a Key<'_>,
     findings: &mut Findings,
 ) -> BTreeMap<Option<usize>, Vec<&'a Read<'a>>> {
+    let initial = if key.transactions.begins_at_zero { Value::Int(0) } else { Value::Nil };
     let mut versions: BTreeMap<_, Vec<_>> = BTreeMap::new();
     for read in &key.reads {
         let version = match (read.value, key.by_value.contains_key(read.value)) {
@@ -82,8 +83,8 @@ fn reads_by_version<'a>(
                 findings.has_initial_zero = true;
                 None
             }
-            (Value::Nil, true) => {
-                let clause = || format!("nil, the initial value, was also written to key {}", key.name);
+            (value, true) if *value == initial => {
+                let clause = || format!("{initial}, the initial value, was also written to key {}", key.name);
                 findings.ambiguity.get_or_insert_with(clause);
                 continue;
             }
