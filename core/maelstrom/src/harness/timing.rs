@@ -58,7 +58,7 @@ impl Pace {
         self.skip_backlog(self.started_us + length_us);
         let reached = operations as f64 * S as f64 / length_us as f64;
         let cause = if self.blocked_us > self.skipped_us / 2 {
-            "all clients were waiting for their nodes. --concurrency adds clients"
+            "all clients were waiting for their nodes. If the nodes were up and reachable, raise --concurrency"
         } else {
             "the machine was too busy"
         };

@@ -29,19 +29,22 @@ pub(super) fn explain(recording: &Recording, value: &str, witness: u32, reads: &
         (trail.first_us[node.index()].unwrap_or(u64::MAX), !receivers.contains(&node))
     };
     let read = reads.iter().copied().min_by_key(distance).unwrap_or(reads[0]);
-    let story = case(read).story();
+    let explanation = case(read).explanation();
 
     let verb = if witness == add { "acknowledged" } else { "returned" };
-    let mut sentence =
-        format!("{}; {}.", clause(recording, operation(witness), &format!("{verb} {value}")), story.text);
+    let mut sentence = format!(
+        "{}; {}.",
+        clause(recording, operation(witness), &format!("{verb} {value}")),
+        explanation.text
+    );
     let mut others = BTreeSet::from_iter(reads.iter().map(|index| operation(*index).node));
     others.remove(&operation(read).node);
     if !others.is_empty() {
         sentence += &format!(" It is also missing on {}.", text::names(recording, others));
     }
     let evidence = Evidence {
-        time_us: story.time_us,
-        messages: story.messages.into_iter().take(EVIDENCE_MESSAGES_MAX).collect(),
+        time_us: explanation.time_us,
+        messages: explanation.messages.into_iter().take(EVIDENCE_MESSAGES_MAX).collect(),
         value: Some(value.into()),
         ..evidence(recording, &[witness, read])
     };
@@ -58,7 +61,7 @@ struct Case<'a> {
 }
 
 /// What happened to the value, and where that shows.
-struct Story {
+struct Explanation {
     text: String,
     time_us: u64,
     messages: Vec<u32>,
@@ -68,9 +71,9 @@ struct Story {
 type Indexed<'a> = (u32, &'a Message);
 
 impl<'a> Case<'a> {
-    fn story(&self) -> Story {
-        if let Some(story) = self.forgotten() {
-            story
+    fn explanation(&self) -> Explanation {
+        if let Some(explanation) = self.forgotten() {
+            explanation
         } else if self.recording.messages.is_empty() {
             self.unexplained("no messages were recorded")
         } else if self.traffic().any(|(_, message)| message.is_truncated) {
@@ -85,7 +88,7 @@ impl<'a> Case<'a> {
     }
 
     /// The node has had the value.
-    fn forgotten(&self) -> Option<Story> {
+    fn forgotten(&self) -> Option<Explanation> {
         let mut sightings = self.sightings();
         sightings.retain(|sighting| sighting.time_us < end_us(self.read));
         let crash_after = |time_us: u64| {
@@ -102,21 +105,21 @@ impl<'a> Case<'a> {
         Some(match crash_after(sighting.time_us) {
             Some(time_us) => {
                 let text = format!("{had}, crashed at {}, and its {lacks}", text::time(time_us));
-                Story { text, time_us, ..sighting }
+                Explanation { text, time_us, ..sighting }
             }
             None if sighting.time_us > self.read.invoked_us => {
                 let start = text::time(self.read.invoked_us);
-                Story {
+                Explanation {
                     text: format!("{had}, but its final read had begun at {start}, and lacks it"),
                     ..sighting
                 }
             }
-            None => Story { text: format!("{had}, but its {lacks}"), ..sighting },
+            None => Explanation { text: format!("{had}, but its {lacks}"), ..sighting },
         })
     }
 
     /// Returns the moments at which the node had the value, the most telling first. Each text is a predicate.
-    fn sightings(&self) -> Vec<Story> {
+    fn sightings(&self) -> Vec<Explanation> {
         let operations =
             self.trail.operations.iter().rev().map(|index| &self.recording.operations[*index as usize]);
         // A read that has it as a string does not return the value.
@@ -129,19 +132,19 @@ impl<'a> Case<'a> {
             } else {
                 "had it then".into()
             };
-            Story { text, time_us, messages: vec![] }
+            Explanation { text, time_us, messages: vec![] }
         });
         let receipts =
             self.carriers().filter(|(_, own)| own.to == self.read.node).filter_map(|(index, own)| {
                 let time_us = delivered_us(own)?;
                 let text =
                     format!("received it from {} at {}", self.recording.name(own.from), text::time(time_us));
-                Some(Story { text, time_us, messages: vec![index] })
+                Some(Explanation { text, time_us, messages: vec![index] })
             });
         let is_unacknowledged = self.add.node == self.read.node && !is_ok(self.add);
         let request = is_unacknowledged.then(|| {
             let time_us = self.add.invoked_us;
-            Story {
+            Explanation {
                 text: format!("was asked to add it at {}", text::time(time_us)),
                 time_us,
                 messages: vec![],
@@ -151,7 +154,7 @@ impl<'a> Case<'a> {
     }
 
     /// No message at all has left the value's first node, or none has reached this node. That holds for any encoding.
-    fn isolated(&self) -> Option<Story> {
+    fn isolated(&self) -> Option<Explanation> {
         let sides = [
             (
                 "from",
@@ -176,7 +179,7 @@ impl<'a> Case<'a> {
     }
 
     /// The value can be followed, and no carrier has reached the node.
-    fn undelivered(&self) -> Story {
+    fn undelivered(&self) -> Explanation {
         let name = self.name();
         let direct = Vec::from_iter(self.carriers().filter(|(_, own)| own.to == self.read.node));
         let cause = (!direct.is_empty()).then(|| self.fates(&direct, &format!("to {name}")));
@@ -201,7 +204,7 @@ impl<'a> Case<'a> {
     }
 
     /// Nobody has sent the value to the node.
-    fn unsent(&self) -> Story {
+    fn unsent(&self) -> Explanation {
         let Self { recording, trail, .. } = *self;
         let has_value = |id: &EndpointId| trail.has_value(*id, end_us(self.read));
         let nobody = format!("nobody sent it to {}", self.name());
@@ -241,7 +244,7 @@ impl<'a> Case<'a> {
         )
     }
 
-    fn never_got(&self, cause: &str, messages: &[Indexed<'_>]) -> Story {
+    fn never_got(&self, cause: &str, messages: &[Indexed<'_>]) -> Explanation {
         let is_late = messages
             .iter()
             .any(|(_, own)| own.to == self.read.node && !matches!(own.delivery, Delivery::Lost { .. }));
@@ -253,17 +256,17 @@ impl<'a> Case<'a> {
         self.shown_by(text, messages)
     }
 
-    fn unexplained(&self, reason: &str) -> Story {
+    fn unexplained(&self, reason: &str) -> Explanation {
         let text = format!("{}'s {}; the cause is unknown, because {reason}", self.name(), self.lacks());
-        Story { text, time_us: end_us(self.read), messages: vec![] }
+        Explanation { text, time_us: end_us(self.read), messages: vec![] }
     }
 
-    fn shown_by(&self, text: String, messages: &[Indexed<'_>]) -> Story {
+    fn shown_by(&self, text: String, messages: &[Indexed<'_>]) -> Explanation {
         let time_us = messages.first().map_or(end_us(self.add), |(_, first)| match first.delivery {
             Delivery::Lost { time_us, .. } => time_us,
             _ => first.sent_us,
         });
-        Story { text, time_us, messages: messages.iter().map(|(index, _)| *index).collect() }
+        Explanation { text, time_us, messages: messages.iter().map(|(index, _)| *index).collect() }
     }
 
     /// Says what became of some messages that had not arrived by the read: `both messages to n4 were lost at random`.
