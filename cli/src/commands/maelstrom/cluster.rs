@@ -1,14 +1,13 @@
 //! Connects the harness to processes and to the clock.
 
 use super::pressure::Pressure;
-use super::process::{EXIT_WAIT, Printed, Process, Program};
+use super::process::{EXIT_WAIT, Environment, Printed, Process, Program};
 use crate::error::{Result, error};
 use crate::output::Console;
 use crate::work::Monitor;
 use playground_maelstrom::harness::{Harness, Input, Options, Output, Phase, Progress};
 use playground_recording::text::counted;
 use playground_recording::{Ending, EndpointId, Recording};
-use std::path::Path;
 use std::sync::mpsc::{Receiver, SyncSender, sync_channel};
 use std::time::{Duration, Instant};
 
@@ -26,8 +25,8 @@ pub(super) fn run(
     monitor: &Monitor,
     console: &mut Console<'_>,
 ) -> Result<Recording> {
-    let directory = tempfile::TempDir::with_prefix("quorum-")
-        .map_err(|why| error!("the nodes' working directory can't be created: {why}"))?;
+    let environment =
+        Environment::new().map_err(|why| error!("the nodes' working directory can't be created: {why}"))?;
     let (sender, events) = sync_channel(EVENTS_MAX);
     let node = |name: &String| Node { name: name.clone(), starts: 0, process: None };
     let mut cluster = Cluster {
@@ -35,7 +34,7 @@ pub(super) fn run(
         harness: Harness::new(options),
         started: Instant::now(),
         program,
-        directory: directory.path(),
+        environment: &environment,
         log: &mut |line| monitor.suspend(|| console.log(line)),
         sender,
         events,
@@ -50,7 +49,7 @@ struct Cluster<'a> {
     nodes: Vec<Node>,
     started: Instant,
     program: &'a Program<'a>,
-    directory: &'a Path,
+    environment: &'a Environment,
     log: &'a mut dyn FnMut(&str),
     sender: SyncSender<Event>,
     events: Receiver<Event>,
@@ -161,7 +160,7 @@ impl Cluster<'_> {
         self.nodes[node].starts += 1;
         let (sender, start) = (self.sender.clone(), self.nodes[node].starts);
         let report = move |printed| sender.send(Event { node, start, read_at: Instant::now(), printed }).ok();
-        match Process::start(self.program, self.directory, report) {
+        match Process::start(self.program, self.environment, report) {
             Ok(process) => self.nodes[node].process = Some(process),
             Err(why) => self.fail(node, &format!("did not start: {why}")),
         }

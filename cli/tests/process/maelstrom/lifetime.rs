@@ -87,6 +87,20 @@ fn a_descendant_in_another_process_group_is_ended_too() {
     test.assert_no_process_is_left();
 }
 
+#[cfg(target_os = "linux")]
+#[test]
+fn a_daemon_ends_with_its_own_test() {
+    let script = "(setsid sh -c 'echo ready >&3; exec sleep 600' >/dev/null 2>&1 &); serve";
+    let [first, mut second] =
+        ["daemon-1", "daemon-2"].map(|name| Watched::start(name, script, "--time-limit 1h"));
+    assert_eq!([first.next_line(), second.next_line()], ["ready", "ready"]);
+    first.signal(Signal::SIGKILL);
+    first.assert_no_process_is_left();
+    second.signal(Signal::SIGINT);
+    assert_eq!(second.process.status(), 130);
+    second.assert_no_process_is_left();
+}
+
 #[test]
 fn ctrl_c_ends_the_nodes_and_keeps_the_recording() {
     let mut test = Watched::start("ctrl-c", &format!("{CHILDREN}; echo ready >&3; serve"), "--time-limit 1h");

@@ -1,16 +1,17 @@
 //! One process of a node: starts it, feeds it, and notices when it misbehaves.
 
+mod environment;
 mod pipes;
 mod program;
 #[cfg_attr(unix, path = "unix.rs")]
 #[cfg_attr(windows, path = "windows.rs")]
 mod system;
 
+pub(super) use environment::Environment;
 pub(super) use pipes::Printed;
 pub(super) use program::Program;
 
 use pipes::InputQueue;
-use std::path::Path;
 use std::process::{Child, Command, ExitStatus, Stdio};
 use std::time::{Duration, Instant};
 use system::Group;
@@ -53,13 +54,13 @@ pub(super) struct Process {
 }
 
 impl Process {
-    /// Starts a program in a directory. Other threads pass what it prints to `report`, until that returns `None`.
+    /// Starts a program. Other threads pass what it prints to `report`, until that returns `None`.
     pub(super) fn start(
         program: &Program<'_>,
-        directory: &Path,
+        environment: &Environment,
         report: impl Fn(Printed) -> Option<()> + Clone + Send + 'static,
     ) -> Result<Self, String> {
-        Self::spawn(program.command()?.current_dir(directory), report)
+        Self::spawn(environment.apply(&mut program.command()?), report)
             .map_err(|error| program.explain(&error))
     }
 
