@@ -1,6 +1,6 @@
 //! The contents of a message or an operation.
 
-use super::state::{Action, Handle, Selection};
+use super::state::{Action, Selection, ViewerHandle};
 use crate::ui::{Fact, Icon, IconButton, Section};
 use playground_recording::timeline::{Item, followable_values, indented};
 use playground_recording::{Delivery, EndpointId, EndpointKind, Outcome, text};
@@ -9,7 +9,7 @@ use yew::prelude::*;
 /// The most characters that are shown of a body or a value.
 const JSON_CHARS_MAX: usize = 10_000;
 
-pub(super) fn details(handle: &Handle, item: Item) -> Html {
+pub(super) fn details(handle: &ViewerHandle, item: Item) -> Html {
     let parts = match item {
         Item::Message(index) => message(handle, index),
         Item::Operation(index) => operation(handle, index),
@@ -20,7 +20,7 @@ pub(super) fn details(handle: &Handle, item: Item) -> Html {
     html! { <div class="inspected">{ for parts }</div> }
 }
 
-fn message(handle: &Handle, index: u32) -> Vec<Html> {
+fn message(handle: &ViewerHandle, index: u32) -> Vec<Html> {
     let recording = handle.viewer.recording();
     let message = &recording.messages[index as usize];
     let [start, end] = Item::Message(index).events(recording);
@@ -57,7 +57,7 @@ fn message(handle: &Handle, index: u32) -> Vec<Html> {
     parts
 }
 
-fn operation(handle: &Handle, index: u32) -> Vec<Html> {
+fn operation(handle: &ViewerHandle, index: u32) -> Vec<Html> {
     let recording = handle.viewer.recording();
     let operation = &recording.operations[index as usize];
     let mut rows = vec![
@@ -86,7 +86,7 @@ fn operation(handle: &Handle, index: u32) -> Vec<Html> {
 }
 
 /// Renders a panel's heading. That of a selection has a button that closes it.
-pub(super) fn heading(handle: &Handle, title: &str) -> Html {
+pub(super) fn heading(handle: &ViewerHandle, title: &str) -> Html {
     html! {
         <header class="heading">
             <h2>{ title }</h2>
@@ -111,7 +111,7 @@ pub(super) fn note(text: &str) -> Html {
     html! { <p class="fine">{ text }</p> }
 }
 
-pub(super) fn follow_button(handle: &Handle, value: &str) -> Html {
+pub(super) fn follow_button(handle: &ViewerHandle, value: &str) -> Html {
     handle.button("button", &format!("Follow {}", text::excerpt(value)), Action::Follow(value.into()))
 }
 
@@ -128,7 +128,7 @@ pub(super) fn bounded(whole: &str, chars_max: usize) -> (&str, String) {
     }
 }
 
-fn endpoint(handle: &Handle, id: EndpointId) -> Html {
+fn endpoint(handle: &ViewerHandle, id: EndpointId) -> Html {
     let recording = handle.viewer.recording();
     match recording.kind(id) {
         EndpointKind::Node => {

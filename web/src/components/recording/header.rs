@@ -1,7 +1,7 @@
 //! The viewer's header. Where a run has its tools and its link, it says why a recording has none.
 
 use super::loader::{Loader, Status};
-use super::state::Handle;
+use super::state::ViewerHandle;
 use crate::state::{Dispatcher, LayoutAction};
 use crate::ui::{Menu, menu_item};
 use yew::prelude::*;
@@ -13,7 +13,7 @@ pub(super) const KEYS: &str = "Space plays. ← and → step, and with Shift go 
     Escape closes the selection, or stops following a value.";
 
 pub(super) fn header(
-    handle: Option<&Handle>,
+    handle: Option<&ViewerHandle>,
     loader: &Loader,
     dispatcher: &Dispatcher,
     is_compact: bool,

@@ -1,7 +1,7 @@
 //! The lists of events and of operations.
 
 use super::details::note;
-use super::state::{Action, Handle, Tab};
+use super::state::{Action, Tab, ViewerHandle};
 use crate::ui::rows::{ROWS_MAX, row_class, spacer, use_rendered_rows};
 use playground_recording::follow::{CAVEAT, Trail};
 use playground_recording::text;
@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 /// All steps, or those at which an operation ends.
 #[component]
-pub(super) fn StepList(handle: &Handle) -> Html {
+pub(super) fn StepList(handle: &ViewerHandle) -> Html {
     let (viewer, list) = (&handle.viewer, use_node_ref());
     let completions = (viewer.tab == Tab::Operations).then(|| viewer.timeline.completions());
     let (label, total, current) = match completions {
@@ -57,7 +57,7 @@ fn describe(trail: &Trail) -> String {
     format!("The value is in {messages} and {operations}.{uncertain} {CAVEAT}")
 }
 
-fn row(handle: &Handle, step: usize) -> Html {
+fn row(handle: &ViewerHandle, step: usize) -> Html {
     let viewer = &handle.viewer;
     let event = viewer.timeline.events()[step];
     let title = match event.item {

@@ -1,7 +1,7 @@
 //! A node's standard error, at the current time.
 
 use super::details::{bounded, exact_time, heading, note};
-use super::state::{Action, Handle};
+use super::state::{Action, ViewerHandle};
 use playground_recording::{EndpointId, LogLine, text};
 use std::cmp::Ordering;
 use wasm_bindgen::JsCast;
@@ -17,7 +17,7 @@ const LINE_CHARS_MAX: usize = 1_000;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct NodeLogProps {
-    pub handle: Handle,
+    pub handle: ViewerHandle,
     pub node: EndpointId,
 }
 
@@ -74,7 +74,7 @@ pub(super) fn NodeLog(NodeLogProps { handle, node }: &NodeLogProps) -> Html {
     }
 }
 
-fn line(handle: &Handle, line: &LogLine, number: usize, printed: usize) -> Html {
+fn line(handle: &ViewerHandle, line: &LogLine, number: usize, printed: usize) -> Html {
     let (start, remark) = bounded(&line.text, LINE_CHARS_MAX);
     html! {
         <li key={number} class={line.time_us.map(|_| match number.cmp(&printed) {

@@ -20,7 +20,7 @@ use crate::ui::Dialog;
 use crate::ui::focus::{self, STAGE_ID};
 use files::Source;
 use loader::{Loader, Status, use_loader};
-use state::{Action, Handle, State};
+use state::{Action, State, ViewerHandle};
 use yew::prelude::*;
 
 /// Properties of [`RecordingPage`].
@@ -62,13 +62,13 @@ pub fn RecordingPage(RecordingPageProps { notices, children }: &RecordingPagePro
     if !is_shown {
         return html! { <ContextProvider<RecordingOpener> context={(*opener).clone()}>{ children.clone() }</ContextProvider<RecordingOpener>> };
     }
-    let handle = state.viewer.clone().map(|viewer| Handle { viewer, send });
+    let handle = state.viewer.clone().map(|viewer| ViewerHandle { viewer, send });
     html! { <Shown {handle} {loader} notices={notices.clone()} /> }
 }
 
 #[derive(Properties, PartialEq)]
 struct ShownProps {
-    handle: Option<Handle>,
+    handle: Option<ViewerHandle>,
     loader: Loader,
     notices: Html,
 }

@@ -1,6 +1,6 @@
 //! The main column: the followed value, the picture, and the sentence about the current step.
 
-use super::state::{Action, Handle, Picture, Selection, Tab, Viewer};
+use super::state::{Action, Picture, Selection, Tab, Viewer, ViewerHandle};
 use super::verdict;
 use crate::components::cycle::CycleFigure;
 use crate::components::highlight::{Subject, subject_of};
@@ -16,7 +16,7 @@ use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 #[component]
-pub(super) fn Figure(handle: &Handle) -> Html {
+pub(super) fn Figure(handle: &ViewerHandle) -> Html {
     let viewer = &handle.viewer;
     let cycle = viewer.finding().and_then(|finding| finding.cycle.as_ref());
     let choices = [(Picture::Topology, "Topology"), (Picture::SpaceTime, "Space-time")]
@@ -62,7 +62,7 @@ pub(super) fn Figure(handle: &Handle) -> Html {
 }
 
 #[component]
-fn FollowForm(handle: &Handle) -> Html {
+fn FollowForm(handle: &ViewerHandle) -> Html {
     let (viewer, field) = (&handle.viewer, use_node_ref());
     let followed = viewer.followed.as_deref();
     // The field is set only when the value changes, so that playback does not undo typing.
@@ -112,7 +112,7 @@ fn reached(viewer: &Viewer) -> Vec<bool> {
 }
 
 #[component]
-fn Stage(handle: &Handle) -> Html {
+fn Stage(handle: &ViewerHandle) -> Html {
     let (viewer, node) = (&handle.viewer, use_node_ref());
     let size = use_element_size(&node);
     let moment = Moment {

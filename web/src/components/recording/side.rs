@@ -1,6 +1,6 @@
 //! The side panel: one tab, or the selection.
 
-use super::state::{Action, Handle, Selection, Tab};
+use super::state::{Action, Selection, Tab, ViewerHandle};
 use super::{details, lists, log, verdict};
 use crate::state::use_layout;
 use crate::ui::dom;
@@ -19,7 +19,7 @@ const TABS: [(Tab, &str); 4] = [
 ];
 
 #[component]
-pub(super) fn Side(handle: &Handle) -> Html {
+pub(super) fn Side(handle: &ViewerHandle) -> Html {
     let (viewer, node) = (&handle.viewer, use_reveal(handle));
     let content = match (viewer.selection, viewer.tab) {
         (Some(Selection::Node(node)), _) => html! { <log::NodeLog handle={handle.clone()} {node} /> },
@@ -42,7 +42,7 @@ pub(super) fn Side(handle: &Handle) -> Html {
 
 /// Starts new content at its top. In one column, scrolls to what the user opens, and to the picture when a value is followed.
 #[hook]
-fn use_reveal(handle: &Handle) -> NodeRef {
+fn use_reveal(handle: &ViewerHandle) -> NodeRef {
     let (viewer, node, is_column) = (&handle.viewer, use_node_ref(), use_layout().is_narrow);
     let panel = node.clone();
     use_change((viewer.tab, viewer.selection), move |_| {

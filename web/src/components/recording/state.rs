@@ -313,12 +313,12 @@ impl Viewer {
 
 /// The viewer's state with the way to change it: the properties of its components.
 #[derive(Clone, Properties)]
-pub(super) struct Handle {
+pub(super) struct ViewerHandle {
     pub viewer: Rc<Viewer>,
     pub send: Callback<Action>,
 }
 
-impl Handle {
+impl ViewerHandle {
     /// Returns the callback of a button.
     pub(super) fn callback(&self, action: Action) -> Callback<MouseEvent> {
         self.send.reform(move |_| {
@@ -342,7 +342,7 @@ impl Handle {
     }
 }
 
-impl PartialEq for Handle {
+impl PartialEq for ViewerHandle {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.viewer, &other.viewer)
     }

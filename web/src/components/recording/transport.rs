@@ -2,7 +2,7 @@
 
 use super::details::exact_time;
 use super::header::{KEYS, NO_FORK, NO_LINK};
-use super::state::{Action, Handle, SPEEDS, Speed, Viewer};
+use super::state::{Action, SPEEDS, Speed, Viewer, ViewerHandle};
 use crate::components::keyboard::{Shortcut, use_shortcuts};
 use crate::components::step_slider::StepSlider;
 use crate::state::{NoticeAction, RunAction, Tool, use_dispatcher};
@@ -21,7 +21,7 @@ const FRAME_MS: u32 = 16;
 const TICK_MS_MAX: f64 = 250.0;
 
 #[component]
-pub(super) fn Transport(handle: &Handle) -> Html {
+pub(super) fn Transport(handle: &ViewerHandle) -> Html {
     let viewer = &handle.viewer;
     let (step, last_step) = (viewer.step, viewer.timeline.last_step());
     // The memo holds the timeline, so that no other gets its address.
@@ -97,7 +97,7 @@ fn marks(viewer: &Viewer) -> Vec<Mark> {
 
 /// Sends ticks during playback.
 #[hook]
-fn use_clock(handle: &Handle) {
+fn use_clock(handle: &ViewerHandle) {
     let send = handle.send.clone();
     use_effect_with(handle.viewer.is_playing.then_some(handle.viewer.speed), move |speed| {
         let interval = speed.map(|speed| {
@@ -117,7 +117,7 @@ fn use_clock(handle: &Handle) {
 
 /// Handles the page's shortcuts. Those that would change, search or link to a run say why they do not.
 #[hook]
-fn use_keys(handle: &Handle, previous_mark: usize, next_mark: usize) {
+fn use_keys(handle: &ViewerHandle, previous_mark: usize, next_mark: usize) {
     let (send, dispatcher) = (handle.send.clone(), use_dispatcher());
     use_shortcuts(Callback::from(move |shortcut| match shortcut {
         Shortcut::Playback(RunAction::TogglePlay) => send.emit(Action::TogglePlay),

@@ -1,7 +1,7 @@
 //! The verdict with its findings, warnings and figures.
 
 use super::details::{facts, follow_button};
-use super::state::{Action, Handle, Tab};
+use super::state::{Action, Tab, ViewerHandle};
 use crate::components::verdict_icon::{self, VerdictIcon, readable_id};
 use crate::ui::focus::SIDE_ID;
 use crate::ui::{Section, dom};
@@ -13,7 +13,7 @@ use yew::prelude::*;
 /// The most events that are listed for a finding: half from the start, and half from the end.
 const EVIDENCE_MAX: usize = 12;
 
-pub(super) fn verdict(handle: &Handle) -> Html {
+pub(super) fn verdict(handle: &ViewerHandle) -> Html {
     let (opened, recording) = (&handle.viewer.opened, handle.viewer.recording());
     let report = &opened.report;
     // A line breaks only after a comma, and never between a number and its unit.
@@ -55,7 +55,7 @@ pub(super) fn verdict(handle: &Handle) -> Html {
 }
 
 /// Renders the verdict in one line, for the top of a page in one column.
-pub(super) fn summary(handle: &Handle) -> Html {
+pub(super) fn summary(handle: &ViewerHandle) -> Html {
     let verdict = handle.viewer.opened.report.verdict;
     let onclick = handle.send.reform(|_| {
         if let Some(panel) = dom::by_id(SIDE_ID).and_then(|body| body.parent_element()) {
@@ -79,7 +79,7 @@ const fn icon(verdict: Verdict) -> verdict_icon::Verdict {
     }
 }
 
-fn finding(handle: &Handle, index: usize, finding: &Finding) -> Html {
+fn finding(handle: &ViewerHandle, index: usize, finding: &Finding) -> Html {
     // The name of an anomaly, such as G-single, keeps its hyphen.
     let title = if finding.kind.starts_with('G') { finding.kind.clone() } else { readable_id(&finding.kind) };
     let label = if finding.cycle.is_some() { "Show the cycle" } else { "Show the evidence" };
@@ -100,7 +100,7 @@ fn finding(handle: &Handle, index: usize, finding: &Finding) -> Html {
     }
 }
 
-fn evidence_list(handle: &Handle, evidence: &Evidence) -> Html {
+fn evidence_list(handle: &ViewerHandle, evidence: &Evidence) -> Html {
     let viewer = &handle.viewer;
     let events = Event::of_evidence(viewer.recording(), evidence);
     let row = |event: &Event| {
