@@ -90,11 +90,13 @@ impl Cluster {
         }
         let is_clear = |arrow: &Arrow| {
             let points = arrow.points();
-            self.areas
-                .iter()
-                .enumerate()
-                .filter(|(place, _)| ![from, to].contains(place))
-                .all(|(_, area)| area.center().distance_to_polyline(&points) > area.w / 2.0 + GAP)
+            points.iter().all(|point| Rect::around(*point, GAP, GAP).is_inside(self.stage.w, self.stage.h))
+                && self
+                    .areas
+                    .iter()
+                    .enumerate()
+                    .filter(|(place, _)| ![from, to].contains(place))
+                    .all(|(_, area)| area.center().distance_to_polyline(&points) > area.w / 2.0 + GAP)
         };
         BENDS.into_iter().map(bent).find(is_clear).unwrap_or_else(|| bent(BENDS[0]))
     }

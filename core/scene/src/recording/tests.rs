@@ -171,3 +171,17 @@ fn the_space_time_diagram_has_the_current_step_and_does_not_grow_with_the_record
     }
     assert_eq!(drawn(40, 30), drawn(10_000, 30));
 }
+
+#[test]
+fn an_arrow_across_a_grid_stays_on_the_stage() {
+    let mut grid = recording(25, 0);
+    let is_link = |a: u32, b: u32| (a / 5).abs_diff(b / 5) + (a % 5).abs_diff(b % 5) == 1;
+    grid.setup.topology =
+        (0..25).map(|a| (0..25).filter(|b| is_link(a, *b)).map(EndpointId).collect()).collect();
+    let cluster = at(grid, 0, |moment| Cluster::new(moment.places, &Cuts::at(moment).sides, 1_050.0, 640.0));
+    for (from, to) in (0..25).flat_map(|from| (0..25).map(move |to| (from, to))) {
+        for point in cluster.arrow(from, to).points() {
+            assert!((0.0..1_050.0).contains(&point.x) && (0.0..640.0).contains(&point.y), "n{from} to n{to}");
+        }
+    }
+}
