@@ -5,17 +5,19 @@
 //! carry values.
 
 mod fields;
+mod keyed;
 mod scan;
 #[cfg(test)]
 mod tests;
 
-use crate::{Delivery, EndpointId, EndpointKind, Message, Outcome, Recording};
+pub(crate) use keyed::OF_KEY;
+pub use keyed::has_keyed_values;
+
+use crate::{Delivery, EndpointId, EndpointKind, Message, Outcome, Recording, Workload};
 use fields::{Fields, Meaning};
+use keyed::KeyedValue;
 use playground_workload::Object;
 use scan::{Path, scan};
-
-/// The limits of a [`Trail`], for its reader.
-pub const CAVEAT: &str = "Messages are matched by their contents. An id or counter can equal the value, and an encoded value is not found.";
 
 /// Where a value went.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -44,9 +46,9 @@ impl Follower {
         Self { fields: Fields::learn(recording) }
     }
 
-    /// Follows a value, which is written as JSON or as a string without quotes.
+    /// Follows a value, which is written as JSON, as a string without quotes, or like `7 of key 9`.
     pub fn follow(&self, recording: &Recording, typed: &str) -> Trail {
-        let pattern = Pattern::new(typed);
+        let pattern = Pattern::new(recording.setup.workload, typed);
         let added_us = self.fields.added_us(&pattern.text);
         let mut trail = Trail {
             first_us: vec![None; recording.endpoints.len()],
@@ -118,6 +120,19 @@ pub fn follow(recording: &Recording, typed: &str) -> Trail {
     Follower::new(recording).follow(recording, typed)
 }
 
+/// Returns the limits of a value's [`Trail`], for its reader.
+pub fn caveat(workload: Workload, typed: &str) -> &'static str {
+    if KeyedValue::parse(workload, typed).is_some() {
+        "A message counts only if it has the value beside its key, so a node may have had it earlier than shown."
+    } else if has_keyed_values(workload) {
+        "Every key has the same values, and other numbers match too. To follow one write, type it as “7 of key 9”."
+    } else if matches!(workload, Workload::LinKv | Workload::GCounter | Workload::PnCounter) {
+        "This workload repeats a few small numbers, so the matches need not come from one write."
+    } else {
+        "Messages are matched by their contents. An id or counter can equal the value, and an encoded value is not found."
+    }
+}
+
 /// Returns whether neither end of a message is a client.
 pub fn is_between_servers(recording: &Recording, message: &Message) -> bool {
     recording.kind(message.from) != EndpointKind::Client && recording.kind(message.to) != EndpointKind::Client
@@ -140,14 +155,19 @@ struct Pattern {
     /// A string without its quotes, an array or object without its spaces, or any other value as it is.
     text: String,
     is_compound: bool,
+    keyed: Option<KeyedValue>,
 }
 
 impl Pattern {
-    fn new(typed: &str) -> Self {
+    fn new(workload: Workload, typed: &str) -> Self {
         let typed = typed.trim();
         let unquoted = typed.strip_prefix('"').and_then(|rest| rest.strip_suffix('"')).unwrap_or(typed);
         let is_compound = typed.starts_with(['[', '{']);
-        Self { text: if is_compound { typed.replace(' ', "") } else { unquoted.into() }, is_compound }
+        Self {
+            text: if is_compound { typed.replace(' ', "") } else { unquoted.into() },
+            is_compound,
+            keyed: KeyedValue::parse(workload, typed),
+        }
     }
 
     fn occurs_in(&self, json: &str) -> bool {
@@ -157,7 +177,11 @@ impl Pattern {
     /// Returns the strongest meaning among the places of a text that hold the value.
     fn find(&self, json: &str, meaning: impl Fn(Path) -> Meaning) -> Meaning {
         let mut found = Meaning::Unrelated;
-        if self.is_compound {
+        if let Some(keyed) = &self.keyed {
+            if keyed.occurs_in(json) {
+                found = Meaning::Carrier;
+            }
+        } else if self.is_compound {
             if json.replace(' ', "").contains(&self.text) {
                 found = Meaning::Carrier;
             }

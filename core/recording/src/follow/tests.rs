@@ -86,3 +86,32 @@ fn a_field_that_is_always_zero_does_not_carry_the_value_zero() {
     let trail = follow(&recording, "0");
     assert_eq!([trail.messages, trail.uncertain_messages], [[1], [2]]);
 }
+
+#[test]
+fn a_value_of_a_key_is_not_confused_with_other_keys_or_with_offsets() {
+    let check = |workload, bodies: &[(&str, bool)]| {
+        for &(body, is_carrier) in bodies {
+            let trail = follow(&run(workload, &[(20, 0, 1, body)]), "7 of key 9");
+            assert_eq!(trail.first_us[1], is_carrier.then_some(21), "{body}");
+        }
+    };
+    let lists = [
+        (r#"[["append",9,7]]"#, true),
+        (r#"[["r",9,[6,7]]]"#, true),
+        (r#"{"key":9,"from":[6],"to":[6,7]}"#, true),
+        (r#"{"key":"state","value":[8,[1],9,[7]]}"#, true),
+        (r#"[["append",7,9],["append",8,7],["r",9,[6]],["r",8,[9,7]]]"#, false),
+    ];
+    check(Workload::TxnListAppend, &lists);
+    let registers = [(r#"{"values":{"9":7}}"#, true), (r#"{"key":9,"value":6,"version":7}"#, false)];
+    check(Workload::TxnRwRegister, &registers);
+    let logs = [
+        (r#"{"key":"9","msg":7}"#, true),
+        (r#"{"msgs":{"9":[[6,7]]}}"#, true),
+        (r#"[["send","9",[6,7]]]"#, true),
+        (r#"[["send","9",[7,8]]]"#, false),
+        (r#"{"msgs":{"9":[[7,8]],"8":[[6,7]]}}"#, false),
+        (r#"{"offsets":{"9":7}}"#, false),
+    ];
+    check(Workload::Kafka, &logs);
+}

@@ -1,5 +1,6 @@
 //! What a viewer shows of bodies and values.
 
+use crate::follow::{OF_KEY, has_keyed_values};
 use crate::{Operation, Outcome, Workload};
 use serde_json::value::RawValue;
 use std::collections::BTreeMap;
@@ -30,28 +31,24 @@ impl Heading {
 }
 
 /// Returns the values that an operation introduces. Counters and `lin-kv` have none, because they repeat a few small numbers.
-pub fn followable_values(workload: Workload, operation: &Operation) -> Vec<&str> {
-    let values = match (workload, &operation.outcome) {
-        (Workload::Echo | Workload::Broadcast | Workload::GSet, _) => vec![&*operation.input],
-        (Workload::UniqueIds, Outcome::Ok(id)) => vec![&**id],
-        (Workload::Kafka | Workload::TxnListAppend | Workload::TxnRwRegister, _) => {
-            elements(&operation.input)
-                .into_iter()
-                .filter_map(|micro_operation| elements(micro_operation).get(2).copied())
-                .collect()
+pub fn followable_values(workload: Workload, operation: &Operation) -> Vec<String> {
+    let written = |micro_operation| match elements(micro_operation)[..] {
+        [_, key, value] if value != "null" => Some([value, OF_KEY, key.trim_matches('"')].concat()),
+        _ => None,
+    };
+    match (workload, &operation.outcome) {
+        (Workload::Echo | Workload::Broadcast | Workload::GSet, _) if &*operation.input != "null" => {
+            vec![operation.input.to_string()]
+        }
+        (Workload::UniqueIds, Outcome::Ok(id)) => vec![id.to_string()],
+        _ if has_keyed_values(workload) => {
+            elements(&operation.input).into_iter().filter_map(written).take(VALUES_MAX).collect()
         }
         _ => vec![],
-    };
-    let mut distinct = vec![];
-    for value in values {
-        if value != "null" && !distinct.contains(&value) && distinct.len() < VALUES_MAX {
-            distinct.push(value);
-        }
     }
-    distinct
 }
 
-fn elements(array: &str) -> Vec<&str> {
+pub(super) fn elements(array: &str) -> Vec<&str> {
     serde_json::from_str::<Vec<&RawValue>>(array).unwrap_or_default().into_iter().map(RawValue::get).collect()
 }
 

@@ -4,12 +4,14 @@
 
 mod contents;
 mod event;
+mod operation;
 mod sentence;
 #[cfg(test)]
 mod tests;
 
 pub use contents::{Heading, followable_values, indented};
 pub use event::{Event, Item};
+pub use operation::operation_text;
 
 use crate::follow::Trail;
 use crate::{Evidence, Fault, Recording};

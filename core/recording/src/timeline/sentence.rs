@@ -1,5 +1,6 @@
 //! Events in words.
 
+use super::operation::{operation_text, request_text};
 use super::{Event, Item, Timeline};
 use crate::{Delivery, Ending, FaultKind, Operation, Outcome, Workload, text};
 
@@ -61,7 +62,7 @@ impl Timeline {
         match event.item {
             Item::Message(index) => Some(text::excerpt(&self.recording.messages[index as usize].body)),
             Item::Operation(index) => {
-                Some(operation_values(&self.recording.operations[index as usize], event.is_end))
+                Some(self.operation_values(&self.recording.operations[index as usize], event.is_end))
                     .filter(|values| !is_short(values))
             }
             _ => None,
@@ -87,7 +88,7 @@ impl Timeline {
     fn operation_sentence(&self, operation: &Operation, is_end: bool) -> String {
         let (node, last) =
             (self.recording.name(operation.node), if operation.is_final { "final " } else { "" });
-        let values = operation_values(operation, is_end);
+        let values = self.operation_values(operation, is_end);
         let what = match self.set_read_by(operation).filter(|_| is_end) {
             _ if is_short(&values) => values.clone(),
             Some(elements) => format!("read → {}", text::counted(elements.count(), "value")),
@@ -119,13 +120,14 @@ impl Timeline {
             (_, false) => format!("From now on {}.", text::fault(&self.recording, kind)),
         }
     }
-}
 
-fn operation_values(operation: &Operation, is_end: bool) -> String {
-    if is_end && operation.outcome != Outcome::NoReply {
-        text::operation(operation)
-    } else {
-        text::request(operation)
+    fn operation_values(&self, operation: &Operation, is_end: bool) -> String {
+        let workload = self.recording.setup.workload;
+        if is_end && operation.outcome != Outcome::NoReply {
+            operation_text(workload, operation)
+        } else {
+            request_text(workload, operation)
+        }
     }
 }
 

@@ -164,7 +164,31 @@ fn indenting_leaves_strings_and_digits_alone() {
 fn an_operation_offers_the_values_that_it_introduces() {
     let transaction =
         operation(0, "txn", r#"[["r",1,null],["append",1,7],["append",2,7],["append",2,8]]"#, 0, "[]");
-    assert_eq!(followable_values(Workload::TxnListAppend, &transaction), ["7", "8"]);
+    assert_eq!(
+        followable_values(Workload::TxnListAppend, &transaction),
+        ["7 of key 1", "7 of key 2", "8 of key 2"]
+    );
     assert_eq!(followable_values(Workload::UniqueIds, &operation(0, "generate", "null", 0, "5")), ["5"]);
     assert_eq!(followable_values(Workload::Broadcast, &operation(0, "read", "null", 0, "[5]")), [""; 0]);
+}
+
+#[test]
+fn keys_values_and_offsets_are_named() {
+    let told = |workload, function, input, result| {
+        operation_text(workload, &operation(0, function, input, 0, result))
+    };
+    assert_eq!(told(Workload::LinKv, "read", "[0,null]", "[0,3]"), "read key 0 → 3");
+    assert_eq!(told(Workload::LinKv, "cas", "[0,[3,4]]", "[0,[3,4]]"), "cas key 0 from 3 to 4 → ok");
+    assert_eq!(
+        told(Workload::Kafka, "send", r#"[["send","9",7]]"#, r#"[["send","9",[6,7]]]"#),
+        r#"send 7 to key "9" → offset 6"#
+    );
+    assert_eq!(told(Workload::Kafka, "assign", r#"["9"]"#, r#"["9"]"#), r#"assign ["9"] → ok"#);
+    let (input, result) = (r#"[["w",1,2],["r",3,null]]"#, r#"[["w",1,2],["r",3,4]]"#);
+    assert_eq!(told(Workload::TxnRwRegister, "txn", input, result), "write 2 to key 1, read key 3 as 4 → ok");
+    let unanswered = Operation { outcome: Outcome::NoReply, ..operation(0, "txn", input, 0, result) };
+    assert_eq!(
+        operation_text(Workload::TxnRwRegister, &unanswered),
+        "write 2 to key 1, read key 3 → no reply"
+    );
 }

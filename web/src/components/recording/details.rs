@@ -73,7 +73,7 @@ fn operation(handle: &ViewerHandle, index: u32) -> Vec<Html> {
     );
     let values = followable_values(recording.setup.workload, operation)
         .into_iter()
-        .map(|value| follow_button(handle, value));
+        .map(|value| follow_button(handle, &value));
     let mut parts = vec![heading(handle, &operation.function), facts(rows)];
     parts.extend((&*operation.input != "null").then(|| json("Request", &operation.input)));
     parts.push(match &operation.outcome {

@@ -3,9 +3,9 @@
 use super::details::note;
 use super::state::{Action, Tab, ViewerHandle};
 use crate::ui::rows::{ROWS_MAX, row_class, spacer, use_rendered_rows};
-use playground_recording::follow::{CAVEAT, Trail};
-use playground_recording::text;
-use playground_recording::timeline::Item;
+use playground_recording::follow::{Trail, caveat};
+use playground_recording::timeline::{Item, operation_text};
+use playground_recording::{Recording, text};
 use yew::prelude::*;
 
 /// All steps, or those at which an operation ends.
@@ -28,8 +28,8 @@ pub(super) fn StepList(handle: &ViewerHandle) -> Html {
         rows.clone().map(|row| first + row as usize).map(|row| completions.map_or(row, |steps| steps[row]));
     html! {
         <>
-            if let Some((_, trail)) = viewer.followed.as_deref() {
-                { note(&describe(trail)) }
+            if let Some((value, trail)) = viewer.followed.as_deref() {
+                { note(&describe(trail, caveat(viewer.recording().setup.workload, value))) }
             }
             if total == 0 {
                 { note("There are no operations.") }
@@ -45,7 +45,18 @@ pub(super) fn StepList(handle: &ViewerHandle) -> Html {
     }
 }
 
-fn describe(trail: &Trail) -> String {
+/// Returns an operation with its node and its outcome.
+pub(super) fn operation_title(recording: &Recording, index: u32) -> String {
+    let operation = &recording.operations[index as usize];
+    let last = if operation.is_final { "final " } else { "" };
+    format!(
+        "{}: {last}{}",
+        recording.name(operation.node),
+        operation_text(recording.setup.workload, operation)
+    )
+}
+
+fn describe(trail: &Trail, caveat: &str) -> String {
     let (messages, operations) =
         (text::counted(trail.messages.len(), "message"), text::counted(trail.operations.len(), "operation"));
     let uncertain = match trail.uncertain_messages.len() {
@@ -54,17 +65,14 @@ fn describe(trail: &Trail) -> String {
             format!(" Left out: {} with it in a field of unknown meaning.", text::counted(count, "message"))
         }
     };
-    format!("The value is in {messages} and {operations}.{uncertain} {CAVEAT}")
+    format!("The value is in {messages} and {operations}.{uncertain} {caveat}")
 }
 
 fn row(handle: &ViewerHandle, step: usize) -> Html {
     let viewer = &handle.viewer;
     let event = viewer.timeline.events()[step];
     let title = match event.item {
-        Item::Operation(index) if viewer.tab == Tab::Operations => {
-            let operation = &viewer.recording().operations[index as usize];
-            format!("{}: {}", viewer.recording().name(operation.node), text::operation(operation))
-        }
+        Item::Operation(index) if viewer.tab == Tab::Operations => operation_title(viewer.recording(), index),
         _ => viewer.sentence(event),
     };
     html! {

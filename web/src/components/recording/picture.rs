@@ -8,6 +8,7 @@ use crate::ui::focus::{self, STAGE_ID};
 use crate::ui::hooks::use_element_size;
 use crate::ui::paint;
 use playground_core::id::{MessageId, NodeId};
+use playground_recording::follow::has_keyed_values;
 use playground_recording::timeline::Item;
 use playground_recording::{EndpointId, text};
 use playground_scene::path::px;
@@ -83,6 +84,8 @@ fn FollowForm(handle: &ViewerHandle) -> Html {
         event.prevent_default();
         event
     });
+    let placeholder =
+        if has_keyed_values(viewer.recording().setup.workload) { "7 of key 9" } else { "A value" };
     let status = followed.map(|(_, trail)| {
         if trail.messages.is_empty() && trail.operations.is_empty() {
             return "No message or operation has this value.".into();
@@ -96,7 +99,7 @@ fn FollowForm(handle: &ViewerHandle) -> Html {
     });
     html! {
         <form class="recording-follow" {onsubmit}>
-            <input ref={field} id="follow" aria-label="A value to follow" placeholder="A value" autocomplete="off" autocapitalize="off" spellcheck="false" />
+            <input ref={field} id="follow" aria-label="A value to follow" {placeholder} autocomplete="off" autocapitalize="off" spellcheck="false" />
             if followed.is_some() {
                 <button type="button" class="button" onclick={show_all}>{ "Show all" }</button>
             } else {
