@@ -6,6 +6,7 @@ use crate::playback::speed::Speed;
 use crate::ui::theme::Theme;
 use js_sys::Array;
 use playground_course::lesson::StudentId;
+use playground_maelstrom::check::Verdict;
 use playground_service::address::parse_step;
 use web_sys::UrlSearchParams;
 
@@ -51,6 +52,8 @@ pub struct Query {
     pub lesson: Option<String>,
     /// `recording`: the address of a recording on this site.
     pub recording: Option<String>,
+    /// `maelstrom-verdict`: the verdict in the store that `recording` was converted from. A recording's file holds none.
+    pub maelstrom_verdict: Option<Verdict>,
     /// `task`: the id of the lesson's task that the fragment's run answers.
     pub task: Option<String>,
     /// `student`: whose variant of the lesson the fragment answers.
@@ -171,6 +174,11 @@ impl Query {
             "since" => self.since = Some(value.parse().map_err(|_| STEP)?),
             "lesson" => self.lesson = Some(text().ok_or("the address of a Markdown file")?),
             "recording" => self.recording = Some(text().ok_or("the address of a recording")?),
+            "maelstrom-verdict" => {
+                let mut verdicts = [Verdict::Valid, Verdict::Invalid, Verdict::Unknown].into_iter();
+                let verdict = verdicts.find(|verdict| verdict.title().eq_ignore_ascii_case(value));
+                self.maelstrom_verdict = Some(verdict.ok_or("valid, invalid, unknown")?);
+            }
             "task" => self.task = Some(text().ok_or("the id of a task")?),
             "student" => {
                 self.student = Some(text().and_then(|id| StudentId::parse(&id).ok()).ok_or("a student id")?)
@@ -238,7 +246,7 @@ mod tests {
     use super::*;
 
     /// A valid value other than the default for each parameter.
-    const EXAMPLES: [(&str, &str); 16] = [
+    const EXAMPLES: [(&str, &str); 17] = [
         ("embed", "1"),
         ("controls", "min"),
         ("panel", "stage,log"),
@@ -253,6 +261,7 @@ mod tests {
         ("goal", "n1 is leader and n2 is leader"),
         ("since", "12"),
         ("lesson", "course/raft.md"),
+        ("maelstrom-verdict", "valid"),
         ("task", "1"),
         ("student", "s1234"),
     ];

@@ -153,7 +153,25 @@ fn a_store_offers_its_runs_and_shows_both_verdicts_and_the_cycle() {
         page.wait_for(".cycle-drawing")?;
         assert_eq!(page.count(".cycle-reasons li")?, 2);
         page.screenshot("recording-cycle")?;
-        axe(page)
+        shows(page, ".recording-evidence button", "0.003 s · n0: read key 1 as [], append 7 to key 2 → ok")?;
+        axe(page)?;
+        press_until(page, "Tab", "return document.activeElement.ariaLabel === 'Consistency model'")?;
+        page.key("ArrowUp")?;
+        shows(page, ".recording-verdict h2", "Valid")?;
+        page.wait_until("return document.activeElement.value === 'strong-snapshot-isolation'")
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn the_user_names_a_workload_that_the_history_does_not_reveal() {
+    Visit::wide().still().run("recording-workload", "#recording", |page| {
+        let history = "{:time 1000, :type :invoke, :process 0, :f :read, :value nil}\n\
+                       {:time 2000, :type :ok, :process 0, :f :read, :value 0}";
+        page.wait_for(".recording-drop")?;
+        choose_file(page, "recording-file", "history.edn", history)?;
+        click_text(page, ".recording-runs button", "pn-counter")?;
+        shows(page, "h1", "Recording · pn-counter")
     });
 }
 
@@ -163,7 +181,8 @@ fn an_address_opens_only_a_file_of_the_site_and_can_be_cancelled() {
     Visit::wide().still().run("recording-address", "?recording=data:,text#recording", |page| {
         ensure!(page.text(".recording-error")?.contains("is not on this site"));
         page.server().mount("/runs/", &Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/e2e/recordings"));
-        page.goto(&page.server().url("?recording=runs/lost.jsonl"))?;
+        page.goto(&page.server().url("?recording=runs/lost.jsonl&maelstrom-verdict=unknown"))?;
+        shows(page, ".recording-theirs b", "Unknown")?;
         shows(page, "h1", "Recording · broadcast")?;
 
         page.server().answer_with("/slow", "");

@@ -3,6 +3,7 @@
 use crate::navigation::lesson;
 use crate::ui::dom;
 use js_sys::{Array, Function, Promise, Reflect, Uint8Array};
+use playground_maelstrom::check::Verdict;
 use playground_maelstrom::store::{self, Run};
 use serde_bytes::ByteBuf;
 use wasm_bindgen::prelude::*;
@@ -39,8 +40,8 @@ pub(super) enum Source {
     Files(Vec<File>),
     /// Dropped folders, and any files that were dropped with them.
     Entries(Vec<Entry>),
-    /// The value of `?recording=`.
-    Address(String),
+    /// The values of `?recording=` and `maelstrom-verdict=`.
+    Address(String, Option<Verdict>),
 }
 
 /// A file that has not been read yet.
@@ -74,7 +75,7 @@ impl Source {
         match self {
             Self::Files(files) => Ok(files.into_iter().map(listed).collect()),
             Self::Entries(entries) => walk(entries).await,
-            Self::Address(address) => Ok(vec![fetch(&address).await?]),
+            Self::Address(address, _) => Ok(vec![fetch(&address).await?]),
         }
     }
 }

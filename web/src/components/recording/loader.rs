@@ -4,7 +4,8 @@ use super::files::{self, Listed, Source};
 use super::state::Opened;
 use crate::state::{TaskHandle, use_task};
 use crate::worker::jobs::OpenRecording;
-use playground_maelstrom::store::{self, Run};
+use playground_maelstrom::check::Verdict;
+use playground_maelstrom::store::{self, Overrides, Run};
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -12,7 +13,7 @@ use yew::prelude::*;
 
 const NO_RUN: &str = "it has no recording, and no history.edn of a Maelstrom run";
 
-#[derive(Clone, PartialEq, Eq)]
+#[derive(Clone, PartialEq)]
 pub(super) enum Status {
     /// The user is not opening anything.
     Closed,
@@ -21,6 +22,8 @@ pub(super) enum Status {
     Reading,
     /// The reason is a clause.
     Failed(String),
+    /// The store does not name its workload. The callback opens it again.
+    NeedsWorkload(Callback<Overrides>),
 }
 
 /// The files that were chosen last, and the runs in them. They stay, so that the user can open another of the runs.
@@ -28,6 +31,8 @@ pub(super) enum Status {
 pub(super) struct Folder {
     files: Vec<Listed>,
     pub runs: Vec<Run>,
+    /// The verdict that came with a linked recording.
+    maelstrom_verdict: Option<Verdict>,
 }
 
 #[derive(Clone)]
@@ -75,12 +80,16 @@ impl Loader {
 
     /// Opens the only run of a source, or offers its runs.
     pub(super) fn open(&self, source: Source) {
-        self.read_then(source.list(), |loader, files| {
-            let folder =
-                Rc::new(Folder { runs: store::runs(files.iter().map(|file| file.path.as_str())), files });
+        let maelstrom_verdict = if let Source::Address(_, verdict) = source { verdict } else { None };
+        self.read_then(source.list(), move |loader, files| {
+            let folder = Rc::new(Folder {
+                runs: store::runs(files.iter().map(|file| file.path.as_str())),
+                files,
+                maelstrom_verdict,
+            });
             match folder.runs.len() {
                 0 => loader.reset(Status::Failed(NO_RUN.into())),
-                1 => loader.open_run(folder, 0),
+                1 => loader.open_run(folder, 0, Overrides::default()),
                 _ => {
                     loader.folder.set(folder);
                     loader.reset(Status::Choosing);
@@ -89,25 +98,28 @@ impl Loader {
         });
     }
 
-    pub(super) fn open_run(&self, folder: Rc<Folder>, index: usize) {
-        let name = folder.runs[index].path.clone();
-        self.read_then(
-            async move { files::read(&folder.files, &folder.runs[index]).await },
-            move |loader, files| {
-                let own = loader.clone();
-                loader.task.start_then(files, move |end| {
-                    match end {
-                        Ok(report) => {
-                            // After this the task no longer shares the report, so it need not be copied.
-                            own.reset(Status::Closed);
-                            let report = Rc::unwrap_or_clone(report).expect("a finished task has a report");
-                            own.on_open.emit(Rc::new(Opened::new(name.clone(), report)));
-                        }
-                        Err(reason) => own.reset(Status::Failed(reason)),
-                    }
-                });
-            },
-        );
+    pub(super) fn open_run(&self, folder: Rc<Folder>, index: usize, overrides: Overrides) {
+        let (name, linked_verdict) = (folder.runs[index].path.clone(), folder.maelstrom_verdict);
+        let same_folder = folder.clone();
+        let reopen =
+            self.callback(move |loader, overrides| loader.open_run(same_folder.clone(), index, overrides));
+        let reading = async move { files::read(&folder.files, &folder.runs[index]).await };
+        self.read_then(reading, move |loader, files| {
+            let own = loader.clone();
+            loader.task.start_then((files, overrides), move |end| match end {
+                Ok(report) => {
+                    // After this the task no longer shares the report, so it need not be copied.
+                    own.reset(Status::Closed);
+                    let mut report = Rc::unwrap_or_clone(report).expect("a finished task has a report");
+                    report.maelstrom_verdict = report.maelstrom_verdict.or(linked_verdict);
+                    own.on_open.emit(Rc::new(Opened::new(name.clone(), report, reopen.clone())));
+                }
+                Err(reason) if reason.ends_with("`--workload`") => {
+                    own.reset(Status::NeedsWorkload(reopen.clone()))
+                }
+                Err(reason) => own.reset(Status::Failed(reason)),
+            });
+        });
     }
 
     fn read_then<T>(

@@ -55,7 +55,7 @@ pub fn RecordingPage(RecordingPageProps { notices, children }: &RecordingPagePro
                 send.emit(Action::Pause);
             } else if let Some(address) = address.take().filter(|_| matches!(loader.status(), Status::Closed))
             {
-                loader.open(Source::Address(address));
+                loader.open(Source::Address(address, query.maelstrom_verdict));
             }
         });
     }
@@ -84,11 +84,7 @@ fn Shown(ShownProps { handle, loader, notices }: &ShownProps) -> Html {
         }
     });
     let is_opening = !matches!(loader.status(), Status::Closed);
-    use_effect_with(is_opening, |_| {
-        if focus::active_element().is_none() {
-            focus::focus_id(STAGE_ID);
-        }
-    });
+    use_focus_return(is_opening);
     let ondrop = loader.callback(|loader, event: DragEvent| {
         event.prevent_default();
         if let Some(source) = Source::dropped(&event) {
@@ -112,4 +108,20 @@ fn Shown(ShownProps { handle, loader, notices }: &ShownProps) -> Html {
             }
         </div>
     }
+}
+
+/// When the dialog closes, focuses the list of models if a choice in it opened the dialog, and else the stage.
+#[hook]
+fn use_focus_return(is_opening: bool) {
+    // This is read while rendering, before the dialog takes the focus.
+    let focused_list = focus::active_element().filter(|active| active.tag_name() == "SELECT");
+    let origin = use_mut_ref(|| None);
+    use_effect_with(is_opening, move |&is_opening| {
+        if let Some(list) = origin.replace(focused_list).filter(|_| !is_opening) {
+            focus::focus(&list);
+        }
+        if focus::active_element().is_none() {
+            focus::focus_id(STAGE_ID);
+        }
+    });
 }

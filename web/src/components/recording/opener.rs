@@ -4,6 +4,8 @@ use super::files::Source;
 use super::loader::{Loader, Status};
 use crate::ui::focus::STAGE_ID;
 use crate::ui::menu_item;
+use playground_maelstrom::store::Overrides;
+use playground_recording::Workload;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -45,11 +47,19 @@ pub(super) fn opener(loader: &Loader) -> Html {
             if let Status::Failed(reason) = loader.status() {
                 <p class="recording-error" role="alert">{ format!("This can't be opened: {}.", reason.trim_end_matches('.')) }</p>
             }
+            if let Status::NeedsWorkload(reopen) = loader.status() {
+                <div class="recording-runs">
+                    <h3>{ "Choose the workload: this run does not name it" }</h3>
+                    for workload in Workload::ALL {
+                        { menu_item(workload.name(), "", reopen.reform(move |_| Overrides { workload: Some(workload), ..Overrides::default() })) }
+                    }
+                </div>
+            }
             if !runs.is_empty() {
                 <div class="recording-runs">
                     <h3>{ format!("Choose one of {} runs, newest first", runs.len()) }</h3>
                     for (index, run) in runs.iter().enumerate() {
-                        { menu_item(&run.path, "", loader.callback(move |loader, _| loader.open_run(loader.folder().clone(), index))) }
+                        { menu_item(&run.path, "", loader.callback(move |loader, _| loader.open_run(loader.folder().clone(), index, Overrides::default()))) }
                     }
                 </div>
             }

@@ -2,6 +2,7 @@
 
 use crate::ui::{dom, focus};
 use playground_maelstrom::check::{Finding, Report, Verdict};
+use playground_maelstrom::store::Overrides;
 use playground_recording::follow::{Follower, Trail};
 use playground_recording::timeline::{Event, Item, Timeline};
 use playground_recording::{EndpointId, Evidence, Recording};
@@ -39,11 +40,17 @@ pub(super) struct Opened {
     pub logs: Vec<Vec<usize>>,
     /// All events.
     pub whole: Rc<Timeline>,
+    /// Reads and judges the same files with other options.
+    pub reopen: Callback<Overrides>,
     follower: OnceCell<Follower>,
 }
 
 impl Opened {
-    pub(super) fn new(name: String, opened: playground_service::recording::Report) -> Self {
+    pub(super) fn new(
+        name: String,
+        opened: playground_service::recording::Report,
+        reopen: Callback<Overrides>,
+    ) -> Self {
         let recording = Rc::new(opened.recording);
         let mut logs = vec![vec![]; recording.endpoints.len()];
         for (index, line) in recording.logs.iter().enumerate() {
@@ -56,6 +63,7 @@ impl Opened {
             places: Places::new(&recording),
             logs,
             whole: Rc::new(Timeline::new(recording)),
+            reopen,
             follower: OnceCell::new(),
         }
     }

@@ -1,13 +1,16 @@
 //! The verdict with its findings, warnings and figures.
 
 use super::details::{facts, follow_button};
+use super::lists::operation_title;
 use super::state::{Action, Tab, ViewerHandle};
 use crate::components::verdict_icon::{self, VerdictIcon, readable_id};
 use crate::ui::focus::SIDE_ID;
-use crate::ui::{Section, dom};
+use crate::ui::{Section, Select, SelectOption, dom};
 use playground_maelstrom::check::{Finding, Verdict};
-use playground_recording::timeline::Event;
-use playground_recording::{Ending, Evidence, text};
+use playground_maelstrom::store::Overrides;
+use playground_recording::timeline::{Event, Item};
+use playground_recording::{Ending, Evidence, Workload, text};
+use playground_transactions::Model;
 use yew::prelude::*;
 
 /// The most events that are listed for a finding: half from the start, and half from the end.
@@ -26,13 +29,17 @@ pub(super) fn verdict(handle: &ViewerHandle) -> Html {
         <div class="inspected recording-verdict">
             <h2><VerdictIcon verdict={icon(report.verdict)} />{ report.verdict.title() }</h2>
             <p>{ &report.sentence }</p>
+            if matches!(recording.setup.workload, Workload::TxnListAppend | Workload::TxnRwRegister) {
+                { model_choice(handle) }
+            }
             if let Ending::NodeError { node, .. } = recording.ending {
                 { handle.button("button", "Show its standard error", Action::ShowLastLines(node)) }
             }
             if let Some(own) = opened.maelstrom_verdict {
-                <p class="recording-theirs">{ "Maelstrom's own verdict: " }<b>{ own.title() }</b></p>
+                <p class="recording-theirs">{ "Maelstrom's verdict, with the test's options: " }<b>{ own.title() }</b></p>
             }
-            { for report.findings.iter().enumerate().map(|(index, own)| finding(handle, index, own)) }
+            // As one child, so that a change in their number does not recreate the list of models.
+            { report.findings.iter().enumerate().map(|(index, own)| finding(handle, index, own)).collect::<Html>() }
             if !report.warnings.is_empty() {
                 <Section title="Warnings">
                     for warning in &report.warnings {
@@ -70,6 +77,27 @@ pub(super) fn summary(handle: &ViewerHandle) -> Html {
     }
 }
 
+/// Renders the consistency models of the verdict. Choosing another judges the run again.
+fn model_choice(handle: &ViewerHandle) -> Html {
+    let setup = &handle.viewer.recording().setup;
+    let value = match &setup.consistency_models[..] {
+        [] => Model::default().name().into(),
+        models => models.join(", "),
+    };
+    let mut names = Model::ALL.map(|model| model.name().to_owned()).to_vec();
+    if !names.contains(&value) {
+        names.push(value.clone());
+    }
+    let options = Vec::from_iter(names.into_iter().map(|name| SelectOption::new(name.clone(), name)));
+    let workload = Some(setup.workload);
+    let on_change = handle.viewer.opened.reopen.reform(move |model| Overrides {
+        workload,
+        consistency_models: Some(vec![model]),
+        ..Overrides::default()
+    });
+    html! { <label>{ "Consistency model " }<Select label="Consistency model" {options} {value} {on_change} /></label> }
+}
+
 const fn icon(verdict: Verdict) -> verdict_icon::Verdict {
     match verdict {
         Verdict::Valid => verdict_icon::Verdict::Holds,
@@ -104,7 +132,14 @@ fn evidence_list(handle: &ViewerHandle, evidence: &Evidence) -> Html {
     let viewer = &handle.viewer;
     let events = Event::of_evidence(viewer.recording(), evidence);
     let row = |event: &Event| {
-        let label = format!("{} · {}", text::time(event.time_us), viewer.sentence(*event));
+        // The sentence leaves out long values, without which all transactions would look alike.
+        let title = match event.item {
+            Item::Operation(index) if event.is_end && evidence.value.is_none() => {
+                operation_title(viewer.recording(), index)
+            }
+            _ => viewer.sentence(*event),
+        };
+        let label = format!("{} · {title}", text::time(event.time_us));
         handle.choice("item", &label, *event == viewer.event(), Action::ShowEvent(*event))
     };
     let (first, rest) = events.split_at(events.len().min(EVIDENCE_MAX / 2));

@@ -13,15 +13,15 @@ pub struct OpenRecording {
 }
 
 impl Task for OpenRecording {
-    /// Each file's path and content. A plain `Vec<u8>` would be encoded byte by byte.
-    type Request = Vec<(String, ByteBuf)>;
+    /// Each file's path and content, and the user's options. A plain `Vec<u8>` would be encoded byte by byte.
+    type Request = (Vec<(String, ByteBuf)>, Overrides);
     type Error = String;
     type Progress = ();
     type Report = Option<Report>;
 
-    fn start(protocols: &'static [Entry], files: Self::Request) -> Result<Self, String> {
+    fn start(protocols: &'static [Entry], (files, overrides): Self::Request) -> Result<Self, String> {
         let files = files.into_iter().map(|(path, bytes)| File { path, bytes: bytes.into_vec() }).collect();
-        let request = Request { files, overrides: Overrides::default() };
+        let request = Request { files, overrides };
         Ok(Self { task: Open::start(protocols, request)?, status: Status::Running })
     }
 
