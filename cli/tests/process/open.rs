@@ -56,7 +56,7 @@ impl Server {
         let errors = BufReader::new(process.0.stderr.take().unwrap());
         let line = patiently(|| errors.lines().next()).unwrap().unwrap();
         let address = line.strip_prefix("The recording is at ").expect(&line);
-        let page = address.strip_suffix("/?recording=run.recording.gz#recording").unwrap();
+        let (page, _) = address.split_once("/?recording=run.recording.gz").unwrap();
         let (port, secret) = page.strip_prefix("http://127.0.0.1:").unwrap().split_once('/').unwrap();
         Self { process, address: address.into(), port: port.parse().unwrap(), secret: secret.into() }
     }
@@ -196,5 +196,16 @@ fn an_unusable_site_is_refused_with_what_to_do() {
              recording's file on any hosted copy of Quorum Playground, at #recording\n"
         );
         assert_eq!(folder.run(&format!("maelstrom open run --site {site}")), (254, String::new(), message));
+    }
+}
+
+#[test]
+fn the_address_of_a_store_has_maelstroms_verdict() {
+    let folder = folder("open-store");
+    folder.write("store/history.edn", "{:time 1, :type :invoke, :process 0, :f :echo, :value 1}");
+    folder.write("store/results.edn", "{:valid? false}");
+    for (path, end) in [("store", "&maelstrom-verdict=invalid#recording"), ("run", "#recording")] {
+        let server = Server::start(&mut command(&folder, &format!("open {path} --site site")));
+        assert_eq!(server.address.split_once(".gz").unwrap().1, end);
     }
 }

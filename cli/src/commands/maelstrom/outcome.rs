@@ -100,7 +100,7 @@ impl Outcome {
     /// Shows the recording on a site, if there is one, and returns the exit status.
     pub(super) fn finish(self, site: Option<Site>, console: &mut Console<'_>) -> Result<Status> {
         if let Some(site) = site.filter(|_| self.partial.is_none()) {
-            site.show(&self.recording, console)?;
+            site.show(&self.recording, self.maelstrom_verdict, console)?;
         }
         Ok(self.status())
     }

@@ -49,7 +49,7 @@ pub(super) struct Open {
 impl Open {
     pub(super) fn run(&self, console: &mut Console<'_>) -> Result<Status> {
         let opened = self.run.read(console)?;
-        self.site.find()?.show(&opened.recording, console)?;
+        self.site.find()?.show(&opened.recording, opened.maelstrom_verdict, console)?;
         Ok(Status::Success)
     }
 }

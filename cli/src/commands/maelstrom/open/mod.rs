@@ -8,6 +8,7 @@ use crate::error::{Error, Result, error};
 use crate::output::Console;
 use crate::work::{Monitor, TimeLimit};
 use files::Files;
+use playground_maelstrom::check::Verdict;
 use playground_recording::{Recording, file};
 use std::cmp::Reverse;
 use std::io::Write;
@@ -44,7 +45,12 @@ impl Site {
     }
 
     /// Flushes standard output, prints the recording's address and opens it. Returns after Ctrl-C.
-    pub(crate) fn show(self, recording: &Recording, console: &mut Console<'_>) -> Result<()> {
+    pub(crate) fn show(
+        self,
+        recording: &Recording,
+        maelstrom_verdict: Option<Verdict>,
+        console: &mut Console<'_>,
+    ) -> Result<()> {
         match console.flush() {
             Ok(()) | Err(Error::ClosedPipe) => {}
             Err(error) => return Err(error),
@@ -54,7 +60,9 @@ impl Site {
         files.insert(RECORDING.into(), bytes);
         let page =
             server::start(files).map_err(|error| error!("the site can't be served on 127.0.0.1: {error}"))?;
-        let address = format!("{page}?recording={RECORDING}#recording");
+        let verdict = maelstrom_verdict.map(|own| format!("&maelstrom-verdict={}", own.title()));
+        let verdict = verdict.unwrap_or_default().to_lowercase();
+        let address = format!("{page}?recording={RECORDING}{verdict}#recording");
         let monitor = Monitor::start(console.environment, &TimeLimit::NONE);
         let advice = if browser::open(&address) { "" } else { "Open that address in a browser. " };
         // The browser shows the recording even if nobody reads this.
