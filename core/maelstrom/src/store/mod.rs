@@ -17,7 +17,9 @@ mod tests;
 
 pub use playground_recording::file::BYTES_MAX;
 pub use runs::{Run, is_needed, is_run_file, runs};
+pub use setup::NO_WORKLOAD;
 
+use crate::challenge::Challenge;
 use crate::check::Verdict;
 use folder::Folder;
 use playground_recording::{Recording, Workload, file};
@@ -61,6 +63,13 @@ impl Overrides {
         }
         if let Some(models) = &self.consistency_models {
             setup.consistency_models.clone_from(models);
+            recording.warnings.retain(|warning| warning != setup::ASSUMED_MODEL);
+            // Without its challenge's model, the run is an ordinary test.
+            setup.challenge.take_if(|id| {
+                let required =
+                    Challenge::named(id).and_then(|challenge| challenge.option("--consistency-models"));
+                required.is_some_and(|required| !models.iter().any(|model| model == required))
+            });
         }
         setup.availability = self.availability.or(setup.availability);
         setup.challenge = self.challenge.clone().or(setup.challenge.take());

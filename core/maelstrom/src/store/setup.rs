@@ -11,6 +11,11 @@ use playground_recording::{Nemesis, Operation, Outcome, Recording, Setup, Worklo
 use std::collections::BTreeSet;
 
 const DEFAULT_MODEL: &str = "strict-serializable";
+/// The warning of a run that names no model.
+pub(super) const ASSUMED_MODEL: &str = "The consistency model is unknown, so Maelstrom's default is assumed: strict-serializable. \
+                                        `--consistency-models` chooses another.";
+/// The end of the error for a run that needs [`Overrides::workload`].
+pub const NO_WORKLOAD: &str = "the run names none of Maelstrom's workloads: give one with `--workload`";
 
 /// Everything that can tell what was tested.
 pub(super) struct Sources<'a> {
@@ -88,8 +93,7 @@ impl<'a> Sources<'a> {
                 .or_else(|| inferred_workload(operations))
                 .or_else(|| self.path.rsplit('/').find_map(Workload::named)),
         };
-        let workload =
-            workload.ok_or("the run names none of Maelstrom's workloads: give one with `--workload`")?;
+        let workload = workload.ok_or(NO_WORKLOAD)?;
         match operations.iter().find(|operation| !functions(workload).contains(&&*operation.function)) {
             Some(other) => {
                 Err(format!("the workload {} has no operation :{}", workload.name(), other.function))
@@ -110,12 +114,9 @@ impl<'a> Sources<'a> {
         }
         let stated = words(field(&self.options, "consistency-models")).flat_map(|list| list.split(','));
         let mut models: Vec<String> = stated.map(Into::into).collect();
-        if models.is_empty() && self.overrides.consistency_models.is_none() {
+        if models.is_empty() {
             models.push(DEFAULT_MODEL.into());
-            warnings.push(format!(
-                "The consistency model is unknown, so Maelstrom's default is assumed: {DEFAULT_MODEL}. \
-                 `--consistency-models` chooses another."
-            ));
+            warnings.push(ASSUMED_MODEL.into());
         }
         models
     }

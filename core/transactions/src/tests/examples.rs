@@ -245,17 +245,25 @@ fn a_register_must_not_alternate_between_concurrent_writes() {
 #[test]
 fn an_initial_0_is_not_traced_to_a_later_write() {
     let history = sequential(&[(0, "[:r 1 0]"), (0, "[:w 1 0]")]);
-    assert_check(&history, Model::StrictSerializable, &expect![[r#"
+    assert_check(
+        &history,
+        Model::StrictSerializable,
+        &expect![[r#"
         Unknown: No verdict: 0, the initial value, was also written to key 1, so its reads cannot be traced to one write.
-    "#]]);
+    "#]],
+    );
 
     let begins_at_nil = sequential(&[(0, "[:r 1 0] [:r 2 nil]"), (0, "[:w 1 0]")]);
-    assert_check(&begins_at_nil, Model::StrictSerializable, &expect![[r#"
+    assert_check(
+        &begins_at_nil,
+        Model::StrictSerializable,
+        &expect![[r#"
         Invalid: The history violates strict-serializable: it shows G1c-process.
         G1c-process [0, 1]: T1 precedes T2, because one client ran them in that order.
           T2 precedes T1, because T2 wrote 0 to key 1, and T1 read key 1 as 0.
           So T1 would have to precede itself.
-    "#]]);
+    "#]],
+    );
 }
 
 #[test]

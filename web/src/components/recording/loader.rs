@@ -114,7 +114,7 @@ impl Loader {
                     report.maelstrom_verdict = report.maelstrom_verdict.or(linked_verdict);
                     own.on_open.emit(Rc::new(Opened::new(name.clone(), report, reopen.clone())));
                 }
-                Err(reason) if reason.ends_with("`--workload`") => {
+                Err(reason) if reason.ends_with(store::NO_WORKLOAD) => {
                     own.reset(Status::NeedsWorkload(reopen.clone()))
                 }
                 Err(reason) => own.reset(Status::Failed(reason)),

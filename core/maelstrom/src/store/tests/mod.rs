@@ -62,3 +62,17 @@ fn written(recording: &Recording) -> Vec<u8> {
     playground_recording::file::write(recording, &mut bytes).unwrap();
     bytes
 }
+
+#[test]
+fn a_chosen_model_replaces_the_assumed_one_and_that_of_a_challenge() {
+    let mut recording = open(&[history("1 0 invoke txn [[:w 1 1]]")]);
+    recording.setup.challenge = Some("6c".into());
+    let is_assumed = |recording: &Recording| recording.warnings.concat().contains("default is assumed");
+    assert!(is_assumed(&recording));
+    let files = [file("run.recording.gz", written(&recording))];
+    for (model, challenge) in [("read-committed", Some("6c")), ("serializable", None)] {
+        let overrides = Overrides { consistency_models: Some(vec![model.into()]), ..Overrides::default() };
+        let reopened = open_with(&files, &overrides).unwrap().recording;
+        assert_eq!((reopened.setup.challenge.as_deref(), is_assumed(&reopened)), (challenge, false));
+    }
+}
