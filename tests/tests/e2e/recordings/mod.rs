@@ -210,3 +210,25 @@ fn a_recording_of_200_000_events_renders_only_what_is_near_the_step() {
         Ok(())
     });
 }
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn the_picture_stays_in_view_while_the_focus_moves_in_the_footer() {
+    Visit::phone().still().run("footer-focus", "#raft@20", |page| {
+        let check = || -> Result<()> {
+            page.eval_with("document.querySelector(arguments[0]).focus(); scrollTo(0, 0)", &[json!(TOGGLE)])?;
+            page.key("Tab")?;
+            page.key("Tab")?;
+            assert_eq!(
+                page.eval("return [!!document.activeElement.closest('.foot'), scrollY]")?,
+                json!([true, 0])
+            );
+            Ok(())
+        };
+        ready(page)?;
+        check()?;
+        page.eval("location.hash = 'recording'")?;
+        open(page, LOST)?;
+        check()
+    });
+}
