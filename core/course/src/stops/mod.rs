@@ -5,9 +5,9 @@
 mod phases;
 mod summary;
 
+pub use playground_core::view::{breaks_rule, main_reason};
 pub use summary::{
-    GROUP_STEPS_MAX, StepSummary, append_other_nodes, breaks_rule, is_repeated_by, is_routine, main_reason,
-    may_overtake, sentence,
+    GROUP_STEPS_MAX, StepSummary, append_other_nodes, is_repeated_by, is_routine, may_overtake, sentence,
 };
 
 use phases::Phase;

@@ -3,7 +3,7 @@
 use crate::values::listed;
 use playground_core::rule::Weight;
 use playground_core::tour::reading_ms;
-use playground_core::view::{GuardView, Sentence, Span, StepKind, StepView, WhyView};
+use playground_core::view::{Sentence, Span, StepKind, StepView, breaks_rule, main_reason};
 
 /// The facts about a step that stops and pacing depend on.
 #[derive(Debug, Clone, PartialEq)]
@@ -98,26 +98,6 @@ pub fn may_overtake(first: &StepSummary, later: &StepSummary) -> bool {
 /// Returns a step in one sentence, without a full stop: its main reason, or its title if no rule fired.
 pub fn sentence(step: &StepView) -> &Sentence {
     main_reason(step).map_or(&step.title, |why| &why.thought)
-}
-
-/// Returns the reason that summarises a step.
-///
-/// A rule that fired in spite of a failed guard comes first, then the weightiest, then one with guards. Among equals it is the
-/// first, which caused the others. Among those that mark the step it is the last: a leader steps down, and so an entry is lost.
-pub fn main_reason(step: &StepView) -> Option<&WhyView> {
-    let rank = |(index, why): &(isize, &WhyView)| {
-        let order = if why.is_main { *index } else { -index };
-        (breaks_rule(why), why.weight, why.is_main, !why.guards.is_empty(), order)
-    };
-    (0..).zip(&step.whys).max_by_key(rank).map(|(_, why)| why)
-}
-
-/// Returns whether a reason is a Byzantine node's lie, or a rule that fired although a guard failed.
-pub fn breaks_rule(why: &WhyView) -> bool {
-    // Protocols that were written for a release have the second ending.
-    let endings = ["the node acts anyway", "not checked"];
-    let is_ignored = |guard: &GuardView| !guard.holds && endings.iter().any(|own| guard.text.ends_with(own));
-    why.rule.starts_with("lie-") || why.guards.iter().any(is_ignored)
 }
 
 /// Returns whether a step is routine, such as a heartbeat, and gets no sentence while the run plays.

@@ -34,6 +34,16 @@ pub enum Value {
     Call(Call),
 }
 
+impl Value {
+    /// Returns the value if it is a natural number.
+    pub fn natural(self) -> Option<u64> {
+        match self {
+            Self::Number(number) => number.try_into().ok(),
+            _ => None,
+        }
+    }
+}
+
 impl From<NodeId> for Value {
     fn from(node: NodeId) -> Self {
         Self::Node(node)

@@ -36,6 +36,11 @@ impl Why {
         self.rule.id == rule.words.id
     }
 
+    /// Returns the value that the rule declares under this name.
+    pub fn value(&self, name: &str) -> Option<Value> {
+        self.values.get(self.rule.values.iter().position(|own| *own == name)?).copied()
+    }
+
     /// Returns whether the guard with this index held.
     pub const fn held(&self, guard: usize) -> bool {
         self.holds >> guard & 1 == 1

@@ -59,7 +59,7 @@ use crate::run::timeline::params_of;
 use crate::run::tour::Tour;
 use crate::spec::param::Params;
 use crate::view::figure::Figure;
-use crate::view::{Fact, Lens, MeasureView, NodeView, Panel, PhaseTrack};
+use crate::view::{Annotations, Fact, Lens, MeasureView, NodeView, Panel, PhaseTrack, StepSubject};
 use declarations::Declarations;
 use std::fmt::Debug;
 use std::hash::Hash;
@@ -299,6 +299,26 @@ pub trait Protocol: Clone + Send + Sync + 'static {
         None
     }
 
+    /// Returns the request, round or operation that the current step's sentence is about ([`Past::reason`]). Figures and
+    /// annotations read it from [`Past::subject`], and show it or say which other one they show.
+    fn subject(&self, past: &Past<'_, Self>) -> StepSubject {
+        let _ = past;
+        StepSubject::default()
+    }
+
+    /// Edits what the topology and the phase strip say. `annotations` starts as [`Annotations::of`] the frame. Not called for a
+    /// cluster of more than [`Annotations::NODES_MAX`] nodes.
+    fn annotate(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
+        let _ = (past, annotations);
+    }
+
+    /// Returns a message's name and value in about 16 letters, for pictures: `vote yes`, `write 25`. With `None`, they show the name
+    /// of its kind.
+    fn message_label(&self, msg: &Self::Msg, roster: &[Member]) -> Option<String> {
+        let _ = (msg, roster);
+        None
+    }
+
     /// Returns the system's own pictures, the main one first. They cost a run nothing until a front end asks for them.
     fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {
         let _ = past;
@@ -306,6 +326,7 @@ pub trait Protocol: Clone + Send + Sync + 'static {
     }
 
     /// Returns how many of the last steps [`Protocol::figures`] needs. Each is replayed, and keeps a copy of one node's state.
+    /// A cluster that is annotated gets at least the current step.
     fn figure_steps(&self) -> u64 {
         0
     }

@@ -4,7 +4,8 @@ use super::{Cell, Nodes, Protocol};
 use crate::base::action::Command;
 use crate::base::id::{MessageId, NodeId};
 use crate::base::time::Time;
-use crate::view::{CutLink, MarkKind, Status};
+use crate::kernel::trace::Why;
+use crate::view::{CutLink, MarkKind, Status, StepSubject};
 use std::sync::Arc;
 
 /// The state of a node: running, or crashed with its disk.
@@ -31,12 +32,21 @@ pub struct Past<'a, P: Protocol> {
     pub steps: &'a [PastStep<P>],
     /// The messages sent in these steps, oldest first. While the steps reach back to the start, those sent at the start are included.
     pub messages: Vec<PastMessage<P::Msg>>,
+    /// The rule that the current step's sentence states, with its values.
+    pub reason: Option<Why>,
+    /// What the current step is about, as [`Protocol::subject`] has named it.
+    pub subject: StepSubject,
 }
 
 impl<P: Protocol> Past<'_, P> {
     /// Returns the name of a node.
     pub fn name(&self, node: NodeId) -> String {
         self.nodes.say(node)
+    }
+
+    /// Returns the node that took the current step.
+    pub fn actor(&self) -> Option<NodeId> {
+        Some(self.steps.last()?.change.as_ref()?.node)
     }
 
     /// Returns whether [`Past::steps`] reaches back to the start of the run.
@@ -75,10 +85,14 @@ pub struct PastStep<P: Protocol> {
     pub command: Option<Command>,
     /// The message that it delivered.
     pub delivered: Option<MessageId>,
+    /// The sender, receiver and content of the message that it delivered or lost, however long ago that was sent.
+    pub message: Option<(NodeId, NodeId, Arc<P::Msg>)>,
     /// The node whose state it may have changed.
     pub change: Option<StateChange<P>>,
     /// The ids of the rules that fired, in order.
     pub rules: Vec<&'static str>,
+    /// The same rules with their values.
+    pub reasons: Vec<Why>,
     /// Its marks.
     pub marks: Vec<MarkKind>,
     /// How far each node's clock is ahead of true time after the step, in microseconds. Empty unless [`Protocol::SEES_CLOCKS`].

@@ -13,8 +13,8 @@ use crate::base::time::Time;
 use crate::history::History;
 use crate::view::figure::Figure;
 use crate::view::{
-    AnomalyKind, Findings, Frame, GoalView, Lens, Mark, MarkSet, Measures, MessageView, NodeFrame,
-    OperationView, RunExcerpt, SpaceTime, StepView,
+    Annotations, AnomalyKind, Findings, Frame, GoalView, Lens, Mark, MarkSet, Measures, MessageView,
+    NodeFrame, OperationView, RunExcerpt, SpaceTime, StepView,
 };
 use std::ops::Range;
 
@@ -155,6 +155,11 @@ impl dyn Session + '_ {
     /// Returns the system's own pictures at the current step, the main one first. Empty if the topology is its only picture.
     pub fn figures(&mut self) -> Vec<Figure> {
         self.timeline_mut().figures()
+    }
+
+    /// Returns the same figures, and what the topology and the phase strip say. `frame` must be that of the current step.
+    pub fn illustrate(&mut self, frame: &Frame) -> (Vec<Figure>, Annotations) {
+        self.timeline_mut().illustrate(frame)
     }
 
     /// Returns the steps of the current branch after `since`, up to `until` or the head, for a full space-time diagram.

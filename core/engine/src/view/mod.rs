@@ -4,6 +4,7 @@
 //! exactly one renderer. Everything in a [`Frame`] derives from one world at one step, so its parts cannot contradict each
 //! other.
 
+mod annotations;
 mod anomaly;
 mod chart;
 mod cone;
@@ -17,11 +18,13 @@ mod measure;
 mod message;
 mod panel;
 mod step;
+mod subject;
 
 pub use crate::base::member::MemberKind;
 pub use crate::base::sentence::{Sentence, Span};
 #[allow(deprecated, reason = "the released paths")]
 pub use crate::deprecated::{LaneDot, LaneSpan, Lanes};
+pub use annotations::*;
 pub use anomaly::*;
 pub use chart::*;
 pub use cone::Cone;
@@ -34,3 +37,4 @@ pub use measure::*;
 pub use message::*;
 pub use panel::*;
 pub use step::*;
+pub use subject::StepSubject;

@@ -49,6 +49,28 @@ impl StepView {
     }
 }
 
+/// Returns the reason that a step's sentence states.
+///
+/// A rule that fired in spite of a failed guard comes first, then the weightiest, then one with guards. Among equals it is the
+/// first, which caused the others. Among those that mark the step it is the last: a leader steps down, and so an entry is lost.
+#[doc(hidden)]
+pub fn main_reason(step: &StepView) -> Option<&WhyView> {
+    let rank = |(index, why): &(isize, &WhyView)| {
+        let order = if why.is_main { *index } else { -index };
+        (breaks_rule(why), why.weight, why.is_main, !why.guards.is_empty(), order)
+    };
+    (0..).zip(&step.whys).max_by_key(rank).map(|(_, why)| why)
+}
+
+/// Returns whether a reason is a Byzantine node's lie, or a rule that fired although a guard failed.
+#[doc(hidden)]
+pub fn breaks_rule(why: &WhyView) -> bool {
+    // Protocols that were written for a release have the second ending.
+    let endings = ["the node acts anyway", "not checked"];
+    let is_ignored = |guard: &GuardView| !guard.holds && endings.iter().any(|own| guard.text.ends_with(own));
+    why.rule.starts_with("lie-") || why.guards.iter().any(is_ignored)
+}
+
 /// The kind of a step.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum StepKind {

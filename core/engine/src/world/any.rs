@@ -15,7 +15,9 @@ use crate::run::meta::Meta;
 use crate::run::refusal::Refusal;
 use crate::run::so_far::SoFar;
 use crate::run::vocabulary::Vocabulary;
-use crate::view::{AnomalyKind, DiskState, Fact, GoalView, Lens, MeasureView, NodeView, Panel, PhaseTrack};
+use crate::view::{
+    Annotations, AnomalyKind, DiskState, Fact, GoalView, Lens, MeasureView, NodeView, Panel, PhaseTrack,
+};
 use std::any::Any;
 use std::sync::Arc;
 
@@ -169,12 +171,16 @@ impl<P: Protocol> AnyWorld for World<P> {
         self.payloads.message(slot).map(|msg| self.protocol.summary(msg, &self.roster)).unwrap_or_default()
     }
 
+    fn message_label(&self, slot: u32) -> String {
+        self.payloads.message(slot).map(|msg| self.label(msg)).unwrap_or_default()
+    }
+
     fn phases(&self) -> Vec<PhaseTrack> {
         self.protocol.phases(&self.nodes)
     }
 
     fn figure_steps(&self) -> u64 {
-        self.protocol.figure_steps()
+        self.protocol.figure_steps().max((self.roster.len() <= Annotations::NODES_MAX).into())
     }
 
     fn figure_recorder(&self) -> Box<dyn FigureRecorder> {

@@ -8,7 +8,7 @@ use crate::kernel::{Flight, Kernel};
 use crate::protocol::{Cell, MessageEnd, Past, PastMessage, PastStep, Protocol, StateChange};
 use crate::run::any_world::{AnyWorld, FigureRecorder};
 use crate::view::figure::Figure;
-use crate::view::{MarkKind, Status};
+use crate::view::{Annotations, MarkKind, Status, StepMessage, StepSubject};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -18,19 +18,32 @@ pub(super) struct Recorder<P: Protocol> {
     steps: Vec<PastStep<P>>,
     /// In the order of their ids.
     messages: Vec<PastMessage<P::Msg>>,
+    /// The steps that delivered or lost a message, each with its id.
+    step_messages: Vec<(u64, MessageId)>,
     /// The ids of all messages in flight after the last recorded step.
     in_flight: BTreeSet<MessageId>,
 }
 
 impl<P: Protocol> Recorder<P> {
     pub(super) fn new(world: &World<P>) -> Self {
-        let mut recorder =
-            Self { states: vec![], steps: vec![], messages: vec![], in_flight: BTreeSet::new() };
-        if world.protocol.figure_steps() > 0 {
+        let mut recorder = Self {
+            states: vec![],
+            steps: vec![],
+            messages: vec![],
+            step_messages: vec![],
+            in_flight: BTreeSet::new(),
+        };
+        if world.figure_steps() > 0 {
             recorder.states = world.nodes.iter().map(|(_, state)| Arc::new(state.clone())).collect();
             recorder.record_messages(world, None);
         }
         recorder
+    }
+
+    /// Returns the message that a step delivered or lost.
+    fn message_of(&self, step: u64) -> Option<&PastMessage<P::Msg>> {
+        let (_, id) = self.step_messages.iter().rfind(|(own, _)| *own == step)?;
+        self.messages.binary_search_by_key(id, |message| message.id).ok().map(|index| &self.messages[index])
     }
 
     /// Records the messages that have entered or left the network since the last call.
@@ -61,6 +74,16 @@ impl<P: Protocol> Recorder<P> {
     }
 }
 
+impl<P: Protocol> World<P> {
+    /// Returns the words that pictures show for a message.
+    pub(super) fn label(&self, msg: &P::Msg) -> String {
+        let kind = AnyWorld::meta(self).messages.get(usize::from(self.protocol.kind(msg)));
+        self.protocol
+            .message_label(msg, &self.roster)
+            .unwrap_or_else(|| kind.map_or("message", |kind| kind.name).to_owned())
+    }
+}
+
 fn typed<P: Protocol>(world: &dyn AnyWorld) -> &World<P> {
     world.as_any().downcast_ref().expect("a recorder gets worlds of the protocol that made it")
 }
@@ -74,6 +97,13 @@ impl<P: Protocol> FigureRecorder for Recorder<P> {
             _ => None,
         });
         self.record_messages(world, delivered);
+        if let Some(Trigger::Delivered { message, .. } | Trigger::Dropped { message, .. }) =
+            log.record.map(|record| record.trigger)
+        {
+            self.step_messages.push((kernel.step(), message));
+        }
+        let message =
+            self.message_of(kernel.step()).map(|message| (message.from, message.to, message.msg.clone()));
         let change = world.actor.map(|node| {
             let after = Arc::new(world.nodes.cell(node).clone());
             StateChange {
@@ -88,8 +118,10 @@ impl<P: Protocol> FigureRecorder for Recorder<P> {
             at: kernel.now(),
             command: command.cloned(),
             delivered,
+            message,
             change,
             rules,
+            reasons: log.whys.clone(),
             marks,
             clock_errors_us: if P::SEES_CLOCKS { clock_errors_us(kernel) } else { vec![] },
         });
@@ -97,10 +129,17 @@ impl<P: Protocol> FigureRecorder for Recorder<P> {
 
     fn forget_until(&mut self, step: u64) {
         self.steps.retain(|past| past.step > step);
-        self.messages.retain(|message| message.sent_step > step);
+        self.step_messages.retain(|(own, _)| *own > step);
+        self.messages.retain(|message| message.end.is_none_or(|end| end.step > step));
     }
 
-    fn figures(&self, world: &dyn AnyWorld, since: u64) -> Vec<Figure> {
+    fn figures(
+        &self,
+        world: &dyn AnyWorld,
+        since: u64,
+        reason: Option<usize>,
+        annotations: Option<&mut Annotations>,
+    ) -> Vec<Figure> {
         let world = typed::<P>(world);
         let (kernel, step) = (&world.kernel, world.kernel.step());
         let [first, end] = [since, step].map(|bound| self.steps.partition_point(|past| past.step <= bound));
@@ -111,16 +150,34 @@ impl<P: Protocol> FigureRecorder for Recorder<P> {
             end: message.end.filter(|end| end.step <= step),
             ..message.clone()
         };
-        world.protocol.figures(&Past {
+        let steps = &self.steps[first..end];
+        let mut past = Past {
             step,
             now: kernel.now(),
             nodes: &world.nodes,
             ghost: &world.ghost,
             statuses: statuses(kernel),
             cuts: kernel.cuts(),
-            steps: &self.steps[first..end],
+            steps,
             messages: messages.map(as_of_now).collect(),
-        })
+            reason: reason.and_then(|index| steps.last()?.reasons.get(index).copied()),
+            subject: StepSubject::default(),
+        };
+        past.subject = world.protocol.subject(&past);
+        if let Some(annotations) = annotations {
+            annotations.subject = past.subject.clone();
+            annotations.step_message = self.message_of(step).map(|message| StepMessage {
+                id: message.id,
+                from: message.from,
+                to: message.to,
+                kind: world.protocol.kind(&message.msg),
+                label: world.label(&message.msg),
+                is_forged: message.is_forged,
+                is_lost: message.is_lost(),
+            });
+            world.protocol.annotate(&past, annotations);
+        }
+        world.protocol.figures(&past)
     }
 }
 

@@ -16,6 +16,7 @@ mod pbft;
 mod primary_backup;
 mod quorum;
 mod retry;
+mod subject;
 mod two_phase_commit;
 
 use crate::support::{Chance, all_systems, random_command};
@@ -23,14 +24,23 @@ use playground_core::action::Command;
 use playground_core::id::NodeId;
 use playground_core::recipe::Recipe;
 use playground_core::registry::find;
-use playground_core::view::Lens;
 use playground_core::view::figure::{Figure, FigureBody};
+use playground_core::view::{Annotations, Lens};
 
 /// Returns the figures of a scenario at a step.
 fn figures_at(slug: &str, scenario: &str, step: u64) -> Vec<Figure> {
     let mut session = find(slug).unwrap().scenario(scenario).unwrap().session;
     assert_eq!(session.seek(step), step);
     session.figures()
+}
+
+/// Returns the annotations of a scenario at a step.
+fn annotations_at(slug: &str, scenario: &str, step: u64) -> Annotations {
+    let entry = all_systems().find(|entry| entry.meta.slug == slug).unwrap();
+    let mut session = entry.scenario(scenario).unwrap().session;
+    assert_eq!(session.seek(step), step);
+    let frame = session.frame(&Lens::BARE);
+    session.illustrate(&frame).1
 }
 
 /// Returns up to eight steps spread over a run, with its first and last.
@@ -50,18 +60,23 @@ fn figures_are_the_same_however_a_step_is_reached_and_change_no_state() {
             let mut draw = |step: &u64| {
                 session.seek(*step);
                 let fingerprint = session.fingerprint();
-                let figures = session.figures();
+                let frame = session.frame(&Lens::BARE);
+                let figures = session.illustrate(&frame);
                 assert_eq!(session.fingerprint(), fingerprint, "{name}@{step}");
                 figures
             };
             let forward: Vec<_> = steps.iter().map(&mut draw).collect();
             for (step, expected) in steps.iter().zip(&forward).rev() {
                 assert_eq!(&draw(step), expected, "{name}@{step}");
-                assert_eq!(expected.len(), forward[0].len(), "{name}@{step}: the number of figures changes");
+                assert_eq!(
+                    expected.0.len(),
+                    forward[0].0.len(),
+                    "{name}@{step}: the number of figures changes"
+                );
             }
             assert_eq!(
                 Some(&entry.open(&recipe).unwrap().figures()),
-                forward.last(),
+                forward.last().map(|(figures, _)| figures),
                 "{name}, opened at its end"
             );
         }
@@ -111,7 +126,8 @@ fn figures_survive_random_faults_and_extreme_parameters() {
                 let command = random_command(&mut chance, entry.meta, &session.frame(&Lens::BARE));
                 // A refused command changes nothing, which is a case too.
                 session.command(command).ok();
-                let figures = session.figures();
+                let frame = session.frame(&Lens::BARE);
+                let (figures, _) = session.illustrate(&frame);
                 assert_eq!(figures.len(), count, "{recipe:?}");
                 for figure in figures {
                     // There is no tree if all lieutenants are traitors.

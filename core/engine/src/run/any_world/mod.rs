@@ -18,7 +18,9 @@ use crate::base::quantity::{Milli, Unit};
 use crate::base::time::Time;
 use crate::kernel::{Flight, Kernel, StepLog};
 use crate::view::figure::Figure;
-use crate::view::{AnomalyKind, CutLink, DiskState, Fact, GoalView, Idle, Lens, NodeView, Panel, PhaseTrack};
+use crate::view::{
+    Annotations, AnomalyKind, CutLink, DiskState, Fact, GoalView, Idle, Lens, NodeView, Panel, PhaseTrack,
+};
 use std::any::Any;
 use std::sync::Arc;
 
@@ -63,6 +65,8 @@ pub(crate) trait AnyWorld: Send + Sync {
     fn has_disk_copy(&self, node: NodeId) -> bool;
     /// Returns the summary of the message in a slot; empty if there is none.
     fn message_summary(&self, slot: u32) -> String;
+    /// Returns the label of the message in a slot; empty if there is none.
+    fn message_label(&self, slot: u32) -> String;
     fn phases(&self) -> Vec<PhaseTrack>;
     /// Returns the panels about the whole run.
     fn overview(&self, so_far: SoFar<'_>) -> Vec<Panel>;
@@ -195,5 +199,13 @@ pub(crate) trait FigureRecorder: Send {
     /// Forgets the steps up to and including `step`.
     fn forget_until(&mut self, step: u64);
     /// Returns the figures of `world`, from the recorded steps after step `since` and up to the world's own.
-    fn figures(&self, world: &dyn AnyWorld, since: u64) -> Vec<Figure>;
+    ///
+    /// `reason` is the index of the rule that the last step's sentence states. With `annotations`, it completes those too.
+    fn figures(
+        &self,
+        world: &dyn AnyWorld,
+        since: u64,
+        reason: Option<usize>,
+        annotations: Option<&mut Annotations>,
+    ) -> Vec<Figure>;
 }

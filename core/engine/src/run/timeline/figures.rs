@@ -1,8 +1,13 @@
-//! A protocol's figures at the current step. The steps that they need are replayed on a second world, and cached.
+//! A protocol's figures and annotations at the current step. The steps that they need are replayed on a second world, and cached.
 
 use super::Timeline;
 use crate::run::any_world::{AnyWorld, FigureRecorder};
+use crate::run::session::Session as _;
 use crate::view::figure::Figure;
+use crate::view::{Annotations, Frame, StepView, main_reason};
+
+/// A recording that is at most this many steps behind is continued, which is faster than a new one from a snapshot.
+const CATCH_UP_STEPS_MAX: u64 = 32;
 
 /// Consecutive recorded steps of one branch.
 pub(super) struct Recording {
@@ -17,13 +22,35 @@ pub(super) struct Recording {
 impl Timeline {
     /// Returns the protocol's figures at the current step.
     pub(crate) fn figures(&mut self) -> Vec<Figure> {
+        let step = self.world.step();
+        let last = self.steps(step..step + 1).pop();
+        self.draw(last.as_ref(), None)
+    }
+
+    /// Returns the figures and the annotations of `frame`, which is that of the current step.
+    pub(crate) fn illustrate(&mut self, frame: &Frame) -> (Vec<Figure>, Annotations) {
+        let mut annotations = Annotations::of(frame);
+        if annotations.cards.is_empty() {
+            return (self.draw(frame.last.as_ref(), None), annotations);
+        }
+        let slots = self.world.kernel().slots_by_message();
+        annotations.message_labels = slots.into_iter().map(|slot| self.world.message_label(slot)).collect();
+        (self.draw(frame.last.as_ref(), Some(&mut annotations)), annotations)
+    }
+
+    fn draw(&mut self, last: Option<&StepView>, annotations: Option<&mut Annotations>) -> Vec<Figure> {
+        let reason = last.and_then(|last| {
+            let main = main_reason(last)?;
+            last.whys.iter().position(|why| std::ptr::eq(why, main))
+        });
         let (step, window) = (self.world.step(), self.world.figure_steps());
         if window == 0 {
-            return self.world.figure_recorder().figures(&*self.world, step);
+            return self.world.figure_recorder().figures(&*self.world, step, reason, annotations);
         }
         let since = step.saturating_sub(window);
         let is_usable = |cached: &Recording| {
-            cached.branch == self.branch && (cached.since..=cached.world.step()).contains(&since)
+            cached.branch == self.branch
+                && (cached.since..=cached.world.step() + CATCH_UP_STEPS_MAX).contains(&since)
         };
         // Starting a little earlier lets the next steps back use the same recording.
         let mut recording = self
@@ -43,7 +70,7 @@ impl Timeline {
             recording.since = since - window;
             recording.recorder.forget_until(recording.since);
         }
-        let figures = recording.recorder.figures(&*self.world, since);
+        let figures = recording.recorder.figures(&*self.world, since, reason, annotations);
         self.recording = Some(recording);
         figures
     }

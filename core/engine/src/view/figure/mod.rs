@@ -13,6 +13,8 @@ pub mod stamped;
 pub mod states;
 pub mod trees;
 
+use super::StepSubject;
+
 /// A picture of a run at one step, drawn beside the topology or in its place. See `Protocol::figures`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
@@ -25,12 +27,26 @@ pub struct Figure {
     pub conclusion: String,
     /// Whether that sentence reports harm, such as a stale read.
     pub is_harmful: bool,
+    /// The request, round or operation that it draws or highlights. Empty if it shows the whole system alike.
+    pub subject: StepSubject,
 }
 
 impl Figure {
     /// Creates a figure without a conclusion.
     pub fn new(title: impl Into<String>, body: FigureBody) -> Self {
-        Self { title: title.into(), body, conclusion: String::new(), is_harmful: false }
+        Self {
+            title: title.into(),
+            body,
+            conclusion: String::new(),
+            is_harmful: false,
+            subject: StepSubject::default(),
+        }
+    }
+
+    /// Sets the subject.
+    #[must_use]
+    pub fn about(self, subject: StepSubject) -> Self {
+        Self { subject, ..self }
     }
 
     /// Adds the sentence that says what the picture shows.

@@ -1,0 +1,128 @@
+//! At every step of every scenario, the sentence, the figures, the counters and the phase strip have one subject.
+//!
+//! `SUBJECT_OF=raft,pbft` selects systems.
+
+use crate::support::all_systems;
+use playground_core::value::Say;
+use playground_core::view::figure::Figure;
+use playground_core::view::{Annotations, Frame, Lens, Status, StepSubject, main_reason};
+
+/// The most letters that a card or a message has room for in one line.
+const LETTERS_MAX: usize = 20;
+
+/// Returns the values that follow `label` in a text: `2` and `3` for `view` in `leaves view 2 for view 3`.
+fn values_after(label: &str, text: &str) -> Vec<String> {
+    let text = format!(" {}", text.to_lowercase().replace('(', " "));
+    let words = text
+        .split(&format!(" {} ", label.to_lowercase()))
+        .skip(1)
+        .map(|rest| {
+            let word = rest.split([' ', ',', ':', ';', ')', '’']).next().unwrap();
+            word.trim_end_matches('.').to_owned()
+        })
+        .collect::<Vec<_>>();
+    words
+        .into_iter()
+        .filter(|word| word.contains(|letter: char| letter.is_ascii_digit()) && !word.contains('–'))
+        .collect()
+}
+
+/// Returns whether a text gives one of the subject's labels only other values.
+fn contradicts(text: &str, subject: &StepSubject, frame: &Frame) -> bool {
+    subject.parts().iter().any(|(label, value)| {
+        let named = values_after(label, text);
+        !named.is_empty() && !named.contains(&value.say(frame.roster()).to_lowercase())
+    })
+}
+
+/// Describes where the parts of one screen disagree.
+fn disagreements(frame: &Frame, figures: &[Figure], annotations: &Annotations) -> Vec<String> {
+    let subject = &annotations.subject;
+    let sentence = frame.last.as_ref().and_then(main_reason).map(|why| why.thought.plain());
+    let strip = annotations.phases.as_ref().map(|track| track.title.clone());
+    let mut found: Vec<_> =
+        sentence.into_iter().chain(strip).filter(|text| contradicts(text, subject, frame)).collect();
+    for figure in figures {
+        let other = figure.subject.differences(subject);
+        let is_named =
+            other.parts().iter().all(|(_, value)| figure.title.contains(&value.say(frame.roster())));
+        if !is_named || contradicts(&figure.title, &figure.subject, frame) {
+            found.push(format!("the figure “{}” shows {}", figure.title, figure.subject.say(frame.roster())));
+        }
+    }
+    let shows_it =
+        |figure: &Figure| !figure.subject.is_empty() && figure.subject.differences(subject).is_empty();
+    if !subject.is_empty() && !figures.is_empty() && !figures.iter().any(shows_it) {
+        found.push("no figure shows it".into());
+    }
+    for (node, card) in frame.nodes.iter().zip(&annotations.cards) {
+        let has_acted = frame.last.as_ref().is_some_and(|step| step.node == Some(node.id));
+        let is_open = card.counters.iter().any(|counter| counter.count < counter.needed);
+        for counter in &card.counters {
+            let is_consistent = counter.voters.is_empty() || counter.voters.len() == counter.count;
+            let is_named = !counter.what.is_empty() && (subject.is_empty() || !counter.subject.is_empty());
+            if !(is_consistent && is_named && (is_open || has_acted) && node.status != Status::Crashed) {
+                found.push(format!(
+                    "{} counts {counter} for “{}”",
+                    node.name,
+                    counter.subject.say(frame.roster())
+                ));
+            }
+        }
+    }
+    let texts = annotations
+        .cards
+        .iter()
+        .flat_map(|card| [&card.role, &card.value])
+        .chain(&annotations.message_labels);
+    found.extend(
+        texts.filter(|text| text.chars().count() > LETTERS_MAX).map(|text| format!("“{text}” is too long")),
+    );
+    found
+}
+
+#[test]
+fn every_step_of_every_scenario_has_one_subject() {
+    let selected = std::env::var("SUBJECT_OF").ok();
+    let is_selected = |slug| selected.as_ref().is_none_or(|list| list.split(',').any(|own| own == slug));
+    let mut failures = vec![];
+    for entry in all_systems().filter(|entry| is_selected(entry.meta.slug)) {
+        for scenario in entry.scenarios {
+            let mut session = entry.scenario(scenario.id).unwrap().session;
+            // A large cluster has no subject, cards or labels.
+            if session.frame(&Lens::BARE).nodes.len() > Annotations::NODES_MAX {
+                continue;
+            }
+            let (length, mut arrangement) = (session.length(), None);
+            let check = |step| {
+                session.seek(step);
+                let frame = session.frame(&Lens::BARE);
+                let (figures, annotations) = session.illustrate(&frame);
+                let place = format!("{}/{}@{step}", entry.meta.slug, scenario.id);
+                assert_eq!(
+                    *arrangement.get_or_insert(annotations.arrangement),
+                    annotations.arrangement,
+                    "{place}"
+                );
+                let (subject, found) =
+                    (annotations.subject.say(frame.roster()), disagreements(&frame, &figures, &annotations));
+                (!found.is_empty())
+                    .then(|| format!("{place} is about “{subject}”, but: {}", found.join("; ")))
+            };
+            failures.extend((0..=length).filter_map(check).take(3));
+        }
+    }
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
+}
+
+#[test]
+fn a_text_about_another_round_contradicts_the_subject() {
+    let subject = StepSubject::new("view", 1_u64).and("sequence number", 2_u64);
+    let texts = [
+        "Sequence number 1 (n = 4)",
+        "n2 has prepared sequence number 2.",
+        "n2 leaves view 0 for view 1",
+        "a view change",
+    ];
+    assert_eq!(texts.map(|text| contradicts(text, &subject, &Frame::default())), [true, false, false, false]);
+}
