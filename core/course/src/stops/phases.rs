@@ -3,7 +3,7 @@
 //! A phase is a round of messages: it begins when a rule sends to several nodes for the first time since the last mark. The answers
 //! belong to that phase. Only the answers to a marked step, such as votes or promises, are a phase of their own.
 
-use super::summary::{StepSummary, is_repeated_by, main_reason};
+use super::{StepSummary, is_repeated_by, main_reason};
 use playground_core::rule::Weight;
 use playground_core::view::{StepKind, StepView};
 
