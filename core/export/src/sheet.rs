@@ -125,7 +125,9 @@ impl Sheets {
             let findings = self.session.findings();
             let mut failures = findings.properties.iter().filter_map(words::violation).peekable();
             let anomaly = words::anomaly(&findings, frame.step).filter(|_| failures.peek().is_none());
-            lines.extend(anomaly.map(|text| self.paragraph(&text, REMARK_FONT, Color::Ink2)));
+            lines.extend(anomaly.map(|text| self.paragraph(&text, REMARK_FONT, Color::Danger)));
+            let note = words::note(&findings, frame);
+            lines.extend(note.map(|text| self.paragraph(&text, REMARK_FONT, Color::Ink2)));
             lines.extend(failures.map(|(_, text)| self.paragraph(&(text + "."), REMARK_FONT, Color::Danger)));
         }
         let rule =

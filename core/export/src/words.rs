@@ -23,12 +23,16 @@ pub(crate) fn violation(property: &PropertyView) -> Option<(u64, String)> {
     Some((failure.step, text))
 }
 
-/// Describes the latest anomaly. Its own text is in the present tense, so at a later step only its kind is named.
+/// Describes the latest harmful anomaly. Its own text is in the present tense, so later only its kind is named.
 pub(crate) fn anomaly(findings: &Findings, step: u64) -> Option<String> {
-    let AnomalyView { kind, latest, .. } =
-        findings.anomalies.iter().max_by_key(|anomaly| anomaly.latest.step)?;
+    let AnomalyView { kind, latest, .. } = findings.harms().max_by_key(|anomaly| anomaly.latest.step)?;
     let text = if latest.step == step { &latest.text } else { kind.title() };
     Some(format!("Anomaly at step {}: {text}. No property has failed.", latest.step))
+}
+
+/// Describes a harmless anomaly while it lasts, with the system's reason for allowing it.
+pub(crate) fn note(findings: &Findings, frame: &Frame) -> Option<String> {
+    findings.note(frame).map(|anomaly| format!("Note: {}. {}", anomaly.latest, anomaly.note))
 }
 
 /// Returns what became of a lost message.

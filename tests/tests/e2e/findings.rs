@@ -58,10 +58,25 @@ fn a_frame_and_a_phone_show_that_there_is_an_anomaly() {
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn an_anomaly_of_an_earlier_step_is_not_told_as_the_present_state() {
-    Visit::wide().still().run("earlier-anomaly", "#two-phase-commit@22", |page| {
+    Visit::wide().still().run("earlier-anomaly", "#primary-backup@97", |page| {
         ready(page)?;
-        assert!(page.text(".finding")?.starts_with("Earlier anomaly at step"));
-        assert_eq!(page.count(".finding-mark")?, 0);
+        assert!(page.text(".finding")?.starts_with("Anomalies so far: "));
+        Ok(())
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_view_change_gets_a_neutral_note_while_it_has_two_primaries() {
+    Visit::wide().still().run("note", "#pbft/silent-primary@25", |page| {
+        assert!(page.text(".finding.harmless")?.starts_with("Two leaders: safe as long as"));
+        page.click(".finding button")?;
+        assert!(page.text(".properties li.harmless")?.contains("PBFT allows this"));
+        assert_eq!(page.count(".finding-mark, .verdict-icon.anomaly, .witness")?, 0);
+        axe(page)?;
+        page.eval("location.hash = 'pbft/silent-primary@45'")?;
+        at_step(page, 45)?;
+        assert_eq!(page.count(".finding")?, 0);
         Ok(())
     });
 }

@@ -1,6 +1,6 @@
 //! The icons of verdicts and anomalies. Each has its own shape, so none depends on colour.
 
-use playground_core::view::{Findings, PropertyView, Standing};
+use playground_core::view::{AnomalyKind, Findings, PropertyView, Standing};
 use playground_scene::words::{capitalised, counted};
 use yew::prelude::*;
 
@@ -9,9 +9,11 @@ use yew::prelude::*;
 pub enum Verdict {
     /// A green disc: the property holds.
     Holds,
+    /// A circle with an “i”: an anomaly that does no harm by itself.
+    Note,
     /// A hollow diamond with a dash: the run has violated an assumption of the property.
     NotGuaranteed,
-    /// A triangle: an anomaly has happened.
+    /// A triangle: data was lost or wrong.
     Anomaly,
     /// A hollow diamond with a cross: the property was not guaranteed, and has failed.
     Failed,
@@ -33,9 +35,14 @@ impl Verdict {
         }
     }
 
-    /// Returns the most severe verdict of all properties and anomalies.
+    /// Returns the verdict on an anomaly.
+    pub const fn of_anomaly(kind: AnomalyKind) -> Self {
+        if kind.is_harmful() { Self::Anomaly } else { Self::Note }
+    }
+
+    /// Returns the most severe verdict of all properties and harmful anomalies.
     pub fn worst(findings: &Findings) -> Self {
-        let anomaly = findings.anomalies.first().map(|_| Self::Anomaly);
+        let anomaly = findings.harms().next().map(|_| Self::Anomaly);
         findings.properties.iter().map(Self::of).chain(anomaly).max().unwrap_or(Self::Holds)
     }
 
@@ -43,6 +50,7 @@ impl Verdict {
     pub const fn class(self) -> &'static str {
         match self {
             Self::Holds => "holds",
+            Self::Note => "harmless",
             Self::NotGuaranteed => "not-guaranteed",
             Self::Anomaly => "anomaly",
             Self::Failed => "failed",
@@ -63,6 +71,7 @@ pub struct VerdictIconProps {
 pub fn VerdictIcon(&VerdictIconProps { verdict }: &VerdictIconProps) -> Html {
     let paths = match verdict {
         Verdict::Holds => None,
+        Verdict::Note => Some(("M1 7a6 6 0 1 0 12 0a6 6 0 1 0-12 0", "M7 3.6v1.5M7 6.2v4.2")),
         Verdict::NotGuaranteed => Some((DIAMOND, "M4.5 7h5")),
         Verdict::Anomaly => Some(("M7 1L13.3 12.8H0.7z", "M7 5v4M7 10v1.6")),
         Verdict::Failed | Verdict::Broken => Some((DIAMOND, CROSS)),
@@ -94,7 +103,7 @@ pub fn summarise(findings: &Findings) -> String {
         (1, _) => format!("{} is violated", of_all(1)),
         (count, _) => format!("{} are violated", of_all(count)),
     };
-    match findings.anomalies.len() {
+    match findings.harms().count() {
         0 => properties,
         1 => properties + ", 1 anomaly",
         count => format!("{properties}, {count} anomalies"),

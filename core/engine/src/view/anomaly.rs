@@ -68,6 +68,23 @@ impl AnomalyKind {
         }
     }
 
+    /// Returns why the anomaly does no harm by itself, as a clause that follows its title. `None` if data is lost or wrong.
+    pub const fn why_harmless(self) -> Option<&'static str> {
+        match self {
+            Self::LostWrite | Self::StaleRead | Self::ResurrectedKey | Self::DuplicateEffect => None,
+            Self::TwoLeaders => Some("safe as long as only one of them can commit"),
+            Self::TwoLockHolders => Some("safe as long as the storage refuses the earlier one"),
+            Self::BlockedParticipant => Some("safe, because it waits for the decision"),
+            Self::FalseSuspicion => Some("allowed, because a slow node is as silent as a crashed one"),
+            Self::ClockStepBack => Some("safe as long as nothing orders events by that clock"),
+        }
+    }
+
+    /// Returns whether data is lost or wrong. Only such an anomaly is drawn in the colour of a violation.
+    pub const fn is_harmful(self) -> bool {
+        self.why_harmless().is_none()
+    }
+
     /// Returns the run language's condition for this anomaly: `an acknowledged write is lost`.
     pub const fn condition(self) -> &'static str {
         match self {

@@ -1,6 +1,6 @@
 //! The verdicts on a run up to its current step: properties, their assumptions, and anomalies.
 
-use super::AnomalyKind;
+use super::{AnomalyKind, Frame, NodeFrame, Rank, Status};
 
 /// Everything that the checks have found up to the current step. Returned by `Session::findings`.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -21,6 +21,28 @@ impl Findings {
     /// Returns an anomaly if it has happened.
     pub fn anomaly(&self, kind: AnomalyKind) -> Option<&AnomalyView> {
         self.anomalies.iter().find(|anomaly| anomaly.kind == kind)
+    }
+
+    /// Returns the anomalies in which data was lost or wrong.
+    pub fn harms(&self) -> impl Iterator<Item = &AnomalyView> {
+        self.anomalies.iter().filter(|anomaly| anomaly.kind.is_harmful())
+    }
+
+    /// Returns the latest harmless anomaly that is present in `frame`, which must be that of the same step.
+    ///
+    /// There is none after a failure or harm, beside which it would reassure.
+    pub fn note(&self, frame: &Frame) -> Option<&AnomalyView> {
+        if self.harms().next().is_some() || self.properties.iter().any(|property| property.failure.is_some())
+        {
+            return None;
+        }
+        // Some detectors report a second leader only in the step that elects it.
+        let leads = |node: &&NodeFrame| node.status != Status::Crashed && node.view.rank == Rank::Leads;
+        let is_present = |anomaly: &&AnomalyView| {
+            anomaly.is_detected_now
+                || anomaly.kind == AnomalyKind::TwoLeaders && frame.nodes.iter().filter(leads).count() > 1
+        };
+        self.anomalies.iter().filter(is_present).max_by_key(|anomaly| anomaly.latest.step)
     }
 }
 
@@ -110,6 +132,8 @@ pub struct AnomalyView {
     pub first: Occurrence,
     /// Its most recent occurrence, which may be the first.
     pub latest: Occurrence,
+    /// Whether its detector reports it at the current step.
+    pub is_detected_now: bool,
 }
 
 /// A finding of a check, with the step at which it first appeared.

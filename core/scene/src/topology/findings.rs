@@ -1,24 +1,14 @@
-//! Finds the nodes that a violation or an anomaly concerns.
+//! Finds the nodes that a violation or a harmful anomaly concerns.
 
 use playground_core::id::NodeId;
-use playground_core::view::{AnomalyKind, Findings, Frame};
+use playground_core::view::{Findings, Frame};
 
-/// Anomalies that describe a state which can end. A run records only their start, so they are marked only at that step.
-const TEMPORARY: [AnomalyKind; 4] = [
-    AnomalyKind::TwoLeaders,
-    AnomalyKind::TwoLockHolders,
-    AnomalyKind::BlockedParticipant,
-    AnomalyKind::FalseSuspicion,
-];
-
-/// Returns the nodes that the latest violation names, or else the latest anomaly.
+/// Returns the nodes that the latest violation names, or else the latest harmful anomaly.
 ///
 /// If it names none and happened in the frame's step, the result is the node that took the step.
 pub fn concerned_nodes(findings: &Findings, frame: &Frame) -> Vec<NodeId> {
     let failures = findings.properties.iter().rev().filter_map(|property| property.failure.as_ref());
-    let anomalies = (findings.anomalies.iter())
-        .filter(|anomaly| anomaly.latest.step == frame.step || !TEMPORARY.contains(&anomaly.kind))
-        .map(|anomaly| &anomaly.latest);
+    let anomalies = findings.harms().map(|anomaly| &anomaly.latest);
     let latest = failures.max_by_key(|found| found.step).or_else(|| anomalies.max_by_key(|found| found.step));
     let Some(finding) = latest else { return vec![] };
     // A ballot such as `2.p1` is one word, and does not name its owner.

@@ -4,6 +4,7 @@
 
 mod cycle;
 mod figures;
+mod findings;
 mod space_time;
 mod support;
 mod topology;

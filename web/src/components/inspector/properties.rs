@@ -33,9 +33,8 @@ pub fn PropertyList() -> Html {
                 { for goals.iter().map(goal_row) }
             </ul>
             <p class="fine">
-                { "A property is an invariant that the system guarantees, checked after every step. An anomaly is harm that \
-                    happened, \
-                   whether or not a property forbids it." }
+                { "A property is an invariant that the system guarantees, checked after every step. An anomaly is lost or \
+                   wrong data, whether or not a property forbids it. A note does no harm by itself." }
             </p>
         </section>
     }
@@ -94,13 +93,14 @@ fn assumptions(property: &PropertyView) -> Html {
 fn anomaly_row(scene: &Scene, anomaly: &AnomalyView) -> Html {
     let AnomalyView { kind, note, first, latest, .. } = anomaly;
     let is_repeated = first.step < latest.step;
+    let verdict = Verdict::of_anomaly(*kind);
     html! {
-        <li class={Verdict::Anomaly.class()}>
-            <VerdictIcon verdict={Verdict::Anomaly} />
+        <li class={verdict.class()}>
+            <VerdictIcon {verdict} />
             <div>
                 <b>{ capitalised(kind.title()) }</b>
-                <span class="goal-state">{ "anomaly" }</span>
-                <p class="witness">{ format!("{}.", latest.text) }</p>
+                <span class="goal-state">{ if kind.is_harmful() { "anomaly" } else { "note" } }</span>
+                <p class={kind.is_harmful().then_some("witness")}>{ format!("{latest}.") }</p>
                 <p>{ *note }</p>
                 if is_repeated {
                     { finding_button(scene, "First", first.step) }

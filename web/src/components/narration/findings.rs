@@ -3,6 +3,7 @@
 use crate::components::verdict_icon::{Verdict, VerdictIcon, readable_id};
 use crate::state::{LayoutAction, SidePanel, use_dispatcher, use_run};
 use playground_core::view::{Findings, Frame};
+use playground_scene::words::capitalised;
 use yew::prelude::*;
 
 /// The worst finding so far, as a button that opens the verdicts. Renders nothing if there is none.
@@ -11,7 +12,7 @@ pub fn Finding() -> Html {
     let (run, dispatcher) = (use_run(), use_dispatcher());
     let Some((verdict, text)) = worst_finding(&run.findings, &run.frame) else { return Html::default() };
     html! {
-        <p class={classes!("finding", verdict.class())} role="alert">
+        <p class={classes!("finding", verdict.class())} role={(verdict != Verdict::Note).then_some("alert")}>
             <button type="button" onclick={dispatcher.callback(LayoutAction::ShowPanel(SidePanel::Verdicts))}>
                 <VerdictIcon {verdict} />
                 <b>{ text }</b>
@@ -21,7 +22,7 @@ pub fn Finding() -> Html {
     }
 }
 
-/// Describes a broken property, or else a failed one, or else the anomalies, or else an assumption that a fault has violated.
+/// Describes the first that applies: a broken property, a failed one, harm, an assumption that a fault has violated, or a note.
 fn worst_finding(findings: &Findings, frame: &Frame) -> Option<(Verdict, String)> {
     let failures =
         findings.properties.iter().filter_map(|property| Some((property, property.failure.as_ref()?.step)));
@@ -35,8 +36,9 @@ fn worst_finding(findings: &Findings, frame: &Frame) -> Option<(Verdict, String)
         };
         return Some((verdict, text));
     }
-    if let [first, others @ ..] = &findings.anomalies[..] {
-        let kinds: Vec<&str> = findings.anomalies.iter().map(|anomaly| anomaly.kind.title()).collect();
+    let harms: Vec<_> = findings.harms().collect();
+    if let [first, others @ ..] = &harms[..] {
+        let kinds: Vec<&str> = harms.iter().map(|anomaly| anomaly.kind.title()).collect();
         let heading = match (others, first.latest.step) {
             ([], step) if step == frame.step => format!("Anomaly at step {step}"),
             ([], step) => format!("Earlier anomaly at step {step}"),
@@ -44,12 +46,16 @@ fn worst_finding(findings: &Findings, frame: &Frame) -> Option<(Verdict, String)
         };
         return Some((Verdict::Anomaly, format!("{heading}: {}. No property has failed", kinds.join(", "))));
     }
-    findings.properties.iter().find_map(|property| {
+    let caveat = findings.properties.iter().find_map(|property| {
         // A violation at step 0 comes from the parameters, and only the verdicts list it.
         let step = Some(property.violated_assumption()?.1.step).filter(|step| *step > 0)?;
         Some((
             Verdict::NotGuaranteed,
             format!("“{}” is not guaranteed from step {step}", readable_id(property.id)),
         ))
+    });
+    caveat.or_else(|| {
+        let kind = findings.note(frame)?.kind;
+        Some((Verdict::Note, format!("{}: {}", capitalised(kind.title()), kind.why_harmless()?)))
     })
 }

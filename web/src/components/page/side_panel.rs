@@ -171,7 +171,7 @@ fn RunNotes() -> Html {
 fn OutcomeOffers() -> Html {
     let (run, dispatcher) = (use_run(), use_dispatcher());
     html! {
-        if Verdict::worst(&run.findings) >= Verdict::Anomaly {
+        if Verdict::worst(&run.findings) >= Verdict::Failed || !run.findings.anomalies.is_empty() {
             <div class="button-row outcome-offers">
                 for (tab, label) in [(SearchTab::Shorten, "Shorten"), (SearchTab::Likelihood, "When did it go wrong?")] {
                     <button type="button" class="button" onclick={dispatcher.callback(LayoutAction::OpenSearch(tab))}>{ label }</button>

@@ -138,7 +138,8 @@ impl Timeline {
         let view = |((kind, note), episodes): ((AnomalyKind, &'static str), &Vec<Episode>)| {
             let episodes = begun_by(episodes, self.world.step());
             let (first, latest) = (episodes.first()?.start.clone(), episodes.last()?.start.clone());
-            Some(AnomalyView { kind, note, first, latest })
+            let is_detected_now = episodes.last()?.last_step >= self.world.step();
+            Some(AnomalyView { kind, note, first, latest, is_detected_now })
         };
         let mut views: Vec<AnomalyView> = recorded.filter_map(view).collect();
         views.sort_by_key(|view| view.first.step);

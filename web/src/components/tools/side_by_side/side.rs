@@ -130,7 +130,7 @@ fn findings_list(findings: &Findings, letter: &str) -> Html {
     });
     let anomalies = findings.anomalies.iter().map(|anomaly| {
         item(
-            Verdict::Anomaly,
+            Verdict::of_anomaly(anomaly.kind),
             capitalised(anomaly.kind.title()),
             format!(": {}. {}", anomaly.latest, anomaly.note),
         )
