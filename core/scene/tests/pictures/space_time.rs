@@ -98,6 +98,19 @@ fn pbft_shows_every_phase_and_threshold_in_a_frame_and_on_a_phone() {
 }
 
 #[test]
+fn arrows_have_the_labels_of_the_topology_and_the_legend_has_no_codes() {
+    let mut session = played("raft", "first-election");
+    let shown = words(&handout(&mut session, (0, 9), &Annotations::default(), 9));
+    session.seek(1);
+    let frame = session.frame(&Lens::BARE);
+    assert!(shown.contains(&session.illustrate(&frame).1.message_labels[0]), "{shown:?}");
+    assert!(shown.contains(&"RequestVote".into()), "{shown:?}");
+    for word in shown.iter().flat_map(|text| text.split(' ')) {
+        assert!(session.meta().messages.iter().all(|kind| kind.code != word), "{word}");
+    }
+}
+
+#[test]
 fn a_still_of_two_thousand_steps_numbers_each_once() {
     let mut session = played("raft", "first-election");
     session.seek(2_100);

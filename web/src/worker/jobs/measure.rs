@@ -38,14 +38,8 @@ pub struct MeasureRow {
 /// How many messages of a kind were sent.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SentRow {
-    /// The code on its capsules.
-    pub code: String,
     /// Its name.
     pub name: String,
-    /// The index of its tone.
-    pub tone: u8,
-    /// Whether it is a reply, which is drawn hollow.
-    pub is_reply: bool,
     /// The number sent.
     pub count: String,
 }
@@ -75,10 +69,7 @@ pub(super) fn run(link: &str) -> Result<RunMeasures, String> {
     });
     let kinds = session.meta().messages.iter().enumerate();
     let sent = kinds.map(|(at, kind)| SentRow {
-        code: kind.code.into(),
         name: kind.name.into(),
-        tone: kind.tone as u8,
-        is_reply: kind.reply,
         count: grouped(measures.sent.get(at).copied().unwrap_or(0)),
     });
     let gauges = entry.gauges(&recipe).map_err(|error| error.to_string())?.into_iter();

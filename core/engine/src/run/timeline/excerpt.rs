@@ -75,7 +75,7 @@ impl Timeline {
 fn add_messages(excerpt: &mut RunExcerpt, world: &dyn AnyWorld) {
     let messages = &mut excerpt.messages;
     let find = |messages: &[ExcerptMessage], id| messages.binary_search_by_key(&id, |message| message.id);
-    for flight in world.flight_frames() {
+    for (flight, slot) in world.flight_frames().into_iter().zip(world.kernel().slots_by_message()) {
         let is_held = !matches!(flight.fate, FlightFate::Arrives | FlightFate::Dies { .. });
         match find(messages, flight.id) {
             Ok(index) => messages[index].was_held |= is_held,
@@ -87,6 +87,7 @@ fn add_messages(excerpt: &mut RunExcerpt, world: &dyn AnyWorld) {
                     from: flight.from,
                     to: flight.to,
                     summary: flight.summary,
+                    label: world.message_label(slot),
                     sent_step: original.map_or(flight.sent_step, |index| messages[index].sent_step),
                     is_duplicate: flight.copy_of.is_some(),
                     was_held: is_held,

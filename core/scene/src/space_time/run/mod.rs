@@ -111,8 +111,7 @@ impl<'a> Run<'a> {
         let (mut legend, excerpt) = (Legend::new(width), &self.ordered.excerpt);
         for kind in &self.kinds {
             let Some(spec) = self.meta.messages.get(usize::from(*kind)) else { continue };
-            let name = if spec.name.eq_ignore_ascii_case(spec.code) { "" } else { spec.name };
-            legend.add(None, Some(self.kind_look(*kind)), format!("{} {name}", spec.code).trim());
+            legend.add(None, Some(self.kind_look(*kind)), spec.name);
         }
         legend.explain(&excerpt.messages.iter().map(|message| self.look(message)).collect::<Vec<_>>());
         for (status, text) in [(Status::Crashed, "crashed"), (Status::Paused, "paused")] {
@@ -238,8 +237,7 @@ impl<'a> Grid<'a> {
         } else {
             Arrow::avoiding(from, to, gap, events, clearance)
         };
-        let code = self.run.meta.messages.get(usize::from(message.kind)).map_or("", |kind| kind.code);
-        Message { arrow, label: Label::new(&[code], Font::SMALL.bold()), ..look }
+        Message { arrow, label: Label::new(&[&message.label], Font::SMALL.bold()), ..look }
     }
 
     /// Returns the phases and downtimes. A single line of phases also shades the lanes.

@@ -1,9 +1,6 @@
 //! The tables of a run's measures and of the messages that it sent.
 
-use crate::ui::paint;
 use crate::worker::jobs::measure::{MeasureRow, SentRow};
-use playground_scene::Color;
-use playground_scene::topology::symbols::MessageLook;
 use yew::prelude::*;
 
 /// Renders the measures. Under each is a row with its definition and the formula that theory gives.
@@ -48,7 +45,7 @@ pub(super) fn messages_table(rows: &[SentRow]) -> Html {
             <tbody>
                 for row in rows {
                     <tr>
-                        <th scope="row"><span class="kind">{ capsule(row) }{ &row.name }</span></th>
+                        <th scope="row">{ &row.name }</th>
                         <td class="value">{ &row.count }</td>
                     </tr>
                 }
@@ -68,11 +65,4 @@ pub(super) fn table_head(titles: &[&str]) -> Html {
             </tr>
         </thead>
     }
-}
-
-/// Renders the symbol of a message kind, as in the stage's legend.
-fn capsule(row: &SentRow) -> Html {
-    let look =
-        MessageLook { code: &row.code, color: Color::TONES[usize::from(row.tone)], is_reply: row.is_reply };
-    html! { <span class="legend-mark" aria-hidden="true">{ paint::picture(&look.sample()) }</span> }
 }
