@@ -1,6 +1,6 @@
 //! The three verdicts, anomalies and simplifications, as the page shows them.
 
-use crate::steps::{at_step, axe, click_text, ready};
+use crate::steps::{at_step, axe, click_text, ready, texts};
 use playground_tests::Visit;
 
 #[test]
@@ -90,5 +90,26 @@ fn simplifications_and_sources_stand_in_the_side_panel() {
         page.wait_for(".notes .simplifications li")?;
         assert!(page.text(".notes .sources")?.contains("Ongaro"));
         axe(page)
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn the_marks_on_the_time_line_have_names_and_do_not_overlap() {
+    let overlaps = "return ['.scrubber text', '.scrubber .mark'].some(selector => {
+        const boxes = [...document.querySelectorAll(selector)].map(e => e.getBoundingClientRect());
+        return boxes.some(a => boxes.some(b => a !== b && a.left < b.right && b.left < a.right));
+    })";
+    Visit::wide().still().run("marks", "#raft@254", |page| {
+        page.wait_for(".scrubber text")?;
+        let names =
+            texts(page, "return [...document.querySelectorAll('.scrubber text')].map(e => e.textContent)")?;
+        assert_eq!(names, ["partition", "heal", "election", "election"]);
+        Ok(())
+    });
+    Visit::phone().still().run("marks-phone", "#raft/figure-8@96", |page| {
+        page.wait_for(".scrubber text")?;
+        assert_eq!(page.eval(overlaps)?, false);
+        Ok(())
     });
 }

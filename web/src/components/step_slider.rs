@@ -3,20 +3,26 @@
 use crate::components::mark_shape::mark_shape;
 use crate::playback::marks::thinned;
 use crate::ui::hooks::use_element_size;
-use playground_core::trace::Mark;
+use crate::ui::paint;
+use playground_core::trace::{Mark, MarkKind};
 use playground_scene::geometry::Point;
 use playground_scene::path::{PathData, px};
+use playground_scene::{Anchor, Color, Font, Shape};
 use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
 /// The space left and right of the track, in pixels.
 const MARGIN: f64 = 14.0;
-/// The y coordinates of the track and of the marks over it.
+/// The y coordinates of the track and of the baseline of the names over it.
 const TRACK_Y: f64 = 22.0;
-const MARKS_Y: f64 = 8.0;
+const NAMES_Y: f64 = 11.0;
+/// The least space between two names, in pixels.
+const NAME_GAP: f64 = 8.0;
+/// The kinds of mark that are shown, in the order in which their names get room.
+const KINDS: [MarkKind; 3] = [MarkKind::Violation, MarkKind::Fault, MarkKind::Elected];
 /// The width that one mark needs, in pixels.
-const MARK_WIDTH: f64 = 11.0;
+const MARK_WIDTH: f64 = 14.0;
 /// A press within this distance of a mark goes to the mark, in pixels.
 const SNAP_DISTANCE: f64 = 5.0;
 /// The number of steps that Page Up and Page Down move.
@@ -30,6 +36,8 @@ pub(super) struct StepSliderProps {
     /// The current step's time, for screen readers.
     pub time: AttrValue,
     pub marks: Rc<Vec<Mark>>,
+    /// Returns a mark's name, in a word or two.
+    pub name: Callback<Mark, &'static str>,
     /// Returns a mark's tooltip.
     pub describe: Callback<Mark, String>,
     /// Renders what lies under the track, given the position of step 0 and the width of a step.
@@ -129,7 +137,8 @@ impl Track {
 
     /// Returns the marks that fit on the track, with their x coordinates.
     fn visible_marks(&self, marks: &[Mark]) -> Vec<(f64, Mark)> {
-        thinned(marks, |mark| self.x(mark.step), MARK_WIDTH)
+        let shown: Vec<Mark> = marks.iter().filter(|mark| KINDS.contains(&mark.kind)).copied().collect();
+        thinned(&shown, |mark| self.x(mark.step), MARK_WIDTH)
     }
 
     /// Returns the step at an x coordinate, or the step of one of `snap_to` if that mark is close.
@@ -147,19 +156,41 @@ impl Track {
 fn drawing(props: &StepSliderProps, track: Track, width: f64) -> Html {
     let line_to =
         |step| PathData::polyline(&[Point::new(MARGIN, TRACK_Y), Point::new(track.x(step), TRACK_Y)]).0;
-    let marks = track
-        .visible_marks(&props.marks)
-        .into_iter()
-        .map(|(x, mark)| mark_shape(mark.kind, Point::new(x, MARKS_Y), props.describe.emit(mark)));
+    let visible = track.visible_marks(&props.marks);
+    let marks = visible
+        .iter()
+        .map(|&(x, mark)| mark_shape(mark.kind, Point::new(x, TRACK_Y), props.describe.emit(mark)));
     html! {
         <svg width={px(width)} height="32" viewBox={format!("0 0 {} 32", px(width))} aria-hidden="true">
             { for props.backdrop.iter().map(|backdrop| backdrop.emit((Point::new(MARGIN, TRACK_Y), track.x(1) - MARGIN))) }
             <path class="scrubber-line" d={line_to(props.head)} />
             <path class="scrubber-past" d={line_to(props.step)} />
+            <circle class="scrubber-thumb" cx={px(track.x(props.step))} cy={px(TRACK_Y)} r="8.5" />
             { for marks }
-            <circle class="scrubber-thumb" cx={px(track.x(props.step))} cy={px(TRACK_Y)} r="7" />
+            { paint::shapes(&names(&visible, &props.name, width)) }
         </svg>
     }
+}
+
+/// Returns the names that have room over their marks.
+fn names(marks: &[(f64, Mark)], name: &Callback<Mark, &'static str>, width: f64) -> Vec<Shape> {
+    let (mut shapes, mut taken) = (vec![], Vec::<(f64, f64)>::new());
+    for kind in KINDS {
+        let color = if kind == MarkKind::Violation { Color::Danger } else { Color::Ink2 };
+        for &(x, mark) in marks.iter().filter(|(_, mark)| mark.kind == kind) {
+            let text = name.emit(mark);
+            let length = Font::SMALL.width(text);
+            let left = (x - length / 2.0).min(width - length).max(0.0);
+            let right = left + length + NAME_GAP;
+            if taken.iter().all(|&(from, to)| right <= from || to <= left) {
+                taken.push((left, right));
+                shapes.push(
+                    Shape::text(Point::new(left, NAMES_Y), Anchor::Start, Font::SMALL, text).fill(color),
+                );
+            }
+        }
+    }
+    shapes
 }
 
 /// Returns the step to which a key moves the slider; `None` if it is no slider key.

@@ -2,13 +2,12 @@
 
 use playground_core::trace::{Mark, MarkKind};
 
-/// Returns the most important mark of each interval of length `pitch`, with its position. Marks must be in ascending order.
+/// Returns the most important marks that are at least `pitch` apart, with their positions. Marks must be in ascending order.
 pub fn thinned(marks: &[Mark], position: impl Fn(&Mark) -> f64, pitch: f64) -> Vec<(f64, Mark)> {
     let mut kept: Vec<(f64, Mark)> = Vec::new();
-    let interval = |x: f64| (x / pitch + 0.5).floor() as i32;
     for mark in marks {
         let x = position(mark);
-        match kept.last_mut().filter(|last| interval(last.0) == interval(x)) {
+        match kept.last_mut().filter(|last| x - last.0 < pitch) {
             Some(last) if importance(mark.kind) > importance(last.1.kind) => *last = (x, *mark),
             Some(_) => {}
             None => kept.push((x, *mark)),
@@ -40,7 +39,7 @@ mod tests {
         let marks = [
             mark(1, MarkKind::NewTerm),
             mark(2, MarkKind::Violation),
-            mark(3, MarkKind::Decided),
+            mark(11, MarkKind::Decided),
             mark(90, MarkKind::Operation),
         ];
         let kinds: Vec<_> =

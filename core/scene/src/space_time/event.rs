@@ -122,8 +122,8 @@ pub fn ring(center: Point, radius: f64) -> Shape {
 pub fn mark(kind: MarkKind, center: Point, tooltip: &str) -> Shape {
     let outline = |data| Shape::path(data).fill(Color::Surface).stroke(Color::Ink2, 1.5);
     let shape = match kind {
-        // A double ring, like a leader in the topology.
-        MarkKind::Elected => outline("M-5 0a5 5 0 1 0 10 0a5 5 0 1 0-10 0M-2 0a2 2 0 1 0 4 0a2 2 0 1 0-4 0"),
+        // A crown, like a leader in the topology.
+        MarkKind::Elected => Shape::path("M-5 4L-6-4L-2.5-1L0-5.5L2.5-1L6-4L5 4Z").fill(Color::Ink),
         // A solid square, like a committed log entry.
         MarkKind::Decided => Shape::path("M-3.5-3.5H3.5V3.5H-3.5Z").fill(Color::Ink2),
         MarkKind::NewTerm => outline("M0-5V5"),

@@ -29,6 +29,14 @@ pub(super) fn Transport(handle: &ViewerHandle) -> Html {
         (Rc::new(marks(viewer)), viewer.timeline.clone())
     });
     let (marks, timeline) = (*memo).clone();
+    let name = {
+        let timeline = timeline.clone();
+        Callback::from(move |mark: Mark| match mark.kind {
+            MarkKind::Fault if timeline.events()[mark.step as usize].is_end => "repair",
+            MarkKind::Fault => "fault",
+            _ => "evidence",
+        })
+    };
     let marked_steps = || marks.iter().map(|mark| mark.step as usize);
     let previous = marked_steps().rfind(|marked| *marked < step).unwrap_or(0);
     let next = marked_steps().find(|marked| *marked > step).unwrap_or(last_step);
@@ -63,7 +71,7 @@ pub(super) fn Transport(handle: &ViewerHandle) -> Html {
                     { button("next", Icon::Next, "Next event", "Next event: skip to a fault or to evidence (Shift →)", Action::Seek(next)) }
                 </div>
                 <div class="transport-track">
-                    <StepSlider step={step as u64} head={last_step as u64} time={time.clone()} marks={marks.clone()}
+                    <StepSlider step={step as u64} head={last_step as u64} time={time.clone()} marks={marks.clone()} {name}
                         describe={Callback::from(move |mark: Mark| timeline.sentence(timeline.events()[mark.step as usize]))}
                         on_seek={handle.send.reform(|step| Action::Seek(step as usize))} />
                 </div>
