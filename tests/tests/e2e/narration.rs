@@ -98,22 +98,26 @@ fn what_a_busy_client_is_asked_is_said_to_wait() {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_replica_is_made_to_lie_under_a_heading_of_its_own() {
+fn a_replica_is_made_to_lie_beside_crash_without_covering_the_figure() {
     Visit::wide().still().run("lying", "#pbft", |page| {
         opened(page, "PBFT")?;
         page.key("2")?;
-        from_menu(page, "more-actions", "Byzantine behaviour")?;
+        page.click("[popovertarget=lies]")?;
+        page.wait_for("#lies .item")?;
         page.screenshot("lies")?;
-        let told = texts(page, "return [...document.querySelectorAll('.lies li')].map(e => e.innerText)")?;
-        assert_eq!(told.len(), 11);
-        assert!(told.iter().all(|told| told.trim().ends_with('.')), "{told:?}");
-        click_text(page, ".lies .button", "equivocates")?;
-        until_label(page, 1, "Byzantine: equivocates")?;
-        from_menu(page, "more-actions", "Byzantine behaviour")?;
-        page.wait_until(
-            "return document.querySelector('.lies [aria-pressed=true]').textContent === 'equivocates'",
+        let buttons = texts(
+            page,
+            "return [...document.querySelectorAll('.toolbar > button')].map(e => e.textContent)",
         )?;
-        click_text(page, ".lies .button", "honest")?;
+        assert_eq!(buttons[..2], ["Crash", "Make it lie"]);
+        let [left, _, width, _] = place(page, "#lies")?;
+        assert!(left + width <= place(page, ".figures")?[0]);
+        let told = texts(page, "return [...document.querySelectorAll('#lies .item')].map(e => e.innerText)")?;
+        assert_eq!(told.len(), 10);
+        assert!(told.iter().all(|told| told.trim().ends_with('.')), "{told:?}");
+        page.click("#lies .item")?;
+        until_label(page, 1, "Byzantine: equivocates")?;
+        from_menu(page, "lies", "honest")?;
         page.wait_until("return !document.querySelector('.node.is-lying')")
     });
 }

@@ -13,19 +13,22 @@ pub struct MenuProps {
     pub label: Html,
     /// The button's tooltip, and the list's accessible name.
     pub title: AttrValue,
+    /// The selector of an element that the list must not cover, if that is to the right of the button.
+    #[prop_or_default]
+    pub left_of: Option<&'static str>,
     /// The controls. They are rendered only while the list is open.
     pub children: Html,
 }
 
 /// A button with the browser's own popover, which closes on Escape or a click outside. A button inside closes it too.
 #[component]
-pub fn Menu(MenuProps { id, label, title, children }: &MenuProps) -> Html {
+pub fn Menu(MenuProps { id, label, title, left_of, children }: &MenuProps) -> Html {
     let (button, list, is_open) = (use_node_ref(), use_node_ref(), use_state_eq(|| false));
     let on_open = {
-        let (button, list, set_open) = (button.clone(), list.clone(), is_open.setter());
+        let (button, list, set_open, left_of) = (button.clone(), list.clone(), is_open.setter(), *left_of);
         move |_| {
             if let Some((button, list)) = button.cast().zip(list.cast()) {
-                place(&list, &button);
+                place(&list, &button, left_of);
             }
             // The `toggle` event comes only after the list has been painted.
             set_open.set(true);
@@ -80,13 +83,17 @@ pub fn is_menu_open() -> bool {
 }
 
 /// Tells the style sheet where the button is, and whether there is more room above it than below.
-fn place(list: &HtmlElement, button: &Element) {
+fn place(list: &HtmlElement, button: &Element, left_of: Option<&str>) {
     let bounds = button.get_bounding_client_rect();
     let window_height =
         dom::window().inner_height().ok().and_then(|height| height.as_f64()).unwrap_or_default();
     let is_above = bounds.top() > window_height - bounds.bottom();
     let offset = if is_above { window_height - bounds.top() } else { bounds.bottom() };
     let _ = list.toggle_attribute_with_force("data-above", is_above);
+    let obstacle = left_of.and_then(|selector| dom::document().query_selector(selector).ok()?);
+    let edge =
+        obstacle.map(|element| element.get_bounding_client_rect().left()).filter(|x| *x > bounds.left());
+    let _ = list.style().set_property("--right-edge", &edge.map_or("100vw".into(), |x| format!("{x}px")));
     for (name, px) in [("--left", bounds.left()), ("--offset", offset)] {
         let _ = list.style().set_property(name, &format!("{px}px"));
     }

@@ -2,6 +2,7 @@
 //!
 //! The toolbar stands in a row under the picture. Where there is room, the stage moves it beside the selected thing.
 
+mod lies;
 mod more;
 mod operations;
 mod slider;
@@ -40,18 +41,27 @@ pub fn Toolbar() -> Html {
         Selection::Link(from, to) => format!("link {} – {}", scene.node_name(from), scene.node_name(to)),
         Selection::Nothing | Selection::Step(_) => return Html::default(),
     };
-    let (quick, others) = split_quick(&scene, commands::permitted_for_selection(&scene));
+    let lies = lies::lie_menu(&scene);
+    let room = QUICK_MAX - usize::from(lies.is_some());
+    let (quick, others) = split_quick(&scene, commands::permitted_for_selection(&scene), room);
     let has_more = !others.is_empty() || matches!(scene.selection, Selection::Node(_));
+    let button = |(index, OfferedCommand { label, description, command }): (usize, _)| {
+        html! {
+            <button key={index} type="button" class="quiet" title={description.clone()} aria-label={description}
+                onclick={scene.dispatcher.callback(RunAction::command(command))}>
+                { label }
+            </button>
+        }
+    };
+    let mut buttons = quick.into_iter().enumerate().map(button);
+    let first = buttons.next();
     html! {
-        if has_more || !quick.is_empty() {
+        if has_more || first.is_some() {
             <div class="toolbar" role="toolbar" aria-label={format!("Actions for {name}")}>
-                // With these keys, Restart takes the place of Crash and keeps its focus.
-                for (index, OfferedCommand { label, description, command }) in quick.into_iter().enumerate() {
-                    <button key={index} type="button" class="quiet" title={description.clone()} aria-label={description}
-                        onclick={scene.dispatcher.callback(RunAction::command(command))}>
-                        { label }
-                    </button>
-                }
+                // Restart takes the place of Crash, and keeps its focus.
+                { first.unwrap_or_default() }
+                { lies.unwrap_or_default() }
+                { buttons.collect::<Html>() }
                 if has_more {
                     <Menu id="more-actions" label={html! { "More" }} title={format!("More actions for {name}")}>
                         <MoreActions key={name.as_str()} {others} />
@@ -62,15 +72,19 @@ pub fn Toolbar() -> Html {
     }
 }
 
-/// Splits the offers into the most common ones and the others. Both keep their order.
-fn split_quick(scene: &Scene, mut offers: Vec<OfferedCommand>) -> (Vec<OfferedCommand>, Vec<OfferedCommand>) {
+/// Splits the offers into the `room` most common ones and the others. Both keep their order.
+fn split_quick(
+    scene: &Scene,
+    mut offers: Vec<OfferedCommand>,
+    room: usize,
+) -> (Vec<OfferedCommand>, Vec<OfferedCommand>) {
     let node = match scene.selection {
         Selection::Node(id) => scene.frame.nodes.get(id.index()),
         Selection::Message(_) => return (offers, Vec::new()),
         _ => None,
     };
     let Some(node) = node else {
-        let others = offers.split_off(QUICK_MAX.min(offers.len()));
+        let others = offers.split_off(room.min(offers.len()));
         return (offers, others);
     };
     // The first two of the node's own operations are common, or else the first request to it.
@@ -85,6 +99,6 @@ fn split_quick(scene: &Scene, mut offers: Vec<OfferedCommand>) -> (Vec<OfferedCo
         Command::Cut { .. } => 2,
         _ => 3,
     });
-    ranked.truncate(QUICK_MAX);
+    ranked.truncate(room);
     offers.into_iter().partition(|offer| ranked.contains(offer))
 }

@@ -10,7 +10,7 @@ use crate::ui::{Button, ByAddress, Fold};
 use playground_core::action::{Command, DiskDeed};
 use playground_core::time::MS;
 use playground_core::toolkit::sliders::CLOCK_SPEED;
-use playground_core::view::{MemberKind, NodeFrame};
+use playground_core::view::NodeFrame;
 use playground_course::lesson::ActionKind;
 use yew::prelude::*;
 
@@ -64,9 +64,6 @@ fn node_forms(scene: &Scene, node: &NodeFrame) -> Html {
             if has_network {
                 <Fold title="Network"><NetworkForm /></Fold>
             }
-            if node.kind == MemberKind::Server && !scene.meta.behaviours.is_empty() && allows(ActionKind::Byzantine) {
-                { byzantine_behaviours(scene, node) }
-            }
             if allows(ActionKind::Clock) {
                 { clock_commands(scene, node) }
             }
@@ -91,31 +88,6 @@ fn command_row(scene: &Scene, commands: impl IntoIterator<Item = OfferedCommand>
                 />
             }
         </div>
-    }
-}
-
-/// Renders the choice between honesty and each Byzantine behaviour of the protocol.
-fn byzantine_behaviours(scene: &Scene, node: &NodeFrame) -> Html {
-    let choice = |behaviour: u8, name: &'static str, description: &'static str, is_active: bool| {
-        let onclick =
-            scene.dispatcher.callback(RunAction::command(Command::Byzantine { node: node.id, behaviour }));
-        html! {
-            <li>
-                <button class="button" type="button" aria-pressed={is_active.to_string()} {onclick}>{ name }</button>
-                <p class="fine">{ description }</p>
-            </li>
-        }
-    };
-    html! {
-        <details class="lies">
-            <summary>{ "Byzantine behaviour" }</summary>
-            <ul>
-                { choice(0, "honest", "It follows the protocol.", node.behaviour.is_none()) }
-                for (number, behaviour) in (1..).zip(scene.meta.behaviours) {
-                    { choice(number, behaviour.name, behaviour.text, node.behaviour == Some(behaviour.name)) }
-                }
-            </ul>
-        </details>
     }
 }
 
