@@ -1,6 +1,6 @@
 //! Material for teachers: questions in links, drawn runs, tours at an address.
 
-use crate::steps::{at_step, axe, click_text, from_header, press_until, ready, texts};
+use crate::steps::{at_step, axe, click_text, from_header, place, press_until, ready, texts};
 use crate::tour::hears;
 use anyhow::Result;
 use playground_tests::{Page, Visit};
@@ -140,9 +140,12 @@ fn a_tour_has_an_address_and_leads_to_the_next() {
         hears(page, "Resume c1")?;
         page.click(".toolbar.is-turn button")?;
         page.advance_until(
-            "return document.querySelector('.tour .primary')?.textContent.startsWith('Next: ')",
+            "return document.querySelector('.tour .primary')?.textContent === 'Take the lesson'",
         )?;
         page.click(".tour .primary")?;
+        page.wait_until("return document.querySelector('h1')?.textContent.startsWith('Split brain')")?;
+        page.back()?;
+        page.click(".tour .primary + .button")?;
         // The next system has to be loaded first.
         page.wait_until("return document.querySelector('.tour p')?.textContent.includes('tickets')")
     });
@@ -162,5 +165,33 @@ fn the_diagram_shows_more_time_or_less() {
         page.key("+")?;
         page.wait_until(&format!("return (() => {{ {label} }})() !== {more}"))?;
         at_step(page, at)
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_new_question_puts_the_focus_before_its_options() {
+    Visit::wide().still().run("question-focus", "?lesson=course/chain.md", |page| {
+        page.wait_for(".guide-buttons .primary")?;
+        page.key("Tab")?;
+        page.eval("document.querySelector('.guide-buttons .primary').focus()")?;
+        page.key("Enter")?;
+        page.wait_until("return document.activeElement.ariaLabel === 'Page 2'")?;
+        page.key("Tab")?;
+        page.wait_for(".option:first-of-type:focus")
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn the_notice_of_a_rerun_leaves_the_sentence_in_sight() {
+    Visit::wide().plain().still().run("rerun-notice", "#quorum@23", |page| {
+        page.wait_for(".switches select")?;
+        page.eval("document.querySelector('.switches select').focus()")?;
+        page.key("ArrowDown")?;
+        page.wait_for(".notice")?;
+        let [left, _, width, _] = place(page, ".why")?;
+        assert!(place(page, ".notice")?[0] >= left + width);
+        page.screenshot("rerun-notice")
     });
 }

@@ -100,6 +100,13 @@ impl BuiltInLesson {
         &INCLUDED
     }
 
+    /// Returns the first lesson that runs a system.
+    pub fn about(slug: &str) -> Option<&'static Self> {
+        Self::all()
+            .iter()
+            .find(|own| own.kind() == LessonKind::Lesson && own.systems.iter().any(|own| own == slug))
+    }
+
     /// Returns the next lesson of the same kind as the one at `address`.
     pub fn after(address: &str) -> Option<&'static Self> {
         let mut rest = Self::all().iter().skip_while(|own| own.address() != address);

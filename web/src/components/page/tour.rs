@@ -2,7 +2,9 @@
 
 use super::guide::{MainButton, OPEN_CATALOGUE, previous_button};
 use crate::components::actions::Slider;
+use crate::components::course::BuiltInLesson;
 use crate::components::narration::suggestion_buttons;
+use crate::navigation::location;
 use crate::playback::tour::TourView;
 use crate::protocols;
 use crate::state::{GuideAction, RunAction, Scene, TourAction, use_query, use_run, use_scene};
@@ -28,6 +30,9 @@ pub(super) fn TourCard() -> Html {
             }
             <div class="button-row guide-buttons">
                 { main_button(tour, &scene, query.embed).render(dispatcher) }
+                if tour.is_finished && !query.embed && lesson_button(&scene).is_some() {
+                    { MainButton { class: "button", ..next_system_button(&scene) }.render(dispatcher) }
+                }
                 if tour.action.is_none() && !tour.is_finished && !tour.is_off_track {
                     <button type="button" class="quiet tour-pause" onclick={dispatcher.callback(RunAction::TogglePlay)}>
                         { if tour.is_running { "Pause" } else { "Continue" } }
@@ -46,16 +51,27 @@ fn main_button(tour: &TourView, scene: &Scene, is_embedded: bool) -> MainButton 
         let class = if scene.tour_action.is_some() { "button primary is-turn" } else { "button primary" };
         MainButton { class, ..MainButton::primary(label, TourAction::Act) }
     } else if tour.is_finished && !is_embedded {
-        let protocols = protocols::all().iter().map(|entry| entry.meta);
-        match protocols.skip_while(|meta| meta.slug != scene.meta.slug).nth(1) {
-            Some(next) => {
-                MainButton::primary(format!("Next: {}", next.title), RunAction::OpenProtocol(next.slug))
-            }
-            None => MainButton::primary("All systems", OPEN_CATALOGUE),
-        }
+        lesson_button(scene).unwrap_or_else(|| next_system_button(scene))
     } else if tour.is_finished || tour.is_off_track {
         MainButton::primary("Start over", GuideAction::Restart)
     } else {
         MainButton::primary("Next", GuideAction::Next)
+    }
+}
+
+/// Returns the button that opens the system's lesson. A page that was saved as one file has no lessons.
+fn lesson_button(scene: &Scene) -> Option<MainButton> {
+    let lesson =
+        BuiltInLesson::about(scene.meta.slug).filter(|_| location::site_of_saved_file().is_none())?;
+    Some(MainButton::primary("Take the lesson", RunAction::FetchLesson(lesson.address())))
+}
+
+fn next_system_button(scene: &Scene) -> MainButton {
+    let protocols = protocols::all().iter().map(|entry| entry.meta);
+    match protocols.skip_while(|meta| meta.slug != scene.meta.slug).nth(1) {
+        Some(next) => {
+            MainButton::primary(format!("Next: {}", next.title), RunAction::OpenProtocol(next.slug))
+        }
+        None => MainButton::primary("All systems", OPEN_CATALOGUE),
     }
 }

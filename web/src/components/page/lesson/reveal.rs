@@ -4,8 +4,8 @@ use crate::playback::lesson::LessonState;
 use crate::state::{
     LayoutAction, MainPicture, Selection, SidePanel, use_dispatcher, use_layout, use_query, use_run,
 };
-use crate::ui::dom;
 use crate::ui::hooks::use_change;
+use crate::ui::{dom, focus};
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
@@ -18,6 +18,15 @@ pub(super) fn use_reveal(text: NodeRef) {
     use_effect_with((text.clone(), state.map(LessonState::shown_index)), |(text, _)| {
         if let Some(text) = text.cast::<Element>() {
             text.set_scroll_top(0);
+        }
+    });
+    // The main button keeps the focus from page to page, but Tab would lead from it away from a new question's options.
+    let asking_page = state.and_then(|state| {
+        Some(state.shown_index()).filter(|page| matches!(state.prediction(*page), Some((_, None))))
+    });
+    use_change((text.clone(), asking_page), |(text, page)| {
+        if let Some(text) = text.cast::<Element>().filter(|_| page.is_some() && focus::is_on_button()) {
+            focus::focus(&text);
         }
     });
     // What the student has asked for is under the prose. A selected node is not: its actions are in the picture.
