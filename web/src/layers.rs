@@ -13,7 +13,6 @@ const COMPONENTS: &[&str] = &[
     "mark_shape",
     "panel",
     "step_slider",
-    "thumbnail",
     "verdict_icon",
     "charts",
     "cycle",

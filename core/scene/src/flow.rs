@@ -3,6 +3,9 @@
 use crate::geometry::{Point, Rect};
 use crate::{Anchor, BoxStyle, Color, Font, Picture, Shape};
 
+/// The class of the group that holds a [`legend`].
+pub const LEGEND_CLASS: &str = "picture-legend";
+
 /// Returns one line of text. An empty text takes no room.
 pub fn text(content: &str, font: Font, color: Color) -> Picture {
     if content.is_empty() {
@@ -70,7 +73,8 @@ pub fn legend(entries: impl IntoIterator<Item = (Picture, impl AsRef<str>)>, wid
         );
         row([sample, words], 6.0, Anchor::Middle)
     });
-    column(rows(entries, 16.0, Anchor::Middle, width), 2.0, Anchor::Start)
+    let Picture { width, height, shapes } = column(rows(entries, 16.0, Anchor::Middle, width), 2.0, Anchor::Start);
+    Picture::new(width, height, [Shape::group(shapes).class(LEGEND_CLASS)])
 }
 
 /// Returns where the next part starts.

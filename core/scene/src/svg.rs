@@ -117,6 +117,7 @@ fn write(file: &mut String, shape: &Shape, palette: Palette) {
     file.extend(["</", name, ">\n"]);
 }
 
-fn escape(text: &str) -> String {
+/// Returns a text as the content of an element.
+pub fn escape(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace(char::is_control, " ")
 }

@@ -1,4 +1,4 @@
-//! Checks that the catalogue's thumbnails, in `src/registry/thumbnails.rs`, match the start of each protocol's first run.
+//! Checks that the registry's thumbnails, in `src/registry/thumbnails.rs`, match the start of each protocol's first run.
 //! The page's listings of the built-in programs are checked too.
 //!
 //! To regenerate them, run `UPDATE_EXPECT=1 cargo test -p playground-core-tests --test all thumbnails`.
@@ -13,7 +13,6 @@ use playground_core::session::Session;
 use playground_core::time::{MS, Time};
 use playground_core::trace::MarkKind;
 use playground_core::view::{Lens, MemberKind, Stroke, StrokeEnd};
-use playground_program::catalogue::is_built_in_program;
 use std::fmt::Write;
 
 const SOURCE_PATH: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../src/registry/thumbnails.rs");
@@ -27,9 +26,6 @@ const SILENCE_US: u64 = 4 * MS;
 fn first_run(entry: &Entry) -> Box<dyn Session> {
     match entry.tour {
         Some(tour) => tell(entry, tour, tour.seed, &mut |_| ()).1,
-        None if is_built_in_program(entry.meta.slug) => {
-            entry.open(&entry.scenario(entry.scenarios[0].id).unwrap().session.recipe()).unwrap()
-        }
         None => entry.open(&Recipe { length: 40, ..Recipe::new(entry.meta.slug) }).unwrap(),
     }
 }
@@ -75,10 +71,6 @@ fn thumbnail(entry: &Entry) -> String {
     let mut session = first_run(entry);
     let last = session.now();
     let mut strokes = session.space_time(Time(0), last, usize::MAX).strokes;
-    if is_built_in_program(entry.meta.slug) {
-        // A message that waits for a paused node would leave the others no time.
-        strokes.retain(|stroke| end_of(stroke).0.since(stroke.sent_at) < 100 * MS);
-    }
     strokes.truncate(FLIGHTS_MAX);
     let clock = Clock::of(&strokes);
     let nodes = session.frame(&Lens::default()).nodes;
@@ -100,7 +92,7 @@ fn thumbnail(entry: &Entry) -> String {
 
 fn listing(entry: &Entry) -> String {
     let Meta { slug, title, group, question, without, summary, .. } = entry.meta;
-    let (keywords, has_tour, thumbnail) = (entry.keywords(), entry.tour.is_some(), thumbnail(entry));
+    let (keywords, has_tour) = (entry.keywords(), entry.tour.is_some());
     let mut scenarios = String::new();
     for own in entry.scenarios {
         writeln!(scenarios, "            scenario({:?}, {:?}, {:?}),", own.id, own.title, own.caption)
@@ -118,7 +110,6 @@ fn listing(entry: &Entry) -> String {
         scenarios: &[\n{scenarios}        ],
         keywords: &{keywords:?},
         has_tour: {has_tour},
-        thumbnail: &{thumbnail},
     }}),\n"
     )
 }

@@ -45,21 +45,15 @@ fn a_browser_that_remembers_nothing_is_told_of() {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_picture_moves_while_it_is_looked_at() {
-    Visit::wide().run("catalogue-alive", "", |page| {
+fn the_thumbnails_load_with_the_catalogue_and_every_card_has_one() {
+    Visit::wide().dark().still().run("thumbnails", "", |page| {
         ready(page)?;
+        assert_eq!(page.count("#thumbnails")?, 0);
         opened(page)?;
-        let time = |page: &Page| page.eval("return document.querySelector('.thumbnail').getCurrentTime()");
-        page.hover("#catalogue-search")?;
-        let is_paused = "return document.querySelector('.thumbnail').animationsPaused()";
-        page.wait_until(is_paused)?;
-        let before = time(page)?;
-        page.hover(".card")?;
-        page.wait_until(&format!(
-            "return document.querySelector('.thumbnail').getCurrentTime() > {before} + 0.2"
-        ))?;
-        page.hover("#catalogue-search")?;
-        page.wait_until(is_paused)
+        page.wait_until(
+            "return [...document.querySelectorAll('.thumbnail use')].filter(e => e.getBBox().width > 50).length === 24",
+        )?;
+        page.screenshot("thumbnails")
     });
 }
 

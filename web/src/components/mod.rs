@@ -22,6 +22,5 @@ pub mod recording;
 pub mod spacetime;
 pub mod stage;
 mod step_slider;
-mod thumbnail;
 pub mod tools;
 pub mod verdict_icon;

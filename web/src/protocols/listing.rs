@@ -2,13 +2,13 @@
 
 use super::programs;
 use playground_core::protocol::Meta;
-use playground_core::registry::{Entry, Thumbnail, cards};
+use playground_core::registry::Entry;
 use playground_core::scenario::Scenario;
 use std::sync::LazyLock;
 
 static ALL: LazyLock<Vec<Listing>> = LazyLock::new(|| {
     let programs = programs::ALL.iter().filter_map(|(is_included, listing)| is_included.then_some(*listing));
-    super::all().iter().filter_map(Listing::of).chain(programs).collect()
+    super::all().iter().map(Listing::of).chain(programs).collect()
 });
 
 /// A system in an index.
@@ -22,8 +22,6 @@ pub struct Listing {
     pub keywords: &'static [&'static str],
     /// Whether it has a tour.
     pub has_tour: bool,
-    /// The picture on its card.
-    pub thumbnail: &'static Thumbnail,
 }
 
 impl Listing {
@@ -37,13 +35,10 @@ impl Listing {
         ALL.iter().find(|listing| listing.meta.slug == slug)
     }
 
-    fn of(entry: &Entry) -> Option<Self> {
-        Some(Self {
+    fn of(entry: &Entry) -> Self {
+        Self {
             meta: entry.meta,
             scenarios: entry.scenarios,
             keywords: entry.keywords(),
             has_tour: entry.tour.is_some(),
-            thumbnail: cards().iter().find(|card| card.title.slug == entry.meta.slug)?.thumbnail(),
-        })
-    }
-}
+}}}

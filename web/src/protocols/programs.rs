@@ -3,7 +3,6 @@
 
 use super::Listing;
 use playground_core::protocol::Meta;
-use playground_core::registry::Thumbnail;
 use playground_core::scenario::Scenario;
 
 const fn scenario(id: &'static str, title: &'static str, caption: &'static str) -> Scenario {
@@ -30,7 +29,6 @@ pub(super) const ALL: &[(bool, Listing)] = &[
         ],
         keywords: &["consistent cut", "global state", "marker", "checkpoint", "Flink"],
         has_tour: false,
-        thumbnail: &Thumbnail { members: "sss", flights: &[[0, 2, 2, 0, 6, 29], [1, 0, 2, 0, 35, 58], [0, 1, 1, 0, 35, 60], [0, 2, 1, 0, 35, 57], [2, 0, 1, 0, 57, 80], [2, 1, 1, 0, 57, 79], [1, 0, 1, 0, 60, 87], [1, 2, 1, 0, 60, 76]], leads: &[] },
     }),
     (cfg!(feature = "byzantine-generals"), Listing {
         meta: &Meta {
@@ -50,7 +48,6 @@ pub(super) const ALL: &[(bool, Listing)] = &[
         ],
         keywords: &["oral messages", "OM(m)", "interactive consistency", "BFT", "traitor", "3f+1"],
         has_tour: false,
-        thumbnail: &Thumbnail { members: "ssss", flights: &[[0, 1, 0, 0, 9, 42], [0, 2, 0, 0, 9, 45], [0, 3, 0, 0, 9, 41], [3, 1, 0, 0, 41, 74], [3, 2, 0, 0, 41, 74], [1, 2, 0, 0, 42, 76], [1, 3, 0, 0, 42, 81], [2, 1, 0, 0, 45, 78], [2, 3, 0, 0, 45, 77]], leads: &[] },
     }),
     (cfg!(feature = "hash-ring"), Listing {
         meta: &Meta {
@@ -68,7 +65,6 @@ pub(super) const ALL: &[(bool, Listing)] = &[
         ],
         keywords: &["sharding", "partitioning", "virtual nodes", "DHT", "Dynamo", "Cassandra"],
         has_tour: false,
-        thumbnail: &Thumbnail { members: "ssssss", flights: &[[4, 0, 1, 0, 6, 34], [0, 1, 0, 0, 34, 64], [0, 2, 0, 0, 34, 59], [0, 3, 0, 0, 34, 55], [0, 4, 0, 0, 34, 57], [0, 5, 0, 0, 34, 53], [1, 4, 0, 0, 64, 86]], leads: &[] },
     }),
     (cfg!(feature = "chain"), Listing {
         meta: &Meta {
@@ -89,7 +85,6 @@ pub(super) const ALL: &[(bool, Listing)] = &[
         ],
         keywords: &["head", "tail", "fail-stop", "linearizability", "CRAQ"],
         has_tour: false,
-        thumbnail: &Thumbnail { members: "ssss", flights: &[[1, 2, 0, 0, 2, 13], [2, 3, 0, 0, 13, 23], [3, 2, 1, 0, 23, 34], [2, 1, 1, 0, 34, 44], [1, 2, 0, 0, 47, 59], [2, 3, 0, 0, 59, 73], [3, 2, 1, 0, 73, 83], [2, 1, 1, 0, 83, 94]], leads: &[] },
     }),
     (cfg!(feature = "swim"), Listing {
         meta: &Meta {
@@ -111,6 +106,5 @@ pub(super) const ALL: &[(bool, Listing)] = &[
         ],
         keywords: &["membership", "failure detector", "gossip", "incarnation", "memberlist", "Consul"],
         has_tour: false,
-        thumbnail: &Thumbnail { members: "ssss", flights: &[[0, 2, 0, 0, 3, 15], [1, 0, 0, 0, 3, 15], [2, 0, 2, 0, 15, 26], [0, 1, 2, 0, 15, 28], [2, 1, 1, 0, 31, 47], [2, 0, 1, 0, 31, 43], [0, 1, 0, 0, 50, 62], [1, 2, 0, 0, 50, 58], [2, 0, 0, 0, 50, 65], [2, 1, 2, 0, 58, 74], [1, 0, 2, 0, 62, 78], [0, 2, 2, 0, 65, 77], [3, 1, 0, 0, 81, 93], [3, 0, 2, 0, 81, 93], [3, 1, 2, 0, 81, 92], [3, 2, 2, 0, 81, 90]], leads: &[] },
     }),
 ];

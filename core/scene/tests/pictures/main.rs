@@ -7,4 +7,5 @@ mod figures;
 mod findings;
 mod space_time;
 mod support;
+mod thumbnails;
 mod topology;

@@ -1,16 +1,16 @@
 //! The catalogue: the systems in this build, grouped as in a course, and a search for systems, lessons and scenarios.
 
 mod search;
+mod thumbnails;
 
 use super::course::lesson_list;
-use super::thumbnail::{Thumbnail, use_thumbnail_playback};
 use crate::components::panel::ToolPanel;
 use crate::navigation::{fragment, location};
 use crate::playback::tour;
 use crate::protocols::Listing;
 use crate::state::{DialogKind, LayoutAction, RunAction, use_dispatcher, use_drafts};
 use crate::ui::storage::Storage;
-use crate::ui::{ByAddress, Icon, IconImage};
+use crate::ui::{Icon, IconImage};
 use playground_core::scenario::Scenario;
 use playground_service::address::TOUR_NAME;
 use search::Query;
@@ -58,7 +58,7 @@ fn is_system(listing: &Listing) -> bool {
 pub fn Catalogue() -> Html {
     let (dispatcher, drafts) = (use_dispatcher(), use_drafts());
     let search = use_state(|| drafts.get(SEARCH_DRAFT));
-    use_thumbnail_playback(PANEL_ID);
+    use_effect_with((), |()| thumbnails::load());
     let oninput = {
         let (drafts, set_search) = (drafts.clone(), search.setter());
         move |event: InputEvent| {
@@ -147,7 +147,7 @@ fn card(listing: &Listing, query: Option<&Query>, on_open: &Callback<String>) ->
     html! {
         <li key={meta.slug}>
             <button type="button" class="card" onclick={on_open.reform(move |_| fragment.clone())}>
-                <Thumbnail clip={ByAddress(listing.thumbnail)} />
+                { thumbnails::thumbnail(meta.slug) }
                 <span class="card-head">
                     <b>{ meta.title }</b>
                     if tour::was_finished(meta.slug) {

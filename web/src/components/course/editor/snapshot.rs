@@ -1,6 +1,5 @@
 //! A small picture of a run's last step, with the nodes' roles in words.
 
-use crate::components::thumbnail::node_positions;
 use crate::protocols;
 use crate::ui::dom;
 use gloo_timers::callback::Interval;
@@ -10,9 +9,13 @@ use playground_core::view::{Frame, Lens, MemberKind, NodeFrame, Rank, Status};
 use playground_scene::geometry::Point;
 use playground_scene::path::px;
 use playground_scene::words::{capitalised, counted, grouped};
+use std::f64::consts::{FRAC_PI_2, TAU};
 use std::rc::Rc;
 use yew::prelude::*;
 
+/// The size of the picture, in SVG units.
+const WIDTH: f64 = 128.0;
+const HEIGHT: f64 = 80.0;
 /// How long one replay may block the page at a time.
 const SLICE_MS: f64 = 4.0;
 /// The number of steps between two looks at the clock.
@@ -133,5 +136,52 @@ fn node_html(node: &NodeFrame, center: Point) -> Html {
                 <text x={px(center.x)} y={px(center.y)}>{ &node.name }</text>
             }
         </g>
+    }
+}
+
+/// Returns the centre of each member (`s` for a server, `c` for a client) in a picture of 128 by 80.
+///
+/// Servers form a ring. Clients form a column on its left, and from four clients on a second column on its right.
+fn node_positions(members: &str) -> Vec<Point> {
+    let clients = members.matches('c').count();
+    let servers = members.len() - clients;
+    let center = Point::new(if (1..4).contains(&clients) { 74.0 } else { 64.0 }, HEIGHT / 2.0);
+    let server_position = |index: usize| {
+        if servers == 1 {
+            return center;
+        }
+        let angle = TAU * index as f64 / servers as f64 - if servers == 2 { 0.0 } else { FRAC_PI_2 };
+        Point::new(center.x + 34.0 * angle.cos(), center.y + 27.0 * angle.sin())
+    };
+    let client_position = |index: usize| {
+        let (x, row, rows) = match clients {
+            0..4 => (14.0, index, clients),
+            _ if index.is_multiple_of(2) => (14.0, index / 2, clients.div_ceil(2)),
+            _ => (WIDTH - 14.0, index / 2, clients / 2),
+        };
+        Point::new(x, HEIGHT * (row as f64 + 0.5) / rows as f64)
+    };
+    let position = |(offset, kind): (usize, char)| {
+        let index = members[..offset].matches(kind).count();
+        if kind == 's' { server_position(index) } else { client_position(index) }
+    };
+    members.char_indices().map(position).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use playground_core::registry::cards;
+
+    #[test]
+    fn nodes_are_inside_the_picture_and_do_not_overlap() {
+        for card in cards() {
+            let (slug, positions) = (card.title.slug, node_positions(card.thumbnail().members));
+            for (index, position) in positions.iter().enumerate() {
+                assert!((10.0..=118.0).contains(&position.x) && (5.0..=75.0).contains(&position.y), "{slug}");
+                let is_apart = |other: &Point| other.distance(*position) > 9.0;
+                assert!(positions[..index].iter().all(is_apart), "{slug}: two nodes overlap");
+            }
+        }
     }
 }

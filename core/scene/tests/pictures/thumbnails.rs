@@ -1,0 +1,149 @@
+//! Checks that the catalogue's pictures, in `static/catalogue/thumbnails.svg`, are the systems' current figures.
+//!
+//! To regenerate them, run `UPDATE_EXPECT=1 cargo test -p playground-scene --test pictures thumbnails`.
+
+use expect_test::expect_file;
+use playground_core::registry::{Entry, catalogue};
+use playground_core::view::{Lens, Panel};
+use playground_scene::figures::{self, Canvas, plot};
+use playground_scene::geometry::{Point, Rect};
+use playground_scene::space_time::{Columns, Ordered, RunPage, Stamps};
+use playground_scene::{Form, Picture, Shape, flow, svg};
+
+const PATH: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../static/catalogue/thumbnails.svg");
+/// The room in which a figure is laid out, before the card scales it down.
+const WIDTH: f64 = 360.0;
+const HEIGHT: f64 = 220.0;
+
+/// The step of a system's first scenario that is shown. Any other system is shown at the end of that scenario.
+const STEPS: &[(&str, u64)] = &[
+    ("raft", 174),
+    ("paxos", 26),
+    ("multi-paxos", 46),
+    ("two-phase-commit", 12),
+    ("pbft", 28),
+    ("primary-backup", 80),
+    ("quorum", 23),
+    ("partition", 87),
+    ("anti-entropy", 17),
+    ("crdt", 16),
+    ("clocks", 8),
+    ("clock-sync", 16),
+    ("failure-detector", 712),
+    ("leader-election", 19),
+    ("lock", 29),
+    ("retry", 330),
+    ("circuit-breaker", 406),
+    ("snapshot", 12),
+    ("byzantine-generals", 10),
+    ("hash-ring", 16),
+    ("chain", 3),
+    ("swim", 40),
+];
+
+/// Returns a system's main figure, or else its first chart, or else its space-time diagram.
+fn picture(entry: &Entry) -> Picture {
+    let mut session = entry.scenario(entry.scenarios[0].id).unwrap().session;
+    let chosen = STEPS.iter().find(|(slug, _)| *slug == entry.meta.slug);
+    let step = session.seek(chosen.map_or(session.length(), |(_, step)| *step));
+    let (meta, frame) = (session.meta(), &session.frame(&Lens::default()));
+    if let Some(figure) = session.figures().first() {
+        return figures::draw(figure, &Canvas { width: WIDTH, height: HEIGHT, meta, frame });
+    }
+    for panel in &frame.overview {
+        if let Panel::Series(series) = panel {
+            return plot::draw_series(series, WIDTH);
+        }
+    }
+    let ordered = Ordered::new(session.excerpt(0, step), frame.nodes.len(), Stamps::None);
+    let columns = Columns::around(&ordered, 0, WIDTH);
+    let mut page = RunPage::new(meta, frame, &ordered, columns, (WIDTH, HEIGHT), false);
+    page.backdrop.shapes.extend(page.messages.into_iter().map(|(.., shape)| shape));
+    page.backdrop
+}
+
+/// The SVG elements of a picture without its legend, in whole pixels, which keeps the file small.
+struct Symbol {
+    elements: String,
+    height: f64,
+}
+
+impl Symbol {
+    fn add(&mut self, shape: Shape, origin: Point) {
+        let mut shape = shape.translate(origin);
+        if shape.attributes.iter().any(|(_, value)| value == flow::LEGEND_CLASS) {
+            if shape.offset.y > self.height / 2.0 {
+                self.height = self.height.min(shape.offset.y);
+            }
+            return;
+        }
+        let is_plain = shape.rotation == 0.0 && shape.style.opacity == 1.0;
+        match shape.form {
+            Form::Group(children) if is_plain => {
+                return children.into_iter().for_each(|child| self.add(child, shape.offset));
+            }
+            Form::Group(_) => {}
+            _ if shape.style.fill.is_none() && shape.style.stroke.is_none() => return,
+            _ if is_plain => apply_offset(&mut shape),
+            _ => {}
+        }
+        let (name, mut attributes) = svg::element(&shape, None);
+        // The attributes that repeat come first, and compress as one string.
+        attributes.sort_by_key(|(name, _)| is_geometry(name));
+        self.elements += &format!("<{name}");
+        for (name, value) in attributes {
+            let value = if is_geometry(name) { rounded(&value) } else { value.into() };
+            self.elements += &format!(" {name}=\"{value}\"");
+        }
+        self.elements.push('>');
+        match shape.form {
+            Form::Group(children) => children.into_iter().for_each(|child| self.add(child, Point::default())),
+            Form::Text(text) => self.elements += &svg::escape(&text.content),
+            _ => {}
+        }
+        self.elements += &format!("</{name}>");
+    }
+}
+
+fn is_geometry(attribute: &str) -> bool {
+    ["x", "y", "width", "height", "cx", "cy", "d", "transform"].contains(&attribute)
+}
+
+/// Moves a shape's offset into its coordinates, if it has any.
+fn apply_offset(shape: &mut Shape) {
+    let (x, y) = match &mut shape.form {
+        Form::Rect(Rect { x, y, .. }, _) | Form::Circle(Point { x, y }, _) => (x, y),
+        Form::Text(text) => (&mut text.at.x, &mut text.at.y),
+        _ => return,
+    };
+    let offset = std::mem::take(&mut shape.offset);
+    (*x, *y) = (*x + offset.x, *y + offset.y);
+}
+
+/// Rounds the numbers in a text. Those under 10 stay, since they draw small signs.
+fn rounded(text: &str) -> String {
+    let is_separator = |letter: char| !letter.is_ascii_digit() && letter != '.';
+    let round = |part: &str| {
+        let (number, separator) = part.split_at(part.trim_end_matches(is_separator).len());
+        match number.parse::<f64>() {
+            Ok(number) if number >= 10.0 => format!("{}{separator}", number.round()),
+            _ => part.to_owned(),
+        }
+    };
+    text.split_inclusive(is_separator).map(round).collect()
+}
+
+#[test]
+fn the_catalogue_shows_each_system_by_its_current_figure() {
+    playground_quickjs::install();
+    let mut file = String::from("<svg xmlns=\"http://www.w3.org/2000/svg\" id=\"thumbnails\">\n");
+    for entry in catalogue().iter().chain(playground_program::catalogue::programs()) {
+        let (slug, Picture { width, height, shapes }) = (entry.meta.slug, picture(entry));
+        let mut symbol = Symbol { elements: String::new(), height };
+        shapes.into_iter().for_each(|shape| symbol.add(shape, Point::default()));
+        let Symbol { elements, height } = symbol;
+        assert!(!elements.is_empty(), "{slug}");
+        file += &format!("<symbol id=\"thumbnail-{slug}\" viewBox=\"0 0 {width:.0} {height:.0}\">{elements}</symbol>\n");
+    }
+    expect_file![PATH].assert_eq(&(file + "</svg>\n"));
+}
