@@ -24,6 +24,7 @@ mod browser;
 mod bundle;
 mod checks;
 mod command;
+mod function_order;
 mod imports;
 mod install;
 mod installation;

@@ -1,5 +1,5 @@
 //! Trunk's hook. It adds the [bundled scripts](crate::bundle), joins the style sheets, so that a visitor makes one request for
-//! them, and adds hashes to the built site.
+//! them, [sorts the functions](crate::function_order) of a release, and adds hashes to the built site.
 //!
 //! **Those of three folders.** Trunk puts a hash into the name of every file but a worker's and those that it copies. The hook
 //! puts one into the names of the folders `programs`, `worker` and `standalone`, and writes those names into the page. A page
@@ -43,6 +43,9 @@ const RELOAD_SCRIPT_MARK: &str = "{{__TRUNK_ADDRESS__}}";
 /// Completes the site in Trunk's staging folder.
 pub(crate) fn run() -> Result<()> {
     let site = PathBuf::from(env::var_os("TRUNK_STAGING_DIR").context("`post-build` is for Trunk to call")?);
+    if env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release") {
+        crate::function_order::sort_modules(&site)?;
+    }
     crate::bundle::write(&site.join("programs"))?;
     complete(&site)
 }

@@ -1,0 +1,182 @@
+//! Sorts the functions of a wasm module so that similar ones are neighbours, which compresses better, and removes their names.
+//!
+//! wasm-opt can sort by name. But the instances of a generic function differ only in a hash there, and so stay in random order.
+
+use std::convert::Infallible;
+use std::path::Path;
+use std::{fs, thread};
+
+use anyhow::{Context, Result};
+use walkdir::WalkDir;
+use wasm_encoder::reencode::{Error, Reencode};
+use wasm_encoder::{CodeSection, FunctionSection, Module};
+use wasmparser::{
+    CodeSectionReader, CustomSectionReader, FunctionBody, FunctionSectionReader, KnownCustom, Name, Parser,
+    Payload, TypeRef,
+};
+
+/// Rewrites every module in a folder and its subfolders.
+pub(crate) fn sort_modules(folder: &Path) -> Result<()> {
+    let rewrite = |path: &Path| -> Result<()> { Ok(fs::write(path, sorted(&fs::read(path)?)?)?) };
+    thread::scope(|scope| {
+        let mut threads = vec![];
+        for entry in WalkDir::new(folder) {
+            let path = entry?.into_path();
+            if path.extension().is_some_and(|ending| ending == "wasm") {
+                threads.push(scope.spawn(move || {
+                    rewrite(&path).with_context(|| format!("cannot sort {}", path.display()))
+                }));
+            }
+        }
+        threads.into_iter().try_for_each(|thread| thread.join().expect("sorting does not panic"))
+    })
+}
+
+fn sorted(bytes: &[u8]) -> Result<Vec<u8>> {
+    let (imports, mut functions) = read_functions(bytes)?;
+    functions.sort_by_key(|own| (own.name, own.body.as_bytes().len(), own.body.as_bytes()));
+    let mut new_indices = Vec::from_iter(0..imports + functions.len() as u32);
+    for (new_index, function) in (imports..).zip(&functions) {
+        new_indices[function.index as usize] = new_index;
+    }
+    let mut module = Module::new();
+    Reordering { functions: &functions, new_indices }.parse_core_module(
+        &mut module,
+        Parser::new(0),
+        bytes,
+    )?;
+    Ok(module.finish())
+}
+
+/// A function that a module defines.
+struct Function<'a> {
+    index: u32,
+    type_index: u32,
+    /// The name that it shares with the other instances of a generic function.
+    name: &'a str,
+    body: FunctionBody<'a>,
+}
+
+/// Returns the number of imported functions, and the defined ones.
+fn read_functions(bytes: &[u8]) -> Result<(u32, Vec<Function<'_>>)> {
+    let (mut imports, mut types, mut functions) = (0, Vec::<u32>::new(), vec![]);
+    for payload in Parser::new(0).parse_all(bytes) {
+        match payload? {
+            Payload::ImportSection(section) => {
+                for import in section.into_imports() {
+                    imports += u32::from(matches!(import?.ty, TypeRef::Func(_)));
+                }
+            }
+            Payload::FunctionSection(section) => types = section.into_iter().collect::<Result<_, _>>()?,
+            Payload::CodeSectionEntry(body) => {
+                let at = functions.len();
+                functions.push(Function {
+                    index: imports + at as u32,
+                    type_index: types[at],
+                    name: "",
+                    body,
+                });
+            }
+            Payload::CustomSection(section) => {
+                let KnownCustom::Name(subsections) = section.as_known() else { continue };
+                for subsection in subsections {
+                    let Name::Function(names) = subsection? else { continue };
+                    for naming in names {
+                        let naming = naming?;
+                        if let Some(at) = naming.index.checked_sub(imports) {
+                            functions[at as usize].name = generic_name(naming.name);
+                        }
+                    }
+                }
+            }
+            _ => {}
+        }
+    }
+    Ok((imports, functions))
+}
+
+/// Removes the hash from a name. Drop glue also has its type there.
+fn generic_name(name: &str) -> &str {
+    const DROP_GLUE: &str = "core::ptr::drop_in_place";
+    if name.starts_with(DROP_GLUE) {
+        DROP_GLUE
+    } else {
+        name.rsplit_once("::h").map_or(name, |(path, _)| path)
+    }
+}
+
+/// Copies a module with its functions in another order, and without custom sections.
+struct Reordering<'a> {
+    functions: &'a [Function<'a>],
+    /// The new index of each function, by its old one.
+    new_indices: Vec<u32>,
+}
+
+impl Reencode for Reordering<'_> {
+    type Error = Infallible;
+
+    fn function_index(&mut self, index: u32) -> Result<u32, Error> {
+        Ok(self.new_indices[index as usize])
+    }
+
+    fn parse_function_section(
+        &mut self,
+        section: &mut FunctionSection,
+        _: FunctionSectionReader<'_>,
+    ) -> Result<(), Error> {
+        for function in self.functions {
+            section.function(function.type_index);
+        }
+        Ok(())
+    }
+
+    fn parse_code_section(
+        &mut self,
+        section: &mut CodeSection,
+        _: CodeSectionReader<'_>,
+    ) -> Result<(), Error> {
+        self.functions
+            .iter()
+            .try_for_each(|function| self.parse_function_body(section, function.body.clone()))
+    }
+
+    fn parse_custom_section(&mut self, _: &mut Module, _: CustomSectionReader<'_>) -> Result<(), Error> {
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use wasm_encoder::{EntityType, ExportKind, ExportSection, ImportSection, NameMap, NameSection};
+
+    /// Returns a module that imports function 0 and exports one. Each other function is given as its type and its callees.
+    fn module(functions: &[(u32, &[u32])], exported: u32) -> Module {
+        let (mut module, mut types, mut code) = (Module::new(), FunctionSection::new(), CodeSection::new());
+        for (type_index, callees) in functions {
+            let mut body = wasm_encoder::Function::new([]);
+            for callee in *callees {
+                body.instructions().call(*callee);
+            }
+            body.instructions().end();
+            types.function(*type_index);
+            code.function(&body);
+        }
+        module.section(ImportSection::new().import("host", "log", EntityType::Function(0))).section(&types);
+        module.section(ExportSection::new().export("main", ExportKind::Func, exported)).section(&code);
+        module
+    }
+
+    #[test]
+    fn instances_are_sorted_by_their_code_and_references_follow_them() {
+        let (mut names, mut section) = (NameMap::new(), NameSection::new());
+        for (index, name) in (0..).zip(["log", "push::h01", "main::h02", "push::h03"]) {
+            names.append(index, name);
+        }
+        section.functions(&names);
+        let mut before = module(&[(1, &[0, 0]), (0, &[1, 3]), (2, &[0])], 2);
+        before.section(&section);
+        let after = module(&[(0, &[3, 2]), (2, &[0]), (1, &[0, 0])], 1);
+        assert_eq!(sorted(&before.finish()).unwrap(), after.finish());
+    }
+}
