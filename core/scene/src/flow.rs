@@ -73,7 +73,8 @@ pub fn legend(entries: impl IntoIterator<Item = (Picture, impl AsRef<str>)>, wid
         );
         row([sample, words], 6.0, Anchor::Middle)
     });
-    let Picture { width, height, shapes } = column(rows(entries, 16.0, Anchor::Middle, width), 2.0, Anchor::Start);
+    let Picture { width, height, shapes } =
+        column(rows(entries, 16.0, Anchor::Middle, width), 2.0, Anchor::Start);
     Picture::new(width, height, [Shape::group(shapes).class(LEGEND_CLASS)])
 }
 

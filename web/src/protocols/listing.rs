@@ -41,4 +41,6 @@ impl Listing {
             scenarios: entry.scenarios,
             keywords: entry.keywords(),
             has_tour: entry.tour.is_some(),
-}}}
+        }
+    }
+}

@@ -3,6 +3,7 @@
 use super::DEPTH_MAX;
 use super::scan::{Scanner, Unreadable};
 use super::value::Value;
+use crate::base::compact::parse_decimal;
 
 impl Scanner<'_> {
     pub(super) fn skip_json_blanks(&mut self) {
@@ -87,11 +88,7 @@ fn atom(word: &str) -> Option<Value> {
         "false" => Value::Bool(false),
         _ => match word.parse() {
             Ok(number) => Value::Int(number),
-            Err(_) => word
-                .parse::<f64>()
-                .ok()
-                .filter(|number| number.is_finite())
-                .map(|_| Value::Number(word.into()))?,
+            Err(_) => parse_decimal(word).map(|_| Value::Number(word.into()))?,
         },
     })
 }

@@ -143,7 +143,9 @@ fn the_catalogue_shows_each_system_by_its_current_figure() {
         shapes.into_iter().for_each(|shape| symbol.add(shape, Point::default()));
         let Symbol { elements, height } = symbol;
         assert!(!elements.is_empty(), "{slug}");
-        file += &format!("<symbol id=\"thumbnail-{slug}\" viewBox=\"0 0 {width:.0} {height:.0}\">{elements}</symbol>\n");
+        file += &format!(
+            "<symbol id=\"thumbnail-{slug}\" viewBox=\"0 0 {width:.0} {height:.0}\">{elements}</symbol>\n"
+        );
     }
     expect_file![PATH].assert_eq(&(file + "</svg>\n"));
 }
