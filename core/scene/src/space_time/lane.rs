@@ -42,7 +42,7 @@ impl Lane {
     pub(super) fn shape(&self, area: Rect, pitch: f64, has_name: bool) -> Shape {
         let (color, dashes): (_, &[f64]) = match self.row.fault {
             _ if self.is_selected => (Color::Accent, &[]),
-            Some(Fault::Byzantine) => (Color::Danger, &[10.0, 3.0, 2.0, 3.0]),
+            Some(Fault::Byzantine) => (Color::Ink, &[10.0, 3.0, 2.0, 3.0]),
             Some(_) => (Color::Edge, &[2.0, 5.0]),
             None => (if pitch < 18.0 { Color::Hairline } else { Color::Edge }, &[]),
         };
@@ -66,8 +66,7 @@ impl Lane {
     /// Draws the name and the role. Where there is no room for both, a fault takes the place of the role.
     fn name(&self, right: f64, pitch: f64) -> Vec<Shape> {
         let Row { name, role, fault, is_leader, is_group, .. } = &self.row;
-        let color =
-            if matches!(fault, Some(Fault::Crashed | Fault::Byzantine)) { Color::Danger } else { Color::Ink };
+        let color = Color::Ink;
         let is_beside = pitch < TWO_LINES;
         let has_role = !role.is_empty() && (fault.is_none() || pitch >= 54.0);
         let notes = [

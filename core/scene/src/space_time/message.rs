@@ -77,7 +77,7 @@ impl Message {
     pub fn shape(&self, within: Rect) -> Shape {
         let mut shapes = vec![];
         if let Some(visible) = self.arrow.between(within.x, within.right()) {
-            let color = if self.is_forged { Color::Danger } else { self.color };
+            let color = if self.is_forged { Color::Ink } else { self.color };
             let line = |data| Shape::path(data).stroke(color, self.width).class("stroke-line");
             let shaft = if self.is_forged { visible.part(0.0, 0.5) } else { visible }.shaft();
             shapes.extend(self.id.map(|_| Shape::path(shaft.clone()).class("stroke-hit")));

@@ -119,9 +119,17 @@ impl<'a> Layout<'a> {
             diagram.spans.push(Span::across(SpanKind::Shade(tone, shade), ends, area));
             diagram.spans.push(Span::new(SpanKind::Shade(tone, rule), ends, area.y - 1.5, 3.0));
             let tally_x = ends.1 - scale.tally_width(band);
-            diagram
-                .messages
-                .extend(band.arrows.iter().map(|arrow| self.message(arrow, (x, tally_x - 1.0), tone)));
+            for arrow in &band.arrows {
+                let message = self.message(arrow, (x, tally_x - 1.0), tone);
+                if arrow.is_current {
+                    // It lies on a highlight above all others, so that it can be followed through a crowded phase.
+                    let highlight =
+                        Shape::path(message.arrow.shaft()).stroke(Color::Changed, 11.0).round_caps();
+                    front.insert(0, Shape::group([highlight, message.shape(area)]));
+                } else {
+                    diagram.messages.push(message);
+                }
+            }
             front.push(self.heading(column, Some(index) <= reached));
             front.push(Shape::group(band.tallies.iter().map(|(row, it)| {
                 tally::tally(figure, band, *it, scale, tone)
