@@ -9,6 +9,7 @@ mod queue;
 mod ring;
 mod sets;
 mod states;
+mod strip;
 mod trees;
 
 use crate::{Anchor, Color, Font, Picture, flow, space_time};
@@ -48,6 +49,14 @@ impl Canvas<'_> {
 
 /// Lays out a figure with its legend.
 pub fn draw(figure: &Figure, canvas: &Canvas<'_>) -> Picture {
+    let strip =
+        figure.strip.as_ref().map(|strip| strip::draw(strip, canvas)).filter(|strip| strip.height > 0.0);
+    let Some(strip) = strip else { return draw_body(figure, canvas) };
+    let body = draw_body(figure, &Canvas { height: canvas.height - strip.height - LEGEND_GAP, ..*canvas });
+    flow::column([body, strip], LEGEND_GAP, Anchor::Start)
+}
+
+fn draw_body(figure: &Figure, canvas: &Canvas<'_>) -> Picture {
     match &figure.body {
         FigureBody::Sequence(body) => space_time::sequence(body, canvas),
         FigureBody::Stamped(body) => space_time::stamped(body, canvas),

@@ -53,7 +53,7 @@ fn render(figure: &Figure, canvas: &figures::Canvas<'_>) -> Html {
             <figcaption>{ &figure.title }</figcaption>
             <div class="drawing" aria-hidden="true">{ drawing }</div>
             <ul class="hidden">
-                for line in figure.body.describe() {
+                for line in figure.describe() {
                     <li>{ line }</li>
                 }
             </ul>

@@ -11,6 +11,7 @@ pub mod sequence;
 pub mod sets;
 pub mod stamped;
 pub mod states;
+pub mod strip;
 pub mod trees;
 
 use super::StepSubject;
@@ -23,6 +24,8 @@ pub struct Figure {
     pub title: String,
     /// What is drawn.
     pub body: FigureBody,
+    /// Logs that are drawn under the body.
+    pub strip: Option<strip::LogStrip>,
     /// One sentence that says what the picture shows at this step. May be empty.
     pub conclusion: String,
     /// Whether that sentence reports harm, such as a stale read.
@@ -37,10 +40,20 @@ impl Figure {
         Self {
             title: title.into(),
             body,
+            strip: None,
             conclusion: String::new(),
             is_harmful: false,
             subject: StepSubject::default(),
         }
+    }
+
+    /// Returns the text equivalent of the body and the strip, one sentence or row a line.
+    pub fn describe(&self) -> Vec<String> {
+        let mut lines = self.body.describe();
+        if let Some(strip) = &self.strip {
+            lines.extend(strip.rows.iter().map(strip::StripRow::describe));
+        }
+        lines
     }
 
     /// Sets the subject.
