@@ -4,19 +4,13 @@ use playground_engine::action::Command;
 use playground_engine::id::NodeId;
 use playground_engine::tour::{Tour, TourContext, ask};
 use playground_engine::tour_steps;
-use playground_engine::view::{CellState, LogView, MemberKind, NodeFrame, Panel, QuorumView, Rank};
+use playground_engine::view::{CellState, LogView, NodeFrame, Panel, QuorumView, Rank};
 
-/// In the tour, the primary sends different orders to different replicas, and the correct replicas still agree.
+/// The tour follows an honest request through its phases. Then the primary sends different orders to different replicas, and the correct replicas still agree.
 pub(super) static TOUR: Tour = Tour {
     params: &[("clients", 2), ("view-change-timeout-ms", 120)],
     seed: 188,
     tempo: 25,
-    // The tour explains only one certificate, and the faulty primary's count proves nothing.
-    shows_ring: |node, ring| {
-        node.id != FAULTY
-            && !ring.purpose.contains(" prepared at ")
-            && !ring.purpose.starts_with("view-changes")
-    },
     ..Tour::of(STEPS)
 };
 
@@ -24,27 +18,44 @@ pub(super) static TOUR: Tour = Tour {
 const FAULTY: NodeId = NodeId(0);
 /// Its behaviour, counted from 1: it sends a different order to every second node.
 const EQUIVOCATES: u8 = 2;
-/// Number of requests, and so of entries in each log.
-const REQUESTS: usize = 2;
+/// The number of requests before the lie. It is even, because equivocation swaps an odd sequence number with the next.
+const HONEST_REQUESTS: usize = 2;
+/// The number of all requests, and so of entries in each log.
+const REQUESTS: usize = HONEST_REQUESTS + 2;
+const CLIENTS: [NodeId; 2] = [NodeId(4), NodeId(5)];
 
 tour_steps! { list STEPS;
     |_| Some(FAULTY) =>
         "In PBFT, four servers called replicas store the same x. The primary, {who}, puts requests in order.";
-    |_| Some(FAULTY) =>
+    |_| Some(CLIENTS[0]) =>
+        "First, everyone is honest. The client {who} asks the primary to write x = 5.",
+        does |_| vec![write(CLIENTS[0], 5)];
+    |seen| honest(seen).find(|node| order(node, 1).is_some()).map(|node| node.id) =>
+        "The primary’s pre-prepare gives the request sequence number 1. {who} repeats that to all in a prepare.";
+    |seen| seen.servers().find(|node| has_quorum(node)).map(|node| node.id) =>
+        "{who} has 2 matching prepares. With the primary, three replicas agree: a quorum. So it sends a commit.";
+    |seen| seen.servers().find(|node| has_executed(node, 1)).map(|node| node.id) =>
+        "{who} has 3 matching commits, so it executes the request and replies.";
+    |seen| Some(CLIENTS[0]).filter(|client| has_result(seen, *client)) =>
+        "One reply could be a lie. {who} has 2 that match, so it accepts the result.";
+    |_| Some(CLIENTS[1]) =>
+        "Now {who} reads x. Watch its request pass through the same phases.",
+        does |_| vec![ask(CLIENTS[1], 1, &[0, 0])];
+    |seen| Some(FAULTY).filter(|_| has_result(seen, CLIENTS[1]) && all_executed(seen, HONEST_REQUESTS)) =>
         "A replica that may lie is called Byzantine. Your turn: make {who} lie.",
         turn "Make {who} lie", |_| vec![lie()];
     |seen| seen.node(FAULTY).filter(|node| node.behaviour.is_some()).map(|node| node.id) =>
         "c1 writes x = 3, and c2 writes x = 7. The last write wins, so the order matters.",
-        does |seen| [vec![lie()], write(seen)].concat();
+        does |_| vec![lie(), write(CLIENTS[0], 3), write(CLIENTS[1], 7)];
     |seen| Some(FAULTY).filter(|_| are_told_two_orders(seen)) =>
         "{who} proposes an order in pre-prepare messages, but it lies: n3 gets one order, n2 and n4 the other.";
     |seen| honest(seen).find(|node| is_short_of_one(node)).map(|node| node.id) =>
-        "Replicas vote twice: prepare, then commit. Committing takes a quorum, three matching votes. There are only two.";
+        "The votes are split. {who} has only 2 of the 3 matching commits that it needs.";
     |_| Some(FAULTY) =>
         "Why three? {who} can vote for both orders, a correct replica for only one. So both cannot get three.";
     |seen| honest(seen).find(|node| node.view.rank == Rank::Leads).map(|node| node.id) =>
         "Nothing commits, so the others time out and replace {old}. After this view change, {who} is the primary.";
-    |seen| honest(seen).next().filter(|_| honest(seen).all(has_written)).map(|node| node.id) =>
+    |seen| honest(seen).next().filter(|_| all_executed(seen, REQUESTS)).map(|node| node.id) =>
         "n2, n3 and n4 agree. With 3f + 1 replicas and quorums of 2f + 1, PBFT tolerates f Byzantine replicas.";
 }
 
@@ -52,10 +63,9 @@ fn lie() -> Command {
     Command::Byzantine { node: FAULTY, behaviour: EQUIVOCATES }
 }
 
-/// Each client asks the primary to write x.
-fn write(seen: &TourContext<'_>) -> Vec<Command> {
-    let clients = seen.frame.nodes.iter().filter(|node| node.kind == MemberKind::Client);
-    clients.zip([3, 7]).map(|(node, value)| ask(node.id, 0, &[0, value, 0])).collect()
+/// A client asks the primary to write x.
+fn write(client: NodeId, value: u64) -> Command {
+    ask(client, 0, &[0, value, 0])
 }
 
 fn honest<'a>(seen: &'a TourContext<'_>) -> impl Iterator<Item = &'a NodeFrame> + use<'a> {
@@ -66,15 +76,15 @@ fn log(node: &NodeFrame) -> Option<&LogView> {
     node.view.panels.iter().find_map(|panel| if let Panel::Log(log) = panel { Some(log) } else { None })
 }
 
-/// Returns the requests in a node's log in order, or `None` until it has all of them.
-fn order(node: &NodeFrame) -> Option<Vec<&str>> {
+/// Returns the requests in a node's log in order, or `None` until it has `count` of them.
+fn order(node: &NodeFrame, count: usize) -> Option<Vec<&str>> {
     let cells = log(node)?.cells.iter().filter(|cell| cell.state != CellState::Gap);
     let order: Vec<&str> = cells.map(|cell| cell.text.as_str()).collect();
-    (order.len() >= REQUESTS).then_some(order)
+    (order.len() >= count).then_some(order)
 }
 
 fn are_told_two_orders(seen: &TourContext<'_>) -> bool {
-    let orders: Option<Vec<_>> = honest(seen).map(order).collect();
+    let orders: Option<Vec<_>> = honest(seen).map(|node| order(node, REQUESTS)).collect();
     orders.is_some_and(|orders| orders.iter().any(|order| *order != orders[0]))
 }
 
@@ -84,9 +94,21 @@ fn is_short_of_one(node: &NodeFrame) -> bool {
     node.view.quorum.as_ref().is_some_and(counts)
 }
 
-fn has_written(node: &NodeFrame) -> bool {
-    let is_done = |log: &LogView| {
-        log.flags.iter().any(|flag| flag.label == "executed" && flag.index >= REQUESTS as u64)
-    };
+/// Returns whether a node has a quorum. A replica's first is of prepares, and a client's is of replies.
+fn has_quorum(node: &NodeFrame) -> bool {
+    node.view.quorum.as_ref().is_some_and(QuorumView::is_reached)
+}
+
+fn has_result(seen: &TourContext<'_>, client: NodeId) -> bool {
+    seen.node(client).is_some_and(has_quorum)
+}
+
+fn has_executed(node: &NodeFrame, count: usize) -> bool {
+    let is_done =
+        |log: &LogView| log.flags.iter().any(|flag| flag.label == "executed" && flag.index >= count as u64);
     log(node).is_some_and(is_done)
+}
+
+fn all_executed(seen: &TourContext<'_>, count: usize) -> bool {
+    honest(seen).all(|node| has_executed(node, count))
 }
