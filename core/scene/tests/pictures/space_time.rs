@@ -92,6 +92,8 @@ fn pbft_shows_every_phase_and_threshold_in_a_frame_and_on_a_phone() {
         let mut shown: Vec<_> = words(&picture).iter().map(|word| word.replace(' ', "")).collect();
         assert_eq!(shown.iter().filter(|word| *word == "primary").count(), 1, "n2 is no primary in view 0");
         shown.retain(|word| word.contains('=') || word == "request");
+        let logs = shown.split_off(7);
+        assert_eq!(logs, ["H=16", "x=11"].repeat(4), "{width}");
         assert_eq!(shown, ["request", "2f=2", "2f+1=3", "2f+1=3", "2f=2", "2f+1=3", "f+1=2"], "{width}");
         assert_eq!(faults(&format!("phases {width}"), &Picture { width, ..picture }), [""; 0]);
     }

@@ -1,6 +1,10 @@
 //! The figure of `pbft`.
 
-use super::figures_at;
+use super::{annotations_at, figures_at};
+use expect_test::expect;
+use playground_core::registry::find;
+use playground_core::view::Lens;
+use playground_core::view::figure::strip::StripRow;
 use playground_core::view::figure::{Figure, FigureBody};
 
 fn figure(scenario: &str, step: u64) -> Figure {
@@ -10,6 +14,40 @@ fn figure(scenario: &str, step: u64) -> Figure {
 fn bands(figure: &Figure) -> Vec<&'static str> {
     let FigureBody::Sequence(body) = &figure.body else { panic!("not a sequence figure") };
     body.bands().map(|band| band.label).collect()
+}
+
+/// Returns the phase strip, and a line for each card.
+fn cards(scenario: &str, step: u64) -> String {
+    let annotations = annotations_at("pbft", scenario, step);
+    let track = annotations.phases.unwrap();
+    let mut lines = vec![format!("{}: {}", track.title, track.phases[track.current.unwrap()])];
+    for card in annotations.cards {
+        let epoch = card.epoch.map(|epoch| epoch.text + if epoch.is_old { " (old)" } else { "" });
+        let parts = [card.role].into_iter().chain(epoch).chain([card.value]);
+        lines.push(parts.chain(card.counters.iter().map(ToString::to_string)).collect::<Vec<_>>().join(", "));
+    }
+    lines.join("\n")
+}
+
+/// Returns the rows of the strip, and the conclusion.
+fn logs(scenario: &str, step: u64) -> String {
+    let figure = figure(scenario, step);
+    figure
+        .strip
+        .unwrap()
+        .rows
+        .iter()
+        .map(StripRow::describe)
+        .chain([figure.conclusion])
+        .collect::<Vec<_>>()
+        .join("\n")
+}
+
+/// Returns the title, and the description of each phase with this label.
+fn phase(scenario: &str, step: u64, label: &str) -> String {
+    let figure = figure(scenario, step);
+    let lines = figure.describe().into_iter().filter(|line| line.contains(&format!(", {label}: ")));
+    [figure.title].into_iter().chain(lines).collect::<Vec<_>>().join("\n")
 }
 
 #[test]
@@ -76,11 +114,131 @@ fn a_view_change_has_its_own_phases() {
 #[test]
 fn two_byzantine_replicas_of_four_cause_disagreement() {
     let figure = figure("too-many-traitors", 60);
-    let forgery = "view 0, pre-prepare: n1 to n3 for A; n1 to n2, n4 for B, forged. n3 holds A, n4 holds B.";
+    let forgery = "view 0, pre-prepare: n1 to n3 for B; n1 to n2, n4 for A, forged. n3 holds B, n4 holds A.";
     assert!(figure.body.describe().iter().any(|line| line == forgery));
     assert_eq!(
         figure.conclusion,
-        "n3 executed A and n4 executed B at sequence number 1: two correct replicas disagree."
+        "n3 executed c2’s x ← 10 and n4 executed c1’s x ← 1 at sequence number 1: two correct replicas disagree."
     );
     assert!(figure.is_harmful);
+}
+
+#[test]
+fn a_counter_names_the_phase_that_is_open() {
+    expect![[r#"
+        Sequence number 1: commit
+        primary, view 0, x = 0, commits 2 of 3
+        backup, view 0, x = 0, commits 1 of 3
+        backup, view 0, x = 0, commits 2 of 3
+        backup, view 0, x = 0, commits 2 of 3
+        client, x ← 5…, replies 0 of 2"#]]
+    .assert_eq(&cards("normal-request", 17));
+    expect![[r#"
+        Sequence number 4: stable
+        primary, view 0, x = 4, checkpoints 2 of 3
+        backup, view 0, x = 4
+        backup, view 0, x = 4, checkpoints 2 of 3
+        backup, view 0, x = 4, checkpoints 3 of 3
+        client, x ← 4: ok"#]]
+    .assert_eq(&cards("checkpoint", 125));
+}
+
+#[test]
+fn a_replaced_primary_is_old() {
+    expect![[r#"
+        To view 1: new-view
+        primary, view 0 (old), x = 0
+        primary, view 1, x = 0, view-changes 3 of 3
+        backup, to view 1, x = 0
+        backup, to view 1, x = 0
+        client, x ← 5…, replies 0 of 2"#]]
+    .assert_eq(&cards("silent-primary", 25));
+}
+
+#[test]
+fn a_stable_checkpoint_moves_the_watermarks() {
+    expect![[r#"
+        n1: number 1 is x ← 1 (executed); number 2 is x ← 2 (executed); number 3 is x ← 3 (executed); number 4 is x ← 4 (executed); watermarks 0 and 8; x = 4.
+        n2: h = 4 (stable checkpoint); watermarks 4 and 12; x = 4.
+        n3: number 1 is x ← 1 (executed); number 2 is x ← 2 (executed); number 3 is x ← 3 (executed); number 4 is x ← 4 (executed); watermarks 0 and 8; x = 4.
+        n4: h = 4 (stable checkpoint); watermarks 4 and 12; x = 4.
+        The checkpoint is stable at 2 of 4 replicas: there, the log up to 4 is discarded and the watermarks have moved."#]].assert_eq(&logs("checkpoint", 125));
+}
+
+#[test]
+fn a_replica_that_missed_the_votes_is_shown_with_its_proof() {
+    expect![[r#"
+        Sequence number 6 (n = 4, f = 1)
+        catch-up, certificate: n2 to n4. n4 has 3 of 3."#]]
+    .assert_eq(&phase("catch-up", 162, "certificate"));
+    expect![[r#"
+        n1: h = 4 (stable checkpoint); number 5 is x ← 5 (executed); number 6 is x ← 6 (executed); watermarks 4 and 12; x = 6.
+        n2: h = 4 (stable checkpoint); number 5 is x ← 5 (executed); number 6 is x ← 6 (executed); watermarks 4 and 12; x = 6.
+        n3: h = 4 (stable checkpoint); number 5 is x ← 5 (executed); number 6 is x ← 6 (executed); watermarks 4 and 12; x = 6.
+        n4: h = 4 (state transferred); number 5 is x ← 5 (executed); number 6 is x ← 6 (executed); watermarks 4 and 12; x = 6.
+        c1 accepts the result: of f + 1 = 2 matching replies, at least one is from a correct replica."#]].assert_eq(&logs("catch-up", 162));
+}
+
+#[test]
+fn diverged_replicas_show_their_states_and_orders() {
+    expect![[r#"
+        n1: number 1 is 1st: x + 1 (executed); number 2 is 2nd: x ← 10 (executed); watermarks 0 and 16; x = 10.
+        n2: number 1 is 1st: x + 1 (executed); number 2 is 2nd: x ← 10 (executed); watermarks 0 and 16; x = 10.
+        n3: number 1 is 1st: x + 1 (executed); number 2 is 2nd: x ← 10 (executed); watermarks 0 and 16; x = 10.
+        n4: number 1 is 2nd: x + 1 (executed); number 2 is 1st: x ← 10 (executed); watermarks 0 and 16; x = 11.
+        n4 executed sequence number 2 before 1: out of order."#]].assert_eq(&logs("twin-out-of-order", 61));
+}
+
+#[test]
+fn a_view_change_keeps_what_was_prepared() {
+    expect![[r#"
+        To view 1: view-change
+        primary, view 0, x = 0
+        next primary, to view 1, x = 0, view-changes 1 of 3
+        backup, to view 1, x = 0
+        backup, to view 1, x = 0
+        client, x + 1…, replies 0 of 2
+        client, x + 10…, replies 0 of 2"#]]
+    .assert_eq(&cards("equivocating-primary", 66));
+    expect![[r#"
+        n1: number 1 is x + 10 (pre-prepared); number 2 is x + 1 (pre-prepared); watermarks 0 and 16; x = 0.
+        n2: number 1 is x + 1 (prepared); number 2 is x + 10 (prepared); watermarks 0 and 16; x = 0.
+        n3: number 1 is x + 10 (pre-prepared); number 2 is x + 1 (pre-prepared); watermarks 0 and 16; x = 0.
+        n4: number 1 is x + 1 (prepared); number 2 is x + 10 (prepared); watermarks 0 and 16; x = 0.
+        3 of 3 correct replicas asked for view 1. Its primary, n2, has 1 of the 3 view-change messages that it needs."#]].assert_eq(&logs("equivocating-primary", 66));
+}
+
+#[test]
+fn replies_from_another_sequence_number_fill_no_counter() {
+    assert_eq!(cards("twin-no-certificates", 65).lines().next(), Some("Sequence number 1: prepare"));
+    expect![[r#"
+        Sequence number 2 (n = 4, f = 1)
+        view 1, reply: n2 to c2; n3 to c2; n4 to c2."#]]
+    .assert_eq(&phase("twin-no-certificates", 111, "reply"));
+    expect![[r#"
+        n1: number 1 is x ← 2 (executed); watermarks 0 and 16; x = 2.
+        n2: number 1 is x ← 1 (executed); number 2 is x ← 2 (executed); watermarks 0 and 16; x = 2.
+        n3: number 1 is x ← 1 (executed); number 2 is x ← 2 (executed); watermarks 0 and 16; x = 2.
+        n4: number 1 is x ← 1 (executed); number 2 is x ← 2 (executed); watermarks 0 and 16; x = 2.
+        new-view: carries no request over.
+        n1 executed c2’s x ← 2 and n2 executed c1’s x ← 1 at sequence number 1: two correct replicas disagree."#]].assert_eq(&logs("twin-no-certificates", 111));
+}
+
+#[test]
+fn a_rejected_forgery_is_named() {
+    expect!["n3 rejected a vote that n1 forged in another replica’s name: it is not counted."]
+        .assert_eq(&figure("forged-signatures", 12).conclusion);
+}
+
+#[test]
+fn the_figure_follows_a_request_that_the_primary_renumbered() {
+    let recipe = playground_core::recipe::Recipe::new("pbft");
+    let mut session = find("pbft").unwrap().open(&recipe).unwrap();
+    playground_core::script::play_on(&mut *session, "n1 now equivocates\nc1 puts x 5\nuntil n2 -> n3 Commit")
+        .unwrap();
+    let frame = session.frame(&Lens::BARE);
+    let (figures, annotations) = session.illustrate(&frame);
+    assert_eq!(figures[0].title, "Sequence number 2 (n = 4, f = 1)");
+    assert_eq!(figures[0].describe()[2], "n2: backup, prepared x ← 5.");
+    assert_eq!(annotations.cards[1].counters[0].to_string(), "prepares 2 of 2");
 }

@@ -22,7 +22,7 @@ pub(super) const ANOMALIES: &[Anomaly<Pbft>] = &[
     },
     Anomaly {
         kind: AnomalyKind::TwoLeaders,
-        note: "PBFT allows this: the old primary has not heard of the view change. Starting a view takes a quorum, \
+        note: "PBFT allows this: the old primary cannot get a new request committed. Starting a view takes a quorum, \
                whose correct replicas no longer vote in the old view.",
         detect: second_primary,
     },

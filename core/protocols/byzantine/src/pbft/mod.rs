@@ -97,7 +97,7 @@ use playground_engine::protocol::{
 use playground_engine::scenario::Scenario;
 use playground_engine::tour::Tour;
 use playground_engine::view::figure::Figure;
-use playground_engine::view::{AnomalyKind, Fact, Lens, NodeView, PhaseTrack};
+use playground_engine::view::{Annotations, AnomalyKind, Fact, Lens, NodeView, PhaseTrack, StepSubject};
 use signing::{Keys, Signed, Wire};
 use state::{Client, Disk, Node, Replica, ReplicaDisk, Seq, Timer, View};
 
@@ -337,6 +337,18 @@ impl Protocol for Pbft {
 
     fn phases(&self, nodes: &Nodes<Self>) -> Vec<PhaseTrack> {
         self.phase_tracks(nodes)
+    }
+
+    fn subject(&self, past: &Past<'_, Self>) -> StepSubject {
+        self.step_subject(past)
+    }
+
+    fn annotate(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
+        self.annotate_round(past, annotations);
+    }
+
+    fn message_label(&self, msg: &Msg, _: &[Member]) -> Option<String> {
+        Some(self.label_of(msg))
     }
 
     fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {

@@ -14,9 +14,9 @@ use playground_engine::view::{
 };
 
 /// The phases of a request (OSDI '99, Figure 1).
-const PHASES: &[&str] = &["request", "pre-prepare", "prepare", "commit", "reply"];
+pub(super) const PHASES: &[&str] = &["request", "pre-prepare", "prepare", "commit", "reply"];
 /// The phases of a view change (§4.4).
-const VIEW_PHASES: &[&str] = &["view-change", "new-view"];
+pub(super) const VIEW_PHASES: &[&str] = &["view-change", "new-view"];
 
 /// Requests whose phases are shown.
 const TRACKS_MAX: usize = 4;

@@ -1,8 +1,9 @@
 //! Sorts the round's messages into phases.
 
 use super::round::{Round, id_of};
+use super::subject::seq_of;
 use super::{Builder, Part, Subject};
-use crate::pbft::message::{Msg, Request};
+use crate::pbft::message::{Msg, Request, digest_of};
 use crate::pbft::signing::{Digest, Signed};
 use crate::pbft::state::View;
 use playground_engine::id::NodeId;
@@ -60,12 +61,32 @@ impl Builder<'_> {
 }
 
 impl Round<'_> {
+    /// Returns whether a message of a phase has been sent. A Byzantine replica's vote proves no progress.
+    pub(super) fn has_reached(&self, part: Part) -> bool {
+        let counts = |sender| !matches!(part, Part::Vote(..)) || self.past.nodes.is_correct(sender);
+        let is_held = |id| self.held(id, part).iter().any(|(sender, _)| *sender != id && counts(*sender));
+        self.past.messages.iter().any(|message| self.belongs(message, part) && counts(message.from))
+            || self.pbft.replicas().chain(self.clients()).any(is_held)
+    }
+
+    /// Returns a state or certificate that is on its way to a replica that lacks it.
+    pub(super) fn proof_in_flight(&self) -> Option<&PastMessage<Msg>> {
+        self.past.messages.iter().find(|message| {
+            message.end.is_none()
+                && (self.belongs(message, Part::State) || self.belongs(message, Part::Certificate))
+                && self.disk(message.to).is_some_and(|disk| Some(disk.executed) < self.seq)
+                && !self.was_handed(message.to, Part::Certificate)
+        })
+    }
+
     fn belongs(&self, message: &PastMessage<Msg>, part: Part) -> bool {
         match (part, &*message.msg) {
             (Part::Request | Part::Relay, Msg::Request(request)) => {
+                let is_current =
+                    part == Part::Request && message.end.is_none_or(|end| end.step == self.past.step);
                 self.pbft.is_replica(message.from) == (part == Part::Relay)
                     && self.asked.contains(&id_of(request))
-                    && !self.was_proposed_by(request, message.sent_step)
+                    && (is_current || !self.was_proposed_by(request, message.sent_step))
             }
             (Part::PrePrepare(view), Msg::PrePrepare(proposal)) if proposal.pre_prepare.view == view => {
                 let is_asked =
@@ -77,12 +98,14 @@ impl Round<'_> {
                 (vote.phase, vote.view, Some(vote.seq)) == (phase, view, self.seq)
             }
             (Part::Reply(view), Msg::Reply(reply)) => {
-                let shown_in = if reply.view > self.view { self.current_view() } else { self.view };
-                shown_in == view && self.has_executed(message.from, (reply.client, reply.timestamp))
+                self.shown_in(reply.view) == view
+                    && self.has_executed(message.from, (reply.client, reply.timestamp))
             }
             (Part::ViewChange(view), Msg::ViewChange(change)) => change.view == view,
             (Part::NewView(view), Msg::NewView(new_view)) => new_view.view == view,
-            (Part::Checkpoint, Msg::Checkpoint(checkpoint)) => Some(checkpoint.seq) == self.seq,
+            (Part::Checkpoint, msg @ Msg::Checkpoint(_))
+            | (Part::State, msg @ Msg::State(_))
+            | (Part::Certificate, msg @ Msg::Committed(_)) => self.seq.is_some() && seq_of(msg) == self.seq,
             _ => false,
         }
     }
@@ -94,7 +117,7 @@ impl Round<'_> {
     }
 
     /// Returns whether a replica was sent a pre-prepare for the sequence number in a view.
-    fn was_sent_pre_prepare(&self, id: NodeId, view: View) -> bool {
+    pub(super) fn was_sent_pre_prepare(&self, id: NodeId, view: View) -> bool {
         self.past.messages.iter().any(|message| match &*message.msg {
             Msg::PrePrepare(sent) => {
                 (message.to, sent.pre_prepare.view, Some(sent.pre_prepare.seq)) == (id, view, self.seq)
@@ -110,6 +133,7 @@ impl Round<'_> {
             }
             Msg::PrePrepare(proposal) => Some(self.subject(proposal.pre_prepare.digest)),
             Msg::Vote(vote) => Some(self.subject(vote.digest)),
+            Msg::Committed(certificate) => Some(self.subject(digest_of(certificate.request.as_ref()))),
             Msg::Request(request) => {
                 Some(self.subject(request.digest())).filter(|known| *known != Subject::Unknown)
             }
@@ -135,9 +159,13 @@ impl Round<'_> {
                 let genuine = votes.filter(|vote| vote.view == view && vote.is_genuine(&self.pbft.keys));
                 genuine.map(|vote| (vote.signer(), Some(vote.digest))).collect()
             }
-            Part::Reply(view) if view == self.current_view() => {
+            Part::Reply(view) => {
                 let Some(client) = self.client(id) else { return vec![] };
-                let senders = client.replies().iter().map(|(sender, ..)| *sender);
+                let senders = client
+                    .replies()
+                    .iter()
+                    .filter(|(_, own, _)| self.shown_in(View(*own)) == view)
+                    .map(|(sender, ..)| *sender);
                 let here = senders.filter(|sender| self.has_executed(*sender, (id, client.asks.sequence)));
                 here.map(|sender| (sender, None)).collect()
             }

@@ -1,35 +1,13 @@
-//! The sentence under the figure: a violation, or the round's progress.
+//! The sentence under the figure: the round's progress.
 
+use super::harm::conflict;
 use super::round::{Round, executed};
 use super::tallies::matching_replies;
 use super::{Part, Subject};
-use crate::pbft::message::{Msg, Phase, digest_of};
-use crate::pbft::signing::Digest;
-use crate::pbft::state::{ReplicaDisk, Seq, View};
+use crate::pbft::message::{Phase, digest_of};
+use crate::pbft::rules;
+use crate::pbft::state::{ReplicaDisk, Slot};
 use playground_engine::id::NodeId;
-
-/// A violation that the figure shows.
-pub(super) struct Harm {
-    pub(super) sentence: String,
-    /// The nodes at which it happened.
-    pub(super) witnesses: Vec<NodeId>,
-}
-
-/// Two replicas, each with the digest that it chose.
-type Conflict = [(NodeId, Digest); 2];
-
-/// Returns two replicas that chose different digests in the same view.
-fn conflict(choices: impl Iterator<Item = (NodeId, View, Digest)>) -> Option<Conflict> {
-    let mut firsts: Vec<(NodeId, View, Digest)> = vec![];
-    for (id, view, digest) in choices {
-        match firsts.iter().find(|first| first.1 == view).copied() {
-            Some((first, _, chosen)) if chosen != digest => return Some([(first, chosen), (id, digest)]),
-            Some(_) => {}
-            None => firsts.push((id, view, digest)),
-        }
-    }
-    None
-}
 
 /// Returns `1 matching commit` or `3 matching commits`.
 fn matching(count: usize, noun: &str) -> String {
@@ -37,78 +15,9 @@ fn matching(count: usize, noun: &str) -> String {
 }
 
 impl Round<'_> {
-    /// Returns two correct replicas that executed different requests at a sequence number, in whatever views.
-    pub(super) fn disagreement(&self, seq: Seq) -> Option<Conflict> {
-        conflict(
-            self.correct_disks()
-                .filter_map(|(id, disk)| Some((id, View(0), digest_of(executed(disk, seq)?.1)))),
-        )
-    }
-
-    fn conflicting_certificates(&self, seq: Seq) -> Option<Conflict> {
-        let prepared =
-            self.correct_disks().filter_map(|(id, disk)| Some((id, disk.slot(seq)?.prepared.as_ref()?)));
-        conflict(prepared.map(|(id, certificate)| (id, certificate.view(), certificate.digest())))
-    }
-
-    /// Returns a correct replica that executed a sequence number before the previous one.
-    fn executed_early(&self, seq: Seq) -> Option<NodeId> {
-        let is_early = |disk: &ReplicaDisk| {
-            let order = |seq| disk.done.iter().position(|done| done.seq == seq);
-            let is_missing =
-                seq > disk.stable.seq + 1 && disk.slot(seq - 1).is_none_or(|slot| !slot.is_executed);
-            executed(disk, seq).is_some() && (is_missing || order(seq - 1) > order(seq))
-        };
-        self.correct_disks().find(|(_, disk)| self.pbft.executes_at_once && is_early(disk)).map(|(id, _)| id)
-    }
-
-    /// Returns whether a sequence number has conflicting certificates, or was executed out of order.
-    pub(super) fn is_violated(&self, seq: Seq) -> bool {
-        self.conflicting_certificates(seq).is_some() || self.executed_early(seq).is_some()
-    }
-
-    /// Returns whether a client has accepted a result that reached it only in forged replies.
-    fn is_deceived(&self, id: NodeId) -> bool {
-        let Some(client) = self.waiting_here(id).filter(|client| client.asks.outstanding.is_none()) else {
-            return false;
-        };
-        let accepted = client.asks.answered.map(|answered| (id, client.asks.sequence, answered.answer));
-        let is_accepted = |msg: &Msg| matches!(msg, Msg::Reply(reply) if Some((reply.client, reply.timestamp, reply.answer)) == accepted);
-        let mut replies = self.past.messages.iter().filter(|message| is_accepted(&message.msg)).peekable();
-        !self.is_partly_inferred() && replies.peek().is_some() && replies.all(|message| message.is_forged)
-    }
-
-    pub(super) fn harm(&self) -> Option<Harm> {
-        let seq = self.seq?;
-        let split = |conflict: Conflict, verb: &str, result: &str| {
-            let [first, second] = conflict
-                .map(|(id, digest)| format!("{} {verb} {}", self.past.name(id), self.subject(digest).mark()));
-            let sentence = format!("{first} and {second} at sequence number {seq}: {result}.");
-            Harm { sentence, witnesses: conflict.map(|(id, _)| id).into() }
-        };
-        if let Some(conflict) = self.disagreement(seq) {
-            return Some(split(conflict, "executed", "two correct replicas disagree"));
-        }
-        if let Some(conflict) = self.conflicting_certificates(seq) {
-            return Some(split(conflict, "prepared", "conflicting certificates in one view"));
-        }
-        if let Some(id) = self.executed_early(seq) {
-            let sentence = format!(
-                "{} executed sequence number {seq} before {}: out of order.",
-                self.past.name(id),
-                seq - 1
-            );
-            return Some(Harm { sentence, witnesses: vec![id] });
-        }
-        let client = self.clients().find(|id| self.is_deceived(*id))?;
-        let sentence =
-            format!("{} accepted a false result, forged by a Byzantine replica.", self.past.name(client));
-        Some(Harm { sentence, witnesses: vec![client] })
-    }
-
     /// Returns a sentence about the furthest phase that the round has reached.
     pub(super) fn progress(&self) -> String {
-        let later = self.checkpoint_progress().or_else(|| self.reply_progress());
+        let later = self.news().or_else(|| self.checkpoint_progress()).or_else(|| self.reply_progress());
         later.or_else(|| self.view_change_progress()).or_else(|| self.vote_progress()).unwrap_or_else(|| {
             let primary = self.primary_name(self.current_view());
             match (self.seq, self.asked.first()) {
@@ -121,6 +30,49 @@ impl Round<'_> {
         })
     }
 
+    /// Describes a step outside the normal case: a view change, a lie, or help for a replica that is behind.
+    fn news(&self) -> Option<String> {
+        if self.discussed_change().is_some() {
+            return self.view_change_progress().or_else(|| self.carried_over());
+        }
+        let (seq, quorum) = (self.seq?, self.pbft.quorum());
+        if let Some((from, to, _)) = &self.past.steps.last()?.message {
+            let (from, to) = (self.past.name(*from), self.past.name(*to));
+            if self.past.reason.is_some_and(|why| why.is(&rules::REJECT_SIGNATURE)) {
+                return Some(format!(
+                    "{to} rejected a vote that {from} forged in another replica’s name: it is not counted."
+                ));
+            }
+            if self.past.reason.is_some_and(|why| why.is(&rules::LIE_ORDER)) {
+                return Some(format!(
+                    "{to} equivocated: its pre-prepares give one request two sequence numbers."
+                ));
+            }
+            if let Some(part) = self.caught_up_now() {
+                let (proof, votes) =
+                    if part == Part::State { ("state", "checkpoints") } else { ("certificate", "commits") };
+                return Some(format!(
+                    "{to} was behind. It accepted the {proof} for number {seq} from {from}, which came with {quorum} signed {votes}."
+                ));
+            }
+        }
+        let message = self.proof_in_flight()?;
+        let (from, to) = (self.past.name(message.from), self.past.name(message.to));
+        Some(format!("{to} has not executed number {seq}, so {from} has sent it what it missed."))
+    }
+
+    fn carried_over(&self) -> Option<String> {
+        let view = self.change?;
+        let what =
+            match self.new_view(view)?.proposals.iter().filter(|proposal| proposal.request.is_some()).count()
+            {
+                0 => "nothing: no view-change message reported a prepared request".to_owned(),
+                1 => "1 prepared request, which keeps its sequence number".to_owned(),
+                count => format!("{count} prepared requests, which keep their sequence numbers"),
+            };
+        Some(format!("{} started view {view}. It carries over {what}.", self.primary_name(view)))
+    }
+
     /// Returns `2 of 4 replicas` for the correct replicas that pass a test, or `None` if none does.
     fn share(&self, passes: impl Fn(NodeId, &ReplicaDisk) -> bool) -> Option<String> {
         let count = self.correct_disks().filter(|(id, disk)| passes(*id, disk)).count();
@@ -130,20 +82,31 @@ impl Round<'_> {
     }
 
     fn checkpoint_progress(&self) -> Option<String> {
-        let seq = self.seq.filter(|_| self.change.is_none())?;
-        let share = self.share(|_, disk| disk.stable.seq == seq)?;
-        Some(format!("The checkpoint is stable at {share}, so the log up to {seq} is discarded there."))
+        let seq = self.seq?;
+        if let Some(share) = self.share(|_, disk| disk.stable.seq == seq) {
+            return Some(format!(
+                "The checkpoint is stable at {share}: there, the log up to {seq} is discarded and the watermarks have moved."
+            ));
+        }
+        let share = self.share(|_, disk| disk.snapshots.iter().any(|(own, _)| *own == seq))?;
+        Some(format!(
+            "{share} executed number {seq} and took a checkpoint. Making it stable takes {}.",
+            matching(self.pbft.quorum(), "checkpoint")
+        ))
     }
 
     fn reply_progress(&self) -> Option<String> {
         let clients = self.clients().filter_map(|id| Some((id, self.waiting_here(id)?)));
-        let (id, client) = clients.max_by_key(|(_, client)| matching_replies(client))?;
+        let is_actor = |id| self.past.actor() == Some(id);
+        let clients = clients
+            .filter(|(id, _)| is_actor(*id) || self.count(*id, Part::Reply(self.current_view())).is_some());
+        let (id, client) = clients.max_by_key(|(id, client)| (is_actor(*id), matching_replies(client)))?;
         let (name, count, f) = (self.past.name(id), matching_replies(client), self.pbft.faulty_max());
         let byzantine = self.pbft.replicas().filter(|id| !self.past.nodes.is_correct(*id)).count();
         let needed = f + 1;
         Some(match client.asks.outstanding {
             _ if count == 0 => return None,
-            Some(_) if self.change.is_some() && !self.has_begun => return None,
+            Some(_) if self.change.is_some() && !self.has_begun && !is_actor(id) => return None,
             Some(_) if count < client.replies().len() => {
                 format!(
                     "The replies to {name} differ, so it keeps waiting until f + 1 = {needed} of them match."
@@ -166,29 +129,36 @@ impl Round<'_> {
         let view = self.change.filter(|_| !self.has_begun)?;
         let share = self.share(|_, disk| disk.view == view)?;
         let (primary, quorum) = (self.primary_name(view), self.pbft.quorum());
+        let count = self.count(self.pbft.primary(view), Part::ViewChange(view)).unwrap_or(0);
         Some(format!(
-            "{share} asked for view {view}. Its primary, {primary}, needs {quorum} view-change messages to start it."
+            "{share} asked for view {view}. Its primary, {primary}, has {count} of the {quorum} view-change messages that it needs."
         ))
     }
 
     fn vote_progress(&self) -> Option<String> {
         let (seq, view) = (self.seq?, self.current_view());
         let (prepares, commits) = (self.pbft.needed(Phase::Prepare), self.pbft.needed(Phase::Commit));
-        let is_committed = |disk: &ReplicaDisk| {
-            executed(disk, seq).is_some() || disk.slot(seq).is_some_and(|slot| slot.committed.is_some())
+        let is_waiting = |slot: &Slot| slot.committed.is_some() && !slot.is_executed;
+        let waiting = self.share(|_, disk| disk.slot(seq).is_some_and(is_waiting));
+        let waiting =
+            waiting.map_or_else(String::new, |share| format!(" At {share} it waits for an earlier number."));
+        let is_done = |disk: &ReplicaDisk| match executed(disk, seq) {
+            Some((committed_in, _)) => committed_in >= view || self.requests.len() == 1,
+            None => seq <= disk.stable.seq.min(disk.executed),
         };
-        if let Some(share) = self.share(|_, disk| is_committed(disk)) {
-            return Some(format!(
-                "Committed at {share}, with {}. They execute in order, then reply.",
-                matching(commits, "commit")
-            ));
+        let done = self
+            .share(|_, disk| is_done(disk))
+            .map_or_else(String::new, |share| format!(", and executed at {share}"));
+        if !(done.is_empty() && waiting.is_empty()) {
+            return Some(format!("Committed with {}{done}.{waiting}", matching(commits, "commit")));
         }
         let accepted = self
             .correct_disks()
-            .filter_map(|(id, _)| Some((id, view, self.accepted(id, view)?.pre_prepare.digest)));
+            .filter_map(|(id, _)| Some((id, view, self.accepted(id, view)?.request.as_ref())));
         if let Some(conflict) = conflict(accepted) {
-            let [first, second] = conflict
-                .map(|(id, digest)| format!("{} to {}", self.subject(digest).mark(), self.past.name(id)));
+            let [first, second] = conflict.map(|(id, request)| {
+                format!("{} to {}", self.mark(self.subject(digest_of(request))), self.past.name(id))
+            });
             let primary = self.primary_name(view);
             return Some(format!(
                 "{primary} equivocated: it proposed {first} but {second}. Neither is committed at a correct replica."

@@ -1,23 +1,28 @@
-//! The figure: the phases of one sequence number, as in Figure 1 of the paper.
+//! The figure: the phases of one sequence number, as in Figure 1 of the paper, above the replicas' logs.
 //!
-//! `round` chooses the sequence number and the views, `arrows` sorts messages into phases, `tallies` reads the certificates from
-//! the replicas' states, and `conclusion` says what they amount to.
+//! `subject` names the sequence number, `round` chooses the views, `arrows` sorts messages into phases, and `tallies` reads the
+//! certificates from the replicas' states. `harm` and `conclusion` say what they amount to. `logs` shows all sequence numbers, and
+//! `annotations` gives the topology the same counts.
 
+mod annotations;
 mod arrows;
 mod conclusion;
+mod harm;
+mod logs;
 mod round;
+mod subject;
 mod tallies;
 
 use super::Pbft;
 use super::message::{MESSAGES, Phase, digest_of};
-use super::signing::Digest;
+use super::signing::{Digest, Signed};
 use super::state::{Seq, View};
 use playground_engine::id::NodeId;
 use playground_engine::protocol::{Past, kind_named};
 use playground_engine::view::Status;
 use playground_engine::view::figure::sequence::{Band, Content, Fault, Row, Sequence, Stage, Threshold};
 use playground_engine::view::figure::{Figure, FigureBody};
-use round::Round;
+use round::{Round, call_words};
 
 /// The most rows for replicas. With more replicas, the last row stands for all the rest.
 const REPLICA_ROWS_MAX: usize = 7;
@@ -35,6 +40,22 @@ enum Part {
     ViewChange(View),
     NewView(View),
     Checkpoint,
+    /// A stable checkpoint's state, sent to a replica that is behind.
+    State,
+    /// A commit certificate, sent to a replica that is behind.
+    Certificate,
+}
+
+impl Part {
+    /// Returns the phases of a view, from pre-prepare to reply.
+    const fn of_view(view: View) -> [Self; 4] {
+        [
+            Self::PrePrepare(view),
+            Self::Vote(Phase::Prepare, view),
+            Self::Vote(Phase::Commit, view),
+            Self::Reply(view),
+        ]
+    }
 }
 
 /// What a message or an accepted pre-prepare is about.
@@ -66,13 +87,22 @@ impl Pbft {
         if self.n <= 16 { (6 * self.n * self.n).max(400) as u64 } else { 200 }
     }
 
+    /// Returns the letter of a client's requests. It is the same at every sequence number.
+    fn letter(&self, client: NodeId) -> char {
+        char::from(b'A' + self.client_position(client) as u8)
+    }
+
     /// Returns the figure of the current step.
     pub(super) fn phase_diagram(&self, past: &Past<'_, Self>) -> Figure {
-        let round = Round::choose(self, past);
+        let round = Round::of_step(self, past);
         let harm = round.harm();
         let witnesses = harm.as_ref().map_or(&[][..], |harm| &harm.witnesses[..]);
-        let body = FigureBody::Sequence(Builder::new(&round, witnesses).build(witnesses));
-        let figure = Figure::new(round.title(), body);
+        let builder = Builder::new(&round, witnesses);
+        let strip = round.logs(&builder.shown);
+        let is_here = harm.as_ref().is_some_and(|harm| harm.seq.is_none() || harm.seq == round.seq);
+        let body = FigureBody::Sequence(builder.build(if is_here { witnesses } else { &[] }));
+        let mut figure = Figure::new(round.title(), body).about(round.shown_subject());
+        figure.strip = Some(strip);
         match harm {
             Some(harm) => figure.warning(harm.sentence),
             None => figure.concluding(round.progress()),
@@ -161,17 +191,22 @@ impl<'a> Builder<'a> {
                 }
                 stages.push(last);
             }
-        } else if round.seq.is_some_and(|seq| seq.is_multiple_of(round.pbft.checkpoint_interval)) {
+        }
+        if round.seq.is_some_and(|seq| seq.is_multiple_of(round.pbft.checkpoint_interval)) {
             let bands = vec![self.band(Part::Checkpoint)];
             stages.push(Stage { title: "cleanup".to_owned(), detail: String::new(), bands });
+        }
+        let mut bands = vec![self.band(Part::State), self.band(Part::Certificate)];
+        bands.retain(|band| !band.arrows.is_empty());
+        if !bands.is_empty() {
+            stages.push(Stage { title: "catch-up".to_owned(), detail: String::new(), bands });
         }
         stages
     }
 
     /// Returns the phases of a view, from pre-prepare to reply.
     fn view_stage(&mut self, view: View) -> Stage {
-        let votes = |phase| Part::Vote(phase, view);
-        let parts = [Part::PrePrepare(view), votes(Phase::Prepare), votes(Phase::Commit), Part::Reply(view)];
+        let parts = Part::of_view(view);
         let detail = format!("primary {}", self.round.primary_name(view));
         Stage { title: format!("view {view}"), detail, bands: parts.map(|part| self.band(part)).into() }
     }
@@ -196,6 +231,8 @@ impl<'a> Builder<'a> {
                 ("reply", "Reply", Some(Threshold { needed: self.round.replies_needed(), formula }))
             }
             Part::ViewChange(_) => ("view-change", "View-change", quorum(pbft.quorum(), "2f + 1")),
+            Part::State => ("state-transfer", "State", quorum(pbft.quorum(), "2f + 1")),
+            Part::Certificate => ("certificate", "commit certificate", quorum(pbft.quorum(), "2f + 1")),
             Part::NewView(_) => ("new-view", "New-view", None),
             Part::Checkpoint => ("checkpoint", "Checkpoint", quorum(pbft.quorum(), "2f + 1")),
         };
@@ -217,28 +254,33 @@ impl<'a> Builder<'a> {
             Subject::Request(index) => match self.round.requests[index] {
                 Some(request) => {
                     let client = self.round.past.name(request.signer());
-                    format!("{client}’s {}, digest {}", request.call, request.digest())
+                    format!("{client}’s {}, digest {}", call_words(request.call), request.digest())
                 }
                 None => "the null request".to_owned(),
             },
             Subject::Renumbered(seq) => format!("sent as sequence number {seq}"),
             Subject::Unknown => "another digest".to_owned(),
         };
-        Content { mark: subject.mark(), meaning }
-    }
-}
-
-impl Subject {
-    fn mark(self) -> String {
-        match self {
-            Self::Request(index) => char::from(b'A' + (index % 26) as u8).to_string(),
-            Self::Renumbered(_) => "#".to_owned(),
-            Self::Unknown => "?".to_owned(),
-        }
+        Content { mark: self.round.mark(subject), meaning }
     }
 }
 
 impl Round<'_> {
+    /// Returns the letter of a request's client. A second request of the same client is `A2`.
+    fn mark(&self, subject: Subject) -> String {
+        let index = match subject {
+            Subject::Request(index) => index,
+            Subject::Renumbered(_) => return "#".to_owned(),
+            Subject::Unknown => return "?".to_owned(),
+        };
+        let Some(client) = self.requests[index].map(Signed::signer) else { return "–".to_owned() };
+        let letter = self.pbft.letter(client);
+        match self.requests[..=index].iter().flatten().filter(|other| other.signer() == client).count() {
+            1 => letter.to_string(),
+            count => format!("{letter}{count}"),
+        }
+    }
+
     fn subject(&self, digest: Digest) -> Subject {
         let index = self.requests.iter().position(|request| digest_of(*request) == digest);
         index.map_or(Subject::Unknown, Subject::Request)
@@ -257,14 +299,17 @@ impl Round<'_> {
         self.past.name(self.pbft.primary(view))
     }
 
+    /// Returns the name of the sequence number or the request.
+    fn name(&self) -> Option<String> {
+        if let Some(seq) = self.seq {
+            return Some(format!("Sequence number {seq}"));
+        }
+        let (client, timestamp) = self.asked.first()?;
+        Some(format!("Request {timestamp} from {}", self.past.name(*client)))
+    }
+
     fn title(&self) -> String {
-        let subject = match (self.seq, self.asked.first()) {
-            (Some(seq), _) => format!("Sequence number {seq}"),
-            (None, Some((client, timestamp))) => {
-                format!("Request {timestamp} from {}", self.past.name(*client))
-            }
-            (None, None) => "The phases of a request".to_owned(),
-        };
+        let subject = self.name().unwrap_or_else(|| "The phases of a request".to_owned());
         format!("{subject} (n = {}, f = {})", self.pbft.n, self.pbft.faulty_max())
     }
 }

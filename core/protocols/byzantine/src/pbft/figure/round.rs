@@ -1,20 +1,19 @@
-//! Chooses what the figure follows: one sequence number, and the views in which it is agreed on.
+//! What the figure follows: the step's sequence number, and the views in which it is agreed on.
 
+use super::subject::{CLIENT, REQUEST, SEQ, VIEW};
 use crate::pbft::Pbft;
-use crate::pbft::message::{Msg, Proposal, Request};
+use crate::pbft::machine::{Call, KEYS};
+use crate::pbft::message::{Msg, NewView, Proposal, Request};
 use crate::pbft::signing::Signed;
 use crate::pbft::state::{Client, Disk, Ending, Node, ReplicaDisk, Seq, View};
 use playground_engine::id::NodeId;
 use playground_engine::protocol::{Cell, Past, PastStep};
-use playground_engine::trace::MarkKind;
+use playground_engine::toolkit::registers::value_text;
+use playground_engine::trace::{MarkKind, Why};
+use playground_engine::value::Value;
 
 /// A request's client and timestamp.
 pub(super) type RequestId = (NodeId, u32);
-
-/// The ids of the rules by which a client accepts a result.
-const ACCEPT_RULES: [&str; 2] = ["accept", "accept-first"];
-/// The id of the rule by which a client sends a new request.
-const REQUEST_RULE: &str = "request";
 
 /// The agreement on one sequence number.
 pub(super) struct Round<'a> {
@@ -22,7 +21,7 @@ pub(super) struct Round<'a> {
     pub(super) past: &'a Past<'a, Pbft>,
     /// The sequence number; `None` until the request has one.
     pub(super) seq: Option<Seq>,
-    /// The requests proposed for it, oldest first; `None` is the null request.
+    /// The requests proposed for it, by client; `None` is the null request.
     pub(super) requests: Vec<Option<&'a Signed<Request>>>,
     /// The clients' requests among those, or the one that has no sequence number yet.
     pub(super) asked: Vec<RequestId>,
@@ -46,6 +45,26 @@ pub(super) fn executed(disk: &ReplicaDisk, seq: Seq) -> Option<(View, Option<&Si
     }
 }
 
+/// Returns `x ← 5`, or `read x`.
+pub(super) fn call_words(call: Call) -> String {
+    match (call, KEYS.get(usize::from(call.key()))) {
+        (Call::Get { .. }, Some(key)) => format!("read {key}"),
+        _ => call.to_string(),
+    }
+}
+
+/// Returns what a request asks for, or `null`.
+pub(super) fn call_text(request: Option<&Signed<Request>>) -> String {
+    request.map_or_else(|| "null".to_owned(), |request| call_words(request.call))
+}
+
+/// Returns a replica's first register, and the others unless they are 0: `x = 5`, or `x=5 z=1`.
+pub(super) fn state_text(disk: &ReplicaDisk) -> String {
+    let used = || disk.machine.values().filter(|(key, value)| *key == KEYS[0] || *value != 0);
+    let sign = if used().count() == 1 { " = " } else { "=" };
+    used().map(|(key, value)| format!("{key}{sign}{}", value_text(value))).collect::<Vec<_>>().join(" ")
+}
+
 fn disk_in(cell: &Cell<Node, Disk>) -> Option<&ReplicaDisk> {
     match cell {
         Cell::Up(Node::Replica(replica)) => Some(&replica.disk),
@@ -55,53 +74,52 @@ fn disk_in(cell: &Cell<Node, Disk>) -> Option<&ReplicaDisk> {
 }
 
 impl<'a> Round<'a> {
-    /// Follows a violation if a client's latest request is part of one, and otherwise the request that is next to finish.
-    pub(super) fn choose(pbft: &'a Pbft, past: &'a Past<'a, Pbft>) -> Self {
-        let (requests, asked) = (vec![], vec![]);
-        let mut round =
-            Self { pbft, past, seq: None, requests, asked, view: View(0), change: None, has_begun: false };
-        let latest = |id| Some((id, round.client(id)?.asks.sequence)).filter(|(_, timestamp)| *timestamp > 0);
-        let mut placed: Vec<_> =
-            round.clients().filter_map(latest).map(|request| (round.position(request), request)).collect();
-        placed.sort_unstable_by_key(|(seq, request)| (seq.unwrap_or(Seq::MAX), *request));
-        let seqs = || placed.iter().filter_map(|(seq, _)| *seq);
-        let violated = seqs().find(|seq| round.disagreement(*seq).is_some());
-        let violated = violated.or_else(|| seqs().find(|seq| round.is_violated(*seq)));
-        match (violated, round.followed(&placed)) {
-            (Some(seq), _) | (None, Some((Some(seq), _))) => round.follow(seq),
-            (None, Some((None, request))) => round.asked.push(request),
-            (None, None) => {}
+    /// Returns a round that follows nothing yet.
+    pub(super) const fn empty(pbft: &'a Pbft, past: &'a Past<'a, Pbft>) -> Self {
+        Self {
+            pbft,
+            past,
+            seq: None,
+            requests: vec![],
+            asked: vec![],
+            view: View(0),
+            change: None,
+            has_begun: false,
+        }
+    }
+
+    /// Returns the round of the step's subject.
+    pub(super) fn of_step(pbft: &'a Pbft, past: &'a Past<'a, Pbft>) -> Self {
+        let (mut round, subject) = (Self::empty(pbft, past), &past.subject);
+        if let Some(seq) = subject.number(SEQ) {
+            round.follow(seq);
+        } else if let (Some(Value::Node(client)), Some(timestamp)) =
+            (subject.value(CLIENT), subject.number(REQUEST))
+        {
+            round.asked.push((client, timestamp as u32));
         }
         round.choose_views();
         round
     }
 
-    /// Picks one of the clients' latest requests, which are sorted by sequence number.
-    fn followed(&self, placed: &[(Option<Seq>, RequestId)]) -> Option<(Option<Seq>, RequestId)> {
-        let of_actor = |step: &PastStep<Pbft>| {
-            let actor = step.change.as_ref()?.node;
-            placed.iter().copied().find(|(_, (client, _))| *client == actor)
-        };
-        let accepts = |step: &&PastStep<Pbft>| step.rules.iter().any(|rule| ACCEPT_RULES.contains(rule));
-        let is_open = |client| self.client(client).is_some_and(|client| client.asks.outstanding.is_some());
-        let just_answered = self.past.steps.last().filter(accepts).and_then(of_actor);
-        let open = placed.iter().copied().find(|(seq, (client, _))| seq.is_some() && is_open(*client));
-        let last_active =
-            self.past.steps.iter().rfind(|step| accepts(step) || step.rules.contains(&REQUEST_RULE));
-        just_answered.or(open).or(last_active.and_then(of_actor)).or(placed.last().copied())
+    /// Returns the view that replicas are moving to, if the step is about that.
+    pub(super) fn discussed_change(&self) -> Option<View> {
+        self.past.subject.number(VIEW).map(View)
     }
 
-    /// Returns the lowest sequence number at which a request was executed, or else at which it still may be.
-    fn position(&self, id: RequestId) -> Option<Seq> {
-        let is_it = |request: &Option<Signed<Request>>| request.as_ref().map(id_of) == Some(id);
-        let done = self.disks().flat_map(|(_, disk)| &disk.done);
-        let done = done.filter(|done| matches!(&done.what, Ending::Executed(_, request) if is_it(request)));
-        done.map(|done| done.seq).min().or_else(|| {
-            let passed = self.correct_disks().map(|(_, disk)| disk.executed).max().unwrap_or(0);
-            let open = self.disks().flat_map(|(_, disk)| &disk.slots).filter(|slot| slot.seq > passed);
-            let holding = open.filter(|slot| slot.proposal.as_ref().is_some_and(|held| is_it(&held.request)));
-            holding.map(|slot| slot.seq).min()
-        })
+    /// Returns the latest view in which a replica is active.
+    pub(super) fn latest_view(&self) -> View {
+        self.disks().filter(|(_, disk)| disk.is_active()).map(|(_, disk)| disk.view).max().unwrap_or_default()
+    }
+
+    /// Returns the highest sequence number that a correct replica has executed last.
+    pub(super) fn last_executed(&self) -> Seq {
+        self.correct_disks().map(|(_, disk)| disk.executed).max().unwrap_or(0)
+    }
+
+    /// Returns the rules that fired at a node in the current step.
+    pub(super) fn reasons_of(&self, id: NodeId) -> &'a [Why] {
+        self.past.steps.last().filter(|_| self.past.actor() == Some(id)).map_or(&[], |step| &step.reasons)
     }
 
     fn follow(&mut self, seq: Seq) {
@@ -110,7 +128,8 @@ impl<'a> Round<'a> {
         let done: Vec<_> = self.disks().filter_map(|(_, disk)| Some(executed(disk, seq)?.1)).collect();
         for request in proposed.chain(done) {
             if !self.requests.contains(&request) {
-                self.requests.push(request);
+                let place = self.requests.partition_point(|other| other.map(id_of) < request.map(id_of));
+                self.requests.insert(place, request);
                 self.asked.extend(request.map(id_of));
             }
         }
@@ -135,13 +154,15 @@ impl<'a> Round<'a> {
         all
     }
 
-    /// Shows a view change that is under way, or else the last one if it happened during this round.
+    /// Shows the view change that the step is about or that is under way, or else the last one if it happened during this round.
     fn choose_views(&mut self) {
         let views = || self.correct_disks().map(|(_, disk)| (disk.view, disk.is_active()));
-        let (newest, has_begun) = views().max().unwrap_or((View(0), true));
+        let discussed = self.discussed_change().map(|view| (view, views().any(|own| own == (view, true))));
+        let (newest, has_begun) = discussed.or_else(|| views().max()).unwrap_or((View(0), true));
         let start = self.first_request_step().unwrap_or(0);
         let is_recent = |step: &PastStep<Pbft>| step.step >= start && step.marks.contains(&MarkKind::Elected);
-        let is_part = self.is_carried_over(newest) || self.past.steps.iter().any(is_recent);
+        let is_part =
+            discussed.is_some() || self.is_carried_over(newest) || self.past.steps.iter().any(is_recent);
         if newest == View(0) || (has_begun && !is_part) {
             let committed_in = |disk| Some(executed(disk, self.seq?)?.0);
             let view = self.correct_disks().filter_map(|(_, disk)| committed_in(disk)).max();
@@ -174,11 +195,14 @@ impl<'a> Round<'a> {
         !self.past.is_whole_run() && self.seq.is_some() && self.first_request_step().is_none()
     }
 
+    /// Returns the new-view message with which a correct replica has entered a view.
+    pub(super) fn new_view(&self, view: View) -> Option<&'a NewView> {
+        self.correct_disks().find_map(|(_, disk)| disk.new_view.as_deref().filter(|new| new.view == view))
+    }
+
     /// Returns whether the new-view message of a view proposes something for the sequence number.
     pub(super) fn is_carried_over(&self, view: View) -> bool {
-        let new_view =
-            self.correct_disks().find_map(|(_, disk)| disk.new_view.as_ref().filter(|new| new.view == view));
-        new_view.is_some_and(|new| {
+        self.new_view(view).is_some_and(|new| {
             new.proposals.iter().any(|proposal| Some(proposal.pre_prepare.seq) == self.seq)
         })
     }
@@ -186,6 +210,11 @@ impl<'a> Round<'a> {
     /// Returns the last view whose phases are shown.
     pub(super) fn current_view(&self) -> View {
         self.change.filter(|_| self.has_begun).unwrap_or(self.view)
+    }
+
+    /// Returns the view in whose reply phase a reply from this view is drawn.
+    pub(super) fn shown_in(&self, view: View) -> View {
+        if view > self.view { self.current_view() } else { self.view }
     }
 
     pub(super) fn clients(&self) -> impl Iterator<Item = NodeId> + use<> {

@@ -1,12 +1,15 @@
 //! Reads from the nodes' states how far each has got. A Byzantine replica's state proves nothing, so it is left out.
 
-use super::round::{Round, executed, id_of};
+use super::round::{Round, call_text, call_words, executed, id_of};
+use super::subject::seq_in;
 use super::{Builder, Part, Subject};
 use crate::pbft::machine::Answer;
 use crate::pbft::message::{Phase, digest_of};
+use crate::pbft::rules;
 use crate::pbft::signing::Digest;
 use crate::pbft::state::{Client, Node, View};
 use playground_engine::id::NodeId;
+use playground_engine::trace::Why;
 use playground_engine::view::figure::sequence::{Outcome, Tally};
 
 impl Builder<'_> {
@@ -55,6 +58,9 @@ impl<'a> Round<'a> {
         if let Some(proposal) = self.accepted(id, view) {
             return Some(self.subject(proposal.pre_prepare.digest));
         }
+        if self.was_sent_pre_prepare(id, view) {
+            return None;
+        }
         // Only a Byzantine primary gives one request two sequence numbers in a view.
         let disk =
             self.disk_during(id, view).filter(|_| !self.past.nodes.is_correct(self.pbft.primary(view)))?;
@@ -71,9 +77,8 @@ impl<'a> Round<'a> {
         let quorum = self.pbft.quorum();
         match part {
             Part::Vote(phase, view) => self.votes(id, phase, view),
-            Part::Reply(view) if view == self.current_view() => {
-                Some(matching_replies(self.waiting_here(id)?).min(self.replies_needed()))
-            }
+            Part::Reply(view) => self.replies(id, view),
+            Part::State | Part::Certificate => self.was_handed(id, part).then_some(quorum),
             Part::ViewChange(view) if id == self.pbft.primary(view) => {
                 let disk = self.disk(id)?;
                 if disk.view == view && disk.is_active() {
@@ -85,7 +90,7 @@ impl<'a> Round<'a> {
             Part::Checkpoint => {
                 let (disk, seq) = (self.disk(id)?, self.seq?);
                 if disk.stable.seq >= seq {
-                    return (disk.stable.seq == seq).then_some(quorum);
+                    return (disk.stable.seq == seq && !self.was_handed(id, Part::State)).then_some(quorum);
                 }
                 let here = || disk.checkpoints.iter().filter(|checkpoint| checkpoint.seq == seq);
                 let count = |digest: Digest| here().filter(|other| other.digest == digest).count();
@@ -93,6 +98,41 @@ impl<'a> Round<'a> {
             }
             _ => None,
         }
+    }
+
+    /// Returns a client's matching replies, in the view of the latest. Returns `None` if one came from another sequence number,
+    /// since its arrow is not in the figure.
+    fn replies(&self, id: NodeId, view: View) -> Option<usize> {
+        let client = self.waiting_here(id)?;
+        let latest =
+            client.replies().last().map_or(self.current_view(), |(_, view, _)| self.shown_in(View(*view)));
+        let is_drawn = client
+            .replies()
+            .iter()
+            .all(|(sender, ..)| self.has_executed(*sender, (id, client.asks.sequence)));
+        (is_drawn && latest == view).then(|| matching_replies(client).min(self.replies_needed()))
+    }
+
+    /// Returns the kind of proof for the sequence number that a rule accepts in place of votes.
+    fn proof_taken(&self, why: &Why) -> Option<Part> {
+        let is_state = why.is(&rules::FETCH_STATE) || why.is(&rules::FETCH_PROOF);
+        let is_proof = (is_state || why.is(&rules::TAKE_COMMITTED)) && seq_in(why) == self.seq;
+        is_proof.then_some(if is_state { Part::State } else { Part::Certificate })
+    }
+
+    /// Returns whether a replica accepted a state or a certificate for the sequence number in the recent steps.
+    pub(super) fn was_handed(&self, id: NodeId, part: Part) -> bool {
+        let mut own = self
+            .past
+            .steps
+            .iter()
+            .filter(|step| step.change.as_ref().is_some_and(|change| change.node == id));
+        own.any(|step| step.reasons.iter().any(|why| self.proof_taken(why) == Some(part)))
+    }
+
+    /// Returns the kind of proof that the current step accepted.
+    pub(super) fn caught_up_now(&self) -> Option<Part> {
+        self.past.steps.last()?.reasons.iter().find_map(|why| self.proof_taken(why))
     }
 
     /// Returns the votes that match the pre-prepare that a replica accepted in a view.
@@ -106,7 +146,9 @@ impl<'a> Round<'a> {
                 let certified = slot.and_then(|slot| slot.committed.as_ref()?.view());
                 let is_executed = executed(now, seq).is_some_and(|(committed_in, _)| committed_in == view);
                 // A replica that catches up is handed a whole certificate, perhaps for another request than its pre-prepare.
-                (certified == Some(view) || is_executed) && slot.is_none_or(|slot| slot.is_prepared_in(view))
+                (certified == Some(view) || is_executed)
+                    && slot.is_none_or(|slot| slot.is_prepared_in(view))
+                    && !self.was_handed(id, Part::Certificate)
             }
         };
         if is_complete {
@@ -138,7 +180,7 @@ impl<'a> Round<'a> {
     pub(super) fn outcome(&self, id: NodeId, is_harmful: bool) -> Option<Outcome> {
         if let Some(client) = self.waiting_here(id) {
             let (state, detail) = match (client.asks.outstanding, client.asks.answered) {
-                (Some(pending), _) => ("requested", pending.call.to_string()),
+                (Some(pending), _) => ("requested", call_words(pending.call)),
                 (None, answered) => ("accepted", format!("“{}”", answered?.answer)),
             };
             return Some(Outcome { state, detail, is_harmful });
@@ -147,6 +189,8 @@ impl<'a> Round<'a> {
         let slot = disk.slot(seq);
         let (state, request) = if let Some((_, request)) = executed(disk, seq) {
             ("executed", request)
+        } else if self.was_handed(id, Part::State) {
+            return Some(Outcome { state: "installed", detail: "the state".to_owned(), is_harmful });
         } else if let Some(certificate) = slot.and_then(|slot| slot.committed.as_ref()) {
             ("committed", certificate.request.as_ref())
         } else {
@@ -154,8 +198,8 @@ impl<'a> Round<'a> {
                 slot?.prepared.as_ref().filter(|prepared| prepared.view() == self.current_view())?;
             ("prepared", certificate.proposal.request.as_ref())
         };
-        let call = request.map_or_else(|| "null".to_owned(), |request| request.call.to_string());
-        let mark = self.subject(digest_of(request)).mark();
+        let call = call_text(request);
+        let mark = self.mark(self.subject(digest_of(request)));
         let detail = if self.requests.len() > 1 { format!("{mark}: {call}") } else { call };
         Some(Outcome { state, detail, is_harmful })
     }

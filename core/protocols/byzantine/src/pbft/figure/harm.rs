@@ -1,0 +1,117 @@
+//! Finds a violation in the replicas' logs or in a client's result, at whichever sequence number.
+
+use super::round::{Round, call_text, executed, id_of};
+use crate::pbft::message::{Msg, Request, digest_of};
+use crate::pbft::signing::Signed;
+use crate::pbft::state::{ReplicaDisk, Seq, View};
+use playground_engine::id::NodeId;
+
+/// A violation that the figure shows.
+pub(super) struct Harm {
+    pub(super) sentence: String,
+    /// The sequence number at which it happened; `None` if it happened at a client.
+    pub(super) seq: Option<Seq>,
+    /// The nodes at which it happened.
+    pub(super) witnesses: Vec<NodeId>,
+}
+
+/// A request, or the null request.
+type Choice<'a> = Option<&'a Signed<Request>>;
+/// Two replicas, each with the request that it chose.
+type Conflict<'a> = [(NodeId, Choice<'a>); 2];
+
+/// Returns two replicas that chose different requests in the same view.
+pub(super) fn conflict<'a>(
+    choices: impl Iterator<Item = (NodeId, View, Choice<'a>)>,
+) -> Option<Conflict<'a>> {
+    let mut firsts: Vec<(NodeId, View, Choice<'a>)> = vec![];
+    for (id, view, request) in choices {
+        match firsts.iter().find(|first| first.1 == view).copied() {
+            Some((first, _, chosen)) if digest_of(chosen) != digest_of(request) => {
+                return Some([(first, chosen), (id, request)]);
+            }
+            Some(_) => {}
+            None => firsts.push((id, view, request)),
+        }
+    }
+    None
+}
+
+impl<'a> Round<'a> {
+    /// Returns a violation at the round's sequence number, or else one at another that replicas still remember.
+    pub(super) fn harm(&self) -> Option<Harm> {
+        let (last, window) = (self.last_executed(), self.pbft.window);
+        let mut seqs = self.seq.into_iter().chain(last.saturating_sub(window)..=last + window);
+        seqs.find_map(|seq| self.harm_at(seq)).or_else(|| {
+            let client = self.clients().find(|id| self.is_deceived(*id))?;
+            let sentence =
+                format!("{} accepted a false result, forged by a Byzantine replica.", self.past.name(client));
+            Some(Harm { sentence, seq: None, witnesses: vec![client] })
+        })
+    }
+
+    fn harm_at(&self, seq: Seq) -> Option<Harm> {
+        let split = |conflict: Conflict<'_>, verb: &str, result: &str| {
+            let [first, second] = conflict.map(|(id, request)| {
+                let owner =
+                    request.map_or_else(String::new, |request| self.past.name(request.signer()) + "’s ");
+                format!("{} {verb} {owner}{}", self.past.name(id), call_text(request))
+            });
+            let sentence = format!("{first} and {second} at sequence number {seq}: {result}.");
+            Harm { sentence, seq: Some(seq), witnesses: conflict.map(|(id, _)| id).into() }
+        };
+        if let Some(conflict) = self.disagreement(seq) {
+            return Some(split(conflict, "executed", "two correct replicas disagree"));
+        }
+        if let Some(conflict) = self.conflicting_certificates(seq) {
+            return Some(split(conflict, "prepared", "conflicting certificates in one view"));
+        }
+        let (id, _) = self.correct_disks().find(|(_, disk)| self.is_executed_early(disk, seq))?;
+        let sentence = format!(
+            "{} executed sequence number {seq} before {}: out of order.",
+            self.past.name(id),
+            seq - 1
+        );
+        Some(Harm { sentence, seq: Some(seq), witnesses: vec![id] })
+    }
+
+    /// Returns two correct replicas that executed different requests at a sequence number, in whatever views.
+    pub(super) fn disagreement(&self, seq: Seq) -> Option<Conflict<'a>> {
+        conflict(self.correct_disks().filter_map(|(id, disk)| Some((id, View(0), executed(disk, seq)?.1))))
+    }
+
+    /// Returns two correct replicas that prepared different requests at a sequence number in one view.
+    pub(super) fn conflicting_certificates(&self, seq: Seq) -> Option<Conflict<'a>> {
+        let prepared =
+            self.correct_disks().filter_map(|(id, disk)| Some((id, disk.slot(seq)?.prepared.as_ref()?)));
+        conflict(
+            prepared.map(|(id, certificate)| (id, certificate.view(), certificate.proposal.request.as_ref())),
+        )
+    }
+
+    /// Returns the place of a logged sequence number in a replica's order of execution, in the variant where the two can differ.
+    pub(super) fn execution_turn(&self, disk: &ReplicaDisk, seq: Seq) -> Option<u64> {
+        let low = self.pbft.executes_at_once.then_some(disk.stable.seq)?;
+        let earlier = disk.done.iter().filter(|done| done.seq > low).position(|done| done.seq == seq)?;
+        Some(low + earlier as u64 + 1)
+    }
+
+    /// Returns whether a replica executed a sequence number before the previous one.
+    fn is_executed_early(&self, disk: &ReplicaDisk, seq: Seq) -> bool {
+        let is_early = |turn| self.execution_turn(disk, seq - 1).is_none_or(|previous| previous > turn);
+        seq > disk.stable.seq + 1 && self.execution_turn(disk, seq).is_some_and(is_early)
+    }
+
+    /// Returns whether a client has accepted a result that reached it only in forged replies.
+    fn is_deceived(&self, id: NodeId) -> bool {
+        let Some(client) = self.client(id) else { return false };
+        let accepted = client.asks.answered.map(|answered| (id, client.believed, answered.answer));
+        let is_asked =
+            |msg: &Msg| matches!(msg, Msg::Request(request) if id_of(request) == (id, client.believed));
+        let is_accepted = |msg: &Msg| matches!(msg, Msg::Reply(reply) if Some((reply.client, reply.timestamp, reply.answer)) == accepted);
+        // If the request is older than the recent steps, a true reply may be too.
+        let since_request = self.past.messages.iter().skip_while(|message| !is_asked(&message.msg));
+        let mut replies = since_request.filter(|message| is_accepted(&message.msg)).peekable();
+        replies.peek().is_some() && replies.all(|message| message.is_forged)
+    }
+}
