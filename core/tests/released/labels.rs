@@ -1,13 +1,14 @@
 //! Every label that a released run text can use to name something still names it.
 //!
-//! `labels.txt` lists the labels of the release, and is never rewritten. A label that has changed needs a line in
+//! Each `labels.txt` lists the labels of a release, and is never rewritten. A label that has changed needs a line in
 //! `core/engine/src/base/renamed_labels.txt`, which the run language applies to values, timers, parameters, operations and marks.
 
-use playground_core::registry::{Entry, catalogue};
+use crate::all_systems;
+use playground_core::registry::Entry;
 use playground_core::view::{Lens, Panel};
 use std::collections::BTreeSet;
 
-const RELEASED: &str = include_str!("labels.txt");
+const RELEASED: &str = concat!(include_str!("labels.txt"), include_str!("b4664921/labels.txt"));
 const RENAMED: &str = include_str!("../../engine/src/base/renamed_labels.txt");
 
 /// Returns each label of a protocol with its kind. Those of values and timers are collected from its scenarios.
@@ -50,7 +51,7 @@ fn labels(entry: &Entry) -> BTreeSet<(&'static str, &'static str)> {
 #[test]
 fn every_released_label_still_names_something() {
     let mut lost = vec![];
-    for entry in catalogue() {
+    for entry in all_systems() {
         let current = labels(entry);
         let released = RELEASED
             .lines()

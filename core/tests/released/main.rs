@@ -1,12 +1,16 @@
-//! What the release (commit `c3fcd83`) offers must keep working: see `docs/compatibility.md`.
+//! What the releases offer must keep working: see `docs/compatibility.md`.
 //!
-//! `examples/` and `protocols/` are copies of that commit's five commands and of its protocols outside the crate. They are compiled
+//! `examples/` and `protocols/` are copies of the five commands of commit `c3fcd83` and of its protocols outside the crate. They are compiled
 //! against the current core and are never edited. `scenarios/` holds the link and the texts of each of its scenarios.
+//! `b4664921/` holds what that commit added.
 
+#[macro_use]
+mod members;
+
+mod b4664921;
 mod commands;
 mod deprecated;
 mod labels;
-mod members;
 mod paths;
 mod renamed;
 mod scenarios;
@@ -25,9 +29,16 @@ use playground_core::measure::Milli;
 use playground_core::param::Params;
 use playground_core::protocol::Protocol;
 use playground_core::recipe::Recipe;
+use playground_core::registry::{Entry, catalogue};
 use playground_core::session::Session;
 use playground_core::timeline::Timeline;
 use playground_core::world::World;
+
+/// Returns the core's protocols, and the systems that are programs.
+fn all_systems() -> impl Iterator<Item = &'static Entry> {
+    playground_quickjs::install();
+    catalogue().iter().chain(playground_program::catalogue::programs())
+}
 
 #[test]
 fn a_protocol_written_against_the_release_runs() {

@@ -10,10 +10,13 @@
 //! | `failures` | which properties fail, and at which step |
 //! | `text` | the run that one of the two texts plays |
 //! | `address` | the run that `#SLUG/SCENARIO` opens |
+//!
+//! `b4664921/` has the same two folders, for the scenarios that were new at that commit.
 
+use crate::all_systems;
 use playground_core::fingerprint::Fingerprint;
 use playground_core::recipe::Recipe;
-use playground_core::registry::{Entry, catalogue};
+use playground_core::registry::Entry;
 use playground_core::script::Script;
 use playground_core::session::Session;
 use playground_core::view::Lens;
@@ -81,15 +84,16 @@ fn failures(session: &dyn Session) -> String {
 }
 
 /// The content of a protocol's file in a folder; empty if there is none.
-fn read(folder: &str, slug: &str) -> String {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("released/{folder}/{slug}.txt"));
+fn read(release: &str, folder: &str, slug: &str) -> String {
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("released/{release}/{folder}/{slug}.txt"));
     fs::read_to_string(path).unwrap_or_default()
 }
 
 /// Returns how many scenarios of a protocol are pinned, and each difference that is not listed or is listed wrongly.
-fn compare(entry: &Entry) -> (usize, Vec<String>) {
+/// `release` is the folder that holds `scenarios/`.
+fn compare(release: &str, entry: &Entry) -> (usize, Vec<String>) {
     let slug = entry.meta.slug;
-    let (pins, changes) = (read("scenarios", slug), read("changes", slug));
+    let (pins, changes) = (read(release, "scenarios", slug), read(release, "changes", slug));
     let pinned: Vec<Pinned<'_>> = pins.split("== ").skip(1).map(Pinned::parse).collect();
     let found: Vec<(&str, &str)> = pinned
         .iter()
@@ -114,7 +118,17 @@ fn compare(entry: &Entry) -> (usize, Vec<String>) {
 
 #[test]
 fn released_links_texts_and_addresses_give_the_same_runs() {
-    let (counts, problems): (Vec<usize>, Vec<Vec<String>>) = catalogue().iter().map(compare).unzip();
+    assert_same_runs(".", 206);
+}
+
+#[test]
+fn those_of_later_scenarios_and_of_the_built_in_programs_do_too() {
+    assert_same_runs("b4664921", 42);
+}
+
+fn assert_same_runs(release: &str, count: usize) {
+    let (counts, problems): (Vec<usize>, Vec<Vec<String>>) =
+        all_systems().map(|entry| compare(release, entry)).unzip();
     assert_eq!(problems.concat().join("\n"), "");
-    assert_eq!(counts.iter().sum::<usize>(), 206);
+    assert_eq!(counts.iter().sum::<usize>(), count);
 }

@@ -1,17 +1,17 @@
-// The package answers as that of commit `2f9cfc85` did: see docs/compatibility.md.
-// `released-results.json` holds what `released-program.js` returned there, and is never edited.
+// The package answers as those of the releases did: see docs/compatibility.md.
+// `released-results.json` holds what `released-program.js` returned at commit `2f9cfc85`, and `b4664921-results.json` the same for
+// that commit's program. Neither is ever edited.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { exact, growing, searches } from "./released-program.js";
-
-const RESULTS = JSON.parse(readFileSync("released-results.json", "utf8"));
+import * as later from "./b4664921-program.js";
+import * as first from "./released-program.js";
 
 /** The fields whose strings are sentences, which may be reworded. */
 const SENTENCES = [
-  "bounds", "caption", "caveat", "effect", "help", "hint", "note", "notes", "purpose", "reason", "simplifications", "summary", "text",
-  "title", "violation",
+  "bounds", "caption", "caveat", "effect", "help", "hint", "meaning", "note", "notes", "purpose", "reason", "sentence",
+  "simplifications", "summary", "text", "title", "violation",
 ];
 /** The fields of a search's result that do not depend on its random draws. */
 const VERDICTS = ["actionsBefore", "cancelled", "condition", "horizonUs", "later", "minimal", "outcome", "verdict"];
@@ -43,10 +43,13 @@ function difference(current, released, rule, path, field) {
   return current.length === released.length ? current.map(item).find(Boolean) : changed;
 }
 
-for (const [rule, parts] of Object.entries({ exact, growing, searches })) {
-  for (const [name, part] of Object.entries(parts)) {
-    test(`${name} returns what the release did`, async () => {
-      assert.equal(difference(await part(), RESULTS[name], rule, name), undefined);
-    });
+for (const [program, file] of [[first, "released-results.json"], [later, "b4664921-results.json"]]) {
+  const results = JSON.parse(readFileSync(file, "utf8"));
+  for (const [rule, parts] of Object.entries(program)) {
+    for (const [name, part] of Object.entries(parts)) {
+      test(`${name} returns what the release did`, async () => {
+        assert.equal(difference(await part(), results[name], rule, name), undefined);
+      });
+    }
   }
 }
