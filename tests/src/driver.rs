@@ -1,6 +1,6 @@
-//! One chromedriver process with one browser session, and the WebDriver protocol as plain JSON.
+//! One driver process with one browser session, and the WebDriver protocol as plain JSON.
 //!
-//! Starting a browser costs more than most tests do in it. So one that has served goes to the next test, which gets a window
+//! Starting a browser costs more than most tests do in it. So a Chromium that has served goes to the next test, which gets a window
 //! of its own, and by its server's own port also a storage and a cache of its own.
 //!
 //! The protocol is a dozen HTTP calls (<https://www.w3.org/TR/webdriver2/>); spelling them out keeps the Chromium-only
@@ -8,46 +8,27 @@
 
 use std::env;
 use std::path::PathBuf;
-use std::process::Command;
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, bail, ensure};
 use serde_json::{Value, json};
 
-use crate::chromedriver::Chromedriver;
-
-/// Flags of every browser under test: quiet, without network, and the same picture each time.
-///
-/// With the debugging pipe, the browser ends when its driver does.
-const CHROMIUM_FLAGS: [&str; 14] = [
-    "--headless",
-    "--remote-debugging-pipe",
-    "--disable-gpu",
-    "--disable-quic",
-    "--disable-dev-shm-usage",
-    "--no-first-run",
-    "--disable-background-networking",
-    "--disable-component-update",
-    "--disable-sync",
-    // Each new window would otherwise start a renderer for parts of the toolbar that nobody sees.
-    "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,WebUIOmniboxFullPopup,PreloadTopChromeWebUI",
-    "--lang=en-US",
-    "--hide-scrollbars",
-    "--force-color-profile=srgb",
-    "--window-size=1440,900",
-];
+use crate::browser::{Browser, Service};
+use crate::prelude;
+use crate::visit::Visit;
 
 /// How often a browser is started before a test fails for want of it.
 const STARTS_MAX: u32 = 3;
 
-/// Browsers that are free for the next test.
+/// Instances of Chromium that are free for the next test.
 static IDLE: Mutex<Vec<Driver>> = Mutex::new(Vec::new());
 
-/// A chromedriver of our own, with a browser in a profile of its own. Dropping it ends both, and only them.
+/// A driver of our own, with a browser in a profile of its own. Dropping it ends both, and only them.
 #[derive(Debug)]
 pub struct Driver {
-    _process: Chromedriver,
+    pub(crate) browser: Browser,
+    _service: Service,
     agent: ureq::Agent,
     session_url: String,
 }
@@ -57,14 +38,19 @@ impl Driver {
     ///
     /// # Errors
     /// As [`Driver::start`].
-    pub fn take() -> Result<Self> {
+    pub fn take(visit: &Visit) -> Result<Self> {
+        if visit.browser != Browser::Chromium {
+            return Self::start(visit);
+        }
         let idle = IDLE.lock().unwrap_or_else(PoisonError::into_inner).pop();
-        idle.filter(|driver| driver.renew().is_ok()).map_or_else(Self::start, Ok)
+        idle.filter(|driver| driver.renew().is_ok()).map_or_else(|| Self::start(visit), Ok)
     }
 
-    /// Frees the browser for the next test.
+    /// Frees Chromium for the next test, or ends another browser.
     pub fn leave(self) {
-        IDLE.lock().unwrap_or_else(PoisonError::into_inner).push(self);
+        if self.browser == Browser::Chromium {
+            IDLE.lock().unwrap_or_else(PoisonError::into_inner).push(self);
+        }
     }
 
     /// Opens a new window, and closes all others with whatever was set for them.
@@ -88,38 +74,27 @@ impl Driver {
     /// driver that does not start is started again.
     ///
     /// # Errors
-    /// If chromedriver or Chromium is missing or does not start, three times in a row.
-    pub fn start() -> Result<Self> {
-        let again = (1..STARTS_MAX).find_map(|_| Self::try_start().ok());
-        again.map_or_else(Self::try_start, Ok)
+    /// If the driver or the browser is missing or does not start, three times in a row.
+    pub fn start(visit: &Visit) -> Result<Self> {
+        let again = (1..STARTS_MAX).find_map(|_| Self::try_start(visit).ok());
+        again.map_or_else(|| Self::try_start(visit), Ok)
     }
 
-    fn try_start() -> Result<Self> {
-        let (process, port) = Chromedriver::start()?;
+    fn try_start(visit: &Visit) -> Result<Self> {
+        let service = Service::start(visit)?;
+        let session_url = format!("http://127.0.0.1:{}/session", service.port);
+        let mut capabilities = service.capabilities.clone();
+        capabilities["timeouts"] = json!({ "script": 150_000 });
         let agent: ureq::Agent = ureq::Agent::config_builder()
             .http_status_as_error(false)
             .timeout_global(Some(Duration::from_secs(180)))
             .build()
             .into();
-        let mut driver =
-            Self { _process: process, agent, session_url: format!("http://127.0.0.1:{port}/session") };
-        let mut flags = CHROMIUM_FLAGS.to_vec();
-        if is_root() {
-            // As root Chromium does not start with its sandbox.
-            flags.push("--no-sandbox");
-        }
-        let mut options = json!({ "args": flags });
-        if let Some(binary) = env::var_os("CHROMIUM") {
-            options["binary"] = json!(binary.to_string_lossy());
-        }
-        let capabilities = json!({ "capabilities": { "alwaysMatch": {
-            "browserName": "chrome",
-            "timeouts": { "script": 150_000 },
-            "goog:chromeOptions": options,
-            "goog:loggingPrefs": { "browser": "ALL" },
-        }}});
-        let opened = driver.post("", &capabilities).context("Chromium did not start")?;
-        let id = opened["sessionId"].as_str().context("chromedriver gave no session id")?;
+        let mut driver = Self { browser: visit.browser, _service: service, agent, session_url };
+        let request = json!({ "capabilities": { "alwaysMatch": capabilities } });
+        let opened =
+            driver.post("", &request).with_context(|| format!("{:?} did not start", visit.browser))?;
+        let id = opened["sessionId"].as_str().context("the driver gave no session id")?;
         driver.session_url = format!("{}/{id}", driver.session_url);
         Ok(driver)
     }
@@ -134,7 +109,7 @@ impl Driver {
         unwrap_value(response.body_mut().with_config().limit(256 << 20).read_json()?)
     }
 
-    fn get(&self, path: &str) -> Result<Value> {
+    pub(crate) fn get(&self, path: &str) -> Result<Value> {
         let mut response = self.agent.get(self.url(path)).call().with_context(|| format!("GET {path}"))?;
         unwrap_value(response.body_mut().read_json()?)
     }
@@ -148,6 +123,7 @@ impl Driver {
     /// # Errors
     /// As [`Driver::post`].
     pub fn devtools(&self, command: &str, params: &Value) -> Result<Value> {
+        ensure!(self.browser == Browser::Chromium, "only Chromium has {command}");
         self.post("/goog/cdp/execute", &json!({ "cmd": command, "params": params }))
             .context(command.to_owned())
     }
@@ -160,12 +136,15 @@ impl Driver {
         self.post("/execute/sync", &json!({ "script": script, "args": arguments }))
     }
 
-    /// Console messages since the last call.
+    /// Console messages since the last call. WebKit and Firefox give only the errors of the current document.
     ///
     /// # Errors
     /// As [`Driver::post`].
     pub fn console(&self) -> Result<Vec<ConsoleMessage>> {
-        let log = self.post("/se/log", &json!({ "type": "browser" }))?;
+        let log = match self.browser {
+            Browser::Chromium => self.post("/se/log", &json!({ "type": "browser" }))?,
+            Browser::WebKit | Browser::Firefox => self.execute(prelude::TAKE_ERRORS, &[])?,
+        };
         let entries = log.as_array().cloned().unwrap_or_default();
         let text = |entry: &Value, key: &str| entry[key].as_str().unwrap_or_default().to_owned();
         Ok(entries
@@ -177,7 +156,7 @@ impl Driver {
 
 impl Drop for Driver {
     fn drop(&mut self) {
-        // Closing the session ends the browser. Chromedriver ends when its field is dropped.
+        // Closing the session ends the browser. The driver ends when its field is dropped.
         let _ = self.agent.delete(&self.session_url).call();
     }
 }
@@ -197,10 +176,6 @@ impl ConsoleMessage {
     pub fn is_severe(&self) -> bool {
         self.level == "SEVERE"
     }
-}
-
-fn is_root() -> bool {
-    cfg!(unix) && Command::new("id").arg("-u").output().is_ok_and(|output| output.stdout.trim_ascii() == b"0")
 }
 
 /// The `value` of an answer, or its error as one.

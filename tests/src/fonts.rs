@@ -1,6 +1,6 @@
 //! The fonts of the browser under test: DejaVu only, whatever the machine has installed.
 //!
-//! Chromium takes them from fontconfig, so this has an effect on Linux only.
+//! Browsers take them from fontconfig, so this has an effect on Linux only.
 
 use std::fs;
 use std::path::PathBuf;

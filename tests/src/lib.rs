@@ -1,4 +1,4 @@
-//! A harness for end-to-end tests: the built site on a static web server, in a real Chromium.
+//! A harness for end-to-end tests: the built site on a static web server, in a real browser.
 //!
 //! A [`Visit`] describes the visitor, and runs a test on the open page:
 //!
@@ -19,10 +19,10 @@
 //! site: `cargo xtask test` provides both and runs them.
 //!
 //! The environment says where things are: `PLAYGROUND_DIST` the site, `CHROMEDRIVER` and `CHROMIUM` the browser if they
-//! are not on `PATH`.
+//! are not on `PATH`. A visit [in another browser](Visit::in_browser) needs `geckodriver`, or `WebKitWebDriver` and `Xvfb`, on `PATH`.
 
 mod axe;
-mod chromedriver;
+mod browser;
 mod clock;
 mod download;
 mod driver;
@@ -30,10 +30,14 @@ mod fonts;
 mod keys;
 mod network;
 mod page;
+mod prelude;
+mod process;
 mod server;
+mod viewport;
 mod visit;
 
 pub use axe::AxeViolation;
+pub use browser::Browser;
 pub use driver::{ConsoleMessage, Driver, target_folder};
 pub use page::Page;
 pub use server::{Host, Server};

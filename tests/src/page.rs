@@ -1,7 +1,5 @@
 //! An open page: what a viewer sees and does.
 
-use std::fs;
-use std::path::Path;
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
@@ -9,14 +7,15 @@ use anyhow::{Context, Result, bail};
 use base64::Engine;
 use serde_json::{Value, json};
 
-use crate::clock;
+use crate::browser::Browser;
 use crate::driver::{ConsoleMessage, Driver};
 use crate::keys;
+use crate::prelude;
 use crate::server::Server;
 use crate::visit::Visit;
 
 /// How long a wait may last before the test fails, unless told otherwise. It is generous: no test relies on it to tell fast from slow.
-const PATIENCE_DEFAULT: Duration = Duration::from_secs(90);
+pub(crate) const PATIENCE_DEFAULT: Duration = Duration::from_secs(90);
 /// The key under which WebDriver names an element.
 const ELEMENT: &str = "element-6066-11e4-a52e-4f735466cecf";
 
@@ -36,21 +35,11 @@ impl Page {
     /// # Errors
     /// If the browser does not start or the address does not load.
     pub fn open(visit: &Visit, url: &str) -> Result<Self> {
-        let driver = Driver::take()?;
+        let driver = Driver::take(visit)?;
         let mut page = Self { driver, server: None, console: Vec::new(), patience: PATIENCE_DEFAULT };
         page.become_viewer(visit)?;
-        if !visit.is_new {
-            page.before_each_load("try { localStorage.setItem('quorum-playground.met', 'yes') } catch {}")?;
-        }
-        if visit.is_expert {
-            page.before_each_load("try { for (const part of ['lanes', 'controls']) localStorage.setItem('quorum-playground.' + part, 'open') } catch {}")?;
-        }
-        if !visit.has_service_worker {
-            // As on an insecure origin.
-            page.before_each_load("delete Navigator.prototype.serviceWorker")?;
-        }
-        if visit.has_manual_clock {
-            page.before_each_load(clock::INSTALL)?;
+        if visit.browser == Browser::Chromium {
+            page.before_each_load(&prelude::script(visit))?;
         }
         page.goto(url)?;
         Ok(page)
@@ -59,30 +48,6 @@ impl Page {
     /// Closes the page, and leaves its browser to the next.
     pub fn close(self) {
         self.driver.leave();
-    }
-
-    /// Takes on the viewport and the preferences of `visit`.
-    ///
-    /// The window's own size will not do: Chromium refuses to be narrower than about 500 px, and a phone is 390.
-    ///
-    /// # Errors
-    /// If the browser refuses.
-    pub fn become_viewer(&mut self, visit: &Visit) -> Result<()> {
-        let metrics = json!({
-            "width": visit.width_px, "height": visit.height_px,
-            "deviceScaleFactor": visit.scale, "mobile": visit.is_touch,
-        });
-        self.driver.devtools("Emulation.setDeviceMetricsOverride", &metrics)?;
-        let touch = json!({ "enabled": visit.is_touch, "maxTouchPoints": 5 });
-        self.driver.devtools("Emulation.setTouchEmulationEnabled", &touch)?;
-        let scheme = if visit.is_dark { "dark" } else { "light" };
-        let motion = if visit.is_still { "reduce" } else { "no-preference" };
-        let media = json!({ "features": [
-            { "name": "prefers-color-scheme", "value": scheme },
-            { "name": "prefers-reduced-motion", "value": motion },
-        ]});
-        self.driver.devtools("Emulation.setEmulatedMedia", &media)?;
-        Ok(())
     }
 
     /// Changes how long a wait may last.
@@ -99,12 +64,12 @@ impl Page {
         Ok(())
     }
 
-    /// Goes into the frame that is the first match: from now on everything happens in it.
+    /// Goes into the frame that is the first match, or is in its shadow tree: from now on everything happens in it.
     ///
     /// # Errors
     /// If there is no such frame.
     pub fn enter_frame(&self, selector: &str) -> Result<()> {
-        let frame = json!({ ELEMENT: self.find(selector)? });
+        let frame = self.read(selector, "e.shadowRoot?.querySelector('iframe') ?? e", Value::Null)?;
         self.driver.post("/frame", &json!({ "id": frame }))?;
         Ok(())
     }
@@ -370,21 +335,6 @@ impl Page {
         self.wait_until(is_drawn)?;
         let middle = self.read(selector, middle, Value::Null)?;
         Ok((middle[0].as_f64().context("no x")?, middle[1].as_f64().context("no y")?))
-    }
-
-    /// Saves what the viewport shows as a PNG; `is_full` takes the whole page below the fold too.
-    ///
-    /// # Errors
-    /// If the file cannot be written.
-    pub fn save_picture(&self, path: &Path, is_full: bool) -> Result<()> {
-        let params = json!({ "format": "png", "captureBeyondViewport": is_full });
-        let picture = self.driver.devtools("Page.captureScreenshot", &params)?;
-        let encoded = picture["data"].as_str().context("no picture")?;
-        let png = base64::engine::general_purpose::STANDARD.decode(encoded)?;
-        if let Some(folder) = path.parent() {
-            fs::create_dir_all(folder)?;
-        }
-        fs::write(path, png).with_context(|| format!("cannot write {}", path.display()))
     }
 
     /// Prints the page on A4, as `portrait` or `landscape`, and returns the PDF.

@@ -17,6 +17,9 @@ use anyhow::{Context, Result, ensure};
 use flate2::Compression;
 use flate2::write::GzEncoder;
 
+/// The path of the script of [`Server::add_prelude`].
+const PRELUDE_PATH: &str = "/test-prelude.js";
+
 /// A running server. Its threads end with the process: they hold nothing worth tidying.
 #[derive(Debug)]
 pub struct Server {
@@ -68,6 +71,7 @@ impl Server {
             mounts: Mutex::default(),
             overrides: Mutex::default(),
             requests: Mutex::default(),
+            has_prelude: AtomicBool::new(false),
             is_stopped: AtomicBool::new(false),
         });
         let server = Self { address, site: Arc::clone(&site) };
@@ -100,6 +104,16 @@ impl Server {
         overrides.insert(path.into(), response.into());
     }
 
+    /// Makes every page run a script before its own. It is a file, because the content policy forbids an inline script.
+    pub(crate) fn add_prelude(&self, script: &str) {
+        let head = "HTTP/1.1 200 OK\r\ncontent-type: application/javascript";
+        self.answer_with(
+            PRELUDE_PATH,
+            &format!("{head}\r\ncontent-length: {}\r\n\r\n{script}", script.len()),
+        );
+        self.site.has_prelude.store(true, Ordering::SeqCst);
+    }
+
     /// Returns the path and query of every request so far, in order, whichever frame or worker has sent it.
     #[must_use]
     pub fn requests(&self) -> Vec<String> {
@@ -129,6 +143,8 @@ struct Site {
     overrides: Mutex<HashMap<String, String>>,
     /// The target of each request so far.
     requests: Mutex<Vec<String>>,
+    /// Whether pages load [`PRELUDE_PATH`] first.
+    has_prelude: AtomicBool,
     is_stopped: AtomicBool,
 }
 
@@ -178,15 +194,24 @@ impl Site {
         (head + "\r\n", body)
     }
 
+    /// Returns a file before compression.
+    fn content(&self, path: &Path) -> Result<Vec<u8>> {
+        if self.has_prelude.load(Ordering::SeqCst) && content_type(path) == "text/html" {
+            let tags = format!("<script src={PRELUDE_PATH}></script><script");
+            return Ok(fs::read_to_string(path)?.replacen("<script", &tags, 1).into());
+        }
+        Ok(fs::read(path)?)
+    }
+
     /// Returns a file as it is sent.
     fn read(&self, path: &Path) -> Result<Vec<u8>> {
         if !self.host.uses_gzip {
-            return Ok(fs::read(path)?);
+            return self.content(path);
         }
         let mut compressed = self.compressed.lock().unwrap_or_else(PoisonError::into_inner);
         if !compressed.contains_key(path) {
             let mut gzip = GzEncoder::new(Vec::new(), Compression::new(6));
-            gzip.write_all(&fs::read(path)?)?;
+            gzip.write_all(&self.content(path)?)?;
             compressed.insert(path.into(), gzip.finish()?);
         }
         Ok(compressed[path].clone())

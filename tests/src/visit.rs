@@ -6,13 +6,17 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, bail};
 
+use crate::browser::Browser;
 use crate::driver::target_folder;
 use crate::page::Page;
+use crate::prelude;
 use crate::server::{Host, Server};
 
 /// A viewer: the size of their screen and what they asked their system for.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Visit {
+    /// Their browser.
+    pub browser: Browser,
     /// Width of the viewport in CSS pixels.
     pub width_px: u32,
     /// Height of the viewport in CSS pixels.
@@ -42,6 +46,7 @@ impl Visit {
     #[must_use]
     pub const fn wide() -> Self {
         Self {
+            browser: Browser::Chromium,
             width_px: 1440,
             height_px: 900,
             scale: 1.0,
@@ -126,6 +131,25 @@ impl Visit {
         self
     }
 
+    /// The same viewer in another browser.
+    #[must_use]
+    pub const fn in_browser(mut self, browser: Browser) -> Self {
+        self.browser = browser;
+        self
+    }
+
+    /// Serves a site for this viewer.
+    ///
+    /// # Errors
+    /// As [`Server::start`].
+    pub fn serve(&self, folder: &Path, prefix: &str) -> Result<Server> {
+        let server = Server::start_as(folder, prefix, self.host)?;
+        if self.browser != Browser::Chromium {
+            server.add_prelude(&prelude::script(self));
+        }
+        Ok(server)
+    }
+
     /// Opens the built page with `suffix` after its address, or else Raft's first scenario just before its loss, and runs `test` in it.
     ///
     /// The test fails if the test does, or if anything severe stood in the console afterwards. In both cases a picture
@@ -166,7 +190,7 @@ impl Visit {
     ) {
         // Without a link a returning visitor gets an empty run, and most tests need one in which something has happened.
         let suffix = if suffix.is_empty() && !self.is_new { "#raft@174" } else { suffix };
-        let opened = Server::start_as(folder, prefix, self.host).and_then(|server| {
+        let opened = self.serve(folder, prefix).and_then(|server| {
             let mut page = Page::open(&self, &server.url(suffix))?;
             page.server = Some(server);
             Ok(page)

@@ -1,7 +1,9 @@
-//! Finds Chromium or Chrome, and chromedriver.
+//! Finds the browsers of the tests.
 
 use std::env;
 use std::path::PathBuf;
+
+use crate::command::is_on_path;
 
 /// The names under which chromedriver itself looks for a browser on `PATH`.
 const NAMES_ON_PATH: [&str; 4] = ["chromium", "chromium-browser", "google-chrome", "chrome"];
@@ -14,7 +16,7 @@ const MACOS_PATHS: [&str; 2] =
 const WINDOWS_PATHS: [&str; 2] =
     [r"Chromium\Application\chrome.exe", r"Google\Chrome\Application\chrome.exe"];
 
-/// A browser and its driver.
+/// Chromium or Chrome, and its driver.
 #[derive(Debug)]
 pub(crate) struct Browser {
     /// The browser's program, or `None` if it is on `PATH`. Then the driver chooses it: Ubuntu's snap does not start otherwise.
@@ -31,22 +33,28 @@ impl Browser {
         let program = match env::var_os("CHROMIUM") {
             Some(setting) => Some(which::which(setting).ok()?),
             None if NAMES_ON_PATH.iter().any(|name| which::which(name).is_ok()) => None,
-            None => Some(usual_places().into_iter().find(|path| path.is_file())?),
+            None => Some(usual_places(&MACOS_PATHS, &WINDOWS_PATHS).into_iter().find(|path| path.is_file())?),
         };
         Some(Self { program, driver })
     }
 }
 
-/// Returns where this system's installers put the browser.
-fn usual_places() -> Vec<PathBuf> {
+/// Returns whether Firefox is where geckodriver looks for it.
+pub(crate) fn has_firefox() -> bool {
+    let places = usual_places(&["Firefox.app/Contents/MacOS/firefox"], &[r"Mozilla Firefox\firefox.exe"]);
+    is_on_path("firefox") || places.iter().any(|path| path.is_file())
+}
+
+/// Returns where this system's installers put a browser.
+fn usual_places(macos_paths: &[&str], windows_paths: &[&str]) -> Vec<PathBuf> {
     let (folders, paths): (Vec<PathBuf>, _) = if cfg!(target_os = "macos") {
         let own = env::home_dir().map(|home| home.join("Applications"));
-        (own.into_iter().chain(["/Applications".into()]).collect(), MACOS_PATHS)
+        (own.into_iter().chain(["/Applications".into()]).collect(), macos_paths)
     } else if cfg!(windows) {
         let variables = ["LOCALAPPDATA", "ProgramFiles", "ProgramFiles(x86)"];
-        (variables.into_iter().filter_map(env::var_os).map(PathBuf::from).collect(), WINDOWS_PATHS)
+        (variables.into_iter().filter_map(env::var_os).map(PathBuf::from).collect(), windows_paths)
     } else {
         return Vec::new();
     };
-    folders.iter().flat_map(|folder| paths.map(|path| folder.join(path))).collect()
+    folders.iter().flat_map(|folder| paths.iter().map(|path| folder.join(path))).collect()
 }

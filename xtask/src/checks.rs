@@ -16,7 +16,7 @@ use crate::command::{self, Log, WASM_TARGET, npm, root, target_folder};
 use crate::install::Sudo;
 use crate::report::{Outcome, Report};
 use crate::test_output::TestResults;
-use crate::tools::{Tool, Toolbox};
+use crate::tools::{Tool, Toolbox, is_ci};
 use crate::{imports, npm_package, site, size};
 
 /// The options of `test`.
@@ -68,6 +68,9 @@ impl Step {
 
     /// Runs the step, and then prints its output.
     fn run(&self, toolbox: &Toolbox) -> Result<Outcome> {
+        if let Some(reason) = toolbox.reason_to_skip(self.tools, is_ci()) {
+            return Ok(Outcome::skip(&reason));
+        }
         toolbox.require(self.tools)?;
         let log = Log::create(self.name)?;
         eprintln!("xtask: started {} ({})", self.name, log.path().display());
@@ -96,15 +99,17 @@ const NATIVE_STEPS: [Step; 4] = [
     Step::new("native tests", &[Tool::Node], native_tests),
 ];
 
-const BROWSER_STEPS: [Step; 7] = [
+const BROWSER_STEPS: [Step; 9] = [
     Step::new("ESLint and tsc", &[Tool::Node, Tool::NodePackages], javascript),
     Step::new(RELEASE_BUILD, &site::RELEASE_TOOLS, release_build),
     Step::new("npm package", &npm_package::TOOLS, npm_tarball),
     Step::new("core imports nothing", &[Tool::WasmTarget], core_imports),
     Step::new("page in Chromium", &[Tool::WasmTarget, Tool::WasmBindgen, Tool::Chromium], page_tests),
     Step::new("size budget", &size::TOOLS, size_budget).on_site(),
-    Step::new("end to end in Chromium", &[Tool::Chromium, Tool::Node, Tool::NodePackages], end_to_end)
+    Step::new("end to end in Chromium", &[Tool::Chromium, Tool::Node, Tool::NodePackages], in_chromium)
         .on_site(),
+    Step::new("pictures in WebKit", &[Tool::WebKit], in_webkit).on_site(),
+    Step::new("pictures in Firefox", &[Tool::Firefox], in_firefox).on_site(),
 ];
 
 /// Gathers the tools of these steps, and runs the steps in order.
@@ -247,11 +252,29 @@ fn size_budget(toolbox: &Toolbox, log: &Log) -> Result<Outcome> {
     Ok(Outcome { note: sizes.check()?, ..Outcome::pass() })
 }
 
-fn end_to_end(toolbox: &Toolbox, log: &Log) -> Result<Outcome> {
+/// The module of the end-to-end tests that run in WebKit.
+const WEBKIT_TESTS: &str = "engines::webkit::";
+/// The module of those that run in Firefox.
+const FIREFOX_TESTS: &str = "engines::firefox::";
+
+fn in_chromium(toolbox: &Toolbox, log: &Log) -> Result<Outcome> {
     // Builds `quorum` too, whose verdicts a test compares with the page's.
     log.run(native_test(cargo()).arg("--no-run"))?;
+    end_to_end(&["--skip", WEBKIT_TESTS, "--skip", FIREFOX_TESTS], toolbox, log)
+}
+
+fn in_webkit(toolbox: &Toolbox, log: &Log) -> Result<Outcome> {
+    end_to_end(&[WEBKIT_TESTS], toolbox, log)
+}
+
+fn in_firefox(toolbox: &Toolbox, log: &Log) -> Result<Outcome> {
+    end_to_end(&[FIREFOX_TESTS], toolbox, log)
+}
+
+/// Runs the end-to-end tests that these arguments select.
+fn end_to_end(filter: &[&str], toolbox: &Toolbox, log: &Log) -> Result<Outcome> {
     let mut command = native_test(cargo());
-    command.args(["--test", "e2e", "--", "--include-ignored"]);
+    command.args(["--test", "e2e", "--", "--include-ignored"]).args(filter);
     // One more than the cores, since part of a test is waiting for the browser.
     let threads = 1 + thread::available_parallelism().map_or(1, usize::from);
     command.arg(format!("--test-threads={threads}")).env("PLAYGROUND_DIST", site::dist());

@@ -9,6 +9,7 @@ use std::{env, fs};
 
 use anyhow::{Context, Result, bail, ensure};
 
+use crate::browser::has_firefox;
 use crate::command::{WASM_TARGET, cargo, is_on_path, npm, output_of, program, run, target_folder};
 use crate::tools::{self, Tool};
 
@@ -63,6 +64,9 @@ pub(crate) fn install(tool: Tool, sudo: Sudo) -> Result<()> {
                 "install Chromium or Chrome and the chromedriver of its version, or set CHROMIUM and CHROMEDRIVER",
             )
         }
+        Tool::WebKit => apt(&["webkit2gtk-driver", "xvfb"], "to test in WebKit", sudo)
+            .context("install WebKitGTK's driver and Xvfb (Linux only)"),
+        Tool::Firefox => firefox(sudo),
     }
 }
 
@@ -103,6 +107,18 @@ fn rust_program(name: &str, version: &str, options: &[&str], why: &str, duration
         command.arg("--target-dir").arg(target_folder().join("tools"));
         run(&mut command).with_context(|| format!("try `cargo install {package}`"))
     })
+}
+
+/// Installs whichever of Firefox and its driver is missing. Debian has no package of the driver.
+fn firefox(sudo: Sudo) -> Result<()> {
+    let why = "to test in Firefox";
+    if !has_firefox() {
+        apt(&["firefox-esr"], why, sudo).context("install Firefox")?;
+    }
+    if !tools::has_geckodriver() {
+        rust_program("geckodriver", tools::GECKODRIVER_VERSION, &["--locked"], why, "a minute")?;
+    }
+    Ok(())
 }
 
 /// Installs a native `wasm-opt` from conda-forge if possible, else the slower one from npm.

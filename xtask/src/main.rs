@@ -70,7 +70,7 @@ Installs the tools, and serves, builds, packages and tests Quorum Playground. Se
       --sequential         one step at a time, instead of two
   cargo xtask bench-page   measure the page and the simulation in headless Chromium
   cargo xtask setup        only install the tools
-      --sudo               use sudo to install Node.js and Chromium with apt
+      --sudo               use sudo to install Node.js and the browsers with apt
 
 Tools go to $XDG_CACHE_HOME/quorum-playground/tools (default: ~/.cache/…), which all clones share.
 CHROMIUM and CHROMEDRIVER name the browser and its driver if they are not found.
@@ -116,7 +116,14 @@ fn perform(task: Task) -> Result<ExitCode> {
         Task::Setup(sudo) => {
             let toolbox = Toolbox::gather(&Tool::ALL, sudo);
             libraries::Libraries::install()?;
-            toolbox.require(&Tool::ALL)?;
+            let mut required = Vec::new();
+            for tool in Tool::ALL {
+                match toolbox.reason_to_skip(&[tool], tools::is_ci()) {
+                    Some(reason) => eprintln!("xtask: some tests will be skipped: {reason}"),
+                    None => required.push(tool),
+                }
+            }
+            toolbox.require(&required)?;
         }
         Task::Serve(options) => site::serve(&options)?,
         Task::Build(protocols) => site::build(&protocols)?,

@@ -9,7 +9,7 @@ pub(crate) struct Outcome {
     pub(crate) passed: u64,
     /// Number of tests that failed; at least 1 if the step failed.
     pub(crate) failed: u64,
-    /// Why the step failed, or what it measured.
+    /// Why the step failed or was skipped, or what it measured.
     pub(crate) note: String,
 }
 
@@ -17,6 +17,11 @@ impl Outcome {
     /// Returns the outcome of a check that passed.
     pub(crate) fn pass() -> Self {
         Self { passed: 1, failed: 0, note: String::new() }
+    }
+
+    /// Returns the outcome of a check that this machine cannot run.
+    pub(crate) fn skip(why: &str) -> Self {
+        Self { passed: 0, failed: 0, note: format!("SKIPPED: {why}") }
     }
 
     /// Returns the outcome of a check that failed.

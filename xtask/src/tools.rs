@@ -12,7 +12,7 @@ use std::thread;
 
 use anyhow::{Context, Result, ensure};
 
-use crate::browser::Browser;
+use crate::browser::{Browser, has_firefox};
 use crate::command::{WASM_TARGET, cargo, is_on_path, output_of, program, root};
 use crate::install::{Sudo, install};
 
@@ -24,6 +24,8 @@ pub(crate) const BINARYEN_VERSION_MIN: u32 = 121;
 pub(crate) const BINARYEN_NPM_VERSION: &str = "132.0.0";
 /// The `wasm-opt` that Trunk downloads where there is no other source.
 const BINARYEN_TRUNK_VERSION: &str = "version_123";
+/// The geckodriver that is installed if there is none.
+pub(crate) const GECKODRIVER_VERSION: &str = "0.37.1";
 /// The oldest major version of Node.js that ESLint runs on.
 pub(crate) const NODE_VERSION_MIN: u32 = 18;
 
@@ -46,11 +48,15 @@ pub(crate) enum Tool {
     NodePackages,
     /// The browser and its driver.
     Chromium,
+    /// WebKitGTK, its driver, and a virtual display.
+    WebKit,
+    /// Firefox and its driver.
+    Firefox,
 }
 
 impl Tool {
     /// Every tool.
-    pub(crate) const ALL: [Self; 8] = [
+    pub(crate) const ALL: [Self; 10] = [
         Self::Linters,
         Self::WasmTarget,
         Self::Trunk,
@@ -59,6 +65,8 @@ impl Tool {
         Self::WasmOpt,
         Self::NodePackages,
         Self::Chromium,
+        Self::WebKit,
+        Self::Firefox,
     ];
 
     /// Groups that are installed at the same time. Within a group the order matters: cargo reuses what it has compiled, apt
@@ -66,7 +74,7 @@ impl Tool {
     const GROUPS: [&[Self]; 3] = [
         &[Self::Linters, Self::WasmTarget],
         &[Self::Trunk, Self::WasmBindgen],
-        &[Self::Node, Self::WasmOpt, Self::NodePackages, Self::Chromium],
+        &[Self::Node, Self::WasmOpt, Self::NodePackages, Self::Chromium, Self::WebKit, Self::Firefox],
     ];
 
     /// Returns the tool's name in messages.
@@ -80,6 +88,8 @@ impl Tool {
             Self::WasmOpt => "wasm-opt",
             Self::NodePackages => "the packages of package.json",
             Self::Chromium => "chromium and chromedriver",
+            Self::WebKit => "WebKitWebDriver and Xvfb",
+            Self::Firefox => "firefox and geckodriver",
         }
     }
 
@@ -114,6 +124,8 @@ impl Tool {
                 variables.extend(program.map(|program| ("CHROMIUM", program.into())));
                 Some(Location { folder: None, variables })
             }
+            Self::WebKit => (is_on_path("WebKitWebDriver") && is_on_path("Xvfb")).then(Location::default),
+            Self::Firefox => find_geckodriver().filter(|_| has_firefox()),
         }
     }
 
@@ -165,6 +177,12 @@ impl Toolbox {
         Ok(())
     }
 
+    /// Returns why work that needs these tools is skipped, if it is. Only WebKit and Firefox may be missing, and not in CI.
+    pub(crate) fn reason_to_skip(&self, tools: &[Tool], is_ci: bool) -> Option<String> {
+        let is_optional = !is_ci && tools.iter().all(|tool| matches!(tool, Tool::WebKit | Tool::Firefox));
+        self.require(tools).err().filter(|_| is_optional).map(|error| error.to_string())
+    }
+
     /// Sets a command's environment so that it finds the tools.
     pub(crate) fn equip<'c>(&self, command: &'c mut Command) -> &'c mut Command {
         let locations = || self.0.iter().filter_map(|(_, found)| found.as_ref().ok());
@@ -179,6 +197,11 @@ impl Toolbox {
         }
         command
     }
+}
+
+/// Returns whether the variable `CI` says that this is continuous integration.
+pub(crate) fn is_ci() -> bool {
+    env::var("CI").is_ok_and(|value| !["", "0", "false"].contains(&value.as_str()))
 }
 
 /// Returns the version of `wasm-bindgen` in `Cargo.lock`. The command-line tool must have exactly that version.
@@ -214,6 +237,16 @@ fn find_program(name: &str, cached: &[PathBuf], accepts: impl Fn(&str) -> bool) 
         cached.iter().flat_map(|tool| ["bin", "Library/bin", "node_modules/.bin"].map(|bin| tool.join(bin)));
     let folder = folders.find(|folder| which::which(folder.join(name)).is_ok_and(is_usable))?;
     Some(Location { folder: Some(folder), variables: Vec::new() })
+}
+
+/// Returns whether geckodriver is on `PATH` or in the cache.
+pub(crate) fn has_geckodriver() -> bool {
+    find_geckodriver().is_some()
+}
+
+/// Tests get it through `PATH`: with the variable `GECKODRIVER`, wasm-bindgen's test runner would prefer Firefox to Chromium.
+fn find_geckodriver() -> Option<Location> {
+    find_program("geckodriver", &[cache_folder("geckodriver", GECKODRIVER_VERSION)], |_| true)
 }
 
 fn find_wasm_opt() -> Option<Location> {
@@ -276,6 +309,21 @@ mod tests {
         assert_eq!(major_version("v20.20.2"), Some(20));
         assert_eq!(major_version("wasm-opt version 132 (version_132)"), Some(132));
         assert_eq!(major_version("none"), None);
+    }
+
+    #[test]
+    fn only_a_missing_webkit_or_firefox_is_skipped_and_never_in_ci() {
+        let missing = |tool| (tool, Err(anyhow::anyhow!("no apt")));
+        let toolbox = Toolbox(vec![
+            missing(Tool::Chromium),
+            missing(Tool::WebKit),
+            (Tool::Firefox, Ok(Location::default())),
+        ]);
+        let reason = |tool, is_ci| toolbox.reason_to_skip(&[tool], is_ci);
+        assert_eq!(reason(Tool::WebKit, false).as_deref(), Some("missing WebKitWebDriver and Xvfb: no apt"));
+        assert_eq!(reason(Tool::WebKit, true), None);
+        assert_eq!(reason(Tool::Firefox, false), None);
+        assert_eq!(reason(Tool::Chromium, false), None);
     }
 
     #[test]

@@ -9,10 +9,10 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, bail, ensure};
 use lexopt::prelude::*;
-use playground_tests::{Page, Server, Visit};
+use playground_tests::{Page, Visit};
 
 const HELP: &str = "\
-Opens the built page in headless Chromium and takes pictures of it.
+Opens the built page in a headless browser and takes pictures of it.
 
   cargo run -q -p playground-tests --bin shot -- [SETTING]… [STEP]…
 
@@ -23,6 +23,8 @@ Settings, before or among the steps:
   --scale N           device pixels (1)        --touch            touch events
   --dark  --light     colour scheme            --still            reduced motion
   --patience SECONDS  longest wait (10)
+  --browser NAME      chromium (default), webkit or firefox. The last two need a width of 500 or
+                      more, and lack --phone, --touch, --scale and --full-shot
 
 Steps, done in order (a CSS selector waits up to 10 s for its element):
   --wait-for CSS      --wait MS                --wait-until JS    a body that returns true
@@ -89,7 +91,7 @@ fn main() -> ExitCode {
 fn run(request: &Request) -> Result<()> {
     let server = match request.url {
         Some(_) => None,
-        None => Some(Server::start(&request.folder, &request.prefix)?),
+        None => Some(request.visit.serve(&request.folder, &request.prefix)?),
     };
     let address = |suffix: &str| match (&server, &request.url) {
         (Some(server), _) => server.url(suffix),
@@ -184,7 +186,8 @@ fn flag(request: &mut Request, name: &str) -> bool {
         "touch" => visit.is_touch = true,
         "phone" => {
             let phone = Visit::phone();
-            *visit = Visit { is_dark: visit.is_dark, is_still: visit.is_still, ..phone };
+            *visit =
+                Visit { browser: visit.browser, is_dark: visit.is_dark, is_still: visit.is_still, ..phone };
         }
         "reload" => request.steps.push(Step::Reload),
         "axe" => request.steps.push(Step::Axe),
@@ -196,6 +199,7 @@ fn flag(request: &mut Request, name: &str) -> bool {
 /// Takes an option with its value.
 fn valued(request: &mut Request, name: &str, value: String) -> Result<()> {
     let step = match name {
+        "browser" => return set(&mut request.visit.browser, value.parse()?),
         "dir" => return set(&mut request.folder, value.into()),
         "prefix" => return set(&mut request.prefix, value),
         "url-suffix" => return set(&mut request.suffix, value),

@@ -6,6 +6,7 @@ mod choosing;
 mod drafts;
 mod element;
 mod embeds;
+mod engines;
 mod errors;
 mod exports;
 mod figures;

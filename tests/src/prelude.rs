@@ -1,0 +1,39 @@
+//! The script that prepares each document for a visit, before the document's own scripts run.
+//!
+//! Chromium runs it on a DevTools command. WebDriver has no such command, so for other browsers the server adds it to each page.
+
+use crate::browser::Browser;
+use crate::clock;
+use crate::visit::Visit;
+
+const SKIP_TOUR: &str = "try { localStorage.setItem('quorum-playground.met', 'yes') } catch {}";
+
+const EXPAND_ALL: &str = "try { for (const part of ['lanes', 'controls']) localStorage.setItem('quorum-playground.' + part, 'open') } catch {}";
+
+/// As on an insecure origin.
+const REMOVE_SERVICE_WORKERS: &str = "delete Navigator.prototype.serviceWorker";
+
+/// Collects errors in the form of Chromium's log, for browsers whose driver has none.
+const RECORD_ERRORS: &str = "{
+    window.recordedErrors = [];
+    const record = message => recordedErrors.push({ level: 'SEVERE', message });
+    console.error = (...parts) => record(parts.join(' '));
+    addEventListener('error', e => record(e.message ?? `cannot load ${e.target.src ?? e.target.href}`), true);
+    addEventListener('unhandledrejection', e => record(`unhandled rejection: ${e.reason}`));
+    addEventListener('securitypolicyviolation', e => record(`${e.violatedDirective} forbids ${e.blockedURI}`));
+}";
+
+/// Returns the errors that were collected, and forgets them.
+pub(crate) const TAKE_ERRORS: &str = "return window.recordedErrors?.splice(0)";
+
+/// Returns the script for a visit.
+pub(crate) fn script(visit: &Visit) -> String {
+    let parts = [
+        (visit.browser != Browser::Chromium).then_some(RECORD_ERRORS),
+        (!visit.is_new).then_some(SKIP_TOUR),
+        visit.is_expert.then_some(EXPAND_ALL),
+        (!visit.has_service_worker).then_some(REMOVE_SERVICE_WORKERS),
+        visit.has_manual_clock.then_some(clock::INSTALL),
+    ];
+    parts.into_iter().flatten().collect::<Vec<_>>().join(";\n")
+}

@@ -1,0 +1,146 @@
+//! The main uses of the page in WebKit and Firefox, judged by the pixels that they paint.
+
+mod paint;
+
+use crate::element::{IDLE_PAGE, event, host_folder, open_host};
+use crate::figures::{KEY_STEPS, open};
+use crate::lesson_editor::{choose_file, says};
+use crate::steps::{TOGGLE, at_step, click_text, press_until, step};
+use anyhow::{Context, Result, ensure};
+use paint::{FIGURE_TEXTS, FIGURES, MESSAGES, NODES, Part, painted, painted_in_frame};
+use playground_tests::{Browser, Page, Visit};
+
+/// Makes each function a test in both browsers. `cargo xtask test` selects them by the names of the two modules.
+macro_rules! in_both_browsers {
+    ($($test:ident),* $(,)?) => {
+        in_both_browsers!(webkit: WebKit, $($test),*);
+        in_both_browsers!(firefox: Firefox, $($test),*);
+    };
+    ($module:ident: $browser:ident, $($test:ident),*) => {
+        mod $module {
+            $(
+                #[test]
+                #[ignore = "needs a browser and a built site: cargo xtask test"]
+                fn $test() {
+                    let visit = super::Visit::wide().plain().in_browser(super::Browser::$browser);
+                    super::$test(visit, concat!(stringify!($module), "-", stringify!($test)));
+                }
+            )*
+        }
+    };
+}
+
+in_both_browsers!(
+    all_systems_are_painted,
+    messages_are_painted_during_playback,
+    lessons_are_painted_and_take_an_answer,
+    labs_fail_a_wrong_program_and_pass_a_right_one,
+    embedded_runs_are_painted_and_play,
+    invisible_messages_and_errors_are_noticed,
+);
+
+/// A step at which nine commits are in flight.
+const COMMITS: &str = "#pbft/normal-request@17";
+
+const TOPOLOGY: &[&[Part]] = &[&[MESSAGES], &[NODES]];
+const TOPOLOGY_AND_FIGURES: &[&[Part]] = &[&[MESSAGES, FIGURE_TEXTS], &[NODES, FIGURES]];
+
+/// Returns a script that tells whether a message is in flight.
+fn has_message() -> String {
+    format!("return !!document.querySelector('{}')", MESSAGES.selector)
+}
+
+/// Checks a system's picture at its key step, or else at the last step before it that has a message in flight.
+fn check_system(page: &Page, name: &str, slug: &str, key_step: u64) -> Result<()> {
+    open(page, slug, key_step)?;
+    press_until(page, "ArrowLeft", &has_message())?;
+    let has_figures = page.count("[data-picture=figure]")? > 0;
+    painted(page, if has_figures { TOPOLOGY_AND_FIGURES } else { TOPOLOGY })
+        .or_else(|error| page.screenshot(&format!("failed-{name}-{slug}")).and(Err(error)))
+}
+
+fn all_systems_are_painted(visit: Visit, name: &str) {
+    visit.run(name, "#gossip/thousand", |page| {
+        painted(page, &[&[Part::of(".stage-svg .large-cluster-dots[d^=M]")]])?;
+        let mut faults = Vec::new();
+        for (slug, key_step) in KEY_STEPS {
+            if let Err(error) = check_system(page, name, slug, key_step) {
+                faults.push(format!("{slug}: {error:#}"));
+            }
+        }
+        ensure!(faults.is_empty(), "{} systems fail:\n{}", faults.len(), faults.join("\n"));
+        Ok(())
+    });
+}
+
+fn messages_are_painted_during_playback(visit: Visit, name: &str) {
+    let positions = format!(
+        "[...document.querySelectorAll('{}')].map(e => e.getScreenCTM()).map(m => [m.e, m.f]).join()",
+        MESSAGES.selector
+    );
+    visit.dark().manual_clock().run(name, "#pbft/normal-request@1", |page| {
+        at_step(page, 1)?;
+        page.click(TOGGLE)?;
+        page.advance_until("return document.querySelector('.readout b').textContent >= 5")?;
+        painted(page, TOPOLOGY)?;
+        let (step_before, positions_before) = (step(page)?, page.eval(&format!("return {positions}"))?);
+        page.advance_until(&format!("return {positions} !== {positions_before}"))?;
+        assert_eq!(step(page)?, step_before, "messages move between steps");
+        painted(page, TOPOLOGY).context("after moving")
+    });
+}
+
+fn lessons_are_painted_and_take_an_answer(visit: Visit, name: &str) {
+    visit.still().run(name, "?lesson=course/quorums.md", |page| {
+        page.click(".guide-buttons .button")?;
+        painted(page, &[&[NODES, FIGURE_TEXTS, Part::of(".prediction .option")]])?;
+        click_text(page, ".prediction .option", "20")?;
+        page.click(".guide-buttons .button")?;
+        says(page, ".revealed dl > :last-child dd", "25")?;
+        painted(page, &[&[NODES, FIGURE_TEXTS, Part::of(".revealed dd")]])
+    });
+}
+
+fn labs_fail_a_wrong_program_and_pass_a_right_one(visit: Visit, name: &str) {
+    visit.still().run(name, "?lesson=course/lab-echo.md", |page| {
+        page.wait_for("[data-lab][data-program]")?;
+        page.click(".program .primary")?;
+        says(page, ".lab-score", "Passed 0 of 3 stages")?;
+        page.wait_for("[data-lab=run] .finding")?;
+        painted(page, &[&[NODES, Part::of("#program-editor"), Part::of(".finding")]])?;
+        choose_file(page, "#program-file", include_bytes!("../../../labs/echo/solution.js"))?;
+        says(page, ".program-status[aria-busy=false]", "Nothing fails")?;
+        page.click(".program .primary")?;
+        says(page, ".lab-score", "Passed 3 of 3 stages")?;
+        painted(page, &[&[Part::of(".lab-sign")]])
+    });
+}
+
+/// The host page is on another site, and the clock is the browser's own.
+fn embedded_runs_are_painted_and_play(visit: Visit, name: &str) {
+    visit.run(name, IDLE_PAGE, |page| {
+        let body =
+            format!("<quorum-playground id=a height=800 scenario={}></quorum-playground>", &COMMITS[1..]);
+        open_host(page, &host_folder(name)?, &body)?;
+        event(page, "a", "ready")?;
+        painted_in_frame(page, "#a", TOPOLOGY_AND_FIGURES)?;
+        at_step(page, 17)?;
+        page.click(TOGGLE)?;
+        page.leave_frame()?;
+        page.wait_until("return events.some(event => event.type === 'state' && event.step > 18)")?;
+        // The errors that count are those of the document in which the test ends.
+        page.enter_frame("#a")
+    });
+}
+
+/// Shows that the other tests can fail.
+fn invisible_messages_and_errors_are_noticed(visit: Visit, name: &str) {
+    visit.run(name, COMMITS, |page| {
+        at_step(page, 17)?;
+        page.eval("document.styleSheets[0].insertRule('.flight { visibility: hidden !important }')")?;
+        let faults = painted(page, TOPOLOGY).unwrap_err().to_string();
+        assert_eq!(faults.matches("paints 0 pixels").count(), 9, "{faults}");
+        page.eval("window.console.error('on purpose')")?;
+        page.expect_errors(&["on purpose"])
+    });
+}

@@ -1,0 +1,89 @@
+//! Checks that elements are painted: hiding one must change its region of a screenshot.
+//!
+//! The first screenshot is taken before any element is touched, because a new style can repair what the browser had failed to paint.
+
+use anyhow::{Result, ensure};
+use playground_tests::Page;
+use serde_json::{Value, json};
+
+/// A kind of element. The page must have at least one, and each must be painted.
+#[derive(Clone, Copy)]
+pub(super) struct Part {
+    pub(super) selector: &'static str,
+    /// The fewest pixels that each element must paint.
+    pixels_min: u64,
+}
+
+pub(super) const MESSAGES: Part = Part { selector: ".stage .flight[data-lit]", pixels_min: 12 };
+pub(super) const NODES: Part = Part { selector: ".stage .node[data-lit]", pixels_min: 50 };
+pub(super) const FIGURE_TEXTS: Part = Part::of(".figures .drawing text");
+pub(super) const FIGURES: Part = Part { selector: ".figures .drawing", pixels_min: 50 };
+
+impl Part {
+    /// Elements that must paint anything at all.
+    pub(super) const fn of(selector: &'static str) -> Self {
+        Self { selector, pixels_min: 1 }
+    }
+}
+
+/// Fails unless every part is painted. The layers are hidden one after the other, so parts that overlap need different layers.
+pub(super) fn painted(page: &Page, layers: &[&[Part]]) -> Result<()> {
+    compare(page, layers, &json!([0, 0]), || page.capture(false))
+}
+
+/// Enters the frame of a `<quorum-playground>` element, and does there what [`painted`] does.
+pub(super) fn painted_in_frame(page: &Page, element: &str, layers: &[&[Part]]) -> Result<()> {
+    let find_origin = "const frame = document.querySelector(arguments[0]).shadowRoot.querySelector('iframe');
+                       const { x, y } = frame.getBoundingClientRect();
+                       return [x + frame.clientLeft, y + frame.clientTop]";
+    let origin = page.eval_with(find_origin, &[json!(element)])?;
+    page.enter_frame(element)?;
+    compare(page, layers, &origin, || {
+        // Firefox takes no screenshot from inside a frame of another site.
+        page.leave_frame()?;
+        let screenshot = page.capture(false)?;
+        page.enter_frame(element)?;
+        Ok(screenshot)
+    })
+}
+
+/// Compares screenshots with and without each layer. In them, the document's top left corner is at `origin`.
+fn compare(
+    page: &Page,
+    layers: &[&[Part]],
+    origin: &Value,
+    capture: impl Fn() -> Result<String>,
+) -> Result<()> {
+    let call = |name: &str, arguments: &[Value]| {
+        page.eval_with(&format!("return paintCheck.{name}(...arguments)"), arguments)
+    };
+    let set_hidden = |parts: &[Part], is_hidden: bool| {
+        let selectors: Vec<_> = parts.iter().map(|part| part.selector).collect();
+        call("setHidden", &[json!(selectors.join(",")), json!(is_hidden)])
+    };
+    let parts = layers.concat();
+    for part in &parts {
+        page.wait_until_with("return !!document.querySelector(arguments[0])", &[json!(part.selector)])?;
+    }
+    page.eval(include_str!("paint.js"))?;
+    call("settle", &[])?;
+    let mut faults = Vec::new();
+    let mut shown = capture()?;
+    for layer in layers {
+        set_hidden(layer, true)?;
+        let hidden = capture()?;
+        for Part { selector, pixels_min } in *layer {
+            let regions = call("locate", &[json!(selector)])?;
+            let counts = call("countChanges", &[json!([shown, hidden]), origin.clone(), regions.clone()])?;
+            let counts: Vec<u64> = serde_json::from_value(counts)?;
+            ensure!(!counts.is_empty(), "no `{selector}` is in view");
+            for (index, count) in counts.iter().enumerate().filter(|(_, count)| *count < pixels_min) {
+                faults.push(format!("`{selector}` {} paints {count} pixels", regions[index]["name"]));
+            }
+        }
+        shown = hidden;
+    }
+    set_hidden(&parts, false)?;
+    ensure!(faults.is_empty(), "{}", faults.join("; "));
+    Ok(())
+}
