@@ -4,6 +4,7 @@ mod cards;
 mod forest;
 mod grid;
 mod intervals;
+mod logs;
 pub mod plot;
 mod queue;
 mod ring;
@@ -62,6 +63,7 @@ fn draw_body(figure: &Figure, canvas: &Canvas<'_>) -> Picture {
         FigureBody::Stamped(body) => space_time::stamped(body, canvas),
         FigureBody::Sets(body) => sets::draw(body, canvas),
         FigureBody::Grid(body) => grid::draw(body, canvas),
+        FigureBody::Logs(body) => logs::draw(body, canvas),
         FigureBody::Intervals(body) => intervals::draw(body, canvas),
         FigureBody::Cards(body) => cards::draw(body, canvas),
         FigureBody::Trees(body) => trees::draw(body, canvas),

@@ -49,15 +49,17 @@ pub struct Heading {
     pub label: String,
     /// Smaller text under it: `promised 2, leader`. May be empty.
     pub note: String,
+    /// Whether the step is about its row or column, which a grid then shades and does not leave out.
+    pub is_subject: bool,
 }
 
 impl Heading {
     /// Creates a heading.
     pub fn new(label: impl Into<String>, note: impl Into<String>) -> Self {
-        Self { label: label.into(), note: note.into() }
+        Self { label: label.into(), note: note.into(), is_subject: false }
     }
 
-    fn describe(&self) -> String {
+    pub(super) fn describe(&self) -> String {
         with_note(&self.label, &self.note)
     }
 }

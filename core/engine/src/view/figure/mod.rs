@@ -4,6 +4,7 @@ pub mod cards;
 pub mod forest;
 pub mod grid;
 pub mod intervals;
+pub mod logs;
 pub mod plot;
 pub mod queue;
 pub mod ring;
@@ -86,6 +87,8 @@ pub enum FigureBody {
     Sets(sets::Sets),
     /// Cells in labelled rows and columns.
     Grid(grid::Grid),
+    /// Replicated logs under one ruler.
+    Logs(logs::Logs),
     /// Intervals and events on a time axis.
     Intervals(intervals::Intervals),
     /// A card for each replica or side.
@@ -113,6 +116,7 @@ impl FigureBody {
             Self::Sequence(body) => body.describe(),
             Self::Sets(body) => body.describe(),
             Self::Grid(body) => body.describe(),
+            Self::Logs(body) => body.describe(),
             Self::Intervals(body) => body.describe(),
             Self::Cards(body) => body.describe(),
             Self::Trees(body) => body.describe(),

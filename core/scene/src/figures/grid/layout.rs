@@ -79,6 +79,7 @@ fn blocks(grid: &Grid, fitting: usize) -> Vec<Range<usize>> {
     if matches!(grid.layout, Layout::Tiles | Layout::Strips) {
         let ends = grid.rows.iter().flat_map(|row| &row.cells).map(|(first, cell)| first + cell.span);
         let start = ends.max().unwrap_or(0).min(count).saturating_sub(fitting);
+        let start = grid.columns.iter().take(start).position(|column| column.is_subject).unwrap_or(start);
         return std::iter::once(start..(start + fitting).min(count)).collect();
     }
     let even = count.div_ceil(count.div_ceil(fitting).max(1)).max(1);

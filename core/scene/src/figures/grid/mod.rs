@@ -96,7 +96,9 @@ impl Block<'_> {
                 let card = Rect { y: area.y + 2.0, h: self.bottom() - area.y, ..area };
                 Some(Shape::rect(card.inset(2.0, 0.0), 8.0).fill(Color::Surface).stroke(Color::Edge, 1.0))
             }
-            _ => None,
+            _ => heading
+                .is_subject
+                .then(|| Shape::rect(Rect { h: self.bottom(), ..area }, 6.0).tint(Color::Accent, 0.12)),
         };
         let area = Rect { y: area.y + if self.rows_above() > 0 { 3.0 } else { 0.0 }, ..area };
         Shape::group(background.into_iter().chain(lines(
@@ -113,8 +115,15 @@ impl Block<'_> {
         let rule = row
             .starts_group
             .then(|| Shape::line(Point::new(0.0, y), Point::new(right, y)).stroke(Color::Hairline, 1.0));
-        let band =
-            row.is_highlighted.then(|| Shape::rect(area, 6.0).fill(Color::Inset).stroke(Color::Ink, 1.5));
+        let band = Shape::rect(area, 6.0).fill(if row.heading.is_subject {
+            Color::AccentSoft
+        } else {
+            Color::Inset
+        });
+        let band = match row.is_highlighted {
+            true => Some(band.stroke(Color::Ink, 1.5)),
+            false => row.heading.is_subject.then_some(band),
+        };
         Shape::group(rule.into_iter().chain(band))
     }
 
