@@ -242,7 +242,7 @@ fn a_past_anomaly_is_not_told_as_the_present_state() {
 #[test]
 fn a_picture_explains_what_could_be_misread() {
     for (slug, scenario, step, explanation) in [
-        ("raft", "partitioned-leader", 254, "in a square: value; above: term"),
+        ("raft", "partitioned-leader", 254, "leader’s nextIndex"),
         ("retry", "storm", 575, "retry budget on"),
         ("anti-entropy", "one-missed", 19, "repaired"),
         ("primary-backup", "ok-and-lost", 97, "to be discarded lost"),

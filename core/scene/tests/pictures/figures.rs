@@ -52,3 +52,14 @@ fn the_quorum_sets_keep_their_labels_in_every_room() {
         }
     }
 }
+
+#[test]
+fn five_logs_fit_under_the_topology_on_a_phone() {
+    let mut session = find("raft").unwrap().scenario("partitioned-leader").unwrap().session;
+    session.seek(254);
+    let (figure, frame) = (session.figures().remove(0), &session.frame(&Lens::BARE));
+    let canvas = Canvas { width: 366.0, height: 170.0, meta: session.meta(), frame };
+    let picture = playground_scene::figures::draw(&figure, &canvas);
+    assert_eq!((picture.width, picture.height), (366.0, 170.0));
+    assert_eq!(faults("five logs", &picture), [""; 0]);
+}

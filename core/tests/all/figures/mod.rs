@@ -15,6 +15,7 @@ mod paxos;
 mod pbft;
 mod primary_backup;
 mod quorum;
+mod raft;
 mod retry;
 mod subject;
 mod two_phase_commit;
@@ -84,10 +85,8 @@ fn figures_are_the_same_however_a_step_is_reached_and_change_no_state() {
 }
 
 #[test]
-fn every_system_but_raft_and_gossip_has_a_figure_with_a_text_equivalent() {
-    for entry in all_systems()
-        .filter(|entry| entry.meta.group != "Examples" && !["raft", "gossip"].contains(&entry.meta.slug))
-    {
+fn every_system_but_gossip_has_a_figure_with_a_text_equivalent() {
+    for entry in all_systems().filter(|entry| entry.meta.group != "Examples" && entry.meta.slug != "gossip") {
         let mut session = entry.scenario(entry.scenarios[0].id).unwrap().session;
         session.seek(session.length());
         let figures = session.figures();

@@ -186,6 +186,11 @@ impl Ghost {
         self.leaders.get(&term).copied()
     }
 
+    /// Returns the latest term that has had a leader; 0 if none has.
+    pub(super) fn last_led_term(&self) -> Term {
+        self.leaders.last_key_value().map_or(Term(0), |(term, _)| *term)
+    }
+
     /// The entries that were ever committed.
     pub(super) fn committed(&self) -> &Log<Entry> {
         &self.committed

@@ -94,6 +94,7 @@ pub mod config;
 mod describe;
 mod disk;
 mod election;
+mod figure;
 mod ghost;
 mod measures;
 mod membership;
@@ -118,19 +119,21 @@ mod view;
 pub use ghost::Ghost;
 pub use playground_engine::toolkit::registers as machine;
 
+use figure::Cluster;
 use message::{Msg, PreVote};
 pub use meta::{Raft, Reads};
 use playground_engine::id::NodeId;
 use playground_engine::measure::Disturbances;
 use playground_engine::param::Params;
 use playground_engine::protocol::{
-    self, Anomaly, Assumption, Cast, Ctx, Goal, Meta, Nodes, Operation, Property, Protocol, Situation,
-    ValueSpec,
+    self, Anomaly, Assumption, Cast, Ctx, Goal, Member, Meta, Nodes, Operation, Past, Property, Protocol,
+    Situation, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::toolkit::client::{ClientRequest, ClientTimer, Clients, Serves};
 use playground_engine::tour::Tour;
-use playground_engine::view::{AnomalyKind, Lens, NodeView, PhaseTrack};
+use playground_engine::view::figure::Figure;
+use playground_engine::view::{Annotations, AnomalyKind, Lens, NodeView, PhaseTrack, StepSubject};
 use state::{Disk, Node, Role, Server, ServerDisk, Timer};
 
 impl Raft {
@@ -360,6 +363,22 @@ impl Protocol for Raft {
 
     fn witness(&self, ghost: &Ghost, view: &mut NodeView) {
         view::witness(ghost, view);
+    }
+
+    fn subject(&self, past: &Past<'_, Self>) -> StepSubject {
+        Cluster { raft: self, past }.subject()
+    }
+
+    fn annotate(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
+        Cluster { raft: self, past }.annotate(annotations);
+    }
+
+    fn message_label(&self, msg: &Msg, _: &[Member]) -> Option<String> {
+        Some(figure::message_label(msg))
+    }
+
+    fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {
+        vec![Cluster { raft: self, past }.figure()]
     }
 
     fn phases(&self, nodes: &Nodes<Self>) -> Vec<PhaseTrack> {

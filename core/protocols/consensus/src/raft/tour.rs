@@ -5,18 +5,11 @@ use playground_engine::id::NodeId;
 use playground_engine::toolkit::registers::value_of;
 use playground_engine::tour::{Tour, TourContext, ask, cut_off};
 use playground_engine::tour_steps;
-use playground_engine::view::{CellState, LogCell, NodeFrame, Panel, Rank, Status};
+use playground_engine::view::{CellState, LogCell, Panel, Rank, Status};
 
 /// The tour shows an election, a crash, a partition, and the harmless loss of an uncommitted entry.
-pub(super) static TOUR: Tour = Tour {
-    params: &[("clients", 2)],
-    seed: 33,
-    tempo: 50,
-    // Show a leader's quorum ring only if it is complete or a client waits for its entry. Otherwise it looks like missing votes.
-    shows_ring: |node, ring| node.view.rank != Rank::Leads || ring.is_reached() || waits_for_client(node),
-    detours: RECOVERY_STEPS,
-    ..Tour::of(STEPS)
-};
+pub(super) static TOUR: Tour =
+    Tour { params: &[("clients", 2)], seed: 33, tempo: 50, detours: RECOVERY_STEPS, ..Tour::of(STEPS) };
 
 /// Indices of the tour steps at which the leader is crashed, a leader is partitioned, and the majority side writes.
 const CRASH: usize = 4;
@@ -38,9 +31,9 @@ tour_steps! { list STEPS;
         "What if the leader fails? Your turn: crash {who}.",
         turn "Crash {who}", |seen| vec![Command::Crash(seen.who(CRASH))];
     |seen| Some(seen.who(CRASH)).filter(|id| is(seen, *id, Status::Crashed) && seen.frame.flights.iter().all(|flight| flight.from != *id)) =>
-        "Nobody hears from {who} any more: its heartbeats (HB) have stopped. Another server will time out.";
+        "Nobody hears from {who} any more: its heartbeats have stopped. Another server will time out.";
     |seen| seen.leader().filter(|id| *id != seen.who(CRASH)) =>
-        "{who} leads now. {old} comes back, and follows. Each new leader adds an empty entry, a no-op, to the log: shown as a dot.", does |seen| vec![Command::Restart(seen.who(CRASH))];
+        "{who} leads now. {old} comes back, and follows. Each new leader adds an empty entry, a no-op, to the log.", does |seen| vec![Command::Restart(seen.who(CRASH))];
     |seen| seen.leader().filter(|id| seen.servers().all(|node| has(seen, node.id, |_| true)) && has(seen, *id, |cell| cell.state == CellState::Committed) || cut_off_leader(seen).is_some()) =>
         "Now cut the network in two, a partition: draw a line around {who} and one other server, or press the button.",
         turn "Cut {who} off", cut;
@@ -49,12 +42,12 @@ tour_steps! { list STEPS;
     |seen| Some(seen.who(CUT_OFF)).filter(|id| has_spread(seen, *id) || seen.leader().is_some_and(|leader| leader != *id)) =>
         "No majority has cat, so the entry stays uncommitted (dashed), and the client gets no answer.";
     |seen| seen.leader().filter(|id| *id != seen.who(CUT_OFF)) =>
-        "The majority side elects {who} in a later term, and writes dog. Red marks an entry that is going to be overwritten.", does |seen| write(seen, seen.who(OTHERS), "dog");
+        "The majority side elects {who} in a later term, and writes dog. The two sides now have different logs.", does |seen| write(seen, seen.who(OTHERS), "dog");
     |seen| seen.client_of(seen.who(OTHERS)).filter(|client| seen.is_answered(*client)).map(|_| seen.who(CUT_OFF)) =>
         "A majority has stored dog, so it is committed (solid): it is final, and its client is told so. Now let {who} back in.",
         turn "Heal the partition", |_| vec![Command::HealAll];
     |seen| Some(seen.who(CUT_OFF)).filter(|_| seen.frame.cuts.is_empty()) =>
-        "The new leader’s log does not have cat, so {who} must drop it. That is why it is red.";
+        "The new leader’s log does not have cat, so {who} must drop it. That is why it is struck out.";
     |seen| Some(seen.who(CUT_OFF)).filter(|id| has_let_go(seen, *id)) =>
         "{who} follows the new leader and drops cat. That is safe: cat was never committed.";
     |seen| seen.leader().filter(|_| are_all_answered(seen)) =>
@@ -144,19 +137,12 @@ fn put(client: NodeId, value: &str, server: NodeId) -> Command {
     ask(client, 0, &[0, value_of(value).unwrap_or(0), u64::from(server.0) + 1])
 }
 
-/// Returns whether a server's log ends with a client's command.
-fn waits_for_client(node: &NodeFrame) -> bool {
-    node.view.panels.iter().any(
-        |panel| matches!(panel, Panel::Log(log) if log.cells.last().is_some_and(|cell| !cell.is_no_op())),
-    )
-}
-
-/// Returns whether every server that the leader reaches has the value cat, and the leader's quorum ring shows that.
+/// Returns whether every server that the leader reaches has the value cat, and the leader knows that.
 fn has_spread(seen: &TourContext<'_>, leader: NodeId) -> bool {
     let near = sides(seen, leader).0;
-    let ring = seen.node(leader).and_then(|node| node.view.quorum.as_ref());
+    let quorum = seen.node(leader).and_then(|node| node.view.quorum.as_ref());
     near.iter().all(|id| has(seen, *id, |cell| cell.value() == "cat"))
-        && ring.is_none_or(|ring| ring.count() >= near.len())
+        && quorum.is_none_or(|quorum| quorum.count() >= near.len())
 }
 
 /// Returns whether a server's log has an entry that matches `is_such`.

@@ -1,4 +1,4 @@
-//! The view of a node: its role, the ring of answers it collects, its log, and the rest as tables.
+//! The view of a node: its role, the answers it collects, its log, and the rest as tables.
 
 use super::machine::PIECES;
 use super::state::{Config, Disk, Index, Leader, Node, ReadAsked, Role, Server, ServerDisk, ServerSet, Term};
@@ -63,11 +63,7 @@ impl Raft {
             panels.extend(self.panels(id, s, quorum.as_ref()));
         }
         NodeView {
-            role: match s.role {
-                Role::Follower if s.config.learners.has(id) => "learner",
-                Role::Follower if !s.config.electorate().has(id) => "no member",
-                _ => s.role.word(),
-            },
+            role: role_word(id, s),
             rank: match s.role {
                 Role::Leader(_) => Rank::Leads,
                 Role::PreCandidate(_) | Role::Candidate(_) => Rank::Tries,
@@ -287,7 +283,16 @@ impl Raft {
     }
 }
 
-/// The ring: votes for a candidate, copies of the newest entry for a leader. Of a joint configuration: everybody who
+/// Returns a server's role, which for a follower includes whether it is a voter.
+pub(super) fn role_word(id: NodeId, s: &Server) -> &'static str {
+    match s.role {
+        Role::Follower if s.config.learners.has(id) => "learner",
+        Role::Follower if !s.config.electorate().has(id) => "no member",
+        _ => s.role.word(),
+    }
+}
+
+/// The quorum: votes for a candidate, copies of the newest entry for a leader. Of a joint configuration: everybody who
 /// votes, and the count of either half, since it takes a majority of both (§6).
 fn quorum_of(id: NodeId, s: &Server, config: Config, half: &str) -> Option<QuorumView> {
     let term = s.disk.current_term;

@@ -1,0 +1,57 @@
+//! The words that the pictures of Raft and Multi-Paxos have for clients and registers.
+
+use playground_engine::toolkit::client::{Answered, Client, ClientReply, ReplyOutcome};
+use playground_engine::toolkit::registers::{Answer, Call, KEYS, Machine, value_text};
+
+/// The most letters of a card's value.
+const LETTERS_MAX: usize = 16;
+
+/// Returns the label of a request: `write x ← 3`.
+pub(crate) fn request(call: Call) -> String {
+    match call {
+        Call::Put { .. } => format!("write {call}"),
+        Call::Get { .. } => format!("read {}", key(call)),
+        Call::Add { .. } | Call::Cas { .. } => call.to_string(),
+    }
+}
+
+/// Returns the label of a reply.
+pub(crate) fn reply(reply: ClientReply) -> String {
+    match reply.outcome {
+        ReplyOutcome::Applied(answer) => format!("reply {answer}"),
+        ReplyOutcome::NotLeader { hint: Some(leader) } => format!("ask {leader}"),
+        ReplyOutcome::NotLeader { hint: None } => "not the leader".into(),
+    }
+}
+
+/// Returns a client's pending command, or else its last result.
+pub(crate) fn client(client: &Client) -> String {
+    match (client.outstanding.map(|pending| pending.call), client.answered) {
+        (Some(call @ Call::Get { .. }), _) => format!("reading {}…", key(call)),
+        (Some(call), _) => format!("writing {call}…"),
+        (None, Some(Answered { call, answer })) => match (call, answer) {
+            (Call::Get { .. }, _) => format!("read {} = {answer}", key(call)),
+            (_, Answer::Done) => format!("wrote {call}"),
+            (_, Answer::Value(_)) => format!("{call} = {answer}"),
+            (_, Answer::Swapped(_)) => answer.to_string(),
+        },
+        (None, None) => String::new(),
+    }
+}
+
+/// Returns the registers that are not 0, as far as they fit a card: `x=1, y=2`.
+pub(crate) fn registers(machine: &Machine) -> String {
+    let mut text = String::new();
+    for (key, value) in machine.values().filter(|(_, value)| *value != 0) {
+        let part = format!("{}{key}={}", if text.is_empty() { "" } else { ", " }, value_text(value));
+        if text.len() + part.len() > LETTERS_MAX {
+            return text + "…";
+        }
+        text += &part;
+    }
+    text
+}
+
+fn key(call: Call) -> &'static str {
+    KEYS.get(usize::from(call.key())).unwrap_or(&"?")
+}

@@ -1,0 +1,142 @@
+//! What the topology says: cards, counters, the phase strip and the labels of messages.
+
+use super::{Cluster, copies, read_replies, tone};
+use crate::labels;
+use crate::raft::message::{AppendOutcome, Command, Entry, Msg};
+use crate::raft::state::{Config, Node, Role, Server, ServerSet, Term};
+use playground_engine::id::NodeId;
+use playground_engine::protocol::Tone;
+use playground_engine::view::{Annotations, Counter, Epoch, PhaseTrack, StepSubject};
+
+const TERM_PHASES: &[&str] = &["election", "leader elected"];
+const ENTRY_PHASES: &[&str] = &["appended", "majority confirmed", "committed"];
+
+impl Cluster<'_> {
+    /// Fills in the cards and the phase strip.
+    pub(in crate::raft) fn annotate(&self, annotations: &mut Annotations) {
+        annotations.phases = self.phases();
+        for (id, _) in self.past.nodes.iter() {
+            let (card, term) =
+                (annotations.card(id), self.disk(id).map_or(Term(0), |disk| disk.current_term));
+            card.epoch =
+                (term.0 > 0).then(|| Epoch::new(format!("term {term}"), Some(tone(term)), self.is_old(term)));
+            card.value.clear();
+            match self.past.nodes.state(id) {
+                Some(Node::Client(client)) => card.value = labels::client(client),
+                Some(Node::Server(s)) => (card.value, card.counters) = (value(id, s), self.counters(id, s)),
+                // A role is not on disk. A crashed server restarts as a follower.
+                None if self.past.ghost.leader_of(term) == Some(id) => card.role = "was leader".into(),
+                None if id.index() < self.raft.n => card.role = "follower".into(),
+                None => {}
+            }
+        }
+    }
+
+    fn phases(&self) -> Option<PhaseTrack> {
+        if let Some((index, holder)) = self.subject_entry() {
+            let term = holder.disk.term_at(index)?;
+            let leader =
+                self.leader_of(holder.disk.current_term).filter(|(_, s)| s.disk.term_at(index) == Some(term));
+            let is_confirmed = leader.is_some_and(|(_, s)| s.config.has_majority(copies(s, index)));
+            let is_committed = index <= self.committed_in(&holder.disk).max(holder.commit_index);
+            let current = Some(if is_committed { 2 } else { usize::from(is_confirmed) });
+            return Some(PhaseTrack {
+                title: format!("index {index}, term {term}"),
+                phases: ENTRY_PHASES,
+                current,
+            });
+        }
+        let term = Term(self.past.subject.number("term")?);
+        let stands = |s: &Server| matches!(s.role, Role::Candidate(_)) && s.disk.current_term == term;
+        let is_led = self.leader_of(term).is_some();
+        let track =
+            PhaseTrack { title: format!("term {term}"), phases: TERM_PHASES, current: Some(is_led.into()) };
+        (is_led || self.running().any(|(_, s)| stands(s))).then_some(track)
+    }
+
+    fn counters(&self, id: NodeId, s: &Server) -> Vec<Counter> {
+        let (term, before) = (s.disk.current_term, self.before(id));
+        let of_term =
+            |what, set, term: Term, tone| count(what, s.config, set, &StepSubject::new("term", term), tone);
+        let of_index = |config, index| {
+            count("copies", config, copies(s, index), &StepSubject::new("index", index), Tone::B)
+        };
+        match &s.role {
+            Role::Follower => return vec![],
+            Role::PreCandidate(votes) => return of_term("pre-votes", votes.granted, term.next(), Tone::C),
+            Role::Candidate(votes) => return of_term("votes", votes.granted, term, Tone::A),
+            Role::Leader(leader) if before.is_some_and(|old| !old.leads()) => {
+                return of_term("votes", leader.votes.granted, term, Tone::A);
+            }
+            Role::Leader(_) => {}
+        }
+        // Committing a joint configuration replaces it in the same step.
+        if let Some(old) = before.filter(|old| old.commit_index < s.commit_index) {
+            return of_index(old.config, s.commit_index);
+        }
+        if let Some(replies) = read_replies(id, s) {
+            return of_term("replies", replies, term, Tone::E);
+        }
+        let (open, last) = (s.commit_index + 1, s.disk.log.last_index());
+        let was_short = |index: &u64| !s.config.has_majority(copies(before.unwrap_or(s), *index));
+        let mut wanted = self.past.subject.number("index").into_iter().chain([open, last]);
+        wanted
+            .find(|index| (open..=last).contains(index) && was_short(index))
+            .map_or(vec![], |index| of_index(s.config, index))
+    }
+}
+
+/// Counts a set towards the majority of a configuration, or towards both majorities of a joint one.
+fn count(what: &str, config: Config, set: ServerSet, subject: &StepSubject, tone: Tone) -> Vec<Counter> {
+    let half = |name: &str, voters: ServerSet| {
+        Counter::new(&format!("{name}{what}"), set.and(voters).iter().collect(), voters.majority())
+            .about(subject.clone(), tone)
+    };
+    match config.is_joint() {
+        true => vec![half("old ", config.old), half("new ", config.voters)],
+        false => vec![half("", config.voters)],
+    }
+}
+
+/// Returns a server's part in a change of leader, or else its registers.
+fn value(id: NodeId, s: &Server) -> String {
+    let vote = s
+        .disk
+        .voted_for
+        .filter(|candidate| *candidate != id && s.role == Role::Follower && s.leader.is_none());
+    match (super::leadership(s).and_then(|leader| leader.transfer), vote) {
+        (Some(target), _) => format!("hands over to {target}"),
+        (None, Some(candidate)) => format!("voted for {candidate}"),
+        (None, None) => labels::registers(&s.machine),
+    }
+}
+
+/// Returns the words that pictures show for a message.
+pub(in crate::raft) fn message_label(msg: &Msg) -> String {
+    let answer = |is_granted| if is_granted { "yes" } else { "no" };
+    match msg {
+        Msg::RequestVote(_) => "vote?".into(),
+        Msg::RequestVoteReply(reply) => format!("vote {}", answer(reply.granted)),
+        Msg::PreVote(_) => "pre-vote?".into(),
+        Msg::PreVoteReply(reply) => format!("pre-vote {}", answer(reply.granted)),
+        Msg::AppendEntries(msg) => match &msg.entries[..] {
+            [] => "heartbeat".into(),
+            [Entry { command: Command::Config(_), .. }] => "append members".into(),
+            [entry] => format!("append {}", entry.command),
+            entries => format!("append {} entries", entries.len()),
+        },
+        Msg::AppendEntriesReply(reply) => match reply.outcome {
+            AppendOutcome::Success { match_index } if match_index == reply.prev_log_index => "ok".into(),
+            AppendOutcome::Success { match_index } => format!("has index {match_index}"),
+            AppendOutcome::Mismatch { .. } => "no: logs differ".into(),
+            AppendOutcome::StaleTerm => format!("no: in term {}", reply.term),
+        },
+        Msg::ClientRequest(request) => labels::request(request.call),
+        Msg::ClientReply(reply) => labels::reply(*reply),
+        Msg::TimeoutNow { .. } => "time out now".into(),
+        Msg::InstallSnapshot(_) => "snapshot chunk".into(),
+        Msg::InstallSnapshotReply { .. } => "snapshot reply".into(),
+        Msg::ReadIndex(_) => "read index?".into(),
+        Msg::ReadIndexReply(read) => format!("read index {}", read.read_index),
+    }
+}

@@ -1,0 +1,174 @@
+//! The sentence under the figure.
+
+use super::{Cluster, copies, leadership, number, read_replies};
+use crate::raft::reads::fresh_reads;
+use crate::raft::rules;
+use crate::raft::state::{Config, Index, Role, Server, ServerSet, Term};
+use playground_engine::id::NodeId;
+use playground_engine::trace::Why;
+
+impl Cluster<'_> {
+    /// Describes a violation of safety. `loss` is a server and the index of a committed entry that it should have.
+    pub(super) fn harm(&self, loss: Option<(NodeId, Index)>) -> Option<String> {
+        let ghost = self.past.ghost;
+        for (id, s) in self.running().filter(|(_, s)| s.leads()) {
+            let term = s.disk.current_term;
+            if let Some(first) = ghost.leader_of(term).filter(|first| *first != id) {
+                return Some(format!("{first} and {id} were both elected in term {term}."));
+            }
+        }
+        if let Some((id, index)) = loss {
+            let entry = ghost.committed().get(index)?;
+            return Some(format!(
+                "An entry of term {} was committed at index {index}, but a later leader’s log, which {id} has, lacks it.",
+                entry.term
+            ));
+        }
+        Some(fresh_reads(self.raft, ghost, self.past.nodes, self.past.actor()?).err()? + ".")
+    }
+
+    /// Says what the step has found out about the logs, or else where its subject stands.
+    pub(super) fn conclusion(&self) -> String {
+        let event = self.past.reason.and_then(|why| self.event(&why, self.past.actor()?));
+        event.unwrap_or_else(|| match (self.subject_entry(), self.past.subject.number("term")) {
+            (Some((index, holder)), _) => self.entry_state(index, holder),
+            (None, Some(term)) => self.election_state(Term(term)),
+            (None, None) if self.past.subject.is_empty() => {
+                "The logs are empty, and there is no leader yet.".into()
+            }
+            (None, None) => String::new(),
+        })
+    }
+
+    fn event(&self, why: &Why, actor: NodeId) -> Option<String> {
+        let (s, index) = (self.server(actor)?, self.named_index().unwrap_or(0));
+        let say = |name: &str| self.past.nodes.say(why.value(name));
+        let last_committed = self.past.ghost.committed().last_index();
+        let reads_alone =
+            why.is(&rules::LOCAL_READ) || why.is(&rules::FOLLOWER_LOCAL_READ) || why.is(&rules::LEASE_READ);
+        Some(match () {
+            () if why.is(&rules::TRUNCATE) => format!(
+                "At index {index}, {actor} has replaced an uncommitted entry of term {} with the leader’s.",
+                say("own")
+            ),
+            () if why.is(&rules::REFUSE_SHORT) || why.is(&rules::REFUSE_CONFLICT) => {
+                format!(
+                    "{actor} has rejected entries: it lacks the leader’s entry at index {}.",
+                    say("prev_index")
+                )
+            }
+            () if why.is(&rules::BACK_UP) => {
+                format!("{actor} has moved its nextIndex for {} back to {index}.", say("follower"))
+            }
+            () if why.is(&rules::CHUNK) => {
+                format!(
+                    "{actor} has {} of the {} pieces of the leader’s snapshot.",
+                    say("pieces"),
+                    say("all")
+                )
+            }
+            () if index > 0 && index == s.disk.log.base() => {
+                format!("{actor} has a snapshot in place of the entries up to index {index}.")
+            }
+            () if reads_alone && s.last_applied < last_committed => format!(
+                "{actor} has answered a read from its log up to index {}, but index {last_committed} is committed.",
+                s.last_applied
+            ),
+            () if is_candidate_behind(why) => {
+                format!(
+                    "The log of the candidate {} is less up to date than that of {actor}.",
+                    say("candidate")
+                )
+            }
+            () => {
+                let replies = tally(s.config, read_replies(actor, s)?, "heartbeat replies");
+                format!("A read waits at {actor}, which has {replies}.")
+            }
+        })
+    }
+
+    /// Says whether the entry at an index of a server's log is committed, and if not, why.
+    fn entry_state(&self, index: Index, holder: &Server) -> String {
+        let leader = self.leader_of(holder.disk.current_term);
+        let is_committed = index <= self.committed_in(&holder.disk);
+        let state = format!("Index {index} is {}committed", if is_committed { "" } else { "not " });
+        let Some((id, s)) = leader else { return state + "." };
+        let (term, confirmed) = (s.disk.current_term, copies(s, index));
+        if is_committed {
+            let Some(old) = self.before(id).filter(|old| old.commit_index < index && index <= s.commit_index)
+            else {
+                return state + ".";
+            };
+            return format!(
+                "{state}: {id} knows of {}.{}",
+                tally(old.config, confirmed, "copies"),
+                self.threat(s, index)
+            );
+        }
+        match s.disk.term_at(index).filter(|own| *own < term && s.config.has_majority(confirmed)) {
+            Some(own) => format!(
+                "{state}, although a majority has it: it is from term {own}, and {id} leads term {term}.{}",
+                self.threat(s, index)
+            ),
+            None => format!(
+                "{id} has not committed index {index}: it knows of {}.",
+                tally(s.config, confirmed, "copies")
+            ),
+        }
+    }
+
+    /// Names a server that lacks a leader's entry, and whose log is up to date enough for a majority of votes (Figure 8).
+    fn threat(&self, leader: &Server, index: Index) -> String {
+        let disks = || leader.config.electorate().iter().filter_map(|id| Some((id, self.disk(id)?)));
+        for (id, rival) in
+            disks().filter(|(_, disk)| disk.last_term() > leader.disk.term_at(index).unwrap_or_default())
+        {
+            let voters =
+                disks().filter(|(_, disk)| disk.is_up_to_date(rival.last_term(), rival.log.last_index()));
+            let voters = voters.fold(ServerSet::default(), |set, (id, _)| set.with(id));
+            if rival.log.common_prefix(&leader.disk.log) < index && leader.config.has_majority(voters) {
+                return format!(" {id} lacks it, and can still win an election.");
+            }
+        }
+        String::new()
+    }
+
+    fn election_state(&self, term: Term) -> String {
+        if let Some(id) = self.past.ghost.leader_of(term) {
+            return match self.leader_of(term).and_then(|(_, s)| leadership(s)) {
+                Some(_) if self.is_old(term) => {
+                    format!("{id} won term {term}, and has not heard of a later one.")
+                }
+                Some(leader) => format!(
+                    "{id} leads term {term}, elected by {}.",
+                    self.past.nodes.say(leader.votes.granted)
+                ),
+                None => format!("{id} won term {term}, but no longer leads."),
+            };
+        }
+        let counts = self.running().filter_map(|(id, s)| {
+            let (votes, what) = match s.role {
+                Role::Candidate(votes) if s.disk.current_term == term => (votes, "votes"),
+                Role::PreCandidate(votes) if s.disk.current_term.next() == term => (votes, "pre-votes"),
+                _ => return None,
+            };
+            Some(format!(" {id} has received {}.", tally(s.config, votes.granted, what)))
+        });
+        counts.take(2).fold(format!("Term {term} has no leader."), |text, count| text + &count)
+    }
+}
+
+/// Returns whether a rule has compared a candidate's log with the voter's, and found it less up to date.
+fn is_candidate_behind(why: &Why) -> bool {
+    (number(why, "its_term"), number(why, "its_index")) < (number(why, "own_term"), number(why, "own_index"))
+}
+
+/// Counts a set against the majority of a configuration, or against both majorities of a joint one.
+fn tally(config: Config, set: ServerSet, what: &str) -> String {
+    let count = |voters: ServerSet| format!("{} of the {}", set.and(voters).count(), voters.majority());
+    let new = count(config.voters);
+    match config.is_joint() {
+        true => format!("{} {what} needed among the old voters, and {new} among the new", count(config.old)),
+        false => format!("{new} {what} needed"),
+    }
+}

@@ -1,0 +1,141 @@
+//! The pictures of Raft. A step is about an index of the log, or about the election of a term.
+//!
+//! They need only the current step: the ghost knows what was committed, and who has led.
+
+mod annotations;
+mod conclusion;
+mod rows;
+
+pub(super) use annotations::message_label;
+
+use super::state::{Index, Leader, Role, Server, ServerDisk, ServerSet, Term};
+use super::{Raft, rules, server_of};
+use playground_engine::id::NodeId;
+use playground_engine::protocol::{Cell, Past, Tone};
+use playground_engine::rule::Weight;
+use playground_engine::trace::Why;
+use playground_engine::view::StepSubject;
+
+/// The cluster at the step that is drawn.
+pub(super) struct Cluster<'a> {
+    pub(super) raft: &'a Raft,
+    pub(super) past: &'a Past<'a, Raft>,
+}
+
+impl Cluster<'_> {
+    /// Returns the index or term that the sentence names. Routine steps are about what the cluster is working on.
+    pub(super) fn subject(&self) -> StepSubject {
+        if let Some(index) = self.named_index() {
+            return StepSubject::new("index", index);
+        }
+        let why = self.past.reason;
+        let named =
+            why.and_then(|why| number(&why, if why.is(&rules::TIMEOUT_NOW) { "next" } else { "term" }));
+        let is_routine = named.is_none() || why.is_some_and(|why| why.rule.weight == Weight::Background);
+        let working = self.leader().map(|(_, s)| (s.commit_index + 1).min(s.disk.log.last_index()));
+        let terms = self.raft.servers().filter_map(|id| Some(self.disk(id)?.current_term.0));
+        match (working.filter(|_| is_routine), named.or(terms.max())) {
+            (Some(index), _) => StepSubject::new("index", index),
+            (None, Some(term @ 1..)) => StepSubject::new("term", term),
+            (None, _) => StepSubject::default(),
+        }
+    }
+
+    /// Returns the index in the acting server's log that the sentence is about.
+    fn named_index(&self) -> Option<Index> {
+        let why = self.past.reason?;
+        let names: &[&str] = match () {
+            () if why.is(&rules::TRUNCATE) => &["first"],
+            () if why.is(&rules::REFUSE_CONFLICT) => &["prev_index"],
+            () if why.is(&rules::SEND_REST) || why.is(&rules::BACK_UP) => &["next"],
+            () if why.is(&rules::CHANGE) || why.is(&rules::CHANGE_JOINT) || why.is(&rules::CHANGE_EARLY) => {
+                return Some(self.server(self.past.actor()?)?.config_index);
+            }
+            () => &["index", "commit", "last", "applied"],
+        };
+        // Index 0 is before the first entry, and stands for an empty log.
+        names.iter().find_map(|name| number(&why, name))
+    }
+
+    /// Returns the entry that the step is about: its index, and the server in whose log it is.
+    fn subject_entry(&self) -> Option<(Index, &Server)> {
+        let index = self.past.subject.number("index")?;
+        let holder = match self.named_index() {
+            Some(_) => self.server(self.past.actor()?)?,
+            None => self.leader()?.1,
+        };
+        (1..=holder.disk.log.last_index()).contains(&index).then_some((index, holder))
+    }
+
+    fn server(&self, id: NodeId) -> Option<&Server> {
+        server_of(self.past.nodes, id)
+    }
+
+    fn disk(&self, id: NodeId) -> Option<&ServerDisk> {
+        self.raft.disk(self.past.nodes, id)
+    }
+
+    fn running(&self) -> impl Iterator<Item = (NodeId, &Server)> {
+        self.raft.servers().filter_map(|id| Some((id, self.server(id)?)))
+    }
+
+    /// Returns a server's state before the step, if it has acted.
+    fn before(&self, id: NodeId) -> Option<&Server> {
+        let change = self.past.steps.last()?.change.as_ref().filter(|change| change.node == id)?;
+        if let Cell::Up(node) = &*change.before { node.server() } else { None }
+    }
+
+    /// Returns the running server that leads a term.
+    fn leader_of(&self, term: Term) -> Option<(NodeId, &Server)> {
+        self.running().find(|(_, s)| s.leads() && s.disk.current_term == term)
+    }
+
+    /// Returns the winner of the latest successful election, if it still leads.
+    fn leader(&self) -> Option<(NodeId, &Server)> {
+        self.leader_of(self.past.ghost.last_led_term())
+    }
+
+    /// Returns whether a later term has had a leader. A cut-off candidate's higher term replaces nothing.
+    fn is_old(&self, term: Term) -> bool {
+        term < self.past.ghost.last_led_term()
+    }
+
+    /// Returns the index up to which a log holds committed entries, whether or not its server knows.
+    fn committed_in(&self, disk: &ServerDisk) -> Index {
+        disk.log.common_prefix(self.past.ghost.committed())
+    }
+
+    /// Returns the index of a committed entry that a server lacks, although it has committed that index or has a later leader's log.
+    fn lost_at(&self, id: NodeId) -> Option<Index> {
+        let disk = self.disk(id)?;
+        let (kept, known) = (self.committed_in(disk), self.server(id).map_or(0, |s| s.last_applied));
+        (kept < self.past.ghost.committed_before(disk.last_term()).max(known)).then_some(kept + 1)
+    }
+}
+
+fn number(why: &Why, name: &str) -> Option<u64> {
+    why.value(name)?.natural()
+}
+
+const fn leadership(s: &Server) -> Option<&Leader> {
+    if let Role::Leader(leader) = &s.role { Some(leader) } else { None }
+}
+
+/// Returns the servers that a leader knows to have its entry at an index.
+fn copies(s: &Server, index: Index) -> ServerSet {
+    let progress = leadership(s).map_or(&[][..], |leader| &leader.progress);
+    let holders = (0..).zip(progress).filter(|(_, own)| own.match_index >= index);
+    holders.fold(ServerSet::default(), |set, (id, _)| set.with(NodeId(id)))
+}
+
+/// Returns the servers that have confirmed a leader for its oldest waiting read, while they are no majority.
+fn read_replies(id: NodeId, s: &Server) -> Option<ServerSet> {
+    let leader = leadership(s)?;
+    let round = leader.reads.asked.iter().map(|read| read.round).min()?;
+    Some(leader.acked(id, round)).filter(|replies| !s.config.has_majority(*replies))
+}
+
+/// Returns the colour of a term's entries, votes and tabs.
+const fn tone(term: Term) -> Tone {
+    [Tone::E, Tone::A, Tone::B, Tone::C, Tone::D][(term.0 % 5) as usize]
+}

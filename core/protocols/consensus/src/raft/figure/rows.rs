@@ -1,0 +1,165 @@
+//! The figure's rows: each server's log, vote and configuration.
+
+use super::{Cluster, leadership, tone};
+use crate::raft::message::{Command, Entry};
+use crate::raft::state::{Config, Index, ServerDisk, ServerSet};
+use crate::raft::view::role_word;
+use playground_engine::id::NodeId;
+use playground_engine::view::figure::grid::{GridCell, Heading, Look};
+use playground_engine::view::figure::logs::{LogRow, Logs};
+use playground_engine::view::figure::{Figure, FigureBody};
+use std::ops::Range;
+
+/// The most indices shown: those of the paper's Figure 7, and the next.
+const INDICES_MAX: u64 = 13;
+/// The most entries shown of all logs together, which bounds the cost of a step.
+const ENTRIES_MAX: u64 = 96;
+
+impl Cluster<'_> {
+    /// Returns the logs of all servers.
+    pub(in crate::raft) fn figure(&self) -> Figure {
+        let servers = || self.raft.servers();
+        let ends = servers().filter_map(|id| Some(self.disk(id)?.log.last_index()));
+        let last = ends.fold(self.past.ghost.committed().last_index(), Index::max);
+        let loss = servers().find_map(|id| Some((id, self.lost_at(id)?)));
+        let has_configs =
+            self.raft.first_members() < self.raft.n || self.running().any(|(_, s)| s.config_index > 0);
+
+        let mut logs = Logs::default();
+        logs.focus = self.past.subject.number("index").or(loss.map(|(_, index)| index));
+        logs.indices =
+            Logs::window(1..last + 2, logs.focus, INDICES_MAX.min(ENTRIES_MAX / self.raft.n as u64));
+        logs.fact_titles = if has_configs { vec!["voted for", "voters"] } else { vec!["voted for"] };
+        logs.rows = servers().map(|id| self.row(id, &logs.indices, has_configs)).collect();
+        logs.rows.extend(loss.map(|(_, index)| self.committed_row(&logs.indices, index)));
+        let figure =
+            Figure::new("The log of each server", FigureBody::Logs(logs)).about(self.past.subject.clone());
+        match self.harm(loss) {
+            Some(harm) => figure.warning(harm),
+            None => figure.concluding(self.conclusion()),
+        }
+    }
+
+    fn row(&self, id: NodeId, indices: &Range<Index>, has_configs: bool) -> LogRow {
+        let (mut row, server) = (LogRow::default(), self.server(id));
+        row.heading = Heading::new(self.past.name(id), "crashed");
+        if let Some(s) = server {
+            row.leads = s.leads() && !self.is_old(s.disk.current_term);
+            row.heading.note = if s.leads() && !row.leads { "old leader" } else { role_word(id, s) }.into();
+            row.commit_index = s.commit_index;
+            let drawn =
+                |disk: &ServerDisk| (disk.current_term, disk.voted_for, disk.log.base(), disk.log.digest());
+            row.is_changed = self
+                .before(id)
+                .is_some_and(|old| old.commit_index != s.commit_index || drawn(&old.disk) != drawn(&s.disk));
+        }
+        let leader = self.leader().filter(|(_, s)| !row.leads && s.config.members().has(id));
+        row.next_index = leader.and_then(|(_, s)| Some(leadership(s)?.progress[id.index()].next_index));
+        let Some(disk) = self.disk(id) else { return row };
+
+        let (committed, lost) = (self.committed_in(disk), self.lost_at(id));
+        let last_committed = self.past.ghost.committed().last_index();
+        row.last_index = disk.log.last_index();
+        row.entries = self.entries(disk, indices, &|index| match lost {
+            _ if index <= committed => Look::Solid,
+            Some(_) if index <= last_committed => Look::Harm,
+            Some(_) if index <= row.commit_index => Look::Solid,
+            None if committed < last_committed => Look::Struck,
+            _ => Look::Pending,
+        });
+        row.facts = vec![self.vote(disk)];
+        if has_configs {
+            let stored = || disk.config_at(row.last_index, self.raft.first_config()).0;
+            row.facts.push(voters(server.map_or_else(stored, |s| s.config)));
+        }
+        row
+    }
+
+    /// Returns the entries as they were first committed. No server may have those from index `lost` on any more.
+    fn committed_row(&self, indices: &Range<Index>, lost: Index) -> LogRow {
+        let disk = ServerDisk { log: self.past.ghost.committed().clone(), ..ServerDisk::default() };
+        let mut row = LogRow::default();
+        row.heading = Heading::new("first", "committed");
+        row.last_index = disk.log.last_index();
+        row.entries =
+            self.entries(&disk, indices, &|index| if index < lost { Look::Solid } else { Look::Harm });
+        row
+    }
+
+    fn entries(
+        &self,
+        disk: &ServerDisk,
+        indices: &Range<Index>,
+        look: &dyn Fn(Index) -> Look,
+    ) -> Vec<(Index, GridCell)> {
+        let (mut cells, base) = (vec![], disk.log.base());
+        if base >= indices.start {
+            let cell = GridCell::new(look(base), "snapshot").noting(format!("up to {base}"));
+            cells.push((1, cell.spanning(base as usize)));
+        }
+        for index in indices.clone() {
+            let Some(Entry { term, command }) = disk.log.get(index) else { continue };
+            let text = match command {
+                Command::Config(config) => {
+                    change(disk.config_at(index - 1, self.raft.first_config()).0, *config)
+                }
+                _ => command.to_string(),
+            };
+            cells.push((
+                index,
+                GridCell::new(look(index), text).toned(tone(*term)).noting(format!("term {term}")),
+            ));
+        }
+        cells
+    }
+
+    /// Returns a server's vote in its current term. It stands out while that term's election is the subject.
+    fn vote(&self, disk: &ServerDisk) -> GridCell {
+        let term = disk.current_term;
+        let look = if self.past.subject.number("term") == Some(term.0) { Look::Outline } else { Look::Text };
+        let cell = match (disk.forgotten, disk.voted_for) {
+            (Some(first), Some(second)) if first != second => {
+                GridCell::new(Look::Harm, format!("{first} & {second}"))
+            }
+            (_, Some(candidate)) => GridCell::new(look, candidate.to_string()),
+            (Some(first), None) => return GridCell::new(Look::Struck, first.to_string()).noting("forgotten"),
+            (None, None) if term.0 == 0 => return GridCell::new(Look::Text, ""),
+            (None, None) => GridCell::new(Look::Text, "nobody"),
+        };
+        cell.toned(tone(term)).noting(format!("term {term}"))
+    }
+}
+
+/// Names the entry that replaces one configuration with another.
+fn change(before: Config, after: Config) -> String {
+    let (added, removed) = (after.voters.minus(before.voters), before.members().minus(after.members()));
+    match () {
+        () if after.is_joint() => "C_old,new".into(),
+        () if before.is_joint() => "C_new".into(),
+        () if !added.is_empty() => format!("add {added}"),
+        () if !removed.is_empty() => format!("remove {removed}"),
+        () => format!("learner {}", after.learners.minus(before.learners)),
+    }
+}
+
+/// Returns the cell of a configuration's voters, with both halves of a joint one.
+fn voters(config: Config) -> GridCell {
+    let (old, new) = (ranges(config.old), ranges(config.voters));
+    match config.is_joint() {
+        true => GridCell::new(Look::Text, format!("old {old}")).noting(format!("new {new}")),
+        false => GridCell::new(Look::Text, new),
+    }
+}
+
+/// Formats a set with consecutive servers joined: `n1–n3 n5`.
+fn ranges(set: ServerSet) -> String {
+    let (mut parts, mut ids) = (vec![], set.iter().peekable());
+    while let Some(first) = ids.next() {
+        let mut last = first;
+        while let Some(next) = ids.next_if(|next| next.0 == last.0 + 1) {
+            last = next;
+        }
+        parts.push(if first == last { first.to_string() } else { format!("{first}–{last}") });
+    }
+    parts.join(" ")
+}

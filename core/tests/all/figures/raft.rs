@@ -1,0 +1,125 @@
+//! The figure and the cards of `raft`.
+
+use super::{annotations_at, figures_at};
+use expect_test::expect;
+use playground_core::script::Script;
+use playground_core::view::figure::FigureBody;
+use playground_core::view::figure::logs::Logs;
+
+/// Returns the figure's rows and conclusion.
+fn figure(scenario: &str, step: u64) -> String {
+    let figure = figures_at("raft", scenario, step).remove(0);
+    let warning = if figure.is_harmful { "Warning: " } else { "" };
+    format!("{}\n{warning}{}", figure.body.describe().join("\n"), figure.conclusion)
+}
+
+/// Returns a line for each card of a system.
+pub(super) fn cards(slug: &str, scenario: &str, step: u64) -> String {
+    let lines = annotations_at(slug, scenario, step).cards.into_iter().map(|card| {
+        let epoch = card.epoch.map(|epoch| epoch.text + if epoch.is_old { " (old)" } else { "" });
+        let mut parts = vec![card.role, epoch.unwrap_or_default(), card.value];
+        parts.extend(card.counters.iter().map(ToString::to_string));
+        parts.retain(|part| !part.is_empty());
+        parts.join("; ")
+    });
+    lines.collect::<Vec<_>>().join("\n")
+}
+
+#[test]
+fn a_cut_off_leader_is_old_and_counts_nothing_and_its_client_shows_the_stale_value() {
+    expect![[r#"
+        leader; term 1 (old); x=1
+        follower; term 1 (old); x=1
+        leader; term 2; x=9
+        follower; term 2; x=9
+        follower; term 2; x=9
+        client; read x = 1
+        client; wrote x ← 9"#]]
+    .assert_eq(&cards("raft", "twin-local-read", 83));
+}
+
+#[test]
+fn a_joint_commit_shows_both_configurations_and_both_majorities() {
+    expect![[r#"
+        n1 (leader): index 1 no-op (term 1, committed); index 2 x ← 1 (term 1, committed); index 3 C_old,new (term 1, committed); index 4 C_new (term 1, not committed); commit index 3; voted for n1 (term 1); voters n3–n5
+        n2 (follower): index 1 no-op (term 1, committed); index 2 x ← 1 (term 1, committed); index 3 C_old,new (term 1, committed); commit index 2; voted for n1 (term 1); voters old n1–n3 (new n3–n5)
+        n3 (follower): index 1 no-op (term 1, committed); index 2 x ← 1 (term 1, committed); index 3 C_old,new (term 1, committed); commit index 2; nextIndex 3; voted for n1 (term 1); voters old n1–n3 (new n3–n5)
+        n4 (follower): index 1 no-op (term 1, committed); index 2 x ← 1 (term 1, committed); index 3 C_old,new (term 1, committed); commit index 2; nextIndex 4; voted for nobody (term 1); voters old n1–n3 (new n3–n5)
+        n5 (follower): index 1 no-op (term 1, committed); index 2 x ← 1 (term 1, committed); index 3 C_old,new (term 1, committed); commit index 2; nextIndex 4; voted for nobody (term 1); voters old n1–n3 (new n3–n5)
+        Index 3 is committed: n1 knows of 2 of the 2 copies needed among the old voters, and 2 of the 2 among the new."#]].assert_eq(&figure("joint-consensus", 29));
+    expect![[r#"
+        leader; term 1; x=1; old copies 2 of 2; new copies 2 of 2
+        follower; term 1; x=1
+        follower; term 1; x=1
+        follower; term 1; x=1
+        follower; term 1; x=1
+        client; wrote x ← 1"#]]
+    .assert_eq(&cards("raft", "joint-consensus", 29));
+}
+
+#[test]
+fn a_split_vote_names_who_voted_for_whom() {
+    expect![[r#"
+        n1 (candidate): empty; voted for n1 (term 1)
+        n2 (candidate): empty; voted for n2 (term 1)
+        n3 (follower): empty; voted for n1 (term 1)
+        n4 (follower): empty; voted for n2 (term 1)
+        n5 (crashed): empty
+        Term 1 has no leader. n1 has received 2 of the 3 votes needed. n2 has received 2 of the 3 votes needed."#]].assert_eq(&figure("split-vote", 17));
+}
+
+#[test]
+fn a_forgotten_vote_stands_beside_the_second() {
+    expect![[r#"
+        n1 (leader): index 1 no-op (term 1, not committed); voted for n1 (term 1)
+        n2 (leader): index 1 no-op (term 1, not committed); voted for n2 (term 1)
+        n3 (follower): index 1 no-op (term 1, not committed); nextIndex 1; voted for n2 (term 1)
+        Warning: n1 and n2 were both elected in term 1."#]]
+    .assert_eq(&figure("twin-forget-vote", 16));
+}
+
+/// Returns the conclusions of a scenario's steps, each with whether it warns.
+fn conclusions(scenario: &str) -> Vec<(String, bool)> {
+    let mut session = playground_core::registry::find("raft").unwrap().scenario(scenario).unwrap().session;
+    let figures = (0..=session.length()).map(|step| {
+        session.seek(step);
+        session.figures().remove(0)
+    });
+    figures.map(|figure| (figure.conclusion, figure.is_harmful)).collect()
+}
+
+#[test]
+fn figure_8_says_why_an_entry_on_a_majority_is_not_committed_and_warns_only_if_it_was() {
+    let (correct, faulty) = (conclusions("figure-8"), conclusions("figure-8-twin"));
+    let why = "Index 2 is not committed, although a majority has it: it is from term 2, and n1 leads term 4. \
+               n5 lacks it, and can still win an election.";
+    assert!(correct.contains(&(why.into(), false)), "{correct:#?}");
+    assert!(correct.iter().all(|(_, warns)| !warns));
+    expect![[r#"
+        n1 (follower): index 1 no-op (term 1, committed); index 2 no-op (term 3, violation); index 3 no-op (term 5, violation); commit index 3; nextIndex 4; voted for nobody (term 5)
+        n2 (follower): index 1 no-op (term 1, committed); index 2 no-op (term 3, violation); index 3 no-op (term 5, violation); commit index 3; nextIndex 4; voted for n5 (term 5)
+        n3 (follower): index 1 no-op (term 1, committed); index 2 no-op (term 3, violation); index 3 no-op (term 5, violation); commit index 3; nextIndex 4; voted for n5 (term 5)
+        n4 (follower): index 1 no-op (term 1, committed); index 2 no-op (term 3, violation); index 3 no-op (term 5, violation); commit index 3; nextIndex 4; voted for n5 (term 5)
+        n5 (leader): index 1 no-op (term 1, committed); index 2 no-op (term 3, violation); index 3 no-op (term 5, violation); commit index 3; voted for n5 (term 5)
+        first (committed): index 1 no-op (term 1, committed); index 2 no-op (term 2, violation); index 3 no-op (term 5, violation)
+        Warning: An entry of term 2 was committed at index 2, but a later leader’s log, which n1 has, lacks it."#]].assert_eq(&figure("figure-8-twin", faulty.len() as u64 - 1));
+}
+
+#[test]
+fn long_logs_of_many_servers_show_a_window_and_where_a_short_one_ends() {
+    let writes = "c1 puts x 1 via n1\nuntil c1 is answered\n".repeat(10);
+    let text = format!(
+        "protocol raft\nwith n 15\nfire n1 election timeout\nuntil entry 1 committed everywhere\ncrash n15\n{writes}"
+    );
+    let mut session = Script::parse(&text).unwrap().play().unwrap().session;
+    session.seek(session.length());
+    let FigureBody::Logs(logs) = session.figures().remove(0).body else { panic!("logs") };
+    assert_eq!(logs.indices, 7..13);
+    assert_eq!(logs.describe()[14], "n15 (crashed): ends at index 1; nextIndex 2; voted for n1 (term 1)");
+}
+
+#[test]
+fn the_window_leaves_the_end_of_the_logs_only_for_the_subject() {
+    let windows = [None, Some(94), Some(50), Some(1)].map(|focus| Logs::window(1..100, focus, 6));
+    assert_eq!(windows, [94..100, 94..100, 48..54, 1..7]);
+}
