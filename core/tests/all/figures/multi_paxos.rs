@@ -1,6 +1,9 @@
 //! The figure of `multi-paxos`.
 
 use super::figures_at;
+use expect_test::expect;
+use playground_core::registry::find;
+use playground_core::tour::Tour;
 
 #[test]
 fn a_no_op_fills_the_gap_that_a_crashed_leader_left() {
@@ -32,4 +35,19 @@ fn two_commands_chosen_in_one_slot_are_harm() {
     }
     assert_eq!(figure.conclusion, "Two commands are chosen in slot 1: x + 1 and x + 2.");
     assert!(figure.is_harmful);
+}
+
+#[test]
+fn the_tour_shows_phase_1_while_it_speaks_of_it() {
+    let entry = find("multi-paxos").unwrap();
+    let tour = entry.tour.unwrap();
+    let six_pages = Box::leak(Box::new(Tour { beats: &tour.beats[..6], ..*tour }));
+    let (_, mut session) = crate::tours::tell(entry, six_pages, tour.seed, &mut |_| ());
+    let figure = session.figures().remove(0);
+    expect![[r#"
+        n1 (promised 5): slot 1 x ← 3 (ballot 3, accepted and chosen); slot 3 x ← 7 (ballot 3, accepted and chosen)
+        n2 (promised 5): slot 1 x ← 3 (ballot 3, accepted and chosen); slot 3 x ← 7 (ballot 3, accepted and chosen)
+        n3 crashed (promised 3): slot 1 x ← 3 (ballot 3, accepted and chosen); slot 2 x ← 5 (ballot 3, accepted); slot 3 x ← 7 (ballot 3, accepted and chosen)
+        chosen (by 2 of 3): slot 1 x ← 3; slot 2 gap; slot 3 x ← 7
+        Phase 1 of ballot 5: n2 has received 1 of the 2 promises needed. Slot 3 is chosen, but must not be applied until the gap at slot 2 is filled."#]].assert_eq(&format!("{}\n{}", figure.body.describe().join("\n"), figure.conclusion));
 }

@@ -1,6 +1,8 @@
 //! The figure of `paxos`.
 
 use super::figures_at;
+use super::raft::cards;
+use expect_test::expect;
 use playground_core::protocol::Tone;
 use playground_core::script::Script;
 use playground_core::view::figure::FigureBody;
@@ -10,8 +12,8 @@ fn a_later_ballot_adopts_the_value_that_promises_report() {
     let figure = figures_at("paxos", "rediscovered", 26).remove(0);
     let described = figure.body.describe();
     for line in [
-        "1.p1 (accept, apple): a1 apple (accepted); a2 apple (accepted); chosen (2 of 3)",
-        "1.p2 (prepare): a1 promised (had apple, 1.p1); a2 promised (had apple, 1.p1); a3 promised; 3 of 3 (promised)",
+        "ballot 1.p1 (accept, apple): a1 apple (accepted); a2 apple (accepted); chosen (2 accepted)",
+        "ballot 1.p2 (prepare): a1 promised (had apple, 1.p1); a2 promised (had apple, 1.p1); a3 promised; 3 promised (2 needed)",
     ] {
         assert!(described.iter().any(|own| own == line), "“{line}” is not among {described:#?}");
     }
@@ -27,8 +29,8 @@ fn a_second_chosen_value_is_harm() {
     let figure = figures_at("paxos", "twin-ignore-accepted", 26).remove(0);
     let described = figure.body.describe();
     for line in [
-        "1.p1 (accept, apple): a1 apple (accepted); a2 apple (accepted); chosen (2 of 3)",
-        "1.p2 (accept, banana): a1 banana (accepted); a3 banana (accepted); chosen too (2 of 3)",
+        "ballot 1.p1 (accept, apple): a1 apple (accepted); a2 apple (accepted); chosen (2 accepted)",
+        "ballot 1.p2 (accept, banana): a1 banana (accepted); a3 banana (accepted); chosen too (2 accepted)",
     ] {
         assert!(described.iter().any(|own| own == line), "“{line}” is not among {described:#?}");
     }
@@ -54,10 +56,41 @@ fn a_livelock_shows_the_last_refusals_and_the_ballot_that_caused_them() {
     session.seek(session.length());
     let described = session.figures()[0].body.describe();
     for start in [
-        "8.p1 (accept, apple): a1 refused (saw 8.p2)",
-        "8.p2 (prepare): a1 promised",
-        "9.p1 (prepare): a1 promised",
+        "ballot 8.p1 (accept, apple): a1 refused (saw 8.p2)",
+        "ballot 8.p2 (prepare): a1 promised",
+        "ballot 9.p1 (prepare): a1 promised",
     ] {
         assert!(described.iter().any(|own| own.starts_with(start)), "“{start}” is not among {described:#?}");
     }
+}
+
+#[test]
+fn a_duel_shows_the_live_ballot() {
+    expect![[r#"
+        ballot 2.p1 (prepare): a1 promised; a2 promised; a3 promised; 3 promised (2 needed)
+        ballot 2.p1 (accept, apple): a1 refused (saw 2.p2); a2 refused (saw 2.p2); a3 refused (saw 2.p2); 0 accepted (2 needed)
+        ballot 2.p2 (prepare): a1 promised; a2 promised; a3 promised; 3 promised (2 needed)
+        ballot 2.p2 (accept, banana): 0 accepted (2 needed)
+        ballot 3.p2 (prepare): 0 promised (p2 has 0 of 2)
+        Other ballots are not shown."#]].assert_eq(&figures_at("paxos", "duel", 46)[0].body.describe().join("\n"));
+    expect![[r#"
+        proposer; ballot 3.p1; wants apple; promises 0 of 2
+        proposer; ballot 3.p2; wants banana; promises 0 of 2
+        acceptor; ballot 2.p2
+        acceptor; ballot 2.p2
+        acceptor; ballot 2.p2
+        learner"#]]
+    .assert_eq(&cards("paxos", "duel", 46));
+}
+
+#[test]
+fn a_learned_value_that_is_not_chosen_is_harm() {
+    let mut session =
+        playground_core::registry::find("paxos").unwrap().scenario("twin-learn-first").unwrap().session;
+    session.seek(session.length());
+    let figure = session.figures().remove(0);
+    assert_eq!(
+        (&*figure.conclusion, figure.is_harmful),
+        ("l1 has learned apple, which is not chosen.", true)
+    );
 }

@@ -1,6 +1,8 @@
 //! The figure of `two-phase-commit`.
 
 use super::figures_at;
+use super::raft::cards;
+use expect_test::expect;
 
 #[test]
 fn prepared_participants_are_blocked_while_the_coordinator_is_down() {
@@ -18,7 +20,7 @@ fn prepared_participants_are_blocked_while_the_coordinator_is_down() {
         figure.conclusion,
         "Blocked: r1, r2 and r3 voted yes, and can neither commit nor abort while t1 is down."
     );
-    assert!(figure.is_harmful);
+    assert!(!figure.is_harmful, "blocking violates no property");
 }
 
 #[test]
@@ -34,4 +36,14 @@ fn a_forgotten_decision_splits_the_logs() {
     }
     assert_eq!(figure.conclusion, "Atomicity is broken: r1 committed, but r2 and r3 aborted.");
     assert!(figure.is_harmful);
+}
+
+#[test]
+fn the_cards_name_the_parts_of_the_trip() {
+    expect![[r#"
+        coordinator; no commit record
+        flight; in doubt
+        hotel; in doubt
+        car; in doubt"#]]
+    .assert_eq(&cards("two-phase-commit", "worst-moment", 16));
 }

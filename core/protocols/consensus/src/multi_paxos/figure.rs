@@ -6,11 +6,12 @@ use super::{MultiPaxos, server_of};
 use playground_engine::id::NodeId;
 use playground_engine::protocol::{Past, Tone};
 use playground_engine::view::figure::grid::{Grid, GridCell, Heading, Layout, Look, Row};
+use playground_engine::view::figure::logs::Logs;
 use playground_engine::view::figure::{Figure, FigureBody};
 
 /// The least number of slots drawn.
 const SLOTS_MIN: u64 = 5;
-/// The number of latest slots drawn.
+/// The most slots drawn.
 const SLOTS_MAX: u64 = 12;
 
 /// A slot that the figure shows.
@@ -23,15 +24,19 @@ struct Column {
 impl MultiPaxos {
     /// Returns the slots of all acceptors.
     pub(super) fn slot_board(&self, past: &Past<'_, Self>) -> Figure {
-        let ends = self.servers().filter_map(|id| Some(self.disk(past.nodes, id)?.log.last_index()));
-        let last = ends.max().unwrap_or(0).max(past.ghost.chosen().last_index());
-        let first = last.saturating_sub(SLOTS_MAX) + 1;
+        let (last, subject) = (self.last_slot(past), past.subject.number("slot"));
+        let slots = Logs::window(1..last.max(subject.unwrap_or(0)).max(SLOTS_MIN) + 1, subject, SLOTS_MAX);
+        let first = slots.start;
         let column = |slot| Column { slot, chosen: past.ghost.chosen_in(slot, self.majority()) };
-        let columns: Vec<_> = (first..=last).map(column).collect();
+        let columns: Vec<_> = (first..slots.end.min(last + 1)).map(column).collect();
 
         let mut rows: Vec<_> = self.servers().map(|id| self.acceptor_row(past, id, &columns)).collect();
         rows.push(chosen_row(&columns, format!("by {} of {}", self.majority(), self.n)));
-        let headings = (first..=last.max(SLOTS_MIN)).map(|slot| Heading::new(slot.to_string(), ""));
+        let headings = slots.map(|slot| {
+            let mut heading = Heading::new(slot.to_string(), "");
+            heading.is_subject = subject == Some(slot);
+            heading
+        });
         let mut grid = Grid::new(Layout::Tiles, "slot", headings.collect(), rows);
         grid.legend = vec![
             GridCell::new(Look::Outline, "accepted").toned(Tone::B),
@@ -41,20 +46,49 @@ impl MultiPaxos {
         if first > 1 {
             grid.omitted = format!("Shown from slot {first} on.");
         }
-        let figure = Figure::new("One instance of Paxos for each slot of the log", FigureBody::Grid(grid));
+        let figure = Figure::new("One instance of Paxos for each slot of the log", FigureBody::Grid(grid))
+            .about(past.subject.clone());
         match self.harm(past, &columns) {
             Some(harm) => figure.warning(harm),
             None => {
                 let progress = progress(past.ghost.chosen().last_index(), last, &columns);
-                figure.concluding(progress + &self.leaders_knowledge(past).unwrap_or_default())
+                figure.concluding(match self.ballot_state(past) {
+                    Some(ballot) if last == 0 => ballot,
+                    Some(ballot) => format!("{ballot} {progress}"),
+                    None => progress + &self.leaders_knowledge(past).unwrap_or_default(),
+                })
             }
         }
+    }
+
+    /// Returns the last slot in which a command was accepted; 0 if there is none.
+    pub(super) fn last_slot(&self, past: &Past<'_, Self>) -> Slot {
+        let ends = self.servers().filter_map(|id| Some(self.disk(past.nodes, id)?.log.last_index()));
+        ends.fold(past.ghost.chosen().last_index(), Slot::max)
+    }
+
+    /// Says how far the subject's ballot has come.
+    fn ballot_state(&self, past: &Past<'_, Self>) -> Option<String> {
+        let (id, server) = self.subject_proposer(past)?;
+        let (ballot, needed) = (server.ballot()?, self.majority());
+        Some(match &server.role {
+            _ if self.is_old(past, ballot) => format!("Ballot {ballot} of {id} is pre-empted."),
+            Role::Candidate(candidate) => {
+                format!(
+                    "Phase 1 of ballot {ballot}: {id} has received {} of the {needed} promises needed.",
+                    candidate.promises.count()
+                )
+            }
+            _ if self.skips_phase_1 => format!("{id} leads ballot {ballot} without phase 1."),
+            _ => format!("{id} has finished phase 1, and leads ballot {ballot}."),
+        })
     }
 
     fn acceptor_row(&self, past: &Past<'_, Self>, id: NodeId, columns: &[Column]) -> Row {
         let disk = self.disk(past.nodes, id);
         let role = match server_of(past.nodes, id).map(|server| &server.role) {
             None => " crashed",
+            Some(Role::Leader(leader)) if self.is_old(past, leader.ballot) => " old leader",
             Some(Role::Leader(_)) => " leader",
             Some(_) => "",
         };
@@ -69,13 +103,26 @@ impl MultiPaxos {
                 () if column.chosen.contains(&accepted.command) => {
                     GridCell::new(Look::Solid, text).toned(Tone::B)
                 }
-                () if is_mistaken(past, id, column) => GridCell::new(Look::Harm, text),
+                () if is_mistaken(past, id, column) || self.has_strayed(past, id, column) => {
+                    GridCell::new(Look::Harm, text)
+                }
                 () if column.chosen.is_empty() => GridCell::new(Look::Outline, text).toned(Tone::B),
                 () => GridCell::new(Look::Struck, text),
             };
             Some((index, cell.noting(format!("ballot {}", accepted.ballot))))
         });
-        Row::new(Heading::new(past.name(id) + role, note), cells)
+        let mut heading = Heading::new(past.name(id) + role, note);
+        heading.is_subject = disk.is_some_and(|disk| Some(disk.promised.0) == past.subject.number("ballot"));
+        Row::new(heading, cells)
+    }
+
+    /// Returns whether a server has accepted another command than the chosen one, at a higher ballot.
+    fn has_strayed(&self, past: &Past<'_, Self>, id: NodeId, column: &Column) -> bool {
+        let accepted = self.disk(past.nodes, id).and_then(|disk| disk.accepted(column.slot));
+        let pair = accepted.zip(past.ghost.choosing_ballot(column.slot));
+        pair.is_some_and(|(accepted, chose)| {
+            accepted.ballot > chose && !column.chosen.contains(&accepted.command)
+        })
     }
 
     /// Says so if the latest leader does not yet know of a slot that is chosen.
@@ -102,8 +149,15 @@ impl MultiPaxos {
                         "{name} believes its command in slot {slot} is chosen, but it is not."
                     ));
                 }
-                let (early, skipped) = (server.early.first()?, server.last_applied + 1);
-                Some(format!("{name} has applied slot {early} before slot {skipped}."))
+                if let Some(Column { slot, .. }) = columns.iter().find(|column| self.has_strayed(past, id, column)) {
+                    return Some(format!("Slot {slot} is chosen, yet {name} has accepted another command there at a higher ballot."));
+                }
+                if let Some(early) = server.early.first() {
+                    return Some(format!("{name} has applied slot {early} before slot {}.", server.last_applied + 1));
+                }
+                let count = server.applied.last_index();
+                (count > 0 && past.ghost.chosen().digest_at(count)? != server.applied.digest())
+                    .then(|| format!("{name} has not applied the chosen commands in the order of their slots."))
             })
         })
     }

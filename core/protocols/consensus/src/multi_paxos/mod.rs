@@ -62,6 +62,7 @@
 #![doc = include_str!("about.md")]
 
 mod accept;
+mod annotations;
 mod anomalies;
 mod conditions;
 mod figure;
@@ -90,15 +91,15 @@ use playground_engine::id::NodeId;
 use playground_engine::measure::Disturbances;
 use playground_engine::param::Params;
 use playground_engine::protocol::{
-    Anomaly, Assumption, Cast, Cell, Ctx, Goal, Meta, Nodes, Operation, Past, Property, Protocol, Reads,
-    Situation, ValueSpec,
+    Anomaly, Assumption, Cast, Cell, Ctx, Goal, Member, Meta, Nodes, Operation, Past, Property, Protocol,
+    Reads, Situation, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::toolkit::client::{ClientRequest, ClientTimer, Clients, Serves};
 use playground_engine::toolkit::witness::mark_decided;
 use playground_engine::tour::Tour;
 use playground_engine::view::figure::Figure;
-use playground_engine::view::{AnomalyKind, Lens, NodeView, PhaseTrack};
+use playground_engine::view::{Annotations, AnomalyKind, Lens, NodeView, PhaseTrack, StepSubject};
 use state::{Ballot, Disk, Node, Server, ServerDisk, Timer};
 
 impl MultiPaxos {
@@ -284,6 +285,18 @@ impl Protocol for MultiPaxos {
         mark_decided(view, &|cell| {
             ghost.was_chosen(self.majority(), cell.index, Ballot(cell.term), &cell.text)
         });
+    }
+
+    fn subject(&self, past: &Past<'_, Self>) -> StepSubject {
+        self.step_subject(past)
+    }
+
+    fn annotate(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
+        self.fill_cards(past, annotations);
+    }
+
+    fn message_label(&self, msg: &Msg, _: &[Member]) -> Option<String> {
+        Some(annotations::message_label(msg))
     }
 
     fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {

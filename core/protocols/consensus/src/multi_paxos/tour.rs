@@ -19,8 +19,6 @@ pub(super) static TOUR: Tour = Tour {
     ],
     seed: 299,
     tempo: 40,
-    // Hide the quorum ring of the stuck slot, which would appear beside a sentence about the next slot.
-    shows_ring: |_, ring| ring.is_reached() || ring.purpose.starts_with("promises"),
     ..Tour::of(STEPS)
 };
 
@@ -28,6 +26,8 @@ pub(super) static TOUR: Tour = Tour {
 const CRASH: usize = 4;
 /// Index of the `Accept` message kind.
 const ACCEPT: u8 = kind_named(MESSAGES, "Accept");
+/// Index of the `Promise` message kind.
+const PROMISE: u8 = kind_named(MESSAGES, "Promise");
 
 tour_steps! { list STEPS;
     |_| Some(NodeId(0)) =>
@@ -42,8 +42,8 @@ tour_steps! { list STEPS;
     |seen| seen.leader().filter(|_| seen.servers().any(|node| state(node, 2) == Some(CellState::Gap))) =>
         "Slot 3, x = 7, gets through, and leaves a gap. Your turn: crash {who} before it resends slot 2.",
         turn "Crash {who}" then "{who} has crashed. Another server must take over.", |seen| vec![Command::Crash(seen.who(CRASH))];
-    |seen| seen.leader().filter(|id| *id != seen.who(CRASH)) =>
-        "{who} runs phase 1 with a higher ballot. The promises report a command in slot 3, but none in slot 2.";
+    |seen| promised_to(seen).or(seen.leader()).filter(|id| *id != seen.who(CRASH)) =>
+        "{who} runs phase 1 with a higher ballot. The promise on its way reports a command in slot 3, but none in slot 2.";
     |seen| seen.leader().filter(|id| has(seen, *id, 3, CellState::Committed)) =>
         "Slot 3 may have been chosen, so {who} keeps it. It fills slot 2 with an empty command, a no-op.";
     |seen| Some(seen.who(CRASH)).filter(|_| are_all_answered(seen)) =>
@@ -64,6 +64,11 @@ fn write(seen: &TourContext<'_>, client: usize, value: u64) -> Vec<Command> {
 fn lose(seen: &TourContext<'_>) -> Vec<Command> {
     let flights = seen.frame.flights.iter().filter(|flight| flight.kind == ACCEPT);
     flights.map(|flight| Command::Drop(flight.id)).collect()
+}
+
+/// Returns the receiver of a promise in flight. The step that delivers the promise already begins phase 2.
+fn promised_to(seen: &TourContext<'_>) -> Option<NodeId> {
+    seen.frame.flights.iter().find(|flight| flight.kind == PROMISE).map(|flight| flight.to)
 }
 
 fn slots(node: &NodeFrame) -> &[LogCell] {

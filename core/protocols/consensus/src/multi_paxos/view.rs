@@ -1,4 +1,4 @@
-//! The view of a node: its role, the ring of answers it collects, its log, and the rest as tables.
+//! The view of a node: its role, the answers it collects, its log, and the rest as tables.
 
 use super::state::{Ballot, Candidate, Disk, Leader, Node, Role, Server, ServerDisk, ServerSet, Slot};
 use super::{MultiPaxos, server_of};
@@ -82,9 +82,9 @@ impl MultiPaxos {
         NodeView { headline: Some(headline), ..plain("crashed", panels) }
     }
 
-    /// The ring: promises for a candidate, for a leader the majority just reached, or else acceptances in the oldest open slot.
+    /// The quorum: promises for a candidate, for a leader the majority just reached, or else acceptances in the oldest open slot.
     fn quorum(&self, s: &Server) -> Option<QuorumView> {
-        let ring = |purpose: String, set: ServerSet| QuorumView {
+        let quorum = |purpose: String, set: ServerSet| QuorumView {
             purpose,
             kept: Kept::Volatile,
             notches: self.servers().map(|node| Notch { node, answer: answer(set, node) }).collect(),
@@ -93,13 +93,13 @@ impl MultiPaxos {
         match &s.role {
             Role::Follower => None,
             Role::Candidate(candidate) => {
-                Some(ring(format!("promises for ballot {}", candidate.ballot), candidate.promises))
+                Some(quorum(format!("promises for ballot {}", candidate.ballot), candidate.promises))
             }
             Role::Leader(leader) => {
                 match leader.reached.0.or(leader.open.front().map(|open| (Some(open.slot), open.votes)))? {
-                    (Some(slot), votes) => Some(ring(format!("slot {slot} accepted"), votes)),
+                    (Some(slot), votes) => Some(quorum(format!("slot {slot} accepted"), votes)),
                     (None, promises) => {
-                        Some(ring(format!("promises for ballot {}", leader.ballot), promises))
+                        Some(quorum(format!("promises for ballot {}", leader.ballot), promises))
                     }
                 }
             }

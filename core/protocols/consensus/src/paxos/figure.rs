@@ -1,7 +1,9 @@
 //! The figure of Paxos: a board of ballots and acceptors, with a row for each phase of a ballot.
 
 use super::Paxos;
+use super::annotations::{learned, subject_ballot};
 use super::message::{Ballot, Msg, Proposal};
+use super::state::{Phase, Proposer};
 use playground_engine::id::NodeId;
 use playground_engine::protocol::{Past, Tone};
 use playground_engine::toolkit::role_set::RoleSet;
@@ -12,11 +14,13 @@ use std::collections::BTreeMap;
 
 /// The steps from which promises and refusals are read. Acceptances come from the ghost.
 pub(super) const STEPS: u64 = 600;
-/// The ballots that the board shows.
-const BALLOTS_MAX: usize = 3;
+/// The board shows the latest ballots until it has this many.
+const BALLOTS: usize = 3;
+/// The most ballots shown, if more than [`BALLOTS`] matter.
+const BALLOTS_MAX: usize = 4;
 /// The least number of rows, so that the board keeps its size through the first two ballots.
 const ROWS_MIN: usize = 4;
-/// The tones of the values, in their order. The topology tints nodes alike.
+/// The tones of the values, in their order.
 const VALUE_TONES: [Tone; 4] = [Tone::B, Tone::C, Tone::D, Tone::A];
 
 /// What has happened in one ballot. Acceptors are identified by their index among the acceptors.
@@ -66,7 +70,7 @@ impl Paxos {
             grid.omitted = "Other ballots are not shown.".into();
         }
         let title = format!("Ballots and acceptors: a majority is {} of {}", self.majority(), self.n);
-        self.conclude(Figure::new(title, FigureBody::Grid(grid)), past, &attempts)
+        self.conclude(Figure::new(title, FigureBody::Grid(grid)).about(past.subject.clone()), past, &attempts)
     }
 
     /// Collects what is known of each ballot.
@@ -107,9 +111,9 @@ impl Paxos {
             Some(GridCell::new(Look::Outline, "promised").toned(Tone::A).noting(note))
         };
         let cells = (0..self.n).filter_map(|acceptor| Some((acceptor, cell(acceptor)?)));
-        let mut row = Row::new(Heading::new(past.nodes.say(ballot), "prepare"), cells).starting_group();
-        let count = format!("{} of {}", attempt.promises.len(), self.n);
-        row.result = Some(GridCell::new(Look::Text, count).noting("promised"));
+        let mut row = Row::new(heading(past, ballot, "prepare".into()), cells).starting_group();
+        let count = format!("{} promised", attempt.promises.len());
+        row.result = Some(GridCell::new(Look::Text, count).noting(self.received(past, ballot, None)));
         row
     }
 
@@ -121,17 +125,30 @@ impl Paxos {
             false => attempt.refused_accept.get(&acceptor).map(|promised| refusal(past, *promised)),
         };
         let cells = (0..self.n).filter_map(|acceptor| Some((acceptor, cell(acceptor)?)));
-        let heading = Heading::new(past.nodes.say(proposal.ballot), format!("accept, {value}"));
+        let heading = heading(past, proposal.ballot, format!("accept, {value}"));
         let mut row = Row::new(heading, cells);
-        let count = format!("{} of {}", by.count(), self.n);
+        let count = format!("{} accepted", by.count());
         let is_rival = past.ghost.chosen.first().is_some_and(|first| first.value != proposal.value);
         row.is_highlighted = by.count() >= self.majority();
         row.result = Some(match (row.is_highlighted, is_rival) {
             (true, false) => GridCell::new(Look::Solid, "chosen").noting(count),
             (true, true) => GridCell::new(Look::Harm, "chosen too").noting(count),
-            (false, _) => GridCell::new(Look::Text, count).noting("accepted"),
+            (false, _) => {
+                GridCell::new(Look::Text, count).noting(self.received(past, proposal.ballot, Some(proposal)))
+            }
         });
         row
+    }
+
+    /// Says how many of the needed promises, or acceptances of `proposal`, have reached the proposer that collects them.
+    fn received(&self, past: &Past<'_, Self>, ballot: Ballot, proposal: Option<Proposal>) -> String {
+        let phase = ballot.owner.and_then(|id| past.nodes.playing::<Proposer>(id)).map(|p| &p.phase);
+        match phase.filter(|phase| (phase.ballot(), phase.proposal()) == (Some(ballot), proposal)) {
+            Some(Phase::Preparing { promises: by, .. } | Phase::Proposing { accepted: by, .. }) => {
+                format!("{} has {} of {}", past.nodes.say(ballot.owner), by.count(), self.majority())
+            }
+            _ => format!("{} needed", self.majority()),
+        }
     }
 
     fn conclude(
@@ -152,13 +169,27 @@ impl Paxos {
             return figure
                 .warning(format!("Ballot {first} chose {value}, yet ballot {second} proposes {other}."));
         }
-        let Some((ballot, latest)) = attempts.last_key_value() else {
+        if let Some((one, other)) = past.ghost.clash {
+            let ((one, ballot), (other, _)) = (words(one), words(other));
+            return figure.warning(format!("Ballot {ballot} proposes two values: {one} and {other}."));
+        }
+        let chosen = past.ghost.chosen.first().map(|chosen| chosen.value);
+        let mistaken = |(id, agent)| Some((id, learned(agent).filter(|value| Some(*value) != chosen)?));
+        if let Some((id, value)) = past.nodes.up().find_map(mistaken) {
+            return figure.warning(format!(
+                "{} has learned {}, which is not chosen.",
+                past.name(id),
+                past.nodes.say(value)
+            ));
+        }
+        let subject = attempts.iter().find(|(ballot, _)| Some(**ballot) == subject_ballot(past));
+        let Some((ballot, attempt)) = subject.or(attempts.last_key_value()) else {
             return figure.concluding(
                 "No ballot has begun. A value is chosen once a majority accepts it in one ballot.",
             );
         };
         let (name, majority) = (past.nodes.say(*ballot), self.majority());
-        let sentence = match (past.ghost.chosen.first(), latest.proposals.last()) {
+        let sentence = match (past.ghost.chosen.first(), attempt.proposals.last()) {
             (Some(chosen), Some(_)) if chosen.ballot < *ballot => {
                 let (value, first) = words(*chosen);
                 format!(
@@ -171,6 +202,11 @@ impl Paxos {
                     "A majority accepted {value} in ballot {first}, so it is chosen, whether or not anyone knows."
                 )
             }
+            (None, _) if self.is_outbid(past, *ballot) => {
+                format!(
+                    "Nothing is chosen yet. Ballot {name} is pre-empted: a majority has promised a higher one."
+                )
+            }
             (None, Some((proposal, by))) => format!(
                 "Nothing is chosen yet. Ballot {name} proposes {}: {} accepted, {majority} needed.",
                 past.nodes.say(proposal.value),
@@ -178,15 +214,15 @@ impl Paxos {
             ),
             (None, None) => format!(
                 "Nothing is chosen yet. Ballot {name} is in phase 1: {} promised, {majority} needed.",
-                latest.promises.len()
+                attempt.promises.len()
             ),
         };
         figure.concluding(sentence)
     }
 }
 
-/// Chooses the board's ballots: those that chose a value, and the latest. While nothing is chosen, the last ballot whose accept
-/// request was refused and the one that displaced it come first, since they show why, and then the latest with a promise.
+/// Chooses the board's ballots: the subject, the latest, and those that chose a value. While nothing is chosen, the last ballot whose
+/// accept request was refused and the one that displaced it come next, since they show why, and then the latest with a promise.
 fn shown_ballots(past: &Past<'_, Paxos>, attempts: &BTreeMap<Ballot, Attempt>) -> Vec<Ballot> {
     let chosen = past.ghost.chosen.iter().map(|chosen| chosen.ballot).take(2);
     let refused =
@@ -195,14 +231,23 @@ fn shown_ballots(past: &Past<'_, Paxos>, attempts: &BTreeMap<Ballot, Attempt>) -
     let duel = refused.filter(|_| past.ghost.chosen.is_empty()).into_iter();
     let duel = duel.flat_map(|pair| pair.into_iter().chain(promised));
     let mut shown = vec![];
-    for ballot in
-        chosen.chain(duel.filter(|own| attempts.contains_key(own))).chain(attempts.keys().rev().copied())
-    {
-        if shown.len() < BALLOTS_MAX && !shown.contains(&ballot) {
+    let mut show = |ballot: Ballot, count_max: usize| {
+        if shown.len() < count_max && !shown.contains(&ballot) && attempts.contains_key(&ballot) {
             shown.push(ballot);
         }
+    };
+    let live = [subject_ballot(past), attempts.keys().next_back().copied()];
+    for ballot in live.into_iter().flatten().chain(chosen).chain(duel) {
+        show(ballot, BALLOTS_MAX);
     }
+    attempts.keys().rev().for_each(|ballot| show(*ballot, BALLOTS));
     shown
+}
+
+fn heading(past: &Past<'_, Paxos>, ballot: Ballot, phase: String) -> Heading {
+    let mut heading = Heading::new(past.nodes.say(("ballot ", ballot)), phase);
+    heading.is_subject = subject_ballot(past) == Some(ballot);
+    heading
 }
 
 fn refusal(past: &Past<'_, Paxos>, promised: Ballot) -> GridCell {

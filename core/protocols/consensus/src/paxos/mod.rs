@@ -55,6 +55,7 @@
 #![doc = include_str!("about.md")]
 
 mod acceptor;
+mod annotations;
 mod anomalies;
 mod conditions;
 mod figure;
@@ -76,9 +77,10 @@ use ghost::Ghost;
 use message::Msg;
 pub use meta::Paxos;
 use playground_engine::prelude::*;
-use playground_engine::protocol::{Part, Past, Renaming};
+use playground_engine::protocol::{Member, Part, Past, Renaming};
 use playground_engine::toolkit::role_set::RoleSet;
 use playground_engine::view::figure::Figure;
+use playground_engine::view::{Annotations, StepSubject};
 use state::{AcceptorDisk, Learner, Phase, Proposer, Timer};
 
 const PROPOSER: Role = Role::server("p");
@@ -207,6 +209,18 @@ impl Protocol for Paxos {
 
     fn view(&self, nodes: &Nodes<Self>, id: NodeId, _: &Lens) -> NodeView {
         self.agent_view(nodes, id)
+    }
+
+    fn subject(&self, past: &Past<'_, Self>) -> StepSubject {
+        annotations::subject(past)
+    }
+
+    fn annotate(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
+        self.fill_cards(past, annotations);
+    }
+
+    fn message_label(&self, msg: &Msg, roster: &[Member]) -> Option<String> {
+        Some(annotations::message_label(*msg, roster))
     }
 
     fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {

@@ -30,7 +30,7 @@ tour_steps! { list STEPS;
         "Paxos makes nodes agree on one value: consensus. The proposer {who} wants apple, and p2 wants banana.",
         does |_| vec![ask(FIRST, PROPOSE, &[APPLE])];
     |seen| Some(FIRST).filter(|id| is_heard(seen, *id)) =>
-        "Three acceptors vote. In phase 1, {who} starts a numbered attempt, a ballot, and asks them to prepare.";
+        "Three acceptors vote. In phase 1, {who} starts a numbered attempt, ballot 1.p1 (round 1 of p1), and asks them to prepare.";
     |seen| Some(FIRST).filter(|id| fact(seen, *id, "proposes").is_some()) =>
         "Two of three, a majority, promise to refuse lower ballots. Neither has voted yet, so {who} may propose apple.";
     |seen| Some(FIRST).filter(|_| have_apple(seen).count() > 1) =>

@@ -1,4 +1,4 @@
-//! The view of an agent: its role, the ring of answers it collects, and what it holds.
+//! The view of an agent: its role, the answers it collects, and what it holds.
 
 use super::message::{Ballot, Proposal, Word};
 use super::state::{AcceptorDisk, Learner, Phase, Proposer};
@@ -10,7 +10,7 @@ use playground_engine::value::or;
 use playground_engine::view::{Fact, Kept, NodeView, Panel, PhaseTrack, Rank};
 
 /// The phases of a ballot.
-const PHASES: &[&str] = &["prepare", "promise", "accept", "chosen", "learned"];
+pub(super) const PHASES: &[&str] = &["prepare", "promise", "accept", "chosen", "learned"];
 
 impl Paxos {
     /// The view of an agent.
@@ -51,15 +51,15 @@ impl Paxos {
             .with(proposer_disk(p.round, round_kept))
             .with(Panel::facts("In memory", Kept::Volatile, facts));
         let Some(ballot) = ballot else { return view };
-        view.headline("ballot", ballot).with(self.proposer_ring(nodes, &p.phase))
+        view.headline("ballot", ballot).with(self.proposer_quorum(nodes, &p.phase))
     }
 
-    /// The ring of a proposer: promises in phase 1, acceptances in phase 2.
-    fn proposer_ring(&self, nodes: &Nodes<Self>, phase: &Phase) -> Panel {
+    /// The quorum of a proposer: promises in phase 1, acceptances in phase 2.
+    fn proposer_quorum(&self, nodes: &Nodes<Self>, phase: &Phase) -> Panel {
         let none = RoleSet::default();
         let (accepted, refusals) = match phase {
             Phase::Preparing { ballot, promises, refusals, .. } => {
-                return self.ring(
+                return self.quorum(
                     format!("promises for ballot {}", nodes.say(*ballot)),
                     *promises,
                     *refusals,
@@ -72,7 +72,7 @@ impl Paxos {
                     self.acceptor_of(nodes, id).is_some_and(|acceptor| acceptor.accepted >= Some(*proposal))
                 };
                 if *accepted == none && *refusals == refused && !self.acceptors().any(has_it) {
-                    return self.ring(
+                    return self.quorum(
                         format!("promises for ballot {}", nodes.say(proposal.ballot)),
                         promises,
                         refused,
@@ -83,10 +83,10 @@ impl Paxos {
             Phase::Succeeded { accepted, .. } => (*accepted, none),
             Phase::Idle => (none, none),
         };
-        self.ring(format!("accepted {}", nodes.say(phase.proposal())), accepted, refusals)
+        self.quorum(format!("accepted {}", nodes.say(phase.proposal())), accepted, refusals)
     }
 
-    fn ring(&self, purpose: String, yes: RoleSet, no: RoleSet) -> Panel {
+    fn quorum(&self, purpose: String, yes: RoleSet, no: RoleSet) -> Panel {
         Panel::Quorum(answers(purpose, self.acceptors(), yes, no, self.majority()))
     }
 
@@ -133,7 +133,7 @@ impl Paxos {
         }
         // Once it has learned a value, by whom that was accepted, enough or not.
         let Some((proposal, accepted)) = l.leading(l.learned) else { return view };
-        view.with(self.ring(format!("accepted {}", nodes.say(proposal)), accepted, RoleSet::default()))
+        view.with(self.quorum(format!("accepted {}", nodes.say(proposal)), accepted, RoleSet::default()))
     }
 
     /// A track for each proposer's latest ballot; and for a chosen proposal if the value is chosen by none of those.

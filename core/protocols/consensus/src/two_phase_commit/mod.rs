@@ -40,6 +40,7 @@
 //! [`Protocol::SIMPLIFICATIONS`] lists where the simulation departs from its sources.
 #![doc = include_str!("about.md")]
 
+mod annotations;
 mod anomalies;
 mod assumptions;
 mod conditions;
@@ -59,9 +60,10 @@ mod view;
 use message::Msg;
 pub use meta::TwoPhaseCommit;
 use playground_engine::prelude::*;
-use playground_engine::protocol::Past;
+use playground_engine::protocol::{Member, Past};
 use playground_engine::toolkit::role_set::RoleSet;
 use playground_engine::view::figure::Figure;
+use playground_engine::view::{Annotations, StepSubject};
 use properties::Ghost;
 
 /// The coordinator. The managers come after it.
@@ -237,6 +239,18 @@ impl Protocol for TwoPhaseCommit {
 
     fn view(&self, nodes: &Nodes<Self>, id: NodeId, _: &Lens) -> NodeView {
         self.view_of(nodes, id)
+    }
+
+    fn subject(&self, past: &Past<'_, Self>) -> StepSubject {
+        figure::subject(self, past)
+    }
+
+    fn annotate(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
+        self.fill_cards(past, annotations);
+    }
+
+    fn message_label(&self, msg: &Msg, _: &[Member]) -> Option<String> {
+        Some(annotations::message_label(*msg).into())
     }
 
     fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {

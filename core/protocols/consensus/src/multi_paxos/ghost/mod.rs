@@ -267,6 +267,11 @@ impl Ghost {
         first.into_iter().chain(rival.map(|votes| votes.command)).collect()
     }
 
+    /// Returns the ballot that chose a command in a slot, while the votes of that slot are remembered.
+    pub(super) fn choosing_ballot(&self, slot: Slot) -> Option<Ballot> {
+        Some(self.at(slot)?.chosen?.0)
+    }
+
     /// Returns whether a command is chosen in a slot after the first one in which nothing is.
     pub(super) fn has_choice_after_gap(&self) -> bool {
         let gap = self.chosen.last_index() + 1;

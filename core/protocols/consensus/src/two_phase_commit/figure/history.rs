@@ -1,12 +1,14 @@
-//! Reconstructs the latest transaction from the last steps: nodes keep only their current record.
+//! Reconstructs a transaction from the last steps: nodes keep only their current record.
 
 use crate::two_phase_commit::properties::record_of;
 use crate::two_phase_commit::{
     COORDINATOR, Coordinator, Disk, Msg, Part, Phase, Record, Standing, TwoPhaseCommit, coordinator::place,
+    rules,
 };
 use playground_engine::id::NodeId;
 use playground_engine::protocol::{Cell, Past};
-use playground_engine::trace::MarkKind;
+use playground_engine::trace::Why;
+use playground_engine::view::StepSubject;
 
 /// What the coordinator has decided.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -34,7 +36,7 @@ pub(super) struct Vote {
 /// A participant's part in the transaction.
 pub(super) struct Participant {
     pub id: NodeId,
-    /// Its current record, which may be of another transaction.
+    /// Its current record, which may be of an earlier transaction; or its outcome, if it has gone on to a later one.
     pub record: Record,
     /// Its log records of this transaction, oldest first.
     pub log: Vec<Standing>,
@@ -45,7 +47,7 @@ pub(super) struct Participant {
     pub was_in_doubt_before: bool,
 }
 
-/// The latest transaction.
+/// A transaction.
 pub(super) struct Transaction {
     /// Its number; 0 before the first.
     pub number: u32,
@@ -54,14 +56,39 @@ pub(super) struct Transaction {
 }
 
 impl Transaction {
-    /// Returns the coordinator's latest transaction, or the participants' if its disk is empty.
-    pub(super) fn latest(protocol: &TwoPhaseCommit, past: &Past<'_, TwoPhaseCommit>) -> Self {
-        let number = match transaction_at(past.nodes.cell(COORDINATOR)) {
-            0 => protocol.managers().map(|id| record_of(past.nodes, id).transaction).max().unwrap_or(0),
-            number => number,
-        };
+    /// Returns the transaction that the step is about.
+    pub(super) fn of_subject(protocol: &TwoPhaseCommit, past: &Past<'_, TwoPhaseCommit>) -> Self {
+        let number = past.subject.number("transaction").unwrap_or(0) as u32;
         let participants = protocol.managers().map(|id| participant(past, number, id)).collect();
         Self { number, decision: decision(past, number), participants }
+    }
+}
+
+/// Returns the transaction that the sentence names. Otherwise it is the coordinator's latest, or the participants' if its disk is empty.
+pub(in crate::two_phase_commit) fn subject(
+    protocol: &TwoPhaseCommit,
+    past: &Past<'_, TwoPhaseCommit>,
+) -> StepSubject {
+    let latest = match transaction_at(past.nodes.cell(COORDINATOR)) {
+        0 => protocol.managers().map(|id| record_of(past.nodes, id).transaction).max().unwrap_or(0),
+        number => number,
+    };
+    match past.reason.and_then(|why| why.value("number")?.natural()).unwrap_or(latest.into()) {
+        0 => StepSubject::default(),
+        number => StepSubject::new("transaction", number),
+    }
+}
+
+/// Returns the coordinator's decision on the subject, for its card.
+pub(in crate::two_phase_commit) fn decision_words(past: &Past<'_, TwoPhaseCommit>) -> &'static str {
+    match past.subject.number("transaction").map(|number| decision(past, number as u32)) {
+        None => "",
+        Some(Decision::Voting) => "undecided",
+        Some(Decision::PreCommit) => "sent pre-commit",
+        Some(Decision::Commit) => "decided: commit",
+        Some(Decision::Abort) => "decided: abort",
+        Some(Decision::NoRecord) => "no commit record",
+        Some(Decision::Forgotten) => "forgot its commit",
     }
 }
 
@@ -111,7 +138,16 @@ fn participant(past: &Past<'_, TwoPhaseCommit>, number: u32, id: NodeId) -> Part
     let in_doubt = states.iter().zip(ends).filter(|((_, standing), _)| standing.is_open());
     let in_doubt_us = in_doubt.map(|((from, _), until)| until.since(*from)).sum();
 
-    let current = standing(past.nodes.cell(id));
+    let mut record = record_of(past.nodes, id);
+    if record.transaction > number {
+        let standing = match past.ghost.transactions.iter().find(|seen| seen.number == number) {
+            Some(seen) if seen.committed.has(place(id)) => Standing::Committed,
+            Some(seen) if seen.aborted.has(place(id)) => Standing::Aborted,
+            _ => Standing::None,
+        };
+        record = Record { transaction: number, standing };
+    }
+    let current = if record.transaction == number { record.standing } else { Standing::None };
     let has_prepared = past.ghost.has_voted_yes(number, place(id));
     let has_pre_committed = states.iter().any(|(_, standing)| *standing == Standing::AllReady);
     let mut log = vec![];
@@ -123,16 +159,17 @@ fn participant(past: &Past<'_, TwoPhaseCommit>, number: u32, id: NodeId) -> Part
     }
     let first = states.first().map_or(Standing::None, |(_, standing)| *standing);
     let was_in_doubt_before = has_prepared && first != Standing::None;
-    let (record, vote) = (record_of(past.nodes, id), vote(past, number, id));
-    Participant { id, record, log, vote, in_doubt_us, was_in_doubt_before }
+    Participant { id, record, log, vote: vote(past, number, id), in_doubt_us, was_in_doubt_before }
 }
 
 /// Returns the first vote of a participant that the coordinator received in the known steps.
 fn vote(past: &Past<'_, TwoPhaseCommit>, number: u32, id: NodeId) -> Option<Vote> {
-    let begin = past.steps.iter().rposition(|step| step.marks.contains(&MarkKind::NewTerm)).unwrap_or(0);
+    // A coordinator that has lost its disk uses a number again.
+    let begins = |why: &Why| why.is(&rules::BEGINS) && why.value("number") == Some(number.into());
+    let begin = past.steps.iter().rposition(|step| step.reasons.iter().any(begins)).unwrap_or(0);
     past.steps[begin..].iter().find_map(|step| {
-        let message = past.message(step.delivered?).filter(|message| message.from == id)?;
-        let is_yes = match *message.msg {
+        let (.., msg) = step.message.as_ref().filter(|(from, ..)| *from == id && step.delivered.is_some())?;
+        let is_yes = match **msg {
             Msg::Yes { transaction } if transaction == number => true,
             Msg::No { transaction } if transaction == number => false,
             _ => return None,
@@ -140,7 +177,7 @@ fn vote(past: &Past<'_, TwoPhaseCommit>, number: u32, id: NodeId) -> Option<Vote
         let is_counted = step.change.as_ref().is_some_and(|change| {
             matches!(
                 &*change.before,
-                Cell::Up(Part::Coordinator(Coordinator { stage: Phase::Voting { .. }, .. }))
+                Cell::Up(Part::Coordinator(Coordinator { stage: Phase::Voting { .. }, transaction, .. })) if *transaction == number
             )
         });
         Some(Vote { is_yes, is_late: !is_counted })

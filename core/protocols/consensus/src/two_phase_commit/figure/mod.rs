@@ -2,6 +2,10 @@
 
 mod history;
 
+pub(super) use history::{decision_words, subject};
+
+use super::annotations::backup;
+use super::coordinator::place;
 use super::{COORDINATOR, Msg, Standing, TwoPhaseCommit};
 use history::{Decision, Participant, Transaction, Vote};
 use playground_engine::protocol::{Past, Tone};
@@ -13,7 +17,7 @@ use playground_engine::view::figure::{Figure, FigureBody};
 /// The steps from which the transaction is reconstructed.
 pub(super) const STEPS: u64 = 1_000;
 
-/// The latest transaction, with what is needed to draw it.
+/// A transaction, with what is needed to draw it.
 struct Drawing<'a> {
     protocol: &'a TwoPhaseCommit,
     past: &'a Past<'a, TwoPhaseCommit>,
@@ -21,9 +25,9 @@ struct Drawing<'a> {
 }
 
 impl TwoPhaseCommit {
-    /// Returns the figure of the latest transaction.
+    /// Returns the figure of the transaction that the step is about.
     pub(super) fn ledger(&self, past: &Past<'_, Self>) -> Figure {
-        Drawing { protocol: self, past, transaction: Transaction::latest(self, past) }.figure()
+        Drawing { protocol: self, past, transaction: Transaction::of_subject(self, past) }.figure()
     }
 }
 
@@ -38,7 +42,7 @@ impl Drawing<'_> {
             let note = match () {
                 () if self.past.statuses[own.id.index()] == Status::Crashed => "crashed",
                 () if self.is_blocked(own) => "blocked",
-                () => "",
+                () => self.protocol.service(own.id).unwrap_or(""),
             };
             Heading::new(self.past.name(own.id), note)
         };
@@ -49,7 +53,7 @@ impl Drawing<'_> {
         }
         let name = if self.protocol.has_third_phase { "Three-phase commit" } else { "Two-phase commit" };
         let title = if *number == 0 { name.to_owned() } else { format!("{name} of transaction {number}") };
-        self.conclude(Figure::new(title, FigureBody::Grid(grid)))
+        self.conclude(Figure::new(title, FigureBody::Grid(grid)).about(self.past.subject.clone()))
     }
 
     /// Returns whether the known steps reach back to before the participants voted.
@@ -189,8 +193,13 @@ impl Drawing<'_> {
             return figure
                 .warning(format!("Atomicity is broken: {committed} committed, but {aborted} aborted."));
         }
+        let seen = self.past.ghost.transactions.iter().find(|seen| seen.number == self.transaction.number);
+        let unprepared = self.names(|own| seen.is_some_and(|seen| !seen.prepared.has(place(own.id))));
+        if let (Some(committed), Some(unprepared)) = (&committed, &unprepared) {
+            return figure.warning(format!("{committed} committed without a yes vote from {unprepared}."));
+        }
         if let Some(blocked) = self.names(|own| self.is_blocked(own)) {
-            return figure.warning(format!(
+            return figure.concluding(format!(
                 "Blocked: {blocked} voted yes, and can neither commit nor abort while {coordinator} is down."
             ));
         }
@@ -215,7 +224,12 @@ impl Drawing<'_> {
             (Decision::Abort, Some(waiting)) => {
                 format!("{coordinator} has decided to abort. Still in doubt: {waiting}.")
             }
-            (_, Some(waiting)) => format!("{coordinator} has no commit record. Still in doubt: {waiting}."),
+            (_, Some(waiting)) => match backup(self.past).map(|id| self.past.name(id)) {
+                Some(backup) => {
+                    format!("{backup} has taken over from {coordinator}. Still in doubt: {waiting}.")
+                }
+                None => format!("{coordinator} has no commit record. Still in doubt: {waiting}."),
+            },
             (_, None) => "No participant is in doubt, but some have no record of this transaction.".into(),
         })
     }

@@ -1,0 +1,142 @@
+//! The ballot that a step is about, and what the topology says: cards, counters, the phase strip and the labels of messages.
+
+use super::message::{Ballot, Msg, Word};
+use super::state::{Learner, Phase, Proposer};
+use super::view::PHASES;
+use super::{Agent, Paxos, rules};
+use playground_engine::id::NodeId;
+use playground_engine::protocol::{Cell, Member, Past, Tone};
+use playground_engine::toolkit::role_set::RoleSet;
+use playground_engine::trace::Why;
+use playground_engine::value::{Say, Value};
+use playground_engine::view::{Annotations, Counter, Epoch, PhaseTrack, Rank, StepSubject};
+
+/// Returns the ballot that the sentence names, or else the one that was named last.
+pub(super) fn subject(past: &Past<'_, Paxos>) -> StepSubject {
+    let earlier = past.steps.iter().rev().flat_map(|step| step.reasons.iter().rev());
+    let named = |why: &Why| why.value(if why.is(&rules::OUTBID) { "promised" } else { "ballot" });
+    let ballot = past.reason.iter().chain(earlier).find_map(named);
+    ballot.map(|ballot| StepSubject::new("ballot", ballot)).unwrap_or_default()
+}
+
+/// Returns the ballot of the step's subject.
+pub(super) fn subject_ballot(past: &Past<'_, Paxos>) -> Option<Ballot> {
+    let Value::Ballot(round, owner) = past.subject.value("ballot")? else { return None };
+    Some(Ballot { round, owner })
+}
+
+impl Paxos {
+    /// Fills in the cards and the phase strip.
+    pub(super) fn fill_cards(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
+        annotations.phases = subject_ballot(past).map(|ballot| self.ballot_track(past, ballot));
+        for (id, _) in past.nodes.iter() {
+            let (role, ballot, value) = if id.index() < self.proposers {
+                let proposer = past.nodes.playing::<Proposer>(id);
+                let value = proposer.and_then(|p| {
+                    let proposed = p.phase.proposal().map(|proposal| ("proposes ", proposal.value));
+                    p.chosen
+                        .map(|value| ("learned ", value))
+                        .or(proposed)
+                        .or(p.wish.map(|wish| ("wants ", wish.value)))
+                });
+                ("proposer", proposer.and_then(|p| p.phase.ballot()), value)
+            } else if self.acceptor_number(id).is_some() {
+                let disk = self.acceptor_of(past.nodes, id).copied().unwrap_or_default();
+                ("acceptor", disk.promised, disk.accepted.map(|proposal| ("accepted ", proposal.value)))
+            } else {
+                (
+                    "learner",
+                    None,
+                    past.nodes.playing::<Learner>(id).and_then(|l| Some(("learned ", l.learned?))),
+                )
+            };
+            let card = annotations.card(id);
+            // Paxos has no leader.
+            (card.role, card.rank) = (role.into(), Rank::Plain);
+            card.value = value.map(|value| past.nodes.say(value)).unwrap_or_default();
+            card.epoch = ballot.map(|ballot| {
+                Epoch::new(past.nodes.say(("ballot ", ballot)), None, self.is_outbid(past, ballot))
+            });
+            card.counters = self.counter(past, id).into_iter().collect();
+        }
+    }
+
+    /// Returns whether a majority has promised a higher ballot.
+    pub(super) fn is_outbid(&self, past: &Past<'_, Self>, ballot: Ballot) -> bool {
+        let promised = self.acceptors().filter_map(|id| self.acceptor_of(past.nodes, id)?.promised);
+        promised.filter(|promised| *promised > ballot).count() >= self.majority()
+    }
+
+    /// Returns the replies that an agent is collecting, or those that this step has completed.
+    fn counter(&self, past: &Past<'_, Self>, id: NodeId) -> Option<Counter> {
+        let change =
+            past.steps.last().and_then(|step| step.change.as_ref()).filter(|change| change.node == id);
+        let count = |what, tone, ballot: Ballot, by: RoleSet| {
+            let counter = Counter::new(what, by.among(self.acceptors()).collect(), self.majority());
+            Some(counter.about(StepSubject::new("ballot", ballot), tone))
+        };
+        match (change.map_or(past.nodes.cell(id), |change| &change.before), past.nodes.state(id)?) {
+            (Cell::Up(Agent::Proposer(before)), Agent::Proposer(now)) => match (&before.phase, &now.phase) {
+                (_, Phase::Preparing { ballot, promises, .. }) => {
+                    count("promises", Tone::A, *ballot, *promises)
+                }
+                (Phase::Preparing { .. }, Phase::Proposing { proposal, prepared, .. }) => {
+                    count("promises", Tone::A, proposal.ballot, prepared.0.0)
+                }
+                (_, Phase::Proposing { proposal, accepted, .. })
+                | (Phase::Proposing { .. }, Phase::Succeeded { proposal, accepted }) => {
+                    count("accepted", Tone::B, proposal.ballot, *accepted)
+                }
+                _ => None,
+            },
+            (Cell::Up(Agent::Learner(before)), Agent::Learner(now)) if before.learned.is_none() => {
+                let votes = now.votes.iter().flatten();
+                let counted = *votes.max_by_key(|vote| {
+                    (Some(vote.value) == now.learned, Some(vote.ballot) == subject_ballot(past), **vote)
+                })?;
+                count(
+                    "accepted",
+                    Tone::B,
+                    counted.ballot,
+                    (0..self.n).filter(|at| now.votes[*at] == Some(counted)).collect(),
+                )
+            }
+            _ => None,
+        }
+    }
+
+    fn ballot_track(&self, past: &Past<'_, Self>, ballot: Ballot) -> PhaseTrack {
+        let proposals = past.ghost.proposals().iter().filter(|(proposal, _)| proposal.ballot == ballot);
+        let is_promise = |msg: &Msg| matches!(msg, Msg::Promise { ballot: own, .. } if *own == ballot);
+        let current = match proposals.max_by_key(|(_, by)| by.count()) {
+            None => usize::from(past.messages.iter().any(|message| is_promise(&message.msg))),
+            Some((_, by)) if by.count() < self.majority() => 2,
+            Some((proposal, _)) => {
+                3 + usize::from(past.nodes.up().any(|(_, agent)| learned(agent) == Some(proposal.value)))
+            }
+        };
+        PhaseTrack { title: past.nodes.say(("ballot ", ballot)), phases: PHASES, current: Some(current) }
+    }
+}
+
+/// Returns the value that an agent takes to be chosen.
+pub(super) const fn learned(agent: &Agent) -> Option<Word> {
+    match agent {
+        Agent::Proposer(proposer) => proposer.chosen,
+        Agent::Learner(learner) => learner.learned,
+        Agent::Acceptor(_) => None,
+    }
+}
+
+/// Returns the words that pictures show for a message.
+pub(super) fn message_label(msg: Msg, roster: &[Member]) -> String {
+    match msg {
+        Msg::Prepare { ballot } => ("prepare ", ballot).say(roster),
+        Msg::Promise { ballot, accepted: None } => ("promise ", ballot).say(roster),
+        Msg::Promise { accepted: Some(had), .. } => ("promise, had ", had.value).say(roster),
+        Msg::Accept { value, .. } => ("accept ", value).say(roster) + "?",
+        Msg::Accepted { value, .. } => ("accepted ", value).say(roster),
+        Msg::Refused { ballot, .. } => ("refused ", ballot).say(roster),
+        Msg::Ask => "what is chosen?".into(),
+    }
+}

@@ -1,0 +1,107 @@
+//! What the topology says: cards, counters and the labels of messages.
+
+use super::coordinator::place;
+use super::properties::record_of;
+use super::{COORDINATOR, Coordinator, Manager, Msg, Part, Phase, Record, Standing, TwoPhaseCommit, rules};
+use playground_engine::id::NodeId;
+use playground_engine::protocol::{Cell, Past, Tone};
+use playground_engine::view::{Annotations, Arrangement, Counter, Epoch, Rank, StepSubject};
+
+/// Three participants stand for the parts of a trip, as in the tour.
+const SERVICES: [&str; 3] = ["flight", "hotel", "car"];
+
+impl TwoPhaseCommit {
+    /// Returns the service that a participant stands for, if it does.
+    pub(super) fn service(&self, id: NodeId) -> Option<&'static str> {
+        (self.n == SERVICES.len()).then(|| SERVICES[place(id)])
+    }
+
+    /// Fills in the cards, and keeps the phase strip only if it is the subject's.
+    pub(super) fn fill_cards(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
+        let (subject, coordinator) =
+            (past.subject.number("transaction"), past.nodes.playing::<Coordinator>(COORDINATOR));
+        annotations.arrangement = Arrangement::Above(COORDINATOR);
+        annotations.links = self.managers().map(|id| (COORDINATOR, id)).collect();
+        annotations.phases.take_if(|_| coordinator.map(|c| c.transaction.into()) != subject);
+        let card = annotations.card(COORDINATOR);
+        card.value = super::figure::decision_words(past).into();
+        card.counters = coordinator.and_then(|c| self.counter(past, c)).into_iter().collect();
+
+        let backup = backup(past);
+        for id in self.managers() {
+            let (card, Record { transaction, standing }) = (annotations.card(id), record_of(past.nodes, id));
+            let is_backup = backup == Some(id) && past.nodes.state(id).is_some();
+            card.rank = if is_backup { Rank::Leads } else { Rank::Plain };
+            card.role = if is_backup { "backup" } else { self.service(id).unwrap_or("participant") }.into();
+            let own = Some(u64::from(transaction));
+            card.epoch = (transaction > 0 && own != subject)
+                .then(|| Epoch::new(format!("txn {transaction}"), None, own < subject));
+            card.value = match standing {
+                Standing::Prepared => "in doubt",
+                Standing::AllReady => "pre-committed",
+                _ if past.nodes.playing(id).is_some_and(|m: &Manager| m.refuses) => "set to vote no",
+                Standing::Committed => "committed",
+                Standing::Aborted => "aborted",
+                Standing::None => "",
+            }
+            .into();
+        }
+    }
+
+    /// Returns the replies that the coordinator is collecting, or those that this step has completed.
+    fn counter(&self, past: &Past<'_, Self>, c: &Coordinator) -> Option<Counter> {
+        let step = past.steps.last()?;
+        let received = step
+            .message
+            .as_ref()
+            .filter(|(.., msg)| step.delivered.is_some() && msg.transaction() == c.transaction);
+        let (stage, sender) = match (step.change.as_ref().map(|change| &*change.before), received) {
+            (Some(Cell::Up(Part::Coordinator(before))), Some((from, _, msg))) => {
+                match (before.stage, **msg) {
+                    (Phase::Voting { .. }, Msg::Yes { .. })
+                    | (Phase::Telling { .. }, Msg::Noted { .. })
+                    | (Phase::Committed { .. }, Msg::Done { .. }) => (before.stage, Some(*from)),
+                    _ => (c.stage, None),
+                }
+            }
+            _ => (c.stage, None),
+        };
+        let (what, tone, mut by) = match stage {
+            Phase::Over => return None,
+            Phase::Voting { yes } => ("yes votes", Tone::A, yes),
+            Phase::Telling { told } => ("acks", Tone::B, told),
+            Phase::Committed { done } => ("acks", Tone::C, done),
+        };
+        if let Some(sender) = sender {
+            by.insert(place(sender));
+        }
+        let counter = Counter::new(what, by.among(self.managers()).collect(), self.n);
+        Some(counter.about(StepSubject::new("transaction", c.transaction), tone))
+    }
+}
+
+/// Returns the participant that has last taken the coordinator's place in the subject's transaction.
+pub(super) fn backup(past: &Past<'_, TwoPhaseCommit>) -> Option<NodeId> {
+    past.steps.iter().rev().find_map(|step| {
+        let why = step.reasons.iter().find(|why| why.is(&rules::TAKES_OVER))?;
+        (why.value("number") == past.subject.value("transaction")).then_some(step.change.as_ref()?.node)
+    })
+}
+
+/// Returns the words that pictures show for a message.
+pub(super) const fn message_label(msg: Msg) -> &'static str {
+    match msg {
+        Msg::Prepare { .. } => "prepare",
+        Msg::Yes { .. } => "vote yes",
+        Msg::No { .. } => "vote no",
+        Msg::AllReady { .. } => "pre-commit",
+        Msg::Noted { .. } => "pre-commit ack",
+        Msg::Commit { .. } => "commit",
+        Msg::Abort { .. } => "abort",
+        Msg::Done { .. } => "commit ack",
+        Msg::Ask { .. } => "outcome?",
+        Msg::Adopt { is_all_ready: true, .. } => "go to pre-commit",
+        Msg::Adopt { is_all_ready: false, .. } => "go to prepared",
+        Msg::Uncertain { .. } => "in doubt too",
+    }
+}
