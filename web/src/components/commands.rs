@@ -150,10 +150,16 @@ fn operations(scene: &Scene) -> impl Iterator<Item = (u8, &'static OperationSpec
     (0u8..).zip(scene.meta.operations)
 }
 
-/// Returns the title of an operation with its arguments, except the node that it is sent to: `Put x 1`.
+/// Returns the title of an operation with its arguments, except the node that it is sent to: `Put x 1`. If the key is a number, the
+/// arguments are named: `Write key 0, value 1`.
 fn operation_label(operation: &OperationSpec, args: &[u64]) -> String {
+    let are_named = operation.args.iter().any(|arg| arg.id == "key" && arg.words.is_empty());
     let shown = operation.args.iter().zip(args).filter(|(arg, _)| arg.id != AT);
-    shown.fold(operation.title.to_owned(), |label, (arg, value)| format!("{label} {}", arg.show(*value)))
+    let label = shown.fold(operation.title.to_owned(), |label, (arg, value)| {
+        let value = arg.show(*value);
+        if are_named { format!("{label} {} {value},", arg.id) } else { format!("{label} {value}") }
+    });
+    label.trim_end_matches(',').to_owned()
 }
 
 /// Returns the offer of an operation; `None` if it would be refused. If it would have to wait, the texts say so.
