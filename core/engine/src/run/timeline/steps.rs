@@ -153,7 +153,7 @@ impl Timeline {
         let (from, to, kind) = (flight.from, flight.to, flight.kind);
         let (sent_at, arrives_at) = (flight.sent_at, flight.arrives_at);
         let why = if sent_step > 0 {
-            whys(world.log().effects_and_rules(), from, world.roster()).pop()
+            reason_for_sending(world.log().effects_and_rules(), from, world.roster())
         } else {
             None
         };
@@ -184,6 +184,27 @@ pub(super) fn end_by(record: &StepRecord, step: u64) -> Option<(MessageId, Strok
         }
         Trigger::Fired { .. } | Trigger::Command { .. } => None,
     }
+}
+
+/// Returns why a step has sent its messages: its last rule, or all the reasons that a program has given.
+///
+/// A program's reasons are texts under one rule, and come before the details of the step. They do not name their messages.
+fn reason_for_sending(
+    effects: Effects<'_>,
+    me: NodeId,
+    roster: &[crate::base::member::Member],
+) -> Option<WhyView> {
+    let is_program = !effects.texts.is_empty();
+    let mut all = whys(effects, me, roster).into_iter();
+    if !is_program {
+        return all.next_back();
+    }
+    let mut first = all.next()?;
+    for next in all.take_while(|why| why.rule == first.rule) {
+        first.sentence.0.push(Span::Text(". ".into()));
+        first.sentence.0.extend(next.sentence.0);
+    }
+    Some(first)
 }
 
 /// Returns the rules that fired, in order. A `Lost`, `Elected` or `Decided` mark makes the rule just before it a main reason, or
