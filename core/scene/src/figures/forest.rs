@@ -4,19 +4,24 @@ use super::grid::{cell, legend};
 use super::{Canvas, WIDE};
 use crate::geometry::{Point, Rect};
 use crate::path::PathData;
-use crate::{Anchor, Color, Picture, Shape, flow};
+use crate::{Anchor, Color, Font, Picture, Shape, flow};
 use playground_core::view::figure::forest::{Forest, Tree};
 
 /// The gap between two trees, and between a root and its branches.
 const GAP: f64 = 22.0;
 const BRANCH_WIDTH_MIN: f64 = 54.0;
 const BRANCH_WIDTH_MAX: f64 = 104.0;
+/// The width that a branch needs besides its note.
+const NOTE_MARGIN: f64 = 9.0;
 const ROOT_WIDTH: f64 = 156.0;
 const LEAF_HEIGHT: f64 = 25.0;
 
 pub(super) fn draw(forest: &Forest, canvas: &Canvas<'_>) -> Picture {
     let branches = forest.trees.iter().map(|tree| tree.branches.len()).fold(2, usize::max) as f64;
-    let fitting = ((canvas.width + GAP) / (branches * BRANCH_WIDTH_MIN + GAP)) as usize;
+    let notes =
+        forest.trees.iter().flat_map(|tree| &tree.branches).map(|(cell, _)| Font::SMALL.width(&cell.note));
+    let branch_width = (notes.fold(0.0, f64::max) + NOTE_MARGIN).clamp(BRANCH_WIDTH_MIN, BRANCH_WIDTH_MAX);
+    let fitting = ((canvas.width + GAP) / (branches * branch_width + GAP)) as usize;
     let per_row = fitting.min(forest.trees.len()).max(1);
     let width = ((canvas.width + GAP) / per_row as f64 - GAP).min(branches * BRANCH_WIDTH_MAX);
     let cell_height = if canvas.width >= WIDE { 48.0 } else { 38.0 };

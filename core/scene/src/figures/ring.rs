@@ -13,12 +13,17 @@ use std::f64::consts::TAU;
 const MARGIN: f64 = 36.0;
 /// More items than this are dots without text.
 const LABELLED_ITEMS_MAX: usize = 32;
+/// More arcs than this have no spokes.
+const SPOKES_MAX: usize = 40;
+/// More arcs than this have no arrowheads.
+const ARROWHEADS_MAX: usize = 10;
 
 pub(super) fn draw(ring: &Ring, canvas: &Canvas<'_>) -> Picture {
     let legend = legend(&ring.legend, canvas.width);
     let size = (canvas.height - legend.height - LEGEND_GAP).clamp(320.0, 520.0).min(canvas.width);
     let circle = Circle { center: Point::new(canvas.width / 2.0, size / 2.0), radius: size / 2.0 - MARGIN };
     let mut shapes = vec![Shape::circle(circle.center, circle.radius).stroke(Color::Edge, 1.0)];
+    shapes.extend(circle.spokes(&ring.arcs));
     shapes.extend(circle.items(&ring.items));
     shapes.extend(circle.arcs(&ring.arcs));
     shapes.extend(circle.ends(&ring.arcs, font_for(canvas.width).bold()));
@@ -49,12 +54,30 @@ impl Circle {
         shapes.collect()
     }
 
+    /// Divides the circle into a sector for each arc, so that an item's arc can be told without colour.
+    fn spokes(&self, arcs: &[(u32, GridCell)]) -> Option<Shape> {
+        let mut path = PathData::default();
+        for (end, _) in arcs {
+            path.push('M', self.center).push('L', self.at(*end, 0.0));
+        }
+        (2..=SPOKES_MAX).contains(&arcs.len()).then(|| Shape::path(path.0).stroke(Color::Edge, 1.0))
+    }
+
+    /// Returns an arrowhead that points clockwise at a position.
+    fn arrowhead(&self, position: u32, length: f64) -> Shape {
+        let base =
+            position + POSITIONS - (length / (TAU * self.radius) * f64::from(POSITIONS)) as u32 % POSITIONS;
+        let corners = [self.at(base, -0.6 * length), self.at(position, 0.0), self.at(base, 0.6 * length)];
+        Shape::path(PathData::polyline(&corners).0)
+    }
+
     /// Marks the end of each arc, and names it if there is room.
     fn ends(&self, arcs: &[(u32, GridCell)], font: Font) -> Vec<Shape> {
         let (mut shapes, mut taken) = (vec![], Vec::<Rect>::new());
         for (end, arc) in arcs {
             let (color, name) = (cell::color(arc), font.shorten(&arc.text, MARGIN - 10.0));
             shapes.push(Shape::line(self.at(*end, -7.0), self.at(*end, 12.0)).stroke(color, 3.0));
+            shapes.extend((arcs.len() <= ARROWHEADS_MAX).then(|| self.arrowhead(*end, 20.0).fill(color)));
             let place = Rect::around(self.at(*end, 23.0), font.width(&name) + 2.0, font.size);
             if !taken.iter().any(|other| other.overlaps(&place)) {
                 taken.push(place);

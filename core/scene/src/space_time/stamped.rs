@@ -15,6 +15,8 @@ use playground_core::view::figure::stamped::{Arrival, Stamped, StampedEvent, Sta
 const LARGE_SIZE: (f64, f64) = (520.0, 170.0);
 /// The greatest distance between two lanes.
 const LANE_PITCH_MAX: f64 = 150.0;
+/// How far the cut reaches beyond its first and last lane.
+const CUT_OVERHANG: f64 = 24.0;
 
 /// Draws events with their clocks, over the key and the formulas.
 pub fn stamped(figure: &Stamped, canvas: &Canvas<'_>) -> Picture {
@@ -72,7 +74,8 @@ pub fn stamped(figure: &Stamped, canvas: &Canvas<'_>) -> Picture {
         ))
     });
     let events = figure.events.iter().zip(&centers).filter(|(_, at)| at.x > left).map(|(event, at)| {
-        let StampedEvent { relation, is_harmful, .. } = *event;
+        let StampedEvent { relation, is_harmful, is_on_cut, .. } = *event;
+        let relation = relation.or(is_on_cut.then_some(Relation::Equal));
         let label = Label::new(&event.stamp, font.bold_if(relation == Some(Relation::Equal)));
         Event {
             at: *at,
@@ -94,19 +97,35 @@ pub fn stamped(figure: &Stamped, canvas: &Canvas<'_>) -> Picture {
     flow::column([picture, notes], 0.0, Anchor::Start)
 }
 
-/// Draws the cut at a distance before each row's first later event, and shades its past.
-fn cut(figure: &Stamped, diagram: &Diagram, centers: &[Point], distance: f64) -> Option<Shape> {
-    let (area, mut points) = (diagram.area, vec![]);
-    for (row, (count, lane)) in figure.cut.iter().zip(&diagram.lanes).enumerate() {
-        let next = figure.events.iter().zip(centers).filter(|(event, _)| event.row == row).nth(*count);
-        let x = next.map_or(area.right() - 2.0, |(_, at)| at.x - distance).max(area.x);
-        points.push(Point::new(x, lane.y));
+/// Draws the cut, and shades its past. The line is broad and pale, so that an arrow along it stays visible.
+fn cut(figure: &Stamped, diagram: &Diagram, centers: &[Point], distance: f64) -> Vec<Shape> {
+    let parts = cut_parts(figure, diagram, centers, distance).into_iter().map(|mut points| {
+        let line = Shape::path(PathData::polyline(&points).0).stroke(Color::Accent, 8.0).opacity(0.35);
+        points.extend([points[points.len() - 1], points[0]].map(|end| Point::new(diagram.area.x, end.y)));
+        Shape::group([Shape::path(PathData::polyline(&points).0).fill(Color::AccentSoft), line])
+    });
+    parts.collect()
+}
+
+/// Returns a line for each group of adjacent rows that the cut has reached. It crosses a row at the event on the cut, or else at a
+/// distance before the first later one.
+fn cut_parts(figure: &Stamped, diagram: &Diagram, centers: &[Point], distance: f64) -> Vec<Vec<Point>> {
+    let (area, mut parts, mut points) = (diagram.area, vec![], vec![]);
+    let is_cut = |row: usize| row < figure.cut.len() && !figure.uncut_rows.contains(&row);
+    for (row, lane) in diagram.lanes.iter().enumerate().filter(|(row, _)| is_cut(*row)) {
+        let next =
+            figure.events.iter().zip(centers).filter(|(event, _)| event.row == row).nth(figure.cut[row]);
+        let x = next
+            .map_or(area.right() - 4.0, |(event, at)| if event.is_on_cut { at.x } else { at.x - distance });
+        let at = |below: f64| Point::new(x.max(area.x), lane.y + below);
+        points.extend(points.is_empty().then(|| at(-CUT_OVERHANG)));
+        points.push(at(0.0));
+        if !is_cut(row + 1) {
+            points.push(at(CUT_OVERHANG));
+            parts.push(std::mem::take(&mut points));
+        }
     }
-    points.insert(0, Point::new(points.first()?.x, 0.0));
-    points.push(Point::new(points.last()?.x, area.h - 4.0));
-    let line = Shape::path(PathData::polyline(&points).0).stroke(Color::Accent, 2.5).dashes(&[7.0, 4.0]);
-    points.extend([area.h - 4.0, 0.0].map(|y| Point::new(area.x, y)));
-    Some(Shape::group([Shape::path(PathData::polyline(&points).0).fill(Color::AccentSoft), line]))
+    parts
 }
 
 /// Returns the column of each event: that of the event before it, unless that column holds its row or its cause.
@@ -171,6 +190,22 @@ fn notes(figure: &Stamped, width: f64, font: Font, is_cut: bool) -> Picture {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_cut_passes_through_its_events_and_leaves_out_the_rows_that_it_has_not_reached() {
+        let mut figure = Stamped::new(["a", "b", "c"].map(String::from).into(), 1);
+        figure.events = [0, 2].map(|row| StampedEvent::new(row, "", vec![])).into();
+        (figure.events[0].is_on_cut, figure.cut, figure.uncut_rows) = (true, vec![0; 3], vec![1]);
+        let diagram =
+            Diagram { lanes: [100.0, 200.0, 300.0].map(|y| Lane::new("", y)).into(), ..Diagram::default() };
+        assert_eq!(
+            cut_parts(&figure, &diagram, &[Point::new(50.0, 100.0), Point::new(90.0, 300.0)], 10.0),
+            [
+                [76.0, 100.0, 124.0].map(|y| Point::new(50.0, y)),
+                [276.0, 300.0, 324.0].map(|y| Point::new(80.0, y))
+            ]
+        );
+    }
 
     #[test]
     fn an_arrow_beside_a_cut_avoids_the_event_between_its_ends() {

@@ -27,6 +27,8 @@ pub struct Stamped {
     pub formulas: Vec<(String, String)>,
     /// A cut through the rows, as the number of each row's events that lie before it. Empty for none.
     pub cut: Vec<usize>,
+    /// The indices of the rows that the cut has not reached. It is not drawn towards them.
+    pub uncut_rows: Vec<usize>,
 }
 
 /// An event of a [`Stamped`] diagram.
@@ -43,12 +45,14 @@ pub struct StampedEvent {
     pub relation: Option<Relation>,
     /// Whether something went wrong in it.
     pub is_harmful: bool,
+    /// Whether it defines the cut. It is filled, and if it is its row's first event that is not before the cut, that passes through it.
+    pub is_on_cut: bool,
 }
 
 impl StampedEvent {
     /// Creates an event without a relation.
     pub fn new(row: usize, badge: impl Into<String>, stamp: Vec<String>) -> Self {
-        Self { row, badge: badge.into(), stamp, relation: None, is_harmful: false }
+        Self { row, badge: badge.into(), stamp, relation: None, is_harmful: false, is_on_cut: false }
     }
 }
 
@@ -109,6 +113,7 @@ impl Stamped {
     pub fn describe(&self) -> Vec<String> {
         let events = self.events.iter().map(|event| {
             let relation = match event.relation {
+                None if event.is_on_cut => "(on the cut)",
                 None => "",
                 Some(Relation::Equal) => " (the latest event)",
                 Some(Relation::Before) => " (happened before the latest event)",
@@ -136,7 +141,9 @@ impl Stamped {
             .rows
             .iter()
             .zip(&self.cut)
-            .map(|(row, count)| format!("events of {row} before the cut: {count}"));
+            .enumerate()
+            .filter(|(index, _)| !self.uncut_rows.contains(index))
+            .map(|(_, (row, count))| format!("events of {row} before the cut: {count}"));
         key.into_iter().chain(events).chain(messages).chain(buffers).chain(cut).chain(formulas).collect()
     }
 
