@@ -63,6 +63,8 @@ export interface Call {
   reply: any;
   /** Whether that node has crashed before it replied. */
   lost: boolean;
+  /** Whether its reply is the first that the workload's check has rejected. */
+  invalid?: boolean;
 }
 
 /** What a property sees besides the nodes. */
@@ -113,6 +115,44 @@ export interface Measure<State = any> {
   theory?(nodes: Snapshot<State>[], run: MeasureRun): number | null | undefined;
 }
 
+/** What a picture sees besides the nodes. Its `calls` include those of a workload. */
+export interface DrawnRun<State = any> extends Omit<Run, "memory"> {
+  /** The node whose handler has just run, its state before that, and the message or request that it got. */
+  current: { node: string; before: State; from: string | null; body: Body | null } | null;
+  /** The paused nodes. */
+  paused: string[];
+  /** What is wrong: a text for each `always` property that fails now, and for the first invalid reply. */
+  violations: string[];
+}
+
+/** The request or round that a step is about, as up to three whole numbers or nodes: `{ term: 3 }`. */
+export type Subject = Record<string, number | string | null | undefined>;
+
+/** What the topology says about a node. A text has room for about 16 letters. */
+export interface Card {
+  /** By default the field `role`. */
+  role?: string | null;
+  /** Its main value, with a word that names it. By default the headline. */
+  value?: string | null;
+  /** Whether it has a crown. By default the roles `leader`, `primary` and `coordinator` do. */
+  leader?: boolean;
+  /** Whether it is marked as a liar. */
+  byzantine?: boolean;
+  /** Its term or view, such as `term 4`. It is `old` once a later one has replaced it. */
+  epoch?: { text: string; old?: boolean; tone?: number } | null;
+  /** What it is collecting: `votes 2 of 3`. The count may be a list of the nodes that are counted. */
+  counter?: { text: string; count: number | string[]; needed: number; tone?: number } | null;
+}
+
+/** What the topology says about a step. */
+export interface Topology {
+  /** The cards, in the order of the nodes. */
+  cards?: (Card | null)[];
+  /** The links of the architecture, each as `[from, to]`. */
+  links?: string[][];
+  subject?: Subject;
+}
+
 /** What a figure sees besides the nodes: the last `show.steps` steps. */
 export interface FigureRun<State = any> extends Omit<Run, "memory"> {
   /** The steps at running nodes, each with the state after it. */
@@ -136,6 +176,8 @@ export interface Figure {
   conclusion?: string;
   /** Whether the conclusion reports harm. */
   harmful?: boolean;
+  /** The request or round that it shows. */
+  subject?: Subject;
   legend?: Cell[];
   /** Columns that do not fit continue below if it `wraps`. Otherwise the first ones are left out. */
   grid?: {
@@ -149,11 +191,14 @@ export interface Figure {
   trees?: (Cell & { children?: (Cell & { children?: Cell[] })[] })[];
   lanes?: {
     rows: string[];
-    events: { row: string; text?: string | number; note?: string; harmful?: boolean }[];
+    /** An event `onCut` is filled. The cut passes through it, if it is the first that `cut` does not count. */
+    events: { row: string; text?: string | number; note?: string; harmful?: boolean; onCut?: boolean }[];
     /** `sent` and `received` are indices of events. */
     messages?: { type: string; sent: number; to: string; received?: number | null; lost?: boolean; text?: string; thin?: boolean }[];
     /** The number of each row's events before a cut, which `key` explains. */
     cut?: number[];
+    /** The rows that the cut has not reached. */
+    uncut?: string[];
     key?: string;
     sums?: { text: string; result: string | number }[];
   };
@@ -207,6 +252,12 @@ export interface Program<State = any> {
     commit?: keyof State;
     figure?: "fields" | "logs" | "timeline";
     steps?: number;
+    /** How the nodes are placed. In a `hub`, the first stands above a row of the others. */
+    arrangement?: "ring" | "line" | "hub";
+    /** Returns the words on a message's arrow, or nothing for the default. */
+    label?(body: Body): string | null | undefined;
+    /** Returns the cards, links and subject of the current step. */
+    topology?(nodes: Snapshot<State>[], run: DrawnRun<State>): Topology;
   };
   /** Named runs in the run language, without a header. The first is the default. */
   scenarios?: Record<string, string | { run: string; title?: string; caption?: string; params?: Node["params"]; seed?: number }>;
@@ -216,7 +267,7 @@ export interface Program<State = any> {
   assumes?: Record<string, Assumption<State>>;
   measures?: Record<string, Measure<State>>;
   /** Its own figure, in the place of `show.figure`. */
-  figure?(nodes: Snapshot<State>[], run: FigureRun<State>): Figure;
+  figure?(nodes: Snapshot<State>[], run: FigureRun<State> & DrawnRun<State>): Figure;
   /** Its texts for readers. `without` says what goes wrong without the algorithm. */
   about?: {
     group?: string;

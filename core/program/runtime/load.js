@@ -9,6 +9,8 @@ const FUNCTION_GROUPS = ["on", "timers", ...PROPERTY_GROUPS];
 const OTHER_GROUPS = ["nodes", "params", "requests", "scenarios", "state", "assumes", "measures"];
 /** The members of an assumption or a measure that are functions. */
 const FUNCTION_MEMBERS = ["holds", "value", "theory"];
+/** The members of `show` that are functions. */
+const SHOW_FUNCTIONS = ["label", "topology"];
 /** The keys that a program keeps under a spec. None of them can make a test easier. */
 const OWN_KEYS = ["title", "params", "state", "durable", "start", "on", "timers", "roles", "show", "scenarios"];
 
@@ -30,6 +32,16 @@ function lineOf(value, name) {
   if (typeof value !== "function") fail(`${name} must be a function`);
   if (value[Symbol.toStringTag]) fail(`${name} cannot be a generator: handle each reply in a handler of its own`);
   return value.lineNumber ?? 1;
+}
+
+/**
+ * Replaces each member of `show` that must be a function by whether it is one.
+ *
+ * @param {Record<string, unknown>} show
+ */
+function withFunctionsAsFlags(show) {
+  const flags = SHOW_FUNCTIONS.filter((key) => show[key] !== undefined).map((key) => [key, typeof show[key] === "function"]);
+  return { ...show, ...Object.fromEntries(flags) };
 }
 
 /**
@@ -59,7 +71,8 @@ function describe({ definition, source }) {
   /** @type {Record<string, typeof plain>} */
   const converters = { state: toJson, requests: plainEntries, assumes: withLines, measures: withLines };
   if (!isRecord(definition)) failAt(source.lineOfKey([]), "the default export must be an object");
-  const entries = Object.entries(definition).map(([key, value]) => {
+  const entries = Object.entries(definition).map(([key, given]) => {
+    const value = key === "show" && isRecord(given) ? withFunctionsAsFlags(given) : given;
     if (key === "fifo" && typeof value === "function") return [key, true];
     if (key === "start" || key === "figure") return [key, convertAt([key], value, lineOf)];
     const isGroup = FUNCTION_GROUPS.includes(key);

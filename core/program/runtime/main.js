@@ -1,7 +1,7 @@
 // The runtime's entry point. `src/interpreter.rs` joins the scripts of this folder into one function.
 
 /* exported start */
-/* global NODE, checkProperties, endHandler, fail, isFifo, hooks, limitWork, loadProgram, lockDown, query, runHandler, withLimits */
+/* global NODE, checkProperties, endHandler, fail, isFifo, hooks, labelOf, limitWork, loadProgram, lockDown, query, runHandler, withLimits */
 
 const OUTPUT_CHARS_MAX = 1 << 20;
 
@@ -26,6 +26,7 @@ function start(math) {
     }
     if (!program) fail("no program is loaded");
     if (input.startsWith("query")) return query(program, content);
+    if (input.startsWith("label")) return labelOf(program, content);
     if (input.startsWith("fifo")) return isFifo(program, content);
     return input.startsWith("handle") ? program.module.run(runHandler, content) : checkProperties(program, content);
   };

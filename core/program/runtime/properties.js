@@ -1,6 +1,6 @@
 // Calls a program's properties, and its other functions of a whole run. `src/ghost.rs` and `src/call.rs` have the other side.
 
-/* exported checkProperties, isFifo, query */
+/* exported checkProperties, isFifo, labelOf, query */
 /* global STRICT_NODE, STRICT_RUN, STRICT_STATE, fail, paramsOf, parse, stateOf, stringify, toJson */
 
 /**
@@ -18,7 +18,7 @@ function argumentsOf([{ nodes, params }, fields, states, calls], more) {
 }
 
 /**
- * Returns the JSON of the result of a figure, a measure or an assumption.
+ * Returns the JSON of the result of a figure, a topology, a measure or an assumption.
  *
  * @param {LoadedProgram} program
  * @param {string} input The function's path, what properties see, and further members of the run.
@@ -38,6 +38,16 @@ function query({ ownerOf }, input) {
  */
 function isFifo({ ownerOf }, setup) {
   return ownerOf("fifo").run(({ fifo }) => stringify(fifo === true || Boolean(fifo(paramsOf(parse(setup).params)))), setup);
+}
+
+/**
+ * Returns the JSON of a message's label.
+ *
+ * @param {LoadedProgram} program
+ * @param {string} body
+ */
+function labelOf({ ownerOf }, body) {
+  return ownerOf("show").run(({ show: { label } }) => toJson(label(parse(body)) ?? null, "the result"), body);
 }
 
 /**

@@ -90,7 +90,11 @@ pub(crate) fn query(
     seen: &str,
     more: &str,
 ) -> Result<Arc<Json>, ProgramError> {
-    let input = format!("query [{},{seen},{more}]", Json::from(path));
+    call_for_json(program, format!("query [{},{seen},{more}]", Json::from(path)))
+}
+
+/// Returns a program's output for an input, parsed.
+pub(crate) fn call_for_json(program: &'static Program, input: String) -> Result<Arc<Json>, ProgramError> {
     call(program, input, |output| {
         serde_json::from_str(output).map_err(|_| "a text is not valid Unicode".into())
     })

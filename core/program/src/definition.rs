@@ -7,6 +7,7 @@ use crate::figures::FigureKind;
 use crate::properties::{BUILT_IN_IDS, PROPERTIES_MAX, id_of};
 use crate::reader::Reader;
 use crate::services::Service;
+use crate::topology::ArrangementKind;
 use crate::workload::{Argument, WORKLOADS, Workload};
 use crate::{measures, params, spec};
 use playground_core::chaos::test_run::Fault;
@@ -30,7 +31,7 @@ const ARGUMENTS_MAX: usize = 4;
 const NAME_CHARS_MAX: usize = 40;
 /// The most steps that a program's own figure can see.
 const FIGURE_STEPS_MAX: u64 = 200;
-const SHOW_NEEDS: &str = "the names of fields under headline, log or commit, fields, logs or timeline under figure, and a number under steps";
+const SHOW_NEEDS: &str = "the names of fields under headline, log or commit; fields, logs or timeline under figure; ring, line or hub under arrangement; functions under label and topology; and a number under steps";
 
 /// The entries of an object, in their order.
 type Entries<T> = Vec<(String, T)>;
@@ -71,7 +72,7 @@ pub(crate) struct Definition {
     pub(crate) has_figure: bool,
 }
 
-/// The names of the fields that are drawn, and the figure.
+/// What is drawn.
 #[derive(Default, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Show {
@@ -86,6 +87,11 @@ pub(crate) struct Show {
     /// How many of the last steps its own figure sees.
     #[serde(default)]
     pub(crate) steps: u64,
+    pub(crate) arrangement: Option<ArrangementKind>,
+    /// Whether it is a function, if it is given.
+    pub(crate) label: Option<bool>,
+    /// Likewise.
+    pub(crate) topology: Option<bool>,
 }
 
 impl Definition {
@@ -151,6 +157,12 @@ impl Definition {
     /// Returns the field that is drawn inside a node: by default the first but `role`.
     pub(crate) fn headline(&self) -> Option<&String> {
         self.show.headline.as_ref().or(self.state.iter().map(|(name, _)| name).find(|name| *name != "role"))
+    }
+
+    /// Returns the headline, if the node with this name shows it.
+    pub(crate) fn headline_at(&self, node: &str) -> Option<&String> {
+        let prefix = node.trim_end_matches(char::is_numeric);
+        self.headline().filter(|_| self.show.headline_of.as_deref().is_none_or(|own| own == prefix))
     }
 
     /// Checks that the run language can spell each name, and tell it from the others although it ignores case.
@@ -223,7 +235,9 @@ impl Definition {
             let is_known = self.always.iter().chain(&self.sometimes).any(|(own, _)| own == name);
             keys.require("about", is_known, &format!("a property “{name}” under “always” or “sometimes”"))?;
         }
-        let Show { headline, headline_of, log, commit, figure, steps } = &self.show;
+        let Show { headline, headline_of, log, commit, figure, steps, label, topology, .. } = &self.show;
+        keys.require("show", *label != Some(false), "a function under label")?;
+        keys.require("show", *topology != Some(false), "a function under topology")?;
         let is_prefix = headline_of.as_deref().is_none_or(|own| names(&self.nodes).contains(&own));
         keys.require("show", is_prefix, "a prefix of “nodes” under headlineOf")?;
         keys.require("show", *steps <= FIGURE_STEPS_MAX, &format!("at most {FIGURE_STEPS_MAX} steps"))?;

@@ -83,7 +83,21 @@ impl Ghost {
 
     /// Returns the setup, the names of the fields, the nodes and the calls, as JSON.
     pub(crate) fn what_properties_see(&self, protocol: &Interpreted, nodes: &Nodes<Interpreted>) -> String {
-        let Definition { state, spec_state, workload, .. } = protocol.program.definition;
+        self.to_json(protocol, nodes, protocol.program.definition.spec_state.as_deref())
+    }
+
+    /// Returns the same with all fields, even those that no spec declares.
+    pub(crate) fn what_pictures_see(&self, protocol: &Interpreted, nodes: &Nodes<Interpreted>) -> String {
+        self.to_json(protocol, nodes, None)
+    }
+
+    fn to_json(
+        &self,
+        protocol: &Interpreted,
+        nodes: &Nodes<Interpreted>,
+        spec_state: Option<&[(String, String)]>,
+    ) -> String {
+        let Definition { state, workload, .. } = protocol.program.definition;
         let is_seen = |name: &str| spec_state.iter().all(|own| own.iter().any(|(own, _)| own == name));
         let values = |fields: &str| {
             let seen = state.iter().zip(fields.lines()).filter(|((name, _), _)| is_seen(name));

@@ -9,6 +9,7 @@ mod call;
 pub mod catalogue;
 mod definition;
 mod description;
+mod drawn_run;
 mod error;
 mod figures;
 mod ghost;
@@ -22,6 +23,7 @@ mod protocol;
 mod reader;
 mod services;
 pub mod spec;
+mod topology;
 mod view;
 mod workload;
 

@@ -9,6 +9,7 @@ use crate::measures;
 use crate::program::{self, Program};
 use crate::properties::{LATENCY, LIVENESS};
 use crate::services::{self, CONVERGE_US, Service, Store};
+use crate::topology;
 use crate::view;
 use crate::workload::{ClientEvent, Reply, Workload};
 use playground_core::history::History;
@@ -19,8 +20,8 @@ use playground_core::protocol::{Message, Past, StateTest};
 use playground_core::recipe::Recipe;
 use playground_core::registry::OpenError;
 use playground_core::rule::Wording;
-use playground_core::view::MeasureView;
 use playground_core::view::figure::Figure;
+use playground_core::view::{Annotations, MeasureView, StepSubject};
 use playground_engine::internal::Declarations;
 use playground_engine::timeline::params_of;
 use serde_json::json;
@@ -109,6 +110,12 @@ impl Interpreted {
             fields: Vec::from_iter(initial).join("\n").into(),
             ..State::default()
         })
+    }
+
+    /// Returns the request that a node's last handler got, if it got one.
+    pub(crate) fn request_of(&self, state: &State) -> Option<serde_json::Value> {
+        let ClientEvent::Request(operation) = state.client_events.first()? else { return None };
+        Some(self.program.definition.workload?.request(operation))
     }
 
     /// Runs a handler, unless the node has stopped. `message` is its sender and its JSON.
@@ -358,6 +365,18 @@ impl Protocol for Interpreted {
     fn own_history(&self, ghost: &Ghost) -> Option<History> {
         let is_linearizable = self.program.definition.workload.is_some_and(Workload::is_linearizable);
         Some(if is_linearizable { ghost.clients.history() } else { History::default() })
+    }
+
+    fn subject(&self, past: &Past<'_, Self>) -> StepSubject {
+        topology::subject(self, past)
+    }
+
+    fn annotate(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
+        topology::annotate(self, past, annotations);
+    }
+
+    fn message_label(&self, msg: &Msg, _: &[Member]) -> Option<String> {
+        Some(topology::label(self, msg))
     }
 
     fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {

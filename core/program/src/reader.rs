@@ -1,6 +1,7 @@
 //! Reads a program's plain data, with errors that name the place: `“figure.rows[2].label” needs a string`.
 
 use crate::error::one_line;
+use playground_core::protocol::Tone;
 use playground_core::script::did_you_mean;
 use serde_json::Value as Json;
 
@@ -53,7 +54,8 @@ impl<'a> Reader<'a> {
         Ok(all)
     }
 
-    fn items(&self, max: usize) -> Result<Vec<Self>, String> {
+    /// Returns the items of a list, which may be missing.
+    pub(crate) fn items(&self, max: usize) -> Result<Vec<Self>, String> {
         let items = self.json.as_array().map_or(&[][..], Vec::as_slice);
         let is_list = self.json.is_array() || !self.is_given();
         self.require(is_list && items.len() <= max, &format!("a list of at most {max} items"))?;
@@ -105,6 +107,12 @@ impl<'a> Reader<'a> {
         number
             .filter(|own| (min..=max).contains(own))
             .ok_or_else(|| self.needs(&format!("a whole number from {min} to {max}")))
+    }
+
+    /// Returns the colour with this number, if it is given.
+    pub(crate) fn tone(&self) -> Result<Option<Tone>, String> {
+        const TONES: [Tone; 5] = [Tone::A, Tone::B, Tone::C, Tone::D, Tone::E];
+        self.is_given().then(|| Ok(TONES[self.number(0, 4, None)? as usize])).transpose()
     }
 
     /// Returns its index among some words.

@@ -54,9 +54,7 @@ pub(crate) fn node(protocol: &Interpreted, nodes: &Nodes<Interpreted>, id: NodeI
         _ => Rank::Plain,
     });
     let names = definition.state.iter().map(|(name, _)| name);
-    let has_prefix = |prefix: &str| nodes.say(id).trim_end_matches(char::is_numeric) == prefix;
-    let has_headline = definition.show.headline_of.as_deref().is_none_or(has_prefix);
-    view.headline = definition.headline().filter(|_| has_headline).and_then(fact);
+    view.headline = definition.headline_at(&nodes.say(id)).and_then(fact);
     if let Some(name) = &definition.show.log
         && let Some(Json::Array(entries)) = value(name)
     {

@@ -33,8 +33,7 @@ const algorithm = {
       if (node.state.heard[path.join()]) {
         return node.why(`ignores a late or repeated order from ${src}`, PAPER);
       }
-      const speakers = path.toReversed().join(" says ");
-      node.why(`notes that ${speakers} says “${value}”`, `${PAPER}, step 2`);
+      node.why(`notes that ${path.toReversed().join(" says ")} says “${value}”`, `${PAPER}, step 2`);
       receive(node, path, value);
     },
   },
@@ -58,11 +57,12 @@ const algorithm = {
 
 /** Step 1. @type {(node: Node<State>, path: string[], value: string) => void} */
 function command(node, path, value) {
-  for (const to of lieutenants(node, path)) {
+  const orders = lieutenants(node, path).map((to) => {
     const told = node.state.role === "traitor" ? lie(node, to, value) : value;
     if (told) node.send(to, { type: "order", path, value: told });
-    node.why(told ? `tells ${to} “${told}”` : `tells ${to} nothing`, `${PAPER}, step 1`);
-  }
+    return `${to} ${told ? `“${told}”` : "nothing"}`;
+  });
+  if (orders.length > 0) node.why(`tells ${orders.join(", ")}`, `${PAPER}, step 1`);
 }
 
 /** Step 2. @type {(node: Node<State>, path: string[], value: string) => void} */
@@ -167,8 +167,7 @@ export default {
     "each message between loyal generals arrives within its round": {
       holds(nodes, { params }) {
         for (const { id, state } of loyalLieutenants(nodes)) {
-          const senders = state.absent.flatMap((path) => path.slice(-1));
-          const sender = senders.find((other) => roleOf(other, params) !== "traitor");
+          const sender = state.absent.map(senderOf).find((own) => roleOf(own, params) !== "traitor");
           if (sender) return `${id} had no order from ${sender} in time`;
         }
         return true;
@@ -248,6 +247,7 @@ export default {
       run: "run at most 1 s",
     },
   },
+  show: { label, topology },
   figure,
 };
 
@@ -282,14 +282,53 @@ function messageCount(n, m) {
   return m < 0 ? 0 : (n - 1) * (1 + messageCount(n - 1, m - 1));
 }
 
-/** @type {(nodes: Snapshot<State>[], run: Pick<Run, "params">) => Figure} */
-function figure(nodes, { params }) {
-  const loyal = loyalLieutenants(nodes);
-  const trees = loyal.slice(0, params.m > 1 ? 2 : 6).map(({ id, state }) => {
-    const peers = nodes.map((node) => node.id).filter((other) => other !== id);
-    return tree(id, { peers, params, state });
+/** @param {string[]} path */
+function senderOf(path) {
+  return path.at(-1) ?? COMMANDER;
+}
+
+// ---- Pictures ----
+
+/** @import { Body, DrawnRun, Topology } from "quorum-playground/program" */
+
+/** @param {Body} body */
+function label({ path, value }) {
+  return path.length === 1 ? `order: ${value}` : `${path.at(-2)} said ${value}`;
+}
+
+/** @type {(nodes: Snapshot<State>[], run: DrawnRun<State>) => Topology} */
+function topology(nodes, { current, params }) {
+  const cards = nodes.map(({ id, up, state }) => {
+    const [leader, byzantine] = [id === COMMANDER, roleOf(id, params) === "traitor"];
+    const card = { role: leader ? "commander" : "lieutenant", leader, byzantine };
+    if (byzantine || !up) return { ...card, value: byzantine ? "traitor" : "" };
+    const isOpen = state.obeys === "?";
+    if (leader) return { ...card, value: isOpen ? "no order yet" : `ordered ${state.obeys}` };
+    const needed = messageCount(params.n, params.m) / (params.n - 1);
+    const counter = { text: "values", count: Object.keys(state.heard).length, needed, tone: 0 };
+    const counts = isOpen || (current?.node === id && current.before.obeys === "?");
+    const value = isOpen ? "undecided" : `${state.obeys}s`;
+    return { ...card, value, counter: counts ? counter : null };
   });
-  const harm = [checkAgreement(nodes), checkOrder(nodes, { params })].find((own) => own !== true);
+  const lieutenant = loyalLieutenants(nodes).find(({ id }) => id === current?.node)?.id;
+  return { cards, subject: { lieutenant } };
+}
+
+/** @type {(nodes: Snapshot<State>[], run: DrawnRun<State>) => Figure} */
+function figure(nodes, { current, params, violations: [harm] }) {
+  const loyal = loyalLieutenants(nodes);
+  const actor = loyal.find(({ id }) => id === current?.node);
+  const first = actor ?? loyal[0];
+  const opponent = loyal.find(({ state }) => !["?", first?.state.obeys].includes(state.obeys));
+  // If not all trees fit, the step's own is shown, and one that disagrees with it.
+  const wanted = new Set([first, harm ? opponent : first, ...loyal].filter(Boolean));
+  const chosen = [...wanted].slice(0, params.m > 1 ? 2 : 6);
+  const trees = loyal.filter((node) => chosen.includes(node)).map((node) => {
+    const peers = nodes.map(({ id }) => id).filter((id) => id !== node.id);
+    const own = tree(node.id, { peers, params, state: node.state });
+    if (checkOrder([node], { params }) !== true) own.look = "harm";
+    return own;
+  });
   const decision = haveDecided(nodes) && loyal[0]?.state.obeys;
   const who = nodes.every(({ up }) => up) ? "loyal lieutenants" : "running loyal lieutenants";
   const obstacle = loyal.length > 0 ? "Not all values have arrived" : `There are no ${who}`;
@@ -298,12 +337,13 @@ function figure(nodes, { params }) {
   const shown = trees.length < loyal.length ? ` (${trees.length} of ${loyal.length} shown)` : "";
   return {
     title: `OM(${params.m}): what each loyal lieutenant is told${shown}`,
+    subject: { lieutenant: actor?.id },
     trees,
     legend: [
-      { text: isDense(params) ? "A: attack" : "attack", tone: 0 },
+      { text: isDense(params) ? "A: attack" : "attack", tone: 1 },
       { text: isDense(params) ? "R: retreat" : "retreat", tone: 2 },
       { text: params.unanimous ? "result" : "majority, else retreat", look: "solid" },
-      { text: "from a traitor, unknown to the receiver", look: "harm" },
+      { text: "from a traitor, unknown to the receiver", look: "pending" },
       ...(hasAbsent ? [{ text: "“–” is no message in time: retreat", tone: 2 }] : []),
     ],
     conclusion: `${harm ?? progress}.`,
@@ -320,14 +360,15 @@ function isDense({ n, m }) {
 function tree(id, node) {
   /** @type {(value: string | undefined, look: Cell["look"]) => Cell} */
   const cell = (value, look) => {
-    if (!value) return { text: "?", look: "pending" };
+    if (!value) return { text: "?", look: look === "pending" ? look : "outline" };
     const text = isDense(node.params) ? value.charAt(0).toUpperCase() : value;
-    return { text, look, tone: value === "attack" ? 0 : 2 };
+    return { text, look, tone: value === "attack" ? 1 : 2 };
   };
   const heard = (/** @type {string[]} */ path) => {
-    const sender = path.at(-1) ?? COMMANDER;
-    const look = roleOf(sender, node.params) === "traitor" ? "harm" : "outline";
-    const note = node.params.n > 7 ? sender : `from ${sender}`;
+    const sender = senderOf(path);
+    const isTraitor = roleOf(sender, node.params) === "traitor";
+    const look = isTraitor ? "pending" : "outline";
+    const note = node.params.n > 6 ? sender : `${isTraitor ? "traitor" : "from"} ${sender}`;
     const isAbsent = node.state.absent.some((own) => own.join() === path.join());
     return { ...cell(isAbsent ? "–" : node.state.heard[path.join()], look), note };
   };

@@ -43,14 +43,14 @@ const algorithm = {
       else apply(node, { seq, request });
     },
     ack(node, { seq }) {
-      node.why(`treats every update up to ${seq} as acknowledged by the tail`, DETAILS);
+      node.why(`learns that the tail has everything up to update ${seq}`, DETAILS);
       acknowledge(node, seq);
     },
     forward: (node, { request }) => serve(node, request),
     ping(node, { chain }) {
       if (node.state.role !== "failed" || chain.join() === node.id) reconfigure(node, chain);
       node.state.chain = chain;
-      if (node.state.role === "failed") return;
+      if (node.state.role === "failed") return node.why("counts as failed", DETAILS, "routine");
       node.send(MASTER, { type: "ping_ok" });
       node.why("answers the master", DETAILS, "routine");
     },
@@ -87,6 +87,7 @@ function serve(node, request) {
     node.why(`directs the ${request.type} to ${server}`, PAPER);
   } else if (role === "failed") {
     node.reply(request, { type: "error", code: 11 });
+    node.why(`counts as failed, and refuses the ${request.type}`, DETAILS);
   } else if (request.type === "write") {
     apply(node, { seq: seq + 1, request });
   } else {
@@ -318,7 +319,7 @@ export default {
         until violation`,
     },
   },
-  show: { headlineOf: "s" },
+  show: { headlineOf: "s", arrangement: "hub", label, topology },
   figure,
 };
 
@@ -345,40 +346,111 @@ function checkPrefixes(nodes) {
   return true;
 }
 
-/** @type {(nodes: Snapshot<State>[]) => Figure} */
-function figure(nodes) {
-  const [chain, verdict] = [chainOf(nodes), checkPrefixes(nodes)];
-  const last = Math.max(3, ...nodes.map(({ state }) => state.seq));
+// ---- Pictures ----
+
+/** @import { Body, Call, Cell, DrawnRun, Topology } from "quorum-playground/program" */
+
+/** @param {Body} body */
+function label({ type, seq, request }) {
+  if (type === "update") return `update ${seq}: k${request.key} ← ${request.value}`;
+  if (type === "forward") return describe(request);
+  return type === "ack" ? `ack update ${seq}` : type.replace("_", " ");
+}
+
+/** @param {Body} request */
+function describe({ type, key, value }) {
+  return type === "write" ? `write k${key} ← ${value}` : `read k${key}`;
+}
+
+/**
+ * Returns the update that the step has handled, or else the head's latest. A read has none.
+ *
+ * @type {(nodes: Snapshot<State>[], run: DrawnRun<State>) => number | undefined}
+ */
+function updateOf(nodes, { current }) {
+  const seq = nodes.find(({ id }) => id === current?.node)?.state.seq;
+  if (seq !== current?.before.seq) return seq;
+  if (current?.from === "client" || current?.body?.type === "forward") return undefined;
+  return current?.body?.seq ?? (chainOf(nodes)[0]?.state.seq || undefined);
+}
+
+/** The role in which a server acts, or has crashed. @type {(node: Snapshot<State>) => string} */
+function roleOf({ id, up, state }) {
+  return up ? state.role : positionOf(id, state.chain);
+}
+
+/** @type {(nodes: Snapshot<State>[], run: DrawnRun<State>) => Topology} */
+function topology(nodes, run) {
+  const chain = chainOf(nodes).map(({ id }) => id);
+  const cards = nodes.map((node) => {
+    if (node.id === MASTER) return { role: "master", value: `chain of ${chain.length}` };
+    const data = new Map(node.state.hist.map(({ request }) => [request.key, request.value]));
+    const value = [...data].map(([key, own]) => `k${key} = ${own}`).sort().join(", ") || "no data";
+    const role = roleOf(node);
+    if (!chain.includes(node.id)) return { role: isWorking(node) ? `old ${role}` : "removed", value };
+    const leader = role !== "failed" && node.state.chain[0] === node.id;
+    return { role: leader && role === "tail" ? "head and tail" : role, value, leader };
+  });
+  const links = chain.slice(1).map((_, index) => chain.slice(index, index + 2));
+  return { cards, links, subject: { update: updateOf(nodes, run) } };
+}
+
+/** @type {(nodes: Snapshot<State>[], run: DrawnRun<State>) => Figure} */
+function figure(nodes, run) {
+  const [chain, update] = [chainOf(nodes), updateOf(nodes, run)];
+  const last = Math.max(2, ...nodes.map(({ state }) => state.seq));
   const columns = Array.from({ length: last }, (_, index) => index + 1).slice(-12);
-  const [ordered, complete] = [chain[0]?.state.seq ?? 0, chain.at(-1)?.state.seq ?? 0];
-  const removed = nodes.slice(1).filter((node) => !chain.includes(node));
-  const stale = removed.find(isWorking);
-  const belief = stale && `${stale.id} is removed, but still acts as the ${stale.state.role}`;
-  const harm = verdict === true ? belief : verdict;
+  const reads = run.calls.filter(({ request }) => request.type === "read");
+  const rows = nodes.slice(1).map((node) => {
+    const cells = columns.map((seq) => updateCell(node, seq));
+    const read = reads.findLast((call) => call.node === node.id);
+    const note = (chain.includes(node) ? "" : "removed, ") + (node.up ? roleOf(node) : "crashed");
+    if (read) cells.push(readCell(read));
+    return { text: node.id, note, highlighted: node.id === run.current?.node, cells };
+  });
+  const order = chain.map(({ id }) => id).join(" → ");
   return {
-    title: `writes → ${chain.map(({ id }) => id).join(" → ")} → replies`,
-    grid: {
-      heading: "update",
-      columns,
-      rows: [...chain, ...removed].map((node) => ({
-        text: node.id,
-        note: (removed.includes(node) ? "removed, " : "") + (node.up ? node.state.role : "crashed"),
-        highlighted: node === chain.at(-1),
-        cells: columns.map((seq) => {
-          const request = node.state.hist.find((update) => update.seq === seq)?.request;
-          if (!request) return seq < node.state.seq ? { text: "missing", look: "harm" } : null;
-          const text = `k${request.key} ← ${request.value}`;
-          if (!isWorking(node)) return { text, look: "struck" };
-          const isSent = node.state.sent.some((update) => update.seq === seq);
-          return isSent ? { text, note: "in Sent", tone: 0 } : { text, look: "solid", tone: 2 };
-        }),
-      })),
-    },
+    title: update ? `Update ${update} in the chain ${order}` : `The chain ${order}`,
+    subject: { update },
+    grid: { heading: "update", columns: reads.length ? [...columns, "last read"] : columns, rows },
     legend: [
       { text: "not acknowledged yet", tone: 0 },
-      { text: "acknowledged", look: "solid", tone: 2 },
+      { text: "acknowledged", look: "solid", tone: 1 },
     ],
-    conclusion: `${harm ?? `Updates at the head: ${ordered}. Complete at the tail: ${complete}`}.`,
-    harmful: harm !== undefined,
+    conclusion: conclusion(nodes, run),
+    harmful: run.violations.length > 0,
   };
+}
+
+/** @type {(node: Snapshot<State>, seq: number) => Cell | null} */
+function updateCell(node, seq) {
+  const request = node.state.hist.find((update) => update.seq === seq)?.request;
+  if (!request) return seq < node.state.seq ? { text: "missing", look: "harm" } : null;
+  const text = `k${request.key} ← ${request.value}`;
+  if (!isWorking(node)) return { text, look: "struck" };
+  const isSent = node.state.sent.some((update) => update.seq === seq);
+  return isSent ? { text, note: "in Sent", tone: 0 } : { text, look: "solid", tone: 1 };
+}
+
+/** @type {(read: Call) => Cell} */
+function readCell({ request, reply, invalid }) {
+  if (!reply || reply.code === 11) return { text: reply ? "refused" : "no reply", look: "text" };
+  const text = `k${request.key} = ${reply.value ?? "none"}`;
+  return invalid ? { text, note: "stale", look: "harm" } : { text, look: "text" };
+}
+
+/** @type {(nodes: Snapshot<State>[], run: DrawnRun<State>) => string} */
+function conclusion(nodes, { calls, violations: [harm] }) {
+  const chain = chainOf(nodes);
+  const [ordered, complete] = [chain[0]?.state.seq ?? 0, chain.at(-1)?.state.seq ?? 0];
+  const stale = nodes.slice(1).find((node) => !chain.includes(node) && isWorking(node));
+  const wrong = calls.find(({ invalid, request }) => invalid && request.type === "read");
+  const open = calls.filter(({ reply }) => !reply).map(({ request }) => describe(request));
+  const sentences = [
+    wrong ? `A read at ${wrong.node} has returned the stale ${readCell(wrong).text}` : harm,
+    stale && `${stale.id} is removed, but still acts as the ${stale.state.role}`,
+    !harm && !stale && `Updates at the head: ${ordered}. At the tail: ${complete}`,
+    !harm && open.length > 0 && `Unanswered: ${open.length > 2 ? open.length : open.join(", ")}`,
+  ];
+  return `${sentences.filter(Boolean).join(". ")}.`;
 }

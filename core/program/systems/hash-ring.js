@@ -255,7 +255,7 @@ export default {
       run: "run at most 100 ms\nopen here\ns4 joins\nsettle",
     },
   },
-  show: { headlineOf: "s" },
+  show: { headlineOf: "s", label, topology },
   figure,
 };
 
@@ -295,24 +295,68 @@ function imbalance(nodes, run) {
   return [...shares.values()].reduce((sum, share) => sum + (share - 1) * (share - 1), 0) / n;
 }
 
-/** @type {(nodes: Snapshot<State>[], run: Pick<Run, "params">) => Figure} */
-function figure(nodes, { params }) {
-  const { view, previous, keys, moves } = lastChange(nodes, { params });
+/** @param {number[]} keys */
+function named(keys) {
+  return `${keys.length === 1 ? "key" : "keys"} ${keys.join(", ")}`;
+}
+
+/** @param {number} length */
+function range(length) {
+  return Array.from({ length }, (_, index) => index);
+}
+
+// ---- Pictures ----
+
+/** @import { Body, Cell, DrawnRun, Topology } from "quorum-playground/program" */
+
+/** @param {Body} body */
+function label({ type, joins, view, keys }) {
+  if (type === "change") return joins ? "join" : "leave";
+  return keys.length > 0 ? `take ${counted(keys)}` : `view ${view.number}`;
+}
+
+/** @type {(nodes: Snapshot<State>[], run: DrawnRun<State>) => Topology} */
+function topology(nodes) {
+  const newest = nodes[0]?.state.view.number ?? 0;
+  const cards = nodes.map(({ id, state: { keys, view } }) => ({
+    value: id === DIRECTORY ? `lists ${counted(view.members, "member")}` : `holds ${counted(keys)}`,
+    epoch: view.number > 0 ? { text: `view ${view.number}`, old: view.number < newest } : null,
+  }));
+  return { cards, subject: { view: newest } };
+}
+
+/** @type {(nodes: Snapshot<State>[], run: DrawnRun<State>) => Figure} */
+function figure(nodes, { calls, current, params }) {
+  const change = lastChange(nodes, { params });
+  const { view, previous, keys, moves } = change;
   if (view.number === 0) return { title: "The directory has lost its view", ring: {} };
-  const tone = (/** @type {string} */ server) => (Number(server.slice(1)) - 1) % 5;
   const joiner = previous && view.members.find((id) => !previous.members.includes(id));
   const leaver = previous?.members.find((id) => !view.members.includes(id));
   const needless = moves.filter(({ isNeedless }) => isNeedless).length;
-  const change = `${joiner ? `${joiner} joins` : `${leaver} leaves`}: the owner changes for
+  const moved = `${joiner ? `${joiner} has joined` : `${leaver} has left`}: the owner changes for
     ${moves.length} of ${keys.length} keys${needless ? `, for ${needless} needlessly` : ""}.`;
-  const rule = params.modulo
-    ? `server number (hash mod ${view.members.length})`
-    : "the next server clockwise";
+  const found = current?.body?.type === "lookup" && calls.at(-1)?.reply?.owner;
+  const lookup = found ? `${current.node} looks up key ${current.body?.key}: ${found}. ` : "";
+  const summary = previous ? moved.replace(/\s+/g, " ") : "No server has joined or left yet.";
+  const rule = params.modulo ? "its remainder's server" : "the next server clockwise";
   return {
-    title: `A key belongs to ${rule}`,
+    ...(params.modulo ? moduloTable(nodes, change) : ringFigure(nodes, change, params)),
+    title: `View ${view.number}: a key belongs to ${rule}`,
+    subject: { view: view.number },
+    conclusion: lookup + summary,
+    harmful: needless > 0,
+  };
+}
+
+/** @typedef {ReturnType<typeof lastChange>} Change */
+
+/** @type {(nodes: Snapshot<State>[], change: Change, params: Node["params"]) => Figure} */
+function ringFigure(nodes, { view, previous, keys }, params) {
+  const tone = (/** @type {string} */ server) => (Number(server.slice(1)) - 1) % 5;
+  return {
     ring: {
-      arcs: (params.modulo ? [] : ringOf(view, params)).map(({ server, at }) => {
-        const look = server === joiner ? "solid" : "outline";
+      arcs: ringOf(view, params).map(({ server, at }) => {
+        const look = previous && !previous.members.includes(server) ? "solid" : "outline";
         return { at, text: server, tone: tone(server), look };
       }),
       items: keys.map(({ key, from, to }) => {
@@ -329,17 +373,31 @@ function figure(nodes, { params }) {
       { text: "moved", look: "solid" },
       { text: "not at its owner", look: "pending" },
     ],
-    conclusion: previous ? change.replace(/\s+/g, " ") : "No server has joined or left yet.",
-    harmful: needless > 0,
   };
 }
 
-/** @param {number[]} keys */
-function named(keys) {
-  return `${keys.length === 1 ? "key" : "keys"} ${keys.join(", ")}`;
+/** Counts keys by old and new owner. @type {(nodes: Snapshot<State>[], change: Change) => Figure} */
+function moduloTable(nodes, { view: { members }, previous, keys }) {
+  /** @type {(some: typeof keys) => Cell | null} */
+  const cell = (some) => {
+    const [first, text] = [some[0], counted(some)];
+    if (!first) return null;
+    const isThere = some.every(({ key, to }) => holders(nodes, key) === to);
+    if (first.isNeedless) return { text, note: "needless", look: "harm" };
+    if (!isThere) return { text, note: "awaited", look: "pending" };
+    if (first.from !== first.to) return { text, note: "moved", look: "solid" };
+    return { text, note: previous ? "kept" : "" };
+  };
+  const row = (/** @type {string} */ text, /** @type {typeof keys} */ some) => {
+    return { text, cells: members.map((id) => cell(some.filter(({ to }) => to === id))) };
+  };
+  const old = previous?.members.map((id) => row(`from ${id}`, keys.filter((k) => k.from === id)));
+  const columns = members.map((id, remainder) => `${remainder} → ${id}`);
+  const rows = old ?? [row("owns", keys)];
+  return { grid: { heading: `hash mod ${members.length}`, columns, rows, wraps: true } };
 }
 
-/** @param {number} length */
-function range(length) {
-  return Array.from({ length }, (_, index) => index);
+/** @param {unknown[]} items */
+function counted({ length }, noun = "key") {
+  return `${length} ${noun}${length === 1 ? "" : "s"}`;
 }

@@ -228,7 +228,7 @@ export default {
         settle`,
     },
   },
-  show: { steps: 200 },
+  show: { steps: 200, label, topology },
   figure,
 };
 
@@ -257,50 +257,6 @@ function checkConsistency(nodes, { memory: beforeCut }) {
   return !missing || `transfer ${missing} was sent before the cut, but is recorded nowhere`;
 }
 
-/** @type {(nodes: Snapshot<State>[], run: FigureRun<State>) => Figure} */
-function figure(nodes, run) {
-  // The diagram ends with the last marker, so that later payments do not push the cut out of view.
-  const markers = run.messages.filter(({ body }) => body.type === "marker");
-  const end = Math.max(...markers.map(({ received }) => received ?? Infinity));
-  const steps = run.steps.filter(({ step }) => markers.length === 0 || step <= end);
-  const eventOf = (/** @type {number | null} */ at) => steps.findIndex(({ step }) => step === at);
-  const before = steps.filter(({ state }) => state.recorded === null);
-  const messages = run.messages.map(({ body, sent, to, received, lost }) => ({
-    type: body.type,
-    sent: eventOf(sent),
-    to,
-    received: eventOf(received) < 0 ? null : eventOf(received),
-    lost,
-    text: body.type === "transfer" ? `$${body.amount}` : "",
-    thin: body.type === "marker",
-  }));
-  const isWrong = (/** @type {(typeof steps)[number]} */ event) =>
-    before.includes(event) &&
-    run.messages.some(
-      ({ sent, received }) =>
-        received === event.step && typeof steps[eventOf(sent)]?.state.recorded === "number",
-    );
-  const balances = nodes.map(({ state }) => (state.recorded === null ? "?" : `$${state.recorded}`));
-  const inTransit = total(nodes.flatMap(({ state }) => state.inTransit));
-  const [found, real] = [sum(nodes.map(recordedMoney)), nodes.length * OPENING_BALANCE];
-  const [hasBegun, isComplete] = [balances.some((text) => text !== "?"), nodes.every(isDone)];
-  const progress = hasBegun ? "The snapshot waits for markers." : "No snapshot has begun.";
-  const text = `recorded: ${balances.join(" + ")} + $${inTransit} in transit`;
-  return {
-    title: "The cut and its money, up to the last marker",
-    lanes: {
-      rows: nodes.map(({ id }) => id),
-      events: steps.map((at) => ({ row: at.node, text: at.state.balance, harmful: isWrong(at) })),
-      messages: messages.filter(({ sent }) => sent >= 0),
-      cut: nodes.map(({ id }) => before.filter(({ node }) => node === id).length),
-      key: "Circles: balances. Thin arrows: markers. Shaded: before the recording.",
-      sums: [{ text, result: isComplete ? `$${found}` : "?" }],
-    },
-    conclusion: isComplete ? `Recorded: $${found}. At the start: $${real}.` : progress,
-    harmful: isComplete && found !== real,
-  };
-}
-
 /** @param {Snapshot<State>} node */
 function isDone({ state }) {
   return state.recorded !== null && state.awaited.length === 0;
@@ -324,4 +280,86 @@ function sum(numbers) {
 /** @param {string} section */
 function cite(section) {
   return `Chandy and Lamport 1985 §${section}`;
+}
+
+// ---- Pictures ----
+
+/** @import { Body, DrawnRun, Topology } from "quorum-playground/program" */
+
+/** @param {Body} body */
+function label({ type, amount }) {
+  return type === "transfer" ? `transfer $${amount}` : "marker";
+}
+
+/** @type {(nodes: Snapshot<State>[], run: DrawnRun<State>) => Topology} */
+function topology(nodes, { current, params }) {
+  const cards = nodes.map(({ id, state: { balance, recorded, awaited } }) => {
+    const before = current?.node === id ? current.before : null;
+    const isOpen = awaited.length > 0 || before?.recorded === null || before?.awaited.length;
+    const count = nodes.map((node) => node.id).filter((own) => ![id, ...awaited].includes(own));
+    const counter = { text: "markers", count, needed: nodes.length - 1, tone: 1 };
+    return {
+      role: recorded === null ? "not recorded" : `recorded $${recorded}`,
+      value: `has $${balance} now`,
+      counter: recorded !== null && isOpen && !params.ignoreChannels ? counter : null,
+    };
+  });
+  return { cards };
+}
+
+/** @type {(nodes: Snapshot<State>[], run: FigureRun<State> & DrawnRun<State>) => Figure} */
+function figure(nodes, run) {
+  const balances = nodes.map(({ state }) => (state.recorded === null ? "?" : `$${state.recorded}`));
+  const inTransit = total(nodes.flatMap(({ state }) => state.inTransit));
+  const [found, real] = [sum(nodes.map(recordedMoney)), nodes.length * OPENING_BALANCE];
+  const [hasBegun, isComplete] = [balances.some((text) => text !== "?"), nodes.every(isDone)];
+  const waiting = nodes.filter((node) => !isDone(node)).map(({ id }) => id).join(", ");
+  const progress = hasBegun ? `Waiting for markers: ${waiting}.` : "No snapshot has begun.";
+  const text = `recorded: ${balances.join(" + ")} + $${inTransit} in transit`;
+  const [harm] = run.violations;
+  const verdict = harm ? `Wrong: ${harm}.` : `Recorded: $${found}. At the start: $${real}.`;
+  return {
+    title: "The cut and its money, up to the last marker",
+    lanes: { ...lanes(nodes, run), sums: [{ text, result: isComplete ? `$${found}` : "?" }] },
+    conclusion: isComplete ? verdict : progress,
+    harmful: harm !== undefined,
+  };
+}
+
+/** @type {(nodes: Snapshot<State>[], run: FigureRun<State>) => NonNullable<Figure["lanes"]>} */
+function lanes(nodes, run) {
+  // The diagram ends with the last marker, so that later payments do not push the cut out of view.
+  const markers = run.messages.filter(({ body }) => body.type === "marker");
+  const end = Math.max(...markers.map(({ received }) => received ?? Infinity));
+  const steps = run.steps.filter(({ step }) => markers.length === 0 || step <= end);
+  const eventOf = (/** @type {number | null} */ at) => steps.findIndex(({ step }) => step === at);
+  const isBefore = (/** @type {number} */ event) => steps[event]?.state.recorded === null;
+  const inTransit = nodes.flatMap(({ state }) => state.inTransit).map(({ id }) => id);
+  const [isComplete, wrongEvents] = [nodes.every(isDone), new Set()];
+  const messages = run.messages.flatMap(({ body: { type, id, amount }, to, lost, ...at }) => {
+    const [sent, received] = [eventOf(at.sent), eventOf(at.received)];
+    if (sent < 0) return [];
+    const arrow = { type, sent, to, received: received < 0 ? null : received, lost };
+    if (type === "marker") return { ...arrow, thin: true };
+    const isCounted = isBefore(received) || inTransit.includes(id);
+    if (!isComplete || isCounted === isBefore(sent)) {
+      return { ...arrow, text: `$${amount}${inTransit.includes(id) ? " in transit" : ""}` };
+    }
+    wrongEvents.add(received);
+    return { ...arrow, text: `$${amount} ${isCounted ? "twice" : "missed"}` };
+  });
+  const events = steps.map(({ step, node, state }, index) => {
+    const onCut = markers.some(({ sent }) => sent === step);
+    const isMarker = !onCut && markers.some(({ received }) => received === step);
+    const text = isMarker ? "M" : state.balance;
+    return { row: node, text, onCut, harmful: wrongEvents.has(index) };
+  });
+  return {
+    rows: nodes.map(({ id }) => id),
+    events,
+    messages,
+    cut: nodes.map(({ id }) => steps.filter(({ node }, at) => node === id && isBefore(at)).length),
+    uncut: nodes.filter(({ state }) => state.recorded === null).map(({ id }) => id),
+    key: "Circles: balances, recorded on the cut. Shaded: before it. Thin arrows and M: markers.",
+  };
 }

@@ -73,7 +73,7 @@ const algorithm = {
         send(node, asker, { type: "ack", period });
         node.why(`relays the ack of ${src} to ${asker}`, "SWIM §3.1");
       } else if (period === node.state.period && node.state.target) {
-        node.why(`has the ack of ${node.state.target}`, "SWIM §3.1", "routine");
+        explainAck(node, src);
         node.state.target = null;
         node.clearTimer("ack");
       } else {
@@ -333,6 +333,7 @@ export default {
       run: "pause n4\nrun 2500 ms\nresume n4\nuntil violation",
     },
   },
+  show: { label, topology },
   figure,
 };
 
@@ -368,38 +369,105 @@ function runningButRemoved(nodes) {
   return believedToBe(nodes, "failed").filter(({ up }) => up);
 }
 
-/** @type {(nodes: Snapshot<State>[], run: Pick<Run, "params">) => Figure} */
-function figure(nodes, { params }) {
+/** @type {(node: Node<State>, src: string) => void} */
+function explainAck(node, src) {
+  if (src === node.state.target) node.why(`has the ack of ${src}`, "SWIM §3.1", "routine");
+  else node.why(`has the ack of ${node.state.target}, relayed by ${src}`, "SWIM §3.1");
+}
+
+// ---- Pictures ----
+
+/** @import { DrawnRun, Topology } from "quorum-playground/program" */
+
+/** @param {Body} body */
+function label({ type, target, asker, updates }) {
+  if (target) return `ping-req for ${target}`;
+  if (asker) return `indirect ${type}`;
+  if (updates.length > 1) return `${type} + ${updates.length} updates`;
+  return updates.length > 0 ? `${type} + ${updates[0].id} ${updates[0].status}` : type;
+}
+
+/** @type {(nodes: Snapshot<State>[], run: DrawnRun<State>) => Topology} */
+function topology(nodes, run) {
+  const cards = nodes.map(({ up, state: { incarnation, members, target } }) => {
+    const holding = (/** @type {string} */ verb, /** @type {string} */ status) => {
+      const ids = members.filter((own) => own.status === status).map(({ id }) => id);
+      return ids.length > 0 && `${verb} ${ids.length > 2 ? `${ids.length} members` : ids.join(", ")}`;
+    };
+    const belief = holding("suspects", "suspect") || holding("removed", "failed");
+    const value = belief || (target ? `probes ${target}` : "suspects nobody");
+    return { role: "member", value: up ? value : "", epoch: { text: `incarnation ${incarnation}` } };
+  });
+  return { cards, subject: { prober: probeOf(nodes, run)?.prober } };
+}
+
+/**
+ * Returns the probe to which the step belongs. For an indirect one, `news` says how far it has got.
+ *
+ * @param {Snapshot<State>[]} nodes
+ * @param {DrawnRun<State>} run
+ * @returns {{ prober: string, news?: string } | undefined}
+ */
+function probeOf(nodes, { current }) {
+  if (!current) return undefined;
+  const { node, before: { target, period }, from, body } = current;
+  if (!body || !from) {
+    const hasTimedOut = target && nodes.find(({ id }) => id === node)?.state.period === period;
+    return { prober: node, news: hasTimedOut ? `${node} has no direct ack from ${target}.` : "" };
+  }
+  /** @type {(prober: string, probed: string, ...route: string[]) => ReturnType<typeof probeOf>} */
+  const indirect = (prober, probed, ...route) => {
+    return { prober, news: `Indirect probe of ${probed}: ${[prober, ...route].join(" → ")}.` };
+  };
+  const { type, asker } = body;
+  if (type === "ping-req") return indirect(from, body.target, node);
+  if (type === "ping") return asker ? indirect(asker, node, from, node) : { prober: from };
+  if (asker) return indirect(asker, from, node, from, node);
+  const isRelayed = target && target !== from && body.period === period;
+  return isRelayed ? indirect(node, target, from, target, from, node) : { prober: node };
+}
+
+/** @type {(nodes: Snapshot<State>[], run: DrawnRun<State>) => Figure} */
+function figure(nodes, run) {
   const names = (/** @type {Snapshot[]} */ some) => some.map(({ id }) => id).join(", ") || "nobody";
   const [suspected, failed] = ["suspect", "failed"].map((own) => names(believedToBe(nodes, own)));
-  const mistakes = runningButRemoved(nodes);
-  /** @type {NonNullable<Figure["grid"]>["rows"]} */
-  const beliefs = nodes.map(({ id, up, state }) => ({
-    text: id,
-    note: up ? (state.target ? `probes ${state.target}` : "believes") : "crashed",
-    cells: (up ? state.members : []).map(({ status: text, inc, since }, index) => {
-      if (text === "failed") return { text, look: nodes[index]?.up ? "harm" : "solid" };
-      if (text === "alive" && inc === 0) return { text, note: "inc 0", tone: 4 };
-      if (text === "alive") return { text, note: `inc ${inc}`, look: "solid", tone: 2 };
-      const left = since + params.suspicion - state.period;
-      return { text, note: `inc ${inc}, ${left} s left`, look: "solid", tone: 1 };
-    }),
-  }));
-  /** @type {Cell[]} */
-  const truth = nodes.map(({ up, state }) => {
-    return { text: up ? "alive" : "crashed", note: `inc ${state.incarnation}` };
+  const [mistakes, probe, harm] = [runningButRemoved(nodes), probeOf(nodes, run), run.violations[0]];
+  const beliefs = nodes.map((node) => {
+    const { id, up, state: { target, members } } = node;
+    const activity = run.paused.includes(id) ? "paused" : target ? `probes ${target}` : "believes";
+    const cells = up ? members.map((entry) => beliefCell(node, entry, run)) : [];
+    return { text: id, note: up ? activity : "crashed", cells };
   });
+  /** @type {Cell[]} */
+  const truth = nodes.map(({ id, up, state }) => {
+    if (up && !run.paused.includes(id)) return { text: "running", note: `inc ${state.incarnation}` };
+    return { text: up ? "paused" : "crashed", note: `inc ${state.incarnation}`, look: "solid" };
+  });
+  const summary = mistakes.length
+    ? `Removed, although not crashed: ${names(mistakes)}. SWIM allows this mistake.`
+    : `Suspected: ${suspected}. Confirmed as failed: ${failed}.`;
   return {
-    title: "Who believes what of whom, and in which incarnation",
+    title: "Who believes what of whom, and in which incarnation (inc)",
+    subject: { prober: probe?.prober },
     grid: {
       heading: "about",
       columns: nodes.map(({ id }) => id),
       rows: [{ text: "in fact", highlighted: true, cells: truth }, ...beliefs],
       wraps: true,
     },
-    conclusion: mistakes.length
-      ? `Confirmed as failed, although alive: ${names(mistakes)}.`
-      : `Suspected: ${suspected}. Confirmed as failed: ${failed}.`,
-    harmful: mistakes.length > 0,
+    conclusion: harm ? `${harm}.` : `${probe?.news ?? ""} ${summary}`.trim(),
+    harmful: harm !== undefined,
   };
+}
+
+/** @type {(observer: Snapshot<State>, entry: Entry, run: DrawnRun<State>) => Cell} */
+function beliefCell(observer, { id, status: text, inc, since }, { current, params }) {
+  const old = current?.node === observer.id && current.before.members.find((own) => own.id === id);
+  const change = old && (old.status !== text || old.inc !== inc) ? "new" : "";
+  if (text === "failed") return { text, note: change, look: params.noSuspicion ? "harm" : "solid" };
+  const note = `inc ${inc}${change && ", new"}`;
+  if (text === "alive") return { text, note, ...(inc > 0 ? { look: "solid", tone: 2 } : { tone: 4 }) };
+  if (old && old.inc > inc) return { text, note: `inc ${inc}, was ${old.inc}`, look: "harm" };
+  const left = since + params.suspicion - observer.state.period;
+  return { text, note: `${note}, ${left} s left`, look: "solid", tone: 1 };
 }

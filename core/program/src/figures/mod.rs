@@ -5,12 +5,15 @@ mod logs;
 mod own;
 mod timeline;
 
+use crate::error::one_line;
 use crate::protocol::{Interpreted, State};
+use crate::topology;
 use crate::view::phrase;
 use playground_core::prelude::*;
 use playground_core::protocol::Past;
 use playground_core::view::Status;
-use playground_core::view::figure::Figure;
+use playground_core::view::figure::forest::Forest;
+use playground_core::view::figure::{Figure, FigureBody};
 use serde::Deserialize;
 use serde_json::Value as Json;
 
@@ -41,11 +44,16 @@ impl FigureKind {
     }
 }
 
-/// Returns a program's figure; `None` if it has no fields.
+/// Returns a program's figure, or one that says what is wrong with its pictures; `None` if it has no fields.
 pub(crate) fn draw(protocol: &Interpreted, past: &Past<'_, Interpreted>) -> Option<Figure> {
     let definition = protocol.program.definition;
+    if let Err(error) = topology::check(protocol, past) {
+        return Some(report("The topology has an error", &error));
+    }
     if definition.has_figure {
-        return Some(own::draw(protocol, past));
+        return Some(
+            own::draw(protocol, past).unwrap_or_else(|error| report("The figure has an error", &error)),
+        );
     }
     definition.state.first()?;
     let count = protocol.roster.len() - definition.services.len();
@@ -62,8 +70,12 @@ pub(crate) fn draw(protocol: &Interpreted, past: &Past<'_, Interpreted>) -> Opti
     })
 }
 
+fn report(title: &str, error: &str) -> Figure {
+    Figure::new(title, FigureBody::Forest(Forest { trees: vec![], legend: vec![] })).warning(one_line(error))
+}
+
 /// Returns the value of a field; `None` if a crash has erased it.
-fn field(protocol: &Interpreted, node: &NodeState, name: &str) -> Option<Json> {
+pub(crate) fn field(protocol: &Interpreted, node: &NodeState, name: &str) -> Option<Json> {
     let definition = protocol.program.definition;
     let state = match node {
         Cell::Up(state) => state,
@@ -84,7 +96,7 @@ fn status(protocol: &Interpreted, past: &Past<'_, Interpreted>, id: NodeId) -> S
     Vec::from_iter([state.error.as_ref().map(|_| "error"), pause, role].into_iter().flatten()).join(", ")
 }
 
-fn text(value: &Json) -> String {
+pub(crate) fn text(value: &Json) -> String {
     let whole = if value == "" { value.to_string() } else { phrase(value, &[]).say(&[]) };
     whole.chars().take(VALUE_CHARS_MAX).chain(whole.chars().nth(VALUE_CHARS_MAX).map(|_| '…')).collect()
 }

@@ -1,16 +1,16 @@
 //! The figure that a program's function `figure` returns. Every size and index is checked, so a layout can rely on them.
 
-use crate::call::query;
+use crate::drawn_run;
 use crate::error::one_line;
 use crate::protocol::Interpreted;
 use crate::reader::Reader;
-use playground_core::protocol::{Cell, Meta, Past, Tone};
+use crate::topology::read_subject;
+use playground_core::protocol::{Meta, Past};
 use playground_core::view::figure::forest::{Forest, Tree};
 use playground_core::view::figure::grid::{Grid, GridCell, Heading, Layout, Look, Row};
 use playground_core::view::figure::ring::{POSITIONS, Ring};
 use playground_core::view::figure::stamped::{Arrival, Stamped, StampedEvent, StampedMessage};
 use playground_core::view::figure::{Figure, FigureBody};
-use serde_json::Value as Json;
 
 /// The most rows, columns, and entries of a legend.
 const ROWS_MAX: usize = 32;
@@ -19,40 +19,15 @@ const BRANCHES_MAX: usize = 12;
 /// The most arcs, items, events and messages.
 const PARTS_MAX: usize = 400;
 
-/// Returns the figure, or else one that says what is wrong.
-pub(super) fn draw(protocol: &Interpreted, past: &Past<'_, Interpreted>) -> Figure {
-    let (program, seen) = (protocol.program, past.ghost.what_properties_see(protocol, past.nodes));
-    let json =
-        query(program, &["figure"], &seen, &run_json(protocol, past)).map_err(|error| error.to_string());
-    json.and_then(|json| figure(&Reader::new(&json, "figure"), program.entry.meta)).unwrap_or_else(|error| {
-        let empty = FigureBody::Forest(Forest { trees: vec![], legend: vec![] });
-        Figure::new("The figure has an error", empty).warning(one_line(&error))
-    })
-}
-
-/// Returns the last steps and their messages.
-fn run_json(protocol: &Interpreted, past: &Past<'_, Interpreted>) -> String {
-    let steps = past.steps.iter().filter_map(|step| {
-        let change = step.change.as_ref().filter(|own| protocol.service(own.node).is_none())?;
-        let Cell::Up(state) = &*change.after else { return None };
-        let fields = protocol.program.definition.state.iter().zip(state.fields.lines());
-        let fields = Vec::from_iter(fields.map(|((name, _), json)| format!(r#""{name}":{json}"#))).join(",");
-        Some(format!(r#"{{"step":{},"node":"{}","state":{{{fields}}}}}"#, step.step, past.name(change.node)))
-    });
-    let messages = past.messages.iter().map(|own| {
-        let (from, to, body, sent) = (past.name(own.from), past.name(own.to), &own.msg.json, own.sent_step);
-        let (received, lost) = (Json::from(own.end.filter(|end| !end.is_lost).map(|end| end.step)), own.is_lost());
-        format!(r#"{{"from":"{from}","to":"{to}","body":{body},"sent":{sent},"received":{received},"lost":{lost}}}"#)
-    });
-    format!(
-        r#"{{"steps":[{}],"messages":[{}]}}"#,
-        Vec::from_iter(steps).join(","),
-        Vec::from_iter(messages).join(",")
-    )
+pub(super) fn draw(protocol: &Interpreted, past: &Past<'_, Interpreted>) -> Result<Figure, String> {
+    let sees_past = protocol.program.definition.show.steps > 0;
+    let json = drawn_run::query(protocol, past, &["figure"], sees_past).map_err(|error| error.to_string())?;
+    let own = Reader::new(&json, "figure");
+    Ok(figure(&own, protocol.program.entry.meta)?.about(read_subject(protocol, &own.field("subject"))?))
 }
 
 fn figure(own: &Reader<'_>, meta: &Meta) -> Result<Figure, String> {
-    own.allow(&["title", "conclusion", "harmful", "legend", "grid", "ring", "trees", "lanes"])?;
+    own.allow(&["title", "conclusion", "harmful", "subject", "legend", "grid", "ring", "trees", "lanes"])?;
     let legend = own.field("legend").list(ROWS_MAX, cell)?;
     let forms = ["grid", "ring", "trees", "lanes"].map(|key| own.field(key));
     let body = match forms.each_ref().map(|form| form.is_given().then_some(form)) {
@@ -83,13 +58,12 @@ fn cell(own: &Reader<'_>) -> Result<GridCell, String> {
 fn cell_with(own: &Reader<'_>, other_keys: &[&str]) -> Result<GridCell, String> {
     const LOOKS: [Look; 6] =
         [Look::Outline, Look::Solid, Look::Pending, Look::Struck, Look::Harm, Look::Text];
-    const TONES: [Tone; 5] = [Tone::A, Tone::B, Tone::C, Tone::D, Tone::E];
     own.allow(&[&["text", "note", "look", "tone"], other_keys].concat())?;
     let look = LOOKS
         [own.field("look").choice_or_first(&["outline", "solid", "pending", "struck", "harm", "text"])?];
-    let (cell, tone) =
-        (GridCell::new(look, own.field("text").text()?).noting(own.field("note").text()?), own.field("tone"));
-    Ok(if tone.is_given() { cell.toned(TONES[tone.number(0, 4, None)? as usize]) } else { cell })
+    let mut cell = GridCell::new(look, own.field("text").text()?).noting(own.field("note").text()?);
+    cell.tone = own.field("tone").tone()?;
+    Ok(cell)
 }
 
 fn grid(own: &Reader<'_>, legend: Vec<GridCell>) -> Result<Grid, String> {
@@ -134,14 +108,15 @@ fn tree(own: &Reader<'_>) -> Result<Tree, String> {
 fn lanes(own: &Reader<'_>, meta: &Meta) -> Result<Stamped, String> {
     /// The number of events for which there is room from the start.
     const SLOTS: usize = 5;
-    own.allow(&["rows", "events", "messages", "cut", "key", "sums"])?;
+    own.allow(&["rows", "events", "messages", "cut", "uncut", "key", "sums"])?;
     let rows = own.field("rows").list(ROWS_MAX, Reader::string)?;
     let mut lanes = Stamped::new(rows.iter().copied().map(one_line).collect(), SLOTS);
     lanes.events = own.field("events").list(PARTS_MAX, |event| {
-        event.allow(&["row", "text", "note", "harmful"])?;
+        event.allow(&["row", "text", "note", "harmful", "onCut"])?;
         let (row, note) = (event.field("row").choice(&rows)?, event.field("note").text()?);
         let mut read = StampedEvent::new(row, event.field("text").text()?, vec![note]);
         read.is_harmful = event.field("harmful").flag()?;
+        read.is_on_cut = event.field("onCut").flag()?;
         Ok(read)
     })?;
     let kinds = Vec::from_iter(meta.messages.iter().map(|kind| kind.name));
@@ -149,6 +124,7 @@ fn lanes(own: &Reader<'_>, meta: &Meta) -> Result<Stamped, String> {
         own.field("messages").list(PARTS_MAX, |own| message(own, &rows, &kinds, lanes.events.len()))?;
     lanes.cut =
         own.field("cut").list(rows.len(), |count| Ok(count.number(0, PARTS_MAX as u64, None)? as usize))?;
+    lanes.uncut_rows = own.field("uncut").list(rows.len(), |row| row.choice(&rows))?;
     own.field("cut")
         .require(lanes.cut.len() == rows.len() || !own.field("cut").is_given(), "a number for each row")?;
     lanes.key = own.field("key").text()?;

@@ -10,6 +10,7 @@ use crate::error::one_line;
 use playground_core::history::History;
 use playground_core::prelude::*;
 use playground_engine::internal::Recovery;
+use playground_engine::toolkit::shown::Shown;
 use playground_workload::rules::key_value::is_observation;
 use std::sync::Arc;
 
@@ -52,6 +53,8 @@ pub(super) struct Call {
     deadline: Option<Time>,
     /// Whether its node has crashed before the reply.
     is_lost: bool,
+    /// Whether its reply is the run's first invalid one.
+    is_invalid: Shown<bool>,
 }
 
 impl Call {
@@ -132,7 +135,11 @@ impl Clients {
         let calls = self.calls.iter().map(|call| {
             let (node, request) = (&roster[call.node.index()].name, workload.request(&call.operation));
             let reply = call.reply.as_ref().map_or("null", |(_, reply)| &reply.json);
-            format!(r#"{{"node":"{node}","request":{request},"reply":{reply},"lost":{}}}"#, call.is_lost)
+            let invalid = if call.is_invalid.0 { r#","invalid":true"# } else { "" };
+            format!(
+                r#"{{"node":"{node}","request":{request},"reply":{reply},"lost":{}{invalid}}}"#,
+                call.is_lost
+            )
         });
         format!("[{}]", Vec::from_iter(calls).join(","))
     }
@@ -184,6 +191,7 @@ impl Clients {
                 must_succeed,
                 deadline: observed.reply_us.map(|own| observed.now.after(own)),
                 is_lost: false,
+                is_invalid: Shown(false),
             }
             .into(),
         );
@@ -209,7 +217,10 @@ impl Clients {
             _ => checks::available(&self.calls, call, observed.up_count),
         });
         let (finding, text) = match checked {
-            Err(Problem::Invalid(text)) => (&mut self.invalid, (observed.node, " ", text).phrase()),
+            Err(Problem::Invalid(text)) => {
+                Arc::make_mut(&mut self.calls[index]).is_invalid = Shown(self.invalid.is_none());
+                (&mut self.invalid, (observed.node, " ", text).phrase())
+            }
             Err(Problem::Behind(text)) if has_settled && call.must_succeed => {
                 (&mut self.overdue, ("after the run has settled, ", observed.node, " ", text).phrase())
             }

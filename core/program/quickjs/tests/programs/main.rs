@@ -5,8 +5,10 @@ mod edits;
 mod figures;
 mod mistakes;
 mod requirements;
+mod system_pictures;
 mod systems;
 mod teaching;
+mod topology;
 mod workloads;
 
 use playground_core::recipe::Recipe;

@@ -1,0 +1,173 @@
+//! What the pictures of the built-in programs say at their turning points.
+
+use crate::topology::describe;
+use expect_test::expect;
+use playground_core::script::Script;
+use playground_core::session::Session;
+use playground_core::view::Lens;
+use playground_core::view::figure::FigureBody;
+use playground_core::view::figure::grid::Look;
+
+/// Plays a run text that begins with a system's slug. Semicolons separate its lines.
+fn play(text: &str) -> Box<dyn Session> {
+    playground_quickjs::install();
+    let text = format!("protocol {}", text.replace("; ", "\n"));
+    let mut session = Script::parse(&text).unwrap().play().unwrap().session;
+    session.seek(session.length());
+    session
+}
+
+/// Describes the topology and the figure at the end of a run.
+fn screen(text: &str) -> String {
+    let mut session = play(text);
+    let figure = session.figures().remove(0);
+    let body = Vec::from_iter(figure.body.describe().iter().map(|line| line.trim_end().to_owned()));
+    [describe(&mut *session), figure.title, body.join("\n"), figure.conclusion].join("\n")
+}
+
+#[test]
+fn the_cut_passes_through_a_recording_and_not_through_a_process_that_has_not_recorded() {
+    expect![[r#"
+        Ring [] about “”
+        p1 | recorded $100 | has $90 now | markers 0 of 1
+        p2 | not recorded | has $100 now
+        [marker; transfer $10]
+        The cut and its money, up to the last marker
+        Circles: balances, recorded on the cut. Shaded: before it. Thin arrows and M: markers.
+        p1 100: (on the cut)
+        p1 90:
+        message from p1 100 to p2, in flight
+        $10 from p1 90 to p2, in flight
+        events of p1 before the cut: 0
+        recorded: $100 + ? + $0 in transit = ?
+        Waiting for markers: p1, p2."#]]
+    .assert_eq(&screen("snapshot; with n 2, trades 0; p1 snapshots; p1 pays p2 10"));
+}
+
+#[test]
+fn a_traitor_is_marked_and_its_orders_can_be_read() {
+    expect![[r#"
+        Ring [] about “lieutenant g2”
+        g1 | commander | ordered attack | leads
+        g2 | lieutenant | undecided | values 1 of 3
+        g3 | lieutenant | undecided | values 0 of 3
+        g4 | lieutenant | traitor | Byzantine
+        [order: attack; g1 said retreat; g1 said retreat; g1 said attack; g1 said attack]
+        OM(1): what each loyal lieutenant is told
+        g2 waits: attack (from g1); ? (from g3); ? (traitor g4)
+        g3 waits: ? (from g1); ? (from g2); ? (traitor g4)
+        Not all values have arrived."#]]
+    .assert_eq(&screen(
+        "byzantine-generals; with lies opposite; step; deliver g1 -> g4 order; deliver g1 -> g2 order",
+    ));
+}
+
+#[test]
+fn an_order_was_sent_for_the_reasons_that_the_program_gives() {
+    let mut session =
+        play("byzantine-generals; with commander traitor, lies split; step; deliver g1 -> g3 order");
+    let flights = session.frame(&Lens::BARE).flights;
+    let reasons =
+        [0, 2].map(|index| session.message(flights[index].id).unwrap().why.unwrap().sentence.plain());
+    expect![[r#"
+        g1 tells g2 “attack”, g3 “retreat”, g4 “attack”
+        g3 notes that g1 says “retreat”. g3 tells g2 “retreat”, g4 “retreat”"#]]
+    .assert_eq(&reasons.join("\n"));
+}
+
+#[test]
+fn under_modulo_each_owner_is_named() {
+    expect![[r#"
+        Above(n1) [] about “view 2”
+        d1 | directory | lists 4 members | view 2
+        s1 | member | holds 9 keys | view 1 (old)
+        s2 | member | holds 5 keys | view 1 (old)
+        s3 | member | holds 10 keys | view 1 (old)
+        s4 | spare | holds 0 keys | view 1 (old)
+        s5 | spare | holds 0 keys | view 2
+        [view 2; view 2; view 2; view 2]
+        View 2: a key belongs to its remainder's server
+        from s1: 0 → s1 2 keys (kept); 1 → s2 3 keys (needless); 2 → s3 1 key (needless); 3 → s4 3 keys (awaited)
+        from s2: 0 → s1 1 key (needless); 1 → s2 2 keys (kept); 3 → s4 2 keys (awaited)
+        from s3: 0 → s1 1 key (needless); 1 → s2 3 keys (needless); 2 → s3 3 keys (kept); 3 → s4 3 keys (awaited)
+        s4 has joined: the owner changes for 17 of 24 keys, for 9 needlessly."#]].assert_eq(&screen("hash-ring; with modulo on; seed 20; settle; s4 joins; step; step"));
+}
+
+#[test]
+fn a_chain_links_its_members_and_shows_a_stale_read() {
+    let cut = "chain; s1 writes 0 1; run 100 ms; cut s3 | others holding messages; until s2 is tail";
+    expect![[r#"
+        Above(n1) [(1, 2)] about “update 3”
+        m1 | master | chain of 2
+        s1 | head | k0 = 2, k1 = 3 | leads
+        s2 | tail | k0 = 2
+        s3 | old tail | k0 = 1
+        [ping; ping; update 3: k1 ← 3]
+        Update 3 in the chain s1 → s2
+        s1 (head): update 1 k0 ← 1 (acknowledged); update 2 k0 ← 2 (acknowledged); update 3 k1 ← 3 (in Sent, not acknowledged yet)
+        s2 (tail): update 1 k0 ← 1 (acknowledged); update 2 k0 ← 2 (acknowledged)
+        s3 (removed, tail): update 1 k0 ← 1 (acknowledged); update last read k0 = 1 (stale)
+        A read at s3 has returned the stale k0 = 1. s3 is removed, but still acts as the tail."#]].assert_eq(&screen(&format!("{cut}; s1 writes 0 2; run 100 ms; s3 reads 0; s1 writes 1 3")));
+}
+
+#[test]
+fn a_paused_member_is_in_fact_paused() {
+    expect![[r#"
+        Ring [] about “”
+        n1 | member | suspects n4 | incarnation 0
+        n2 | member | suspects n4 | incarnation 0
+        n3 | member | suspects n4 | incarnation 0
+        n4 | member | suspects nobody | incarnation 0
+        [ping; indirect ping; indirect ping]
+        Who believes what of whom, and in which incarnation (inc)
+        in fact: n1 running (inc 0); n2 running (inc 0); n3 running (inc 0); n4 paused (inc 0)
+        n1 (believes): n1 alive (inc 0); n2 alive (inc 0); n3 alive (inc 0); n4 suspect (inc 0, 4 s left)
+        n2 (believes): n1 alive (inc 0); n2 alive (inc 0); n3 alive (inc 0); n4 suspect (inc 0, 4 s left)
+        n3 (believes): n1 alive (inc 0); n2 alive (inc 0); n3 alive (inc 0); n4 suspect (inc 0, 4 s left)
+        n4 (paused): n1 alive (inc 0); n2 alive (inc 0); n3 alive (inc 0); n4 alive (inc 0)
+        Suspected: n4. Confirmed as failed: nobody."#]]
+    .assert_eq(&screen("swim; pause n4; run 2500 ms"));
+}
+
+#[test]
+fn the_figure_follows_an_indirect_probe() {
+    let conclusion =
+        |step| play(&format!("swim; cut n1 | n2; until step {step}")).figures().remove(0).conclusion;
+    expect![[r#"
+        n2 has no direct ack from n1. Suspected: nobody. Confirmed as failed: nobody.
+        Indirect probe of n1: n2 → n4. Suspected: nobody. Confirmed as failed: nobody.
+        Indirect probe of n1: n2 → n4 → n1. Suspected: nobody. Confirmed as failed: nobody.
+        Indirect probe of n1: n2 → n4 → n1 → n4. Suspected: nobody. Confirmed as failed: nobody.
+        Indirect probe of n1: n2 → n4 → n1 → n4 → n2. Suspected: nobody. Confirmed as failed: nobody."#]]
+    .assert_eq(&[13, 14, 16, 18, 19].map(conclusion).join("\n"));
+}
+
+#[test]
+fn nothing_is_red_before_a_property_fails_and_the_conclusion_is_when_one_does() {
+    playground_quickjs::install();
+    for entry in playground_program::catalogue::programs() {
+        for scenario in entry.scenarios {
+            let mut session = entry.scenario(scenario.id).unwrap().session;
+            for step in 0..=session.length() {
+                session.seek(step);
+                let has_failed = session.findings().properties.iter().any(|own| own.failure.is_some());
+                let figure = session.figures().remove(0);
+                let has_red_part = match &figure.body {
+                    FigureBody::Grid(grid) => {
+                        grid.rows.iter().flat_map(|row| &row.cells).any(|(_, cell)| cell.look == Look::Harm)
+                    }
+                    FigureBody::Forest(forest) => forest
+                        .trees
+                        .iter()
+                        .flat_map(|tree| tree.branches.iter().map(|(cell, _)| cell).chain([&tree.root]))
+                        .any(|cell| cell.look == Look::Harm),
+                    FigureBody::Stamped(lanes) => lanes.events.iter().any(|event| event.is_harmful),
+                    _ => false,
+                };
+                let place = format!("{}/{}@{step}: {}", entry.meta.slug, scenario.id, figure.conclusion);
+                assert_eq!(figure.is_harmful, has_failed, "{place}");
+                assert!(has_failed || !has_red_part, "{place}");
+            }
+        }
+    }
+}

@@ -1,0 +1,155 @@
+//! The cards, labels and arrangement of programs.
+
+use crate::{load, play};
+use expect_test::expect;
+use playground_core::session::Session;
+use playground_core::view::{Lens, Rank};
+
+/// Describes the topology at the current step: a line for the whole, one for each card, and one for the labels.
+pub(crate) fn describe(session: &mut (dyn Session + 'static)) -> String {
+    let frame = session.frame(&Lens::BARE);
+    let (_, all) = session.illustrate(&frame);
+    let links = Vec::from_iter(all.links.iter().map(|(from, to)| (from.0, to.0)));
+    let mut lines =
+        vec![format!("{:?} {links:?} about “{}”", all.arrangement, all.subject.say(frame.roster()))];
+    for (node, card) in frame.nodes.iter().zip(all.cards) {
+        let mut parts = vec![node.name.to_string(), card.role, card.value];
+        parts.extend(card.epoch.map(|epoch| epoch.text + if epoch.is_old { " (old)" } else { "" }));
+        parts.extend(card.counters.iter().map(ToString::to_string));
+        parts.extend((card.rank == Rank::Leads).then(|| "leads".into()));
+        parts.extend(card.is_byzantine.then(|| "Byzantine".into()));
+        parts.retain(|part| !part.is_empty());
+        lines.push(parts.join(" | "));
+    }
+    lines.push(format!("[{}]", all.message_labels.join("; ")));
+    lines.join("\n")
+}
+
+/// Returns a program in which n1 sends n2 a ping at the start. Its `show` is in line 3.
+fn showing(show: &str) -> String {
+    format!(
+        "export default {{ state: {{ x: 0 }}, on: {{ ping(node, msg) {{ node.state.x = msg.x }} }},
+        start(node) {{ if (node.id === 'n1') node.send('n2', {{ type: 'ping', x: 7 }}) }},
+        show: {{ {show} }} }}"
+    )
+}
+
+#[test]
+fn a_program_that_says_nothing_gets_words_and_named_values() {
+    let source = "export default { nodes: { c: 1, p: 2 }, roles: ['ready'], durable: ['role'],
+        state: { role: 'ready', seen: [1] }, on: { requestVote() {}, vote() {}, read_ok() {} },
+        start(node) {
+            if (node.id !== 'c1') return;
+            node.state.seen = [100, 200, 300, 400];
+            for (const body of [
+                { type: 'requestVote', term: 1, last: 2 }, { type: 'vote', term: 1, granted: false },
+                { type: 'vote', for: 'p1', msg_id: 4 }, { type: 'read_ok', key: 1, value: 25 },
+                { type: 'read_ok', key: 1 }, { type: 'read_ok', value: node.state.seen },
+            ]) node.send('p1', body);
+        } }";
+    expect![[r#"
+        Above(n1) [] about “”
+        c1 | ready | seen: 4 items
+        p1 | ready | seen = [1]
+        p2 | ready
+        [request vote; vote not granted; vote p1; read ok 25; read ok key 1; read ok]"#]]
+    .assert_eq(&describe(&mut *play(source, "crash p2")));
+}
+
+#[test]
+fn a_program_sets_cards_labels_links_and_the_subject() {
+    let source = showing(
+        "arrangement: 'line', label: ({ x }) => `set ${x}`, topology: (nodes, { current }) => ({
+            subject: { round: 2, sender: current?.from }, links: [['n1', 'n2']], cards: [
+                { leader: true, epoch: { text: 'term 1', old: true }, counter: { text: 'acks', count: ['n1'], needed: 2 } },
+                { counter: { text: 'pings', count: +!!nodes[1].state.x, needed: 1 } },
+                { role: 'spy', value: 'more letters than a card has room for', byzantine: true },
+            ] })",
+    );
+    let steps = ["", "step", "step; crash n1"].map(|lines| describe(&mut *play(&source, lines)));
+    expect![[r#"
+        Line [(0, 1)] about “round 2”
+        n1 | node | x = 0 | term 1 (old) | acks 1 of 2 | leads
+        n2 | node | x = 0 | pings 0 of 1
+        n3 | spy | more letters than a… | Byzantine
+        [set 7]
+        Line [(0, 1)] about “round 2, sender n1”
+        n1 | node | x = 0 | term 1 (old) | acks 1 of 2 | leads
+        n2 | node | x = 7 | pings 1 of 1
+        n3 | spy | more letters than a… | Byzantine
+        []
+        Line [(0, 1)] about “round 2”
+        n1 | node | term 1 (old) | leads
+        n2 | node | x = 7
+        n3 | spy | more letters than a… | Byzantine
+        []"#]]
+    .assert_eq(&steps.join("\n"));
+    assert_eq!(play(&source, "step").fingerprint(), play(&showing(""), "step").fingerprint());
+}
+
+#[test]
+fn a_wrong_declaration_is_refused() {
+    let errors = ["label: 'x'", "topology: true", "arrangement: 'star'"];
+    expect![[r#"
+        line 3: “show” needs a function under label
+        line 3: “show” needs a function under topology
+        line 3: “show” needs the names of fields under headline, log or commit; fields, logs or timeline under figure; ring, line or hub under arrangement; functions under label and topology; and a number under steps"#]].assert_eq(&errors.map(|show| load(&showing(show)).err().expect(show).to_string()).join("\n"));
+}
+
+#[test]
+fn a_wrong_result_is_reported_in_the_figure_and_leaves_the_defaults() {
+    let errors = [
+        "label: () => []",
+        "label: (body) => body.a.b",
+        "topology() { for (;;); }",
+        "topology: () => ({ cards: { n1: {} } })",
+        "topology: () => ({ cards: [{ role: 'a' }, { leeder: true }] })",
+        "topology: () => ({ cards: [{ epoch: {} }] })",
+        "topology: () => ({ cards: [{ counter: { text: 'a', count: 1 } }] })",
+        "topology: () => ({ cards: [{ counter: { text: 'a', count: ['n1', 'n1'], needed: 2 } }] })",
+        "topology: () => ({ links: [['n1', 'n4']] })",
+        "topology: () => ({ links: [['n1']] })",
+        "topology: () => ({ subject: 1 })",
+        "topology: () => ({ subject: { term: 'x' } })",
+    ]
+    .map(|show| {
+        let mut session = play(&showing(show), "");
+        assert_eq!(describe(&mut *session), describe(&mut *play(&showing(""), "")), "{show}");
+        session.figures().remove(0).conclusion
+    });
+    expect![[r#"
+        “show.label” needs a string
+        line 3: show.label fails: cannot read property 'b' of undefined
+        line 3: show.topology fails: it takes more than a million branches and calls. A loop may be endless
+        “show.topology.cards” needs a list of at most 3 items
+        “show.topology.cards[1]” has no key “leeder”: wanted one of role, value, leader, byzantine, epoch, counter (did you mean “leader”?)
+        “show.topology.cards[0].epoch.text” needs a word or two
+        “show.topology.cards[0].counter.needed” needs a whole number from 1 to 999
+        “show.topology.cards[0].counter.count” needs different nodes
+        “show.topology.links[0][1]” needs one of n1, n2, n3
+        “show.topology.links[0]” needs two nodes
+        “show.topology.subject” needs an object with at most 3 keys
+        “show.topology.subject.term” needs a whole number or a node"#]].assert_eq(&errors.join("\n"));
+}
+
+#[test]
+fn under_a_spec_the_topology_sees_all_fields_and_other_keys_of_its_name_are_ignored() {
+    let own = showing(
+        "topology: ([{ state }]) => ({ cards: [{ value: `own ${state.x}` }] }) }, label: 1, topology: { n1: ['n2']",
+    );
+    expect![[r#"
+        Ring [] about “”
+        n1 | node | own 0
+        n2 | node | x = 0
+        [ping 7]"#]]
+    .assert_eq(&describe(&mut *play(&format!("{own}\n//# spec\nexport default {{ nodes: 2 }}"), "")));
+}
+
+#[test]
+fn a_figure_sees_the_current_step_but_no_past_that_it_has_not_asked_for() {
+    let source = showing("}, figure: (_, run) => ({ title: JSON.stringify(run), ring: {} }), about: {");
+    let titles = ["step", "step; pause n2"].map(|lines| play(&source, lines).figures().remove(0).title);
+    expect![[r#"
+        {"params":{"n":3},"steps":[],"messages":[],"current":{"node":"n2","before":{"x":0},"from":"n1","body":{"type":"ping","x":7}},"paused":[],"violations":[],"calls":[]}
+        {"params":{"n":3},"steps":[],"messages":[],"current":null,"paused":["n2"],"violations":[],"calls":[]}"#]].assert_eq(&titles.join("\n"));
+}

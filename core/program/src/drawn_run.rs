@@ -1,0 +1,75 @@
+//! The run as `figure` and `show.topology` see it: `FigureRun` and `DrawnRun` in `program.d.ts`.
+
+use crate::call;
+use crate::error::ProgramError;
+use crate::protocol::{Interpreted, State};
+use playground_core::protocol::{Cell, Past};
+use playground_core::view::Status;
+use serde_json::Value as Json;
+use std::sync::Arc;
+
+/// Calls the function at a path of the definition with the nodes and the run. Unless it `sees_past`, it gets no steps and messages.
+pub(crate) fn query(
+    protocol: &Interpreted,
+    past: &Past<'_, Interpreted>,
+    path: &[&str],
+    sees_past: bool,
+) -> Result<Arc<Json>, ProgramError> {
+    let (definition, ghost) = (protocol.program.definition, past.ghost);
+    let [steps, messages] =
+        if sees_past { [steps(protocol, past), messages(past)] } else { Default::default() };
+    let paused = protocol.roster.iter().zip(&past.statuses).filter(|(_, status)| **status == Status::Paused);
+    let paused = Json::from_iter(paused.map(|(member, _)| member.name.as_str()));
+    let failures = (0..definition.always.len()).filter_map(|index| ghost.verdict(index).err());
+    let violations = Json::from_iter(failures.chain(ghost.clients.invalid.clone()));
+    let calls =
+        definition.workload.map_or_else(|| "[]".into(), |own| ghost.clients.to_json(own, &protocol.roster));
+    let current = current(protocol, past);
+    let run = format!(
+        r#"{{"steps":[{steps}],"messages":[{messages}],"current":{current},"paused":{paused},"violations":{violations},"calls":{calls}}}"#
+    );
+    call::query(protocol.program, path, &ghost.what_pictures_see(protocol, past.nodes), &run)
+}
+
+/// Returns the step's node, its earlier state, and the message or request that it has handled; `null` if no handler has run.
+fn current(protocol: &Interpreted, past: &Past<'_, Interpreted>) -> String {
+    let json = past.steps.last().filter(|step| !step.rules.is_empty()).and_then(|step| {
+        let change = step.change.as_ref().filter(|own| protocol.service(own.node).is_none())?;
+        let before = match &*change.before {
+            Cell::Up(state) => fields(protocol, state),
+            Cell::Down(disk) => fields(protocol, &protocol.restored(disk.clone())),
+        };
+        let (from, body) = match (&step.message, protocol.request_of(past.nodes.state(change.node)?)) {
+            (Some((from, _, msg)), _) => (past.name(*from).into(), msg.json.to_string()),
+            (None, Some(request)) => (call::CLIENT.into(), request.to_string()),
+            (None, None) => (Json::Null, "null".into()),
+        };
+        let node = past.name(change.node);
+        Some(format!(r#"{{"node":"{node}","before":{before},"from":{from},"body":{body}}}"#))
+    });
+    json.unwrap_or_else(|| "null".into())
+}
+
+fn steps(protocol: &Interpreted, past: &Past<'_, Interpreted>) -> String {
+    let steps = past.steps.iter().filter_map(|step| {
+        let change = step.change.as_ref().filter(|own| protocol.service(own.node).is_none())?;
+        let Cell::Up(state) = &*change.after else { return None };
+        let (node, state) = (past.name(change.node), fields(protocol, state));
+        Some(format!(r#"{{"step":{},"node":"{node}","state":{state}}}"#, step.step))
+    });
+    Vec::from_iter(steps).join(",")
+}
+
+fn messages(past: &Past<'_, Interpreted>) -> String {
+    let messages = past.messages.iter().map(|own| {
+        let (from, to, body, sent) = (past.name(own.from), past.name(own.to), &own.msg.json, own.sent_step);
+        let (received, lost) = (Json::from(own.end.filter(|end| !end.is_lost).map(|end| end.step)), own.is_lost());
+        format!(r#"{{"from":"{from}","to":"{to}","body":{body},"sent":{sent},"received":{received},"lost":{lost}}}"#)
+    });
+    Vec::from_iter(messages).join(",")
+}
+
+fn fields(protocol: &Interpreted, state: &State) -> String {
+    let fields = protocol.program.definition.state.iter().zip(state.fields.lines());
+    format!("{{{}}}", Vec::from_iter(fields.map(|((name, _), json)| format!(r#""{name}":{json}"#))).join(","))
+}

@@ -1,0 +1,75 @@
+//! The cards and labels of a program that says nothing about them.
+
+use super::{fits, shortened};
+use crate::figures::{field, text};
+use crate::protocol::Interpreted;
+use playground_core::prelude::*;
+use playground_core::protocol::Past;
+use playground_core::view::NodeCard;
+use serde_json::Value as Json;
+
+/// The fields of a message that only route it.
+const ENVELOPE: [&str; 4] = ["type", "src", "msg_id", "in_reply_to"];
+
+/// Sets the role and the headline, as far as a crash has left them.
+pub(super) fn complete_card(
+    protocol: &Interpreted,
+    past: &Past<'_, Interpreted>,
+    id: NodeId,
+    card: &mut NodeCard,
+) {
+    let definition = protocol.program.definition;
+    let value = |name: &str| field(protocol, past.nodes.cell(id), name);
+    let role = definition.roles.first().and_then(|_| value("role"));
+    card.role = role.map_or_else(|| "node".into(), |role| shortened(text(&role)));
+    let headline = definition.headline_at(&past.name(id));
+    card.value = headline.and_then(|name| Some(named_value(name, &value(name)?))).unwrap_or_default();
+}
+
+/// Returns `term = 3`, or `messages: 7 items` for a long array or object.
+fn named_value(name: &str, value: &Json) -> String {
+    let whole = format!("{name} = {}", text(value));
+    let count = value.as_array().map(Vec::len).or(value.as_object().map(serde_json::Map::len));
+    shortened(match count.filter(|_| !fits(&whole)) {
+        Some(1) => format!("{name}: 1 item"),
+        Some(count) => format!("{name}: {count} items"),
+        None => whole,
+    })
+}
+
+/// Returns a message's type in words, with its value if that fits.
+pub(super) fn label(kind: &str, json: &str) -> String {
+    let (kind, body) = (words(kind), serde_json::from_str(json).unwrap_or_default());
+    let with_value = main_field(&body).map(|(name, value)| match value {
+        Json::Bool(true) => format!("{kind} {}", words(name)),
+        Json::Bool(false) => format!("{kind} not {}", words(name)),
+        // A bare key or error code would be taken for a value.
+        _ if name == "key" || name == "code" => format!("{kind} {name} {}", text(value)),
+        _ => format!("{kind} {}", text(value)),
+    });
+    with_value.filter(|own| fits(own)).unwrap_or_else(|| shortened(kind))
+}
+
+/// Returns the field that stands for a message: its only one, else `value`, else its only flag.
+fn main_field(body: &Json) -> Option<(&String, &Json)> {
+    let mut fields =
+        Vec::from_iter(body.as_object()?.iter().filter(|(name, _)| !ENVELOPE.contains(&name.as_str())));
+    if fields.len() > 1 {
+        let has_value = body.get("value").is_some();
+        fields.retain(|(name, value)| if has_value { *name == "value" } else { value.is_boolean() });
+    }
+    fields.pop().filter(|_| fields.is_empty())
+}
+
+/// Returns `request vote` for `request_vote` and `requestVote`.
+fn words(name: &str) -> String {
+    let (mut words, mut before) = (String::new(), ' ');
+    for letter in name.chars() {
+        if before.is_ascii_lowercase() && letter.is_ascii_uppercase() {
+            words.push(' ');
+        }
+        words.push(if letter == '_' || letter.is_control() { ' ' } else { letter.to_ascii_lowercase() });
+        before = letter;
+    }
+    words
+}

@@ -1,0 +1,67 @@
+//! What the topology says about a program's nodes and messages: the [`defaults`], and over them what its `show` returns.
+
+mod defaults;
+mod own;
+
+pub(crate) use own::read_subject;
+
+use crate::protocol::{Interpreted, Msg};
+use playground_core::prelude::*;
+use playground_core::protocol::Past;
+use playground_core::view::{Annotations, Arrangement, StepSubject};
+use serde::Deserialize;
+
+/// The most characters in a line of a card, and in a message's label.
+const LINE_CHARS_MAX: usize = 20;
+
+/// The values of `show.arrangement`.
+#[derive(Debug, Clone, Copy, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub(crate) enum ArrangementKind {
+    Ring,
+    Line,
+    Hub,
+}
+
+pub(crate) fn subject(protocol: &Interpreted, past: &Past<'_, Interpreted>) -> StepSubject {
+    own::topology(protocol, past, &Annotations::default()).unwrap_or_default().subject
+}
+
+pub(crate) fn annotate(protocol: &Interpreted, past: &Past<'_, Interpreted>, annotations: &mut Annotations) {
+    let definition = protocol.program.definition;
+    annotations.arrangement = match (definition.show.arrangement, &definition.nodes[..]) {
+        (Some(ArrangementKind::Line), _) => Arrangement::Line,
+        (Some(ArrangementKind::Hub), _) | (None, [(_, 1), _]) => Arrangement::Above(NodeId(0)),
+        _ => Arrangement::Ring,
+    };
+    for (id, _) in past.nodes.iter().filter(|(id, _)| protocol.service(*id).is_none()) {
+        defaults::complete_card(protocol, past, id, annotations.card(id));
+    }
+    if let Ok(own) = own::topology(protocol, past, annotations) {
+        *annotations = own;
+    }
+    for (id, _) in past.nodes.up().filter(|(_, state)| state.error.is_some()) {
+        annotations.card(id).value = "stopped by an error".into();
+    }
+}
+
+pub(crate) fn label(protocol: &Interpreted, msg: &Msg) -> String {
+    let kind = protocol.program.entry.meta.messages[usize::from(protocol.kind(msg))].name;
+    own::label(protocol, msg).ok().flatten().unwrap_or_else(|| defaults::label(kind, &msg.json))
+}
+
+/// Checks what `show` returns for the current step and its messages. After an error, the functions above keep the defaults.
+pub(crate) fn check(protocol: &Interpreted, past: &Past<'_, Interpreted>) -> Result<(), String> {
+    own::topology(protocol, past, &Annotations::default())?;
+    let sent = past.messages.iter().filter(|own| own.sent_step == past.step).map(|own| &own.msg);
+    let ended = past.steps.last().and_then(|step| step.message.as_ref()).map(|(.., msg)| msg);
+    sent.chain(ended).try_for_each(|msg| own::label(protocol, msg).map(drop))
+}
+
+fn fits(text: &str) -> bool {
+    text.chars().count() <= LINE_CHARS_MAX
+}
+
+fn shortened(text: String) -> String {
+    if fits(&text) { text } else { format!("{text:.0$}…", LINE_CHARS_MAX - 1) }
+}

@@ -1,0 +1,140 @@
+//! Calls `show.label` and `show.topology`, and checks their results.
+
+use super::shortened;
+use crate::call::call_for_json;
+use crate::protocol::{Interpreted, Msg};
+use crate::reader::Reader;
+use crate::{drawn_run, view};
+use playground_core::prelude::*;
+use playground_core::protocol::Past;
+use playground_core::view::{Annotations, Counter, Epoch, NodeCard, StepSubject};
+
+const LINKS_MAX: usize = 400;
+/// The greatest number of a counter.
+const COUNT_MAX: u64 = 999;
+/// The most values of a subject.
+const SUBJECT_PARTS_MAX: usize = 3;
+
+/// Returns the program's label for a message, if it gives one.
+pub(super) fn label(protocol: &Interpreted, msg: &Msg) -> Result<Option<String>, String> {
+    if protocol.program.definition.show.label.is_none() {
+        return Ok(None);
+    }
+    let json = call_for_json(protocol.program, format!("label {}", msg.json))
+        .map_err(|error| error.within("show.label", None).to_string())?;
+    Ok(line(&Reader::new(&json, "show.label"))?.filter(|text| !text.is_empty()))
+}
+
+/// Returns `defaults` with what the program says about the current step. Cards that `defaults` lacks are only checked.
+pub(super) fn topology(
+    protocol: &Interpreted,
+    past: &Past<'_, Interpreted>,
+    defaults: &Annotations,
+) -> Result<Annotations, String> {
+    let mut all = defaults.clone();
+    if protocol.program.definition.show.topology.is_none() {
+        return Ok(all);
+    }
+    let json = drawn_run::query(protocol, past, &["show", "topology"], false)
+        .map_err(|error| error.within("show.topology", None).to_string())?;
+    let (own, names) = (Reader::new(&json, "show.topology"), names(protocol));
+    own.allow(&["subject", "cards", "links"])?;
+    all.subject = read_subject(protocol, &own.field("subject"))?;
+    all.links = own.field("links").list(LINKS_MAX, |link| match nodes(link, &names)?[..] {
+        [from, to] => Ok((from, to)),
+        _ => Err(link.needs("two nodes")),
+    })?;
+    for (index, given) in own.field("cards").items(names.len())?.iter().enumerate() {
+        let (id, mut unused) = (NodeId::at(index), NodeCard::new(""));
+        let card = all.cards.get_mut(index).unwrap_or(&mut unused);
+        read_card(given, card)?;
+        if let Some(mut counter) = counter(&given.field("counter"), &names)?
+            && past.nodes.state(id).is_some()
+            && (counter.count < counter.needed || past.actor() == Some(id))
+        {
+            counter.subject = all.subject.clone();
+            card.counters.push(counter);
+        }
+    }
+    Ok(all)
+}
+
+/// Reads an object such as `{ term: 3, candidate: "n2" }`, which may be missing.
+pub(crate) fn read_subject(protocol: &Interpreted, own: &Reader<'_>) -> Result<StepSubject, String> {
+    let is_small = own.json.as_object().is_some_and(|parts| parts.len() <= SUBJECT_PARTS_MAX);
+    own.require(is_small || !own.is_given(), &format!("an object with at most {SUBJECT_PARTS_MAX} keys"))?;
+    let mut subject = StepSubject::default();
+    for (key, json) in own.json.as_object().into_iter().flatten().filter(|(_, json)| !json.is_null()) {
+        let part = own.field(key);
+        let node = part.choice(&names(protocol)).ok().map(|index| Value::Node(NodeId::at(index)));
+        let value = node.or(json.as_i64().map(Value::Number));
+        subject = subject.and(
+            view::label(key).ok_or_else(|| own.needs("the same keys at every step"))?,
+            value.ok_or_else(|| part.needs("a whole number or a node"))?,
+        );
+    }
+    Ok(subject)
+}
+
+fn read_card(own: &Reader<'_>, card: &mut NodeCard) -> Result<(), String> {
+    own.allow(&["role", "value", "leader", "byzantine", "epoch", "counter"])?;
+    for (key, text) in [("role", &mut card.role), ("value", &mut card.value)] {
+        if let Some(given) = line(&own.field(key))? {
+            *text = given;
+        }
+    }
+    let (leader, epoch) = (own.field("leader"), own.field("epoch"));
+    if leader.flag()? {
+        card.rank = Rank::Leads;
+    } else if leader.is_given() && card.rank == Rank::Leads {
+        card.rank = Rank::Plain;
+    }
+    card.is_byzantine = own.field("byzantine").flag()?;
+    if epoch.is_given() {
+        epoch.allow(&["text", "old", "tone"])?;
+        card.epoch =
+            Some(Epoch::new(required_text(&epoch)?, epoch.field("tone").tone()?, epoch.field("old").flag()?));
+    }
+    Ok(())
+}
+
+fn counter(own: &Reader<'_>, names: &[&str]) -> Result<Option<Counter>, String> {
+    if !own.is_given() {
+        return Ok(None);
+    }
+    own.allow(&["text", "count", "needed", "tone"])?;
+    let (count, needed) = (own.field("count"), own.field("needed").number(1, COUNT_MAX, None)?);
+    let mut counter = Counter::new(&required_text(own)?, vec![], needed as usize);
+    if count.json.is_array() {
+        counter.voters = nodes(&count, names)?;
+        counter.count = counter.voters.len();
+    } else {
+        counter.count = count.number(0, COUNT_MAX, None)? as usize;
+    }
+    counter.tone = own.field("tone").tone()?;
+    Ok(Some(counter))
+}
+
+/// Reads a list of different nodes.
+fn nodes(own: &Reader<'_>, names: &[&str]) -> Result<Vec<NodeId>, String> {
+    let mut nodes = vec![];
+    for item in own.items(names.len())? {
+        let node = NodeId::at(item.choice(names)?);
+        own.require(!nodes.contains(&node), "different nodes")?;
+        nodes.push(node);
+    }
+    Ok(nodes)
+}
+
+fn line(own: &Reader<'_>) -> Result<Option<String>, String> {
+    own.is_given().then(|| own.text().map(shortened)).transpose()
+}
+
+fn required_text(own: &Reader<'_>) -> Result<String, String> {
+    let text = own.field("text");
+    line(&text)?.filter(|given| !given.is_empty()).ok_or_else(|| text.needs("a word or two"))
+}
+
+fn names(protocol: &Interpreted) -> Vec<&str> {
+    protocol.roster.iter().map(|member| member.name.as_str()).collect()
+}
