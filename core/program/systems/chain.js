@@ -43,7 +43,8 @@ const algorithm = {
       else apply(node, { seq, request });
     },
     ack(node, { seq }) {
-      node.why(`learns that the tail has everything up to update ${seq}`, DETAILS);
+      const known = seq > 0 ? `everything up to update ${seq}` : "nothing yet";
+      node.why(`learns that the tail has acknowledged ${known}`, DETAILS);
       acknowledge(node, seq);
     },
     forward: (node, { request }) => serve(node, request),
@@ -354,7 +355,7 @@ function checkPrefixes(nodes) {
 function label({ type, seq, request }) {
   if (type === "update") return `update ${seq}: k${request.key} ← ${request.value}`;
   if (type === "forward") return describe(request);
-  return type === "ack" ? `ack update ${seq}` : type.replace("_", " ");
+  return type === "ack" ? `ack ${seq > 0 ? `update ${seq}` : "nothing"}` : type.replace("_", " ");
 }
 
 /** @param {Body} request */
@@ -371,7 +372,7 @@ function updateOf(nodes, { current }) {
   const seq = nodes.find(({ id }) => id === current?.node)?.state.seq;
   if (seq !== current?.before.seq) return seq;
   if (current?.from === "client" || current?.body?.type === "forward") return undefined;
-  return current?.body?.seq ?? (chainOf(nodes)[0]?.state.seq || undefined);
+  return current?.body?.seq || chainOf(nodes)[0]?.state.seq || undefined;
 }
 
 /** The role in which a server acts, or has crashed. @type {(node: Snapshot<State>) => string} */

@@ -69,6 +69,8 @@ const algorithm = {
         node.state.view = view;
         node.state.role = view.members.includes(node.id) ? "member" : "spare";
         node.why(`learns that the members are ${view.members.join(", ")}`, "Dynamo §4.8.1");
+      } else if (keys.length === 0) {
+        node.why(`already has view ${node.state.view.number}`, "Dynamo §4.8.1", "routine");
       }
       handOver(node);
     },

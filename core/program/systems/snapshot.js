@@ -335,24 +335,22 @@ function lanes(nodes, run) {
   const eventOf = (/** @type {number | null} */ at) => steps.findIndex(({ step }) => step === at);
   const isBefore = (/** @type {number} */ event) => steps[event]?.state.recorded === null;
   const inTransit = nodes.flatMap(({ state }) => state.inTransit).map(({ id }) => id);
-  const [isComplete, wrongEvents] = [nodes.every(isDone), new Set()];
+  const [isComplete, mistakes] = [nodes.every(isDone), new Map()];
   const messages = run.messages.flatMap(({ body: { type, id, amount }, to, lost, ...at }) => {
     const [sent, received] = [eventOf(at.sent), eventOf(at.received)];
     if (sent < 0) return [];
     const arrow = { type, sent, to, received: received < 0 ? null : received, lost };
     if (type === "marker") return { ...arrow, thin: true };
     const isCounted = isBefore(received) || inTransit.includes(id);
-    if (!isComplete || isCounted === isBefore(sent)) {
-      return { ...arrow, text: `$${amount}${inTransit.includes(id) ? " in transit" : ""}` };
-    }
-    wrongEvents.add(received);
-    return { ...arrow, text: `$${amount} ${isCounted ? "twice" : "missed"}` };
+    const isWrong = isComplete && isCounted !== isBefore(sent);
+    if (isWrong) mistakes.set(received, isCounted ? "twice" : "missed");
+    return { ...arrow, text: `$${amount}` };
   });
   const events = steps.map(({ step, node, state }, index) => {
     const onCut = markers.some(({ sent }) => sent === step);
     const isMarker = !onCut && markers.some(({ received }) => received === step);
     const text = isMarker ? "M" : state.balance;
-    return { row: node, text, onCut, harmful: wrongEvents.has(index) };
+    return { row: node, text, onCut, note: mistakes.get(index), harmful: mistakes.has(index) };
   });
   return {
     rows: nodes.map(({ id }) => id),

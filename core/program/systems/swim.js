@@ -381,7 +381,7 @@ function explainAck(node, src) {
 
 /** @param {Body} body */
 function label({ type, target, asker, updates }) {
-  if (target) return `ping-req for ${target}`;
+  if (target) return `ping-req ${target}`;
   if (asker) return `indirect ${type}`;
   if (updates.length > 1) return `${type} + ${updates.length} updates`;
   return updates.length > 0 ? `${type} + ${updates[0].id} ${updates[0].status}` : type;
@@ -443,6 +443,9 @@ function figure(nodes, run) {
     if (up && !run.paused.includes(id)) return { text: "running", note: `inc ${state.incarnation}` };
     return { text: up ? "paused" : "crashed", note: `inc ${state.incarnation}`, look: "solid" };
   });
+  const actor = nodes.find(({ id }) => id === run.current?.node);
+  const hasRefuted = actor && actor.state.incarnation !== run.current?.before.incarnation;
+  const news = hasRefuted ? `${actor.id} refutes a suspicion.` : (probe?.news ?? "");
   const summary = mistakes.length
     ? `Removed, although not crashed: ${names(mistakes)}. SWIM allows this mistake.`
     : `Suspected: ${suspected}. Confirmed as failed: ${failed}.`;
@@ -455,7 +458,7 @@ function figure(nodes, run) {
       rows: [{ text: "in fact", highlighted: true, cells: truth }, ...beliefs],
       wraps: true,
     },
-    conclusion: harm ? `${harm}.` : `${probe?.news ?? ""} ${summary}`.trim(),
+    conclusion: harm ? `${harm}.` : `${news} ${summary}`.trim(),
     harmful: harm !== undefined,
   };
 }

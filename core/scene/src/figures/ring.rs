@@ -13,10 +13,8 @@ use std::f64::consts::TAU;
 const MARGIN: f64 = 36.0;
 /// More items than this are dots without text.
 const LABELLED_ITEMS_MAX: usize = 32;
-/// More arcs than this have no spokes.
-const SPOKES_MAX: usize = 40;
-/// More arcs than this have no arrowheads.
-const ARROWHEADS_MAX: usize = 10;
+/// More arcs than this have no spokes or arrowheads.
+const SECTORS_MAX: usize = 10;
 
 pub(super) fn draw(ring: &Ring, canvas: &Canvas<'_>) -> Picture {
     let legend = legend(&ring.legend, canvas.width);
@@ -60,7 +58,7 @@ impl Circle {
         for (end, _) in arcs {
             path.push('M', self.center).push('L', self.at(*end, 0.0));
         }
-        (2..=SPOKES_MAX).contains(&arcs.len()).then(|| Shape::path(path.0).stroke(Color::Edge, 1.0))
+        (2..=SECTORS_MAX).contains(&arcs.len()).then(|| Shape::path(path.0).stroke(Color::Edge, 1.0))
     }
 
     /// Returns an arrowhead that points clockwise at a position.
@@ -77,7 +75,7 @@ impl Circle {
         for (end, arc) in arcs {
             let (color, name) = (cell::color(arc), font.shorten(&arc.text, MARGIN - 10.0));
             shapes.push(Shape::line(self.at(*end, -7.0), self.at(*end, 12.0)).stroke(color, 3.0));
-            shapes.extend((arcs.len() <= ARROWHEADS_MAX).then(|| self.arrowhead(*end, 20.0).fill(color)));
+            shapes.extend((arcs.len() <= SECTORS_MAX).then(|| self.arrowhead(*end, 20.0).fill(color)));
             let place = Rect::around(self.at(*end, 23.0), font.width(&name) + 2.0, font.size);
             if !taken.iter().any(|other| other.overlaps(&place)) {
                 taken.push(place);

@@ -22,7 +22,9 @@ const CUT_OVERHANG: f64 = 24.0;
 pub fn stamped(figure: &Stamped, canvas: &Canvas<'_>) -> Picture {
     let is_large = canvas.width >= LARGE_SIZE.0 && canvas.height >= LARGE_SIZE.1;
     let font = if is_large { Font::new(15.0) } else { Font::SMALL };
-    let (radius, left) = (font.size - 1.0, Lane::gutter(&figure.rows));
+    let has_long_badge = figure.events.iter().any(|event| event.badge.chars().count() > 2);
+    let radius = if has_long_badge && !is_large { font.size + 1.0 } else { font.size - 1.0 };
+    let left = Lane::gutter(&figure.rows);
     let sizes = figure.events.iter().map(|event| Label::new(&event.stamp, font.bold()).size());
     let stamp = sizes.fold((2.0 * radius, font.size + 2.0), |a, b| (a.0.max(b.0), a.1.max(b.1)));
 
