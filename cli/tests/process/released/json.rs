@@ -4,17 +4,22 @@ use serde_json::{Value, json};
 use std::mem::discriminant;
 
 /// The fields whose strings are sentences, which may be reworded.
-const SENTENCES: [&str; 11] = [
+const SENTENCES: [&str; 16] = [
+    "advice",
     "bounds",
     "caption",
     "effect",
     "hint",
+    "meanings",
     "note",
     "notes",
     "problems",
     "reason",
+    "sentence",
     "simplifications",
+    "summary",
     "text",
+    "warnings",
     "witness",
 ];
 /// The fields that depend on the machine.

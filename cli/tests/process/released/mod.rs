@@ -1,7 +1,7 @@
-//! `quorum` answers as commit `2f9cfc85` did: see `docs/compatibility.md`.
+//! `quorum` answers as the releases did: see `docs/compatibility.md`.
 //!
-//! `recorded/` holds [transcripts](transcript) of that commit's build, and `inputs/` the files that their commands read, among them
-//! copies of its lessons with links to hand in. Neither is ever edited.
+//! `recorded/` holds [transcripts](transcript) of a release's build, and `inputs/` the files that their commands read: lessons with
+//! links to hand in, programs, labs and recordings. Neither is ever edited.
 
 mod json;
 mod transcript;
@@ -22,8 +22,29 @@ macro_rules! transcripts {
     )*};
 }
 
+// Commit `2f9cfc85`.
 transcripts! {
     catalogue, compare, completions, explore, find, grade, lesson, likelihood, linearizable, merge, replay, shrink, sweep, test
+}
+
+// Commit `b4664921`.
+transcripts! { check, homework, labs, programs, recordings, searches, transactions }
+// Its node is a shell script.
+#[cfg(unix)]
+transcripts! { maelstrom }
+
+#[test]
+fn figures() {
+    let folder = play("figures", include_str!("recorded/figures.txt"));
+    let starts: [(&str, &[u8]); 3] =
+        [("figure.pdf", b"%PDF"), ("run.gif", b"GIF8"), ("overlay-1.svg", b"<svg")];
+    for (name, start) in starts {
+        assert!(fs::read(folder.join(name)).unwrap().starts_with(start), "{name}");
+    }
+    // `every-key.js` writes this text into each form. A figure that is refused shows an error instead.
+    for name in ["grid.svg", "ring.svg", "trees.svg", "lanes.svg"] {
+        assert!(fs::read_to_string(folder.join(name)).unwrap().contains("Zq"), "{name}");
+    }
 }
 
 #[test]
@@ -53,20 +74,21 @@ fn play(name: &str, text: &str) -> PathBuf {
     assert!(!cases.is_empty(), "{name} has no command");
     let failures: Vec<_> = cases
         .iter()
-        .filter_map(|case| check(case, &folder).err().map(|why| format!("quorum {}\n  {why}", case.line)))
+        .filter_map(|case| run_case(case, &folder).err().map(|why| format!("quorum {}\n  {why}", case.line)))
         .collect();
     assert!(failures.is_empty(), "{}", failures.join("\n"));
     folder
 }
 
 /// Runs one command. The error says how its answer differs from the recorded one.
-fn check(case: &Case<'_>, folder: &Path) -> Result<(), String> {
+fn run_case(case: &Case<'_>, folder: &Path) -> Result<(), String> {
     let input = case.input_file.map(|name| fs::read(folder.join(name)).unwrap()).unwrap_or_default();
     let (status, out, errors) = finish(quorum(case.words.iter().copied()).current_dir(folder), &input);
     if let Some(name) = case.output_file {
         fs::write(folder.join(name), &out).unwrap();
     }
-    if status != case.status || (status == 2 && errors.lines().count() != 1) {
+    let unusable_input = if case.words[0] == "maelstrom" { 254 } else { 2 };
+    if status != case.status || (status == unusable_input && errors.lines().count() != 1) {
         return Err(format!("status {status}, released {}; standard error: {errors}", case.status));
     }
     // Git stores the transcripts without the CR of a CSV file.

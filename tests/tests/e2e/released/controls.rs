@@ -44,3 +44,9 @@ pub(super) fn until_option(page: &Page, name: &str, words: &str) -> Result<()> {
 pub(super) fn says(page: &Page, words: &str) -> Result<()> {
     until(page, "the page", "document.body.textContent.includes(wanted)", words)
 }
+
+/// Waits until the editor of programs contains some words.
+pub(super) fn edits(page: &Page, words: &str) -> Result<()> {
+    let has_them = "document.querySelector('#program-editor')?.shadowRoot?.textContent.includes(wanted)";
+    until(page, "the editor", has_them, words)
+}

@@ -33,12 +33,17 @@ fn ensure_extends(current: &Value, released: &Value, path: &str) -> Result<()> {
 
 /// Runs a function of `host/program.js`, and compares what it returns with `host/results.json`.
 fn returns_what_the_release_did(part: &str) {
+    returns("./program.js", include_str!("host/results.json"), part);
+}
+
+/// Runs a function of a script in `host/`, and compares what it returns with that field of `results`.
+fn returns(script: &str, results: &str, part: &str) {
     Visit::wide().new().run(&format!("released-{part}"), IDLE_PAGE, |page| {
-        let results: Value = serde_json::from_str(include_str!("host/results.json"))?;
+        let results: Value = serde_json::from_str(results)?;
         mount_folders(page);
         page.goto(&page.server().url("host/index.html"))?;
-        let run = "return import('./program.js').then(program => program[arguments[0]]())";
-        ensure_extends(&page.eval_with(run, &[json!(part)])?, &results[part], part)
+        let run = "return import(arguments[1]).then(program => program[arguments[0]]())";
+        ensure_extends(&page.eval_with(run, &[json!(part), json!(script)])?, &results[part], part)
     });
 }
 
@@ -64,4 +69,22 @@ fn methods_move_the_run_and_return_its_state() {
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn a_lesson_shows_an_answer_and_reports_results() {
     returns_what_the_release_did("lessons");
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn properties_set_attributes_and_programs_give_their_fingerprints() {
+    returns("./b4664921.js", include_str!("host/b4664921.json"), "programs");
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_student_hands_in_a_variant_and_a_lab_opens() {
+    returns("./b4664921.js", include_str!("host/b4664921.json"), "homework");
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_frame_that_has_lost_its_query_says_so() {
+    returns("./b4664921.js", include_str!("host/b4664921.json"), "redirected");
 }

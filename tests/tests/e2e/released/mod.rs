@@ -1,8 +1,9 @@
-//! What commit `2f9cfc85` offers in a browser must keep working: see `docs/compatibility.md`.
+//! What the releases offer in a browser must keep working: see `docs/compatibility.md`.
 //!
-//! `host/` and `stored/` were written against that commit's site and recorded from it, and are never edited. The tests find controls
+//! `host/` and `stored/` were written against a release's site and recorded from it, and are never edited. The tests find controls
 //! by their names.
 
+mod addresses;
 mod controls;
 mod element;
 mod storage;
@@ -13,7 +14,7 @@ use std::path::Path;
 /// The page at which the tests start. It neither loads the engine nor stores anything.
 const IDLE_PAGE: &str = "?load=click";
 
-/// Serves the host page under `host/`, and the release's lessons under `lessons/`.
+/// Serves the host page under `host/`, and the releases' lessons and recordings under `lessons/`.
 fn mount_folders(page: &Page) {
     let package = Path::new(env!("CARGO_MANIFEST_DIR"));
     page.server().mount("/host/", &package.join("tests/e2e/released/host"));

@@ -1,9 +1,11 @@
 //! The page opens all that the released page has stored.
 //!
 //! Each file of `stored/` is a tab as a user left it: its address, its `history.state`, and all of local and session storage.
+//! `progress-file.json` is from *Export progress*.
 
-use super::controls::{press, says, until, until_expanded, until_option, until_values};
+use super::controls::{edits, press, says, until, until_expanded, until_option, until_values};
 use super::{IDLE_PAGE, mount_folders};
+use crate::lesson_editor::choose_file;
 use anyhow::Result;
 use playground_tests::{Page, Visit};
 use serde_json::json;
@@ -143,4 +145,58 @@ fn a_finished_lesson_keeps_its_results_and_its_hand_in_links_open() {
         says(page, "Leave the cluster without a leader.")?;
         says(page, "Yes, at step 27")
     });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_program_and_its_earlier_draft_come_back() {
+    after_reload("program", include_str!("stored/program.json"), |page| {
+        edits(page, "My second program")?;
+        // A new tab has only local storage, and no source in its address.
+        page.goto(&page.server().url(IDLE_PAGE))?;
+        page.eval("sessionStorage.clear()")?;
+        page.goto(&page.server().url("#program"))?;
+        edits(page, "My second program")?;
+        press(page, "Templates and drafts")?;
+        press(page, "My first program")?;
+        edits(page, "My first program")
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_lab_keeps_its_code_drafts_and_results_and_a_variant_its_student() {
+    after_reload("lab", include_str!("stored/lab.json"), |page| {
+        has_the_work_on_its_lab(page)?;
+        press(page, "Drafts")?;
+        press(page, "My first bid")?;
+        edits(page, "My first bid")?;
+        has_the_work_on_other_lessons(page)
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_file_of_progress_is_imported() {
+    Visit::wide().still().run("released-progress-file", "#course", |page| {
+        mount_folders(page);
+        choose_file(page, "#progress-file", include_bytes!("stored/progress-file.json"))?;
+        page.wait_until("return localStorage.getItem('quorum-playground.student') === '1001'")?;
+        page.goto(&page.server().url("?lesson=lessons/lab.md"))?;
+        has_the_work_on_its_lab(page)?;
+        has_the_work_on_other_lessons(page)
+    });
+}
+
+fn has_the_work_on_its_lab(page: &Page) -> Result<()> {
+    edits(page, "My second bid")?;
+    let results = "[...document.querySelectorAll('.lab-sign')].map(sign => sign.title).join() === wanted";
+    until(page, "the stages", results, "passed,passed,failed,passed")
+}
+
+fn has_the_work_on_other_lessons(page: &mut Page) -> Result<()> {
+    page.goto(&page.server().url("?lesson=course/lab-echo.md"))?;
+    edits(page, "My echo")?;
+    page.goto(&page.server().url("?lesson=lessons/task-and-lab.md"))?;
+    says(page, "Solved at step 4,")
 }
