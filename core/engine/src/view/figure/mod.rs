@@ -85,6 +85,8 @@ pub enum FigureBody {
     Sequence(sequence::Sequence),
     /// Sets of nodes that may overlap.
     Sets(sets::Sets),
+    /// The same, with arrows to some nodes, or nodes that have lost data.
+    MarkedSets(sets::MarkedSets),
     /// Cells in labelled rows and columns.
     Grid(grid::Grid),
     /// Replicated logs under one ruler.
@@ -115,6 +117,7 @@ impl FigureBody {
         match self {
             Self::Sequence(body) => body.describe(),
             Self::Sets(body) => body.describe(),
+            Self::MarkedSets(body) => body.describe(),
             Self::Grid(body) => body.describe(),
             Self::Logs(body) => body.describe(),
             Self::Intervals(body) => body.describe(),

@@ -3,6 +3,7 @@
 //! The nodes stand in a row, in a fixed order. Each set is a shape around its members, which need not be neighbours. A set
 //! grows towards a required size, and a rule above the picture says whether sets of these sizes must overlap.
 
+use super::FigureBody;
 use crate::view::Tone;
 
 /// Two sets over one row of nodes.
@@ -34,7 +35,7 @@ pub struct SizeRule {
 pub struct Element {
     /// Its name: `n1`.
     pub name: String,
-    /// What it holds: `25`.
+    /// What it holds: `25`. Several values stand on a line each.
     pub value: String,
     /// A detail of the value, left out where there is no room: `version 3`. May be empty.
     pub detail: String,
@@ -100,8 +101,8 @@ impl Sets {
         let mut lines = vec![format!("{formula} ({numbers}): {meaning}")];
         lines.extend((!remark.is_empty()).then(|| remark.clone()));
         for Element { name, value, detail, status, .. } in &self.elements {
-            let parts = [value, detail, status].into_iter().filter(|part| !part.is_empty());
-            lines.push(format!("{name}: {}", parts.cloned().collect::<Vec<_>>().join(", ")));
+            let parts = value.lines().chain([&**detail, status]).filter(|part| !part.is_empty());
+            lines.push(format!("{name}: {}", parts.collect::<Vec<_>>().join(", ")));
         }
         lines.extend(self.sets.iter().map(|set| self.describe_set(set)));
         let shared = self.elements.iter().enumerate().filter(|(index, _)| self.is_shared(*index));
@@ -119,5 +120,85 @@ impl Sets {
             }
         }
         line
+    }
+}
+
+/// Two sets, with what happens to their nodes outside them.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct MarkedSets {
+    /// The sets.
+    pub sets: Sets,
+    /// The values that are sent to nodes. Those with the same label share it.
+    pub transfers: Vec<SetTransfer>,
+    /// The indices of the elements that have lost data. Their statuses must say so.
+    pub harmed: Vec<usize>,
+}
+
+/// A value that is sent to a node, drawn as an arrow.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct SetTransfer {
+    /// Who sends what: `c2: read repair 20`.
+    pub label: String,
+    /// The colour of the message.
+    pub tone: Tone,
+    /// The sender's index in [`Sets::elements`], if it is among them.
+    pub from: Option<usize>,
+    /// The receiver's index.
+    pub to: usize,
+    /// How far it has come.
+    pub delivery: Delivery,
+}
+
+/// How far a transfer has come.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Delivery {
+    /// It is on its way.
+    InFlight,
+    /// It has arrived.
+    Delivered,
+    /// It will not arrive.
+    Lost,
+}
+
+impl Delivery {
+    /// Returns it in words.
+    pub const fn words(self) -> &'static str {
+        match self {
+            Self::InFlight => "on its way",
+            Self::Delivered => "delivered",
+            Self::Lost => "not delivered",
+        }
+    }
+}
+
+impl SetTransfer {
+    /// Creates a transfer.
+    pub fn new(label: String, tone: Tone, from: Option<usize>, to: usize, delivery: Delivery) -> Self {
+        Self { label, tone, from, to, delivery }
+    }
+}
+
+impl MarkedSets {
+    /// Returns the body of a figure: plain [`Sets`] if there is nothing to mark.
+    pub fn body(sets: Sets, transfers: Vec<SetTransfer>, harmed: Vec<usize>) -> FigureBody {
+        if transfers.is_empty() && harmed.is_empty() {
+            FigureBody::Sets(sets)
+        } else {
+            FigureBody::MarkedSets(Self { sets, transfers, harmed })
+        }
+    }
+
+    /// Returns the text equivalent of the sets, and a line for each transfer.
+    pub fn describe(&self) -> Vec<String> {
+        let mut lines = self.sets.describe();
+        for SetTransfer { label, to, delivery, .. } in &self.transfers {
+            if let Some(element) = self.sets.elements.get(*to) {
+                lines.push(format!("{label} to {}, {}", element.name, delivery.words()));
+            }
+        }
+        lines
     }
 }

@@ -1,6 +1,7 @@
 //! Two sets of nodes that may overlap: a row of cards, a shape around the members of each set, and a label above and below.
 
 mod outline;
+mod transfers;
 
 use super::Canvas;
 use crate::Anchor::Middle;
@@ -8,7 +9,7 @@ use crate::flow::{self, column, text};
 use crate::geometry::{Point, Rect};
 use crate::{BoxStyle, Color, Font, Picture, Shape};
 use outline::outline;
-use playground_core::view::figure::sets::{Element, Set, Sets};
+use playground_core::view::figure::sets::{Element, Set, SetTransfer, Sets};
 
 /// The least canvas, in CSS pixels, that gets the large layout.
 const LARGE: (f64, f64) = (480.0, 350.0);
@@ -29,11 +30,13 @@ struct Layout {
     /// The height of the space above and below the cards, inside both shapes.
     margin: f64,
     card: f64,
+    /// The height that transfers add to the lower stem.
+    lanes: f64,
     font: Font,
 }
 
 impl Layout {
-    fn new(figure: &Sets, canvas: &Canvas<'_>) -> Self {
+    fn new(figure: &Sets, lanes: usize, canvas: &Canvas<'_>) -> Self {
         let is_large = canvas.width >= LARGE.0 && canvas.height >= LARGE.1;
         let count = figure.elements.len().max(1) as f64;
         let width = (canvas.width - 2.0).floor();
@@ -42,13 +45,17 @@ impl Layout {
         let room = canvas.height - if is_large { 150.0 } else { 84.0 };
         let (band, margin) = if is_large { (32.0, 24.0) } else { (19.0, 5.0) };
         let card = (room - 2.0 * (band + margin) - 24.0).clamp(68.0, 124.0);
+        let values = figure.elements.iter().map(|element| element.value.lines().count()).max().unwrap_or(1);
+        let card = card.max(30.0 * values as f64);
+        let stem = ((room - card) / 2.0 - band - margin).clamp(6.0, 36.0);
         Self {
             is_large,
             width,
             left: (width - column * count) / 2.0,
             column,
             inset: ((column - 30.0) / 20.0).clamp(0.8, 8.0),
-            stem: ((room - card) / 2.0 - band - margin).clamp(6.0, 36.0),
+            stem,
+            lanes: (lanes as f64 * transfers::LANE + 6.0 - stem).max(0.0),
             band,
             margin,
             card,
@@ -60,6 +67,7 @@ impl Layout {
         self.stem + self.band + self.margin
     }
 
+    /// Returns the height without [`Layout::lanes`].
     fn height(&self) -> f64 {
         2.0 * self.card_top() + self.card
     }
@@ -88,8 +96,14 @@ impl Layout {
     }
 }
 
-pub(super) fn draw(figure: &Sets, canvas: &Canvas<'_>) -> Picture {
-    let layout = Layout::new(figure, canvas);
+pub(super) fn draw(
+    figure: &Sets,
+    transfers: &[SetTransfer],
+    harmed: &[usize],
+    canvas: &Canvas<'_>,
+) -> Picture {
+    let lanes = transfers::lanes(transfers);
+    let layout = Layout::new(figure, lanes.len(), canvas);
     let (rule, font) = (&figure.rule, layout.label_font());
     let formula_font = if layout.is_large { Font::new(22.0) } else { font }.bold();
     let numbers = text(&rule.numbers, formula_font, Color::Ink).padded(8.0, 3.0);
@@ -99,11 +113,9 @@ pub(super) fn draw(figure: &Sets, canvas: &Canvas<'_>) -> Picture {
             > layout.card_width()
     };
     let outlines = figure.sets.iter().enumerate().filter_map(|(side, set)| shape(set, side, &layout));
-    let cards = figure
-        .elements
-        .iter()
-        .enumerate()
-        .map(|(index, element)| card(element, index, figure.is_shared(index), &layout));
+    let cards = figure.elements.iter().enumerate().map(|(index, element)| {
+        card(element, index, figure.is_shared(index), harmed.contains(&index), &layout)
+    });
     let parts = [
         layout.lines([
             text(&rule.formula, formula_font, Color::Ink),
@@ -112,7 +124,11 @@ pub(super) fn draw(figure: &Sets, canvas: &Canvas<'_>) -> Picture {
         ]),
         remark(&rule.remark).padded(0.0, 3.0).with_height_min(layout.margin),
         label(&figure.sets[0], &layout),
-        Picture::new(layout.width, layout.height(), outlines.chain(cards)),
+        Picture::new(
+            layout.width,
+            layout.height() + layout.lanes,
+            outlines.chain(cards).chain([transfers::draw(&lanes, &layout)]),
+        ),
         label(&figure.sets[1], &layout),
         remark(if figure.elements.iter().any(is_cut) { "Some details of the nodes do not fit." } else { "" }),
     ];
@@ -161,7 +177,7 @@ fn shape(set: &Set, side: usize, layout: &Layout) -> Option<Shape> {
     let (first, last) = spans.first().zip(spans.last())?;
     let far = layout.card_top() + layout.card + layout.margin;
     let levels = [layout.stem, layout.stem + layout.band / 3.0, far].map(|distance| layout.y(side, distance));
-    let (start, end) = (layout.y(side, 0.0), levels[0]);
+    let (start, end) = (layout.y(side, 0.0) + layout.lanes * side as f64, levels[0]);
     let stem = format!(
         "M{0:.1} {start:.1}C{0:.1} {end:.1} {1:.1} {start:.1} {1:.1} {end:.1}",
         layout.width / 2.0,
@@ -189,7 +205,7 @@ fn shape(set: &Set, side: usize, layout: &Layout) -> Option<Shape> {
 }
 
 /// Draws a node: its name, value, detail and status, as far as they fit.
-fn card(element: &Element, index: usize, is_shared: bool, layout: &Layout) -> Shape {
+fn card(element: &Element, index: usize, is_shared: bool, is_harmed: bool, layout: &Layout) -> Shape {
     let (x, top, width) = (layout.centre(index), layout.card_top(), layout.card_width());
     let line = |share: f64, font: Font, content: &str| {
         let font = font.fitted(content, width - 8.0);
@@ -199,18 +215,27 @@ fn card(element: &Element, index: usize, is_shared: bool, layout: &Layout) -> Sh
     let style = BoxStyle::filled(if element.is_down { Color::Inset } else { Color::Surface }, Color::Ink);
     let style = if is_shared { style.edge(Color::Ink, 2.5) } else { style.edge(Color::Edge, 1.5) };
     let style = if element.is_behind { style.dashed() } else { style };
+    let style = if is_harmed { BoxStyle::HARM } else { style };
     let area = Rect { x: x - width / 2.0, y: top, w: width, h: layout.card };
     let bold = layout.font.bold();
-    let value = Font::SMALL.bold().shorten(&element.value, width);
     let value_color = if element.is_behind || element.is_down { Color::Ink3 } else { Color::Ink };
+    let count = element.value.lines().count() as f64;
+    let values = element.value.lines().enumerate().map(|(index, value)| {
+        // Several values also take the room of the detail.
+        let (share, size) = if count > 1.0 {
+            (0.25 + (index as f64 + 0.5) * 0.5 / count, 0.4 / count)
+        } else {
+            (0.405, 0.27)
+        };
+        let font = Font::new((layout.card * size).max(Font::SMALL.size)).bold_if(!element.is_behind);
+        line(share, font, &Font::SMALL.bold().shorten(value, width)).map(|value| value.fill(value_color))
+    });
     let shapes = [
         Some(style.paint(Shape::rect(area, (width / 6.0).min(10.0)))),
         line(0.14, bold, &element.name).map(|name| if element.is_down { name.struck() } else { name }),
-        line(0.405, Font::new(layout.card * 0.27).bold_if(!element.is_behind), &value)
-            .map(|value| value.fill(value_color)),
         line(0.655, layout.font, &element.detail).map(|detail| detail.fill(Color::Ink3)),
-        line(0.855, bold, &element.status),
+        line(0.855, bold, &element.status).map(|status| status.fill(style.text)),
         line(-layout.margin / 2.0 / layout.card, bold, "overlap").filter(|_| is_shared && layout.is_large),
     ];
-    Shape::group(shapes.into_iter().flatten())
+    Shape::group(shapes.into_iter().chain(values).flatten())
 }
