@@ -33,3 +33,11 @@ fn last_writer_wins_shows_the_concurrent_write_as_lost() {
     );
     assert!(figure.is_harmful);
 }
+
+#[test]
+fn a_merge_that_is_not_idempotent_is_shown_before_it_has_done_harm() {
+    let figure = &figures_at("crdt", "twin-add-up", 1)[0];
+    assert_eq!(figure.body.describe()[2], "If merged with itself: 2 (must not change)");
+    assert_eq!(figure.conclusion, "Merging r1 with itself must change nothing, but would turn 1 into 2.");
+    assert!(figure.is_harmful);
+}

@@ -21,6 +21,7 @@ fn both_sides_of_a_split_brain_accept_a_write() {
         figure.conclusion,
         "Split brain: n1 and n3 each lead and accept writes; sushi and pizza are in conflict."
     );
+    assert!(!figure.is_harmful, "the policy allows it, and nothing is lost yet");
 }
 
 #[test]
@@ -35,4 +36,12 @@ fn after_healing_a_write_is_lost_at_the_side_that_accepted_it() {
     );
     assert_eq!(figure.conclusion, "Not consistent: the acknowledged write of sushi is lost.");
     assert!(figure.is_harmful);
+}
+
+#[test]
+fn a_write_is_accepted_before_its_client_has_the_reply() {
+    let figure = &figures_at("partition", "twin-half", 116)[0];
+    assert_eq!(figure.body.describe()[1], "Writes: pizza (from c1; accepted, lost, reply on its way)");
+    assert!(figure.is_harmful);
+    assert_eq!(super::annotations_at("partition", "twin-half", 116).cards[4].value, "writing pizza…");
 }

@@ -1,5 +1,7 @@
 //! The figure of `quorum`.
 
+use super::annotations_at;
+use playground_core::recipe::Recipe;
 use playground_core::registry::find;
 use playground_core::script::play_on;
 use playground_core::view::figure::Figure;
@@ -11,7 +13,7 @@ fn figure(scenario: &str, step: u64) -> Figure {
 /// Returns the lines of the write quorum, the read quorum and their overlap.
 fn quorums(figure: &Figure) -> Vec<String> {
     let lines = figure.body.describe();
-    lines[lines.len() - 3..].to_vec()
+    lines.into_iter().skip_while(|line| !line.starts_with("Write quorum")).take(3).collect()
 }
 
 #[test]
@@ -21,12 +23,13 @@ fn the_quorums_overlap_in_the_replica_that_has_the_new_value() {
         figure.body.describe(),
         [
             "R + W > N (2 + 2 > 3): overlap is guaranteed",
-            "n1: 25, t=28.452 ms, crashed",
-            "n2: 25, t=28.452 ms",
-            "n3: 20, t=1 µs, out of date",
+            "n1: 25, at 28.452 ms, crashed",
+            "n2: 25, at 28.452 ms",
+            "n3: 20, at 1 µs, out of date",
             "Write quorum (c1 writes 25): 2 of W = 2, n1 acknowledged, n2 acknowledged",
             "Read quorum (c2 reads 25): 2 of R = 2, n2 replied 25, n3 replied 20",
             "In both: n2",
+            "c2: read repair 25 to n3, on its way",
         ]
     );
     assert_eq!(
@@ -75,8 +78,21 @@ fn a_sloppy_quorum_can_miss_a_read_quorum() {
 
 #[test]
 fn an_abd_read_writes_back_and_without_that_is_not_linearizable() {
-    let write_back = "Write quorum (c3 writes back 25): 2 of W = 2, n2 acknowledged, n3 acknowledged";
-    assert_eq!(quorums(&figure("abd", 49))[0], write_back);
+    assert_eq!(
+        quorums(&figure("abd", 33))[..2],
+        [
+            "Write quorum (c2 writes back 25): 0 of W = 2",
+            "Read quorum (c2 found 25): 2 of R = 2, n1 replied 25, n2 replied 20"
+        ]
+    );
+    assert_eq!(
+        quorums(&figure("abd", 49)),
+        [
+            "Write quorum (c2 writes back 25): 2 of W = 2, n1 acknowledged, n2 acknowledged",
+            "Read quorum (c3 reads 25): 2 of R = 2, n2 replied 25, n3 replied 20",
+            "In both: n2"
+        ]
+    );
     let twin = figure("twin-no-write-back", 40);
     assert_eq!(
         twin.conclusion,
@@ -91,4 +107,96 @@ fn the_formula_follows_a_client_that_changes_r() {
     play_on(&mut *session, "c2 turns r 1 w 2").unwrap();
     let lines = session.figures()[0].body.describe();
     assert_eq!(lines[..2], ["R + W ≤ N (1 + 2 ≤ 3): overlap not guaranteed", "c2 now uses R = 1, W = 2"]);
+}
+
+#[test]
+fn an_abd_read_returns_only_after_its_write_back() {
+    let c2 = |step| {
+        let annotations = annotations_at("quorum", "abd", step);
+        let (card, track) = (&annotations.cards[4], annotations.phases.unwrap());
+        format!(
+            "{}, {}: {}, {}",
+            track.title,
+            track.phases[track.current.unwrap()],
+            card.value,
+            card.counters[0]
+        )
+    };
+    assert_eq!(
+        [27, 33, 38].map(c2),
+        [
+            "c2’s read, query: reading…, replies 0 of 2",
+            "c2’s read, write-back: writing back…, acks 0 of 2",
+            "c2’s read, returned: read 25, acks 2 of 2"
+        ]
+    );
+}
+
+/// Returns the figure at the end of a run with three clients and no read repair.
+fn figure_after(versions: u64, script: &str) -> Figure {
+    let params = [("load-ms", 0), ("clients", 3), ("read-repair", 0), ("versions", versions)];
+    let recipe =
+        Recipe { params: params.map(|(id, value)| (id.to_owned(), value)).into(), ..Recipe::new("quorum") };
+    let mut session = find("quorum").unwrap().open(&recipe).unwrap();
+    play_on(&mut *session, script).unwrap();
+    session.figures().remove(0)
+}
+
+#[test]
+fn two_reads_of_an_unfinished_write_stay_in_the_figure_while_the_writer_retries() {
+    let script = "c1 puts x 20
+        run 150 ms
+        c1 puts x 25
+        until c1 -> n1 write
+        cut c1 | n2, n3
+        run 30 ms
+        cut c2 | n3
+        c2 gets x
+        until c2 is answered
+        cut c3 | n1
+        c3 gets x
+        run 300 ms";
+    let plain = figure_after(0, script);
+    assert_eq!(
+        quorums(&plain),
+        [
+            "Write quorum (c1 writes 25): 1 of W = 2, n1 acknowledged",
+            "Read quorum (c3 reads 20, not linearizable): 2 of R = 2, n2 replied 20, n3 replied 20",
+            "In both: none"
+        ]
+    );
+    assert!(plain.is_harmful);
+    assert!(!figure_after(2, script).is_harmful);
+}
+
+#[test]
+fn a_repair_is_drawn_and_one_that_overwrites_a_newer_value_is_harm() {
+    let repair = |step| figure("twin-blind-repair", step).body.describe().pop().unwrap();
+    assert_eq!(
+        [16, 24].map(repair),
+        ["c2: read repair 20 to n3, on its way", "c2: read repair 20 to n3, delivered"]
+    );
+    let late = figure("twin-blind-repair", 24);
+    assert_eq!(late.conclusion, "n3 has gone back from 25 to 20, an older version.");
+    assert!(late.is_harmful);
+}
+
+#[test]
+fn concurrent_writes_both_have_a_quorum_and_each_sibling_has_its_version() {
+    let figure = figure("siblings", 8);
+    assert_eq!(figure.body.describe()[1], "n1: 20 [c1 1], 30 [c2 1], siblings");
+    assert_eq!(
+        quorums(&figure)[..2],
+        ["Write quorum (c1 writes 20): 0 of W = 2", "Write quorum (c2 writes 30): 0 of W = 2"]
+    );
+}
+
+#[test]
+fn a_purged_key_has_no_value_and_its_return_is_harm() {
+    let figure = figure("resurrected", 38);
+    assert_eq!(figure.body.describe()[1..3], ["n1: –, no value, purged", "n2: 20, at 1 µs, was deleted"]);
+    assert_eq!(
+        quorums(&figure)[1],
+        "Read quorum (c2 reads 20, stale read): 2 of R = 2, n1 replied nothing, n2 replied 20"
+    );
 }

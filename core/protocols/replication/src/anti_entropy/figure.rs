@@ -1,6 +1,7 @@
-//! The figure: the Merkle trees of the two replicas that compared last, with the path of that comparison.
+//! The figure: the Merkle trees of the two replicas that the step is about, with the path of their comparison.
 
 use super::AntiEntropy;
+use super::annotations::replicas;
 use super::message::Msg;
 use super::properties::store;
 use super::rules;
@@ -26,11 +27,9 @@ struct Comparison<'a> {
 }
 
 pub(super) fn figure(protocol: &AntiEntropy, past: &Past<'_, AntiEntropy>) -> Figure {
-    let comparison = last_comparison(past);
-    let ids = comparison.as_ref().map_or([NodeId(0), NodeId(1)], |found| {
-        [found.initiator.min(found.walk.peer), found.initiator.max(found.walk.peer)]
-    });
-    let comparison = comparison.filter(|found| !found.is_outdated);
+    let [replica, peer] = replicas(past);
+    let ids = [replica.min(peer), replica.max(peer)];
+    let comparison = last_comparison(past, replica, peer).filter(|found| !found.is_outdated);
     let stores = ids.map(|id| store(past.nodes, id));
     let entry = |key: &Key| leaf_entry(past, comparison.as_ref(), ids, *key);
     let trees = Trees {
@@ -47,22 +46,23 @@ pub(super) fn figure(protocol: &AntiEntropy, past: &Past<'_, AntiEntropy>) -> Fi
     let has_missed = protocol.looks_once
         && stores[0].entries != stores[1].entries
         && comparison.is_some_and(|found| found.walk.open.is_empty());
-    let figure = Figure::new(title, FigureBody::Trees(trees));
-    match regression(past, ids) {
+    let figure = Figure::new(title, FigureBody::Trees(trees)).about(past.subject.clone());
+    match regression(past) {
         Some(harm) => figure.warning(harm),
         None if has_missed => figure.warning(conclusion),
         None => figure.concluding(conclusion),
     }
 }
 
-/// Returns the comparison that began last, of those that their initiators still remember.
-fn last_comparison<'a>(past: &Past<'a, AntiEntropy>) -> Option<Comparison<'a>> {
-    let nodes = past.nodes;
-    let mut starts = past.steps.iter().rev().filter(|step| step.rules.contains(&rules::BEGINS.words.id));
-    let (initiator, walk) = starts.find_map(|step| {
-        let node = step.change.as_ref()?.node;
-        Some((node, nodes.state(node)?.walk.as_ref()?))
-    })?;
+/// Returns the initiator's last comparison, if that is with this peer and began in the known steps.
+fn last_comparison<'a>(
+    past: &Past<'a, AntiEntropy>,
+    initiator: NodeId,
+    peer: NodeId,
+) -> Option<Comparison<'a>> {
+    let mut starts = past.steps.iter().filter(|step| step.rules.contains(&rules::BEGINS.words.id));
+    let is_known = starts.any(|step| step.change.as_ref().is_some_and(|change| change.node == initiator));
+    let walk = past.nodes.state(initiator)?.walk.as_ref().filter(|walk| is_known && walk.peer == peer)?;
     let (mut hashes, mut keys) = (0, vec![]);
     for message in past.messages.iter().filter(|message| !message.is_duplicate) {
         let is_request = (message.from, message.to) == (initiator, walk.peer);
@@ -159,8 +159,8 @@ fn newer_entry(past: &Past<'_, AntiEntropy>, id: NodeId, key: Key) -> Option<Ent
 }
 
 /// Returns a sentence about a replica that has gone back to an older version.
-fn regression(past: &Past<'_, AntiEntropy>, ids: [NodeId; 2]) -> Option<String> {
-    ids.into_iter().flat_map(|id| Key::ALL.iter().map(move |key| (id, *key))).find_map(|(id, key)| {
+fn regression(past: &Past<'_, AntiEntropy>) -> Option<String> {
+    past.nodes.iter().flat_map(|(id, _)| Key::ALL.iter().map(move |key| (id, *key))).find_map(|(id, key)| {
         let was_deleted = newer_entry(past, id, key)?.value.is_none();
         let has_value = store(past.nodes, id).get(key)?.value.is_some();
         let (node, key) = (past.name(id), past.nodes.say(key));

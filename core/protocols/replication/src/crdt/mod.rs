@@ -25,6 +25,7 @@
 
 #![doc = include_str!("about.md")]
 
+mod annotations;
 mod anomalies;
 pub mod bits;
 mod conditions;
@@ -50,8 +51,8 @@ use operation::Op;
 use playground_engine::id::NodeId;
 use playground_engine::param::Params;
 use playground_engine::protocol::{
-    Anomaly, Assumption, Cast, Cell, Ctx, Goal, Meta, Nodes, Operation, Past, Property, Protocol, Reads,
-    Role, Situation, SoFar, ValueSpec,
+    Anomaly, Assumption, Cast, Cell, Ctx, Goal, Member, Meta, Nodes, Operation, Past, Property, Protocol,
+    Reads, Role, Situation, SoFar, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::timers;
@@ -61,7 +62,7 @@ use playground_engine::toolkit::vector_clock::VectorClock;
 use playground_engine::tour::Tour;
 use playground_engine::value::Say;
 use playground_engine::view::figure::Figure;
-use playground_engine::view::{Fact, Kept, Lens, NodeView, Panel};
+use playground_engine::view::{Annotations, Fact, Kept, Lens, NodeView, Panel};
 
 /// A replica: all of it is on disk.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
@@ -83,7 +84,7 @@ timers! { Timer;
     Change = "next update";
 }
 
-/// The most letters of a text that fit into a node's circle.
+/// The most letters of a text in a node's headline.
 const LETTERS_MAX: usize = 8;
 
 impl Protocol for Crdt {
@@ -175,6 +176,14 @@ impl Protocol for Crdt {
         ghost.observe(self, nodes, actor);
     }
 
+    fn annotate(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
+        annotations::annotate(past, annotations);
+    }
+
+    fn message_label(&self, msg: &Msg, roster: &[Member]) -> Option<String> {
+        Some(annotations::message_label(msg).say(roster))
+    }
+
     fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {
         vec![figure::figure(self, past)]
     }
@@ -205,7 +214,6 @@ impl Protocol for Crdt {
             .map(|limit| Fact::new("new updates", ("refused after ", limit, " updates")));
         let facts = facts.into_iter().chain(limit);
         let text = nodes.say(value.clone());
-        // Only the beginning of a text fits into the node's circle.
         let short = match text.char_indices().nth(LETTERS_MAX) {
             Some((end, _)) if self.kind == Kind::Text => format!("{}…", text[..end].trim_end()).phrase(),
             _ => value,

@@ -26,6 +26,7 @@
 
 #![doc = include_str!("about.md")]
 
+mod annotations;
 mod anomalies;
 mod conditions;
 pub mod message;
@@ -47,13 +48,13 @@ use playground_engine::id::NodeId;
 use playground_engine::measure::{Disturbances, Milli};
 use playground_engine::param::Params;
 use playground_engine::protocol::{
-    Anomaly, Assumption, Cast, Cell, Ctx, Gauge, Goal, Meta, Nodes, Operation, Property, Protocol, Reads,
-    Role, Situation, SoFar, ValueSpec,
+    Anomaly, Assumption, Cast, Cell, Ctx, Gauge, Goal, Member, Meta, Nodes, Operation, Past, Property,
+    Protocol, Reads, Role, Situation, SoFar, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::tour::Tour;
-use playground_engine::value::or;
-use playground_engine::view::{Kept, Lens, NodeView, Panel, Rank};
+use playground_engine::value::{Say, or};
+use playground_engine::view::{Annotations, Kept, Lens, NodeView, Panel, Rank, StepSubject};
 use properties::Ghost;
 use state::{Item, Known, Mode, News, Node, Topic};
 
@@ -174,6 +175,18 @@ impl Protocol for Gossip {
         };
         let rows = known.iter().zip(Topic::ALL).map(row);
         view.with(Panel::table("What it knows", Kept::Durable, ["about", "news", "version", "does"], rows))
+    }
+
+    fn subject(&self, past: &Past<'_, Self>) -> StepSubject {
+        annotations::subject(past)
+    }
+
+    fn annotate(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
+        annotations::annotate(past, annotations);
+    }
+
+    fn message_label(&self, msg: &Msg, roster: &[Member]) -> Option<String> {
+        Some(annotations::message_label(msg).say(roster))
     }
 
     fn overview(&self, nodes: &Nodes<Self>, so_far: SoFar<'_>) -> Vec<Panel> {

@@ -9,7 +9,7 @@ use playground_engine::param::Choice;
 use playground_engine::protocol::{Operation, Outcome, Plays};
 
 /// Wishes that a client remembers.
-const WISHES_MAX: usize = 12;
+pub(super) const WISHES_MAX: usize = 12;
 
 impl Plays<Client> for Partition {
     /// The writes that it asked for.

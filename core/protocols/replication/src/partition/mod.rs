@@ -45,6 +45,7 @@
 
 #![doc = include_str!("about.md")]
 
+mod annotations;
 mod anomalies;
 mod client;
 mod conditions;
@@ -69,14 +70,15 @@ use playground_engine::id::NodeId;
 use playground_engine::param::Params;
 use playground_engine::parts;
 use playground_engine::protocol::{
-    Anomaly, Assumption, Cast, Ctx, Goal, Meta, Nodes, Past, Property, Protocol, Reads, Role, Situation,
-    SoFar, ValueSpec,
+    Anomaly, Assumption, Cast, Ctx, Goal, Member, Meta, Nodes, Past, Property, Protocol, Reads, Role,
+    Situation, SoFar, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::toolkit::servers::ServerSet;
 use playground_engine::tour::Tour;
+use playground_engine::value::Say;
 use playground_engine::view::figure::Figure;
-use playground_engine::view::{Lens, NodeView, Panel};
+use playground_engine::view::{Annotations, Lens, NodeView, Panel, StepSubject};
 use properties::Ghost;
 use state::{Client, Server, Timer};
 
@@ -181,6 +183,18 @@ impl Protocol for Partition {
 
     fn observe(&self, ghost: &mut Ghost, nodes: &Nodes<Self>, actor: NodeId) {
         ghost.observe(self, nodes, actor);
+    }
+
+    fn subject(&self, past: &Past<'_, Self>) -> StepSubject {
+        annotations::subject(past)
+    }
+
+    fn annotate(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
+        annotations::annotate(self, past, annotations);
+    }
+
+    fn message_label(&self, msg: &Msg, roster: &[Member]) -> Option<String> {
+        Some(annotations::message_label(msg).say(roster))
     }
 
     fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {

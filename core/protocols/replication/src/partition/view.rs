@@ -1,5 +1,6 @@
 //! The panels of servers and clients, with the answer to each write and its outcome.
 
+use super::client::WISHES_MAX;
 use super::properties::disk_of;
 use super::state::{Answer, Client, Office, Server, ServerDisk};
 use super::writes::{Dish, Write, Writes};
@@ -88,7 +89,18 @@ impl Partition {
             "aims to be",
             if self.policy == Policy::EverySide { "available" } else { "consistent" },
         );
-        vec![Panel::facts("Write totals", Kept::Durable, counts.into_iter().chain([aim])), writes]
+        // The counts are the clients' answers. The marks have what servers accepted, also writes that a full list has dropped.
+        let answers = |answer: fn(Answer) -> bool| wishes.iter().filter(|((_, own), _)| answer(*own)).count();
+        let decided = marks.iter().filter(|mark| mark.kind == MarkKind::Decided).count();
+        let unheard = decided
+            .saturating_sub(answers(|own| matches!(own, Answer::Accepted(_))))
+            .min(answers(|own| own == Answer::None));
+        let unheard = (unheard > 0 && wishes.len() < WISHES_MAX)
+            .then(|| Fact::new("accepted, reply not received", unheard));
+        vec![
+            Panel::facts("Write totals", Kept::Durable, counts.into_iter().chain(unheard).chain([aim])),
+            writes,
+        ]
     }
 
     pub(super) fn view_of(&self, nodes: &Nodes<Self>, id: NodeId) -> NodeView {

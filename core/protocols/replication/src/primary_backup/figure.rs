@@ -1,10 +1,11 @@
 //! The figure of primary-backup: the servers' logs aligned, with each backup's lag, the acknowledged position and lost writes.
 
+use super::annotations::command;
+use super::properties::leaves_primary;
 use super::state::{LOST_MAX, Store, Update};
 use super::{Mode, Node, PrimaryBackup};
 use playground_engine::id::NodeId;
 use playground_engine::protocol::Past;
-use playground_engine::toolkit::registers::{Call, KEYS};
 use playground_engine::view::figure::grid::{Grid, GridCell, Heading, Layout, Look, Marker, Row};
 use playground_engine::view::figure::{Figure, FigureBody};
 use std::collections::BTreeMap;
@@ -53,9 +54,16 @@ impl PrimaryBackup {
             Mode::SemiSync => "The logs under semi-synchronous replication",
             Mode::Async => "The logs under asynchronous replication",
         };
-        let figure = Figure::new(title, FigureBody::Grid(grid));
+        let figure = Figure::new(title, FigureBody::Grid(grid)).about(past.subject.clone());
         match (lost_count, lost.values().next().filter(|_| lost.len() == 1)) {
-            (0, _) => figure.concluding(self.replication_status(past)),
+            (0, _) => match self.servers().iter().find_map(|id| self.divergence(past, id)) {
+                Some((from, backup, primary)) => figure.warning(format!(
+                    "From entry {from} on, the log of {} differs from that of its primary {}.",
+                    past.name(backup),
+                    past.name(primary)
+                )),
+                None => figure.concluding(self.replication_status(past)),
+            },
             (1, Some(Update { call, client, .. })) => figure.warning(format!(
                 "The write {call} was acknowledged to {}, and is lost.",
                 past.name(*client)
@@ -65,6 +73,11 @@ impl PrimaryBackup {
                 count(lost_count, "acknowledged write is", "acknowledged writes are")
             )),
         }
+    }
+
+    /// Returns the first entry of a backup that its primary lacks, with the two.
+    fn divergence(&self, past: &Past<'_, Self>, id: NodeId) -> Option<(u64, NodeId, NodeId)> {
+        leaves_primary(self, past.ghost, past.nodes, id).filter(|(_, backup, _)| *backup == id)
     }
 
     /// Returns the lost writes that a disk still holds or has recorded, by their positions in the log.
@@ -95,13 +108,12 @@ impl PrimaryBackup {
         let kept = self.kept(past.nodes, store);
         let acknowledged = store.log.common_prefix(past.ghost.tracker.0.acknowledged());
         let is_lost = |position| self.doomed(past.nodes, id, store).any(|(doomed, _)| doomed == position);
+        let differs_from = self.divergence(past, id).map_or(u64::MAX, |(from, ..)| from);
         let entries = store.log.iter_from(first).map(|(position, update)| {
-            let text = match update.call {
-                Call::Get { key } => format!("read {}", KEYS[usize::from(key)]),
-                write => write.to_string(),
-            };
+            let text = command(update.call);
             let cell = match () {
                 () if position <= acknowledged => GridCell::new(Look::Solid, text),
+                () if position >= differs_from => GridCell::new(Look::Harm, text).noting("differs"),
                 () if position <= kept => GridCell::new(Look::Outline, text),
                 () if is_lost(position) => GridCell::new(Look::Harm, text).noting("lost"),
                 () => GridCell::new(Look::Struck, text),
@@ -115,18 +127,12 @@ impl PrimaryBackup {
             let cell = GridCell::new(Look::Distance, format!("lag {lag}")).spanning(span as usize);
             Some(((from - first) as usize, cell))
         });
-        let is_primary = self.current_primary(past).is_some_and(|(primary, _)| primary == id);
-        let role = match past.nodes.state(id).and_then(Node::server) {
-            None if is_primary => "crashed, primary",
+        let role = match past.nodes.state(id) {
+            None if self.current_primary(past).is_some_and(|(primary, _)| primary == id) => {
+                "crashed, primary"
+            }
             None => "crashed",
-            Some(server) if server.leads && store.view.number < self.in_force(past.nodes).number => {
-                "old primary"
-            }
-            Some(server) if server.leads || is_primary => "primary",
-            Some(_) if store.view.number > 0 && store.view.number >= self.in_force(past.nodes).number => {
-                "backup"
-            }
-            Some(_) => "not in view",
+            Some(_) => self.role(past, id).0,
         };
         Row::new(Heading::new(past.name(id), role), entries.chain(lag))
     }
@@ -143,7 +149,22 @@ impl PrimaryBackup {
         let others = || self.servers().without(id).iter();
         let acknowledged = primary.log.common_prefix(past.ghost.tracker.0.acknowledged());
         let exposed = acknowledged.saturating_sub(others().map(copied).max().unwrap_or(0));
+        let leads =
+            |other: &NodeId| past.nodes.state(*other).and_then(Node::server).is_some_and(|own| own.leads);
+        if let Some(old) = others().find(leads) {
+            return format!(
+                "{name} is the primary of view {}, but {} still acts as the primary of an older view.",
+                primary.view.number,
+                past.name(old)
+            );
+        }
         match others().min_by_key(|other| copied(*other)).filter(|slowest| copied(*slowest) < last) {
+            _ if exposed == 0 && past.nodes.state(id).is_none() => format!(
+                "The primary {name} has crashed. No command is accepted until a primary is active again."
+            ),
+            _ if self.lacks_backups(primary.view) => {
+                format!("The primary {name} has too few backups, so it acknowledges nothing.")
+            }
             _ if last == 0 => format!(
                 "The primary {name} has an empty log. It appends each command, and copies it to its backups."
             ),

@@ -41,6 +41,7 @@
 //! [`state`] has what everybody holds. `primary` serves clients, `backup` follows, `monitor` decides who does which.
 #![doc = include_str!("about.md")]
 
+mod annotations;
 mod anomalies;
 mod backup;
 mod conditions;
@@ -67,8 +68,8 @@ use playground_engine::measure::{Disturbances, Milli, Unit};
 use playground_engine::param::Params;
 use playground_engine::parts;
 use playground_engine::protocol::{
-    Anomaly, Assumption, Cast, Cell, Gauge, Goal, Meta, Nodes, Past, Property, Protocol, Role, Situation,
-    SoFar, ValueSpec,
+    Anomaly, Assumption, Cast, Cell, Gauge, Goal, Member, Meta, Nodes, Past, Property, Protocol, Role,
+    Situation, SoFar, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::toolkit::client::{
@@ -77,8 +78,9 @@ use playground_engine::toolkit::client::{
 use playground_engine::toolkit::log::Log;
 use playground_engine::toolkit::servers::ServerSet;
 use playground_engine::tour::Tour;
+use playground_engine::value::Say;
 use playground_engine::view::figure::Figure;
-use playground_engine::view::{Fact, Kept, Lens, NodeView, Panel, PhaseTrack};
+use playground_engine::view::{Annotations, Fact, Kept, Lens, NodeView, Panel, PhaseTrack, StepSubject};
 use properties::Ghost;
 use state::{Monitor, Server, Store, Timer, Update, View};
 
@@ -277,6 +279,18 @@ impl Protocol for PrimaryBackup {
 
     fn view(&self, nodes: &Nodes<Self>, id: NodeId, lens: &Lens) -> NodeView {
         self.view_of(nodes, id, lens)
+    }
+
+    fn subject(&self, past: &Past<'_, Self>) -> StepSubject {
+        annotations::subject(self, past)
+    }
+
+    fn annotate(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
+        annotations::annotate(self, past, annotations);
+    }
+
+    fn message_label(&self, msg: &Msg, roster: &[Member]) -> Option<String> {
+        Some(annotations::message_label(msg).say(roster))
     }
 
     fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {

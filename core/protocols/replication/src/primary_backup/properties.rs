@@ -138,7 +138,7 @@ fn ok_survives(own: &PrimaryBackup, ghost: &Ghost, nodes: &All, _: NodeId) -> Ve
 }
 
 /// Finds a backup whose log its primary's does not begin with, where the actor is one of the two.
-fn leaves_primary(
+pub(super) fn leaves_primary(
     own: &PrimaryBackup,
     _: &Ghost,
     nodes: &All,

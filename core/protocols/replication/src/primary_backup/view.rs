@@ -16,7 +16,7 @@ use playground_engine::view::{
 };
 
 /// The phases of a change of view.
-const PHASES: &[&str] = &["compare logs", "state transfer", "active"];
+pub(super) const PHASES: &[&str] = &["compare logs", "state transfer", "active"];
 
 fn ring(purpose: String, of: ServerSet, yes: ServerSet, needed: usize) -> Panel {
     let answer = |node| if yes.has(node) { Answer::Yes } else { Answer::Awaited };

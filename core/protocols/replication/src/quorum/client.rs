@@ -266,7 +266,7 @@ impl Quorum {
 
     fn explain_read(&self, ctx: &mut Ctx<'_, Self>, Round { held, answers, .. }: &Round, needed: u8) {
         let value = held.value();
-        let old = answers.iter().find(|(_, other)| !other.covers(held)).map(|(_, other)| other.value());
+        let old = answers.iter().find(|(_, other)| !other.covers(held));
         match old {
             _ if answers.len() < usize::from(needed) => {
                 ctx.why(&rules::TRUSTS_FIRST, [false], (value, needed))
@@ -274,7 +274,8 @@ impl Quorum {
             _ if held.0.len() > 1 => ctx.why(&rules::SIBLINGS, [], held.0.len()),
             _ if held.is_deleted() => ctx.why(&rules::READS_DELETED, [], ()),
             Some(_) if self.skips_write_back => ctx.why(&rules::SAYS_AT_ONCE, [false], value),
-            Some(old) => ctx.why(&rules::TAKES_NEWER, [], (value, old)),
+            Some((from, old)) if old.0.is_empty() => ctx.why(&rules::TAKES_ONLY, [], (value, *from)),
+            Some((_, old)) => ctx.why(&rules::TAKES_NEWER, [], (value, old.value())),
             None => ctx.why(&rules::READS, [], value),
         }
     }

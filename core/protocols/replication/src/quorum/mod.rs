@@ -68,13 +68,14 @@ use playground_engine::measure::{Disturbances, Milli, Unit};
 use playground_engine::param::Params;
 use playground_engine::parts;
 use playground_engine::protocol::{
-    Anomaly, Assumption, Cast, Cell, Gauge, Goal, Meta, Nodes, Past, Property, Protocol, Reads, Role,
+    Anomaly, Assumption, Cast, Cell, Gauge, Goal, Member, Meta, Nodes, Past, Property, Protocol, Reads, Role,
     Situation, SoFar, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::tour::Tour;
+use playground_engine::value::Say;
 use playground_engine::view::figure::Figure;
-use playground_engine::view::{Lens, NodeView, Panel, PhaseTrack};
+use playground_engine::view::{Annotations, Lens, NodeView, Panel, PhaseTrack, StepSubject};
 use state::{Client, Held, Replica, Timer, Version};
 
 const REPLICA: Role = Role::server("n");
@@ -241,6 +242,18 @@ impl Protocol for Quorum {
 
     fn phases(&self, nodes: &Nodes<Self>) -> Vec<PhaseTrack> {
         self.phase_tracks(nodes)
+    }
+
+    fn subject(&self, past: &Past<'_, Self>) -> StepSubject {
+        figure::subject(past)
+    }
+
+    fn annotate(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
+        figure::annotate(self, past, annotations);
+    }
+
+    fn message_label(&self, msg: &Msg, roster: &[Member]) -> Option<String> {
+        Some(figure::message_label(msg).say(roster))
     }
 
     fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {

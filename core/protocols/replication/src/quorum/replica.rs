@@ -30,7 +30,8 @@ impl Plays<Replica> for Quorum {
             Msg::Ask { number } => {
                 match replica.held.0.len() {
                     1 if replica.held.is_deleted() => ctx.why(&rules::TELLS_DELETED, [], ()),
-                    0 | 1 => ctx.why(&rules::TELLS, [], replica.held.value()),
+                    0 => ctx.why(&rules::TELLS_NOTHING, [], ()),
+                    1 => ctx.why(&rules::TELLS, [], replica.held.value()),
                     count => ctx.why(&rules::TELLS_SIBLINGS, [], count),
                 }
                 ctx.send(from, Msg::Tell { number, held: replica.held.clone() });

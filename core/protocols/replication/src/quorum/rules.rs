@@ -27,6 +27,8 @@ rules! { list CLIENT;
         "{me} reads {value}", "{me} returns {value}: a quorum has replied, and its read found no newer version", "Gifford 1979, Dynamo §4.5";
     TAKES_NEWER = "takes-newer", TurningPoint, (value: u32, old: u32),
         "{me} receives {old} and {value}, and returns the newer: {value}", "{me} returns {value}: its version is newer than the version of {old}", "Gifford 1979, Dynamo §4.4, §6";
+    TAKES_ONLY = "takes-only", TurningPoint, (value: u32, empty: NodeId),
+        "{me} finds no value at {empty}, and returns {value} from another reply", "{me} returns {value}: any version is newer than no value, which is what {empty} has", "Gifford 1979, Dynamo §4.4, §6";
     SIBLINGS = "siblings", TurningPoint, (count: usize),
         "{me} reads {count:sibling}, written concurrently", "{me} returns {count:sibling}: their version vectors are concurrent, so none replaces another", "Dynamo §4.4";
     TRUSTS_FIRST = "trusts-first", TurningPoint, (value: u32, needed: u8),
@@ -85,6 +87,8 @@ rules! { list REPLICA;
         "{me} replies with {count:sibling}", "{me} replies with {count:value} whose versions are concurrent", "Dynamo §4.4";
     TELLS = "tells", Ordinary, (value: u32),
         "{me} replies with {value}", "{me} replies with its value, {value}, and the version", "Gifford 1979, Dynamo §4.5";
+    TELLS_NOTHING = "tells-nothing", Ordinary, (),
+        "{me} replies that it has no value", "{me} has neither a value nor a tombstone for x", "Gifford 1979, Dynamo §4.5";
     STORES = "stores", Ordinary, (value: u32),
         "{me} stores {value}", "{me} writes {value} and its version to its disk", ["the version is new to it" / "it already has this version or a newer one"], "Dynamo §4.4, §6";
     KEEPS = "keeps", Ordinary, (value: u32, own: u32),

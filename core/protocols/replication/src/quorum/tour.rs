@@ -51,10 +51,10 @@ tour_steps! { list STEPS;
     |seen| client(seen, 1).filter(|id| seen.shows(*id, NEW)) =>
         "{who} receives 20 and 25. Each value carries a version, here a timestamp, so {who} returns the newer one.";
     |seen| with(seen, NEW).next() =>
-        "That was no accident. Two groups of two out of three always overlap, so one reply had the latest write. What if R = 1?",
-        does |seen| ask_client(seen, 1, TURN, &[1, 2]);
+        "That was no accident. Two groups of two out of three always overlap, so one reply had the latest write. What if R = 1?";
     |seen| with(seen, NEW).next() =>
         "c2 now uses R = 1 and trusts the first reply, which is faster. Crash {who}, which has the new price.",
+        does |seen| ask_client(seen, 1, TURN, &[1, 2]),
         turn "Crash {who}", |seen| with(seen, NEW).map(Command::Crash).collect();
     |seen| with(seen, OLD).next().filter(|_| with(seen, NEW).next().is_none()) =>
         "Only {who} is still running, and it has the old price. c2 reads again.", does |seen| ask_client(seen, 1, GET, &[0]);

@@ -53,7 +53,7 @@ impl Quorum {
             Some(_) => "writing",
         };
         let mut view = NodeView::new(role).with(self.chances(nodes, client));
-        // The ring of the last operation stays filled, unless R or W has changed since.
+        // The quorum of the last operation stays filled, unless R or W has changed since.
         let fits = |done: &&Round| {
             self.answers(client, done).count() == usize::from(if done.stores { client.w } else { client.r })
         };

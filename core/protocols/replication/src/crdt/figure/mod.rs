@@ -4,12 +4,12 @@ mod history;
 mod shape;
 
 use super::data::{Data, Kind};
-use super::properties::replica;
+use super::properties::{check_laws, replica};
 use super::{Crdt, Way};
 use history::LastChange;
 use playground_engine::id::NodeId;
 use playground_engine::protocol::Past;
-use playground_engine::toolkit::vector_clock::VectorClock;
+use playground_engine::toolkit::vector_clock::{Relation, VectorClock};
 use playground_engine::view::Status;
 use playground_engine::view::figure::cards::{Card, Cards, Divider, Item, Look, Mood, Row};
 use playground_engine::view::figure::{Figure, FigureBody};
@@ -48,8 +48,15 @@ pub(super) fn figure(protocol: &Crdt, past: &Past<'_, Crdt>) -> Figure {
 }
 
 fn card(protocol: &Crdt, past: &Past<'_, Crdt>, replicas: &[Snapshot<'_>], own: &Snapshot<'_>) -> Card {
+    let mut rows = rows(protocol, past, own);
+    let faulty = faulty_merge(protocol, past, replicas, own);
+    if let Some((other, value)) = &faulty {
+        let item = Item::new(value, "").marked(Look::Limited, "must not change");
+        rows.push(Row::new(format!("If merged with {other}"), [item]));
+    }
     let (condition, mood) = match missing_updates(replicas, own) {
         _ if replicas.iter().any(|other| have_diverged(own, other)) => ("diverged".into(), Mood::Harmful),
+        _ if faulty.is_some() => ("faulty merge".into(), Mood::Harmful),
         _ if have_converged(replicas) => ("converged".into(), Mood::Good),
         0 => ("has every update".into(), Mood::Neutral),
         count => (format!("lacks {}", updates(count)), Mood::Limited),
@@ -73,7 +80,7 @@ fn card(protocol: &Crdt, past: &Past<'_, Crdt>, replicas: &[Snapshot<'_>], own: 
         headline: shape::value(past.nodes, &own.data),
         mood,
         note: own.last.as_ref().map(|last| last.note(protocol, past)).unwrap_or_default(),
-        rows: rows(protocol, past, own),
+        rows,
         divider: divider.unwrap_or_default(),
     }
 }
@@ -133,6 +140,25 @@ fn dropped_items(kind: Kind, old: &Row, new: &Row) -> Vec<Item> {
     old.items.iter().filter(is_gone).map(|item| item.clone().marked(Look::Removed, remark)).collect()
 }
 
+/// Finds a state that has nothing new for a replica, but changes it in a merge. Returns its name, and the value after that merge.
+fn faulty_merge(
+    protocol: &Crdt,
+    past: &Past<'_, Crdt>,
+    replicas: &[Snapshot<'_>],
+    own: &Snapshot<'_>,
+) -> Option<(String, String)> {
+    let older = replicas.iter().filter(|other| other.updates.compare(own.updates) == Relation::Before);
+    [own].into_iter().chain(older).find_map(|other| {
+        let merged = Some(protocol.joined(&own.data, &other.data)).filter(|merged| *merged != own.data)?;
+        let name = if other.id == own.id {
+            "itself".into()
+        } else {
+            format!("the older state of {}", past.name(other.id))
+        };
+        Some((name, shape::value(past.nodes, &merged)))
+    })
+}
+
 fn have_converged(replicas: &[Snapshot<'_>]) -> bool {
     replicas.iter().all(|own| own.data == replicas[0].data)
 }
@@ -153,7 +179,7 @@ fn updates(count: u64) -> String {
     format!("{count} update{}", if count == 1 { "" } else { "s" })
 }
 
-/// Returns a sentence about replicas that have diverged, a counter that is too high, or a write that the last change has lost.
+/// Returns a sentence about replicas that have diverged, a counter that is too high, a faulty merge, or a write that the last change has lost.
 fn harm(protocol: &Crdt, past: &Past<'_, Crdt>, replicas: &[Snapshot<'_>]) -> Option<String> {
     let mut pairs = replicas.iter().flat_map(|one| replicas.iter().map(move |other| (one, other)));
     if let Some((one, other)) = pairs.find(|(one, other)| have_diverged(one, other)) {
@@ -164,6 +190,17 @@ fn harm(protocol: &Crdt, past: &Past<'_, Crdt>, replicas: &[Snapshot<'_>]) -> Op
         let made: i64 = own.updates.iter().map(|(_, count)| i64::from(count)).sum();
         if matches!(&own.data, Data::GCounter(counter) if counter.value() > made) {
             return Some(format!("{} has counted an increment more than once.", past.name(own.id)));
+        }
+    }
+    for own in replicas {
+        if let Some((other, merged)) = faulty_merge(protocol, past, replicas, own) {
+            let (name, value) = (past.name(own.id), shape::value(past.nodes, &own.data));
+            return Some(format!(
+                "Merging {name} with {other} must change nothing, but would turn {value} into {merged}."
+            ));
+        }
+        if let Err(law) = check_laws(protocol, past.nodes, own.id, |one, other| protocol.joined(one, other)) {
+            return Some(format!("The merge is {law}."));
         }
     }
     let last = replicas.iter().filter_map(|own| own.last.as_ref()).max_by_key(|last| last.step)?;

@@ -4,6 +4,7 @@
 
 mod sides;
 
+use super::annotations::WRITE;
 use super::message::Msg;
 use super::properties::disk_of;
 use super::state::{Answer, Client, Server, Wish};
@@ -33,12 +34,14 @@ pub(super) fn figure(protocol: &Partition, past: &Past<'_, Partition>) -> Figure
     let shown = if past.cuts.is_empty() { Cuts::last(past) } else { Cuts::current(past) };
     let (sides, writes) = (shown.sides(protocol.servers()), writes(&cluster, &shown));
     let firsts: Vec<NodeId> = sides.iter().filter_map(|side| side.iter().next()).collect();
+    let subject = past.subject.value(WRITE).map(|dish| past.nodes.say(dish));
     let cards = sides.iter().zip('A'..='Z').enumerate().map(|(index, (side, letter))| {
         let availability = cluster.availability(*side);
         let own = writes.iter().filter(|write| side.has(write.server));
         let mut handled = Row::new("Writes", own.map(|write| write.item.clone()));
         let lost = handled.items.iter().rposition(|item| item.look == Look::Lost);
-        handled.shorten(WRITES_MAX, lost.unwrap_or(handled.items.len()));
+        let named = handled.items.iter().rposition(|item| Some(&item.text) == subject.as_ref());
+        handled.shorten(WRITES_MAX, named.or(lost).unwrap_or(handled.items.len()));
         let (title, badge) = match (sides.len(), past.cuts.is_empty()) {
             (1, _) => ("All servers".into(), "connected".into()),
             (_, true) => (format!("Side {letter}"), "reconnected".into()),
@@ -60,9 +63,11 @@ pub(super) fn figure(protocol: &Partition, past: &Past<'_, Partition>) -> Figure
         Policy::Majority | Policy::Witness | Policy::Fencing => "CAP in a partition: consistency first",
     };
     let figure =
-        Figure::new(title, FigureBody::Cards(Cards { cards: cards.collect(), footnote: String::new() }));
-    match harm(&cluster, &writes) {
-        Some(harm) => figure.warning(harm),
+        Figure::new(title, FigureBody::Cards(Cards { cards: cards.collect(), footnote: String::new() }))
+            .about(past.subject.clone());
+    match inconsistency(&cluster, &writes) {
+        Some(text) if writes.iter().any(|write| write.item.look == Look::Lost) => figure.warning(text),
+        Some(text) => figure.concluding(text),
         None => figure.concluding(summary(&cluster, &sides, &writes)),
     }
 }
@@ -143,23 +148,30 @@ fn writes(cluster: &Cluster<'_>, shown: &Cuts) -> Vec<PlacedWrite> {
     wishes.sort_by_key(|(_, wish)| wish.operation);
     let place = |(client, wish): (NodeId, &Wish)| {
         let own_side = server_of(cluster, shown, client);
-        let (server, look, remark) = match wish.answer {
+        let reply = past.messages.iter().rfind(|message| {
+            matches!(*message.msg, Msg::Accepted { number, .. } | Msg::Refused { number } if number == wish.operation.0)
+        });
+        // A server has decided as soon as it sends its reply.
+        let unheard = reply.filter(|_| wish.answer == Answer::None);
+        let answer = unheard.map_or(wish.answer, |reply| match *reply.msg {
+            Msg::Accepted { write, .. } => Answer::Accepted(write),
+            _ => Answer::Refused,
+        });
+        let (server, look, remark) = match answer {
             Answer::None => (own_side, Look::Faint, "no answer"),
-            Answer::Refused => {
-                let refuses =
-                    |msg: &Msg| matches!(msg, Msg::Refused { number } if *number == wish.operation.0);
-                let refusal = past.messages.iter().rfind(|message| refuses(&message.msg));
-                (refusal.map_or(own_side, |message| message.from), Look::Limited, "refused")
-            }
+            Answer::Refused => (reply.map_or(own_side, |reply| reply.from), Look::Limited, "refused"),
             Answer::Accepted(dot) => match truth.fate(dot) {
                 "lost" => (dot.by, Look::Lost, "accepted, lost"),
                 "replaced" => (dot.by, Look::Plain, "overwritten"),
                 _ => (dot.by, Look::Good, "accepted"),
             },
         };
-        let is_in_conflict = matches!(wish.answer, Answer::Accepted(dot) if truth.fate(dot) == "in conflict");
+        let is_in_conflict = matches!(answer, Answer::Accepted(dot) if truth.fate(dot) == "in conflict");
+        let delivery = unheard.map_or("", |reply| {
+            if reply.end.is_none() { ", reply on its way" } else { ", reply not received" }
+        });
         let item = Item::new(past.nodes.say(wish.dish), format!("from {}", past.name(client)));
-        PlacedWrite { server, item: item.marked(look, remark), is_in_conflict }
+        PlacedWrite { server, item: item.marked(look, format!("{remark}{delivery}")), is_in_conflict }
     };
     wishes.into_iter().map(place).collect()
 }
@@ -180,7 +192,7 @@ fn conflict(writes: &[PlacedWrite]) -> Option<String> {
 }
 
 /// Returns a sentence about split brain, or about acknowledged writes that are lost.
-fn harm(cluster: &Cluster<'_>, writes: &[PlacedWrite]) -> Option<String> {
+fn inconsistency(cluster: &Cluster<'_>, writes: &[PlacedWrite]) -> Option<String> {
     let lost: Vec<&PlacedWrite> = writes.iter().filter(|write| write.item.look == Look::Lost).collect();
     let loss = match lost[..] {
         [] => None,

@@ -1,17 +1,22 @@
 //! The figure: a write quorum and a read quorum as two sets over the replicas.
 
+mod annotations;
+mod copies;
 mod pair;
 mod rounds;
 
-use super::state::{Held, Replica, TOMBSTONE, Version};
-use super::{Disk, Part, Quorum};
+use super::Quorum;
+use super::state::{Held, TOMBSTONE, Version, value_phrase};
+pub(super) use annotations::{annotate, message_label};
+use copies::Forgotten;
 use pair::{Harm, Pair};
 use playground_engine::id::NodeId;
-use playground_engine::protocol::{Cell, Past, Tone};
+use playground_engine::protocol::{Past, Tone};
 use playground_engine::value::Say;
 use playground_engine::view::Status;
-use playground_engine::view::figure::sets::{Element, Set, SetMember, Sets, SizeRule};
-use playground_engine::view::figure::{Figure, FigureBody};
+use playground_engine::view::figure::Figure;
+use playground_engine::view::figure::sets::{Element, MarkedSets, Set, SetMember, Sets, SizeRule};
+pub(super) use rounds::subject;
 use rounds::{PastRound, clients};
 
 /// The steps in which the figure looks for rounds.
@@ -22,7 +27,7 @@ fn values(held: &Held, separator: &str) -> String {
     let name =
         |(value, _): &(u32, Version)| if *value == TOMBSTONE { "deleted".into() } else { value.to_string() };
     if held.0.is_empty() {
-        "0".into()
+        "nothing".into()
     } else {
         held.0.iter().map(name).collect::<Vec<String>>().join(separator)
     }
@@ -30,7 +35,7 @@ fn values(held: &Held, separator: &str) -> String {
 
 fn version_name(past: &Past<'_, Quorum>, version: &Version) -> String {
     match version.plain() {
-        Version::At(time, _) => format!("t={}", past.nodes.say(*time)),
+        Version::At(time, _) => format!("at {}", past.nodes.say(*time)),
         Version::Count(count, writer) => format!("v{count} by {}", past.name(*writer)),
         vector => format!("[{}]", past.nodes.say(vector.phrase())),
     }
@@ -42,7 +47,10 @@ fn members(round: Option<&PastRound>) -> Vec<SetMember> {
         let (note, short_note) = if round.stores {
             ("acknowledged".into(), "ack".into())
         } else {
-            (format!("replied {}", values(held, ", ")), values(held, ","))
+            (
+                format!("replied {}", values(held, ", ")),
+                if held.0.is_empty() { "–".into() } else { values(held, ",") },
+            )
         };
         SetMember { element: from.index(), note, short_note }
     };
@@ -51,8 +59,8 @@ fn members(round: Option<&PastRound>) -> Vec<SetMember> {
     members
 }
 
-fn write_set(past: &Past<'_, Quorum>, pair: &Pair<'_>, w: u8) -> Set {
-    let purpose = pair.write.map(|write| {
+fn write_set(past: &Past<'_, Quorum>, pair: &Pair<'_>, write: Option<&PastRound>, w: u8) -> Set {
+    let purpose = write.map(|write| {
         let (client, value) = (past.name(write.client), values(&write.held, ", "));
         match (write.is_of_read, write.held.is_deleted()) {
             (true, true) => format!("{client} writes back a tombstone"),
@@ -68,15 +76,17 @@ fn write_set(past: &Past<'_, Quorum>, pair: &Pair<'_>, w: u8) -> Set {
         tone: Tone::B,
         symbol: "W".into(),
         needed: w.into(),
-        members: members(pair.write),
+        members: members(write),
         harm: matches!(pair.harm, Some(Harm::Lost(_))).then(|| "lost write".into()),
     }
 }
 
-fn read_set(past: &Past<'_, Quorum>, pair: &Pair<'_>, r: u8) -> Set {
+fn read_set(past: &Past<'_, Quorum>, rounds: &[PastRound], pair: &Pair<'_>, r: u8) -> Set {
     let purpose = pair.read.map(|read| {
         let client = past.name(read.client);
+        let has_returned = rounds.iter().any(|own| own.operation == read.operation && own.has_returned);
         match (read.is_of_read, read.is_complete) {
+            (true, true) if !has_returned => format!("{client} found {}", values(&read.held, ", ")),
             (true, true) => format!("{client} reads {}", values(&read.held, ", ")),
             (true, false) => format!("{client} is reading"),
             (false, _) => format!("{client} queries versions"),
@@ -110,20 +120,40 @@ impl Quorum {
         let mut newest = Held::default();
         self.stores(past.nodes).for_each(|held| newest.merge(held));
         let servers = (0..self.n).map(NodeId::at).chain(self.stand_ins());
+        let forgotten = copies::forgotten(self, past);
+        let second = match pair.sibling {
+            Some(sibling) => write_set(past, &pair, pair.sibling, sibling.needed),
+            None => read_set(past, &rounds, &pair, r),
+        };
         let sets = Sets {
             rule: self.size_rule(past, &pair, [r, w]),
-            elements: servers.map(|id| self.element(past, id, &newest)).collect(),
-            sets: [write_set(past, &pair, w), read_set(past, &pair, r)],
+            elements: servers.map(|id| self.element(past, id, &newest, &forgotten)).collect(),
+            sets: [write_set(past, &pair, pair.write, w), second],
         };
         let replicas = if self.n == 1 { "replica" } else { "replicas" };
-        let figure =
-            Figure::new(format!("Quorums over N = {} {replicas} of x", self.n), FigureBody::Sets(sets));
+        let gone_back = || forgotten.iter().filter(|own| own.has_gone_back);
+        let harmed = gone_back().map(|own| own.node.index()).collect();
+        let body = MarkedSets::body(sets, copies::transfers(past, &rounds, &pair), harmed);
+        let mut drawn = [pair.write, pair.read, pair.sibling].into_iter().flatten().map(PastRound::subject);
+        let figure = Figure::new(format!("Quorums over N = {} {replicas} of x", self.n), body)
+            .about(drawn.find(|subject| *subject == past.subject).unwrap_or_default());
         let conclusion = pair.conclusion(self, past, [r, w]);
-        if pair.harm.is_some() { figure.warning(conclusion) } else { figure.concluding(conclusion) }
+        match gone_back().max_by_key(|own| Some(own.node) == past.actor()) {
+            _ if pair.harm.is_some() => figure.warning(conclusion),
+            Some(replica) => figure.warning(replica.warning(self, past)),
+            None => figure.concluding(copies::last_event(past).unwrap_or(conclusion)),
+        }
     }
 
     fn size_rule(&self, past: &Past<'_, Self>, pair: &Pair<'_>, [r, w]: [u8; 2]) -> SizeRule {
         let (sign, meaning) = match (self.meet(r, w), self.stand_ins().next()) {
+            (true, _) if pair.read.is_some_and(|read| read.is_complete && read.replies.len() < r.into()) => {
+                (">", "but the read did not wait for R")
+            }
+            (true, _) if matches!(pair.harm, Some(Harm::WentBack(_))) => {
+                (">", "but that covers only completed writes")
+            }
+            (true, None) if pair.harm.is_some() => (">", "but overlap is not enough"),
             (true, None) => (">", "overlap is guaranteed"),
             (true, Some(_)) => (">", "but quorums may be sloppy"),
             (false, _) => ("≤", "overlap not guaranteed"),
@@ -142,36 +172,37 @@ impl Quorum {
         }
     }
 
-    fn element(&self, past: &Past<'_, Self>, id: NodeId, newest: &Held) -> Element {
+    fn element(&self, past: &Past<'_, Self>, id: NodeId, newest: &Held, forgotten: &[Forgotten]) -> Element {
         let held = self.store(past.nodes, id);
         let is_replica = self.is_home(id);
         // An empty replica may have purged a tombstone that was newer than anything left.
         let may_have_purged = self.purge_us > 0 && held.0.is_empty();
         let is_behind = is_replica && !held.covers(newest) && !may_have_purged;
-        let hint = match past.nodes.cell(id) {
-            Cell::Up(Part::Replica(Replica { owes, .. }))
-            | Cell::Down(Disk::Replica(Replica { owes, .. })) => Some(*owes).filter(|owes| !owes.is_empty()),
-            _ => None,
-        };
+        let hint =
+            copies::replica_in(past.nodes.cell(id)).map(|own| own.owes).filter(|owes| !owes.is_empty());
         let state = past.statuses.get(id.index()).copied().unwrap_or(Status::Up);
-        let status = match (state, hint) {
-            (Status::Crashed, _) => "crashed".into(),
-            (Status::Paused, _) => "paused".into(),
-            (_, Some(owes)) => format!("hint for {}", past.nodes.say(owes)),
+        let status = match (state, hint, forgotten.iter().find(|own| own.node == id)) {
+            (Status::Crashed, ..) => "crashed".into(),
+            (Status::Paused, ..) => "paused".into(),
+            (_, Some(owes), _) => format!("hint for {}", past.nodes.say(owes)),
+            (.., Some(own)) if own.has_gone_back => format!("was {}", values(&own.held, ", ")),
+            (.., Some(_)) => "purged".into(),
             _ if !is_replica => "stand-in".into(),
             _ if is_behind => "out of date".into(),
             _ if held.0.len() > 1 => "siblings".into(),
             _ if held.is_deleted() => "tombstone".into(),
             _ => String::new(),
         };
-        let versions: Vec<_> = held.0.iter().map(|(_, version)| version_name(past, version)).collect();
-        Element {
-            name: past.name(id),
-            value: if is_replica || !held.0.is_empty() { values(held, ", ") } else { "–".into() },
-            detail: if is_replica && versions.is_empty() { "no version".into() } else { versions.join(" ") },
-            status,
-            is_behind,
-            is_down: state == Status::Crashed,
-        }
+        let (value, detail) = match &held.0[..] {
+            [] => ("–".into(), if is_replica { "no value" } else { "" }.into()),
+            [(_, version)] => (values(held, ""), version_name(past, version)),
+            siblings => {
+                let line = |(value, version): &(u32, Version)| {
+                    format!("{} {}", past.nodes.say(value_phrase(*value)), version_name(past, version))
+                };
+                (siblings.iter().map(line).collect::<Vec<_>>().join("\n"), String::new())
+            }
+        };
+        Element { name: past.name(id), value, detail, status, is_behind, is_down: state == Status::Crashed }
     }
 }

@@ -2,7 +2,7 @@
 
 use super::super::state::{Held, TOMBSTONE};
 use super::super::{Quorum, Versions};
-use super::rounds::{PastRound, clients};
+use super::rounds::{PastRound, in_focus};
 use super::values;
 use playground_engine::protocol::Past;
 use playground_engine::toolkit::servers::ServerSet;
@@ -20,12 +20,16 @@ pub(super) enum Harm<'a> {
     Lost(&'a PastRound),
 }
 
-/// A store round and a query round. The one that was active last is in focus.
+/// A store round and a query round. One of them belongs to the step's subject, and is in focus.
 #[derive(Default)]
 pub(super) struct Pair<'a> {
     pub(super) write: Option<&'a PastRound>,
     pub(super) read: Option<&'a PastRound>,
     pub(super) harm: Option<Harm<'a>>,
+    /// A later write whose version is concurrent with that of `write`. It takes the place of the read.
+    pub(super) sibling: Option<&'a PastRound>,
+    /// The write-back of `read`, if `write` is another round.
+    pub(super) write_back: Option<&'a PastRound>,
     is_read_in_focus: bool,
 }
 
@@ -40,37 +44,46 @@ fn write_name(value: u32) -> String {
 }
 
 /// Returns what a read returns, as the object of a sentence.
-fn result(held: &Held) -> String {
+pub(super) fn result(held: &Held) -> String {
     match held.0.len() {
         _ if held.is_deleted() => "“deleted”".into(),
-        0 | 1 => values(held, ""),
+        0 => "the initial value 0".into(),
+        1 => values(held, ""),
         _ => format!("the siblings {}", values(held, " and ")),
     }
 }
 
 impl<'a> Pair<'a> {
     pub(super) fn choose(quorum: &Quorum, past: &Past<'_, Quorum>, rounds: &'a [PastRound]) -> Self {
-        let clients = clients(past);
-        // A read with an R that its client no longer uses would contradict the formula.
-        let is_current =
-            |read: &PastRound| clients.iter().all(|(id, own)| *id != read.client || own.r == read.needed);
-        let last = latest(rounds.iter());
-        if let Some(read) = last.filter(|round| !round.stores && is_current(round)) {
-            return Self::for_read(quorum, past, rounds, read);
+        let Some(focus) = in_focus(past, rounds) else { return Self::default() };
+        if !focus.stores {
+            return Self::for_read(quorum, past, rounds, focus);
         }
-        let Some(write) = latest(rounds.iter().filter(|round| round.stores)) else { return Self::default() };
-        let queries = || rounds.iter().filter(|round| !round.stores && is_current(round));
+        let write = focus;
+        let queries = || rounds.iter().filter(|round| !round.stores && !round.is_outdated(past));
         let own = queries().find(|query| query.operation == write.operation);
-        let concurrent =
-            || latest(queries().filter(|query| !query.precedes(write) && !write.precedes(query)));
-        let pair = own.or_else(concurrent).map(|read| Self::for_read(quorum, past, rounds, read));
-        // Until its write-back is acknowledged by someone, an ABD read is compared with the write that it had to find.
-        let is_new_write_back = write.is_of_read && write.replies.is_empty();
-        let read = match pair {
-            Some(pair) if own.is_some() && (pair.harm.is_some() || is_new_write_back) => return pair,
-            Some(pair) if pair.harm.is_none() => pair.read,
-            _ => None,
+        let last = || latest(queries().filter(|query| query.is_of_read && !query.precedes(write)));
+        let read = if write.is_of_read { own } else { last() };
+        if let Some(pair) = read.map(|read| Self::for_read(quorum, past, rounds, read)) {
+            // ABD's argument is the overlap with an earlier quorum of the same value. Without one, the write-back forms the first.
+            let has_earlier = pair
+                .write
+                .zip(own)
+                .is_some_and(|(earlier, own)| earlier.precedes(own) && earlier.held == own.held);
+            if write.is_of_read && (has_earlier || pair.harm.is_some()) {
+                return Self { write_back: Some(write), ..pair };
+            }
+            if pair.write.is_some_and(|paired| paired.operation == write.operation) {
+                return Self { is_read_in_focus: pair.harm.is_some(), ..pair };
+            }
+        }
+        let is_sibling = |other: &&PastRound| {
+            other.is_write() && !other.held.covers(&write.held) && !write.held.covers(&other.held)
         };
+        if let Some(other) = rounds.iter().rfind(is_sibling) {
+            let (first, second) = if other.began < write.began { (other, write) } else { (write, other) };
+            return Self { write: Some(first), sibling: Some(second), ..Self::default() };
+        }
         let wins = |earlier: &&PastRound| {
             earlier.is_write()
                 && earlier.precedes(own.unwrap_or(write))
@@ -79,7 +92,7 @@ impl<'a> Pair<'a> {
                 && quorum.stores(past.nodes).any(|store| *store == earlier.held)
         };
         let winner = rounds.iter().rfind(wins).filter(|_| write.is_write() && write.is_complete);
-        Self { write: Some(write), read, harm: winner.map(Harm::Lost), is_read_in_focus: false }
+        Self { write: Some(write), read: own, harm: winner.map(Harm::Lost), ..Self::default() }
     }
 
     /// Pairs a query with the write that it missed, else a concurrent write that it saw, else the last write before it.
@@ -89,7 +102,8 @@ impl<'a> Pair<'a> {
         rounds: &'a [PastRound],
         read: &'a PastRound,
     ) -> Self {
-        let pair = |write, harm| Self { write, read: Some(read), harm, is_read_in_focus: true };
+        let pair =
+            |write, harm| Self { write, read: Some(read), harm, is_read_in_focus: true, ..Self::default() };
         let stores = || rounds.iter().filter(|round| round.stores && round.operation != read.operation);
         let earlier_writes = || stores().filter(|round| round.is_write() && round.precedes(read));
         let has_returned =
@@ -124,7 +138,21 @@ impl<'a> Pair<'a> {
                     && !read.held.covers(&other.held)
                     && lacks(other.held.shown())
             };
-            if let Some(other) = rounds.iter().rfind(saw_more).filter(|_| quorum.versions == Versions::Abd) {
+            // Versions need not follow the order of the writes, so the older value must be known to have come first.
+            let came_first = |other: &PastRound| {
+                let ended_before = |round: &PastRound| round.has_returned && round.precedes(other);
+                let is_written_again = stores().any(|write| {
+                    !lacks(write.held.shown()) && write.held != read.held && !ended_before(write)
+                });
+                !is_written_again
+                    && (read.held.0.is_empty()
+                        || rounds.iter().any(|round| round.held == read.held && ended_before(round)))
+            };
+            let is_checked = past.ghost.answers.is_inversion && past.actor() == Some(read.client);
+            let is_inversion = |other: &&PastRound| {
+                quorum.versions == Versions::Abd || is_checked || other.held.0.len() == 1 && came_first(other)
+            };
+            if let Some(other) = rounds.iter().rfind(saw_more).filter(is_inversion) {
                 return pair(
                     latest(stores().filter(|write| write.held == other.held)),
                     Some(Harm::WentBack(other)),
@@ -134,14 +162,26 @@ impl<'a> Pair<'a> {
         let before = latest(stores().filter(|write| write.precedes(read)));
         let is_seen = |write: &&PastRound| {
             !write.precedes(read)
+                && !read.precedes(write)
                 && write.held == read.held
                 && before.is_none_or(|before| !before.held.covers(&write.held))
         };
-        pair(latest(stores().filter(is_seen)).or(before).or_else(|| latest(stores())), None)
+        pair(
+            latest(stores().filter(is_seen))
+                .or(before)
+                .or_else(|| latest(stores().filter(|write| !read.precedes(write)))),
+            None,
+        )
     }
 
     /// Returns the sentence under the figure. `r` and `w` are the numbers in force.
     pub(super) fn conclusion(&self, quorum: &Quorum, past: &Past<'_, Quorum>, [r, w]: [u8; 2]) -> String {
+        if let Some((first, second)) = self.write.zip(self.sibling) {
+            let [first, second] = [first, second].map(|write| result(&write.held));
+            return format!(
+                "Neither writer had seen the other’s write, so {first} and {second} are siblings: neither replaces the other."
+            );
+        }
         match (self.write, self.read) {
             (_, Some(read)) if self.is_read_in_focus => self.read_conclusion(past, read),
             (Some(write), _) => self.write_conclusion(quorum, past, write, r),
@@ -204,6 +244,16 @@ impl<'a> Pair<'a> {
             .filter(|from| self.write.is_some_and(|write| write.has(*from)));
         let shared = shared.fold(ServerSet::default(), ServerSet::with);
         let names = past.nodes.say(shared);
+        let outcome = match self.write_back {
+            Some(round) if round.is_complete => format!("It has written {value} back, and returns it."),
+            Some(round) => format!(
+                "Before returning, it writes {value} back: {} of {} acknowledged.",
+                round.replies.len(),
+                round.needed
+            ),
+            None if read.has_returned => format!("It reads {value}."),
+            None => format!("It found {value}."),
+        };
         match (self.harm, self.write) {
             (Some(Harm::Missed(missed)), write) => {
                 let cause = match write {
@@ -238,16 +288,18 @@ impl<'a> Pair<'a> {
             }
             (_, Some(write)) if read.held.covers(&write.held) && shared.is_empty() => {
                 format!(
-                    "The quorums do not overlap. {client} reads {value} only because it had spread beyond this write quorum."
+                    "The quorums do not overlap. {client} finds {value} only because it had spread beyond this write quorum."
                 )
             }
             (_, Some(write)) if read.held.covers(&write.held) => {
-                format!(
-                    "The quorums overlap in {names}, so {client} does not miss {}. It reads {value}.",
+                let name = if write.is_of_read {
+                    format!("the write-back of {}", past.name(write.client))
+                } else {
                     write_name(write.held.shown())
-                )
+                };
+                format!("The quorums overlap in {names}, so {client} does not miss {name}. {outcome}")
             }
-            _ => format!("{client} has a read quorum, and reads {value}."),
+            _ => format!("{client} has {} of {} replies. {outcome}", read.replies.len(), read.needed),
         }
     }
 }

@@ -2,15 +2,18 @@
 
 use super::super::message::Msg;
 use super::super::state::{Client, Held, Round};
-use super::super::{Part, Quorum};
+use super::super::{Part, Quorum, rules};
 use playground_engine::id::{NodeId, OperationId};
 use playground_engine::protocol::{Cell, Past, PastStep};
 use playground_engine::toolkit::registers::Call;
+use playground_engine::view::StepSubject;
 
 /// A round with the replies that counted towards its quorum. Late replies are left out.
 pub(super) struct PastRound {
     pub(super) client: NodeId,
     pub(super) operation: OperationId,
+    /// Its number among the client's rounds.
+    pub(super) number: u32,
     /// Whether the operation is a read. In ABD, reads and writes each have a query round and a store round.
     pub(super) is_of_read: bool,
     pub(super) stores: bool,
@@ -34,6 +37,7 @@ impl PastRound {
         let mut new = Self {
             client: id,
             operation: round.wish.0,
+            number: round.number,
             is_of_read: matches!(round.wish.1, Call::Get { .. }),
             stores: round.stores,
             held: round.held.clone(),
@@ -56,6 +60,16 @@ impl PastRound {
 
     fn is(&self, round: &Round) -> bool {
         (self.operation, self.stores) == (round.wish.0, round.stores)
+    }
+
+    /// Returns the subject that names its operation.
+    pub(super) fn subject(&self) -> StepSubject {
+        StepSubject::new("client", self.client).and("operation", self.operation)
+    }
+
+    /// Returns whether it is a query with an R that its client no longer uses, and so would contradict the formula.
+    pub(super) fn is_outdated(&self, past: &Past<'_, Quorum>) -> bool {
+        !self.stores && client_in(past.nodes.cell(self.client)).is_some_and(|client| client.r != self.needed)
     }
 
     pub(super) fn has(&self, node: NodeId) -> bool {
@@ -85,7 +99,7 @@ pub(super) fn clients<'a>(past: &Past<'a, Quorum>) -> Vec<(NodeId, &'a Client)> 
 /// Returns the rounds that are complete or still open, oldest first. A round that a crash ended is left out.
 pub(super) fn recent(past: &Past<'_, Quorum>) -> Vec<PastRound> {
     let mut rounds = vec![];
-    past.steps.iter().for_each(|step| follow(&mut rounds, past, step));
+    past.steps.iter().for_each(|step| follow(&mut rounds, step));
     let clients = clients(past);
     let open = || clients.iter().filter_map(|(id, client)| Some((*id, *client, client.round.as_ref()?)));
     rounds.retain(|known| known.is_complete || open().any(|(_, _, round)| known.is(round)));
@@ -98,7 +112,7 @@ pub(super) fn recent(past: &Past<'_, Quorum>) -> Vec<PastRound> {
 }
 
 /// Updates the rounds with one step.
-fn follow(rounds: &mut Vec<PastRound>, past: &Past<'_, Quorum>, step: &PastStep<Quorum>) {
+fn follow(rounds: &mut Vec<PastRound>, step: &PastStep<Quorum>) {
     let Some(change) = &step.change else { return };
     let Some(client) = client_in(&*change.after) else { return };
     let before = client_in(&*change.before).and_then(|client| client.round.as_ref());
@@ -116,7 +130,7 @@ fn follow(rounds: &mut Vec<PastRound>, past: &Past<'_, Quorum>, step: &PastStep<
         } else {
             let done = client.done.as_ref().filter(|done| known.is(done));
             // The message comes first, because read repair has already changed the replies in the client's state.
-            if let Some(reply) = delivered_reply(past, step).or_else(|| done?.answers.last().cloned()) {
+            if let Some(reply) = delivered_reply(step).or_else(|| done?.answers.last().cloned()) {
                 known.count(reply, step.step);
                 (known.is_complete, known.has_returned) = (true, done.is_some());
             }
@@ -128,11 +142,47 @@ fn follow(rounds: &mut Vec<PastRound>, past: &Past<'_, Quorum>, step: &PastStep<
     }
 }
 
-fn delivered_reply(past: &Past<'_, Quorum>, step: &PastStep<Quorum>) -> Option<(NodeId, Held)> {
-    let message = past.message(step.delivered?)?;
-    match &*message.msg {
-        Msg::Tell { held, .. } => Some((message.from, held.clone())),
-        Msg::Stored { .. } => Some((message.from, Held::default())),
+fn delivered_reply(step: &PastStep<Quorum>) -> Option<(NodeId, Held)> {
+    let (from, _, msg) = step.message.as_ref()?;
+    match &**msg {
+        Msg::Tell { held, .. } => Some((*from, held.clone())),
+        Msg::Stored { .. } => Some((*from, Held::default())),
         _ => None,
     }
+}
+
+/// Returns the operation of the last step that belongs to one.
+pub(in crate::quorum) fn subject(past: &Past<'_, Quorum>) -> StepSubject {
+    let mut rounds = recent(past);
+    rounds.retain(|round| !round.is_outdated(past));
+    let round = past.steps.iter().rev().find_map(|step| round_of(past, &rounds, step));
+    round.or(rounds.last()).map(PastRound::subject).unwrap_or_default()
+}
+
+/// Returns the last round of the step's subject.
+pub(super) fn in_focus<'a>(past: &Past<'_, Quorum>, rounds: &'a [PastRound]) -> Option<&'a PastRound> {
+    rounds.iter().rfind(|round| Some(round.operation.into()) == past.subject.value("operation"))
+}
+
+/// Returns the round that a step belongs to. A repair belongs to the read that sent it, and a hint to the write that left it.
+fn round_of<'a>(
+    past: &Past<'_, Quorum>,
+    rounds: &'a [PastRound],
+    step: &PastStep<Quorum>,
+) -> Option<&'a PastRound> {
+    // Neither a lost message nor a reply that is no longer needed changes an operation.
+    if step.rules.iter().all(|rule| *rule == rules::HAS_ENOUGH.words.id) {
+        return None;
+    }
+    let sent = || past.messages.iter().rfind(|message| message.sent_step == step.step);
+    let (from, to, msg) =
+        step.message.clone().or_else(|| sent().map(|sent| (sent.from, sent.to, sent.msg.clone())))?;
+    let sent_step = step.delivered.and_then(|id| past.message(id)).map_or(step.step, |own| own.sent_step);
+    rounds.iter().rfind(|round| match &*msg {
+        Msg::Ask { number } | Msg::Store { number, .. } => (round.client, round.number) == (from, *number),
+        Msg::Tell { number, .. } | Msg::Stored { number } => (round.client, round.number) == (to, *number),
+        Msg::Repair { .. } => round.client == from && round.has_returned && round.active <= sent_step,
+        Msg::Hand { held } => round.is_write() && held.0.iter().any(|own| round.held.0.contains(own)),
+        Msg::Taken { .. } => round.is_write() && round.has(to),
+    })
 }

@@ -1,0 +1,60 @@
+//! The subject of a step, the cards of the topology, and the labels of messages.
+
+use super::Gossip;
+use super::message::Msg;
+use super::state::{Known, Node, Topic};
+use playground_engine::protocol::{Cell, Past, Tone};
+use playground_engine::value::{Phrase, Say};
+use playground_engine::view::{Annotations, Epoch, Rank, StepSubject};
+
+/// The label of the topic in a subject.
+const TOPIC: &str = "update on";
+
+fn known(cell: &Cell<Node, [Known; 3]>, topic: Topic) -> Known {
+    let (Cell::Up(Node { known, .. }) | Cell::Down(known)) = cell;
+    known[topic as usize]
+}
+
+/// Returns the highest version of a topic that a node has.
+fn newest(past: &Past<'_, Gossip>, topic: Topic) -> u32 {
+    past.nodes.iter().map(|(_, cell)| known(cell, topic).version).max().unwrap_or(0)
+}
+
+/// Returns the topic that the sentence names, or else that of the newest update.
+pub(super) fn subject(past: &Past<'_, Gossip>) -> StepSubject {
+    let latest = || Topic::ALL.iter().rev().copied().max_by_key(|topic| newest(past, *topic)).into();
+    StepSubject::new(TOPIC, past.reason.and_then(|why| why.value("topic")).unwrap_or_else(latest))
+}
+
+/// Shows what each node knows about the subject's topic.
+pub(super) fn annotate(past: &Past<'_, Gossip>, annotations: &mut Annotations) {
+    let Some(&topic) = Topic::ALL.iter().find(|topic| past.subject.value(TOPIC) == Some((**topic).into()))
+    else {
+        return;
+    };
+    let newest = newest(past, topic);
+    for (id, cell) in past.nodes.iter() {
+        let Known { version, news, .. } = known(cell, topic);
+        let card = annotations.card(id);
+        card.rank = Rank::Plain;
+        card.epoch = news.map(|_| Epoch::new(format!("version {version}"), Some(Tone::A), version < newest));
+        card.value = match (past.nodes.state(id).map_or(0, |node| node.claims[topic as usize]), news) {
+            (claimed, _) if claimed > version => format!("claims version {claimed}"),
+            (_, Some(news)) => past.nodes.say((topic, ": ", news)),
+            (_, None) => String::new(),
+        };
+    }
+}
+
+pub(super) fn message_label(msg: &Msg) -> Phrase {
+    let (name, news) = match msg {
+        Msg::Know { .. } => return "I know".phrase(),
+        Msg::Ask { .. } => return "any news?".phrase(),
+        Msg::Tell { news } => ("push ", news),
+        Msg::Answer { news } => ("news: ", news),
+    };
+    match &news[..] {
+        [only] => (name, only.news.phrase()).phrase(),
+        _ => (name, news.len(), " updates").phrase(),
+    }
+}

@@ -1,0 +1,112 @@
+//! The subject of a step, the cards of the topology, and the labels of messages.
+
+use super::message::Msg;
+use super::properties::disk_of;
+use super::state::{Answer, Client, Office, Server};
+use super::writes::Writes;
+use super::{Part, Partition, Policy};
+use playground_engine::id::NodeId;
+use playground_engine::protocol::{Cell, Past, Tone};
+use playground_engine::trace::Why;
+use playground_engine::value::{Phrase, Say};
+use playground_engine::view::{Annotations, Counter, Epoch, Rank, StepSubject};
+
+/// The label of a write's value in a subject.
+pub(super) const WRITE: &str = "write of";
+
+/// Returns the write that a sentence has named last.
+pub(super) fn subject(past: &Past<'_, Partition>) -> StepSubject {
+    let dish = |why: &Why| why.value("dish").or(why.value("lost"));
+    let earlier = || past.steps.iter().rev().find_map(|step| step.reasons.iter().find_map(dish));
+    past.reason
+        .as_ref()
+        .and_then(dish)
+        .or_else(earlier)
+        .map(|dish| StepSubject::new(WRITE, dish))
+        .unwrap_or_default()
+}
+
+pub(super) fn annotate(protocol: &Partition, past: &Past<'_, Partition>, annotations: &mut Annotations) {
+    let server = |id| past.nodes.playing::<Box<Server>>(id);
+    let leaders = protocol.servers().iter().filter_map(server).filter(|server| server.leads());
+    // Where every side may write, a later epoch does not end an earlier one.
+    let newest =
+        leaders.map(|leader| leader.disk.epoch).max().filter(|_| protocol.policy != Policy::EverySide);
+    for (id, _) in past.nodes.iter() {
+        let card = annotations.card(id);
+        card.value = past
+            .nodes
+            .playing::<Client>(id)
+            .map(|client| past.nodes.say(activity(client)))
+            .unwrap_or_default();
+        card.counters = server(id).and_then(|server| counter(protocol, server)).into_iter().collect();
+        if protocol.servers().has(id) && server(id).is_none() {
+            let (role, rank) = if has_crashed_as_leader(past, id) {
+                ("leader", Rank::Leads)
+            } else {
+                ("follower", Rank::Plain)
+            };
+            (card.role, card.rank) = (role.into(), rank);
+        }
+        let Some(disk) = disk_of(past.nodes, id).filter(|_| protocol.members().has(id)) else { continue };
+        let text = past.nodes.say(("epoch ", disk.epoch));
+        card.epoch = (disk.epoch.round > 0).then(|| Epoch::new(text, None, Some(disk.epoch) < newest));
+        if !protocol.is_witness(id) {
+            card.value = past.nodes.say(("has ", brief(&disk.writes)));
+        }
+    }
+}
+
+fn has_crashed_as_leader(past: &Past<'_, Partition>, id: NodeId) -> bool {
+    let mut changes = past.steps.iter().filter_map(|step| step.change.as_ref());
+    let crash = changes.rfind(|change| change.node == id && matches!(*change.before, Cell::Up(_)));
+    crash.is_some_and(|crash| matches!(&*crash.before, Cell::Up(Part::Server(server)) if server.leads()))
+}
+
+/// Counts a candidate's votes, or the copies of a leader's oldest pending write.
+fn counter(protocol: &Partition, server: &Server) -> Option<Counter> {
+    let (what, voters, subject) = match &server.office {
+        Office::Asks { yes, .. } => ("votes", *yes, StepSubject::new("epoch", server.disk.epoch)),
+        Office::Leads { pending, .. } => {
+            pending.first().map(|write| ("copies", write.stored, StepSubject::new(WRITE, write.dish)))?
+        }
+        Office::None => return None,
+    };
+    let counter = Counter::new(what, voters.and(protocol.voters()).iter().collect(), protocol.needed());
+    (counter.count < counter.needed).then(|| counter.about(subject, Tone::A))
+}
+
+/// Returns what a client knows of its last write.
+fn activity(client: &Client) -> Phrase {
+    let Some(wish) = client.wishes.last() else { return "".phrase() };
+    let (before, after) = match wish.answer {
+        Answer::None if client.open.is_some() => ("writing ", "…"),
+        Answer::None => ("", ": no answer"),
+        Answer::Accepted(_) => ("", " accepted"),
+        Answer::Refused => ("", " refused"),
+    };
+    (before, wish.dish, after).phrase()
+}
+
+/// Returns a copy in a word or two.
+fn brief(writes: &Writes) -> Phrase {
+    match writes.kept().count() {
+        0 => "no value".phrase(),
+        1 | 2 => writes.phrase(),
+        count => (count, " siblings").phrase(),
+    }
+}
+
+pub(super) fn message_label(msg: &Msg) -> Phrase {
+    match msg {
+        Msg::Alive { .. } => "heartbeat",
+        Msg::Claim { .. } => "vote?",
+        Msg::Store { writes, .. } => return ("store ", brief(writes)).phrase(),
+        Msg::Yes { .. } => "yes",
+        Msg::No { .. } => "no",
+        Msg::Put { dish, .. } => return ("write ", dish.phrase()).phrase(),
+        Msg::Accepted { .. } => "accepted",
+        Msg::Refused { .. } => "refused",
+    }
+    .phrase()
+}

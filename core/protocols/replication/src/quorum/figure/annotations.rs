@@ -1,0 +1,88 @@
+//! The cards of the topology, ABD's phases, and the labels of messages.
+
+use super::rounds::{self, PastRound, clients};
+use super::values;
+use crate::quorum::message::Msg;
+use crate::quorum::state::{Client, Held, TOMBSTONE};
+use crate::quorum::{Quorum, Versions};
+use playground_engine::protocol::{Past, Tone};
+use playground_engine::toolkit::registers::Call;
+use playground_engine::value::{Phrase, Say};
+use playground_engine::view::{Annotations, Counter, NodeCard, PhaseTrack, StepSubject};
+
+pub(in crate::quorum) fn annotate(quorum: &Quorum, past: &Past<'_, Quorum>, annotations: &mut Annotations) {
+    for (id, _) in past.nodes.iter() {
+        let (card, held) = (annotations.card(id), quorum.store(past.nodes, id));
+        if quorum.client_at(id).is_some() {
+            *card = NodeCard::new("client");
+            continue;
+        }
+        card.value = match (quorum.is_home(id), held.0.is_empty()) {
+            (true, true) => "no value".into(),
+            (true, false) if held.is_deleted() => "x is deleted".into(),
+            (true, false) => format!("x = {}", brief(held)),
+            (false, true) => "no hint".into(),
+            (false, false) => format!("hint: {}", brief(held)),
+        };
+    }
+    for (id, client) in clients(past) {
+        annotations.card(id).value = activity(client);
+    }
+    let rounds = rounds::recent(past);
+    // A round that has just begun replaces the one that its client has just completed.
+    for round in rounds.iter().filter(|round| !round.is_complete || round.active == past.step) {
+        let (what, tone) = if round.stores { ("acks", Tone::B) } else { ("replies", Tone::A) };
+        let counter =
+            Counter::new(what, round.replies.iter().map(|(from, _)| *from).collect(), round.needed.into());
+        annotations.card(round.client).counters =
+            vec![counter.about(StepSubject::new("client", round.client), tone)];
+    }
+    let focus = rounds::in_focus(past, &rounds).filter(|_| quorum.versions == Versions::Abd);
+    annotations.phases = focus.map(|round| phases(quorum, past, round));
+}
+
+fn phases(quorum: &Quorum, past: &Past<'_, Quorum>, round: &PastRound) -> PhaseTrack {
+    let (operation, phases): (_, &[_]) = match (round.is_of_read, quorum.skips_write_back) {
+        (true, true) => ("read", &["query", "returned"]),
+        (true, false) => ("read", &["query", "write-back", "returned"]),
+        (false, _) => ("write", &["query", "write", "returned"]),
+    };
+    let current = Some(usize::from(round.stores) + usize::from(round.has_returned));
+    PhaseTrack { title: format!("{}’s {operation}", past.name(round.client)), phases, current }
+}
+
+/// Returns a client's pending operation, or else its last result.
+fn activity(client: &Client) -> String {
+    let Some(round) = client.round.as_ref().or(client.done.as_ref()) else { return String::new() };
+    match (round.wish.1, client.round.is_some()) {
+        (Call::Put { value: TOMBSTONE, .. }, true) => "deleting x…".into(),
+        (Call::Put { value: TOMBSTONE, .. }, false) => "deleted x".into(),
+        (Call::Put { value, .. }, true) => format!("writing {value}…"),
+        (Call::Put { value, .. }, false) => format!("wrote {value}"),
+        (_, true) if round.stores => "writing back…".into(),
+        (_, true) => "reading…".into(),
+        (_, false) => format!("read {}", brief(&round.held)),
+    }
+}
+
+/// Returns a copy in a word or two.
+pub(super) fn brief(held: &Held) -> String {
+    match held.0.len() {
+        _ if held.is_deleted() => "tombstone".into(),
+        0..=2 => values(held, ", "),
+        count => format!("{count} siblings"),
+    }
+}
+
+pub(in crate::quorum) fn message_label(msg: &Msg) -> Phrase {
+    let (name, held) = match msg {
+        Msg::Ask { .. } => return "read?".phrase(),
+        Msg::Stored { .. } => return "ack".phrase(),
+        Msg::Taken { .. } => return "handoff ack".phrase(),
+        Msg::Tell { held, .. } => ("has ", held),
+        Msg::Store { held, .. } => ("write ", held),
+        Msg::Repair { held } => ("repair ", held),
+        Msg::Hand { held } => ("handoff ", held),
+    };
+    (name, brief(held)).phrase()
+}
