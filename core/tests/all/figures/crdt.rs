@@ -37,7 +37,13 @@ fn last_writer_wins_shows_the_concurrent_write_as_lost() {
 #[test]
 fn a_merge_that_is_not_idempotent_is_shown_before_it_has_done_harm() {
     let figure = &figures_at("crdt", "twin-add-up", 1)[0];
-    assert_eq!(figure.body.describe()[2], "If merged with itself: 2 (must not change)");
+    assert_eq!(figure.body.describe()[2], "If merged with itself: 2 (should stay 1)");
     assert_eq!(figure.conclusion, "Merging r1 with itself must change nothing, but would turn 1 into 2.");
     assert!(figure.is_harmful);
+}
+
+#[test]
+fn replicas_that_converge_on_a_removed_element_get_a_warning() {
+    let figure = &figures_at("crdt", "twin-plain-remove", 10)[0];
+    assert_eq!(figure.conclusion, "A merge that brought no new update has changed r2 to {milk}.");
 }

@@ -31,3 +31,10 @@ fn a_write_that_the_new_primary_lacks_is_marked_as_lost() {
     assert_eq!(figure.conclusion, "The write x ← 7 was acknowledged to c1, and is lost.");
     assert!(figure.is_harmful);
 }
+
+#[test]
+fn a_backup_whose_log_leaves_that_of_its_primary_is_harm() {
+    let figure = figures_at("primary-backup", "twin-no-numbers", 36).remove(0);
+    assert_eq!(figure.conclusion, "From entry 2 on, the log of n2 differs from that of its primary n1.");
+    assert!(figure.is_harmful);
+}

@@ -197,6 +197,16 @@ fn a_purged_key_has_no_value_and_its_return_is_harm() {
     assert_eq!(figure.body.describe()[1..3], ["n1: –, no value, purged", "n2: 20, at 1 µs, was deleted"]);
     assert_eq!(
         quorums(&figure)[1],
-        "Read quorum (c2 reads 20, stale read): 2 of R = 2, n1 replied nothing, n2 replied 20"
+        "Read quorum (c2 reads 20, stale read): 2 of R = 2, n1 had no value, n2 replied 20"
+    );
+}
+
+#[test]
+fn a_handoff_is_drawn_with_what_became_of_it() {
+    let figure = figure("tombstone", 26);
+    assert_eq!(figure.body.describe().pop().unwrap(), "s1: handoff 20 to n2, delivered");
+    assert_eq!(
+        figure.conclusion,
+        "Hinted handoff: n2 has ignored 20 from s1, because its tombstone is newer."
     );
 }

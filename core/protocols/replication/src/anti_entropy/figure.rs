@@ -191,7 +191,9 @@ fn progress(
         };
     };
     let (initiator, peer) = (past.name(*initiator), past.name(walk.peer));
+    let has_skipped = past.steps.last().is_some_and(|step| step.rules.contains(&rules::SKIPS.words.id));
     match walk.open[..] {
+        _ if has_skipped => format!("{initiator} has skipped a subtree whose hashes differ."),
         [] if different > 0 => {
             format!("The comparison has ended, but {one} and {other} still disagree on {}.", keys(different))
         }
@@ -208,6 +210,6 @@ fn progress(
                 "At the leaves, {initiator} and {peer} exchange only the key ranges whose hashes differed."
             )
         }
-        _ => format!("{initiator} descends only where the hashes differ, and skips equal subtrees."),
+        _ => format!("{initiator} descends only where the hashes differ."),
     }
 }

@@ -51,7 +51,8 @@ fn card(protocol: &Crdt, past: &Past<'_, Crdt>, replicas: &[Snapshot<'_>], own: 
     let mut rows = rows(protocol, past, own);
     let faulty = faulty_merge(protocol, past, replicas, own);
     if let Some((other, value)) = &faulty {
-        let item = Item::new(value, "").marked(Look::Limited, "must not change");
+        let item = Item::new(value, "")
+            .marked(Look::Limited, format!("should stay {}", shape::value(past.nodes, &own.data)));
         rows.push(Row::new(format!("If merged with {other}"), [item]));
     }
     let (condition, mood) = match missing_updates(replicas, own) {
@@ -198,6 +199,12 @@ fn harm(protocol: &Crdt, past: &Past<'_, Crdt>, replicas: &[Snapshot<'_>]) -> Op
             return Some(format!(
                 "Merging {name} with {other} must change nothing, but would turn {value} into {merged}."
             ));
+        }
+        if protocol.way == Way::States
+            && own.last.as_ref().is_some_and(|last| last.before.updates == *own.updates)
+        {
+            let (name, value) = (past.name(own.id), shape::value(past.nodes, &own.data));
+            return Some(format!("A merge that brought no new update has changed {name} to {value}."));
         }
         if let Err(law) = check_laws(protocol, past.nodes, own.id, |one, other| protocol.joined(one, other)) {
             return Some(format!("The merge is {law}."));

@@ -29,8 +29,16 @@ pub(in crate::quorum) fn annotate(quorum: &Quorum, past: &Past<'_, Quorum>, anno
         annotations.card(id).value = activity(client);
     }
     let rounds = rounds::recent(past);
+    // A client that has lowered R or W may have enough replies, and still waits for the next one.
+    let is_counting = |round: &&PastRound| {
+        if round.is_complete {
+            round.active == past.step
+        } else {
+            round.replies.len() < usize::from(round.needed)
+        }
+    };
     // A round that has just begun replaces the one that its client has just completed.
-    for round in rounds.iter().filter(|round| !round.is_complete || round.active == past.step) {
+    for round in rounds.iter().filter(is_counting) {
         let (what, tone) = if round.stores { ("acks", Tone::B) } else { ("replies", Tone::A) };
         let counter =
             Counter::new(what, round.replies.iter().map(|(from, _)| *from).collect(), round.needed.into());

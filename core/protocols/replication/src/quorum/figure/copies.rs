@@ -48,7 +48,12 @@ pub(super) fn transfers(past: &Past<'_, Quorum>, rounds: &[PastRound], pair: &Pa
 
 /// Returns a sentence about the last repair, handoff or purge, unless a request or reply has had an effect since.
 pub(super) fn last_event(past: &Past<'_, Quorum>) -> Option<String> {
-    let silent = [rules::HAS_ENOUGH.words.id, rules::IS_FREE.words.id, rules::STILL_KEEPS.words.id];
+    let silent = [
+        rules::IS_BACK.words.id,
+        rules::HAS_ENOUGH.words.id,
+        rules::IS_FREE.words.id,
+        rules::STILL_KEEPS.words.id,
+    ];
     let step = past.steps.iter().rfind(|step| step.rules.iter().any(|rule| !silent.contains(rule)))?;
     let change = step.change.as_ref()?;
     let node = past.name(change.node);

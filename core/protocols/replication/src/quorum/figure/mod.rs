@@ -46,11 +46,10 @@ fn members(round: Option<&PastRound>) -> Vec<SetMember> {
     let member = |(from, held): &(NodeId, Held)| {
         let (note, short_note) = if round.stores {
             ("acknowledged".into(), "ack".into())
+        } else if held.0.is_empty() {
+            ("had no value".into(), "–".into())
         } else {
-            (
-                format!("replied {}", values(held, ", ")),
-                if held.0.is_empty() { "–".into() } else { values(held, ",") },
-            )
+            (format!("replied {}", values(held, ", ")), values(held, ","))
         };
         SetMember { element: from.index(), note, short_note }
     };

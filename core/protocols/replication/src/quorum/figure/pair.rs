@@ -145,7 +145,7 @@ impl<'a> Pair<'a> {
                     !lacks(write.held.shown()) && write.held != read.held && !ended_before(write)
                 });
                 !is_written_again
-                    && (read.held.0.is_empty()
+                    && (read.held.0.is_empty() && quorum.purge_us == 0
                         || rounds.iter().any(|round| round.held == read.held && ended_before(round)))
             };
             let is_checked = past.ghost.answers.is_inversion && past.actor() == Some(read.client);
