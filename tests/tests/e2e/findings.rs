@@ -113,3 +113,12 @@ fn the_marks_on_the_time_line_have_names_and_do_not_overlap() {
         Ok(())
     });
 }
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn two_leaders_are_not_called_safe_where_the_parameters_let_both_commit() {
+    Visit::wide().still().run("unsafe-note", "#partition@68", |page| {
+        assert!(page.text(".finding.harmless b")?.ends_with("both act as leader"));
+        Ok(())
+    });
+}

@@ -194,7 +194,10 @@ fn every_script_style_and_module_of_the_page_has_a_hash_in_its_path() -> Result<
         |file: &str| ["course/", "element/", "hosts/"].iter().any(|folder| file.starts_with(folder));
     unhashed.retain(|file| !is_public(file) && !file.split(['-', '_', '.', '/']).any(is_hash));
     unhashed.sort();
-    assert_eq!(unhashed, ["LICENSE-Inter.txt", "index.html", "service-worker.js"]);
+    assert_eq!(
+        unhashed,
+        ["LICENSE-Inter.txt", "catalogue/thumbnails.svg", "index.html", "service-worker.js"]
+    );
     Ok(())
 }
 

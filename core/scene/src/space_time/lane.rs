@@ -159,9 +159,7 @@ impl Span {
                 Shape::tooltip("paused"),
                 bar.fill(Color::Surface).stroke(Color::Ink2, 1.0).dashes(&[3.0, 2.0]),
             ]),
-            SpanKind::Partition => {
-                bar.tint(Color::Danger, 0.06).stroke(Color::Danger, 1.0).dashes(&[6.0, 3.0])
-            }
+            SpanKind::Partition => bar.tint(Color::Ink3, 0.08).stroke(Color::Ink2, 1.0).dashes(&[6.0, 3.0]),
             SpanKind::Buffer(label) => {
                 let bar = bar.fill(Color::Changed).stroke(Color::Ink, 1.0).dashes(&[4.0, 2.0]);
                 let is_inside = label.place.is_some_and(|place| place.overlaps(&area));

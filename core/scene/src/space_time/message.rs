@@ -138,7 +138,7 @@ pub(super) fn merged(messages: &[Message], within: Rect) -> Shape {
 }
 
 fn cross(data: String) -> Shape {
-    Shape::path(data).stroke(Color::Danger, 2.0)
+    Shape::path(data).stroke(Color::Ink, 2.0)
 }
 
 /// Draws [`HELD`] or [`DUPLICATE`] around the origin.

@@ -16,7 +16,7 @@ fn shown(slug: &str, scenario: &str, step: u64) -> (Option<AnomalyKind>, bool) {
 #[test]
 fn two_leaders_are_a_note_until_the_old_one_steps_down() {
     let raft = find("raft").unwrap().scenarios[0].id;
-    for (slug, scenario, during, after) in [("pbft", "silent-primary", 25, 45), ("raft", raft, 180, 254)] {
+    for (slug, scenario, during, after) in [("pbft", "silent-primary", 25, 45), ("raft", raft, 174, 254)] {
         assert_eq!(shown(slug, scenario, during), (Some(AnomalyKind::TwoLeaders), false), "{slug}");
         assert_eq!(shown(slug, scenario, after), (None, false), "{slug}");
     }

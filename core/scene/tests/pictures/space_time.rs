@@ -36,7 +36,7 @@ fn words(picture: &Picture) -> Vec<String> {
 fn crosses(shapes: &[Shape]) -> usize {
     let count = |shape: &Shape| match &shape.form {
         Form::Group(shapes) => crosses(shapes),
-        _ => usize::from(shape.style.stroke == Some((Color::Danger, 2.0))),
+        _ => usize::from(shape.style.stroke == Some((Color::Ink, 2.0))),
     };
     shapes.iter().map(count).sum()
 }

@@ -2,7 +2,7 @@
 
 use crate::components::verdict_icon::{Verdict, VerdictIcon, readable_id};
 use crate::state::{LayoutAction, SidePanel, use_dispatcher, use_run};
-use playground_core::view::{Findings, Frame};
+use playground_core::view::{Findings, Frame, Standing};
 use playground_scene::words::capitalised;
 use yew::prelude::*;
 
@@ -55,7 +55,10 @@ fn worst_finding(findings: &Findings, frame: &Frame) -> Option<(Verdict, String)
         ))
     });
     caveat.or_else(|| {
-        let kind = findings.note(frame)?.kind;
-        Some((Verdict::Note, format!("{}: {}", capitalised(kind.title()), kind.why_harmless()?)))
+        let note = findings.note(frame)?;
+        // The parameters may have removed the guarantee that makes it safe.
+        let is_safe = findings.properties.iter().all(|property| property.standing() == Standing::Holds);
+        let clause = note.kind.why_harmless().filter(|_| is_safe).unwrap_or(&note.latest.text);
+        Some((Verdict::Note, format!("{}: {clause}", capitalised(note.kind.title()))))
     })
 }

@@ -20,6 +20,8 @@ pub fn Scrubber() -> Html {
         let (commands, _) = &*memo;
         match commands.binary_search_by_key(&mark.step, |(after, _)| after + 1) {
             Ok(index) if mark.kind == MarkKind::Fault => fault_name(&commands[index].1),
+            // No other fault happens without a command.
+            Err(_) if mark.kind == MarkKind::Fault => "lie",
             _ => meta.mark_words(mark.kind)[0],
         }
     });
@@ -45,6 +47,9 @@ fn fault_name(command: &Command) -> &'static str {
         Command::Resume(_) => "resume",
         Command::Cut { .. } => "partition",
         Command::Heal { .. } | Command::HealAll => "heal",
+        Command::Drop(_) => "loss",
+        Command::Duplicate(_) => "duplicate",
+        Command::Delay { .. } => "delay",
         Command::Link { .. } => "network",
         Command::ClockJump { .. } | Command::ClockDrift { .. } => "clock",
         Command::Byzantine { behaviour: 0, .. } => "honest",
