@@ -47,7 +47,8 @@ fn picture(entry: &Entry) -> Picture {
     let chosen = STEPS.iter().find(|(slug, _)| *slug == entry.meta.slug);
     let step = session.seek(chosen.map_or(session.length(), |(_, step)| *step));
     let (meta, frame) = (session.meta(), &session.frame(&Lens::default()));
-    if let Some(figure) = session.figures().first() {
+    if let Some(figure) = session.figures().first_mut() {
+        figure.strip = None;
         return figures::draw(figure, &Canvas { width: WIDTH, height: HEIGHT, meta, frame });
     }
     for panel in &frame.overview {
