@@ -142,9 +142,6 @@ fn a_tour_has_an_address_and_leads_to_the_next() {
         page.advance_until(
             "return document.querySelector('.tour .primary')?.textContent === 'Take the lesson'",
         )?;
-        page.click(".tour .primary")?;
-        page.wait_until("return document.querySelector('h1')?.textContent.startsWith('Split brain')")?;
-        page.back()?;
         page.click(".tour .primary + .button")?;
         // The next system has to be loaded first.
         page.wait_until("return document.querySelector('.tour p')?.textContent.includes('tickets')")

@@ -49,7 +49,11 @@ fn picture(entry: &Entry) -> Picture {
     let (meta, frame) = (session.meta(), &session.frame(&Lens::default()));
     if let Some(figure) = session.figures().first_mut() {
         figure.strip = None;
-        return figures::draw(figure, &Canvas { width: WIDTH, height: HEIGHT, meta, frame });
+        let draw = |width| figures::draw(figure, &Canvas { width, height: HEIGHT, meta, frame });
+        // A table that does not fit is folded, and becomes too tall for a card.
+        return Some(draw(WIDTH))
+            .filter(|own| own.height < 2.0 * HEIGHT)
+            .unwrap_or_else(|| draw(1.5 * WIDTH));
     }
     for panel in &frame.overview {
         if let Panel::Series(series) = panel {

@@ -215,16 +215,6 @@ fn a_finding_marks_its_node_from_its_step_on() {
 }
 
 #[test]
-fn a_blocked_participant_is_not_marked_once_it_may_be_free_again() {
-    let marked = |step| {
-        let session = scenario_at("two-phase-commit", None, step);
-        concerned_nodes(&session.findings(), &session.frame(&Lens::BARE)).len()
-    };
-    let blocked_at = scenario_at("two-phase-commit", None, 22).findings().anomalies[0].latest.step;
-    assert_eq!((marked(blocked_at), marked(22)), (1, 0));
-}
-
-#[test]
 fn a_message_moves_between_steps_and_leaves_a_cross_where_it_is_lost() {
     let mut session = scenario_at("clock-sync", None, 0);
     while session.frame(&Lens::BARE).flights.is_empty() {

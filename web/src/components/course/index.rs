@@ -254,6 +254,13 @@ mod tests {
     use super::*;
 
     #[test]
+    fn a_system_leads_to_its_first_lesson() {
+        let files =
+            ["pbft", "raft", "ping-pong"].map(|slug| BuiltInLesson::about(slug).map(|own| own.file.as_str()));
+        assert_eq!(files, [Some("byzantine.md"), Some("raft.md"), None]);
+    }
+
+    #[test]
     fn the_default_features_include_every_lesson() {
         let listed: Vec<BuiltInLesson> = serde_json::from_str(INDEX).unwrap();
         assert_eq!(BuiltInLesson::all().len(), listed.len(), "a lesson names an unknown system");
