@@ -169,6 +169,7 @@ fn the_diagram_shows_more_time_or_less() {
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn a_new_question_puts_the_focus_before_its_options() {
     Visit::wide().still().run("question-focus", "?lesson=course/chain.md", |page| {
+        page.click(".option")?;
         page.wait_for(".guide-buttons .primary")?;
         page.key("Tab")?;
         page.eval("document.querySelector('.guide-buttons .primary').focus()")?;

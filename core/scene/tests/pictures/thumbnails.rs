@@ -52,7 +52,7 @@ fn picture(entry: &Entry) -> Picture {
         let draw = |width| figures::draw(figure, &Canvas { width, height: HEIGHT, meta, frame });
         // A table that does not fit is folded, and becomes too tall for a card.
         return Some(draw(WIDTH))
-            .filter(|own| own.height < 2.0 * HEIGHT)
+            .filter(|own| own.height < 1.5 * HEIGHT)
             .unwrap_or_else(|| draw(1.5 * WIDTH));
     }
     for panel in &frame.overview {

@@ -201,8 +201,8 @@ fn nodes_have_the_same_colour_only_if_they_hold_the_same_value() {
 
 #[test]
 fn a_finding_marks_its_node_from_its_step_on() {
-    for (step, expected) in [(4, &[][..]), (5, &["n1"]), (16, &["n1"])] {
-        let session = scenario_at("clock-sync", None, step);
+    for (step, expected) in [(61, &[][..]), (62, &["n2", "c1"]), (69, &["n2", "c1"])] {
+        let session = scenario_at("primary-backup", None, step);
         let nodes = with_class(&draw(&*session, FULL, Placement::Ring, 0.0).shapes, "node");
         let frame = session.frame(&Lens::default());
         let marked = frame
