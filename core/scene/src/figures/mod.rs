@@ -7,6 +7,7 @@ mod intervals;
 mod logs;
 pub mod plot;
 mod queue;
+mod ranges;
 mod ring;
 mod sets;
 mod states;
@@ -69,6 +70,7 @@ fn draw_body(figure: &Figure, canvas: &Canvas<'_>) -> Picture {
         FigureBody::Cards(body) => cards::draw(body, canvas),
         FigureBody::Trees(body) => trees::draw(body, canvas),
         FigureBody::Queue(body) => queue::draw(body, canvas),
+        FigureBody::Ranges(body) => ranges::draw(body, canvas),
         FigureBody::States(body) => states::draw(body, canvas),
         FigureBody::Plot(body) => plot::draw(body, canvas.width, canvas.height),
         FigureBody::Ring(body) => ring::draw(body, canvas),

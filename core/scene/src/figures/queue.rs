@@ -47,6 +47,16 @@ pub(super) fn draw(queue: &Queue, canvas: &Canvas<'_>) -> Picture {
                 .map(|index| Shape::rect(place(index), 3.0).fill(Color::Inset)),
         );
     }
+    if let Some(note) = queue.subject_note() {
+        let outline = |area: Rect| Shape::rect(area, 3.0).stroke(Color::Ink, 2.5);
+        let marked = queue.requests.iter().enumerate().filter(|(_, own)| own.is_subject);
+        shapes.extend(marked.map(|(index, _)| outline(place(index).inset(-1.0, -1.0))));
+        let x = width - font.width(&note) - 16.0;
+        if x > area.x + font.bold().width(&length) + 6.0 {
+            shapes.push(outline(Rect { x, y: 2.0, w: 9.0, h: font.size }));
+            shapes.push(Shape::text(Point::new(width, font.size), Anchor::End, font, &note));
+        }
+    }
     if let Some((places, text)) = &queue.threshold {
         shapes.extend(threshold(&format!("← {text}"), edge(*places), area, font));
     }
@@ -71,7 +81,7 @@ fn request(request: &QueuedRequest, place: Rect) -> Shape {
         let arm = (place.w / 3.0 - 0.5).min(6.0);
         let y = bottom - low + (arm + 5.0).min(low / 2.0);
         let stroke = |dy: f64| Shape::line(Point::new(x - arm, y - dy), Point::new(x + arm, y + dy));
-        shapes.extend([arm, -arm].map(|dy| stroke(dy).stroke(Color::Danger, 2.0).round_caps()));
+        shapes.extend([arm, -arm].map(|dy| stroke(dy).stroke(Color::Ink, 2.0).round_caps()));
     }
     if Font::SMALL.width(&request.client) + 2.0 <= place.w && place.h >= 54.0 {
         shapes.push(
@@ -96,7 +106,11 @@ fn threshold(text: &str, x: f64, area: Rect, font: Font) -> [Shape; 2] {
 
 /// Draws the server with its name, and as much of its state as fits.
 fn server(queue: &Queue, area: Rect, font: Font) -> Shape {
-    let style = if queue.is_impaired { BoxStyle::HARM.dashed() } else { BoxStyle::outlined(Color::Ink, 2.0) };
+    let style = if queue.is_impaired {
+        BoxStyle::tinted(Color::ToneB, 3.0).dashed()
+    } else {
+        BoxStyle::outlined(Color::Ink, 2.0)
+    };
     let state = queue.server_state.iter().flat_map(|line| font.wrap(line, area.w - 8.0));
     let name = flow::text(&queue.server, font.bold(), Color::Ink);
     let lines = [name].into_iter().chain(state.map(|line| flow::text(&line, font, Color::Ink2)));

@@ -79,9 +79,11 @@ fn transition(diagram: &States, transition: &Transition, layout: &Layout) -> Sha
     let top = if is_above { y - 3.0 - rows.len() as f64 * layout.font.line_height() } else { y + 2.0 };
     let at =
         |row: usize| Point::new((start + end) / 2.0, top + (row as f64 + 0.8) * layout.font.line_height());
+    let is_current = diagram.current == Some((transition.from, transition.to));
+    let (color, width) = if is_current { (Color::Accent, 4.0) } else { (Color::Ink2, 1.5) };
     let arrow = [
-        Shape::path(format!("{shaft}V{}", px(edge + outwards * 6.0))).stroke(Color::Ink2, 1.5),
-        Shape::path(head).fill(Color::Ink2),
+        Shape::path(format!("{shaft}V{}", px(edge + outwards * 6.0))).stroke(color, width),
+        Shape::path(head).fill(color).stroke(color, width / 2.0),
     ];
     let condition =
         rows.iter().enumerate().map(|(row, text)| Shape::text(at(row), Anchor::Middle, layout.font, text));
@@ -100,13 +102,9 @@ fn state(state: &State, area: Rect, layout: &Layout) -> Shape {
     } else {
         BoxStyle::filled(Color::Ink2, Color::Surface)
     };
+    let top = area.center().y - (1.1 + (meaning.len() + members.len()) as f64) * row_height / 2.0;
     let text = |row: f64, font: Font, content: &str| {
-        Shape::text(
-            Point::new(area.center().x, area.y + 5.0 + row * row_height),
-            Anchor::Middle,
-            font,
-            content,
-        )
+        Shape::text(Point::new(area.center().x, top + row * row_height), Anchor::Middle, font, content)
     };
     let name = text(0.8, Font::new(layout.font.size + 2.0).bold(), &state.name).fill(style.text);
     let rows = meaning.iter().chain(&members).enumerate().map(|(row, content)| {

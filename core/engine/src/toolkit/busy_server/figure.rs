@@ -28,7 +28,7 @@ pub fn queue_figure<P: Protocol>(
     let Some(server) = server else {
         (queue.server_state, queue.is_impaired) = (vec!["crashed".into()], true);
         return Figure::new(title, FigureBody::Queue(queue))
-            .warning(format!("{name} has crashed and lost its queue."));
+            .concluding(format!("{name} has crashed and lost its queue."));
     };
     let service_us = can.service_us(server.trouble);
     let health = match server.trouble {
@@ -52,9 +52,9 @@ pub fn queue_figure<P: Protocol>(
     let figure = Figure::new(title, FigureBody::Queue(queue));
     let timeout = Time(can.patience_us);
     match server.line.front() {
-        None if server.trouble == Trouble::Broken => figure.warning(format!("{name} answers every request with an error.")),
+        None if server.trouble == Trouble::Broken => figure.concluding(format!("{name} answers every request with an error.")),
         None => figure.concluding(format!("The queue is empty: {name} is idle.")),
-        Some(job) if !is_awaited(job) => figure.warning(format!(
+        Some(job) if !is_awaited(job) => figure.concluding(format!(
             "{name} is doing wasted work: nobody waits for {abandoned} of the {length} in its queue, including the one in service."
         )),
         Some(_) => figure.concluding(format!("The queue holds about {backlog} of work. Clients time out after {timeout}.")),
@@ -109,8 +109,9 @@ pub fn load_figure<P: Protocol>(past: &Past<'_, P>, server: Option<&BusyServer>,
     if server.is_some_and(|server| server.trouble == Trouble::Well && server.tally.is_overloaded())
         && in_time == 0
     {
-        return figure
-            .warning(format!("{name} runs at full speed, but its load is {requests} and its goodput 0."));
+        return figure.concluding(format!(
+            "Overload: {name} runs at full speed, but its load is {requests} and its goodput 0."
+        ));
     }
     figure.concluding(sentence)
 }

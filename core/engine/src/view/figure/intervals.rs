@@ -22,7 +22,7 @@ pub struct Intervals {
     pub rows: Vec<Row>,
     /// Requests to the last row, oldest first.
     pub requests: Vec<Request>,
-    /// The harmful periods, marked across all rows.
+    /// The periods of conflict, marked across all rows. They are drawn as harm if a bar is [`BarKind::Wrong`].
     pub bands: Vec<Band>,
     /// What the kinds of bars mean here: at most five entries of a few words.
     pub legend: Vec<(BarKind, &'static str)>,
@@ -44,6 +44,8 @@ pub struct Row {
     pub events: Vec<Time>,
     /// What these events are, in the plural: `renewals`.
     pub events_name: &'static str,
+    /// Whether the current step is about it.
+    pub is_subject: bool,
 }
 
 /// An interval in a row.
@@ -72,7 +74,7 @@ pub enum BarKind {
     Fact,
     /// A node's belief that agrees with the facts.
     Belief,
-    /// A false belief, or damaged data.
+    /// A false belief that violates a property, or damaged data.
     Wrong,
     /// A node waits for something.
     Waiting,
@@ -86,6 +88,8 @@ pub enum BarKind {
     CutOff,
     /// A node has crashed.
     Crashed,
+    /// A false belief that the design allows for, such as a false suspicion.
+    Mistaken,
 }
 
 /// A request from one row to the last row, drawn as an arrow.
@@ -121,7 +125,7 @@ pub enum Fate {
     WronglyAccepted,
 }
 
-/// A harmful period.
+/// A period of conflict.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Band {
     /// Its start.

@@ -7,6 +7,7 @@ pub mod intervals;
 pub mod logs;
 pub mod plot;
 pub mod queue;
+pub mod ranges;
 pub mod ring;
 pub mod sequence;
 pub mod sets;
@@ -109,6 +110,8 @@ pub enum FigureBody {
     Ring(ring::Ring),
     /// Trees of up to three levels.
     Forest(forest::Forest),
+    /// Estimates with their error bounds, over one axis.
+    Ranges(ranges::Ranges),
 }
 
 impl FigureBody {
@@ -126,6 +129,7 @@ impl FigureBody {
             Self::Queue(body) => body.describe(),
             Self::States(body) => body.describe(),
             Self::Plot(body) => body.describe(),
+            Self::Ranges(body) => body.describe(),
             Self::Stamped(body) => body.describe(),
             Self::Ring(body) => body.describe(),
             Self::Forest(body) => body.describe(),

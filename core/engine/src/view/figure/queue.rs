@@ -16,6 +16,8 @@ pub struct Queue {
     pub requests: Vec<QueuedRequest>,
     /// A line across the queue: the number of places before it, and a few words for what holds behind it.
     pub threshold: Option<(usize, String)>,
+    /// The name of the request that the current step is about: `order 7 of c3`. May be empty.
+    pub subject: String,
 }
 
 /// A request in a queue.
@@ -28,12 +30,14 @@ pub struct QueuedRequest {
     pub is_retry: bool,
     /// Whether its sender no longer waits for the answer.
     pub is_abandoned: bool,
+    /// Whether it is an attempt of [`Queue::subject`].
+    pub is_subject: bool,
 }
 
 impl QueuedRequest {
     /// Creates a first attempt whose client is waiting.
     pub fn new(client: impl Into<String>) -> Self {
-        Self { client: client.into(), is_retry: false, is_abandoned: false }
+        Self { client: client.into(), is_retry: false, is_abandoned: false, is_subject: false }
     }
 
     /// Sets whether it is a retry.
@@ -53,7 +57,15 @@ impl Queue {
     /// Creates an empty queue.
     pub fn new(server: impl Into<String>, capacity: usize) -> Self {
         let server = server.into();
-        Self { server, server_state: vec![], is_impaired: false, capacity, requests: vec![], threshold: None }
+        Self {
+            server,
+            server_state: vec![],
+            is_impaired: false,
+            capacity,
+            requests: vec![],
+            threshold: None,
+            subject: String::new(),
+        }
     }
 
     /// Returns the numbers of first attempts, of retries, and of the abandoned requests among both.
@@ -63,7 +75,13 @@ impl Queue {
         [self.requests.len() - retries, retries, abandoned]
     }
 
-    /// Returns the text equivalent: the server, the queue's length, its requests by kind, and the threshold.
+    /// Returns how often the subject is in the queue, if there is one: `order 7 of c3: 2 queued`.
+    pub fn subject_note(&self) -> Option<String> {
+        let count = self.requests.iter().filter(|request| request.is_subject).count();
+        (!self.subject.is_empty()).then(|| format!("{}: {count} queued", self.subject))
+    }
+
+    /// Returns the text equivalent: the server, the queue's length, its requests by kind, the threshold and the subject.
     pub fn describe(&self) -> Vec<String> {
         let [first_attempts, retries, abandoned] = self.counts();
         let lines = [
@@ -74,6 +92,6 @@ impl Queue {
             ),
         ];
         let threshold = self.threshold.iter().map(|(places, text)| format!("after place {places}: {text}"));
-        lines.into_iter().chain(threshold).collect()
+        lines.into_iter().chain(threshold).chain(self.subject_note()).collect()
     }
 }

@@ -1,4 +1,4 @@
-//! A state diagram with the current state marked.
+//! A state diagram with the current state marked. Without members it is a small directed graph.
 
 use std::fmt;
 
@@ -10,6 +10,8 @@ pub struct States {
     pub states: Vec<State>,
     /// The transitions between different states.
     pub transitions: Vec<Transition>,
+    /// The indices of the states at both ends of the transition that the current step is about.
+    pub current: Option<(usize, usize)>,
 }
 
 /// A state. It is marked as current if it has members.
@@ -80,7 +82,11 @@ impl States {
 
     /// Returns the text equivalent: a line for each state with its members, then one for each transition.
     pub fn describe(&self) -> Vec<String> {
+        let has_members = self.states.iter().any(|state| !state.members.is_empty());
         let states = self.states.iter().map(|state| {
+            if !has_members {
+                return format!("{}: {}", state.name, state.meaning);
+            }
             let members: Vec<_> = state.members.iter().map(ToString::to_string).collect();
             let members = if members.is_empty() { "none".into() } else { members.join(", ") };
             format!("{} ({}): {members}", state.name, state.meaning)

@@ -29,12 +29,13 @@ pub(super) fn draw(figure: &Intervals, canvas: &Canvas<'_>) -> Picture {
     flow::column([Picture::new(layout.width, layout.height, shapes), legend], LEGEND_GAP, Anchor::Start)
 }
 
-fn bar_style(kind: BarKind) -> BoxStyle {
+pub(super) fn bar_style(kind: BarKind) -> BoxStyle {
     let hollow = BoxStyle::filled(Color::Surface, Color::Ink2);
     match kind {
         BarKind::Fact => BoxStyle::filled(Color::ToneA, Color::OnTone).edge(Color::Page, 1.0),
         BarKind::Belief => BoxStyle::tinted(Color::ToneA, 2.5),
         BarKind::Wrong => BoxStyle::filled(Color::Danger, Color::OnDanger).edge(Color::Page, 1.0),
+        BarKind::Mistaken => BoxStyle::tinted(Color::ToneD, 2.5).dashed(),
         BarKind::Waiting => hollow.edge(Color::Edge, 1.0),
         BarKind::Deadline => hollow.edge(Color::ToneA, 1.0).dashed(),
         BarKind::Paused => BoxStyle::tinted(Color::ToneB, 1.0),
@@ -53,7 +54,7 @@ fn line(from: (f64, f64), to: (f64, f64)) -> Shape {
     Shape::line(Point::new(from.0, from.1), Point::new(to.0, to.1))
 }
 
-/// Draws the harmful periods and the current time behind the rows, with their labels over them. The newest band is labelled first.
+/// Draws the periods of conflict and the current time behind the rows, with their labels over them. The newest band is labelled first.
 fn bands_and_now(figure: &Intervals, layout: &Layout) -> Shape {
     let (mut taken, mut shapes) = (Taken::default(), vec![]);
     let mut label = |font: Font, color: Color, content: &str, x: f64, reach: f64| {
@@ -63,13 +64,16 @@ fn bands_and_now(figure: &Intervals, layout: &Layout) -> Shape {
     };
     let now = layout.axis.x(figure.now);
     shapes.extend(label(layout.font, Color::Ink3, "now", now, 0.0));
+    let is_harmful = figure.rows.iter().any(|row| row.bars.iter().any(|bar| bar.kind == BarKind::Wrong));
+    let (color, shade) =
+        if is_harmful { (Color::Danger, Color::DangerSoft) } else { (Color::ToneD, Color::Inset) };
     for band in figure.bands.iter().rev() {
         let (left, right) = layout.span(band.from, band.to, figure.now);
         let width = (right - left + if band.to.is_none() { TIP } else { 0.0 }).max(BAR_WIDTH_MIN);
         let height = layout.bottom + 3.0 - TOP;
-        shapes.push(Shape::rect(Rect { x: left, y: TOP, w: width, h: height }, 0.0).fill(Color::DangerSoft));
-        shapes.push(line((left, TOP), (left + width, TOP)).stroke(Color::Danger, 3.0));
-        shapes.extend(label(layout.font.bold(), Color::Danger, &band.label, left + width / 2.0, 26.0));
+        shapes.push(Shape::rect(Rect { x: left, y: TOP, w: width, h: height }, 0.0).fill(shade));
+        shapes.push(line((left, TOP), (left + width, TOP)).stroke(color, 3.0));
+        shapes.extend(label(layout.font.bold(), color, &band.label, left + width / 2.0, 26.0));
     }
     shapes.push(
         line((now, TOP - 2.0), (now, layout.bottom + 3.0)).stroke(Color::Ink3, 1.0).dashes(&[2.0, 3.0]),
@@ -110,7 +114,7 @@ fn axis(layout: &Layout) -> Shape {
 }
 
 fn row(figure: &Intervals, index: usize, layout: &Layout) -> Shape {
-    let Row { name, topic, bars, conditions, events, .. } = &figure.rows[index];
+    let Row { name, topic, bars, conditions, events, is_subject, .. } = &figure.rows[index];
     let (top, middle) = (layout.tops[index], layout.middle(index));
     let bottom = top + layout.bar_height;
     let starts_group = index == 0 || figure.rows[index - 1].name != *name;
@@ -130,7 +134,10 @@ fn row(figure: &Intervals, index: usize, layout: &Layout) -> Shape {
         Shape::path(marks.0.clone()).stroke(Color::Page, 5.0),
         Shape::path(marks.0).stroke(Color::Ink, 2.5).round_caps(),
     ];
-    Shape::group(starts_group.then(|| heading(0.0, layout.font.bold(), name)).into_iter().chain(shapes))
+    let headings = Rect { x: 0.0, y: top, w: layout.left - 4.0, h: layout.bar_height };
+    let highlight = is_subject.then(|| Shape::rect(headings, 3.0).fill(Color::AccentSoft));
+    let name = starts_group.then(|| heading(2.0, layout.font.bold(), name));
+    Shape::group(highlight.into_iter().chain(name).chain(shapes))
 }
 
 /// Draws bars between two heights. Their texts keep clear of events and arrows.
@@ -211,7 +218,7 @@ fn fate_color(fate: Fate) -> Color {
     match fate {
         Fate::Accepted => Color::ToneC,
         Fate::Rejected => Color::Ink,
-        Fate::WronglyAccepted | Fate::Lost => Color::Danger,
+        Fate::WronglyAccepted => Color::Danger,
         _ => Color::Ink2,
     }
 }
