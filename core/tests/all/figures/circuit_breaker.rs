@@ -1,6 +1,6 @@
 //! The figures of the circuit breaker: its states, and the server's load.
 
-use super::figures_at;
+use super::{annotations_at, figures_at};
 
 #[test]
 fn breakers_start_closed() {
@@ -30,4 +30,13 @@ fn open_breakers_block_calls_to_a_server_that_has_recovered() {
         "An open breaker makes calls fail fast, even though s1 is healthy now."
     );
     assert_eq!(figures[1].conclusion, "In the last second measured, the load was 2 and the goodput 0.");
+}
+
+#[test]
+fn an_open_breaker_is_no_candidate_and_counts_nothing() {
+    let card = &annotations_at("circuit-breaker", "trials", 130).cards[1];
+    assert_eq!(
+        (&*card.epoch.as_ref().unwrap().text, card.rank, card.counters.len()),
+        ("breaker open", playground_core::view::Rank::Plain, 0)
+    );
 }

@@ -1,6 +1,6 @@
 //! The figure of `clock-sync`.
 
-use super::figures_at;
+use super::{annotations_at, figures_at};
 
 #[test]
 fn the_offset_is_computed_from_the_timestamps_on_the_arrows() {
@@ -27,4 +27,46 @@ fn the_plot_says_whether_the_falseticker_was_outvoted_or_followed() {
     assert_eq!(outvoted.conclusion, "n1 is 900 µs behind true time. The majority of servers outvoted s1.");
     let followed = &figures_at("clock-sync", "twin-one-server", 18)[1];
     assert!(followed.is_harmful && followed.conclusion.ends_with("It took a wrong time from s1."));
+}
+
+#[test]
+fn the_interval_of_a_falseticker_lies_apart() {
+    let figure = &figures_at("clock-sync", "falseticker", 18)[0];
+    assert_eq!(
+        figure.body.describe(),
+        [
+            "s1: from 138.898 ms to 167.424 ms (outvoted)",
+            "s2: from −261.253 ms to −238.807 ms (majority)",
+            "s3: from −268.986 ms to −239.806 ms (majority)",
+            "s4: from −261.474 ms to −235.9 ms (majority)",
+            "result: from −261.253 ms to −239.806 ms (−250.9 ms)",
+            "true offset: −250 ms"
+        ]
+    );
+    assert!(!figure.is_harmful);
+}
+
+#[test]
+fn slow_samples_pull_the_mean_away_from_the_true_offset() {
+    let figure = &figures_at("clock-sync", "twin-mean", 11)[0];
+    assert_eq!(
+        figure.body.describe(),
+        [
+            "sample 1: from −14.322 ms to 163.924 ms (averaged)",
+            "sample 2: from −16.432 ms to 165.316 ms (averaged)",
+            "sample 3: from −10.065 ms to 13.585 ms (averaged)",
+            "sample 4: from −18.49 ms to 14.332 ms (averaged)",
+            "result: from 25.406 ms to 49.056 ms (+37.2 ms)",
+            "true offset: 0 µs"
+        ]
+    );
+    assert!(figure.is_harmful);
+}
+
+#[test]
+fn cards_show_each_error_and_the_samples_of_an_open_round() {
+    let cards = annotations_at("clock-sync", "falseticker", 17).cards;
+    assert_eq!([0, 1, 2].map(|at| &cards[at].value), ["250 ms ahead", "400 ms ahead", "on true time"]);
+    assert_eq!(cards[0].counters[0].to_string(), "samples 7 of 8");
+    assert_eq!(annotations_at("clock-sync", "falseticker", 18).cards[0].counters, []);
 }

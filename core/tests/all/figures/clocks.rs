@@ -1,6 +1,6 @@
 //! The figure of `clocks`.
 
-use super::figures_at;
+use super::{annotations_at, figures_at};
 
 #[test]
 fn each_event_has_its_stamps_and_the_early_answer_is_buffered() {
@@ -34,6 +34,13 @@ fn a_post_that_is_delivered_too_early_is_reported() {
     assert!(figure.is_harmful);
     assert_eq!(
         figure.conclusion,
-        "p3 delivers “yes” before a post that it depends on: causal order is violated."
+        "p3 delivered “yes” before a post that it depends on: causal order is violated."
     );
+}
+
+#[test]
+fn a_card_shows_the_vector_or_the_buffered_post() {
+    let annotations = annotations_at("clocks", "answer-first", 7);
+    assert_eq!([1, 2].map(|at| &annotations.cards[at].value), ["vector [1,2,0]", "buffers “yes”"]);
+    assert_eq!(annotations.message_labels, ["post “lunch?”"]);
 }

@@ -1,6 +1,6 @@
 //! The figure of `failure-detector`.
 
-use super::figures_at;
+use super::{annotations_at, figures_at};
 
 #[test]
 fn a_pause_and_a_crash_are_both_suspected_and_only_one_rightly() {
@@ -13,7 +13,7 @@ fn a_pause_and_a_crash_are_both_suspected_and_only_one_rightly() {
         figure.conclusion,
         "False suspicion: n1 suspects n2 by timeout and by phi, but n2 is only paused. It also suspects n3, which did crash."
     );
-    assert!(figure.is_harmful);
+    assert!(!figure.is_harmful, "accuracy is not promised");
 }
 
 #[test]
@@ -21,4 +21,9 @@ fn suspecting_a_node_that_did_crash_is_no_harm() {
     let figure = figures_at("failure-detector", "slow-or-dead", 735).remove(0);
     assert_eq!(figure.conclusion, "n1 suspects n3 by timeout and by phi, and n3 did crash.");
     assert!(!figure.is_harmful);
+}
+
+#[test]
+fn a_card_names_its_suspects() {
+    assert_eq!(annotations_at("failure-detector", "slow-or-dead", 712).cards[0].value, "suspects n2, n3");
 }

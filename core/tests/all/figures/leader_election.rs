@@ -1,6 +1,6 @@
 //! The figure of `leader-election`.
 
-use super::figures_at;
+use super::{annotations_at, figures_at};
 
 #[test]
 fn a_slow_clock_outlasts_the_lease_and_the_overlap_is_marked() {
@@ -41,4 +41,23 @@ fn the_bully_algorithm_has_two_leaders_during_a_partition() {
         figure.conclusion,
         "n5 is the only leader. Earlier, n3 and n5 overlapped as leaders for 277 ms."
     );
+}
+
+#[test]
+fn the_leader_with_the_slow_clock_has_the_old_lease() {
+    let cards = annotations_at("leader-election", "slow-clock", 17).cards;
+    assert_eq!(
+        [0, 1, 2].map(|at| cards[at].epoch.as_ref().map(|it| it.is_old)),
+        [Some(true), Some(false), None]
+    );
+    assert_eq!(cards[3].value, "n2 has the lease");
+    let row = &figures_at("leader-election", "slow-clock", 17)[0].body.describe()[1];
+    assert!(row.starts_with("n1 clock at 50 %:"), "{row}");
+}
+
+#[test]
+fn a_ring_links_each_node_to_its_successor() {
+    let links: Vec<_> =
+        annotations_at("leader-election", "ring", 0).links.iter().map(|(from, to)| (from.0, to.0)).collect();
+    assert_eq!(links, [(0, 1), (1, 2), (2, 3), (3, 4), (4, 0)]);
 }

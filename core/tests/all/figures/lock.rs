@@ -1,6 +1,6 @@
 //! The figure of `lock`.
 
-use super::figures_at;
+use super::{annotations_at, figures_at};
 
 #[test]
 fn a_stale_write_is_shown_as_rejected_beside_both_leases() {
@@ -47,4 +47,27 @@ fn a_refused_request_is_explained_as_a_deadlock() {
         figure.conclusion,
         "l1 refused c2’s request for lock x: waiting would have caused a deadlock."
     );
+}
+
+#[test]
+fn a_deadlock_is_drawn_as_a_cycle() {
+    assert_eq!(figures_at("lock", "deadlock", 10)[0].body.describe()[3], "from c2 to c1: c2 asks for x");
+    assert_eq!(
+        figures_at("lock", "deadlock", 11)[0].body.describe(),
+        [
+            "c1: holds x",
+            "c2: holds y",
+            "from c1 to c2: c1 waits for y",
+            "from c2 to c1: c2 asks for x: refused"
+        ]
+    );
+}
+
+#[test]
+fn a_client_that_has_outlived_its_lease_has_an_old_token() {
+    let cards = annotations_at("lock", "late-writer", 29).cards;
+    let tokens: Vec<_> =
+        cards.iter().filter_map(|card| card.epoch.as_ref()).map(|it| (&*it.text, it.is_old)).collect();
+    assert_eq!(tokens, [("token 1", true), ("token 2", false)]);
+    assert_eq!([&cards[2].value, &cards[3].value], ["x granted to c2", "x = dog"]);
 }

@@ -4,6 +4,7 @@ mod anti_entropy;
 mod circuit_breaker;
 mod clock_sync;
 mod clocks;
+mod coordination;
 mod crdt;
 mod failure_detector;
 mod gossip;

@@ -1,6 +1,6 @@
 //! The figures of retries: the queue, and load against goodput.
 
-use super::figures_at;
+use super::{annotations_at, figures_at};
 
 #[test]
 fn the_queue_is_empty_at_the_start() {
@@ -19,6 +19,7 @@ fn in_a_storm_the_queue_is_full_of_retries_and_the_goodput_is_zero() {
             "18 of 20 places taken",
             "first attempts: 4, retries: 14, client no longer waits: 11",
             "after place 8: wait exceeds the 400 ms timeout",
+            "order 3 of c2: 0 queued",
         ]
     );
     assert_eq!(
@@ -28,15 +29,18 @@ fn in_a_storm_the_queue_is_full_of_retries_and_the_goodput_is_zero() {
             "load: starts with 4 at 250 ms, highest 53 at 2.25 s, ends with 51 at 2.5 s",
         ]
     );
-    assert_eq!(figures[1].conclusion, "s1 runs at full speed, but its load is 51 and its goodput 0.");
-    assert!(figures.iter().all(|figure| figure.is_harmful));
+    assert_eq!(
+        figures[1].conclusion,
+        "Overload: s1 runs at full speed, but its load is 51 and its goodput 0."
+    );
+    assert!(figures.iter().all(|figure| !figure.is_harmful), "a storm violates no property");
 }
 
 #[test]
 fn without_jitter_each_burst_overflows_the_queue() {
     assert_eq!(
         figures_at("retry", "no-jitter", 301)[1].conclusion,
-        "The queue holds 5, and the server rejects the rest of a burst: 70 in the time shown."
+        "The queue holds 5, and the server rejects the rest of a burst: 70 in the time shown. Orders given up: 10."
     );
 }
 
@@ -45,4 +49,31 @@ fn the_defence_that_ends_a_storm_is_marked() {
     let last_line = |scenario, step| figures_at("retry", scenario, step)[1].body.describe().pop().unwrap();
     assert_eq!(last_line("storm", 575), "retry budget on: at 2.5 s");
     assert_eq!(last_line("shedding", 432), "load shedding on: at 2.75 s");
+}
+
+#[test]
+fn an_order_that_is_sent_twice_has_one_key_and_one_sale() {
+    assert_eq!(
+        figures_at("retry", "lost-answer", 10)[0].body.describe(),
+        [
+            "c1 1: orders",
+            "s1 1: sells",
+            "c1 1: timeout",
+            "c1 2: retries",
+            "s1 2: known key, no sale",
+            "c1 2: has ticket",
+            "key 1 from c1 1 to s1 1",
+            "ticket from s1 1 to c1, lost",
+            "key 1 from c1 2 to s1 2",
+            "ticket from s1 2 to c1 2",
+            "tickets sold for this order = 1"
+        ]
+    );
+}
+
+#[test]
+fn a_retry_is_labelled_as_the_same_order() {
+    let annotations = annotations_at("retry", "lost-answer", 7);
+    assert_eq!(annotations.message_labels, ["order 1 again"]);
+    assert_eq!(annotations.cards[1].value, "attempt 2…");
 }

@@ -3,14 +3,17 @@
 use super::breaker::Phase;
 use super::properties::client;
 use super::view::{is_awaited, position};
-use super::{CircuitBreaker, SERVER};
+use super::{CircuitBreaker, Part, SERVER, rules};
+use crate::pictures::violation;
 use playground_engine::id::NodeId;
-use playground_engine::protocol::Past;
+use playground_engine::protocol::{Cell, Past};
 use playground_engine::time::Time;
 use playground_engine::toolkit::busy_server::{Busy, Trouble, load_figure, queue_figure};
 use playground_engine::view::figure::states::States;
 use playground_engine::view::figure::{Figure, FigureBody};
 
+/// The number of steps for which the figure recalls a broken rule.
+pub(super) const STEPS: u64 = 30;
 /// The indices of the states in the diagram, as [`position`] gives them.
 const CLOSED: usize = 0;
 const OPEN: usize = 1;
@@ -41,7 +44,7 @@ impl CircuitBreaker {
         }
         let counts = [CLOSED, OPEN, HALF_OPEN].map(|state| diagram.states[state].members.len());
         let server = past.name(SERVER);
-        let conclusion = match counts {
+        let conclusion: String = match counts {
             [0, 0, 0] => "No running client uses a circuit breaker.".into(),
             [_, 0, 0] => format!("No breaker is open: calls go through to {server}."),
             [_, 0, _] => format!(
@@ -52,12 +55,20 @@ impl CircuitBreaker {
             }
             _ => format!("An open breaker makes calls fail fast, which keeps load away from {server}."),
         };
-        Figure::new("The state of each client’s circuit breaker", FigureBody::States(diagram))
-            .concluding(conclusion)
+        diagram.current = transition(past);
+        let news = past.actor().zip(diagram.current).map_or_else(String::new, |(id, (_, to))| {
+            format!("{}’s breaker is now {}. ", past.name(id), diagram.states[to].name)
+        });
+        let figure = Figure::new("The state of each client’s circuit breaker", FigureBody::States(diagram))
+            .about(past.subject.clone());
+        match past.nodes.up().find_map(|(id, _)| violation(self, past, id)).or_else(|| broken_rule(past)) {
+            Some(harm) => figure.warning(harm),
+            None => figure.concluding(news + &conclusion),
+        }
     }
 
     /// Returns how many of the last calls a closed breaker counts failures in.
-    const fn counted_calls(&self) -> u32 {
+    pub(super) const fn counted_calls(&self) -> u32 {
         if self.never_forgets { u64::BITS } else { self.window as u32 }
     }
 
@@ -77,4 +88,29 @@ impl CircuitBreaker {
             .transition(HALF_OPEN, OPEN, "a trial fails")
             .transition(HALF_OPEN, CLOSED, successes)
     }
+}
+
+/// Returns the states between which a breaker has moved in the current step. A reset on the server's advice is no transition.
+fn transition(past: &Past<'_, CircuitBreaker>) -> Option<(usize, usize)> {
+    let step = past.steps.last().filter(|step| !step.rules.contains(&rules::HEEDS.words.id))?;
+    let change = step.change.as_ref()?;
+    let (Cell::Up(Part::Client(before)), Cell::Up(Part::Client(after))) = (&*change.before, &*change.after)
+    else {
+        return None;
+    };
+    Some((position(before.breaker.phase), position(after.breaker.phase))).filter(|(from, to)| from != to)
+}
+
+/// Describes the latest of the known steps in which a client broke a rule of its breaker.
+fn broken_rule(past: &Past<'_, CircuitBreaker>) -> Option<String> {
+    let faults = [
+        (rules::PASSES_ANYWAY.words.id, "sent a retry past its breaker"),
+        (rules::OPENS_LATE.words.id, "opened its breaker because of failures outside its window"),
+        (rules::CLOSES_LATE.words.id, "closed its breaker because of an old call, which was no trial"),
+    ];
+    past.steps.iter().rev().find_map(|step| {
+        let is_broken = |rule: &str| step.reasons.iter().any(|why| why.rule.id == rule && !why.held(0));
+        let (_, fault) = faults.iter().find(|(rule, _)| is_broken(rule))?;
+        Some(format!("At {}, {} {fault}.", step.at, past.name(step.change.as_ref()?.node)))
+    })
 }

@@ -28,6 +28,7 @@
 
 #![doc = include_str!("about.md")]
 
+mod annotations;
 mod anomalies;
 pub mod breaker;
 mod client;
@@ -49,7 +50,7 @@ pub use meta::CircuitBreaker;
 use playground_engine::id::NodeId;
 use playground_engine::param::Params;
 use playground_engine::protocol::{
-    Anomaly, Cast, Ctx, Gauge, Goal, Meta, Nodes, Operation, Past, Property, Protocol, Reads, Role,
+    Anomaly, Cast, Ctx, Gauge, Goal, Member, Meta, Nodes, Operation, Past, Property, Protocol, Reads, Role,
     Situation, SoFar, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
@@ -60,7 +61,7 @@ use playground_engine::toolkit::busy_server::{
 use playground_engine::toolkit::shown::Shown;
 use playground_engine::tour::Tour;
 use playground_engine::view::figure::Figure;
-use playground_engine::view::{Lens, NodeView, Panel, PhaseTrack};
+use playground_engine::view::{Annotations, Lens, NodeView, Panel, PhaseTrack, StepSubject};
 
 const SERVER: NodeId = NodeId(0);
 
@@ -226,8 +227,24 @@ impl Protocol for CircuitBreaker {
         vec![load_chart::<Self>(nodes.state(SERVER), &self.capacity())]
     }
 
+    fn subject(&self, past: &Past<'_, Self>) -> StepSubject {
+        annotations::subject(past)
+    }
+
+    fn annotate(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
+        annotations::annotate(self, past, annotations);
+    }
+
+    fn message_label(&self, msg: &Msg, _: &[Member]) -> Option<String> {
+        Some(crate::pictures::request_label(*msg, "call"))
+    }
+
     fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {
         self.figures_of(past)
+    }
+
+    fn figure_steps(&self) -> u64 {
+        if self.clients < Annotations::NODES_MAX { figure::STEPS } else { 0 }
     }
 
     fn view(&self, nodes: &Nodes<Self>, id: NodeId, lens: &Lens) -> NodeView {

@@ -1,13 +1,15 @@
 //! The figures: the latest exchange with its four timestamps, and each clock's error over true time.
 
+use super::annotations::ROUND_OF;
 use super::message::Msg;
 use super::state::{Disk, Reading, Round, State};
-use super::view::signed;
+use super::view::{RIGHT_US, milli, signed};
 use super::{Algorithm, ClockSync, rules};
+use crate::pictures::{as_node, violation};
 use playground_engine::action::Command;
 use playground_engine::id::NodeId;
 use playground_engine::measure::Unit;
-use playground_engine::protocol::{Cell, Message, Past, PastMessage, PastStep, Protocol};
+use playground_engine::protocol::{Cell, Message, Past, PastMessage, PastStep, Protocol, Tone};
 use playground_engine::time::{LocalTime, MS, Time};
 use playground_engine::toolkit::servers::ServerSet;
 use playground_engine::toolkit::time_exchange::{Exchange, Offset, Sample};
@@ -31,12 +33,27 @@ struct Progress<'a> {
 }
 
 impl ClockSync {
-    /// Returns the figure of the latest exchange.
-    pub(super) fn exchange_figure(&self, past: &Past<'_, Self>) -> Figure {
-        let progress = past.steps.iter().rev().find_map(|step| progress_at(past, step));
-        let first_pair = past.nodes.iter().find_map(|(id, _)| Some((id, self.peers(id).next()?)));
-        let pair = progress.as_ref().map(|it| (it.request.from, it.request.to)).or(first_pair);
-        let (asker, other) = pair.map_or_else(Default::default, |(a, b)| (past.name(a), past.name(b)));
+    pub(super) fn figures_of(&self, past: &Past<'_, Self>) -> Vec<Figure> {
+        let id = as_node(past.subject.value(ROUND_OF)).unwrap_or_default();
+        let mut main = self.round_figure(past, id).unwrap_or_else(|| self.exchange_figure(past, id));
+        if let Some(violation) =
+            past.actor().filter(|_| !main.is_harmful).and_then(|id| violation(self, past, id))
+        {
+            main = main.warning(violation);
+        }
+        vec![main.about(past.subject.clone()), self.error_figure(past)]
+    }
+
+    /// Returns the figure of a node's latest exchange.
+    fn exchange_figure(&self, past: &Past<'_, Self>, id: NodeId) -> Figure {
+        let progress = past
+            .steps
+            .iter()
+            .rev()
+            .filter_map(|step| progress_at(past, step))
+            .find(|it| it.request.from == id);
+        let other = progress.as_ref().map(|it| it.request.to).or_else(|| self.peers(id).next());
+        let (asker, other) = (past.name(id), past.name(other.unwrap_or_default()));
         let mut diagram = Stamped::new(vec![other.clone(), asker.clone()], 4);
         let sample = progress.as_ref().and_then(|it| it.exchange).map(|exchange| exchange.sample());
         diagram.formulas = self.formulas(past, sample);
@@ -47,16 +64,9 @@ impl ClockSync {
             (_, Some(sample)) => {
                 let side = if sample.offset.0 < 0 { "behind" } else { "ahead" };
                 let (size, bound) = (tenths(sample.offset.0.unsigned_abs()), tenths(sample.bound_us()));
-                let between_rounds =
-                    pair.map(|(id, _)| id).filter(|id| past.nodes.state(*id).is_some_and(|it| it.asked == 0));
-                let outvoted = between_rounds.and_then(|id| self.outvoted(past, id));
-                let verdict =
-                    outvoted.map(|names| format!(" The majority outvotes {names}.")).unwrap_or_default();
-                format!(
-                    "{asker} estimates that {other} is {size} {side}, give or take δ/2 = {bound}.{verdict}"
-                )
+                format!("{asker} estimates that {other} is {size} {side}, give or take δ/2 = {bound}.")
             }
-            (None, _) => format!("{asker} will read {other}’s clock with one request and its reply."),
+            (None, _) => format!("{asker} is not reading a clock. That takes one request and its reply."),
             (Some(Progress { request, reply, .. }), _) => match (reply, reply.unwrap_or(request).end) {
                 (None, None) => format!("{asker} sends a request at T1, by its own clock."),
                 (Some(_), None) => format!("{other} replies with T2 and T3, by its own clock."),
@@ -91,7 +101,7 @@ impl ClockSync {
     }
 
     /// Returns the plot of the clocks' errors.
-    pub(super) fn error_figure(&self, past: &Past<'_, Self>) -> Figure {
+    fn error_figure(&self, past: &Past<'_, Self>) -> Figure {
         let skipped = steps_to_skip(past);
         let since = skipped.checked_sub(1).map_or(past.since(), |last| past.steps[last].at);
         let until = past.now.max(since.after(SPAN_MIN_US));
@@ -103,11 +113,17 @@ impl ClockSync {
             if !is_reference {
                 plot = plot.line(past.name(id), LineKind::Measured, points);
             } else if points.iter().any(|(_, error)| *error != 0) {
-                plot = plot.line(past.name(id), LineKind::Harmful, points);
+                plot = plot.line(past.name(id), LineKind::Toned(Tone::D), points);
             }
         }
         let true_time = vec![(plot::time(since), 0), (plot::time(until), 0)];
         plot = plot.line("true time", LineKind::Theory, true_time);
+        let worst = self.worst_clock(past);
+        let target_us = past.nodes.clock_error_us(worst) + past.nodes.slew_left_us(worst);
+        // A clock that has just begun to slew away from true time still looks right.
+        if target_us.unsigned_abs() > past.nodes.clock_error_us(worst).unsigned_abs() + RIGHT_US {
+            plot = plot.limit(format!("{}’s target", past.name(worst)), milli(target_us));
+        }
         let band = error_band(past, since);
         if !band.is_empty() {
             plot = plot.band("±δ/2", band);
@@ -118,6 +134,14 @@ impl ClockSync {
             "Each clock against true time"
         };
         self.conclude_errors(past, Figure::new(title, FigureBody::Plot(plot)))
+    }
+
+    /// Returns the client whose clock is furthest from true time.
+    fn worst_clock(&self, past: &Past<'_, Self>) -> NodeId {
+        self.cast()
+            .of(super::NODE)
+            .max_by_key(|id| past.nodes.clock_error_us(*id).unsigned_abs())
+            .unwrap_or_default()
     }
 
     /// Adds the sentence under the plot, about the worst clock. It is a warning if that node followed a falseticker.
@@ -131,11 +155,13 @@ impl ClockSync {
                 "The clocks are within {spread} of each other. No node knows the true time."
             ));
         }
-        let id = self.cast().of(super::NODE).max_by_key(|id| error(*id).unsigned_abs()).unwrap_or_default();
+        let id = self.worst_clock(past);
         let (name, left_us) = (past.name(id), past.nodes.slew_left_us(id));
         let mut text = format!("{name} is {}", distance(error(id)));
         if left_us != 0 {
-            text += &format!(", and slews to {}", past.nodes.say(signed(error(id) + left_us)));
+            let is_away = (error(id) + left_us).unsigned_abs() > error(id).unsigned_abs() + RIGHT_US;
+            let verb = if is_away { "but is slewing away, to" } else { "and slews to" };
+            text += &format!(", {verb} {}", past.nodes.say(signed(error(id) + left_us)));
         }
         let Some(round) = past.nodes.state(id).and_then(|state| state.round.as_ref()) else {
             return figure.concluding(text + ".");
@@ -170,12 +196,12 @@ fn servers(round: &Round, is_wanted: impl Fn(&Reading) -> bool) -> ServerSet {
 }
 
 /// Rounds microseconds to a tenth of a millisecond.
-const fn tenths(us: u64) -> Time {
+pub(super) const fn tenths(us: u64) -> Time {
     Time(us.saturating_add(50) / 100 * 100)
 }
 
 /// Formats a clock reading in milliseconds, so that readings can be subtracted as they stand: `1412.3 ms`.
-fn reading(time: LocalTime) -> String {
+pub(super) fn reading(time: LocalTime) -> String {
     let tenths = tenths(time.0).us() / 100;
     format!("{}.{} ms", tenths / 10, tenths % 10)
 }
@@ -189,7 +215,7 @@ fn distance(error_us: i64) -> String {
     }
 }
 
-fn running(cell: &Cell<State, Disk>) -> Option<&State> {
+pub(super) fn running(cell: &Cell<State, Disk>) -> Option<&State> {
     match cell {
         Cell::Up(state) => Some(state),
         Cell::Down(_) => None,

@@ -42,6 +42,7 @@
 
 #![doc = include_str!("about.md")]
 
+mod annotations;
 mod anomalies;
 mod asking;
 mod conditions;
@@ -53,6 +54,7 @@ mod meta;
 #[cfg(test)]
 mod mutation_tests;
 mod properties;
+mod round_figure;
 pub mod rules;
 mod scenarios;
 pub mod state;
@@ -66,14 +68,14 @@ use playground_engine::id::NodeId;
 use playground_engine::measure::{Disturbances, Milli, Unit};
 use playground_engine::param::Params;
 use playground_engine::protocol::{
-    Anomaly, Assumption, Cast, Ctx, Gauge, Goal, Meta, Nodes, Operation, Outcome, Past, Property, Protocol,
-    Reads, Role, Situation, SoFar, ValueSpec,
+    Anomaly, Assumption, Cast, Ctx, Gauge, Goal, Member, Meta, Nodes, Operation, Outcome, Past, Property,
+    Protocol, Reads, Role, Situation, SoFar, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::time::MS;
 use playground_engine::tour::Tour;
 use playground_engine::view::figure::Figure;
-use playground_engine::view::{Lens, NodeView, Panel};
+use playground_engine::view::{Annotations, Lens, NodeView, Panel, StepSubject};
 use state::{Disk, Peer, State, StepEffects, Timer};
 
 const NODE: Role = Role::client("n");
@@ -242,8 +244,20 @@ impl Protocol for ClockSync {
         self.overview_of(nodes, so_far.now)
     }
 
+    fn subject(&self, past: &Past<'_, Self>) -> StepSubject {
+        annotations::subject(self, past)
+    }
+
+    fn annotate(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
+        annotations::annotate(self, past, annotations);
+    }
+
+    fn message_label(&self, msg: &Msg, _: &[Member]) -> Option<String> {
+        Some(annotations::label(*msg))
+    }
+
     fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {
-        vec![self.exchange_figure(past), self.error_figure(past)]
+        self.figures_of(past)
     }
 
     fn figure_steps(&self) -> u64 {

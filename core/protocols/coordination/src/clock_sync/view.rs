@@ -31,12 +31,12 @@ pub(super) fn signed(us: i64) -> Phrase {
 }
 
 /// `400 ms ahead`.
-fn placed(us: i64) -> Phrase {
+pub(super) fn placed(us: i64) -> Phrase {
     (Offset(us).about(), if us < 0 { " behind" } else { " ahead" }).phrase()
 }
 
 /// Thousandths of a microsecond, as pictures want it.
-const fn milli(us: i64) -> i64 {
+pub(super) const fn milli(us: i64) -> i64 {
     us.saturating_mul(1_000)
 }
 

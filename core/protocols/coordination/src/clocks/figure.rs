@@ -3,10 +3,12 @@
 use super::message::Msg;
 use super::state::{Disk, Event, Post, Process};
 use super::{Clocks, rules};
+use crate::pictures::violation;
 use playground_engine::id::NodeId;
 use playground_engine::protocol::{Cell, Message, Past, PastStep};
 use playground_engine::time::{LocalTime, Time};
-use playground_engine::toolkit::vector_clock::Relation;
+use playground_engine::toolkit::vector_clock::{Relation, VectorClock};
+use playground_engine::view::StepSubject;
 use playground_engine::view::figure::stamped::{Arrival, Buffered, Stamped, StampedEvent, StampedMessage};
 use playground_engine::view::figure::{Figure, FigureBody};
 
@@ -28,6 +30,24 @@ impl Happened<'_> {
     fn fired(&self, rule: &str) -> bool {
         self.step.rules.contains(&rule)
     }
+
+    fn subject(&self) -> StepSubject {
+        StepSubject::new("process", self.node).and("Lamport time", self.event.lamport)
+    }
+
+    /// Describes the post that it delivered before one that the post depends on, if there is one.
+    fn early_delivery(&self, past: &Past<'_, Clocks>) -> Option<String> {
+        let Msg::Post { seen, word, .. } = received(past, self)? else { return None };
+        (self.fired(rules::READS.words.id) && !self.process.disk.seen.covers(seen)).then(|| {
+            let (name, word) = (past.name(self.node), past.nodes.say(*word));
+            format!("{name} delivered “{word}” before a post that it depends on: causal order is violated.")
+        })
+    }
+}
+
+/// Returns the latest event as a subject.
+pub(super) fn subject(past: &Past<'_, Clocks>) -> StepSubject {
+    events(past).last().map(Happened::subject).unwrap_or_default()
 }
 
 impl Clocks {
@@ -50,28 +70,35 @@ impl Clocks {
             stamp.extend(shows_hybrid.then(|| format!("HLC {}", self.hybrid(event))));
             let mut stamped = StampedEvent::new(node.index(), event.lamport.to_string(), stamp);
             stamped.relation = Some(*relation);
+            stamped.is_harmful = happened.early_delivery(past).is_some();
             diagram.events.push(stamped);
         }
-        let harm = self.harm(past, &events, &relations);
+        let wrong_clock = self.harm(past, &events, &relations);
+        let early = events.iter().rev().take(SLOTS).find_map(|it| it.early_delivery(past));
+        let latest = events.last().filter(|latest| early.is_none() && latest.step.step == past.step);
+        let harm = wrong_clock.or_else(|| violation(self, past, latest?.node));
         if let Some(latest) = diagram.events.last_mut() {
-            latest.is_harmful = harm.is_some();
+            latest.is_harmful |= harm.is_some();
         }
         let title = if shows_hybrid {
             "Lamport, vector and hybrid (HLC) clocks"
         } else {
             "Lamport and vector clocks"
         };
-        let figure = Figure::new(title, FigureBody::Stamped(diagram));
-        match harm {
+        let figure = Figure::new(title, FigureBody::Stamped(diagram)).about(past.subject.clone());
+        match harm.or(early) {
             Some(harm) => figure.warning(harm),
             None => figure.concluding(self.conclusion(past, &events, &relations, shows_hybrid)),
         }
     }
 
-    /// Formats an event's vector: `[2,1,0]`.
     fn vector(&self, event: &Event) -> String {
-        let counts: Vec<String> =
-            (0..self.n).map(|at| event.vector.get(NodeId::at(at)).to_string()).collect();
+        self.counts(&event.vector)
+    }
+
+    /// Formats a vector: `[2,1,0]`.
+    pub(super) fn counts(&self, vector: &VectorClock) -> String {
+        let counts: Vec<String> = (0..self.n).map(|at| vector.get(NodeId::at(at)).to_string()).collect();
         format!("[{}]", counts.join(","))
     }
 
@@ -82,19 +109,10 @@ impl Clocks {
         format!("({time}, {})", event.hybrid.count)
     }
 
-    /// Returns what is wrong with the latest event, if anything is.
+    /// Returns what is wrong with the clocks of the latest event, if anything is.
     fn harm(&self, past: &Past<'_, Self>, events: &[Happened<'_>], relations: &[Relation]) -> Option<String> {
         let latest = events.last()?;
         let (name, event) = (past.name(latest.node), latest.event);
-        if latest.fired(rules::READS.words.id)
-            && let Some(Msg::Post { seen, word, .. }) = received(past, latest)
-            && !latest.process.disk.seen.covers(seen)
-        {
-            let word = past.nodes.say(*word);
-            return Some(format!(
-                "{name} delivers “{word}” before a post that it depends on: causal order is violated."
-            ));
-        }
         let causes =
             events.iter().zip(relations).rev().filter(|(_, relation)| **relation == Relation::Before);
         let mut causes = causes.map(|(cause, _)| cause.event);

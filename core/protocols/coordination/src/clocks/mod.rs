@@ -27,6 +27,7 @@
 
 #![doc = include_str!("about.md")]
 
+mod annotations;
 mod causality;
 mod conditions;
 mod delivery;
@@ -48,13 +49,13 @@ pub use meta::Clocks;
 use playground_engine::id::NodeId;
 use playground_engine::param::Params;
 use playground_engine::protocol::{
-    Assumption, Cast, Ctx, Meta, Nodes, Operation, Past, Property, Protocol, Reads, Role, Situation, SoFar,
-    ValueSpec,
+    Assumption, Cast, Ctx, Member, Meta, Nodes, Operation, Past, Property, Protocol, Reads, Role, Situation,
+    SoFar, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::tour::Tour;
 use playground_engine::view::figure::Figure;
-use playground_engine::view::{Lens, NodeView, Panel};
+use playground_engine::view::{Annotations, Lens, NodeView, Panel, StepSubject};
 use properties::Ghost;
 use state::{Disk, Process};
 
@@ -132,6 +133,18 @@ impl Protocol for Clocks {
 
     fn overview(&self, nodes: &Nodes<Self>, _: SoFar<'_>) -> Vec<Panel> {
         vec![view::all_clocks(nodes)]
+    }
+
+    fn subject(&self, past: &Past<'_, Self>) -> StepSubject {
+        figure::subject(past)
+    }
+
+    fn annotate(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
+        annotations::annotate(self, past, annotations);
+    }
+
+    fn message_label(&self, msg: &Msg, _: &[Member]) -> Option<String> {
+        Some(annotations::label(self, msg))
     }
 
     fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {

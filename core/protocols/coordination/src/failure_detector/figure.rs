@@ -1,7 +1,9 @@
 //! The figure of failure detection: the heartbeats that one node receives, its two deadlines for each peer, and its suspicions.
 
-use super::FailureDetector;
-use super::state::{Detector, Peer};
+use super::properties::data;
+use super::state::{Detector, Key, Pair, Peer, Word};
+use super::{FailureDetector, rules};
+use crate::pictures::{as_node, violation};
 use playground_engine::prelude::*;
 use playground_engine::protocol::Past;
 use playground_engine::toolkit::phi::Phi;
@@ -38,7 +40,7 @@ struct Chart<'p, 'a> {
 }
 
 pub(super) fn figure(protocol: &FailureDetector, past: &Past<'_, FailureDetector>) -> Figure {
-    let watcher = NodeId::at(past.statuses.iter().position(|status| *status == Status::Up).unwrap_or(0));
+    let watcher = as_node(past.subject.value("observer")).unwrap_or_default();
     let shown_us = shown_us(protocol);
     let mut timeline = Timeline::of(past);
     timeline.forget_before(Time(past.now.us().saturating_sub(shown_us)));
@@ -55,13 +57,13 @@ pub(super) fn figure(protocol: &FailureDetector, past: &Past<'_, FailureDetector
     body.legend = vec![
         (BarKind::Deadline, "silence allowed"),
         (BarKind::Fact, "suspected after a crash"),
-        (BarKind::Wrong, "false suspicion"),
+        (BarKind::Mistaken, "false suspicion"),
     ];
     let all = protocol.n - 1;
     let part =
         if peers.len() < all { format!(" from {} of its {all} peers", peers.len()) } else { String::new() };
     let title = format!("Heartbeats that {} receives{part}, and its suspicions", past.name(watcher));
-    chart.conclude(Figure::new(title, FigureBody::Intervals(body)))
+    chart.conclude(Figure::new(title, FigureBody::Intervals(body)).about(past.subject.clone()))
 }
 
 impl<'a> Chart<'_, 'a> {
@@ -70,11 +72,17 @@ impl<'a> Chart<'_, 'a> {
         (0..self.protocol.n).map(NodeId::at).filter(move |id| *id != watcher)
     }
 
-    /// Returns the peers that are shown, in order. Those that are suspected or not running are chosen first.
+    fn is_subject(&self, id: NodeId) -> bool {
+        as_node(self.past.subject.value("peer")) == Some(id)
+    }
+
+    /// Returns the peers that are shown, in order. The step's own is chosen first, then those that are suspected or not running.
     fn shown_peers(&self) -> Vec<NodeId> {
         let current = self.timeline.current();
         let mut peers: Vec<NodeId> = self.others().collect();
-        peers.sort_by_key(|id| (self.suspected(*id) == [false; 2], current.node(*id).status == Status::Up));
+        peers.sort_by_key(|id| {
+            (!self.is_subject(*id), self.suspected(*id) == [false; 2], current.node(*id).status == Status::Up)
+        });
         peers.truncate(PEERS_MAX);
         peers.sort();
         peers
@@ -108,8 +116,9 @@ impl<'a> Chart<'_, 'a> {
         let newest = |snapshot: &Snapshot<'a>| self.peer(snapshot, id).and_then(|peer| peer.newest);
         let arrivals = self.timeline.0.windows(2).filter(|pair| newest(&pair[1]) > newest(&pair[0]));
         let faults = self.timeline.faults(id, |snapshot| snapshot.is_cut(id, self.watcher));
-        let heartbeats = Row::new(&name, "heartbeats", faults)
+        let mut heartbeats = Row::new(&name, "heartbeats", faults)
             .with_events("arrivals", arrivals.map(|pair| pair[1].at).collect());
+        heartbeats.is_subject = self.is_subject(id);
         let [timeout, phi] = DETECTORS.map(|by| {
             let periods = self.timeline.periods(|snapshot| {
                 self.peer(snapshot, id)
@@ -117,7 +126,7 @@ impl<'a> Chart<'_, 'a> {
                     .map(|peer| has_not_crashed(snapshot, peer))
             });
             let suspicions = periods.iter().map(|period| match period.value {
-                true => period.bar(BarKind::Wrong, "false suspicion").or_short("false"),
+                true => period.bar(BarKind::Mistaken, "false suspicion").or_short("false"),
                 false => period.bar(BarKind::Fact, "suspected"),
             });
             let mut bars: Vec<Bar> = self.deadline(id, by).into_iter().chain(suspicions).collect();
@@ -169,11 +178,15 @@ impl<'a> Chart<'_, 'a> {
         if current.node(self.watcher).status != Status::Up {
             return figure.concluding("No node is running, so none checks for heartbeats.");
         }
+        let violated = || self.past.nodes.up().find_map(|(id, _)| violation(self.protocol, self.past, id));
+        if let Some(harm) = self.early_readmission().or_else(violated) {
+            return figure.warning(harm);
+        }
         let suspects: Vec<NodeId> = self.others().filter(|id| self.suspected(*id) != [false; 2]).collect();
         let is_false =
             |id: &NodeId| self.peer(current, *id).is_some_and(|peer| has_not_crashed(current, peer));
         let (wrongly, rightly): (Vec<NodeId>, Vec<NodeId>) = suspects.into_iter().partition(is_false);
-        if let Some(&id) = wrongly.first() {
+        if let Some(&id) = wrongly.iter().find(|id| self.is_subject(**id)).or(wrongly.first()) {
             let truth = match current.node(id).status {
                 Status::Paused => "is only paused",
                 _ if current.is_cut(id, self.watcher) => "is only cut off",
@@ -183,14 +196,16 @@ impl<'a> Chart<'_, 'a> {
             let also = rightly
                 .first()
                 .map(|id| format!(" It also suspects {}, which did crash.", self.past.name(*id)));
-            return figure.warning(format!(
+            return figure.concluding(format!(
                 "False suspicion: {watcher} suspects {name} {by}, but {name} {truth}.{}",
                 also.unwrap_or_default()
             ));
         }
         let crashed: Vec<NodeId> = self.others().filter(|id| current.state(*id).is_none()).collect();
         figure.concluding(match rightly.as_slice() {
-            [] if crashed.is_empty() => format!("{watcher} suspects nobody, and no node is down."),
+            [] if crashed.is_empty() => {
+                format!("{watcher} suspects nobody{}.", self.last_mistake().unwrap_or_default())
+            }
             [] => format!("{watcher} has not yet detected the crash of {}.", names(self.past, &crashed)),
             [id] => format!(
                 "{watcher} suspects {0} {1}, and {0} did crash.",
@@ -198,6 +213,32 @@ impl<'a> Chart<'_, 'a> {
                 self.detectors(*id)
             ),
             _ => format!("{watcher} suspects {}, and they did crash.", names(self.past, &rightly)),
+        })
+    }
+
+    /// Describes a node that was readmitted without a write, and still lacks it.
+    fn early_readmission(&self) -> Option<String> {
+        self.past.steps.iter().rev().find_map(|step| {
+            let why = step.reasons.iter().find(|why| why.is(&rules::TAKES_BACK) && !why.held(0))?;
+            let (by, id) = (step.change.as_ref()?.node, as_node(why.value("node"))?);
+            let Pair(key, entry) =
+                *data(self.past.nodes, by).lacking(&data(self.past.nodes, id).versions()).first()?;
+            let (value, key) = (Word::WORDS[entry.value as usize], Key::WORDS[key as usize]);
+            Some(format!(
+                "{} has readmitted {}, which lacks {value} for {key}.",
+                self.past.name(by),
+                self.past.name(id)
+            ))
+        })
+    }
+
+    /// Returns the end of a sentence about the latest false suspicion in the time shown.
+    fn last_mistake(&self) -> Option<String> {
+        self.timeline.0.iter().rev().find_map(|snapshot| {
+            let peers = &snapshot.state(self.watcher)?.peers;
+            let peer =
+                peers.iter().find(|peer| peer.suspected != [false; 2] && has_not_crashed(snapshot, peer))?;
+            Some(format!(" now: it has withdrawn a false suspicion of {}", self.past.name(peer.node)))
         })
     }
 

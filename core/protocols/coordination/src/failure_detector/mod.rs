@@ -40,6 +40,7 @@
 
 #![doc = include_str!("about.md")]
 
+mod annotations;
 mod anomalies;
 mod conditions;
 mod figure;
@@ -63,8 +64,8 @@ use playground_engine::id::NodeId;
 use playground_engine::measure::Disturbances;
 use playground_engine::param::{Choice, Params};
 use playground_engine::protocol::{
-    Anomaly, Assumption, Cast, Ctx, Gauge, Goal, Meta, Nodes, Operation, Outcome, Past, Property, Protocol,
-    Reads, Role, Situation, SoFar, ValueSpec,
+    Anomaly, Assumption, Cast, Ctx, Gauge, Goal, Member, Meta, Nodes, Operation, Outcome, Past, Property,
+    Protocol, Reads, Role, Situation, SoFar, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::time::LocalTime;
@@ -73,7 +74,7 @@ use playground_engine::toolkit::servers::ServerSet;
 use playground_engine::toolkit::shown::Shown;
 use playground_engine::tour::Tour;
 use playground_engine::view::figure::Figure;
-use playground_engine::view::{Lens, NodeView, Panel};
+use playground_engine::view::{Annotations, Lens, NodeView, Panel, StepSubject};
 use state::{Disk, Entry, Key, Node, Pair, Peer, Timer, Version, Word};
 
 impl FailureDetector {
@@ -205,6 +206,18 @@ impl Protocol for FailureDetector {
 
     fn view(&self, nodes: &Nodes<Self>, id: NodeId, lens: &Lens) -> NodeView {
         self.view_of(nodes, id, lens)
+    }
+
+    fn subject(&self, past: &Past<'_, Self>) -> StepSubject {
+        annotations::subject(past)
+    }
+
+    fn annotate(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
+        annotations::annotate(past, annotations);
+    }
+
+    fn message_label(&self, msg: &Msg, _: &[Member]) -> Option<String> {
+        Some(annotations::label(msg))
     }
 
     fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {

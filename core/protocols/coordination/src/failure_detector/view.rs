@@ -63,7 +63,7 @@ impl FailureDetector {
         let suspected: Vec<_> = node.peers.iter().filter(suspects).map(|peer| peer.node.phrase()).collect();
         let is_calm = suspected.is_empty();
         let suspected = if is_calm { "nobody".phrase() } else { Phrase::joined(suspected, " ") };
-        // Most discs have room for the value alone, and a node that reads “nobody” would only puzzle.
+        // A headline that reads “nobody” would only puzzle.
         if !is_calm {
             view = view.headline("suspects", suspected.clone());
         }

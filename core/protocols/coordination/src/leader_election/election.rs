@@ -27,7 +27,7 @@ impl LeaderElection {
     }
 
     /// The neighbour to whom a node sends.
-    fn next(&self, node: NodeId) -> NodeId {
+    pub(super) fn next(&self, node: NodeId) -> NodeId {
         NodeId::at((node.index() + 1) % self.nodes)
     }
 

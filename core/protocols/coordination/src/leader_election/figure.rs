@@ -45,11 +45,13 @@ pub(super) fn figure(protocol: &LeaderElection, past: &Past<'_, LeaderElection>)
     } else {
         from.after(protocol.patience_us)
     };
-    let store_row = has_lease.then(|| chart.store_row());
-    let rows = store_row.into_iter().chain(chart.ids().map(|id| chart.node_row(id))).collect();
-    let mut body = Intervals::new(from, past.now, until, rows);
     let overlaps =
         chart.timeline.periods(|snapshot| Some(chart.leaders(snapshot).len()).filter(|count| *count > 1));
+    // A leader without the lease violates no property until there is a second leader.
+    let wrong = if overlaps.is_empty() { BarKind::Mistaken } else { BarKind::Wrong };
+    let store_row = has_lease.then(|| chart.store_row());
+    let rows = store_row.into_iter().chain(chart.ids().map(|id| chart.node_row(id, wrong))).collect();
+    let mut body = Intervals::new(from, past.now, until, rows);
     for overlap in overlaps {
         body.bands.push(Band {
             from: overlap.from,
@@ -58,17 +60,17 @@ pub(super) fn figure(protocol: &LeaderElection, past: &Past<'_, LeaderElection>)
         });
     }
     body.legend = vec![(BarKind::Waiting, "candidate"), (BarKind::Belief, "leader")];
-    body.legend.extend_from_slice(if has_lease {
-        &[(BarKind::Wrong, "leader without the lease"), (BarKind::Deadline, "time left")]
+    body.legend.extend(if has_lease {
+        [(wrong, "leader without the lease"), (BarKind::Deadline, "time left")]
     } else {
-        &[(BarKind::Wrong, "second leader"), (BarKind::Quiet, "follower")]
+        [(BarKind::Wrong, "second leader"), (BarKind::Quiet, "follower")]
     });
     let title = match protocol.algorithm {
         Algorithm::Lease => "Who holds the lease, and who acts as leader",
         Algorithm::Bully => "Bully algorithm: who acts as leader",
         Algorithm::Ring => "Ring election: who acts as leader",
     };
-    chart.conclude(Figure::new(title, FigureBody::Intervals(body)))
+    chart.conclude(Figure::new(title, FigureBody::Intervals(body)).about(past.subject.clone()))
 }
 
 fn node<'a>(snapshot: &Snapshot<'a>, id: NodeId) -> Option<&'a Node> {
@@ -200,7 +202,7 @@ impl Chart<'_, '_> {
             .with_events("renewals", renewals.map(|snapshot| snapshot.at).collect())
     }
 
-    fn node_row(&self, id: NodeId) -> Row {
+    fn node_row(&self, id: NodeId, wrong: BarKind) -> Row {
         let periods = self.timeline.periods(|snapshot| self.belief(snapshot, id));
         let bars = periods.iter().map(|period| match period.value {
             Belief::Candidate => period.bar(BarKind::Waiting, "candidate"),
@@ -209,7 +211,7 @@ impl Chart<'_, '_> {
             }
             Belief::Leads => period.bar(BarKind::Belief, "leader"),
             Belief::LeadsWrongly if self.has_lease() => {
-                period.bar(BarKind::Wrong, "still acts as leader").or_short("leader")
+                period.bar(wrong, "still acts as leader").or_short("leader")
             }
             Belief::LeadsWrongly => period.bar(BarKind::Wrong, "second leader").or_short("leader"),
             Belief::Lapsed => period.bar(BarKind::Quiet, "lease ran out").or_short("ran out"),
@@ -224,13 +226,21 @@ impl Chart<'_, '_> {
             faults.into_iter().partition(|bar| bar.kind == BarKind::Crashed);
         let mut bars: Vec<Bar> = bars.chain(crashes).chain(self.time_left(id)).collect();
         bars.sort_by_key(|bar| bar.from);
-        Row::new(self.past.name(id), self.topic(id), bars).with_conditions(conditions)
+        let mut row = Row::new(self.past.name(id), self.topic(id), bars).with_conditions(conditions);
+        row.is_subject = self.past.subject.value("node") == Some(id.into());
+        row
     }
 
-    /// Returns what a node's row is labelled with: its number, where that decides the election.
+    /// Returns what a node's row is labelled with: its number, where that decides the election, or the speed of a wrong clock.
     fn topic(&self, id: NodeId) -> String {
         match self.timeline.current().node(id).cell {
-            _ if self.has_lease() => "believes".into(),
+            _ if self.has_lease() => {
+                let measured = self.elapsed_us(id).filter(|(true_us, _)| *true_us >= MS);
+                match measured.map(|(true_us, own_us)| scaled(200, own_us, true_us).div_ceil(2)) {
+                    None | Some(100) => "believes".into(),
+                    Some(percent) => format!("clock at {percent} %"),
+                }
+            }
             Cell::Up(State::Node(Node { number, .. })) | Cell::Down(Disk::Node((_, number))) => {
                 format!("number {number}")
             }
@@ -238,10 +248,9 @@ impl Chart<'_, '_> {
         }
     }
 
-    /// Returns the rest of a node's lease in true time, at the last measured speed of its clock. `None` while that is unknown.
-    fn time_left(&self, id: NodeId) -> Option<Bar> {
+    /// Returns how much true time and how much of a node's own have passed since its clock was last changed.
+    fn elapsed_us(&self, id: NodeId) -> Option<(u64, u64)> {
         let current = self.timeline.current();
-        let left_us = expiry(current, id)?.0.checked_sub(current.node(id).clock.0).filter(|us| *us > 0)?;
         let sets_clock = |snapshot: &Snapshot<'_>| {
             matches!(
                 snapshot.step.and_then(|step| step.command.as_ref()),
@@ -251,8 +260,14 @@ impl Chart<'_, '_> {
         // The first snapshot may have been moved to the start of the axis without its clocks.
         let snapshots = &self.timeline.0[1..];
         let earlier = snapshots.get(snapshots.iter().rposition(sets_clock).unwrap_or(0))?;
-        let true_us = current.at.since(earlier.at);
-        let own_us = current.node(id).clock.0.checked_sub(earlier.node(id).clock.0).filter(|us| *us > 0)?;
+        Some((current.at.since(earlier.at), current.node(id).clock.0.checked_sub(earlier.node(id).clock.0)?))
+    }
+
+    /// Returns the rest of a node's lease in true time, at the last measured speed of its clock. `None` while that is unknown.
+    fn time_left(&self, id: NodeId) -> Option<Bar> {
+        let current = self.timeline.current();
+        let left_us = expiry(current, id)?.0.checked_sub(current.node(id).clock.0).filter(|us| *us > 0)?;
+        let (true_us, own_us) = self.elapsed_us(id).filter(|(_, own_us)| *own_us > 0)?;
         let until = current.at.after(scaled(left_us, true_us, own_us));
         let left = timeline::rounded(left_us);
         Some(
@@ -284,7 +299,9 @@ impl Chart<'_, '_> {
             )),
             ([leader], _) if holder == Some(*leader) => figure
                 .concluding(format!("{who} holds the lease and is the only leader.{}", self.last_overlap())),
-            ([_], _) => figure.warning(format!("{who} still acts as leader, but {owner} holds the lease.")),
+            ([_], _) => {
+                figure.concluding(format!("{who} still acts as leader, but {owner} holds the lease."))
+            }
             _ => figure.warning(format!(
                 "Split brain: {who} act as leader at the same time, and {owner} holds the lease."
             )),

@@ -50,6 +50,7 @@
 
 #![doc = include_str!("about.md")]
 
+mod annotations;
 mod anomalies;
 mod assumptions;
 mod conditions;
@@ -73,13 +74,13 @@ use playground_engine::measure::{Disturbances, Milli, Unit};
 use playground_engine::param::Params;
 use playground_engine::parts;
 use playground_engine::protocol::{
-    Anomaly, Assumption, Cast, Ctx, Gauge, Goal, Meta, Nodes, Operation, Past, Plays, Property, Protocol,
-    Reads, Role, Situation, SoFar, ValueSpec,
+    Anomaly, Assumption, Cast, Ctx, Gauge, Goal, Member, Meta, Nodes, Operation, Past, Plays, Property,
+    Protocol, Reads, Role, Situation, SoFar, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::tour::Tour;
 use playground_engine::view::figure::Figure;
-use playground_engine::view::{Lens, NodeView, Panel};
+use playground_engine::view::{Annotations, Lens, NodeView, Panel, StepSubject};
 use properties::Ghost;
 use state::{Node, Store, Timer};
 
@@ -226,6 +227,18 @@ impl Protocol for LeaderElection {
     /// A bit for each node that takes itself for the leader.
     fn level(&self, nodes: &Nodes<Self>) -> u64 {
         properties::acting(self, nodes).map(|id| 1 << id.index()).sum()
+    }
+
+    fn subject(&self, past: &Past<'_, Self>) -> StepSubject {
+        annotations::subject(self, past)
+    }
+
+    fn annotate(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
+        annotations::annotate(self, past, annotations);
+    }
+
+    fn message_label(&self, msg: &Msg, roster: &[Member]) -> Option<String> {
+        Some(annotations::label(self, *msg, roster))
     }
 
     fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {

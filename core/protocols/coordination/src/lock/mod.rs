@@ -38,6 +38,7 @@
 
 #![doc = include_str!("about.md")]
 
+mod annotations;
 mod anomalies;
 mod client;
 mod conditions;
@@ -61,6 +62,7 @@ pub use meta::Lock;
 use playground_engine::prelude::*;
 use playground_engine::protocol::Past;
 use playground_engine::view::figure::Figure;
+use playground_engine::view::{Annotations, StepSubject};
 use state::{Client, Service, Storage, Timer};
 
 const CLIENT: Role = Role::client("c");
@@ -167,6 +169,18 @@ impl Protocol for Lock {
 
     fn level(&self, nodes: &Nodes<Self>) -> u64 {
         self.standings(nodes)
+    }
+
+    fn subject(&self, past: &Past<'_, Self>) -> StepSubject {
+        annotations::subject(self, past)
+    }
+
+    fn annotate(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
+        annotations::annotate(self, past, annotations);
+    }
+
+    fn message_label(&self, msg: &Msg, _: &[Member]) -> Option<String> {
+        Some(annotations::label(*msg))
     }
 
     fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {

@@ -7,6 +7,8 @@
 mod conditions;
 
 use playground_engine::prelude::*;
+use playground_engine::protocol::Past;
+use playground_engine::view::{Annotations, Arrangement, Epoch, StepSubject};
 
 params! {
     /// The protocol and its parameters.
@@ -166,6 +168,28 @@ impl Protocol for PingPong {
             )),
             Cell::Down(()) => view,
         }
+    }
+
+    fn subject(&self, past: &Past<'_, Self>) -> StepSubject {
+        let ball = past.reason.and_then(|why| why.value("ball"));
+        let current = past.nodes.state(SERVER).map(|server| server.rally.into());
+        ball.or(current).map(|ball| StepSubject::new("ball", ball)).unwrap_or_default()
+    }
+
+    fn annotate(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
+        annotations.arrangement = Arrangement::Line;
+        for (id, state) in past.nodes.up() {
+            let card = annotations.card(id);
+            card.epoch = Some(Epoch::new(format!("rally {}", state.rally), None, false));
+            card.value = if id == SERVER { format!("{} completed", state.completed) } else { String::new() };
+        }
+    }
+
+    fn message_label(&self, msg: &Msg, _: &[Member]) -> Option<String> {
+        Some(match msg {
+            Msg::Ping { rally } => format!("ping {rally}"),
+            Msg::Pong { rally } => format!("pong {rally}"),
+        })
     }
 
     fn timer_label(&self, Timer::Patience: Timer) -> &'static str {

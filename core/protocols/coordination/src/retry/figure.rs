@@ -1,32 +1,68 @@
 //! The figures of retries: the server's queue, and its load over time.
 
-use super::state::Server;
+use super::annotations::current_order;
+use super::state::{Client, Server};
 use super::view::is_awaited;
-use super::{Part, Retry, SERVER};
+use super::{Part, Retry, SERVER, attempts};
+use crate::pictures::violation;
 use playground_engine::measure::Unit;
 use playground_engine::protocol::{Cell, Past, Tone};
 use playground_engine::time::{MS, Time};
-use playground_engine::toolkit::busy_server::{Msg, load_figure, queue_figure};
-use playground_engine::view::Axis;
+use playground_engine::toolkit::busy_server::{BusyServer, Msg, load_figure, queue_figure};
 use playground_engine::view::figure::plot::{self, LineKind, Plot};
 use playground_engine::view::figure::{Figure, FigureBody};
+use playground_engine::view::{Annotations, Axis};
 
-/// The steps from which the bursts of synchronised clients are drawn.
-pub(super) const BURST_STEPS: u64 = 1_000;
-/// The least time that their axis covers, in microseconds.
+/// The steps from which the bursts of synchronised clients, or the attempts of one order, are drawn.
+const HISTORY_STEPS: u64 = 1_000;
+/// The steps in which the subject is looked for otherwise.
+const SUBJECT_STEPS: u64 = 16;
+/// The least time that the axis of the bursts covers, in microseconds.
 const AXIS_MIN_US: u64 = 500 * MS;
+
+/// Returns the number of steps that the figures need.
+pub(super) const fn steps(protocol: &Retry) -> u64 {
+    if protocol.is_together || protocol.think_us == 0 && protocol.clients == 1 {
+        HISTORY_STEPS
+    } else if protocol.clients < Annotations::NODES_MAX {
+        SUBJECT_STEPS
+    } else {
+        0
+    }
+}
 
 impl Retry {
     pub(super) fn figures_of(&self, past: &Past<'_, Self>) -> Vec<Figure> {
         let server = past.nodes.playing::<Server>(SERVER);
-        let (busy, can) = (server.map(|server| &server.busy), self.capacity());
-        let mut queue = queue_figure(past, busy, &can, |job| is_awaited(past.nodes, job));
+        let busy = server.map(|server| &server.busy);
+        // A queue and a rate say little about the single orders of one client.
+        let (main, second) = match self.think_us {
+            0 if self.clients == 1 => (attempts::figure(past), None),
+            _ if self.is_together => (self.queue(past, busy), Some(self.bursts(past))),
+            _ => (self.queue(past, busy), Some(load_figure(past, busy, &self.capacity()))),
+        };
+        let mut main = main.about(past.subject.clone());
         if let Some((client, number)) = server.and_then(|server| server.sold_twice) {
             let (server, client) = (past.name(SERVER), past.name(client));
-            queue =
-                queue.warning(format!("{server} has executed order {number} of {client} more than once."));
+            main = main.warning(format!("{server} has executed order {number} of {client} more than once."));
+        } else if let Some(violation) = past.nodes.up().find_map(|(id, _)| violation(self, past, id)) {
+            main = main.warning(violation);
         }
-        vec![queue, if self.is_together { self.bursts(past) } else { load_figure(past, busy, &can) }]
+        [main].into_iter().chain(second).collect()
+    }
+
+    /// Returns the server's queue, with the attempts of the subject marked.
+    fn queue(&self, past: &Past<'_, Self>, server: Option<&BusyServer>) -> Figure {
+        let mut figure = queue_figure(past, server, &self.capacity(), |job| is_awaited(past.nodes, job));
+        if let (FigureBody::Queue(queue), Some(server), Some((client, number))) =
+            (&mut figure.body, server, current_order(past))
+        {
+            queue.subject = format!("order {number} of {}", past.name(client));
+            for (request, job) in queue.requests.iter_mut().zip(&server.line) {
+                request.is_subject = (job.client, job.number) == (client, number);
+            }
+        }
+        figure
     }
 
     /// Returns the queue's length over time, and the requests rejected so far. A rate per second would hide the bursts.
@@ -43,10 +79,12 @@ impl Retry {
         let rejections: Vec<_> = rejections.map(|it| it.sent_at).zip(1..).collect();
         let plot = Plot::over_time(from, from.after(AXIS_MIN_US), Axis::new("requests", Unit::Count))
             .line("in the queue", LineKind::Toned(Tone::A), staircase(&lengths, from, past.now))
-            .line("rejected", LineKind::Harmful, staircase(&rejections, from, past.now));
+            .line("rejected", LineKind::Toned(Tone::B), staircase(&rejections, from, past.now));
+        let clients = past.nodes.up().filter_map(|(id, _)| past.nodes.playing::<Client>(id));
+        let given_up: u64 = clients.map(|client| u64::from(client.given_up)).sum();
         let (count, room) = (rejections.len(), self.line_max);
         Figure::new("Queue length and rejections", FigureBody::Plot(plot)).concluding(format!(
-            "The queue holds {room}, and the server rejects the rest of a burst: {count} in the time shown."
+            "The queue holds {room}, and the server rejects the rest of a burst: {count} in the time shown. Orders given up: {given_up}."
         ))
     }
 }

@@ -36,7 +36,9 @@
 
 #![doc = include_str!("about.md")]
 
+mod annotations;
 mod anomalies;
+mod attempts;
 mod client;
 mod conditions;
 mod figure;
@@ -57,8 +59,8 @@ use playground_engine::id::NodeId;
 use playground_engine::param::Params;
 use playground_engine::parts;
 use playground_engine::protocol::{
-    Anomaly, Cast, Ctx, Gauge, Goal, Meta, Nodes, Operation, Past, Plays, Property, Protocol, Reads, Role,
-    Situation, SoFar, ValueSpec,
+    Anomaly, Cast, Ctx, Gauge, Goal, Member, Meta, Nodes, Operation, Past, Plays, Property, Protocol, Reads,
+    Role, Situation, SoFar, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::toolkit::busy_server::{
@@ -68,7 +70,7 @@ use playground_engine::toolkit::keys::Keys;
 use playground_engine::toolkit::shown::Shown;
 use playground_engine::tour::Tour;
 use playground_engine::view::figure::Figure;
-use playground_engine::view::{Lens, NodeView, Panel};
+use playground_engine::view::{Annotations, Lens, NodeView, Panel, StepSubject};
 use state::{Client, Server, Timer};
 
 const SERVER: NodeId = NodeId(0);
@@ -227,12 +229,24 @@ impl Protocol for Retry {
         }]
     }
 
+    fn subject(&self, past: &Past<'_, Self>) -> StepSubject {
+        annotations::subject(past)
+    }
+
+    fn annotate(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
+        annotations::annotate(past, annotations);
+    }
+
+    fn message_label(&self, msg: &Msg, _: &[Member]) -> Option<String> {
+        Some(crate::pictures::request_label(*msg, "order"))
+    }
+
     fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {
         self.figures_of(past)
     }
 
     fn figure_steps(&self) -> u64 {
-        if self.is_together { figure::BURST_STEPS } else { 0 }
+        figure::steps(self)
     }
 
     fn view(&self, nodes: &Nodes<Self>, id: NodeId, lens: &Lens) -> NodeView {

@@ -1,17 +1,17 @@
 //! The sentence under the lock's figure.
 
 use super::writes::Write;
-use super::{Belief, Chart};
+use super::{Belief, Chart, deadlock, lease};
 use crate::lock::message::Msg;
 use crate::lock::rules;
-use crate::lock::state::{Item, Word};
+use crate::lock::state::{Client, Ended, Hold, Item, Word};
 use playground_engine::prelude::*;
 use playground_engine::toolkit::timeline::names;
 use playground_engine::view::figure::Figure;
 use playground_engine::view::figure::intervals::Fate;
 
 impl Chart<'_, '_> {
-    /// Adds the conclusion: a stale write or a deadlock since the last grant, else a false belief, else who holds the locks.
+    /// Adds the conclusion: a stale write since the last grant, else a broken lease, a false belief, a deadlock, or who holds the locks.
     pub(super) fn conclude(&self, figure: Figure, writes: &[Write]) -> Figure {
         let leases = self
             .locks
@@ -21,12 +21,13 @@ impl Chart<'_, '_> {
         let arrived = writes
             .iter()
             .filter(|write| write.ended >= granted && !matches!(write.fate, Fate::InFlight | Fate::Lost));
+        let broken_lease = self.broken_lease();
         if let Some(write) = arrived.max_by_key(|write| write.ended) {
             let [storage, client] =
                 [self.protocol.storage(), write.owner.client].map(|id| self.past.name(id));
             let (value, token, fence) = (Word::WORDS[write.value as usize], write.token, write.found.fence);
             match (write.fate, write.found.value) {
-                (Fate::Rejected, _) => {
+                (Fate::Rejected, _) if broken_lease.is_none() => {
                     return figure.concluding(format!(
                         "Fencing: {storage} rejected {client}’s write of {value} with token {token}, having already seen token {fence}."
                     ));
@@ -40,13 +41,37 @@ impl Chart<'_, '_> {
                 _ => {}
             }
         }
-        if let Some(warning) = self.locks.iter().find_map(|&lock| self.false_belief(lock)) {
+        if let Some(warning) = broken_lease {
             return figure.warning(warning);
+        }
+        if let Some(belief) = self.locks.iter().find_map(|&lock| self.false_belief(lock)) {
+            return figure.concluding(belief);
         }
         let states: Vec<String> = self.locks.iter().map(|&lock| self.state_of(lock)).collect();
         let conclusion =
             self.deadlock_since(granted).unwrap_or_else(|| format!("Lock {}.", states.join("; lock ")));
         figure.concluding(conclusion)
+    }
+
+    /// Describes a lease that a service has ended before its time, and on which its client still relies.
+    pub(super) fn broken_lease(&self) -> Option<String> {
+        let broken_at = |id, lock: Item| {
+            self.leases_at(id, lock).iter().find_map(|period| {
+                let (end, (owner, _)) = (period.end?, period.value);
+                let how = match lease(end, id, lock).ended {
+                    _ if end.state(id).is_none() => "forgot".into(),
+                    Ended::ByOther { by, .. } => format!("let {} release", self.past.name(by.client)),
+                    Ended::Early(_) => "cut short".into(),
+                    Ended::InTime | Ended::ByOwner => return None,
+                };
+                let hold = self.past.nodes.playing::<Client>(owner.client)?.holds[lock as usize];
+                let (service, client) = (self.past.name(id), self.past.name(owner.client));
+                let belief = self.false_belief(lock).map_or_else(String::new, |belief| format!(" {belief}"));
+                matches!(hold, Hold::Held { owner: held, .. } if held == owner)
+                    .then(|| format!("{service} {how} {client}’s lease.{belief}"))
+            })
+        };
+        self.services().find_map(|id| self.locks.iter().find_map(|&lock| broken_at(id, lock)))
     }
 
     fn false_belief(&self, lock: Item) -> Option<String> {
@@ -75,10 +100,7 @@ impl Chart<'_, '_> {
         let request = self.past.message(refusal.step?.delivered?)?;
         let Msg::Acquire { lock, .. } = *request.msg else { return None };
         let [service, client] = [request.to, request.from].map(|id| self.past.name(id));
-        Some(format!(
-            "{service} refused {client}’s request for lock {}: waiting would have caused a deadlock.",
-            Item::WORDS[lock as usize]
-        ))
+        Some(deadlock::sentence(&service, &client, Item::WORDS[lock as usize]))
     }
 
     /// Returns who holds a lock and who waits for it: `x is granted to c1 with token 1, and c2 is waiting`.

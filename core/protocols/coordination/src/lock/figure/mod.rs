@@ -1,8 +1,10 @@
 //! The lock's figure: the leases that the services have granted, what each client believes, and the writes to the storage.
 
 mod conclusion;
+mod deadlock;
 mod writes;
 
+use super::annotations::claim;
 use super::state::{Ended, Hold, Item, Lease, Object, Owner, Word};
 use super::{Disk, Lock, Part, rules};
 use playground_engine::prelude::*;
@@ -42,6 +44,10 @@ struct Chart<'p, 'a> {
 }
 
 pub(super) fn figure(protocol: &Lock, past: &Past<'_, Lock>) -> Figure {
+    deadlock::figure(past).unwrap_or_else(|| leases(protocol, past)).about(past.subject.clone())
+}
+
+fn leases(protocol: &Lock, past: &Past<'_, Lock>) -> Figure {
     let mut chart = Chart { protocol, past, timeline: Timeline::of(past), locks: vec![Item::X] };
     let mut writes: Vec<Write> = past.messages.iter().filter_map(|message| chart.write(message)).collect();
     let leases = chart.timeline.periods(|snapshot| chart.grant(snapshot, Item::X));
@@ -49,14 +55,21 @@ pub(super) fn figure(protocol: &Lock, past: &Past<'_, Lock>) -> Figure {
     chart.timeline.forget_before(start.unwrap_or_default());
     let from = chart.timeline.start();
     writes.retain(|write| write.ended >= from);
-    if chart.is_in_use(Item::Y) || writes.iter().any(|write| write.lock == Item::Y) {
+    if matches!(claim(past), Some((_, Item::Y)))
+        || chart.is_in_use(Item::Y)
+        || writes.iter().any(|write| write.lock == Item::Y)
+    {
         chart.locks.push(Item::Y);
     }
 
+    // A lease allows for a client that outlives it. That is harm only once a property is violated.
+    let is_harmful =
+        writes.iter().any(|write| write.fate == Fate::WronglyAccepted) || chart.broken_lease().is_some();
+    let stale = if is_harmful { BarKind::Wrong } else { BarKind::Mistaken };
     let mut rows = chart.service_rows();
     let first_client_row = rows.len();
     for id in chart.clients() {
-        rows.extend(chart.locks.iter().map(|&lock| chart.client_row(id, lock)));
+        rows.extend(chart.locks.iter().map(|&lock| chart.client_row(id, lock, stale)));
     }
     rows.push(chart.storage_row(&writes));
     let mut body = Intervals::new(from, past.now, from.after(AXIS_MIN_US), rows);
@@ -67,7 +80,7 @@ pub(super) fn figure(protocol: &Lock, past: &Past<'_, Lock>) -> Figure {
         (BarKind::Fact, "lease granted"),
         (BarKind::Waiting, "waiting"),
         (BarKind::Belief, "holds the lock"),
-        (BarKind::Wrong, "wrongly believes it holds it"),
+        (stale, "wrongly believes it holds it"),
     ];
     let title =
         if protocol.has_tokens() { "Leases and fencing tokens" } else { "Redlock: leases from a majority" };
@@ -169,11 +182,16 @@ impl Chart<'_, '_> {
         rows
     }
 
-    fn service_row(&self, id: NodeId, lock: Item) -> Row {
-        let periods = self.timeline.periods(|snapshot| {
+    /// Returns the leases that a service has granted, each with its owner and token.
+    fn leases_at(&self, id: NodeId, lock: Item) -> Vec<timeline::Period<'_, '_, Lock, (Owner, u32)>> {
+        self.timeline.periods(|snapshot| {
             let lease = lease(snapshot, id, lock);
             Some((lease.owner?, lease.token))
-        });
+        })
+    }
+
+    fn service_row(&self, id: NodeId, lock: Item) -> Row {
+        let periods = self.leases_at(id, lock);
         let bars = periods.iter().map(|period| {
             let (name, token) = (self.past.name(period.value.0.client), period.value.1);
             let ending = period.end.and_then(|end| match lease(end, id, lock).ended {
@@ -189,7 +207,7 @@ impl Chart<'_, '_> {
         self.with_faults(row, id, lock)
     }
 
-    fn client_row(&self, id: NodeId, lock: Item) -> Row {
+    fn client_row(&self, id: NodeId, lock: Item, stale: BarKind) -> Row {
         let periods = self.timeline.periods(|snapshot| self.belief(snapshot, id, lock));
         let bars = periods.iter().map(|period| match period.value {
             Belief::Waits(holder) => {
@@ -204,9 +222,10 @@ impl Chart<'_, '_> {
             Belief::Holds(token) => period
                 .bar(BarKind::Belief, format!("holds the lock, token {token}"))
                 .or_short(format!("token {token}")),
-            Belief::Stale => period.bar(BarKind::Wrong, "still believes it holds it").or_short("stale"),
+            Belief::Stale => period.bar(stale, "still believes it holds it").or_short("stale"),
         });
-        let row = Row::new(self.past.name(id), self.topic("believes", "lock", lock), bars.collect());
+        let mut row = Row::new(self.past.name(id), self.topic("believes", "lock", lock), bars.collect());
+        row.is_subject = claim(self.past) == Some((id, lock));
         self.with_faults(row, id, lock)
     }
 

@@ -1,0 +1,53 @@
+//! The subject of a step, and what the topology says about the clients and the server.
+
+use super::ghost::OrderId;
+use super::state::Mood;
+use super::{Part, Retry};
+use crate::pictures::{as_node, server_card, value_in};
+use playground_engine::protocol::{Past, PastStep};
+use playground_engine::toolkit::busy_server::Msg;
+use playground_engine::view::{Annotations, StepSubject};
+
+/// Returns the order that a step is about.
+pub(super) fn order_of(step: &PastStep<Retry>) -> Option<OrderId> {
+    if let Some((from, to, msg)) = &step.message {
+        return match **msg {
+            Msg::Request { number, .. } => Some((*from, number)),
+            reply => reply.ends().map(|([number, _], _)| (*to, number)),
+        };
+    }
+    let client = as_node(value_in(step, "client")).unwrap_or(step.change.as_ref()?.node);
+    Some((client, value_in(step, "number")?.natural()? as u32))
+}
+
+pub(super) fn subject(past: &Past<'_, Retry>) -> StepSubject {
+    let order = past.steps.iter().rev().find_map(order_of);
+    order.map(|(client, number)| StepSubject::new("order", number).and("client", client)).unwrap_or_default()
+}
+
+/// Returns the order of the current step's subject.
+pub(super) fn current_order(past: &Past<'_, Retry>) -> Option<OrderId> {
+    Some((as_node(past.subject.value("client"))?, past.subject.number("order")? as u32))
+}
+
+pub(super) fn annotate(past: &Past<'_, Retry>, annotations: &mut Annotations) {
+    for (id, part) in past.nodes.up() {
+        let card = annotations.card(id);
+        match part {
+            Part::Server(server) => *card = server_card(&server.busy),
+            Part::Client(client) => {
+                let named = current_order(past).filter(|(client, _)| *client == id);
+                let order = client.open.iter().find(|it| named.is_none_or(|(_, number)| number == it.number));
+                card.role = "client".into();
+                card.value = match order {
+                    Some(order) if !order.is_sent => "backing off…".into(),
+                    Some(order) if order.attempt > 1 => format!("attempt {}…", order.attempt),
+                    Some(_) => "ordering…".into(),
+                    None if client.mood == Mood::GaveUp => "gave up".into(),
+                    None if client.tickets == 1 => "has 1 ticket".into(),
+                    None => format!("has {} tickets", client.tickets),
+                };
+            }
+        }
+    }
+}

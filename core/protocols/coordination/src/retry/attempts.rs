@@ -1,0 +1,123 @@
+//! The figure of one order: its attempts, their idempotency key, and what the server did with each.
+
+use super::annotations::{current_order, order_of};
+use super::{Retry, SERVER, rules};
+use crate::pictures::value_in;
+use playground_engine::id::NodeId;
+use playground_engine::protocol::{Message, Past, PastStep};
+use playground_engine::toolkit::busy_server::{self, Msg};
+use playground_engine::view::figure::stamped::{Arrival, Stamped, StampedEvent, StampedMessage};
+use playground_engine::view::figure::{Figure, FigureBody};
+
+/// The number of columns that the width is divided for at least.
+const SLOTS: usize = 5;
+
+pub(super) fn figure(past: &Past<'_, Retry>) -> Figure {
+    let order = current_order(past);
+    let (client, server) = (past.name(order.map_or(NodeId(1), |(id, _)| id)), past.name(SERVER));
+    let mut diagram = Stamped::new(vec![server.clone(), client.clone()], SLOTS);
+    let steps: Vec<_> = past.steps.iter().filter(|step| order.is_some() && order_of(step) == order).collect();
+    let count = |rule: &str| steps.iter().filter(|step| step.rules.contains(&rule)).count();
+    let sales = count(rules::SELLS.words.id) + count(rules::SELLS_TWICE.words.id);
+    diagram.formulas.push(("tickets sold for this order".into(), sales.to_string()));
+    let Some((_, key)) = order else {
+        return Figure::new("The attempts of an order", FigureBody::Stamped(diagram))
+            .concluding("No order is under way.");
+    };
+    if count(rules::ORDERS.words.id) == 0 {
+        // The order is older than the known steps, so its sales cannot be counted.
+        diagram.formulas.clear();
+    }
+    draw(&mut diagram, past, &steps, key);
+    let title = format!("{client}’s attempts with idempotency key {key}");
+    let figure = Figure::new(title, FigureBody::Stamped(diagram));
+    figure.concluding(if count(rules::KNOWS.words.id) + count(rules::KNOWS_TOO.words.id) > 0 {
+        format!("{server} recognised key {key}, and answered again without selling another ticket.")
+    } else if count(rules::GETS.words.id) + count(rules::GETS_AGAIN.words.id) > 0 {
+        format!("{client} has its ticket.")
+    } else if sales > 0 {
+        format!("{server} has sold the ticket, but {client} does not know that.")
+    } else {
+        format!("{client} has no ticket for this order.")
+    })
+}
+
+/// Adds the events and messages of an order's steps. The badge of an event is the number of its attempt.
+fn draw(diagram: &mut Stamped, past: &Past<'_, Retry>, steps: &[&PastStep<Retry>], key: u32) {
+    let row = |id: NodeId| usize::from(id != SERVER);
+    // For each step that is drawn: its number, the index of its event, and the message that it sent.
+    let mut drawn = vec![];
+    // The attempt whose arrival in the queue is the last event so far.
+    let mut queued = None;
+    for step in steps {
+        let (Some(change), Some(words)) = (&step.change, words(step)) else { continue };
+        let sent = past.messages.iter().find(|message| message.sent_step == step.step);
+        let msg = sent.map(|it| *it.msg).or(step.message.as_ref().map(|(.., msg)| **msg));
+        let attempt = match msg {
+            Some(Msg::Request { attempt, .. }) => attempt.into(),
+            Some(reply) => reply.ends().map_or(0, |([_, attempt], _)| attempt.into()),
+            None => value_in(step, "attempt").and_then(|value| value.natural()).unwrap_or(0),
+        };
+        let mut event = StampedEvent::new(
+            row(change.node),
+            attempt.to_string(),
+            words.lines().map(String::from).collect(),
+        );
+        event.is_harmful = [rules::SELLS_TWICE.words.id, rules::ASKS_ANYWAY.words.id]
+            .iter()
+            .any(|id| step.rules.contains(id));
+        // If nothing happens in between, a request's arrival and the end of its work are one event. Two attempts then fit a phone.
+        if change.node == SERVER && step.message.is_none() && queued == Some(attempt) {
+            diagram.events.pop();
+        }
+        queued = (change.node == SERVER && sent.is_none()).then_some(attempt);
+        drawn.push((step.step, diagram.events.len(), sent));
+        diagram.events.push(event);
+    }
+    for &(_, index, sent) in &drawn {
+        let Some(message) = sent else { continue };
+        let arrival = message.end.map_or(Arrival::InFlight, |end| {
+            drawn.iter().find(|it| it.0 == end.step).map_or(Arrival::Lost, |it| Arrival::Received(it.1))
+        });
+        let label = match *message.msg {
+            Msg::Request { .. } => format!("key {key}"),
+            Msg::Answer { .. } => "ticket".into(),
+            _ => "error".into(),
+        };
+        diagram.messages.push(StampedMessage::new(
+            index,
+            row(message.to),
+            arrival,
+            message.msg.kind(),
+            label,
+        ));
+    }
+}
+
+/// Returns the lines beside a step's event, or `None` if no node acted.
+fn words(step: &PastStep<Retry>) -> Option<&'static str> {
+    let failure = if step.message.is_some() { "backs off" } else { "timeout" };
+    let words: [(&[&str], _); 11] = [
+        (&[rules::ORDERS.words.id], "orders"),
+        (&[rules::SENDS_AGAIN.words.id], "retries"),
+        (&[rules::GETS.words.id, rules::GETS_AGAIN.words.id], "has ticket"),
+        (&[rules::TOO_LATE.words.id], "too late"),
+        (&[rules::ASKS_AGAIN.words.id, rules::ASKS_AGAIN_TOO.words.id, rules::ASKS_ANYWAY.words.id], failure),
+        (
+            &[
+                rules::GIVES_UP.words.id,
+                rules::GIVES_UP_TOO.words.id,
+                rules::SPARES.words.id,
+                rules::SPARES_TOO.words.id,
+            ],
+            "gives up",
+        ),
+        (&[busy_server::QUEUES.words.id], "queued"),
+        (&[busy_server::TURNS_AWAY.words.id, busy_server::ANSWERS_ERROR.words.id], "rejects"),
+        (&[rules::SELLS.words.id], "sells"),
+        (&[rules::KNOWS.words.id, rules::KNOWS_TOO.words.id], "known key\nno sale"),
+        (&[rules::SELLS_TWICE.words.id], "sells again"),
+    ];
+    let rule = step.rules.first()?;
+    words.iter().find(|(rules, _)| rules.contains(rule)).map(|(_, words)| *words)
+}
