@@ -18,12 +18,13 @@ const COLUMN_WIDTH_MAX: f64 = 160.0;
 const COMPRESSED_SHARES: (f64, f64) = (0.12, 0.3);
 /// The least width of a number at which a window is divided into its numbers.
 const DIVIDED_WIDTH_MIN: f64 = 5.0;
-/// A lower canvas has no strip while only one number is in use, since the figure shows that one.
+/// A lower canvas has no strip while only one number is in use without harm, since the figure shows that one.
 const TALL: f64 = 340.0;
 
 pub(super) fn draw(strip: &LogStrip, canvas: &Canvas<'_>) -> Picture {
     let ruler = Ruler::fit(strip, canvas.width);
-    if canvas.height < TALL && ruler.last_used <= 1 {
+    let has_harm = strip.rows.iter().any(|row| row.entries.iter().any(|(_, entry)| entry.look == Look::Harm));
+    if canvas.height < TALL && ruler.last_used <= 1 && !has_harm {
         return Picture::default();
     }
     let height = RULER_HEIGHT + ROW_HEIGHT * strip.rows.len() as f64;
@@ -34,7 +35,10 @@ pub(super) fn draw(strip: &LogStrip, canvas: &Canvas<'_>) -> Picture {
     }
     let window = Picture::new(16.0, ROW_HEIGHT, [brackets(1.0, 15.0, ROW_HEIGHT / 2.0)]);
     let mut keys = vec![(window, "watermarks h, H".to_owned())];
-    keys.extend(drawing.keys.iter().map(|key| (style(key).swatch(), key.note.clone())));
+    for key in &drawing.keys {
+        let suffix = if key.look == Look::Harm { ": a violation" } else { "" };
+        keys.push((style(key).swatch(), key.note.clone() + suffix));
+    }
     let mut picture = Picture::new(canvas.width, height, drawing.shapes);
     picture.add(flow::legend(keys, canvas.width), Point::new(0.0, height + 2.0));
     picture

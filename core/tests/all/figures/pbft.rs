@@ -145,6 +145,7 @@ fn a_counter_names_the_phase_that_is_open() {
 
 #[test]
 fn a_replaced_primary_is_old() {
+    assert_eq!(figure("silent-primary", 25).describe()[1], "n1: replaced, Byzantine.");
     expect![[r#"
         To view 1: new-view
         primary, view 0 (old), x = 0

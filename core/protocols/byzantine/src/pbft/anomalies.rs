@@ -22,8 +22,8 @@ pub(super) const ANOMALIES: &[Anomaly<Pbft>] = &[
     },
     Anomaly {
         kind: AnomalyKind::TwoLeaders,
-        note: "PBFT allows this: the old primary cannot get a new request committed. Starting a view takes a quorum, \
-               whose correct replicas no longer vote in the old view.",
+        note: "PBFT allows this: starting a view takes a quorum, whose correct replicas no longer vote in the old view. \
+               If any two quorums share a correct replica, the old primary cannot get a new request committed.",
         detect: second_primary,
     },
 ];

@@ -155,6 +155,13 @@ impl<'a> Builder<'a> {
         let role = match (round.pbft.is_replica(id), is_leader) {
             (false, _) => "client",
             (true, true) => "primary",
+            (true, false)
+                if round
+                    .disk(id)
+                    .is_some_and(|disk| disk.view < round.current_view() && round.pbft.leads(id, disk)) =>
+            {
+                "replaced"
+            }
             (true, false) => "backup",
         };
         let (name, fault, outcome) = (round.past.name(id), round.fault(id), round.outcome(id, is_witness));
