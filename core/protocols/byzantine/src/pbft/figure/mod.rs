@@ -199,7 +199,8 @@ impl<'a> Builder<'a> {
                 stages.push(last);
             }
         }
-        if round.seq.is_some_and(|seq| seq.is_multiple_of(round.pbft.checkpoint_interval)) {
+        let is_executed = round.disks().any(|(_, disk)| Some(disk.executed) >= round.seq);
+        if is_executed && round.seq.is_some_and(|seq| seq.is_multiple_of(round.pbft.checkpoint_interval)) {
             let bands = vec![self.band(Part::Checkpoint)];
             stages.push(Stage { title: "cleanup".to_owned(), detail: String::new(), bands });
         }
