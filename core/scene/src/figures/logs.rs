@@ -169,7 +169,7 @@ impl<'a> Table<'a> {
         } else if row.last_index >= self.shown.end {
             shapes.push(note(track.right() + 2.0, "›"));
         }
-        if self.has_legend && self.shown.contains(&row.commit_index) {
+        if self.has_legend && ((self.shown.start - 1).max(1)..self.shown.end).contains(&row.commit_index) {
             shapes.push(commit_mark(
                 self.x(row.commit_index + 1),
                 y + margin / 2.0,

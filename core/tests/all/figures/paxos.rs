@@ -71,6 +71,7 @@ fn a_duel_shows_the_live_ballot() {
         ballot 2.p1 (accept, apple): a1 refused (saw 2.p2); a2 refused (saw 2.p2); a3 refused (saw 2.p2); 0 accepted (2 needed)
         ballot 2.p2 (prepare): a1 promised; a2 promised; a3 promised; 3 promised (2 needed)
         ballot 2.p2 (accept, banana): 0 accepted (2 needed)
+        ballot 3.p1 (prepare): 0 promised (p1 has 0 of 2)
         ballot 3.p2 (prepare): 0 promised (p2 has 0 of 2)
         Other ballots are not shown."#]].assert_eq(&figures_at("paxos", "duel", 46)[0].body.describe().join("\n"));
     expect![[r#"

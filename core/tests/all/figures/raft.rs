@@ -73,7 +73,7 @@ fn a_forgotten_vote_stands_beside_the_second() {
     expect![[r#"
         n1 (leader): index 1 no-op (term 1, not committed); voted for n1 (term 1)
         n2 (leader): index 1 no-op (term 1, not committed); voted for n2 (term 1)
-        n3 (follower): index 1 no-op (term 1, not committed); nextIndex 1; voted for n2 (term 1)
+        n3 (follower): index 1 no-op (term 1, not committed); nextIndex 1; voted for n1 & n2 (term 1)
         Warning: n1 and n2 were both elected in term 1."#]]
     .assert_eq(&figure("twin-forget-vote", 16));
 }
@@ -93,16 +93,16 @@ fn figure_8_says_why_an_entry_on_a_majority_is_not_committed_and_warns_only_if_i
     let (correct, faulty) = (conclusions("figure-8"), conclusions("figure-8-twin"));
     let why = "Index 2 is not committed, although a majority has it: it is from term 2, and n1 leads term 4. \
                n5 lacks it, and can still win an election.";
-    assert!(correct.contains(&(why.into(), false)), "{correct:#?}");
+    assert_eq!([&correct[95].0, &correct[96].0], [why; 2]);
     assert!(correct.iter().all(|(_, warns)| !warns));
     expect![[r#"
-        n1 (follower): index 1 no-op (term 1, committed); index 2 no-op (term 3, violation); index 3 no-op (term 5, violation); commit index 3; nextIndex 4; voted for nobody (term 5)
-        n2 (follower): index 1 no-op (term 1, committed); index 2 no-op (term 3, violation); index 3 no-op (term 5, violation); commit index 3; nextIndex 4; voted for n5 (term 5)
-        n3 (follower): index 1 no-op (term 1, committed); index 2 no-op (term 3, violation); index 3 no-op (term 5, violation); commit index 3; nextIndex 4; voted for n5 (term 5)
-        n4 (follower): index 1 no-op (term 1, committed); index 2 no-op (term 3, violation); index 3 no-op (term 5, violation); commit index 3; nextIndex 4; voted for n5 (term 5)
-        n5 (leader): index 1 no-op (term 1, committed); index 2 no-op (term 3, violation); index 3 no-op (term 5, violation); commit index 3; voted for n5 (term 5)
-        first (committed): index 1 no-op (term 1, committed); index 2 no-op (term 2, violation); index 3 no-op (term 5, violation)
-        Warning: An entry of term 2 was committed at index 2, but a later leader’s log, which n1 has, lacks it."#]].assert_eq(&figure("figure-8-twin", faulty.len() as u64 - 1));
+        n1 (follower): index 1 no-op (term 1, committed); index 2 no-op (term 3, violation); index 3 no-op (term 5, committed); commit index 3; nextIndex 4; voted for nobody (term 5)
+        n2 (follower): index 1 no-op (term 1, committed); index 2 no-op (term 3, violation); index 3 no-op (term 5, committed); commit index 3; nextIndex 4; voted for n5 (term 5)
+        n3 (follower): index 1 no-op (term 1, committed); index 2 no-op (term 3, violation); index 3 no-op (term 5, committed); commit index 3; nextIndex 4; voted for n5 (term 5)
+        n4 (follower): index 1 no-op (term 1, committed); index 2 no-op (term 3, violation); index 3 no-op (term 5, committed); commit index 3; nextIndex 4; voted for n5 (term 5)
+        n5 (leader): index 1 no-op (term 1, committed); index 2 no-op (term 3, violation); index 3 no-op (term 5, committed); commit index 3; voted for n5 (term 5)
+        as first (committed): index 1 no-op (term 1, committed); index 2 no-op (term 2, violation); index 3 no-op (term 5, committed)
+        Warning: An entry of term 2 was committed at index 2, but n1 has gone on without it."#]].assert_eq(&figure("figure-8-twin", faulty.len() as u64 - 1));
 }
 
 #[test]

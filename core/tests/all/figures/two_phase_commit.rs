@@ -47,3 +47,9 @@ fn the_cards_name_the_parts_of_the_trip() {
         car; in doubt"#]]
     .assert_eq(&cards("two-phase-commit", "worst-moment", 16));
 }
+
+#[test]
+fn a_participant_is_not_blocked_while_the_outcome_is_on_its_way_to_a_peer_that_it_can_ask() {
+    let figure = figures_at("two-phase-commit", "peers-unblock", 10).remove(0);
+    assert_eq!(figure.conclusion, "t1 has decided to commit. Still in doubt: r1, r2 and r3.");
+}

@@ -22,13 +22,12 @@ impl MultiPaxos {
         if let Some(slot) = number("slot").or(number("last")).or(missed) {
             return StepSubject::new("slot", slot);
         }
-        let names_promise = is(|why| why.is(&rules::REFUSE_LEADER) || why.is(&rules::IGNORE_DECISION));
-        let named = number(if names_promise { "promised" } else { "ballot" });
+        let named = number("ballot")
+            .filter(|_| !is(|why| why.rule.weight == Weight::Background || why.is(&rules::START)));
         let newest = self.servers().filter_map(|id| server_of(past.nodes, id)).max_by_key(|s| s.ballot());
-        let is_routine = named.is_none() || is(|why| why.rule.weight == Weight::Background);
         let is_preparing = newest.is_some_and(|s| matches!(s.role, Role::Candidate(_)));
         let working = self.last_slot(past).min(past.ghost.chosen().last_index() + 1);
-        if is_routine && !is_preparing && working > 0 {
+        if named.is_none() && !is_preparing && working > 0 {
             return StepSubject::new("slot", working);
         }
         let ballot = named.map(Ballot).or(newest.and_then(Server::ballot));
@@ -86,7 +85,9 @@ impl MultiPaxos {
             Role::Follower => return None,
             Role::Candidate(candidate) => (None, candidate.promises),
             Role::Leader(leader)
-                if past.actor() == Some(id) && past.steps.last()?.reasons.iter().any(completes) =>
+                if leader.reached.0.is_some()
+                    && past.actor() == Some(id)
+                    && past.steps.last()?.reasons.iter().any(completes) =>
             {
                 leader.reached.0?
             }

@@ -197,6 +197,9 @@ fn progress(prefix: Slot, last: Slot, columns: &[Column]) -> String {
         _ if last == 0 => {
             "The log is empty. A leader runs phase 1 once, and then only phase 2 for each slot.".into()
         }
+        (None, 1..) if last > prefix => {
+            format!("The log is chosen up to slot {prefix}. Slot {next} has no majority yet.")
+        }
         _ if last > prefix => {
             format!("Slot {next} is open: no majority has accepted a command there in one ballot.")
         }

@@ -14,7 +14,8 @@ use playground_engine::view::{Annotations, Counter, Epoch, PhaseTrack, Rank, Ste
 /// Returns the ballot that the sentence names, or else the one that was named last.
 pub(super) fn subject(past: &Past<'_, Paxos>) -> StepSubject {
     let earlier = past.steps.iter().rev().flat_map(|step| step.reasons.iter().rev());
-    let named = |why: &Why| why.value(if why.is(&rules::OUTBID) { "promised" } else { "ballot" });
+    // A report names the earlier ballot of its value, but belongs to the one that is being prepared.
+    let named = |why: &Why| why.value("ballot").filter(|_| !why.is(&rules::REPORTED));
     let ballot = past.reason.iter().chain(earlier).find_map(named);
     ballot.map(|ballot| StepSubject::new("ballot", ballot)).unwrap_or_default()
 }

@@ -20,7 +20,7 @@ const BALLOTS: usize = 3;
 const BALLOTS_MAX: usize = 4;
 /// The least number of rows, so that the board keeps its size through the first two ballots.
 const ROWS_MIN: usize = 4;
-/// The tones of the values, in their order.
+/// The tones of the values, in their order. The topology tints nodes alike.
 const VALUE_TONES: [Tone; 4] = [Tone::B, Tone::C, Tone::D, Tone::A];
 
 /// What has happened in one ballot. Acceptors are identified by their index among the acceptors.
@@ -221,7 +221,7 @@ impl Paxos {
     }
 }
 
-/// Chooses the board's ballots: the subject, the latest, and those that chose a value. While nothing is chosen, the last ballot whose
+/// Chooses the board's ballots: the subject, those that chose a value, and open ones. While nothing is chosen, the last ballot whose
 /// accept request was refused and the one that displaced it come next, since they show why, and then the latest with a promise.
 fn shown_ballots(past: &Past<'_, Paxos>, attempts: &BTreeMap<Ballot, Attempt>) -> Vec<Ballot> {
     let chosen = past.ghost.chosen.iter().map(|chosen| chosen.ballot).take(2);
@@ -236,8 +236,12 @@ fn shown_ballots(past: &Past<'_, Paxos>, attempts: &BTreeMap<Ballot, Attempt>) -
             shown.push(ballot);
         }
     };
-    let live = [subject_ballot(past), attempts.keys().next_back().copied()];
-    for ballot in live.into_iter().flatten().chain(chosen).chain(duel) {
+    let is_open = |ballot: &Ballot| {
+        let proposer = ballot.owner.and_then(|id| past.nodes.playing::<Proposer>(id));
+        proposer.is_some_and(|p| p.phase.is_open() && p.phase.ballot() == Some(*ballot))
+    };
+    let live = attempts.keys().rev().copied().filter(is_open).take(2);
+    for ballot in subject_ballot(past).into_iter().chain(chosen).chain(live).chain(duel) {
         show(ballot, BALLOTS_MAX);
     }
     attempts.keys().rev().for_each(|ballot| show(*ballot, BALLOTS));

@@ -195,7 +195,7 @@ fn linearizable(raft: &Raft, ghost: &Ghost, _: &Nodes<Raft>, actor: NodeId) -> V
     ghost.history().verdict(actor.index().checked_sub(raft.n))
 }
 
-fn leader_not_deposed(raft: &Raft, ghost: &Ghost, nodes: &Nodes<Raft>, actor: NodeId) -> Verdict {
+pub(super) fn leader_not_deposed(raft: &Raft, ghost: &Ghost, nodes: &Nodes<Raft>, actor: NodeId) -> Verdict {
     let is_claimed = raft.pre_vote && raft.check_quorum;
     is_claimed.then(|| disruption(ghost, nodes, actor)).flatten().map_or(Ok(()), Err)
 }

@@ -21,7 +21,6 @@ impl TwoPhaseCommit {
         let (subject, coordinator) =
             (past.subject.number("transaction"), past.nodes.playing::<Coordinator>(COORDINATOR));
         annotations.arrangement = Arrangement::Above(COORDINATOR);
-        annotations.links = self.managers().map(|id| (COORDINATOR, id)).collect();
         annotations.phases.take_if(|_| coordinator.map(|c| c.transaction.into()) != subject);
         let card = annotations.card(COORDINATOR);
         card.value = super::figure::decision_words(past).into();

@@ -1,6 +1,6 @@
 //! What the topology says: cards, counters, the phase strip and the labels of messages.
 
-use super::{Cluster, copies, read_replies, tone};
+use super::{Cluster, copies, leadership, read_replies, tone};
 use crate::labels;
 use crate::raft::message::{AppendOutcome, Command, Entry, Msg};
 use crate::raft::state::{Config, Node, Role, Server, ServerSet, Term};
@@ -77,7 +77,7 @@ impl Cluster<'_> {
         if let Some(replies) = read_replies(id, s) {
             return of_term("replies", replies, term, Tone::E);
         }
-        let (open, last) = (s.commit_index + 1, s.disk.log.last_index());
+        let (open, last) = (self.working_index(s).max(s.commit_index + 1), s.disk.log.last_index());
         let was_short = |index: &u64| !s.config.has_majority(copies(before.unwrap_or(s), *index));
         let mut wanted = self.past.subject.number("index").into_iter().chain([open, last]);
         wanted
@@ -104,7 +104,7 @@ fn value(id: NodeId, s: &Server) -> String {
         .disk
         .voted_for
         .filter(|candidate| *candidate != id && s.role == Role::Follower && s.leader.is_none());
-    match (super::leadership(s).and_then(|leader| leader.transfer), vote) {
+    match (leadership(s).and_then(|leader| leader.transfer), vote) {
         (Some(target), _) => format!("hands over to {target}"),
         (None, Some(candidate)) => format!("voted for {candidate}"),
         (None, None) => labels::registers(&s.machine),

@@ -1,6 +1,7 @@
 //! The sentence under the figure.
 
 use super::{Cluster, copies, leadership, number, read_replies};
+use crate::raft::properties::leader_not_deposed;
 use crate::raft::reads::fresh_reads;
 use crate::raft::rules;
 use crate::raft::state::{Config, Index, Role, Server, ServerSet, Term};
@@ -20,11 +21,17 @@ impl Cluster<'_> {
         if let Some((id, index)) = loss {
             let entry = ghost.committed().get(index)?;
             return Some(format!(
-                "An entry of term {} was committed at index {index}, but a later leader’s log, which {id} has, lacks it.",
+                "An entry of term {} was committed at index {index}, but {id} has gone on without it.",
                 entry.term
             ));
         }
-        Some(fresh_reads(self.raft, ghost, self.past.nodes, self.past.actor()?).err()? + ".")
+        let (nodes, actor) = (self.past.nodes, self.past.actor()?);
+        Some(
+            fresh_reads(self.raft, ghost, nodes, actor)
+                .and(leader_not_deposed(self.raft, ghost, nodes, actor))
+                .err()?
+                + ".",
+        )
     }
 
     /// Says what the step has found out about the logs, or else where its subject stands.
@@ -59,6 +66,18 @@ impl Cluster<'_> {
             }
             () if why.is(&rules::BACK_UP) => {
                 format!("{actor} has moved its nextIndex for {} back to {index}.", say("follower"))
+            }
+            () if !s.leads() && self.before(actor).is_some_and(Server::leads) => {
+                let cause = match () {
+                    () if self.before(actor)?.disk.current_term < s.disk.current_term => {
+                        "it has seen a later term"
+                    }
+                    () if why.is(&rules::LOST_QUORUM) || why.is(&rules::LOST_QUORUM_JOINT) => {
+                        "it has not heard from a majority"
+                    }
+                    () => "it is not among the new voters",
+                };
+                format!("{actor} has stepped down: {cause}.")
             }
             () if why.is(&rules::CHUNK) => {
                 format!(

@@ -28,17 +28,27 @@ impl Cluster<'_> {
         if let Some(index) = self.named_index() {
             return StepSubject::new("index", index);
         }
-        let why = self.past.reason;
+        let why =
+            self.past.reason.filter(|why| why.rule.weight != Weight::Background && !why.is(&rules::START));
         let named =
             why.and_then(|why| number(&why, if why.is(&rules::TIMEOUT_NOW) { "next" } else { "term" }));
-        let is_routine = named.is_none() || why.is_some_and(|why| why.rule.weight == Weight::Background);
-        let working = self.leader().map(|(_, s)| (s.commit_index + 1).min(s.disk.log.last_index()));
-        let terms = self.raft.servers().filter_map(|id| Some(self.disk(id)?.current_term.0));
-        match (working.filter(|_| is_routine), named.or(terms.max())) {
-            (Some(index), _) => StepSubject::new("index", index),
-            (None, Some(term @ 1..)) => StepSubject::new("term", term),
-            (None, _) => StepSubject::default(),
-        }
+        let is_new = |id, s: &Server| {
+            s.commit_index < s.disk.log.last_index() && leadership(s).is_some_and(|own| own.has_nobody(id))
+        };
+        let term = match (named, self.leader()) {
+            (Some(term), _) => term,
+            (None, Some((id, s))) if is_new(id, s) => s.disk.current_term.0,
+            (None, Some((_, s))) => return StepSubject::new("index", self.working_index(s)),
+            (None, None) => {
+                self.raft.servers().filter_map(|id| Some(self.disk(id)?.current_term.0)).fold(0, u64::max)
+            }
+        };
+        if term == 0 { StepSubject::default() } else { StepSubject::new("term", term) }
+    }
+
+    /// Returns the first index of a leader's log that is not committed, or else the last.
+    fn working_index(&self, s: &Server) -> Index {
+        (self.committed_in(&s.disk).max(s.commit_index) + 1).min(s.disk.log.last_index())
     }
 
     /// Returns the index in the acting server's log that the sentence is about.

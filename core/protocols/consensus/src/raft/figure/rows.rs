@@ -2,7 +2,7 @@
 
 use super::{Cluster, leadership, tone};
 use crate::raft::message::{Command, Entry};
-use crate::raft::state::{Config, Index, ServerDisk, ServerSet};
+use crate::raft::state::{Config, Index, Leader, Role, Server, ServerDisk, ServerSet};
 use crate::raft::view::role_word;
 use playground_engine::id::NodeId;
 use playground_engine::view::figure::grid::{GridCell, Heading, Look};
@@ -31,7 +31,9 @@ impl Cluster<'_> {
             Logs::window(1..last + 2, logs.focus, INDICES_MAX.min(ENTRIES_MAX / self.raft.n as u64));
         logs.fact_titles = if has_configs { vec!["voted for", "voters"] } else { vec!["voted for"] };
         logs.rows = servers().map(|id| self.row(id, &logs.indices, has_configs)).collect();
-        logs.rows.extend(loss.map(|(_, index)| self.committed_row(&logs.indices, index)));
+        logs.rows.extend(
+            loss.and_then(|(id, _)| self.disk(id)).map(|disk| self.committed_row(&logs.indices, disk)),
+        );
         let figure =
             Figure::new("The log of each server", FigureBody::Logs(logs)).about(self.past.subject.clone());
         match self.harm(loss) {
@@ -62,12 +64,12 @@ impl Cluster<'_> {
         row.last_index = disk.log.last_index();
         row.entries = self.entries(disk, indices, &|index| match lost {
             _ if index <= committed => Look::Solid,
-            Some(_) if index <= last_committed => Look::Harm,
-            Some(_) if index <= row.commit_index => Look::Solid,
+            Some(_) if self.differs(disk, index) => Look::Harm,
+            Some(_) if index <= last_committed.max(row.commit_index) => Look::Solid,
             None if committed < last_committed => Look::Struck,
             _ => Look::Pending,
         });
-        row.facts = vec![self.vote(disk)];
+        row.facts = vec![self.vote(id, disk)];
         if has_configs {
             let stored = || disk.config_at(row.last_index, self.raft.first_config()).0;
             row.facts.push(voters(server.map_or_else(stored, |s| s.config)));
@@ -75,15 +77,22 @@ impl Cluster<'_> {
         row
     }
 
-    /// Returns the entries as they were first committed. No server may have those from index `lost` on any more.
-    fn committed_row(&self, indices: &Range<Index>, lost: Index) -> LogRow {
+    /// Returns the entries as they were first committed. Those that `loser` lacks may be in no log any more.
+    fn committed_row(&self, indices: &Range<Index>, loser: &ServerDisk) -> LogRow {
         let disk = ServerDisk { log: self.past.ghost.committed().clone(), ..ServerDisk::default() };
         let mut row = LogRow::default();
-        row.heading = Heading::new("first", "committed");
+        row.heading = Heading::new("as first", "committed");
         row.last_index = disk.log.last_index();
-        row.entries =
-            self.entries(&disk, indices, &|index| if index < lost { Look::Solid } else { Look::Harm });
+        row.entries = self.entries(&disk, indices, &|index| {
+            if self.differs(loser, index) { Look::Harm } else { Look::Solid }
+        });
         row
+    }
+
+    /// Returns whether an entry was committed at an index, and a log has another or none there.
+    fn differs(&self, disk: &ServerDisk, index: Index) -> bool {
+        let committed = self.past.ghost.committed().get(index);
+        index > disk.log.base() && committed.is_some() && committed != disk.log.get(index)
     }
 
     fn entries(
@@ -114,10 +123,18 @@ impl Cluster<'_> {
     }
 
     /// Returns a server's vote in its current term. It stands out while that term's election is the subject.
-    fn vote(&self, disk: &ServerDisk) -> GridCell {
+    fn vote(&self, id: NodeId, disk: &ServerDisk) -> GridCell {
         let term = disk.current_term;
         let look = if self.past.subject.number("term") == Some(term.0) { Look::Outline } else { Look::Text };
-        let cell = match (disk.forgotten, disk.voted_for) {
+        // A vote that the disk has lost is still counted by its candidate.
+        let counts_it = |s: &Server| match s.role {
+            Role::Candidate(votes) | Role::Leader(Leader { votes, .. }) => {
+                s.disk.current_term == term && votes.granted.has(id)
+            }
+            _ => false,
+        };
+        let other = self.running().find(|(candidate, s)| Some(*candidate) != disk.voted_for && counts_it(s));
+        let cell = match (other.map(|(candidate, _)| candidate).or(disk.forgotten), disk.voted_for) {
             (Some(first), Some(second)) if first != second => {
                 GridCell::new(Look::Harm, format!("{first} & {second}"))
             }

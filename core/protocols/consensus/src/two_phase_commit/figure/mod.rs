@@ -68,8 +68,9 @@ impl Drawing<'_> {
     /// Returns whether a participant is in doubt and has nobody to learn the outcome from until the coordinator restarts.
     fn is_blocked(&self, own: &Participant) -> bool {
         let is_outcome_coming = || {
-            let mut coming =
-                self.past.messages.iter().filter(|message| message.to == own.id && message.end.is_none());
+            let mut coming = self.past.messages.iter().filter(|message| {
+                (message.to == own.id || self.protocol.asks_peers()) && message.end.is_none()
+            });
             coming.any(|message| matches!(*message.msg, Msg::Commit { .. } | Msg::Abort { .. }))
         };
         let can_ask_peer =
@@ -216,7 +217,7 @@ impl Drawing<'_> {
                 format!("Phase 1: {coordinator} has sent prepare, and is collecting votes.")
             }
             (Decision::PreCommit, _) => {
-                format!("{coordinator} announces the votes with a pre-commit before it commits.")
+                format!("{coordinator} has sent pre-commit, and has not decided yet.")
             }
             (Decision::Commit, Some(waiting)) => {
                 format!("{coordinator} has decided to commit. Still in doubt: {waiting}.")
