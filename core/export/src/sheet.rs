@@ -94,10 +94,15 @@ impl Sheets {
 
     fn topology(&mut self, &Canvas { width, height, meta, frame }: &Canvas<'_>) -> Picture {
         let marked = &topology::concerned_nodes(&self.session.findings(), frame);
-        let before = self.session.back().then(|| self.session.frame(&Lens::BARE));
+        let (_, annotations) = self.session.illustrate(frame);
         let placement = if self.options.is_in_line { Placement::Line } else { Placement::Ring };
-        let (now_us, before) = (frame.now.us() as f64, before.as_ref());
-        topology::still(meta, frame, &topology::Still { width, height, placement, now_us, marked, before })
+        let now_us = frame.now.us() as f64;
+        topology::still(
+            meta,
+            frame,
+            &annotations,
+            &topology::Still { width, height, placement, now_us, marked },
+        )
     }
 
     /// Returns what happens in the current step; nothing for a diagram of a whole range.

@@ -89,6 +89,16 @@ impl Arrow {
         }
     }
 
+    /// Returns the direction at a fraction of the way, in radians.
+    pub fn direction(&self, fraction: f64) -> f64 {
+        self.at(fraction - 0.01).angle_to(self.at(fraction + 0.01))
+    }
+
+    /// Returns the approximate length.
+    pub fn length(&self) -> f64 {
+        self.from.distance(self.at(0.5)) + self.at(0.5).distance(self.to)
+    }
+
     /// Returns a polyline that follows the arrow.
     pub fn points(&self) -> Vec<Point> {
         let pieces = if self.control.is_some() { 8 } else { 1 };

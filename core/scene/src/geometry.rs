@@ -91,6 +91,24 @@ impl Rect {
             && other.y < self.y + self.h
     }
 
+    /// Returns whether a point lies inside.
+    pub fn contains(&self, at: Point) -> bool {
+        (self.x..self.right()).contains(&at.x) && (self.y..self.y + self.h).contains(&at.y)
+    }
+
+    /// Returns the distance to another rectangle. It is negative if they overlap.
+    pub fn gap(&self, other: &Self) -> f64 {
+        let both = self.union(other);
+        let (x, y) = (both.w - self.w - other.w, both.h - self.h - other.h);
+        if x > 0.0 && y > 0.0 { (x * x + y * y).sqrt() } else { x.max(y) }
+    }
+
+    /// Returns the corners, clockwise from the top left.
+    pub fn corners(&self) -> [Point; 4] {
+        [(0.0, 0.0), (self.w, 0.0), (self.w, self.h), (0.0, self.h)]
+            .map(|(x, y)| Point::new(self.x + x, self.y + y))
+    }
+
     /// Returns the smallest rectangle that contains both.
     #[must_use]
     pub fn union(&self, other: &Self) -> Self {

@@ -81,16 +81,16 @@ fn nothing_moves_when_a_node_is_selected() {
     ] {
         visit.still().run(name, run, |page| {
             ready(page)?;
-            let before = place(page, "[data-lit=n3] .disc")?;
+            let before = place(page, "[data-lit=n3] .node-card")?;
             page.key("4")?;
             page.wait_for(".inspected .heading")?;
-            assert_eq!(place(page, "[data-lit=n3] .disc")?[..2], before[..2]);
+            assert_eq!(place(page, "[data-lit=n3] .node-card")?[..2], before[..2]);
             // The buttons stand beside the node, and nowhere else.
             assert!(page.text(".toolbar")?.contains("Crash"));
             assert!(!page.text(".inspected")?.contains("Crash"));
             page.key("Escape")?;
             until_gone(page, ".inspected")?;
-            assert_eq!(place(page, "[data-lit=n3] .disc")?[..2], before[..2]);
+            assert_eq!(place(page, "[data-lit=n3] .node-card")?[..2], before[..2]);
             Ok(())
         });
     }

@@ -66,11 +66,7 @@ pub(crate) fn open(page: &Page, slug: &str, step: u64) -> Result<()> {
     page.eval(&format!("location.hash = '{slug}@{step}'"))?;
     page.wait_until(&format!("return document.querySelector('.layout')?.dataset.protocol === '{slug}'"))?;
     at_step(page, step)?;
-    page.wait_for(if ["raft", "gossip"].contains(&slug) {
-        ".stage-svg .node"
-    } else {
-        ".figures .drawing > *"
-    })?;
+    page.wait_for(if slug == "gossip" { ".stage-svg .node" } else { ".figures .drawing > *" })?;
     page.eval("return document.fonts.ready.then(() => new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done))))")?;
     Ok(())
 }

@@ -249,7 +249,7 @@ fn a_drawn_line_costs_one_fault_or_none() {
         open(page, &LESSON.replace("faults: 1\nallow: crash", "faults: 3\nallow: crash, cut"))?;
         page.wait_for(".prediction")?;
         reach_task(page)?;
-        let node = |index: usize| page.center(&format!("[data-lit=n{index}] .disc"));
+        let node = |index: usize| page.center(&format!("[data-lit=n{index}] .node-card"));
         let (upper_left, lower_left) = (node(4)?, node(3)?);
         let (y, [x, _, width, _]) = (upper_left.1 * 0.6 + lower_left.1 * 0.4, place(page, ".stage-svg")?);
         page.drag(&[(x + width - 8.0, y), (node(0)?.0, y), (lower_left.0, y)])?;

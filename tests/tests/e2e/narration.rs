@@ -162,14 +162,17 @@ fn a_sign_of_the_legend_says_what_it_is_and_the_help_has_all_of_them() {
     for (name, visit) in [("signs", Visit::wide()), ("signs-phone", Visit::phone().dark())] {
         visit.still().run(name, "", |page| {
             ready(page)?;
-            page.click(".legend li")?;
+            for key in ["1", "k", "Enter", "i", "Escape"] {
+                page.key(key)?;
+            }
+            page.click(".legend li[title]")?;
             page.wait_for(".notice")?;
             let said = page.text(".notice")?;
-            ensure!(said.contains("”: a kind of message."), "{said}");
+            ensure!(said.contains("“cut link”: no message passes it."), "{said}");
             page.key("?")?;
             page.wait_for("dialog .signs li")?;
             let told = page.text("#tool-help")?;
-            for word in ["Getting started", "it will be lost", "heartbeat", "faulty variant", "seed"] {
+            for word in ["Getting started", "A raised hand", "heartbeat", "faulty variant", "seed"] {
                 ensure!(told.contains(word), "nothing is said of “{word}”");
             }
             // The glossary for newcomers stands above the keys.

@@ -201,7 +201,7 @@ fn on_a_phone_the_buttons_under_the_figure_do_what_they_say() {
 
 /// Whether the row of buttons lies on nothing that must be read.
 const CLEAR: &str = "const of = e => e.getBoundingClientRect(); const row = of(document.querySelector('.toolbar')); \
-    const things = document.querySelectorAll('.node .disc, .node .role, .node .log'); \
+    const things = document.querySelectorAll('.node .node-card, .node .epoch'); \
     return row.width > 0 && ![...things].some(e => { const r = of(e); return r.left < row.right - 1 \
         && row.left < r.right - 1 && r.top < row.bottom - 1 && row.top < r.bottom - 1 })";
 

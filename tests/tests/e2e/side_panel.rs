@@ -21,12 +21,12 @@ fn the_nodes_fill_a_large_stage_but_for_a_margin_and_move_only_for_a_tool() {
             let margins = [left - x, top - y, x + w - left - across, y + h - top - down];
             assert!(margins.iter().all(|margin| (12.0..64.0).contains(margin)), "{margins:?}");
             axe(page)?;
-            let before = place(page, "[data-lit=n3] .disc")?;
+            let before = place(page, "[data-lit=n3] .node-card")?;
             choose(page)?;
-            assert_eq!(place(page, "[data-lit=n3] .disc")?, before);
+            assert_eq!(place(page, "[data-lit=n3] .node-card")?, before);
             page.key("4")?;
             page.wait_for(".inspected .heading")?;
-            assert_eq!(place(page, "[data-lit=n3] .disc")?, before);
+            assert_eq!(place(page, "[data-lit=n3] .node-card")?, before);
             page.key("Escape")?;
             let side_width = |page: &Page| anyhow::Ok(place(page, ".side")?[2].round());
             assert_eq!(side_width(page)?, 286.0);
@@ -63,14 +63,14 @@ fn what_an_expert_unfolds_stays_open() {
 fn a_phone_has_the_caption_under_the_picture_and_its_terms_explain_themselves() {
     Visit::phone().plain().still().sized(390, 664).run("premise", "#raft", |page| {
         ready(page)?;
-        let before = place(page, "[data-lit=n3] .disc")?;
+        let before = place(page, "[data-lit=n3] .node-card")?;
         axe(page)?;
         click_text(page, ".story .term", "majority")?;
         assert!(page.text(".notice")?.contains("more than half"));
         page.tap(".playback-buttons .step")?;
         at_step(page, 1)?;
         page.eval("scrollTo(0, 0)")?;
-        assert_eq!(place(page, "[data-lit=n3] .disc")?, before);
+        assert_eq!(place(page, "[data-lit=n3] .node-card")?, before);
         Ok(())
     });
 }
@@ -90,21 +90,22 @@ fn next_tells_once_what_two_servers_do() {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_cut_may_begin_on_the_words_of_a_node() {
+fn a_drag_that_begins_on_a_card_cuts_nothing() {
     Visit::wide().plain().still().run("cut-from-words", "#raft", |page| {
         ready(page)?;
         let (left, right) = (page.center("[data-lit=n4] .role")?, page.center("[data-lit=n1] .role")?);
         page.drag(&[left, (left.0, left.1 + 110.0), (right.0, right.1 + 110.0)])?;
-        page.wait_for(".fence")
+        assert_eq!((step(page)?, page.count(".fence, .tick")?), (0, 0));
+        Ok(())
     });
 }
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn the_ring_of_replies_stands_filled_and_replay_keeps_the_focus() {
+fn a_finished_request_has_no_counter_and_replay_keeps_the_focus() {
     Visit::wide().plain().still().run("replies", "#pbft@30", |page| {
         ready(page)?;
-        assert_eq!(page.count("[data-lit=n4] .notch.is-yes")?, 2);
+        assert_eq!(page.count("[data-lit=n4] .node-counter")?, 0);
         page.eval("document.querySelector('.caption.over .next').focus()")?;
         page.key("Shift+Tab")?;
         page.key("Enter")?;

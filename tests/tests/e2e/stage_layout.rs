@@ -100,7 +100,7 @@ fn a_phone_on_its_side_keeps_the_stage_and_play_in_sight() {
 fn heights(page: &Page, letter: &str) -> Result<Vec<f64>> {
     let script = "return [...document.querySelectorAll('.node')] \
         .filter(e => e.querySelector('.node-name').textContent.startsWith(arguments[0])) \
-        .map(e => { const r = e.querySelector('.disc').getBoundingClientRect(); return r.y + r.height / 2 })";
+        .map(e => { const r = e.querySelector('.node-card').getBoundingClientRect(); return r.y + r.height / 2 })";
     let list = page.eval_with(script, &[letter.into()])?;
     Ok(list.as_array().into_iter().flatten().filter_map(serde_json::Value::as_f64).collect())
 }

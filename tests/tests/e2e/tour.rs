@@ -20,7 +20,7 @@ fn the_first_minute_is_told_and_led() {
         hears(page, "Five computers must keep the same list")?;
         hears(page, "times out first")?;
         hears(page, "More than half")?;
-        assert_eq!(page.text(".node.leads .role")?, "leader · 3/5", "as the sentence says");
+        assert_eq!(page.text(".node.leads .node-counter")?, "votes 3\u{a0}of\u{a0}3", "as the sentence says");
         hears(page, "Your turn")?;
         page.click(TURN)?;
         hears(page, "Nobody hears from")?;

@@ -67,10 +67,15 @@ fn a_client_shows_the_replies_that_it_has_collected() {
     Visit::wide().still().run("replies", "?step=1#pbft", |page| {
         page.wait_until("return document.querySelector('h1')?.textContent.startsWith('PBFT')")?;
         ready(page)?;
-        assert_eq!(page.count("[data-lit=n4] .notch")?, 4);
-        assert_eq!(page.count("[data-lit=n4] .notch.is-yes")?, 0);
-        press_until(page, "ArrowRight", "return !!document.querySelector('[data-lit=n4] .notch.is-yes')")?;
-        assert_eq!(page.count("[data-lit=n4] .notch.is-yes")?, 1, "replies arrive one at a time");
+        let counter =
+            "document.querySelector('[data-lit=n4] .node-counter').textContent.replace(/\\s/g, ' ')";
+        assert_eq!(page.eval(&format!("return {counter}"))?, "replies 0 of 2");
+        press_until(page, "ArrowRight", &format!("return {counter} !== 'replies 0 of 2'"))?;
+        assert_eq!(
+            page.eval(&format!("return {counter}"))?,
+            "replies 1 of 2",
+            "replies arrive one at a time"
+        );
         page.screenshot("replies")
     });
 }

@@ -5,8 +5,11 @@ use crate::state::{SettingsAction, use_dispatcher, use_run, use_settings};
 use crate::ui::Checkbox;
 use crate::ui::paint;
 use playground_core::protocol::Term;
-use playground_core::view::{Answer, CellState};
-use playground_scene::topology::symbols::{BAR, CELL, PENNANT, ROUND, paint_answer, paint_cell, sample};
+use playground_scene::geometry::{Point, Rect};
+use playground_scene::topology::fence;
+use playground_scene::topology::symbols::{
+    cross, crown, hatching, mask, message, pause_sign, raised_hand, sample, warning,
+};
 use playground_scene::{Color, Shape};
 use yew::prelude::*;
 
@@ -15,63 +18,31 @@ const INTRODUCTION: &str = "Play runs the simulation and pauses at each explanat
     Step takes one step, and Back undoes one. Then inject a fault yourself: select a server and choose Crash, or drag a line \
     between the nodes to partition the network.";
 
-type Paint = fn(Shape) -> Shape;
-
-const OUTLINE: Paint = |shape| shape.stroke(Color::Ink, 1.5);
-
-/// The symbols of the stage: the paint, the path data and the meaning of each.
-const SYMBOLS: &[(Paint, &str, &str)] = &[
-    (
-        OUTLINE,
-        DISC,
-        "A circle is a server and a square is a client. The arc around a server shows the time left until its timeout.",
-    ),
-    (OUTLINE, DOUBLE_RIM, "A double outline marks a leader."),
-    (
-        |shape| paint_answer(shape, Answer::Yes),
-        BAR,
-        "Bars around a node are the replies that it is waiting for, and fill as they arrive. The tick marks the number that \
-            it needs.",
-    ),
-    (
-        |shape| shape.fill(Color::ToneA),
-        PILL,
-        "A pill is a message in flight. The legend explains its letters.",
-    ),
-    (OUTLINE, TORN, "A jagged edge marks a Byzantine node, or a message in which one lies."),
-    (
-        |shape| paint_cell(shape, CellState::Committed),
-        CELL,
-        "A small square is a log entry, with the value that it writes. The number above it is its term. A solid entry is committed.",
-    ),
-    (
-        |shape| paint_cell(shape, CellState::Uncommitted),
-        CELL,
-        "A dashed entry is not known to be committed, so it may still be lost.",
-    ),
-    (
-        |shape| paint_cell(shape, CellState::Doomed),
-        CELL,
-        "A red entry conflicts with what the other servers have agreed on, so it will be lost.",
-    ),
-    (
-        OUTLINE,
-        ROUND,
-        "A round entry is a no-op, which writes nothing. A new leader uses one to commit earlier entries or to fill a gap.",
-    ),
-    (
-        |shape| paint_cell(shape, CellState::Committed),
-        PENNANT,
-        "A flag marks how far a server knows its log to be committed, or how far it has applied it.",
-    ),
-    (OUTLINE, DISK, "Anything drawn on this line is stored on disk and survives a crash."),
-];
-
-const DISC: &str = "M-7 0A7 7 0 1 0 7 0A7 7 0 1 0-7 0";
-const DOUBLE_RIM: &str = "M-8 0A8 8 0 1 0 8 0A8 8 0 1 0-8 0M-4.5 0A4.5 4.5 0 1 0 4.5 0A4.5 4.5 0 1 0-4.5 0";
-const PILL: &str = "M-3-5H3A5 5 0 0 1 3 5H-3A5 5 0 0 1-3-5";
-const TORN: &str = "M-8 0L-5-5L-2.5-2.5L0-6L2.5-2.5L5-5L8 0L5 5L2.5 2.5L0 6L-2.5 2.5L-5 5Z";
-const DISK: &str = "M-8 0V4H8V0";
+/// Returns the symbols of the topology, each with its meaning.
+fn symbols() -> [(Shape, &'static str); 10] {
+    let card = Rect::around(Point::default(), 24.0, 18.0);
+    [
+        (
+            Shape::rect(card, 3.0).stroke(Color::Edge, 2.0),
+            "A card is a node, and glows if it took this step. Its tab is its term or view. “votes 2 of 3” means that it has two votes and needs three. A thin bar is the timer that expires next.",
+        ),
+        (
+            crown(20.0).fill(Color::Ink),
+            "A leader has a crown and a filled card. A hollow crown marks a leader that has been replaced.",
+        ),
+        (raised_hand(20.0), "A raised hand marks a candidate."),
+        (
+            message(Color::ToneA),
+            "An arrow is a message. The thickest one belongs to this step. Of a broadcast, only one arrow has a label.",
+        ),
+        (cross(), "A cross marks a lost message or a cut link."),
+        (Shape::group(fence(Shape::path("M-13 0H13"))), "No message crosses the line of a partition."),
+        (hatching(card), "A hatched node has crashed."),
+        (pause_sign(), "A paused node handles no messages or timers until it resumes."),
+        (mask(), "A mask and a jagged edge mark a Byzantine node. Its lies are zigzag arrows."),
+        (warning(), "Red means that a property is violated or data is lost."),
+    ]
+}
 
 /// Terms that all protocols share, with their definitions.
 const COMMON_TERMS: &[(&str, &str)] = &[
@@ -182,10 +153,10 @@ pub fn Help() -> Html {
 fn symbol_list() -> Html {
     html! {
         <ul class="signs">
-            for &(style, path, meaning) in SYMBOLS {
+            for (symbol, meaning) in symbols() {
                 <li>
                     <span class="legend-mark" aria-hidden="true">
-                        { paint::picture(&sample(style(Shape::path(path)), 22.0, 22.0)) }
+                        { paint::picture(&sample(symbol, 30.0, 24.0)) }
                     </span>
                     <span>{ meaning }</span>
                 </li>

@@ -5,7 +5,7 @@ use crate::playback::lesson::Permissions;
 use crate::playback::{Painter, SharedSession};
 use playground_core::id::NodeId;
 use playground_core::protocol::Meta;
-use playground_core::view::Frame;
+use playground_core::view::{Annotations, Frame};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -14,6 +14,8 @@ use yew::prelude::*;
 pub struct Scene {
     /// The frame on the screen.
     pub frame: Rc<Frame>,
+    /// What the topology and the phase strip say about it.
+    pub annotations: Rc<Annotations>,
     /// The frame whose step is summarised. During playback it is the last one worth a sentence.
     pub narrated_frame: Rc<Frame>,
     /// The protocol's description.
@@ -30,8 +32,6 @@ pub struct Scene {
     pub permissions: Permissions,
     /// Whether time runs.
     pub playing: bool,
-    /// Whether the user prefers reduced motion.
-    pub reduced_motion: bool,
     /// Animates elements between steps.
     pub painter: Painter,
     /// Sends actions.
@@ -61,7 +61,6 @@ impl PartialEq for Scene {
             && self.suggested_cut.as_ref().map(Rc::as_ptr) == other.suggested_cut.as_ref().map(Rc::as_ptr)
             && std::mem::discriminant(&self.permissions) == std::mem::discriminant(&other.permissions)
             && self.playing == other.playing
-            && self.reduced_motion == other.reduced_motion
     }
 }
 
@@ -74,6 +73,7 @@ pub fn use_scene() -> Scene {
         tour.filter(|tour| selection == Selection::Node(tour.node)).and_then(|tour| tour.action.clone());
     Scene {
         frame: run.frame.clone(),
+        annotations: run.annotations.clone(),
         narrated_frame: run.narrated_frame.clone(),
         meta: run.entry.meta,
         session: run.session.clone(),
@@ -85,7 +85,6 @@ pub fn use_scene() -> Scene {
             .as_ref()
             .map_or(Permissions::All, |state| state.permissions(&run.recipe, run.frame.step)),
         playing: run.playing,
-        reduced_motion: run.reduced_motion,
         painter: run.painter.clone(),
         dispatcher,
     }

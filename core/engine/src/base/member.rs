@@ -32,8 +32,8 @@ impl Member {
 /// The kind of a member, which decides how and where it is drawn.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum MemberKind {
-    /// Runs the protocol. Drawn as a disc in the ring.
+    /// Runs the protocol.
     Server,
-    /// Uses the service. Drawn as a rounded square at the edge.
+    /// Uses the service. Drawn smaller, at the edge.
     Client,
 }

@@ -20,8 +20,7 @@ pub struct Tour {
     pub seed: u64,
     /// Playback speed between two tour steps, in simulated milliseconds per second.
     pub tempo: u64,
-    /// Returns whether to draw a node's quorum ring. A ring that the tour does not explain could be mistaken for one that it
-    /// does.
+    /// Not used: counters say what they count, so a tour shows all of them. Released code sets this field.
     pub shows_ring: fn(&NodeFrame, &QuorumView) -> bool,
     /// The tour steps, in order.
     pub beats: &'static [TourStep],

@@ -150,8 +150,8 @@ impl<T: Payload> Payload for std::sync::Arc<T> {
 /// | `Vote(reply: VoteReply)` | a variant that carries a [`Payload`](crate::protocol::Payload), which supplies the summary and the fields |
 /// | `: A` | its colour, `A` to `E` ([`Tone`](crate::protocol::Tone)). Related messages share one; `E` is for background traffic |
 /// | `reply` | marks a reply, which is drawn hollow |
-/// | `"RV"` | its code of one to four letters, shown on the stage and accepted by the run language: `drop n1 -> n2 RV` |
-/// | `"RequestVote"` | its name in the legend, as the paper has it |
+/// | `"RV"` | its code of one to four letters, accepted by the run language: `drop n1 -> n2 RV` |
+/// | `"RequestVote"` | its name, as the paper has it |
 /// | `"term {term}"` | the one-line summary. An unknown field name is a compile error |
 /// | `or if (!is_granted) …` | a separate kind for messages that meet the condition, with its own colour, code, name and optional summary |
 ///

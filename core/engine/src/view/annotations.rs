@@ -21,6 +21,8 @@ pub struct Annotations {
     pub message_labels: Vec<String>,
     /// The message that the step delivered or lost.
     pub step_message: Option<StepMessage>,
+    /// The name of the timer that fired in the step.
+    pub step_timer: Option<&'static str>,
 }
 
 impl Annotations {

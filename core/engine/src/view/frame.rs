@@ -177,17 +177,15 @@ pub struct TimerFrame {
 pub struct NodeView {
     /// The paper's word for its role: `leader`, `follower`, `candidate`, `client`.
     pub role: &'static str,
-    /// How the role is outlined.
+    /// Whether it leads.
     pub rank: Rank,
     /// The node's most important value: `term 3`. `None` for clients.
-    ///
-    /// If the value has two parts separated by ` · `, only the first is drawn inside the node's disc.
     pub headline: Option<Fact>,
-    /// The answers it is collecting, if any: drawn as the ring around it.
+    /// The answers it is collecting, if any.
     pub quorum: Option<QuorumView>,
     /// What the node wrongly believes about itself, such as being leader or holding the lock; `None` if nothing.
     pub belief: Option<Belief>,
-    /// The rest of its state, in reading order. The first log panel is also drawn beside the node; the others appear when
+    /// The rest of its state, in reading order. A frame always has the logs, and the others when
     /// the node is inspected ([`Lens::panels`]).
     pub panels: Vec<Panel>,
 }
@@ -207,7 +205,7 @@ impl NodeView {
         Self { role, rank: Rank::Plain, headline: None, quorum: None, belief: None, panels: vec![] }
     }
 
-    /// Sets how the node is outlined.
+    /// Sets the rank.
     #[must_use]
     pub fn ranked(self, rank: Rank) -> Self {
         Self { rank, ..self }
@@ -225,7 +223,7 @@ impl NodeView {
         Self { belief: Some(Belief { thinks: thinks.phrase(), truth: truth.phrase() }), ..self }
     }
 
-    /// Appends a panel. A quorum panel also becomes the ring around the node.
+    /// Appends a panel. A quorum panel also becomes [`NodeView::quorum`].
     #[must_use]
     pub fn with(mut self, panel: Panel) -> Self {
         if let Panel::Quorum(quorum) = &panel {
@@ -236,14 +234,14 @@ impl NodeView {
     }
 }
 
-/// How a role is outlined on the stage.
+/// Whether a node leads.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Rank {
-    /// It leads: a double ring.
+    /// It leads.
     Leads,
-    /// It is trying to lead, or between two roles: a dashed ring.
+    /// It is trying to lead, or between two roles.
     Tries,
-    /// Neither: a plain ring.
+    /// Neither.
     Plain,
 }
 

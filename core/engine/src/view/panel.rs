@@ -168,8 +168,7 @@ pub struct LogView {
     pub title: &'static str,
     /// Durable or volatile.
     pub kept: Kept,
-    /// The name of the number in each entry: `term`, `ballot`. Empty in a tour's frames, where entries show their content
-    /// instead.
+    /// The name of the number in each entry: `term`, `ballot`.
     pub number: &'static str,
     /// The word for an entry that is decided: `committed`, `chosen`.
     pub done: &'static str,

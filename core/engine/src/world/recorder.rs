@@ -19,8 +19,8 @@ pub(super) struct Recorder<P: Protocol> {
     steps: Vec<PastStep<P>>,
     /// In the order of their ids.
     messages: Vec<PastMessage<P::Msg>>,
-    /// The steps that delivered or lost a message, each with its id.
-    step_messages: Vec<(u64, MessageId)>,
+    /// The number and the trigger of each step.
+    triggers: Vec<(u64, Trigger)>,
     /// The ids of all messages in flight after the last recorded step.
     in_flight: BTreeSet<MessageId>,
 }
@@ -31,7 +31,7 @@ impl<P: Protocol> Recorder<P> {
             states: vec![],
             steps: vec![],
             messages: vec![],
-            step_messages: vec![],
+            triggers: vec![],
             in_flight: BTreeSet::new(),
         };
         if world.figure_steps() > 0 {
@@ -41,9 +41,17 @@ impl<P: Protocol> Recorder<P> {
         recorder
     }
 
+    fn trigger_of(&self, step: u64) -> Option<&Trigger> {
+        self.triggers.iter().rfind(|(own, _)| *own == step).map(|(_, trigger)| trigger)
+    }
+
     /// Returns the message that a step delivered or lost.
     fn message_of(&self, step: u64) -> Option<&PastMessage<P::Msg>> {
-        let (_, id) = self.step_messages.iter().rfind(|(own, _)| *own == step)?;
+        let (Trigger::Delivered { message: id, .. } | Trigger::Dropped { message: id, .. }) =
+            self.trigger_of(step)?
+        else {
+            return None;
+        };
         self.messages.binary_search_by_key(id, |message| message.id).ok().map(|index| &self.messages[index])
     }
 
@@ -98,11 +106,7 @@ impl<P: Protocol> FigureRecorder for Recorder<P> {
             _ => None,
         });
         self.record_messages(world, delivered);
-        if let Some(Trigger::Delivered { message, .. } | Trigger::Dropped { message, .. }) =
-            log.record.map(|record| record.trigger)
-        {
-            self.step_messages.push((kernel.step(), message));
-        }
+        self.triggers.extend(log.record.map(|record| (kernel.step(), record.trigger)));
         let message =
             self.message_of(kernel.step()).map(|message| (message.from, message.to, message.msg.clone()));
         let change = world.actor.map(|node| {
@@ -130,7 +134,7 @@ impl<P: Protocol> FigureRecorder for Recorder<P> {
 
     fn forget_until(&mut self, step: u64) {
         self.steps.retain(|past| past.step > step);
-        self.step_messages.retain(|(own, _)| *own > step);
+        self.triggers.retain(|(own, _)| *own > step);
         self.messages.retain(|message| message.end.is_none_or(|end| end.step > step));
     }
 
@@ -176,6 +180,9 @@ impl<P: Protocol> FigureRecorder for Recorder<P> {
                 is_forged: message.is_forged,
                 is_lost: message.is_lost(),
             });
+            if let Some(Trigger::Fired { label }) = self.trigger_of(step) {
+                annotations.step_timer = Some(label);
+            }
             world.protocol.annotate(&past, annotations);
         }
         world.protocol.figures(&past)

@@ -3,8 +3,10 @@
 use super::Places;
 use super::offered::Offered;
 use crate::arrows::Arrow;
-use crate::geometry::{Point, Rect};
-use crate::topology::{Geometry, Sides};
+use crate::geometry::Point;
+use crate::topology::{CardSize, Geometry, Sides, Spot};
+use playground_core::id::NodeId;
+use playground_core::view::MemberKind;
 use std::f64::consts::{FRAC_PI_2, PI, TAU};
 
 /// The size of the box of a service or of the clients.
@@ -13,19 +15,15 @@ const BOX_SIZE: (f64, f64) = (66.0, 34.0);
 const COLUMN_WIDTH: f64 = 130.0;
 const ROW_HEIGHT: f64 = 56.0;
 const NODE_RADIUS_MAX: f64 = 42.0;
-/// The gap between an arrow and what it joins or passes.
-const GAP: f64 = 5.0;
-/// The bends that an arrow tries, as fractions of its length. The first keeps the two directions of a link apart.
-const BENDS: [f64; 6] = [0.03, -0.07, 0.1, -0.14, 0.17, -0.22];
+/// The margin around the nodes.
+const MARGIN: f64 = 8.0;
 
 /// The positions of all places.
 pub(super) struct Cluster {
     /// The nodes, in the area that a partition divides.
     pub nodes: Geometry,
-    /// The bounds of each place.
-    pub areas: Vec<Rect>,
-    pub stage: Rect,
-    is_ring: bool,
+    /// The nodes, the services and the clients, on the whole stage.
+    pub places: Geometry,
 }
 
 impl Cluster {
@@ -33,11 +31,11 @@ impl Cluster {
         let is_wide = width > height * 1.25;
         let (w, h) = if is_wide { (width - COLUMN_WIDTH, height) } else { (width, height - ROW_HEIGHT) };
         let (count, center) = (places.node_count as f64, Point::new(w / 2.0, h / 2.0));
-        let outer = (w.min(h) * 0.47 - GAP).max(20.0);
+        let outer = (w.min(h) * 0.47 - MARGIN).max(20.0);
         // Of two nodes, neither hides the other from the clients.
         let first_angle = if places.node_count == 2 && !is_wide { PI } else { -FRAC_PI_2 };
         let (positions, radius) = match &places.offered {
-            // The links need room between the discs, unless the names would then not fit.
+            // The links need room between the cards, unless the names would then not fit.
             Some(Offered { positions, spacing }) => {
                 (positions.clone(), (outer * spacing * 0.4).min(13.0_f64.max(outer / 12.0)))
             }
@@ -50,66 +48,26 @@ impl Cluster {
             .iter()
             .map(|offset| Point::new(center.x + offset.x * reach * stretch, center.y + offset.y * reach))
             .collect();
-        let mut areas: Vec<Rect> =
-            centers.iter().map(|at| Rect::around(*at, 2.0 * radius, 2.0 * radius)).collect();
+        let size = CardSize::filling(radius * if radius < 11.0 { 1.6 } else { 2.1 }, radius * 1.4);
+        let mut spots: Vec<Spot> =
+            centers.into_iter().map(|center| Spot { center, kind: MemberKind::Server, size }).collect();
+        let nodes = Geometry::of_spots(spots.clone(), w, h);
         let boxes = places.names.len() - places.node_count;
-        areas.extend((0..boxes).map(|index| {
+        spots.extend((0..boxes).map(|index| {
             let share = (index as f64 + 0.5) / boxes as f64;
             let at = if is_wide {
                 Point::new(w + COLUMN_WIDTH / 2.0, h * share)
             } else {
                 Point::new(w * share, h + ROW_HEIGHT / 2.0)
             };
-            Rect::around(at, BOX_SIZE.0, BOX_SIZE.1)
+            Spot { center: at, kind: MemberKind::Client, size: CardSize::filling(BOX_SIZE.0, BOX_SIZE.1) }
         }));
-        Self {
-            nodes: Geometry::of_discs(&centers, radius, w, h),
-            areas,
-            is_ring: places.offered.is_none(),
-            stage: Rect { x: 0.0, y: 0.0, w: width, h: height },
-        }
+        Self { nodes, places: Geometry::of_spots(spots, width, height) }
     }
 
-    /// Returns the way between two places. It bends around others if it can, or it would seem to be relayed there.
+    /// Returns the lane between two places.
     pub(super) fn arrow(&self, from: usize, to: usize) -> Arrow {
-        let [start, end] = [from, to].map(|place| self.areas[place].center());
-        if from == to {
-            let inwards = start.angle_to(self.nodes.center);
-            return Arrow::new(self.edge(from, inwards - 0.5), self.edge(from, inwards + 0.5), 30.0, 0.0);
-        }
-        let (length, angle) = (start.distance(end), start.angle_to(end));
-        let bent = |bend: f64| {
-            let turn = (4.0 * bend).atan();
-            let (start, end) = (self.edge(from, angle - turn), self.edge(to, angle + PI + turn));
-            Arrow::new(start, end, bend * start.distance(end), 0.0)
-        };
-        if self.is_ring && from.max(to) < self.nodes.spots.len() && length < self.areas[from].w + 40.0 {
-            // Close neighbours have no room between them, so the arrow swings towards the centre.
-            let side = (angle - start.angle_to(self.nodes.center)).sin().signum();
-            return bent(side * if from < to { 0.5 } else { 0.8 });
-        }
-        let is_clear = |arrow: &Arrow| {
-            let points = arrow.points();
-            points.iter().all(|point| Rect::around(*point, GAP, GAP).is_inside(self.stage.w, self.stage.h))
-                && self
-                    .areas
-                    .iter()
-                    .enumerate()
-                    .filter(|(place, _)| ![from, to].contains(place))
-                    .all(|(_, area)| area.center().distance_to_polyline(&points) > area.w / 2.0 + GAP)
-        };
-        BENDS.into_iter().map(bent).find(is_clear).unwrap_or_else(|| bent(BENDS[0]))
-    }
-
-    /// Returns the point just outside a place in a direction.
-    fn edge(&self, place: usize, angle: f64) -> Point {
-        let area = self.areas[place];
-        let across = if place < self.nodes.spots.len() {
-            area.w
-        } else {
-            (area.w / angle.cos().abs()).min(area.h / angle.sin().abs())
-        };
-        area.center().towards(angle, across / 2.0 + GAP)
+        self.places.lane(NodeId::at(from), NodeId::at(to))
     }
 }
 

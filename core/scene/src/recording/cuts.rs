@@ -2,21 +2,14 @@
 
 use super::Moment;
 use super::cluster::Cluster;
-use crate::arrows::Arrow;
 use crate::path::PathData;
-use crate::topology::{Fences, ORIGIN, Sides, clipped, draw_grounds, fence, tick};
+use crate::topology::{Fences, ORIGIN, Sides, cut_link, draw_grounds};
 use crate::{Anchor, Color, Font, Shape, Subject};
 use playground_core::id::NodeId;
 use playground_recording::FaultKind;
-use std::f64::consts::FRAC_PI_4;
 
 /// Of more single cuts than this, only those of one node are drawn.
 const CUTS_MAX: usize = 12;
-/// Where a cut is marked on its link. In the middle, links that cross would share a mark.
-const TICK_AT: f64 = 0.58;
-
-/// The number of points at which a way is tested for a fence.
-const SAMPLES: u8 = 50;
 
 /// The links that are cut at a moment.
 pub(super) struct Cuts {
@@ -58,16 +51,6 @@ impl Cuts {
     }
 }
 
-/// Returns the fraction of its way at which a cut stops a message: before its receiver's area, or at the mark of its link.
-pub(super) fn stop(fences: &Fences, from: NodeId, to: NodeId, way: Arrow) -> f64 {
-    if fences.grounds.is_empty() || !fences.sides.parts(from, to) {
-        let is_marked_from_receiver = from > to && fences.is_cut(to, from);
-        return if is_marked_from_receiver { 1.0 - TICK_AT } else { TICK_AT };
-    }
-    let mut fractions = (0..SAMPLES).map(|sample| f64::from(sample) / f64::from(SAMPLES));
-    fractions.rfind(|fraction| fences.ground_at(way.at(*fraction)) != fences.sides.side(to)).unwrap_or(0.5)
-}
-
 /// Draws what lies under the nodes and the messages.
 pub(super) fn draw_network(
     moment: &Moment<'_>,
@@ -76,16 +59,12 @@ pub(super) fn draw_network(
     single: &[(NodeId, NodeId, bool)],
 ) -> Shape {
     let mut shapes = vec![draw_grounds(fences, &cluster.nodes), draw_neighbours(moment, cluster)];
-    for segment in &fences.segments {
-        shapes.extend(fence(Shape::path(clipped(&segment.line, false, &cluster.nodes))));
-    }
+    shapes.extend(fences.lines.iter().flat_map(|fence| fence.shapes()));
     if fences.sides.is_partitioned && fences.grounds.is_empty() {
         shapes.extend(draw_sides(moment, cluster, &fences.sides));
     }
     for &(from, to, is_one_way) in single {
-        let way = cluster.arrow(from.index(), to.index());
-        shapes.push(Shape::path(way.shaft()).stroke(Color::Edge, 1.0).dashes(&[2.0, 4.0]));
-        shapes.push(tick_on(way, is_one_way));
+        shapes.push(cut_link(cluster.places.lane(from, to), is_one_way));
     }
     Shape::group(shapes)
 }
@@ -93,11 +72,11 @@ pub(super) fn draw_network(
 /// Shows a partition of a grid or a tree, where no one fence would do: each node has its side's letter, and each cut link a mark.
 fn draw_sides(moment: &Moment<'_>, cluster: &Cluster, sides: &Sides) -> Vec<Shape> {
     let mut shapes = vec![];
-    for (node, (side, area)) in sides.of.iter().flatten().zip(&cluster.areas).enumerate() {
-        shapes.push(side_badge(*side).translate(area.center().towards(FRAC_PI_4, area.w / 2.0 + 7.0)));
+    for (node, (side, spot)) in sides.of.iter().flatten().zip(&cluster.places.spots).enumerate() {
+        shapes.push(side_badge(*side).translate(spot.card().grown(5.0).corners()[2]));
         for other in moment.recording().setup.topology[node].iter().map(|other| other.index()) {
             if node < other && sides.parts(NodeId::at(node), NodeId::at(other)) {
-                shapes.push(tick_on(cluster.arrow(node, other), false));
+                shapes.push(cut_link(cluster.places.link(NodeId::at(node), NodeId::at(other)), false));
             }
         }
     }
@@ -114,19 +93,15 @@ pub(super) fn side_badge(side: usize) -> Shape {
         .class("side-name")
 }
 
-fn tick_on(way: Arrow, is_one_way: bool) -> Shape {
-    let at = way.at(TICK_AT);
-    tick(is_one_way).translate(at).rotate(at.angle_to(way.at(TICK_AT + 0.01)).to_degrees())
-}
-
 /// Draws the links to the offered neighbours, and those of the selected node darker.
 fn draw_neighbours(moment: &Moment<'_>, cluster: &Cluster) -> Shape {
     let (mut all, mut selected) = (PathData::default(), PathData::default());
-    for (node, (neighbours, area)) in moment.recording().setup.topology.iter().zip(&cluster.areas).enumerate()
+    for (node, (neighbours, spot)) in
+        moment.recording().setup.topology.iter().zip(&cluster.places.spots).enumerate()
     {
         let path = if moment.is_selected(node) { &mut selected } else { &mut all };
         for neighbour in neighbours {
-            path.push('M', area.center()).push('L', cluster.areas[moment.places.of(*neighbour)].center());
+            path.push('M', spot.center).push('L', cluster.places.spots[moment.places.of(*neighbour)].center);
         }
     }
     Shape::group([

@@ -1,14 +1,14 @@
 //! The legends of a recording's pictures.
 
 use super::cuts::{Cuts, side_badge};
-use super::topology::{Look, NODES_MAX};
+use super::topology::NODES_MAX;
 use super::traffic::{FLIGHTS_MAX, UNBOUNDED};
 use super::{Moment, NODE_TONE};
 use crate::arrows::Arrow;
 use crate::geometry::Point;
 use crate::space_time::{End, Message, mark};
-use crate::topology::symbols::{sample, warning};
-use crate::topology::{ORIGIN, fence, tick};
+use crate::topology::symbols::{arrowhead, sample, warning};
+use crate::topology::{Fill, ORIGIN, cut_link, fence};
 use crate::{Color, Picture, Shape};
 use playground_core::view::MarkKind;
 
@@ -22,8 +22,10 @@ pub fn topology_legend(moment: &Moment<'_>) -> Vec<(Picture, String)> {
     let is_crowded = moment.timeline.in_flight(moment.step, FLIGHTS_MAX + 1).len() > FLIGHTS_MAX;
     let flights =
         if is_crowded { format!("in flight (the latest {FLIGHTS_MAX})") } else { "in flight".into() };
-    let flight =
-        Shape::group([arrow(End::InFlight), Shape::circle(Point::new(-7.0, 0.0), 4.0).fill(NODE_TONE)]);
+    let flight = Shape::group([
+        Shape::path("M0 0H12").stroke(NODE_TONE, 1.5).dashes(&[2.0, 3.0]),
+        arrowhead(12.0, NODE_TONE).translate(Point::new(-5.0, 0.0)),
+    ]);
     let mut entries = vec![
         entry(flight, &flights),
         entry(arrow(End::Delivered), "delivered"),
@@ -33,8 +35,7 @@ pub fn topology_legend(moment: &Moment<'_>) -> Vec<(Picture, String)> {
         entries.push(entry(Shape::path(LINE.shaft()).stroke(Color::Hairline, 2.0), "offered neighbours"));
     }
     if !moment.reached.is_empty() {
-        let reached = Look { is_reached: true, ..Look::default() };
-        entries.push(entry(reached.paint(Shape::circle(ORIGIN, 6.0), 6.0), "has had the value"));
+        entries.push(entry(Fill::Reached.paint(Shape::circle(ORIGIN, 6.0)), "has had the value"));
     }
     entries.extend(moment.evidence.map(|_| entry(warning(), "in the evidence")));
     let cuts = Cuts::at(moment);
@@ -49,7 +50,10 @@ pub fn topology_legend(moment: &Moment<'_>) -> Vec<(Picture, String)> {
         .map_or(String::new(), |node| format!(" (only those of {})", moment.places.names[node.index()]));
     for (is_one_way, label) in [(false, "cut link"), (true, "cut in this direction")] {
         if cuts.single.iter().any(|cut| cut.2 == is_one_way) {
-            entries.push(entry(tick(is_one_way).translate(Point::new(4.0, 0.0)), &format!("{label}{limit}")));
+            entries.push(entry(
+                cut_link(LINE, is_one_way).translate(Point::new(4.0, 0.0)),
+                &format!("{label}{limit}"),
+            ));
         }
     }
     entries

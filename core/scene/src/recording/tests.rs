@@ -68,13 +68,12 @@ fn clients_share_the_last_place() {
 fn places_lie_apart_and_on_the_stage() {
     for (width, height) in [(1_050.0, 620.0), (700.0, 520.0), (390.0, 340.0)] {
         for node_count in 1..=60 {
-            let Cluster { areas, .. } = at(recording(node_count, 0), 0, |moment| {
+            let Cluster { places, .. } = at(recording(node_count, 0), 0, |moment| {
                 Cluster::new(moment.places, &Cuts::at(moment).sides, width, height)
             });
+            let areas: Vec<_> = places.spots.iter().map(|spot| spot.card()).collect();
             for (index, area) in areas.iter().enumerate() {
-                let is_apart = areas[..index]
-                    .iter()
-                    .all(|other| other.center().distance(area.center()) > (other.h + area.h) / 2.0);
+                let is_apart = areas[..index].iter().all(|other| !other.overlaps(area));
                 assert!(
                     is_apart && area.is_inside(width, height),
                     "place {index} of {node_count} at {width}"
@@ -89,7 +88,7 @@ fn only_a_complete_partition_has_sides() {
     let drawn = |kind| {
         let shapes =
             at(ending_with(kind, recording(3, 0)), 1, |moment| topology(moment, 900.0, 600.0).shapes);
-        ["side", "tick"].map(|class| count(&shapes, class))
+        ["ground", "tick"].map(|class| count(&shapes, class))
     };
     assert_eq!(drawn(FaultKind::Partition(pairs([(0, 1), (2, 0)]))), [2, 0]);
     assert_eq!(drawn(FaultKind::Partition(pairs([(0, 1)]))), [0, 1]);
@@ -100,7 +99,7 @@ fn only_a_complete_partition_has_sides() {
 fn each_side_is_one_area_whichever_nodes_it_has() {
     let alternating = FaultKind::Partition(pairs([(0, 1), (0, 3), (2, 1), (2, 3)]));
     at(ending_with(alternating, recording(4, 0)), 1, |moment| {
-        assert_eq!(count(&topology(moment, 900.0, 600.0).shapes, "side"), 2);
+        assert_eq!(count(&topology(moment, 900.0, 600.0).shapes, "ground"), 2);
     });
 }
 
@@ -108,10 +107,10 @@ fn each_side_is_one_area_whichever_nodes_it_has() {
 fn a_cut_stops_a_message_on_its_senders_side() {
     at(ending_with(FaultKind::Partition(pairs([(0, 1), (0, 2)])), recording(3, 0)), 1, |moment| {
         let cluster = Cluster::new(moment.places, &Cuts::at(moment).sides, 900.0, 600.0);
-        let (fences, way) = (Fences::on_ring(Cuts::at(moment).sides, &cluster.nodes), cluster.arrow(0, 1));
-        let stop = cuts::stop(&fences, NodeId(0), NodeId(1), way);
+        let (fences, way) = (Fences::between(Cuts::at(moment).sides, &cluster.nodes), cluster.arrow(0, 1));
+        let stop = fences.stop(NodeId(0), NodeId(1), &way);
         assert_eq!(
-            [stop, stop + 0.03].map(|fraction| fences.ground_at(way.at(fraction))),
+            [stop, stop + 0.08].map(|fraction| fences.regions.side_at(way.at(fraction))),
             [Some(0), Some(1)]
         );
     });
@@ -138,7 +137,7 @@ fn a_grid_and_a_tree_are_laid_out_by_their_links() {
 
     let isolated_corner = FaultKind::Partition(pairs((1..9).map(|node| (0, node))));
     let shapes = at(ending_with(isolated_corner, grid), 1, |moment| topology(moment, 900.0, 600.0).shapes);
-    assert_eq!(["tick", "side", "side-name"].map(|class| count(&shapes, class)), [2, 0, 9]);
+    assert_eq!(["tick", "ground", "side-name"].map(|class| count(&shapes, class)), [2, 0, 9]);
 }
 
 #[test]

@@ -4,14 +4,12 @@ use super::Moment;
 use super::cluster::Cluster;
 use super::cuts::{Cuts, draw_network};
 use super::traffic::draw_traffic;
-use crate::geometry::{Point, Rect};
-use crate::topology::symbols::warning;
-use crate::topology::{Fences, Fill, ORIGIN, button, decoration, hatching, pause_icon, subject_group};
-use crate::{Anchor, Color, Font, Picture, Shape, Subject};
+use crate::geometry::Point;
+use crate::topology::{Card, Fences, Fill, Spot, decoration, subject_group};
+use crate::{Anchor, Font, Picture, Shape, Subject};
+use playground_core::view::{NodeCard, Status};
 use playground_recording::{Fault, FaultKind};
 
-/// The least radius of a disc that has room for a name.
-const NAMED_RADIUS_MIN: f64 = 10.0;
 /// The most nodes that are drawn.
 pub(super) const NODES_MAX: usize = 500;
 
@@ -24,19 +22,20 @@ pub fn topology(moment: &Moment<'_>, width: f64, height: f64) -> Picture {
     let (cluster, faults) =
         (Cluster::new(moment.places, &sides, width, height), moment.timeline.faults(moment.step));
     let places = cluster
-        .areas
+        .places
+        .spots
         .iter()
         .enumerate()
-        .map(|(place, area)| draw_place(moment, place, *area, &faults).key(place as u64));
+        .map(|(place, spot)| draw_place(moment, place, spot, &faults).key(place as u64));
     let fences = match moment.places.offered {
-        None => Fences::on_ring(sides, &cluster.nodes),
+        None => Fences::between(sides, &cluster.nodes),
         Some(_) => Fences { sides, ..Fences::default() },
     };
-    let [arrows, capsules] = draw_traffic(moment, &cluster, &fences);
+    let [arrows, labels] = draw_traffic(moment, &cluster, &fences);
     Picture::new(
         width,
         height,
-        [draw_network(moment, &cluster, &fences, &single), arrows, Shape::group(places), capsules],
+        [draw_network(moment, &cluster, &fences, &single), arrows, Shape::group(places), labels],
     )
 }
 
@@ -50,80 +49,39 @@ pub(super) fn too_large(width: f64, height: f64) -> Picture {
     Picture::new(width, height, [text])
 }
 
-/// How a place looks.
-#[derive(Clone, Copy, Default)]
-pub(super) struct Look {
-    pub is_crashed: bool,
-    pub is_paused: bool,
-    pub is_reached: bool,
-    pub is_marked: bool,
-}
-
-impl Look {
-    fn of(moment: &Moment<'_>, place: usize, faults: &[&Fault]) -> Self {
-        let Some(&id) = moment.places.endpoints.get(place) else { return Self::default() };
+fn draw_place(moment: &Moment<'_>, place: usize, spot: &Spot, faults: &[&Fault]) -> Shape {
+    let (content, node) = (NodeCard::new(""), moment.places.node(place));
+    let mut card =
+        Card { is_client: node.is_none(), ..Card::new(&moment.places.names[place], &content, spot.size) };
+    if let Some(&id) = moment.places.endpoints.get(place) {
         let has = |kind: FaultKind| faults.iter().any(|fault| fault.kind == kind);
-        Self {
-            is_crashed: has(FaultKind::Crash(id)),
-            is_paused: has(FaultKind::Pause(id)),
-            is_reached: moment.is_reached(place),
-            is_marked: moment.evidence.is_some_and(|evidence| evidence.nodes.contains(&id)),
+        if has(FaultKind::Crash(id)) {
+            card.status = Status::Crashed;
+        } else if has(FaultKind::Pause(id)) {
+            card.status = Status::Paused;
         }
+        card.fill = moment.is_reached(place).then_some(Fill::Reached);
+        card.is_marked = moment.evidence.is_some_and(|evidence| evidence.nodes.contains(&id));
     }
-
-    /// Paints the outline of a place around the origin.
-    pub(super) fn paint(self, outline: Shape, radius: f64) -> Shape {
-        let plain = outline.stroke(Color::Edge, 1.5).class("disc");
-        if self.is_crashed {
-            Shape::group([plain.fill(Color::Inset), hatching(radius, false)])
-        } else if self.is_reached {
-            Fill::Reached.paint(plain)
-        } else {
-            plain.fill(Color::Surface)
-        }
+    let face = decoration("node-face", card.face());
+    match node {
+        Some(node) => subject_group(
+            Subject::Node(node),
+            [card.button(describe(&card), true, moment.is_selected(place)), face],
+        )
+        .class("node"),
+        None => Shape::group([Shape::group(card.body()), face]),
     }
-
-    fn describe(self, name: &str) -> String {
-        let notes = [
-            (self.is_crashed, ", crashed"),
-            (self.is_paused, ", paused"),
-            (self.is_reached, ", has had the value"),
-            (self.is_marked, ", in the evidence"),
-        ];
-        notes.into_iter().filter(|(holds, _)| *holds).fold(name.to_owned(), |text, (_, note)| text + note)
-    }
-
-    /// Draws the name and the signs.
-    fn face(self, name: &str, area: Rect) -> Vec<Shape> {
-        let radius = area.h / 2.0;
-        let font = Font::new((radius / 2.0).clamp(12.0, 20.0).floor())
-            .bold_if(radius > 14.0)
-            .fitted(name, area.w - 8.0);
-        let text = Shape::label(ORIGIN, Anchor::Middle, font, &font.shorten(name, area.w + 4.0));
-        let text = match self {
-            Self { is_crashed: true, .. } => text.fill(Color::Ink2).stroke(Color::Inset, 5.0),
-            Self { is_reached: true, .. } => text.fill(Color::OnTone),
-            _ => text,
-        };
-        let corner = radius * 0.7 + 6.0;
-        let mut shapes = Vec::from_iter((radius >= NAMED_RADIUS_MIN).then_some(text));
-        shapes.extend(self.is_paused.then(|| pause_icon().translate(Point::new(corner, -corner))));
-        shapes.extend(self.is_marked.then(|| warning().translate(Point::new(-corner, -corner))));
-        shapes
-    }
+    .translate(spot.center)
 }
 
-fn draw_place(moment: &Moment<'_>, place: usize, area: Rect, faults: &[&Fault]) -> Shape {
-    let (look, name, radius) = (Look::of(moment, place, faults), &moment.places.names[place], area.h / 2.0);
-    let face = decoration("node-face", look.face(name, area));
-    let Some(node) = moment.places.node(place) else {
-        let outline = Shape::rect(Rect::around(ORIGIN, area.w, area.h), 8.0);
-        return Shape::group([look.paint(outline, radius), face]).translate(area.center());
-    };
-    let (is_selected, ring) = (moment.is_selected(place), |gap| Shape::circle(ORIGIN, radius + gap));
-    let mut disc = vec![Shape::tooltip(name), ring(7.0).class("focus-ring"), look.paint(ring(0.0), radius)];
-    disc.extend(look.is_marked.then(|| ring(0.0).stroke(Color::Danger, 3.0)));
-    disc.extend(is_selected.then(|| ring(4.0).stroke(Color::Accent, 2.5)));
-    let target = button(Shape::group(disc), look.describe(name), true, is_selected);
-    subject_group(Subject::Node(node), [target, face]).class("node").translate(area.center())
+/// Returns the accessible name of a node.
+fn describe(card: &Card<'_>) -> String {
+    let notes = [
+        (card.status == Status::Crashed, ", crashed"),
+        (card.status == Status::Paused, ", paused"),
+        (card.fill.is_some(), ", has had the value"),
+        (card.is_marked, ", in the evidence"),
+    ];
+    notes.into_iter().filter(|(holds, _)| *holds).fold(card.name.to_owned(), |text, (_, note)| text + note)
 }

@@ -1,41 +1,37 @@
 //! Draws the messages on the topology. Most tests have no latency, so the latest messages stay as fading arrows.
 
 use super::cluster::Cluster;
-use super::{Moment, Transfer, cuts};
-use crate::arrows::{Arrow, Labels};
+use super::{Moment, Transfer};
+use crate::arrows::Arrow;
 use crate::geometry::Rect;
 use crate::space_time::{End, Message};
-use crate::topology::symbols::{CAPSULE_HALF_HEIGHT, MessageLook, capsule_box};
-use crate::topology::{FONT, Fences, decoration, subject_group};
+use crate::topology::symbols::{MessageLabel, arrowhead};
+use crate::topology::{Fences, HEAD, StepArrow, decoration, head_area, label_place, subject_group};
 use crate::{Color, Shape, Subject};
 use playground_recording::timeline::Item;
 use playground_recording::{Delivery, LossCause};
 
 /// The most messages in flight that are drawn.
 pub(super) const FLIGHTS_MAX: usize = 100;
-/// The most messages in flight that have an arrow and a capsule. More are dots.
-const CAPSULES_MAX: usize = 6;
+/// The most messages in flight that have a shaft and a label. More are only arrowheads.
+const LABELS_MAX: usize = 6;
 /// The number of steps for which a message stays after it has ended.
 const RECENT_STEPS: usize = 10;
 /// The fractions of its way between which a message flies.
 const FLIGHT: (f64, f64) = (0.15, 0.85);
-/// The distance from a cut to the cross of a message that it has stopped.
-const CROSS_GAP: f64 = 12.0;
-const NAME_WIDTH_MAX: f64 = 170.0;
 /// An area that cuts no arrow.
 pub(super) const UNBOUNDED: Rect = Rect { x: f64::MIN / 2.0, y: 0.0, w: f64::MAX, h: 0.0 };
 
-/// Returns the arrows, which lie under the nodes, and the capsules, which lie over them.
+/// Returns the arrows, which lie under the nodes, and the labels, which lie over them.
 pub(super) fn draw_traffic(moment: &Moment<'_>, cluster: &Cluster, fences: &Fences) -> [Shape; 2] {
     let mut traffic = Traffic {
         moment,
         cluster,
         fences,
-        room: Labels::new(cluster.stage),
+        taken: fences.lines.iter().filter_map(|fence| fence.sign).collect(),
         arrows: vec![],
-        capsules: vec![],
+        labels: vec![],
     };
-    cluster.areas.iter().for_each(|area| traffic.room.avoid(area.grown(4.0)));
     let flights = moment.timeline.in_flight(moment.step, FLIGHTS_MAX);
     // An arrow from before a fault would seem to pass a partition, or to reach a crashed node.
     let recent = moment.timeline.events()[..=moment.step].iter().rev().take(RECENT_STEPS);
@@ -52,12 +48,12 @@ pub(super) fn draw_traffic(moment: &Moment<'_>, cluster: &Cluster, fences: &Fenc
         }
     }
     for index in &flights {
-        traffic.add_flight(*index, flights.len() <= CAPSULES_MAX);
+        traffic.add_flight(*index, flights.len() <= LABELS_MAX);
     }
     // The newest has chosen its place first, and lies on top.
     [
-        decoration("ways", traffic.arrows.into_iter().rev()),
-        decoration("capsules", traffic.capsules.into_iter().rev()),
+        decoration("shafts", traffic.arrows.into_iter().rev()),
+        decoration("flights", traffic.labels.into_iter().rev()),
     ]
 }
 
@@ -65,25 +61,42 @@ struct Traffic<'a> {
     moment: &'a Moment<'a>,
     cluster: &'a Cluster,
     fences: &'a Fences,
-    /// What a capsule must not cover.
-    room: Labels,
+    /// What a label must not cover.
+    taken: Vec<Rect>,
     arrows: Vec<Shape>,
-    capsules: Vec<Shape>,
+    labels: Vec<Shape>,
 }
 
 impl Traffic<'_> {
     fn add_ended(&mut self, transfer: &Transfer<'_>, age: usize) {
         let way = self.cluster.arrow(transfer.from, transfer.to);
-        let (way, end) = match transfer.delivery {
-            Delivery::Delivered { .. } => (way, End::Delivered),
-            Delivery::Lost { .. } => (way.part(0.0, self.reach(transfer, way)), End::Lost),
-            Delivery::Pending => (way, End::InFlight),
+        let lost_at = matches!(transfer.delivery, Delivery::Lost { .. }).then(|| self.reach(transfer, way));
+        let end = match transfer.delivery {
+            Delivery::Delivered { .. } => End::Delivered,
+            Delivery::Lost { .. } => End::Lost,
+            Delivery::Pending => End::InFlight,
         };
-        let opacity = if age == 0 { 1.0 } else { 0.55 - 0.35 * age as f64 / RECENT_STEPS as f64 };
-        self.arrows.push(self.arrow(transfer, way, end, age == 0).opacity(opacity));
         if age == 0 {
-            self.room.avoid(Rect::around(way.to, 24.0, 24.0));
-            self.add_capsule(transfer, way, 0.7, true);
+            let arrow = StepArrow::along(
+                way,
+                lost_at,
+                transfer.name,
+                self.color(transfer),
+                &self.cluster.places,
+                &mut self.taken,
+            );
+            self.arrows.push(arrow.line().class("stroke"));
+            self.labels.push(selectable(transfer, vec![arrow.label()]));
+        } else {
+            let message = Message {
+                width: 2.0,
+                ..self.moment.arrow(transfer, way.part(0.0, lost_at.unwrap_or(1.0)), end)
+            };
+            // The page needs keys on all siblings or on none.
+            self.arrows.push(
+                Shape { key: None, ..message.shape(UNBOUNDED) }
+                    .opacity(0.55 - 0.35 * age as f64 / RECENT_STEPS as f64),
+            );
         }
     }
 
@@ -95,14 +108,28 @@ impl Traffic<'_> {
         let way = self.cluster.arrow(transfer.from, transfer.to);
         let fraction = FLIGHT.0 + (self.reach(&transfer, way) - FLIGHT.0) * progress;
         let is_prominent = moment.event().item == Item::Message(index) || self.is_selected(&transfer);
+        let (color, at) = (self.color(&transfer), way.at(fraction));
+        let mut shapes = vec![
+            arrowhead(HEAD, color).rotate(way.direction(fraction).to_degrees()).translate(at).class("hit"),
+        ];
+        shapes
+            .extend(self.is_selected(&transfer).then(|| Shape::circle(at, 12.0).stroke(Color::Accent, 2.5)));
         if has_room || is_prominent {
-            self.arrows.push(self.arrow(&transfer, way, End::InFlight, is_prominent));
-            if self.add_capsule(&transfer, way, fraction, is_prominent) {
-                return;
+            let shaft = Shape::path(way.part(0.0, fraction).shaft())
+                .stroke(color, if is_prominent { 3.0 } else { 2.0 });
+            self.arrows.push(
+                Shape::group([Shape::path(way.shaft()).stroke(color, 1.5).dashes(&[2.0, 5.0]), shaft])
+                    .class("stroke"),
+            );
+            let (geometry, taken) = (&self.cluster.places, &mut self.taken);
+            let label = MessageLabel::new(transfer.name, color, geometry.text_size(), is_prominent);
+            taken.push(head_area(at));
+            if let Some(at) = label_place(label.area(at), &way, fraction, geometry, taken) {
+                taken.push(label.area(at));
+                shapes.push(label.shape().translate(at));
             }
         }
-        let dot = self.look(&transfer, "").paint(Shape::circle(way.at(fraction), 4.0)).class("hit");
-        self.arrows.push(selectable(&transfer, vec![dot]));
+        self.labels.push(selectable(&transfer, shapes));
     }
 
     /// Returns the fraction of its way at which a message's flight ends.
@@ -112,57 +139,14 @@ impl Traffic<'_> {
             (Delivery::Lost { cause: LossCause::Partition, .. }, Some((from, to)))
                 if self.fences.is_cut(from, to) =>
             {
-                let stop = cuts::stop(self.fences, from, to, way);
-                (stop - CROSS_GAP / way.from.distance(way.to)).max(stop * 0.8)
+                self.fences.stop(from, to, &way)
             }
             _ => FLIGHT.1,
         }
     }
 
-    /// Adds a capsule near a fraction of its way, and returns whether it had room. A prominent one may stand beside the way.
-    fn add_capsule(
-        &mut self,
-        transfer: &Transfer<'_>,
-        way: Arrow,
-        fraction: f64,
-        is_prominent: bool,
-    ) -> bool {
-        let name = FONT.bold().shorten(transfer.name, NAME_WIDTH_MAX);
-        let look = self.look(transfer, &name);
-        let (width, height) = (2.0 * look.half_width() + 4.0, 2.0 * CAPSULE_HALF_HEIGHT + 4.0);
-        let mut places =
-            [0.0, 0.3, 0.6, 1.0].map(|shift| way.at(fraction + (0.5 - fraction) * shift)).to_vec();
-        if is_prominent {
-            let inwards = way.at(0.5).angle_to(self.cluster.nodes.center);
-            places.extend([20.0, 40.0, 60.0, 80.0].map(|distance| way.at(0.5).towards(inwards, distance)));
-        }
-        let places: Vec<Rect> = places.into_iter().map(|at| Rect::around(at, width, height)).collect();
-        let Some(place) = self.room.place_clear(&places) else { return false };
-        let mut shapes = vec![look.paint(capsule_box(look.half_width(), 0.0)).class("hit"), look.text()];
-        shapes.extend(
-            self.is_selected(transfer)
-                .then(|| capsule_box(look.half_width(), 3.5).stroke(Color::Accent, 2.5)),
-        );
-        self.capsules.push(selectable(transfer, shapes).translate(place.center()));
-        true
-    }
-
-    fn arrow(&self, transfer: &Transfer<'_>, way: Arrow, end: End, is_prominent: bool) -> Shape {
-        let message = Message {
-            dashes: if end == End::InFlight { &[5.0, 4.0] } else { &[] },
-            width: if is_prominent { 2.5 } else { 1.5 },
-            ..self.moment.arrow(transfer, way, end)
-        };
-        // Dots have no keys, and the page needs them on all siblings or on none.
-        Shape { key: None, ..message.shape(UNBOUNDED) }
-    }
-
-    fn look<'a>(&self, transfer: &Transfer<'_>, code: &'a str) -> MessageLook<'a> {
-        MessageLook {
-            code,
-            color: self.moment.places.tone(transfer.from, transfer.to),
-            is_reply: transfer.is_reply,
-        }
+    fn color(&self, transfer: &Transfer<'_>) -> Color {
+        self.moment.places.tone(transfer.from, transfer.to)
     }
 
     fn is_selected(&self, transfer: &Transfer<'_>) -> bool {

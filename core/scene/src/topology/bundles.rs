@@ -1,9 +1,9 @@
 //! Groups the messages of a broadcast into one mark when there are too many to draw one by one.
 
-use super::curve::Lane;
 use super::layout::fences::Fences;
 use super::layout::geometry::Geometry;
 use super::routes::Route;
+use crate::arrows::Arrow;
 use crate::geometry::Point;
 use playground_core::id::NodeId;
 use playground_core::view::FlightFrame;
@@ -43,7 +43,7 @@ pub(super) fn bundles(
     let is_cut = |flight: &FlightFrame| fences.is_cut(flight.from, flight.to);
     let mut bundles: Vec<Bundle> = Vec::new();
     for (index, flight) in flights.iter().enumerate().filter(|(index, _)| !apart[*index]) {
-        let at = geometry.spot(flight.to).map_or(geometry.center, |spot| spot.center);
+        let at = geometry.spots[flight.to.index()].center;
         let lands_us = flight.arrives_at.us() as f64;
         let is_full = bundles.len() >= BUNDLES_MAX;
         let fits = |bundle: &Bundle| {
@@ -66,7 +66,7 @@ pub(super) fn bundles(
     for bundle in &mut bundles {
         let FlightFrame { from, to, .. } = flights[bundle.first];
         let lane = bundle.route(from, geometry).lane;
-        bundle.stop = fences.open_fraction(from, to, &lane, geometry).max(0.0);
+        bundle.stop = fences.open_fraction(from, to, &lane);
     }
     bundles
 }
@@ -76,11 +76,9 @@ impl Bundle {
     pub(super) fn route(&self, from: NodeId, geometry: &Geometry) -> Route {
         let count = self.count as f64;
         let middle = Point::new(self.sum.x / count, self.sum.y / count);
-        let lane = geometry.spot(from).map_or(Lane { from: middle, bend: middle, to: middle }, |spot| {
-            let start = spot.center.towards(spot.center.angle_to(middle), spot.rim());
-            let end = spot.center.lerp(middle, TRAVEL_FRACTION);
-            Lane { from: start, bend: start.lerp(end, 0.5), to: end }
-        });
+        let spot = &geometry.spots[from.index()];
+        let start = spot.center.towards(spot.center.angle_to(middle), spot.size.w / 2.0);
+        let lane = Arrow::straight(start, spot.center.lerp(middle, TRAVEL_FRACTION));
         let mut route = Route::plain(lane, self.sent_us, self.lands_us);
         route.stop = self.stop;
         route

@@ -3,7 +3,6 @@
 //! The line cuts every link that it crosses. If it separates the servers into two groups, it partitions the clients too.
 
 use super::FONT;
-use super::curve::crossing;
 use super::cuts::fence;
 use super::layout::geometry::{Geometry, Spot};
 use super::view::decoration;
@@ -145,6 +144,19 @@ impl Stroke {
     }
 }
 
+/// Returns where the segment from `a` to `b` crosses that from `c` to `d`, as a fraction of the first.
+fn crossing(a: Point, b: Point, c: Point, d: Point) -> Option<f64> {
+    let (rx, ry) = (b.x - a.x, b.y - a.y);
+    let (sx, sy) = (d.x - c.x, d.y - c.y);
+    let cross = rx * sy - ry * sx;
+    if cross.abs() < 1e-9 {
+        return None;
+    }
+    let along = ((c.x - a.x) * sy - (c.y - a.y) * sx) / cross;
+    let across = ((c.x - a.x) * ry - (c.y - a.y) * rx) / cross;
+    ((0.0..=1.0).contains(&along) && (0.0..=1.0).contains(&across)).then_some(along)
+}
+
 /// Returns the command that cuts all links between two groups, with the smaller group first.
 fn cut(from: Vec<NodeId>, to: Vec<NodeId>) -> Command {
     let (from, to) = if (to.len(), &to) < (from.len(), &from) { (to, from) } else { (from, to) };
@@ -203,7 +215,7 @@ pub fn draw_cut_preview(stroke: &Stroke, frame: &Frame, geometry: &Geometry) -> 
     let mut parts = Vec::new();
     for (a, b) in &pairs {
         let ends = [geometry.spots[a.index()].center, geometry.spots[b.index()].center];
-        parts.push(Shape::line(ends[0], ends[1]).stroke(Color::Danger, 2.0).dashes(&[4.0, 4.0]));
+        parts.push(Shape::line(ends[0], ends[1]).stroke(Color::Edge, 2.0).dashes(&[4.0, 4.0]));
     }
     // A partition's fence extends to the edges of the stage.
     let line = if sides.is_some() { stroke.extended(geometry.w + geometry.h) } else { stroke.points.clone() };
@@ -254,10 +266,7 @@ mod tests {
 
     /// Returns five servers on a ring, clockwise from the top, and a client to their left.
     fn five() -> Geometry {
-        let kinds: Vec<MemberKind> =
-            (0..6).map(|at| if at < 5 { MemberKind::Server } else { MemberKind::Client }).collect();
-        let roster = Roster { rows: vec![0; 6], kinds, has_log: true };
-        Geometry::new(&roster, Placement::Ring, 1440.0, 546.0, false)
+        Geometry::new(&Roster::ring(5, 1), Placement::Ring, 1440.0, 546.0)
     }
 
     fn line(points: &[Point]) -> Stroke {

@@ -1,21 +1,18 @@
-//! The layout of one frame: the labels of its nodes, and the routes of its messages.
+//! The layout of one frame: the routes and labels of its messages, and its timer.
 
-use super::fill::Fill;
-use super::layout::collisions::Outline;
-use super::node::{dot_name, named_dots, outline, quorum_radii};
-use super::role_label::role_labels;
+use super::fill::is_redundant;
+use super::layout::fences::Tick;
+use super::motion::head_area;
+use super::node::{dot_name, named_dot};
 use super::routes::routes;
-use super::symbols::{BUNDLE, MessageLook};
-use super::{FONT, Fences, Geometry, Route};
-use crate::{Shape, Subject, Text};
+use super::step_arrow::{StepArrow, nearest_free};
+use super::symbols::{BUNDLE, MessageLabel, kind_color};
+use super::{Fences, Geometry, Route, TimerBar};
+use crate::geometry::{Point, Rect};
+use crate::{Color, Shape, Subject};
 use playground_core::protocol::Meta;
-use playground_core::view::{FlightFrame, Frame, NodeFrame, Rank};
+use playground_core::view::{Annotations, FlightFrame, Frame};
 use std::rc::Rc;
-
-/// The most duplicates that get a line to their originals.
-const COPY_LINES_MAX: usize = 20;
-/// The line height of the text beside a capsule, in pixels.
-pub(super) const NOTE_LINE_HEIGHT: f64 = 15.0;
 
 /// The positions of everything in one frame.
 pub struct Drawing {
@@ -25,63 +22,116 @@ pub struct Drawing {
     pub fences: Rc<Fences>,
     /// The routes of the messages that are in no bundle.
     pub routes: Rc<Vec<Route>>,
-    /// The messages and bundles that are drawn without a code, because there are too many.
+    /// The messages and bundles that are drawn without an arrow, because there are too many.
     pub dots: Vec<Dot>,
-    pub(super) capsules: Vec<Capsule>,
-    /// The routes of each duplicate and its original.
-    pub(super) copies: Vec<(Route, Route)>,
-    /// The lines of each node's label.
-    pub(super) labels: Vec<Vec<Text>>,
-    /// What no capsule may cover.
-    pub(super) obstacles: Vec<Outline>,
+    /// The timer that expires next.
+    pub timer: Option<TimerBar>,
+    pub(super) flights: Vec<Flight>,
+    pub(super) step_arrow: Option<StepArrow>,
+    /// The label of the step's message or timer.
+    pub(super) step_label: Option<Shape>,
+    /// What no label may cover, besides the nodes.
+    pub(super) obstacles: Vec<Rect>,
 }
 
 impl Drawing {
-    /// Lays out a frame. `unfolded` says for each message whether it is a capsule.
+    /// Lays out a frame. `unfolded` says for each message whether it is an arrow.
     pub fn new(
         meta: &Meta,
         frame: &Frame,
+        annotations: &Annotations,
         geometry: Rc<Geometry>,
         fences: Rc<Fences>,
         unfolded: &[bool],
     ) -> Self {
-        let flights = &frame.flights;
         let (routes, bundles) = routes(frame, &geometry, &fences, unfolded);
-        let (mut capsules, mut dots, rivals) = (vec![], vec![], rivals(meta, frame));
+        let (mut flights, mut dots) = (Vec::<Flight>::new(), vec![]);
         for &route in &routes {
-            let Ok(flight) = flights.binary_search_by_key(&route.id, |flight| flight.id) else { continue };
-            let kind = flights[flight].kind;
-            if unfolded[flight] {
-                let look = MessageLook::of(meta, kind);
-                let notes = notes(frame, &flights[flight], look.is_reply, &rivals, &geometry);
-                capsules.push(Capsule { flight, route, half: look.half_width(), notes });
-            } else {
-                dots.push(Dot { route, kind, count: 1 });
+            let Ok(index) = frame.flights.binary_search_by_key(&route.id, |flight| flight.id) else {
+                continue;
+            };
+            let flight = &frame.flights[index];
+            if !unfolded[index] {
+                dots.push(Dot { route, kind: flight.kind, count: 1 });
+                continue;
             }
+            let color =
+                if is_redundant(meta, frame, flight) { Color::Edge } else { kind_color(meta, flight.kind) };
+            let name = meta.messages.get(usize::from(flight.kind)).map_or("message", |kind| kind.name);
+            let text = qualified(annotations.message_labels.get(index).map_or(name, String::as_str), flight);
+            let label = MessageLabel::new(&text, color, geometry.text_size(), false);
+            let is_sibling =
+                |other: &Flight| other.label == label && frame.flights[other.index].from == flight.from;
+            let broadcast = flights.iter().position(is_sibling).unwrap_or(flights.len());
+            flights.push(Flight {
+                index,
+                route,
+                label,
+                broadcast,
+                is_new: flight.sent_step == frame.step,
+                is_forged: flight.forged,
+            });
         }
         dots.extend(bundles.iter().map(|bundle| Dot {
-            route: bundle.route(flights[bundle.first].from, &geometry),
+            route: bundle.route(frame.flights[bundle.first].from, &geometry),
             kind: bundle.kind,
             count: bundle.count,
         }));
-        let route = |id| routes.iter().find(|route| route.id == id).copied();
-        let copies = flights.iter().filter_map(|flight| Some((route(flight.copy_of?)?, route(flight.id)?)));
-        let copies = copies.take(COPY_LINES_MAX).collect();
-        let nodes = frame.nodes.iter().zip(&geometry.spots);
-        let mut obstacles: Vec<Outline> =
-            nodes.map(|(node, spot)| outline(node, spot, quorum_radii(node, spot, &geometry))).collect();
-        let labels = role_labels(frame, &geometry, &obstacles, &fences);
-        let blocks = geometry.spots.iter().map(|spot| spot.block).filter(|block| block.h > 0.0);
-        let name = |index: usize| dot_name(&frame.nodes[index], &geometry.spots[index], &geometry).bounds();
-        let names = named_dots(&frame.nodes, &geometry).into_iter().map(name);
-        let texts = labels.iter().flatten().map(Text::bounds).chain(names);
-        obstacles.extend(blocks.chain(texts).chain(fences.sign_areas()).map(Outline::rect));
-        Self { geometry, fences, routes: Rc::new(routes), dots, capsules, copies, labels, obstacles }
+        let mut obstacles: Vec<Rect> = fences.lines.iter().filter_map(|fence| fence.sign).collect();
+        obstacles.extend(fences.ticks.iter().map(|tick| Rect::around(tick.line.at(Tick::AT), 16.0, 16.0)));
+        obstacles.extend(
+            named_dot(frame, &geometry).map(|id| dot_name(&frame.nodes[id.index()], &geometry).bounds()),
+        );
+        let step_arrow = annotations
+            .step_message
+            .as_ref()
+            .map(|message| StepArrow::new(meta, frame, message, &geometry, &fences, &mut obstacles));
+        let step_label = step_arrow
+            .as_ref()
+            .map(StepArrow::label)
+            .or_else(|| timer_label(frame, annotations.step_timer?, &geometry, &routes, &mut obstacles));
+        let timer = TimerBar::of(meta, frame, annotations, &geometry);
+        Self {
+            geometry,
+            fences,
+            routes: Rc::new(routes),
+            dots,
+            timer,
+            flights,
+            step_arrow,
+            step_label,
+            obstacles,
+        }
     }
 
-    pub(super) fn capsule_index(&self, subject: Option<Subject>) -> Option<usize> {
-        self.capsules.iter().position(|capsule| subject == Some(Subject::Message(capsule.route.id)))
+    pub(super) fn flight_index(&self, subject: Option<Subject>) -> Option<usize> {
+        self.flights.iter().position(|flight| subject == Some(Subject::Message(flight.route.id)))
     }
+}
+
+/// Draws the name of the timer that has just fired beside its node, and adds its area to `taken`.
+fn timer_label(
+    frame: &Frame,
+    timer: &str,
+    geometry: &Geometry,
+    routes: &[Route],
+    taken: &mut Vec<Rect>,
+) -> Option<Shape> {
+    let spot = geometry.spot(frame.last.as_ref()?.node?)?;
+    let label = MessageLabel::new(&format!("timer: {timer}"), Color::Ink2, geometry.text_size() - 1.0, true);
+    let heads = routes.iter().map(|route| head_area(route.at(frame.now.us() as f64)));
+    let at =
+        nearest_free(label.area(spot.center), geometry, &Vec::from_iter(heads.chain(taken.iter().copied())));
+    taken.push(label.area(at));
+    let (card, plate) = (spot.card(), label.shape().translate(at));
+    let edge = Point::new(at.x.clamp(card.x, card.right()), at.y.clamp(card.y, card.y + card.h));
+    Some(Shape::group([Shape::line(edge, at).stroke(Color::Ink2, 2.0), plate]))
+}
+
+/// Adds to a message's label that it is a lie or a duplicate.
+fn qualified(label: &str, flight: &FlightFrame) -> String {
+    [if flight.forged { "lie: " } else { "" }, label, if flight.copy_of.is_some() { " (copy)" } else { "" }]
+        .concat()
 }
 
 /// A message among many, or a bundle of them.
@@ -98,90 +148,20 @@ pub struct Dot {
 impl Dot {
     /// Returns its path around the origin. It depends only on the kind, and on whether this is a bundle.
     pub fn shape(&self, meta: &Meta) -> Shape {
-        const DOT: &str = "M-4.5 0A4.5 4.5 0 1 0 4.5 0A4.5 4.5 0 1 0 -4.5 0Z";
-        MessageLook::of(meta, self.kind).paint(Shape::path(if self.count > 1 { BUNDLE } else { DOT }))
+        const DOT: &str = "M-5 0A5 5 0 1 0 5 0A5 5 0 1 0 -5 0Z";
+        Shape::path(if self.count > 1 { BUNDLE } else { DOT }).fill(kind_color(meta, self.kind))
     }
 }
 
-/// A message that is drawn with its code where there is room.
-pub(super) struct Capsule {
+/// A message in flight that is drawn as an arrow.
+pub(super) struct Flight {
     /// The message's index in the frame.
-    pub flight: usize,
+    pub index: usize,
     pub route: Route,
-    /// Half the width.
-    pub half: f64,
-    pub notes: Vec<Note>,
-}
-
-/// Lines of text that move with a capsule.
-pub(super) struct Note {
-    pub class: &'static str,
-    pub lines: Vec<String>,
-    pub width: f64,
-    pub height: f64,
-}
-
-impl Note {
-    fn new(class: &'static str, lines: &[&str]) -> Self {
-        let width = lines.iter().map(|line| FONT.width(line)).fold(0.0, f64::max) + 4.0;
-        let height = NOTE_LINE_HEIGHT * lines.len() as f64;
-        Self { class, lines: lines.iter().map(|&line| line.to_owned()).collect(), width, height }
-    }
-}
-
-/// Returns the notes of a message: which of the rivals it belongs to, and its content.
-fn notes(
-    frame: &Frame,
-    flight: &FlightFrame,
-    is_reply: bool,
-    rivals: &[&NodeFrame],
-    geometry: &Geometry,
-) -> Vec<Note> {
-    // A name alone would look like another node.
-    let (word, requester) = if is_reply { ("to", flight.to) } else { ("from", flight.from) };
-    let rival = rivals.iter().find(|rival| rival.id == requester);
-    let mut notes =
-        Vec::from_iter(rival.map(|rival| Note::new("rival", &[&format!("{word} {}", rival.name)])));
-    let lines = annotation_lines(frame, flight);
-    let is_lie = frame.flights.len() > ANNOTATED_MAX;
-    if !lines.is_empty() && (is_lie || !geometry.is_cramped()) {
-        let class = if is_lie { "flight-label is-lie" } else { "flight-label" };
-        notes.push(Note::new(class, &lines));
-    }
-    notes
-}
-
-/// The most messages that all show their content.
-const ANNOTATED_MAX: usize = 2;
-/// The most messages among which a forged one shows how it differs.
-const ANNOTATED_FORGERIES_MAX: usize = 7;
-
-/// Returns the text beside a message, with a line for each field, because a single line would cover the nodes.
-///
-/// Among many messages only those of a lying sender have text: the first field in which the forged and the honest one differ.
-fn annotation_lines<'a>(frame: &'a Frame, flight: &'a FlightFrame) -> Vec<&'a str> {
-    // A short summary, such as a list of numbers, is not split.
-    let parts = |flight: &'a FlightFrame| {
-        flight.summary.splitn(if flight.summary.len() <= 16 { 1 } else { usize::MAX }, ", ")
-    };
-    if frame.flights.len() <= ANNOTATED_MAX {
-        return parts(flight).collect();
-    }
-    let is_rival = |other: &&FlightFrame| {
-        (other.sent_step, other.kind) == (flight.sent_step, flight.kind) && other.forged != flight.forged
-    };
-    let rival =
-        frame.flights.iter().take_while(|_| frame.flights.len() <= ANNOTATED_FORGERIES_MAX).find(is_rival);
-    let differs = rival.and_then(|rival| parts(flight).zip(parts(rival)).find(|(own, other)| own != other));
-    differs.map_or(vec![], |(own, _)| vec![own])
-}
-
-/// Returns the leaders and candidates if a candidate competes with another of them. Messages then show whose they are.
-fn rivals<'a>(meta: &Meta, frame: &'a Frame) -> Vec<&'a NodeFrame> {
-    let is_rival = |node: &&NodeFrame| node.view.rank != Rank::Plain && Fill::of(meta, node).is_none();
-    let mut rivals: Vec<_> = frame.nodes.iter().filter(is_rival).collect();
-    if rivals.len() < 2 || rivals.iter().all(|node| node.view.rank == Rank::Leads) {
-        rivals.clear();
-    }
-    rivals
+    pub label: MessageLabel,
+    /// The position of the first flight with the same sender and label. Only one of those shows it.
+    pub broadcast: usize,
+    /// Whether the current step sent it.
+    pub is_new: bool,
+    pub is_forged: bool,
 }

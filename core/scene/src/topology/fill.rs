@@ -4,7 +4,7 @@
 //! Shared marks do not count, because they announce an outcome of the whole cluster.
 
 use crate::{Color, Shape};
-use playground_core::protocol::Meta;
+use playground_core::protocol::{Activity, Meta};
 use playground_core::view::{FlightFrame, Frame, MarkKind, NodeFrame, Status};
 
 /// How a node is filled.
@@ -14,10 +14,14 @@ pub(crate) enum Fill {
     Reached,
     /// Its role is the word for [`MarkKind::Lost`]: it has the value, but no longer passes it on.
     Spent,
+    /// It holds the value that has this colour.
+    Value(Color),
+    /// It is a client that waits, backs off or has given up.
+    Activity(Activity),
 }
 
 impl Fill {
-    /// Returns the fill of a node. A crashed node has none, and neither has one without a headline.
+    /// Returns how far a spreading value has come at a node. A crashed node has none, and neither has one without a headline.
     pub(super) fn of(meta: &Meta, node: &NodeFrame) -> Option<Self> {
         let (kind, _) = meta.marks.iter().find(|(_, words)| words[0] == node.view.role)?;
         match kind {
@@ -29,9 +33,28 @@ impl Fill {
         }
     }
 
+    /// Returns the fill of a node's card.
+    pub(super) fn of_card(meta: &Meta, node: &NodeFrame) -> Option<Self> {
+        let activity = meta
+            .activities
+            .iter()
+            .find(|(role, _)| *role == node.view.role)
+            .map(|(_, activity)| Self::Activity(*activity));
+        activity
+            .or_else(|| Self::of(meta, node))
+            .or_else(|| held_value(meta, node).map(|(_, color)| Self::Value(color)))
+    }
+
     /// Paints the outline of a node.
     pub(crate) fn paint(self, outline: Shape) -> Shape {
-        outline.tint(Color::ToneA, if self == Self::Reached { 1.0 } else { 0.25 }).stroke(Color::ToneA, 2.0)
+        match self {
+            Self::Reached => outline.fill(Color::ToneA).stroke(Color::ToneA, 2.0),
+            Self::Spent => outline.tint(Color::ToneA, 0.25).stroke(Color::ToneA, 2.0),
+            Self::Value(color) => outline.tint(color, 0.22),
+            Self::Activity(Activity::Waits) => outline.stroke(Color::Ink2, 3.0),
+            Self::Activity(Activity::BacksOff) => outline.dashes(&[3.0, 3.0]),
+            Self::Activity(Activity::GaveUp) => outline.fill(Color::Hairline),
+        }
     }
 }
 

@@ -1,13 +1,13 @@
-//! The texts beside the nodes, and the accessible names of nodes and messages.
+//! The accessible names of nodes and messages.
 
 use super::View;
 use crate::words::counted;
 use playground_core::protocol::Meta;
 use playground_core::view::Frame;
-use playground_core::view::{FlightFate, FlightFrame, LogView, MemberKind, NodeFrame, Panel, Status};
+use playground_core::view::{FlightFate, FlightFrame, LogView, NodeFrame, Panel, Status};
 
-/// Returns the log that is drawn beside a node: its first.
-pub(super) fn log(node: &NodeFrame) -> Option<&LogView> {
+/// Returns a node's first log.
+fn log(node: &NodeFrame) -> Option<&LogView> {
     node.view.panels.iter().find_map(|panel| match panel {
         Panel::Log(log) => Some(log),
         _ => None,
@@ -15,50 +15,9 @@ pub(super) fn log(node: &NodeFrame) -> Option<&LogView> {
 }
 
 /// Returns a log's commit index, if it has a flag for committed or chosen entries.
-pub(super) fn committed(log: &LogView) -> Option<u64> {
+fn committed(log: &LogView) -> Option<u64> {
     let says = |label: &str| label.starts_with("commit") || label == "chosen";
     log.flags.iter().find(|flag| says(flag.label)).map(|flag| flag.index)
-}
-
-/// Returns a short summary of a log: its length and its commit index.
-pub(super) fn log_summary(log: &LogView) -> String {
-    match committed(log) {
-        Some(index) => format!("{} ✓{index}", log.last_index),
-        // A number alone could mean anything.
-        None => format!("log {}", log.last_index),
-    }
-}
-
-/// Returns a node's role, status and count of answers, in the longest form that fits.
-pub(super) fn role_line(node: &NodeFrame, fits: &dyn Fn(&str) -> bool) -> String {
-    let role = node.view.role;
-    // A node with a false belief shows the belief in place of its role.
-    if let Some(belief) = node.view.belief.as_ref().filter(|_| node.status == Status::Up) {
-        return format!("“{}”", node.say(&belief.thinks));
-    }
-    let mut line = match node.status {
-        Status::Crashed => return "crashed".into(),
-        Status::Paused if node.waiting > 0 => format!("{role}, paused, {} queued", node.waiting),
-        Status::Paused => format!("{role}, paused"),
-        Status::Up => match node.behaviour {
-            Some(_) if !fits(&format!("{role}, Byzantine")) => "Byzantine".into(),
-            Some(_) => format!("{role}, Byzantine"),
-            None => role.to_string(),
-        },
-    };
-    if !fits(&line) && node.status == Status::Paused {
-        line = if node.waiting > 0 { format!("paused, {} queued", node.waiting) } else { "paused".into() };
-    }
-    if let Some(quorum) = &node.view.quorum {
-        let short = format!("{line} · {}", quorum.short());
-        let tight = format!("{line} {}", quorum.short());
-        // The square shape already says that it is a client; nothing else shows its count of replies.
-        let alone = if node.kind == MemberKind::Client { quorum.short() } else { tight.clone() };
-        if let Some(counted) = [short, tight, alone].into_iter().find(|text| fits(text)) {
-            line = counted;
-        }
-    }
-    line
 }
 
 /// Returns the accessible name of the whole drawing.

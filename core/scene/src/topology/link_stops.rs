@@ -1,7 +1,6 @@
 //! Makes the links of one node reachable by keyboard. They are invisible until focused, and ignore the pointer.
 
 use super::View;
-use super::links::link_path;
 use super::view::{button, subject_group};
 use crate::{Shape, Subject};
 use playground_core::id::NodeId;
@@ -18,7 +17,7 @@ pub(super) fn draw_link_stops(view: &View<'_>) -> Shape {
     let selected = others.iter().find(|other| view.is_selected(Subject::Link(node, **other)));
     let stop = selected.or(others.first()).copied();
     let draw = |other: &NodeId| {
-        let line = Shape::path(link_path(view, node, *other)).class("link-stop");
+        let line = Shape::path(geometry.link(node, *other).shaft()).class("link-stop");
         let line = button(line, describe(view, node, *other), Some(*other) == stop, Some(other) == selected);
         subject_group(Subject::Link(node, *other), [line]).key(u64::from(node.0) << 16 | u64::from(other.0))
     };

@@ -1,10 +1,11 @@
 //! Computes where each message is, as a function of simulated time.
 
 use super::bundles::{Bundle, UNBUNDLED_MAX, bundles};
-use super::curve::Lane;
 use super::layout::fences::Fences;
 use super::layout::geometry::Geometry;
+use super::motion::HEAD;
 use crate::Subject;
+use crate::arrows::Arrow;
 use crate::geometry::Point;
 use playground_core::id::{MessageId, NodeId};
 use playground_core::view::{FlightFate, FlightFrame, Frame};
@@ -14,8 +15,8 @@ use playground_core::view::{FlightFate, FlightFrame, Frame};
 pub struct Route {
     /// The message.
     pub id: MessageId,
-    /// The path, from rim to rim.
-    pub lane: Lane,
+    /// The path, from card to card.
+    pub lane: Arrow,
     sent_us: f64,
     /// When it arrives or is lost, in microseconds.
     end_us: f64,
@@ -23,19 +24,24 @@ pub struct Route {
     covers: f64,
     /// The fraction of the path at which it is held or a fence stops it.
     pub stop: f64,
+    /// The fraction of the path before any cut.
+    pub(super) open: f64,
 }
 
 impl Route {
     /// Creates a route that covers a whole lane between two times, for a mark that is no message.
-    pub(super) fn plain(lane: Lane, sent_us: f64, end_us: f64) -> Self {
-        Self { id: MessageId(0), lane, sent_us, end_us, covers: 1.0, stop: 1.0 }
+    pub(super) fn plain(lane: Arrow, sent_us: f64, end_us: f64) -> Self {
+        Self { id: MessageId(0), lane, sent_us, end_us, covers: 1.0, stop: 1.0, open: 1.0 }
     }
 
     /// Returns the fraction of the path that the message has covered at a time.
     pub(super) fn part(&self, now_us: f64) -> f64 {
         let total = self.end_us - self.sent_us;
         let part = if total <= 0.0 { 1.0 } else { ((now_us - self.sent_us) / total).clamp(0.0, 1.0) };
-        (part * self.covers).min(self.stop)
+        let length = self.lane.length().max(HEAD);
+        let end = self.covers.min(1.0 - HEAD / 2.0 / length);
+        let start = (START_LENGTH / length).min(end / 2.0);
+        (start + part * (end - start)).min(self.stop)
     }
 
     /// Returns the message's position at a time.
@@ -60,26 +66,28 @@ pub(super) fn routes(
         bundles.retain(|bundle| bundle.count > 1);
         let flights = frame.flights.iter().zip(alone).filter(|(_, is_alone)| *is_alone);
         let lane = |flight: &FlightFrame| geometry.lane(flight.from, flight.to);
-        let routes =
-            flights.map(|(flight, _)| route(flight, lane(flight), (fences, geometry), &mut queues)).collect();
+        let routes = flights.map(|(flight, _)| route(flight, lane(flight), fences, &mut queues)).collect();
         return (routes, bundles);
     }
     let route = |(index, flight): (usize, &FlightFrame)| {
         let lane = geometry.lane(flight.from, flight.to);
         // Messages that would overlap fly side by side.
-        let before = if frame.flights.len() > CAPSULES_PAUSED_MAX { &[] } else { &frame.flights[..index] };
+        let before = if frame.flights.len() > ARROWS_PAUSED_MAX { &[] } else { &frame.flights[..index] };
         let beside = before.iter().filter(|other| is_near(other, flight, lane.length())).count();
-        // Shift it to the side on which the stage has room.
-        let [right, left] = [1.0, -1.0].map(|side| lane.aside(side * beside as f64 * CAPSULE_PITCH));
-        let has_room = |lane: &Lane| lane.is_inside(geometry.w, geometry.h, CAPSULE_PITCH / 2.0);
-        let fits = has_room(&right) || !has_room(&left);
-        route(flight, if fits { right } else { left }, (fences, geometry), &mut queues)
+        route(
+            flight,
+            geometry.lane_beside(flight.from, flight.to, beside as f64 * PITCH),
+            fences,
+            &mut queues,
+        )
     };
     (frame.flights.iter().enumerate().map(route).collect(), Vec::new())
 }
 
-/// The height of a capsule with a small gap, in pixels.
-const CAPSULE_PITCH: f64 = 26.0;
+/// The distance between messages on one link that fly side by side or wait in a queue, in pixels.
+const PITCH: f64 = 18.0;
+/// The length of an arrow that has just been sent, in pixels.
+const START_LENGTH: f64 = 30.0;
 
 /// Returns whether a message ever overlaps an earlier one on the same link.
 fn is_near(earlier: &FlightFrame, flight: &FlightFrame, length: f64) -> bool {
@@ -97,53 +105,46 @@ fn is_near(earlier: &FlightFrame, flight: &FlightFrame, length: f64) -> bool {
         && is_moving(earlier)
         && is_moving(flight)
         && sent <= lands
-        && ahead(sent).min(ahead(lands)) < CAPSULE_PITCH
+        && ahead(sent).min(ahead(lands)) < PITCH
 }
 
-/// The distance between held messages in a queue, in pixels.
-const QUEUE_PITCH: f64 = 26.0;
-
-fn route(
-    flight: &FlightFrame,
-    lane: Lane,
-    (fences, geometry): (&Fences, &Geometry),
-    queues: &mut Vec<(NodeId, NodeId)>,
-) -> Route {
+fn route(flight: &FlightFrame, lane: Arrow, fences: &Fences, queues: &mut Vec<(NodeId, NodeId)>) -> Route {
     let (from, to) = (flight.from, flight.to);
     let (sent_us, arrives_us) = (flight.sent_at.us() as f64, flight.arrives_at.us() as f64);
     // A message that was sent before the cut also stops at the fence, and waits there until it is lost.
-    let mut stop = fences.open_fraction(from, to, &lane, geometry);
+    let open = fences.open_fraction(from, to, &lane);
+    let mut stop = open;
     let (mut end_us, mut covers) = (arrives_us, 1.0);
     match flight.fate {
         FlightFate::Arrives => {}
         FlightFate::Dies { at, at_cut } => {
             end_us = at.us() as f64;
             if at_cut {
-                stop = fences.part(from, to, &lane, geometry);
+                stop = fences.stop(from, to, &lane);
             }
             if end_us < arrives_us {
                 let part = (end_us - sent_us) / (arrives_us - sent_us).max(1.0);
                 covers = if at_cut { stop } else { part.clamp(0.05, 0.95) };
             }
         }
-        FlightFate::HeldAtDisk => stop = 0.0,
+        FlightFate::HeldAtDisk => stop = 0.1,
         FlightFate::HeldByHand | FlightFate::HeldAtCut | FlightFate::HeldAtDoor => {
             let place = queues.iter().filter(|link| **link == (from, to)).count();
             queues.push((from, to));
-            stop = (stop - place as f64 * QUEUE_PITCH / lane.length().max(1.0)).max(stop.min(0.0));
+            stop = (stop - place as f64 * PITCH / lane.length().max(1.0)).max(0.0);
         }
     }
-    Route { id: flight.id, lane, sent_us, end_us, covers, stop }
+    Route { id: flight.id, lane, sent_us, end_us, covers, stop, open }
 }
 
-/// The most messages that are all drawn as capsules during playback.
-const CAPSULES_PLAYING_MAX: usize = 12;
-/// The most messages that are all drawn as capsules while paused.
-const CAPSULES_PAUSED_MAX: usize = 40;
+/// The most messages that are all drawn as arrows during playback.
+const ARROWS_PLAYING_MAX: usize = 12;
+/// The most messages that are all drawn as arrows while paused.
+const ARROWS_PAUSED_MAX: usize = 40;
 /// The most messages that are unfolded because their node is hovered, focused or selected.
-const CAPSULES_ATTENDED_MAX: usize = 16;
+const ARROWS_ATTENDED_MAX: usize = 16;
 
-/// A hovered, focused or selected node or message. Its messages are drawn as capsules even among many.
+/// A hovered, focused or selected node or message. Its messages are drawn as arrows even among many.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct Attention {
     /// The node, if it is one.
@@ -163,82 +164,26 @@ impl Attention {
     }
 }
 
-/// Returns for each message whether it is drawn as a capsule, and not folded to a dot.
-pub fn unfolded(flights: &[FlightFrame], playing: bool, attended: &[Attention]) -> Vec<bool> {
-    let most = if playing { CAPSULES_PLAYING_MAX } else { CAPSULES_PAUSED_MAX };
+/// Returns for each message whether it is drawn as an arrow, and not folded to a dot. While paused, those that the step sent are arrows.
+pub fn unfolded(frame: &Frame, playing: bool, attended: &[Attention]) -> Vec<bool> {
+    let flights = &frame.flights;
+    let most = if playing { ARROWS_PLAYING_MAX } else { ARROWS_PAUSED_MAX };
     if flights.len() <= most {
         return vec![true; flights.len()];
     }
-    let mut left = CAPSULES_ATTENDED_MAX;
+    let mut left = ARROWS_ATTENDED_MAX;
     flights
         .iter()
-        .map(|flight| {
+        .enumerate()
+        .map(|(index, flight)| {
             let named = attended.iter().any(|attention| attention.message == Some(flight.id));
             let touches = |id| flight.from == id || flight.to == id;
             let near = left > 0 && attended.iter().any(|attention| attention.node.is_some_and(touches));
             left -= usize::from(near);
-            named || near
+            named || near || !playing && flight.sent_step == frame.step && index + most >= flights.len()
         })
         .collect()
 }
-
-/// The arrival or loss of a message that the previous frame showed.
-#[derive(Debug, Clone, Copy, PartialEq)]
-pub struct Ending {
-    /// The id of the message.
-    pub id: MessageId,
-    /// The step after which it was gone.
-    pub step: u64,
-    /// Where it was lost; `None` if it arrived.
-    pub died: Option<Point>,
-    /// The receiver.
-    pub node: NodeId,
-    /// The kind of the message.
-    pub kind: u8,
-    /// The path it was on.
-    pub lane: Lane,
-    /// The fraction of its path that it had covered, if the user delivered it early.
-    pub left: Option<f64>,
-}
-
-/// Returns the endings of the messages that are in one frame and not in the next.
-pub(super) fn endings(before: &Frame, routes: &[Route], after: &Frame) -> Vec<Ending> {
-    if after.step <= before.step || after.step > before.step + ENDING_STEPS_MAX {
-        return Vec::new();
-    }
-    let now_us = after.now.us() as f64;
-    let gone =
-        |flight: &&FlightFrame| after.flights.binary_search_by_key(&flight.id, |other| other.id).is_err();
-    let lost_now = |flight: &FlightFrame| {
-        let last = after.last.as_ref();
-        last.is_some_and(|last| {
-            last.message == Some(flight.id) && last.kind == playground_core::view::StepKind::Dropped
-        })
-    };
-    before
-        .flights
-        .iter()
-        .filter(gone)
-        .filter_map(|flight| {
-            let route = routes.iter().find(|route| route.id == flight.id)?;
-            let dies = matches!(flight.fate, FlightFate::Dies { .. }) || lost_now(flight);
-            let died = dies.then(|| route.at(now_us));
-            let part = route.part(now_us);
-            let left = (after.step == before.step + 1 && part < EARLY_BELOW).then_some(part);
-            let (id, node, kind) = (flight.id, flight.to, flight.kind);
-            Some(Ending { id, step: after.step, died, node, kind, lane: route.lane, left })
-        })
-        .take(ENDINGS_MAX)
-        .collect()
-}
-
-/// A message that arrives with less than this fraction of its path covered was delivered by the user.
-const EARLY_BELOW: f64 = 0.97;
-
-/// The most steps between two frames for which endings are shown. More means that the user has jumped.
-const ENDING_STEPS_MAX: u64 = 200;
-/// The most endings between two frames.
-const ENDINGS_MAX: usize = 40;
 
 #[cfg(test)]
 mod tests {
@@ -261,23 +206,21 @@ mod tests {
         }
     }
 
-    fn lane() -> Lane {
-        Lane { from: Point::new(0.0, 0.0), bend: Point::new(50.0, 0.0), to: Point::new(100.0, 0.0) }
+    fn xs(route: Route, times: [f64; 4]) -> [f64; 4] {
+        times.map(|now| route.at(now).x.round())
     }
+
+    const LANE: Arrow = Arrow::straight(Point::new(0.0, 0.0), Point::new(137.0, 0.0));
 
     #[test]
     fn a_message_moves_at_constant_speed_and_stops_at_its_receiver() {
-        let route =
-            Route { id: MessageId(1), lane: lane(), sent_us: 0.0, end_us: 10.0, covers: 1.0, stop: 1.0 };
-        let xs = [-5.0, 0.0, 2.5, 5.0, 10.0, 90.0].map(|now| route.at(now).x);
-        assert_eq!(xs, [0.0, 0.0, 25.0, 50.0, 100.0, 100.0]);
+        assert_eq!(xs(Route::plain(LANE, 0.0, 10.0), [-5.0, 2.5, 5.0, 90.0]), [30.0, 55.0, 80.0, 130.0]);
     }
 
     #[test]
     fn a_lost_message_stops_where_it_was_lost() {
-        let route =
-            Route { id: MessageId(1), lane: lane(), sent_us: 0.0, end_us: 4.0, covers: 0.4, stop: 1.0 };
-        assert_eq!([2.0, 4.0, 10.0].map(|now| route.at(now).x.round()), [20.0, 40.0, 40.0]);
+        let route = Route { covers: 80.0 / 137.0, ..Route::plain(LANE, 0.0, 4.0) };
+        assert_eq!(xs(route, [0.0, 2.0, 4.0, 10.0]), [30.0, 55.0, 80.0, 80.0]);
     }
 
     #[test]
@@ -296,7 +239,10 @@ mod tests {
     fn more_than_a_dozen_messages_fold_during_playback_unless_attended() {
         let flights: Vec<_> = (1..=13).map(|id| flight(id, FlightFate::Arrives)).collect();
         let count = |playing, attended: &[Attention]| {
-            unfolded(&flights, playing, attended).into_iter().filter(|shown| *shown).count()
+            unfolded(&Frame { flights: flights.clone(), ..Frame::default() }, playing, attended)
+                .into_iter()
+                .filter(|shown| *shown)
+                .count()
         };
         assert_eq!(count(true, &[]), 0);
         assert_eq!(count(false, &[]), 13);

@@ -1,15 +1,12 @@
 //! The topology as one picture, with its legend.
 
-use super::endings::routes_of;
 use super::large_cluster::{self, Cluster, Positions};
-use super::routes::endings;
 use super::{Drawing, Fences, Geometry, Interaction, Placement, View, legend, unfolded};
 use crate::geometry::Point;
 use crate::{Form, Picture, Shape};
 use playground_core::id::NodeId;
 use playground_core::protocol::Meta;
-use playground_core::view::Frame;
-use std::collections::BTreeSet;
+use playground_core::view::{Annotations, Frame};
 use std::rc::Rc;
 
 /// The options of [`still`].
@@ -25,33 +22,28 @@ pub struct Still<'a> {
     pub now_us: f64,
     /// The nodes that a finding concerns.
     pub marked: &'a [NodeId],
-    /// The frame of the previous step. With it, a cross marks a message that was just lost.
-    pub before: Option<&'a Frame>,
 }
 
 /// Draws a frame as the paused page shows it.
-pub fn still(meta: &Meta, frame: &Frame, options: &Still<'_>) -> Picture {
-    let Still { width, height, placement, now_us, marked, before } = *options;
+pub fn still(meta: &Meta, frame: &Frame, annotations: &Annotations, options: &Still<'_>) -> Picture {
+    let Still { width, height, placement, now_us, marked } = *options;
     let (mut shapes, entries) = if large_cluster::is_needed(frame) {
         let cluster = Cluster { meta, frame, positions: &Positions::of(frame, width, height), marked };
         (cluster.layers(None, Some(now_us)), cluster.legend())
     } else {
-        let geometry = Rc::new(Geometry::of(frame, placement, width, height).with_spread_ends());
+        let geometry = Rc::new(Geometry::of(frame, annotations.arrangement, placement, width, height));
         let fences = Rc::new(Fences::of(frame, &geometry));
-        let endings = &before.map_or(vec![], |before| endings(before, &routes_of(before, &geometry), frame));
-        let drawing = &Drawing::new(meta, frame, geometry, fences, &unfolded(&frame.flights, false, &[]));
+        let drawing = &Drawing::new(meta, frame, annotations, geometry, fences, &unfolded(frame, false, &[]));
         let view = View {
             meta,
             frame,
             drawing,
-            endings,
+            annotations,
             marked,
             now_us: Some(now_us),
             interaction: Interaction::default(),
         };
-        let kinds: BTreeSet<u8> = frame.flights.iter().map(|flight| flight.kind).collect();
-        let kinds = kinds.into_iter().filter_map(|kind| legend::kind_entry(meta, kind));
-        (view.layers(), kinds.chain(legend::symbol_entries(&view)).collect())
+        (view.layers(), legend::entries(&view))
     };
     retain_visible(&mut shapes);
     let legend = legend::draw(entries, width);

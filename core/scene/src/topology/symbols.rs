@@ -1,66 +1,49 @@
-//! The symbols that the topology shares with its legend, the measures and the help. Each lies around the origin.
+//! The symbols that the topology shares with its legend, recordings, the measures and the help. Each lies around the origin.
 
-use super::{FONT, ORIGIN};
+use super::ORIGIN;
 use crate::geometry::{Point, Rect};
-use crate::{Anchor, Color, Picture, Shape};
+use crate::path::PathData;
+use crate::{Anchor, Color, Font, Picture, Shape};
 use playground_core::protocol::Meta;
-use playground_core::view::{Answer, CellState};
-
-/// The path of a flag over a log.
-pub const PENNANT: &str = "M4 8V-7L-6-2.5L4 2";
-/// The path of an answer in a quorum ring.
-pub const BAR: &str = "M-7-4H7V4H-7Z";
-/// The path of a log entry.
-pub const CELL: &str = "M-6-6H6V6H-6Z";
-/// The path of a log entry that no client asked for.
-pub const ROUND: &str = "M-6 0A6 6 0 1 0 6 0A6 6 0 1 0-6 0";
-
-/// Half the height of the capsule that shows a message, in pixels.
-pub(crate) const CAPSULE_HALF_HEIGHT: f64 = 12.0;
 
 /// The path of a bundle's mark. It is no arrowhead, because the messages go in several directions.
 pub(super) const BUNDLE: &str = "M-6 0L0-6L6 0L0 6Z";
+/// The greatest width of a message's label, as a multiple of its font size.
+const LABEL_WIDTH_MAX: f64 = 15.0;
 
-/// How a kind of message looks: filled for a request, and hollow for a reply.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct MessageLook<'a> {
-    /// The short code, such as `AE`.
-    pub code: &'a str,
-    /// The colour.
-    pub color: Color,
-    /// Whether it answers another message.
-    pub is_reply: bool,
+/// Returns the colour of one of a protocol's message kinds.
+pub(super) fn kind_color(meta: &Meta, kind: u8) -> Color {
+    meta.messages.get(usize::from(kind)).map_or(Color::ToneE, |kind| kind.tone.into())
 }
 
-impl MessageLook<'_> {
-    /// Returns the look of one of a protocol's message kinds.
-    pub fn of(meta: &Meta, kind: u8) -> Self {
-        match meta.messages.get(usize::from(kind)) {
-            Some(kind) => Self { code: kind.code, color: kind.tone.into(), is_reply: kind.reply },
-            None => Self { code: "?", color: Color::ToneE, is_reply: false },
-        }
+/// The words on a message.
+#[derive(Debug, Clone, PartialEq)]
+pub(crate) struct MessageLabel {
+    pub text: String,
+    pub color: Color,
+    font: Font,
+}
+
+impl MessageLabel {
+    /// Creates a label. That of the step's message is larger, and filled with its colour.
+    pub(crate) fn new(text: &str, color: Color, size: f64, is_of_step: bool) -> Self {
+        let font = if is_of_step { Font::new(size + 1.0).bold() } else { Font::new(size) };
+        Self { text: font.shorten(text, LABEL_WIDTH_MAX * font.size), color, font }
     }
 
-    /// Returns the capsule as a picture for a line of text.
-    pub fn sample(self) -> Picture {
-        let half = self.half_width();
-        sample(Shape::group([self.paint(capsule_box(half, -3.0)), self.text()]), half * 2.0 - 4.0, 20.0)
+    pub(crate) fn area(&self, center: Point) -> Rect {
+        Rect::around(center, self.font.width(&self.text) + self.font.size, self.font.size * 1.5)
     }
 
-    pub(crate) fn half_width(self) -> f64 {
-        CAPSULE_HALF_HEIGHT.max(7.0 + FONT.bold().width(self.code) / 2.0)
-    }
-
-    pub(crate) fn paint(self, outline: Shape) -> Shape {
-        outline.fill(if self.is_reply { Color::Surface } else { self.color }).stroke(self.color, 2.0)
-    }
-
-    pub(crate) fn text(self) -> Shape {
-        Shape::label(ORIGIN, Anchor::Middle, FONT.bold(), self.code).fill(if self.is_reply {
-            Color::Ink
-        } else {
-            Color::OnTone
-        })
+    pub(crate) fn shape(&self) -> Shape {
+        let (ground, ink) =
+            if self.font.is_bold { (self.color, Color::OnTone) } else { (Color::Surface, Color::Ink) };
+        let plate = Shape::rect(self.area(ORIGIN), f64::MAX)
+            .fill(ground)
+            .stroke(self.color, 1.5)
+            .class("label-plate");
+        Shape::group([plate, Shape::label(ORIGIN, Anchor::Middle, self.font, &self.text).fill(ink)])
+            .class("message-label")
     }
 }
 
@@ -69,46 +52,64 @@ pub fn sample(symbol: Shape, width: f64, height: f64) -> Picture {
     Picture::new(width, height, [symbol.translate(Point::new(width / 2.0, height / 2.0))])
 }
 
-/// Paints the outline of a log entry.
-pub fn paint_cell(outline: Shape, state: CellState) -> Shape {
-    match state {
-        CellState::Committed => outline.fill(Color::Ink2).stroke(Color::Ink2, 1.5),
-        CellState::Unaware => outline.stroke(Color::Ink2, 1.5),
-        CellState::Uncommitted => outline.stroke(Color::Ink3, 1.5).dashes(&[3.0, 2.0]),
-        CellState::Doomed => outline.fill(Color::DangerSoft).stroke(Color::Danger, 2.0),
-        CellState::Betrayed => outline.fill(Color::Danger).stroke(Color::Danger, 1.5),
-        CellState::Gap => outline.stroke(Color::Ink3, 1.5).dashes(&[1.0, 3.0]),
+/// Returns a short arrow that stands for messages of one colour.
+pub fn message(color: Color) -> Shape {
+    Shape::path("M-9 0H2V-3.5L9 0L2 3.5V0").fill(color).stroke(color, 2.0)
+}
+
+/// Returns a polygon whose points are given in twentieths of `size`.
+fn polygon(points: &[(i8, i8)], size: f64) -> Shape {
+    let points: Vec<Point> = points
+        .iter()
+        .map(|(x, y)| Point::new(f64::from(*x) * size / 20.0, f64::from(*y) * size / 20.0))
+        .collect();
+    Shape::path(PathData::polyline(&points).0 + "Z")
+}
+
+/// Returns an arrowhead that points right.
+pub(crate) fn arrowhead(size: f64, color: Color) -> Shape {
+    polygon(&[(10, 0), (-10, 9), (-6, 0), (-10, -9)], size).fill(color)
+}
+
+/// Returns the unpainted crown of a leader.
+pub fn crown(size: f64) -> Shape {
+    polygon(&[(-8, 7), (-10, -6), (-4, 0), (0, -8), (4, 0), (10, -6), (8, 7)], size).class("crown")
+}
+
+/// Returns the raised hand of a candidate.
+pub fn raised_hand(size: f64) -> Shape {
+    let (unit, mut fingers) = (size / 20.0, PathData::default());
+    for (root, x, y) in
+        [(-2.0, -8.0, 1.0), (-3.0, -3.6, -6.0), (0.0, 0.0, -8.0), (3.0, 3.6, -7.0), (5.5, 7.2, -4.0)]
+    {
+        fingers.push('M', Point::new(root * unit, 6.0 * unit)).push('L', Point::new(x * unit, y * unit));
     }
+    let palm = polygon(&[(-4, 1), (7, 1), (6, 7), (4, 9), (-1, 9), (-4, 6)], size).fill(Color::Ink);
+    Shape::group([Shape::path(fingers.0).stroke(Color::Ink, 2.5 * unit).round_caps(), palm])
 }
 
-/// Paints the outline of an answer in a quorum ring.
-pub fn paint_answer(outline: Shape, answer: Answer) -> Shape {
-    match answer {
-        Answer::Yes => outline.fill(Color::Ink).stroke(Color::Ink, 1.25),
-        Answer::No => outline.fill(Color::Surface).stroke(Color::Ink, 1.25),
-        Answer::Awaited => outline.fill(Color::Surface).stroke(Color::Ink3, 1.25),
-        Answer::Unreachable => outline.stroke(Color::Ink3, 1.25).dashes(&[2.5, 2.5]),
-    }
+/// Returns the mask of a Byzantine node.
+pub fn mask() -> Shape {
+    let mask = Shape::path("M-13-7Q0-3 13-7Q15 8 5 7L0 3L-5 7Q-15 8-13-7Z")
+        .fill(Color::Ink)
+        .stroke(Color::Page, 1.5);
+    Shape::group([mask, Shape::path("M-10-2L-2.5 0Q-8 6-10-2M10-2L2.5 0Q8 6 10-2").fill(Color::Page)])
 }
 
-/// Paints the outline of a log's flag. Only the first is solid.
-pub(super) fn paint_flag(outline: Shape, position: usize) -> Shape {
-    let outline = outline.stroke(Color::Ink, 1.25);
-    if position == 0 { outline.fill(Color::Ink) } else { outline }
+/// Returns the sign of a paused node.
+pub fn pause_sign() -> Shape {
+    let circle = Shape::circle(ORIGIN, 11.0).fill(Color::Ink).stroke(Color::Page, 1.5);
+    Shape::group([circle, Shape::path("M-3.2-5.5V5.5M3.2-5.5V5.5").stroke(Color::Page, 3.5)])
 }
 
-/// Paints the outline of a request between two nodes that have the same value.
-pub(super) fn paint_redundant(outline: Shape) -> Shape {
-    outline.fill(Color::Page).stroke(Color::Edge, 1.5).dashes(&[3.0, 2.0])
+/// Returns the cross of a lost message or a cut link.
+pub fn cross() -> Shape {
+    let cross = Shape::path("M-6-6L6 6M6-6L-6 6").round_caps();
+    Shape::group([cross.clone().stroke(Color::Page, 9.0), cross.stroke(Color::Ink, 3.0)])
 }
 
-/// Returns a capsule's outline, with a margin of `grow` pixels.
-pub(crate) fn capsule_box(half: f64, grow: f64) -> Shape {
-    Shape::rect(Rect::around(ORIGIN, half * 2.0, CAPSULE_HALF_HEIGHT * 2.0).grown(grow), f64::MAX)
-}
-
-/// Returns the warning sign of a node that a finding concerns.
-pub(crate) fn warning() -> Shape {
+/// Returns the warning sign of a node that a violation or a loss concerns.
+pub fn warning() -> Shape {
     const TRIANGLE: &str = "M0-7L8 7H-8Z";
     Shape::group([
         Shape::path(TRIANGLE).stroke(Color::Page, 6.0),
@@ -116,4 +117,30 @@ pub(crate) fn warning() -> Shape {
         Shape::path("M0-3V2.5M0 4V6").stroke(Color::OnDanger, 2.0),
     ])
     .class("finding-mark")
+}
+
+/// Returns the diagonal lines that fill a crashed node.
+pub fn hatching(area: Rect) -> Shape {
+    const PITCH: f64 = 8.0;
+    let mut data = PathData::default();
+    for along in (1..=((area.w + area.h) / PITCH) as u32).map(|line| f64::from(line) * PITCH) {
+        let [from, to] = [(along - area.h).max(0.0), along.min(area.w)]
+            .map(|x| Point::new(area.x + x, area.y + along - x));
+        data.push('M', from).push('L', to);
+    }
+    Shape::path(data.0).stroke(Color::Edge, 0.8)
+}
+
+/// Returns the unpainted outline of a Byzantine node.
+pub(super) fn jagged(area: Rect) -> Shape {
+    let (corners, mut points) = (area.corners(), vec![]);
+    for (index, from) in corners.into_iter().enumerate() {
+        let to = corners[(index + 1) % 4];
+        let (count, outwards) =
+            (2 * (from.distance(to) / 12.0).ceil() as u32, from.angle_to(to) - std::f64::consts::FRAC_PI_2);
+        points.extend((0..count).map(|point| {
+            from.lerp(to, f64::from(point) / f64::from(count)).towards(outwards, f64::from(point % 2) * 4.5)
+        }));
+    }
+    Shape::path(PathData::polyline(&points).0 + "Z")
 }

@@ -1,16 +1,16 @@
 //! Draws the layers of the topology.
 
+use super::Drawing;
 use super::cuts::{draw_fence_stops, draw_fences, draw_grounds};
-use super::endings::draw_endings;
 use super::link_stops::draw_link_stops;
 use super::links::draw_links;
-use super::messages::{draw_capsules, draw_copy_lines, draw_ways};
-use super::node::draw_nodes;
-use super::{Drawing, Ending};
+use super::messages::{draw_flights, draw_lanes, draw_shafts};
+use super::node::{draw_actor, draw_nodes, draw_timer};
+use super::step_arrow::StepArrow;
 use crate::{Shape, Subject};
 use playground_core::id::NodeId;
 use playground_core::protocol::Meta;
-use playground_core::view::Frame;
+use playground_core::view::{Annotations, Frame};
 
 /// Everything that the shapes of one frame depend on.
 #[derive(Clone, Copy)]
@@ -21,8 +21,8 @@ pub struct View<'a> {
     pub frame: &'a Frame,
     /// The frame's layout.
     pub drawing: &'a Drawing,
-    /// The messages that have just arrived or been lost.
-    pub endings: &'a [Ending],
+    /// The words and counts of the frame.
+    pub annotations: &'a Annotations,
     /// The nodes that a finding concerns.
     pub marked: &'a [NodeId],
     /// The simulated time in microseconds; `None` leaves messages and timers for the page to place.
@@ -38,10 +38,8 @@ pub struct Interaction {
     pub selected: Option<Subject>,
     /// The node at which Tab stops.
     pub tab_stop: NodeId,
-    /// Whether time runs.
-    pub playing: bool,
-    /// Whether the user prefers reduced motion.
-    pub reduced_motion: bool,
+    /// Whether playback passes the step without a sentence. Its delivery is then not emphasised.
+    pub is_passing: bool,
 }
 
 impl View<'_> {
@@ -50,19 +48,26 @@ impl View<'_> {
         let Self { meta, frame, drawing, .. } = *self;
         let dots_at =
             |now_us| drawing.dots.iter().map(move |dot| dot.shape(meta).translate(dot.route.at(now_us)));
+        let poses = &self.now_us.map_or(vec![], |now_us| drawing.poses(now_us, self.interaction.selected));
+        let step_arrow = drawing
+            .step_arrow
+            .as_ref()
+            .filter(|arrow| !self.interaction.is_passing || arrow.lost_at.is_some());
         vec![
             draw_grounds(&drawing.fences, &drawing.geometry),
+            draw_actor(self),
             draw_links(self),
-            draw_fences(&drawing.fences, frame, &drawing.geometry),
-            draw_ways(self),
-            // The dots lie under the nodes, because many of them would hide the names.
+            draw_fences(&drawing.fences, frame),
+            draw_lanes(self),
+            draw_shafts(self, poses),
             decoration("dots", self.now_us.into_iter().flat_map(dots_at)),
+            decoration("step-arrow", step_arrow.map(StepArrow::line)),
             draw_nodes(self),
+            draw_timer(self),
             draw_link_stops(self),
-            draw_endings(self),
-            draw_fence_stops(&drawing.fences, frame, &drawing.geometry),
-            draw_copy_lines(self),
-            draw_capsules(self),
+            draw_fence_stops(&drawing.fences, frame),
+            draw_flights(self, poses),
+            decoration("step-label", drawing.step_label.clone().filter(|_| !self.interaction.is_passing)),
         ]
     }
 

@@ -5,35 +5,29 @@ use playground_core::id::NodeId;
 use playground_core::recipe::Recipe;
 use playground_core::registry::{catalogue, find, open};
 use playground_core::session::Session;
-use playground_core::view::{Frame, Lens};
-use playground_scene::geometry::{Point, Rect};
-use playground_scene::topology::{Placement, Still, concerned_nodes, still};
-use playground_scene::{Font, Form, Picture, Shape};
+use playground_core::view::{Frame, Lens, StepKind};
+use playground_scene::geometry::Rect;
+use playground_scene::topology::{Placement, Still, concerned_nodes, large_cluster, still};
+use playground_scene::{Color, Form, Picture, Shape};
 
-const BESIDE_FIGURE: (f64, f64) = (400.0, 600.0);
+const BESIDE_FIGURE: (f64, f64) = (480.0, 600.0);
 const FULL: (f64, f64) = (1080.0, 640.0);
 /// Beside a figure, in a frame, on a phone and alone.
 const SIZES: [(f64, f64); 4] = [BESIDE_FIGURE, (680.0, 300.0), (366.0, 340.0), FULL];
 
 fn options(frame: &Frame, (width, height): (f64, f64)) -> Still<'static> {
-    Still {
-        width,
-        height,
-        placement: Placement::Ring,
-        now_us: frame.now.us() as f64,
-        marked: &[],
-        before: None,
-    }
+    Still { width, height, placement: Placement::Ring, now_us: frame.now.us() as f64, marked: &[] }
 }
 
 /// Draws the present step, a fraction of the way to the next.
-fn draw(session: &dyn Session, size: (f64, f64), placement: Placement, fraction: f64) -> Picture {
+fn draw(session: &mut dyn Session, size: (f64, f64), placement: Placement, fraction: f64) -> Picture {
     let frame = session.frame(&Lens::default());
     let [now, next] = [frame.now, frame.next_at.unwrap_or(frame.now)].map(|time| time.us() as f64);
     let marked = &concerned_nodes(&session.findings(), &frame);
     still(
         session.meta(),
         &frame,
+        &session.illustrate(&frame).1,
         &Still { placement, now_us: now + (next - now) * fraction, marked, ..options(&frame, size) },
     )
 }
@@ -62,53 +56,27 @@ fn with_class(shapes: &[Shape], class: &str) -> Vec<Shape> {
     found
 }
 
-/// Returns a round shape around its origin as a rectangle and the radius by which that is grown.
-///
-/// A quorum ring or a jagged outline counts as the circle through its first point.
-fn extent(shape: &Shape) -> (Rect, f64) {
-    let (w, h, radius) = match &shape.form {
-        Form::Rect(area, radius) => (area.w - 2.0 * radius, area.h - 2.0 * radius, *radius),
-        Form::Circle(_, radius) => (0.0, 0.0, *radius),
-        Form::Group(children) => (0.0, 0.0, extent(&children[0]).1),
-        Form::Path(data) => {
-            let numbers: Vec<f64> =
-                data[1..].split([' ', 'A', 'L']).take(2).map(|number| number.parse().unwrap()).collect();
-            (0.0, 0.0, numbers[0].hypot(numbers[1]))
-        }
-        other => panic!("{other:?} has no outline"),
-    };
-    (Rect::around(shape.offset, w, h), radius)
+/// Returns the texts inside the shapes of a class.
+fn words(picture: &Picture, class: &str) -> Vec<String> {
+    texts(&Picture::new(0.0, 0.0, with_class(&picture.shapes, class)))
+        .iter()
+        .map(|(text, _)| text.content.replace('\u{a0}', " "))
+        .collect()
 }
 
-fn gap((a, a_radius): (Rect, f64), (b, b_radius): (Rect, f64)) -> f64 {
-    let both = a.union(&b);
-    (both.w - a.w - b.w).max(0.0).hypot((both.h - a.h - b.h).max(0.0)) - a_radius - b_radius
-}
-
-/// Returns a line for each node, ring or message that is at the edge or touches another, and for each shortened text.
+/// Returns a line for each card or label that is at the edge or touches another.
 fn shape_faults(name: &str, picture: &Picture, (width, height): (f64, f64)) -> Vec<String> {
-    let (mut faults, mut seen) = (vec![], Vec::<(&str, Point, (Rect, f64))>::new());
-    for class in ["disc", "quorum", "body", "folded"] {
-        let is_message = matches!(class, "body" | "folded");
+    let (mut faults, mut seen) = (vec![], Vec::<(&str, Rect)>::new());
+    for (class, margin) in [("node-card", 6.0), ("label-plate", 2.0)] {
         for shape in with_class(&picture.shapes, class) {
-            let is_forged = is_message && matches!(shape.form, Form::Path(_));
-            let own = if is_forged { (Rect::around(shape.offset, 0.0, 0.0), 5.0) } else { extent(&shape) };
-            if !own.0.grown(own.1 + 6.0).is_inside(width, height) {
+            let Form::Rect(Rect { w, h, .. }, _) = shape.form else { continue };
+            let own = Rect::around(shape.offset, w, h);
+            if !own.grown(margin).is_inside(width, height) {
                 faults.push(format!("{name}: a {class} is at the edge"));
             }
-            let touched = seen
-                .iter()
-                .find(|(_, at, other)| (is_message || *at != shape.offset) && gap(own, *other) < 1.0);
-            faults.extend(touched.map(|(other, ..)| format!("{name}: a {class} touches a {other}")));
-            seen.push((class, shape.offset, own));
-        }
-    }
-    for (text, area) in texts(picture) {
-        // A label is shortened only in the smallest font. Any other ellipsis is the protocol's own.
-        let is_shortened =
-            text.font.size == Font::SMALL.size && text.content.ends_with('…') && text.content != "…";
-        if is_shortened || !area.grown(6.0).is_inside(width, picture.height) {
-            faults.push(format!("{name}: “{}” has no room", text.content));
+            let touched = seen.iter().find(|(_, other)| own.overlaps(other));
+            faults.extend(touched.map(|(other, _)| format!("{name}: a {class} touches a {other}")));
+            seen.push((class, own));
         }
     }
     faults
@@ -131,9 +99,18 @@ fn nothing_touches_the_edge_or_covers_anything_else() {
                 for size in SIZES {
                     let name =
                         format!("topology {} {placement:?} {}/{scenario}@{step}", size.0, entry.meta.slug);
-                    let picture = draw(&*session, size, placement, fraction);
+                    let picture = draw(&mut *session, size, placement, fraction);
                     found.extend(faults(&name, &picture));
                     found.extend(shape_faults(&name, &picture, size));
+                    let frame = session.frame(&Lens::BARE);
+                    let has_label = frame.last.as_ref().is_some_and(|last| {
+                        matches!(last.kind, StepKind::Delivered | StepKind::Dropped | StepKind::Fired)
+                    });
+                    assert_eq!(
+                        words(&picture, "step-label").len(),
+                        usize::from(has_label && !large_cluster::is_needed(&frame)),
+                        "{name}"
+                    );
                 }
             }
         }
@@ -148,35 +125,53 @@ fn crowded_labels_and_messages_find_room_on_a_phone() {
         ("partition", "three-sides", 150, Placement::Line),
         ("circuit-breaker", "errors", 115, Placement::Line),
     ] {
-        let picture = draw(&*scenario_at(slug, Some(id), step), SIZES[2], placement, 0.0);
+        let picture = draw(&mut *scenario_at(slug, Some(id), step), SIZES[2], placement, 0.0);
         assert_eq!([faults(id, &picture), shape_faults(id, &picture, SIZES[2])].concat(), [""; 0]);
     }
 }
 
 #[test]
-fn beside_a_figure_the_nodes_stay_together_with_a_margin() {
+fn beside_a_figure_every_card_keeps_its_rows() {
     for (slug, id, step) in [
         ("clock-sync", None, 16),
         ("quorum", None, 23),
         ("paxos", None, 26),
         ("pbft", Some("equivocating-primary"), 124),
     ] {
-        let picture = draw(&*scenario_at(slug, id, step), BESIDE_FIGURE, Placement::Ring, 0.0);
+        let picture = draw(&mut *scenario_at(slug, id, step), BESIDE_FIGURE, Placement::Ring, 0.0);
         assert_eq!(
             [faults(&format!("beside {slug}"), &picture), shape_faults(slug, &picture, BESIDE_FIGURE)]
                 .concat(),
             [""; 0]
         );
-        let discs = with_class(&picture.shapes, "disc");
-        let all = discs
-            .iter()
-            .map(extent)
-            .map(|(core, radius)| core.grown(radius))
-            .reduce(|a, b| a.union(&b))
-            .unwrap();
-        assert!(all.h <= 450.0 && all.grown(20.0).is_inside(400.0, 600.0), "{slug}: {all:?}");
-        assert!(with_class(&picture.shapes, "role").len() >= discs.len(), "{slug}: a label is missing");
+        for node in with_class(&picture.shapes, "node") {
+            assert!(texts(&Picture::new(0.0, 0.0, [node])).len() >= 2, "{slug}: a card has only its name");
+        }
     }
+}
+
+#[test]
+fn counts_are_named_and_a_broadcast_is_labelled_once() {
+    let picture = draw(&mut *scenario_at("pbft", Some("normal-request"), 17), FULL, Placement::Ring, 0.0);
+    assert_eq!(
+        words(&picture, "node-counter")[..4],
+        ["commits 1 of 3", "prepares 1 of 2", "commits 1 of 3", "commits 1 of 3"]
+    );
+    assert_eq!((with_class(&picture.shapes, "flight").len(), words(&picture, "flight").len()), (9, 3));
+}
+
+#[test]
+fn only_the_leader_of_the_latest_term_is_dark() {
+    let picture = draw(&mut *scenario_at("raft", Some("twin-local-read"), 83), FULL, Placement::Ring, 0.0);
+    let is_dark: Vec<bool> = with_class(&picture.shapes, "node-card")
+        .iter()
+        .map(|card| card.style.fill == Some((Color::Ink, 1.0)))
+        .collect();
+    assert_eq!((is_dark[0], is_dark.iter().filter(|is_dark| **is_dark).count()), (false, 1));
+    assert_eq!(
+        (with_class(&picture.shapes, "crown").len(), &*words(&picture, "epoch")[0]),
+        (2, "old term 1")
+    );
 }
 
 #[test]
@@ -186,11 +181,11 @@ fn nodes_have_the_same_colour_only_if_they_hold_the_same_value() {
     for scenario in entry.scenarios {
         let mut session = entry.scenario(scenario.id).unwrap().session;
         session.seek(session.frame(&Lens::BARE).head);
-        let discs = with_class(&draw(&*session, FULL, Placement::Ring, 0.0).shapes, "disc");
-        for (node, disc) in session.frame(&Lens::default()).nodes.iter().zip(discs) {
+        let cards = with_class(&draw(&mut *session, FULL, Placement::Ring, 0.0).shapes, "node-card");
+        for (node, card) in session.frame(&Lens::default()).nodes.iter().zip(cards) {
             let value = ["apple", "banana"].iter().position(|value| node.headline().contains(value));
             if let Some(value) = value.filter(|_| node.view.role != "crashed") {
-                fills[value].push(disc.style.fill);
+                fills[value].push(card.style.fill);
                 fills[value].dedup();
             }
         }
@@ -202,8 +197,8 @@ fn nodes_have_the_same_colour_only_if_they_hold_the_same_value() {
 #[test]
 fn a_finding_marks_its_node_from_its_step_on() {
     for (step, expected) in [(61, &[][..]), (62, &["n2", "c1"]), (69, &["n2", "c1"])] {
-        let session = scenario_at("primary-backup", None, step);
-        let nodes = with_class(&draw(&*session, FULL, Placement::Ring, 0.0).shapes, "node");
+        let mut session = scenario_at("primary-backup", None, step);
+        let nodes = with_class(&draw(&mut *session, FULL, Placement::Ring, 0.0).shapes, "node");
         let frame = session.frame(&Lens::default());
         let marked = frame
             .nodes
@@ -222,15 +217,14 @@ fn a_message_moves_between_steps_and_leaves_a_cross_where_it_is_lost() {
     }
     let before = session.frame(&Lens::default());
     let distances = [0.0, 0.5, 1.0].map(|fraction| {
-        let shapes = draw(&*session, FULL, Placement::Ring, fraction).shapes;
+        let shapes = draw(&mut *session, FULL, Placement::Ring, fraction).shapes;
         with_class(&shapes, "flight")[0]
             .offset
-            .distance(with_class(&shapes, "disc")[before.flights[0].to.index()].offset)
+            .distance(with_class(&shapes, "node-card")[before.flights[0].to.index()].offset)
     });
     assert!(distances[0] > distances[1] && distances[1] > distances[2], "{distances:?}");
     session.command(playground_core::action::Command::Drop(before.flights[0].id)).unwrap();
-    let frame = session.frame(&Lens::default());
-    let picture = still(session.meta(), &frame, &Still { before: Some(&before), ..options(&frame, FULL) });
+    let picture = draw(&mut *session, FULL, Placement::Ring, 0.0);
     assert_eq!(with_class(&picture.shapes, "lost").len(), 1);
 }
 
@@ -243,7 +237,7 @@ fn clusters_of_any_size_can_be_read() {
         }
         for size in SIZES {
             let name = format!("large {} {slug} {count}", size.0);
-            assert_eq!(faults(&name, &draw(&*session, size, Placement::Ring, 0.5)), [""; 0]);
+            assert_eq!(faults(&name, &draw(&mut *session, size, Placement::Ring, 0.5)), [""; 0]);
         }
     }
 }
@@ -252,7 +246,12 @@ fn clusters_of_any_size_can_be_read() {
 fn the_legend_of_a_large_cluster_counts_the_nodes_by_role() {
     let session = open(&Recipe { params: vec![("n".into(), 1_000)], ..Recipe::new("gossip") }).unwrap();
     let frame = session.frame(&Lens::BARE);
-    let picture = still(session.meta(), &frame, &Still { marked: &[NodeId(7)], ..options(&frame, FULL) });
+    let picture = still(
+        session.meta(),
+        &frame,
+        &Default::default(),
+        &Still { marked: &[NodeId(7)], ..options(&frame, FULL) },
+    );
     let labels: Vec<&str> = texts(&picture).iter().map(|(text, _)| text.content.as_str()).collect();
     assert_eq!(labels, ["1 infected", "999 susceptible", "involved in what went wrong"]);
 }

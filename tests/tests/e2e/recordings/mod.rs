@@ -146,7 +146,7 @@ fn a_store_offers_its_runs_and_shows_both_verdicts_and_the_cycle() {
         assert_eq!(texts(page, "return [...document.querySelectorAll('.recording-runs button')].map(e => e.textContent)")?, runs);
         click_text(page, ".recording-runs button", runs[1])?;
         assert_eq!([page.text(".recording-verdict h2")?, page.text(".recording-theirs b")?], ["Invalid", "Valid"]);
-        page.click(".node .disc")?;
+        page.click(".node .node-card")?;
         shows(page, ".recording-log", "started")?;
         page.key("Escape")?;
         click_text(page, ".recording-finding button", "Show the cycle")?;

@@ -43,7 +43,7 @@ function* clippedTexts(root) {
 
 function* coveredControls(root) {
   const isOnTop = (control) => {
-    const { x, y, width, height } = (control.querySelector(".disc") ?? control).getClientRects()[0];
+    const { x, y, width, height } = (control.querySelector(".node-card") ?? control).getClientRects()[0];
     return control.contains(document.elementFromPoint(x + width / 2, y + height / 2));
   };
   for (const control of [...root.querySelectorAll(CONTROLS)].filter(isShown)) {

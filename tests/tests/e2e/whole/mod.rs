@@ -101,7 +101,7 @@ fn each_kind_of_flaw_is_found() {
         for (selector, style, flaw) in [
             (".brand", "width: 40px; overflow: hidden", "clipped: Quorum Playground"),
             (".top [title=Share]", "position: absolute; right: 8px", "covered: Help"),
-            (".node .disc", "translate: 0 -900px", "outside: circle of .disc"),
+            (".node .node-card", "translate: 0 -900px", "outside: rect of .node-card"),
         ] {
             assert_eq!(flaws(page)?, [""; 0]);
             let set_style =

@@ -1,25 +1,17 @@
-//! The phase ribbon: the protocol's phases with the current one marked, once for each instance in progress.
+//! The phase ribbon: the phases of the step's subject, with the current one marked.
 
 use super::terms::with_terms;
 use crate::state::{Scene, use_scene};
 use playground_core::view::PhaseTrack;
 use yew::prelude::*;
 
-/// At most this many instances are shown. The rest are counted.
-const TRACKS_MAX: usize = 3;
-
-/// The phases of the newest instances.
+/// The phases of the request, round or operation that the step is about.
 #[component]
 pub fn PhaseRibbon() -> Html {
     let scene = use_scene();
-    let tracks = &scene.frame.phases;
-    let hidden = tracks.len().saturating_sub(TRACKS_MAX);
     html! {
         <div class="ribbon" role="group" aria-label="Phases">
-            { for tracks[hidden..].iter().map(|track| phase_track(&scene, track)) }
-            if hidden > 0 {
-                <span class="ribbon-more">{ format!("and {hidden} more") }</span>
-            }
+            { for scene.annotations.phases.iter().map(|track| phase_track(&scene, track)) }
         </div>
     }
 }

@@ -126,7 +126,7 @@ fn StageBox() -> Html {
     }
 }
 
-/// The protocol's switches, the run's facts and the choice of picture, in a line over the stage.
+/// The protocol's switches, the run's facts, the phases and the choice of picture, in a line over the stage.
 #[component]
 fn OverviewLine() -> Html {
     let (run, query, dispatcher) = (use_run(), use_query(), use_dispatcher());
@@ -134,7 +134,10 @@ fn OverviewLine() -> Html {
     let is_free = run.shown_lesson().is_none();
     let has_switches =
         is_free && query.controls != Some(Controls::None) && !run.entry.meta.switches.is_empty();
-    let is_editor_open = use_layout().shows(Tool::Program) || run.shown_lab().is_some();
+    let layout = use_layout();
+    let is_editor_open = layout.shows(Tool::Program) || run.shown_lab().is_some();
+    // A frame has the phases under the picture, and a narrow page in its side panel.
+    let has_phases = !layout.is_narrow && !query.embed && !is_editor_open;
     let has_sketch = is_free && !query.embed && run.entry.meta.slug == drawing::SLUG;
     html! {
         <div class="overview-line">
@@ -159,6 +162,9 @@ fn OverviewLine() -> Html {
             // Where there is a side panel, it has the facts.
             if !is_free || query.embed {
                 <OverviewFacts />
+            }
+            if has_phases {
+                <PhaseRibbon />
             }
             if query.controls != Some(Controls::None) {
                 <PictureChoice />

@@ -149,7 +149,9 @@ fn RunNotes() -> Html {
     html! {
         <section class="notes" aria-label="About this run">
             <Caption />
-            <PhaseRibbon />
+            if layout.is_narrow {
+                <PhaseRibbon />
+            }
             <OverviewFacts />
             if layout.selection == Selection::Nothing {
                 <SelectionDetails />

@@ -5,9 +5,7 @@ use crate::state::{Placement, Scene};
 use crate::ui::dom;
 use playground_core::id::{MessageId, NodeId};
 use playground_core::view::{CutLink, Frame};
-use playground_scene::topology::{
-    Attention, Drawing, Ending, EndingTracker, FONT, Fences, Geometry, Roster, unfolded,
-};
+use playground_scene::topology::{Attention, Drawing, FONT, Fences, Geometry, Roster, unfolded};
 use std::rc::Rc;
 use std::sync::Arc;
 use web_sys::Element;
@@ -19,7 +17,6 @@ const HEIGHT_GROWTH_MAX: f64 = 1.1;
 #[derive(Default)]
 pub(super) struct DrawingCache {
     last: Option<CachedDrawing>,
-    tracker: EndingTracker,
 }
 
 impl DrawingCache {
@@ -32,7 +29,7 @@ impl DrawingCache {
     ) -> Rc<Drawing> {
         let frame = &scene.frame;
         let attended = [input.hovered, input.focused, Attention::of(selected_subject(scene.selection))];
-        let unfolded = unfolded(&frame.flights, scene.playing, &attended);
+        let unfolded = unfolded(frame, scene.playing, &attended);
         let reusable = self.last.as_ref().filter(|last| Rc::ptr_eq(&last.drawing.geometry, &geometry));
         if let Some(last) =
             reusable.filter(|last| Rc::ptr_eq(&last.frame, frame) && last.unfolded == unfolded)
@@ -47,15 +44,10 @@ impl DrawingCache {
         let fences = reusable
             .filter(|last| last.frame.cuts == frame.cuts)
             .map_or_else(|| Rc::new(Fences::of(frame, &geometry)), |last| last.drawing.fences.clone());
-        let drawing = Rc::new(Drawing::new(scene.meta, frame, geometry, fences, &unfolded));
-        self.tracker.update(frame, scene.playing, &drawing.geometry, &drawing.routes);
+        let drawing =
+            Rc::new(Drawing::new(scene.meta, frame, &scene.annotations, geometry, fences, &unfolded));
         self.last = Some(CachedDrawing { frame: frame.clone(), unfolded, drawing: drawing.clone() });
         drawing
-    }
-
-    /// Returns the messages that have just arrived or been lost.
-    pub(super) fn endings(&self) -> Vec<Ending> {
-        self.tracker.endings.clone()
     }
 }
 
@@ -79,11 +71,16 @@ impl GeometryCache {
     pub(super) fn geometry(
         &mut self,
         root: &Element,
-        frame: &Frame,
+        Scene { frame, annotations, .. }: &Scene,
         placement: Placement,
         size: (f64, f64),
     ) -> Rc<Geometry> {
-        let inputs = GeometryInputs { roster: Roster::of(frame), placement, size, cuts: frame.cuts.clone() };
+        let inputs = GeometryInputs {
+            roster: Roster::of(frame, annotations.arrangement),
+            placement,
+            size,
+            cuts: frame.cuts.clone(),
+        };
         if let Some((_, geometry)) = self.last.as_ref().filter(|(last, _)| *last == inputs) {
             return geometry.clone();
         }
@@ -91,7 +88,7 @@ impl GeometryCache {
         let (w, h) = (size.0 / zoom, size.1 / zoom);
         let page = dom::document().document_element().map(|page| (page.client_width(), page.client_height()));
         let page = page.unwrap_or_default();
-        let place = |w, h| Geometry::of(frame, placement, w, h).zoomed(zoom);
+        let place = |w, h| Geometry::of(frame, annotations.arrangement, placement, w, h).zoomed(zoom);
         let has_same_nodes = self
             .last
             .as_ref()
@@ -104,7 +101,7 @@ impl GeometryCache {
             self.placed_for = Some(Space { w, h, page });
             place(w, h)
         });
-        let geometry = Rc::new(geometry.with_spread_ends());
+        let geometry = Rc::new(geometry);
         self.last = Some((inputs, geometry.clone()));
         geometry
     }

@@ -6,25 +6,29 @@ use crate::ui::paint;
 use playground_core::id::NodeId;
 use playground_scene::Shape;
 use playground_scene::path::px;
-use playground_scene::topology::{
-    Attention, Drawing, Ending, Interaction, Stroke, View, describe, draw_cut_preview,
-};
+use playground_scene::topology::{Attention, Drawing, Interaction, Stroke, View, describe, draw_cut_preview};
 use yew::prelude::*;
 
 /// Returns the view of a scene, with no node marked.
-pub(super) fn view<'a>(
-    scene: &'a Scene,
-    drawing: &'a Drawing,
-    endings: &'a [Ending],
-    input: &Input,
-) -> View<'a> {
+pub(super) fn view<'a>(scene: &'a Scene, drawing: &'a Drawing, input: &Input) -> View<'a> {
     let selected = selected_subject(scene.selection);
     // The node that last had the focus may belong to an earlier run.
     let tab_stop = Attention::of(selected).node.unwrap_or(input.tab_stop);
     let tab_stop = if tab_stop.index() < scene.frame.nodes.len() { tab_stop } else { NodeId(0) };
-    let interaction =
-        Interaction { selected, tab_stop, playing: scene.playing, reduced_motion: scene.reduced_motion };
-    View { meta: scene.meta, frame: &scene.frame, drawing, endings, marked: &[], now_us: None, interaction }
+    let interaction = Interaction {
+        selected,
+        tab_stop,
+        is_passing: scene.playing && scene.narrated_frame.step != scene.frame.step,
+    };
+    View {
+        meta: scene.meta,
+        frame: &scene.frame,
+        annotations: &scene.annotations,
+        drawing,
+        marked: &[],
+        now_us: None,
+        interaction,
+    }
 }
 
 /// Paints a view, with `underlay` just over the background and the cut that the user is drawing on top.
@@ -37,7 +41,7 @@ pub(super) fn draw_figure(view: &View<'_>, underlay: Option<Shape>, stroke: Opti
     layers.push(Shape::group(preview));
     html! {
         <svg
-            class={classes!("stage-svg", geometry.compact.then_some("is-compact"), stroke.map(|_| "is-drawing"))}
+            class={classes!("stage-svg", stroke.map(|_| "is-drawing"))}
             viewBox={format!("0 0 {} {}", px(geometry.w), px(geometry.h))}
             width={px(geometry.w * geometry.zoom)}
             height={px(geometry.h * geometry.zoom)}

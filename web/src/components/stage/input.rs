@@ -143,11 +143,9 @@ impl Input {
     ) {
         (self.ignores_click, self.down_ms) = (false, event.time_stamp());
         let at = shown.position(root, event);
-        // A click on a node's label selects the node, but a stroke may start there.
-        let is_on_disc =
-            shown.drawing.geometry.spots.iter().any(|spot| spot.center.distance(at) < spot.reach);
+        let is_on_card = shown.drawing.geometry.spots.iter().any(|spot| spot.card().contains(at));
         let is_on_message = matches!(subject, Some(Subject::Message(_)));
-        if !is_on_disc && !is_on_message && event.is_primary() && event.button() == 0 {
+        if !is_on_card && !is_on_message && event.is_primary() && event.button() == 0 {
             self.stroke = Some(Stroke::new(at, event.pointer_id()));
         }
     }

@@ -1,25 +1,17 @@
-//! The legend under the stage. It also lists the message kinds that were recently in flight, so that it does not flicker.
+//! The legend under the stage.
 
 use crate::state::{NoticeAction, Scene};
 use crate::ui::paint;
 use playground_scene::topology::View;
-use playground_scene::topology::legend::{Entry, kind_entry, positions, symbol_entries};
-use std::collections::BTreeMap;
+use playground_scene::topology::legend::{Entry, entries, positions};
 use web_sys::Element;
 use yew::prelude::*;
-
-/// How many steps a message kind stays in the legend after it was last in flight.
-const STEPS_KEPT: u64 = 60;
-/// The number of rows that are reserved from the start.
-const ROWS_MIN: usize = 2;
 
 /// What the legend remembers between steps.
 #[derive(Default)]
 pub(super) struct Legend {
     /// The system and the width of the last render.
     shown: (&'static str, f64),
-    /// For each recent message kind, the last step at which one was in flight.
-    last_seen: BTreeMap<u8, u64>,
     /// The most rows so far. The legend keeps their height, or the nodes would move whenever an entry comes or goes.
     rows: usize,
 }
@@ -37,34 +29,17 @@ impl Legend {
             }
         });
         html! {
-            <ul class="legend" data-rows={self.rows.max(ROWS_MIN).to_string()} aria-label="Legend" {onclick}>
+            <ul class="legend" data-rows={self.rows.max(1).to_string()} aria-label="Legend" {onclick}>
                 { for entries.into_iter().map(|entry| html! { <Item {entry} /> }) }
             </ul>
         }
     }
 
-    /// Returns the entries. Message kinds that are no longer in flight are listed only if they need no further row.
+    /// Returns the entries, and counts their rows.
     fn entries(&mut self, view: &View<'_>) -> Vec<Entry> {
-        let (now, width) = (view.frame.step, view.drawing.geometry.w);
-        if self.shown != (view.meta.slug, width) {
-            *self = Self { shown: (view.meta.slug, width), last_seen: BTreeMap::new(), rows: ROWS_MIN };
-        }
-        self.last_seen.retain(|_, step| *step < now && *step + STEPS_KEPT > now);
-        self.last_seen.extend(view.frame.flights.iter().map(|flight| (flight.kind, now)));
-        let kinds =
-            self.last_seen.iter().filter_map(|(kind, step)| Some((kind_entry(view.meta, *kind)?, *step)));
-        let (mut entries, mut steps): (Vec<Entry>, Vec<u64>) = kinds.unzip();
-        entries.extend(symbol_entries(view));
-        let rows = |entries: &[Entry]| positions(entries, width).last().map_or(0, |(row, _)| row + 1);
-        while rows(&entries) > self.rows {
-            match (0..steps.len()).filter(|index| steps[*index] < now).min_by_key(|index| steps[*index]) {
-                Some(oldest) => {
-                    entries.remove(oldest);
-                    steps.remove(oldest);
-                }
-                None => self.rows += 1,
-            }
-        }
+        let (entries, shown) = (entries(view), (view.meta.slug, view.drawing.geometry.w));
+        let rows = positions(&entries, shown.1).last().map_or(0, |(row, _)| row + 1);
+        *self = Self { shown, rows: if shown == self.shown { rows.max(self.rows) } else { rows } };
         entries
     }
 }

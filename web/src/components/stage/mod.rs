@@ -28,7 +28,7 @@ use figure::{draw_figure, view};
 use input::{Input, Shown};
 use legend::Legend;
 use playground_core::id::NodeId;
-use playground_scene::topology::{Drawing, Ending, View, concerned_nodes, draw_guide};
+use playground_scene::topology::{Drawing, View, concerned_nodes, draw_guide};
 use std::cell::RefCell;
 use std::rc::Rc;
 use toolbar_position::{MeasuredToolbar, ToolbarPosition};
@@ -56,7 +56,7 @@ pub fn Stage(StageProps { scene, placement }: &StageProps) -> Html {
     let marked = use_concerned_nodes(scene);
 
     let drawing = size.zip(root.cast::<Element>()).map(|(size, root)| {
-        let geometry = geometries.borrow_mut().geometry(&root, &scene.frame, *placement, size);
+        let geometry = geometries.borrow_mut().geometry(&root, scene, *placement, size);
         drawings.borrow_mut().drawing(scene, geometry, &mut input.borrow_mut())
     });
     use_input_listeners(
@@ -64,13 +64,11 @@ pub fn Stage(StageProps { scene, placement }: &StageProps) -> Html {
         &input,
         drawing.clone().map(|drawing| Shown { scene: scene.clone(), drawing }),
     );
-    let endings = drawings.borrow().endings();
-    use_animation(&root, scene, drawing.clone(), endings.clone());
+    use_animation(&root, scene, drawing.clone());
     use_focus_recovery(&root, &input);
 
-    let view = drawing
-        .as_ref()
-        .map(|drawing| View { marked: &marked, ..view(scene, drawing, &endings, &input.borrow()) });
+    let view =
+        drawing.as_ref().map(|drawing| View { marked: &marked, ..view(scene, drawing, &input.borrow()) });
     let guide =
         scene.suggested_cut.as_ref().zip(view).map(|(cut, view)| draw_guide(cut, &view.drawing.geometry));
     let legend = legend.borrow_mut().draw(scene, view.as_ref());
@@ -111,14 +109,14 @@ fn use_input_listeners(root: &NodeRef, input: &Rc<RefCell<Input>>, shown: Option
 
 /// After each render, hands the moving elements to the painter.
 #[hook]
-fn use_animation(root: &NodeRef, scene: &Scene, drawing: Option<Rc<Drawing>>, endings: Vec<Ending>) {
+fn use_animation(root: &NodeRef, scene: &Scene, drawing: Option<Rc<Drawing>>) {
     let measured = use_mut_ref(|| None);
     let (root, scene) = (root.clone(), scene.clone());
     use_effect(move || {
         let guard = root
             .cast::<Element>()
             .zip(drawing)
-            .map(|(root, drawing)| animate(&root, &scene, drawing, &endings, &mut measured.borrow_mut()));
+            .map(|(root, drawing)| animate(&root, &scene, drawing, &mut measured.borrow_mut()));
         move || drop(guard)
     });
 }
@@ -127,10 +125,8 @@ fn animate(
     root: &Element,
     scene: &Scene,
     drawing: Rc<Drawing>,
-    endings: &[Ending],
     measured: &mut Option<MeasuredToolbar>,
 ) -> PaintGuard {
-    animation::start_early_deliveries(root, endings);
     let toolbar = ToolbarPosition::find(root, scene, &drawing.geometry, &drawing.routes, measured);
     let animation = Animation::collect(root, scene, drawing, toolbar);
     animation.paint(scene.displayed_time_us());

@@ -29,11 +29,10 @@ pub fn StillStage(StillStageProps { scene, marked }: &StillStageProps) -> Html {
     let drawings = use_mut_ref(DrawingCache::default);
     let mut input = Input::default();
     let drawing = size.zip(root.cast::<Element>()).map(|(size, root)| {
-        let geometry = geometries.borrow_mut().geometry(&root, &scene.frame, placement, size);
+        let geometry = geometries.borrow_mut().geometry(&root, scene, placement, size);
         drawings.borrow_mut().drawing(scene, geometry, &mut input)
     });
-    let endings = drawings.borrow().endings();
-    use_animation(&root, scene, drawing.clone(), endings.clone());
+    use_animation(&root, scene, drawing.clone());
     let nodes = scene.frame.nodes.iter().map(describe_node);
     let label =
         std::iter::once(describe(scene.meta, &scene.frame)).chain(nodes).collect::<Vec<_>>().join(". ");
@@ -41,7 +40,7 @@ pub fn StillStage(StillStageProps { scene, marked }: &StillStageProps) -> Html {
         <div class="stage" role="img" aria-label={label}>
             <div class="stage-figure" ref={root} inert=true>
                 if let Some(drawing) = &drawing {
-                    { draw_figure(&view(scene, drawing, &endings, &input), Some(draw_halos(&drawing.geometry, marked)), None) }
+                    { draw_figure(&view(scene, drawing, &input), Some(draw_halos(&drawing.geometry, marked)), None) }
                 }
             </div>
         </div>

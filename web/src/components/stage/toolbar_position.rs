@@ -1,9 +1,10 @@
 //! Positions the toolbar of the selection.
 
 use crate::state::{Scene, Selection};
+use playground_scene::arrows::Arrow;
 use playground_scene::geometry::{Point, Rect, clamp_or_low};
 use playground_scene::path::px;
-use playground_scene::topology::{Geometry, Lane, Route, Spot};
+use playground_scene::topology::{Geometry, Route, Spot};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
@@ -20,7 +21,7 @@ pub(super) struct ToolbarPosition {
 }
 
 impl ToolbarPosition {
-    /// Finds a position that covers no node or label. If there is none, it leaves the toolbar under the picture and returns `None`.
+    /// Finds a position that covers no node. If there is none, it leaves the toolbar under the picture and returns `None`.
     ///
     /// The position is chosen once for each step, or the toolbar would jump as messages pass. During playback the size in
     /// `measured` is reused for the same selection, because measuring forces a layout.
@@ -47,8 +48,8 @@ impl ToolbarPosition {
         });
         *measured = Some((selection, size));
         let others = routes.iter().filter(|route| selection != Selection::Message(route.id));
-        let capsule = |route: &Route| (Rect::around(route.at(start), 44.0, 28.0), route.lane);
-        let others: Vec<(Rect, Lane)> = others.take(MESSAGES_AVOIDED_MAX).map(capsule).collect();
+        let head = |route: &Route| (Rect::around(route.at(start), 44.0, 28.0), route.lane);
+        let others: Vec<(Rect, Arrow)> = others.take(MESSAGES_AVOIDED_MAX).map(head).collect();
         let found = anchor.filter(|_| has_room).and_then(|anchor| {
             let at = beside(anchor, size, geometry, &others)?;
             Some(Point::new(at.x - anchor.x, at.y - anchor.y))
@@ -84,7 +85,7 @@ const MESSAGES_AVOIDED_MAX: usize = 40;
 /// Returns the bounding box of the selection.
 fn anchor(selection: Selection, geometry: &Geometry, routes: &[Route], now_us: f64) -> Option<Rect> {
     match selection {
-        Selection::Node(id) => geometry.spot(id).map(Spot::disc),
+        Selection::Node(id) => geometry.spot(id).map(Spot::outer),
         Selection::Message(id) => {
             let route = routes.iter().find(|route| route.id == id)?;
             Some(Rect::around(route.at(now_us), 52.0, 32.0))
@@ -103,13 +104,13 @@ fn inside(at: Point, (w, h): (f64, f64), geometry: &Geometry) -> Point {
     Point::new(fit(at.x, geometry.w, w), fit(at.y, geometry.h, h))
 }
 
-/// Returns a position near the anchor that covers no node or label, and as few as possible of the messages and lanes in `flying`.
-fn beside(anchor: Rect, (w, h): (f64, f64), geometry: &Geometry, flying: &[(Rect, Lane)]) -> Option<Point> {
+/// Returns a position near the anchor that covers no node, and as few as possible of the messages and lanes in `flying`.
+fn beside(anchor: Rect, (w, h): (f64, f64), geometry: &Geometry, flying: &[(Rect, Arrow)]) -> Option<Point> {
     let free = |row: &Rect| {
         let mut spots = geometry.spots.iter();
         row.is_inside(geometry.w, geometry.h)
             && !row.overlaps(&anchor)
-            && spots.all(|spot| !row.overlaps(&spot.disc()) && !row.overlaps(&spot.block))
+            && spots.all(|spot| !row.overlaps(&spot.outer().grown(8.0)))
     };
     let mut best = (u64::MAX, None);
     let middle = Point::new(anchor.x + (anchor.w - w) / 2.0, anchor.y + (anchor.h - h) / 2.0);
@@ -123,8 +124,11 @@ fn beside(anchor: Rect, (w, h): (f64, f64), geometry: &Geometry, flying: &[(Rect
             if offset >= best.0 || !free(&row) {
                 continue;
             }
-            let lanes_crossed = flying.iter().filter(|(_, lane)| lane.meets(&row)).count();
-            let covered = flying.iter().filter(|(capsule, _)| row.overlaps(capsule)).count();
+            let lanes_crossed = flying
+                .iter()
+                .filter(|(_, lane)| lane.points().into_iter().any(|at| row.contains(at)))
+                .count();
+            let covered = flying.iter().filter(|(head, _)| row.overlaps(head)).count();
             let cost = covered as u64 * 100 + lanes_crossed as u64 * 20 + offset;
             if cost < best.0 {
                 best = (cost, Some(at));
@@ -138,24 +142,19 @@ fn beside(anchor: Rect, (w, h): (f64, f64), geometry: &Geometry, flying: &[(Rect
 mod tests {
     use super::*;
     use crate::state::Placement;
-    use playground_core::view::MemberKind;
     use playground_scene::topology::Roster;
 
     #[test]
     fn the_toolbar_never_covers_a_node() {
-        let mut kinds = vec![MemberKind::Server; 5];
-        kinds.push(MemberKind::Client);
-        let roster = Roster { rows: vec![0; 6], kinds, has_log: true };
+        let roster = Roster::ring(5, 1);
         let found = |w, h, size| {
-            let geometry = Geometry::new(&roster, Placement::Ring, w, h, h < 420.0).with_spread_ends();
+            let geometry = Geometry::new(&roster, Placement::Ring, w, h);
             let rows = geometry.spots.iter().filter_map(|spot| {
-                let at = beside(spot.disc(), size, &geometry, &[])?;
+                let at = beside(spot.outer(), size, &geometry, &[])?;
                 Some(Rect { x: at.x, y: at.y, w: size.0, h: size.1 })
             });
             let rows: Vec<Rect> = rows.collect();
-            let covers = |row: &Rect| {
-                geometry.spots.iter().any(|spot| row.overlaps(&spot.disc()) || row.overlaps(&spot.block))
-            };
+            let covers = |row: &Rect| geometry.spots.iter().any(|spot| row.overlaps(&spot.outer()));
             assert!(!rows.iter().any(covers));
             rows.len()
         };

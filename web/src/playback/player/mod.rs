@@ -110,11 +110,6 @@ impl Player {
         self.speed
     }
 
-    /// Returns whether the user prefers reduced motion.
-    pub fn reduced_motion(&self) -> bool {
-        self.reduced_motion
-    }
-
     /// Returns the frame whose step is summarised under the stage. During playback that is the last one worth a sentence.
     pub fn narrated_frame(&self) -> Rc<Frame> {
         self.driver.narrated_frame(&self.run)

@@ -5,7 +5,7 @@ use crate::playback::marks::thinned;
 use crate::playback::throttle::RenderThrottle;
 use crate::ui::dom;
 use playground_core::session::Session;
-use playground_core::view::{Frame, Lens, Panel};
+use playground_core::view::{Annotations, Frame, Lens};
 use std::rc::Rc;
 
 /// The most messages that the space-time diagram shows.
@@ -56,11 +56,12 @@ impl Run {
     /// Captures a frame during a background seek. It leaves the space-time diagram empty, whose steps would have to be replayed.
     pub fn capture_progress_frame(&mut self) {
         self.replace_frame(true);
+        self.annotations = Rc::new(Annotations::of(&self.frame));
         self.previous_frame = None;
         self.spacetime = Rc::default();
     }
 
-    /// Turns the simplified frames of a tour on or off.
+    /// Sets whether a tour reads the frames.
     pub fn set_has_tour(&mut self, has_tour: bool) {
         if std::mem::replace(&mut self.has_tour, has_tour) != has_tour {
             self.capture_frame();
@@ -81,7 +82,8 @@ impl Run {
         if replaced.step != self.frame.step {
             self.previous_frame = (replaced.step + 1 == self.frame.step).then_some(replaced);
         }
-        self.figures = Rc::new(self.session.borrow_mut().figures());
+        let (figures, annotations) = self.session.borrow_mut().illustrate(&self.frame);
+        (self.figures, self.annotations) = (Rc::new(figures), Rc::new(annotations));
         // The diagram of a large cluster would be one dark stripe.
         self.spacetime = if self.is_large_cluster() {
             Rc::default()
@@ -109,24 +111,6 @@ impl Run {
     fn build_frame(&self, session: &dyn Session, with_panels: bool) -> Frame {
         // A tour's conditions read the panels.
         let lens = Lens { panels: with_panels || self.has_tour, ..Lens::default() };
-        let mut frame = session.frame(&if self.is_large_cluster() { Lens::BARE } else { lens });
-        if self.has_tour {
-            self.simplify_for_tour(&mut frame);
-        }
-        frame
-    }
-
-    /// Hides the term numbers of log entries, and the quorum rings that the tour does not talk about.
-    fn simplify_for_tour(&self, frame: &mut Frame) {
-        for node in &mut frame.nodes {
-            let ring = node.view.quorum.take();
-            node.view.quorum =
-                ring.filter(|ring| self.entry.tour.is_none_or(|tour| (tour.shows_ring)(node, ring)));
-            for panel in &mut node.view.panels {
-                if let Panel::Log(log) = panel {
-                    log.number = "";
-                }
-            }
-        }
+        session.frame(&if self.is_large_cluster() { Lens::BARE } else { lens })
     }
 }

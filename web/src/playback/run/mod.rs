@@ -18,7 +18,7 @@ use playground_core::session::Session;
 use playground_core::timeline::{Graft, Refusal};
 use playground_core::trace::Mark;
 use playground_core::view::figure::Figure;
-use playground_core::view::{Findings, Frame, Lens, SpaceTime};
+use playground_core::view::{Annotations, Findings, Frame, Lens, SpaceTime};
 use std::rc::Rc;
 
 /// With more nodes than this, nobody can read them one by one: they are drawn as dots, and time runs by the clock.
@@ -76,6 +76,8 @@ pub struct Run {
     pub spacetime: Rc<SpaceTime>,
     /// The system's own figures at the step of `frame`.
     pub figures: Rc<Vec<Figure>>,
+    /// What the topology and the phase strip say about `frame`.
+    pub annotations: Rc<Annotations>,
     /// The seek that goes on in the background, if any.
     pub pending_seek: Option<Seek>,
     /// The error in a command of the link, if the background seek found one. The run ends before that command.
@@ -155,6 +157,7 @@ impl Run {
         initial_commands: usize,
     ) -> Self {
         let (scenario, scenario_steps) = scenario.unzip();
+        let frame = Rc::new(session.frame(&Lens::default()));
         let mut run = Self {
             entry,
             scenario,
@@ -165,7 +168,8 @@ impl Run {
             has_tour: false,
             has_lost_branches: false,
             recipe: Rc::new(session.recipe()),
-            frame: Rc::new(session.frame(&Lens::default())),
+            annotations: Rc::new(Annotations::of(&frame)),
+            frame,
             previous_frame: None,
             findings: Rc::new(session.findings()),
             session: SharedSession::new(session),

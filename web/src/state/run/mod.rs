@@ -24,7 +24,7 @@ use playground_core::scenario::Scenario;
 use playground_core::script::Aliases;
 use playground_core::trace::Mark;
 use playground_core::view::figure::Figure;
-use playground_core::view::{Findings, Frame, SpaceTime};
+use playground_core::view::{Annotations, Findings, Frame, SpaceTime};
 use playground_program::Program;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -65,6 +65,8 @@ pub struct RunState {
     pub spacetime: Rc<SpaceTime>,
     /// The system's own figures at the step of `frame`.
     pub figures: Rc<Vec<Figure>>,
+    /// What the topology and the phase strip say about `frame`.
+    pub annotations: Rc<Annotations>,
     /// Whether the run stands at the end of its story.
     pub is_at_end: bool,
     /// The seek that goes on in the background, if any.
@@ -83,8 +85,6 @@ pub struct RunState {
     pub playing: bool,
     /// The chosen speed.
     pub speed: Speed,
-    /// Whether the user prefers reduced motion.
-    pub reduced_motion: bool,
     /// Animates elements between steps.
     pub painter: Painter,
     /// The step at which the run will stand once it has stopped moving.
@@ -156,6 +156,7 @@ impl RunState {
             window: run.window,
             spacetime: run.spacetime.clone(),
             figures: run.figures.clone(),
+            annotations: run.annotations.clone(),
             is_at_end: run.is_at_end(),
             pending_seek: run.pending_seek.clone(),
             tour: player.tour_view(),
@@ -165,7 +166,6 @@ impl RunState {
             awaits_interpreter: controller.awaits_interpreter(),
             playing: player.is_playing(),
             speed: player.speed(),
-            reduced_motion: player.reduced_motion(),
             painter: player.painter().clone(),
             target_step: player.target_step(),
             version,

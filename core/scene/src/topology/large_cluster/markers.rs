@@ -20,11 +20,12 @@ pub(super) enum Marker {
     /// Has that value, but no longer passes it on. Drawn as a ring.
     Spent,
     Paused,
+    /// Drawn as a cross.
     Crashed,
     Waiting,
     /// Drawn as a ring.
     BackingOff,
-    /// Drawn as a cross.
+    /// Drawn as a dash.
     GaveUp,
 }
 
@@ -41,8 +42,8 @@ impl Marker {
             (Status::Up, None, rank) => match Fill::of(meta, node) {
                 Some(Fill::Reached) => Self::Reached,
                 Some(Fill::Spent) => Self::Spent,
-                None if rank == Rank::Plain => Self::Plain,
-                None => Self::Leading,
+                _ if rank == Rank::Plain => Self::Plain,
+                _ => Self::Leading,
             },
         }
     }
@@ -51,14 +52,14 @@ impl Marker {
     pub(super) fn paint(self, data: String, diameter: f64, is_spreading: bool) -> Shape {
         let (color, opacity) = match self {
             Self::Plain => (if is_spreading { Color::Hairline } else { Color::Edge }, 1.0),
-            Self::Leading => (Color::Accent, 1.0),
+            Self::Leading => (Color::Ink, 1.0),
             Self::Reached | Self::Spent => (Color::ToneA, 1.0),
             Self::Paused => (Color::Ink3, 0.5),
-            Self::Crashed => (Color::Danger, 0.45),
+            Self::Crashed => (Color::Ink2, 1.0),
             Self::Waiting | Self::BackingOff => (Color::Ink, 1.0),
-            Self::GaveUp => (Color::Danger, 1.0),
+            Self::GaveUp => (Color::ToneB, 1.0),
         };
-        let is_outline = matches!(self, Self::Spent | Self::BackingOff | Self::GaveUp);
+        let is_outline = matches!(self, Self::Spent | Self::BackingOff | Self::Crashed | Self::GaveUp);
         let width = if is_outline { OUTLINE_WIDTH.min(diameter / 4.0) } else { diameter };
         Shape::path(data).stroke(color, width).round_caps().opacity(opacity).class("large-cluster-dots")
     }
@@ -73,7 +74,8 @@ impl Marker {
                 let arc = format!("a{radius} {radius} 0 1 0");
                 path.push_str(&format!("m-{radius} 0{arc} {size} 0{arc} -{size} 0"));
             }
-            Self::GaveUp => {
+            Self::GaveUp => path.push_str(&format!("m-{radius} 0h{size}")),
+            Self::Crashed => {
                 path.push_str(&format!("m-{radius} -{radius}l{size} {size}m0 -{size}l-{size} {size}"))
             }
             _ => path.push_str(DOT),

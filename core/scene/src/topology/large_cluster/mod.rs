@@ -14,17 +14,17 @@ pub use positions::Positions;
 use super::fill::{Fill, is_redundant};
 use super::legend::{Entry, finding_entry};
 use super::symbols::warning;
-use super::{FONT, ORIGIN};
+use super::{Card, CardSize, FONT, ORIGIN};
 use crate::geometry::Point;
-use crate::{Anchor, Color, Font, Shape};
+use crate::{Anchor, Color, Shape};
 use markers::Marker;
 use playground_core::id::NodeId;
 use playground_core::protocol::Meta;
-use playground_core::view::{Frame, MemberKind, NodeFrame, Status};
+use playground_core::view::{Annotations, Frame, MemberKind, NodeCard, NodeFrame, Status};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The most nodes that are drawn one by one.
-pub const LARGE_CLUSTER_NODES: usize = 200;
+pub const LARGE_CLUSTER_NODES: usize = Annotations::NODES_MAX;
 /// More clients than this do not fit at the edge of the stage.
 const CLIENTS_MAX: usize = 24;
 /// The side of a square whose markers share paths, in pixels.
@@ -145,19 +145,17 @@ impl Cluster<'_> {
     /// Draws a server in the middle of its clients, with its name and, if there is room, its headline.
     fn hub(&self, node: &NodeFrame) -> Shape {
         let radius = self.positions.hub_radius;
-        let disc = Shape::circle(ORIGIN, radius).fill(Color::Surface);
-        let disc = match Marker::of(self.meta, node) {
-            Marker::Leading => disc.stroke(Color::Accent, 3.0),
-            Marker::Crashed => disc.stroke(Color::Danger, 2.0).dashes(&[5.0, 4.0]),
-            _ => disc.stroke(Color::Ink, 2.0),
+        let mut content = NodeCard::new(node.view.role);
+        content.value = node
+            .view
+            .headline
+            .as_ref()
+            .map_or_else(String::new, |fact| format!("{} {}", fact.label, node.headline()));
+        let card = Card {
+            status: node.status,
+            ..Card::new(&node.name, &content, CardSize::filling(radius * 1.9, radius * 1.3))
         };
-        let font = Font::new((radius * 0.4).round().clamp(Font::SMALL.size, 24.0));
-        let headline = Some(node.headline())
-            .filter(|text| !text.is_empty() && radius >= 18.0 && font.width(text) < radius * 1.7);
-        let y = if headline.is_some() { font.size * 0.6 } else { 0.0 };
-        let name = Shape::label(Point::new(0.0, -y), Anchor::Middle, font.bold(), &node.name);
-        let headline = headline.map(|text| Shape::label(Point::new(0.0, y), Anchor::Middle, font, &text));
-        Shape::group([disc, name].into_iter().chain(headline))
+        Shape::group([card.body(), card.face()].concat())
             .translate(self.positions.center(node.id))
             .class("large-cluster-hub")
     }

@@ -1,416 +1,282 @@
-//! Arranges nodes of a given size on an ellipse, in rows or in a line, with the clients on the outside.
+//! Places the nodes. It tries the plans that suit a cluster's architecture, and takes the one with the largest cards.
 
-use super::geometry::{Detail, Roster, Side, Spot};
-use super::node_size::{GAP, LINE, NodeSize, UNCROWDED_SERVERS_MAX};
-use super::rows::row_spots;
-use crate::geometry::{Point, clamp_or_low};
-use playground_core::view::MemberKind;
-use std::f64::consts::{FRAC_PI_2, PI, TAU};
+use super::MARGIN;
+use super::card_size::CardSize;
+use super::geometry::{Roster, Spot};
+use crate::geometry::{Point, Rect};
+use crate::topology::Placement;
+use playground_core::view::{Arrangement, MemberKind};
+use std::f64::consts::{FRAC_PI_2, TAU};
 
-/// The greatest ratio of an ellipse's long axis to its short axis.
-const ASPECT_MAX: f64 = 1.8;
-/// Below this stage height, in pixels, the ellipse may be flatter.
-const FLAT_BELOW: f64 = 420.0;
-/// The same height for many servers. It is lower, because they would fill the stage and leave no room for the inspector.
-const CROWDED_FLAT_BELOW: f64 = 340.0;
-/// The bounds of the aspect limit on a flat stage. Between them, the limit is the stage's own aspect ratio.
-const ASPECT_FLAT: (f64, f64) = (2.8, 4.4);
-/// Above this aspect ratio of a flat stage, nodes are spaced by arc length, which keeps neighbours apart.
-const EVEN_SPACING_ABOVE: f64 = 1.5;
-/// The margin at the edge of the stage, in pixels.
-pub(crate) const PAD: f64 = 8.0;
+/// The greatest gap between neighbours in a row, and between rows, as a multiple of a card's width.
+const GAP_MAX: f64 = 1.3;
+/// The greatest ratio of a small ring's width to its height, and of its height to its width.
+const RING_ASPECT_MAX: (f64, f64) = (1.7, 1.25);
+/// The most clients of a single server that stand in a row. More surround it.
+const CLIENT_ROW_MAX: usize = 3;
 
-/// The size of the stage.
-#[derive(Debug, Clone, Copy)]
-pub(crate) struct Area {
-    /// The width, in pixels.
-    pub w: f64,
-    /// The height, in pixels.
-    pub h: f64,
-    /// Whether space is scarce.
-    pub compact: bool,
-}
-
-/// How the nodes are arranged.
-#[derive(Debug, Clone, Copy, PartialEq)]
-pub(crate) enum Arrangement {
-    /// In a ring. Nodes near the top or bottom have their label above or below, the others beside them.
-    Ring {
-        /// A node counts as near the top or bottom if the absolute cosine of its angle is below this.
-        steep: f64,
-        /// Where the clients are placed.
-        clients: ClientPosition,
-    },
-    /// In rows, one for each band.
-    Rows {
-        /// Whether the inner rows have their labels beside the nodes.
-        beside: bool,
-        /// Whether the clients are left of the first row, and not above it.
-        left: bool,
-    },
-    /// In a row or a column.
-    Line,
-}
-
-/// Where the clients are placed. They are outside the ring, so that no link between servers crosses them.
+/// A way to place the nodes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum ClientPosition {
-    /// On a strip under the ring.
-    Below,
-    /// In a column to its left.
-    Left,
-    /// Half of them to its left, half to its right.
-    Sides,
-    /// In the upper corners, beside the topmost server.
-    Corners,
-    /// In the gap between the two lowest servers. This is the last resort.
-    Gap,
+enum Plan {
+    /// A row for the clients, and under it one for each tier of servers.
+    Rows,
+    /// The same from left to right.
+    Columns,
+    /// The servers on a ring, and the clients in the corners beside it.
+    RingAndCorners,
+    /// The servers on a ring, and the clients under it.
+    RingAndRow,
+    /// The servers on a ring, and the clients left of it.
+    RingAndColumn,
+    /// All nodes on one ring.
+    SharedRing,
+    /// The clients on a ring around the only server.
+    Hub,
 }
 
-/// Returns the position of each node, in roster order.
-pub(crate) fn arrange(roster: &Roster, area: Area, size: &NodeSize, place: Arrangement) -> Vec<Spot> {
-    let servers = roster.kinds.iter().filter(|kind| **kind == MemberKind::Server).count();
-    let clients = roster.kinds.len() - servers;
-    let square = client_square(size, area);
-    let strip = square.reach() * 2.0 + GAP + square.block_h + PAD;
-    // A tall stage has room for messages between the clients and the servers.
-    let tall_strip = strip + ((area.h - area.w) / 2.0).clamp(0.0, CLIENT_GAP / 2.0);
-    let (mut ring, mut row) = match place {
-        Arrangement::Ring { steep, clients: position } => {
-            let column = if clients == 0 { 0.0 } else { square.extents(Side::Below)[1] * 2.0 + PAD };
-            let (w, h, left) = match position {
-                ClientPosition::Below if clients > 0 => (area.w, area.h - tall_strip, 0.0),
-                ClientPosition::Left => (area.w - column, area.h, column),
-                ClientPosition::Sides => (area.w - column * 2.0, area.h, column),
-                ClientPosition::Below | ClientPosition::Corners | ClientPosition::Gap => {
-                    (area.w, area.h, 0.0)
+/// Returns the position and size of each node, in roster order.
+pub(super) fn arrange(roster: &Roster, placement: Placement, w: f64, h: f64) -> Vec<Spot> {
+    let cluster = Cluster::of(roster, placement);
+    let margin = (w.min(h) * 0.04).clamp(MARGIN + 2.0, 28.0);
+    let stage = Rect { x: 0.0, y: 0.0, w, h }.grown(-margin);
+    let (preferred, fallbacks) = cluster.plans();
+    let mut best = (0.0, vec![]);
+    for (index, size) in CardSize::ALL.into_iter().enumerate() {
+        // Another plan is worth it to keep a row of text, but not for larger text.
+        let fallbacks = if index >= CardSize::SMALLEST_FULL { fallbacks } else { &[] };
+        best.0 = f64::NEG_INFINITY;
+        for plans in [preferred, fallbacks] {
+            for plan in plans {
+                let spots = cluster.place(*plan, size, stage);
+                let gap = cluster.least_gap(*plan, &spots);
+                if gap > best.0 {
+                    best = (gap, spots);
                 }
-            };
-            let is_rotated = match position {
-                _ if clients == 0 => servers == 2 && area.w > area.h,
-                ClientPosition::Left | ClientPosition::Sides => servers.is_multiple_of(4),
-                ClientPosition::Corners => false,
-                ClientPosition::Below | ClientPosition::Gap => servers.is_multiple_of(2),
-            };
-            let mut ring = ring_spots(servers, Area { w, h, ..area }, size, steep, is_rotated);
-            let (low, high) = horizontal_bounds(&ring);
-            // Centre the ring on the stage, as far as the clients leave room.
-            let shift = left + ((area.w - low - high) / 2.0 - left).max(-low).min(0.0);
-            for spot in &mut ring {
-                spot.shift(shift, 0.0);
             }
-            let row = ring_clients(clients, area, &square, position, &ring);
-            (ring, row)
-        }
-        Arrangement::Rows { beside, left } => {
-            let [over, right, _, wide] = square.extents(Side::Below);
-            let (x, y) = match left {
-                _ if clients == 0 => (0.0, 0.0),
-                true => (wide + right + PAD, 0.0),
-                false => (0.0, tall_strip),
-            };
-            let rows: Vec<u8> = roster.servers().collect();
-            let mut spots = row_spots(&rows, Area { w: area.w - x, h: area.h - y, ..area }, size, beside);
-            for spot in &mut spots {
-                spot.shift(x, y);
+            if best.0 >= size.gap && size.h + size.tab_rise() <= stage.h {
+                return best.1;
             }
-            let top = spots.iter().fold(f64::INFINITY, |top, spot| spot.center.y.min(top));
-            // If each row has one server, the clients have links to all rows, so they are centred.
-            let is_column = spots.iter().all(|spot| spot.center.x == spots[0].center.x);
-            let row = if left {
-                let x = horizontal_bounds(&spots).0 - CLIENT_GAP * 2.0 - right;
-                let y = if is_column { area.h / 2.0 } else { top };
-                client_column(clients, area, &square, x.max(PAD + wide), y)
-            } else {
-                // This spacing lets each client's lanes pass below the label of the next.
-                let apart = (area.w / (clients + 3) as f64).min(CLIENT_GAP * 3.0);
-                client_row(clients, area, &square, PAD + over, apart)
-            };
-            (spots, row)
-        }
-        Arrangement::Line => {
-            let rows: Vec<u8> = roster.servers().collect();
-            (line_spots(&rows, clients, area, size, strip), line_clients(clients, area, &square))
-        }
-    };
-    ring.reverse();
-    row.reverse();
-    let next = |kind: &MemberKind| match kind {
-        MemberKind::Server => ring.pop(),
-        MemberKind::Client => row.pop(),
-    };
-    roster.kinds.iter().filter_map(next).collect()
-}
-
-fn client_square(size: &NodeSize, area: Area) -> NodeSize {
-    let square = NodeSize {
-        block_w: if area.compact { 44.0 } else { 64.0 },
-        block_h: LINE,
-        rings: 4.0,
-        radius: client_radius(size, area),
-        ..*size
-    };
-    if square.radius < 18.0 { NodeSize { block_h: 0.0, block_w: 0.0, ..square } } else { square }
-}
-
-/// Returns the positions of the clients around a ring.
-fn ring_clients(
-    count: usize,
-    area: Area,
-    square: &NodeSize,
-    position: ClientPosition,
-    ring: &[Spot],
-) -> Vec<Spot> {
-    let extents = square.extents(Side::Below);
-    let left = match position {
-        ClientPosition::Below | ClientPosition::Gap => {
-            // Leave room for a quorum ring around each client.
-            let apart = if position == ClientPosition::Below { square.radius * 5.0 } else { 0.0 };
-            return client_row(count, area, square, area.h - PAD - extents[2], apart);
-        }
-        ClientPosition::Corners => {
-            // Labels would overlap those of the servers, and the square shape already identifies a client.
-            let square = NodeSize { block_w: 0.0, block_h: 0.0, ..*square };
-            let (reach, pitch) = (PAD + square.reach(), square.reach() * 2.0 + 7.0);
-            let spot = |index: usize| {
-                let inward = reach + pitch * (index / 2) as f64;
-                let x = if index.is_multiple_of(2) { inward } else { area.w - inward };
-                square.spot(Point::new(x, reach), Side::Below, MemberKind::Client)
-            };
-            return (0..count).map(spot).collect();
-        }
-        ClientPosition::Left => count,
-        ClientPosition::Sides => count.div_ceil(2),
-    };
-    // Stay near the ring and not at the edge, so that both read as one figure.
-    let (low, high) = horizontal_bounds(ring);
-    // With a single server all messages travel between it and the clients, so they need more distance.
-    let gap = if ring.len() == 1 { CLIENT_GAP * 3.0 } else { CLIENT_GAP };
-    let x = (low - gap - extents[1]).max(PAD + extents[3]);
-    let mut spots = client_column(left, area, square, x, gap_y(ring, -1.0));
-    let x = (high + gap + extents[3]).min(area.w - PAD - extents[1]);
-    spots.extend(client_column(count - left, area, square, x, gap_y(ring, 1.0)));
-    spots
-}
-
-/// The preferred gap between the clients and the ring's labels, in pixels.
-const CLIENT_GAP: f64 = 72.0;
-
-/// Returns the least and the greatest x of the nodes, including their labels.
-fn horizontal_bounds(ring: &[Spot]) -> (f64, f64) {
-    ring.iter().fold((f64::INFINITY, 0.0), |(low, high), spot| {
-        let (disc, block) = (spot.disc(), if spot.block.h > 0.0 { spot.block } else { spot.disc() });
-        (low.min(disc.x).min(block.x), high.max(disc.x + disc.w).max(block.x + block.w))
-    })
-}
-
-/// Returns the y of the gap between the two servers nearest to the ring's left (`side` -1) or right (1) end.
-fn gap_y(ring: &[Spot], side: f64) -> f64 {
-    let count = ring.len().max(1) as f64;
-    let sum = ring.iter().fold(Point::default(), |sum, s| Point::new(sum.x + s.center.x, sum.y + s.center.y));
-    let middle = Point::new(sum.x / count, sum.y / count);
-    let (mut over, mut under) = ((f64::INFINITY, middle.y), (f64::INFINITY, middle.y));
-    for spot in ring {
-        let away = Point::new((spot.center.x - middle.x) * side, spot.center.y - middle.y);
-        let turn = Point::default().angle_to(away);
-        let nearest = if turn < 0.0 { &mut over } else { &mut under };
-        if turn.abs() < nearest.0 {
-            *nearest = (turn.abs(), spot.center.y);
         }
     }
-    (over.1 + under.1) / 2.0
+    best.1
 }
 
-fn client_radius(size: &NodeSize, area: Area) -> f64 {
-    match size.detail {
-        Detail::Dot => size.radius,
-        Detail::SmallDisc => 16.0,
-        _ if area.compact => 18.0,
-        _ => 24.0,
+/// The indices of the nodes, grouped for placing.
+struct Cluster<'a> {
+    roster: &'a Roster,
+    clients: Vec<usize>,
+    /// The servers of each row, from the top.
+    tiers: Vec<Vec<usize>>,
+    is_line: bool,
+}
+
+impl<'a> Cluster<'a> {
+    fn of(roster: &'a Roster, placement: Placement) -> Self {
+        let (mut clients, mut tiers) = (vec![], Vec::<Vec<usize>>::new());
+        for (index, (kind, band)) in roster.members.iter().enumerate() {
+            let tier = match roster.arrangement {
+                _ if placement == Placement::Line => 0,
+                Arrangement::Above(top) if top.index() == index => 0,
+                _ => usize::from(*band) + 1,
+            };
+            tiers.resize(tiers.len().max(tier + 1), vec![]);
+            if *kind == MemberKind::Client { &mut clients } else { &mut tiers[tier] }.push(index);
+        }
+        tiers.retain(|tier| !tier.is_empty());
+        Self {
+            roster,
+            clients,
+            tiers,
+            is_line: placement == Placement::Line || roster.arrangement == Arrangement::Line,
+        }
+    }
+
+    /// Returns the plans that show the architecture, and those for a stage on which these do not fit.
+    fn plans(&self) -> (&'static [Plan], &'static [Plan]) {
+        match self.tiers.concat().len() {
+            1 if self.clients.len() > CLIENT_ROW_MAX => (&[Plan::Hub], &[]),
+            _ if self.is_line => (&[Plan::Rows], &[Plan::Columns]),
+            servers if servers < 3 || self.tiers.len() > 1 => {
+                (&[Plan::Rows], &[Plan::Columns, Plan::SharedRing])
+            }
+            _ if self.clients.is_empty() => (&[Plan::SharedRing], &[]),
+            _ => (&[Plan::RingAndCorners, Plan::RingAndRow, Plan::RingAndColumn], &[Plan::SharedRing]),
+        }
+    }
+
+    fn place(&self, plan: Plan, size: CardSize, stage: Rect) -> Vec<Spot> {
+        let spot = |(kind, _): &(MemberKind, u8)| Spot {
+            center: stage.center(),
+            kind: *kind,
+            size: if *kind == MemberKind::Client { size.for_client() } else { size },
+        };
+        let mut spots: Vec<Spot> = self.roster.members.iter().map(spot).collect();
+        let mut put = |nodes: &[usize], centers: Vec<Point>| {
+            nodes.iter().zip(centers).for_each(|(node, center)| spots[*node].center = center);
+        };
+        // The area that the centres may be in.
+        let area = Rect { y: stage.y + size.tab_rise(), h: stage.h - size.tab_rise(), ..stage }
+            .inset(size.w / 2.0, size.h / 2.0);
+        let (servers, clients) = (&self.tiers.concat(), &self.clients);
+        let pitch = Point::new(size.w * (1.0 + GAP_MAX), size.h + size.w * GAP_MAX);
+        let xs = |count| spread(count, area.x, area.w, pitch.x.max(160.0));
+        let ys = |count| spread(count, area.y, area.h, pitch.y.max(160.0));
+        let row = |count, y| xs(count).into_iter().map(|x| Point::new(x, y)).collect();
+        let column = |count, x| ys(count).into_iter().map(|y| Point::new(x, y)).collect();
+        let groups: Vec<_> =
+            std::iter::once(clients).filter(|clients| !clients.is_empty()).chain(&self.tiers).collect();
+        match plan {
+            Plan::Rows => {
+                groups.iter().zip(ys(groups.len())).for_each(|(group, y)| put(group, row(group.len(), y)))
+            }
+            Plan::Columns => {
+                groups.iter().zip(xs(groups.len())).for_each(|(group, x)| put(group, column(group.len(), x)))
+            }
+            Plan::RingAndCorners => {
+                let bounds = ring_bounds(servers.len(), area, size);
+                put(servers, ring(servers.len(), bounds, size));
+                let [left, right] = [
+                    (bounds.x - size.w / 2.0).max(area.x),
+                    (bounds.right() + size.w / 2.0).min(area.right()),
+                ];
+                let ends = [(bounds.y - size.h / 2.0).max(area.y), area.y + area.h];
+                put(
+                    clients,
+                    ends.map(|y| [left, right].map(|x| Point::new(x, y))).concat().repeat(clients.len()),
+                );
+            }
+            Plan::RingAndRow => {
+                let depth = (size.h + size.tab_rise() + size.gap).max(area.h / 4.0).min(area.h);
+                put(servers, ring(servers.len(), Rect { h: area.h - depth, ..area }, size));
+                // Close together, the clients reach the far servers through the gap between the near ones.
+                let xs = spread(clients.len(), area.x, area.w, size.w + size.gap);
+                put(clients, xs.into_iter().map(|x| Point::new(x, area.y + area.h)).collect());
+            }
+            Plan::RingAndColumn => {
+                let depth = (size.w + size.gap + 1.0).max(area.w / 5.0).min(area.w);
+                let bounds =
+                    ring_bounds(servers.len(), Rect { x: area.x + depth, w: area.w - depth, ..area }, size);
+                put(servers, ring(servers.len(), bounds, size));
+                put(clients, column(clients.len(), bounds.x - depth));
+            }
+            Plan::SharedRing => {
+                put(&[&servers[..], clients].concat(), ring(servers.len() + clients.len(), area, size))
+            }
+            Plan::Hub => put(clients, ring(clients.len(), area, size)),
+        }
+        spots
+    }
+
+    /// Returns the least gap between two cards. A gap counts more where few messages cross it, so that it may be narrower.
+    fn least_gap(&self, plan: Plan, spots: &[Spot]) -> f64 {
+        let is_tiered = matches!(plan, Plan::Rows | Plan::Columns) && !self.is_line && self.tiers.len() > 1;
+        let mut least = f64::INFINITY;
+        for (index, a) in spots.iter().enumerate() {
+            for (b, member) in spots[..index].iter().zip(&self.roster.members) {
+                let is_quiet =
+                    *member == self.roster.members[index] && (is_tiered || a.kind == MemberKind::Client);
+                least = least.min(a.outer().gap(&b.outer()) * if is_quiet { 2.0 } else { 1.0 });
+            }
+        }
+        least
     }
 }
 
-/// Returns the positions of the servers on the largest ellipse that fits the area.
-fn ring_spots(count: usize, area: Area, size: &NodeSize, steep: f64, is_rotated: bool) -> Vec<Spot> {
-    // Rotating by half a step leaves a gap for the clients, and puts the first two servers on top in reading order.
-    let turn = if is_rotated { -PI / count.max(1) as f64 } else { 0.0 };
-    let is_crowded = count > UNCROWDED_SERVERS_MAX;
-    let is_flat = area.h < if is_crowded { CROWDED_FLAT_BELOW } else { FLAT_BELOW } && area.w > area.h;
-    let is_very_flat = is_flat && area.w > area.h * EVEN_SPACING_ABOVE;
-    let aspect_max =
-        if is_flat { clamp_or_low(area.w / area.h, ASPECT_FLAT.0, ASPECT_FLAT.1) } else { ASPECT_MAX };
-    let spacing = EvenSpacing::new(clamp_or_low(area.w / area.h, 1.0 / aspect_max, aspect_max));
-    let angle = |index: usize| {
-        let even = TAU * index as f64 / count.max(1) as f64 - FRAC_PI_2 + turn;
-        if is_very_flat || is_crowded { spacing.angle(even) } else { even }
+/// Returns evenly spaced positions around the middle of a range.
+fn spread(count: usize, start: f64, length: f64, pitch_max: f64) -> Vec<f64> {
+    let gaps = count as f64 - 1.0;
+    let pitch = (length / gaps.max(1.0)).min(pitch_max);
+    (0..count).map(|index| start + length / 2.0 + (index as f64 - gaps / 2.0) * pitch).collect()
+}
+
+/// Returns the part of an area that a ring takes: all of it, unless the ring would be needlessly flat or tall.
+fn ring_bounds(count: usize, area: Rect, size: CardSize) -> Rect {
+    let w = (area.h * RING_ASPECT_MAX.0).max(count as f64 * size.w * 0.9);
+    let h = (area.w * RING_ASPECT_MAX.1.min(count as f64 / 4.0)).max(count as f64 * size.h * 0.9);
+    Rect::around(area.center(), area.w.min(w), area.h.min(h))
+}
+
+/// Returns points on an ellipse, clockwise from the top, that fill the ring's part of an area.
+fn ring(count: usize, area: Rect, size: CardSize) -> Vec<Point> {
+    const SAMPLES: usize = 720;
+    let bounds = ring_bounds(count, area, size);
+    let unit = |sample: f64| Point::default().towards(TAU * sample / SAMPLES as f64 - FRAC_PI_2, 1.0);
+    // A few nodes form a regular polygon. Many are spaced by the room that a card needs along the ellipse.
+    let mut lengths = vec![0.0];
+    for sample in 0..SAMPLES {
+        let at = unit(sample as f64 + 0.5);
+        let cards = (at.y.abs() * bounds.w / size.w).max(at.x.abs() * bounds.h / (size.h + size.tab_rise()));
+        lengths.push(lengths[sample] + if count > 6 { cards.max(1e-6) } else { 1.0 });
+    }
+    // Four nodes form a square, which has more room than a diamond.
+    let first = if count == 4 { 3.5 } else { 0.0 };
+    let point = |index: usize| {
+        let length = ((index as f64 + first) / count as f64).fract() * lengths[SAMPLES];
+        let sample = lengths.partition_point(|before| *before <= length) - 1;
+        unit(sample as f64 + (length - lengths[sample]) / (lengths[sample + 1] - lengths[sample]))
     };
-    let side = |angle: f64| match (angle.cos(), angle.sin()) {
-        _ if size.detail == Detail::SmallDisc => Side::Below,
-        (cos, sin) if cos.abs() < steep && sin < -1e-9 => Side::Above,
-        (cos, _) if cos.abs() < steep => Side::Below,
-        (cos, _) if cos < 0.0 => Side::Left,
-        _ => Side::Right,
-    };
-    let units: Vec<(f64, f64, Side)> = (0..count)
-        .map(|index| {
-            let angle = angle(index);
-            let (y, x) = f64::sin_cos(angle);
-            // The label of a single server is away from the clients.
-            if count == 1 { (0.0, 0.0, Side::Above) } else { (x, y, side(angle)) }
-        })
-        .collect();
-    let reach = |index: usize| move |unit: &(f64, f64, Side)| size.extents(unit.2)[index];
-    let across: Vec<_> = units.iter().map(|unit| (unit.0, reach(3)(unit), reach(1)(unit))).collect();
-    let down: Vec<_> = units.iter().map(|unit| (unit.1, reach(0)(unit), reach(2)(unit))).collect();
-    let (rx, ry) = (max_radius(&across, area.w), max_radius(&down, area.h));
-    let (rx, ry) = (rx.min(ry * aspect_max), ry.min(rx * aspect_max));
-    let (cx, cy) = (middle(&across, rx, area.w), middle(&down, ry, area.h));
-    units
+    let points: Vec<Point> = (0..count).map(point).collect();
+    let extent = points
         .iter()
-        .map(|(x, y, side)| size.spot(Point::new(cx + x * rx, cy + y * ry), *side, MemberKind::Server))
-        .collect()
-}
-
-/// Maps evenly spaced angles to angles that divide an ellipse's perimeter into equal arcs.
-struct EvenSpacing {
-    lengths: Vec<f64>,
-    total: f64,
-}
-
-impl EvenSpacing {
-    fn new(aspect: f64) -> Self {
-        let lengths: Vec<f64> = (0..PERIMETER_SEGMENTS)
-            .map(|piece| {
-                let angle = TAU * (f64::from(piece) + 0.5) / f64::from(PERIMETER_SEGMENTS);
-                let (y, x) = f64::sin_cos(angle);
-                Point::default().distance(Point::new(x * aspect, y))
-            })
-            .collect();
-        Self { total: lengths.iter().sum(), lengths }
-    }
-
-    fn angle(&self, turn: f64) -> f64 {
-        let wanted = fraction((turn + FRAC_PI_2) / TAU) * self.total;
-        let mut covered = 0.0;
-        for (piece, length) in (0..).zip(&self.lengths) {
-            if covered + length >= wanted {
-                return TAU * (f64::from(piece) + (wanted - covered) / length)
-                    / f64::from(PERIMETER_SEGMENTS)
-                    - FRAC_PI_2;
-            }
-            covered += length;
-        }
-        turn
-    }
-}
-
-/// Returns the fractional part of a number of turns.
-fn fraction(turns: f64) -> f64 {
-    turns - turns.floor()
-}
-
-/// The number of segments that approximate an ellipse's perimeter.
-const PERIMETER_SEGMENTS: u32 = 128;
-
-/// Returns the largest radius at which all nodes fit into `length` on one axis. Each of `units` holds a node's coordinate on the
-/// unit circle, and its extents before and after its centre.
-fn max_radius(units: &[(f64, f64, f64)], length: f64) -> f64 {
-    // Comparing all pairs takes quadratic time, so a large cluster is sampled.
-    let sample: Vec<_> = if units.len() <= 60 {
-        units.to_vec()
-    } else {
-        units.iter().step_by(units.len() / 60).copied().collect()
+        .fold(Rect::around(Point::default(), 0.1, 0.1), |all, at| all.union(&Rect::around(*at, 0.0, 0.0)));
+    let stretch = |at: &Point| {
+        Point::new(
+            bounds.x + (at.x - extent.x) / extent.w * bounds.w,
+            bounds.y + (at.y - extent.y) / extent.h * bounds.h,
+        )
     };
-    let mut radius = length;
-    for &(low, before, _) in &sample {
-        for &(high, _, after) in &sample {
-            if high - low > 1e-6 {
-                radius = radius.min((length - 2.0 * PAD - before - after) / (high - low));
+    points.iter().map(stretch).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use playground_core::id::NodeId;
+
+    const STAGES: [(f64, f64); 4] = [(1_140.0, 620.0), (480.0, 600.0), (680.0, 300.0), (366.0, 340.0)];
+
+    #[test]
+    fn cards_do_not_overlap_or_leave_the_stage() {
+        for (w, h) in STAGES {
+            for servers in (1..=15).chain([40, 150]) {
+                for clients in [0, 1, 2, 5, 24] {
+                    let spots = arrange(&Roster::ring(servers, clients), Placement::Ring, w, h);
+                    for (index, spot) in spots.iter().enumerate() {
+                        let is_apart =
+                            spots[..index].iter().all(|other| !other.outer().overlaps(&spot.outer()));
+                        assert!(
+                            is_apart && spot.outer().grown(MARGIN).is_inside(w, h),
+                            "{servers} and {clients} on {w}×{h}"
+                        );
+                    }
+                }
             }
         }
     }
-    radius.max(1.0)
-}
 
-/// Returns the ring's centre on one axis, such that all nodes stay within `length`.
-fn middle(units: &[(f64, f64, f64)], radius: f64, length: f64) -> f64 {
-    let low = units.iter().map(|(unit, before, _)| PAD + before - radius * unit).fold(f64::MIN, f64::max);
-    let high =
-        units.iter().map(|(unit, _, after)| length - PAD - after - radius * unit).fold(f64::MAX, f64::min);
-    (low + high) / 2.0
-}
-
-/// Returns a centred row of clients, at least `apart` pixels apart if there is room.
-fn client_row(count: usize, area: Area, square: &NodeSize, y: f64, apart: f64) -> Vec<Spot> {
-    let width = square.block_w.max(square.reach() * 2.0);
-    let pitch = (width + if area.compact { 7.0 } else { 16.0 })
-        .max(apart)
-        .min((area.w - 2.0 * PAD - width) / (count.max(2) - 1) as f64);
-    let first = area.w / 2.0 - pitch * (count.max(1) - 1) as f64 / 2.0;
-    (0..count)
-        .map(|index| {
-            square.spot(Point::new(first + pitch * index as f64, y), Side::Below, MemberKind::Client)
-        })
-        .collect()
-}
-
-/// The extra gap between bands in the line layout, as a fraction of the distance between neighbours.
-const BAND_GAP: f64 = 0.6;
-
-/// Returns the positions of the servers in the line layout, grouped by band, with room for the arches of their messages.
-fn line_spots(rows: &[u8], clients: usize, area: Area, size: &NodeSize, strip: f64) -> Vec<Spot> {
-    let count = rows.len();
-    let places = (count.max(2) - 1) as f64 + f64::from(rows.iter().copied().max().unwrap_or(0)) * BAND_GAP;
-    let row = area.w >= area.h;
-    let side = if row { Side::Below } else { Side::Right };
-    let extents = size.extents(side);
-    let (length, before, after) =
-        if row { (area.w, extents[3], extents[1]) } else { (area.h, extents[0], extents[2]) };
-    let pitch = (length - 2.0 * PAD - before - after) / places;
-    let pitch = pitch.min((before + after) * 1.9);
-    let used = if count > 1 { pitch * places } else { 0.0 };
-    let first = (length - used - before - after) / 2.0 + before;
-    let taken = if clients > 0 { strip } else { 0.0 };
-    (0..count)
-        .map(|index| {
-            // Order by band, then by roster index.
-            let key = (rows[index], index);
-            let place = (0..count).filter(|other| (rows[*other], *other) < key).count();
-            let along = first + pitch * (place as f64 + f64::from(key.0) * BAND_GAP);
-            let center = if row {
-                // Leave room for the arches above and the labels below.
-                let y = (area.h * 0.66).min(area.h - PAD - extents[2]).max(PAD + taken + extents[0]);
-                Point::new(along, y)
-            } else {
-                let x = (area.w * 0.6).min(area.w - PAD - extents[1]).max(PAD + taken + extents[3]);
-                Point::new(x, along)
-            };
-            size.spot(center, side, MemberKind::Server)
-        })
-        .collect()
-}
-
-/// Returns the positions of the clients in the line layout: along the top edge, or the left edge if the line is vertical.
-fn line_clients(count: usize, area: Area, square: &NodeSize) -> Vec<Spot> {
-    if area.w >= area.h {
-        return client_row(count, area, square, PAD + square.extents(Side::Below)[0], square.radius * 5.0);
+    #[test]
+    fn a_smaller_stage_or_a_larger_cluster_keeps_what_it_can() {
+        let size = |servers, (w, h)| arrange(&Roster::ring(servers, 1), Placement::Ring, w, h)[0].size;
+        assert_eq!(STAGES.map(|stage| size(5, stage).rows), [3; 4]);
+        assert_eq!((size(15, STAGES[0]).rows, size(40, STAGES[0]).is_dot()), (3, false));
     }
-    client_column(count, area, square, PAD + square.extents(Side::Below)[3], area.h / 2.0)
-}
 
-/// Returns a column of clients, centred on the y coordinate `middle` if there is room.
-fn client_column(count: usize, area: Area, square: &NodeSize, x: f64, middle: f64) -> Vec<Spot> {
-    let extents = square.extents(Side::Below);
-    // On a wide stage, two clients get room for their quorum rings.
-    let gap = if area.compact || count > 2 || area.w < area.h * 2.0 { 12.0 } else { 24.0 };
-    let pitch = (extents[0] + extents[2] + gap)
-        .min((area.h - 2.0 * PAD - extents[0] - extents[2]) / (count.max(2) - 1) as f64);
-    let length = pitch * (count.max(1) - 1) as f64;
-    let lowest = (area.h - PAD - extents[2] - length).max(PAD + extents[0]);
-    let first = clamp_or_low(middle - length / 2.0, PAD + extents[0], lowest);
-    (0..count)
-        .map(|index| {
-            square.spot(Point::new(x, first + pitch * index as f64), Side::Below, MemberKind::Client)
-        })
-        .collect()
+    #[test]
+    fn a_chain_is_straight_and_a_coordinator_stands_above_the_others() {
+        for (w, h) in STAGES {
+            let centers = |arrangement| -> Vec<Point> {
+                arrange(&Roster { arrangement, ..Roster::ring(4, 0) }, Placement::Ring, w, h)
+                    .iter()
+                    .map(|spot| spot.center)
+                    .collect()
+            };
+            let chain = centers(Arrangement::Line);
+            assert!(
+                chain.is_sorted_by(|a, b| a.y == b.y && a.x < b.x)
+                    || chain.is_sorted_by(|a, b| a.x == b.x && a.y < b.y)
+            );
+            let tiers = centers(Arrangement::Above(NodeId(3)));
+            assert!(tiers[..3].iter().all(|at| at.y == tiers[0].y && at.y > tiers[3].y), "{w}×{h}");
+        }
+    }
 }

@@ -3,6 +3,7 @@
 //! Two servers are disconnected if both directions between them are cut, and the sides are the connected components. A client
 //! belongs to the one side that it reaches. If it reaches several it has no side, and if it reaches none it is a side of its own.
 
+use super::geometry::Spot;
 use playground_core::id::NodeId;
 use playground_core::view::{Frame, MemberKind};
 
@@ -93,11 +94,14 @@ impl Sides {
         (0..self.of.len()).filter(|index| self.of[*index] == Some(side)).map(NodeId::at).collect()
     }
 
-    /// Returns whether a node has a link to some node of a side that is open in at least one direction.
-    pub(crate) fn reaches(&self, id: NodeId, side: usize) -> bool {
-        let others =
-            self.of.iter().enumerate().filter(|(other, of)| **of == Some(side) && *other != id.index());
-        others.into_iter().any(|(other, _)| !self.are_disconnected(id.index(), other))
+    /// Returns the position and the side of each node that has a side.
+    pub(super) fn with_spots(&self, spots: &[Spot]) -> Vec<(Spot, usize)> {
+        spots.iter().zip(&self.of).filter_map(|(spot, side)| Some((*spot, (*side)?))).collect()
+    }
+
+    /// Returns the clients that reach several sides of a partition.
+    pub(crate) fn undivided(&self) -> impl Iterator<Item = usize> {
+        (0..self.count).filter(|index| self.is_partitioned && self.of[*index].is_none())
     }
 }
 
@@ -129,8 +133,7 @@ mod tests {
         // The first client reaches only n1, the second both servers, the third neither.
         let partitioned = sides(2, 3, &[(0, 1), (2, 1), (4, 0), (4, 1)]);
         assert_eq!(partitioned.of, [Some(0), Some(1), Some(0), None, Some(6)]);
-        assert!(partitioned.reaches(NodeId(3), 0) && partitioned.reaches(NodeId(3), 1));
-        assert!(partitioned.reaches(NodeId(2), 0) && !partitioned.reaches(NodeId(2), 1));
+        assert_eq!(Vec::from_iter(partitioned.undivided()), [3]);
     }
 
     #[test]

@@ -1,9 +1,8 @@
-//! The answers that a node is collecting: the text form of the quorum ring on the stage.
+//! The answers that a node is collecting.
 
 use crate::state::Scene;
 use crate::ui::Section;
 use playground_core::view::{Answer, QuorumView};
-use playground_scene::topology::unanswered_word;
 use yew::prelude::*;
 
 /// Renders the tally of a quorum and each node's answer.
@@ -47,4 +46,9 @@ fn answer_icon(answer: Answer) -> Html {
             }
         </svg>
     }
+}
+
+/// Returns the word for a voter without an answer. Once the quorum is reached, a node may ignore answers that do arrive.
+fn unanswered_word(quorum: &QuorumView) -> &'static str {
+    if quorum.is_reached() { "not counted" } else { "awaited" }
 }

@@ -8,7 +8,7 @@ use crate::ui::dom;
 use gloo_timers::callback::Timeout;
 use playground_core::recipe::Recipe;
 use playground_core::view::figure::Figure;
-use playground_core::view::{Findings, Frame, Lens};
+use playground_core::view::{Annotations, Findings, Frame, Lens};
 use playground_course::side_by_side::Alignment;
 use playground_service::address::Target;
 use playground_service::compare::difference::{FirstDifference, Report, Request};
@@ -41,6 +41,7 @@ impl PartialEq for Comparison {
 pub(super) struct Snapshot {
     pub(super) frame: Rc<Frame>,
     pub(super) figures: Rc<Vec<Figure>>,
+    pub(super) annotations: Rc<Annotations>,
     pub(super) findings: Rc<Findings>,
 }
 
@@ -68,10 +69,13 @@ impl Comparison {
     pub(super) fn snapshot(&self, side: usize, step: u64) -> Snapshot {
         let mut session = self.sessions[side].borrow_mut();
         session.seek(step);
+        let frame = session.frame(&Lens::default());
+        let (figures, annotations) = session.illustrate(&frame);
         Snapshot {
-            frame: Rc::new(session.frame(&Lens::default())),
+            frame: Rc::new(frame),
+            annotations: Rc::new(annotations),
             findings: Rc::new(session.findings()),
-            figures: Rc::new(session.figures()),
+            figures: Rc::new(figures),
         }
     }
 }

@@ -83,6 +83,7 @@ fn use_side_scene(props: &SideProps) -> Scene {
     let meta = session.borrow().meta();
     Scene {
         frame: frame.clone(),
+        annotations: props.snapshot.annotations.clone(),
         narrated_frame: frame.clone(),
         meta,
         session,
@@ -91,7 +92,6 @@ fn use_side_scene(props: &SideProps) -> Scene {
         suggested_cut: None,
         permissions: Permissions::Nothing,
         playing: false,
-        reduced_motion: true,
         painter,
         dispatcher: use_dispatcher(),
     }

@@ -1,0 +1,198 @@
+//! Draws a node as a card, for runs, large clusters and recordings alike.
+//!
+//! Each fact has one place: the term is a tab on the upper left, signs are on the upper right, the rank is beside the name, and the
+//! rest is in the rows under it.
+
+mod rows;
+
+use super::ORIGIN;
+use super::fill::Fill;
+use super::layout::card_size::CardSize;
+use super::symbols::{crown, hatching, jagged, mask, pause_sign, raised_hand, warning};
+use super::view::button;
+use crate::geometry::{Point, Rect};
+use crate::path::PathData;
+use crate::{Anchor, Color, Font, Shape};
+use playground_core::view::{Epoch, NodeCard, Rank, Status};
+
+/// Everything that one card shows. It is drawn around the origin.
+pub(crate) struct Card<'a> {
+    pub name: &'a str,
+    pub content: &'a NodeCard,
+    pub size: CardSize,
+    pub is_client: bool,
+    pub status: Status,
+    /// The number of messages queued for it while it is paused.
+    pub waiting: usize,
+    /// What it wrongly believes, in the first person.
+    pub belief: Option<String>,
+    /// What its counters are for, if that is not the step's subject; else empty.
+    pub counted_for: String,
+    /// The name of its timer, if that is the next to expire.
+    pub timer: Option<&'a str>,
+    pub fill: Option<Fill>,
+    /// Whether a violation or a loss concerns it.
+    pub is_marked: bool,
+}
+
+impl<'a> Card<'a> {
+    /// Creates the card of a running server.
+    pub(crate) fn new(name: &'a str, content: &'a NodeCard, size: CardSize) -> Self {
+        let (is_client, waiting, belief, counted_for, timer, fill, is_marked) = Default::default();
+        Self {
+            name,
+            content,
+            size,
+            is_client,
+            status: Status::Up,
+            waiting,
+            belief,
+            counted_for,
+            timer,
+            fill,
+            is_marked,
+        }
+    }
+
+    fn area(&self) -> Rect {
+        Rect::around(ORIGIN, self.size.w, self.size.h)
+    }
+
+    fn outline(&self, margin: f64) -> Shape {
+        let share = if self.size.is_dot() {
+            0.5
+        } else if self.is_client {
+            0.3
+        } else {
+            0.1
+        };
+        Shape::rect(self.area().grown(margin), self.size.h * share + margin)
+    }
+
+    /// Returns whether it leads, and has not been replaced.
+    fn is_leader(&self) -> bool {
+        let is_replaced = self.content.epoch.as_ref().map_or(self.belief.is_some(), |epoch| epoch.is_old);
+        self.content.rank == Rank::Leads
+            && !is_replaced
+            && self.status != Status::Crashed
+            && self.fill != Some(Fill::Reached)
+    }
+
+    /// Returns the colour of the text.
+    fn ink(&self) -> Color {
+        match self.fill {
+            _ if self.status == Status::Crashed => Color::Ink2,
+            _ if self.is_leader() => Color::Surface,
+            Some(Fill::Reached) => Color::OnTone,
+            _ => Color::Ink,
+        }
+    }
+
+    /// Draws the body as a button with an accessible name.
+    pub(crate) fn button(&self, label: String, is_tab_stop: bool, is_selected: bool) -> Shape {
+        let mut shapes = vec![self.outline(2.0).class("hit"), self.outline(7.0).class("focus-ring")];
+        shapes.extend(is_selected.then(|| self.outline(4.5).stroke(Color::Accent, 3.0).class("selection")));
+        shapes.extend(self.body());
+        shapes.extend((self.size.rows < 2).then(|| Shape::tooltip(label.clone())));
+        button(Shape::group(shapes), label, is_tab_stop, is_selected)
+    }
+
+    /// Draws the outline and the background.
+    pub(crate) fn body(&self) -> Vec<Shape> {
+        let width = (self.size.h / 8.0).min(2.0);
+        let plain = if self.content.is_byzantine {
+            jagged(self.area()).stroke(Color::Ink, width)
+        } else {
+            self.outline(0.0).stroke(Color::Edge, width)
+        }
+        .fill(Color::Surface);
+        let mut shapes = vec![];
+        let body = match self.fill {
+            _ if self.status == Status::Crashed => plain.fill(Color::Inset),
+            _ if self.is_leader() => plain.fill(Color::Ink).stroke(Color::Ink, width),
+            Some(fill) => {
+                // A tint needs an opaque card under it.
+                shapes.push(plain.clone());
+                fill.paint(plain)
+            }
+            None => plain,
+        };
+        shapes.push(
+            if self.is_marked { body.stroke(Color::Danger, 2.0 * width) } else { body }.class("node-card"),
+        );
+        if self.status == Status::Crashed {
+            let inner = self.area().grown(-self.size.h * if self.is_client { 0.1 } else { 0.04 });
+            let [a, b, c, d] = inner.corners();
+            let cross = PathData::polyline(&[a, c]).0 + &PathData::polyline(&[b, d]).0;
+            shapes
+                .extend([hatching(inner), Shape::path(cross).stroke(Color::Edge, 1.5 * width).round_caps()]);
+        }
+        shapes
+    }
+
+    /// Draws the text and the signs.
+    pub(crate) fn face(&self) -> Vec<Shape> {
+        let mut shapes = match self.size.rows {
+            _ if self.size.is_dot() => vec![],
+            0 => self.heading(0.0, (self.size.h / 2.0).clamp(12.0, 20.0)),
+            _ => self.rows(),
+        };
+        shapes
+            .extend(self.content.epoch.as_ref().filter(|_| self.size.rows > 0).map(|epoch| self.tab(epoch)));
+        let signs = [
+            self.is_marked.then(warning),
+            (self.status == Status::Paused).then(pause_sign),
+            (self.content.is_byzantine && self.size.rows > 0).then(mask),
+        ];
+        let x = self.area().right() - if self.size.rows > 0 { 8.0 } else { 2.0 };
+        for (index, sign) in signs.into_iter().flatten().enumerate() {
+            shapes.push(sign.translate(Point::new(x, self.area().y + 1.0 + 21.0 * index as f64)));
+        }
+        shapes
+    }
+
+    /// Draws the name, after the sign of the rank if there is room.
+    fn heading(&self, y: f64, size: f64) -> Vec<Shape> {
+        let font = Font::new(size.round()).bold().fitted(self.name, self.size.w - 4.0);
+        let (name, indent) = (font.shorten(self.name, self.size.w + 2.0), font.size * 1.25);
+        let sign = match self.content.rank {
+            _ if self.status == Status::Crashed || self.fill == Some(Fill::Reached) => None,
+            _ if font.width(&name) + indent > self.size.w - 4.0 => None,
+            Rank::Leads if self.is_leader() => Some(crown(font.size).fill(self.ink())),
+            Rank::Leads => Some(crown(font.size).stroke(self.ink(), 1.5)),
+            Rank::Tries => Some(raised_hand(font.size)),
+            Rank::Plain => None,
+        };
+        let x = if sign.is_some() { indent / 2.0 } else { 0.0 };
+        let sign =
+            sign.map(|sign| sign.translate(Point::new(-(font.width(&name) + indent - font.size) / 2.0, y)));
+        sign.into_iter().chain([self.text(Point::new(x, y), font, &name).class("node-name")]).collect()
+    }
+
+    fn text(&self, at: Point, font: Font, content: &str) -> Shape {
+        let text = Shape::label(at, Anchor::Middle, font, content).fill(self.ink());
+        if self.status == Status::Crashed { text.stroke(Color::Inset, 7.0) } else { text }
+    }
+
+    /// Draws the tab of the term. That of an old term is hollow.
+    fn tab(&self, epoch: &Epoch) -> Shape {
+        let (card, color) = (self.area(), epoch.tone.map_or(Color::Ink2, Color::from));
+        let old = Some(format!("old {}", epoch.text))
+            .filter(|old| epoch.is_old && Font::SMALL.width(old) < card.w - 14.0);
+        let text = old.as_ref().unwrap_or(&epoch.text);
+        let font = Font::new(self.size.font.size * 0.9).bold_if(!epoch.is_old).fitted(text, card.w - 30.0);
+        let text = font.shorten(text, card.w - 8.0);
+        let area = Rect {
+            x: card.x + 4.0,
+            y: card.y - self.size.tab_rise(),
+            w: font.width(&text) + 10.0,
+            h: font.size * 1.3,
+        };
+        let (ground, ink) = if epoch.is_old { (Color::Surface, Color::Ink2) } else { (color, Color::OnTone) };
+        Shape::group([
+            Shape::rect(area, 4.0).fill(ground).stroke(color, 1.5),
+            Shape::label(area.center(), Anchor::Middle, font, &text).fill(ink),
+        ])
+        .class("epoch")
+    }
+}

@@ -1,0 +1,171 @@
+//! The rows of a card: its role and value under the name, and its counters, timer or failure at the bottom.
+
+use super::Card;
+use crate::geometry::{Point, Rect};
+use crate::{Anchor, Color, Font, Shape};
+use playground_core::view::{Rank, Status};
+
+/// The space between a row's text and the edge of its card, in pixels.
+const PADDING: f64 = 4.0;
+
+/// What a row shows.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Kind {
+    Role,
+    Belief,
+    Value,
+    Failure,
+    /// The counter with this index.
+    Counter(usize),
+    /// The round that the counters are for.
+    CountedFor,
+    Timer,
+}
+
+/// Rows that are shown together or not at all.
+type Group = Vec<(Kind, String)>;
+
+impl Card<'_> {
+    /// Draws the name and the rows.
+    pub(super) fn rows(&self) -> Vec<Shape> {
+        let (rows, height, size) = (self.chosen_rows(), self.size.row_height(), self.size.font.size);
+        let upper = rows
+            .iter()
+            .take_while(|(kind, _)| matches!(kind, Kind::Role | Kind::Belief | Kind::Value))
+            .count();
+        // The last row is kept free, so that the name does not move when a counter comes or goes.
+        let reserved = (rows.len() - upper).max(usize::from(upper < self.size.rows && self.size.rows > 1));
+        let spare = (self.size.rows - upper - reserved) as f64 * height;
+        let name_y = self.area().y + 1.35 * size + spare * 0.55;
+        let mut shapes = self.heading(name_y, size * if spare > 0.0 { 1.7 } else { 1.4 });
+        for (index, (kind, text)) in rows.iter().enumerate() {
+            let y = if index < upper {
+                name_y + 0.7 * size + spare * 0.15 + (index as f64 + 0.5) * height
+            } else {
+                self.size.h / 2.0 - 0.3 * size - ((rows.len() - index) as f64 - 0.5) * height
+            };
+            shapes.push(self.row(*kind, text, Point::new(0.0, y)));
+        }
+        shapes
+    }
+
+    /// Returns the area of the timer's bar when it is full; `None` if the card does not show a timer.
+    pub(crate) fn timer_bar(&self) -> Option<Rect> {
+        let at = Point::new(0.0, self.size.h / 2.0 - 0.3 * self.size.font.size);
+        self.chosen_rows()
+            .iter()
+            .any(|(kind, _)| *kind == Kind::Timer)
+            .then(|| Rect::around(at, self.size.w * 0.76, 2.5))
+    }
+
+    fn text_width(&self) -> f64 {
+        self.size.w - 2.0 * PADDING
+    }
+
+    /// Returns the rows that have room, from the top. The most important groups are taken first.
+    fn chosen_rows(&self) -> Group {
+        let mut groups = self.groups();
+        let mut left = self.size.rows;
+        for importance in (0..=5).rev() {
+            for (_, group) in groups.iter_mut().filter(|(own, _)| *own == importance) {
+                // A text may be shortened, but a count may not.
+                let is_text =
+                    group.iter().all(|(kind, _)| matches!(kind, Kind::Role | Kind::Belief | Kind::Value));
+                if group.len() > left && left > 0 && is_text {
+                    let rest: Vec<String> = group.drain(left..).map(|(_, text)| text).collect();
+                    group[left - 1].1 += &format!(" {}", rest.join(" "));
+                } else if group.len() > left {
+                    group.clear();
+                }
+                left -= group.len();
+            }
+        }
+        groups.into_iter().flat_map(|(_, group)| group).collect()
+    }
+
+    /// Returns all that the card could show, from the top, each with its importance from 0 to 5.
+    fn groups(&self) -> [(u8, Group); 6] {
+        let (content, width) = (self.content, self.text_width());
+        let wrapped = |kind, text: &str| -> Group {
+            Font::SMALL.wrap(text, width).into_iter().map(|line| (kind, line)).collect()
+        };
+        let queued = format!("paused, {} queued", self.waiting);
+        let failure = match self.status {
+            Status::Crashed => "crashed",
+            Status::Paused if self.waiting > 0 && Font::SMALL.width(&queued) < width => &queued,
+            Status::Paused => "paused",
+            Status::Up if content.is_byzantine => "Byzantine",
+            Status::Up => "",
+        };
+        let belief = self
+            .belief
+            .as_ref()
+            .filter(|_| self.status != Status::Crashed)
+            .map(|belief| format!("“{belief}”"));
+        let counters = content.counters.iter().enumerate().flat_map(|(index, counter)| {
+            wrapped(Kind::Counter(index), &counter.to_string().replace(" of ", "\u{a0}of\u{a0}"))
+        });
+        let timer =
+            self.timer.filter(|_| content.counters.is_empty()).map(|label| wrapped(Kind::Timer, label));
+        // A crown or a client's shape already shows the role. Some protocols give a crashed node the role “crashed”.
+        let role = if content.role == failure { "" } else { &content.role };
+        [
+            (if self.is_client || self.size.rows < 3 { 1 } else { 4 }, wrapped(Kind::Role, role)),
+            (4, wrapped(Kind::Belief, &belief.unwrap_or_default())),
+            (2, wrapped(Kind::Value, &content.value)),
+            (5, wrapped(Kind::Failure, failure)),
+            (
+                if self.counted_for.is_empty() { 3 } else { 1 },
+                wrapped(Kind::CountedFor, &self.counted_for).into_iter().chain(counters).collect(),
+            ),
+            (0, timer.filter(|lines| lines.len() == 1).unwrap_or_default()),
+        ]
+    }
+
+    fn row(&self, kind: Kind, text: &str, at: Point) -> Shape {
+        let width = self.text_width();
+        let is_bold = match kind {
+            Kind::Role => self.content.rank != Rank::Plain,
+            Kind::CountedFor | Kind::Timer => false,
+            _ => true,
+        };
+        let size = self.size.font.size * if kind == Kind::Timer { 0.8 } else { 1.0 };
+        let font = Font::new(size)
+            .bold_if(is_bold && Font::SMALL.bold().width(text) <= width - 4.0)
+            .fitted(text, width - 6.0);
+        let text = &font.shorten(text, width);
+        let plate = Rect::around(at, width + 1.0, self.size.row_height() - 0.5);
+        let ground = |area, color| Shape::rect(area, if self.is_client { plate.h } else { 4.0 }).fill(color);
+        let label = Shape::label(at, Anchor::Middle, font, text);
+        match kind {
+            Kind::Role => self.text(at, font, text).class("role"),
+            Kind::Value => self.text(at, font, text).class("node-value"),
+            Kind::CountedFor => self.text(at, font, text).class("counted-for"),
+            Kind::Timer => {
+                self.text(Point::new(0.0, at.y - 1.5), font, text).opacity(0.8).class("timer-name")
+            }
+            Kind::Belief if self.is_marked => {
+                Shape::group([ground(plate, Color::Danger), label.fill(Color::OnDanger)]).class("node-belief")
+            }
+            Kind::Belief => Shape::group([ground(plate, Color::Changed), label]).class("node-belief"),
+            Kind::Failure => {
+                let stamp = Rect::around(at, (font.width(text) + 14.0).min(plate.w), plate.h - 1.0);
+                Shape::group([ground(stamp, Color::Surface).stroke(Color::Ink, 1.5), label])
+                    .class("node-failure")
+            }
+            Kind::Counter(index) => {
+                let counter = &self.content.counters[index];
+                let color = counter.tone.map_or(Color::Edge, Color::from);
+                let share = (counter.count as f64 / counter.needed.max(1) as f64).min(1.0);
+                let is_full = share == 1.0 && counter.tone.is_some();
+                Shape::group([
+                    ground(plate, Color::Surface).stroke(color, 1.0),
+                    ground(Rect { w: plate.w * share, ..plate }, color)
+                        .tint(color, if is_full { 1.0 } else { 0.3 }),
+                    if is_full { label.fill(Color::OnTone) } else { label },
+                ])
+                .class("node-counter")
+            }
+        }
+    }
+}

@@ -1,0 +1,88 @@
+//! The sizes that a node's card can have.
+
+use crate::Font;
+
+/// The dimensions of a card, in pixels.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub(crate) struct CardSize {
+    pub w: f64,
+    pub h: f64,
+    /// The font of the rows.
+    pub font: Font,
+    /// The number of rows under the name.
+    pub rows: usize,
+    /// The least gap between two cards for which this size is chosen.
+    pub gap: f64,
+}
+
+/// The height of a row, as a multiple of the font size.
+const ROW: f64 = 1.3;
+
+impl CardSize {
+    /// All sizes, from the largest. Text shrinks first, then rows are left out, and at last the name.
+    pub(super) const ALL: [Self; 19] = [
+        Self::with_rows(20.0, 3, 90.0),
+        Self::with_rows(18.0, 3, 80.0),
+        Self::with_rows(16.0, 3, 68.0),
+        Self::with_rows(15.0, 3, 60.0),
+        Self::with_rows(14.0, 3, 50.0),
+        Self::with_rows(13.0, 3, 40.0),
+        Self::with_rows(12.0, 3, 22.0),
+        Self::with_rows(12.0, 2, 14.0),
+        Self::with_rows(12.0, 1, 14.0),
+        Self { w: 78.0, ..Self::with_rows(12.0, 2, 10.0) },
+        Self { w: 78.0, ..Self::with_rows(12.0, 1, 6.0) },
+        Self::plain(56.0, 34.0),
+        Self::plain(42.0, 28.0),
+        Self::plain(32.0, 20.0),
+        Self::plain(18.0, 18.0),
+        Self::plain(12.0, 12.0),
+        Self::plain(8.0, 8.0),
+        Self::plain(5.0, 5.0),
+        Self::plain(3.0, 3.0),
+    ];
+    /// The index of the smallest size that has all rows.
+    pub(super) const SMALLEST_FULL: usize = 6;
+
+    const fn with_rows(text: f64, rows: usize, gap: f64) -> Self {
+        Self { w: 9.0 * text, h: (2.5 + ROW * rows as f64) * text, font: Font::new(text), rows, gap }
+    }
+
+    /// Returns the size of a card that has at most a name.
+    const fn plain(w: f64, h: f64) -> Self {
+        Self { w, h, font: Font::SMALL, rows: 0, gap: h / 6.0 }
+    }
+
+    /// Returns the size of a card with these dimensions. It has one row if there is room.
+    pub(crate) fn filling(w: f64, h: f64) -> Self {
+        let text = (h / (2.5 + ROW)).min(w / 5.5).min(16.0).floor();
+        if text < Font::SMALL.size {
+            Self::plain(w, h)
+        } else {
+            Self { w, h, ..Self::with_rows(text, 1, 0.0) }
+        }
+    }
+
+    /// Returns the size of a client among servers of this size. It needs no row for its role.
+    pub(super) fn for_client(self) -> Self {
+        if self.rows < 3 {
+            self
+        } else {
+            Self::with_rows((self.font.size - 2.0).max(self.font.size.min(14.0)), 2, self.gap)
+        }
+    }
+
+    pub(crate) fn row_height(&self) -> f64 {
+        ROW * self.font.size
+    }
+
+    /// Returns how far the tab of the term rises above the card.
+    pub(crate) fn tab_rise(&self) -> f64 {
+        if self.rows == 0 { 0.0 } else { self.font.size * 0.9 }
+    }
+
+    /// Returns whether the card is too small for a name.
+    pub(crate) fn is_dot(&self) -> bool {
+        self.w < 22.0
+    }
+}

@@ -1,0 +1,121 @@
+//! Routes the lanes between nodes around other nodes.
+
+use super::MARGIN;
+use super::geometry::{Geometry, Spot};
+use crate::arrows::Arrow;
+use crate::geometry::{Point, Rect};
+use playground_core::id::NodeId;
+
+/// The bends that a lane tries, in pixels. No two are opposite, so the two directions of a link stay apart.
+const BENDS: [f64; 13] =
+    [9.0, 24.0, -16.0, 44.0, -34.0, 66.0, -55.0, 90.0, -78.0, 118.0, -104.0, 150.0, -134.0];
+/// The gap between a lane and a card, in pixels.
+const GAP: f64 = 4.0;
+/// A shorter lane bends further to get this length, in pixels, so that its direction can be seen.
+const LENGTH_MIN: f64 = 34.0;
+/// The number of segments at whose ends a lane is tested for obstacles.
+const SAMPLES: u8 = 24;
+
+impl Geometry {
+    /// Returns the path of the messages from one node to another.
+    pub(crate) fn lane(&self, from: NodeId, to: NodeId) -> Arrow {
+        self.routed(from, to).1
+    }
+
+    /// Returns a path `offset` pixels beside that lane, on a side that has room.
+    pub(crate) fn lane_beside(&self, from: NodeId, to: NodeId, offset: f64) -> Arrow {
+        let (bend, lane) = self.routed(from, to);
+        if offset == 0.0 { lane } else { self.best(from, to, &[bend + offset, bend - offset, bend]).1 }
+    }
+
+    /// Returns the line of a link, which is the same for both directions. It is straight unless a node is in the way.
+    pub(crate) fn link(&self, from: NodeId, to: NodeId) -> Arrow {
+        let straight = self.bent(from, to, 0.0);
+        match self.obstacle_cost(&straight) {
+            0.0 => straight,
+            _ if from < to => self.lane(from, to),
+            _ => self.lane(to, from).part(1.0, 0.0),
+        }
+    }
+
+    fn routed(&self, from: NodeId, to: NodeId) -> (f64, Arrow) {
+        match self.lanes.get(from.index() * self.spots.len() + to.index()) {
+            Some(cached) => *cached.get_or_init(|| self.best(from, to, &BENDS)),
+            None => (BENDS[0] / 2.0, self.bent(from, to, BENDS[0] / 2.0)),
+        }
+    }
+
+    /// Returns the first of the bends with the lowest cost, and its lane.
+    fn best(&self, from: NodeId, to: NodeId, bends: &[f64]) -> (f64, Arrow) {
+        let mut best = (f64::INFINITY, bends[0]);
+        for bend in bends {
+            let lane = self.bent(from, to, *bend);
+            let cost = self.obstacle_cost(&lane) + (LENGTH_MIN - lane.length()).max(0.0);
+            if cost < best.0 {
+                best = (cost, *bend);
+            }
+            if cost == 0.0 {
+                break;
+            }
+        }
+        (best.1, self.bent(from, to, best.1))
+    }
+
+    /// Returns the curve between the centres of two nodes, without the parts on their cards.
+    fn bent(&self, from: NodeId, to: NodeId, bend: f64) -> Arrow {
+        let [a, b] = [from, to].map(|id| &self.spots[id.index()]);
+        if from == to {
+            let side = if a.center.x < self.w / 2.0 { 1.0 } else { -1.0 };
+            let end =
+                |y: f64| Point::new(a.center.x + side * (a.size.w / 2.0 + GAP + 1.0), a.center.y + side * y);
+            return Arrow::new(end(-10.0), end(10.0), 28.0, 0.0);
+        }
+        let whole = Arrow::new(a.center, b.center, bend, 0.0);
+        whole.part(exit(&whole, a, 0.0, 0.49), exit(&whole, b, 1.0, 0.51))
+    }
+
+    /// Returns the length of a lane that lies under cards. Leaving the stage costs far more.
+    fn obstacle_cost(&self, lane: &Arrow) -> f64 {
+        let pitch = lane.length() / f64::from(SAMPLES);
+        let cost = |sample| match Rect::around(lane.at(f64::from(sample) / f64::from(SAMPLES)), GAP, GAP) {
+            point if !point.grown(MARGIN).is_inside(self.w, self.h) => 1_000.0,
+            point if self.spots.iter().any(|spot| spot.outer().overlaps(&point)) => pitch,
+            _ => 0.0,
+        };
+        (0..=SAMPLES).map(cost).sum()
+    }
+}
+
+/// Returns the fraction of a curve at which it leaves a card, by bisection.
+fn exit(curve: &Arrow, spot: &Spot, mut inside: f64, mut outside: f64) -> f64 {
+    let area = spot.outer().grown(GAP);
+    for _ in 0..9 {
+        let middle = (inside + outside) / 2.0;
+        *if area.contains(curve.at(middle)) { &mut inside } else { &mut outside } = middle;
+    }
+    outside
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::topology::{Placement, Roster};
+
+    #[test]
+    fn lanes_pass_under_no_card_and_their_two_directions_are_apart() {
+        for (servers, placement) in
+            [(3, Placement::Ring), (4, Placement::Ring), (5, Placement::Ring), (3, Placement::Line)]
+        {
+            let geometry = Geometry::new(&Roster::ring(servers, 0), placement, 1_140.0, 620.0);
+            for (a, b) in (0..servers).flat_map(|a| (0..a).map(move |b| (NodeId::at(a), NodeId::at(b)))) {
+                let [forth, back] = [geometry.lane(a, b), geometry.lane(b, a)];
+                assert_eq!(
+                    [forth, back].map(|lane| geometry.obstacle_cost(&lane)),
+                    [0.0; 2],
+                    "{servers} {placement:?}"
+                );
+                assert!(forth.at(0.5).distance(back.at(0.5)) > 7.0);
+            }
+        }
+    }
+}

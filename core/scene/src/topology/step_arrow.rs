@@ -1,0 +1,117 @@
+//! The message that the current step delivered or lost. It is the thickest arrow, and always has its label.
+
+use super::motion::{head_area, label_place};
+use super::symbols::{MessageLabel, arrowhead, cross, kind_color};
+use super::{Fences, Geometry};
+use crate::arrows::Arrow;
+use crate::geometry::{Point, Rect, clamp_or_low};
+use crate::{Color, Shape};
+use playground_core::protocol::Meta;
+use playground_core::view::{Frame, Status, StepMessage};
+use std::f64::consts::TAU;
+
+/// The length of the arrowhead, in pixels.
+const HEAD: f64 = 20.0;
+
+pub(crate) struct StepArrow {
+    lane: Arrow,
+    /// The fraction of the lane at which it was lost.
+    pub lost_at: Option<f64>,
+    label: MessageLabel,
+    label_at: Point,
+    is_forged: bool,
+}
+
+impl StepArrow {
+    /// Lays out the message of a run's step, and adds its head and its label to `taken`.
+    pub(super) fn new(
+        meta: &Meta,
+        frame: &Frame,
+        message: &StepMessage,
+        geometry: &Geometry,
+        fences: &Fences,
+        taken: &mut Vec<Rect>,
+    ) -> Self {
+        let StepMessage { from, to, is_forged, .. } = *message;
+        let lane = geometry.lane(from, to);
+        let lost_at = message.is_lost.then(|| match frame.nodes[to.index()].status {
+            _ if fences.is_cut(from, to) => fences.stop(from, to, &lane),
+            Status::Crashed => 0.92,
+            _ => 0.6,
+        });
+        let text = [if is_forged { "lie: " } else { "" }, &message.label].concat();
+        Self {
+            is_forged,
+            ..Self::along(lane, lost_at, &text, kind_color(meta, message.kind), geometry, taken)
+        }
+    }
+
+    /// Lays out a message on a lane, and adds its head and its label to `taken`.
+    pub(crate) fn along(
+        lane: Arrow,
+        lost_at: Option<f64>,
+        text: &str,
+        color: Color,
+        geometry: &Geometry,
+        taken: &mut Vec<Rect>,
+    ) -> Self {
+        let text = [if lost_at.is_some() { "lost: " } else { "" }, text].concat();
+        let label = MessageLabel::new(&text, color, geometry.text_size(), true);
+        let mut arrow = Self { lane, lost_at, label, label_at: Point::default(), is_forged: false };
+        // Both ends stay visible, or a short arrow would vanish under its label.
+        taken.extend([head_area(lane.at(arrow.end())).grown(4.0), head_area(lane.from)]);
+        let area = arrow.label.area(lane.at(arrow.end() / 2.0));
+        arrow.label_at = label_place(area, &lane, arrow.end() / 2.0, geometry, taken)
+            .unwrap_or_else(|| nearest_free(area, geometry, taken));
+        taken.push(arrow.label.area(arrow.label_at));
+        arrow
+    }
+
+    /// Returns the fraction of the lane at which the arrowhead or the cross has its centre.
+    fn end(&self) -> f64 {
+        self.lost_at.unwrap_or((1.0 - HEAD / 2.0 / self.lane.length().max(1.0)).max(0.5))
+    }
+
+    /// Draws the arrow, without the label.
+    pub(crate) fn line(&self) -> Shape {
+        let (color, covered) = (self.label.color, self.lane.part(0.0, self.end()));
+        let shaft = Shape::path(if self.is_forged { covered.zigzag() } else { covered.shaft() });
+        let nearest = self
+            .lane
+            .points()
+            .into_iter()
+            .min_by(|a, b| a.distance(self.label_at).total_cmp(&b.distance(self.label_at)));
+        let end = match self.lost_at {
+            Some(_) => cross().class("lost"),
+            None => arrowhead(HEAD, color).rotate(self.lane.direction(self.end()).to_degrees()),
+        };
+        Shape::group([
+            Shape::path(self.lane.shaft()).stroke(color, 2.0).dashes(&[2.0, 5.0]),
+            Shape::line(nearest.unwrap_or(covered.to), self.label_at).stroke(color, 1.0),
+            shaft.stroke(color, if self.is_forged { 3.5 } else { 5.0 }),
+            end.translate(covered.to),
+        ])
+    }
+
+    pub(crate) fn label(&self) -> Shape {
+        self.label.shape().translate(self.label_at)
+    }
+}
+
+/// Returns the centre of the nearest free place for an area. On a stage without one, the area is only kept inside.
+pub(super) fn nearest_free(area: Rect, geometry: &Geometry, taken: &[Rect]) -> Point {
+    let inside = |at: Point| {
+        let (x, y) = (area.w / 2.0 + 4.0, area.h / 2.0 + 4.0);
+        Point::new(clamp_or_low(at.x, x, geometry.w - x), clamp_or_low(at.y, y, geometry.h - y))
+    };
+    let around = |ring: u8| {
+        (0..24_u8).map(move |part| {
+            inside(area.center().towards(TAU * f64::from(part) / 24.0, f64::from(ring) * 6.0))
+        })
+    };
+    let is_free = |at: &Point| {
+        let moved = Rect::around(*at, area.w, area.h);
+        geometry.is_free(&moved) && !taken.iter().any(|other| other.overlaps(&moved))
+    };
+    (1..=50).flat_map(around).find(is_free).unwrap_or(inside(area.center()))
+}
