@@ -3,13 +3,20 @@
 use crate::state::{Scene, use_layout, use_run, use_scene};
 use crate::ui::hooks::use_element_size;
 use crate::ui::paint;
-use playground_core::view::figure::Figure;
+use playground_core::view::figure::{Figure, FigureBody};
 use playground_scene::figures;
 use std::rc::Rc;
 use yew::prelude::*;
 
 /// The height that the figures aim at on a narrow page, where their box takes its height from them. In CSS pixels.
 const NARROW_HEIGHT: f64 = 380.0;
+/// The same for figures under the topology.
+const STACKED_HEIGHT: f64 = 240.0;
+
+/// Returns whether the figures are only logs. These show no messages or partitions, so even a narrow page keeps the topology.
+pub fn needs_topology(figures: &[Figure]) -> bool {
+    figures.iter().all(|figure| matches!(figure.body, FigureBody::Logs(_)))
+}
 
 /// The figures of the current step, one under the other.
 #[component]
@@ -36,7 +43,8 @@ pub fn FigureList(FigureListProps { figures, scene, label }: &FigureListProps) -
     let is_narrow = use_layout().is_column();
     let size = use_element_size(&node);
     let drawn = size.map(|(width, height)| {
-        let height = if is_narrow { NARROW_HEIGHT } else { height };
+        let narrow_height = if needs_topology(figures) { STACKED_HEIGHT } else { NARROW_HEIGHT };
+        let height = if is_narrow { narrow_height } else { height };
         let canvas =
             figures::Canvas { width, height, meta: scene.meta, frame: &scene.frame }.shared_by(figures.len());
         figures.iter().map(|figure| render(figure, &canvas)).collect::<Html>()

@@ -4,7 +4,7 @@ use super::guide::LessonReturn;
 use crate::components::actions::Toolbar;
 use crate::components::charts::Chart;
 use crate::components::controls::Switches;
-use crate::components::figures::Figures;
+use crate::components::figures::{Figures, needs_topology};
 use crate::components::inspector::{OverviewFacts, OverviewPanels};
 use crate::components::large_cluster::{self, LargeCluster};
 use crate::components::narration::{Announcer, Finding, PhaseRibbon, StepSummary, variant_label};
@@ -100,8 +100,8 @@ fn StageBox() -> Html {
     let picture = shown_picture(layout.picture, !run.figures.is_empty());
     let has_room_for_both =
         !layout.is_narrow && !matches!(layout.panel, SidePanel::Tool(tool) if tool != Tool::Program);
-    let shows_topology =
-        picture == MainPicture::Topology || picture == MainPicture::Figure && has_room_for_both;
+    let shows_topology = picture == MainPicture::Topology
+        || picture == MainPicture::Figure && (has_room_for_both || needs_topology(&run.figures));
     html! {
         <div class="stage-box" id={STAGE_ID} tabindex="-1">
             if !shows_topology {
