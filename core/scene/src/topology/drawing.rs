@@ -14,6 +14,9 @@ use playground_core::protocol::Meta;
 use playground_core::view::{Annotations, FlightFrame, Frame};
 use std::rc::Rc;
 
+/// The most messages among which each broadcast has its own label.
+const UNCROWDED_MAX: usize = 6;
+
 /// The positions of everything in one frame.
 pub struct Drawing {
     /// The positions of the nodes.
@@ -60,17 +63,14 @@ impl Drawing {
             let name = meta.messages.get(usize::from(flight.kind)).map_or("message", |kind| kind.name);
             let text = qualified(annotations.message_labels.get(index).map_or(name, String::as_str), flight);
             let label = MessageLabel::new(&text, color, geometry.text_size(), false);
-            let is_sibling =
-                |other: &Flight| other.label == label && frame.flights[other.index].from == flight.from;
+            let is_new = flight.sent_step == frame.step;
+            // Among many messages, the older ones with equal words share a label too.
+            let is_crowded = frame.flights.len() > UNCROWDED_MAX && !is_new;
+            let is_sibling = |other: &Flight| {
+                other.label == label && (is_crowded || frame.flights[other.index].from == flight.from)
+            };
             let broadcast = flights.iter().position(is_sibling).unwrap_or(flights.len());
-            flights.push(Flight {
-                index,
-                route,
-                label,
-                broadcast,
-                is_new: flight.sent_step == frame.step,
-                is_forged: flight.forged,
-            });
+            flights.push(Flight { index, route, label, broadcast, is_new, is_forged: flight.forged });
         }
         dots.extend(bundles.iter().map(|bundle| Dot {
             route: bundle.route(frame.flights[bundle.first].from, &geometry),
@@ -159,7 +159,7 @@ pub(super) struct Flight {
     pub index: usize,
     pub route: Route,
     pub label: MessageLabel,
-    /// The position of the first flight with the same sender and label. Only one of those shows it.
+    /// The position of the first flight of those that share one label.
     pub broadcast: usize,
     /// Whether the current step sent it.
     pub is_new: bool,

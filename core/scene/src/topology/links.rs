@@ -14,9 +14,7 @@ pub(super) fn draw_links(view: &View<'_>) -> Shape {
     let mut parts = Vec::new();
     for (from, to) in &view.annotations.links {
         let line = geometry.link(*from, *to);
-        parts.push(
-            Shape::path(line.shaft() + &line.head(12.0)).stroke(Color::Hairline, 6.0).class("successor"),
-        );
+        parts.push(Shape::path(line.shaft()).stroke(Color::Hairline, 6.0).class("fixed-link"));
     }
     let count = if geometry.spots.len() <= LINKED_NODES_MAX { geometry.spots.len() } else { 0 };
     for (a, b) in (0..count).flat_map(|b| (0..b).map(move |a| (NodeId::at(a), NodeId::at(b)))) {

@@ -26,13 +26,13 @@ pub(super) fn draw_lanes(view: &View<'_>) -> Shape {
     decoration("message-lanes", shown.map(lane))
 }
 
-/// Draws the shafts. Those that earlier steps have sent recede. Without poses they are empty, for the page to fill.
+/// Draws the shafts. Without poses they are empty, for the page to fill.
 pub(super) fn draw_shafts(view: &View<'_>, poses: &[Pose]) -> Shape {
     let shafts = view.drawing.flights.iter().enumerate().map(|(index, flight)| {
-        let (width, opacity) = if flight.is_new { (3.0, 1.0) } else { (2.0, 0.55) };
+        let width = if flight.is_new { 3.0 } else { 2.0 };
         Shape::path(poses.get(index).map_or("", |pose| &pose.shaft))
             .stroke(flight.label.color, width)
-            .opacity(opacity)
+            .opacity(opacity(view, flight))
             .key(flight.route.id.0)
     });
     decoration("shafts", shafts)
@@ -56,7 +56,9 @@ fn draw_flight(view: &View<'_>, flight: &Flight, pose: Option<&Pose>, is_tab_sto
         if is_selected { ring.stroke(Color::Accent, 2.5) } else { ring },
     ]);
     let mut parts = vec![
-        arrowhead(HEAD, flight.label.color).rotate(pose.map_or(0.0, |pose| pose.angle)),
+        arrowhead(HEAD, flight.label.color)
+            .opacity(opacity(view, flight).sqrt())
+            .rotate(pose.map_or(0.0, |pose| pose.angle)),
         button(
             target,
             labels::describe_flight(view, &view.frame.flights[flight.index]),
@@ -72,4 +74,13 @@ fn draw_flight(view: &View<'_>, flight: &Flight, pose: Option<&Pose>, is_tab_sto
         .key(flight.route.id.0)
         .class(if is_selected { "flight is-selected" } else { "flight" })
         .translate(pose.map_or(ORIGIN, |pose| pose.at))
+}
+
+/// Returns the opacity of an arrow. Those that earlier steps have sent recede, and among many more so.
+fn opacity(view: &View<'_>, flight: &Flight) -> f64 {
+    match view.drawing.flights.len() {
+        _ if flight.is_new => 1.0,
+        0..=LANES_MAX => 0.55,
+        _ => 0.25,
+    }
 }

@@ -1,4 +1,4 @@
-//! The symbols that the topology shares with its legend, recordings, the measures and the help. Each lies around the origin.
+//! The symbols that the topology shares with its legend, recordings and the help. Each lies around the origin.
 
 use super::ORIGIN;
 use crate::geometry::{Point, Rect};

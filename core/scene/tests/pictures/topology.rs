@@ -155,9 +155,9 @@ fn counts_are_named_and_a_broadcast_is_labelled_once() {
     let picture = draw(&mut *scenario_at("pbft", Some("normal-request"), 17), FULL, Placement::Ring, 0.0);
     assert_eq!(
         words(&picture, "node-counter")[..4],
-        ["commits 1 of 3", "prepares 1 of 2", "commits 1 of 3", "commits 1 of 3"]
+        ["commits 2 of 3", "commits 1 of 3", "commits 2 of 3", "commits 2 of 3"]
     );
-    assert_eq!((with_class(&picture.shapes, "flight").len(), words(&picture, "flight").len()), (9, 3));
+    assert_eq!((with_class(&picture.shapes, "flight").len(), words(&picture, "flight").len()), (9, 1));
 }
 
 #[test]

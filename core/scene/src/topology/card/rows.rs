@@ -142,7 +142,15 @@ impl Card<'_> {
             Kind::Value => self.text(at, font, text).class("node-value"),
             Kind::CountedFor => self.text(at, font, text).class("counted-for"),
             Kind::Timer => {
-                self.text(Point::new(0.0, at.y - 1.5), font, text).opacity(0.8).class("timer-name")
+                const CLOCK: &str = "M-4 0A4 4 0 1 0 4 0A4 4 0 1 0-4 0M0-2.5V0H2";
+                let (has_clock, y) = (font.width(text) + 13.0 < width, at.y - 1.5);
+                let clock = Shape::path(CLOCK)
+                    .stroke(self.ink(), 1.2)
+                    .translate(Point::new(-font.width(text) / 2.0 - 2.0, y));
+                let name = self.text(Point::new(if has_clock { 6.0 } else { 0.0 }, y), font, text);
+                Shape::group(has_clock.then_some(clock).into_iter().chain([name]))
+                    .opacity(0.8)
+                    .class("timer-name")
             }
             Kind::Belief if self.is_marked => {
                 Shape::group([ground(plate, Color::Danger), label.fill(Color::OnDanger)]).class("node-belief")

@@ -42,13 +42,14 @@ pub(super) fn arrange(roster: &Roster, placement: Placement, w: f64, h: f64) -> 
     let (preferred, fallbacks) = cluster.plans();
     let mut best = (0.0, vec![]);
     for (index, size) in CardSize::ALL.into_iter().enumerate() {
-        // Another plan is worth it to keep a row of text, but not for larger text.
-        let fallbacks = if index >= CardSize::SMALLEST_FULL { fallbacks } else { &[] };
+        // Another plan or a tight gap is worth it to keep a row of text, but not for larger text.
+        let (fallbacks, quiet_weight) =
+            if index >= CardSize::SMALLEST_FULL { (fallbacks, 3.5) } else { (&[][..], 1.25) };
         best.0 = f64::NEG_INFINITY;
         for plans in [preferred, fallbacks] {
             for plan in plans {
                 let spots = cluster.place(*plan, size, stage);
-                let gap = cluster.least_gap(*plan, &spots);
+                let gap = cluster.least_gap(*plan, &spots, quiet_weight);
                 if gap > best.0 {
                     best = (gap, spots);
                 }
@@ -167,15 +168,18 @@ impl<'a> Cluster<'a> {
         spots
     }
 
-    /// Returns the least gap between two cards. A gap counts more where few messages cross it, so that it may be narrower.
-    fn least_gap(&self, plan: Plan, spots: &[Spot]) -> f64 {
+    /// Returns the least gap between two cards. A gap that few messages cross is multiplied by `quiet_weight`, so it may be narrower.
+    fn least_gap(&self, plan: Plan, spots: &[Spot], quiet_weight: f64) -> f64 {
         let is_tiered = matches!(plan, Plan::Rows | Plan::Columns) && !self.is_line && self.tiers.len() > 1;
         let mut least = f64::INFINITY;
         for (index, a) in spots.iter().enumerate() {
             for (b, member) in spots[..index].iter().zip(&self.roster.members) {
-                let is_quiet =
-                    *member == self.roster.members[index] && (is_tiered || a.kind == MemberKind::Client);
-                least = least.min(a.outer().gap(&b.outer()) * if is_quiet { 2.0 } else { 1.0 });
+                let is_quiet = if *member == self.roster.members[index] {
+                    is_tiered || a.kind == MemberKind::Client
+                } else {
+                    plan == Plan::RingAndCorners
+                };
+                least = least.min(a.outer().gap(&b.outer()) * if is_quiet { quiet_weight } else { 1.0 });
             }
         }
         least

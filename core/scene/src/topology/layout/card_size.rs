@@ -21,12 +21,12 @@ const ROW: f64 = 1.3;
 impl CardSize {
     /// All sizes, from the largest. Text shrinks first, then rows are left out, and at last the name.
     pub(super) const ALL: [Self; 19] = [
-        Self::with_rows(20.0, 3, 90.0),
-        Self::with_rows(18.0, 3, 80.0),
-        Self::with_rows(16.0, 3, 68.0),
-        Self::with_rows(15.0, 3, 60.0),
-        Self::with_rows(14.0, 3, 50.0),
-        Self::with_rows(13.0, 3, 40.0),
+        Self::with_rows(20.0, 3, 130.0),
+        Self::with_rows(18.0, 3, 112.0),
+        Self::with_rows(16.0, 3, 94.0),
+        Self::with_rows(15.0, 3, 80.0),
+        Self::with_rows(14.0, 3, 62.0),
+        Self::with_rows(13.0, 3, 44.0),
         Self::with_rows(12.0, 3, 22.0),
         Self::with_rows(12.0, 2, 14.0),
         Self::with_rows(12.0, 1, 14.0),

@@ -11,8 +11,8 @@ const BENDS: [f64; 13] =
     [9.0, 24.0, -16.0, 44.0, -34.0, 66.0, -55.0, 90.0, -78.0, 118.0, -104.0, 150.0, -134.0];
 /// The gap between a lane and a card, in pixels.
 const GAP: f64 = 4.0;
-/// A shorter lane bends further to get this length, in pixels, so that its direction can be seen.
-const LENGTH_MIN: f64 = 34.0;
+/// A shorter lane bends further to get this length, in pixels, so that its direction can be seen. An arc needs more.
+const LENGTH_MIN: f64 = 30.0;
 /// The number of segments at whose ends a lane is tested for obstacles.
 const SAMPLES: u8 = 24;
 
@@ -41,7 +41,14 @@ impl Geometry {
     fn routed(&self, from: NodeId, to: NodeId) -> (f64, Arrow) {
         match self.lanes.get(from.index() * self.spots.len() + to.index()) {
             Some(cached) => *cached.get_or_init(|| self.best(from, to, &BENDS)),
-            None => (BENDS[0] / 2.0, self.bent(from, to, BENDS[0] / 2.0)),
+            None => {
+                // Neighbours on a crowded ring have no room between them, so their lane swings towards the centre.
+                let [a, b] = [from, to].map(|id| self.spots[id.index()].center);
+                let inwards = (a.angle_to(b) - a.angle_to(self.center())).sin().signum();
+                let bend = BENDS[0] / 2.0
+                    + if a.distance(b) < 3.0 * LENGTH_MIN { inwards * LENGTH_MIN } else { 0.0 };
+                (bend, self.bent(from, to, bend))
+            }
         }
     }
 
@@ -50,7 +57,7 @@ impl Geometry {
         let mut best = (f64::INFINITY, bends[0]);
         for bend in bends {
             let lane = self.bent(from, to, *bend);
-            let cost = self.obstacle_cost(&lane) + (LENGTH_MIN - lane.length()).max(0.0);
+            let cost = self.obstacle_cost(&lane) + (LENGTH_MIN + bend.abs() / 2.0 - lane.length()).max(0.0);
             if cost < best.0 {
                 best = (cost, *bend);
             }

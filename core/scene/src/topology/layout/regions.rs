@@ -18,7 +18,13 @@ impl Regions {
     /// Returns the regions of nodes with their sides: two half planes if that is possible, and else a cell around each node.
     pub(super) fn of(nodes: &[(Spot, usize)]) -> Self {
         Self::straight(nodes).unwrap_or_else(|| {
-            Self(nodes.iter().map(|(spot, side)| (spot.outer().center(), *side)).collect())
+            Self(
+                nodes
+                    .iter()
+                    .map(|(spot, side)| (spot.outer().center(), *side))
+                    .chain(middle_site(nodes))
+                    .collect(),
+            )
         })
     }
 
@@ -59,6 +65,16 @@ impl Regions {
             (*side, self.0.iter().fold(stage.to_vec(), |cell, other| clip(&cell, *site, *other)))
         })
     }
+}
+
+/// Gives the empty middle of a ring to the largest side, so that its messages cross no fence there.
+fn middle_site(nodes: &[(Spot, usize)]) -> Option<(Point, usize)> {
+    let middle = nodes.iter().map(|(spot, _)| spot.card()).reduce(|all, card| all.union(&card))?.center();
+    let sides = || nodes.iter().map(|(_, side)| *side);
+    let largest = sides().max_by_key(|side| sides().filter(|other| other == side).count())?;
+    let has_room =
+        nodes.iter().all(|(spot, side)| *side == largest || spot.center.distance(middle) > spot.size.w);
+    has_room.then_some((middle, largest))
 }
 
 /// Cuts off the part of a cell that is nearer to another site (Sutherland–Hodgman).
