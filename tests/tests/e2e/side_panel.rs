@@ -1,6 +1,8 @@
 //! The main view with nothing unfolded: a large stage, and one side panel.
 
-use crate::steps::{at_step, axe, choose, click_text, from_header, open_panel, place, ready, step};
+use crate::steps::{
+    at_step, axe, choose, click_text, figure_lines, from_header, open_panel, place, ready, step,
+};
 use anyhow::Result;
 use playground_tests::{Page, Visit};
 
@@ -15,8 +17,9 @@ fn the_nodes_fill_a_large_stage_but_for_a_margin_and_move_only_for_a_tool() {
         Visit::wide().plain().still().sized(width, height).run("side-panel", "#raft", |page| {
             ready(page)?;
             assert_eq!(step(page)?, 0);
-            let [x, y, w, h] = place(page, ".stage-figure")?;
+            let [.., w, h] = place(page, ".picture")?;
             assert!(w * h >= f64::from(width * height) * share, "{w}×{h} of {width}×{height}");
+            let [x, y, w, h] = place(page, ".stage-figure")?;
             let [left, top, across, down] = place(page, ".nodes")?;
             let margins = [left - x, top - y, x + w - left - across, y + h - top - down];
             assert!(margins.iter().all(|margin| (12.0..64.0).contains(margin)), "{margins:?}");
@@ -80,7 +83,7 @@ fn a_phone_has_the_caption_under_the_picture_and_its_terms_explain_themselves() 
 fn next_tells_once_what_two_servers_do() {
     Visit::wide().plain().still().run("next-once", "", |page| {
         ready(page)?;
-        assert_eq!(page.text(".square.is-doomed text")?, "x=7");
+        assert!(figure_lines(page)?[0].contains("x ← 7 (term 1, conflicts"));
         page.click(".playback-buttons .next")?;
         at_step(page, 176)?;
         assert!(page.text(".why-sentence")?.ends_with("Similarly for n2."));

@@ -1,6 +1,6 @@
 //! The shape of the page: widths, room, themes, motion, accessibility.
 
-use crate::steps::{at_step, axe, choose, place, ready};
+use crate::steps::{at_step, axe, choose, figure_lines, place, ready};
 use anyhow::{Result, ensure};
 use playground_tests::{Page, Visit};
 
@@ -96,7 +96,7 @@ fn a_phone_on_its_side_keeps_the_stage_and_play_in_sight() {
     });
 }
 
-/// The middles of the discs whose names begin with a letter, from top to bottom of the screen.
+/// The middles of the cards whose names begin with a letter, from top to bottom of the screen.
 fn heights(page: &Page, letter: &str) -> Result<Vec<f64>> {
     let script = "return [...document.querySelectorAll('.node')] \
         .filter(e => e.querySelector('.node-name').textContent.startsWith(arguments[0])) \
@@ -129,7 +129,7 @@ fn bands_stand_apart_so_that_messages_flow_down() {
 fn a_phone_shows_logs_and_roles_and_keeps_the_buttons_off_the_stage() {
     Visit::phone().still().run("phone-truth", "", |page| {
         ready(page)?;
-        assert_eq!(page.count(".node .log")?, 5);
+        assert_eq!(figure_lines(page)?.len(), 5);
         assert!(page.count(".node .role")? >= 5, "each server says its role");
         page.tap("[data-lit=n2] > [role=button]")?;
         page.wait_for(".toolbar")?;
@@ -147,13 +147,13 @@ fn the_stage_is_the_page() {
         for (width, height, least) in [(1366, 657, 0.45), (1440, 900, 0.6)] {
             page.become_viewer(&Visit::wide().still().sized(width, height))?;
             page.wait_until(&format!("return innerWidth === {width}"))?;
-            // The figure alone, without its legend.
-            let [.., w, h] = place(page, ".stage-figure")?;
+            // The topology and the figure, with their row of actions.
+            let [.., w, h] = place(page, ".picture")?;
             let share = w * h / f64::from(width * height);
             assert!(share >= least, "the stage has {share:.3} of a screen of {width}×{height}");
         }
         let [_, top, ..] = place(page, ".stage-box")?;
-        assert!(top <= 44.0, "{top} px over the stage");
+        assert!(top <= 88.0, "the header and the phases take {top} px");
         page.click("[data-lit=n0] > [role=button]")?;
         page.wait_for(".inspected")?;
         let [x, _, w, _] = place(page, ".stage-box")?;

@@ -136,3 +136,9 @@ pub(crate) fn axe(page: &Page) -> Result<()> {
     ensure!(broken.is_empty(), "accessibility: {broken:#?}");
     Ok(())
 }
+
+/// Returns the lines of the figures' text equivalent.
+pub(crate) fn figure_lines(page: &Page) -> Result<Vec<String>> {
+    page.wait_for(".figures .drawing > *")?;
+    texts(page, "return [...document.querySelectorAll('.figures .hidden li')].map(e => e.textContent)")
+}

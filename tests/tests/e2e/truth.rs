@@ -1,6 +1,6 @@
 //! The page never contradicts the run: at every looked-at step what is read, heard and drawn of a node is one thing.
 
-use crate::steps::{at_step, press_until, ready, step, texts};
+use crate::steps::{at_step, figure_lines, press_until, ready, step, texts};
 use anyhow::{Context, Result};
 use playground_tests::{Page, Visit};
 
@@ -49,14 +49,14 @@ fn label_role_and_style_agree_all_through_the_first_story() {
 fn entries_are_read_by_their_values_and_terms_are_small_print() {
     Visit::wide().still().run("values", "", |page| {
         ready(page)?;
-        let read = |what: &str| {
-            texts(page, &format!("return [...document.querySelectorAll('{what}')].map(e => e.textContent)"))
-        };
         // c1 gave x = 7 to the leader that is cut off with one follower.
-        assert_eq!(read(".square.is-doomed text")?, ["x=7", "x=7"]);
-        let logs = read("[data-lit=n2] .log text")?;
-        // The new leader's no-op writes nothing.
-        assert_eq!(logs, ["", "1", "x=1", "", "3", "x=9"]);
+        let logs = figure_lines(page)?;
+        let conflicts = logs.iter().map(|log| log.contains("x ← 7 (term 1, conflicts"));
+        assert_eq!(Vec::from_iter(conflicts), [true, true, false, false, false]);
+        assert!(
+            logs[2].contains("index 3 no-op (term 3, committed); index 4 x ← 9 (term 3, committed)"),
+            "{logs:?}"
+        );
         page.screenshot("values")
     });
 }
@@ -89,14 +89,10 @@ fn a_broken_property_is_said_where_it_breaks() {
         page.wait_until("return document.querySelector('h1').textContent.includes('Faulty variant')")?;
         press_until(page, "Shift+ArrowRight", "return !!document.querySelector('.finding.broken')")?;
         assert!(page.text(".finding")?.contains(&format!("is violated at step {}", step(page)?)));
-        // The witness has crashed; the picture still shows that its second entry was committed, and the new leader's not.
-        let states = |node: u8| {
-            format!(
-                "return [...document.querySelectorAll('[data-lit=n{node}] .square')].map(e => e.classList[1])"
-            )
-        };
-        assert_eq!(texts(page, &states(0))?[..2], ["is-unaware", "is-unaware"]);
-        assert_eq!(texts(page, &states(4))?[1], "is-uncommitted");
+        // The witness has crashed; the figure still shows the entry that it committed.
+        let logs = figure_lines(page)?;
+        assert!(logs[0].contains("crashed") && logs[0].contains("index 2"), "{logs:?}");
+        assert_eq!(page.count(".figures .conclusion.harmful")?, 1);
         assert_eq!(page.count(".finding .verdict-icon.broken")?, 1);
         let broken = step(page)?;
         page.key("ArrowRight")?;
