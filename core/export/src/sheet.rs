@@ -18,6 +18,8 @@ const MARGIN: f64 = 20.0;
 const GAP: f64 = 12.0;
 /// The least height that the drawings are given, in pixels. Wider ones get half their width.
 const HEIGHT_MIN: f64 = 400.0;
+/// The height that is added for a strip of logs under a figure.
+const STRIP_HEIGHT: f64 = 130.0;
 
 const HEADING_FONT: Font = Font::new(20.0).bold();
 const SENTENCE_FONT: Font = Font::new(15.0);
@@ -75,7 +77,8 @@ impl Sheets {
             rows.extend(charts);
         }
         for figure in &own {
-            rows.push(figures::with_captions(figure, &canvas.shared_by(own.len())));
+            let height = canvas.height + if figure.strip.is_some() { STRIP_HEIGHT } else { 0.0 };
+            rows.push(figures::with_captions(figure, &Canvas { height, ..canvas }.shared_by(own.len())));
             words.extend([" ", &figure.conclusion]);
         }
         Sheet { rows, footer, words }
