@@ -58,8 +58,15 @@ impl Cluster<'_> {
         let (term, before) = (s.disk.current_term, self.before(id));
         let of_term =
             |what, set, term: Term, tone| count(what, s.config, set, &StepSubject::new("term", term), tone);
-        let of_index = |config, index| {
-            count("copies", config, copies(s, index), &StepSubject::new("index", index), Tone::B)
+        let of_index = |config: Config, index| {
+            // After “old” or “new”, only the shorter word fits a card.
+            count(
+                if config.is_joint() { "acks" } else { "copies" },
+                config,
+                copies(s, index),
+                &StepSubject::new("index", index),
+                Tone::B,
+            )
         };
         match &s.role {
             Role::Follower => return vec![],
