@@ -50,7 +50,7 @@ pub fn FigureList(FigureListProps { figures, scene, label }: &FigureListProps) -
         figures.iter().map(|figure| render(figure, &canvas)).collect::<Html>()
     });
     html! {
-        <section class="figures" ref={node} tabindex="0" aria-label={label}>{ drawn }</section>
+        <section class={classes!("figures", needs_topology(figures).then_some("only-logs"))} ref={node} tabindex="0" aria-label={label}>{ drawn }</section>
     }
 }
 
