@@ -92,8 +92,6 @@ pub mod protocols;
 pub mod registry;
 
 pub use analysis::{chaos, compare, drawing, replay, search, sweep, workload};
-#[doc(hidden)]
-pub use playground_engine::internal::compact;
 pub use playground_engine::{
     action, ctx, fingerprint, history, id, kernel, lie, linearizability, measure, nodes, param, prelude,
     protocol, recipe, rule, scenario, session, time, timeline, toolkit, tour, trace, value, view, world,

@@ -5,7 +5,6 @@
 
 use crate::values::{self, Labelled};
 use playground_core::action::Command;
-use playground_core::compact::CompactSort;
 use playground_core::id::NodeId;
 use playground_core::protocol::{AT, ArgSpec, Member, OperationSpec, TO};
 use playground_core::session::{Forecast, Session};
@@ -76,9 +75,7 @@ impl Draft<'_> {
             (_, "expected") => {
                 let key = self.key(index);
                 let mut servers: Vec<_> = self.servers().collect();
-                servers.compact_sort_by_key(|server| {
-                    (server.status != Status::Up, server.view.rank != Rank::Leads)
-                });
+                servers.sort_by_key(|server| (server.status != Status::Up, server.view.rank != Rank::Leads));
                 servers.iter().find_map(|server| arg.read(&values::find(server, "value", key.as_deref())?))
             }
             ("turn", "server") => {

@@ -95,7 +95,6 @@ pub mod script {
 /// What the project's other crates need besides the public API. It may change in any release.
 #[doc(hidden)]
 pub mod internal {
-    pub use crate::base::compact;
     pub use crate::base::duration::{duration_us, time_text};
     pub use crate::base::protocol_names::{
         PROGRAM_NAMES, PROGRAM_PREFIX, PROTOCOL_NAMES, is_built_in_program,

@@ -5,7 +5,6 @@
 use crate::playback::speed::Speed;
 use crate::ui::theme::Theme;
 use js_sys::Array;
-use playground_core::compact::parse_decimal;
 use playground_course::lesson::StudentId;
 use playground_maelstrom::check::Verdict;
 use playground_service::address::parse_step;
@@ -160,7 +159,7 @@ impl Query {
                 self.never_autoplays = !self.autoplay;
             }
             "speed" => {
-                let speed = parse_decimal(value).filter(|speed| Speed::CLOCK_RANGE.contains(speed));
+                let speed = value.parse().ok().filter(|speed| Speed::CLOCK_RANGE.contains(speed));
                 self.speed = Some(speed.ok_or("0.001 to 16")?);
             }
             "load" => self.load_on_click = flag("auto", "click").ok_or("auto, click")?,

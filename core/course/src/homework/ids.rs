@@ -5,7 +5,6 @@
 use super::input::{Choice, Column, Purpose, Refusal, column_name, find_column, listed};
 use super::list::{AnswerList, Submission, by_student};
 use crate::lesson::StudentId;
-use playground_core::compact::parse_decimal;
 use std::collections::{BTreeMap, HashMap};
 
 /// Returns the id of each submission, or why it has none, and notes the column in the list.
@@ -75,7 +74,7 @@ fn id_in(submission: &Submission, column: usize) -> Option<StudentId> {
 pub(super) fn in_cell(cell: &str) -> Option<StudentId> {
     let cell = cell.trim_start_matches(['\'', '=']).trim_matches('"');
     // A long number that was shortened to `2.02412E+11` is nobody's id.
-    let is_rounded = cell.to_lowercase().contains("e+") && parse_decimal(&cell.replace(',', ".")).is_some();
+    let is_rounded = cell.to_lowercase().contains("e+") && cell.replace(',', ".").parse::<f64>().is_ok();
     let number = cell.trim_end_matches(".0").trim_end_matches(",0").replace(',', "");
     let id = if number.bytes().all(|byte| byte.is_ascii_digit()) { &number } else { cell };
     StudentId::parse(id).ok().filter(|_| !is_rounded && cell != "anonymous")

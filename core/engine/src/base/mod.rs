@@ -2,7 +2,6 @@
 
 pub mod action;
 pub(crate) mod choice;
-pub mod compact;
 pub(crate) mod duration;
 pub mod fingerprint;
 pub mod id;

@@ -3,7 +3,6 @@
 use super::DEPTH_MAX;
 use super::scan::{Scanner, Unreadable};
 use super::value::Value;
-use crate::base::compact::parse_decimal;
 
 impl Scanner<'_> {
     pub(super) fn skip_json_blanks(&mut self) {
@@ -88,7 +87,11 @@ fn atom(word: &str) -> Option<Value> {
         "false" => Value::Bool(false),
         _ => match word.parse() {
             Ok(number) => Value::Int(number),
-            Err(_) => parse_decimal(word).map(|_| Value::Number(word.into()))?,
+            Err(_) => word
+                .parse::<f64>()
+                .ok()
+                .filter(|number| number.is_finite())
+                .map(|_| Value::Number(word.into()))?,
         },
     })
 }

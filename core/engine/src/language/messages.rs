@@ -4,7 +4,6 @@ use super::ScriptError;
 use super::resolve::Resolver;
 use super::selector::{Cast, Selector};
 use super::words::{ARROWS, Place, Words};
-use crate::base::compact::CompactSort;
 use crate::base::id::MessageId;
 use crate::base::suggest::did_you_mean;
 use crate::kernel::Flight;
@@ -115,7 +114,7 @@ impl Messages {
                 flights.filter(fits).map(|(_, flight)| flight.id).collect()
             }
         };
-        found.compact_sort_by_key(|id| id.0);
+        found.sort_unstable_by_key(|id| id.0);
         if !self.is_all {
             found = found.into_iter().skip(self.nth).take(1).collect();
         }

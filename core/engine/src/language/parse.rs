@@ -8,7 +8,6 @@ use super::operations::{args, operation, verb};
 use super::selector::{Cast, Selector};
 use super::statement::{Line, MessageVerb, Moment, NodeVerb, Shown, Statement, Stop, TimerName};
 use super::words::{Words, is_among, quoted};
-use crate::base::compact::parse_decimal;
 use crate::base::id::NodeId;
 use crate::base::suggest::{did_you_mean, nearest, suggestion};
 use crate::run::meta::Meta;
@@ -215,7 +214,7 @@ impl Parser {
     }
 
     fn until(&self, words: &mut Words<'_>) -> Read<Statement> {
-        if parse_decimal(words.peek()).is_some() && words.peek_at(1).is_empty() {
+        if words.peek().parse::<f64>().is_ok() && words.peek_at(1).is_empty() {
             return Err(words.no_time(&[]));
         }
         // `at most` also counts nodes.

@@ -2,7 +2,6 @@
 
 use super::World;
 use crate::base::action::Command;
-use crate::base::compact::CompactSort;
 use crate::base::id::{MessageId, NodeId};
 use crate::kernel::trace::Trigger;
 use crate::kernel::{Flight, Kernel};
@@ -196,7 +195,7 @@ fn update_flights<'a>(
 ) -> (Vec<MessageId>, Vec<(u32, &'a Flight)>) {
     let before = std::mem::replace(in_flight, kernel.flights().map(|(_, flight)| flight.id).collect());
     let mut sent: Vec<_> = kernel.flights().filter(|(_, flight)| !before.contains(&flight.id)).collect();
-    sent.compact_sort_by_key(|(_, flight)| flight.id);
+    sent.sort_unstable_by_key(|(_, flight)| flight.id);
     (before.difference(in_flight).copied().collect(), sent)
 }
 

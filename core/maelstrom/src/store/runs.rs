@@ -1,7 +1,6 @@
 //! Finds the runs among paths, without reading a file.
 
 use super::folder::{HISTORY_EDN, HISTORY_TXT, JOURNAL, LOG, NODE_LOGS, RESULTS, TEST};
-use playground_engine::internal::compact::CompactSort;
 use playground_recording::file::SUFFIX;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -33,7 +32,7 @@ pub fn runs<'a>(paths: impl IntoIterator<Item = &'a str>) -> Vec<Run> {
         files.retain(|path, _| !matches!(split(path).1, "latest" | "current"));
     }
     let mut runs: Vec<_> = files.into_iter().map(|(path, files)| Run { path: path.into(), files }).collect();
-    runs.compact_sort_by_key(|run| start_ms(split(&run.path).1));
+    runs.sort_by_key(|run| start_ms(split(&run.path).1));
     runs.reverse();
     runs
 }

@@ -9,7 +9,7 @@ mod records;
 mod tests;
 mod write;
 
-pub use read::{is_recording, may_be_recording, read};
+pub use read::{is_recording, read};
 pub use write::write;
 
 use std::fmt;

@@ -24,11 +24,6 @@ pub fn is_recording(bytes: &[u8]) -> bool {
     Lines::new(bytes).version().is_ok()
 }
 
-/// Returns whether a file is compressed, or else begins like a recording. Unlike [`is_recording`], it links no decompressor.
-pub fn may_be_recording(bytes: &[u8]) -> bool {
-    bytes.starts_with(GZIP_MAGIC) || Lines::of(Box::new(bytes)).version().is_ok()
-}
-
 fn read_lines(lines: &mut Lines<'_>) -> Result<Recording, String> {
     let version = lines.version()?;
     if version > VERSION {
@@ -68,10 +63,6 @@ impl<'a> Lines<'a> {
         } else {
             Box::new(bytes)
         };
-        Self::of(input)
-    }
-
-    fn of(input: Box<dyn BufRead + 'a>) -> Self {
         Self { input, line: vec![], number: 0, bytes_read: 0 }
     }
 

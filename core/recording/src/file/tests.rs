@@ -1,4 +1,4 @@
-use super::{LINE_BYTES_MAX, RECORDS_MAX, is_recording, may_be_recording, read, write};
+use super::{LINE_BYTES_MAX, RECORDS_MAX, is_recording, read, write};
 use crate::{Delivery, Ending, EndpointId, FaultKind, LossCause, Outcome, Recording};
 use flate2::read::GzDecoder;
 
@@ -56,7 +56,7 @@ fn a_body_with_line_breaks_stays_on_its_line() {
 #[test]
 fn text_that_was_saved_on_windows_opens() {
     let text = format!("\u{feff}{}", unzipped(VERSION_1).replace('\n', "\r\n\r\n"));
-    assert!(is_recording(text.as_bytes()) && may_be_recording(text.as_bytes()));
+    assert!(is_recording(text.as_bytes()));
     assert_eq!(read(text.as_bytes()), read(VERSION_1));
 }
 
@@ -79,7 +79,7 @@ fn a_wrong_checksum_is_refused() {
 
 #[test]
 fn other_files_and_versions_are_refused() {
-    assert!(!is_recording(b"{:type :invoke}") && !may_be_recording(b"{:type :invoke}"));
+    assert!(!is_recording(b"{:type :invoke}"));
     assert_eq!(
         error(""),
         r#"line 1: expected a recording, which begins with {"format":"quorum-recording","version":1}"#

@@ -1,7 +1,5 @@
 //! A counter holds the sum of the updates that took effect, and of any of those that may have.
 
-use playground_engine::internal::compact::CompactSort;
-
 /// The most ranges that one computation visits. Small deltas need one each, but the general problem is NP-complete.
 const RANGES_VISITED_MAX: usize = 1 << 22;
 
@@ -14,7 +12,7 @@ impl Sums {
     pub fn new(base: i128, deltas: impl IntoIterator<Item = i64>) -> Option<Self> {
         let mut deltas = Vec::from_iter(deltas.into_iter().map(i128::from));
         // Small deltas close the gaps that large ones would open.
-        deltas.compact_sort_by_key(|delta| delta.abs());
+        deltas.sort_unstable_by_key(|delta| delta.abs());
         let (mut sums, mut visited) = (Self(vec![(base, base)]), 0);
         for delta in deltas {
             visited += sums.0.len();

@@ -4,7 +4,6 @@
 
 use crate::components::course::BuiltInLesson;
 use crate::protocols::Listing;
-use playground_core::compact::CompactSort;
 use playground_core::scenario::Scenario;
 use std::cmp::Reverse;
 use std::sync::LazyLock;
@@ -175,7 +174,7 @@ impl Text {
 /// Returns the items with a score above 0, highest first. Equal scores keep their order.
 fn ranked<T>(scored: impl Iterator<Item = (u32, T)>) -> Vec<T> {
     let mut found: Vec<_> = scored.filter(|(score, _)| *score > 0).collect();
-    found.compact_sort_by_key(|(score, _)| Reverse(*score));
+    found.sort_by_key(|(score, _)| Reverse(*score));
     found.into_iter().map(|(_, item)| item).collect()
 }
 

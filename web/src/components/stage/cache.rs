@@ -131,6 +131,6 @@ fn receiver(frame: &Frame, message: MessageId) -> Option<NodeId> {
 fn text_scale(element: &Element) -> f64 {
     let style = dom::window().get_computed_style(element).ok().flatten();
     let size = style.and_then(|style| style.get_property_value("font-size").ok());
-    let size = size.map(|size| js_sys::parse_float(&size));
+    let size = size.and_then(|size| size.strip_suffix("px")?.parse::<f64>().ok());
     size.filter(|size| *size > 0.0).map_or(1.0, |size| (size / FONT.size).clamp(0.5, 3.0))
 }

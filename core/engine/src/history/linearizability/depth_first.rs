@@ -8,7 +8,6 @@
 use super::machine::Memo;
 use super::objects::{Item, Object};
 use super::search::{Found, Furthest, Search};
-use crate::base::compact::CompactSort;
 
 /// Checks one object with depth-first searches.
 pub(super) struct DepthFirst {
@@ -137,7 +136,7 @@ impl DepthFirst {
 impl Blame {
     fn between(items: &[Item], furthest: Furthest, last: u32) -> Self {
         let mut by_return: Vec<Item> = items.iter().filter(|item| item.returned.is_some()).copied().collect();
-        by_return.compact_sort_by_key(|item| item.returned);
+        by_return.sort_unstable_by_key(|item| item.returned);
         let place = |at: u32| by_return.partition_point(|item| item.returned < Some(at));
         let (low, high) = (place(furthest.returned), place(last));
         Self { low, order: furthest.order, state: furthest.state, high, middle: 0, by_return }

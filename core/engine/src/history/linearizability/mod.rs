@@ -38,7 +38,6 @@ pub use model::{Answer, Asked, Misfit, Model, ModelKind, Spec};
 pub use search::CONFIGURATION_BYTES_MAX;
 pub use sequential::Sequential;
 
-use crate::base::compact::CompactSort;
 use crate::history::{History, Note, Value};
 use objects::{objects_of, one_of};
 use race::Race;
@@ -281,6 +280,6 @@ fn placed(order: &[u32], invoked: &[u32]) -> Vec<Placed> {
 /// Merges the orders of several objects by instant. The sort is stable, so each object keeps its own order.
 fn merged(orders: impl Iterator<Item = Vec<Placed>>) -> Vec<Placed> {
     let mut all: Vec<Placed> = orders.flatten().collect();
-    all.compact_sort_by_key(|placed| placed.after);
+    all.sort_by_key(|placed| placed.after);
     all
 }

@@ -6,7 +6,6 @@ use super::model::{Answer, Asked, Misfit, Model, ModelKind, Spec};
 use super::models::{Consensus, Counter, Mutex, Queue, Register, Set};
 use super::transactions::plain;
 use super::unobserved::Observed;
-use crate::base::compact::CompactSort;
 use crate::history::{End, History, NilReads, NoteKind, Notes, Operation, Value};
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
@@ -189,7 +188,7 @@ pub(super) fn one_of(mut objects: Vec<Object>) -> Object {
         calls_before += object.machine.calls();
         parts.push((object.key.to_string(), object.machine));
     }
-    items.compact_sort_by_key(|item| item.invoked);
+    items.sort_unstable_by_key(|item| item.invoked);
     Object { key: Value::Nil, items, machine: Box::new(Product::new(parts)), plan: None, has_answers }
 }
 

@@ -5,7 +5,6 @@ use super::grammar::Grammar;
 use super::lexicon::{Lexicon, Named};
 use super::stems::{BE, HAVE, significant_words, stems};
 use super::subject::{self, Subject};
-use crate::base::compact::CompactSort;
 use crate::language::words::{Words, is_among};
 
 /// A longer text gets no suggestion.
@@ -58,7 +57,7 @@ pub(super) fn nearest(grammar: Grammar<'_>, lexicon: &Lexicon, text: &str) -> Op
         .map(|(own, condition)| (similarity(&own, &typed), condition))
         .filter(|(score, _)| *score >= SIMILARITY_MIN)
         .collect();
-    ranked.compact_sort_by_key(|(score, _)| std::cmp::Reverse(*score));
+    ranked.sort_by_key(|(score, _)| std::cmp::Reverse(*score));
     ranked.into_iter().map(|(_, own)| own).filter(|own| !are_opposite(own, &text)).find(is_valid)
 }
 

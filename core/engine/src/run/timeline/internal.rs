@@ -1,7 +1,6 @@
 //! What the tools of `playground-core` read after every step, without the cost of a frame. It is not part of the public API.
 
 use super::Timeline;
-use crate::base::compact::CompactSort;
 use crate::base::id::{MessageId, NodeId};
 use crate::base::member::Member;
 use crate::kernel::trace::Why;
@@ -24,7 +23,7 @@ impl Timeline {
     pub fn messages_in_flight(&self) -> Vec<(MessageId, (NodeId, NodeId, u8))> {
         let flights = self.any_world().kernel().flights();
         let mut flights: Vec<_> = flights.map(|(_, own)| (own.id, (own.from, own.to, own.kind))).collect();
-        flights.compact_sort_by_key(|(id, _)| id.0);
+        flights.sort_unstable_by_key(|(id, _)| id.0);
         flights
     }
 

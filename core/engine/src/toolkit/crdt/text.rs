@@ -1,7 +1,6 @@
 //! A sequence CRDT for collaborative text editing.
 
 use super::{Join, Tag};
-use crate::base::compact::CompactSort;
 use crate::base::id::NodeId;
 
 /// A replicated growable array (RGA: Roh et al. 2011). Each piece records the piece after which it was inserted.
@@ -91,7 +90,7 @@ impl<T: Copy> Join for Text<T> {
     fn join(&mut self, other: &Self) {
         let mut new = other.0.clone();
         // A piece has a greater id than its predecessor, so this order inserts predecessors first.
-        new.compact_sort_by_key(|piece| piece.id);
+        new.sort_by_key(|piece| piece.id);
         new.into_iter().for_each(|piece| self.take(piece));
     }
 }

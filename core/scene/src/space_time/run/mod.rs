@@ -20,7 +20,8 @@ use crate::{Color, Font};
 use order::end_step;
 use playground_core::id::NodeId;
 use playground_core::protocol::Meta;
-use playground_core::view::{ExcerptMessage, MarkKind, PhaseInterval, Status, StrokeEnd};
+use playground_core::view::{ExcerptMessage, PhaseInterval, Status, StrokeEnd};
+use std::collections::BTreeSet;
 
 /// The height of a line of phases.
 const PHASE_HEIGHT: f64 = 21.0;
@@ -53,12 +54,9 @@ struct Run<'a> {
 impl<'a> Run<'a> {
     /// Phases that would need more than `lines_max` lines are left out.
     fn new(meta: &'a Meta, ordered: &'a Ordered, lanes: &'a [(NodeId, String)], lines_max: usize) -> Self {
-        let mut kinds = vec![];
-        for message in &ordered.excerpt.messages {
-            if !kinds.contains(&message.kind) {
-                kinds.push(message.kind);
-            }
-        }
+        let mut seen = BTreeSet::new();
+        let kinds =
+            ordered.excerpt.messages.iter().map(|it| it.kind).filter(|kind| seen.insert(*kind)).collect();
         let mut phases: Vec<Vec<&PhaseInterval>> = vec![];
         for phase in &ordered.excerpt.phases {
             let lasts = phases.iter().filter_map(|line| line.last()).enumerate();
@@ -123,7 +121,7 @@ impl<'a> Run<'a> {
         }
         let marks =
             self.ordered.events.iter().filter(|event| has_mark(event.step)).filter_map(|event| event.mark);
-        for kind in MarkKind::ALL.into_iter().filter(|kind| marks.clone().any(|own| own == *kind)) {
+        for kind in marks.collect::<BTreeSet<_>>() {
             let text = self.meta.mark_words(kind)[0];
             legend.add(Some(mark(kind, Point::default(), text)), None, text);
         }

@@ -8,7 +8,6 @@ use crate::space_time::lane::HEADING_PADDING;
 use crate::space_time::legend::sample;
 use crate::space_time::{Diagram, End, Label, Message, Sign, Span, SpanKind};
 use crate::{Anchor, Color, Font, Picture, Shape, flow};
-use playground_core::compact::CompactSort;
 use playground_core::id::{MessageId, NodeId};
 use playground_core::protocol::Meta;
 use playground_core::view::{MarkKind, RunExcerpt};
@@ -87,7 +86,7 @@ pub fn still(still: &Still<'_>, up_to: u64) -> Picture {
         }
         let own = annotations.notes.iter().filter(|note| grid.shows(note.step, Some(note.step)));
         let mut own: Vec<_> = own.cloned().chain(short_phases(&grid)).collect();
-        own.compact_sort_by_key(|note| note.step);
+        own.sort_by_key(|note| note.step);
         flow::column([diagram.picture(width), notes(&own, width, number_width, up_to)], 6.0, Anchor::Start)
     });
 

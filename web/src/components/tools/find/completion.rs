@@ -1,6 +1,5 @@
 //! The phrases that a condition can be made of, and the choice of those that complete a text.
 
-use playground_core::compact::CompactSort;
 use playground_core::script::Aliases;
 use playground_core::search::suggestions;
 use playground_core::session::Session;
@@ -83,7 +82,7 @@ impl Vocabulary {
                 matches.push(((is_name, !text.starts_with(&part)), phrase));
             }
         }
-        matches.compact_sort_by_key(|(rank, _)| *rank);
+        matches.sort_by_key(|(rank, _)| *rank);
         // Of a situation's names, only the one that fits best is offered.
         let mut meanings = BTreeSet::new();
         matches.retain(|(_, own)| own.meaning.is_empty() || meanings.insert(own.meaning));

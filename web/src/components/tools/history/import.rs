@@ -5,7 +5,7 @@ use super::state::{HistoryAction, HistoryFile, HistoryState};
 use crate::state::{RecordingOpener, use_drafts};
 use crate::ui::focus;
 use js_sys::Uint8Array;
-use playground_recording::file::may_be_recording;
+use playground_recording::file::is_recording;
 use playground_scene::words::grouped;
 use playground_service::transactions::BYTES_MAX;
 use std::io::BufRead;
@@ -113,9 +113,7 @@ fn FileButton(FileButtonProps { send }: &FileButtonProps) -> Html {
             let (send, opener) = (send.clone(), opener.clone());
             spawn_local(async move {
                 match (read_file(&file).await, opener) {
-                    (Ok(read), Some(RecordingOpener(open))) if may_be_recording(&read.bytes) => {
-                        open.emit(file)
-                    }
+                    (Ok(read), Some(RecordingOpener(open))) if is_recording(&read.bytes) => open.emit(file),
                     (Ok(read), _) => send.emit(HistoryAction::SetFile(read)),
                     (Err(message), _) => send.emit(HistoryAction::ShowError(message)),
                 }
