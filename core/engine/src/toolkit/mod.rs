@@ -10,6 +10,8 @@ pub mod delay_range;
 pub mod describe;
 pub mod intersection;
 pub mod keys;
+#[doc(hidden)]
+pub mod labels;
 pub mod load;
 pub mod log;
 pub mod lost_writes;
@@ -17,6 +19,8 @@ pub mod merkle;
 pub mod outbox;
 pub mod pbs;
 pub mod phi;
+#[doc(hidden)]
+pub mod pictures;
 pub mod proposal;
 pub mod registers;
 pub mod role_set;

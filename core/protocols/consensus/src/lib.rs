@@ -1,6 +1,5 @@
 //! Raft, Paxos, Multi-Paxos and atomic commit. Programs use this crate through `playground_core::protocols`.
 
-mod labels;
 pub mod multi_paxos;
 pub mod paxos;
 pub mod raft;

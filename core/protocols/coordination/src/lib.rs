@@ -6,7 +6,6 @@ pub mod clocks;
 pub mod failure_detector;
 pub mod leader_election;
 pub mod lock;
-mod pictures;
 pub mod ping_pong;
 pub mod retry;
 

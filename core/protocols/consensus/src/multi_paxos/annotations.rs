@@ -3,10 +3,10 @@
 use super::message::Msg;
 use super::state::{Ballot, Node, Role, Server, ServerSet};
 use super::{MultiPaxos, rules, server_of};
-use crate::labels;
 use playground_engine::id::NodeId;
 use playground_engine::protocol::{Past, Tone};
 use playground_engine::rule::Weight;
+use playground_engine::toolkit::labels;
 use playground_engine::trace::Why;
 use playground_engine::view::{Annotations, Counter, Epoch, PhaseTrack, StepSubject};
 

@@ -2,9 +2,9 @@
 
 use super::breaker::Phase;
 use super::{CircuitBreaker, Client, Part, SERVER};
-use crate::pictures::{as_node, server_card, value_in};
 use playground_engine::prelude::*;
 use playground_engine::protocol::{Past, PastStep, Tone};
+use playground_engine::toolkit::pictures::{as_node, server_card, value_in};
 use playground_engine::view::{Annotations, Counter, Epoch, NodeCard, StepSubject};
 
 /// Returns the client that has last acted or been served.

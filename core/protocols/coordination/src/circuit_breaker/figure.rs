@@ -4,11 +4,11 @@ use super::breaker::Phase;
 use super::properties::client;
 use super::view::{is_awaited, position};
 use super::{CircuitBreaker, Part, SERVER, rules};
-use crate::pictures::violation;
 use playground_engine::id::NodeId;
 use playground_engine::protocol::{Cell, Past};
 use playground_engine::time::Time;
 use playground_engine::toolkit::busy_server::{Busy, Trouble, load_figure, queue_figure};
+use playground_engine::toolkit::pictures::violation;
 use playground_engine::view::figure::states::States;
 use playground_engine::view::figure::{Figure, FigureBody};
 

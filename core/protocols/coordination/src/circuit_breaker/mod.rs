@@ -236,7 +236,7 @@ impl Protocol for CircuitBreaker {
     }
 
     fn message_label(&self, msg: &Msg, _: &[Member]) -> Option<String> {
-        Some(crate::pictures::request_label(*msg, "call"))
+        Some(playground_engine::toolkit::pictures::request_label(*msg, "call"))
     }
 
     fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {

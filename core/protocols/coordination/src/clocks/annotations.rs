@@ -3,9 +3,9 @@
 use super::Clocks;
 use super::message::Msg;
 use super::state::{Process, Word};
-use crate::pictures::fitting;
 use playground_engine::prelude::*;
 use playground_engine::protocol::Past;
+use playground_engine::toolkit::pictures::fitting;
 use playground_engine::view::{Annotations, Epoch};
 
 pub(super) fn annotate(protocol: &Clocks, past: &Past<'_, Clocks>, annotations: &mut Annotations) {

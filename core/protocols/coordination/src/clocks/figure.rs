@@ -3,10 +3,10 @@
 use super::message::Msg;
 use super::state::{Disk, Event, Post, Process};
 use super::{Clocks, rules};
-use crate::pictures::violation;
 use playground_engine::id::NodeId;
 use playground_engine::protocol::{Cell, Message, Past, PastStep};
 use playground_engine::time::{LocalTime, Time};
+use playground_engine::toolkit::pictures::violation;
 use playground_engine::toolkit::vector_clock::{Relation, VectorClock};
 use playground_engine::view::StepSubject;
 use playground_engine::view::figure::stamped::{Arrival, Buffered, Stamped, StampedEvent, StampedMessage};

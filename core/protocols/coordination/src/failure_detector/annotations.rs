@@ -3,10 +3,10 @@
 use super::FailureDetector;
 use super::message::Msg;
 use super::state::{Detector, Key, Pair, Word};
-use crate::pictures::fitting;
 use playground_engine::prelude::*;
 use playground_engine::protocol::Past;
 use playground_engine::rule::Weight;
+use playground_engine::toolkit::pictures::fitting;
 use playground_engine::view::{Annotations, StepSubject};
 
 /// Returns the observer and the peer of a step that changes a verdict. Routine steps alternate between all nodes, so they have the

@@ -4,9 +4,9 @@ use super::message::Msg;
 use super::properties::given;
 use super::state::{Node, Part};
 use super::{Algorithm, Disk, LeaderElection, State};
-use crate::pictures::{as_node, value_in};
 use playground_engine::prelude::*;
 use playground_engine::protocol::{Past, PastStep};
+use playground_engine::toolkit::pictures::{as_node, value_in};
 use playground_engine::toolkit::timeline::rounded;
 use playground_engine::view::{Annotations, Arrangement, Epoch, StepSubject};
 

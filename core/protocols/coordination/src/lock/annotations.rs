@@ -4,9 +4,9 @@ use super::ghost::holder;
 use super::message::{Msg, Refusal};
 use super::state::{Client, Hold, Item, Lease, Service, Word};
 use super::{Disk, Lock, Part, rules};
-use crate::pictures::{as_node, value_in};
 use playground_engine::prelude::*;
 use playground_engine::protocol::{Past, PastStep, Tone};
+use playground_engine::toolkit::pictures::{as_node, value_in};
 use playground_engine::view::{Annotations, Counter, Epoch, NodeCard, StepSubject};
 
 /// Returns the lock and the client of the latest step that names a lock.

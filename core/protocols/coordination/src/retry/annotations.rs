@@ -3,9 +3,9 @@
 use super::ghost::OrderId;
 use super::state::Mood;
 use super::{Part, Retry};
-use crate::pictures::{as_node, server_card, value_in};
 use playground_engine::protocol::{Past, PastStep};
 use playground_engine::toolkit::busy_server::Msg;
+use playground_engine::toolkit::pictures::{as_node, server_card, value_in};
 use playground_engine::view::{Annotations, StepSubject};
 
 /// Returns the order that a step is about.

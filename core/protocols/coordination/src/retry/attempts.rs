@@ -2,10 +2,10 @@
 
 use super::annotations::{current_order, order_of};
 use super::{Retry, SERVER, rules};
-use crate::pictures::value_in;
 use playground_engine::id::NodeId;
 use playground_engine::protocol::{Message, Past, PastStep};
 use playground_engine::toolkit::busy_server::{self, Msg};
+use playground_engine::toolkit::pictures::value_in;
 use playground_engine::view::figure::stamped::{Arrival, Stamped, StampedEvent, StampedMessage};
 use playground_engine::view::figure::{Figure, FigureBody};
 

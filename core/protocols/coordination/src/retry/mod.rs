@@ -238,7 +238,7 @@ impl Protocol for Retry {
     }
 
     fn message_label(&self, msg: &Msg, _: &[Member]) -> Option<String> {
-        Some(crate::pictures::request_label(*msg, "order"))
+        Some(playground_engine::toolkit::pictures::request_label(*msg, "order"))
     }
 
     fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {

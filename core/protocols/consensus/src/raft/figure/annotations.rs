@@ -1,11 +1,11 @@
 //! What the topology says: cards, counters, the phase strip and the labels of messages.
 
 use super::{Cluster, copies, leadership, read_replies, tone};
-use crate::labels;
 use crate::raft::message::{AppendOutcome, Command, Entry, Msg};
 use crate::raft::state::{Config, Node, Role, Server, ServerSet, Term};
 use playground_engine::id::NodeId;
 use playground_engine::protocol::Tone;
+use playground_engine::toolkit::labels;
 use playground_engine::view::{Annotations, Counter, Epoch, PhaseTrack, StepSubject};
 
 const TERM_PHASES: &[&str] = &["election", "leader elected"];

@@ -1,13 +1,13 @@
 //! The words that the pictures of Raft and Multi-Paxos have for clients and registers.
 
-use playground_engine::toolkit::client::{Answered, Client, ClientReply, ReplyOutcome};
-use playground_engine::toolkit::registers::{Answer, Call, KEYS, Machine, value_text};
+use crate::toolkit::client::{Answered, Client, ClientReply, ReplyOutcome};
+use crate::toolkit::registers::{Answer, Call, KEYS, Machine, value_text};
 
 /// The most letters of a card's value.
 const LETTERS_MAX: usize = 16;
 
 /// Returns the label of a request: `write x ← 3`.
-pub(crate) fn request(call: Call) -> String {
+pub fn request(call: Call) -> String {
     match call {
         Call::Put { .. } => format!("write {call}"),
         Call::Get { .. } => format!("read {}", key(call)),
@@ -16,7 +16,7 @@ pub(crate) fn request(call: Call) -> String {
 }
 
 /// Returns the label of a reply.
-pub(crate) fn reply(reply: ClientReply) -> String {
+pub fn reply(reply: ClientReply) -> String {
     match reply.outcome {
         ReplyOutcome::Applied(answer) => format!("reply {answer}"),
         ReplyOutcome::NotLeader { hint: Some(leader) } => format!("ask {leader}"),
@@ -25,7 +25,7 @@ pub(crate) fn reply(reply: ClientReply) -> String {
 }
 
 /// Returns a client's pending command, or else its last result.
-pub(crate) fn client(client: &Client) -> String {
+pub fn client(client: &Client) -> String {
     match (client.outstanding.map(|pending| pending.call), client.answered) {
         (Some(call @ Call::Get { .. }), _) => format!("reading {}…", key(call)),
         (Some(call), _) => format!("writing {call}…"),
@@ -40,7 +40,7 @@ pub(crate) fn client(client: &Client) -> String {
 }
 
 /// Returns the registers that are not 0, as far as they fit a card: `x=1, y=2`.
-pub(crate) fn registers(machine: &Machine) -> String {
+pub fn registers(machine: &Machine) -> String {
     let mut text = String::new();
     for (key, value) in machine.values().filter(|(_, value)| *value != 0) {
         let part = format!("{}{key}={}", if text.is_empty() { "" } else { ", " }, value_text(value));

@@ -1,15 +1,15 @@
-//! What the figures and annotations of these systems share.
+//! What the figures and annotations of several systems share.
 
-use playground_engine::prelude::*;
-use playground_engine::protocol::{Past, PastStep};
-use playground_engine::toolkit::busy_server::{BusyServer, Defence, Msg, Trouble};
-use playground_engine::view::NodeCard;
+use crate::protocol::prelude::*;
+use crate::protocol::{Past, PastStep};
+use crate::toolkit::busy_server::{BusyServer, Defence, Msg, Trouble};
+use crate::view::NodeCard;
 
 /// The most letters in a line of a card, or in the label of a message.
 const LETTERS_MAX: usize = 18;
 
 /// Returns the node that a value names.
-pub(crate) const fn as_node(value: Option<Value>) -> Option<NodeId> {
+pub const fn as_node(value: Option<Value>) -> Option<NodeId> {
     match value {
         Some(Value::Node(node)) => Some(node),
         _ => None,
@@ -17,23 +17,23 @@ pub(crate) const fn as_node(value: Option<Value>) -> Option<NodeId> {
 }
 
 /// Returns the first value with this name among the rules that fired in a step.
-pub(crate) fn value_in<P: Protocol>(step: &PastStep<P>, name: &str) -> Option<Value> {
+pub fn value_in<P: Protocol>(step: &PastStep<P>, name: &str) -> Option<Value> {
     step.reasons.iter().find_map(|why| why.value(name))
 }
 
 /// Returns a text if a card or a message has room for it.
-pub(crate) fn fitting(text: String) -> Option<String> {
+pub fn fitting(text: String) -> Option<String> {
     (text.chars().count() <= LETTERS_MAX).then_some(text)
 }
 
 /// Returns a sentence about the first property that a node violates in the current state.
-pub(crate) fn violation<P: Protocol>(protocol: &P, past: &Past<'_, P>, node: NodeId) -> Option<String> {
+pub fn violation<P: Protocol>(protocol: &P, past: &Past<'_, P>, node: NodeId) -> Option<String> {
     let check = |property: &Property<P>| (property.check)(protocol, past.ghost, past.nodes, node).err();
     P::PROPERTIES.iter().find_map(check).map(|witness| format!("Violation: {witness}."))
 }
 
 /// Returns the card of a server with a queue.
-pub(crate) fn server_card(server: &BusyServer) -> NodeCard {
+pub fn server_card(server: &BusyServer) -> NodeCard {
     let mut card = NodeCard::new(match server.trouble {
         Trouble::Well => "server",
         Trouble::Slow => "slow server",
@@ -44,7 +44,7 @@ pub(crate) fn server_card(server: &BusyServer) -> NodeCard {
 }
 
 /// Returns the label of a message to or from such a server. `request` is the system's word for a request.
-pub(crate) fn request_label(msg: Msg, request: &str) -> String {
+pub fn request_label(msg: Msg, request: &str) -> String {
     match msg {
         Msg::Request { number, attempt: 1 } => format!("{request} {number}"),
         Msg::Request { number, .. } => format!("{request} {number} again"),
