@@ -51,3 +51,14 @@ fn the_tour_shows_phase_1_while_it_speaks_of_it() {
         chosen (by 2 of 3): slot 1 x ← 3; slot 2 gap; slot 3 x ← 7
         Phase 1 of ballot 5: n2 has received 1 of the 2 promises needed. Slot 3 is chosen, but must not be applied until the gap at slot 2 is filled."#]].assert_eq(&format!("{}\n{}", figure.body.describe().join("\n"), figure.conclusion));
 }
+
+#[test]
+fn a_reply_to_a_client_highlights_no_other_commands_slot() {
+    let annotations = super::annotations_at("multi-paxos", "half-finished-slots", 49);
+    assert_eq!((annotations.subject.is_empty(), annotations.phases), (true, None));
+}
+
+#[test]
+fn a_skipped_phase_is_not_shown_as_completed() {
+    assert_eq!(super::annotations_at("multi-paxos", "twin-skip-phase-1", 11).phases, None);
+}

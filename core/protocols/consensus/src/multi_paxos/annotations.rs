@@ -16,6 +16,10 @@ const SLOT_PHASES: &[&str] = &["proposed", "chosen", "applied"];
 impl MultiPaxos {
     /// Returns the slot or ballot that the sentence names. Routine steps are about what the cluster is working on.
     pub(super) fn step_subject(&self, past: &Past<'_, Self>) -> StepSubject {
+        // A client knows no slot, and the latest one may belong to another command.
+        if past.actor().is_some_and(|id| id.index() >= self.n) {
+            return StepSubject::default();
+        }
         let number = |name| past.reason?.value(name)?.natural();
         let is = |test: fn(Why) -> bool| past.reason.is_some_and(test);
         let missed = number("first").filter(|_| is(|why| why.is(&rules::CATCH_UP)));
@@ -109,6 +113,7 @@ impl MultiPaxos {
 
     fn subject_track(&self, past: &Past<'_, Self>) -> Option<PhaseTrack> {
         let (phases, current) = match past.subject.number("slot") {
+            None if self.skips_phase_1 => return None,
             None => (BALLOT_PHASES, matches!(self.subject_proposer(past)?.1.role, Role::Leader(_)).into()),
             Some(slot) if slot > self.last_slot(past) => return None,
             Some(slot) if past.ghost.chosen_in(slot, self.majority()).is_empty() => (SLOT_PHASES, 0),
