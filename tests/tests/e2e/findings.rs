@@ -101,6 +101,7 @@ fn the_marks_on_the_time_line_have_names_and_do_not_overlap() {
         return boxes.some(a => boxes.some(b => a !== b && a.left < b.right && b.left < a.right));
     })";
     Visit::wide().still().run("marks", "#raft@254", |page| {
+        at_step(page, 254)?;
         page.wait_for(".scrubber text")?;
         let names =
             texts(page, "return [...document.querySelectorAll('.scrubber text')].map(e => e.textContent)")?;

@@ -212,7 +212,7 @@ fn a_task_has_few_buttons_and_keeps_its_question_on_the_screen() {
         page.wait_for(".toolbar")?;
         let buttons = "return [...document.querySelectorAll('button:not(.name), summary, select, input')] \
                 .filter(e => e.checkVisibility()).map(e => e.textContent || e.title)";
-        assert_eq!(texts(page, buttons)?.join(", "), "Menu, Clear the selection, Hint, More, Topology, Space-time, Put x 2, Get x, Isolate, More, Why?, \
+        assert_eq!(texts(page, buttons)?.join(", "), "Menu, Clear the selection, Hint, More, Figure, Topology, Space-time, Put x 2, Get x, Isolate, More, Why?, \
                  Back, Play, Step, Next event, More");
         page.tap(".toolbar .menu-button")?;
         let offered = "return [...document.querySelectorAll('#more-actions :is(button, summary)')].map(e => e.textContent)";

@@ -90,7 +90,10 @@ fn a_cut_is_healed_where_it_is_drawn_by_mouse_and_by_keyboard() {
         let between = (page.center("[data-lit=n0]")?.1 + page.center("[data-lit=n1]")?.1) / 2.0;
         page.drag(&[(x + width * 0.2, between), (x + width / 2.0, between), (x + width * 0.8, between)])?;
         page.wait_for(".fence-sign")?;
-        assert_eq!(page.text(".heal title")?.split(" and ").next(), Some("Heal the partition between n1"));
+        assert_eq!(
+            page.text(".heal title")?.split(" and ").next(),
+            Some("Heal the partition between n1, c1, c2")
+        );
         page.click(".fence-sign")?;
         until_gone(page, ".fence")?;
         // A cut that was healed by mistake comes back with a step back.

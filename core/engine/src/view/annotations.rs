@@ -21,8 +21,8 @@ pub struct Annotations {
     pub message_labels: Vec<String>,
     /// The message that the step delivered or lost.
     pub step_message: Option<StepMessage>,
-    /// The name of the timer that fired in the step.
-    pub step_timer: Option<&'static str>,
+    /// What has made the step's node act, if nothing else shows it: `timer: heartbeat`, `restarted`.
+    pub step_cause: Option<String>,
 }
 
 impl Annotations {

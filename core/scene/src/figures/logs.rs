@@ -13,8 +13,6 @@ const RULER_HEIGHT: f64 = 20.0;
 /// The least height of a row, which holds two lines of the smallest text.
 const ROW_HEIGHT_MIN: f64 = 30.0;
 const ROW_HEIGHT_MAX: f64 = 84.0;
-/// The height that is kept for the legend, so that the rows do not move when it grows.
-const LEGEND_HEIGHT: f64 = 44.0;
 /// A lower canvas has no legend, and no marks that need one.
 const HEIGHT_WITH_LEGEND_MIN: f64 = 210.0;
 /// Short logs get this many columns if they fit, so that entries keep their size while the logs grow.
@@ -29,7 +27,7 @@ pub(super) fn draw(logs: &Logs, canvas: &Canvas<'_>) -> Picture {
     let mut shapes = vec![table.bands(canvas.width, height), table.ruler()];
     shapes.extend(rows.map(|(place, row)| table.row(table.y(place), row)));
     let legend = if table.has_legend {
-        legend(logs, canvas.width).with_height_min(LEGEND_HEIGHT - LEGEND_GAP)
+        legend(logs, canvas.width).with_height_min(legend_height(canvas.width) - LEGEND_GAP)
     } else {
         Picture::default()
     };
@@ -54,7 +52,8 @@ struct Table<'a> {
 impl<'a> Table<'a> {
     fn fit(logs: &'a Logs, canvas: &Canvas<'_>) -> Self {
         let has_legend = canvas.height >= HEIGHT_WITH_LEGEND_MIN;
-        let for_rows = canvas.height - RULER_HEIGHT - if has_legend { LEGEND_HEIGHT } else { 0.0 };
+        let for_rows =
+            canvas.height - RULER_HEIGHT - if has_legend { legend_height(canvas.width) } else { 0.0 };
         let row_height = (for_rows / logs.rows.len() as f64).clamp(ROW_HEIGHT_MIN, ROW_HEIGHT_MAX).floor();
         // The widest texts, in the smallest font.
         let (mut heading, mut entry, mut fact) = (58.0_f64, 36.0_f64, 52.0_f64);
@@ -210,6 +209,11 @@ fn tile(cell: &GridCell, style: Option<BoxStyle>, area: Rect, size: f64) -> Shap
     let text = if cell.look == Look::Struck { text.struck() } else { text };
     let note = line(shift, Font::new((size - 2.0).max(Font::SMALL.size)), &cell.note);
     Shape::group(style.map(|style| style.paint(Shape::rect(area, 4.0))).into_iter().chain([text, note]))
+}
+
+/// Returns the height that is kept for the legend, so that the rows do not move when it grows: two lines, or three if it is narrow.
+fn legend_height(width: f64) -> f64 {
+    if width < 400.0 { 64.0 } else { 44.0 }
 }
 
 fn commit_mark(x: f64, y: f64, height: f64) -> Shape {

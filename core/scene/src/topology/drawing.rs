@@ -31,7 +31,7 @@ pub struct Drawing {
     pub timer: Option<TimerBar>,
     pub(super) flights: Vec<Flight>,
     pub(super) step_arrow: Option<StepArrow>,
-    /// The label of the step's message or timer.
+    /// The label of the step's message or other cause.
     pub(super) step_label: Option<Shape>,
     /// What no label may cover, besides the nodes.
     pub(super) obstacles: Vec<Rect>,
@@ -86,10 +86,9 @@ impl Drawing {
             .step_message
             .as_ref()
             .map(|message| StepArrow::new(meta, frame, message, &geometry, &fences, &mut obstacles));
-        let step_label = step_arrow
-            .as_ref()
-            .map(StepArrow::label)
-            .or_else(|| timer_label(frame, annotations.step_timer?, &geometry, &routes, &mut obstacles));
+        let step_label = step_arrow.as_ref().map(StepArrow::label).or_else(|| {
+            cause_label(frame, annotations.step_cause.as_ref()?, &geometry, &routes, &mut obstacles)
+        });
         let timer = TimerBar::of(meta, frame, annotations, &geometry);
         Self {
             geometry,
@@ -109,19 +108,19 @@ impl Drawing {
     }
 }
 
-/// Draws the name of the timer that has just fired beside its node, and adds its area to `taken`.
-fn timer_label(
+/// Draws the step's cause beside its node if there is room, and adds its area to `taken`.
+fn cause_label(
     frame: &Frame,
-    timer: &str,
+    cause: &str,
     geometry: &Geometry,
     routes: &[Route],
     taken: &mut Vec<Rect>,
 ) -> Option<Shape> {
     let spot = geometry.spot(frame.last.as_ref()?.node?)?;
-    let label = MessageLabel::new(&format!("timer: {timer}"), Color::Ink2, geometry.text_size() - 1.0, true);
+    let label = MessageLabel::new(cause, Color::Ink2, geometry.text_size() - 1.0, true);
     let heads = routes.iter().map(|route| head_area(route.at(frame.now.us() as f64)));
     let at =
-        nearest_free(label.area(spot.center), geometry, &Vec::from_iter(heads.chain(taken.iter().copied())));
+        nearest_free(label.area(spot.center), geometry, &Vec::from_iter(heads.chain(taken.iter().copied())))?;
     taken.push(label.area(at));
     let (card, plate) = (spot.card(), label.shape().translate(at));
     let edge = Point::new(at.x.clamp(card.x, card.right()), at.y.clamp(card.y, card.y + card.h));

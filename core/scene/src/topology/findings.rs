@@ -1,14 +1,17 @@
 //! Finds the nodes that a violation or a harmful anomaly concerns.
 
 use playground_core::id::NodeId;
-use playground_core::view::{Findings, Frame};
+use playground_core::view::{AnomalyKind, AnomalyView, Findings, Frame};
 
 /// Returns the nodes that the latest violation names, or else the latest harmful anomaly.
 ///
 /// If it names none and happened in the frame's step, the result is the node that took the step.
 pub fn concerned_nodes(findings: &Findings, frame: &Frame) -> Vec<NodeId> {
     let failures = findings.properties.iter().rev().filter_map(|property| property.failure.as_ref());
-    let anomalies = findings.harms().map(|anomaly| &anomaly.latest);
+    // Lost data stays lost. Other harm is over, and its nodes would look broken for the rest of the run.
+    let is_current =
+        |anomaly: &&AnomalyView| anomaly.kind == AnomalyKind::LostWrite || anomaly.latest.step == frame.step;
+    let anomalies = findings.harms().filter(is_current).map(|anomaly| &anomaly.latest);
     let latest = failures.max_by_key(|found| found.step).or_else(|| anomalies.max_by_key(|found| found.step));
     let Some(finding) = latest else { return vec![] };
     // A ballot such as `2.p1` is one word, and does not name its owner.

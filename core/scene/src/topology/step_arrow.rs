@@ -1,6 +1,6 @@
 //! The message that the current step delivered or lost. It is the thickest arrow, and always has its label.
 
-use super::motion::{head_area, label_place};
+use super::motion::{NEAR, head_area, label_place};
 use super::symbols::{MessageLabel, arrowhead, cross, kind_color};
 use super::{Fences, Geometry};
 use crate::arrows::Arrow;
@@ -61,8 +61,9 @@ impl StepArrow {
         // Both ends stay visible, or a short arrow would vanish under its label.
         taken.extend([head_area(lane.at(arrow.end())).grown(4.0), head_area(lane.from)]);
         let area = arrow.label.area(lane.at(arrow.end() / 2.0));
-        arrow.label_at = label_place(area, &lane, arrow.end() / 2.0, geometry, taken)
-            .unwrap_or_else(|| nearest_free(area, geometry, taken));
+        arrow.label_at = label_place(area, &lane, arrow.end() / 2.0, NEAR, geometry, taken)
+            .or_else(|| nearest_free(area, geometry, taken))
+            .unwrap_or(inside(area, area.center(), geometry));
         taken.push(arrow.label.area(arrow.label_at));
         arrow
     }
@@ -98,20 +99,22 @@ impl StepArrow {
     }
 }
 
-/// Returns the centre of the nearest free place for an area. On a stage without one, the area is only kept inside.
-pub(super) fn nearest_free(area: Rect, geometry: &Geometry, taken: &[Rect]) -> Point {
-    let inside = |at: Point| {
-        let (x, y) = (area.w / 2.0 + 4.0, area.h / 2.0 + 4.0);
-        Point::new(clamp_or_low(at.x, x, geometry.w - x), clamp_or_low(at.y, y, geometry.h - y))
-    };
+/// Returns the nearest centre at which an area is on the stage.
+fn inside(area: Rect, at: Point, geometry: &Geometry) -> Point {
+    let (x, y) = (area.w / 2.0 + 4.0, area.h / 2.0 + 4.0);
+    Point::new(clamp_or_low(at.x, x, geometry.w - x), clamp_or_low(at.y, y, geometry.h - y))
+}
+
+/// Returns the centre of the nearest free place for an area.
+pub(super) fn nearest_free(area: Rect, geometry: &Geometry, taken: &[Rect]) -> Option<Point> {
     let around = |ring: u8| {
         (0..24_u8).map(move |part| {
-            inside(area.center().towards(TAU * f64::from(part) / 24.0, f64::from(ring) * 6.0))
+            inside(area, area.center().towards(TAU * f64::from(part) / 24.0, f64::from(ring) * 6.0), geometry)
         })
     };
     let is_free = |at: &Point| {
         let moved = Rect::around(*at, area.w, area.h);
         geometry.is_free(&moved) && !taken.iter().any(|other| other.overlaps(&moved))
     };
-    (1..=50).flat_map(around).find(is_free).unwrap_or(inside(area.center()))
+    (1..=50).flat_map(around).find(is_free)
 }

@@ -103,14 +103,12 @@ fn nothing_touches_the_edge_or_covers_anything_else() {
                     found.extend(faults(&name, &picture));
                     found.extend(shape_faults(&name, &picture, size));
                     let frame = session.frame(&Lens::BARE);
-                    let has_label = frame.last.as_ref().is_some_and(|last| {
-                        matches!(last.kind, StepKind::Delivered | StepKind::Dropped | StepKind::Fired)
-                    });
-                    assert_eq!(
-                        words(&picture, "step-label").len(),
-                        usize::from(has_label && !large_cluster::is_needed(&frame)),
-                        "{name}"
-                    );
+                    let kind = frame.last.as_ref().map(|last| last.kind);
+                    if matches!(kind, Some(StepKind::Delivered | StepKind::Dropped))
+                        && !large_cluster::is_needed(&frame)
+                    {
+                        assert_eq!(words(&picture, "step-label").len(), 1, "{name}");
+                    }
                 }
             }
         }
@@ -254,4 +252,28 @@ fn the_legend_of_a_large_cluster_counts_the_nodes_by_role() {
     );
     let labels: Vec<&str> = texts(&picture).iter().map(|(text, _)| text.content.as_str()).collect();
     assert_eq!(labels, ["1 infected", "999 susceptible", "involved in what went wrong"]);
+}
+
+#[test]
+fn a_step_without_a_message_names_its_cause() {
+    for (id, step, cause) in
+        [("partitioned-leader", 174, "timer: heartbeat"), ("twin-early-change", 83, "restarted")]
+    {
+        let picture = draw(&mut *scenario_at("raft", Some(id), step), BESIDE_FIGURE, Placement::Ring, 0.0);
+        assert_eq!(words(&picture, "step-label"), [cause]);
+    }
+}
+
+#[test]
+fn both_counters_of_a_joint_majority_fit_a_card() {
+    let picture =
+        draw(&mut *scenario_at("raft", Some("joint-consensus"), 29), BESIDE_FIGURE, Placement::Ring, 0.0);
+    assert_eq!(words(&picture, "node-counter"), ["old acks 2 of 2", "new acks 2 of 2"]);
+}
+
+#[test]
+fn an_earlier_duplicate_marks_no_node() {
+    let session = scenario_at("circuit-breaker", Some("defences"), 551);
+    assert_eq!(session.findings().harms().count(), 1);
+    assert_eq!(concerned_nodes(&session.findings(), &session.frame(&Lens::BARE)), []);
 }

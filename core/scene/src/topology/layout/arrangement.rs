@@ -14,6 +14,8 @@ const GAP_MAX: f64 = 1.3;
 const RING_ASPECT_MAX: (f64, f64) = (1.7, 1.25);
 /// The most clients of a single server that stand in a row. More surround it.
 const CLIENT_ROW_MAX: usize = 3;
+/// The most servers that stay in rows if their system asks for that, even where a ring would have larger cards.
+const STRAIGHT_SERVERS_MAX: usize = 8;
 
 /// A way to place the nodes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -97,6 +99,10 @@ impl<'a> Cluster<'a> {
         match self.tiers.concat().len() {
             1 if self.clients.len() > CLIENT_ROW_MAX => (&[Plan::Hub], &[]),
             _ if self.is_line => (&[Plan::Rows], &[Plan::Columns]),
+            // The row under a master may be a chain, which must not bend.
+            0..=STRAIGHT_SERVERS_MAX if self.roster.arrangement != Arrangement::Ring => {
+                (&[Plan::Rows], &[Plan::Columns])
+            }
             servers if servers < 3 || self.tiers.len() > 1 => {
                 (&[Plan::Rows], &[Plan::Columns, Plan::SharedRing])
             }

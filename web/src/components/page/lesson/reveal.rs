@@ -1,5 +1,6 @@
 //! Keeps in view what the student needs next, since a page is often taller than its card.
 
+use crate::components::figures::needs_topology;
 use crate::playback::lesson::LessonState;
 use crate::state::{
     LayoutAction, MainPicture, Selection, SidePanel, use_dispatcher, use_layout, use_query, use_run,
@@ -51,9 +52,10 @@ pub(super) fn use_reveal(text: NodeRef) {
         }
     });
     // A narrow screen has room for one picture, and faults are made on the topology.
-    use_effect_with(has_task && layout.is_narrow, move |&needs_topology| {
+    let hides_topology = !needs_topology(&run.figures) && layout.is_narrow;
+    use_effect_with(has_task && hides_topology, move |&must_switch| {
         let show = move |picture| {
-            if needs_topology {
+            if must_switch {
                 dispatcher.send_background(LayoutAction::ShowPicture(picture));
             }
         };
