@@ -73,6 +73,8 @@ pub struct NodeCard {
     pub epoch: Option<Epoch>,
     /// Its most important value, with a word that names it, in about 16 letters: `x = 25`, `read 20`. May be empty.
     pub value: String,
+    /// The colour that the system's figure gives that value, if any. It tints the card.
+    pub tone: Option<Tone>,
     /// What it is collecting: one counter, or two for a joint majority. A full counter is shown only in the step that filled it.
     pub counters: Vec<Counter>,
     /// Whether it lies.
@@ -83,7 +85,15 @@ impl NodeCard {
     /// Creates a card that has only a role.
     pub fn new(role: impl Into<String>) -> Self {
         let (value, counters) = Default::default();
-        Self { role: role.into(), rank: Rank::Plain, epoch: None, value, counters, is_byzantine: false }
+        Self {
+            role: role.into(),
+            rank: Rank::Plain,
+            epoch: None,
+            value,
+            tone: None,
+            counters,
+            is_byzantine: false,
+        }
     }
 
     fn of(node: &NodeFrame) -> Self {

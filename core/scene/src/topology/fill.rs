@@ -5,7 +5,7 @@
 
 use crate::{Color, Shape};
 use playground_core::protocol::{Activity, Meta};
-use playground_core::view::{FlightFrame, Frame, MarkKind, NodeFrame, Status};
+use playground_core::view::{FlightFrame, Frame, MarkKind, NodeCard, NodeFrame, Status};
 
 /// How a node is filled.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -34,15 +34,13 @@ impl Fill {
     }
 
     /// Returns the fill of a node's card.
-    pub(super) fn of_card(meta: &Meta, node: &NodeFrame) -> Option<Self> {
+    pub(super) fn of_card(meta: &Meta, node: &NodeFrame, card: &NodeCard) -> Option<Self> {
         let activity = meta
             .activities
             .iter()
             .find(|(role, _)| *role == node.view.role)
             .map(|(_, activity)| Self::Activity(*activity));
-        activity
-            .or_else(|| Self::of(meta, node))
-            .or_else(|| held_value(meta, node).map(|(_, color)| Self::Value(color)))
+        activity.or_else(|| Self::of(meta, node)).or_else(|| card.tone.map(|tone| Self::Value(tone.into())))
     }
 
     /// Paints the outline of a node.
@@ -56,30 +54,6 @@ impl Fill {
             Self::Activity(Activity::GaveUp) => outline.fill(Color::Hairline),
         }
     }
-}
-
-/// Returns the value that a node holds and its colour, if its headline has exactly one of the words that operations offer.
-///
-/// The colour follows the word's place among those offered, so it is the same at every step.
-pub(super) fn held_value(meta: &Meta, node: &NodeFrame) -> Option<(&'static str, Color)> {
-    const COLORS: [Color; 5] = [Color::ToneB, Color::ToneC, Color::ToneD, Color::ToneA, Color::ToneE];
-    if node.status == Status::Crashed || Fill::of(meta, node).is_some() {
-        return None;
-    }
-    let headline = node.headline();
-    // A shortened headline may hide further values.
-    if headline.ends_with('…') {
-        return None;
-    }
-    // Keys and the names of nodes are shorter.
-    let words = headline.split(|letter: char| !letter.is_alphabetic()).filter(|word| word.len() > 2);
-    let mut values = words.filter_map(|word| {
-        let args = meta.operations.iter().filter_map(|operation| operation.args.last());
-        args.flat_map(|arg| arg.words.iter().enumerate())
-            .find(|(_, name)| name.trim_end_matches(['?', '!']) == word)
-    });
-    let (index, value) = values.next().filter(|first| values.all(|other| other == *first))?;
-    Some((value, *COLORS.get(index)?))
 }
 
 /// Returns whether a message is a request between two filled nodes that show the same value.

@@ -1,6 +1,6 @@
 //! The legend. It explains only the visible marks that have no words of their own.
 
-use super::fill::{Fill, held_value, redundancy_note};
+use super::fill::{Fill, redundancy_note};
 use super::symbols::{self, BUNDLE};
 use super::{FONT, ORIGIN, View};
 use crate::geometry::Point;
@@ -93,9 +93,10 @@ pub fn entries(view: &View<'_>) -> Vec<Entry> {
     );
     entries.extend(redundancy_note(meta, frame).map(|note| Entry::new(symbols::message(Color::Edge), &note)));
     for (node, _) in frame.nodes.iter().zip(&drawing.geometry.spots).filter(|(_, spot)| spot.size.rows == 0) {
-        let label = held_value(meta, node).map_or(node.view.role, |(value, _)| value);
+        let card = &view.annotations.cards[node.id.index()];
+        let label = if card.tone.is_some() { &card.value } else { node.view.role };
         if let Some(fill) =
-            Fill::of_card(meta, node).filter(|_| entries.iter().all(|entry| entry.label != label))
+            Fill::of_card(meta, node, card).filter(|_| entries.iter().all(|entry| entry.label != label))
         {
             entries.push(Entry::new(fill.paint(Shape::circle(ORIGIN, 6.0).stroke(Color::Edge, 1.5)), label));
         }

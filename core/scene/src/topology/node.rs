@@ -103,7 +103,7 @@ fn card<'a>(meta: &Meta, annotations: &'a Annotations, node: &'a NodeFrame, spot
         belief: node.view.belief.as_ref().map(|belief| node.say(&belief.thinks)),
         counted_for: parts.filter(|part| !is_shown(part)).collect::<Vec<_>>().join(", "),
         // A card with rows says in words what a client is doing.
-        fill: Fill::of_card(meta, node)
+        fill: Fill::of_card(meta, node, content)
             .filter(|fill| spot.size.rows == 0 || !matches!(fill, Fill::Activity(_))),
         ..Card::new(&node.name, content, spot.size)
     }

@@ -180,8 +180,9 @@ fn nodes_have_the_same_colour_only_if_they_hold_the_same_value() {
         let mut session = entry.scenario(scenario.id).unwrap().session;
         session.seek(session.frame(&Lens::BARE).head);
         let cards = with_class(&draw(&mut *session, FULL, Placement::Ring, 0.0).shapes, "node-card");
-        for (node, card) in session.frame(&Lens::default()).nodes.iter().zip(cards) {
-            let value = ["apple", "banana"].iter().position(|value| node.headline().contains(value));
+        let frame = session.frame(&Lens::BARE);
+        for ((node, content), card) in frame.nodes.iter().zip(session.illustrate(&frame).1.cards).zip(cards) {
+            let value = ["apple", "banana"].iter().position(|value| content.value.contains(value));
             if let Some(value) = value.filter(|_| node.view.role != "crashed") {
                 fills[value].push(card.style.fill);
                 fills[value].dedup();

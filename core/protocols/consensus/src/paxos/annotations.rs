@@ -1,5 +1,6 @@
 //! The ballot that a step is about, and what the topology says: cards, counters, the phase strip and the labels of messages.
 
+use super::figure::VALUE_TONES;
 use super::message::{Ballot, Msg, Word};
 use super::state::{Learner, Phase, Proposer};
 use super::view::PHASES;
@@ -54,6 +55,7 @@ impl Paxos {
             let card = annotations.card(id);
             // Paxos has no leader.
             (card.role, card.rank) = (role.into(), Rank::Plain);
+            card.tone = value.map(|(_, value)| VALUE_TONES[value as usize % VALUE_TONES.len()]);
             card.value = value.map(|value| past.nodes.say(value)).unwrap_or_default();
             card.epoch = ballot.map(|ballot| {
                 Epoch::new(past.nodes.say(("ballot ", ballot)), None, self.is_outbid(past, ballot))

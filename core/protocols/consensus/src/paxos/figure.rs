@@ -21,7 +21,7 @@ const BALLOTS_MAX: usize = 4;
 /// The least number of rows, so that the board keeps its size through the first two ballots.
 const ROWS_MIN: usize = 4;
 /// The tones of the values, in their order. The topology tints nodes alike.
-const VALUE_TONES: [Tone; 4] = [Tone::B, Tone::C, Tone::D, Tone::A];
+pub(super) const VALUE_TONES: [Tone; 4] = [Tone::B, Tone::C, Tone::D, Tone::A];
 
 /// What has happened in one ballot. Acceptors are identified by their index among the acceptors.
 #[derive(Default)]
