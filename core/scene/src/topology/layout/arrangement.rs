@@ -39,7 +39,8 @@ enum Plan {
 /// Returns the position and size of each node, in roster order.
 pub(super) fn arrange(roster: &Roster, placement: Placement, w: f64, h: f64) -> Vec<Spot> {
     let cluster = Cluster::of(roster, placement);
-    let margin = (w.min(h) * 0.04).clamp(MARGIN + 2.0, 28.0);
+    // A phone has no room for the full margin.
+    let margin = ((w.min(h) - 300.0) / 4.0).clamp(MARGIN + 2.0, 22.0);
     let stage = Rect { x: 0.0, y: 0.0, w, h }.grown(-margin);
     let (preferred, fallbacks) = cluster.plans();
     let mut best = (0.0, vec![]);
