@@ -118,11 +118,15 @@ fn cause_label(
 ) -> Option<Shape> {
     let spot = geometry.spot(frame.last.as_ref()?.node?)?;
     let label = MessageLabel::new(cause, Color::Ink2, geometry.text_size() - 1.0, true);
-    let heads = routes.iter().map(|route| head_area(route.at(frame.now.us() as f64)));
-    let at =
-        nearest_free(label.area(spot.center), geometry, &Vec::from_iter(heads.chain(taken.iter().copied())))?;
+    let arrows =
+        routes.iter().flat_map(|route| [route.lane.from, route.at(frame.now.us() as f64)]).map(head_area);
+    let at = nearest_free(
+        label.area(spot.center),
+        geometry,
+        &Vec::from_iter(arrows.chain(taken.iter().copied())),
+    )?;
     taken.push(label.area(at));
-    let (card, plate) = (spot.card(), label.shape().translate(at));
+    let (card, plate) = (spot.outer(), label.shape().translate(at));
     let edge = Point::new(at.x.clamp(card.x, card.right()), at.y.clamp(card.y, card.y + card.h));
     Some(Shape::group([Shape::line(edge, at).stroke(Color::Ink2, 2.0), plate]))
 }
