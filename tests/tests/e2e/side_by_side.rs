@@ -52,6 +52,7 @@ fn a_link_and_a_branch_are_compared_and_stack_on_a_phone() {
         click_text(page, ".compare-tab button", "Original run")?;
         says(page, ".side-by-side-event", "Step 21")?;
         says(page, ".side-by-side-nodes mark", "n1")?;
+        click_text(page, "dialog button", "Topology")?;
         page.wait_for(".stage-halos .halo")?;
         let (first, second) = (place(page, ".side-by-side-run")?, place(page, SECOND)?);
         ensure!(first[0] == second[0] && first[1] < second[1], "{first:?} {second:?}");

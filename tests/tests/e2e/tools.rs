@@ -62,7 +62,7 @@ fn measures_are_those_of_the_present_step_with_theory_beside_them() {
         let latency = ["Commit latency, median".into()];
         assert_eq!(page.eval_with(&theory, &latency)?, "", "the formula does not allow for a partition");
         let requests = format!("{row}.cells[1].textContent");
-        let votes = "RVRequestVote";
+        let votes = "RequestVote";
         assert_ne!(page.eval_with(&requests, &[votes.into()])?, "0");
         page.key("Home")?;
         page.wait_until("return document.querySelector('.measures').textContent.includes('to step 0.')")?;

@@ -44,7 +44,7 @@ fn the_first_minute_is_told_and_led() {
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn who_wants_the_workshop_has_it_at_once_and_finds_the_tour_again() {
-    Visit::phone().new().run("tour-left", "", |page| {
+    Visit::phone().new().manual_clock().run("tour-left", "", |page| {
         page.wait_for(".tour")?;
         page.click(".tour .quiet:last-child")?;
         page.wait_for(".transport")?;

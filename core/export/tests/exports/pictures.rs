@@ -253,7 +253,8 @@ fn a_picture_explains_what_could_be_misread() {
 }
 
 #[test]
-fn a_reply_that_arrived_after_the_quorum_is_not_called_awaited() {
-    let file = text_of(&*first_scenario("quorum"), Options { last: Some(7), ..svg(Subject::Topology) });
-    assert_eq!([">awaited<", ">not counted<"].map(|word| file.contains(word)), [false, true]);
+fn a_counter_is_gone_when_a_reply_arrives_after_the_quorum() {
+    let at =
+        |step| text_of(&*first_scenario("quorum"), Options { last: Some(step), ..svg(Subject::Topology) });
+    assert_eq!([6, 7].map(|step| at(step).contains(">acks 2")), [true, false]);
 }

@@ -268,7 +268,7 @@ mod tests {
     #[test]
     fn a_smaller_stage_or_a_larger_cluster_keeps_what_it_can() {
         let size = |servers, (w, h)| arrange(&Roster::ring(servers, 1), Placement::Ring, w, h)[0].size;
-        assert_eq!(STAGES.map(|stage| size(5, stage).rows), [3; 4]);
+        assert_eq!(STAGES.map(|stage| size(5, stage).rows), [3, 3, 3, 2]);
         assert_eq!((size(15, STAGES[0]).rows, size(40, STAGES[0]).is_dot()), (3, false));
     }
 

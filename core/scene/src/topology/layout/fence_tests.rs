@@ -165,6 +165,7 @@ fn a_fence_heals_what_it_cuts_and_nothing_else() {
 #[test]
 fn a_message_sent_before_the_cut_also_stops_at_the_fence() {
     let mut session = find("raft").unwrap().scenario("partitioned-leader").unwrap().session;
+    session.seek(174);
     let sent = session.frame(&Lens::BARE).flights[0].clone();
     let (from, to) = (0..5).map(NodeId).partition(|id| *id == sent.to);
     session.command(Command::Cut { from, to, ways: Ways::Both, fate: CutFate::Lose }).unwrap();
