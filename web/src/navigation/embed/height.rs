@@ -12,7 +12,7 @@ const STAGE_PERCENT: i32 = 60;
 const STAGE_MIN_PX: i32 = 340;
 const STAGE_MAX_PX: i32 = 440;
 /// The most height that is asked for figures. Taller ones scroll.
-const FIGURES_MAX_PX: i32 = 720;
+const FIGURES_MAX_PX: i32 = 900;
 
 /// The preferred height of the side panel, which scrolls.
 const SIDE_PANEL_PX: i32 = 280;
