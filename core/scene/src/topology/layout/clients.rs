@@ -24,6 +24,9 @@ pub(super) fn move_clients(geometry: &mut Geometry, frame: &Frame) {
     if !sides.is_partitioned {
         return;
     }
+    if Regions::straight(&sides.with_spots(spots)).is_none() {
+        swap_clients(spots, &sides);
+    }
     let mut nodes = sides.with_spots(spots);
     let regions = Regions::straight(&nodes).unwrap_or_else(|| {
         nodes.retain(|(spot, _)| spot.kind == MemberKind::Server);
@@ -65,5 +68,24 @@ pub(super) fn move_clients(geometry: &mut Geometry, frame: &Frame) {
             }
         }
         spots[index] = best.1;
+    }
+}
+
+/// Lets two clients change places if that brings them nearer to their sides. A small stage has no other free position.
+fn swap_clients(spots: &mut [Spot], sides: &Sides) {
+    let (clients, servers): (Vec<usize>, Vec<usize>) =
+        (0..spots.len()).partition(|index| spots[*index].kind == MemberKind::Client);
+    for &a in &clients {
+        for &b in &clients {
+            let distance = |client: usize, place: usize| {
+                let own = servers.iter().filter(|server| sides.of[**server] == sides.of[client]);
+                own.map(|server| spots[*server].center.distance(spots[place].center))
+                    .reduce(f64::min)
+                    .unwrap_or(0.0)
+            };
+            if distance(a, b) + distance(b, a) + 1.0 < distance(a, a) + distance(b, b) {
+                spots.swap(a, b);
+            }
+        }
     }
 }

@@ -215,3 +215,14 @@ fn a_bundle_of_messages_of_cut_links_stops_at_the_fence() {
     }
     assert!(marks > 200 && stopped > 80 && stopped < marks, "{stopped} of {marks}");
 }
+
+#[test]
+fn on_a_small_stage_clients_change_places_to_be_on_their_sides() {
+    let mut session = find("raft").unwrap().scenario("partitioned-leader").unwrap().session;
+    let is_c1_left = [0, 130].map(|step| {
+        session.seek(step);
+        let spots = stage(&session.frame(&Lens::BARE), Placement::Ring, 366.0, 330.0).spots;
+        spots[5].center.x < spots[6].center.x
+    });
+    assert_eq!(is_c1_left, [true, false]);
+}
