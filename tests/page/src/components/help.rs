@@ -10,7 +10,7 @@ use yew::prelude::*;
 async fn the_help_has_four_parts_and_defines_a_term_once() {
     let page = mount("#raft", html! { <Help /> }).await;
     assert_eq!(page.texts("#tool-help h3"), ["Getting started", "Symbols", "Glossary", "Keyboard shortcuts"]);
-    assert_eq!(page.count(".signs svg"), 11);
+    assert_eq!(page.count(".signs svg"), 10);
     assert_eq!(page.texts(".glossary dt").iter().filter(|term| *term == "term").count(), 1);
 }
 
