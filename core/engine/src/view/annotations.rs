@@ -21,7 +21,7 @@ pub struct Annotations {
     pub message_labels: Vec<String>,
     /// The message that the step delivered or lost.
     pub step_message: Option<StepMessage>,
-    /// What has made the step's node act, if nothing else shows it: `timer: heartbeat`, `restarted`.
+    /// The timer or command of the step, if nothing else shows it: `timer: heartbeat`, `restarted`, `user: put x 3`.
     pub step_cause: Option<String>,
 }
 

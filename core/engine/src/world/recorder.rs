@@ -179,21 +179,12 @@ impl<P: Protocol> FigureRecorder for Recorder<P> {
                 is_forged: message.is_forged,
                 is_lost: message.is_lost(),
             });
-            annotations.step_cause =
-                cause(self.trigger_of(step), steps.last().and_then(|last| last.command.as_ref()));
+            if let Some(Trigger::Fired { label }) = self.trigger_of(step) {
+                annotations.step_cause = Some(format!("timer: {label}"));
+            }
             world.protocol.annotate(&past, annotations);
         }
         world.protocol.figures(&past)
-    }
-}
-
-/// Returns [`Annotations::step_cause`].
-fn cause(trigger: Option<&Trigger>, command: Option<&Command>) -> Option<String> {
-    match (trigger, command) {
-        (Some(Trigger::Fired { label }), _) => Some(format!("timer: {label}")),
-        (_, Some(Command::Restart(_))) => Some("restarted".into()),
-        (_, Some(Command::Resume(_))) => Some("resumed".into()),
-        _ => None,
     }
 }
 

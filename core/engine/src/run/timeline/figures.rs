@@ -1,6 +1,7 @@
 //! A protocol's figures and annotations at the current step. The steps that they need are replayed on a second world, and cached.
 
 use super::Timeline;
+use super::sentence::command_label;
 use crate::run::any_world::{AnyWorld, FigureRecorder};
 use crate::run::session::Session as _;
 use crate::view::figure::Figure;
@@ -30,6 +31,10 @@ impl Timeline {
     /// Returns the figures and the annotations of `frame`, which is that of the current step.
     pub(crate) fn illustrate(&mut self, frame: &Frame) -> (Vec<Figure>, Annotations) {
         let mut annotations = Annotations::of(frame);
+        let command =
+            frame.step.checked_sub(1).and_then(|before| self.current_branch().command_after(before));
+        annotations.step_cause =
+            command.and_then(|(_, command)| command_label(command, self.world.meta().operations));
         if annotations.cards.is_empty() {
             return (self.draw(frame.last.as_ref(), None), annotations);
         }

@@ -78,6 +78,22 @@ pub(super) fn command_title(
     }
 }
 
+/// Returns the label of a command in the topology; `None` if the picture shows its effect, as it does a crash or a cut.
+pub(super) fn command_label(command: &Command, operations: &[OperationSpec]) -> Option<String> {
+    Some(match command {
+        Command::Operate { operation, args, .. } => format!("user: {}", call(*operation, args, operations)),
+        Command::Restart(_) => "restarted".into(),
+        Command::Resume(_) => "resumed".into(),
+        Command::Heal { .. } | Command::HealAll => "links healed".into(),
+        Command::Link { .. } => "network changed".into(),
+        Command::ClockJump { .. } => "clock jumped".into(),
+        Command::ClockDrift { .. } | Command::ClockSpeed { .. } => "clock rate changed".into(),
+        Command::Byzantine { behaviour: 0, .. } => "honest again".into(),
+        Command::Disk { deed, .. } => disk_title(*deed).into(),
+        _ => return None,
+    })
+}
+
 /// Describes a user command and its effect: `n2 crashes: it loses its memory and keeps its disk`. Commands that act on a
 /// message are described by the caller, which knows the message.
 pub(super) fn command_sentence(
