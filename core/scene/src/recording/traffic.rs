@@ -6,7 +6,7 @@ use crate::arrows::Arrow;
 use crate::geometry::Rect;
 use crate::space_time::{End, Message};
 use crate::topology::symbols::{MessageLabel, arrowhead};
-use crate::topology::{Fences, HEAD, NEAR, StepArrow, decoration, head_area, label_place, subject_group};
+use crate::topology::{Fences, HEAD, StepArrow, decoration, head_area, label_place, subject_group};
 use crate::{Color, Shape, Subject};
 use playground_recording::timeline::Item;
 use playground_recording::{Delivery, LossCause};
@@ -124,7 +124,9 @@ impl Traffic<'_> {
             let (geometry, taken) = (&self.cluster.places, &mut self.taken);
             let label = MessageLabel::new(transfer.name, color, geometry.text_size(), is_prominent);
             taken.push(head_area(at));
-            if let Some(at) = label_place(label.area(at), &way, fraction, NEAR, geometry, taken) {
+            if let Some(at) =
+                label_place(label.area(at), &way, fraction, &|area| geometry.has_room(area, taken))
+            {
                 taken.push(label.area(at));
                 shapes.push(label.shape().translate(at));
             }

@@ -2,12 +2,12 @@
 
 use super::fill::is_redundant;
 use super::layout::fences::Tick;
-use super::motion::head_area;
+use super::motion::{Trace, head_area};
 use super::node::{dot_name, named_dot};
 use super::routes::routes;
 use super::step_arrow::{StepArrow, nearest_free};
 use super::symbols::{BUNDLE, MessageLabel, kind_color};
-use super::{Fences, Geometry, Route, TimerBar};
+use super::{Fences, Geometry, Route, Spot, TimerBar};
 use crate::geometry::{Point, Rect};
 use crate::{Color, Shape, Subject};
 use playground_core::protocol::Meta;
@@ -24,7 +24,7 @@ pub struct Drawing {
     /// The shapes of the network cuts.
     pub fences: Rc<Fences>,
     /// The routes of the messages that are in no bundle.
-    pub routes: Rc<Vec<Route>>,
+    pub routes: Vec<Route>,
     /// The messages and bundles that are drawn without an arrow, because there are too many.
     pub dots: Vec<Dot>,
     /// The timer that expires next.
@@ -70,7 +70,15 @@ impl Drawing {
                 other.label == label && (is_crowded || frame.flights[other.index].from == flight.from)
             };
             let broadcast = flights.iter().position(is_sibling).unwrap_or(flights.len());
-            flights.push(Flight { index, route, label, broadcast, is_new, is_forged: flight.forged });
+            flights.push(Flight {
+                index,
+                route,
+                trace: Trace::of(&route.lane),
+                label,
+                broadcast,
+                is_new,
+                is_forged: flight.forged,
+            });
         }
         dots.extend(bundles.iter().map(|bundle| Dot {
             route: bundle.route(frame.flights[bundle.first].from, &geometry),
@@ -82,25 +90,20 @@ impl Drawing {
         obstacles.extend(
             named_dot(frame, &geometry).map(|id| dot_name(&frame.nodes[id.index()], &geometry).bounds()),
         );
+        // The step's label avoids the arrowheads where the step has left them.
+        let heads = flights.iter().map(|flight| head_area(flight.route.at(frame.now.us() as f64)));
+        let mut taken: Vec<Rect> = heads.chain(obstacles).collect();
         let step_arrow = annotations
             .step_message
             .as_ref()
-            .map(|message| StepArrow::new(meta, frame, message, &geometry, &fences, &mut obstacles));
-        let step_label = step_arrow.as_ref().map(StepArrow::label).or_else(|| {
-            cause_label(frame, annotations.step_cause.as_ref()?, &geometry, &routes, &mut obstacles)
-        });
+            .map(|message| StepArrow::new(meta, frame, message, &geometry, &fences, &mut taken));
+        let step_label = step_arrow
+            .as_ref()
+            .map(StepArrow::label)
+            .or_else(|| cause_label(frame, annotations.step_cause.as_ref()?, &geometry, &routes, &mut taken));
+        let obstacles = taken.split_off(flights.len());
         let timer = TimerBar::of(meta, frame, annotations, &geometry);
-        Self {
-            geometry,
-            fences,
-            routes: Rc::new(routes),
-            dots,
-            timer,
-            flights,
-            step_arrow,
-            step_label,
-            obstacles,
-        }
+        Self { geometry, fences, routes, dots, timer, flights, step_arrow, step_label, obstacles }
     }
 
     pub(super) fn flight_index(&self, subject: Option<Subject>) -> Option<usize> {
@@ -108,7 +111,7 @@ impl Drawing {
     }
 }
 
-/// Draws the step's cause beside its node if there is room, and adds its area to `taken`.
+/// Draws the step's cause beside its node, or else in the middle, if there is room, and adds its area to `taken`.
 fn cause_label(
     frame: &Frame,
     cause: &str,
@@ -116,19 +119,18 @@ fn cause_label(
     routes: &[Route],
     taken: &mut Vec<Rect>,
 ) -> Option<Shape> {
-    let spot = geometry.spot(frame.last.as_ref()?.node?)?;
+    let spot = frame.last.as_ref()?.node.and_then(|node| geometry.spot(node));
     let label = MessageLabel::new(cause, Color::Ink2, geometry.text_size() - 1.0, true);
-    let arrows =
-        routes.iter().flat_map(|route| [route.lane.from, route.at(frame.now.us() as f64)]).map(head_area);
-    let at = nearest_free(
-        label.area(spot.center),
-        geometry,
-        &Vec::from_iter(arrows.chain(taken.iter().copied())),
-    )?;
+    let tails = routes.iter().map(|route| head_area(route.lane.from));
+    let wanted = label.area(spot.map_or(geometry.center(), |spot| spot.center));
+    let avoided: Vec<Rect> = tails.chain(taken.iter().copied()).collect();
+    let at = nearest_free(wanted, geometry, &|area| geometry.has_room(area, &avoided))?;
     taken.push(label.area(at));
-    let (card, plate) = (spot.outer(), label.shape().translate(at));
-    let edge = Point::new(at.x.clamp(card.x, card.right()), at.y.clamp(card.y, card.y + card.h));
-    Some(Shape::group([Shape::line(edge, at).stroke(Color::Ink2, 2.0), plate]))
+    let leader_line = spot.map(Spot::outer).map(|card| {
+        let edge = Point::new(at.x.clamp(card.x, card.right()), at.y.clamp(card.y, card.y + card.h));
+        Shape::line(edge, at).stroke(Color::Ink2, 2.0)
+    });
+    Some(Shape::group(leader_line.into_iter().chain([label.shape().translate(at)])))
 }
 
 /// Adds to a message's label that it is a lie or a duplicate.
@@ -161,6 +163,7 @@ pub(super) struct Flight {
     /// The message's index in the frame.
     pub index: usize,
     pub route: Route,
+    pub trace: Trace,
     pub label: MessageLabel,
     /// The position of the first flight of those that share one label.
     pub broadcast: usize,

@@ -3,8 +3,7 @@
 use super::View;
 use crate::words::counted;
 use playground_core::protocol::Meta;
-use playground_core::view::Frame;
-use playground_core::view::{FlightFate, FlightFrame, LogView, NodeFrame, Panel, Status};
+use playground_core::view::{Annotations, FlightFate, FlightFrame, Frame, LogView, NodeFrame, Panel, Status};
 
 /// Returns a node's first log.
 fn log(node: &NodeFrame) -> Option<&LogView> {
@@ -30,7 +29,7 @@ pub fn describe(meta: &Meta, frame: &Frame) -> String {
 }
 
 /// Returns the accessible name of a node: `n3, leader, term 3, 5 log entries, 4 committed`.
-pub fn describe_node(node: &NodeFrame) -> String {
+pub fn describe_node(node: &NodeFrame, annotations: &Annotations) -> String {
     // Some protocols give a crashed node the role “crashed”, which must not be said twice.
     let role = if node.status == Status::Crashed { "crashed" } else { node.view.role };
     let mut parts = vec![node.name.clone(), role.to_string()];
@@ -43,8 +42,14 @@ pub fn describe_node(node: &NodeFrame) -> String {
     if let Some(headline) = &node.view.headline {
         parts.push(format!("{} {}", headline.label, node.headline()));
     }
-    if let Some(quorum) = &node.view.quorum {
-        parts.push(format!("{}: {}", quorum.purpose, quorum.told()));
+    for counter in annotations.cards.get(node.id.index()).iter().flat_map(|card| &card.counters) {
+        let voters: Vec<&str> =
+            counter.voters.iter().map(|id| node.roster[id.index()].name.as_str()).collect();
+        parts.push(if voters.is_empty() {
+            counter.to_string()
+        } else {
+            format!("{counter} ({})", voters.join(", "))
+        });
     }
     if let Some(log) = log(node) {
         parts.push(counted(log.last_index as usize, "log entry"));
@@ -89,12 +94,22 @@ mod tests {
     use playground_core::view::Lens;
 
     #[test]
+    fn a_node_is_described_with_the_counter_of_its_card() {
+        let mut session =
+            playground_core::registry::find("pbft").unwrap().scenario("normal-request").unwrap().session;
+        session.seek(17);
+        let frame = session.frame(&Lens::default());
+        let label = describe_node(&frame.nodes[1], &session.illustrate(&frame).1);
+        assert!(label.contains("commits 1 of 3 (n2)") && !label.contains("of 4"), "{label}");
+    }
+
+    #[test]
     fn a_crashed_node_is_called_crashed_once() {
         for entry in catalogue() {
             let mut session = entry.scenario(entry.scenarios[0].id).unwrap().session;
             let command = Command::Crash(NodeId(0));
             if session.command(command).is_ok() {
-                let label = describe_node(&session.frame(&Lens::default()).nodes[0]);
+                let label = describe_node(&session.frame(&Lens::default()).nodes[0], &Annotations::default());
                 assert_eq!(label.matches("crashed").count(), 1, "{}: {label}", entry.meta.slug);
             }
         }

@@ -45,7 +45,7 @@ pub(super) fn draw_flights(view: &View<'_>, poses: &[Pose]) -> Shape {
     Shape::group(view.drawing.flights.iter().enumerate().map(draw)).class("flights")
 }
 
-/// The page moves the group, turns its first child (the head), and moves or hides its last child (the label).
+/// The page moves the group, turns its first child (the head), redraws the second (the leader line), and moves or hides its last child (the label).
 fn draw_flight(view: &View<'_>, flight: &Flight, pose: Option<&Pose>, is_tab_stop: bool) -> Shape {
     let subject = Subject::Message(flight.route.id);
     let (is_selected, ring) = (view.is_selected(subject), Shape::circle(ORIGIN, 12.0).class("focus-ring"));
@@ -59,6 +59,9 @@ fn draw_flight(view: &View<'_>, flight: &Flight, pose: Option<&Pose>, is_tab_sto
         arrowhead(HEAD, flight.label.color)
             .opacity(opacity(view, flight).sqrt())
             .rotate(pose.map_or(0.0, |pose| pose.angle)),
+        Shape::path(pose.map_or_else(String::new, Pose::leader_line))
+            .stroke(flight.label.color, 1.0)
+            .attribute("pointer-events", "none"),
         button(
             target,
             labels::describe_flight(view, &view.frame.flights[flight.index]),

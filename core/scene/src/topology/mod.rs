@@ -55,7 +55,7 @@ pub(crate) use cuts::{cut_link, draw_grounds};
 pub(crate) use fill::Fill;
 pub(crate) use layout::card_size::CardSize;
 pub(crate) use layout::sides::Sides;
-pub(crate) use motion::{HEAD, NEAR, head_area, label_place};
+pub(crate) use motion::{HEAD, head_area, label_place};
 pub(crate) use step_arrow::StepArrow;
 pub(crate) use view::{decoration, subject_group};
 

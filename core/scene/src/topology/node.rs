@@ -128,7 +128,11 @@ fn draw_node(view: &View<'_>, node: &NodeFrame, spot: &Spot) -> Shape {
         );
     }
     // Visible text stays outside the button, whose accessible name says more.
-    let button = card.button(labels::describe_node(node), view.interaction.tab_stop == node.id, is_selected);
+    let button = card.button(
+        labels::describe_node(node, view.annotations),
+        view.interaction.tab_stop == node.id,
+        is_selected,
+    );
     subject_group(subject, [button, decoration("node-face", face)])
         .key(node.id.0.into())
         .class(class(&card, is_selected))

@@ -85,7 +85,7 @@ pub(super) fn routes(
 }
 
 /// The distance between messages on one link that fly side by side or wait in a queue, in pixels.
-const PITCH: f64 = 18.0;
+pub(super) const PITCH: f64 = 18.0;
 /// The length of an arrow that has just been sent, in pixels.
 const START_LENGTH: f64 = 30.0;
 

@@ -1,6 +1,7 @@
 //! The message that the current step delivered or lost. It is the thickest arrow, and always has its label.
 
-use super::motion::{NEAR, head_area, label_place};
+use super::motion::{Trace, head_area, label_place};
+use super::routes::PITCH;
 use super::symbols::{MessageLabel, arrowhead, cross, kind_color};
 use super::{Fences, Geometry};
 use crate::arrows::Arrow;
@@ -15,6 +16,7 @@ const HEAD: f64 = 20.0;
 
 pub(crate) struct StepArrow {
     lane: Arrow,
+    pub(super) trace: Trace,
     /// The fraction of the lane at which it was lost.
     pub lost_at: Option<f64>,
     label: MessageLabel,
@@ -33,7 +35,10 @@ impl StepArrow {
         taken: &mut Vec<Rect>,
     ) -> Self {
         let StepMessage { from, to, is_forged, .. } = *message;
-        let lane = geometry.lane(from, to);
+        // It would hide the messages that follow it on the same link.
+        let followers =
+            frame.flights.iter().filter(|flight| (flight.from, flight.to) == (from, to)).take(2).count();
+        let lane = geometry.lane_beside(from, to, followers as f64 * PITCH);
         let lost_at = message.is_lost.then(|| match frame.nodes[to.index()].status {
             _ if fences.is_cut(from, to) => fences.stop(from, to, &lane),
             Status::Crashed => 0.92,
@@ -57,12 +62,20 @@ impl StepArrow {
     ) -> Self {
         let text = [if lost_at.is_some() { "lost: " } else { "" }, text].concat();
         let label = MessageLabel::new(&text, color, geometry.text_size(), true);
-        let mut arrow = Self { lane, lost_at, label, label_at: Point::default(), is_forged: false };
+        let mut arrow = Self {
+            lane,
+            trace: Trace::of(&lane),
+            lost_at,
+            label,
+            label_at: Point::default(),
+            is_forged: false,
+        };
         // Both ends stay visible, or a short arrow would vanish under its label.
         taken.extend([head_area(lane.at(arrow.end())).grown(4.0), head_area(lane.from)]);
         let area = arrow.label.area(lane.at(arrow.end() / 2.0));
-        arrow.label_at = label_place(area, &lane, arrow.end() / 2.0, NEAR, geometry, taken)
-            .or_else(|| nearest_free(area, geometry, taken))
+        let is_free = |area: &Rect| geometry.has_room(area, taken);
+        arrow.label_at = label_place(area, &lane, arrow.end() / 2.0, &is_free)
+            .or_else(|| nearest_free(area, geometry, &is_free))
             .unwrap_or(inside(area, area.center(), geometry));
         taken.push(arrow.label.area(arrow.label_at));
         arrow
@@ -106,15 +119,15 @@ fn inside(area: Rect, at: Point, geometry: &Geometry) -> Point {
 }
 
 /// Returns the centre of the nearest free place for an area.
-pub(super) fn nearest_free(area: Rect, geometry: &Geometry, taken: &[Rect]) -> Option<Point> {
+pub(super) fn nearest_free(
+    area: Rect,
+    geometry: &Geometry,
+    is_free: &dyn Fn(&Rect) -> bool,
+) -> Option<Point> {
     let around = |ring: u8| {
         (0..24_u8).map(move |part| {
             inside(area, area.center().towards(TAU * f64::from(part) / 24.0, f64::from(ring) * 6.0), geometry)
         })
     };
-    let is_free = |at: &Point| {
-        let moved = Rect::around(*at, area.w, area.h);
-        geometry.is_free(&moved) && !taken.iter().any(|other| other.overlaps(&moved))
-    };
-    (1..=50).flat_map(around).find(is_free)
+    (1..=50).flat_map(around).find(|at| is_free(&Rect::around(*at, area.w, area.h)))
 }

@@ -29,7 +29,9 @@ pub fn still(meta: &Meta, frame: &Frame, annotations: &Annotations, options: &St
     let Still { width, height, placement, now_us, marked } = *options;
     let (mut shapes, entries) = if large_cluster::is_needed(frame) {
         let cluster = Cluster { meta, frame, positions: &Positions::of(frame, width, height), marked };
-        (cluster.layers(None, Some(now_us)), cluster.legend())
+        let mut shapes = cluster.layers(None, Some(now_us));
+        shapes.extend(cluster.actor(annotations, width));
+        (shapes, cluster.legend())
     } else {
         let geometry = Rc::new(Geometry::of(frame, annotations.arrangement, placement, width, height));
         let fences = Rc::new(Fences::of(frame, &geometry));

@@ -28,7 +28,12 @@ impl MessageLabel {
     /// Creates a label. That of the step's message is larger, and filled with its colour.
     pub(crate) fn new(text: &str, color: Color, size: f64, is_of_step: bool) -> Self {
         let font = if is_of_step { Font::new(size + 1.0).bold() } else { Font::new(size) };
-        Self { text: font.shorten(text, LABEL_WIDTH_MAX * font.size), color, font }
+        Self::within(LABEL_WIDTH_MAX * font.size, text, color, font)
+    }
+
+    /// Creates a label whose text is at most this wide. A bold one is filled.
+    pub(super) fn within(width: f64, text: &str, color: Color, font: Font) -> Self {
+        Self { text: font.shorten(text, width), color, font }
     }
 
     pub(crate) fn area(&self, center: Point) -> Rect {

@@ -278,3 +278,30 @@ fn an_earlier_duplicate_marks_no_node() {
     assert_eq!(session.findings().harms().count(), 1);
     assert_eq!(concerned_nodes(&session.findings(), &session.frame(&Lens::BARE)), []);
 }
+
+#[test]
+fn an_operation_is_named_in_a_cluster_of_any_size() {
+    for (slug, id, step, label) in
+        [("pbft", "normal-request", 1, "user: put x 5"), ("retry", "crowd", 146, "s1, user: slow 1")]
+    {
+        let picture = draw(&mut *scenario_at(slug, Some(id), step), FULL, Placement::Ring, 0.0);
+        assert_eq!(words(&picture, "step-label"), [label]);
+    }
+}
+
+#[test]
+fn roles_with_one_marker_share_an_entry_of_the_legend() {
+    let picture = draw(&mut *scenario_at("retry", Some("crowd"), 146), FULL, Placement::Ring, 0.0);
+    assert!(texts(&picture).iter().any(|(text, _)| text.content == "161 idle and 32 served"));
+}
+
+#[test]
+fn a_label_stays_on_its_side_of_a_partition() {
+    let mut session = scenario_at("partition", Some("every-side"), 86);
+    let picture = draw(&mut *session, BESIDE_FIGURE, Placement::Ring, 0.0);
+    let cards = with_class(&picture.shapes, "node-card");
+    let labels = with_class(&with_class(&picture.shapes, "flights"), "label-plate");
+    let distance = |index: &usize| cards[*index].offset.distance(labels[0].offset) as u32;
+    let nearest = (0..cards.len()).min_by_key(distance).unwrap();
+    assert!(["n1", "c1"].contains(&&*session.name(NodeId::at(nearest))));
+}

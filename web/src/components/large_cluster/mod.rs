@@ -45,6 +45,7 @@ pub fn LargeCluster(LargeClusterProps { scene }: &LargeClusterProps) -> Html {
         })
     };
     let selected = if let Selection::Node(id) = scene.selection { Some(id) } else { None };
+    let actor = if scene.playing { None } else { cluster.actor(&scene.annotations, width) };
     let counts = cluster.role_counts();
     let roles: Vec<&str> = counts.iter().map(|count| count.label.as_str()).collect();
     html! {
@@ -58,7 +59,7 @@ pub fn LargeCluster(LargeClusterProps { scene }: &LargeClusterProps) -> Html {
                     aria-label={format!("{}: {}", meta.title, roles.join(", "))}
                     {onclick}
                 >
-                    { for cluster.layers(selected, None).into_iter().map(paint::memoised) }
+                    { for cluster.layers(selected, None).into_iter().chain(actor).map(paint::memoised) }
                 </svg>
             </div>
             { legend(scene, &counts) }

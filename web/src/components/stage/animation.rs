@@ -72,13 +72,21 @@ pub(crate) fn children(group: Option<Element>) -> impl Iterator<Item = Element> 
 struct Flight {
     group: Element,
     head: Element,
+    leader_line: Element,
     label: Element,
     shaft: Element,
 }
 
 impl Flight {
     fn of((group, shaft): (Element, Element)) -> Option<Self> {
-        Some(Self { head: group.first_element_child()?, label: group.last_element_child()?, group, shaft })
+        let head = group.first_element_child()?;
+        Some(Self {
+            leader_line: head.next_element_sibling()?,
+            head,
+            label: group.last_element_child()?,
+            group,
+            shaft,
+        })
     }
 
     fn paint(&self, pose: &Pose) {
@@ -86,6 +94,7 @@ impl Flight {
         const ABOVE: Point = Point::new(0.0, -24.0);
         let _ = self.group.set_attribute("transform", &translate(pose.at));
         let _ = self.head.set_attribute("transform", &format!("rotate({})", px(pose.angle)));
+        let _ = self.leader_line.set_attribute("d", &pose.leader_line());
         let _ = self.shaft.set_attribute("d", &pose.shaft);
         let _ = self.label.set_attribute("transform", &translate(pose.label.unwrap_or(ABOVE)));
         let _ = self.label.toggle_attribute_with_force(FOLDED, pose.label.is_none());

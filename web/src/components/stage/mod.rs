@@ -127,7 +127,7 @@ fn animate(
     drawing: Rc<Drawing>,
     measured: &mut Option<MeasuredToolbar>,
 ) -> PaintGuard {
-    let toolbar = ToolbarPosition::find(root, scene, &drawing.geometry, &drawing.routes, measured);
+    let toolbar = ToolbarPosition::find(root, scene, &drawing, measured);
     let animation = Animation::collect(root, scene, drawing, toolbar);
     animation.paint(scene.displayed_time_us());
     scene.painter.register(move |now_us| animation.paint(now_us))

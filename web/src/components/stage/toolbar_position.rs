@@ -1,10 +1,10 @@
 //! Positions the toolbar of the selection.
 
+use super::input::selected_subject;
 use crate::state::{Scene, Selection};
-use playground_scene::arrows::Arrow;
 use playground_scene::geometry::{Point, Rect, clamp_or_low};
 use playground_scene::path::px;
-use playground_scene::topology::{Geometry, Route, Spot};
+use playground_scene::topology::{Drawing, Geometry, Spot};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
@@ -13,8 +13,7 @@ use web_sys::{Element, HtmlElement};
 pub(super) struct ToolbarPosition {
     element: HtmlElement,
     selection: Selection,
-    geometry: Rc<Geometry>,
-    routes: Rc<Vec<Route>>,
+    drawing: Rc<Drawing>,
     size: (f64, f64),
     /// The toolbar's position relative to its anchor.
     offset: Point,
@@ -28,15 +27,14 @@ impl ToolbarPosition {
     pub(super) fn find(
         root: &Element,
         scene: &Scene,
-        geometry: &Rc<Geometry>,
-        routes: &Rc<Vec<Route>>,
+        drawing: &Rc<Drawing>,
         measured: &mut Option<MeasuredToolbar>,
     ) -> Option<Self> {
         let row = root.closest(".picture").ok()??.query_selector(".toolbar").ok()??;
         let element: HtmlElement = row.dyn_into().ok()?;
         let float = |is: bool| element.toggle_attribute_with_force(FLOATING, is);
         let (selection, start) = (scene.selection, scene.displayed_time_us());
-        let anchor = anchor(selection, geometry, routes, start);
+        let (anchor, geometry) = (anchor(selection, drawing, start), &drawing.geometry);
         // During playback a message moves too fast for the toolbar to follow it.
         let is_passing = scene.playing && matches!(selection, Selection::Message(_));
         let has_room = !is_passing;
@@ -47,24 +45,21 @@ impl ToolbarPosition {
             (selection, (units(element.offset_width()), units(element.offset_height())))
         });
         *measured = Some((selection, size));
-        let others = routes.iter().filter(|route| selection != Selection::Message(route.id));
-        let head = |route: &Route| (Rect::around(route.at(start), 44.0, 28.0), route.lane);
-        let others: Vec<(Rect, Arrow)> = others.take(MESSAGES_AVOIDED_MAX).map(head).collect();
         let found = anchor.filter(|_| has_room).and_then(|anchor| {
-            let at = beside(anchor, size, geometry, &others)?;
+            let at = beside(anchor, size, geometry, &drawing.occupied(start, selected_subject(selection)))?;
             Some(Point::new(at.x - anchor.x, at.y - anchor.y))
         });
         let _ = float(found.is_some());
         let offset = found?;
-        Some(Self { element, selection, geometry: geometry.clone(), routes: routes.clone(), size, offset })
+        Some(Self { element, selection, drawing: drawing.clone(), size, offset })
     }
 
     /// Moves the toolbar to its position at a time.
     pub(super) fn paint(&self, now_us: f64) {
-        let Some(anchor) = anchor(self.selection, &self.geometry, &self.routes, now_us) else { return };
+        let Some(anchor) = anchor(self.selection, &self.drawing, now_us) else { return };
         let at = Point::new(anchor.x + self.offset.x, anchor.y + self.offset.y);
-        let at = inside(at, self.size, &self.geometry);
-        let zoom = self.geometry.zoom;
+        let at = inside(at, self.size, &self.drawing.geometry);
+        let zoom = self.drawing.geometry.zoom;
         let transform = format!("translate({}px,{}px)", px((at.x * zoom).floor()), px((at.y * zoom).floor()));
         let _ = self.element.style().set_property("--position", &transform);
     }
@@ -79,11 +74,9 @@ const FLOATING: &str = "data-floating";
 const OFFSET_MAX: f64 = 104.0;
 /// The number of positions that are tried in each direction.
 const PLACES: i32 = 16;
-/// The most messages that the toolbar tries not to cover.
-const MESSAGES_AVOIDED_MAX: usize = 40;
 
 /// Returns the bounding box of the selection.
-fn anchor(selection: Selection, geometry: &Geometry, routes: &[Route], now_us: f64) -> Option<Rect> {
+fn anchor(selection: Selection, Drawing { geometry, routes, .. }: &Drawing, now_us: f64) -> Option<Rect> {
     match selection {
         Selection::Node(id) => geometry.spot(id).map(Spot::outer),
         Selection::Message(id) => {
@@ -104,8 +97,8 @@ fn inside(at: Point, (w, h): (f64, f64), geometry: &Geometry) -> Point {
     Point::new(fit(at.x, geometry.w, w), fit(at.y, geometry.h, h))
 }
 
-/// Returns a position near the anchor that covers no node, and as few as possible of the messages and lanes in `flying`.
-fn beside(anchor: Rect, (w, h): (f64, f64), geometry: &Geometry, flying: &[(Rect, Arrow)]) -> Option<Point> {
+/// Returns a position near the anchor that covers no node, and as few as possible of the `occupied` areas.
+fn beside(anchor: Rect, (w, h): (f64, f64), geometry: &Geometry, occupied: &[Rect]) -> Option<Point> {
     let free = |row: &Rect| {
         let mut spots = geometry.spots.iter();
         row.is_inside(geometry.w, geometry.h)
@@ -124,12 +117,7 @@ fn beside(anchor: Rect, (w, h): (f64, f64), geometry: &Geometry, flying: &[(Rect
             if offset >= best.0 || !free(&row) {
                 continue;
             }
-            let lanes_crossed = flying
-                .iter()
-                .filter(|(_, lane)| lane.points().into_iter().any(|at| row.contains(at)))
-                .count();
-            let covered = flying.iter().filter(|(head, _)| row.overlaps(head)).count();
-            let cost = covered as u64 * 100 + lanes_crossed as u64 * 20 + offset;
+            let cost = occupied.iter().filter(|area| row.overlaps(area)).count() as u64 * 1_000 + offset;
             if cost < best.0 {
                 best = (cost, Some(at));
             }

@@ -93,7 +93,9 @@ impl<'a> Card<'a> {
         let mut shapes = vec![self.outline(2.0).class("hit"), self.outline(7.0).class("focus-ring")];
         shapes.extend(is_selected.then(|| self.outline(4.5).stroke(Color::Accent, 3.0).class("selection")));
         shapes.extend(self.body());
-        shapes.extend((self.size.rows < 2).then(|| Shape::tooltip(label.clone())));
+        shapes.extend(
+            (self.size.rows < 2 || !self.content.counters.is_empty()).then(|| Shape::tooltip(label.clone())),
+        );
         button(Shape::group(shapes), label, is_tab_stop, is_selected)
     }
 

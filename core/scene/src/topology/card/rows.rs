@@ -22,6 +22,22 @@ enum Kind {
     Timer,
 }
 
+/// The order in which groups of rows get room on a card.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Priority {
+    Failure,
+    Role,
+    Counter,
+    Value,
+    /// A role that the card's look shows too, or the counter of another round.
+    Detail,
+    Timer,
+}
+
+impl Priority {
+    const ALL: [Self; 6] = [Self::Failure, Self::Role, Self::Counter, Self::Value, Self::Detail, Self::Timer];
+}
+
 /// Rows that are shown together or not at all.
 type Group = Vec<(Kind, String)>;
 
@@ -66,8 +82,8 @@ impl Card<'_> {
     fn chosen_rows(&self) -> Group {
         let mut groups = self.groups();
         let mut left = self.size.rows;
-        for importance in (0..=5).rev() {
-            for (_, group) in groups.iter_mut().filter(|(own, _)| *own == importance) {
+        for priority in Priority::ALL {
+            for (_, group) in groups.iter_mut().filter(|(own, _)| *own == priority) {
                 // A text may be shortened, but a count may not.
                 let is_text =
                     group.iter().all(|(kind, _)| matches!(kind, Kind::Role | Kind::Belief | Kind::Value));
@@ -83,8 +99,8 @@ impl Card<'_> {
         groups.into_iter().flat_map(|(_, group)| group).collect()
     }
 
-    /// Returns all that the card could show, from the top, each with its importance from 0 to 5.
-    fn groups(&self) -> [(u8, Group); 6] {
+    /// Returns all that the card could show, from the top.
+    fn groups(&self) -> [(Priority, Group); 6] {
         let (content, width) = (self.content, self.text_width());
         let wrapped = |kind, text: &str| -> Group {
             Font::SMALL.wrap(text, width).into_iter().map(|line| (kind, line)).collect()
@@ -110,15 +126,18 @@ impl Card<'_> {
         // A crown or a client's shape already shows the role. Some protocols give a crashed node the role “crashed”.
         let role = if content.role == failure { "" } else { &content.role };
         [
-            (if self.is_client || self.size.rows < 3 { 1 } else { 4 }, wrapped(Kind::Role, role)),
-            (4, wrapped(Kind::Belief, &belief.unwrap_or_default())),
-            (2, wrapped(Kind::Value, &content.value)),
-            (5, wrapped(Kind::Failure, failure)),
             (
-                if self.counted_for.is_empty() { 3 } else { 1 },
+                if self.is_client || self.size.rows < 3 { Priority::Detail } else { Priority::Role },
+                wrapped(Kind::Role, role),
+            ),
+            (Priority::Role, wrapped(Kind::Belief, &belief.unwrap_or_default())),
+            (Priority::Value, wrapped(Kind::Value, &content.value)),
+            (Priority::Failure, wrapped(Kind::Failure, failure)),
+            (
+                if self.counted_for.is_empty() { Priority::Counter } else { Priority::Detail },
                 wrapped(Kind::CountedFor, &self.counted_for).into_iter().chain(counters).collect(),
             ),
-            (0, timer.filter(|lines| lines.len() == 1).unwrap_or_default()),
+            (Priority::Timer, timer.filter(|lines| lines.len() == 1).unwrap_or_default()),
         ]
     }
 

@@ -13,14 +13,14 @@ pub use positions::Positions;
 
 use super::fill::{Fill, is_redundant};
 use super::legend::{Entry, finding_entry};
-use super::symbols::warning;
+use super::symbols::{MessageLabel, warning};
 use super::{Card, CardSize, FONT, ORIGIN};
 use crate::geometry::Point;
 use crate::{Anchor, Color, Shape};
 use markers::Marker;
 use playground_core::id::NodeId;
 use playground_core::protocol::Meta;
-use playground_core::view::{Annotations, Frame, MemberKind, NodeCard, NodeFrame, Status};
+use playground_core::view::{Annotations, Frame, MemberKind, NodeCard, NodeFrame, Status, StepKind};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The most nodes that are drawn one by one.
@@ -73,7 +73,34 @@ impl Cluster<'_> {
         ]
     }
 
-    /// Returns an entry such as `612 infected` for each role, sorted by its name. The role of a hub has no symbol.
+    /// Marks the node that took the step, on a stage of this width. The label says what it did.
+    pub fn actor(&self, annotations: &Annotations, width: f64) -> Option<Shape> {
+        let step = self.frame.last.as_ref().filter(|step| step.kind != StepKind::Dropped)?;
+        let node = self.frame.nodes.get(step.node?.index())?;
+        let text = match (&annotations.step_cause, step.kind) {
+            (Some(cause), _) => format!("{}, {cause}", node.name),
+            (None, StepKind::Delivered | StepKind::Fired) => step.title.plain(),
+            (None, _) => node.name.clone(),
+        };
+        let label = MessageLabel::within(width - 24.0, &text, Color::Ink2, FONT.bold());
+        let (center, radius) = (self.positions.center(node.id), self.ring_radius(node));
+        // The nodes fill a disc, and leave the corner free.
+        let at = Point::new(label.area(ORIGIN).w / 2.0 + 4.0, 14.0);
+        let leader_line =
+            Shape::line(at, center.towards(center.angle_to(at), radius)).stroke(Color::Accent, 2.0);
+        let ring = Shape::circle(center, radius).stroke(Color::Accent, 6.0).opacity(0.5);
+        Some(Shape::group([leader_line, ring, label.shape().translate(at)]).class("step-label"))
+    }
+
+    fn ring_radius(&self, node: &NodeFrame) -> f64 {
+        5.0 + if self.positions.is_hub(node) {
+            self.positions.hub_radius
+        } else {
+            self.positions.spacing.min(16.0)
+        }
+    }
+
+    /// Returns an entry such as `612 infected` for each marker, with all the roles that it stands for. The role of a hub has no symbol.
     pub fn role_counts(&self) -> Vec<Entry> {
         let mut counts: BTreeMap<&str, (&NodeFrame, usize)> = BTreeMap::new();
         for node in &self.frame.nodes {
@@ -85,13 +112,17 @@ impl Cluster<'_> {
             counts.entry(role).or_insert((node, 0)).1 += 1;
         }
         let is_spreading = self.is_spreading();
-        let entries = counts.into_iter().map(|(role, (node, count))| {
-            let label = format!("{count} {role}");
-            if self.positions.is_hub(node) {
-                Entry::note(label)
-            } else {
-                Entry::new(Marker::of(self.meta, node).sample(is_spreading), &label)
+        let mut labels: Vec<(Option<Marker>, String)> = vec![];
+        for (role, (node, count)) in counts {
+            let marker = (!self.positions.is_hub(node)).then(|| Marker::of(self.meta, node));
+            match labels.iter_mut().find(|(other, _)| *other == marker) {
+                Some((_, label)) => *label += &format!(" and {count} {role}"),
+                None => labels.push((marker, format!("{count} {role}"))),
             }
+        }
+        let entries = labels.into_iter().map(|(marker, label)| match marker {
+            Some(marker) => Entry::new(marker.sample(is_spreading), &label),
+            None => Entry::note(label),
         });
         entries.collect()
     }
@@ -163,7 +194,7 @@ impl Cluster<'_> {
     /// Draws a ring around the selected node, and its name.
     fn selection_ring(&self, node: &NodeFrame) -> Shape {
         let (center, is_hub) = (self.positions.center(node.id), self.positions.is_hub(node));
-        let radius = if is_hub { self.positions.hub_radius } else { self.positions.spacing.min(16.0) } + 5.0;
+        let radius = self.ring_radius(node);
         let y = if center.y < radius + 24.0 { radius + 11.0 } else { -radius - 11.0 };
         let name = (!is_hub)
             .then(|| Shape::label(Point::new(0.0, y), Anchor::Middle, FONT.bold(), &node.name).halo());

@@ -130,6 +130,11 @@ impl Geometry {
             && !self.spots.iter().any(|spot| spot.outer().grown(2.0).overlaps(area))
     }
 
+    /// Returns whether an area is free, and overlaps none of `taken`.
+    pub(crate) fn has_room(&self, area: &Rect, taken: &[Rect]) -> bool {
+        !taken.iter().any(|other| other.overlaps(area)) && self.is_free(area)
+    }
+
     /// Returns the font size for the labels of messages, which grows with the cards.
     pub(crate) fn text_size(&self) -> f64 {
         self.spots.iter().map(|spot| spot.size.font.size).fold(12.0, f64::max).min(17.0)
