@@ -150,6 +150,8 @@ export interface Topology {
   cards?: (Card | null)[];
   /** The links of the architecture, each as `[from, to]`. */
   links?: string[][];
+  /** The phase strip: up to six fixed names in order, of which `current` is one. The title says whose phases they are. */
+  phases?: { title?: string; names: string[]; current?: string | null } | null;
   subject?: Subject;
 }
 
@@ -256,7 +258,7 @@ export interface Program<State = any> {
     arrangement?: "ring" | "line" | "hub";
     /** Returns the words on a message's arrow, or nothing for the default. */
     label?(body: Body): string | null | undefined;
-    /** Returns the cards, links and subject of the current step. */
+    /** Returns the cards, links, phases and subject of the current step. */
     topology?(nodes: Snapshot<State>[], run: DrawnRun<State>): Topology;
   };
   /** Named runs in the run language, without a header. The first is the default. */

@@ -311,7 +311,27 @@ function topology(nodes, { current, params }) {
     return { ...card, value, counter: counts ? counter : null };
   });
   const lieutenant = loyalLieutenants(nodes).find(({ id }) => id === current?.node)?.id;
-  return { cards, subject: { lieutenant } };
+  return { cards, subject: { lieutenant }, phases: phases(nodes, { current, params }) };
+}
+
+/**
+ * Returns the round of the step's order, or else the first that a loyal lieutenant still awaits.
+ *
+ * @param {Snapshot<State>[]} nodes
+ * @param {Pick<DrawnRun<State>, "current" | "params">} run
+ */
+function phases(nodes, { current, params }) {
+  const names = [...["order", "relay", "second relay"].slice(0, params.m + 1), "decide"];
+  const loyal = loyalLieutenants(nodes);
+  const actor = loyal.find(({ id }) => id === current?.node);
+  const rounds = (actor ? [actor] : loyal).map(({ id, state }) => {
+    const peers = nodes.map((node) => node.id).filter((own) => own !== id);
+    return Math.min(names.length, ...awaited({ peers, params, state }).map(({ length }) => length));
+  });
+  const hasDecided = haveDecided(actor ? [actor] : nodes);
+  const round = (!hasDecided && current?.body?.path?.length) || Math.min(...rounds);
+  const title = `OM(${params.m})${actor ? ` at ${actor.id}` : ""}`;
+  return { title, names, current: names[round - 1] };
 }
 
 /** @type {(nodes: Snapshot<State>[], run: DrawnRun<State>) => Figure} */

@@ -393,7 +393,21 @@ function topology(nodes, run) {
     return { role: leader && role === "tail" ? "head and tail" : role, value, leader };
   });
   const links = chain.slice(1).map((_, index) => chain.slice(index, index + 2));
-  return { cards, links, subject: { update: updateOf(nodes, run) } };
+  const update = updateOf(nodes, run);
+  return { cards, links, subject: { update }, phases: phases(chainOf(nodes), update) };
+}
+
+/** @type {(chain: Snapshot<State>[], update: number | undefined) => Topology["phases"]} */
+function phases(chain, update) {
+  const names = ["to the tail", "acks to the head", "done"];
+  const has = (/** @type {{ seq: number }[]} */ list) => list.some(({ seq }) => seq === update);
+  const stored = chain.map(({ state }) => has(state.hist));
+  const isDone = stored.every(Boolean) && chain.every(({ state }) => !has(state.sent));
+  const hasCrashed = chain.some(({ up }) => !up);
+  const reached = [stored.some(Boolean), stored.at(-1), isDone];
+  // A crashed server has lost its list Sent, so nothing says whether the ack had reached it.
+  const current = hasCrashed && stored.at(-1) ? null : names[reached.lastIndexOf(true)];
+  return { title: update ? `update ${update}` : "update", names, current };
 }
 
 /** @type {(nodes: Snapshot<State>[], run: DrawnRun<State>) => Figure} */
@@ -415,7 +429,7 @@ function figure(nodes, run) {
     subject: { update },
     grid: { heading: "update", columns: reads.length ? [...columns, "last read"] : columns, rows },
     legend: [
-      { text: "not acknowledged yet", tone: 0 },
+      { text: "in the list Sent: kept until acknowledged", tone: 0 },
       { text: "acknowledged", look: "solid", tone: 1 },
     ],
     conclusion: conclusion(nodes, run),
@@ -430,7 +444,7 @@ function updateCell(node, seq) {
   const text = `k${request.key} ← ${request.value}`;
   if (!isWorking(node)) return { text, look: "struck" };
   const isSent = node.state.sent.some((update) => update.seq === seq);
-  return isSent ? { text, note: "in Sent", tone: 0 } : { text, look: "solid", tone: 1 };
+  return isSent ? { text, tone: 0 } : { text, look: "solid", tone: 1 };
 }
 
 /** @type {(read: Call) => Cell} */

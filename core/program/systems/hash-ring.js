@@ -328,7 +328,7 @@ function topology(nodes) {
 }
 
 /** @type {(nodes: Snapshot<State>[], run: DrawnRun<State>) => Figure} */
-function figure(nodes, { calls, current, params }) {
+function figure(nodes, { calls, current, params, violations: [harm] }) {
   const change = lastChange(nodes, { params });
   const { view, previous, keys, moves } = change;
   if (view.number === 0) return { title: "The directory has lost its view", ring: {} };
@@ -340,12 +340,13 @@ function figure(nodes, { calls, current, params }) {
   const found = current?.body?.type === "lookup" && calls.at(-1)?.reply?.owner;
   const lookup = found ? `${current.node} looks up key ${current.body?.key}: ${found}. ` : "";
   const summary = previous ? moved.replace(/\s+/g, " ") : "No server has joined or left yet.";
-  const rule = params.modulo ? "its remainder's server" : "the next server clockwise";
+  const byRemainder = `the server at position hash mod ${view.members.length}`;
+  const rule = params.modulo ? byRemainder : "the next server clockwise";
   return {
     ...(params.modulo ? moduloTable(nodes, change) : ringFigure(nodes, change, params)),
     title: `View ${view.number}: a key belongs to ${rule}`,
     subject: { view: view.number },
-    conclusion: lookup + summary,
+    conclusion: lookup + summary + (harm ? ` For example, ${harm}.` : ""),
     harmful: needless > 0,
   };
 }
@@ -386,7 +387,7 @@ function moduloTable(nodes, { view: { members }, previous, keys }) {
     if (!first) return null;
     const isThere = some.every(({ key, to }) => holders(nodes, key) === to);
     if (first.isNeedless) return { text, note: "needless", look: "harm" };
-    if (!isThere) return { text, note: "awaited", look: "pending" };
+    if (!isThere) return { text, note: "must move", look: "pending" };
     if (first.from !== first.to) return { text, note: "moved", look: "solid" };
     return { text, note: previous ? "kept" : "" };
   };
@@ -394,9 +395,14 @@ function moduloTable(nodes, { view: { members }, previous, keys }) {
     return { text, cells: members.map((id) => cell(some.filter(({ to }) => to === id))) };
   };
   const old = previous?.members.map((id) => row(`from ${id}`, keys.filter((k) => k.from === id)));
-  const columns = members.map((id, remainder) => `${remainder} → ${id}`);
+  const columns = members.map((id) => (previous ? `to ${id}` : id));
   const rows = old ?? [row("owns", keys)];
-  return { grid: { heading: `hash mod ${members.length}`, columns, rows, wraps: true } };
+  /** @type {Cell[]} */
+  const legend = [{ text: "old and new owner both stay", look: "harm" }];
+  return {
+    grid: { columns, rows, wraps: true },
+    legend: keys.some(({ isNeedless }) => isNeedless) ? legend : [],
+  };
 }
 
 /** @param {unknown[]} items */

@@ -304,7 +304,15 @@ function topology(nodes, { current, params }) {
       counter: recorded !== null && isOpen && !params.ignoreChannels ? counter : null,
     };
   });
-  return { cards };
+  return { cards, phases: phases(nodes) };
+}
+
+/** @type {(nodes: Snapshot<State>[]) => Topology["phases"]} */
+function phases(nodes) {
+  const names = ["markers spread", "last markers arrive", "complete"];
+  const recorded = nodes.map(({ state }) => state.recorded !== null);
+  const reached = [recorded.some(Boolean), recorded.every(Boolean), nodes.every(isDone)];
+  return { title: "snapshot", names, current: names[reached.lastIndexOf(true)] };
 }
 
 /** @type {(nodes: Snapshot<State>[], run: FigureRun<State> & DrawnRun<State>) => Figure} */
@@ -316,11 +324,12 @@ function figure(nodes, run) {
   const waiting = nodes.filter((node) => !isDone(node)).map(({ id }) => id).join(", ");
   const progress = hasBegun ? `Waiting for markers: ${waiting}.` : "No snapshot has begun.";
   const text = `recorded: ${balances.join(" + ")} + $${inTransit} in transit`;
+  const sums = hasBegun ? [{ text, result: isComplete ? `$${found}` : "?" }] : [];
   const [harm] = run.violations;
   const verdict = harm ? `Wrong: ${harm}.` : `Recorded: $${found}. At the start: $${real}.`;
   return {
-    title: "The cut and its money, up to the last marker",
-    lanes: { ...lanes(nodes, run), sums: [{ text, result: isComplete ? `$${found}` : "?" }] },
+    title: hasBegun ? "The cut and its money, up to the last marker" : "Transfers and balances",
+    lanes: { ...lanes(nodes, run), sums },
     conclusion: isComplete ? verdict : progress,
     harmful: harm !== undefined,
   };
@@ -352,12 +361,18 @@ function lanes(nodes, run) {
     const text = isMarker ? "M" : state.balance;
     return { row: node, text, onCut, note: mistakes.get(index), harmful: mistakes.has(index) };
   });
+  const key = [
+    events.length > 0 && "Circle: balance.",
+    markers.length > 0 && "Filled: recorded. Shaded: before the cut. Thin arrow: marker.",
+    events.some(({ text }) => text === "M") && "M: it arrives.",
+    messages.some(({ received, lost }) => received === null && !lost) && "Dashed: in flight.",
+  ];
   return {
     rows: nodes.map(({ id }) => id),
     events,
     messages,
     cut: nodes.map(({ id }) => steps.filter(({ node }, at) => node === id && isBefore(at)).length),
     uncut: nodes.filter(({ state }) => state.recorded === null).map(({ id }) => id),
-    key: "Circles: balances, recorded on the cut. Shaded: before it. Thin arrows and M: markers.",
+    key: key.filter(Boolean).join(" "),
   };
 }

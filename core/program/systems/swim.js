@@ -398,7 +398,17 @@ function topology(nodes, run) {
     const value = belief || (target ? `probes ${target}` : "suspects nobody");
     return { role: "member", value: up ? value : "", epoch: { text: `incarnation ${incarnation}` } };
   });
-  return { cards, subject: { prober: probeOf(nodes, run)?.prober } };
+  const probe = probeOf(nodes, run);
+  const prober = nodes.find(({ id }) => id === probe?.prober);
+  const [names, body] = [["direct ping", "indirect ping"], run.current?.body];
+  // An ack that is no longer awaited does not say whether it was relayed.
+  const before = run.current?.before;
+  const isAwaited = before?.target && before.period === body?.period;
+  const isLate = body?.type === "ack" && !body.asker && !isAwaited;
+  const isProbing = prober && (body ? !isLate : prober.state.target);
+  const current = names[probe?.news && run.params.k > 0 ? 1 : 0];
+  const phases = isProbing ? { title: `probe by ${prober.id}`, names, current } : null;
+  return { cards, subject: { prober: probe?.prober }, phases: phases ?? { title: "probe", names } };
 }
 
 /**

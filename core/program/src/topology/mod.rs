@@ -2,6 +2,7 @@
 
 mod defaults;
 mod own;
+mod phases;
 
 pub(crate) use own::read_subject;
 

@@ -1,6 +1,6 @@
 //! Calls `show.label` and `show.topology`, and checks their results.
 
-use super::shortened;
+use super::{phases, shortened};
 use crate::call::call_for_json;
 use crate::protocol::{Interpreted, Msg};
 use crate::reader::Reader;
@@ -38,8 +38,9 @@ pub(super) fn topology(
     let json = drawn_run::query(protocol, past, &["show", "topology"], false)
         .map_err(|error| error.within("show.topology", None).to_string())?;
     let (own, names) = (Reader::new(&json, "show.topology"), names(protocol));
-    own.allow(&["subject", "cards", "links"])?;
+    own.allow(&["subject", "cards", "links", "phases"])?;
     all.subject = read_subject(protocol, &own.field("subject"))?;
+    all.phases = phases::read(&own.field("phases"))?;
     all.links = own.field("links").list(LINKS_MAX, |link| match nodes(link, &names)?[..] {
         [from, to] => Ok((from, to)),
         _ => Err(link.needs("two nodes")),

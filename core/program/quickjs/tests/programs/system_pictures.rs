@@ -33,7 +33,7 @@ fn the_cut_passes_through_a_recording_and_not_through_a_process_that_has_not_rec
         p2 | not recorded | has $100 now
         [marker; transfer $10]
         The cut and its money, up to the last marker
-        Circles: balances, recorded on the cut. Shaded: before it. Thin arrows and M: markers.
+        Circle: balance. Filled: recorded. Shaded: before the cut. Thin arrow: marker. Dashed: in flight.
         p1 100: (on the cut)
         p1 90:
         message from p1 100 to p2, in flight
@@ -86,11 +86,11 @@ fn under_modulo_each_owner_is_named() {
         s4 | spare | holds 0 keys | view 1 (old)
         s5 | spare | holds 0 keys | view 2
         [view 2; view 2; view 2; view 2]
-        View 2: a key belongs to its remainder's server
-        from s1: 0 → s1 2 keys (kept); 1 → s2 3 keys (needless); 2 → s3 1 key (needless); 3 → s4 3 keys (awaited)
-        from s2: 0 → s1 1 key (needless); 1 → s2 2 keys (kept); 3 → s4 2 keys (awaited)
-        from s3: 0 → s1 1 key (needless); 1 → s2 3 keys (needless); 2 → s3 3 keys (kept); 3 → s4 3 keys (awaited)
-        s4 has joined: the owner changes for 17 of 24 keys, for 9 needlessly."#]].assert_eq(&screen("hash-ring; with modulo on; seed 20; settle; s4 joins; step; step"));
+        View 2: a key belongs to the server at position hash mod 4
+        from s1: to s1 2 keys (kept); to s2 3 keys (needless, old and new owner both stay); to s3 1 key (needless, old and new owner both stay); to s4 3 keys (must move)
+        from s2: to s1 1 key (needless, old and new owner both stay); to s2 2 keys (kept); to s4 2 keys (must move)
+        from s3: to s1 1 key (needless, old and new owner both stay); to s2 3 keys (needless, old and new owner both stay); to s3 3 keys (kept); to s4 3 keys (must move)
+        s4 has joined: the owner changes for 17 of 24 keys, for 9 needlessly. For example, key 0 moves from s3 to s2, although both stay."#]].assert_eq(&screen("hash-ring; with modulo on; seed 20; settle; s4 joins; step; step"));
 }
 
 #[test]
@@ -104,7 +104,7 @@ fn a_chain_links_its_members_and_shows_a_stale_read() {
         s3 | old tail | k0 = 1
         [ping; ping; update 3: k1 ← 3]
         Update 3 in the chain s1 → s2
-        s1 (head): update 1 k0 ← 1 (acknowledged); update 2 k0 ← 2 (acknowledged); update 3 k1 ← 3 (in Sent, not acknowledged yet)
+        s1 (head): update 1 k0 ← 1 (acknowledged); update 2 k0 ← 2 (acknowledged); update 3 k1 ← 3 (in the list Sent: kept until acknowledged)
         s2 (tail): update 1 k0 ← 1 (acknowledged); update 2 k0 ← 2 (acknowledged)
         s3 (removed, tail): update 1 k0 ← 1 (acknowledged); update last read k0 = 1 (stale)
         A read at s3 has returned the stale k0 = 1. s3 is removed, but still acts as the tail."#]].assert_eq(&screen(&format!("{cut}; s1 writes 0 2; run 100 ms; s3 reads 0; s1 writes 1 3")));
@@ -170,4 +170,72 @@ fn nothing_is_red_before_a_property_fails_and_the_conclusion_is_when_one_does() 
             }
         }
     }
+}
+
+#[test]
+fn the_phase_strip_follows_the_subject() {
+    let runs = [
+        "snapshot; with trades 0; p1 snapshots; settle",
+        "byzantine-generals; run at most 1 s",
+        "chain; s1 writes 0 1; run 100 ms",
+        "swim; cut n1 | n2; until step 19",
+    ];
+    let mut lines = vec![];
+    for mut session in runs.map(play) {
+        let mut strips = Vec::from_iter((0..=session.length()).map(|step| {
+            session.seek(step);
+            let frame = session.frame(&Lens::BARE);
+            let track = session.illustrate(&frame).1.phases.unwrap();
+            (step, format!("{}: {}", track.title, track.current.map_or("none", |index| track.phases[index])))
+        }));
+        strips.dedup_by(|a, b| a.1 == b.1);
+        lines.extend(strips.iter().map(|(step, strip)| format!("@{step} {strip}")));
+    }
+    expect![[r#"
+        @0 snapshot: none
+        @1 snapshot: markers spread
+        @3 snapshot: last markers arrive
+        @7 snapshot: complete
+        @0 OM(1): order
+        @3 OM(1) at g2: order
+        @4 OM(1) at g3: order
+        @5 OM(1) at g2: relay
+        @6 OM(1) at g3: relay
+        @7 OM(1) at g3: decide
+        @8 OM(1): relay
+        @9 OM(1) at g2: decide
+        @10 OM(1): decide
+        @0 update: none
+        @1 update 1: to the tail
+        @3 update 1: acks to the head
+        @5 update 1: done
+        @0 probe: none
+        @2 probe by n1: direct ping
+        @3 probe by n2: direct ping
+        @4 probe by n3: direct ping
+        @5 probe by n4: direct ping
+        @6 probe: none
+        @7 probe by n3: direct ping
+        @8 probe by n1: direct ping
+        @9 probe by n4: direct ping
+        @10 probe by n1: direct ping
+        @11 probe by n3: direct ping
+        @12 probe by n4: direct ping
+        @13 probe by n2: indirect ping"#]]
+    .assert_eq(&lines.join("\n"));
+}
+
+#[test]
+fn before_a_snapshot_the_figure_explains_no_cut_and_adds_nothing_up() {
+    expect![[r#"
+        Ring [] about “”
+        p1 | not recorded | has $90 now
+        p2 | not recorded | has $100 now
+        [transfer $10]
+        Transfers and balances
+        Circle: balance. Dashed: in flight.
+        p1 90:
+        $10 from p1 90 to p2, in flight
+        No snapshot has begun."#]]
+    .assert_eq(&screen("snapshot; with n 2, trades 0; p1 pays p2 10"));
 }

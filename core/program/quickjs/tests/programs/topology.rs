@@ -109,6 +109,10 @@ fn a_wrong_result_is_reported_in_the_figure_and_leaves_the_defaults() {
         "topology: () => ({ cards: [{ counter: { text: 'a', count: ['n1', 'n1'], needed: 2 } }] })",
         "topology: () => ({ links: [['n1', 'n4']] })",
         "topology: () => ({ links: [['n1']] })",
+        "topology: () => ({ phases: {} })",
+        "topology: () => ({ phases: { names: ['a', 'a'] } })",
+        "topology: () => ({ phases: { names: [...'abcdefg'] } })",
+        "topology: () => ({ phases: { names: ['a', 'b'], current: 'c' } })",
         "topology: () => ({ subject: 1 })",
         "topology: () => ({ subject: { term: 'x' } })",
     ]
@@ -128,6 +132,10 @@ fn a_wrong_result_is_reported_in_the_figure_and_leaves_the_defaults() {
         “show.topology.cards[0].counter.count” needs different nodes
         “show.topology.links[0][1]” needs one of n1, n2, n3
         “show.topology.links[0]” needs two nodes
+        “show.topology.phases.names” needs at least one name
+        “show.topology.phases.names[1]” needs a name of its own
+        “show.topology.phases.names” needs a list of at most 6 items
+        “show.topology.phases.current” needs one of a, b
         “show.topology.subject” needs an object with at most 3 keys
         “show.topology.subject.term” needs a whole number or a node"#]].assert_eq(&errors.join("\n"));
 }

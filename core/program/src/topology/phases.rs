@@ -1,0 +1,44 @@
+//! Reads the phase strip that `show.topology` returns.
+
+use super::shortened;
+use crate::reader::Reader;
+use playground_core::view::PhaseTrack;
+use std::sync::Mutex;
+
+/// The most phases in a strip.
+const PHASES_MAX: usize = 6;
+/// The most different lists of names, which are leaked.
+const LISTS_MAX: usize = 1_000;
+
+/// Reads `{ title, names, current }`, which may be missing.
+pub(super) fn read(own: &Reader<'_>) -> Result<Option<PhaseTrack>, String> {
+    if !own.is_given() {
+        return Ok(None);
+    }
+    own.allow(&["title", "names", "current"])?;
+    let (list, current) = (own.field("names"), own.field("current"));
+    let mut names = vec![];
+    for item in list.items(PHASES_MAX)? {
+        let name = item.string()?;
+        item.require(!name.is_empty() && !names.contains(&name), "a name of its own")?;
+        names.push(name);
+    }
+    list.require(!names.is_empty(), "at least one name")?;
+    Ok(Some(PhaseTrack {
+        title: own.field("title").text()?,
+        current: current.is_given().then(|| current.choice(&names)).transpose()?,
+        phases: interned(list.list(PHASES_MAX, |name| name.text().map(shortened))?)
+            .ok_or_else(|| list.needs("the same names at every step"))?,
+    }))
+}
+
+/// Returns the one static copy of a list, or `None` if there are too many lists.
+fn interned(names: Vec<String>) -> Option<&'static [&'static str]> {
+    static LISTS: Mutex<Vec<&[&str]>> = Mutex::new(vec![]);
+    let mut lists = LISTS.lock().ok()?;
+    let index = lists.iter().position(|list| names == *list).unwrap_or(lists.len());
+    if index == lists.len() && index < LISTS_MAX {
+        lists.push(Vec::from_iter(names.into_iter().map(|name| &*name.leak())).leak());
+    }
+    lists.get(index).copied()
+}
