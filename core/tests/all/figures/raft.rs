@@ -123,3 +123,18 @@ fn the_window_leaves_the_end_of_the_logs_only_for_the_subject() {
     let windows = [None, Some(94), Some(50), Some(1)].map(|focus| Logs::window(1..100, focus, 6));
     assert_eq!(windows, [94..100, 94..100, 48..54, 1..7]);
 }
+
+#[test]
+fn the_warning_of_a_stale_read_stays_after_its_step() {
+    let entry = playground_core::registry::find("raft").unwrap();
+    let mut session = entry.scenario("twin-local-read").unwrap().session;
+    let warnings = [82, 83, 84, 120].map(|step| {
+        assert_eq!(session.seek(step), step);
+        let figure = session.figures().remove(0);
+        figure.is_harmful.then_some(figure.conclusion)
+    });
+    assert_eq!(warnings[0], None);
+    assert!(warnings[1..].iter().all(|own| *own == warnings[1]), "{warnings:?}");
+    expect!["c1 has read x = 1, but entries up to 4 were committed before the read began, and x was 9."]
+        .assert_eq(warnings[1].as_ref().unwrap());
+}

@@ -113,7 +113,7 @@ impl Ghost {
             if nodes.now().is_some() {
                 self.acknowledged.observe_client(position, seen, &self.history);
             }
-            return self.reads.observe(raft, actor, client, self.committed.last_index());
+            return self.reads.observe(raft, actor, client, &self.committed);
         }
         let now = glance(raft, nodes, actor);
         if self.seen.len() <= actor.index() {

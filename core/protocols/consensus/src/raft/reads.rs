@@ -10,29 +10,46 @@ use playground_engine::protocol::Nodes;
 use playground_engine::toolkit::log::Log;
 use playground_engine::toolkit::registers::value_text;
 
-/// The reads under way, and the one that was just answered.
+/// The reads under way, and the latest stale one.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Reads {
     /// For each client: the number of the read it waits for, and up to which index entries were committed when it asked.
     pub(super) asked: Vec<Option<(u32, Index)>>,
-    /// Made anew by each step, so it is no part of what is remembered.
-    answered: Option<Read>,
+    /// Only the figure needs it after its step, so it is no part of what is remembered.
+    pub(super) stale: Option<StaleRead>,
+    /// Whether this step has answered the stale read.
+    is_new: bool,
 }
 
-/// A read that was just answered.
+/// A read that has missed a committed write.
 #[derive(Debug, Clone, Copy)]
-struct Read {
+pub(super) struct StaleRead {
     client: NodeId,
     key: u8,
     value: u32,
     /// Entries up to here were committed when it was asked for.
     since: Index,
+    /// The register's value at that index.
+    fresh: u32,
+}
+
+impl StaleRead {
+    /// Describes it, with `verb` after the client's name.
+    pub(super) fn describe(self, raft: &Raft, verb: &str) -> String {
+        let name = KEYS.get(usize::from(self.key)).copied().unwrap_or("?");
+        let (value, fresh, since) = (value_text(self.value), value_text(self.fresh), self.since);
+        let client = self.client.index() + 1 - raft.n;
+        format!(
+            "c{client} {verb} {name} = {value}, but entries up to {since} were committed before the read began, and {name} was {fresh}"
+        )
+    }
 }
 
 impl Reads {
-    /// Looks at the client that just acted.
-    pub(super) fn observe(&mut self, raft: &Raft, client: NodeId, state: Option<&Client>, committed: Index) {
-        self.answered = None;
+    /// Looks at the client that just acted. `log` has the committed entries.
+    pub(super) fn observe(&mut self, raft: &Raft, client: NodeId, state: Option<&Client>, log: &Log<Entry>) {
+        let committed = log.last_index();
+        self.is_new = false;
         self.asked.resize(raft.clients, None);
         let asked = &mut self.asked[raft.client_position(client)];
         let Some(state) = state else {
@@ -50,31 +67,27 @@ impl Reads {
             return;
         };
         if let (Call::Get { key }, Answer::Value(value)) = (answered.call, answered.answer) {
-            self.answered = Some(Read { client, key, value, since });
+            let values = values_since(raft, log, key, since);
+            if !values.contains(&value) {
+                let fresh = values.first().copied().unwrap_or(0);
+                self.stale = Some(StaleRead { client, key, value, since, fresh });
+                self.is_new = true;
+            }
         }
         *asked = waits_for.map(|sequence| (sequence, committed));
     }
 
     pub(super) fn forget_news(&mut self) {
-        self.answered = None;
+        self.is_new = false;
     }
 }
 
 /// A read sees everything that was committed before it was asked for. Whatever was committed while it was under way it
 /// may see or not.
 pub(super) fn fresh_reads(raft: &Raft, ghost: &Ghost, _: &Nodes<Raft>, actor: NodeId) -> Result<(), String> {
-    let Some(read) = ghost.reads().answered.filter(|read| read.client == actor) else { return Ok(()) };
-    let values = values_since(raft, ghost.committed(), read.key, read.since);
-    if values.contains(&read.value) {
-        return Ok(());
-    }
-    let name = KEYS.get(usize::from(read.key)).copied().unwrap_or("?");
-    let (value, since) = (value_text(read.value), read.since);
-    let fresh = value_text(values.first().copied().unwrap_or(0));
-    let client = actor.index() + 1 - raft.n;
-    Err(format!(
-        "c{client} reads {name} = {value}, but entries up to {since} were committed before the read began, and {name} was {fresh}"
-    ))
+    let reads = ghost.reads();
+    let stale = reads.stale.filter(|read| reads.is_new && read.client == actor);
+    stale.map_or(Ok(()), |read| Err(read.describe(raft, "reads")))
 }
 
 /// The values a register had from an index on.

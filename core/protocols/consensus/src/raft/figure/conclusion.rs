@@ -2,7 +2,6 @@
 
 use super::{Cluster, copies, leadership, number, read_replies};
 use crate::raft::properties::leader_not_deposed;
-use crate::raft::reads::fresh_reads;
 use crate::raft::rules;
 use crate::raft::state::{Config, Index, Role, Server, ServerSet, Term};
 use playground_engine::id::NodeId;
@@ -25,13 +24,10 @@ impl Cluster<'_> {
                 entry.term
             ));
         }
-        let (nodes, actor) = (self.past.nodes, self.past.actor()?);
-        Some(
-            fresh_reads(self.raft, ghost, nodes, actor)
-                .and(leader_not_deposed(self.raft, ghost, nodes, actor))
-                .err()?
-                + ".",
-        )
+        if let Some(read) = ghost.reads().stale {
+            return Some(read.describe(self.raft, "has read") + ".");
+        }
+        Some(leader_not_deposed(self.raft, ghost, self.past.nodes, self.past.actor()?).err()? + ".")
     }
 
     /// Says what the step has found out about the logs, or else where its subject stands.
