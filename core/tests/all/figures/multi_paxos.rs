@@ -62,3 +62,10 @@ fn a_reply_to_a_client_highlights_no_other_commands_slot() {
 fn a_skipped_phase_is_not_shown_as_completed() {
     assert_eq!(super::annotations_at("multi-paxos", "twin-skip-phase-1", 11).phases, None);
 }
+
+#[test]
+fn the_legend_has_no_grey_key_while_only_empty_slots_are_grey() {
+    let body = figures_at("multi-paxos", "window", 33).remove(0).body;
+    let playground_core::view::figure::FigureBody::Grid(grid) = body else { panic!("a grid") };
+    assert_eq!(Vec::from_iter(grid.legend.iter().map(|key| &*key.text)), ["accepted", "accepted and chosen"]);
+}

@@ -95,3 +95,13 @@ fn a_learned_value_that_is_not_chosen_is_harm() {
         ("l1 has learned apple, which is not chosen.", true)
     );
 }
+
+#[test]
+fn an_acceptance_against_a_forgotten_promise_is_marked() {
+    expect![[r#"
+        ballot 1.p1 (prepare): a1 promised; a2 promised; 2 promised (2 needed)
+        ballot 1.p1 (accept, apple): a1 apple (accepted); a2 apple (broke promise); chosen (2 accepted)
+        ballot 1.p2 (prepare): a2 promised; a3 promised; 2 promised (2 needed)
+        ballot 1.p2 (accept, banana): 0 accepted (p2 has 0 of 2)"#]]
+    .assert_eq(&figures_at("paxos", "twin-forget-promise", 24)[0].body.describe().join("\n"));
+}

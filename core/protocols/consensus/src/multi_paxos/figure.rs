@@ -41,8 +41,10 @@ impl MultiPaxos {
         grid.legend = vec![
             GridCell::new(Look::Outline, "accepted").toned(Tone::B),
             GridCell::new(Look::Solid, "accepted and chosen").toned(Tone::B),
-            GridCell::new(Look::Struck, "another was chosen"),
         ];
+        if grid.rows.iter().flat_map(|row| &row.cells).any(|(_, cell)| cell.look == Look::Struck) {
+            grid.legend.push(GridCell::new(Look::Struck, "another was chosen"));
+        }
         if first > 1 {
             grid.omitted = format!("Shown from slot {first} on.");
         }

@@ -32,6 +32,8 @@ struct Attempt {
     refused_prepare: BTreeMap<usize, Ballot>,
     /// The same for the accept request.
     refused_accept: BTreeMap<usize, Ballot>,
+    /// The acceptors that accepted its proposal after they had promised a higher ballot.
+    broke_promise: Vec<usize>,
     /// Its proposal and the acceptors that have accepted it. Only a twin or a lost disk makes more than one.
     proposals: Vec<(Proposal, RoleSet)>,
     /// Whether it began within the known steps, so that all its promises are known.
@@ -85,6 +87,13 @@ impl Paxos {
                 (Msg::Promise { ballot, accepted }, Some(acceptor)) => {
                     attempts.entry(ballot).or_default().promises.entry(acceptor).or_insert(accepted);
                 }
+                (Msg::Accepted { ballot, .. }, Some(acceptor))
+                    if attempts
+                        .iter()
+                        .any(|(other, own)| *other > ballot && own.promises.contains_key(&acceptor)) =>
+                {
+                    attempts.entry(ballot).or_default().broke_promise.push(acceptor);
+                }
                 (Msg::Refused { ballot, promised }, Some(acceptor)) => {
                     let step = past.steps.iter().rfind(|step| step.step == message.sent_step);
                     let attempt = attempts.entry(ballot).or_default();
@@ -121,6 +130,9 @@ impl Paxos {
         let value = past.nodes.say(proposal.value);
         let tone = VALUE_TONES[proposal.value as usize % VALUE_TONES.len()];
         let cell = |acceptor: usize| match by.has(acceptor) {
+            true if attempt.broke_promise.contains(&acceptor) && past.ghost.strayed().is_some() => {
+                Some(GridCell::new(Look::Harm, &value).noting("broke promise"))
+            }
             true => Some(GridCell::new(Look::Solid, &value).toned(tone).noting("accepted")),
             false => attempt.refused_accept.get(&acceptor).map(|promised| refusal(past, *promised)),
         };

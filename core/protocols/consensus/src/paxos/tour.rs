@@ -32,7 +32,7 @@ tour_steps! { list STEPS;
     |seen| Some(FIRST).filter(|id| is_heard(seen, *id)) =>
         "Three acceptors vote. In phase 1, {who} starts a numbered attempt, ballot 1.p1 (round 1 of p1), and asks them to prepare.";
     |seen| Some(FIRST).filter(|id| fact(seen, *id, "proposes").is_some()) =>
-        "Two of three, a majority, promise to refuse lower ballots. Neither has voted yet, so {who} may propose apple.";
+        "Two promises to refuse lower ballots have arrived: a majority. Neither reports a vote, so {who} proposes apple.";
     |seen| Some(FIRST).filter(|_| have_apple(seen).count() > 1) =>
         "Phase 2: a majority has accepted apple, so it is chosen. Your turn: crash {who} before it finds out.",
         turn "Crash {who}", |_| vec![Command::Crash(FIRST)];

@@ -31,7 +31,7 @@ tour_steps! { list STEPS;
     |seen| Some(COORDINATOR).filter(|_| all_are(seen, "aborted")) =>
         "Phase 2, the decision: one no is enough to abort. Nobody is left with half a trip.";
     |_| Some(COORDINATOR) =>
-        "The next day the hotel has a room. {who} sends prepare again.", does begin;
+        "For a second trip, the hotel has a room. {who} sends prepare again.", does begin;
     |seen| Some(COORDINATOR).filter(|_| all_are(seen, "in doubt")) =>
         "All three log “prepared” and vote yes, a binding promise. Your turn, at the worst moment: crash {who}.",
         turn "Crash {who}", |_| vec![Command::Crash(COORDINATOR)];
