@@ -100,6 +100,19 @@ fn pbft_shows_every_phase_and_threshold_in_a_frame_and_on_a_phone() {
 }
 
 #[test]
+fn two_views_and_the_change_between_them_fit_the_page() {
+    let mut session = played("pbft", "twin-no-certificates");
+    session.seek(60);
+    let (figure, frame) = (session.figures().remove(0), &session.frame(&Lens::BARE));
+    for width in [600.0, 620.0] {
+        let picture = draw(&figure, &Canvas { width, height: 484.0, meta: session.meta(), frame });
+        assert!(picture.height <= 484.0, "{width}: {}", picture.height);
+        assert!(words(&picture).contains(&"Not shown: request, relay.".into()), "{width}");
+        assert_eq!(faults("two views", &picture), [""; 0]);
+    }
+}
+
+#[test]
 fn arrows_have_the_labels_of_the_topology_and_the_legend_has_no_codes() {
     let mut session = played("raft", "first-election");
     let shown = words(&handout(&mut session, (0, 9), &Annotations::default(), 9));

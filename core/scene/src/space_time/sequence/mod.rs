@@ -27,8 +27,32 @@ const TALL: f64 = 280.0;
 /// The least width at which roles may stand beside the names.
 const WIDE: f64 = 400.0;
 
-/// Draws messages in phases, over a legend.
+/// Draws messages in phases, over a legend. A figure that is too tall loses its opening phases, if the rest fits one diagram.
 pub fn sequence(figure: &Sequence, canvas: &Canvas<'_>) -> Picture {
+    let (whole, lines) = draw(figure, canvas);
+    if lines > 1
+        && whole.height > canvas.height
+        && let Some((shorter, 1)) = without_opening(figure).map(|rest| draw(&rest, canvas))
+    {
+        return shorter;
+    }
+    whole
+}
+
+/// Leaves out the phases before the first that counts anything, unless the step is in one of them.
+fn without_opening(figure: &Sequence) -> Option<Sequence> {
+    let mut rest = figure.clone();
+    let [first, _, ..] = &mut rest.stages[..] else { return None };
+    let is_needed =
+        |band: &Band| !band.tallies.is_empty() || band.arrows.iter().any(|arrow| arrow.is_current);
+    let count = first.bands.iter().position(is_needed).filter(|count| *count > 0)?;
+    let names = Vec::from_iter(first.bands.drain(..count).map(|band| band.label));
+    rest.note = format!("Not shown: {}. {}", names.join(", "), figure.note).trim_end().to_owned();
+    Some(rest)
+}
+
+/// Returns the picture of all phases, and the number of its diagrams.
+fn draw(figure: &Sequence, canvas: &Canvas<'_>) -> (Picture, usize) {
     let legend = legend(figure, canvas);
     // Room for a second line keeps the lanes still when the legend grows.
     let height = canvas.height - 6.0 - legend.height.max(if canvas.height >= TALL { 38.0 } else { 18.0 });
@@ -39,7 +63,8 @@ pub fn sequence(figure: &Sequence, canvas: &Canvas<'_>) -> Picture {
             layout = low;
         }
     }
-    flow::column((0..layout.lines.len()).map(|line| layout.picture(line)).chain([legend]), 6.0, Anchor::Start)
+    let diagrams = (0..layout.lines.len()).map(|line| layout.picture(line));
+    (flow::column(diagrams.chain([legend]), 6.0, Anchor::Start), layout.lines.len())
 }
 
 struct Layout<'a> {
