@@ -5,6 +5,7 @@
 mod cycle;
 mod figures;
 mod findings;
+mod intervals;
 mod space_time;
 mod support;
 mod thumbnails;

@@ -19,14 +19,24 @@ const BAR_WIDTH_MIN: f64 = 3.0;
 const TICK_PITCH: f64 = 56.0;
 
 pub(super) fn draw(figure: &Intervals, canvas: &Canvas<'_>) -> Picture {
-    let entries = figure.legend.iter().filter(|_| canvas.height >= LEGEND_ROOM_MIN);
-    let legend = flow::legend(entries.map(|(kind, words)| (bar_style(*kind).swatch(), words)), canvas.width);
+    let entries = legend_entries(figure).into_iter().filter(|_| canvas.height >= LEGEND_ROOM_MIN);
+    let legend = flow::legend(entries.map(|(kind, words)| (bar_style(kind).swatch(), words)), canvas.width);
     let layout = Layout::new(figure, canvas.width, canvas.height - legend.height - LEGEND_GAP);
     let mut shapes = vec![bands_and_now(figure, &layout), axis(&layout)];
     shapes.extend((0..figure.rows.len()).map(|index| row(figure, index, &layout)));
     shapes.extend(figure.requests.iter().map(|request| arrow(request, &layout)));
     shapes.push(captions(figure, &layout));
     flow::column([Picture::new(layout.width, layout.height, shapes), legend], LEGEND_GAP, Anchor::Start)
+}
+
+/// Returns the figure's own legend, and each kind of fault that it shows: a short fault has no room for its label.
+fn legend_entries(figure: &Intervals) -> Vec<(BarKind, &str)> {
+    let faults = [BarKind::Crashed, BarKind::Paused, BarKind::CutOff].into_iter().filter_map(|kind| {
+        let mut bars = figure.rows.iter().flat_map(|row| row.bars.iter().chain(&row.conditions));
+        let bar = bars.find(|bar| bar.kind == kind)?;
+        figure.legend.iter().all(|(own, _)| *own != kind).then_some((kind, bar.label.as_str()))
+    });
+    [figure.legend.clone(), faults.collect()].concat()
 }
 
 pub(super) fn bar_style(kind: BarKind) -> BoxStyle {

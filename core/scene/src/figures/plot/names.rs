@@ -7,6 +7,8 @@ use crate::{Anchor, Font, Shape};
 
 /// The width of the piece of line that leads to a name, with its margins, in pixels.
 const LEADER_WIDTH: f64 = SAMPLE_WIDTH + 10.0;
+/// The space between the longest name and the edge, in pixels.
+const MARGIN: f64 = 4.0;
 /// The greatest share of a plot's width that the names take.
 const WIDTH_SHARE_MAX: f64 = 0.24;
 /// The greatest number of rows of a name.
@@ -36,13 +38,13 @@ impl<'a> Column<'a> {
         let column = Self { names, font };
         let is_low_enough = column.heights().iter().sum::<f64>() <= height - 3.0 * font.size;
         let is_short = column.names.iter().all(|(_, rows)| rows.len() <= ROWS_MAX);
-        (is_low_enough && is_short && column.width() <= 1.3 * room + LEADER_WIDTH).then_some(column)
+        (is_low_enough && is_short && column.width() <= 1.3 * room + LEADER_WIDTH + MARGIN).then_some(column)
     }
 
     /// Returns its width, in pixels.
     pub(super) fn width(&self) -> f64 {
         let rows = self.names.iter().flat_map(|(_, rows)| rows);
-        LEADER_WIDTH + rows.map(|row| self.font.width(row)).fold(0.0, f64::max)
+        LEADER_WIDTH + MARGIN + rows.map(|row| self.font.width(row)).fold(0.0, f64::max)
     }
 
     fn heights(&self) -> Vec<f64> {
