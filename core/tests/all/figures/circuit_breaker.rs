@@ -40,3 +40,19 @@ fn an_open_breaker_is_no_candidate_and_counts_nothing() {
         ("breaker open", playground_core::view::Rank::Plain, 0)
     );
 }
+
+#[test]
+fn a_single_call_shows_its_backoffs_until_the_breaker_blocks_it() {
+    let figure = &figures_at("circuit-breaker", "back-off", 12)[1];
+    assert_eq!(
+        figure.body.describe(),
+        [
+            "c1 call 1: attempt 1 from 0 µs to 28.246 ms; backoff from 28.246 ms to 45.246 ms; \
+             attempt 2 from 45.246 ms to 76.993 ms; backoff from 76.993 ms to 90.993 ms; \
+             attempt 3 from 90.993 ms to 114.642 ms; backoff from 114.642 ms to 370.642 ms",
+            "c1 breaker: closed from 0 µs to 114.642 ms; open since 114.642 ms",
+            "s1 server: healthy from 0 µs to 0 µs; failing since 0 µs"
+        ]
+    );
+    assert_eq!(figure.conclusion, "Call 1 failed fast: the breaker blocked it.");
+}

@@ -1,9 +1,9 @@
-//! The figures of the circuit breaker: its state diagram, and the server's load or queue.
+//! The figures of the circuit breaker: its state diagram, and the server's load, its queue, or the calls of a single client.
 
 use super::breaker::Phase;
 use super::properties::client;
 use super::view::{is_awaited, position};
-use super::{CircuitBreaker, Part, SERVER, rules};
+use super::{CircuitBreaker, Part, SERVER, calls, rules};
 use playground_engine::id::NodeId;
 use playground_engine::protocol::{Cell, Past};
 use playground_engine::time::Time;
@@ -12,7 +12,7 @@ use playground_engine::toolkit::pictures::violation;
 use playground_engine::view::figure::states::States;
 use playground_engine::view::figure::{Figure, FigureBody};
 
-/// The number of steps for which the figure recalls a broken rule.
+/// The number of steps for which the figure recalls a broken rule or a call.
 pub(super) const STEPS: u64 = 30;
 /// The indices of the states in the diagram, as [`position`] gives them.
 const CLOSED: usize = 0;
@@ -24,6 +24,7 @@ impl CircuitBreaker {
         let (server, can) = (past.nodes.state(SERVER).and_then(Self::server), self.capacity());
         // A rate says little about single calls.
         let second = match self.think_us {
+            0 if self.clients == 1 => calls::figure(past),
             0 => queue_figure(past, server, &can, |job| is_awaited(past.nodes, job)),
             _ => load_figure(past, server, &can),
         };

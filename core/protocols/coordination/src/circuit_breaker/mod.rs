@@ -31,6 +31,7 @@
 mod annotations;
 mod anomalies;
 pub mod breaker;
+mod calls;
 mod client;
 mod conditions;
 mod figure;

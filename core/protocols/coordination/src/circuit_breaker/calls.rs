@@ -1,0 +1,105 @@
+//! The figure of a single client's calls: their attempts and backoffs, over the states of its breaker and of the server.
+
+use super::breaker::Phase;
+use super::client::Call;
+use super::{CircuitBreaker, Client, Part, SERVER, rules};
+use playground_engine::id::NodeId;
+use playground_engine::protocol::Past;
+use playground_engine::time::MS;
+use playground_engine::toolkit::busy_server::{Busy, Trouble};
+use playground_engine::toolkit::pictures::value_in;
+use playground_engine::toolkit::timeline::{Snapshot, Timeline};
+use playground_engine::view::figure::intervals::{Bar, BarKind, Intervals, Row};
+use playground_engine::view::figure::{Figure, FigureBody};
+
+const CLIENT: NodeId = NodeId(1);
+/// The most calls that are shown.
+const CALLS_MAX: u32 = 3;
+/// The least length of the axis, in microseconds.
+const AXIS_MIN_US: u64 = 200 * MS;
+
+/// The kind and the label of the bar that a row has at one time.
+type Look = (BarKind, &'static str);
+
+pub(super) fn figure(past: &Past<'_, CircuitBreaker>) -> Figure {
+    let (timeline, name) = (Timeline::of(past), past.name(CLIENT));
+    let bars = |look: &dyn Fn(&Snapshot<'_, CircuitBreaker>) -> Look| -> Vec<Bar> {
+        timeline
+            .periods(|snapshot| Some(look(snapshot)))
+            .iter()
+            .map(|period| period.bar(period.value.0, period.value.1))
+            .collect()
+    };
+    let latest = timeline.0.iter().rev().find_map(client).map_or(0, |client| client.calls);
+    let numbers = latest.saturating_sub(CALLS_MAX) + 1..=latest;
+    let mut rows: Vec<Row> = numbers
+        .map(|number| Row::new(&name, format!("call {number}"), attempts(&timeline, number)))
+        .collect();
+    rows.push(Row::new(&name, "breaker", bars(&breaker)));
+    rows.push(Row::new(past.name(SERVER), "server", bars(&health)));
+    let body = Intervals::new(timeline.start(), past.now, timeline.start().after(AXIS_MIN_US), rows);
+    Figure::new(format!("The attempts of {name}’s latest calls"), FigureBody::Intervals(body))
+        .concluding(last_event(past).unwrap_or_else(|| "No call has been made in the time shown.".into()))
+}
+
+fn client<'a>(snapshot: &Snapshot<'a, CircuitBreaker>) -> Option<&'a Client> {
+    match snapshot.state(CLIENT)? {
+        Part::Client(client) => Some(client),
+        Part::Server(_) => None,
+    }
+}
+
+/// Returns a bar for each attempt of a call, and for each backoff.
+fn attempts(timeline: &Timeline<'_, CircuitBreaker>, number: u32) -> Vec<Bar> {
+    let attempt_in =
+        |calls: &[Call]| calls.iter().find(|call| call.number == number).map(|call| call.attempt);
+    let periods = timeline.periods(|snapshot| {
+        let client = client(snapshot)?;
+        let sent = attempt_in(&client.open);
+        (sent.is_some() || attempt_in(&client.retries.0).is_some()).then_some(sent)
+    });
+    let bars = periods.iter().map(|period| match period.value {
+        Some(attempt) => {
+            period.bar(BarKind::Fact, format!("attempt {attempt}")).or_short(attempt.to_string())
+        }
+        None => period.bar(BarKind::Waiting, "backoff"),
+    });
+    bars.collect()
+}
+
+fn breaker(snapshot: &Snapshot<'_, CircuitBreaker>) -> Look {
+    let Some(client) = client(snapshot) else { return (BarKind::Crashed, "crashed") };
+    match client.breaker.phase {
+        _ if !client.has_breaker => (BarKind::Quiet, "not in use"),
+        Phase::Closed => (BarKind::Quiet, "closed"),
+        Phase::Open => (BarKind::Belief, "open"),
+        Phase::HalfOpen { .. } => (BarKind::Waiting, "half-open"),
+    }
+}
+
+fn health(snapshot: &Snapshot<'_, CircuitBreaker>) -> Look {
+    match snapshot.state(SERVER).and_then(CircuitBreaker::server).map(|server| server.trouble) {
+        None => (BarKind::Crashed, "crashed"),
+        Some(Trouble::Well) => (BarKind::Quiet, "healthy"),
+        Some(Trouble::Slow) => (BarKind::Quiet, "slow"),
+        Some(Trouble::Broken) => (BarKind::Quiet, "failing"),
+    }
+}
+
+/// Describes the last thing that has happened to a call.
+fn last_event(past: &Past<'_, CircuitBreaker>) -> Option<String> {
+    let events: [(&[&str], _); 5] = [
+        (
+            &[rules::FAILS_FAST.words.id, rules::WAITS_FOR_TRIAL.words.id],
+            "failed fast: the breaker blocked it",
+        ),
+        (&[rules::BACKS_OFF.words.id], "failed, and backs off before its next attempt"),
+        (&[rules::CALLS.words.id, rules::TRIES.words.id, rules::PASSES_ANYWAY.words.id], "was sent"),
+        (&[rules::FAILS.words.id, rules::FAILS_TOO.words.id], "failed"),
+        (&[rules::IS_ANSWERED.words.id], "was answered"),
+    ];
+    past.steps.iter().rev().find_map(|step| {
+        let (_, event) = events.iter().find(|(ids, _)| ids.iter().any(|id| step.rules.contains(id)))?;
+        Some(format!("Call {} {event}.", value_in(step, "number")?.natural()?))
+    })
+}
