@@ -1,6 +1,8 @@
 //! The figures of retries: the queue, and load against goodput.
 
 use super::{annotations_at, figures_at};
+use playground_core::registry::find;
+use playground_core::view::Lens;
 
 #[test]
 fn the_queue_is_empty_at_the_start() {
@@ -19,7 +21,6 @@ fn in_a_storm_the_queue_is_full_of_retries_and_the_goodput_is_zero() {
             "18 of 20 places taken",
             "first attempts: 4, retries: 14, client no longer waits: 11",
             "after place 8: wait exceeds the 400 ms timeout",
-            "order 3 of c2: 0 queued",
         ]
     );
     assert_eq!(
@@ -40,7 +41,7 @@ fn in_a_storm_the_queue_is_full_of_retries_and_the_goodput_is_zero() {
 fn without_jitter_each_burst_overflows_the_queue() {
     assert_eq!(
         figures_at("retry", "no-jitter", 301)[1].conclusion,
-        "The queue holds 5, and the server rejects the rest of a burst: 70 in the time shown. Orders given up: 10."
+        "The queue has room for 5, and the server rejects the rest of a burst: 70 in the time shown. Orders given up: 10."
     );
 }
 
@@ -76,4 +77,25 @@ fn a_retry_is_labelled_as_the_same_order() {
     let annotations = annotations_at("retry", "lost-answer", 7);
     assert_eq!(annotations.message_labels, ["order 1 again"]);
     assert_eq!(annotations.cards[1].value, "attempt 2…");
+}
+
+#[test]
+fn the_queue_names_an_order_only_if_it_holds_it() {
+    let note = |scenario, step| {
+        figures_at("retry", scenario, step)[0].body.describe().into_iter().find(|it| it.contains("order"))
+    };
+    assert_eq!(note("storm", 15), None);
+    assert_eq!(note("longer-waits", 275).unwrap(), "c2’s order 4: 1 queued");
+}
+
+#[test]
+fn a_client_backs_off_on_its_card_exactly_when_it_does_in_the_inspector() {
+    let mut session = find("retry").unwrap().scenario("longer-waits").unwrap().session;
+    for step in 0..=275 {
+        session.seek(step);
+        let frame = session.frame(&Lens::BARE);
+        for (node, card) in frame.nodes.iter().zip(session.illustrate(&frame).1.cards) {
+            assert_eq!(card.value == "backing off…", node.view.role == "backs off", "{}@{step}", node.name);
+        }
+    }
 }

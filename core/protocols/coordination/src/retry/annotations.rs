@@ -36,16 +36,16 @@ pub(super) fn annotate(past: &Past<'_, Retry>, annotations: &mut Annotations) {
         match part {
             Part::Server(server) => *card = server_card(&server.busy),
             Part::Client(client) => {
-                let named = current_order(past).filter(|(client, _)| *client == id);
-                let order = client.open.iter().find(|it| named.is_none_or(|(_, number)| number == it.number));
+                let is_waiting = client.open.iter().any(|order| order.is_sent);
                 card.role = "client".into();
-                card.value = match order {
-                    Some(order) if !order.is_sent => "backing off…".into(),
-                    Some(order) if order.attempt > 1 => format!("attempt {}…", order.attempt),
-                    Some(_) => "ordering…".into(),
-                    None if client.mood == Mood::GaveUp => "gave up".into(),
-                    None if client.tickets == 1 => "has 1 ticket".into(),
-                    None => format!("has {} tickets", client.tickets),
+                card.value = match &client.open[..] {
+                    [] if client.mood == Mood::GaveUp => "gave up".into(),
+                    [] if client.tickets == 1 => "has 1 ticket".into(),
+                    [] => format!("has {} tickets", client.tickets),
+                    _ if !is_waiting => "backing off…".into(),
+                    [order] if order.attempt > 1 => format!("attempt {}…", order.attempt),
+                    [_] => "ordering…".into(),
+                    orders => format!("{} orders open", orders.len()),
                 };
             }
         }

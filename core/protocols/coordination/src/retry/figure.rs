@@ -57,9 +57,11 @@ impl Retry {
         if let (FigureBody::Queue(queue), Some(server), Some((client, number))) =
             (&mut figure.body, server, current_order(past))
         {
-            queue.subject = format!("order {number} of {}", past.name(client));
             for (request, job) in queue.requests.iter_mut().zip(&server.line) {
                 request.is_subject = (job.client, job.number) == (client, number);
+            }
+            if queue.requests.iter().any(|request| request.is_subject) {
+                queue.subject = format!("{}’s order {number}", past.name(client));
             }
         }
         figure
@@ -84,7 +86,7 @@ impl Retry {
         let given_up: u64 = clients.map(|client| u64::from(client.given_up)).sum();
         let (count, room) = (rejections.len(), self.line_max);
         Figure::new("Queue length and rejections", FigureBody::Plot(plot)).concluding(format!(
-            "The queue holds {room}, and the server rejects the rest of a burst: {count} in the time shown. Orders given up: {given_up}."
+            "The queue has room for {room}, and the server rejects the rest of a burst: {count} in the time shown. Orders given up: {given_up}."
         ))
     }
 }
