@@ -71,3 +71,25 @@ fn a_client_that_has_outlived_its_lease_has_an_old_token() {
     assert_eq!(tokens, [("token 1", true), ("token 2", false)]);
     assert_eq!([&cards[2].value, &cards[3].value], ["x granted to c2", "x = dog"]);
 }
+
+#[test]
+fn a_belief_that_has_ended_is_in_the_past_tense() {
+    let lines = figures_at("lock", "late-writer", 31)[0].body.describe();
+    assert!(lines[1].contains("believed it held it from 1.013 s to 1.081 s"), "{lines:?}");
+    assert_eq!(lines.last().unwrap(), "2 clients claimed x from 1.024 s to 1.081 s");
+}
+
+#[test]
+fn redlock_tokens_that_do_not_grow_are_named() {
+    let conclusions = [("redlock-numbers", 36), ("redlock-largest-number", 55)]
+        .map(|(scenario, step)| figures_at("lock", scenario, step).remove(0).conclusion);
+    assert_eq!(
+        conclusions,
+        [
+            "Lock x is granted to c2 by 2 of 3 services, a majority. \
+             c2’s token is 1, but c1’s was 2: these tokens cannot fence.",
+            "Lock x is granted to c2 by 2 of 3 services, a majority. \
+             c2’s highest token is 2, but c1’s was 4: these tokens cannot fence."
+        ]
+    );
+}

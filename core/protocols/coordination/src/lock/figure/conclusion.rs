@@ -50,7 +50,26 @@ impl Chart<'_, '_> {
         let states: Vec<String> = self.locks.iter().map(|&lock| self.state_of(lock)).collect();
         let conclusion =
             self.deadlock_since(granted).unwrap_or_else(|| format!("Lock {}.", states.join("; lock ")));
-        figure.concluding(conclusion)
+        let tokens = self.locks.iter().find_map(|&lock| self.token_out_of_order(lock));
+        figure.concluding(conclusion + &tokens.unwrap_or_default())
+    }
+
+    /// Describes a holder whose token is not above that of an earlier holder, which Redlock allows. It compares the tokens that
+    /// the holders kept, and then the highest that they were granted.
+    fn token_out_of_order(&self, lock: Item) -> Option<String> {
+        let holders = self.timeline.periods(|snapshot| {
+            let (owner, _) = self.grant(snapshot, lock)?;
+            let Belief::Holds(kept) = self.belief(snapshot, owner.client, lock)? else { return None };
+            let leases = self.services().map(|id| lease(snapshot, id, lock));
+            let highest = leases.filter(|it| it.owner == Some(owner)).map(|it| it.token).max()?;
+            Some((owner.client, [kept, highest]))
+        });
+        let (id, own) = holders.last().filter(|period| period.end.is_none())?.value;
+        let (other, earlier) = holders.iter().rfind(|period| period.value.0 != id)?.value;
+        let index = (0..own.len()).find(|&index| own[index] <= earlier[index])?;
+        let (what, own, earlier) = (["token", "highest token"][index], own[index], earlier[index]);
+        let [name, other] = [id, other].map(|id| self.past.name(id));
+        Some(format!(" {name}’s {what} is {own}, but {other}’s was {earlier}: these tokens cannot fence."))
     }
 
     /// Describes a lease that a service has ended before its time, and on which its client still relies.

@@ -80,7 +80,7 @@ fn leases(protocol: &Lock, past: &Past<'_, Lock>) -> Figure {
         (BarKind::Fact, "lease granted"),
         (BarKind::Waiting, "waiting"),
         (BarKind::Belief, "holds the lock"),
-        (stale, "wrongly believes it holds it"),
+        (stale, "stale belief"),
     ];
     let title =
         if protocol.has_tokens() { "Leases and fencing tokens" } else { "Redlock: leases from a majority" };
@@ -222,6 +222,9 @@ impl Chart<'_, '_> {
             Belief::Holds(token) => period
                 .bar(BarKind::Belief, format!("holds the lock, token {token}"))
                 .or_short(format!("token {token}")),
+            Belief::Stale if period.end.is_some() => {
+                period.bar(stale, "believed it held it").or_short("stale")
+            }
             Belief::Stale => period.bar(stale, "still believes it holds it").or_short("stale"),
         });
         let mut row = Row::new(self.past.name(id), self.topic("believes", "lock", lock), bars.collect());
@@ -270,7 +273,12 @@ impl Chart<'_, '_> {
         let band = |period: &timeline::Period<'_, '_, Lock, usize>| Band {
             from: period.from,
             to: period.to(),
-            label: format!("{} clients claim {}", period.value, Item::WORDS[lock as usize]),
+            label: format!(
+                "{} clients {} {}",
+                period.value,
+                if period.end.is_some() { "claimed" } else { "claim" },
+                Item::WORDS[lock as usize]
+            ),
         };
         periods.iter().map(band).collect()
     }
