@@ -18,7 +18,11 @@ fn the_offset_is_computed_from_the_timestamps_on_the_arrows() {
             "offset θ = T3 + δ/2 − T4 = −400.7 ms",
         ]
     );
-    assert_eq!(figure.conclusion, "n1 estimates that s1 is 400.7 ms behind, give or take δ/2 = 14.4 ms.");
+    assert_eq!(
+        figure.conclusion,
+        "n1 estimates that s1 is 400.7 ms behind, give or take δ/2 = 14.4 ms. \
+         It measures δ on its own clock: the messages really took 28.2 ms."
+    );
 }
 
 #[test]

@@ -64,7 +64,8 @@ impl ClockSync {
             (_, Some(sample)) => {
                 let side = if sample.offset.0 < 0 { "behind" } else { "ahead" };
                 let (size, bound) = (tenths(sample.offset.0.unsigned_abs()), tenths(sample.bound_us()));
-                format!("{asker} estimates that {other} is {size} {side}, give or take δ/2 = {bound}.")
+                let drift = progress.as_ref().and_then(|it| drift_note(it, sample)).unwrap_or_default();
+                format!("{asker} estimates that {other} is {size} {side}, give or take δ/2 = {bound}.{drift}")
             }
             (None, _) => format!("{asker} is not reading a clock. That takes one request and its reply."),
             (Some(Progress { request, reply, .. }), _) => match (reply, reply.unwrap_or(request).end) {
@@ -187,6 +188,15 @@ impl ClockSync {
         let rejected = servers(round, |reading| !reading.counts);
         (has_majority && !rejected.is_empty()).then(|| past.nodes.say(rejected))
     }
+}
+
+/// Explains why the true durations on the arrows do not add up to δ, if they differ by more than rounding.
+fn drift_note(progress: &Progress<'_>, sample: Sample) -> Option<String> {
+    const ROUNDING_US: u64 = 100;
+    let leg_us = |message: &PastMessage<Msg>| Some(tenths(message.end?.at.since(message.sent_at)).us());
+    let true_us = leg_us(progress.request)? + leg_us(progress.reply?)?;
+    (true_us.abs_diff(tenths(sample.delay_us).us()) > ROUNDING_US)
+        .then(|| format!(" It measures δ on its own clock: the messages really took {}.", Time(true_us)))
 }
 
 /// Returns the servers whose readings in a round meet a condition.
