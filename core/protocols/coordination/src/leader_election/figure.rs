@@ -61,7 +61,7 @@ pub(super) fn figure(protocol: &LeaderElection, past: &Past<'_, LeaderElection>)
     }
     body.legend = vec![(BarKind::Waiting, "candidate"), (BarKind::Belief, "leader")];
     body.legend.extend(if has_lease {
-        [(wrong, "leader without the lease"), (BarKind::Deadline, "time left")]
+        [(wrong, "leader without the lease"), (BarKind::Deadline, "time left on its clock")]
     } else {
         [(BarKind::Wrong, "second leader"), (BarKind::Quiet, "follower")]
     });
