@@ -1,6 +1,16 @@
 //! The figure of `partition`.
 
 use super::figures_at;
+use playground_core::script::Script;
+use playground_core::view::figure::FigureBody;
+use playground_core::view::figure::cards::{Card, Look};
+
+fn sides_at(scenario: &str, step: u64) -> Vec<Card> {
+    let FigureBody::Cards(body) = figures_at("partition", scenario, step).remove(0).body else {
+        panic!("not cards")
+    };
+    body.cards
+}
 
 #[test]
 fn both_sides_of_a_split_brain_accept_a_write() {
@@ -44,4 +54,38 @@ fn a_write_is_accepted_before_its_client_has_the_reply() {
     assert_eq!(figure.body.describe()[1], "Writes: pizza (from c1; accepted, lost, reply on its way)");
     assert!(figure.is_harmful);
     assert_eq!(super::annotations_at("partition", "twin-half", 116).cards[4].value, "writing pizza…");
+}
+
+#[test]
+fn a_one_way_partition_has_a_direction_and_no_wall() {
+    let sides = sides_at("one-way", 114);
+    assert_eq!([&sides[0].badge, &sides[1].badge], ["cannot send to B", "cannot hear A"]);
+    assert_eq!((&*sides[1].divider.sign, sides[1].divider.is_cut), ("←", false));
+    assert_eq!(
+        figures_at("partition", "one-way", 114)[0].title,
+        "CAP in a one-way partition: consistency first"
+    );
+}
+
+#[test]
+fn a_write_stands_out_while_the_sentence_names_it() {
+    let [asked, accepted] = [114, 120].map(|step| sides_at("one-way", step)[1].rows[0].items[0].clone());
+    assert_eq!((asked.look, &*asked.remark, accepted.look), (Look::Arrived, "pending", Look::Arrived));
+    assert_eq!(sides_at("majority", 261)[1].rows[0].items[0].look, Look::Good);
+    assert_eq!(super::annotations_at("partition", "one-way", 120).cards[1].value, "lunch: sushi");
+}
+
+#[test]
+fn a_replaced_leader_is_an_old_leader() {
+    let sides = sides_at("fencing", 134);
+    assert_eq!([0, 1].map(|side| &sides[side].rows[1].items[0].remark), ["old leader", "leader"]);
+}
+
+#[test]
+fn a_value_that_its_server_still_holds_is_overwritten_only_elsewhere() {
+    let run = "protocol partition\nwith n 5, local-writes on\nrun 190 ms\nc1 puts soup\nrun 200 ms\n\
+               cut n1, n2, c1 | others\nrun 100 ms\nc2 puts sushi\nrun 500 ms";
+    let mut session = Script::parse(run).unwrap().play().unwrap().session;
+    session.seek(session.length());
+    assert_eq!(session.figures()[0].body.describe()[1], "Writes: soup (from c1; overwritten elsewhere)");
 }

@@ -8,7 +8,7 @@ use super::{Part, Partition, Policy};
 use playground_engine::id::NodeId;
 use playground_engine::protocol::{Cell, Past, Tone};
 use playground_engine::trace::Why;
-use playground_engine::value::{Phrase, Say};
+use playground_engine::value::{Phrase, Say, Value};
 use playground_engine::view::{Annotations, Counter, Epoch, Rank, StepSubject};
 
 /// The label of a write's value in a subject.
@@ -16,22 +16,30 @@ pub(super) const WRITE: &str = "write of";
 
 /// Returns the write that a sentence has named last.
 pub(super) fn subject(past: &Past<'_, Partition>) -> StepSubject {
-    let dish = |why: &Why| why.value("dish").or(why.value("lost"));
-    let earlier = || past.steps.iter().rev().find_map(|step| step.reasons.iter().find_map(dish));
+    let earlier = || past.steps.iter().rev().find_map(|step| step.reasons.iter().find_map(named_write));
     past.reason
         .as_ref()
-        .and_then(dish)
+        .and_then(named_write)
         .or_else(earlier)
         .map(|dish| StepSubject::new(WRITE, dish))
         .unwrap_or_default()
 }
 
+/// Returns the value of the write that a sentence names.
+pub(super) fn named_write(why: &Why) -> Option<Value> {
+    why.value("dish").or(why.value("lost"))
+}
+
+/// Returns whether a leader has a later epoch than this node. Where every side may write, that does not end an epoch.
+pub(super) fn is_superseded(protocol: &Partition, past: &Past<'_, Partition>, id: NodeId) -> bool {
+    let epoch = disk_of(past.nodes, id).map(|disk| disk.epoch);
+    let mut servers = protocol.servers().iter().filter_map(|id| past.nodes.playing::<Box<Server>>(id));
+    protocol.policy != Policy::EverySide
+        && servers.any(|server| server.leads() && Some(server.disk.epoch) > epoch)
+}
+
 pub(super) fn annotate(protocol: &Partition, past: &Past<'_, Partition>, annotations: &mut Annotations) {
     let server = |id| past.nodes.playing::<Box<Server>>(id);
-    let leaders = protocol.servers().iter().filter_map(server).filter(|server| server.leads());
-    // Where every side may write, a later epoch does not end an earlier one.
-    let newest =
-        leaders.map(|leader| leader.disk.epoch).max().filter(|_| protocol.policy != Policy::EverySide);
     for (id, _) in past.nodes.iter() {
         let card = annotations.card(id);
         card.value = past
@@ -50,9 +58,11 @@ pub(super) fn annotate(protocol: &Partition, past: &Past<'_, Partition>, annotat
         }
         let Some(disk) = disk_of(past.nodes, id).filter(|_| protocol.members().has(id)) else { continue };
         let text = past.nodes.say(("epoch ", disk.epoch));
-        card.epoch = (disk.epoch.round > 0).then(|| Epoch::new(text, None, Some(disk.epoch) < newest));
+        card.epoch =
+            (disk.epoch.round > 0).then(|| Epoch::new(text, None, is_superseded(protocol, past, id)));
         if !protocol.is_witness(id) {
-            card.value = past.nodes.say(("has ", brief(&disk.writes)));
+            let name = if disk.writes.kept().count() == 1 { "lunch: " } else { "" };
+            card.value = past.nodes.say((name, brief(&disk.writes)));
         }
     }
 }

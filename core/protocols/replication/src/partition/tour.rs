@@ -30,12 +30,12 @@ tour_steps! { list STEPS;
         "Now partition the network: draw a line that separates c1 and n1 from c2 and n3.",
         turn "Cut the network", cut;
     |seen| Some(SECOND_HOME).filter(|_| is_split(seen)) =>
-        "Neither side hears the other, so each carries on with its own leader. This is called split brain.",
+        "Neither side hears the other, so each carries on with its own leader. This is called split brain. Now c2 writes sushi.",
         does |_| vec![order(SECOND, SUSHI)];
     |seen| Some(SECOND).filter(|id| seen.is_answered(*id)) =>
-        "{who} writes sushi. Its side accepts without asking the other: it stays available.", does |_| vec![order(FIRST, PIZZA)];
+        "The side of {who} has accepted sushi without asking the other: it stays available. Now c1 writes pizza.", does |_| vec![order(FIRST, PIZZA)];
     |seen| Some(FIRST).filter(|id| seen.is_answered(*id)) =>
-        "{who} writes pizza, and its side accepts too. The copies disagree: they are not consistent. Heal the network.",
+        "The side of {who} accepts pizza too. The copies disagree: they are not consistent. Heal the network.",
         turn "Heal the network" then "The two sides reach each other again, and merge their copies.", |_| vec![Command::HealAll];
     |seen| Some(SECOND).filter(|_| is_agreed(seen)) =>
         "There is only one lunch, so the last writer wins: pizza. The sushi that was acknowledged to {who} is lost.";

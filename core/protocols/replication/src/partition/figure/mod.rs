@@ -4,10 +4,10 @@
 
 mod sides;
 
-use super::annotations::WRITE;
+use super::annotations::{WRITE, is_superseded, named_write};
 use super::message::Msg;
 use super::properties::disk_of;
-use super::state::{Answer, Client, Server, Wish};
+use super::state::{Answer, Client, Wish};
 use super::{Disk, Part, Partition, Policy};
 use playground_engine::id::NodeId;
 use playground_engine::protocol::{Cell, Past};
@@ -32,9 +32,13 @@ struct PlacedWrite {
 pub(super) fn figure(protocol: &Partition, past: &Past<'_, Partition>) -> Figure {
     let cluster = Cluster { protocol, past, cuts: Cuts::current(past) };
     let shown = if past.cuts.is_empty() { Cuts::last(past) } else { Cuts::current(past) };
-    let (sides, writes) = (shown.sides(protocol.servers()), writes(&cluster, &shown));
-    let firsts: Vec<NodeId> = sides.iter().filter_map(|side| side.iter().next()).collect();
+    let (sides, mut writes) = (shown.sides(protocol.servers()), writes(&cluster, &shown));
     let subject = past.subject.value(WRITE).map(|dish| past.nodes.say(dish));
+    let is_named_now = past.reason.as_ref().and_then(named_write).is_some();
+    let latest = writes.iter_mut().rfind(|write| Some(&write.item.text) == subject.as_ref());
+    if let Some(write) = latest.filter(|write| is_named_now && write.item.look != Look::Lost) {
+        write.item.look = Look::Arrived;
+    }
     let cards = sides.iter().zip('A'..='Z').enumerate().map(|(index, (side, letter))| {
         let availability = cluster.availability(*side);
         let own = writes.iter().filter(|write| side.has(write.server));
@@ -45,9 +49,14 @@ pub(super) fn figure(protocol: &Partition, past: &Past<'_, Partition>) -> Figure
         let (title, badge) = match (sides.len(), past.cuts.is_empty()) {
             (1, _) => ("All servers".into(), "connected".into()),
             (_, true) => (format!("Side {letter}"), "reconnected".into()),
-            (_, false) => (format!("Side {letter}"), unreachable_sides(&cluster, &firsts, index)),
+            (_, false) => (format!("Side {letter}"), unreachable_sides(&cluster, &sides, *side)),
         };
-        let is_cut = index > 0 && !cluster.cuts.connects(firsts[index - 1], firsts[index]);
+        let ways = cluster.cuts.between(sides[index.saturating_sub(1)], *side);
+        let sign = match ways {
+            [true, false] => "→",
+            [false, true] => "←",
+            _ => "",
+        };
         Card {
             title,
             badge,
@@ -55,13 +64,14 @@ pub(super) fn figure(protocol: &Partition, past: &Past<'_, Partition>) -> Figure
             mood: if availability.is_available { Mood::Good } else { Mood::Limited },
             note: availability.reason,
             rows: vec![handled, Row::new("Nodes and stored values", members(&cluster, &shown, *side))],
-            divider: Divider { sign: String::new(), is_cut },
+            divider: Divider { sign: sign.into(), is_cut: ways == [false; 2] },
         }
     });
-    let title = match protocol.policy {
-        Policy::EverySide => "CAP in a partition: availability first",
-        Policy::Majority | Policy::Witness | Policy::Fencing => "CAP in a partition: consistency first",
-    };
+    let is_one_way =
+        sides.iter().any(|one| sides.iter().any(|other| shown.between(*one, *other) == [true, false]));
+    let kind = if is_one_way { "one-way partition" } else { "partition" };
+    let choice = if protocol.policy == Policy::EverySide { "availability" } else { "consistency" };
+    let title = format!("CAP in a {kind}: {choice} first");
     let figure =
         Figure::new(title, FigureBody::Cards(Cards { cards: cards.collect(), footnote: String::new() }))
             .about(past.subject.clone());
@@ -72,15 +82,22 @@ pub(super) fn figure(protocol: &Partition, past: &Past<'_, Partition>) -> Figure
     }
 }
 
-/// Returns a few words on the sides that side `index` is cut off from, given the first server of each side.
-fn unreachable_sides(cluster: &Cluster<'_>, firsts: &[NodeId], index: usize) -> String {
-    let cut_off = firsts.iter().zip('A'..='Z').filter(|(id, _)| !cluster.cuts.connects(firsts[index], **id));
-    let letters: Vec<String> = cut_off.map(|(_, letter)| letter.to_string()).collect();
-    match letters.len() {
-        0 => "reaches all sides".into(),
-        1 | 2 => format!("cut off from {}", list(letters.into_iter())),
-        count => format!("cut off from {count} sides"),
-    }
+/// Returns a few words on the sides that `own` is cut off from, in one direction or both.
+fn unreachable_sides(cluster: &Cluster<'_>, sides: &[ServerSet], own: ServerSet) -> String {
+    let faults =
+        [([false, false], "cut off from"), ([false, true], "cannot send to"), ([true, false], "cannot hear")];
+    let parts = faults.into_iter().filter_map(|(ways, words)| {
+        let others =
+            sides.iter().zip('A'..='Z').filter(|(side, _)| cluster.cuts.between(own, **side) == ways);
+        let letters: Vec<String> = others.map(|(_, letter)| letter.to_string()).collect();
+        match letters.len() {
+            0 => None,
+            1 | 2 => Some(format!("{words} {}", list(letters.into_iter()))),
+            count => Some(format!("{words} {count} sides")),
+        }
+    });
+    let parts: Vec<String> = parts.collect();
+    if parts.is_empty() { "reaches all sides".into() } else { parts.join(", ") }
 }
 
 /// Returns the clients, each with its writes.
@@ -127,12 +144,14 @@ fn members(cluster: &Cluster<'_>, shown: &Cuts, side: ServerSet) -> Vec<Item> {
                 (value, if side.has(id) { "" } else { "storage" })
             }
         };
-        let (look, remark) = match past.statuses[id.index()] {
-            Status::Crashed => (Look::Faint, "crashed"),
-            Status::Paused => (Look::Faint, "paused"),
-            Status::Up if cluster.running(id).is_some_and(Server::leads) => (Look::Strong, "leader"),
-            Status::Up => (Look::Plain, role),
-        };
+        let (look, remark) =
+            match (past.statuses[id.index()], cluster.running(id).filter(|server| server.leads())) {
+                (Status::Crashed, _) => (Look::Faint, "crashed"),
+                (Status::Paused, _) => (Look::Faint, "paused"),
+                (_, Some(_)) if is_superseded(protocol, past, id) => (Look::Limited, "old leader"),
+                (_, Some(_)) => (Look::Strong, "leader"),
+                (_, None) => (Look::Plain, role),
+            };
         Item::new(past.name(id), detail).marked(look, remark)
     };
     side.iter().chain(helpers).chain(clients).map(item).collect()
@@ -157,11 +176,21 @@ fn writes(cluster: &Cluster<'_>, shown: &Cuts) -> Vec<PlacedWrite> {
             Msg::Accepted { write, .. } => Answer::Accepted(write),
             _ => Answer::Refused,
         });
+        let is_awaited = past.nodes.playing::<Client>(client).is_some_and(|own| {
+            own.open.is_some() && own.wishes.last().is_some_and(|last| last.operation == wish.operation)
+        });
         let (server, look, remark) = match answer {
+            Answer::None if is_awaited => (own_side, Look::Faint, "pending"),
             Answer::None => (own_side, Look::Faint, "no answer"),
             Answer::Refused => (reply.map_or(own_side, |reply| reply.from), Look::Limited, "refused"),
             Answer::Accepted(dot) => match truth.fate(dot) {
                 "lost" => (dot.by, Look::Lost, "accepted, lost"),
+                "replaced"
+                    if disk_of(past.nodes, dot.by)
+                        .is_some_and(|disk| disk.writes.kept().any(|kept| kept.dot == dot)) =>
+                {
+                    (dot.by, Look::Plain, "overwritten elsewhere")
+                }
                 "replaced" => (dot.by, Look::Plain, "overwritten"),
                 _ => (dot.by, Look::Good, "accepted"),
             },

@@ -40,9 +40,19 @@ impl Cuts {
         Self(last)
     }
 
+    /// Returns whether messages get through from `one` to `other`, and whether they do in the other direction.
+    fn passes(&self, one: NodeId, other: NodeId) -> [bool; 2] {
+        [(one, other), (other, one)].map(|link| one == other || !self.0.contains(&link))
+    }
+
     /// Returns whether messages get through in both directions.
     pub(super) fn connects(&self, one: NodeId, other: NodeId) -> bool {
-        one == other || !(self.0.contains(&(one, other)) || self.0.contains(&(other, one)))
+        self.passes(one, other) == [true; 2]
+    }
+
+    /// Returns whether some link works from side `one` to side `other`, and whether one does in the other direction.
+    pub(super) fn between(&self, one: ServerSet, other: ServerSet) -> [bool; 2] {
+        [0, 1].map(|way| one.iter().any(|own| other.iter().any(|id| self.passes(own, id)[way])))
     }
 
     /// Groups the servers that reach the same servers. A bridge between two sides is a group of its own.
@@ -146,7 +156,9 @@ impl Cluster<'_> {
                 format!("The storage obeys {name}, or any leader.")
             }
             Policy::Fencing => format!("{name} has the newest fencing token."),
-            Policy::Majority | Policy::Witness => format!("{name} has {}.", self.tally(self.votes(leader))),
+            Policy::Majority | Policy::Witness => {
+                format!("{name} can get {}.", self.tally(self.votes(leader)))
+            }
         }
     }
 
@@ -154,7 +166,8 @@ impl Cluster<'_> {
     fn why_stuck(&self, id: NodeId, leader: NodeId) -> String {
         let name = self.past.name(leader);
         let Some(server) = self.running(leader).filter(|_| self.cuts.connects(id, leader)) else {
-            return format!("It still follows {name}, which it cannot reach.");
+            let verb = if self.cuts.passes(id, leader) == [true, false] { "hear" } else { "reach" };
+            return format!("It still follows {name}, which it cannot {verb}.");
         };
         match self.protocol.policy {
             _ if !server.leads() => format!("It still follows {name}, which has stepped down."),
@@ -162,7 +175,7 @@ impl Cluster<'_> {
                 format!("{name} cannot reach the storage.")
             }
             Policy::Fencing => format!("{name} is fenced off: its token is too old."),
-            _ => format!("{name} has only {}.", self.tally(self.votes(leader))),
+            _ => format!("{name} can get only {}.", self.tally(self.votes(leader))),
         }
     }
 
