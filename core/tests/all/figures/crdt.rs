@@ -1,6 +1,11 @@
 //! The figure of `crdt`.
 
-use super::figures_at;
+use super::{annotations_at, figures_at};
+use playground_core::id::NodeId;
+use playground_core::script::Script;
+use playground_core::view::StepSubject;
+use playground_core::view::figure::FigureBody;
+use playground_core::view::figure::cards::Look;
 
 #[test]
 fn a_merge_marks_the_element_that_it_brought_in() {
@@ -46,4 +51,39 @@ fn a_merge_that_is_not_idempotent_is_shown_before_it_has_done_harm() {
 fn replicas_that_converge_on_a_removed_element_get_a_warning() {
     let figure = &figures_at("crdt", "twin-plain-remove", 10)[0];
     assert_eq!(figure.conclusion, "A merge that brought no new update has changed r2 to {milk}.");
+}
+
+#[test]
+fn a_held_back_operation_is_shown_while_it_waits_and_when_it_is_applied() {
+    let [waiting, applied] = [6, 10].map(|step| figures_at("crdt", "operations", step)[0].body.describe());
+    assert_eq!(waiting[11], "Hold-back queue: remove milk (from r2; too early)");
+    assert_eq!(annotations_at("crdt", "operations", 6).cards[2].role, "1 held back");
+    assert_eq!(applied[8], "r3, converged: {}. Applied “add milk”, then the held-back “remove milk”");
+    assert_eq!(applied[11], "Hold-back queue: remove milk (from r2; now applied)");
+}
+
+#[test]
+fn only_the_latest_change_has_a_colour() {
+    let figure = figures_at("crdt", "last-writer", 8).remove(0);
+    assert_eq!(figure.subject, StepSubject::new("change at", NodeId(0)));
+    let FigureBody::Cards(body) = figure.body else { panic!("not cards") };
+    assert_eq!([0, 1].map(|card| body.cards[card].rows[0].items[0].look), [Look::Arrived, Look::Plain]);
+}
+
+#[test]
+fn a_card_says_what_its_value_is() {
+    let value = |(scenario, step)| annotations_at("crdt", scenario, step).cards.remove(0).value;
+    assert_eq!(
+        [("shopping-list", 16), ("last-writer", 8), ("twin-add-up", 1)].map(value),
+        ["set: bread, tea", "value: jam", "count: 1"]
+    );
+}
+
+#[test]
+fn an_add_that_survives_a_concurrent_remove_is_not_credited_to_the_remover() {
+    let run = "protocol crdt\nwith change-ms 0\nr1 adds milk\nuntil value of r2 is milk\ncut r1 | r2\n\
+               r1 adds milk\nrun 50 ms\nr2 removes milk\nrun 50 ms\nheal\nrun 600 ms";
+    let mut session = Script::parse(run).unwrap().play().unwrap().session;
+    session.seek(session.length());
+    assert_eq!(session.figures()[0].body.describe()[1], "Elements and their tags: milk (r1:2; tag removed)");
 }

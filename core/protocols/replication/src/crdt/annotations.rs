@@ -1,6 +1,7 @@
-//! The cards of the topology, and the labels of messages. Replicas have no rounds, so a step has no subject.
+//! The cards of the topology, and the labels of messages.
 
 use super::Crdt;
+use super::data::Kind;
 use super::message::Msg;
 use super::properties::replica;
 use playground_engine::protocol::Past;
@@ -10,10 +11,22 @@ use playground_engine::view::Annotations;
 /// The most letters of a value. The figure has all of it.
 const LETTERS_MAX: usize = 12;
 
-pub(super) fn annotate(past: &Past<'_, Crdt>, annotations: &mut Annotations) {
+pub(super) fn annotate(protocol: &Crdt, past: &Past<'_, Crdt>, annotations: &mut Annotations) {
+    let name = match protocol.kind {
+        Kind::OrSet | Kind::GSet | Kind::TwoPhaseSet => "set: ",
+        Kind::GCounter | Kind::PnCounter => "count: ",
+        Kind::Lww | Kind::Mv => "value: ",
+        Kind::Text => "text: ",
+        // Its keys name its values.
+        Kind::LwwMap => "",
+    };
     for (id, _) in past.nodes.iter() {
-        let value = replica(past.nodes, id).data.as_ref().map_or("nothing".phrase(), Say::phrase);
-        annotations.card(id).value = past.nodes.say(brief("has ", &value));
+        let (replica, card) = (replica(past.nodes, id), annotations.card(id));
+        let value = replica.data.as_ref().map_or("nothing".phrase(), Say::phrase);
+        card.value = past.nodes.say(brief(name, &value));
+        if !replica.bits.early.is_empty() {
+            card.role = format!("{} held back", replica.bits.early.len());
+        }
     }
 }
 
@@ -21,7 +34,7 @@ pub(super) fn annotate(past: &Past<'_, Crdt>, annotations: &mut Annotations) {
 fn brief(name: &'static str, value: &Phrase) -> Phrase {
     let mut text = value.say(&[]);
     if let Some((end, _)) = text.char_indices().nth(LETTERS_MAX) {
-        text.truncate(text[..end].rfind(' ').unwrap_or(end));
+        text.truncate(text.match_indices(' ').map(|(at, _)| at).rfind(|at| *at <= end).unwrap_or(end));
         text.push('…');
     }
     (name, text).phrase()

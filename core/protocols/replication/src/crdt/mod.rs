@@ -62,7 +62,7 @@ use playground_engine::toolkit::vector_clock::VectorClock;
 use playground_engine::tour::Tour;
 use playground_engine::value::Say;
 use playground_engine::view::figure::Figure;
-use playground_engine::view::{Annotations, Fact, Kept, Lens, NodeView, Panel};
+use playground_engine::view::{Annotations, Fact, Kept, Lens, NodeView, Panel, StepSubject};
 
 /// A replica: all of it is on disk.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
@@ -176,8 +176,12 @@ impl Protocol for Crdt {
         ghost.observe(self, nodes, actor);
     }
 
+    fn subject(&self, past: &Past<'_, Self>) -> StepSubject {
+        figure::subject(past)
+    }
+
     fn annotate(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
-        annotations::annotate(past, annotations);
+        annotations::annotate(self, past, annotations);
     }
 
     fn message_label(&self, msg: &Msg, roster: &[Member]) -> Option<String> {

@@ -1,12 +1,24 @@
 //! Finds each replica's last change, and the last-writer-wins writes that it lost.
 
 use crate::crdt::data::{Data, Word};
+use crate::crdt::message::{Msg, Told};
 use crate::crdt::operation::Op;
-use crate::crdt::{Crdt, Replica, Way};
+use crate::crdt::{Crdt, Replica, Way, rules};
 use playground_engine::id::NodeId;
 use playground_engine::protocol::{Cell, Past, PastStep};
 use playground_engine::toolkit::crdt::LwwRegister;
 use playground_engine::toolkit::vector_clock::VectorClock;
+use playground_engine::view::StepSubject;
+
+/// The label of a replica in a subject.
+pub(super) const CHANGE_AT: &str = "change at";
+
+/// Returns the replica that has last made, applied or held back an update.
+pub(in crate::crdt) fn subject(past: &Past<'_, Crdt>) -> StepSubject {
+    let holds_back = |step: &PastStep<Crdt>| step.rules.contains(&rules::KEEPS_BACK.words.id);
+    let last = past.steps.iter().rfind(|step| changed(step).is_some() || holds_back(step));
+    last.and_then(|step| Some(StepSubject::new(CHANGE_AT, step.change.as_ref()?.node))).unwrap_or_default()
+}
 
 /// The last step in which a replica made or received an update.
 pub(super) struct LastChange<'a> {
@@ -15,6 +27,8 @@ pub(super) struct LastChange<'a> {
     after: &'a Replica,
     /// The sender of the message that caused it; `None` for a local update.
     pub(super) from: Option<NodeId>,
+    /// The operations in that message.
+    received: &'a [Told],
     /// The writes that it dropped, although no other write that the replica has was made with knowledge of them.
     pub(super) lost: Vec<RegisterWrite<'a>>,
 }
@@ -46,16 +60,44 @@ impl RegisterWrite<'_> {
 }
 
 impl LastChange<'_> {
+    fn has_applied(&self, told: &Told) -> bool {
+        (self.before.updates.get(told.by) + 1..=self.after.updates.get(told.by)).contains(&told.number())
+    }
+
+    /// Returns the operations that it took from the hold-back queue.
+    pub(super) fn released(&self) -> Vec<&Told> {
+        self.before.bits.early.iter().filter(|told| self.has_applied(told)).collect()
+    }
+
     /// Returns the change in a few words.
     pub(super) fn note(&self, protocol: &Crdt, past: &Past<'_, Crdt>) -> String {
         match (self.from.map(|from| past.name(from)), protocol.way) {
             (Some(from), Way::States) => format!("Merged the state of {from}"),
             (Some(from), Way::Deltas) => format!("Merged a delta from {from}"),
-            (Some(_), Way::Operations) => "Applied remote operations".into(),
+            (Some(_), Way::Operations) => {
+                let is_applied = |told: &&Told| {
+                    protocol.does_at_once || self.has_applied(told) && !self.before.bits.early.contains(told)
+                };
+                let applied = operations(past, &Vec::from_iter(self.received.iter().filter(is_applied)));
+                match &self.released()[..] {
+                    [] => format!("Applied {applied}"),
+                    released => {
+                        format!("Applied {applied}, then the held-back {}", operations(past, released))
+                    }
+                }
+            }
             (None, _) => last_op(self.after)
                 .map(|op| format!("Local update: {}", past.nodes.say(op.clone())))
                 .unwrap_or_default(),
         }
+    }
+}
+
+/// Names one operation, or counts several.
+fn operations(past: &Past<'_, Crdt>, operations: &[&Told]) -> String {
+    match operations {
+        [only] => format!("“{}”", past.nodes.say(only.op.clone())),
+        _ => format!("{} operations", operations.len()),
     }
 }
 
@@ -123,6 +165,10 @@ pub(super) fn last_change<'a>(
         before,
         after,
         from,
+        received: match step.message.as_ref().map(|(.., msg)| &**msg) {
+            Some(Msg::Operations { operations, .. }) => operations,
+            _ => &[],
+        },
         lost: writes.iter().copied().filter(is_lost).collect(),
     })
 }

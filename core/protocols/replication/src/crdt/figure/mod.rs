@@ -4,9 +4,11 @@ mod history;
 mod shape;
 
 use super::data::{Data, Kind};
+use super::message::Told;
 use super::properties::{check_laws, replica};
 use super::{Crdt, Way};
-use history::LastChange;
+pub(super) use history::subject;
+use history::{CHANGE_AT, LastChange};
 use playground_engine::id::NodeId;
 use playground_engine::protocol::Past;
 use playground_engine::toolkit::vector_clock::{Relation, VectorClock};
@@ -40,7 +42,7 @@ pub(super) fn figure(protocol: &Crdt, past: &Past<'_, Crdt>) -> Figure {
     let (title, rule) = shape::title_and_rule(protocol.kind);
     let has_other_rule = protocol.adds_up || protocol.keeps_own || protocol.way == Way::Operations;
     let footnote = if has_other_rule { "" } else { rule }.into();
-    let figure = Figure::new(title, FigureBody::Cards(Cards { cards, footnote }));
+    let figure = Figure::new(title, FigureBody::Cards(Cards { cards, footnote })).about(past.subject.clone());
     match harm(protocol, past, &replicas) {
         Some(harm) => figure.warning(harm),
         None => figure.concluding(progress(past, &replicas)),
@@ -70,10 +72,9 @@ fn card(protocol: &Crdt, past: &Past<'_, Crdt>, replicas: &[Snapshot<'_>], own: 
     let previous = own.id.index().checked_sub(1).map(|index| &replicas[index]);
     let divider = previous.map(|other| Divider {
         sign: if other.data == own.data { "=" } else { "≠" }.into(),
-        is_cut: past
-            .cuts
+        is_cut: [(own.id, other.id), (other.id, own.id)]
             .iter()
-            .any(|cut| [(own.id, other.id), (other.id, own.id)].contains(&(cut.from, cut.to))),
+            .all(|link| past.cuts.iter().any(|cut| (cut.from, cut.to) == *link)),
     });
     Card {
         title: past.name(own.id),
@@ -86,9 +87,10 @@ fn card(protocol: &Crdt, past: &Past<'_, Crdt>, replicas: &[Snapshot<'_>], own: 
     }
 }
 
-/// Returns the metadata of a replica, with its last change marked.
+/// Returns the metadata of a replica, with its last change marked. Only the change of the step's subject has a colour.
 fn rows(protocol: &Crdt, past: &Past<'_, Crdt>, own: &Snapshot<'_>) -> Vec<Row> {
     let mut rows = shape::rows(past.nodes, &own.data);
+    let is_subject = past.subject.value(CHANGE_AT) == Some(own.id.into());
     if let Some(last) = &own.last {
         let empty = Data::of(protocol.kind);
         let before = shape::rows(past.nodes, last.before.data.as_ref().unwrap_or(&empty));
@@ -99,16 +101,21 @@ fn rows(protocol: &Crdt, past: &Past<'_, Crdt>, own: &Snapshot<'_>) -> Vec<Row> 
             .collect();
         let (look, remark) = match last.from {
             Some(from) => (Look::Arrived, format!("from {}", past.name(from))),
-            None => (Look::Changed, "new".into()),
+            None => (Look::Changed, "local".into()),
         };
+        let old_elements = without_new_tags(past, last.before.data.as_ref(), &own.data);
         for (row, old) in rows.iter_mut().zip(before) {
             let mut gone = dropped_items(protocol.kind, &old, row);
             gone.retain(|item| {
                 !lost.iter().any(|lost| (&lost.text, &lost.detail) == (&item.text, &item.detail))
             });
             for item in row.items.iter_mut().filter(|item| !old.items.contains(item)) {
-                item.remark.clone_from(&remark);
-                item.look = if item.look == Look::Plain { look } else { item.look };
+                item.remark = match item.look {
+                    Look::Removed => "erased".into(),
+                    _ if old_elements.contains(&item.text) => "tag removed".into(),
+                    _ => remark.clone(),
+                };
+                item.look = if is_subject && item.look == Look::Plain { look } else { item.look };
             }
             row.items.extend(gone);
         }
@@ -117,17 +124,32 @@ fn rows(protocol: &Crdt, past: &Past<'_, Crdt>, own: &Snapshot<'_>) -> Vec<Row> 
         }
     }
     if protocol.way == Way::Operations {
-        let early = replica(past.nodes, own.id).bits.early.iter().map(|told| {
-            Item::new(past.nodes.say(told.op.clone()), format!("{}:{}", past.name(told.by), told.number()))
-                .marked(Look::Faint, "")
-        });
-        rows.push(Row::new("Hold-back queue", early));
+        let item =
+            |told: &Told| Item::new(past.nodes.say(told.op.clone()), format!("from {}", past.name(told.by)));
+        let early = replica(past.nodes, own.id)
+            .bits
+            .early
+            .iter()
+            .map(|told| item(told).marked(Look::Limited, "too early"));
+        let released = own.last.iter().filter(|_| is_subject).flat_map(LastChange::released);
+        let released = released.map(|told| item(told).marked(Look::Good, "now applied"));
+        rows.push(Row::new("Hold-back queue", early.chain(released)));
     }
     for row in &mut rows {
         let marked = row.items.iter().position(|item| !item.remark.is_empty());
         row.shorten(ITEMS_MAX, marked.unwrap_or(0));
     }
     rows
+}
+
+/// Returns the elements of an OR-set that have gained no tag.
+fn without_new_tags(past: &Past<'_, Crdt>, before: Option<&Data>, now: &Data) -> Vec<String> {
+    let (Some(Data::OrSet(before)), Data::OrSet(now)) = (before, now) else { return vec![] };
+    let old = now
+        .elements()
+        .into_iter()
+        .filter(|word| now.tags(*word).iter().all(|tag| before.tags(*word).contains(tag)));
+    old.map(|word| past.nodes.say(word)).collect()
 }
 
 /// Returns the items of `old` that have left no trace in `new`, marked as gone.
