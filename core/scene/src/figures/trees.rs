@@ -20,7 +20,7 @@ const GAP: f64 = 28.0;
 
 const DIFFERS: BoxStyle = BoxStyle::tinted(Color::ToneB, 2.0);
 const COMPARING: BoxStyle = BoxStyle::filled(Color::Accent, Color::Surface).edge(Color::Accent, 2.0);
-const REPAIRED: BoxStyle = BoxStyle::outlined(Color::Accent, 2.0);
+const NOW_EQUAL: BoxStyle = BoxStyle::outlined(Color::Accent, 2.0);
 const EQUAL: BoxStyle = BoxStyle::tinted(Color::ToneC, 1.0);
 const TRANSFERRED: BoxStyle =
     BoxStyle::filled(Color::AccentSoft, Color::Ink).edge(Color::Accent, 1.0).dashed();
@@ -52,7 +52,7 @@ impl Layout {
         let (height, middle) = if is_upright {
             (room.min(520.0), 2.0 * entries_height(slots) + GAP)
         } else {
-            (room.max(leaves * slots as f64 * LINE), (width * 0.4).clamp(190.0, 250.0))
+            (room.max(leaves * slots as f64 * LINE), (width * 0.47).clamp(190.0, 250.0))
         };
         let (along, across) = if is_upright { (height, width) } else { (width, height) };
         let level_step = (along - middle) / 2.0 / f64::from(levels);
@@ -108,7 +108,7 @@ pub(super) fn draw(figure: &Trees, canvas: &Canvas<'_>) -> Picture {
     if layout.height + LEGEND_HEIGHT / 2.0 > canvas.height {
         return trees;
     }
-    let legend = [(DIFFERS, "≠ differs"), (COMPARING, "comparing"), (REPAIRED, "repaired")]
+    let legend = [(DIFFERS, "≠ differs"), (COMPARING, "comparing"), (NOW_EQUAL, "now equal")]
         .into_iter()
         .filter(|(style, _)| figure.nodes.iter().any(|node| node_style(node) == *style))
         .chain([(EQUAL, "= equal: skip"), (TRANSFERRED, "transferred")])
@@ -232,7 +232,7 @@ fn node_style(node: &TreeNode) -> BoxStyle {
     match node.visit {
         Visit::Frontier => COMPARING,
         _ if node.differs => DIFFERS,
-        Visit::Followed => REPAIRED,
+        Visit::Followed => NOW_EQUAL,
         Visit::Matched => EQUAL,
         Visit::Skipped => SKIPPED,
         Visit::NotVisited => BoxStyle::outlined(Color::Edge, 1.0),
@@ -256,9 +256,11 @@ fn draw_key(entry: &LeafEntry, at: Point, width: f64) -> Option<Shape> {
     is_shown.then(|| Shape::label(at, Anchor::Middle, Font::SMALL, &Font::SMALL.shorten(&entry.key, width)))
 }
 
+/// Draws a value, or only its first word if it does not fit.
 fn draw_value(entry: &LeafEntry, side: usize, at: Point, width: f64) -> Shape {
     let font = Font::SMALL.bold();
     let value = entry.values[side].as_deref().unwrap_or(if entry.differs { "missing" } else { "" });
+    let value = value.split_once(' ').filter(|_| font.width(value) > width).map_or(value, |(first, _)| first);
     Shape::label(at, Anchor::Middle, font, &font.shorten(value, width))
 }
 

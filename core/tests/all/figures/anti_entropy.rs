@@ -28,10 +28,35 @@ fn the_comparison_follows_the_difference_to_one_leaf() {
 #[test]
 fn a_deleted_key_that_comes_back_is_marked_as_wrong() {
     let figure = &figures_at("anti-entropy", "twin-drop-tombstones", 18)[0];
-    assert_eq!(figure.body.describe().last().unwrap(), "ada: tea at r1 (transferred) (wrong), tea at r2");
+    assert_eq!(
+        figure.body.describe().last().unwrap(),
+        "ada: tea v1 at r1 (transferred) (wrong), tea v1 at r2"
+    );
     assert_eq!(
         figure.conclusion,
         "The deleted key ada is back on r1, with a version older than its tombstone."
     );
     assert!(figure.is_harmful);
+}
+
+#[test]
+fn versions_are_shown_where_they_decide() {
+    let [before, after] = [13, 14].map(|step| figures_at("anti-entropy", "twin-first-wins", step).remove(0));
+    assert_eq!(
+        before.body.describe().last().unwrap(),
+        "ada: tea v1 at r1, coffee v2 at r2 (in flight to it)"
+    );
+    assert_eq!(
+        after.conclusion,
+        "r2 has gone back to an older version of ada: from coffee, version 2.r2, to tea, version 1.r1."
+    );
+    let annotations = super::annotations_at("anti-entropy", "twin-first-wins", 14);
+    assert_eq!(annotations.cards[1].epoch.as_ref().unwrap().text, "version 1.r1");
+    assert_eq!(annotations.message_labels, ["ada: coffee v2"]);
+}
+
+#[test]
+fn an_entry_that_its_receiver_ignored_is_not_shown_as_transferred() {
+    let lines = figures_at("anti-entropy", "deleted-key", 17)[0].body.describe();
+    assert_eq!(lines.last().unwrap(), "ada: deleted at r1, deleted at r2 (transferred)");
 }

@@ -7,7 +7,7 @@ use super::state::{Key, Pair};
 use playground_engine::id::NodeId;
 use playground_engine::protocol::Past;
 use playground_engine::value::{Phrase, Say, Value};
-use playground_engine::view::{Annotations, Rank, StepSubject};
+use playground_engine::view::{Annotations, Epoch, Rank, StepSubject};
 
 /// Returns the two replicas that the step is about. In a comparison, the first is its initiator.
 pub(super) fn subject(past: &Past<'_, AntiEntropy>) -> StepSubject {
@@ -40,6 +40,9 @@ pub(super) fn annotate(past: &Past<'_, AntiEntropy>, annotations: &mut Annotatio
         let pairs: Vec<_> = Key::ALL.iter().filter_map(|key| Some(Pair(*key, store.get(*key)?))).collect();
         let card = annotations.card(id);
         (card.rank, card.value) = (Rank::Plain, past.nodes.say(brief(&pairs)));
+        if let [Pair(_, entry)] = pairs[..] {
+            card.epoch = Some(Epoch::new(past.nodes.say(("version ", entry.version)), None, false));
+        }
     }
 }
 
@@ -62,7 +65,10 @@ pub(super) fn message_label(msg: &Msg) -> Phrase {
         Msg::Same { .. } => "same hash".phrase(),
         Msg::Below { .. } => "hash differs".phrase(),
         Msg::Return { pairs, .. } if pairs.is_empty() => "no newer keys".phrase(),
-        Msg::Give { pairs, .. } | Msg::Return { pairs, .. } => brief(pairs),
+        Msg::Give { pairs, .. } | Msg::Return { pairs, .. } => match pairs[..] {
+            [Pair(_, entry)] => (brief(pairs), " v", entry.version.count).phrase(),
+            _ => brief(pairs),
+        },
         Msg::Write { key, entry } => {
             (if entry.value.is_some() { "write " } else { "delete " }, key.phrase()).phrase()
         }

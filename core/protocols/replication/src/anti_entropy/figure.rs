@@ -20,7 +20,7 @@ struct Comparison<'a> {
     initiator: NodeId,
     walk: &'a Walk,
     hashes: usize,
-    /// Each key that was sent, with its receiver; no transfer if the message was lost.
+    /// Each key that was sent, with its receiver; no transfer if the message was lost, or the receiver has not kept the entry.
     keys: Vec<(NodeId, Key, Option<Transfer>)>,
     /// Whether it has ended, and one of its replicas has changed since.
     is_outdated: bool,
@@ -80,8 +80,14 @@ fn last_comparison<'a>(
             Msg::Return { walk: number, pairs, .. } if is_reply && *number == walk.number => pairs,
             _ => continue,
         };
-        let transfer = if message.is_delivered() { Transfer::Delivered } else { Transfer::InFlight };
-        keys.extend(pairs.iter().map(|pair| (message.to, pair.0, (!message.is_lost()).then_some(transfer))));
+        keys.extend(pairs.iter().map(|&Pair(key, entry)| {
+            let transfer = if message.is_delivered() {
+                (store(past.nodes, message.to).get(key) == Some(entry)).then_some(Transfer::Delivered)
+            } else {
+                (!message.is_lost()).then_some(Transfer::InFlight)
+            };
+            (message.to, key, transfer)
+        }));
     }
     let is_outdated = walk.open.is_empty() && has_changed_since_walk(past, initiator, walk.peer);
     Some(Comparison { initiator, walk, hashes, keys, is_outdated })
@@ -136,11 +142,19 @@ fn leaf_entry(
 ) -> LeafEntry {
     let entries = ids.map(|id| store(past.nodes, id).get(key));
     let differs = entries[0] != entries[1];
-    // Equal values that differ in their versions would otherwise look the same.
-    let needs_version = differs && matches!(entries, [Some(one), Some(other)] if one.value == other.value);
-    let text = |entry: Entry| {
-        let value = past.nodes.say(or(entry.value, "deleted"));
-        if needs_version { format!("{value} {}", past.nodes.say(entry.version)) } else { value }
+    let is_harmful = ids.map(|id| newer_entry(past, id, key).is_some());
+    // Versions are shown where they decide. The writer's name only breaks a tie.
+    let text = |Entry { value, version }| {
+        let value = or(value, "deleted");
+        match entries {
+            [Some(one), Some(other)] if differs && one.version.count == other.version.count => {
+                past.nodes.say((value, " v", version))
+            }
+            [Some(_), Some(_)] if differs || is_harmful.contains(&true) => {
+                past.nodes.say((value, " v", version.count))
+            }
+            _ => past.nodes.say(value),
+        }
     };
     let incoming = |id: NodeId| comparison?.keys.iter().find(|sent| (sent.0, sent.1) == (id, key))?.2;
     LeafEntry {
@@ -148,7 +162,7 @@ fn leaf_entry(
         values: entries.map(|entry| entry.map(text)),
         differs,
         incoming: ids.map(incoming),
-        is_harmful: ids.map(|id| newer_entry(past, id, key).is_some()),
+        is_harmful,
     }
 }
 
@@ -161,13 +175,13 @@ fn newer_entry(past: &Past<'_, AntiEntropy>, id: NodeId, key: Key) -> Option<Ent
 /// Returns a sentence about a replica that has gone back to an older version.
 fn regression(past: &Past<'_, AntiEntropy>) -> Option<String> {
     past.nodes.iter().flat_map(|(id, _)| Key::ALL.iter().map(move |key| (id, *key))).find_map(|(id, key)| {
-        let was_deleted = newer_entry(past, id, key)?.value.is_none();
-        let has_value = store(past.nodes, id).get(key)?.value.is_some();
+        let (newer, now) = (newer_entry(past, id, key)?, store(past.nodes, id).get(key)?);
         let (node, key) = (past.name(id), past.nodes.say(key));
-        Some(if was_deleted && has_value {
+        Some(if newer.value.is_none() && now.value.is_some() {
             format!("The deleted key {key} is back on {node}, with a version older than its tombstone.")
         } else {
-            format!("{node} has gone back to an older version of {key}.")
+            let [newer, now] = [newer, now].map(|entry| past.nodes.say(entry));
+            format!("{node} has gone back to an older version of {key}: from {newer}, to {now}.")
         })
     })
 }

@@ -28,6 +28,7 @@ const COMPARE: u8 = 2;
 /// Indices of the message kinds.
 const DIFFERS: u8 = 2;
 const KEYS: u8 = 3;
+const NEWER_KEYS: u8 = 4;
 const WRITE: u8 = 5;
 
 tour_steps! { list STEPS;
@@ -58,7 +59,7 @@ tour_steps! { list STEPS;
         "They skip equal halves and descend to the leaf that differs. {who} sends only that leaf’s keys.";
     |seen| Some(OTHER).filter(|_| !differ(seen)) =>
         "{who} has the juice too. Only the range that differed was sent.";
-    |_| Some(ONE) =>
+    |seen| Some(ONE).filter(|_| !is_in_flight(seen, NEWER_KEYS)) =>
         "What if a key is deleted? Cut the network once more.",
         turn "Cut the network", |seen| cut_off(seen.frame, &[ONE]);
     |seen| Some(ONE).filter(|_| !seen.are_joined(ONE, OTHER)) =>
