@@ -1,7 +1,7 @@
 //! Gossip's picture is the topology itself, with the infected nodes filled and the overview's curve beside it.
 
 use playground_core::registry::find;
-use playground_core::view::MarkKind;
+use playground_core::view::{Lens, MarkKind, Panel};
 
 /// The page fills a node whose role is the word for one of these marks.
 #[test]
@@ -10,4 +10,21 @@ fn the_roles_with_the_update_are_named_like_their_marks() {
     let words = [MarkKind::Decided, MarkKind::Lost].map(|kind| meta.mark_words(kind)[0]);
     assert_eq!(meta.roles[1..], words);
     assert!(meta.shared_marks.is_empty());
+}
+
+#[test]
+fn a_node_with_an_older_version_is_out_of_date() {
+    let cards = super::annotations_at("gossip", "twin-take-older", 14).cards;
+    assert_eq!([&cards[0].role, &cards[1].role], ["infected", "out of date"]);
+    assert_eq!(super::annotations_at("gossip", "twin-take-older", 16).cards[0].role, "out of date");
+}
+
+#[test]
+fn the_curve_falls_when_a_node_gives_up_the_update() {
+    let mut session = find("gossip").unwrap().scenario("twin-take-older").unwrap().session;
+    session.seek(17);
+    let Some(Panel::Series(chart)) = session.frame(&Lens::default()).overview.pop() else {
+        panic!("no chart")
+    };
+    assert_eq!(Vec::from_iter(chart.curves[0].points.iter().map(|point| point.1)), [1_000, 0, 0]);
 }

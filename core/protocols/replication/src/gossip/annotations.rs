@@ -15,9 +15,9 @@ fn known(cell: &Cell<Node, [Known; 3]>, topic: Topic) -> Known {
     known[topic as usize]
 }
 
-/// Returns the highest version of a topic that a node has.
+/// Returns the highest version of a topic that a node has, or has replaced with an older one.
 fn newest(past: &Past<'_, Gossip>, topic: Topic) -> u32 {
-    past.nodes.iter().map(|(_, cell)| known(cell, topic).version).max().unwrap_or(0)
+    past.nodes.iter().map(|(_, cell)| known(cell, topic).version).fold(past.ghost.newest(topic), u32::max)
 }
 
 /// Returns the topic that the sentence names, or else that of the newest update.
@@ -32,14 +32,21 @@ pub(super) fn annotate(past: &Past<'_, Gossip>, annotations: &mut Annotations) {
     else {
         return;
     };
+    // A small card has no room for the role beside a long value.
+    let is_only_topic = Topic::ALL.iter().all(|other| *other == topic || newest(past, *other) == 0);
     let newest = newest(past, topic);
     for (id, cell) in past.nodes.iter() {
         let Known { version, news, .. } = known(cell, topic);
         let card = annotations.card(id);
         card.rank = Rank::Plain;
+        if version < newest && Topic::ALL.iter().any(|topic| known(cell, *topic).version > 0) {
+            // It is infected, but not with the update that the step is about.
+            card.role = "out of date".into();
+        }
         card.epoch = news.map(|_| Epoch::new(format!("version {version}"), Some(Tone::A), version < newest));
         card.value = match (past.nodes.state(id).map_or(0, |node| node.claims[topic as usize]), news) {
             (claimed, _) if claimed > version => format!("claims version {claimed}"),
+            (_, Some(news)) if is_only_topic => past.nodes.say(news),
             (_, Some(news)) => past.nodes.say((topic, ": ", news)),
             (_, None) => String::new(),
         };

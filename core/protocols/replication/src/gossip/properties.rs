@@ -89,6 +89,11 @@ pub struct Ghost {
 }
 
 impl Ghost {
+    /// Returns the highest version of a topic that a node has had since it last lost its disk.
+    pub(super) fn newest(&self, topic: Topic) -> u32 {
+        self.newest.iter().map(|versions| versions[topic as usize]).max().unwrap_or(0)
+    }
+
     pub(super) fn observe(&mut self, protocol: &Gossip, nodes: &Nodes<Gossip>, actor: NodeId) {
         self.newest.resize(nodes.len(), [0; 3]);
         if nodes.disk_loss().is_some() {

@@ -3,11 +3,13 @@
 use super::Gossip;
 use super::state::{Mode, Node};
 use super::theory::default_delay_us;
+use playground_engine::id::NodeId;
 use playground_engine::measure::{Milli, Unit};
 use playground_engine::protocol::{Cell, Nodes};
 use playground_engine::time::Time;
 use playground_engine::trace::{Mark, MarkKind};
 use playground_engine::view::{Axis, Curve, Fact, Kept, Panel, SeriesView};
+use std::collections::BTreeSet;
 
 /// Points of a curve: of more infections every so many is drawn.
 const POINTS_MAX: usize = 120;
@@ -20,8 +22,8 @@ struct Newest {
     number: u64,
     /// When somebody first knew.
     began: Time,
-    /// When each node heard them, in this order.
-    heard: Vec<Time>,
+    /// Each time at which a node got or gave up the update, and how many had it then.
+    counts: Vec<(Time, usize)>,
 }
 
 impl Newest {
@@ -29,13 +31,21 @@ impl Newest {
         let news = marks.iter().rfind(|mark| mark.kind == MarkKind::NewTerm);
         // News that the first node has from the beginning have no mark: they are the first version of the first topic.
         let number = news.map_or(1, |mark| mark.number);
-        let knew = (news.is_none() && own.begins).then_some(Time(0));
-        let hears = |mark: &&Mark| {
-            mark.number == number && matches!(mark.kind, MarkKind::NewTerm | MarkKind::Decided)
+        let (mut holders, mut counts) = (BTreeSet::new(), vec![]);
+        if news.is_none() && own.begins {
+            holders.insert(NodeId(0));
+            counts.push((Time(0), 1));
+        }
+        let is_on_topic = |mark: &&Mark| {
+            mark.number >> 32 == number >> 32 && matches!(mark.kind, MarkKind::NewTerm | MarkKind::Decided)
         };
-        let heard: Vec<Time> =
-            knew.into_iter().chain(marks.iter().filter(hears).map(|mark| mark.at)).collect();
-        Some(Self { number, began: *heard.first()?, heard })
+        for mark in marks.iter().filter(is_on_topic) {
+            let Some(node) = mark.node else { continue };
+            let has_changed =
+                if mark.number == number { holders.insert(node) } else { holders.remove(&node) };
+            counts.extend(has_changed.then_some((mark.at, holders.len())));
+        }
+        Some(Self { number, began: counts.first()?.0, counts })
     }
 
     /// Returns how many nodes have the update. Marks cannot tell, because those of a very long run are thinned.
@@ -53,9 +63,9 @@ impl Newest {
             let Milli(after) = Milli::whole(at.since(self.began).min(end_us));
             (after as i64, count as i64 * 1_000)
         };
-        let every = self.heard.len().div_ceil(POINTS_MAX);
-        let heard = self.heard.iter().enumerate().step_by(every).map(|(at, time)| point(*time, at + 1));
-        heard.chain([point(now, self.heard.len())]).collect()
+        let every = self.counts.len().div_ceil(POINTS_MAX);
+        let latest = self.counts.last().map(|(_, count)| point(now, *count));
+        self.counts.iter().step_by(every).map(|(at, count)| point(*at, *count)).chain(latest).collect()
     }
 }
 
@@ -73,7 +83,7 @@ impl Gossip {
         let each_round = if self.mode == Mode::Both { 2 * self.fanout } else { self.fanout };
         let rounds = (3.0 * libm::log(self.n as f64) + 4.0) / each_round as f64;
         let formula_us = (rounds * self.round_us as f64) as u64;
-        let last = newest.as_ref().and_then(|own| Some(own.heard.last()?.since(own.began)));
+        let last = newest.as_ref().and_then(|own| Some(own.counts.last()?.0.since(own.began)));
         let end_us = formula_us.max(last.unwrap_or(0));
         let run = newest.map_or(vec![], |newest| newest.points(now, end_us));
         let mut curves = vec![Curve { label: "this run".into(), is_theory: false, points: run }];
@@ -93,8 +103,10 @@ impl Gossip {
             let hear = self.n as f64 * (1.0 - residue);
             limits.push(("final reach in theory", (hear * 1_000.0) as i64));
         }
-        let axes =
-            [Axis::new("time since the update", Unit::Micros), Axis::new("nodes reached", Unit::Count)];
+        let axes = [
+            Axis::new("time since the newest update", Unit::Micros),
+            Axis::new("nodes reached", Unit::Count),
+        ];
         let curve = SeriesView { title: "Spread of the update", kept: Kept::Volatile, axes, curves, limits };
         vec![Panel::facts("The newest update", Kept::Volatile, facts), Panel::Series(curve)]
     }
