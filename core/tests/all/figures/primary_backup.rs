@@ -1,6 +1,15 @@
 //! The figure of `primary-backup`.
 
 use super::figures_at;
+use playground_core::view::figure::FigureBody;
+use playground_core::view::figure::grid::Grid;
+
+fn grid_at(scenario: &str, step: u64) -> Grid {
+    let FigureBody::Grid(grid) = figures_at("primary-backup", scenario, step).remove(0).body else {
+        panic!("not a grid")
+    };
+    grid
+}
 
 #[test]
 fn an_asynchronous_primary_acknowledges_ahead_of_its_backups() {
@@ -37,4 +46,28 @@ fn a_backup_whose_log_leaves_that_of_its_primary_is_harm() {
     let figure = figures_at("primary-backup", "twin-no-numbers", 36).remove(0);
     assert_eq!(figure.conclusion, "From entry 2 on, the log of n2 differs from that of its primary n1.");
     assert!(figure.is_harmful);
+}
+
+#[test]
+fn the_entry_of_a_step_is_shaded_or_else_the_primary_of_its_view() {
+    let shaded = |step| {
+        let grid = grid_at("ok-and-lost", step);
+        let headings = grid.columns.into_iter().chain(grid.rows.into_iter().map(|row| row.heading));
+        Vec::from_iter(headings.filter(|heading| heading.is_subject).map(|heading| heading.label))
+    };
+    assert_eq!([23, 62].map(shaded), [["1"], ["n2"]]);
+}
+
+#[test]
+fn the_marker_and_the_rows_do_not_deny_a_lost_write() {
+    assert_eq!(grid_at("lag", 225).marker.unwrap().label, "current log: acknowledged up to entry 22");
+    assert_eq!(grid_at("twin-returning-primary", 52).rows.len(), 3, "there is no empty row of lost writes");
+}
+
+#[test]
+fn a_next_primary_is_not_called_the_primary() {
+    assert_eq!(
+        figures_at("primary-backup", "ok-and-kept", 99)[0].conclusion,
+        "n2 will lead view 3 too, once its backups have its log and the monitor activates it."
+    );
 }

@@ -6,6 +6,7 @@ use super::state::{LOST_MAX, Store, Update};
 use super::{Mode, Node, PrimaryBackup};
 use playground_engine::id::NodeId;
 use playground_engine::protocol::Past;
+use playground_engine::view::StepSubject;
 use playground_engine::view::figure::grid::{Grid, GridCell, Heading, Layout, Look, Marker, Row};
 use playground_engine::view::figure::{Figure, FigureBody};
 use std::collections::BTreeMap;
@@ -29,23 +30,31 @@ impl PrimaryBackup {
             ((position - first) as usize, GridCell::new(Look::Harm, update.call.to_string()).noting("lost"))
         });
         let lost_count = past.ghost.tracker.0.lost_count();
-        if lost_count > 0 {
+        if !lost.is_empty() {
             rows.push(
                 Row::new(Heading::new("lost", count(lost_count, "write", "writes")), lost_cells)
                     .starting_group(),
             );
         }
-        let headings = (first..=last.max(ENTRIES_MIN)).map(|position| Heading::new(position.to_string(), ""));
+        let headings = (first..=last.max(ENTRIES_MIN)).map(|position| {
+            let mut heading = Heading::new(position.to_string(), "");
+            heading.is_subject = past.subject.number("entry") == Some(position);
+            heading
+        });
         let mut grid = Grid::new(Layout::Strips, "entry", headings.collect(), rows);
-        let label =
-            if acknowledged > 0 { format!("acknowledged up to entry {acknowledged}") } else { String::new() };
+        let label = match (acknowledged, lost_count) {
+            (0, _) => String::new(),
+            (_, 0) => format!("acknowledged up to entry {acknowledged}"),
+            // The lost writes were acknowledged too, and may lie beyond the line.
+            _ => format!("current log: acknowledged up to entry {acknowledged}"),
+        };
         grid.marker = Some(Marker { after: (acknowledged + 1).saturating_sub(first) as usize, label });
         grid.legend = vec![
             GridCell::new(Look::Solid, "acknowledged"),
             GridCell::new(Look::Outline, "not acknowledged"),
             GridCell::new(Look::Struck, "to be discarded"),
         ];
-        grid.legend.extend((lost_count > 0).then(|| GridCell::new(Look::Harm, "lost")));
+        grid.legend.extend((!lost.is_empty()).then(|| GridCell::new(Look::Harm, "lost")));
         if first > 1 {
             grid.omitted = format!("Shown from entry {first} on.");
         }
@@ -134,7 +143,12 @@ impl PrimaryBackup {
             None => "crashed",
             Some(_) => self.role(past, id).0,
         };
-        Row::new(Heading::new(past.name(id), role), entries.chain(lag))
+        let mut row = Row::new(Heading::new(past.name(id), role), entries.chain(lag));
+        // A step about a view, and no entry of it, points at the view's primary.
+        let view = store.view;
+        row.heading.is_subject =
+            view.number > 0 && view.primary == id && past.subject == StepSubject::new("view", view.number);
+        row
     }
 
     /// Says how far the backups are behind, and what a failover would lose.
@@ -162,6 +176,15 @@ impl PrimaryBackup {
             _ if exposed == 0 && past.nodes.state(id).is_none() => format!(
                 "The primary {name} has crashed. No command is accepted until a primary is active again."
             ),
+            _ if exposed == 0
+                && primary.view.primary == id
+                && primary.view.number > self.in_force(past.nodes).number =>
+            {
+                format!(
+                    "{name} will lead view {} too, once its backups have its log and the monitor activates it.",
+                    primary.view.number
+                )
+            }
             _ if self.lacks_backups(primary.view) => {
                 format!("The primary {name} has too few backups, so it acknowledges nothing.")
             }
