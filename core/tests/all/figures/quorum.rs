@@ -210,3 +210,9 @@ fn a_handoff_is_drawn_with_what_became_of_it() {
         "Hinted handoff: n2 has ignored 20 from s1, because its tombstone is newer."
     );
 }
+
+#[test]
+fn a_read_that_finds_no_value_reads_zero_as_in_the_sentence() {
+    let text = super::figures_at("quorum", "how-old", 39)[0].body.describe().join("\n");
+    assert!(text.contains("Read quorum (c1 reads 0, stale read)"), "{text}");
+}

@@ -69,6 +69,7 @@ fn activity(client: &Client) -> String {
         (Call::Put { value, .. }, false) => format!("wrote {value}"),
         (_, true) if round.stores => "writing back…".into(),
         (_, true) => "reading…".into(),
+        (_, false) if round.held.0.is_empty() => "read 0".into(),
         (_, false) => format!("read {}", brief(&round.held)),
     }
 }

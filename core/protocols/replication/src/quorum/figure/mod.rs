@@ -86,6 +86,7 @@ fn read_set(past: &Past<'_, Quorum>, rounds: &[PastRound], pair: &Pair<'_>, r: u
         let has_returned = rounds.iter().any(|own| own.operation == read.operation && own.has_returned);
         match (read.is_of_read, read.is_complete) {
             (true, true) if !has_returned => format!("{client} found {}", values(&read.held, ", ")),
+            (true, true) if read.held.0.is_empty() => format!("{client} reads 0"),
             (true, true) => format!("{client} reads {}", values(&read.held, ", ")),
             (true, false) => format!("{client} is reading"),
             (false, _) => format!("{client} queries versions"),
