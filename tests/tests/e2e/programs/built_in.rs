@@ -4,7 +4,7 @@ use super::{VISIT, in_editor, status, type_at};
 use crate::drafts::fill;
 use crate::element::{IDLE_PAGE, event, host_folder, open_host};
 use crate::lesson_editor::{open_editor, says};
-use crate::lessons::go;
+use crate::lessons::{go, open};
 use crate::npm_package::node;
 use crate::offline::{save_run, wait_until_stored};
 use crate::steps::{at_step, click_text, from_menu, ready};
@@ -140,4 +140,23 @@ fn scenarios_end_in_the_same_state_in_the_package_as_natively() -> Result<()> {
         include_str!("../../../../core/tests/all/built_in_programs.txt")
     );
     Ok(())
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_task_names_numeric_arguments_and_keeps_the_label_of_a_long_value_whole() {
+    let lesson = "# Chain\n```run\nprotocol chain\ns1 writes 0 3\ns1 writes 1 2\nrun 100 ms\n```\n\
+                  ```task\nquestion: Write.\ngoal: seq of s1 is 3\nallow: operations\nsolution:\ns1 writes 0 2\n```";
+    VISIT.run("built-in-labels", "", |page| {
+        open(page, lesson)?;
+        page.wait_for("[data-lesson=task] .node")?;
+        page.key("2")?;
+        says(page, ".toolbar", "Write key 0, value 1")?;
+        page.wait_for(".facts dt")?;
+        let lines = "const range = new Range(), labels = [...document.querySelectorAll('.facts dt')];
+            range.selectNodeContents(labels.find(label => label.textContent === 'hist'));
+            return range.getClientRects().length";
+        assert_eq!(page.eval(lines)?, 1);
+        Ok(())
+    });
 }
