@@ -92,13 +92,15 @@ pub fn load_figure<P: Protocol>(past: &Past<'_, P>, server: Option<&BusyServer>,
             Trouble::Slow => "server slow",
             Trouble::Broken => "server failing",
         };
-        plot = plot.period(label, plot::time(time(first)), plot::time(time(last)));
+        // A sample stands for the tick that it ends.
+        let start = Time(time(first).us().saturating_sub(TICK_US)).max(from);
+        plot = plot.period(label, plot::time(start), plot::time(time(last)));
     }
     // A change is marked at the last sample that it has not affected.
     for (label, ticks_ago) in server.iter().flat_map(|server| &server.tally.changes) {
         plot = plot.event(*label, plot::time(Time(last_us.saturating_sub(ticks_ago * TICK_US)).max(from)));
     }
-    let figure = Figure::new("Load and goodput (answers in time)", FigureBody::Plot(plot));
+    let figure = Figure::new("Load and goodput (answers in time), 1 s averages", FigureBody::Plot(plot));
     let name = past.name(SERVER);
     let Some(&Sample { requests, in_time, .. }) = samples.last() else {
         return figure.concluding(format!(
@@ -113,5 +115,8 @@ pub fn load_figure<P: Protocol>(past: &Past<'_, P>, server: Option<&BusyServer>,
             "Overload: {name} runs at full speed, but its load is {requests} and its goodput 0."
         ));
     }
-    figure.concluding(sentence)
+    let impaired = server.filter(|server| server.trouble != Trouble::Well);
+    let now =
+        impaired.map(|it| format!(" Capacity is now {} a second.", (capacity(it.trouble) + 500) / 1_000));
+    figure.concluding(sentence + &now.unwrap_or_default())
 }
