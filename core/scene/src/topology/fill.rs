@@ -40,7 +40,10 @@ impl Fill {
             .iter()
             .find(|(role, _)| *role == node.view.role)
             .map(|(_, activity)| Self::Activity(*activity));
-        activity.or_else(|| Self::of(meta, node)).or_else(|| card.tone.map(|tone| Self::Value(tone.into())))
+        // A card with a role of its own, such as “out of date”, does not have the value that spreads.
+        activity
+            .or_else(|| Self::of(meta, node).filter(|_| card.role == node.view.role))
+            .or_else(|| card.tone.map(|tone| Self::Value(tone.into())))
     }
 
     /// Paints the outline of a node.

@@ -305,3 +305,15 @@ fn a_label_stays_on_its_side_of_a_partition() {
     let nearest = (0..cards.len()).min_by_key(distance).unwrap();
     assert!(["n1", "c1"].contains(&&*session.name(NodeId::at(nearest))));
 }
+
+#[test]
+fn only_nodes_with_the_latest_update_are_filled() {
+    let mut session = scenario_at("gossip", Some("twin-take-older"), 14);
+    let shapes = with_class(&draw(&mut *session, FULL, Placement::Ring, 0.0).shapes, "node-card");
+    let frame = session.frame(&Lens::BARE);
+    let cards = session.illustrate(&frame).1.cards;
+    assert!(cards.iter().any(|card| card.role == "out of date"));
+    for (card, shape) in cards.iter().zip(shapes) {
+        assert_eq!(shape.style.fill == Some((Color::ToneA, 1.0)), card.role == "infected", "{}", card.role);
+    }
+}
