@@ -362,7 +362,7 @@ function lanes(nodes, run) {
     return { row: node, text, onCut, note: mistakes.get(index), harmful: mistakes.has(index) };
   });
   const key = [
-    events.length > 0 && "Circle: balance.",
+    events.length > 0 ? "Circle: balance." : "No transfer yet.",
     markers.length > 0 && "Filled: recorded. Shaded: before the cut. Thin arrow: marker.",
     events.some(({ text }) => text === "M") && "M: it arrives.",
     messages.some(({ received, lost }) => received === null && !lost) && "Dashed: in flight.",
