@@ -105,3 +105,12 @@ fn the_load_agrees_with_a_slowdown() {
     assert!(figures_at("retry", "storm", 15)[1].conclusion.ends_with("Capacity is now 2 a second."));
     assert_eq!(figures_at("retry", "storm", 330)[1].body.describe()[4], "server slow: from 250 ms to 1.25 s");
 }
+
+#[test]
+fn the_tour_ends_with_goodput_in_its_chart() {
+    let entry = playground_core::registry::find("retry").unwrap();
+    let tour = entry.tour.unwrap();
+    let (_, mut session) = crate::tours::tell(entry, tour, tour.seed, &mut |_| ());
+    expect_test::expect!["In the last second measured, the load was 10 and the goodput 1."]
+        .assert_eq(&session.figures()[1].conclusion);
+}

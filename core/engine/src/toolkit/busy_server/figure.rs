@@ -110,6 +110,7 @@ pub fn load_figure<P: Protocol>(past: &Past<'_, P>, server: Option<&BusyServer>,
     let sentence = format!("In the last second measured, the load was {requests} and the goodput {in_time}.");
     if server.is_some_and(|server| server.trouble == Trouble::Well && server.tally.is_overloaded())
         && in_time == 0
+        && plot::count(requests.into()) > capacity(Trouble::Well)
     {
         return figure.concluding(format!(
             "Overload: {name} runs at full speed, but its load is {requests} and its goodput 0."

@@ -43,7 +43,7 @@ tour_steps! { list STEPS;
         "This retry storm feeds itself. Your turn: give each client a retry budget, a small allowance of retries.",
         turn "Limit the retries" then "{who} tells its clients to use a retry budget.", |_| vec![ask(ADVISE, BUDGET)];
     |seen| Some(SERVER).filter(|id| seen.node(*id).is_some_and(|node| number(node) <= SHORTER)) =>
-        "Now fewer requests arrive than {who} can handle, and its queue shrinks.";
+        "Now the load falls, and the queue of {who} shrinks.";
     |seen| Some(SERVER).filter(|_| is_calm(seen)) =>
         "The queue is nearly empty, and answers arrive in time again.";
     |_| Some(SERVER) =>
@@ -89,4 +89,11 @@ fn is_storm(seen: &TourContext<'_>) -> bool {
 
 fn is_calm(seen: &TourContext<'_>) -> bool {
     seen.node(SERVER).is_some_and(|node| node.view.belief.is_none() && number(node) <= SHORT)
+        && goodput(seen) > Some(0)
+}
+
+/// Returns the last point of the chart's goodput, which lags behind the queue.
+fn goodput(seen: &TourContext<'_>) -> Option<i64> {
+    let Panel::Series(load) = TOUR.charts_in(seen.frame).next()? else { return None };
+    Some(load.curves.iter().find(|curve| curve.label == "goodput")?.points.last()?.1)
 }
