@@ -74,3 +74,8 @@ fn cards_show_each_error_and_the_samples_of_an_open_round() {
     assert_eq!(cards[0].counters[0].to_string(), "samples 7 of 8");
     assert_eq!(annotations_at("clock-sync", "falseticker", 18).cards[0].counters, []);
 }
+
+#[test]
+fn a_card_says_that_its_clock_slews() {
+    assert_eq!(super::annotations_at("clock-sync", "one-asks", 8).cards[0].role, "slows its clock");
+}

@@ -44,3 +44,9 @@ fn a_card_shows_the_vector_or_the_buffered_post() {
     assert_eq!([1, 2].map(|at| &annotations.cards[at].value), ["vector [1,2,0]", "buffers “yes”"]);
     assert_eq!(annotations.message_labels, ["post “lunch?”"]);
 }
+
+#[test]
+fn hybrid_time_that_is_ahead_stands_beside_the_clock() {
+    let lines = super::figures_at("clocks", "twin-count-in-time", 1)[0].body.describe().join("\n");
+    assert!(lines.contains("clock 0 µs, HLC (1 µs, 0)"), "{lines}");
+}

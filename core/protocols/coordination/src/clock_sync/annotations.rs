@@ -28,6 +28,9 @@ pub(super) fn annotate(protocol: &ClockSync, past: &Past<'_, ClockSync>, annotat
         let is_master = protocol.is_server(id) && protocol.peers(id).next().is_some();
         card.rank = if is_master { Rank::Leads } else { Rank::Plain };
         let left_us = past.nodes.slew_left_us(id);
+        if left_us != 0 && !protocol.is_server(id) {
+            card.role = if left_us < 0 { "slows its clock" } else { "speeds its clock up" }.into();
+        }
         card.value = if Offset(error_us).about().is_zero() {
             if left_us == 0 {
                 "on true time".into()

@@ -130,7 +130,7 @@ impl ClockSync {
             plot = plot.band("±δ/2", band);
         }
         let title = if skipped > 0 {
-            "Each clock against true time, after a large correction"
+            "Each clock against true time, without an earlier, larger error"
         } else {
             "Each clock against true time"
         };

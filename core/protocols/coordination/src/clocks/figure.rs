@@ -66,7 +66,9 @@ impl Clocks {
         for (happened, relation) in events.iter().zip(&relations) {
             let Happened { node, event, .. } = happened;
             let mut stamp = vec![self.vector(event)];
-            stamp.extend(clocks_differ.then(|| format!("clock {}", rounded(event.wall))));
+            // One variant lets hybrid time pass the clock by microseconds, so that needs the exact clock.
+            let clock = if self.counts_in_time { Time(event.wall.0) } else { rounded(event.wall) };
+            stamp.extend((clocks_differ || self.counts_in_time).then(|| format!("clock {clock}")));
             stamp.extend(shows_hybrid.then(|| format!("HLC {}", self.hybrid(event))));
             let mut stamped = StampedEvent::new(node.index(), event.lamport.to_string(), stamp);
             stamped.relation = Some(*relation);

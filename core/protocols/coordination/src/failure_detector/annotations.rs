@@ -32,9 +32,8 @@ pub(super) fn annotate(past: &Past<'_, FailureDetector>, annotations: &mut Annot
             .collect();
         annotations.card(id).value = match (suspects.len(), orders.len()) {
             (0, 0) => "suspects nobody".into(),
-            (0, count) => {
-                fitting(format!("has {}", orders.join(", "))).unwrap_or_else(|| format!("has {count} orders"))
-            }
+            (0, count) => fitting(format!("stores {}", orders.join(", ")))
+                .unwrap_or_else(|| format!("stores {count} orders")),
             (count, _) if !node.peers.iter().any(|peer| peer.is_suspected(Detector::Phi)) => {
                 fitting(format!("timeout on {}", past.nodes.say(suspects)))
                     .unwrap_or_else(|| format!("timeout on {count} peers"))
