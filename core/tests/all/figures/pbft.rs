@@ -170,7 +170,7 @@ fn a_stable_checkpoint_moves_the_watermarks() {
 fn a_replica_that_missed_the_votes_is_shown_with_its_proof() {
     expect![[r#"
         Sequence number 6 (n = 4, f = 1)
-        catch-up, certificate: n2 to n4. n4 has 3 of 3."#]]
+        view 0, certificate: n2 to n4. n4 has 3 of 3."#]]
     .assert_eq(&phase("catch-up", 162, "certificate"));
     expect![[r#"
         n1: h = 4 (stable checkpoint); number 5 is x ← 5 (executed); number 6 is x ← 6 (executed); watermarks 4 and 12; x = 6.

@@ -136,11 +136,8 @@ impl<'a> Layout<'a> {
         for column in &self.lines[line] {
             let Column { band, x, width, index, .. } = *column;
             let (tone, ends) = (tone(self.canvas.meta, band.kind), (x + 1.0, x + width - 1.0));
-            let (shade, rule) = match Some(index).cmp(&reached) {
-                std::cmp::Ordering::Less => (0.05, 1.0),
-                std::cmp::Ordering::Equal => (0.13, 1.0),
-                std::cmp::Ordering::Greater => (0.025, 0.35),
-            };
+            // Only the phase strip marks the current phase, since one step can begin several.
+            let (shade, rule) = if Some(index) <= reached { (0.08, 1.0) } else { (0.025, 0.35) };
             diagram.spans.push(Span::across(SpanKind::Shade(tone, shade), ends, area));
             diagram.spans.push(Span::new(SpanKind::Shade(tone, rule), ends, area.y - 1.5, 3.0));
             let tally_x = ends.1 - scale.tally_width(band);

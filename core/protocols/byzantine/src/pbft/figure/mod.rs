@@ -199,15 +199,20 @@ impl<'a> Builder<'a> {
                 stages.push(last);
             }
         }
+        let certificate = self.band(Part::Certificate);
+        if let Some(Stage { bands, .. }) = stages.last_mut().filter(|_| !certificate.arrows.is_empty()) {
+            // It takes the place of the commits, and so comes before the reply.
+            let ends_in_reply = round.change.is_none() || round.has_begun;
+            bands.insert(bands.len() - usize::from(ends_in_reply), certificate);
+        }
         let is_executed = round.disks().any(|(_, disk)| Some(disk.executed) >= round.seq);
         if is_executed && round.seq.is_some_and(|seq| seq.is_multiple_of(round.pbft.checkpoint_interval)) {
             let bands = vec![self.band(Part::Checkpoint)];
             stages.push(Stage { title: "cleanup".to_owned(), detail: String::new(), bands });
         }
-        let mut bands = vec![self.band(Part::State), self.band(Part::Certificate)];
-        bands.retain(|band| !band.arrows.is_empty());
-        if !bands.is_empty() {
-            stages.push(Stage { title: "catch-up".to_owned(), detail: String::new(), bands });
+        let state = self.band(Part::State);
+        if !state.arrows.is_empty() {
+            stages.push(Stage { title: "catch-up".to_owned(), detail: String::new(), bands: vec![state] });
         }
         stages
     }
