@@ -13,8 +13,8 @@ const RULER_HEIGHT: f64 = 20.0;
 /// The least height of a row, which holds two lines of the smallest text.
 const ROW_HEIGHT_MIN: f64 = 30.0;
 const ROW_HEIGHT_MAX: f64 = 84.0;
-/// A lower canvas has no legend, and no marks that need one.
-const HEIGHT_WITH_LEGEND_MIN: f64 = 210.0;
+/// On a lower canvas the legend has one line, for the two marks.
+const TALL: f64 = 210.0;
 /// Short logs get this many columns if they fit, so that entries keep their size while the logs grow.
 const COLUMNS_MIN: u64 = 5;
 /// The gap before and after the logs.
@@ -26,11 +26,7 @@ pub(super) fn draw(logs: &Logs, canvas: &Canvas<'_>) -> Picture {
     let rows = logs.rows.iter().enumerate();
     let mut shapes = vec![table.bands(canvas.width, height), table.ruler()];
     shapes.extend(rows.map(|(place, row)| table.row(table.y(place), row)));
-    let legend = if table.has_legend {
-        legend(logs, canvas.width).with_height_min(legend_height(canvas.width) - LEGEND_GAP)
-    } else {
-        Picture::default()
-    };
+    let legend = legend(logs, canvas).with_height_min(legend_height(canvas) - LEGEND_GAP);
     flow::column([Picture::new(canvas.width, height, shapes), legend], LEGEND_GAP, Anchor::Start)
 }
 
@@ -46,14 +42,11 @@ struct Table<'a> {
     /// The font size of headings and facts.
     font_size: f64,
     entry_font_size: f64,
-    has_legend: bool,
 }
 
 impl<'a> Table<'a> {
     fn fit(logs: &'a Logs, canvas: &Canvas<'_>) -> Self {
-        let has_legend = canvas.height >= HEIGHT_WITH_LEGEND_MIN;
-        let for_rows =
-            canvas.height - RULER_HEIGHT - if has_legend { legend_height(canvas.width) } else { 0.0 };
+        let for_rows = canvas.height - RULER_HEIGHT - legend_height(canvas);
         let row_height = (for_rows / logs.rows.len() as f64).clamp(ROW_HEIGHT_MIN, ROW_HEIGHT_MAX).floor();
         // The widest texts, in the smallest font.
         let (mut heading, mut entry, mut fact) = (58.0_f64, 36.0_f64, 52.0_f64);
@@ -89,7 +82,6 @@ impl<'a> Table<'a> {
             row_height,
             font_size: size(scale),
             entry_font_size: size(((column_width - 16.0) / entry).clamp(1.0, scale_max)),
-            has_legend,
         }
     }
 
@@ -168,14 +160,16 @@ impl<'a> Table<'a> {
         } else if row.last_index >= self.shown.end {
             shapes.push(note(track.right() + 2.0, "›"));
         }
-        if self.has_legend && ((self.shown.start - 1).max(1)..self.shown.end).contains(&row.commit_index) {
+        // A leader shows its commit index even if that is 0, as after a restart.
+        let commit_min = u64::from(!row.leads);
+        if ((self.shown.start - 1).max(commit_min)..self.shown.end).contains(&row.commit_index) {
             shapes.push(commit_mark(
                 self.x(row.commit_index + 1),
                 y + margin / 2.0,
                 self.row_height - margin,
             ));
         }
-        if let Some(next) = row.next_index.filter(|next| self.has_legend && self.shown.contains(next)) {
+        if let Some(next) = row.next_index.filter(|next| self.shown.contains(next)) {
             let tip = Point::new(self.x(next) + self.column_width / 2.0, track.y + track.h - 3.0);
             shapes.push(next_mark(tip, (margin + 4.0).min(12.0)));
         }
@@ -211,9 +205,13 @@ fn tile(cell: &GridCell, style: Option<BoxStyle>, area: Rect, size: f64) -> Shap
     Shape::group(style.map(|style| style.paint(Shape::rect(area, 4.0))).into_iter().chain([text, note]))
 }
 
-/// Returns the height that is kept for the legend, so that the rows do not move when it grows: two lines, or three if it is narrow.
-fn legend_height(width: f64) -> f64 {
-    if width < 400.0 { 64.0 } else { 44.0 }
+/// Returns the height that is kept for the legend, so that the rows do not move when it grows: one to three lines.
+fn legend_height(canvas: &Canvas<'_>) -> f64 {
+    match () {
+        () if canvas.height < TALL => 24.0,
+        () if canvas.width < 400.0 => 64.0,
+        () => 44.0,
+    }
 }
 
 fn commit_mark(x: f64, y: f64, height: f64) -> Shape {
@@ -226,7 +224,7 @@ fn next_mark(tip: Point, height: f64) -> Shape {
 }
 
 /// Explains the marks once there are entries, and the rare looks only while they are used.
-fn legend(logs: &Logs, width: f64) -> Picture {
+fn legend(logs: &Logs, canvas: &Canvas<'_>) -> Picture {
     let entries = || logs.rows.iter().flat_map(|row| &row.entries);
     if entries().next().is_none() {
         return Picture::default();
@@ -235,7 +233,7 @@ fn legend(logs: &Logs, width: f64) -> Picture {
         (Picture::new(6.0, 14.0, [commit_mark(3.0, 0.0, 14.0)]), "commit index"),
         (Picture::new(14.0, 14.0, [next_mark(Point::new(7.0, 2.0), 10.0)]), "leader’s nextIndex"),
     ];
-    for (look, meaning) in Logs::LOOKS {
+    for (look, meaning) in Logs::LOOKS.into_iter().filter(|_| canvas.height >= TALL) {
         if matches!(look, Look::Solid | Look::Pending) || entries().any(|(_, entry)| entry.look == look) {
             let sample = GridCell::new(look, if look == Look::Struck { "ab" } else { "" });
             let area = Rect { x: 1.0, y: 1.0, w: 20.0, h: 14.0 };
@@ -245,5 +243,5 @@ fn legend(logs: &Logs, width: f64) -> Picture {
             ));
         }
     }
-    flow::legend(keys, width)
+    flow::legend(keys, canvas.width)
 }

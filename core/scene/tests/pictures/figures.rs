@@ -60,6 +60,21 @@ fn five_logs_fit_under_the_topology_on_a_phone() {
     let (figure, frame) = (session.figures().remove(0), &session.frame(&Lens::BARE));
     let canvas = Canvas { width: 366.0, height: 170.0, meta: session.meta(), frame };
     let picture = playground_scene::figures::draw(&figure, &canvas);
-    assert_eq!((picture.width, picture.height), (366.0, 170.0));
+    assert_eq!(
+        (picture.width, picture.height),
+        (366.0, 194.0),
+        "five rows, the ruler and one line of legend"
+    );
     assert_eq!(faults("five logs", &picture), [""; 0]);
+}
+
+#[test]
+fn rafts_logs_keep_their_marks_under_the_topology_of_a_phone() {
+    let mut session = find("raft").unwrap().scenario("figure-8").unwrap().session;
+    session.seek(96);
+    let (figures, frame, meta) = (session.figures(), &session.frame(&Lens::BARE), session.meta());
+    let picture = with_captions(&figures[0], &Canvas { width: 350.0, height: 170.0, meta, frame });
+    for mark in ["commit index", "leader’s nextIndex"] {
+        assert!(texts(&picture).iter().any(|(text, _)| text.content == mark), "{mark}");
+    }
 }
