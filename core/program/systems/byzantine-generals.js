@@ -342,7 +342,8 @@ function figure(nodes, { current, params, violations: [harm] }) {
   const opponent = loyal.find(({ state }) => !["?", first?.state.obeys].includes(state.obeys));
   // If not all trees fit, the step's own is shown, and one that disagrees with it.
   const wanted = new Set([first, harm ? opponent : first, ...loyal].filter(Boolean));
-  const chosen = [...wanted].slice(0, params.m > 1 ? 2 : 6);
+  const [deepTreesMax, flatTreesMax] = [harm ? 2 : 1, params.n > 5 ? 3 : 4];
+  const chosen = [...wanted].slice(0, params.m > 1 ? deepTreesMax : flatTreesMax);
   const trees = loyal.filter((node) => chosen.includes(node)).map((node) => {
     const peers = nodes.map(({ id }) => id).filter((id) => id !== node.id);
     const own = tree(node.id, { peers, params, state: node.state });

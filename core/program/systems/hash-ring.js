@@ -339,11 +339,12 @@ function figure(nodes, { calls, current, params, violations: [harm] }) {
     ${moves.length} of ${keys.length} keys${needless ? `, for ${needless} needlessly` : ""}.`;
   const found = current?.body?.type === "lookup" && calls.at(-1)?.reply?.owner;
   const lookup = found ? `${current.node} looks up key ${current.body?.key}: ${found}. ` : "";
+  const asked = found ? keys.find(({ key }) => key === current.body?.key) : undefined;
   const summary = previous ? moved.replace(/\s+/g, " ") : "No server has joined or left yet.";
   const byRemainder = `the server at position hash mod ${view.members.length}`;
   const rule = params.modulo ? byRemainder : "the next server clockwise";
   return {
-    ...(params.modulo ? moduloTable(nodes, change) : ringFigure(nodes, change, params)),
+    ...(params.modulo ? moduloTable(nodes, change) : ringFigure(nodes, change, params, asked)),
     title: `View ${view.number}: a key belongs to ${rule}`,
     subject: { view: view.number },
     conclusion: lookup + summary + (harm ? ` For example, ${harm}.` : ""),
@@ -353,17 +354,22 @@ function figure(nodes, { calls, current, params, violations: [harm] }) {
 
 /** @typedef {ReturnType<typeof lastChange>} Change */
 
-/** @type {(nodes: Snapshot<State>[], change: Change, params: Node["params"]) => Figure} */
-function ringFigure(nodes, { view, previous, keys }, params) {
+/**
+ * Emphasises the key that the step has looked up, or else the last change.
+ * @type {(nodes: Snapshot<State>[], change: Change, params: Node["params"],
+ *   asked?: Change["keys"][number]) => Figure}
+ */
+function ringFigure(nodes, { view, previous, keys }, params, asked) {
   const tone = (/** @type {string} */ server) => (Number(server.slice(1)) - 1) % 5;
   return {
     ring: {
       arcs: ringOf(view, params).map(({ server, at }) => {
-        const look = previous && !previous.members.includes(server) ? "solid" : "outline";
+        const isMarked = asked ? server === asked.to : previous?.members.includes(server) === false;
+        const look = isMarked ? "solid" : "outline";
         return { at, text: server, tone: tone(server), look };
       }),
       items: keys.map(({ key, from, to }) => {
-        const stored = from === to ? "outline" : "solid";
+        const stored = (asked ? key === asked.key : from !== to) ? "solid" : "outline";
         const look = holders(nodes, key) === to ? stored : "pending";
         const note = from === to ? to : `from ${from} to ${to}`;
         return { at: hash(key, view.salt), text: key, note, tone: tone(to), look };
@@ -373,7 +379,7 @@ function ringFigure(nodes, { view, previous, keys }, params) {
       ...view.members.map((id) => {
         return { text: `${id} owns ${keys.filter(({ to }) => to === id).length}`, tone: tone(id) };
       }),
-      { text: "moved", look: "solid" },
+      { text: asked ? "looked up" : "moved", look: "solid" },
       { text: "not at its owner", look: "pending" },
     ],
   };

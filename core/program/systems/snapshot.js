@@ -304,12 +304,13 @@ function topology(nodes, { current, params }) {
       counter: recorded !== null && isOpen && !params.ignoreChannels ? counter : null,
     };
   });
-  return { cards, phases: phases(nodes) };
+  return { cards, phases: phases(nodes, params) };
 }
 
-/** @type {(nodes: Snapshot<State>[]) => Topology["phases"]} */
-function phases(nodes) {
-  const names = ["markers spread", "last markers arrive", "complete"];
+/** @type {(nodes: Snapshot<State>[], params: Node["params"]) => Topology["phases"]} */
+function phases(nodes, params) {
+  const closing = params.ignoreChannels ? "channels ignored" : "last markers arrive";
+  const names = ["markers spread", closing, "complete"];
   const recorded = nodes.map(({ state }) => state.recorded !== null);
   const reached = [recorded.some(Boolean), recorded.every(Boolean), nodes.every(isDone)];
   return { title: "snapshot", names, current: names[reached.lastIndexOf(true)] };

@@ -239,3 +239,12 @@ fn before_a_snapshot_the_figure_explains_no_cut_and_adds_nothing_up() {
         No snapshot has begun."#]]
     .assert_eq(&screen("snapshot; with n 2, trades 0; p1 pays p2 10"));
 }
+
+#[test]
+fn a_lookup_emphasises_only_its_key() {
+    let FigureBody::Ring(ring) = play("hash-ring; settle; s1 lookup 7").figures().remove(0).body else {
+        panic!("no ring")
+    };
+    let solid = ring.items.iter().filter(|(_, cell)| cell.look == Look::Solid);
+    assert_eq!(Vec::from_iter(solid.map(|(_, cell)| &cell.text)), ["7"]);
+}
