@@ -81,7 +81,17 @@ pub(super) fn command_title(
 /// Returns the label of a command in the topology; `None` if the picture shows its effect, as it does a crash or a cut.
 pub(super) fn command_label(command: &Command, operations: &[OperationSpec]) -> Option<String> {
     Some(match command {
-        Command::Operate { operation, args, .. } => format!("user: {}", call(*operation, args, operations)),
+        Command::Operate { operation, args, .. } => {
+            let spec = operations.get(usize::from(*operation))?;
+            // Several bare numbers need their names.
+            let numbers = spec.args.iter().zip(args).filter(|(arg, _)| arg.id != AT && arg.words.is_empty());
+            let named: Vec<String> = numbers.map(|(arg, value)| format!("{} {value}", arg.id)).collect();
+            if named.len() > 1 && named.len() == args.len() {
+                format!("user: {} {}", spec.id, named.join(", "))
+            } else {
+                format!("user: {}", call(*operation, args, operations))
+            }
+        }
         Command::Restart(_) => "restarted".into(),
         Command::Resume(_) => "resumed".into(),
         Command::Heal { .. } | Command::HealAll => "links healed".into(),
@@ -285,6 +295,22 @@ mod tests {
     fn texts(command: &Command) -> [String; 2] {
         let roster = ["n1", "n2"].map(Member::server);
         [command_sentence(command, &roster, &[]).plain(), command_title(command, "", &roster, &[])]
+    }
+
+    #[test]
+    fn the_label_of_an_operation_names_several_numbers() {
+        use crate::base::member::MemberKind;
+        use crate::spec::operation::OperationKind;
+        const ARGS: &[ArgSpec] = &[ArgSpec::number("key", 9, 0), ArgSpec::number("value", 9, 0)];
+        let write = OperationSpec {
+            id: "write",
+            title: "Write",
+            on: MemberKind::Server,
+            kind: OperationKind::Write,
+            args: ARGS,
+        };
+        let command = Command::Operate { node: NodeId(0), operation: 0, args: vec![0, 1] };
+        assert_eq!(command_label(&command, &[write]).unwrap(), "user: write key 0, value 1");
     }
 
     #[test]
