@@ -144,7 +144,7 @@ fn the_end_of_a_story_is_told_in_the_words_of_its_protocol() {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_ring_with_more_than_it_needs_says_how_many_it_needs() {
+fn a_quorum_with_more_than_it_needs_says_how_many_it_needs() {
     Visit::wide().still().run("tally", "", |page| {
         ready(page)?;
         page.key("1")?;

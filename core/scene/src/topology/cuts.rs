@@ -85,13 +85,17 @@ impl Fence {
 
 /// Draws a cut link whole, with a gap and a cross. If only one direction is cut, an arrow points at the cross.
 pub(crate) fn cut_link(line: Arrow, is_one_way: bool) -> Shape {
-    let gap = (11.0 / line.length().max(1.0)).min(0.3);
-    let (before, after) = (line.part(0.0, Tick::AT - gap), line.part(Tick::AT + gap, 1.0));
+    cut_link_at(line, is_one_way, Tick::AT)
+}
+
+fn cut_link_at(line: Arrow, is_one_way: bool, at: f64) -> Shape {
+    let gap = (11.0 / line.length().max(1.0)).min(0.2);
+    let (before, after) = (line.part(0.0, at - gap), line.part(at + gap, 1.0));
     let head = if is_one_way { before.head(8.0) } else { String::new() };
     let mark = Shape::group([Shape::circle(Point::default(), 3.0).class("fence-hit"), cross()]).class("tick");
     Shape::group([
         Shape::path(before.shaft() + &head + &after.shaft()).stroke(Color::Edge, 2.0),
-        mark.translate(line.at(Tick::AT)),
+        mark.translate(line.at(at)),
     ])
 }
 
@@ -102,8 +106,8 @@ pub(super) fn draw_fences(fences: &Fences, frame: &Frame) -> Shape {
         subject_group(subject, std::iter::once(tooltip).chain(parts)).class("heal")
     };
     let mut parts = Vec::new();
-    for Tick { link: (from, to), line, is_one_way } in &fences.ticks {
-        parts.push(piece(Subject::CutLink(*from, *to), vec![cut_link(*line, *is_one_way)]));
+    for Tick { link: (from, to), line, is_one_way, at } in &fences.ticks {
+        parts.push(piece(Subject::CutLink(*from, *to), vec![cut_link_at(*line, *is_one_way, *at)]));
     }
     for fence in &fences.lines {
         let mut shapes = fence.shapes();

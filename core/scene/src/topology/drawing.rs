@@ -1,7 +1,6 @@
 //! The layout of one frame: the routes and labels of its messages, and its timer.
 
 use super::fill::is_redundant;
-use super::layout::fences::Tick;
 use super::motion::{Trace, head_area};
 use super::node::{dot_name, named_dot};
 use super::routes::routes;
@@ -86,7 +85,7 @@ impl Drawing {
             count: bundle.count,
         }));
         let mut obstacles: Vec<Rect> = fences.lines.iter().filter_map(|fence| fence.sign).collect();
-        obstacles.extend(fences.ticks.iter().map(|tick| Rect::around(tick.line.at(Tick::AT), 16.0, 16.0)));
+        obstacles.extend(fences.ticks.iter().map(|tick| Rect::around(tick.line.at(tick.at), 16.0, 16.0)));
         obstacles.extend(
             named_dot(frame, &geometry).map(|id| dot_name(&frame.nodes[id.index()], &geometry).bounds()),
         );

@@ -85,7 +85,13 @@ impl Drawing {
                 && area.corners().iter().all(|corner| regions.side_at(*corner) == regions.side_at(head))
         };
         if is_far {
-            return nearest_free(label.area(head), &self.geometry, &is_free);
+            let crosses_card = |area: &Rect| {
+                let leader_line = Trace::of(&Arrow::straight(head, area.center()));
+                self.geometry.spots.iter().any(|spot| leader_line.crosses(&spot.card()))
+            };
+            return nearest_free(label.area(head), &self.geometry, &|area| {
+                is_free(area) && !crosses_card(area)
+            });
         }
         let others = self.flights.iter().filter(|other| other.label != *label).map(|other| &other.trace);
         let traces = others.chain(self.step_arrow.iter().map(|arrow| &arrow.trace));

@@ -317,3 +317,11 @@ fn only_nodes_with_the_latest_update_are_filled() {
         assert_eq!(shape.style.fill == Some((Color::ToneA, 1.0)), card.role == "infected", "{}", card.role);
     }
 }
+
+#[test]
+fn the_narrowest_card_has_room_for_a_vote() {
+    let picture =
+        draw(&mut *scenario_at("raft", Some("split-vote"), 17), (300.0, 215.0), Placement::Ring, 0.0);
+    assert!(matches!(with_class(&picture.shapes, "node-card")[0].form, Form::Rect(Rect { w: 78.0, .. }, _)));
+    assert_eq!(words(&picture, "node-value"), ["voted for n1", "voted for n2"]);
+}

@@ -97,7 +97,7 @@ fn inside(at: Point, (w, h): (f64, f64), geometry: &Geometry) -> Point {
     Point::new(fit(at.x, geometry.w, w), fit(at.y, geometry.h, h))
 }
 
-/// Returns a position near the anchor that covers no node, and as few as possible of the `occupied` areas.
+/// Returns a position near the anchor that covers no node, and as little as possible of the `occupied` areas.
 fn beside(anchor: Rect, (w, h): (f64, f64), geometry: &Geometry, occupied: &[Rect]) -> Option<Point> {
     let free = |row: &Rect| {
         let mut spots = geometry.spots.iter();
@@ -117,7 +117,8 @@ fn beside(anchor: Rect, (w, h): (f64, f64), geometry: &Geometry, occupied: &[Rec
             if offset >= best.0 || !free(&row) {
                 continue;
             }
-            let cost = occupied.iter().filter(|area| row.overlaps(area)).count() as u64 * 1_000 + offset;
+            let covered = occupied.iter().filter(|area| row.overlaps(area));
+            let cost = covered.map(|area| (area.w * area.h) as u64).sum::<u64>() + offset;
             if cost < best.0 {
                 best = (cost, Some(at));
             }

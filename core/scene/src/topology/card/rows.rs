@@ -6,7 +6,7 @@ use crate::{Anchor, Color, Font, Shape};
 use playground_core::view::{Rank, Status};
 
 /// The space between a row's text and the edge of its card, in pixels.
-const PADDING: f64 = 4.0;
+const PADDING: f64 = 3.0;
 
 /// What a row shows.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

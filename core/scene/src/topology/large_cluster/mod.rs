@@ -87,7 +87,7 @@ impl Cluster<'_> {
         // The nodes fill a disc, and leave the corner free.
         let at = Point::new(label.area(ORIGIN).w / 2.0 + 4.0, 14.0);
         let leader_line =
-            Shape::line(at, center.towards(center.angle_to(at), radius)).stroke(Color::Accent, 2.0);
+            Shape::line(at, center.towards(center.angle_to(at), radius)).stroke(Color::Ink2, 1.0);
         let ring = Shape::circle(center, radius).stroke(Color::Accent, 6.0).opacity(0.5);
         Some(Shape::group([leader_line, ring, label.shape().translate(at)]).class("step-label"))
     }

@@ -226,3 +226,18 @@ fn on_a_small_stage_clients_change_places_to_be_on_their_sides() {
     });
     assert_eq!(is_c1_left, [true, false]);
 }
+
+#[test]
+fn the_mark_of_a_cut_link_is_on_no_working_link() {
+    let mut session = find("quorum").unwrap().scenario("abd").unwrap().session;
+    session.seek(33);
+    let frame = session.frame(&Lens::BARE);
+    let geometry = stage(&frame, Placement::Ring, 480.0, 600.0);
+    let fences = Fences::of(&frame, &geometry);
+    assert_eq!(fences.ticks.len(), 4);
+    for tick in &fences.ticks {
+        for lane in fences.working_lanes(&geometry) {
+            assert!(tick.line.at(tick.at).distance_to_polyline(&lane) > 10.0, "{:?}", tick.link);
+        }
+    }
+}

@@ -12,6 +12,10 @@ use playground_core::view::Frame;
 
 /// The most cut links that are marked.
 const TICKS_MAX: usize = 80;
+/// The distance that the mark of a cut link tries to keep from working links, in pixels.
+const CLEARANCE: f64 = 20.0;
+/// The most nodes among which it tries that.
+const CLEARED_NODES_MAX: usize = 8;
 /// The distance before a cut at which a message stops, in pixels.
 const STOP_GAP: f64 = 14.0;
 /// The number of points at which a lane is tested for a fence, or a fence for room.
@@ -28,11 +32,25 @@ pub(crate) struct Tick {
     pub line: Arrow,
     /// Whether only this direction is cut.
     pub is_one_way: bool,
+    /// The fraction of the line at which the cut is marked.
+    pub at: f64,
 }
 
 impl Tick {
-    /// The fraction of the line at which the cut is marked. In the middle, links that cross would share a mark.
+    /// The preferred place of the mark. In the middle, links that cross would share one.
     pub(crate) const AT: f64 = 0.58;
+
+    /// Returns a place for the mark away from the `working` lanes, whose messages it would seem to stop.
+    fn place(line: &Arrow, working: &[Vec<Point>]) -> f64 {
+        let clearance = |at: &f64| {
+            working.iter().map(|lane| line.at(*at).distance_to_polyline(lane)).fold(CLEARANCE, f64::min)
+        };
+        // Of equal places, this takes the last.
+        [0.25, 0.78, 0.35, 0.68, 0.45, Self::AT]
+            .into_iter()
+            .max_by(|a, b| clearance(a).total_cmp(&clearance(b)))
+            .unwrap_or(Self::AT)
+    }
 }
 
 /// The boundary between two sides.
@@ -75,6 +93,8 @@ impl Fences {
             return Self::default();
         }
         let mut fences = Self::between(Sides::of(frame), geometry);
+        let working =
+            if frame.nodes.len() <= CLEARED_NODES_MAX { fences.working_lanes(geometry) } else { vec![] };
         for (from, to) in frame.cuts.iter().map(|cut| (cut.from, cut.to)) {
             let is_one_way = !fences.is_cut(to, from);
             if !fences.sides.parts(from, to)
@@ -83,10 +103,23 @@ impl Fences {
                 && fences.ticks.len() < TICKS_MAX
             {
                 let line = if is_one_way { geometry.lane(from, to) } else { geometry.link(from, to) };
-                fences.ticks.push(Tick { link: (from, to), line, is_one_way });
+                fences.ticks.push(Tick {
+                    link: (from, to),
+                    line,
+                    is_one_way,
+                    at: Tick::place(&line, &working),
+                });
             }
         }
         fences
+    }
+
+    /// Returns the points of each lane that is not cut.
+    pub(super) fn working_lanes(&self, geometry: &Geometry) -> Vec<Vec<Point>> {
+        let ids = || (0..geometry.spots.len()).map(NodeId::at);
+        let pairs = ids().flat_map(|from| ids().map(move |to| (from, to)));
+        let working = pairs.filter(|&(from, to)| geometry.is_linked(from, to) && !self.is_cut(from, to));
+        working.map(|(from, to)| geometry.lane(from, to).points()).collect()
     }
 
     /// Computes the fences and the grounds of a partition.
@@ -137,14 +170,15 @@ impl Fences {
 
     /// Returns the fraction of its lane at which a cut stops a message: just before the fence, or before the mark of its link.
     pub(crate) fn stop(&self, from: NodeId, to: NodeId, lane: &Arrow) -> f64 {
+        let mark = |link| self.ticks.iter().find(|tick| tick.link == link).map_or(Tick::AT, |tick| tick.at);
         let cut = if self.sides.parts(from, to) && !self.lines.is_empty() {
             let open =
                 fractions().take_while(|part| self.regions.side_at(lane.at(*part)) == self.sides.side(from));
             open.last().unwrap_or(0.0)
         } else if from > to && self.is_cut(to, from) {
-            1.0 - Tick::AT
+            1.0 - mark((to, from))
         } else {
-            Tick::AT
+            mark((from, to))
         };
         (cut - STOP_GAP / lane.length().max(1.0)).max(cut * 0.6)
     }

@@ -34,7 +34,7 @@ fn answer_row(quorum: &QuorumView, node_name: String, answer: Answer) -> Html {
     }
 }
 
-/// Renders an answer as the ring does: filled, crossed, hollow or dashed.
+/// Renders an answer as a circle: filled, crossed, hollow or dashed.
 fn answer_icon(answer: Answer) -> Html {
     html! {
         <svg class="notch" viewBox="0 0 14 14" width="14" height="14" aria-hidden="true" focusable="false">
