@@ -85,5 +85,5 @@ fn an_add_that_survives_a_concurrent_remove_is_not_credited_to_the_remover() {
                r1 adds milk\nrun 50 ms\nr2 removes milk\nrun 50 ms\nheal\nrun 600 ms";
     let mut session = Script::parse(run).unwrap().play().unwrap().session;
     session.seek(session.length());
-    assert_eq!(session.figures()[0].body.describe()[1], "Elements and their tags: milk (r1:2; tag removed)");
+    assert_eq!(session.figures()[0].body.describe()[1], "Elements and their tags: milk (r1:2; survives)");
 }

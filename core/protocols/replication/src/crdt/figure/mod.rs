@@ -112,7 +112,7 @@ fn rows(protocol: &Crdt, past: &Past<'_, Crdt>, own: &Snapshot<'_>) -> Vec<Row> 
             for item in row.items.iter_mut().filter(|item| !old.items.contains(item)) {
                 item.remark = match item.look {
                     Look::Removed => "erased".into(),
-                    _ if old_elements.contains(&item.text) => "tag removed".into(),
+                    _ if old_elements.contains(&item.text) => "survives".into(),
                     _ => remark.clone(),
                 };
                 item.look = if is_subject && item.look == Look::Plain { look } else { item.look };
