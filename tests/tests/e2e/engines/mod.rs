@@ -94,9 +94,12 @@ fn lessons_are_painted_and_take_an_answer(visit: Visit, name: &str) {
     visit.still().run(name, "?lesson=course/quorums.md", |page| {
         page.click(".guide-buttons .button")?;
         painted(page, &[&[NODES, FIGURE_TEXTS, Part::of(".prediction .option")]])?;
+        let visibility = "return getComputedStyle(document.querySelector('.conclusion')).visibility";
+        assert_eq!(page.eval(visibility)?, "hidden", "the figure's conclusion could give away the answer");
         click_text(page, ".prediction .option", "20")?;
         page.click(".guide-buttons .button")?;
         says(page, ".revealed dl > :last-child dd", "25")?;
+        assert_eq!(page.eval(visibility)?, "visible");
         painted(page, &[&[NODES, FIGURE_TEXTS, Part::of(".revealed dd")]])
     });
 }
