@@ -100,7 +100,7 @@ mod tests {
         session.seek(17);
         let frame = session.frame(&Lens::default());
         let label = describe_node(&frame.nodes[1], &session.illustrate(&frame).1);
-        assert!(label.contains("commits 1 of 3 (n2)") && !label.contains("of 4"), "{label}");
+        assert_eq!(label, "n2, backup, view 0, commits 1 of 3, 1 log entry");
     }
 
     #[test]
