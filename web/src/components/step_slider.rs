@@ -182,7 +182,7 @@ fn names(marks: &[(f64, Mark)], name: &Callback<Mark, &'static str>, width: f64)
             let length = Font::SMALL.width(text);
             let left = (x - length / 2.0).min(width - length).max(0.0);
             let right = left + length + NAME_GAP;
-            if taken.iter().all(|&(from, to)| right <= from || to <= left) {
+            if length <= width && taken.iter().all(|&(from, to)| right <= from || to <= left) {
                 taken.push((left, right));
                 shapes.push(
                     Shape::text(Point::new(left, NAMES_Y), Anchor::Start, Font::SMALL, text).fill(color),
