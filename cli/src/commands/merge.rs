@@ -130,7 +130,7 @@ impl Merge {
                 sweep::Outcome { sweep, shard: None, tally, partial }.print(console, &self.format)?;
             }
             Record::Search(all) => {
-                find::Outcome { partial, ..all.outcome }.print(None, console, &self.format)?
+                find::Outcome { partial, ..all.outcome }.print(None, console, &self.format)?;
             }
         }
         Ok(Status::Success)

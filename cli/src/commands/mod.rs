@@ -27,6 +27,7 @@ pub(crate) enum Command {
     Catalogue(catalogue::Catalogue),
     Replay(replay::Replay),
     Explore(explore::Explore),
+    Ask(search::Ask),
     Find(search::Find),
     #[command(visible_alias = "shrink")]
     Shorten(search::Shorten),
@@ -51,6 +52,7 @@ impl Command {
             Self::Catalogue(command) => command.run(console),
             Self::Replay(command) => command.run(console),
             Self::Explore(command) => command.run(console),
+            Self::Ask(command) => command.run(console),
             Self::Find(command) => command.run(console),
             Self::Shorten(command) => command.run(console),
             Self::Likelihood(command) => command.run(console),

@@ -15,6 +15,7 @@ pub mod history;
 pub mod lab;
 pub mod likelihood;
 pub mod protection;
+pub mod questions;
 pub mod recording;
 pub mod shorten;
 pub mod sweep;

@@ -1,9 +1,11 @@
-//! `quorum find`, `quorum shorten` and `quorum likelihood`.
+//! `quorum ask`, `quorum find`, `quorum shorten` and `quorum likelihood`.
 
+mod ask;
 pub(super) mod find;
 mod likelihood;
 mod shorten;
 
+pub(super) use ask::Ask;
 pub(super) use find::Find;
 pub(super) use likelihood::Likelihood;
 pub(super) use shorten::Shorten;

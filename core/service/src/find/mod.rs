@@ -2,15 +2,19 @@
 
 mod advice;
 mod bounds;
+mod outcome;
+mod report;
 
 pub use bounds::Bounds;
+pub use report::{FoundRun, Report, Verdict};
 
+use crate::questions::Question;
 use crate::text::counted;
 use crate::{Parallel, Status, Task};
 use playground_core::explore::Job;
 use playground_core::recipe::Recipe;
 use playground_core::registry::{Entry, find_among};
-use playground_core::script::{self, Aliases};
+use playground_core::script::{self, Aliases, Predicate};
 use playground_core::search::{
     FindOptions, FindProgress, FindQuery, FindVerdict, Finder, Found, NoProof, PlannedRun, PlayedRun,
     SearchError,
@@ -30,12 +34,21 @@ pub struct Request {
     pub aliases: Aliases,
     /// How many runs to find that differ in more than names and timing; at least one is searched for.
     pub count: usize,
+    /// The listed question that this search answers, if any.
+    pub question: Option<Question>,
 }
 
 impl Request {
     /// Returns a request for one run within a query's bounds.
     pub fn new(start: Recipe, query: FindQuery) -> Self {
-        Self { start, query, options: FindOptions::default(), aliases: Aliases::default(), count: 1 }
+        Self {
+            start,
+            query,
+            options: FindOptions::default(),
+            aliases: Aliases::default(),
+            count: 1,
+            question: None,
+        }
     }
 
     /// Returns a request for one run within the bounds that a user has given. The others have their defaults, and may be widened.
@@ -71,7 +84,24 @@ impl Find {
             format!("Found at step {}: {}.{}", recipe.length, parts.join(", "), cluster.unwrap_or_default());
         let text = script::write(self.entry, &recipe, self.request.start.length);
         let text = text.expect("the search has played this run");
-        FoundRun { recipe, text, faults, early_timers, operations, smaller_cluster, sentence }
+        let Request { query, aliases, question, .. } = &self.request;
+        let mut session = self.entry.open(&recipe).expect("the search has played this run");
+        let outcome = question.as_ref().and_then(|own| own.outcome.clone()).or_else(|| {
+            let predicate = Predicate::parse_with(&*session, &query.condition, aliases).ok()?;
+            outcome::outcome(&mut *session, &predicate)
+        });
+        let actions = outcome::actions(&mut *session);
+        FoundRun {
+            recipe,
+            text,
+            faults,
+            early_timers,
+            operations,
+            smaller_cluster,
+            sentence,
+            outcome,
+            actions,
+        }
     }
 
     /// Like [`Task::advance`], but plays random runs on several threads. `run_jobs` must run the jobs and wait for all.
@@ -99,7 +129,7 @@ impl Task for Find {
     type Report = Report;
 
     fn start(protocols: &'static [Entry], request: Request) -> Result<Self, SearchError> {
-        let Request { start, query, options, aliases, count } = &request;
+        let Request { start, query, options, aliases, count, .. } = &request;
         let entry = find_among(protocols, &start.protocol)?;
         let finder = Finder::with_options(entry, start, query.clone(), aliases, *options)?;
         Ok(Self { entry, finder, request: Request { count: (*count).max(1), ..request }, found: vec![] })
@@ -127,9 +157,10 @@ impl Task for Find {
         };
         let (found, progress) = (self.found.clone(), self.progress());
         let advice = no_proof
-            .filter(|_| found.is_empty())
+            .filter(|_| found.is_empty() && self.request.question.is_none())
             .and_then(|why| advice::advice(why, &self.request.query, &self.request.options));
         Report {
+            question: self.request.question.clone(),
             verdict,
             headline: headline.into(),
             sentence,
@@ -162,77 +193,6 @@ impl Parallel for Find {
     fn add(&mut self, run: PlayedRun) {
         self.finder.add(run);
     }
-}
-
-/// The result of a search.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Report {
-    /// Whether a run reaches the condition.
-    pub verdict: Verdict,
-    /// How the search ended, in a few words and without a full stop.
-    pub headline: String,
-    /// What follows the headline: the last run found, the bounds of the proof, or why there is no proof.
-    pub sentence: String,
-    /// What was tested, where the condition's words leave that open.
-    pub meanings: Vec<String>,
-    /// If nothing was found and nothing proved: what to try next, in whole sentences.
-    pub advice: Option<String>,
-    /// If fewer runs were found than asked for: why that is no proof.
-    pub no_proof: Option<NoProof>,
-    /// The runs, oldest first.
-    pub found: Vec<FoundRun>,
-    /// The work done.
-    pub progress: FindProgress,
-}
-
-impl Report {
-    /// Adds the report of a later shard of the same search. The order matters, because only the first runs the model checker.
-    /// The runs stay those of one shard, since only within a shard are they known to differ.
-    pub fn add(&mut self, later: Self) {
-        let mut progress = self.progress;
-        progress.runs = progress.runs.saturating_add(later.progress.runs);
-        progress.runs_max = progress.runs_max.saturating_add(later.progress.runs_max);
-        if later.found.len() > self.found.len() {
-            *self = later;
-        }
-        self.progress = progress;
-    }
-
-    /// Returns what the proof covers, if there is one.
-    pub fn proof_bounds(&self) -> Option<&str> {
-        (self.verdict == Verdict::Impossible).then_some(&self.sentence)
-    }
-}
-
-/// Whether a run reaches the condition. Its JSON is `found`, `impossible` or `not-found`.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum Verdict {
-    /// At least one does.
-    Found,
-    /// None within the bounds does. That is proved.
-    Impossible,
-    /// None was found, but one may exist.
-    NotFound,
-}
-
-/// A run that reaches the condition, shortened.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct FoundRun {
-    /// The run. The condition holds at its last step.
-    pub recipe: Recipe,
-    /// The run in the run language. It opens at the step where the search began.
-    pub text: String,
-    /// The number of faults that the search added, without early timers.
-    pub faults: u32,
-    /// The number of timers that it fired before they were due.
-    pub early_timers: u32,
-    /// The number of operations that it added.
-    pub operations: u32,
-    /// The size of its cluster, if the search chose a smaller one.
-    pub smaller_cluster: Option<u64>,
-    /// The step and those numbers, as a sentence.
-    pub sentence: String,
 }
 
 fn caveat(why: NoProof) -> String {

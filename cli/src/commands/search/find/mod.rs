@@ -14,7 +14,7 @@ use crate::output::{Console, FormatOptions};
 use crate::work::{self, Monitor, Threads, TimeLimit};
 use outcome::Identity;
 use playground_core::fingerprint::Fingerprint;
-use playground_core::registry::catalogue;
+use playground_core::registry::{Entry, catalogue};
 use playground_core::search::{FaultKind, FindPhase, STATES_MAX};
 use playground_service::Task;
 use playground_service::find::{self, Bounds, Request};
@@ -55,11 +55,17 @@ pub(crate) struct Find {
     #[arg(long, value_name = "I/N", value_parser = Shard::parse, help_heading = "Resources")]
     shard: Option<Shard>,
     #[command(flatten)]
+    resources: Resources,
+    #[command(flatten)]
+    format: FormatOptions,
+}
+
+#[derive(clap::Args)]
+pub(super) struct Resources {
+    #[command(flatten)]
     threads: Threads,
     #[command(flatten)]
     time_limit: TimeLimit,
-    #[command(flatten)]
-    format: FormatOptions,
 }
 
 #[derive(clap::Args)]
@@ -99,33 +105,13 @@ impl Find {
         self.twin.iter().try_for_each(|id| setup.twin(id))?;
         self.set.iter().try_for_each(|text| setup.set(text))?;
         let start = setup.start(console)?;
-        let beginning = format!("{}, from step {}", title(setup.entry, &start.params), start.length);
         let aliases = setup.run.as_ref().map(Run::aliases).unwrap_or_default();
         let request = Request {
             count: self.count,
             aliases,
             ..Request::within(start, &self.until, &self.bounds(&setup)?)
         };
-        let mut whole = request.clone();
-        (whole.options.shard, whole.options.shards) = (0, 1);
-        let search = Identity {
-            version: env!("CARGO_PKG_VERSION").into(),
-            start: beginning,
-            condition: self.until.clone(),
-            request: format!("{:016x}", Fingerprint::of(&json!(whole).to_string())),
-        };
-        let mut task = find::Find::start(catalogue(), request).map_err(explain)?;
-        let monitor = Monitor::start(console.environment, &self.time_limit);
-        monitor.phase("{msg} [{bar:30}] {human_pos}/{human_len}");
-        let threads = self.threads.count();
-        let advance = |task: &mut find::Find| task.advance_on(threads, &work::run_jobs);
-        let partial = work::drive(&mut task, &monitor, advance, |progress| match progress.phase {
-            FindPhase::Checking => monitor.show(progress.states, progress.states_max, || "states".into()),
-            _ => monitor.show(progress.runs.into(), progress.runs_max.into(), || "random runs".into()),
-        });
-        drop(monitor);
-        Outcome { search, report: task.report(), partial }.print(self.shard, console, &self.format)?;
-        Ok(work::status(partial))
+        search(setup.entry, request, &self.resources, console)?.print(self.shard, console, &self.format)
     }
 
     fn bounds(&self, setup: &Setup) -> Result<Bounds> {
@@ -158,4 +144,32 @@ impl Find {
             shard: shard.transpose()?,
         })
     }
+}
+
+/// Runs a search with a progress bar, until it ends or is stopped.
+pub(super) fn search(
+    entry: &Entry,
+    request: Request,
+    resources: &Resources,
+    console: &Console<'_>,
+) -> Result<Outcome> {
+    let mut whole = request.clone();
+    (whole.options.shard, whole.options.shards) = (0, 1);
+    let search = Identity {
+        version: env!("CARGO_PKG_VERSION").into(),
+        start: format!("{}, from step {}", title(entry, &request.start.params), request.start.length),
+        condition: request.query.condition.clone(),
+        request: format!("{:016x}", Fingerprint::of(&json!(whole).to_string())),
+    };
+    let mut task = find::Find::start(catalogue(), request).map_err(explain)?;
+    let monitor = Monitor::start(console.environment, &resources.time_limit);
+    monitor.phase("{msg} [{bar:30}] {human_pos}/{human_len}");
+    let threads = resources.threads.count();
+    let advance = |task: &mut find::Find| task.advance_on(threads, &work::run_jobs);
+    let partial = work::drive(&mut task, &monitor, advance, |progress| match progress.phase {
+        FindPhase::Checking => monitor.show(progress.states, progress.states_max, || "states".into()),
+        _ => monitor.show(progress.runs.into(), progress.runs_max.into(), || "random runs".into()),
+    });
+    drop(monitor);
+    Ok(Outcome { search, report: task.report(), partial })
 }

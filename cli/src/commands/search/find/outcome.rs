@@ -2,11 +2,11 @@
 
 use crate::commands::search::print_run;
 use crate::commands::sweep::Shard;
-use crate::error::Result;
-use crate::output::report::{FAINT, GOOD, Report, STRONG, WARNING};
+use crate::error::{Result, Status};
+use crate::output::report::{FAINT, GOOD, PLAIN, Report, STRONG, WARNING, cell, number_cell};
 use crate::output::text::grouped;
 use crate::output::{Console, FormatOptions};
-use crate::work::Partial;
+use crate::work::{self, Partial};
 use playground_core::search::NoProof;
 use playground_service::find::{self, FoundRun, Verdict};
 use serde::{Deserialize, Serialize};
@@ -56,28 +56,48 @@ impl Outcome {
         shard: Option<Shard>,
         console: &mut Console<'_>,
         format: &FormatOptions,
-    ) -> Result<()> {
+    ) -> Result<Status> {
+        let status = work::status(self.partial);
         let Identity { start, condition, .. } = &self.search;
         if format.wants_summary(console) {
             let heading = format!("{start}: “{condition}”");
-            return console.report(|report| summarize(report, &heading, &self.report, self.partial));
+            console.report(|report| summarize(report, &heading, &self.report, self.partial))?;
+            return Ok(status);
         }
         let mut result = to_json(condition, &self.report, self.partial);
         if let Some(part) = shard {
             result["find_shard"] = json!(ShardRecord { part, outcome: self });
         }
-        console.print_json(result)
+        console.print_json(result)?;
+        Ok(status)
     }
 }
 
 fn summarize(report: &mut Report, heading: &str, result: &find::Report, partial: Option<Partial>) {
-    let find::Report { verdict, headline, sentence, meanings, advice, no_proof, found, progress } = result;
-    report.paragraph(STRONG, heading);
+    let find::Report {
+        verdict,
+        headline,
+        sentence,
+        meanings,
+        advice,
+        no_proof,
+        found,
+        progress,
+        question,
+        ..
+    } = result;
+    question.iter().for_each(|own| report.paragraph(STRONG, &own.question));
+    report.paragraph(if question.is_some() { PLAIN } else { STRONG }, heading);
     meanings.iter().for_each(|meaning| report.paragraph(FAINT, meaning));
     report.facts([("random runs", grouped(progress.runs.into())), ("states", grouped(progress.states))]);
     for run in found {
         report.blank();
-        report.paragraph(GOOD, &run.sentence);
+        report.paragraph(GOOD, &run.answer());
+        result.explanation().iter().for_each(|text| report.paragraph(PLAIN, text));
+        report.paragraph(FAINT, &run.sentence);
+        report.table(
+            run.actions.iter().map(|(step, text)| [number_cell(FAINT, step.to_string()), cell(PLAIN, text)]),
+        );
         print_run(report, &run.text, &run.recipe);
     }
     if *verdict == Verdict::Impossible {
@@ -89,6 +109,9 @@ fn summarize(report: &mut Report, heading: &str, result: &find::Report, partial:
         report.paragraph(WARNING, &format!("{headline}. {sentence}"));
         advice.iter().for_each(|advice| report.paragraph(FAINT, advice));
     }
+    if let Some(text) = result.explanation().filter(|_| found.is_empty()) {
+        report.paragraph(PLAIN, text);
+    }
     if let Some(partial) = partial {
         report.paragraph(WARNING, partial.notice());
     }
@@ -99,10 +122,13 @@ fn to_json(condition: &str, result: &find::Report, partial: Option<Partial>) -> 
         json!({
             "link": run.recipe.to_link(), "step": run.recipe.length, "text": run.text,
             "faults": run.faults, "operations": run.operations, "early_timers": run.early_timers,
-            "smaller_cluster": run.smaller_cluster,
+            "smaller_cluster": run.smaller_cluster, "answer": run.answer(),
         })
     };
     json!({
+        "question": result.question.as_ref().map(|own| &own.question),
+        "answer": result.answer(),
+        "explanation": result.explanation(),
         "condition": condition,
         "meanings": result.meanings,
         "verdict": result.verdict,

@@ -177,7 +177,7 @@ fn answers(
     else {
         return html! { if has_ended { <p>{ "Cancelled before the search began." }</p> } };
     };
-    let Report { verdict, headline, sentence, meanings, advice, no_proof, found, progress } = &*report;
+    let Report { verdict, headline, sentence, meanings, advice, no_proof, found, progress, .. } = &*report;
     // Otherwise the report's verdict is the last run that it lists.
     let kind = match verdict {
         _ if !has_ended => None,

@@ -1,0 +1,116 @@
+//! The result of a search.
+
+use crate::questions::Question;
+use crate::text::counted;
+use playground_core::recipe::Recipe;
+use playground_core::search::{FindProgress, NoProof};
+use serde::{Deserialize, Serialize};
+
+/// The result of a search.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Report {
+    /// The listed question that was asked, if any.
+    pub question: Option<Question>,
+    /// Whether a run reaches the condition.
+    pub verdict: Verdict,
+    /// How the search ended, in a few words and without a full stop.
+    pub headline: String,
+    /// What follows the headline: the last run found, the bounds of the proof, or why there is no proof.
+    pub sentence: String,
+    /// What was tested, where the condition's words leave that open.
+    pub meanings: Vec<String>,
+    /// If nothing was found and nothing proved: what to try next, in whole sentences.
+    pub advice: Option<String>,
+    /// If fewer runs were found than asked for: why that is no proof.
+    pub no_proof: Option<NoProof>,
+    /// The runs, oldest first.
+    pub found: Vec<FoundRun>,
+    /// The work done.
+    pub progress: FindProgress,
+}
+
+impl Report {
+    /// Adds the report of a later shard of the same search. The order matters, because only the first runs the model checker.
+    /// The runs stay those of one shard, since only within a shard are they known to differ.
+    pub fn add(&mut self, later: Self) {
+        let mut progress = self.progress;
+        progress.runs = progress.runs.saturating_add(later.progress.runs);
+        progress.runs_max = progress.runs_max.saturating_add(later.progress.runs_max);
+        if later.found.len() > self.found.len() {
+            *self = later;
+        }
+        self.progress = progress;
+    }
+
+    /// Returns the answer in one sentence: `Yes: n1 leads term 1 while n3 leads term 2.`
+    pub fn answer(&self) -> String {
+        match self.found.last() {
+            Some(run) => run.answer(),
+            None if self.verdict == Verdict::Impossible => {
+                "No: that is impossible within the bounds of this search.".into()
+            }
+            None => format!("Not found in {}.", counted(self.progress.runs.into(), "random run")),
+        }
+    }
+
+    /// Returns the reason that the question gives for this answer. A search that was stopped has none.
+    pub fn explanation(&self) -> Option<&str> {
+        let question = self.question.as_ref()?;
+        match self.verdict {
+            Verdict::Found => question.yes.as_deref(),
+            _ if self.no_proof == Some(NoProof::Unfinished) => None,
+            Verdict::Impossible | Verdict::NotFound => question.no.as_deref(),
+        }
+    }
+
+    /// Returns what the proof covers, if there is one.
+    pub fn proof_bounds(&self) -> Option<&str> {
+        (self.verdict == Verdict::Impossible).then_some(&self.sentence)
+    }
+}
+
+/// Whether a run reaches the condition. Its JSON is `found`, `impossible` or `not-found`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Verdict {
+    /// At least one does.
+    Found,
+    /// None within the bounds does. That is proved.
+    Impossible,
+    /// None was found, but one may exist.
+    NotFound,
+}
+
+/// A run that reaches the condition, shortened.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FoundRun {
+    /// The run. The condition holds at its last step.
+    pub recipe: Recipe,
+    /// The run in the run language. It opens at the step where the search began.
+    pub text: String,
+    /// The number of faults that the search added, without early timers.
+    pub faults: u32,
+    /// The number of timers that it fired before they were due.
+    pub early_timers: u32,
+    /// The number of operations that it added.
+    pub operations: u32,
+    /// The size of its cluster, if the search chose a smaller one.
+    pub smaller_cluster: Option<u64>,
+    /// The step and those numbers, as a sentence.
+    pub sentence: String,
+    /// A clause that says how the condition has come true, if the run has words for that.
+    pub outcome: Option<String>,
+    /// Its operations, faults and repairs, each as its step and a sentence.
+    #[serde(default)]
+    pub actions: Vec<(u64, String)>,
+}
+
+impl FoundRun {
+    /// Returns the answer that this run gives, in one sentence.
+    pub fn answer(&self) -> String {
+        match &self.outcome {
+            Some(outcome) => format!("Yes: {outcome}."),
+            None => format!("Yes, at step {}.", self.recipe.length),
+        }
+    }
+}

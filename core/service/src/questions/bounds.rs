@@ -1,0 +1,75 @@
+//! The bounds that a question declares.
+
+use crate::find::Bounds;
+use playground_core::search::FaultKind;
+use serde::{Deserialize, Serialize};
+
+/// The bounds of a question's search, named as in the npm package's `find`. The defaults are smaller, and no bound grows, so that
+/// the answer takes seconds.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
+pub struct QuestionBounds {
+    faults: u8,
+    allow: Vec<FaultId>,
+    operations: u8,
+    change_settings: bool,
+    timers: u8,
+    random_runs: u32,
+    steps: u64,
+    max_states: u64,
+}
+
+impl Default for QuestionBounds {
+    fn default() -> Self {
+        Self {
+            faults: 2,
+            allow: FaultKind::ALL.map(FaultId).into(),
+            operations: 2,
+            change_settings: false,
+            timers: 2,
+            random_runs: 300,
+            steps: 500,
+            max_states: 5_000,
+        }
+    }
+}
+
+impl QuestionBounds {
+    /// Returns these bounds, except where the user has given others.
+    pub(super) fn or_given(&self, given: &Bounds) -> Bounds {
+        Bounds {
+            faults: given.faults.or(Some(self.faults)),
+            kinds: given.kinds.clone().or_else(|| Some(self.allow.iter().map(|own| own.0).collect())),
+            operations: given.operations.or(Some(self.operations)),
+            timers: given.timers.or(Some(self.timers)),
+            runs: given.runs.or(Some(self.random_runs)),
+            steps: given.steps.or(Some(self.steps)),
+            states: given.states.or(Some(self.max_states)),
+            settings: given.settings || self.change_settings,
+            has_size: true,
+            ..Bounds::default()
+        }
+    }
+}
+
+/// A kind of fault that is written as its word in the run language.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(try_from = "String", into = "&str")]
+struct FaultId(FaultKind);
+
+impl TryFrom<String> for FaultId {
+    type Error = String;
+
+    fn try_from(id: String) -> Result<Self, String> {
+        FaultKind::every().find(|kind| kind.id() == id).map(Self).ok_or_else(|| {
+            let known: Vec<_> = FaultKind::every().map(FaultKind::id).collect();
+            format!("there is no kind of fault “{id}”: wanted one of {}", known.join(", "))
+        })
+    }
+}
+
+impl From<FaultId> for &str {
+    fn from(id: FaultId) -> Self {
+        id.0.id()
+    }
+}

@@ -1,0 +1,61 @@
+//! Why a question cannot be listed or asked.
+
+use super::Question;
+use playground_core::registry::OpenError;
+use playground_core::script::ScriptError;
+use std::fmt;
+
+/// Why a question cannot be listed or asked.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum QuestionError {
+    /// A program's `questions` is not an array.
+    NotAList,
+    /// A question has a missing, unknown or mistyped field.
+    Malformed {
+        /// Its position in the array.
+        index: usize,
+        /// What is wrong with it.
+        why: String,
+    },
+    /// A field is not valid in the run language.
+    Invalid {
+        /// The question's id.
+        id: String,
+        /// The field's name.
+        field: &'static str,
+        /// The error, with its position in that field.
+        error: ScriptError,
+    },
+    /// The system refuses the question's parameters.
+    Open(OpenError),
+    /// No question has this id or text.
+    Unknown {
+        /// What was asked for.
+        name: String,
+        /// The ids of the system's questions.
+        ids: Vec<String>,
+    },
+}
+
+impl QuestionError {
+    pub(super) fn unknown(name: &str, all: &[Question]) -> Self {
+        Self::Unknown { name: name.into(), ids: all.iter().map(|own| own.id.clone()).collect() }
+    }
+}
+
+impl fmt::Display for QuestionError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::NotAList => write!(f, "questions: wanted an array"),
+            Self::Malformed { index, why } => write!(f, "questions[{index}]: {why}"),
+            Self::Invalid { id, field, error } => write!(f, "“{field}” of the question “{id}”, {error}"),
+            Self::Open(error) => write!(f, "{error}"),
+            Self::Unknown { ids, .. } if ids.is_empty() => write!(f, "this system declares no questions"),
+            Self::Unknown { name, ids } => {
+                write!(f, "there is no question “{name}”: wanted one of {}", ids.join(", "))
+            }
+        }
+    }
+}
+
+impl std::error::Error for QuestionError {}
