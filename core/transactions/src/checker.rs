@@ -3,10 +3,11 @@
 use crate::findings::Findings;
 use crate::graph::Graph;
 use crate::infer::{Key, ReadsFrom, time};
+use crate::orders::Orders;
 use crate::search::Search;
-use crate::transaction::{Access, Transactions};
+use crate::transaction::{Access, Step, Transactions};
 use crate::{Anomaly, Model, Report, Verdict, Workload};
-use playground_engine::history::History;
+use playground_engine::history::{History, Value};
 use playground_engine::linearizability::Misfit;
 use serde::{Deserialize, Serialize};
 
@@ -24,6 +25,8 @@ pub struct Checker {
     graph: Graph,
     /// Begins when the graph is complete.
     search: Option<Search>,
+    /// Begins when the search for cycles is finished.
+    orders: Option<Orders>,
 }
 
 /// What a history is checked against.
@@ -31,7 +34,7 @@ pub struct Checker {
 pub struct Options {
     /// The models that must all hold. If there is none, strict serializability.
     pub models: Vec<Model>,
-    /// Whether to assume that a write to a register comes after the writes that its transaction has read there, as Maelstrom does.
+    /// Whether to assume that a transaction that first reads and then writes a register follows the version that it read, as Maelstrom does.
     /// Read committed implies that. Under read uncommitted, registers show no G0 without it.
     pub writes_follow_reads: bool,
 }
@@ -67,12 +70,25 @@ impl Checker {
             reads_from: ReadsFrom::default(),
             graph,
             search: None,
+            orders: None,
         })
+    }
+
+    /// Returns the index of the first operation that shows the history to be of another workload.
+    pub fn first_misfit(&self, workload: Workload) -> Option<usize> {
+        if workload == self.transactions.workload {
+            return None;
+        }
+        let first =
+            |test: fn(&Step) -> bool| self.transactions.all.iter().position(|own| own.steps.iter().any(test));
+        first(Step::is_write).or_else(|| first(|step| matches!(step.value, Value::List(_))))
     }
 
     /// Does a slice of the work, at most about one pass over the history. Returns whether the check is finished.
     pub fn advance(&mut self) -> bool {
-        if let Some(search) = &mut self.search {
+        if let Some(orders) = &mut self.orders {
+            orders.advance(&self.transactions, &self.reads_from, &mut self.findings);
+        } else if let Some(search) = &mut self.search {
             search.advance(&self.graph);
         } else if self.keys_done < self.keys.len() {
             let mut work = 0;
@@ -87,18 +103,21 @@ impl Checker {
                 self.keys_done += 1;
             }
         } else {
-            std::mem::take(&mut self.reads_from).infer(&mut self.graph);
+            self.reads_from.infer(&mut self.graph);
             time::infer(&self.transactions, &mut self.graph);
             self.search = Some(Search::new(&self.graph));
+        }
+        if self.orders.is_none() && self.search.as_ref().is_some_and(Search::is_finished) {
+            self.orders = Some(Orders::new(&self.transactions, &self.reads_from, &self.report().ruled_out));
         }
         self.is_finished()
     }
 
-    /// Returns the progress. The keys are its first half, and the search for cycles its second.
+    /// Returns the progress. The keys are its first half, and the searches its second.
     pub fn progress(&self) -> Progress {
         let half = Search::class_count();
         let done = match &self.search {
-            Some(search) => half + search.classes_done,
+            Some(search) => half + search.classes_done.min(half - usize::from(!self.is_finished())),
             None => half * self.keys_done / self.keys.len().max(1),
         };
         Progress { done: done as u64, total: 2 * half as u64 }
@@ -136,7 +155,7 @@ impl Checker {
     }
 
     fn is_finished(&self) -> bool {
-        self.search.as_ref().is_some_and(Search::is_finished)
+        self.orders.as_ref().is_some_and(Orders::is_finished)
     }
 
     fn verdict_without_anomalies(&self) -> (Verdict, String) {

@@ -28,6 +28,10 @@ pub enum Kind {
     LostUpdate,
     /// A dependency cycle.
     Cycle(Order, Shape),
+    /// Every order of the registers' versions has a cycle that snapshot isolation forbids.
+    NoSnapshotOrder(Order),
+    /// Every order of the registers' versions has a cycle.
+    NoSerialOrder(Order),
 }
 
 /// A class of cycles, by their dependencies. Each class includes those before it.
@@ -62,6 +66,14 @@ impl Kind {
         self.names().1
     }
 
+    /// Returns the order among transactions that it relies on.
+    pub(crate) fn order(self) -> Order {
+        match self {
+            Self::Cycle(order, _) | Self::NoSnapshotOrder(order) | Self::NoSerialOrder(order) => order,
+            _ => Order::Data,
+        }
+    }
+
     fn names(self) -> (&'static str, &'static str) {
         match self {
             Self::MismatchedReply => ("mismatched-reply", "a reply that does not match its request"),
@@ -74,6 +86,10 @@ impl Kind {
             Self::IncompatibleOrder => ("incompatible-order", "conflicting orders of appends"),
             Self::Internal => ("internal", "a read that contradicts its own transaction"),
             Self::LostUpdate => ("lost-update", "two updates of the same version"),
+            Self::NoSnapshotOrder(_) => {
+                ("no-snapshot-order", "reads that no order of snapshots and commits explains")
+            }
+            Self::NoSerialOrder(_) => ("no-serial-order", "reads that no serial order explains"),
             Self::Cycle(_, Shape::G0) => ("G0", "a cycle of writes"),
             Self::Cycle(_, Shape::G1c) => ("G1c", "circular information flow"),
             Self::Cycle(_, Shape::Single) => ("G-single", "a cycle in which one read misses a write"),
@@ -87,10 +103,10 @@ impl Kind {
 
 impl fmt::Display for Kind {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let suffix = match self {
-            Self::Cycle(Order::Process, _) => "-process",
-            Self::Cycle(Order::RealTime, _) => "-realtime",
-            _ => "",
+        let suffix = match self.order() {
+            Order::Process => "-process",
+            Order::RealTime => "-realtime",
+            Order::Data => "",
         };
         write!(f, "{}{suffix}", self.names().0)
     }

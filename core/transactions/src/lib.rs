@@ -4,8 +4,9 @@
 //! each other's versions. Kingsbury and Alvaro (*Elle*, 2020) infer those dependencies from what clients saw, provided that no value is
 //! written to a key twice.
 //!
-//! `transaction` reads the history, `infer` builds the `graph`, `search` finds its cycles, and `words` tells them. An anomaly rules out
-//! every model that forbids it, whatever the unobserved order of writes and the outcomes of unanswered transactions.
+//! `transaction` reads the history, `infer` builds the `graph`, `search` finds its cycles, `orders` tries the orders of writes that
+//! remain, and `words` tells the results. An anomaly rules out every model that forbids it,
+//! whatever the unobserved order of writes and the outcomes of unanswered transactions.
 
 mod checker;
 mod cycle;
@@ -14,6 +15,7 @@ mod graph;
 mod infer;
 mod kind;
 mod model;
+mod orders;
 mod report;
 mod search;
 #[cfg(test)]

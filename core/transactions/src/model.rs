@@ -79,6 +79,8 @@ impl Model {
             | Kind::IncompatibleOrder => widest >= Shape::G1c,
             Kind::Internal | Kind::LostUpdate => widest > Shape::G1c,
             Kind::Cycle(order, shape) => order <= kept && shape <= widest,
+            Kind::NoSnapshotOrder(order) => order <= kept && widest >= Shape::Nonadjacent,
+            Kind::NoSerialOrder(order) => order <= kept && widest == Shape::G2,
         }
     }
 

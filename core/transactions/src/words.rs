@@ -87,6 +87,25 @@ pub(crate) fn cycle_anomaly(
     Anomaly { kind, count, sentence, transactions, cycle: Some(Cycle { steps }), is_search_cut_short }
 }
 
+/// Says that no order of these transactions explains their reads.
+pub(crate) fn no_order(all: &Transactions, kind: Kind, members: &[u32]) -> String {
+    let mut sentence = String::new();
+    for (number, &id) in (1..=TOLD_STEPS_MAX).zip(members) {
+        let steps: Vec<String> = all.get(id).steps.iter().map(past).collect();
+        sentence += &format!("T{number} {}. ", steps.join(", then "));
+    }
+    let kept = match kind.order() {
+        Order::Data => "",
+        Order::Process => " that keeps each client's order",
+        Order::RealTime => " that keeps real-time order",
+    };
+    let snapshots = match kind {
+        Kind::NoSnapshotOrder(_) => " Nor do older snapshots, since two writers of one key must not overlap.",
+        _ => "",
+    };
+    format!("{sentence}No serial order of T1 to T{}{kept} explains these reads.{snapshots}", members.len())
+}
+
 fn cycle_step(all: &Transactions, hop: Hop, own: &Participant, next: &Participant) -> CycleStep {
     let (first, second) = (&own.name, &next.name);
     let target = target_step(all, hop, next.operation);

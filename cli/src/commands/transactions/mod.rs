@@ -47,7 +47,7 @@ pub(crate) struct Transactions {
     /// The models that must hold, separated by commas [default: strict-serializable]
     #[arg(long, value_name = "MODELS", value_delimiter = ',', value_parser = model)]
     consistency_models: Vec<Model>,
-    /// Assume that a write to a register follows the writes that its transaction read there, even under read-uncommitted
+    /// Assume that a write to a register follows the version that its transaction first read, even under read-uncommitted
     #[arg(long)]
     writes_follow_reads: bool,
     #[command(flatten)]

@@ -17,6 +17,8 @@ pub(crate) struct ReadsFrom {
     writes: BTreeMap<u32, ByKey<Vec<Access>>>,
     /// One of its reads of each key, with the writer.
     reads: BTreeMap<u32, ByKey<(Access, u32)>>,
+    /// The keys that it read in their initial state.
+    initial_reads: BTreeMap<u32, Vec<Access>>,
 }
 
 impl ReadsFrom {
@@ -29,6 +31,27 @@ impl ReadsFrom {
                 own.push((key, (read, writer)));
             }
         }
+    }
+
+    pub(super) fn add_initial(&mut self, key: Access, reader: u32) {
+        self.initial_reads.entry(reader).or_default().push(key);
+    }
+
+    /// Returns the number of transactions that wrote a register and did not abort.
+    pub(crate) fn writer_count(&self) -> usize {
+        self.writes.len()
+    }
+
+    /// Returns the keys that a transaction wrote, unless it aborted.
+    pub(crate) fn written_keys(&self, writer: u32) -> impl Iterator<Item = Access> {
+        self.writes.get(&writer).into_iter().flatten().map(|(key, _)| *key)
+    }
+
+    /// Returns the keys that a transaction read, each with its writer, or `None` for the initial state.
+    pub(crate) fn sources(&self, reader: u32) -> impl Iterator<Item = (Access, Option<u32>)> {
+        let initial = self.initial_reads.get(&reader).into_iter().flatten().map(|&key| (key, None));
+        let written = self.reads.get(&reader).into_iter().flatten();
+        initial.chain(written.map(|&(key, (_, writer))| (key, Some(writer))))
     }
 
     pub(crate) fn infer(&self, graph: &mut Graph) {

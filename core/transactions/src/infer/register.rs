@@ -34,6 +34,7 @@ pub(super) fn infer(
         key.check_lost_update(reads, findings);
         let Some(version) = version else {
             reads.iter().for_each(|read| graph.add_edges(read.at, Cause::Missed, &writers.all, 0));
+            reads.iter().for_each(|read| reads_from.add_initial(key.accesses[0], read.at.transaction));
             continue;
         };
         reads.iter().for_each(|read| key.observe(read, &[version], graph, findings));
@@ -43,8 +44,11 @@ pub(super) fn infer(
             others().filter(|read| read.is_before_write).map(|read| read.at.transaction).collect();
         updaters.dedup();
         let updaters = graph.add_targets(&updaters);
-        if writes_follow_reads {
-            graph.add_edges(write.at, Cause::Overwrote, &updaters, 0);
+        if writes_follow_reads && write.is_final {
+            // Only final writes are versions. Like Elle, this trusts only a transaction's first access.
+            for read in others().filter(|read| read.is_first && read.is_before_write) {
+                graph.add_edge(write.at, Cause::Overwrote, read.at.transaction);
+            }
         }
         if write.is_final && write.outcome != Outcome::Aborted {
             for read in others() {

@@ -7,6 +7,9 @@ use crate::graph::{Cause, Graph};
 use crate::transaction::{Access, Outcome, Transactions};
 use std::collections::BTreeMap;
 
+/// The most successors of a version that get an edge from all its reads. This keeps the graph linear with many clients.
+const SUCCESSORS_MAX: usize = 16;
+
 /// A final write that did not abort, with its reads by other transactions.
 pub(super) struct Version {
     pub writer: u32,
@@ -15,6 +18,8 @@ pub(super) struct Version {
 
 /// The committed transactions that saw one version.
 struct Sightings {
+    /// The version's index.
+    version: usize,
     writer: u32,
     reads: Vec<Access>,
     first_end: u32,
@@ -24,13 +29,14 @@ struct Sightings {
 pub(super) fn infer(all: &Transactions, versions: &[Version], graph: &mut Graph) {
     // The sightings by each process, and under `None` those by all.
     let mut by_process: BTreeMap<Option<u32>, Vec<Sightings>> = BTreeMap::new();
-    for &Version { writer, ref reads } in versions {
+    for (version, &Version { writer, ref reads }) in versions.iter().enumerate() {
         for read in reads.iter().copied().map(Some).chain([None]) {
             let own = all.get(read.map_or(writer, |read| read.transaction));
             let Outcome::Committed(end) = own.outcome else { continue };
             for process in [None, Some(own.process)] {
                 let seen = by_process.entry(process).or_default();
-                let first = Sightings { writer, reads: vec![], first_end: end, last_begin: own.invoked };
+                let first =
+                    Sightings { version, writer, reads: vec![], first_end: end, last_begin: own.invoked };
                 let mut sightings = seen.pop_if(|last| last.writer == writer).unwrap_or(first);
                 sightings.reads.extend(read);
                 sightings.first_end = sightings.first_end.min(end);
@@ -39,13 +45,29 @@ pub(super) fn infer(all: &Transactions, versions: &[Version], graph: &mut Graph)
             }
         }
     }
+    let mut successors = vec![0; versions.len()];
     for (process, seen) in by_process {
-        add_edges(all, seen, if process.is_some() { Order::Process } else { Order::RealTime }, graph);
+        let order = if process.is_some() { Order::Process } else { Order::RealTime };
+        visit_replacements(all, seen, order, |old, writer| {
+            // The order that one client saw also holds for the reads of the others.
+            successors[old.version] += 1;
+            let reads = if successors[old.version] <= SUCCESSORS_MAX {
+                &versions[old.version].reads
+            } else {
+                &old.reads
+            };
+            reads.iter().for_each(|&read| graph.add_edge(read, Cause::MissedSeen(order), writer));
+        });
     }
 }
 
-/// Links the reads of each version to the first version that replaced it. A read that began after any such version began after that one.
-fn add_edges(all: &Transactions, mut seen: Vec<Sightings>, order: Order, graph: &mut Graph) {
+/// Visits each version with the writer of the first that replaced it. A read that began after any such version began after that one.
+fn visit_replacements(
+    all: &Transactions,
+    mut seen: Vec<Sightings>,
+    order: Order,
+    mut visit: impl FnMut(&Sightings, u32),
+) {
     seen.sort_by_key(|sightings| sightings.first_end);
     let mut later = seen.iter().peekable();
     for old in &seen {
@@ -58,7 +80,7 @@ fn add_edges(all: &Transactions, mut seen: Vec<Sightings>, order: Order, graph: 
         let is_known = matches!(first.outcome, Outcome::Committed(end) if end < second.invoked)
             && (order == Order::RealTime || first.process == second.process);
         if !is_known {
-            old.reads.iter().for_each(|&read| graph.add_edge(read, Cause::MissedSeen(order), new.writer));
+            visit(old, new.writer);
         }
     }
 }

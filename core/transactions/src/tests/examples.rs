@@ -304,8 +304,74 @@ fn a_history_without_a_committed_read_is_no_pass() {
 }
 
 #[test]
-fn interleaved_writes_to_a_register_are_g0_only_if_writes_follow_reads() {
+fn an_intermediate_write_of_a_register_is_in_no_g0() {
     let history = concurrent(&["[:w 1 1] [:r 1 2] [:w 1 3]", "[:r 1 1] [:w 1 2]"]);
+    let options = Options { models: vec![Model::ReadUncommitted], writes_follow_reads: true };
+    let mut checker = Checker::new(&history, options).unwrap();
+    while !checker.advance() {}
+    assert_eq!(checker.report().verdict, Verdict::Valid);
+}
+
+#[test]
+fn two_clients_must_not_see_opposite_orders_however_far_apart() {
+    let idle = [(2, "[:r 2 nil]"); 200];
+    let steps = [(0, "[:w 1 1]"), (1, "[:w 1 2]"), (0, "[:r 1 2]"), (1, "[:r 1 1]")];
+    let history = sequential(&steps.map(|step| vec![step]).join(&idle[..]));
+    assert_check(
+        &history,
+        Model::StrongSessionSerializable,
+        &expect![[r#"
+        Invalid: The history violates strong-session-serializable: it shows G-single-process.
+        G-single-process [0, 402]: T1 precedes T2, because one client ran them in that order.
+          T2 precedes T1, because T2 read key 1 as 2, and T1 wrote 1 to key 1, which must be newer: one client read or wrote 2, and later 1.
+          So T1 would have to precede itself.
+    "#]],
+    );
+}
+
+#[test]
+fn an_anomaly_that_needs_several_rules_is_found_in_a_long_history() {
+    let idle = [(3, "[:r 3 nil]"); 200];
+    let steps = [(0, "[:w 1 1] [:w 2 1]"), (1, "[:r 2 nil] [:w 2 2]"), (2, "[:r 1 1] [:r 2 2]")];
+    let history = sequential(&steps.map(|step| vec![step]).join(&idle[..]));
+    assert_check(
+        &history,
+        Model::Serializable,
+        &expect![[r#"
+        Invalid: The history violates serializable: it shows no-snapshot-order.
+        no-snapshot-order [0, 201, 402]: T1 wrote 1 to key 1, then wrote 1 to key 2.
+          T2 read key 2 as nil, then wrote 2 to key 2.
+          T3 read key 1 as 1, then read key 2 as 2.
+          No serial order of T1 to T3 explains these reads.
+          Nor do older snapshots, since two writers of one key must not overlap.
+        allowed: G-single-realtime
+    "#]],
+    );
+}
+
+#[test]
+fn an_anomaly_is_found_in_which_no_order_of_two_writes_is_forced() {
+    // Either order of :x contradicts either order of :y, because each reader has seen both writers of the other key.
+    let mut transactions = [
+        "[:w :x 1] [:w 1 1]",
+        "[:w :x 2] [:w 2 1]",
+        "[:w :y 1] [:w 3 1]",
+        "[:w :y 2] [:w 4 1]",
+        "[:r :x 1] [:r 3 1] [:r 4 1]",
+        "[:r :x 2] [:r 3 1] [:r 4 1]",
+        "[:r :y 1] [:r 1 1] [:r 2 1]",
+        "[:r :y 2] [:r 1 1] [:r 2 1]",
+    ];
+    let verdict = |all: &[&str]| check(&concurrent(all), &[Model::Serializable]).unwrap().verdict;
+    assert_eq!(verdict(&transactions), Verdict::Invalid);
+    // Now only the order that is tried second fits.
+    transactions[5] = "[:r :x 2]";
+    assert_eq!(verdict(&transactions), Verdict::Valid);
+}
+
+#[test]
+fn crossed_updates_of_registers_are_g0_only_if_writes_follow_reads() {
+    let history = concurrent(&["[:w 1 1] [:r 2 1] [:w 2 2]", "[:w 2 1] [:r 1 1] [:w 1 2]"]);
     let models = vec![Model::ReadUncommitted];
     assert_eq!(check(&history, &models).unwrap().verdict, Verdict::Valid);
     let mut checker = Checker::new(&history, Options { models, writes_follow_reads: true }).unwrap();
@@ -313,10 +379,8 @@ fn interleaved_writes_to_a_register_are_g0_only_if_writes_follow_reads() {
     let expected = expect![[r#"
         Invalid: The history violates read-uncommitted: it shows G0.
         G0 [0, 1]: T1 precedes T2, because T1 wrote 1 to key 1, which T2 read before it wrote 2 to key 1.
-          T2 precedes T1, because T2 wrote 2 to key 1, which T1 read before it wrote 3 to key 1.
+          T2 precedes T1, because T2 wrote 1 to key 2, which T1 read before it wrote 2 to key 2.
           So T1 would have to precede itself.
-        allowed: G1b
-        allowed: internal
     "#]];
     assert_report(&checker.report(), &expected);
 }

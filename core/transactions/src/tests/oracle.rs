@@ -5,6 +5,8 @@ pub(super) const KEYS: usize = 6;
 #[derive(Debug, Clone)]
 pub(super) struct Case {
     pub is_list: bool,
+    /// Whether a transaction that begins by reading another's last write of a register, and then writes it, must commit after that one.
+    pub writes_follow_reads: bool,
     pub transactions: Vec<Transaction>,
 }
 
@@ -81,10 +83,16 @@ impl Case {
         if !has_predecessors_before(position) {
             false
         } else if model.ends_with("read-uncommitted") {
-            own.reads().all(|(_, key, seen)| {
-                let all = state(order, key);
-                !self.is_list
-                    || seen.iter().filter(|value| all.contains(value)).zip(&all).all(|(a, b)| a == b)
+            own.reads().all(|(step, key, seen)| {
+                if self.is_list {
+                    let all = state(order, key);
+                    return seen.iter().filter(|value| all.contains(value)).zip(&all).all(|(a, b)| a == b);
+                }
+                let is_update = own.steps[..step].iter().all(|(other, _)| *other != key)
+                    && writes(&own.steps, key).count() > 0;
+                let mut later =
+                    order[position + 1..].iter().filter_map(|other| writes(&other.steps, key).last());
+                !(self.writes_follow_reads && is_update && later.any(|value| seen.last() == Some(&value)))
             })
         } else if model.ends_with("read-committed") {
             own.reads().all(|(step, key, seen)| {

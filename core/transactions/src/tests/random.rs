@@ -1,11 +1,11 @@
 //! Compares the checker with the oracle on small random histories.
 
 use super::oracle::{Case, KEYS, Step, Transaction, state, writes};
-use crate::{Kind, Model, Report, check};
+use crate::{Checker, Kind, Model, Options, Report};
 use expect_test::expect;
 use playground_engine::history::{History, Value};
 use playground_engine::internal::Stream;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Returns the seeds of the cases. The variable `CASES` sets their number.
 fn seeds() -> std::ops::Range<u64> {
@@ -28,17 +28,66 @@ fn no_model_is_ruled_out_that_could_hold() {
 fn single_reads_and_writes_of_a_register_are_decided_exactly() {
     for seed in seeds() {
         let random = &mut Stream::new(seed, 0);
-        let mut transactions = plan(random, true);
+        let mut transactions = plan(random, 3, true);
         for (index, own) in (0..).zip(&mut transactions) {
             let read = Step::Read(vec![1 + i64::from(random.below(2))]);
             own.steps = vec![(0, if index < 2 { Step::Write(index + 1) } else { read })];
         }
-        let case = Case { is_list: false, transactions };
+        let case = Case { is_list: false, writes_follow_reads: false, transactions };
         assert_eq!(
             report(&case).anomalies.is_empty(),
             case.satisfies("strict-serializable"),
             "seed {seed}: {case:?}"
         );
+    }
+}
+
+#[test]
+fn registers_are_decided_exactly_under_every_model() {
+    // The number of wrong verdicts of each kind, and the first seed.
+    let (mut wrong, mut violations) = (BTreeMap::new(), 0);
+    for seed in seeds() {
+        for case in [generate(seed, false, true).0, contended(seed, true), contended(seed, false)] {
+            let ruled_out = report(&case).ruled_out;
+            for model in Model::ALL {
+                let holds = case.satisfies(model.name());
+                violations += usize::from(!holds);
+                if holds == ruled_out.contains(&model) {
+                    let kind = if holds { "false alarm" } else { "miss" };
+                    wrong.entry((kind, model.name())).or_insert((0, seed)).0 += 1;
+                }
+            }
+        }
+    }
+    assert!(violations > 0 && wrong.is_empty(), "of {violations} violations: {wrong:?}");
+}
+
+#[test]
+fn long_histories_of_a_store_with_snapshots_satisfy_its_model() {
+    for seed in seeds().step_by(50) {
+        let mut transactions = plan(&mut Stream::new(seed, 0), 200, false);
+        let mut order: Vec<&mut Transaction> = transactions.iter_mut().collect();
+        order.sort_by_key(|own| own.end);
+        let mut committed: Vec<&Transaction> = vec![];
+        for own in order {
+            let (snapshot, since) =
+                committed.split_at(committed.partition_point(|other| other.end < own.begin));
+            for index in 0..own.steps.len() {
+                match own.steps[index] {
+                    (key, Step::Read(_)) => {
+                        let seen = state(snapshot, key).into_iter().chain(writes(&own.steps[..index], key));
+                        own.steps[index].1 = Step::Read(seen.collect());
+                    }
+                    (key, _) if !state(since, key).is_empty() => own.has_committed = Some(false),
+                    _ => {}
+                }
+            }
+            if own.has_committed == Some(true) {
+                committed.push(own);
+            }
+        }
+        let report = report(&Case { is_list: false, writes_follow_reads: true, transactions });
+        assert!(!report.ruled_out.contains(&Model::StrongSnapshotIsolation), "seed {seed}");
     }
 }
 
@@ -105,9 +154,9 @@ fn below(random: &mut Stream, count: usize) -> usize {
 }
 
 /// Returns transactions of three clients, whose reads have no results yet.
-fn plan(random: &mut Stream, has_failures: bool) -> Vec<Transaction> {
+fn plan(random: &mut Stream, count_min: usize, has_failures: bool) -> Vec<Transaction> {
     let (mut transactions, mut open, mut value) = (Vec::<Transaction>::new(), [None::<usize>; 3], 0);
-    let (count, steps_max) = (3 + below(random, 2), 2 + below(random, 3));
+    let (count, steps_max) = (count_min + below(random, 2), 2 + below(random, 3));
     let mut time = 0;
     while transactions.len() < count || open != [None; 3] {
         let process = below(random, 3);
@@ -143,10 +192,10 @@ fn plan(random: &mut Stream, has_failures: bool) -> Vec<Transaction> {
 /// Returns a history, and each key's writes in their final order.
 fn generate(seed: u64, is_list: bool, has_failures: bool) -> (Case, Vec<Vec<i64>>) {
     let random = &mut Stream::new(seed, 0);
-    let planned = plan(random, has_failures);
+    let planned = plan(random, 3, has_failures);
     let (transactions, lists) =
         if random.permille(400) { ring(random, planned) } else { nearly_serial(random, &planned) };
-    (Case { is_list, transactions }, lists)
+    (Case { is_list, writes_follow_reads: false, transactions }, lists)
 }
 
 /// Replaces the steps by a ring of random dependencies and a few chords, each on its own key. Long cycles are rare otherwise.
@@ -197,6 +246,34 @@ fn nearly_serial(random: &mut Stream, planned: &[Transaction]) -> (Vec<Transacti
     (transactions, lists)
 }
 
+/// Returns a history of one or two registers. A read sees any write if `is_dirty`. Otherwise it sees a final write of an earlier
+/// transaction and agrees with its own, so that only the order of versions can be wrong.
+fn contended(seed: u64, is_dirty: bool) -> Case {
+    let random = &mut Stream::new(seed, 1);
+    let (mut transactions, keys) = (plan(random, 4, true), 1 + below(random, 2));
+    transactions.iter_mut().flat_map(|own| &mut own.steps).for_each(|(key, _)| *key %= keys);
+    let planned = transactions.clone();
+    for own in &mut transactions {
+        let mut known = [None; 2];
+        for (key, step) in &mut own.steps {
+            let values: Vec<i64> = if is_dirty {
+                planned.iter().flat_map(|other| writes(&other.steps, *key)).collect()
+            } else {
+                let earlier =
+                    planned.iter().filter(|other| other.end < own.end && other.has_committed != Some(false));
+                earlier.filter_map(|other| writes(&other.steps, *key).last()).collect()
+            };
+            let drawn = values.get(below(random, values.len() + 1)).copied();
+            match step {
+                Step::Write(value) => known[*key] = Some(Some(*value)),
+                Step::Read(seen) if is_dirty => seen.extend(drawn),
+                Step::Read(seen) => seen.extend(*known[*key].get_or_insert(drawn)),
+            }
+        }
+    }
+    Case { is_list: false, writes_follow_reads: random.permille(700), transactions }
+}
+
 fn with_final_reads(seed: u64, has_failures: bool) -> (Case, Vec<Vec<i64>>) {
     let (mut case, lists) = generate(seed, true, has_failures);
     let steps = lists.iter().cloned().map(Step::Read).enumerate().collect();
@@ -232,5 +309,8 @@ fn report(case: &Case) -> Report {
             None => history.info(index, Value::Nil),
         }
     }
-    check(&history, &[]).unwrap()
+    let options = Options { models: vec![], writes_follow_reads: case.writes_follow_reads };
+    let mut checker = Checker::new(&history, options).unwrap();
+    while !checker.advance() {}
+    checker.report()
 }
