@@ -97,6 +97,50 @@ export interface Assumption<State = any> {
   properties?: string[];
 }
 
+/** What the detector of an anomaly sees besides the nodes. Its `calls` include those of a workload. */
+export interface AnomalyRun extends Omit<Run, "memory"> {
+  /** For each call, the positions of its request and its reply among all requests and replies, from 1. */
+  spans: { start: number; end: number | null }[];
+}
+
+/** A bad outcome that is reported wherever it occurs, and fails no test. */
+export interface Anomaly<State = any> {
+  /** How it can occur, or why it should not. */
+  note?: string;
+  /** Describes it, if the step shows it. The same text in consecutive steps is one occurrence. */
+  detect(nodes: Snapshot<State>[], run: AnomalyRun): string | false | null | undefined;
+}
+
+/** A question that *Search* and `quorum ask` offer. The answer is “yes” if a run reaches its condition. */
+export interface Question {
+  /** Its name on the command line. */
+  id: string;
+  question: string;
+  /** Other words by which the list's filter finds it. */
+  keywords?: string;
+  /** The parameters, as after `with` in a run text. */
+  with?: string;
+  /** Lines of the run language that lead to the step at which the search begins. */
+  start?: string[];
+  condition: string;
+  /** The bounds of the search, as in `find`. */
+  bounds?: {
+    faults?: number;
+    allow?: ("crash" | "cut" | "pause" | "drop" | "delay" | "copy" | "clock" | "disk")[];
+    operations?: number;
+    timers?: number;
+    randomRuns?: number;
+    steps?: number;
+    maxStates?: number;
+  };
+  /** A clause that says what a found run shows, in place of the run's own description. */
+  outcome?: string;
+  /** The reason to give if a run is found. */
+  yes?: string;
+  /** The reason to give if none is. */
+  no?: string;
+}
+
 /** What a measure sees besides the nodes. */
 export interface MeasureRun extends Omit<Run, "memory"> {
   /** The number of messages of each type. */
@@ -268,6 +312,10 @@ export interface Program<State = any> {
   /** What the properties depend on. Each name completes “It assumes that …”. */
   assumes?: Record<string, Assumption<State>>;
   measures?: Record<string, Measure<State>>;
+  /** The anomalies that it detects, by their ids, such as `stale-read`, `lost-write` or `false-suspicion`. */
+  anomalies?: Record<string, Anomaly<State>>;
+  /** Up to 32 questions, the most common first. */
+  questions?: Question[];
   /** Its own figure, in the place of `show.figure`. */
   figure?(nodes: Snapshot<State>[], run: FigureRun<State> & DrawnRun<State>): Figure;
   /** Its texts for readers. `without` says what goes wrong without the algorithm. */

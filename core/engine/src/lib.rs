@@ -87,8 +87,9 @@ pub mod script {
     pub use crate::entry::run_header::{protocol_of, protocol_slug, set_params};
     pub use crate::entry::run_text::{write, write_for_any_seed};
     pub use crate::language::{
-        Aliases, Evaluator, LINES_MAX, Note, Predicate, STEPS_MAX, ScriptError, TEXT_BYTES_MAX,
-        WAIT_STEPS_MAX, Watch, first_at_which, play_on, play_what_fits, without_comment,
+        Aliases, ConditionError, ConditionErrorKind, Correction, Evaluator, LINES_MAX, Note, Predicate,
+        STEPS_MAX, ScriptError, TEXT_BYTES_MAX, WAIT_STEPS_MAX, Watch, first_at_which, play_on,
+        play_what_fits, without_comment,
     };
 }
 
@@ -103,10 +104,11 @@ pub mod internal {
     pub use crate::checker::{Enumeration, ExtraOperations, Question, Transitions, Wanted};
     pub use crate::entry::run_text::{RunText, annotate};
     pub use crate::history::import::{ImportLimits, import_within, read_edn_forms, read_json};
-    pub use crate::language::{Dependence, operation_text, play_within};
+    pub use crate::language::{Completer, Completion, Dependence, operation_text, play_within, stem};
     pub use crate::protocol::declarations::Declarations;
     pub use crate::protocol::recovery::Recovery;
     pub use crate::run::program_source::{ProgramSource, SOURCE_BYTES_MAX};
+    pub use crate::spec::action::{ActionSpec, ProgramWords, SENTENCE_RULE};
     pub use crate::spec::message::is_same;
     pub use crate::world::timeline::run_steps;
 }

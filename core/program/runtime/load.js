@@ -6,9 +6,9 @@
 const SPEC_MARKER = "\n//# spec\n";
 const PROPERTY_GROUPS = ["always", "sometimes", "eventually"];
 const FUNCTION_GROUPS = ["on", "timers", ...PROPERTY_GROUPS];
-const OTHER_GROUPS = ["nodes", "params", "requests", "scenarios", "state", "assumes", "measures"];
-/** The members of an assumption or a measure that are functions. */
-const FUNCTION_MEMBERS = ["holds", "value", "theory"];
+const OTHER_GROUPS = ["nodes", "params", "requests", "scenarios", "state", "assumes", "measures", "anomalies"];
+/** The members of an assumption, a measure or an anomaly that are functions. */
+const FUNCTION_MEMBERS = ["holds", "value", "theory", "detect"];
 /** The members of `show` that are functions. */
 const SHOW_FUNCTIONS = ["label", "topology"];
 /** The keys that a program keeps under a spec. None of them can make a test easier. */
@@ -69,7 +69,7 @@ function describe({ definition, source }) {
     return plain({ ...value, ...Object.fromEntries(lines) }, name);
   };
   /** @type {Record<string, typeof plain>} */
-  const converters = { state: toJson, requests: plainEntries, assumes: withLines, measures: withLines };
+  const converters = { state: toJson, requests: plainEntries, assumes: withLines, measures: withLines, anomalies: withLines };
   if (!isRecord(definition)) failAt(source.lineOfKey([]), "the default export must be an object");
   const entries = Object.entries(definition).map(([key, given]) => {
     const value = key === "show" && isRecord(given) ? withFunctionsAsFlags(given) : given;

@@ -8,7 +8,7 @@
 
 const HIDDEN_STATE = "Nodes share no memory, and only node.state lasts from one step to the next";
 /** Matches a source that can make getters, or properties that `Object.keys` leaves out, or a handler that can name itself. */
-const HAS_RARE_PROPERTIES = /\b(prototype|Symbol|defineProp\w+|class)\b|\bget [\w[]|:\s*function\s+\w/;
+const HAS_RARE_PROPERTIES = /\b(prototype|Symbol|defineProp\w+|class)\b|\bget (\[|[\w$]+\s*\()|:\s*function\s+\w/;
 const GENERATOR_PROTOTYPE = Object.getPrototypeOf(function* () {}).prototype;
 const NAME = /(?<![\w$]|[^.]\.)[\p{L}_$][\p{L}\d_$]*/gu;
 

@@ -59,17 +59,34 @@ function labelOf({ ownerOf }, body) {
 function checkProperties({ properties }, input) {
   const lineEnd = input.indexOf("\n");
   const [first, memories] = parse(input.slice(0, lineEnd));
-  const results = properties.slice(first, first + memories.length).map(({ module, group, name }, index) =>
-    module.run((definition, json) => {
-      // Each property gets its own copy, which it may sort.
-      const memory = memories[index];
-      const [snapshots, run] = argumentsOf(parse(json), group === "eventually" ? {} : { memory });
-      const property = definition[group][name];
-      const result = property(snapshots, run);
-      const isWitness = typeof result === "string" && group !== "sometimes";
-      if (!isWitness && typeof result !== "boolean") fail(`“${name}” returns ${stringify(result)}: wanted true or false`);
-      return stringify([isWitness ? result.toWellFormed() : result, toJson(memory, "memory")]);
-    }, input.slice(lineEnd)),
-  );
+  const wanted = properties.slice(first, first + memories.length);
+  const results = [];
+  // Evaluating a module costs more than most properties do, so consecutive ones share an evaluation.
+  for (let index = 0, next; (next = wanted[index]); ) {
+    const { module } = next;
+    const checkEach = (/** @type {any} */ definition, /** @type {string} */ json) => {
+      const own = [];
+      for (let property; (property = wanted[index]) && property.module === module; index++) {
+        own.push(checkProperty(definition, property, json, memories[index]));
+      }
+      return `${own}`;
+    };
+    results.push(module.run(checkEach, input.slice(lineEnd)));
+  }
   return `[${results}]`;
+}
+
+/**
+ * @param {any} definition
+ * @param {{ group: string, name: string }} path
+ * @param {string} json What it sees. Each property gets its own copy, which it may sort.
+ * @param {unknown} memory
+ */
+function checkProperty(definition, { group, name }, json, memory) {
+  const [snapshots, run] = argumentsOf(parse(json), group === "eventually" ? {} : { memory });
+  const property = definition[group][name];
+  const result = property(snapshots, run);
+  const isWitness = typeof result === "string" && group !== "sometimes";
+  if (!isWitness && typeof result !== "boolean") fail(`“${name}” returns ${stringify(result)}: wanted true or false`);
+  return stringify([isWitness ? result.toWellFormed() : result, toJson(memory, "memory")]);
 }

@@ -15,9 +15,11 @@ const STRING = /"(?:[^"\\\n]|\\[^])*"|'(?:[^'\\\n]|\\[^])*'/;
 const REGEXP = /\/(?:[^/\\[\n]|\\.|\[(?:[^\]\\\n]|\\.)*\])+\//;
 const KEYWORD = /\b(?<![.$])(?:async|const|do|export(?: +default)?|for|if|import|in|let|throw|try|while)(?![\w$])/;
 const BIGINT = /\b\d(?<![$\xaa-\uffff].)\w*n\b/;
+/** What a word processor or a chat puts in the place of quotes, minus signs and dots, and the invisible signs that it adds. */
+const TYPOGRAPHY = /[“”„‘’«»–—−…\u200b\u2060]/;
 const PUNCTUATION = /[`{}()[\];#\n]|\.\.\.|=>|=(?<![=!<>].)(?!=)/;
 /** The tokens that matter here, and those in which their text means nothing. Line ends keep each search short of a poll. */
-const TOKEN = new RegExp([COMMENT, PUNCTUATION, STRING, REGEXP, KEYWORD, BIGINT].map((own) => own.source).join("|"), "g");
+const TOKEN = new RegExp([COMMENT, PUNCTUATION, STRING, REGEXP, KEYWORD, BIGINT, TYPOGRAPHY].map((own) => own.source).join("|"), "g");
 const SPACE = new RegExp(`(?:\\s+|${COMMENT.source})*`, "y");
 const TEMPLATE_TEXT = /(?:\\[^]|[^\\])*?(`|\$\{|\\?$)/y;
 /** Matches a text that ends with a value, and not with a keyword. */
@@ -98,6 +100,23 @@ function isFollowedBy(source, position, pattern) {
 }
 
 /**
+ * Names the cause if the code at a position was damaged by copying it from a document.
+ *
+ * @param {string} source
+ * @param {number} position That of a backtick or a typographic sign.
+ */
+function refusePasted(source, position) {
+  const sign = source[position] ?? "";
+  if (sign === "`" && (source[position + 1] !== sign || source[position + 2] !== sign)) return;
+  const line = source.slice(0, position).split("\n").length;
+  if (sign === "`") failAt(line, "``` is a Markdown fence: keep only the code between the fences");
+  const code = "U+" + sign.charCodeAt(0).toString(16).toUpperCase().padStart(4, "0");
+  if ("\u200b\u2060".includes(sign)) failAt(line, `there is an invisible character (${code}): type the line again`);
+  const plain = sign === "…" ? "three dots" : "–—−".includes(sign) ? "a plain minus sign" : `a straight quote (")`;
+  failAt(line, `${sign} (${code}) is a typographic sign, as a word processor writes it: use ${plain}`);
+}
+
+/**
  * Returns a source's tokens, and its text with spaces in the place of comments.
  *
  * @param {string} source
@@ -118,6 +137,7 @@ function tokenize(source) {
       code += source.slice(code.length, match.index) + text.replace(/.+/g, (line) => " ".repeat(line.length));
       continue;
     }
+    if (text[0] === "`" || text > "~") refusePasted(source, match.index);
     if (text[0] === "/") {
       const before = source.slice(Math.max(code.length, match.index - CONTEXT_CHARS), match.index);
       if (isDivision(source, match.index, before, closed)) TOKEN.lastIndex = match.index + 1;

@@ -104,3 +104,18 @@ pub(crate) fn scenario(
         text,
     })
 }
+
+/// Returns the JSON of `questions`, if it is given. In each text, line breaks and their indentation become single spaces.
+pub(crate) fn questions(all: &Reader<'_>) -> Result<Option<String>, String> {
+    const QUESTIONS_MAX: usize = 32;
+    let questions = all.list(QUESTIONS_MAX, |own| {
+        let mut question = own.json.as_object().ok_or_else(|| own.needs("an object"))?.clone();
+        for value in question.values_mut() {
+            let Some(text) = value.as_str() else { continue };
+            let words = text.split(|letter: char| letter.is_whitespace() || letter.is_control());
+            *value = Vec::from_iter(words.filter(|word| !word.is_empty())).join(" ").into();
+        }
+        Ok(question)
+    })?;
+    Ok(all.is_given().then(|| serde_json::Value::from(questions).to_string()))
+}

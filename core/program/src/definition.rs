@@ -1,6 +1,7 @@
 //! A program's default export, read and validated. `program.d.ts` describes its keys.
 
 use crate::about::{self, About};
+use crate::anomalies::Detected;
 use crate::assumptions::Assumed;
 use crate::error::{ProgramError, one_line};
 use crate::figures::FigureKind;
@@ -70,6 +71,9 @@ pub(crate) struct Definition {
     pub(crate) assumes: Vec<Assumed>,
     pub(crate) measures: &'static [Measure],
     pub(crate) has_figure: bool,
+    pub(crate) anomalies: Vec<Detected>,
+    /// A list, as JSON.
+    pub(crate) questions: Option<String>,
 }
 
 /// What is drawn.
@@ -142,6 +146,8 @@ impl Definition {
             assumes: keys.read_each("assumes", Assumed::read)?,
             measures: keys.read("measures", measures::read)?,
             has_figure: keys.take::<Option<u32>>("figure", "a function")?.is_some(),
+            anomalies: keys.read_each("anomalies", Detected::read)?,
+            questions: keys.read("questions", about::questions)?,
         };
         keys.refuse_unread()?;
         definition.check_names(&keys)?;

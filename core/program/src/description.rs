@@ -9,6 +9,7 @@ use crate::view::{PLAIN_ROLE, SERVICE_ROLE};
 use playground_core::protocol::{MessageKind, Meta, Tone};
 use playground_core::rule::{Weight, Wording};
 use playground_core::scenario::Scenario;
+use playground_engine::internal::SENTENCE_RULE;
 use std::sync::{Mutex, PoisonError};
 
 /// The id of the rule for each detail of a step: its message, a logged line, a long value, or a reply to a client.
@@ -50,7 +51,7 @@ pub(crate) const fn wording(id: &'static str, says: &'static str, section: &'sta
 
 /// Returns the rule for a call of `node.why`.
 pub(crate) fn reason(section: &str, weight: Weight) -> &'static Wording {
-    static UNCITED: Wording = wording("why", "{me} ", "the program");
+    static UNCITED: Wording = wording(SENTENCE_RULE, "{me} ", "the program");
     static KNOWN: Mutex<Vec<&Wording>> = Mutex::new(vec![]);
     let mut known = KNOWN.lock().unwrap_or_else(PoisonError::into_inner);
     let index =

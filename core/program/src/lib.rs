@@ -4,6 +4,7 @@
 //! front end supplies an [`Interpreter`](interpreter::Interpreter). Its Rust API is internal to the front ends, and may change.
 
 mod about;
+mod anomalies;
 mod assumptions;
 mod call;
 pub mod catalogue;
@@ -21,6 +22,7 @@ mod program;
 mod properties;
 mod protocol;
 mod reader;
+mod sentences;
 mod services;
 pub mod spec;
 mod topology;
@@ -30,7 +32,7 @@ mod workload;
 pub use description::REPORT_RULE;
 pub use error::ProgramError;
 pub use playground_engine::internal::{PROGRAM_PREFIX, ProgramSource, SOURCE_BYTES_MAX};
-pub use program::{Program, find, install, install_without_checker, load};
+pub use program::{Program, find, install, install_without_checker, load, questions};
 pub use properties::NO_ERRORS;
 pub use workload::WORKLOADS;
 

@@ -13,7 +13,7 @@ use playground_core::registry::Entry;
 use playground_core::session::Session;
 use playground_core::time::MS;
 use playground_engine::entry::LOAD_PROGRAM;
-use playground_engine::internal::{ProgramSource, SOURCE_BYTES_MAX};
+use playground_engine::internal::{ProgramSource, ProgramWords, SOURCE_BYTES_MAX};
 use std::sync::{Mutex, OnceLock, PoisonError};
 
 /// The interpreter, and the entry that each program's is a copy of.
@@ -31,6 +31,7 @@ pub struct Program {
     pub(crate) on: &'static [Handler],
     pub(crate) timers: &'static [Handler],
     pub(crate) values: &'static [ValueSpec],
+    pub(crate) words: ProgramWords,
     pub(crate) checks: Checks,
 }
 
@@ -112,6 +113,11 @@ pub fn find(slug: &str) -> Option<&'static Program> {
     load_source(ProgramSource::find(slug)?).ok()
 }
 
+/// Returns the JSON of the `questions` that the program with a slug declares. Only the service checks their content.
+pub fn questions(slug: &str) -> Option<String> {
+    find(slug)?.definition.questions.clone()
+}
+
 /// Loads a program. A byte order mark and the kind of line ends make no difference.
 ///
 /// # Errors
@@ -152,6 +158,7 @@ fn load_source(source: &'static ProgramSource) -> Result<&'static Program, Progr
         on: handlers("on", &definition.on),
         timers: handlers("timers", &definition.timers),
         values: crate::view::values(definition),
+        words: crate::sentences::words_of(&source.text),
         checks,
     }));
     loaded().push(program);

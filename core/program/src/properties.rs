@@ -1,5 +1,6 @@
 //! The properties of a program: its own, those of its workload, and that it has no error.
 
+use crate::anomalies::occurrence;
 use crate::assumptions::{reordering, violation};
 use crate::definition::{Definition, line_of_key};
 use crate::description::leaked;
@@ -7,7 +8,7 @@ use crate::error::{ProgramError, one_line};
 use crate::ghost::Ghost;
 use crate::protocol::Interpreted;
 use playground_core::prelude::*;
-use playground_core::protocol::{Check, Detector, StateTest};
+use playground_core::protocol::{Anomaly, Check, Detector, StateTest};
 
 /// The id of the property that no handler or property throws or exceeds a limit.
 pub const NO_ERRORS: &str = "no-errors";
@@ -23,6 +24,7 @@ macro_rules! by_index {
     ($($index:literal)*) => {
         const ALWAYS: [Check<Interpreted>; PROPERTIES_MAX] = [$(|_, ghost, _, _| ghost.verdict($index)),*];
         const ASSUMES: [Detector<Interpreted>; PROPERTIES_MAX] = [$(|step| violation(step, $index)),*];
+        const ANOMALIES: [Detector<Interpreted>; PROPERTIES_MAX] = [$(|step| occurrence(step, $index)),*];
         const SOMETIMES: [StateTest<Interpreted>; PROPERTIES_MAX] = [$(|_, ghost, _| ghost.has_reached($index)),*];
     };
 }
@@ -33,6 +35,7 @@ pub(crate) struct Checks {
     pub(crate) properties: &'static [Property<Interpreted>],
     pub(crate) situations: &'static [Situation<Interpreted>],
     pub(crate) assumptions: &'static [Assumption<Interpreted>],
+    pub(crate) anomalies: &'static [Anomaly<Interpreted>],
 }
 
 impl Checks {
@@ -86,10 +89,16 @@ impl Checks {
                 test,
             )
         });
+        let detected = definition.anomalies.iter().zip(ANOMALIES);
         Self {
             properties: properties.leak(),
             situations: leaked(situations),
             assumptions: assumptions.leak(),
+            anomalies: leaked(detected.map(|(own, detect)| Anomaly {
+                kind: own.kind,
+                note: own.note,
+                detect,
+            })),
         }
     }
 

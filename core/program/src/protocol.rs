@@ -225,6 +225,8 @@ impl Protocol for Interpreted {
     const CHECKS_START: bool = true;
     const HAS_ERROR: Option<StateTest<Self>> = Some(|_, ghost, nodes| ghost.error(nodes).is_some());
     const ROLE_READS: Reads = Reads::OwnNode;
+    const UNUSED_MARKS: &'static [MarkKind] =
+        &[MarkKind::Elected, MarkKind::Decided, MarkKind::NewTerm, MarkKind::Lost];
     const UNPROVABLE_PROPERTIES: &'static [&'static str] = &[LIVENESS, LATENCY];
 
     type State = State;
@@ -248,12 +250,14 @@ impl Protocol for Interpreted {
     }
 
     fn declarations(&self) -> Declarations<Self> {
-        let Program { entry, values, checks, .. } = self.program;
+        let Program { entry, values, checks, words, .. } = self.program;
         Declarations {
             meta: entry.meta,
             values,
             situations: checks.situations,
             assumptions: checks.assumptions,
+            anomalies: checks.anomalies,
+            program: *words,
         }
     }
 

@@ -183,8 +183,7 @@ export default {
       help: "All messages, once every loyal lieutenant has decided.",
       value: (nodes, { sent }) => (haveDecided(nodes) ? sent.order : null),
       formula: "(n − 1) + (n − 1)(n − 2) + … + (n − 1)…(n − m − 1)",
-      theory: (_, { params: { n, m, lies }, crashes }) =>
-        lies === "silent" || crashes.length > 0 ? null : messageCount(n, m),
+      theory: (_, run) => (sendsAll(run) ? messageCount(run.params.n, run.params.m) : null),
     },
   },
   about: {
@@ -249,6 +248,7 @@ export default {
   },
   show: { label, topology },
   figure,
+  questions: questions(),
 };
 
 /** @param {Snapshot<State>[]} nodes */
@@ -275,6 +275,11 @@ function checkOrder(nodes, { params }) {
   const allowed = ["?", params.order];
   const other = loyalLieutenants(nodes).find(({ state }) => !allowed.includes(state.obeys));
   return !other || `${other.id} ${other.state.obeys}s, against the order of a loyal commander`;
+}
+
+/** @param {import("quorum-playground/program").MeasureRun} run */
+function sendsAll({ params, crashes }) {
+  return params.lies !== "silent" && crashes.length === 0;
 }
 
 /** @type {(n: number, m: number) => number} */
@@ -404,4 +409,123 @@ function tree(id, node) {
   });
   const text = `${id} ${node.state.obeys === "?" ? "wait" : node.state.obeys}s`;
   return { ...result([COMMANDER]), text, children: [heard([COMMANDER]), ...branches] };
+}
+
+// ---- Questions ----
+
+/** @returns {import("quorum-playground/program").Question[]} */
+function questions() {
+  return [
+    {
+      id: "one-traitor",
+      question: "Can one traitor among four make a loyal lieutenant disobey?",
+      keywords: "lie, 3m + 1, outvoted, wrong order, validity, IC2, disagree",
+      condition: "a-loyal-commander-is-obeyed has failed",
+      bounds: { faults: 0, operations: 0, randomRuns: 100, steps: 100, maxStates: 0 },
+      no: `Each loyal lieutenant has the true order twice: from the commander and from the other
+        loyal lieutenant. That outvotes the one lie.`,
+    },
+    {
+      id: "traitorous-commander",
+      question: "Can a traitorous commander make three loyal lieutenants disagree?",
+      keywords: "split, different orders, agreement, IC1, equivocate, four generals",
+      with: "commander traitor",
+      condition: "loyal-lieutenants-agree has failed",
+      bounds: { faults: 0, operations: 0, randomRuns: 60, steps: 100, maxStates: 0 },
+      no: `The lieutenants tell each other what they were told. So all take the majority of the same
+        three values.`,
+    },
+    {
+      id: "three-generals",
+      question: "Can one traitor among three generals win?",
+      keywords: "3m + 1, impossibility, too few, disobey, lower bound, n = 3",
+      with: "n 3",
+      condition: "a-loyal-commander-is-obeyed has failed",
+      bounds: { faults: 0, operations: 0, randomRuns: 30, steps: 100, maxStates: 0 },
+      yes: `The loyal lieutenant has one word against another, and cannot tell who lies. With oral
+        messages, one traitor needs four generals.`,
+    },
+    {
+      id: "two-of-four",
+      question: "Can two traitors among four make the loyal generals disagree?",
+      keywords: "too many, split, agreement, a third, collude, 3m + 1",
+      with: "traitors 2, commander traitor",
+      condition: "loyal-lieutenants-agree has failed",
+      bounds: { faults: 0, operations: 0, randomRuns: 60, steps: 100, maxStates: 0 },
+      yes: `Four generals tolerate only one traitor. Two can give each loyal lieutenant another
+        majority.`,
+    },
+    {
+      id: "too-few-rounds",
+      question: "With one round of relaying, can two traitors split seven generals?",
+      keywords: "OM(1), depth, m + 1 rounds, disagree, agreement, recursion",
+      with: "n 7, traitors 2, commander traitor, lies split",
+      condition: "loyal-lieutenants-agree has failed",
+      bounds: { faults: 0, operations: 0, randomRuns: 30, steps: 100, maxStates: 0 },
+      yes: `Enough generals are not enough: m traitors also need m rounds of relaying. Here nobody
+        checks what a traitorous lieutenant has told the others.`,
+    },
+    {
+      id: "two-of-seven",
+      question: "With two rounds of relaying, can two traitors split seven generals?",
+      keywords: "OM(2), depth, 3m + 1, disagree, agreement, recursion",
+      with: "n 7, m 2, traitors 2, commander traitor",
+      condition: "loyal-lieutenants-agree has failed",
+      bounds: { faults: 0, operations: 0, randomRuns: 2, steps: 200, maxStates: 0 },
+      no: `OM(2) tolerates two traitors among seven. The loyal lieutenants first agree on what each
+        lieutenant was told, and then take the same majority.`,
+    },
+    {
+      id: "no-relaying",
+      question: "Without relaying, can a traitorous commander split the lieutenants?",
+      keywords: "OM(0), m = 0, different orders, disagree, equivocate, agreement",
+      with: "m 0, commander traitor",
+      condition: "loyal-lieutenants-agree has failed",
+      bounds: { faults: 0, operations: 0, randomRuns: 30, steps: 100, maxStates: 0 },
+      yes: `Each lieutenant obeys what it was told, and never learns that the others were told
+        something else.`,
+    },
+    {
+      id: "silent-traitor",
+      question: "Can the loyal lieutenants decide if the traitor stays silent?",
+      keywords: "no message, timeout, default, retreat, crash, block, termination",
+      with: "lies silent",
+      condition: "obeys of g2, g3 is attack",
+      bounds: { faults: 0, operations: 0, randomRuns: 30, steps: 100, maxStates: 0 },
+      outcome: "both loyal lieutenants obey the order to attack",
+      yes: `A missing message is noticed when its round ends, and counts as “retreat”. The two true
+        orders outvote it.`,
+    },
+    {
+      id: "lost-order",
+      question: "Can one lost message make loyal lieutenants disagree?",
+      keywords: "drop, messenger, captured, reliable links, agreement, packet loss",
+      condition: "loyal-lieutenants-agree has failed",
+      bounds: { faults: 1, allow: ["drop"], operations: 0, randomRuns: 150, steps: 30, maxStates: 0 },
+      yes: `A missing order counts as “retreat”, so a loyal sender looks like a second traitor. The
+        algorithm assumes that every message arrives.`,
+    },
+    {
+      id: "late-order",
+      question: "Can one late message make a loyal lieutenant disobey?",
+      keywords: "delay, slow, asynchronous, synchronous, timeout, round",
+      condition: "a-loyal-commander-is-obeyed has failed",
+      bounds: {
+        faults: 1, allow: ["delay"], operations: 0, randomRuns: 150, steps: 30, maxStates: 0,
+      },
+      outcome: "a loyal lieutenant retreats, although the loyal commander ordered an attack",
+      yes: `An order that misses its round counts as “retreat”. The algorithm needs a known bound on
+        delays.`,
+    },
+    {
+      id: "unanimous",
+      question: "If an attack needs unanimity, can one traitor prevent it?",
+      keywords: "veto, majority, all agree, retreat, disobey, variant",
+      with: "unanimous on",
+      condition: "a-loyal-commander-is-obeyed has failed",
+      bounds: { faults: 0, operations: 0, randomRuns: 30, steps: 100, maxStates: 0 },
+      outcome: "a loyal lieutenant retreats, although the loyal commander ordered an attack",
+      yes: "One false “retreat” then overrules a loyal commander. A majority would outvote it.",
+    },
+  ];
 }

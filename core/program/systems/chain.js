@@ -114,7 +114,7 @@ function passOn(node, update) {
     node.why(`has applied update ${update.seq}, and sends it to ${successor}`, PAPER);
   } else {
     node.reply(update.request);
-    node.why(`is the tail, so update ${update.seq} is complete: it tells the client`, PAPER, "key");
+    node.why(`has applied update ${update.seq} as the tail, so it tells the client`, PAPER, "key");
     acknowledge(node, update.seq);
   }
 }
@@ -209,6 +209,16 @@ export default {
     "every update is acknowledged"(nodes) {
       const waiting = nodes.find(({ state }) => state.sent.length > 0);
       return !waiting || `${waiting.id} still has an update in its “sent”`;
+    },
+  },
+  anomalies: {
+    "stale-read": {
+      note: "Reads are up to date only if the tail alone answers them, and a removed tail has stopped.",
+      detect: staleRead,
+    },
+    "lost-write": {
+      note: "Each server of the chain stores a write before it is acknowledged, if disks work.",
+      detect: lostWrite,
     },
   },
   measures: {
@@ -322,6 +332,7 @@ export default {
   },
   show: { headlineOf: "s", arrangement: "hub", label, topology },
   figure,
+  questions: questions(),
 };
 
 /** Returns the servers of the master's chain. @param {Snapshot<State>[]} nodes */
@@ -345,6 +356,39 @@ function checkPrefixes(nodes) {
     if (predecessor && differs) return `${id}'s history is not a prefix of ${predecessor.id}'s`;
   }
   return true;
+}
+
+/** @import { AnomalyRun } from "quorum-playground/program" */
+
+/**
+ * Describes the last reply, if it is a read that misses an acknowledged write or an earlier read's value.
+ *
+ * @type {(nodes: Snapshot<State>[], run: AnomalyRun) => string | undefined}
+ */
+function staleRead(_, { calls, spans }) {
+  const timed = calls.map((call, index) => {
+    return { ...call, start: spans[index]?.start ?? 0, end: spans[index]?.end ?? Infinity };
+  });
+  const last = Math.max(...spans.map(({ end }) => end ?? 0));
+  const read = timed.find(({ end }) => end === last);
+  if (read?.request.type !== "read" || read.reply.code === 11) return undefined;
+  const [{ key }, { value }] = [read.request, read.reply];
+  const writes = timed.filter(({ request, reply, start }) => {
+    return request.type === "write" && request.key === key && !reply?.code && start < last;
+  });
+  const sources = writes.filter(({ request }) => request.value === value);
+  const written = Math.max(0, ...sources.map(({ end }) => end));
+  const isOverwritten = writes.some(({ start, end }) => written < start && end < read.start);
+  if (!isOverwritten && !read.invalid) return undefined;
+  return `a read of k${key} at ${read.node} returns ${value ?? "nothing"}, and misses a newer write`;
+}
+
+/** @type {(nodes: Snapshot<State>[], run: AnomalyRun) => string | undefined} */
+function lostWrite(nodes, { calls }) {
+  const tail = chainOf(nodes).at(-1);
+  const stored = new Set(tail?.state.hist.map(({ request }) => request.msg_id));
+  const lost = calls.find((own) => own.reply?.type === "write_ok" && !stored.has(own.request.msg_id));
+  return tail && lost && `the tail ${tail.id} lacks the acknowledged ${describe(lost.request)}`;
 }
 
 // ---- Pictures ----
@@ -468,4 +512,139 @@ function conclusion(nodes, { calls, violations: [harm] }) {
     !harm && open.length > 0 && `Unanswered: ${open.length > 2 ? open.length : open.join(", ")}`,
   ];
   return `${sentences.filter(Boolean).join(". ")}.`;
+}
+
+// ---- Questions ----
+
+/** @returns {import("quorum-playground/program").Question[]} */
+function questions() {
+  return [
+    {
+      id: "lost-write",
+      question: "Can a crash lose an acknowledged write?",
+      keywords: "tail crashes, head fails, data loss, durability, committed, update lost",
+      condition: "an acknowledged write is lost",
+      bounds: { faults: 2, allow: ["crash"], operations: 3, randomRuns: 30, steps: 80, maxStates: 0 },
+      no: `Only the tail acknowledges a write, and by then every server of the chain has stored it.
+        So whichever server remains has it.`,
+    },
+    {
+      id: "stale-read",
+      question: "If servers only crash, can a read be stale?",
+      keywords: "old value, outdated, consistency, linearizable, tail, failure",
+      start: ["s1 writes 0 1", "run 100 ms"],
+      condition: "a read is stale",
+      bounds: { faults: 2, allow: ["crash"], operations: 3, randomRuns: 20, steps: 80, maxStates: 0 },
+      no: `The tail both acknowledges writes and answers reads, and a server that takes its place
+        has all that it had.`,
+    },
+    {
+      id: "partitioned-tail",
+      question: "Can a tail that is cut off serve a stale read?",
+      keywords: "partition, old value, false suspicion, removed, split brain, isolated",
+      start: [
+        "s1 writes 0 1", "run 100 ms", "isolate s3", "until s2 is tail", "s1 writes 0 2", "run 100 ms",
+      ],
+      condition: "a read is stale",
+      bounds: { faults: 0, operations: 2, randomRuns: 150, steps: 20, maxStates: 0 },
+      yes: `The master has removed the tail, which does not know that and goes on answering. Chain
+        replication assumes that a removed server has really stopped.`,
+    },
+    {
+      id: "read-anywhere",
+      question: "If any server may answer reads, can a read go back to an old value?",
+      keywords: "read at the head, middle, dirty read, stale, linearizable, CRAQ, variant",
+      with: "readAnywhere on",
+      start: ["s1 writes 0 1", "run 100 ms", "s1 writes 0 2", "s1 reads 0"],
+      condition: "a read is stale",
+      bounds: { faults: 0, operations: 2, randomRuns: 150, steps: 20, maxStates: 500 },
+      yes: `The head shows a write that has not reached the others yet. Only what the tail has is at
+        every server.`,
+    },
+    {
+      id: "two-tails",
+      question: "Can two servers act as the tail at once?",
+      keywords: "split brain, partition, false suspicion, master wrong, removed, both",
+      condition: "at least 2 servers are tail",
+      bounds: { faults: 1, allow: ["cut"], operations: 0, randomRuns: 90, steps: 60, maxStates: 0 },
+      outcome: "two servers each believe that they are the tail",
+      yes: `The master cannot tell an unreachable tail from a crashed one. It appoints another, and
+        the old one does not hear of it.`,
+    },
+    {
+      id: "head-fails",
+      question: "Can another server take over when the head crashes?",
+      keywords: "failover, new head, reconfiguration, master, successor, fails",
+      start: ["crash s1"],
+      condition: "s2 is head",
+      bounds: { faults: 0, operations: 0, randomRuns: 30, steps: 100, maxStates: 0 },
+      outcome: "s2 becomes the head",
+      yes: `The master removes the silent head, and its successor takes its place. Writes that only
+        the old head had were never acknowledged.`,
+    },
+    {
+      id: "middle-fails",
+      question: "Can a write complete if the middle server crashes before passing it on?",
+      keywords: "resend, Sent list, failure, successor, repair, in flight",
+      start: ["s1 writes 0 1", "crash s2", "run 50 ms"],
+      condition: "seq of s3 is 1",
+      bounds: { faults: 0, operations: 0, randomRuns: 30, steps: 100, maxStates: 0 },
+      outcome: "the update reaches the tail, which acknowledges it",
+      yes: `Its predecessor keeps each update in Sent until the tail has acknowledged it, and sends
+        it again to its new successor.`,
+    },
+    {
+      id: "tail-fails",
+      question: "Can a write complete if the tail crashes before it arrives?",
+      keywords: "new tail, failover, failure, predecessor, acknowledged, in flight",
+      start: ["s1 writes 0 1", "crash s3", "run 50 ms"],
+      condition: "s2 tells the client",
+      bounds: { faults: 0, operations: 0, randomRuns: 30, steps: 100, maxStates: 0 },
+      outcome: "s2 becomes the tail, and acknowledges the write",
+      yes: `The predecessor becomes the tail. Every remaining server has the update, so it is
+        complete.`,
+    },
+    {
+      id: "histories-differ",
+      question: "If servers only crash, can one have an update that its predecessor lacks?",
+      keywords: "diverge, prefix, order, gap, tail ahead of head, update propagation",
+      condition: "update-propagation has failed",
+      bounds: { faults: 2, allow: ["crash"], operations: 3, randomRuns: 30, steps: 80, maxStates: 0 },
+      no: `Updates pass down the chain in order over FIFO links, and a new successor is sent those
+        that it may have missed.`,
+    },
+    {
+      id: "no-resend",
+      question: "Without resending to a new successor, can the tail miss an update?",
+      keywords: "gap, Sent list, middle crashes, skipped, diverge, variant",
+      with: "noResend on",
+      start: ["s1 writes 0 1", "crash s2", "run 700 ms"],
+      condition: "update-propagation has failed",
+      bounds: { faults: 0, operations: 1, randomRuns: 30, steps: 40, maxStates: 0 },
+      yes: `The update was lost with the failed server, and the next one takes its place. The list
+        Sent exists to fill that gap.`,
+    },
+    {
+      id: "lost-message",
+      question: "Can a lost message leave a gap in a server’s history?",
+      keywords: "drop, packet loss, reliable links, skipped, diverge, update",
+      start: ["s1 writes 0 1", "s1 writes 0 2"],
+      condition: "update-propagation has failed",
+      bounds: {
+        faults: 1, allow: ["drop"], operations: 0, randomRuns: 90, steps: 20, maxStates: 300,
+      },
+      yes: `A server sends an update to its successor only once. Chain replication assumes reliable
+        FIFO links, such as TCP connections.`,
+    },
+    {
+      id: "master-down",
+      question: "Can a write complete while the master is down?",
+      keywords: "coordinator crashes, availability, single point of failure, m1, progress, fails",
+      start: ["crash m1"],
+      condition: "s3 tells the client while m1 is crashed",
+      bounds: { faults: 0, operations: 1, randomRuns: 30, steps: 30, maxStates: 0 },
+      outcome: "the tail acknowledges a write while m1 is down",
+      yes: "Requests do not pass through the master. It is needed only to repair the chain.",
+    },
+  ];
 }

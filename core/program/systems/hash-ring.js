@@ -102,7 +102,7 @@ function handOver(node) {
   for (const [owner, moving = []] of Object.entries(byOwner)) {
     if (owner === node.id) continue;
     node.send(owner, { type: "view", view, keys: moving });
-    node.why(`hands ${named(moving)} to the new owner ${owner}`, "Dynamo §4.9", "key");
+    node.why(`hands ${named(moving)} to ${owner}, the new owner`, "Dynamo §4.9", "key");
   }
   node.state.keys = byOwner[node.id] ?? [];
   node.state.load = node.state.keys.length;
@@ -259,6 +259,7 @@ export default {
   },
   show: { headlineOf: "s", label, topology },
   figure,
+  questions: questions(),
 };
 
 /**
@@ -414,4 +415,113 @@ function moduloTable(nodes, { view: { members }, previous, keys }) {
 /** @param {unknown[]} items */
 function counted({ length }, noun = "key") {
   return `${length} ${noun}${length === 1 ? "" : "s"}`;
+}
+
+// ---- Questions ----
+
+/** @returns {import("quorum-playground/program").Question[]} */
+function questions() {
+  return [
+    {
+      id: "needless-move",
+      question: "Can a join or leave move a key between two other servers?",
+      keywords: "reshuffle, rebalance, monotonicity, minimal, remap, all keys move",
+      start: ["run at most 100 ms"],
+      condition: "no-key-moves-needlessly has failed",
+      bounds: { faults: 0, operations: 3, randomRuns: 20, steps: 40, maxStates: 0 },
+      no: `A server’s position ends only its own arc. So keys move only to a server that joins, or
+        from one that leaves.`,
+    },
+    {
+      id: "modulo",
+      question: "With hash modulo n, can a join or leave move keys between other servers?",
+      keywords: "mod, remainder, reshuffle, rehash, most keys move, naive, variant",
+      with: "modulo on",
+      start: ["run at most 100 ms"],
+      condition: "no-key-moves-needlessly has failed",
+      bounds: { faults: 0, operations: 1, randomRuns: 30, steps: 100, maxStates: 0 },
+      yes: `Another number of servers changes the remainder of most hashes. On a ring, only about
+        1/n of the keys move.`,
+    },
+    {
+      id: "join",
+      question: "Can a server that joins take keys from another?",
+      keywords: "add node, scale out, handover, successor, move, rebalance",
+      with: "keys 60",
+      start: ["run at most 100 ms", "s4 joins"],
+      condition: "s4 takes over keys",
+      bounds: { faults: 0, operations: 0, randomRuns: 30, steps: 100, maxStates: 0 },
+      yes: `It takes the arc that ends at its position. Those keys belonged to the next server
+        clockwise.`,
+    },
+    {
+      id: "leave",
+      question: "Can a server leave and hand all its keys over?",
+      keywords: "remove node, decommission, scale in, successor, move, graceful",
+      start: ["run at most 100 ms", "s2 leaves"],
+      condition: "s2 hands keys",
+      bounds: { faults: 0, operations: 0, randomRuns: 30, steps: 100, maxStates: 0 },
+      yes: "With one position for each server, its whole arc goes to the next server clockwise.",
+    },
+    {
+      id: "imbalance",
+      question: "Can one server get twice its fair share of the keys?",
+      keywords: "uneven, unbalanced, load, hot spot, skew, fair share",
+      condition: "load of a member is at least 12",
+      bounds: { faults: 0, operations: 0, randomRuns: 30, steps: 100, maxStates: 0 },
+      outcome: "one of five servers has at least 12 of the 30 keys",
+      with: "members 5, keys 30",
+      yes: `With one random position for each server, the arcs differ widely in length. Virtual
+        nodes even them out.`,
+    },
+    {
+      id: "virtual-nodes",
+      question: "With virtual nodes, can a new server take keys from several others?",
+      keywords: "tokens, vnodes, spread, balance, join, many positions",
+      with: "tokens 8",
+      start: ["run at most 100 ms", "s4 joins"],
+      condition: "at least 2 servers hand keys to s4",
+      bounds: { faults: 0, operations: 0, randomRuns: 30, steps: 100, maxStates: 0 },
+      outcome: "two servers hand keys to the new s4",
+      yes: `Each of its positions takes a small arc from another successor, so the others share the
+        work of the handover.`,
+    },
+    {
+      id: "views-differ",
+      question: "Can two servers disagree about who the members are?",
+      keywords: "stale view, membership, wrong owner, lookup, inconsistent, outdated",
+      start: ["run at most 100 ms"],
+      condition: "view.number of s1 is greater than view.number of s2",
+      bounds: { faults: 0, operations: 1, randomRuns: 30, steps: 100, maxStates: 0 },
+      outcome: "s1 has a newer view of the members than s2",
+      yes: `The directory’s announcement reaches them at different times. Until then they may
+        compute different owners for a key.`,
+    },
+    {
+      id: "crash",
+      question: "Can a crash lose keys?",
+      keywords: "data loss, server fails, replication, durability, restart, missing",
+      start: ["run at most 100 ms"],
+      condition: "load of a member decreases",
+      bounds: {
+        faults: 1, allow: ["crash"], operations: 0, randomRuns: 60, steps: 100, maxStates: 300,
+      },
+      outcome: "a server restarts without its keys",
+      yes: `Here only its owner stores a key, in memory. Consistent hashing only places keys: Dynamo
+        also copies each to the next servers on the ring.`,
+    },
+    {
+      id: "lost-handover",
+      question: "Can a lost message lose keys during a handover?",
+      keywords: "drop, data loss, packet loss, transfer, leave, missing",
+      start: ["run at most 100 ms", "s2 leaves"],
+      condition: "s2 hands keys then a view from s2 is lost",
+      bounds: {
+        faults: 1, allow: ["drop"], operations: 0, randomRuns: 150, steps: 20, maxStates: 300,
+      },
+      outcome: "the message with the keys of s2 is lost",
+      yes: `Here a server sends its keys once and forgets them. A real system keeps them until the
+        new owner has confirmed them.`,
+    },
+  ];
 }

@@ -38,20 +38,20 @@ const algorithm = {
     },
     // The marker-receiving rule.
     marker(node, { src }) {
-      const { state } = node;
-      if (state.recorded === null) record(node);
-      state.awaited = state.awaited.filter((sender) => sender !== src);
-      const held = total(state.inTransit.filter(({ from }) => from === src));
+      if (node.state.recorded === null) record(node);
+      node.state.awaited = node.state.awaited.filter((sender) => sender !== src);
+      const held = total(node.state.inTransit.filter(({ from }) => from === src));
       node.why(`has the marker from ${src}, and records $${held} for that channel`, cite("3.2"));
     },
     transfer(node, { src, id, amount }) {
       node.state.balance += amount;
       node.state.received.push(id);
+      const receipt = `receives $${amount} from ${src}`;
       if (node.state.awaited.includes(src)) {
         node.state.inTransit.push({ id, from: src, amount });
-        node.why(`records $${amount} as in transit: no marker from ${src} yet`, cite("3.2"), "key");
+        node.why(`${receipt}, and records $${amount} as in transit: no marker yet`, cite("3.2"), "key");
       } else {
-        node.why(`receives $${amount} from ${src}`, cite("2"));
+        node.why(receipt, cite("2"));
       }
     },
     pay(node, request) {
@@ -230,6 +230,7 @@ export default {
   },
   show: { steps: 200, label, topology },
   figure,
+  questions: questions(),
 };
 
 /**
@@ -376,4 +377,141 @@ function lanes(nodes, run) {
     uncut: nodes.filter(({ state }) => state.recorded === null).map(({ id }) => id),
     key: key.filter(Boolean).join(" "),
   };
+}
+
+// ---- Questions ----
+
+/** @returns {import("quorum-playground/program").Question[]} */
+function questions() {
+  return [
+    {
+      id: "wrong-total",
+      question: "Can the snapshot show the wrong total?",
+      keywords: "money lost, counted twice, sum, conserved, missing, incorrect",
+      with: "trades 4",
+      start: ["run 20 ms", "p1 snapshots"],
+      condition: "money-is-conserved has failed",
+      bounds: { faults: 1, allow: ["pause"], operations: 1, randomRuns: 20, steps: 50, maxStates: 0 },
+      no: `On a reliable FIFO channel, the marker separates the transfers sent before the recording
+        from those after it. So each is counted once: in a balance, or in a channel.`,
+    },
+    {
+      id: "in-transit",
+      question: "Can the snapshot catch money in transit?",
+      keywords: "channel state, in flight, message recorded, transfer, not empty, on its way",
+      start: ["run 20 ms", "p1 snapshots"],
+      condition: "money is found in transit",
+      bounds: { faults: 0, operations: 0, randomRuns: 30, steps: 100, maxStates: 0 },
+      yes: `The transfer left before its sender recorded, and arrived after its receiver did. It is
+        in neither balance, so it belongs to the channel’s state.`,
+    },
+    {
+      id: "inconsistent-cut",
+      question: "Can the snapshot have a transfer as received, but not as sent?",
+      keywords: `consistent cut, orphan message, causality, inconsistent, future, effect before
+        cause`,
+      with: "trades 4",
+      start: ["run 20 ms", "p1 snapshots"],
+      condition: "the-snapshot-is-consistent has failed",
+      bounds: { faults: 1, allow: ["pause"], operations: 1, randomRuns: 20, steps: 50, maxStates: 0 },
+      no: `A transfer that is sent after the recording follows the marker on its FIFO channel. So
+        its receiver has recorded before it arrives.`,
+    },
+    {
+      id: "unordered",
+      question: "Without FIFO channels, can the total be wrong?",
+      keywords: "reorder, overtake, out of order, counted twice, marker, variant",
+      with: "unordered on",
+      start: ["run 20 ms", "p1 snapshots"],
+      condition: "money-is-conserved has failed",
+      bounds: { faults: 1, allow: ["delay"], operations: 0, randomRuns: 90, steps: 60, maxStates: 0 },
+      yes: `If a transfer and a marker overtake each other, the transfer falls on the wrong side of
+        the cut. It is counted twice, or not at all.`,
+    },
+    {
+      id: "balances-only",
+      question: "If only balances are recorded, can money go missing?",
+      keywords: "ignore channels, in transit, wrong total, naive, channel state, variant",
+      with: "ignoreChannels on",
+      start: ["run 20 ms", "p1 snapshots"],
+      condition: "money-is-conserved has failed",
+      bounds: { faults: 0, operations: 0, randomRuns: 30, steps: 100, maxStates: 0 },
+      yes: "Money that has left one process and not reached the other is in neither balance.",
+    },
+    {
+      id: "two-initiators",
+      question: "If two processes start the snapshot at once, can it be wrong?",
+      keywords: "concurrent, multiple initiators, simultaneous, both begin, total, inconsistent",
+      with: "trades 4",
+      start: ["run 20 ms", "p1 snapshots", "p3 snapshots"],
+      condition: "money-is-conserved has failed or the-snapshot-is-consistent has failed",
+      bounds: { faults: 1, allow: ["pause"], operations: 0, randomRuns: 30, steps: 50, maxStates: 0 },
+      no: `Each process records only once, on its own or at its first marker. The markers of both
+        make one snapshot.`,
+    },
+    {
+      id: "keeps-running",
+      question: "Can a process go on paying while the snapshot is taken?",
+      keywords: "stop the world, pause, block, freeze, concurrent, send during",
+      start: ["run 20 ms", "p1 snapshots"],
+      condition: "p1 sends a transfer while awaited of p1 contains p2",
+      bounds: { faults: 0, operations: 0, randomRuns: 30, steps: 100, maxStates: 0 },
+      outcome: "p1 pays after it has recorded, while it still waits for a marker",
+      yes: `Nothing waits for the snapshot. The payment follows the marker, so it falls after the
+        cut.`,
+    },
+    {
+      id: "lost-transfer",
+      question: "Can a lost message make the total wrong?",
+      keywords: "drop, packet loss, reliable channels, missing money, transfer, unreliable",
+      with: "trades 0",
+      start: ["p2 pays p1 20", "p1 snapshots"],
+      condition: "money-is-conserved has failed",
+      bounds: {
+        faults: 1, allow: ["drop"], operations: 0, randomRuns: 30, steps: 20, maxStates: 500,
+      },
+      yes: `The money has left its sender and never arrives, so no process records it. The algorithm
+        assumes reliable channels.`,
+    },
+    {
+      id: "duplicate",
+      question: "Can a duplicated message make the total wrong?",
+      keywords: "copy, twice, delivered again, extra money, transfer, exactly once",
+      with: "trades 0",
+      start: ["p2 pays p1 20", "p1 snapshots"],
+      condition: "money-is-conserved has failed",
+      bounds: {
+        faults: 1, allow: ["copy"], operations: 0, randomRuns: 90, steps: 20, maxStates: 500,
+      },
+      yes: `The receiver counts the transfer twice. The algorithm assumes that a channel delivers
+        each message exactly once.`,
+    },
+    {
+      id: "lost-marker",
+      question: "Can a lost marker leave the snapshot unfinished?",
+      keywords: "drop, never completes, stuck, terminate, hang, blocked",
+      with: "n 2, trades 0",
+      start: ["p1 snapshots"],
+      condition: "awaited of p1 contains p2 and nothing is in flight",
+      bounds: {
+        faults: 1, allow: ["drop"], operations: 0, randomRuns: 30, steps: 20, maxStates: 200,
+      },
+      outcome: "p1 still waits for a marker, and none is on its way",
+      yes: "A process records a channel until its marker arrives, and no marker is sent again.",
+    },
+    {
+      id: "crash",
+      question: "Can a crash leave the snapshot unfinished?",
+      keywords: "process fails, never completes, stuck, terminate, fault tolerance, blocked",
+      with: "n 2, trades 0",
+      start: ["p1 snapshots"],
+      condition: "awaited of p1 contains p2 and nothing is in flight",
+      bounds: {
+        faults: 1, allow: ["crash"], operations: 0, randomRuns: 30, steps: 20, maxStates: 200,
+      },
+      outcome: "p1 still waits for a marker, and none is on its way",
+      yes: `A process that is down misses its marker, and no marker is sent again. The algorithm
+        tolerates no failure.`,
+    },
+  ];
 }

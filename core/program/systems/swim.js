@@ -90,9 +90,9 @@ function endPeriod(node) {
     if (status === "alive" && id === target) {
       missed[id] ??= node.now();
       adopt(node, { id, inc, status: node.params.noSuspicion ? "failed" : "suspect" });
-      const verdict = node.params.noSuspicion ? "declares it failed" : "suspects it";
+      const verdict = node.params.noSuspicion ? `confirms ${id} as failed at once` : `suspects ${id}`;
       const source = node.params.noSuspicion ? "SWIM §3.1" : "SWIM §4.2";
-      node.why(`has had no ack from ${id} in this period, and ${verdict}`, source, "key");
+      node.why(`has had no ack in this period, and ${verdict}`, source, "key");
     } else if (status === "suspect" && period - since >= node.params.suspicion) {
       adopt(node, { id, inc, status: "failed" });
       node.why(`confirms ${id} as failed: no refutation came in time`, "SWIM §4.2", "key");
@@ -111,7 +111,7 @@ function learn(node, update) {
     node.why(`refutes a suspicion with incarnation ${node.state.incarnation}`, "SWIM §4.2", "key");
   } else {
     adopt(node, update);
-    node.why(`learns the update “${id} ${status}, incarnation ${inc}”`, "SWIM §4.1");
+    explainUpdate(node, update);
   }
 }
 
@@ -229,6 +229,16 @@ export default {
     "a suspicion is refuted": (nodes) => nodes.some(({ state }) => state.incarnation > 0),
     "a running member is removed": (nodes) => runningButRemoved(nodes).length > 0,
   },
+  anomalies: {
+    "false-suspicion": {
+      note: "No timeout can tell a slow or unreachable member from a crashed one.",
+      detect(nodes, { params }) {
+        const [wronged] = believedToBe(nodes, params.noSuspicion ? "failed" : "suspect")
+          .filter(({ up }) => up);
+        return wronged && `${wronged.id} is suspected, although it is not down`;
+      },
+    },
+  },
   measures: {
     detection: {
       title: "Periods to first detection",
@@ -335,6 +345,7 @@ export default {
   },
   show: { label, topology },
   figure,
+  questions: questions(),
 };
 
 /**
@@ -373,6 +384,13 @@ function runningButRemoved(nodes) {
 function explainAck(node, src) {
   if (src === node.state.target) node.why(`has the ack of ${src}`, "SWIM §3.1", "routine");
   else node.why(`has the ack of ${node.state.target}, relayed by ${src}`, "SWIM §3.1");
+}
+
+/** @type {(node: Node<State>, update: Update) => void} */
+function explainUpdate(node, { id, status, inc }) {
+  const verdict = status === "failed" ? `confirms ${id} as failed` : `suspects ${id}`;
+  const news = `learns the update “${id} ${status}, incarnation ${inc}”`;
+  node.why(status === "alive" ? news : `${news}, and ${verdict}`, "SWIM §4.1");
 }
 
 // ---- Pictures ----
@@ -483,4 +501,132 @@ function beliefCell(observer, { id, status: text, inc, since }, { current, param
   if (old && old.inc > inc) return { text, note: `inc ${inc}, was ${old.inc}`, look: "harm" };
   const left = since + params.suspicion - observer.state.period;
   return { text, note: `${note}, ${left} s left`, look: "solid", tone: 1 };
+}
+
+// ---- Questions ----
+
+/** @returns {import("quorum-playground/program").Question[]} */
+function questions() {
+  return [
+    {
+      id: "false-suspicion",
+      question: "Can a running member be suspected?",
+      keywords: "false positive, healthy, alive, slow, wrongly, accuracy, false alarm",
+      with: "n 3",
+      condition: "a running node is suspected",
+      bounds: {
+        faults: 1, allow: ["pause", "cut"], operations: 0, randomRuns: 30, steps: 60, maxStates: 0,
+      },
+      yes: `A member that is slow or unreachable misses a probe just as a crashed one does. So SWIM
+        only suspects it at first, and gives it time to refute that.`,
+    },
+    {
+      id: "healthy-removed",
+      question: "Can a healthy member be declared dead?",
+      keywords: "removed, evicted, confirmed, failed, false positive, alive, partition, accuracy",
+      with: "n 3",
+      start: ["isolate n3"],
+      condition: "a running member is removed",
+      bounds: { faults: 0, operations: 0, randomRuns: 30, steps: 150, maxStates: 0 },
+      outcome: "a member that is only cut off is confirmed as failed",
+      yes: `A member that stays cut off for the whole suspicion timeout cannot refute in time. SWIM
+        guarantees completeness, but not accuracy.`,
+    },
+    {
+      id: "refuted",
+      question: "Can a suspected member clear its name?",
+      keywords: "refute, incarnation, alive, recover, suspicion, withdrawn, pause",
+      start: ["pause n4", "run 2500 ms", "resume n4"],
+      condition: "a suspicion is refuted",
+      bounds: { faults: 0, operations: 0, randomRuns: 30, steps: 100, maxStates: 0 },
+      yes: `It hears of the suspicion on a ping or an ack, and raises its incarnation number.
+        “Alive” with that number overrides the suspicion.`,
+    },
+    {
+      id: "crash-detected",
+      question: "Can all the others find out that a member has crashed?",
+      keywords: "detect, failure, dead, completeness, spread, gossip, everyone",
+      with: "n 3",
+      start: ["crash n3"],
+      condition: "members.n3.status of n1, n2 is failed and n3 is crashed",
+      bounds: { faults: 0, operations: 0, randomRuns: 30, steps: 150, maxStates: 0 },
+      outcome: "both other members have confirmed the crashed n3 as failed",
+      yes: `A probe of it fails, and nobody refutes the suspicion. The news travels on the pings and
+        acks that members send anyway.`,
+    },
+    {
+      id: "crash-missed",
+      question: "Can a crash go undetected for longer than SWIM’s time bound?",
+      keywords: "never, unnoticed, missed, completeness, for ever, round-robin, dead",
+      with: "n 3",
+      condition: "time-bounded-completeness has failed",
+      bounds: { faults: 1, allow: ["crash"], operations: 0, randomRuns: 5, steps: 110, maxStates: 0 },
+      no: `Each member probes every other within two passes through its list. A crashed member
+        answers no probe, and cannot refute the suspicion.`,
+    },
+    {
+      id: "one-lost-message",
+      question: "Can one lost message get a member suspected?",
+      keywords: "drop, ping, ack, packet loss, indirect probe, ping-req",
+      condition: "a running node is suspected",
+      bounds: { faults: 1, allow: ["drop"], operations: 0, randomRuns: 10, steps: 40, maxStates: 0 },
+      no: `Without a direct ack, the prober asks other members to ping the target for it. Their acks
+        arrive within the same period.`,
+    },
+    {
+      id: "no-indirect-probes",
+      question: "Without indirect probes, can one lost message get a member suspected?",
+      keywords: "drop, ping, ack, packet loss, ping-req, k = 0, helpers",
+      with: "n 3, k 0",
+      condition: "a running node is suspected",
+      bounds: { faults: 1, allow: ["drop"], operations: 0, randomRuns: 30, steps: 40, maxStates: 0 },
+      yes: `The direct ping is then the only chance. Indirect probes tell a bad link from a failed
+        member.`,
+    },
+    {
+      id: "removed-at-once",
+      question: "Can a member be removed before anyone has suspected it?",
+      keywords: "declared dead, immediately, no chance, refute, failed, evicted",
+      with: "n 3",
+      condition: "suspicion-precedes-removal has failed",
+      bounds: {
+        faults: 2, allow: ["crash", "cut", "pause", "drop"], operations: 0, randomRuns: 5, steps: 110, maxStates: 0,
+      },
+      no: `A failed probe only starts a suspicion. A member is confirmed as failed when that has
+        timed out.`,
+    },
+    {
+      id: "no-suspicion",
+      question: "Without suspicion, can one missed probe remove a slow member?",
+      keywords: "basic protocol, declared dead, false positive, pause, evicted, variant",
+      with: "n 3, noSuspicion on",
+      condition: "a running member is removed",
+      bounds: { faults: 1, allow: ["pause"], operations: 0, randomRuns: 30, steps: 60, maxStates: 0 },
+      outcome: "a member that was only paused is declared failed",
+      yes: `The basic protocol takes one failed probe as final. The suspicion mechanism gives the
+        member time to answer.`,
+    },
+    {
+      id: "suspicion-returns",
+      question: "Can a refuted suspicion come back?",
+      keywords: "old rumour, stale, incarnation, flapping, returns, override",
+      start: ["pause n4", "run 2500 ms", "resume n4"],
+      condition: "a-refuted-suspicion-never-returns has failed",
+      bounds: {
+        faults: 1, allow: ["delay", "copy", "drop"], operations: 0, randomRuns: 6, steps: 60, maxStates: 0,
+      },
+      no: "A suspicion names an incarnation. A member that has seen a higher one ignores it.",
+    },
+    {
+      id: "no-incarnations",
+      question: "Without incarnation numbers, can a refuted suspicion come back?",
+      keywords: "old rumour, stale, flapping, returns, override, variant",
+      with: "noIncarnations on",
+      start: ["pause n4", "run 2500 ms", "resume n4"],
+      condition: "a-refuted-suspicion-never-returns has failed",
+      bounds: { faults: 0, operations: 0, randomRuns: 30, steps: 100, maxStates: 0 },
+      yes: `The old rumour is still spreading, and nobody can tell that it is older than the
+        refutation.`,
+    },
+  ];
 }

@@ -1,6 +1,7 @@
 //! What a protocol that is defined at run time cannot declare as constants.
 
-use super::{Assumption, Meta, Protocol, Situation, ValueSpec};
+use super::{Anomaly, Assumption, Meta, Protocol, Situation, ValueSpec};
+use crate::spec::action::ProgramWords;
 
 /// Each field takes the place of the constant of that name in [`Protocol`].
 pub struct Declarations<P: Protocol> {
@@ -12,4 +13,8 @@ pub struct Declarations<P: Protocol> {
     pub situations: &'static [Situation<P>],
     /// What the properties depend on.
     pub assumptions: &'static [Assumption<P>],
+    /// The detectors of anomalies.
+    pub anomalies: &'static [Anomaly<P>],
+    /// The words of a program's source, which have no constant.
+    pub program: ProgramWords,
 }

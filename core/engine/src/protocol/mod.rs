@@ -57,9 +57,10 @@ use crate::run::recipe::Recipe;
 use crate::run::scenario::Scenario;
 use crate::run::timeline::params_of;
 use crate::run::tour::Tour;
+use crate::spec::action::{ActionSpec, ProgramWords};
 use crate::spec::param::Params;
 use crate::view::figure::Figure;
-use crate::view::{Annotations, Fact, Lens, MeasureView, NodeView, Panel, PhaseTrack, StepSubject};
+use crate::view::{Annotations, Fact, Lens, MarkKind, MeasureView, NodeView, Panel, PhaseTrack, StepSubject};
 use declarations::Declarations;
 use std::fmt::Debug;
 use std::hash::Hash;
@@ -106,8 +107,15 @@ pub trait Protocol: Clone + Send + Sync + 'static {
     const VALUES: &'static [ValueSpec] = &[];
     /// What a node's role and rank depend on.
     const ROLE_READS: Reads = Reads::AllNodes;
+    /// Whether a node can have the rank of a leader. If not, a condition on “the leader” is refused.
+    const HAS_LEADER: bool = true;
+    /// The kinds of mark that the protocol never sets. A condition on such an event is refused.
+    const UNUSED_MARKS: &'static [MarkKind] = &[];
     /// Nouns for the nodes whose names have a prefix, whatever their role: `("participant", "r")`. Conditions can use them.
     const NOUNS: &'static [(&'static str, &'static str)] = &[];
+    /// What conditions on actions need to know besides the sentences of the rules.
+    #[doc(hidden)]
+    const ACTIONS: &'static [ActionSpec] = &[];
     /// A sentence for the answer to a condition that combines several roles, values or actions, if that is easily misread.
     const CONDITION_CAVEAT: Option<&'static str> = None;
     /// The anomalies that follow from one transition between hashed states, without time, cuts or messages in flight. Only these
@@ -181,6 +189,8 @@ pub trait Protocol: Clone + Send + Sync + 'static {
             values: Self::VALUES,
             situations: Self::SITUATIONS,
             assumptions: Self::ASSUMPTIONS,
+            anomalies: Self::ANOMALIES,
+            program: ProgramWords::default(),
         }
     }
 

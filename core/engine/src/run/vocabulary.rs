@@ -1,8 +1,9 @@
 //! What conditions can say about a protocol, with the protocol's type erased.
 
 use crate::kernel::trace::Why;
+use crate::spec::action::{ActionSpec, ProgramWords};
 use crate::spec::value::{Reads, ValueSpec};
-use crate::view::AnomalyKind;
+use crate::view::{AnomalyKind, MarkKind};
 
 /// A protocol's declarations for conditions and searches. Each field is the constant of that name in `Protocol`.
 #[derive(Debug, Clone)]
@@ -17,6 +18,11 @@ pub struct Vocabulary {
     pub role_reads: Reads,
     /// The ids of the assumptions that name an algorithm.
     pub algorithm_assumptions: &'static [&'static str],
+    pub(crate) has_leader: bool,
+    pub(crate) unused_marks: &'static [MarkKind],
+    #[doc(hidden)]
+    pub actions: &'static [ActionSpec],
+    pub(crate) program: ProgramWords,
     pub(crate) nouns: &'static [(&'static str, &'static str)],
     pub(crate) condition_caveat: Option<&'static str>,
     pub(crate) state_anomalies: &'static [AnomalyKind],

@@ -1,5 +1,6 @@
 //! What a protocol declares as constant data: roles, messages, operations, parameters and rules.
 
+pub(crate) mod action;
 pub(crate) mod cast;
 pub(crate) mod load;
 pub(crate) mod message;

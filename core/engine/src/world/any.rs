@@ -100,11 +100,11 @@ impl<P: Protocol> AnyWorld for World<P> {
     }
 
     fn anomalies(&self) -> Vec<(AnomalyKind, &'static str)> {
-        P::ANOMALIES.iter().map(|anomaly| (anomaly.kind, anomaly.note)).collect()
+        self.protocol.declarations().anomalies.iter().map(|anomaly| (anomaly.kind, anomaly.note)).collect()
     }
 
     fn detect_anomaly(&self, anomaly: usize, command: Option<&Command>) -> Option<String> {
-        (P::ANOMALIES[anomaly].detect)(&self.observation(command))
+        (self.protocol.declarations().anomalies[anomaly].detect)(&self.observation(command))
     }
 
     fn goals(&self) -> Vec<GoalView> {
@@ -129,7 +129,11 @@ impl<P: Protocol> AnyWorld for World<P> {
                 .iter()
                 .map(|situation| situation.spec)
                 .collect(),
+            has_leader: P::HAS_LEADER,
+            unused_marks: P::UNUSED_MARKS,
             nouns: P::NOUNS,
+            actions: P::ACTIONS,
+            program: self.protocol.declarations().program,
             condition_caveat: P::CONDITION_CAVEAT,
             settings: P::SETTINGS,
             role_reads: P::ROLE_READS,

@@ -123,6 +123,10 @@ fn set(calls: &[Arc<Call>], read: &Call, values: &[Value]) -> Result<(), Problem
             Surplus::Duplicated => format!("returns {value} more often than it was added"),
         }));
     }
+    // A set holds a value once, even if it was added twice.
+    if let Some((position, _)) = contents.surplus(|_| 1).next() {
+        return Err(invalid(format!("returns {} more than once", values[position])));
+    }
     let is_missing = |update: &&Arc<Call>| {
         is_acknowledged_before(update, read) && element(update).is_some_and(|index| !contents.contains(index))
     };

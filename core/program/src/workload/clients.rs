@@ -144,6 +144,15 @@ impl Clients {
         format!("[{}]", Vec::from_iter(calls).join(","))
     }
 
+    /// Returns the positions of each call's request and reply among all of them, as JSON.
+    pub(crate) fn spans(&self) -> String {
+        let spans = self.calls.iter().map(|call| {
+            let end = serde_json::Value::from(call.reply.as_ref().map(|(position, _)| *position));
+            format!(r#"{{"start":{},"end":{end}}}"#, call.invoked)
+        });
+        format!("[{}]", Vec::from_iter(spans).join(","))
+    }
+
     fn check_deadlines(&mut self, observed: &ObservedStep<'_>, is_idle: bool) {
         let Some(reply_us) = observed.reply_us.filter(|_| self.late.is_none()) else { return };
         self.late = self.calls.iter().find_map(|call| {

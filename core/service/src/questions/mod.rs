@@ -5,9 +5,11 @@
 mod bounds;
 mod built_in;
 mod error;
+mod filter;
 
 pub use bounds::QuestionBounds;
 pub use error::QuestionError;
+pub use filter::Matches;
 
 use crate::find::{Bounds, Request};
 use playground_core::param::Params;
@@ -52,11 +54,17 @@ pub struct Question {
 impl Question {
     /// Returns the search that answers the question.
     ///
-    /// The bounds that are `given` replace the question's. Its reasons are then left out, since they explain another search.
-    ///
     /// # Errors
     /// The parameters, the start or the condition are invalid.
-    pub fn request(&self, entry: &Entry, given: &Bounds) -> Result<Request, QuestionError> {
+    pub fn request(&self, entry: &Entry) -> Result<Request, QuestionError> {
+        self.request_within(entry, &self.bounds.clone().into())
+    }
+
+    /// Like [`Question::request`]. With other bounds than the question's, its reasons are left out: they explain another search.
+    ///
+    /// # Errors
+    /// See [`Question::request`].
+    pub fn request_within(&self, entry: &Entry, bounds: &Bounds) -> Result<Request, QuestionError> {
         let invalid = |field| move |error| QuestionError::Invalid { id: self.id.clone(), field, error };
         let mut params = Params::defaults(entry.meta.params);
         if !self.with.is_empty() {
@@ -70,10 +78,10 @@ impl Question {
         Predicate::parse_with(&*session, &self.condition, &aliases).map_err(invalid("condition"))?;
 
         let mut question = self.clone();
-        if *given != Bounds::default() {
+        if *bounds != self.bounds.clone().into() {
             (question.outcome, question.yes, question.no) = (None, None, None);
         }
-        let request = Request::within(session.recipe_here(), &self.condition, &self.bounds.or_given(given));
+        let request = Request::within(session.recipe_here(), &self.condition, bounds);
         Ok(Request { aliases, question: Some(question), ..request })
     }
 }
@@ -83,7 +91,7 @@ impl Question {
 /// # Errors
 /// A program's declaration is invalid.
 pub fn list(slug: &str) -> Result<Vec<Question>, QuestionError> {
-    let json = built_in::json(slug).map(String::from);
+    let json = built_in::json(slug).map(String::from).or_else(|| playground_program::questions(slug));
     json.map_or(Ok(vec![]), |json| parse(&json))
 }
 

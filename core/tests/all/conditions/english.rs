@@ -128,7 +128,8 @@ fn all_predicates_of_a_subject_are_about_the_same_node() {
     check(
         RAFT,
         &[
-            ("a server crashes after voting for n1", None),
+            ("a server crashes after voting for n1", Some(8)),
+            ("a server crashes after voting for n2", None),
             ("a server votes and then times out", Some(10)),
             ("a server votes twice", Some(10)),
             ("a server crashes twice", Some(3)),
@@ -240,7 +241,7 @@ fn a_condition_says_what_it_tests() {
     assert_eq!(meanings("raft", "n1 is leader"), "");
     expect_test::expect![[r#"
         “A before B”, “A without B”: B has not happened when A does, and need not follow.
-        “votes for n1”: This counts only steps whose sentence has “votes for …”.
+        “votes for n1”: This counts only steps in which the node “votes for …”.
         “a server times out”: A server’s election timeout fires, and it asks for votes or pre-votes."#]]
     .assert_eq(&meanings("raft", "a server votes for n1 before timing out"));
     expect_test::expect![[r#"

@@ -1,24 +1,29 @@
 //! What a node does in one step: `n2 votes for n1`, `the leader sends a snapshot`, `a heartbeat to n3 is lost`.
 //!
-//! A protocol declares nothing for this. The phrases are those of its rules, its situations and its kinds of message.
+//! The phrases are those of a protocol's rules, its situations and its kinds of message, or of a program's sentences. A phrase
+//! covers every rule whose summary or explanation has it, and those of which the protocol declares it (`ActionSpec`).
 
-use super::Condition;
 use super::change::{Change, ChangeKind};
-use super::grammar::{Grammar, is_over};
-use super::lexicon::{Lexicon, Named, plain_words};
+use super::grammar::{Grammar, Parsed};
+use super::lexicon::{Lexicon, Match, Named, Origin, plain_words};
 use super::literal::Literal;
+use super::logs::has_entry;
 use super::names::{NAME_WORDS_MAX, ends_leaf};
+use super::sentence::Sentence;
 use super::stems::{BE, stem, stems};
-use super::subject::{self, Subject};
-use super::temporal::Repetition;
+use super::subject::Subject;
+use super::transfer::{self, Alias};
+use super::{Condition, ConditionErrorKind, state};
 use crate::base::id::NodeId;
-use crate::base::suggest::folded;
+use crate::base::member::Member;
 use crate::base::value::Phrase;
+use crate::kernel::OperationEvent;
 use crate::kernel::trace::{Effect, Trigger, Why};
 use crate::language::resolve::Resolver;
-use crate::language::selector::Cast;
+use crate::language::selector::{Cast, SelectorItem, name_prefix};
 use crate::language::words::Words;
-use crate::run::vocabulary::SituationKind;
+use crate::run::vocabulary::{SituationKind, SituationSpec};
+use crate::spec::action::SENTENCE_RULE;
 
 /// The most phrases that an action's meaning lists.
 const LISTED_MAX: usize = 4;
@@ -29,10 +34,24 @@ const VAGUE_VERBS: &str = "send receive keep start take give let tell ask find h
 pub(super) enum Action {
     /// A rule fires that passes a situation's test.
     Situation(fn(&Why) -> bool),
-    /// One of these rules fires, given by their ids, with these values at these indices.
-    Rules(Vec<(&'static str, Vec<(usize, Literal)>)>),
+    /// A rule fires of which the typed words are true.
+    Rules(Rules),
+    /// A program explains the step with these words.
+    Says(Sentence),
     /// Something happens to a message of a kind, or of any. `peer` is the receiver of one that is sent, and else the sender.
-    Message { event: MessageEvent, kind: Option<u8>, peer: Subject },
+    Message { event: MessageEvent, kind: Option<u8>, alias: Option<Alias>, peer: Subject },
+}
+
+/// The rules of which some words are true.
+#[derive(Debug, Clone)]
+pub(super) struct Rules {
+    /// The typed words, with the verb as the rules have it: `commits` for `committing`.
+    pub(super) text: String,
+    /// The test of the situation that has these words.
+    situation: Option<fn(&Why) -> bool>,
+    matches: Vec<Match>,
+    /// If they name a log entry, whether it had reached its stage at each node after the previous step.
+    reached: Vec<bool>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -43,33 +62,49 @@ pub(super) enum MessageEvent {
 }
 
 impl Action {
-    /// Returns the node that has done this in the resolver's step.
-    pub(super) fn actor(&self, resolver: &Resolver<'_>) -> Option<NodeId> {
+    /// Returns the node that has done this in the resolver's step. It must be called at every step.
+    pub(super) fn actor(&mut self, resolver: &Resolver<'_>) -> Option<NodeId> {
         let log = resolver.world.log();
-        let record = log.record?;
+        let actor = log.record.and_then(|record| record.node.or_else(|| resolver.world.actor()));
         let is_done = match self {
             Self::Situation(test) => log.whys.iter().any(*test),
-            Self::Rules(rules) => log.whys.iter().any(|why| {
-                let fits = |(at, literal): &(usize, Literal)| {
-                    literal.is_in(&Phrase::Value(why.values[*at]), resolver.roster())
+            Self::Rules(rules) => rules.observe(resolver, actor),
+            Self::Says(sentence) => log
+                .texts
+                .iter()
+                .any(|(at, text)| log.whys[*at].rule.id == SENTENCE_RULE && sentence.is_in(text)),
+            Self::Message { event, kind: wanted, alias, peer } => {
+                let fits = |node, kind| {
+                    (wanted.is_none_or(|own| own == kind) || *alias == Some(Alias::Kind(kind)))
+                        && peer.nodes(resolver).contains(&node)
                 };
-                rules.iter().any(|(id, values)| *id == why.rule.id && values.iter().all(fits))
-            }),
-            Self::Message { event, kind: wanted, peer } => {
-                let fits =
-                    |node, kind| wanted.is_none_or(|own| own == kind) && peer.nodes(resolver).contains(&node);
-                match (event, record.trigger) {
+                match (*event, log.record?.trigger) {
                     (MessageEvent::Sent, _) => log
                         .effects
                         .iter()
                         .any(|own| matches!(*own, Effect::Sent { to, kind, .. } if fits(to, kind))),
                     (MessageEvent::Delivered, Trigger::Delivered { from, kind, .. })
                     | (MessageEvent::Lost, Trigger::Dropped { from, kind, .. }) => fits(from, kind),
+                    (MessageEvent::Delivered, _) => log.operations.iter().any(|own| {
+                        let OperationEvent::Invoked { operation, .. } = own else { return false };
+                        *alias == Some(Alias::Request(operation.operation))
+                    }),
                     _ => false,
                 }
             }
         };
-        record.node.or_else(|| resolver.world.actor()).filter(|_| is_done)
+        actor.filter(|_| is_done)
+    }
+
+    /// Returns the values that it names.
+    pub(super) fn literals(&self) -> Vec<&Literal> {
+        match self {
+            Self::Rules(rules) => {
+                rules.matches.iter().take(1).flat_map(|own| &own.values).map(|(_, own)| own).collect()
+            }
+            Self::Says(sentence) => sentence.values.iter().collect(),
+            Self::Situation(_) | Self::Message { .. } => vec![],
+        }
     }
 
     /// Returns whether the node has the subject's role after the step: a follower becomes a candidate, and then sends.
@@ -83,135 +118,169 @@ impl Action {
     }
 }
 
+impl Rules {
+    /// Takes note of a step, and returns whether one of the rules has fired in it.
+    fn observe(&mut self, resolver: &Resolver<'_>, actor: Option<NodeId>) -> bool {
+        let before = std::mem::take(&mut self.reached);
+        if let Some((index, stage)) = self.matches.iter().find_map(|own| own.entry) {
+            self.reached.extend(resolver.nodes().map(|node| has_entry(resolver.world, node, index, stage)));
+        }
+        let has_advanced =
+            actor.is_some_and(|node| before.get(node.index()) == Some(&false) && self.reached[node.index()]);
+        resolver.world.log().whys.iter().any(|why| {
+            let fits = |(at, literal): &(usize, Literal)| {
+                literal.is_in(&Phrase::Value(why.values[*at]), resolver.roster())
+            };
+            self.situation.is_some_and(|test| test(why))
+                || self.matches.iter().any(|own| {
+                    own.rule == why.rule.id
+                        && own.values.iter().all(fits)
+                        && (own.actor.is_none() || own.actor == actor)
+                        && (own.entry.is_none() || has_advanced)
+                })
+        })
+    }
+}
+
 /// Parses what follows the subject in `n2 votes for n1` or `r1 receives a commit from t1`.
-pub(super) fn read(grammar: Grammar<'_>, subject: &Subject, words: &mut Words<'_>) -> Option<Condition> {
-    let (cast, lexicon) = (grammar.cast, grammar.lexicon?);
+pub(super) fn read(
+    grammar: Grammar<'_>,
+    subject: &Subject,
+    words: &mut Words<'_>,
+) -> Option<Parsed<Condition>> {
+    let (cast, lexicon, place) = (grammar.cast, grammar.lexicon?, words.place());
     // `everyone votes yes` cannot mean the coordinator too.
     if subject.is_everybody() && !cast.has_one_sort_of_node() {
         return None;
     }
-    let named = words.take_span(NAME_WORDS_MAX, |text, next| {
-        ends_leaf(next).then(|| of_situation(cast, lexicon, text))?
+    let text = words.look_ahead(|words| words.take_until(&["and"]));
+    let declared = declared_wording(cast, lexicon, &text);
+    let message = words.attempt(|words| {
+        transfer::read(grammar, words).filter(|(action, _)| {
+            of_situation(cast, lexicon, subject, &text).is_none()
+                && (declared.is_none() || transfer::wrong_route(cast, subject, action).is_none())
+        })
     });
-    let (action, meaning) =
-        named.or_else(|| words.attempt(|words| read_transfer(grammar, words))).or_else(|| {
-            words.take_span(NAME_WORDS_MAX, |text, next| {
-                ends_leaf(next).then(|| of_rules(cast, lexicon, text))?
-            })
-        })?;
-    Some(match subject.negated() {
+    if let (Some((Action::Message { kind: Some(kind), .. }, _)), Some(step)) = (&message, declared) {
+        let receipt = format!("receives a {} message", cast.meta.messages[usize::from(*kind)].name);
+        let error = place
+            .error(format!("“{text}” can mean a step or a message"))
+            .of_kind(ConditionErrorKind::Ambiguous);
+        return Some(Err(error.suggesting(&text, Some(step)).suggesting(&text, Some(&receipt))));
+    }
+    let (action, meaning) = message.or_else(|| {
+        words.take_span(NAME_WORDS_MAX, |text, next| {
+            ends_leaf(next)
+                .then(|| of_rules(cast, lexicon, subject, text).or_else(|| of_program(cast, lexicon, text)))?
+        })
+    })?;
+    Some(Ok(match subject.negated() {
         Some(somebody) => Condition::Not(Box::new(action.by(&somebody).explained(meaning))),
         None if subject.is_one_node() => action.by(subject).explained(meaning),
         None => action.by(subject).explained(meaning + " The nodes may do so at different times."),
-    })
+    }))
+}
+
+/// Returns whether the next words are a program's sentence whose built-in meaning is never true, as `steps down` is without a leader.
+pub(super) fn replaces_state(grammar: Grammar<'_>, subject: &Subject, words: &mut Words<'_>) -> bool {
+    let cast = grammar.cast;
+    !cast.vocabulary.program.sentences.is_empty()
+        && words
+            .look_ahead(|words| state::read(grammar, subject.clone(), words))
+            .is_ok_and(|own| own.check_declared(cast).is_err())
+        && of_program(cast, &Lexicon::new(cast), &words.look_ahead(|words| words.take_until(&["and"])))
+            .is_some()
+}
+
+/// Returns a rule's own words for a phrase that the protocol declares of it: `acquires lock` for `gets the lock`.
+fn declared_wording<'l>(cast: &Cast, lexicon: &'l Lexicon, text: &str) -> Option<&'l str> {
+    let (typed, phrases) = (plain_words(text)?, || lexicon.rule_phrases.iter());
+    let found = phrases()
+        .filter(|own| own.origin == Origin::Declaration)
+        .find_map(|own| own.matches(cast, &typed))?;
+    phrases().find(|own| own.rule.id == found.rule).map(|own| own.text.trim_end_matches(" …"))
 }
 
 /// Finds the situation `a candidate loses an election` for `loses an election`. In a passive name, another node may be the actor.
-fn of_situation(cast: &Cast, lexicon: &Lexicon, text: &str) -> Option<(Action, String)> {
+fn of_situation<'c>(
+    cast: &'c Cast,
+    lexicon: &Lexicon,
+    subject: &Subject,
+    text: &str,
+) -> Option<&'c SituationSpec> {
     let typed = plain_words(text).map(|_| stems(text)).filter(|typed| typed[0] != BE)?;
-    let nouns = cast.vocabulary.nouns.iter().map(|(noun, _)| noun).chain(cast.meta.roles).chain(&["node"]);
+    // `r1 decides` is not `the coordinator decides`.
+    let may_be_subject = |noun: &String| {
+        let mut declared = cast.vocabulary.nouns.iter().filter(|(own, _)| stem(own) == *noun).peekable();
+        if declared.peek().is_none() {
+            return cast.meta.roles.iter().chain(&["node"]).any(|own| stem(own) == *noun);
+        }
+        declared
+            .any(|(_, prefix)| subject.candidates(cast).iter().any(|own| name_prefix(&own.name) == *prefix))
+    };
     lexicon.names.iter().find_map(|(name, named)| {
         let (Named::Situation(index), [noun, rest @ ..]) = (named, &name[..]) else { return None };
         let situation = &cast.vocabulary.situations[*index];
-        let SituationKind::Rule(test) = situation.kind else { return None };
-        (rest == typed && nouns.clone().any(|own| stem(own) == *noun))
-            .then(|| (Action::Situation(test), situation.definition()))
+        (matches!(situation.kind, SituationKind::Rule(_)) && rest == typed && may_be_subject(noun))
+            .then_some(situation)
     })
 }
 
-/// Finds the rules whose summaries have a verb phrase that begins with a text.
-fn of_rules(cast: &Cast, lexicon: &Lexicon, text: &str) -> Option<(Action, String)> {
-    let typed = plain_words(text)
-        .filter(|typed| !matches!(&typed[..], [(_, verb)] if stems(VAGUE_VERBS).contains(verb)))?;
-    let (mut rules, mut listed, mut is_complete) = (vec![], vec![], false);
-    for phrase in &lexicon.verb_phrases {
-        let Some(found) = phrase.matches(cast, &typed) else { continue };
-        is_complete |= found.is_complete;
-        rules.push((phrase.rule.id, found.values));
-        if !listed.iter().any(|own: &&str| phrase.text.starts_with(own)) {
+/// Finds the situation with these words, and the rules with a verb phrase that begins with them.
+fn of_rules(cast: &Cast, lexicon: &Lexicon, subject: &Subject, text: &str) -> Option<(Action, String)> {
+    let (typed, named) = (plain_words(text)?, of_situation(cast, lexicon, subject, text));
+    let (mut matches, mut listed, mut is_complete) = (vec![], vec![], false);
+    for phrase in &lexicon.rule_phrases {
+        let is_addition = named.is_some() || phrase.origin == Origin::Explanation;
+        let Some(found) = phrase.matches(cast, &typed).filter(|own| own.is_complete || !is_addition) else {
+            continue;
+        };
+        is_complete |= found.is_complete && !is_addition;
+        let is_known = matches.iter().any(|own: &Match| own.rule == found.rule);
+        if !is_known && !listed.iter().any(|own: &&str| phrase.text.starts_with(own)) {
             listed.push(&phrase.text);
         }
+        matches.push(found);
+    }
+    let is_vague = || matches!(&typed[..], [(_, verb)] if stems(VAGUE_VERBS).contains(verb));
+    if named.is_none() && (!is_complete || is_vague()) {
+        return None;
     }
     let more = if listed.len() > LISTED_MAX { ", or the like" } else { "" };
     listed.truncate(LISTED_MAX);
-    let meaning =
-        format!("“{text}”: This counts only steps whose sentence has “{}”{more}.", listed.join("” or “"));
-    is_complete.then_some((Action::Rules(rules), meaning))
-}
-
-/// Parses `sends a prepare to r1` or `receives a message`.
-fn read_transfer(grammar: Grammar<'_>, words: &mut Words<'_>) -> Option<(Action, String)> {
-    let (event, preposition) = match words.take().to_lowercase().as_str() {
-        "sends" | "send" | "sending" => (MessageEvent::Sent, "to"),
-        "receives" | "receive" | "receiving" | "gets" | "get" | "getting" => {
-            (MessageEvent::Delivered, "from")
-        }
-        _ => return None,
+    let steps = format!("steps in which the node “{}”{more}.", listed.join("” or “"));
+    let meaning = match named {
+        Some(own) if listed.is_empty() => own.definition(),
+        Some(own) => format!("{} This includes all {steps}", own.definition()),
+        None => format!("“{text}”: This counts only {steps}"),
     };
-    let kind = read_kind(grammar.cast, words)?;
-    let peer = read_peer(grammar, words, preposition)?;
-    is_over(words)
-        .then(|| (Action::Message { event, kind, peer }, message_meaning(grammar.cast, event, kind)))
+    let situation =
+        named.and_then(|own| if let SituationKind::Rule(test) = own.kind { Some(test) } else { None });
+    let (verb, rest) = text.split_at(text.find(' ').unwrap_or(text.len()));
+    let own_verb =
+        listed.iter().filter_map(|own| own.split([' ', ',']).next()).find(|own| stem(own) == stem(verb));
+    let text = [own_verb.unwrap_or(verb), rest].concat();
+    Some((Action::Rules(Rules { text, situation, matches, reached: vec![] }), meaning))
 }
 
-/// Parses `a heartbeat from n1 to n2 is lost` or `three messages arrive`.
-pub(super) fn read_message_event(grammar: Grammar<'_>, words: &mut Words<'_>) -> Option<Condition> {
-    const VERBS: [(&[&str], MessageEvent); 3] = [
-        (&["is sent"], MessageEvent::Sent),
-        (&["arrives", "is delivered", "is received"], MessageEvent::Delivered),
-        (&["is lost", "is dropped", "goes missing"], MessageEvent::Lost),
-    ];
-    let times = subject::number(words).unwrap_or(1);
-    let kind = read_kind(grammar.cast, words)?;
-    let (from, to) = (read_peer(grammar, words, "from")?, read_peer(grammar, words, "to")?);
-    let &(_, event) = VERBS.iter().find(|(verbs, _)| grammar.takes_phrase(words, verbs))?;
-    let (actor, peer) = if event == MessageEvent::Sent { (from, to) } else { (to, from) };
-    let once = Action::Message { event, kind, peer }.by(&actor).explained(message_meaning(
-        grammar.cast,
-        event,
-        kind,
-    ));
-    match times {
-        1 => Some(once),
-        // Steps are counted, and one step can send several messages.
-        2.. if event != MessageEvent::Sent => {
-            Some(Condition::Repeats(Box::new(Repetition::new(once, Some(times)))))
-        }
-        _ => None,
+fn of_program(cast: &Cast, lexicon: &Lexicon, text: &str) -> Option<(Action, String)> {
+    let sentence = Sentence::read(cast, &lexicon.templates, text)?;
+    Some((
+        Action::Says(sentence),
+        format!("“{text}”: This counts only steps that the program explains with these words."),
+    ))
+}
+
+impl Subject {
+    /// Returns the nodes that it may mean at some step.
+    pub(super) fn candidates<'c>(&self, cast: &'c Cast) -> Vec<&'c Member> {
+        let may_be = |at: usize, member: &Member| {
+            self.selector.items.iter().any(|item| match item {
+                SelectorItem::Node(node) => node.index() == at,
+                SelectorItem::All(Some(kind)) | SelectorItem::OfKind(Some(kind), _) => *kind == member.kind,
+                _ => true,
+            })
+        };
+        cast.members.iter().enumerate().filter(|(at, own)| may_be(*at, own)).map(|(_, own)| own).collect()
     }
-}
-
-/// Parses `a prepare message`, `AppendEntries`, or `a message`, which gives no kind.
-fn read_kind(cast: &Cast, words: &mut Words<'_>) -> Option<Option<u8>> {
-    words.takes_any(&["a", "an", "the", "its"]);
-    let kind = words.take_span(4, |text, _| {
-        let (typed, mut kinds) = (folded(text), cast.meta.messages.iter());
-        kinds.position(|kind| {
-            kind.code == text
-                || typed.strip_prefix(&folded(kind.name)).is_some_and(|rest| ["", "s"].contains(&rest))
-        })
-    });
-    // `no message` is not a message of the kind `no`.
-    let has_noun = kind.is_none_or(|at| cast.meta.messages[at].name != "no")
-        && words.takes_any(&["message", "messages"]);
-    (has_noun || kind.is_some()).then_some(kind.map(|at| at as u8))
-}
-
-/// Parses `to a follower`. Without the preposition, any node will do.
-fn read_peer(grammar: Grammar<'_>, words: &mut Words<'_>, preposition: &str) -> Option<Subject> {
-    if !words.takes(preposition) {
-        return Some(Subject::somebody(words));
-    }
-    Subject::read(grammar, words).ok().filter(Subject::is_one_node)
-}
-
-fn message_meaning(cast: &Cast, event: MessageEvent, kind: Option<u8>) -> String {
-    let kind = kind
-        .map_or("any kind".into(), |at| format!("the kind “{}”", cast.meta.messages[usize::from(at)].name));
-    let event = match event {
-        MessageEvent::Sent => "sent",
-        MessageEvent::Delivered => "delivered",
-        MessageEvent::Lost => "lost: it is dropped, its link is cut, or its receiver is down",
-    };
-    format!("A message of {kind} is {event}.")
 }

@@ -8,7 +8,7 @@ use super::grammar::{Grammar, Parsed, ended, is_over};
 use super::lexicon::Named;
 use super::state::{self, ARTICLES, States};
 use super::subject::{Count, Subject};
-use super::{Condition, Explained, Window, logs, names, value};
+use super::{Condition, Explained, Window, logs, names, own_names, transfer, value};
 use crate::base::renamed_labels::released_names;
 use crate::base::suggest::folded;
 use crate::language::messages::Messages;
@@ -61,6 +61,9 @@ const QUIET: [&str; 5] = [
 impl Atom {
     /// Parses a leaf, up to the end of the words or an `and`.
     pub(super) fn read(grammar: Grammar<'_>, words: &mut Words<'_>) -> Parsed<Condition> {
+        if let Some(own) = own_names::read(grammar, words)? {
+            return Ok(own);
+        }
         if grammar.lexicon.is_none() {
             return Self::read_by_form(grammar, words);
         }
@@ -75,7 +78,7 @@ impl Atom {
         }
         words.try_parse(|words| ended(Self::read_by_form(grammar, words)?, words)).or_else(|error| {
             (faults::read(grammar, words))
-                .or_else(|| words.attempt(|words| action::read_message_event(grammar, words)))
+                .or_else(|| words.attempt(|words| transfer::read_message_event(grammar, words)))
                 // An action may look like a label: `c1 runs out of attempts`.
                 .or_else(|| words.attempt(|words| read_about_nodes(grammar, words).ok()))
                 .ok_or(error)
@@ -87,6 +90,12 @@ impl Atom {
         let cast = grammar.cast;
         // Word for word, `nobody leads` is a protocol's name for an event. It gets here if a state was needed.
         let is_state = grammar.lexicon.is_some() && words.is_next("nobody");
+        // `there is an anomaly` is about a program's role of that name.
+        let is_state = is_state
+            || words.is_next("there")
+                && cast.is_own_role(words.peek_at(3))
+                && words.is_at(2, &["a", "an"])
+                && words.is_at(4, &["", "and"]);
         if let Some(atom) = words.attempt(|words| Self::read_phrase(cast, words).filter(|_| !is_state)) {
             return Ok(Condition::Atom(atom));
         }
@@ -206,6 +215,7 @@ fn read_about_nodes(grammar: Grammar<'_>, words: &mut Words<'_>) -> Parsed<Condi
     let error = match words.try_parse(|words| read_predicate(grammar, Subject::read(grammar, words)?, words))
     {
         Ok(condition) => return Ok(condition),
+        Err(error) if error.is_ambiguous() => return Err(error),
         Err(error) => error,
     };
     if let Some(of_anybody) = value::read_without_subject(grammar, words) {
@@ -231,16 +241,19 @@ pub(super) fn read_predicate(
     // In `n1 wins without a crash`, the crash is a noun, and need not be that of n1.
     let grammar =
         if words.is_at(0, &["a", "an", "the", "its", "some"]) { grammar.word_for_word() } else { grammar };
+    if action::replaces_state(grammar, &subject, words) {
+        return action::read(grammar, &subject, words).unwrap_or_else(|| Err(words.wanted("an action")));
+    }
     words.try_parse(|words| state::read(grammar, subject.clone(), words)).or_else(|error| {
         let of_value = words.try_parse(|words| {
             value::read_after_subject(grammar, subject.clone(), words).unwrap_or(Err(error))
         });
-        of_value.or_else(|error| action::read(grammar, &subject, words).ok_or(error))
+        of_value.or_else(|error| action::read(grammar, &subject, words).unwrap_or(Err(error)))
     })
 }
 
 /// Returns the protocol's situation with this index.
-fn situation(grammar: Grammar<'_>, index: usize, words: &Words<'_>) -> Parsed<Condition> {
+pub(super) fn situation(grammar: Grammar<'_>, index: usize, words: &Words<'_>) -> Parsed<Condition> {
     let spec = &grammar.cast.vocabulary.situations[index];
     let inner = match spec.kind {
         SituationKind::State | SituationKind::Timed => Condition::Atom(Atom::Situation(index)),
@@ -269,17 +282,17 @@ fn read_failure(cast: &Cast, words: &mut Words<'_>) -> Option<Atom> {
 
 /// Parses the rest of `entry 3 committed everywhere` or `entry 3 at n1, n2`.
 fn read_entry(grammar: Grammar<'_>, words: &mut Words<'_>) -> Parsed<Atom> {
-    let index = words.number("an index", 1, u64::MAX).map_err(|_| words.wanted("an index, from 1"))?;
+    let index = words.number("an index", 1, u64::MAX).map_err(|_| words.missing("an index, from 1"))?;
     words.takes("is");
     let done = grammar.free_text(words, &["at", "on", "everywhere", "and"])?.to_ascii_lowercase();
     if words.takes("everywhere") {
         return Ok(Atom::Entry { index, done, selector: None });
     }
     if !words.takes_any(&["at", "on"]) {
-        return Err(words.wanted("where: everywhere, or at and the names of servers"));
+        return Err(words.missing("where: everywhere, or at and the names of servers"));
     }
     if words.look_ahead(|words| Count::read(grammar.cast, words)).is_some() {
-        return Err(words.wanted("the names of servers"));
+        return Err(words.missing("the names of servers"));
     }
     Ok(Atom::Entry { index, done, selector: Some(grammar.cast.last_selector(words)?) })
 }
@@ -300,6 +313,9 @@ fn read_event(meta: &Meta, words: &mut Words<'_>) -> Option<MarkKind> {
 /// Parses `no election` or `nothing is chosen`, and returns the kind of event. A word that is also a role means the role.
 fn read_absence(cast: &Cast, words: &mut Words<'_>) -> Option<MarkKind> {
     words.takes_any(&["there is no", "nothing is", "nothing gets", "no"]).then_some(())?;
+    if cast.begins_own_name(words) {
+        return None;
+    }
     let text = words.look_ahead(|words| words.take_until(&["and"]));
     read_event(cast.meta, words).filter(|_| !cast.is_role(&text) || cast.meta.roles.is_empty())
 }

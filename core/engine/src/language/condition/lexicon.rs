@@ -3,13 +3,16 @@
 
 use super::anomalies;
 use super::literal::Literal;
+use super::sentence::Template;
 use super::stems::{BE, significant_words, stem, stemmed_words, stems};
+use crate::base::id::NodeId;
 use crate::language::selector::Cast;
+use crate::spec::action::ActionSpec;
 use crate::spec::rule::Wording;
 use crate::view::AnomalyKind;
 
 /// A verb phrase is complete before one of these stems.
-const PREPOSITIONS: [&str; 17] = [
+pub(super) const PREPOSITIONS: [&str; 17] = [
     "for", "to", "from", "on", "in", "into", "with", "without", "by", "at", "of", "among", "again", "and",
     "becaus", "although", "so",
 ];
@@ -19,7 +22,11 @@ const PLACEHOLDER: &str = "placeholder0";
 pub(super) struct Lexicon {
     pub(super) names: Vec<(Vec<String>, Named)>,
     pub(super) labels: Vec<(Vec<String>, &'static str)>,
+    /// What can be offered after a subject.
     pub(super) verb_phrases: Vec<VerbPhrase>,
+    pub(super) rule_phrases: Vec<RulePhrase>,
+    /// The clauses of a program's sentences.
+    pub(super) templates: Vec<Template>,
 }
 
 /// What a name stands for.
@@ -30,22 +37,49 @@ pub(super) enum Named {
     Anomaly(AnomalyKind),
 }
 
-/// A part of a rule's summary that says what the node does: `votes for {candidate}`.
+/// A part of a sentence that says what the node does.
 pub(super) struct VerbPhrase {
+    /// The phrase with `…` for each placeholder.
+    pub(super) text: String,
+}
+
+/// A verb phrase that is true of a rule: `votes for {candidate}`.
+pub(super) struct RulePhrase {
     pub(super) rule: &'static Wording,
+    pub(super) origin: Origin,
     /// The phrase with `…` for each placeholder.
     pub(super) text: String,
     tokens: Vec<Token>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Origin {
+    Summary,
+    /// The rule's full sentence. It adds steps to an action, but makes no new one.
+    Explanation,
+    /// An [`ActionSpec`].
+    Declaration,
 }
 
 enum Token {
     Stem(String),
     /// The rule's value with this index.
     Value(usize),
+    /// The node that acts.
+    Actor,
+    /// The index of a log entry that reaches this stage.
+    Entry(&'static str),
 }
 
-/// How typed words match the beginning of a [`VerbPhrase`].
+/// How typed words match the beginning of a [`RulePhrase`].
+#[derive(Debug, Clone, Default)]
 pub(super) struct Match {
+    /// The id of the rule.
+    pub(super) rule: &'static str,
+    /// The node that was typed where the phrase names the actor.
+    pub(super) actor: Option<NodeId>,
+    /// The index of the log entry that was typed, and the stage that it must reach.
+    pub(super) entry: Option<(u64, &'static str)>,
     /// The values that were typed, by their index in the rule.
     pub(super) values: Vec<(usize, Literal)>,
     /// Whether the words make sense without the rest, as `votes` does, and `gives` of `gives up` does not.
@@ -63,53 +97,72 @@ impl Lexicon {
         }
         let labels = cast.vocabulary.values.iter().map(|spec| (stems(spec.label), spec.label)).collect();
         let rules = cast.meta.rules.iter().copied().flatten();
-        Self { names, labels, verb_phrases: rules.flat_map(|rule| VerbPhrase::all_of(rule)).collect() }
+        let rule_phrases: Vec<_> = rules.flat_map(|rule| RulePhrase::all_of(cast, rule)).collect();
+        let of_program = cast.vocabulary.program.sentences.iter().flat_map(|own| clauses(own));
+        let of_program: Vec<_> = of_program.filter(|own| own.starts_with(char::is_alphabetic)).collect();
+        let of_rules = rule_phrases.iter().filter(|own| own.origin != Origin::Explanation);
+        let texts = of_rules.map(|own| own.text.as_str()).chain(of_program.iter().copied().map(main_clause));
+        let verb_phrases = texts.map(|text| VerbPhrase { text: text.into() }).collect();
+        let templates = of_program.into_iter().map(Template::new).collect();
+        Self { names, labels, verb_phrases, rule_phrases, templates }
     }
 }
 
-impl VerbPhrase {
-    /// Returns the main clause of a rule's summary from each of its verbs on. What a node has, or has done earlier, is no action.
-    fn all_of(rule: &'static Wording) -> Vec<Self> {
-        let Some(summary) = rule.thought.strip_prefix("{me} ") else { return vec![] };
-        let clause = summary.split(": ").next().unwrap_or(summary);
-        let later = clause.match_indices(" and ").map(|(at, and)| &clause[at + and.len()..]);
-        let has_verb = |rest: &&str| rest.split([' ', ',']).next().is_some_and(|word| word.ends_with('s'));
+impl RulePhrase {
+    /// Returns the phrases of a rule. What a node has, or has done earlier, is no action.
+    fn all_of(cast: &Cast, rule: &'static Wording) -> Vec<Self> {
         let is_action = |own: &&str| {
             !["has ", "already ", "still ", "and ", "{"].iter().any(|start| own.starts_with(start))
         };
-        std::iter::once(clause)
-            .chain(later.filter(has_verb))
-            .filter(is_action)
-            .map(|own| Self::new(rule, own))
-            .collect()
+        let mut all = vec![];
+        for (sentence, origin) in [(rule.thought, Origin::Summary), (rule.says, Origin::Explanation)] {
+            let predicate = main_clause(sentence.strip_prefix("{me} ").unwrap_or(sentence));
+            let actions = clauses(predicate).into_iter().filter(is_action);
+            // An explanation may begin with an earlier step: `voted yes`.
+            let actions = actions
+                .filter(|own| sentence.starts_with("{me}") && (origin == Origin::Summary || has_verb(own)));
+            all.extend(actions.map(|own| Self::new(rule, origin, own, "")));
+        }
+        for spec in cast.vocabulary.actions {
+            let (phrase, rules, stage) = match *spec {
+                ActionSpec::Implied { phrase, rules } => (phrase, rules, ""),
+                ActionSpec::Advances { phrase, rules, stage } => (phrase, rules, stage),
+                ActionSpec::Route { .. } | ActionSpec::Subkind { .. } => continue,
+            };
+            all.extend(rules.contains(&rule.id).then(|| Self::new(rule, Origin::Declaration, phrase, stage)));
+        }
+        all
     }
 
-    fn new(rule: &'static Wording, template: &str) -> Self {
+    fn new(rule: &'static Wording, origin: Origin, template: &str, stage: &'static str) -> Self {
         let pieces = || template.split(['{', '}']);
         let text = pieces().step_by(2).collect::<Vec<_>>().join("…");
-        let mut values = pieces()
-            .skip(1)
-            .step_by(2)
-            .map(|own| rule.values.iter().position(|name| own.split(':').next() == Some(name)));
-        let tokens = stems(&text.replace('…', PLACEHOLDER)).into_iter().filter_map(|stem| {
-            if stem == PLACEHOLDER { values.next()?.map(Token::Value) } else { Some(Token::Stem(stem)) }
+        let mut placeholders = pieces().skip(1).step_by(2).map(|own| match own {
+            "" => Some(Token::Entry(stage)),
+            "me" => Some(Token::Actor),
+            _ => rule.values.iter().position(|name| own.split(':').next() == Some(name)).map(Token::Value),
         });
-        Self { rule, tokens: tokens.collect(), text: text.replace("…’s", "the") }
+        let tokens = stems(&text.replace('…', PLACEHOLDER)).into_iter().filter_map(|stem| {
+            if stem == PLACEHOLDER { placeholders.next()? } else { Some(Token::Stem(stem)) }
+        });
+        Self { rule, origin, tokens: tokens.collect(), text: text.replace("…’s", "the") }
     }
 
     /// Matches the result of [`stemmed_words`]. A placeholder takes a value, or a noun for any value, or is left out.
     pub(super) fn matches(&self, cast: &Cast, typed: &[(String, String)]) -> Option<Match> {
-        let (mut values, mut tokens) = (vec![], self.tokens.iter());
+        let (mut found, mut tokens) = (Match { rule: self.rule.id, ..Match::default() }, self.tokens.iter());
         for (word, own) in typed {
             loop {
                 match tokens.next()? {
                     Token::Stem(wanted) if wanted == own => {}
                     Token::Stem(_) => return None,
                     Token::Value(index) if cast.is_value(word) => {
-                        values.push((*index, Literal::new(word.clone())))
+                        found.values.push((*index, Literal::new(word.clone())));
                     }
                     Token::Value(index) if self.is_noun_for(*index, own) => {}
                     Token::Value(_) => continue,
+                    Token::Actor => found.actor = Some(cast.node(word)?),
+                    Token::Entry(stage) => found.entry = Some((word.parse().ok()?, *stage)),
                 }
                 break;
             }
@@ -123,17 +176,44 @@ impl VerbPhrase {
                 return None;
             }
             _ if typed.first()?.1 == BE => return None,
-            [Token::Value(_), ..] => true,
+            [Token::Value(_) | Token::Actor | Token::Entry(_), ..] => true,
             [Token::Stem(next), ..] => {
-                !values.is_empty() || next == "no" || PREPOSITIONS.contains(&next.as_str())
+                !found.values.is_empty() || next == "no" || PREPOSITIONS.contains(&next.as_str())
             }
         };
-        Some(Match { values, is_complete })
+        Some(Match { is_complete, ..found })
     }
 
     fn is_noun_for(&self, value: usize, noun: &str) -> bool {
         ["somebody", "something", self.rule.values[value]].iter().any(|own| stem(own) == noun)
     }
+}
+
+/// Returns a predicate from its start, and from each later verb on: `times out, so it retries` also gives `retries`.
+pub(super) fn clauses(predicate: &str) -> Vec<&str> {
+    let mut all = vec![predicate];
+    for (at, _) in predicate.match_indices(' ') {
+        let (before, rest) = (&predicate[..at], &predicate[at + 1..]);
+        let is_joint = [" and", " but", " so", " then", ",", ";"].iter().any(|own| before.ends_with(own));
+        let clause = match rest.strip_prefix("it ") {
+            Some(clause) if is_joint || before.ends_with(':') => clause,
+            _ if is_joint => rest,
+            _ => continue,
+        };
+        all.extend(Some(clause.trim_start_matches("now ")).filter(|own| has_verb(own)));
+    }
+    all
+}
+
+/// Returns whether the first word looks like a verb in the third person.
+fn has_verb(clause: &str) -> bool {
+    let first = clause.split([' ', ',', ':', '.']).next().unwrap_or(clause);
+    first.ends_with('s') && !["as", "its", "this"].contains(&first)
+}
+
+/// Returns a sentence without the reason after its colon.
+fn main_clause(sentence: &str) -> &str {
+    sentence.split(": ").next().unwrap_or(sentence)
 }
 
 /// Returns a text's [`stemmed_words`], unless they would lose a unit, a sign, a decimal point or another symbol.

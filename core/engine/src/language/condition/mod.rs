@@ -14,7 +14,9 @@ mod atom;
 mod change;
 mod clause;
 mod comparison;
+mod completion;
 mod dependence;
+mod error;
 mod evaluator;
 mod faults;
 mod grammar;
@@ -23,22 +25,34 @@ mod literal;
 mod logs;
 mod meaning;
 mod names;
+mod nested;
 mod order;
+mod own_names;
+mod possible;
 mod predicate;
 mod question;
+mod reading;
+mod remarks;
 mod report;
+mod sentence;
+mod size;
 mod state;
 mod stems;
 mod subject;
 mod suggestion;
 mod temporal;
+mod transfer;
 mod until;
+mod vacuity;
 mod value;
 
+pub use completion::{Completer, Completion};
 pub use dependence::Dependence;
+pub use error::{ConditionError, ConditionErrorKind, Correction};
 pub use evaluator::Evaluator;
 pub(super) use logs::log_of;
 pub use predicate::Predicate;
+pub use stems::stem;
 
 use super::words::Place;
 use atom::Atom;
@@ -51,6 +65,8 @@ use temporal::{Lasting, Repetition, Sequence, TimeLimit};
 pub(crate) struct Until {
     pub(super) place: Place,
     condition: Condition,
+    /// Sentences on words that the user may have meant otherwise.
+    remarks: Vec<String>,
 }
 
 /// A condition. The parts that depend on earlier steps hold what they remember of them, which is nothing after parsing.

@@ -1,14 +1,17 @@
 //! A condition that is parsed once and tested at many steps.
 
-use super::action::Action;
 use super::atom::Atom;
 use super::change::{Change, ChangeKind};
 use super::comparison::Operand;
+use super::grammar::Parsed;
+use super::order::Timing;
+use super::reading::Terms;
 use super::{Condition, Dependence, Evaluator, Until};
 use crate::language::resolve::Resolver;
+use crate::language::selector::Cast;
 use crate::language::{Aliases, ScriptError, Words, cleaned};
 use crate::run::session::Session;
-use crate::view::MarkKind;
+use crate::view::{AnomalyKind, MarkKind};
 
 /// A parsed condition of the run language, as after `until`, except times and steps.
 ///
@@ -18,6 +21,7 @@ pub struct Predicate {
     until: Until,
     aliases: Aliases,
     dependence: Dependence,
+    pub(super) terms: Terms,
     /// See [`Protocol::CONDITION_CAVEAT`](crate::protocol::Protocol::CONDITION_CAVEAT).
     caveat: Option<&'static str>,
 }
@@ -36,18 +40,70 @@ impl Predicate {
     /// # Errors
     /// See [`Predicate::parse`].
     pub fn parse_with(session: &dyn Session, text: &str, aliases: &Aliases) -> Result<Self, ScriptError> {
+        Ok(Self::parse_text(session, text, aliases)?)
+    }
+
+    pub(super) fn parse_text(session: &dyn Session, text: &str, aliases: &Aliases) -> Parsed<Self> {
         let text = cleaned(text)?;
         let mut words = Words::new(text.trim_end().trim_end_matches('?'), 1)?;
         words.takes_any(&["until", "wait until", "run until"]);
         let cast = aliases.cast(session);
         let until = Until::read(&cast, &mut words, false)?;
         until.check(session)?;
-        Ok(Self {
+        Ok(Self::new(until, &cast, aliases))
+    }
+
+    pub(in crate::language) fn new(until: Until, cast: &Cast, aliases: &Aliases) -> Self {
+        Self {
+            terms: Terms::of(cast),
             dependence: until.condition.dependence(&cast.vocabulary),
             until,
             aliases: aliases.clone(),
             caveat: cast.vocabulary.condition_caveat,
-        })
+        }
+    }
+
+    pub(super) const fn condition(&self) -> &Condition {
+        &self.until.condition
+    }
+
+    /// Returns another condition about the same run, which the model checker proves nothing about.
+    pub(super) fn with_condition(&self, condition: Condition) -> Self {
+        let mut other = self.clone();
+        (other.until.condition, other.dependence) = (condition, Dependence::History);
+        other
+    }
+
+    /// Returns the condition as it was understood, in canonical words and with explicit grouping: `n1 is crashed` for
+    /// `n1 is down`. It is meant for people, and need not parse.
+    pub fn reading(&self) -> String {
+        self.terms.reading(self.condition())
+    }
+
+    /// Returns the anomalies and the failed properties that the condition asks for, rather than negates. `None` stands for any.
+    #[doc(hidden)]
+    pub fn named_findings(&self) -> (Vec<Option<AnomalyKind>>, Vec<Option<&'static str>>) {
+        let (mut anomalies, mut properties, mut parts) = (vec![], vec![], vec![(self.condition(), true)]);
+        while let Some((part, is_wanted)) = parts.pop() {
+            match part {
+                Condition::Atom(_) if !is_wanted => {}
+                Condition::Atom(Atom::Anomaly(own)) => anomalies.push(own.kind),
+                Condition::Atom(Atom::Failure { property, .. }) => properties.push(Some(*property)),
+                Condition::Atom(Atom::Event(MarkKind::Violation)) => properties.push(None),
+                Condition::Not(inner) => parts.push((inner, !is_wanted)),
+                Condition::Guarded(own) if own.timing == Timing::Before => {
+                    parts.extend([(&own.parts[1], !is_wanted), (&own.parts[0], is_wanted)]);
+                }
+                _ => parts.extend(part.parts().iter().rev().map(|own| (own, is_wanted))),
+            }
+        }
+        (anomalies, properties)
+    }
+
+    /// Returns whether the condition names something that a node does.
+    pub(in crate::language) fn has_action(&self) -> bool {
+        self.condition()
+            .contains(&|part| matches!(part, Condition::Change(Change { kind: ChangeKind::Does(_), .. })))
     }
 
     /// Returns whether the condition holds at the current step. Events such as `election` count if they came after step `since`.
@@ -76,7 +132,7 @@ impl Predicate {
 
     /// Says what is tested where the condition's words leave that open: the meaning of each named situation, action and order.
     pub fn meanings(&self) -> Vec<String> {
-        self.until.condition.meanings(self.caveat)
+        [self.until.condition.meanings(self.caveat), self.until.remarks.clone()].concat()
     }
 
     /// Returns a label of the condition that the protocol does not declare, and that no node has at the current step.
@@ -104,9 +160,8 @@ impl Predicate {
             }
         }
         for part in self.until.condition.walk() {
-            if let Condition::Change(Change { kind: ChangeKind::Does(Action::Rules(rules)), .. }) = part {
-                literals
-                    .extend(rules.iter().take(1).flat_map(|(_, values)| values).map(|(_, literal)| literal));
+            if let Condition::Change(Change { kind: ChangeKind::Does(action), .. }) = part {
+                literals.extend(action.literals());
             }
         }
         let words =

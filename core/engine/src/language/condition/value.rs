@@ -1,7 +1,6 @@
 //! References to labelled values, such as `promised of a3` or `matchIndex of n2 at n1`. They are checked against the protocol's
 //! declarations when they are parsed.
 
-use super::Condition;
 use super::atom::Atom;
 use super::change::{Change, ChangeKind};
 use super::comparison::{Comparison, MOVES, Operand, RELATION_WORDS, Relation};
@@ -9,10 +8,12 @@ use super::grammar::{Grammar, Parsed};
 use super::literal::Literal;
 use super::stems::stems;
 use super::subject::{Count, Subject};
+use super::{Condition, ConditionErrorKind, nested, own_names};
 use crate::base::id::NodeId;
 use crate::base::renamed_labels::is_released_name;
-use crate::base::suggest::{did_you_mean, folded, suggestion};
+use crate::base::suggest::{folded, nearest};
 use crate::base::value::Phrase;
+use crate::language::ParseError;
 use crate::language::resolve::Resolver;
 use crate::language::selector::Cast;
 use crate::language::words::{Place, Words, is_among, quoted};
@@ -43,6 +44,8 @@ pub(super) struct Label {
     pub(super) text: String,
     /// For a column, the first cell of the row.
     pub(super) row: Option<Literal>,
+    /// The path into a program's field, which `text` includes.
+    keys: Vec<String>,
     /// Its declarations; empty if the protocol declares no values.
     pub(super) specs: Vec<ValueSpec>,
     /// Whether a declaration spells out both the label and the row, so that neither is mistyped.
@@ -86,10 +89,16 @@ fn take_label(
         let (lexicon, typed) =
             (grammar.lexicon?, stems(text.trim_end_matches(" number").trim_end_matches(" length")));
         let is_whole = text.rsplit(' ').next().is_some_and(|last| !stems(last).is_empty());
-        lexicon.labels.iter().find(|(own, _)| is_whole && *own == typed).map(|(_, label)| *label)
+        lexicon
+            .labels
+            .iter()
+            .find(|(own, label)| is_whole && *own == typed && own_names::are_kept(grammar.cast, text, label))
+            .map(|(_, label)| *label)
     };
+    own_names::require_one_field(grammar.cast, words).ok()?;
     words.take_span(LABEL_WORDS_MAX, |text, next| {
-        may_follow(next).then(|| declared(grammar.cast, text).or_else(|| by_stems(text)))?
+        (may_follow(next) && nested::split(grammar.cast, text).is_none())
+            .then(|| declared(grammar.cast, text).or_else(|| by_stems(text)))?
     })
 }
 
@@ -142,8 +151,15 @@ pub(super) fn read_possession(
     subject: Subject,
     words: &mut Words<'_>,
 ) -> Option<Parsed<Condition>> {
-    words.takes_any(&["a", "an", "the"]);
-    let order = Comparison::read_comparative(words);
+    let is_field = grammar.cast.has_field(words.peek())
+        && !grammar.cast.has_field(words.peek_at(1))
+        && !grammar.cast.has_field(words.peek_at(2));
+    let order = if is_field {
+        None
+    } else {
+        words.takes_any(&["a", "an", "the"]);
+        Comparison::read_comparative(words)
+    };
     let (place, label) = (words.place(), take_label(grammar, words, |_| true)?);
     Some(Label::new(grammar.cast, place, label, None).and_then(|label| {
         // `nobody` selects no node, so nothing would ever be true of it.
@@ -165,8 +181,9 @@ pub(super) fn read_possession(
 /// for each node, any row will do.
 pub(super) fn read_without_subject(grammar: Grammar<'_>, words: &mut Words<'_>) -> Option<Parsed<Condition>> {
     let (cast, place, subject) = (grammar.cast, words.place(), Subject::somebody(words));
-    let label =
-        words.attempt(|words| take_label(grammar, words, is_verb).filter(|label| !cast.is_role(label)))?;
+    let label = words.attempt(|words| {
+        take_label(grammar, words, is_verb).filter(|label| !own_names::is_role_too(cast, label))
+    })?;
     let read = |row: Option<String>, words: &mut Words<'_>| {
         read_predicate(
             grammar,
@@ -196,7 +213,7 @@ fn is_verb(word: &str) -> bool {
 fn read_predicate(grammar: Grammar<'_>, value: ValueOf, words: &mut Words<'_>) -> Parsed<Condition> {
     let place = words.place();
     if let Some((_, direction)) = CHANGES.iter().find(|(verbs, _)| grammar.takes_phrase(words, verbs)) {
-        direction.map_or(Ok(()), |_| value.label.require_number(place))?;
+        direction.map_or(Ok(()), |_| value.label.require_order(place))?;
         let kind = ChangeKind::Value { label: value.label, direction: *direction };
         return Ok(Condition::Change(Change::new(value.subject, kind)));
     }
@@ -207,6 +224,7 @@ impl ValueOf {
     /// Parses `LABEL of NODES` or `COLUMN of ROW at NODES`.
     pub(super) fn read(grammar: Grammar<'_>, words: &mut Words<'_>) -> Parsed<Self> {
         let (cast, place) = (grammar.cast, words.place());
+        own_names::require_one_field(cast, words)?;
         let typed = match take_label(grammar, words, is_of) {
             Some(label) => label.into(),
             None => grammar.free_text(words, &["of"])?,
@@ -233,7 +251,8 @@ impl ValueOf {
             return Some(Subject::read(grammar, words).map(|subject| Self { label: own.clone(), subject }));
         }
         let is_value = words.look_ahead(|words| take_label(grammar, words, is_of).is_some())
-            || words.look_ahead(is_same);
+            || words.look_ahead(is_same)
+            || words.is_at(1, &["of"]) && nested::split(cast, words.peek()).is_some();
         if is_value {
             return Some(Self::read(grammar, words));
         }
@@ -255,11 +274,19 @@ impl Label {
             return Ok(Self {
                 text: typed.into(),
                 row: row.map(Literal::new),
+                keys: vec![],
                 specs: vec![],
                 is_known: false,
             });
         }
-        let label = declared(cast, typed).ok_or_else(|| place.error(unknown_label(all, typed)))?;
+        if let Some((field, keys)) = nested::split(cast, typed) {
+            let field = Self::new(cast, place, field, row)?;
+            return match nested::unknown_key(cast, &keys) {
+                Some(why) => Err(place.error(why).of_kind(ConditionErrorKind::NeverTrue)),
+                None => Ok(Self { text: typed.into(), keys, is_known: false, ..field }),
+            };
+        }
+        let label = declared(cast, typed).ok_or_else(|| unknown_label(all, place, typed))?;
         let alike = || all.iter().filter(|spec| means(label, spec.label));
         let row_fit = |spec: &ValueSpec| match (spec.rows, &row) {
             (Some(rows), Some(row)) => fit(rows, row, &cast.members),
@@ -269,33 +296,23 @@ impl Label {
         let specs: Vec<ValueSpec> = alike().filter(|spec| row_fit(spec) != Fit::No).copied().collect();
         if specs.is_empty() {
             let rows: Vec<&str> = alike().filter_map(|spec| spec.rows).collect();
+            let node = cast.name(NodeId(0));
             return Err(place.error(match (&row, &rows[..]) {
-                (_, []) => format!("“{label}” is in no table: write “{label} of NODE”"),
+                (_, []) => format!("“{label}” is in no table: name only the node, as in “{label} of {node}”"),
                 (None, _) => format!(
-                    "“{label}” is a column: write “{label} of ROW at NODE”, where ROW is {}",
+                    "“{label}” is a column: name its row, as in “{label} of … at {node}”. A row is {}",
                     listed(&rows)
                 ),
                 (Some(row), _) => format!("“{label}” has no row {}: a row is {}", quoted(row), listed(&rows)),
             }));
         }
         let is_known = specs.iter().any(|spec| row_fit(spec) == Fit::Exactly);
-        Ok(Self { text: label.into(), row: row.map(Literal::new), specs, is_known })
+        Ok(Self { text: label.into(), row: row.map(Literal::new), keys: vec![], specs, is_known })
     }
 
     /// Returns what the value depends on.
     pub(super) fn reads(&self) -> Reads {
         self.specs.iter().map(|spec| spec.reads).max().unwrap_or(Reads::History)
-    }
-
-    /// Refuses a value that is only ever a word.
-    pub(super) fn require_number(&self, place: Place) -> Parsed<()> {
-        let has_number = |spec: &ValueSpec| {
-            spec.forms.replace("{node}", "").contains(|letter: char| letter == '{' || letter.is_ascii_digit())
-        };
-        if self.specs.is_empty() || self.specs.iter().any(has_number) {
-            return Ok(());
-        }
-        Err(place.error(format!("“{}” is no number: it is {}", self.text, self.forms())))
     }
 
     /// Refuses to compare two values that have no form in common, apart from one word such as “nothing”.
@@ -318,11 +335,6 @@ impl Label {
         )))
     }
 
-    /// Returns whether the value may be a time and nothing else.
-    pub(super) fn can_be_time(&self) -> bool {
-        self.specs.is_empty() || self.specs.iter().any(|spec| fit(spec.forms, "1 s", &[]) != Fit::No)
-    }
-
     /// Describes the forms of the value.
     pub(super) fn forms(&self) -> String {
         listed(&self.specs.iter().map(|spec| spec.forms).collect::<Vec<_>>())
@@ -332,10 +344,11 @@ impl Label {
     pub(super) fn at<'r>(&self, resolver: &'r Resolver<'_>, node: NodeId) -> Option<&'r Phrase> {
         let view = resolver.view(node);
         let exact = self.find(resolver, view, &|label| label.eq_ignore_ascii_case(&self.text));
-        exact.or_else(|| match &self.specs[..] {
+        let whole = exact.or_else(|| match &self.specs[..] {
             [] => self.find(resolver, view, &|label| means(&self.text, label)),
             specs => self.find(resolver, view, &|label| specs.iter().any(|spec| spec.label == label)),
-        })
+        });
+        nested::at(whole?, &self.keys, resolver.roster())
     }
 
     fn find<'v>(
@@ -363,7 +376,7 @@ impl Label {
     }
 }
 
-fn unknown_label(specs: &[ValueSpec], typed: &str) -> String {
+fn unknown_label(specs: &[ValueSpec], place: Place, typed: &str) -> ParseError {
     let mut labels: Vec<&str> = vec![];
     for spec in specs {
         if !labels.contains(&spec.label) {
@@ -371,14 +384,15 @@ fn unknown_label(specs: &[ValueSpec], typed: &str) -> String {
         }
     }
     let last_word = typed.rsplit(' ').next().and_then(|word| labels.iter().find(|label| means(word, label)));
-    let hint =
-        last_word.map_or_else(|| did_you_mean(typed, labels.iter().copied()), |label| suggestion(label));
-    if !hint.is_empty() {
-        return format!("no node has a value {}{hint}", quoted(typed));
-    }
+    let meant = last_word.copied().or_else(|| nearest(typed, labels.iter().copied()));
     let more = if labels.len() > LISTED_MAX { " and others" } else { "" };
     labels.truncate(LISTED_MAX);
-    format!("no node has a value {}: there are {}{more}", quoted(typed), labels.join(", "))
+    let known =
+        if meant.is_some() { String::new() } else { format!(": there are {}{more}", labels.join(", ")) };
+    place
+        .error(format!("no node has a value {}{known}", quoted(typed)))
+        .of_kind(ConditionErrorKind::UnknownName)
+        .suggesting(typed, meant)
 }
 
 /// Describes lists of forms: `a node or “nobody”`.

@@ -1,9 +1,12 @@
 //! Programs, run in the native interpreter. `core/tests/all/every_protocol.rs` has the tests that they share with all protocols.
 
 mod api;
+mod asking;
+mod assumptions;
 mod edits;
 mod figures;
 mod mistakes;
+mod own_names;
 mod requirements;
 mod system_pictures;
 mod systems;

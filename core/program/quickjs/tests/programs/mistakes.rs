@@ -387,3 +387,25 @@ fn a_misspelt_parameter_and_bad_json_have_their_line() {
         1: n1, line 4: timers.tick fails: there is no parameter “typo” under “params”
         1: n1, line 4: timers.tick fails: Expected property name or '}' in JSON at position 1 (line 1 column 2)"#]].assert_eq(&[("", "node.params.typo"), ("", "JSON.parse('{')")].map(first_error).join("\n"));
 }
+
+#[test]
+fn damage_from_pasting_is_named() {
+    let errors = [
+        "```js\nexport default {};\n```",
+        "Here it is:\n```\nexport default { title: `a` };\n```",
+        "export default {\n title: “Mine” };",
+        "export default { title: ‘Mine’ };",
+        "export default { nodes: 4 – 1 };",
+        "export default {\u{200b}};",
+    ]
+    .map(|source| crate::load(source).err().unwrap().to_string());
+    expect![[r#"
+        line 1: ``` is a Markdown fence: keep only the code between the fences
+        line 2: ``` is a Markdown fence: keep only the code between the fences
+        line 2: “ (U+201C) is a typographic sign, as a word processor writes it: use a straight quote (")
+        line 1: ‘ (U+2018) is a typographic sign, as a word processor writes it: use a straight quote (")
+        line 1: – (U+2013) is a typographic sign, as a word processor writes it: use a plain minus sign
+        line 1: there is an invisible character (U+200B): type the line again"#]]
+    .assert_eq(&errors.join("\n"));
+    assert!(crate::load("// ``` “a”\nexport default { title: '“b”' + `– ${/’/.source}…` + `` };").is_ok());
+}

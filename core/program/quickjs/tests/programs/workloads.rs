@@ -195,3 +195,11 @@ fn a_last_write_wins_store_converges() {
         assert_eq!(!failure(&*session).is_empty(), is_stale, "{lines}");
     }
 }
+
+#[test]
+fn a_value_that_is_broadcast_twice_is_read_once() {
+    let lines = "n1 broadcasts 7; n1 broadcasts 7; n1 reads";
+    assert_eq!(failure(&*crate::play(FLOOD, lines)), "");
+    let repeating = edited(FLOOD, "if (node.state.messages.includes(message)) return;", "");
+    assert_eq!(failure(&*crate::play(&repeating, lines)), "valid-replies at 3: n1 returns 7 more than once");
+}

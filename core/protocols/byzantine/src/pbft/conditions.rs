@@ -3,6 +3,7 @@
 use super::ghost::Ghost;
 use super::state::{Node, ReplicaDisk};
 use super::{Pbft, rules};
+use playground_engine::internal::ActionSpec;
 use playground_engine::protocol::{Nodes, Reads, Situation, ValueSpec};
 use playground_engine::view::AnomalyKind;
 
@@ -14,7 +15,7 @@ pub(super) const VALUES: &[ValueSpec] = &[
     ValueSpec::fact("view", "{number}|{number}, active|{number}, waits for its new-view"),
     ValueSpec::fact("primary", "{node}"),
     ValueSpec::fact("last executed", "{number}"),
-    ValueSpec::fact("watermarks", "h = {number}, H = {number}"),
+    ValueSpec::fact("watermarks", "h = {number}, H = {number}").ordered(),
     ValueSpec::fact("other prepare", "{text}"),
     ValueSpec::fact("other commit", "{text}"),
     ValueSpec::fact("requests waiting", "{text}"),
@@ -35,13 +36,35 @@ pub(super) const VALUES: &[ValueSpec] = &[
     ValueSpec::column("state", "{number}", "stable|stable, state missing|collecting"),
     // Clients.
     ValueSpec::fact("outstanding", "{text}"),
-    ValueSpec::fact("believes in", "view {number}, primary {node}"),
+    ValueSpec::fact("believes in", "view {number}, primary {node}").ordered(),
     ValueSpec::fact("last answer", "{text}"),
     ValueSpec::fact("waiting", "{number}"),
     ValueSpec::fact("timestamp", "{number}"),
     ValueSpec::column("replica", "{node}", "{node}"),
     ValueSpec::column("view", "{node}", "{number}"),
     ValueSpec::column("answer", "{node}", "{text}"),
+];
+
+pub(super) const ACTIONS: &[ActionSpec] = &[
+    ActionSpec::Implied { phrase: "proposes number {seq}", rules: &["pre-prepare"] },
+    ActionSpec::Implied { phrase: "commits sequence number {seq}", rules: &["take-committed"] },
+    ActionSpec::Implied { phrase: "accepts the result", rules: &["accept-first"] },
+    ActionSpec::Route { from: "cn", to: "n", kinds: &["Request"] },
+    ActionSpec::Route { from: "n", to: "c", kinds: &["Reply"] },
+    ActionSpec::Route {
+        from: "n",
+        to: "n",
+        kinds: &[
+            "Pre-prepare",
+            "Prepare",
+            "Commit",
+            "Checkpoint",
+            "View-change",
+            "New-view",
+            "Status",
+            "State",
+        ],
+    },
 ];
 
 pub(super) const SITUATIONS: &[Situation<Pbft>] = &[

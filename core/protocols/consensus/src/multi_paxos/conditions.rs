@@ -3,6 +3,7 @@
 use super::ghost::Ghost;
 use super::state::Server;
 use super::{MultiPaxos, rules, server_of};
+use playground_engine::internal::ActionSpec;
 use playground_engine::protocol::{Nodes, Situation, ValueSpec};
 
 /// The forms of a slot in a table. A command that waits for a slot has none.
@@ -34,6 +35,17 @@ pub(super) const VALUES: &[ValueSpec] = &[
     ValueSpec::fact("last answer", "{text}"),
     ValueSpec::fact("waiting", "{number}"),
     ValueSpec::fact("sequenceNum", "{number}"),
+];
+
+pub(super) const ACTIONS: &[ActionSpec] = &[
+    ActionSpec::Advances { phrase: "applies slot {}", rules: &["apply"], stage: "applied" },
+    ActionSpec::Route {
+        from: "n",
+        to: "n",
+        kinds: &["Prepare", "Promise", "Accept", "Accepted", "Refused", "heartbeat", "CatchUp", "Decision"],
+    },
+    ActionSpec::Route { from: "c", to: "n", kinds: &["ClientRequest"] },
+    ActionSpec::Route { from: "n", to: "c", kinds: &["ClientReply", "not the leader"] },
 ];
 
 pub(super) const SITUATIONS: &[Situation<MultiPaxos>] = &[

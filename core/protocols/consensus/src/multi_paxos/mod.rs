@@ -88,6 +88,7 @@ pub use playground_engine::toolkit::registers as machine;
 use message::{Msg, Vote};
 pub use meta::MultiPaxos;
 use playground_engine::id::NodeId;
+use playground_engine::internal::ActionSpec;
 use playground_engine::measure::Disturbances;
 use playground_engine::param::Params;
 use playground_engine::protocol::{
@@ -254,6 +255,7 @@ impl Protocol for MultiPaxos {
     const ROLE_READS: Reads = Reads::OwnNode;
     const STATE_ANOMALIES: &'static [AnomalyKind] = &[AnomalyKind::TwoLeaders];
     const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
+    const ACTIONS: &'static [ActionSpec] = conditions::ACTIONS;
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
     const KEYWORDS: &'static [&'static str] = &[
         "consensus",

@@ -5,6 +5,7 @@ use super::message::{Proposal, Word};
 use super::state::{Learner, Proposer};
 use super::{Paxos, rules};
 use playground_engine::id::NodeId;
+use playground_engine::internal::ActionSpec;
 use playground_engine::protocol::{Nodes, Situation, ValueSpec};
 use playground_engine::toolkit::role_set::RoleSet;
 use playground_engine::trace::Why;
@@ -20,8 +21,9 @@ pub(super) const VALUES: &[ValueSpec] = &[
     // Proposers.
     ValueSpec::fact("ballot", "none|{number}.{node}|{number}"),
     ValueSpec::fact("wants", WORD),
-    ValueSpec::fact("phase", "none|1, awaits promises|2, awaits acceptance|over, its value is chosen"),
-    ValueSpec::fact("promises report", PROPOSAL),
+    ValueSpec::fact("phase", "none|1, awaits promises|2, awaits acceptance|over, its value is chosen")
+        .ordered(),
+    ValueSpec::fact("promises report", PROPOSAL).ordered(),
     ValueSpec::fact("proposes", "apple|banana|cherry|damson|elder|fig|grape|olive"),
     ValueSpec::fact("highest round used", "{number}"),
     ValueSpec::fact("highest round seen", "{number}"),
@@ -29,13 +31,24 @@ pub(super) const VALUES: &[ValueSpec] = &[
     ValueSpec::fact("known chosen value", WORD),
     // Acceptors.
     ValueSpec::fact("promised", "nothing|{number}.{node}|{number}"),
-    ValueSpec::fact("accepted", PROPOSAL),
-    ValueSpec::fact("promised · accepted", "{text}"),
+    ValueSpec::fact("accepted", PROPOSAL).ordered(),
+    ValueSpec::fact("promised · accepted", "{text}").ordered(),
     // Learners.
     ValueSpec::fact("learned", WORD),
     ValueSpec::column("acceptor", "{node}", "{node}"),
     ValueSpec::column("ballot", "{node}", "–|{number}.{node}|{number}"),
     ValueSpec::column("value", "{node}", "–|apple|banana|cherry|damson|elder|fig|grape|olive"),
+];
+
+pub(super) const ACTIONS: &[ActionSpec] = &[
+    ActionSpec::Implied { phrase: "proposes {value}", rules: &["adopt", "adopt-same", "adopt-asked"] },
+    ActionSpec::Implied { phrase: "starts phase 1", rules: &["prepare"] },
+    ActionSpec::Implied { phrase: "learns that {value} is chosen", rules: &["learn-first"] },
+    ActionSpec::Subkind { kind: "promise with a proposal", of: "promise" },
+    ActionSpec::Route { from: "p", to: "a", kinds: &["prepare request", "accept request"] },
+    ActionSpec::Route { from: "a", to: "p", kinds: &["promise", "promise with a proposal", "refusal"] },
+    ActionSpec::Route { from: "a", to: "pl", kinds: &["accepted"] },
+    ActionSpec::Route { from: "l", to: "p", kinds: &["ask"] },
 ];
 
 pub(super) const SITUATIONS: &[Situation<Paxos>] = &[

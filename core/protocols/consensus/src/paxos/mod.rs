@@ -76,6 +76,7 @@ mod view;
 use ghost::Ghost;
 use message::Msg;
 pub use meta::Paxos;
+use playground_engine::internal::ActionSpec;
 use playground_engine::prelude::*;
 use playground_engine::protocol::{Member, Part, Past, Renaming};
 use playground_engine::toolkit::role_set::RoleSet;
@@ -137,8 +138,11 @@ impl Protocol for Paxos {
     const ASSUMPTIONS: &'static [Assumption<Self>] = properties::ASSUMPTIONS;
     const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
     const VALUES: &'static [ValueSpec] = conditions::VALUES;
+    const HAS_LEADER: bool = false;
+    const UNUSED_MARKS: &'static [MarkKind] = &[MarkKind::Elected, MarkKind::Lost];
     const ROLE_READS: Reads = Reads::OwnNode;
     const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
+    const ACTIONS: &'static [ActionSpec] = conditions::ACTIONS;
     const NOUNS: &'static [(&'static str, &'static str)] =
         &[("proposer", "p"), ("acceptor", "a"), ("learner", "l")];
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;

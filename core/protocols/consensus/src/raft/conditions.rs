@@ -4,6 +4,7 @@ use super::ghost::Ghost;
 use super::state::{Role, Server, ServerDisk, ServerSet};
 use super::{Raft, rules, server_of};
 use playground_engine::id::NodeId;
+use playground_engine::internal::ActionSpec;
 use playground_engine::protocol::{Nodes, Reads, Situation, ValueSpec};
 
 pub(super) const VALUES: &[ValueSpec] = &[
@@ -34,7 +35,7 @@ pub(super) const VALUES: &[ValueSpec] = &[
     ValueSpec::fact("learners", "{text}"),
     ValueSpec::fact("C_old", "{text}"),
     ValueSpec::fact("C_new", "{text}"),
-    ValueSpec::fact("from", "entry {number}|the beginning"),
+    ValueSpec::fact("from", "entry {number}|the beginning").ordered(),
     // Snapshots.
     ValueSpec::fact("lastIncludedIndex", "{number}"),
     ValueSpec::fact("lastIncludedTerm", "{number}"),
@@ -46,6 +47,46 @@ pub(super) const VALUES: &[ValueSpec] = &[
     ValueSpec::fact("last answer", "{text}"),
     ValueSpec::fact("waiting", "{number}"),
     ValueSpec::fact("sequenceNum", "{number}"),
+];
+
+pub(super) const ACTIONS: &[ActionSpec] = &[
+    ActionSpec::Implied {
+        phrase: "votes for {me}",
+        rules: &["stand", "stand-unasked", "pre-elected", "pre-elected-joint", "timeout-now"],
+    },
+    ActionSpec::Implied {
+        phrase: "hears from its leader",
+        rules: &["accept", "refuse-short", "refuse-conflict"],
+    },
+    ActionSpec::Implied {
+        phrase: "learns of a new term from {sender}",
+        rules: &["step-down", "stand-down", "stop-asking"],
+    },
+    ActionSpec::Advances {
+        phrase: "commits entry {}",
+        rules: &[
+            "commit",
+            "commit-old",
+            "commit-joint",
+            "commit-old-joint",
+            "learn-commit",
+            "install-retain",
+            "install-discard",
+        ],
+        stage: "committed",
+    },
+    ActionSpec::Advances {
+        phrase: "learns that entry {} is committed",
+        rules: &["learn-commit", "install-retain", "install-discard"],
+        stage: "committed",
+    },
+    ActionSpec::Route {
+        from: "n",
+        to: "n",
+        kinds: &["RequestVote", "vote granted", "vote refused", "AppendEntries", "heartbeat"],
+    },
+    ActionSpec::Route { from: "c", to: "n", kinds: &["ClientRequest"] },
+    ActionSpec::Route { from: "n", to: "c", kinds: &["ClientReply", "not the leader"] },
 ];
 
 pub(super) const SITUATIONS: &[Situation<Raft>] = &[
@@ -222,12 +263,7 @@ pub(super) const SITUATIONS: &[Situation<Raft>] = &[
         |why| why.is(&rules::INSTALL_RETAIN) || why.is(&rules::INSTALL_DISCARD),
     ),
     Situation::rule(
-        &[
-            "a server times out",
-            "an election starts",
-            "a server starts an election",
-            "an election timeout fires",
-        ],
+        &["a server times out", "an election timeout fires"],
         "A server’s election timeout fires, and it asks for votes or pre-votes.",
         |why| why.is(&rules::STAND) || why.is(&rules::STAND_UNASKED) || why.is(&rules::ASK_PRE_VOTES),
     ),
@@ -313,6 +349,16 @@ pub(super) const SITUATIONS: &[Situation<Raft>] = &[
         &["a command is committed", "a command commits"],
         "A leader has applied a client’s command, which may be a read, and replies.",
         |why| why.is(&rules::REPLY_APPLIED),
+    ),
+    Situation::rule(
+        &["a server starts an election", "an election starts"],
+        "A server asks for votes or pre-votes, because its election timeout fires or the leader hands over to it.",
+        |why| {
+            why.is(&rules::STAND)
+                || why.is(&rules::STAND_UNASKED)
+                || why.is(&rules::ASK_PRE_VOTES)
+                || why.is(&rules::TIMEOUT_NOW)
+        },
     ),
 ];
 

@@ -123,6 +123,7 @@ use figure::Cluster;
 use message::{Msg, PreVote};
 pub use meta::{Raft, Reads};
 use playground_engine::id::NodeId;
+use playground_engine::internal::ActionSpec;
 use playground_engine::measure::Disturbances;
 use playground_engine::param::Params;
 use playground_engine::protocol::{
@@ -318,6 +319,7 @@ impl Protocol for Raft {
     // They change the size of the cluster that a question is about.
     const SETTINGS: &'static [&'static str] = &["change", "reconfigure"];
     const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
+    const ACTIONS: &'static [ActionSpec] = conditions::ACTIONS;
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
     const KEYWORDS: &'static [&'static str] = &[
         "consensus",

@@ -3,6 +3,7 @@
 use super::properties::{Ghost, Seen, record_of};
 use super::{COORDINATOR, Disk, Part, Phase, Standing, TwoPhaseCommit, rules};
 use playground_engine::id::NodeId;
+use playground_engine::internal::ActionSpec;
 use playground_engine::protocol::{Cell, Nodes, Situation, ValueSpec};
 
 pub(super) const VALUES: &[ValueSpec] = &[
@@ -14,6 +15,15 @@ pub(super) const VALUES: &[ValueSpec] = &[
     ValueSpec::fact("transaction", "{number}"),
     ValueSpec::fact("state", "none|in doubt|all ready|committed|aborted"),
     ValueSpec::fact("next vote", "yes|no"),
+];
+
+pub(super) const ACTIONS: &[ActionSpec] = &[
+    ActionSpec::Implied { phrase: "aborts", rules: &["finds-aborted"] },
+    ActionSpec::Implied { phrase: "times out", rules: &["commits-without", "in-doubt"] },
+    ActionSpec::Route { from: "t", to: "r", kinds: &["prepare"] },
+    ActionSpec::Route { from: "r", to: "t", kinds: &["yes", "no"] },
+    ActionSpec::Route { from: "tr", to: "r", kinds: &["all ready", "commit", "abort"] },
+    ActionSpec::Route { from: "r", to: "tr", kinds: &["noted", "done", "ask"] },
 ];
 
 pub(super) const SITUATIONS: &[Situation<TwoPhaseCommit>] = &[

@@ -59,6 +59,7 @@ mod view;
 
 use message::Msg;
 pub use meta::TwoPhaseCommit;
+use playground_engine::internal::ActionSpec;
 use playground_engine::prelude::*;
 use playground_engine::protocol::{Member, Past};
 use playground_engine::toolkit::role_set::RoleSet;
@@ -183,8 +184,10 @@ impl Protocol for TwoPhaseCommit {
     const ASSUMPTIONS: &'static [Assumption<Self>] = assumptions::ASSUMPTIONS;
     const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
     const VALUES: &'static [ValueSpec] = conditions::VALUES;
+    const UNUSED_MARKS: &'static [MarkKind] = &[MarkKind::Elected];
     const ROLE_READS: Reads = Reads::OwnNode;
     const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
+    const ACTIONS: &'static [ActionSpec] = conditions::ACTIONS;
     const CONDITION_CAVEAT: Option<&'static str> = Some(
         "The parts of this condition may be about different transactions. “one participant commits and another aborts” \
          is about one.",

@@ -4,6 +4,7 @@ use super::anomalies::Ghost;
 use super::breaker::Phase;
 use super::properties::client;
 use super::{CircuitBreaker, SERVER, rules};
+use playground_engine::internal::ActionSpec;
 use playground_engine::prelude::*;
 use playground_engine::toolkit::busy_server::{self, Busy, BusyServer, Trouble};
 use playground_engine::toolkit::shown::Shown;
@@ -31,6 +32,11 @@ pub(super) const VALUES: &[ValueSpec] = &[
     ValueSpec::fact("attempts per call", "{number}"),
     ValueSpec::fact("retry budget", "{number} % of its answers|none"),
     ValueSpec::fact("calls", "{number}"),
+];
+
+pub(super) const ACTIONS: &[ActionSpec] = &[
+    ActionSpec::Route { from: "c", to: "s", kinds: &["request"] },
+    ActionSpec::Route { from: "s", to: "c", kinds: &["answer", "error", "turned away"] },
 ];
 
 /// The situations that a condition can name.

@@ -49,6 +49,7 @@ use breaker::Limits;
 pub use client::{Call, Client, Retries, StepEffects};
 pub use meta::CircuitBreaker;
 use playground_engine::id::NodeId;
+use playground_engine::internal::ActionSpec;
 use playground_engine::param::Params;
 use playground_engine::protocol::{
     Anomaly, Cast, Ctx, Gauge, Goal, Member, Meta, Nodes, Operation, Past, Property, Protocol, Reads, Role,
@@ -62,7 +63,7 @@ use playground_engine::toolkit::busy_server::{
 use playground_engine::toolkit::shown::Shown;
 use playground_engine::tour::Tour;
 use playground_engine::view::figure::Figure;
-use playground_engine::view::{Annotations, Lens, NodeView, Panel, PhaseTrack, StepSubject};
+use playground_engine::view::{Annotations, Lens, MarkKind, NodeView, Panel, PhaseTrack, StepSubject};
 
 const SERVER: NodeId = NodeId(0);
 
@@ -138,7 +139,10 @@ impl Protocol for CircuitBreaker {
     const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
     const VALUES: &'static [ValueSpec] = conditions::VALUES;
+    const HAS_LEADER: bool = false;
+    const UNUSED_MARKS: &'static [MarkKind] = &[MarkKind::Elected];
     const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
+    const ACTIONS: &'static [ActionSpec] = conditions::ACTIONS;
     const NOUNS: &'static [(&'static str, &'static str)] =
         &[("breaker", "c"), ("circuit breaker", "c"), ("circuit", "c"), ("service", "s"), ("backend", "s")];
     const ROLE_READS: Reads = Reads::OwnNode;

@@ -4,6 +4,7 @@ use super::ghost::Ghost;
 use super::state::{Reading, Round};
 use super::view::RIGHT_US;
 use super::{Algorithm, ClockSync, rules};
+use playground_engine::internal::ActionSpec;
 use playground_engine::prelude::*;
 
 /// All three depend on delays and on clocks that move, and the model checker has neither.
@@ -21,6 +22,8 @@ pub(super) const VALUES: &[ValueSpec] = &[
     ValueSpec::fact("offset θ (half their sum)", "{time}"),
     ValueSpec::fact("delay δ (their difference)", "{time}"),
 ];
+
+pub(super) const ACTIONS: &[ActionSpec] = &[ActionSpec::Route { from: "s", to: "n", kinds: &["adjust"] }];
 
 /// The situations that a condition can name.
 pub(super) const SITUATIONS: &[Situation<ClockSync>] = &[

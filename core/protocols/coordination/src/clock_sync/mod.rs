@@ -65,6 +65,7 @@ use ghost::Ghost;
 use message::Msg;
 pub use meta::{Algorithm, ClockSync, Filter, Manner};
 use playground_engine::id::NodeId;
+use playground_engine::internal::ActionSpec;
 use playground_engine::measure::{Disturbances, Milli, Unit};
 use playground_engine::param::Params;
 use playground_engine::protocol::{
@@ -75,7 +76,7 @@ use playground_engine::scenario::Scenario;
 use playground_engine::time::MS;
 use playground_engine::tour::Tour;
 use playground_engine::view::figure::Figure;
-use playground_engine::view::{Annotations, Lens, NodeView, Panel, StepSubject};
+use playground_engine::view::{Annotations, Lens, MarkKind, NodeView, Panel, StepSubject};
 use state::{Disk, Peer, State, StepEffects, Timer};
 
 const NODE: Role = Role::client("n");
@@ -129,7 +130,9 @@ impl Protocol for ClockSync {
     const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
     const VALUES: &'static [ValueSpec] = conditions::VALUES;
+    const UNUSED_MARKS: &'static [MarkKind] = &[MarkKind::Elected, MarkKind::NewTerm];
     const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
+    const ACTIONS: &'static [ActionSpec] = conditions::ACTIONS;
     const NOUNS: &'static [(&'static str, &'static str)] =
         &[("node", "n"), ("server", "s"), ("time server", "s")];
     const ROLE_READS: Reads = Reads::OwnNode;

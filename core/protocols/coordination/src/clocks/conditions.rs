@@ -3,6 +3,7 @@
 use super::causality::Recorded;
 use super::properties::Ghost;
 use super::{Clocks, rules};
+use playground_engine::internal::ActionSpec;
 use playground_engine::prelude::*;
 
 const POST: &str = "lunch?|yes|no|when?|noon|bye";
@@ -33,6 +34,9 @@ pub(super) const VALUES: &[ValueSpec] = &[
         .reads(Reads::AllNodes),
     ValueSpec::column("because", "{node}", "it knows {number} of {number} events").reads(Reads::AllNodes),
 ];
+
+pub(super) const ACTIONS: &[ActionSpec] =
+    &[ActionSpec::Implied { phrase: "delivers {word}", rules: &["releases"] }];
 
 /// The situations that a condition can name.
 pub(super) const SITUATIONS: &[Situation<Clocks>] = &[

@@ -47,6 +47,7 @@ mod view;
 use message::Msg;
 pub use meta::Clocks;
 use playground_engine::id::NodeId;
+use playground_engine::internal::ActionSpec;
 use playground_engine::param::Params;
 use playground_engine::protocol::{
     Assumption, Cast, Ctx, Member, Meta, Nodes, Operation, Past, Property, Protocol, Reads, Role, Situation,
@@ -55,7 +56,7 @@ use playground_engine::protocol::{
 use playground_engine::scenario::Scenario;
 use playground_engine::tour::Tour;
 use playground_engine::view::figure::Figure;
-use playground_engine::view::{Annotations, Lens, NodeView, Panel, StepSubject};
+use playground_engine::view::{Annotations, Lens, MarkKind, NodeView, Panel, StepSubject};
 use properties::Ghost;
 use state::{Disk, Process};
 
@@ -68,7 +69,10 @@ impl Protocol for Clocks {
     const ASSUMPTIONS: &'static [Assumption<Self>] = properties::ASSUMPTIONS;
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
     const VALUES: &'static [ValueSpec] = conditions::VALUES;
+    const HAS_LEADER: bool = false;
+    const UNUSED_MARKS: &'static [MarkKind] = &[MarkKind::Elected, MarkKind::NewTerm];
     const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
+    const ACTIONS: &'static [ActionSpec] = conditions::ACTIONS;
     const ROLE_READS: Reads = Reads::OwnNode;
     const UNPROVABLE_PROPERTIES: &'static [&'static str] = conditions::UNPROVABLE_PROPERTIES;
     const KEYWORDS: &'static [&'static str] = &[

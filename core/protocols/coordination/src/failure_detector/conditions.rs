@@ -3,6 +3,7 @@
 use super::anomalies::Ghost;
 use super::state::{Detector, Node};
 use super::{FailureDetector, rules};
+use playground_engine::internal::ActionSpec;
 use playground_engine::prelude::*;
 use playground_engine::toolkit::shown::Shown;
 
@@ -26,6 +27,9 @@ pub(super) const VALUES: &[ValueSpec] = &[
     ValueSpec::column("order", KEY, "tea|coffee|milk|juice|water|none"),
     ValueSpec::column("version", KEY, "{number}.{node}|none"),
 ];
+
+pub(super) const ACTIONS: &[ActionSpec] =
+    &[ActionSpec::Implied { phrase: "hears from {node}", rules: &["hears", "reborn"] }];
 
 /// The situations that a condition can name.
 pub(super) const SITUATIONS: &[Situation<FailureDetector>] = &[

@@ -61,6 +61,7 @@ use anomalies::Ghost;
 use message::Msg;
 pub use meta::FailureDetector;
 use playground_engine::id::NodeId;
+use playground_engine::internal::ActionSpec;
 use playground_engine::measure::Disturbances;
 use playground_engine::param::{Choice, Params};
 use playground_engine::protocol::{
@@ -74,7 +75,7 @@ use playground_engine::toolkit::servers::ServerSet;
 use playground_engine::toolkit::shown::Shown;
 use playground_engine::tour::Tour;
 use playground_engine::view::figure::Figure;
-use playground_engine::view::{Annotations, Lens, NodeView, Panel, StepSubject};
+use playground_engine::view::{Annotations, Lens, MarkKind, NodeView, Panel, StepSubject};
 use state::{Disk, Entry, Key, Node, Pair, Peer, Timer, Version, Word};
 
 impl FailureDetector {
@@ -108,7 +109,10 @@ impl Protocol for FailureDetector {
     const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
     const VALUES: &'static [ValueSpec] = conditions::VALUES;
+    const HAS_LEADER: bool = false;
+    const UNUSED_MARKS: &'static [MarkKind] = &[MarkKind::Elected];
     const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
+    const ACTIONS: &'static [ActionSpec] = conditions::ACTIONS;
     const ROLE_READS: Reads = Reads::OwnNode;
     const UNPROVABLE_PROPERTIES: &'static [&'static str] = conditions::UNPROVABLE_PROPERTIES;
     const KEYWORDS: &'static [&'static str] = &[

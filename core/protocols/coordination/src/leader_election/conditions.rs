@@ -3,6 +3,7 @@
 use super::properties::{Ghost, acting, given, leading};
 use super::state::Node;
 use super::{Algorithm, LeaderElection, rules};
+use playground_engine::internal::ActionSpec;
 use playground_engine::prelude::*;
 
 /// A node with a lease counts as leader until its own clock ends the lease.
@@ -26,6 +27,11 @@ pub(super) const VALUES: &[ValueSpec] = &[
     ValueSpec::column("leader", "{node}", "{node}").reads(Reads::History),
     ValueSpec::column("by its own clock", "{node}", "{time} of {time}").reads(Reads::History),
     ValueSpec::column("by the store’s clock", "{node}", "{time} of {time}").reads(Reads::History),
+];
+
+pub(super) const ACTIONS: &[ActionSpec] = &[
+    ActionSpec::Route { from: "n", to: "s", kinds: &["acquire", "renew", "release"] },
+    ActionSpec::Route { from: "s", to: "n", kinds: &["granted", "taken", "free"] },
 ];
 
 /// The situations that a condition can name.

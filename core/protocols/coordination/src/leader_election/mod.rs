@@ -70,6 +70,7 @@ mod view;
 use message::Msg;
 pub use meta::{Algorithm, LeaderElection, Numbers};
 use playground_engine::id::NodeId;
+use playground_engine::internal::ActionSpec;
 use playground_engine::measure::{Disturbances, Milli, Unit};
 use playground_engine::param::Params;
 use playground_engine::parts;
@@ -80,7 +81,7 @@ use playground_engine::protocol::{
 use playground_engine::scenario::Scenario;
 use playground_engine::tour::Tour;
 use playground_engine::view::figure::Figure;
-use playground_engine::view::{Annotations, Lens, NodeView, Panel, StepSubject};
+use playground_engine::view::{Annotations, Lens, MarkKind, NodeView, Panel, StepSubject};
 use properties::Ghost;
 use state::{Node, Store, Timer};
 
@@ -172,7 +173,9 @@ impl Protocol for LeaderElection {
     const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
     const VALUES: &'static [ValueSpec] = conditions::VALUES;
+    const UNUSED_MARKS: &'static [MarkKind] = &[MarkKind::Decided];
     const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
+    const ACTIONS: &'static [ActionSpec] = conditions::ACTIONS;
     const NOUNS: &'static [(&'static str, &'static str)] = &[("node", "n")];
     const ROLE_READS: Reads = Reads::OwnNode;
     const UNPROVABLE_PROPERTIES: &'static [&'static str] = conditions::UNPROVABLE_PROPERTIES;

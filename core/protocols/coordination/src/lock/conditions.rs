@@ -3,6 +3,7 @@
 use super::ghost::{Ghost, holder, leases_of};
 use super::state::{Client, Hold, Item, Service};
 use super::{Lock, rules};
+use playground_engine::internal::ActionSpec;
 use playground_engine::prelude::*;
 
 const LOCK: &str = "x|y";
@@ -16,7 +17,7 @@ pub(super) const UNPROVABLE_PROPERTIES: &[&str] = &["full-lease"];
 /// The labelled values that a node can show.
 pub(super) const VALUES: &[ValueSpec] = &[
     // A client. A service's table shares the columns `lock` and `token`.
-    ValueSpec::fact("lock", "x · token {number}|y · token {number}"),
+    ValueSpec::fact("lock", "x · token {number}|y · token {number}").ordered(),
     ValueSpec::fact("not answered yet", "{text}, token {number}"),
     ValueSpec::fact("requests so far", "{number}"),
     ValueSpec::column("lock", LOCK, LOCK),
@@ -37,6 +38,14 @@ pub(super) const VALUES: &[ValueSpec] = &[
     ValueSpec::column("value", LOCK, "cat|dog|fox|owl|bee|ant|–"),
     ValueSpec::column("written by", LOCK, "{node}|–"),
     ValueSpec::column("highest token", LOCK, "{number}"),
+];
+
+pub(super) const ACTIONS: &[ActionSpec] = &[
+    ActionSpec::Implied { phrase: "gets the lock", rules: &["holds"] },
+    ActionSpec::Route { from: "c", to: "l", kinds: &["lock", "extend", "unlock"] },
+    ActionSpec::Route { from: "l", to: "c", kinds: &["granted", "wait", "refused", "unlocked"] },
+    ActionSpec::Route { from: "c", to: "s", kinds: &["write"] },
+    ActionSpec::Route { from: "s", to: "c", kinds: &["stored", "too late"] },
 ];
 
 /// The situations that a condition can name.

@@ -59,6 +59,7 @@ mod view;
 use ghost::Ghost;
 use message::Msg;
 pub use meta::Lock;
+use playground_engine::internal::ActionSpec;
 use playground_engine::prelude::*;
 use playground_engine::protocol::Past;
 use playground_engine::view::figure::Figure;
@@ -109,7 +110,9 @@ impl Protocol for Lock {
     const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
     const VALUES: &'static [ValueSpec] = conditions::VALUES;
+    const UNUSED_MARKS: &'static [MarkKind] = &[MarkKind::NewTerm];
     const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
+    const ACTIONS: &'static [ActionSpec] = conditions::ACTIONS;
     const NOUNS: &'static [(&'static str, &'static str)] =
         &[("server", "l"), ("lock server", "l"), ("lock service", "l"), ("service", "l"), ("storage", "s")];
     const STATE_ANOMALIES: &'static [AnomalyKind] = conditions::STATE_ANOMALIES;

@@ -4,6 +4,7 @@ use super::ghost::Ghost;
 use super::state::Client;
 use super::view::is_awaited;
 use super::{Retry, SERVER, rules};
+use playground_engine::internal::ActionSpec;
 use playground_engine::prelude::*;
 use playground_engine::toolkit::busy_server::{self, Busy, BusyServer, Cause};
 use playground_engine::toolkit::shown::Shown;
@@ -32,6 +33,11 @@ pub(super) const VALUES: &[ValueSpec] = &[
     ValueSpec::column("order", "{number}", "{number}"),
     ValueSpec::column("attempt", "{number}", "{number} of {number}"),
     ValueSpec::column("does", "{number}", "waits for an answer|asks again after {time}"),
+];
+
+pub(super) const ACTIONS: &[ActionSpec] = &[
+    ActionSpec::Route { from: "c", to: "s", kinds: &["request"] },
+    ActionSpec::Route { from: "s", to: "c", kinds: &["answer", "error", "turned away"] },
 ];
 
 /// The situations that a condition can name.

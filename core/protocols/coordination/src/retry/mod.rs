@@ -56,6 +56,7 @@ mod view;
 use ghost::Ghost;
 pub use meta::Retry;
 use playground_engine::id::NodeId;
+use playground_engine::internal::ActionSpec;
 use playground_engine::param::Params;
 use playground_engine::parts;
 use playground_engine::protocol::{
@@ -70,7 +71,7 @@ use playground_engine::toolkit::keys::Keys;
 use playground_engine::toolkit::shown::Shown;
 use playground_engine::tour::Tour;
 use playground_engine::view::figure::Figure;
-use playground_engine::view::{Annotations, Lens, NodeView, Panel, StepSubject};
+use playground_engine::view::{Annotations, Lens, MarkKind, NodeView, Panel, StepSubject};
 use state::{Client, Server, Timer};
 
 const SERVER: NodeId = NodeId(0);
@@ -163,7 +164,10 @@ impl Protocol for Retry {
     const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
     const VALUES: &'static [ValueSpec] = conditions::VALUES;
+    const HAS_LEADER: bool = false;
+    const UNUSED_MARKS: &'static [MarkKind] = &[MarkKind::Elected];
     const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
+    const ACTIONS: &'static [ActionSpec] = conditions::ACTIONS;
     const NOUNS: &'static [(&'static str, &'static str)] = &[("service", "s"), ("backend", "s")];
     const ROLE_READS: Reads = Reads::OwnNode;
     const SETTINGS: &'static [&'static str] = busy_server::SETTINGS;

@@ -5,6 +5,7 @@ use super::state::Server;
 use super::writes::{Dot, Writes};
 use super::{Part, Partition, Policy, rules};
 use playground_engine::id::NodeId;
+use playground_engine::internal::ActionSpec;
 use playground_engine::protocol::{Nodes, Reads, Situation, ValueSpec};
 
 const DISH: &str = "pizza|sushi|soup|salad|tacos|curry";
@@ -31,6 +32,12 @@ pub(super) const VALUES: &[ValueSpec] = &[
     ValueSpec::column("answer", DISH, "accepted|refused|no answer").reads(Reads::AllNodes),
     ValueSpec::column("outcome", DISH, "kept|in conflict|lost|replaced|nobody can say|never written")
         .reads(Reads::AllNodes),
+];
+
+pub(super) const ACTIONS: &[ActionSpec] = &[
+    ActionSpec::Route { from: "cn", to: "n", kinds: &["put"] },
+    ActionSpec::Route { from: "n", to: "cn", kinds: &["accepted", "refused"] },
+    ActionSpec::Route { from: "nws", to: "nws", kinds: &["heartbeat", "claim", "store", "yes", "no"] },
 ];
 
 pub(super) const SITUATIONS: &[Situation<Partition>] = &[

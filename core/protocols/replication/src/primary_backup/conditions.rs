@@ -3,6 +3,7 @@
 use super::properties::Ghost;
 use super::state::Monitor;
 use super::{Node, PrimaryBackup, rules};
+use playground_engine::internal::ActionSpec;
 use playground_engine::protocol::{Nodes, Situation, ValueSpec};
 
 const NUMBER: &str = "{number}";
@@ -39,6 +40,16 @@ pub(super) const VALUES: &[ValueSpec] = &[
     ValueSpec::fact("last answer", "{text}"),
     ValueSpec::fact("waiting", NUMBER),
     ValueSpec::fact("sequenceNum", NUMBER),
+];
+
+pub(super) const ACTIONS: &[ActionSpec] = &[
+    ActionSpec::Implied { phrase: "starts a view change", rules: &["misses-primary", "tries-again"] },
+    ActionSpec::Implied { phrase: "suspects {primary}", rules: &["misses-primary"] },
+    ActionSpec::Route { from: "c", to: "n", kinds: &["request"] },
+    ActionSpec::Route { from: "n", to: "c", kinds: &["reply"] },
+    ActionSpec::Route { from: "n", to: "n", kinds: &["update", "ack", "copy"] },
+    ActionSpec::Route { from: "n", to: "m", kinds: &["heartbeat", "position", "ready"] },
+    ActionSpec::Route { from: "m", to: "n", kinds: &["inquiry", "lead", "view"] },
 ];
 
 pub(super) const SITUATIONS: &[Situation<PrimaryBackup>] = &[

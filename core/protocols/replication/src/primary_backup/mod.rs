@@ -64,6 +64,7 @@ mod view;
 use message::{Asked, Msg};
 pub use meta::{Mode, PrimaryBackup};
 use playground_engine::id::NodeId;
+use playground_engine::internal::ActionSpec;
 use playground_engine::measure::{Disturbances, Milli, Unit};
 use playground_engine::param::Params;
 use playground_engine::parts;
@@ -208,6 +209,7 @@ impl Protocol for PrimaryBackup {
     const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
     const VALUES: &'static [ValueSpec] = conditions::VALUES;
     const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
+    const ACTIONS: &'static [ActionSpec] = conditions::ACTIONS;
     const NOUNS: &'static [(&'static str, &'static str)] = &[("server", "n"), ("monitor", "m")];
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
     const KEYWORDS: &'static [&'static str] = &[

@@ -4,6 +4,7 @@ use super::ghost::Ghost;
 use super::state::{Client, Round};
 use super::{Part, Quorum, rules};
 use playground_engine::id::NodeId;
+use playground_engine::internal::ActionSpec;
 use playground_engine::protocol::{Nodes, Reads, Situation, ValueSpec};
 use playground_engine::toolkit::registers::Call;
 
@@ -40,6 +41,19 @@ pub(super) const VALUES: &[ValueSpec] = &[
 pub(super) const UNPROVABLE_PROPERTIES: &[&str] = &["linearizable"];
 
 pub(super) const SETTINGS: &[&str] = &["turn"];
+
+pub(super) const ACTIONS: &[ActionSpec] = &[
+    ActionSpec::Implied {
+        phrase: "reads {value}",
+        rules: &["takes-newer", "takes-only", "trusts-first", "says-at-once"],
+    },
+    ActionSpec::Implied { phrase: "reads 0", rules: &["reads-deleted"] },
+    ActionSpec::Implied { phrase: "stores {value}", rules: &["takes-any"] },
+    ActionSpec::Route { from: "c", to: "ns", kinds: &["read", "write", "repair"] },
+    ActionSpec::Route { from: "ns", to: "c", kinds: &["value", "written"] },
+    ActionSpec::Route { from: "s", to: "n", kinds: &["hint"] },
+    ActionSpec::Route { from: "n", to: "s", kinds: &["taken"] },
+];
 
 pub(super) const SITUATIONS: &[Situation<Quorum>] = &[
     Situation::<Quorum>::state(

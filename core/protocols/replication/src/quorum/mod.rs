@@ -64,6 +64,7 @@ use ghost::Ghost;
 use message::Msg;
 pub use meta::{Quorum, Versions};
 use playground_engine::id::NodeId;
+use playground_engine::internal::ActionSpec;
 use playground_engine::measure::{Disturbances, Milli, Unit};
 use playground_engine::param::Params;
 use playground_engine::parts;
@@ -75,7 +76,7 @@ use playground_engine::scenario::Scenario;
 use playground_engine::tour::Tour;
 use playground_engine::value::Say;
 use playground_engine::view::figure::Figure;
-use playground_engine::view::{Annotations, Lens, NodeView, Panel, PhaseTrack, StepSubject};
+use playground_engine::view::{Annotations, Lens, MarkKind, NodeView, Panel, PhaseTrack, StepSubject};
 use state::{Client, Held, Replica, Timer, Version};
 
 const REPLICA: Role = Role::server("n");
@@ -155,8 +156,11 @@ impl Protocol for Quorum {
     const ALGORITHM_ASSUMPTIONS: &'static [&'static str] = &["abd-register"];
     const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
     const VALUES: &'static [ValueSpec] = conditions::VALUES;
+    const HAS_LEADER: bool = false;
+    const UNUSED_MARKS: &'static [MarkKind] = &[MarkKind::Elected, MarkKind::NewTerm];
     const ROLE_READS: Reads = Reads::OwnNode;
     const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
+    const ACTIONS: &'static [ActionSpec] = conditions::ACTIONS;
     const NOUNS: &'static [(&'static str, &'static str)] = &[("replica", "n")];
     const UNPROVABLE_PROPERTIES: &'static [&'static str] = conditions::UNPROVABLE_PROPERTIES;
     const SETTINGS: &'static [&'static str] = conditions::SETTINGS;

@@ -1,0 +1,181 @@
+//! A program's sentences as actions: `n1 confirms n2 as failed`.
+//!
+//! A program has no rules with typed values, but builds each sentence as a text. Typed words are accepted if they begin a clause of
+//! a template in its source. They are then compared with the sentences of each step, whichever code has built those.
+
+use super::lexicon::{PREPOSITIONS, clauses};
+use super::literal::{Literal, Quantity};
+use super::stems::{BE, HAVE, significant_words, stem};
+use crate::language::selector::Cast;
+
+/// The stems that a condition cannot leave out.
+const NEGATIONS: [&str; 5] = ["no", "not", "noth", "never", "nobody"];
+/// Words that continue a condition, and so are never taken for a value.
+const CONNECTIVES: [&str; 9] = ["and", "or", "but", "then", "before", "after", "while", "again", "twice"];
+
+/// A word of a template, a sentence or a condition.
+#[derive(Debug, Clone, PartialEq, Eq)]
+enum Token {
+    /// The stem of a word.
+    Word(String),
+    /// A word with a digit, such as a node's name.
+    Name(String),
+    Number(Quantity),
+    /// A computed part of a template. In a condition, any value.
+    Any,
+}
+
+/// A clause of a template, from its verb to the end.
+pub(super) struct Template(Vec<Token>);
+
+/// The beginning of a clause that a condition waits for.
+#[derive(Debug, Clone)]
+pub(super) struct Sentence {
+    /// The words as they were typed.
+    pub(super) text: String,
+    /// Those that an operation may take as arguments.
+    pub(super) values: Vec<Literal>,
+    typed: Vec<Token>,
+    /// The words of the templates with the same verb. Any other word of a sentence is computed, and may be left out.
+    fixed: Vec<Token>,
+}
+
+impl Template {
+    pub(super) fn new(clause: &str) -> Self {
+        Self(tokens(clause))
+    }
+
+    /// Returns whether the clause can begin with some words. A computed part takes any number of values.
+    fn admits(&self, typed: &[Token], is_value: &dyn Fn(&Token) -> bool) -> bool {
+        let ends = follow(typed, &|start, index, next| {
+            for (at, own) in self.0.iter().enumerate().skip(start) {
+                if *own != Token::Any {
+                    next.extend((*own == typed[index]).then_some(at + 1));
+                    break;
+                }
+                next.extend(is_value(&typed[index]).then_some(at));
+            }
+        });
+        ends.iter().any(|end| !is_negated(typed, &self.0[*end..]))
+    }
+}
+
+impl Sentence {
+    /// Parses what follows the subject, if a template can begin with it.
+    pub(super) fn read(cast: &Cast, templates: &[Template], text: &str) -> Option<Self> {
+        // Tokens would lose these symbols, and the unit of `for 2 s`.
+        let is_plain = !text.contains(['(', ')', '<', '>', '!']) && text.split(' ').all(|word| word != "s");
+        let typed = (is_plain && !templates.is_empty()).then(|| tokens(text))?;
+        // `has suspected n2` asks for the same as `suspects n2`.
+        let is_perfect = typed.first()?.is_among(&[HAVE])
+            && text.split_whitespace().nth(1).is_some_and(|verb| verb.ends_with("ed"));
+        Self::new(cast, templates, text, &typed)
+            .or_else(|| Self::new(cast, templates, text, &typed[1..]).filter(|_| is_perfect))
+    }
+
+    fn new(cast: &Cast, templates: &[Template], text: &str, typed: &[Token]) -> Option<Self> {
+        let (verb, last) = (typed.first()?, typed.last()?);
+        let alike = || templates.iter().filter(|own| own.0.first() == Some(verb));
+        let is_value = |token: &Token| match token {
+            Token::Number(_) | Token::Any => true,
+            Token::Name(name) if cast.node(name).is_some() => true,
+            _ if token.is_among(&CONNECTIVES) => false,
+            _ => {
+                let (words, kinds) = (cast.vocabulary.program.words.iter(), cast.meta.messages.iter());
+                let mut known = words.map(String::as_str).chain(kinds.map(|kind| kind.name));
+                known.any(|word| tokens(word).contains(token))
+            }
+        };
+        let is_unfinished = last.is_among(&[BE, HAVE, "already"]) || last.is_among(&PREPOSITIONS);
+        let is_admitted = |own: &Template| own.0 == typed || !is_unfinished && own.admits(typed, &is_value);
+        alike().any(is_admitted).then(|| Self {
+            text: text.into(),
+            values: significant_words(text).filter(|own| cast.is_value(own)).map(Literal::new).collect(),
+            typed: typed.to_vec(),
+            fixed: alike()
+                .flat_map(|own| &own.0)
+                .filter(|own| matches!(own, Token::Word(_)))
+                .cloned()
+                .collect(),
+        })
+    }
+
+    /// Returns whether a clause of a step's sentence begins with the typed words.
+    pub(super) fn is_in(&self, sentence: &str) -> bool {
+        clauses(sentence).into_iter().any(|clause| self.begins(&tokens(clause)))
+    }
+
+    fn begins(&self, said: &[Token]) -> bool {
+        let is_computed = |token: &Token| !self.fixed.contains(token) && !token.is_among(&NEGATIONS);
+        let ends = follow(&self.typed, &|start, index, next| {
+            let wanted = &self.typed[index];
+            // In `tells g2 attack, g3 retreat`, a value belongs to the one before it. In `keys 3, 7`, each does.
+            let is_attached = index > 0 && is_computed(&self.typed[index - 1]) && is_computed(wanted);
+            for (at, own) in said.iter().enumerate().skip(start) {
+                next.extend((own == wanted || *wanted == Token::Any && is_computed(own)).then_some(at + 1));
+                let is_listed = said.get(at + 1).is_some_and(|other| own.is_like(other))
+                    || at > 0 && own.is_like(&said[at - 1]);
+                if index == 0 || !is_computed(own) || is_attached && !is_listed {
+                    break;
+                }
+            }
+        });
+        ends.iter().any(|end| !is_negated(&self.typed, &said[*end..]))
+    }
+}
+
+impl Token {
+    fn new(word: &str) -> Option<Self> {
+        Some(match Quantity::parse(word) {
+            Some(number) => Self::Number(number),
+            None if word.contains(|letter: char| letter.is_ascii_digit()) => Self::Name(word.into()),
+            None if ["…", "somebody", "someone", "something"].contains(&word) => Self::Any,
+            // `already has update 1` is another step than the one in which a node gets it.
+            None if word == "already" => Self::Word(word.into()),
+            None => Self::Word(stem(&significant_words(word).next()?)),
+        })
+    }
+
+    fn is_among(&self, words: &[&str]) -> bool {
+        matches!(self, Self::Word(own) if words.iter().any(|word| word == own || stem(word) == *own))
+    }
+
+    /// Returns whether both can be items of one list.
+    const fn is_like(&self, other: &Self) -> bool {
+        matches!((self, other), (Self::Name(_), Self::Name(_)) | (Self::Number(_), Self::Number(_)))
+    }
+}
+
+/// Returns whether the rest of a clause reverses the typed words: `learns` is not `learns nothing`.
+fn is_negated(typed: &[Token], rest: &[Token]) -> bool {
+    typed.len() == 1
+        && rest
+            .first()
+            .is_some_and(|next| next.is_among(&NEGATIONS) && (rest.len() > 1 || !next.is_among(&["no"])))
+}
+
+/// Returns the positions in a clause at which the typed words can end. `advance` gets a position and the index of a word, and adds
+/// the positions after that word.
+fn follow(typed: &[Token], advance: &dyn Fn(usize, usize, &mut Vec<usize>)) -> Vec<usize> {
+    (0..typed.len()).fold(vec![0], |starts, index| {
+        let mut next = vec![];
+        for start in starts {
+            advance(start, index, &mut next);
+        }
+        next.sort_unstable();
+        next.dedup();
+        next
+    })
+}
+
+/// Splits a text into words. A number keeps its sign and its fraction.
+fn tokens(text: &str) -> Vec<Token> {
+    let (text, mut all) = (text.to_lowercase().replace('…', " … "), vec![]);
+    for piece in text.split(|letter: char| !letter.is_alphanumeric() && !"-−.…".contains(letter)) {
+        match Quantity::parse(piece.trim_end_matches('.')) {
+            Some(number) => all.push(Token::Number(number)),
+            None => all.extend(piece.split(['-', '−', '.']).filter_map(Token::new)),
+        }
+    }
+    all
+}

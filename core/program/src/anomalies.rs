@@ -1,0 +1,43 @@
+//! The anomalies that a program detects. Unlike properties, they are not part of a run's state or its fingerprint.
+
+use crate::call::query;
+use crate::error::one_line;
+use crate::protocol::Interpreted;
+use crate::reader::Reader;
+use playground_core::protocol::Observation;
+use playground_core::view::AnomalyKind;
+use serde_json::Value as Json;
+
+/// An entry of `anomalies`.
+pub(crate) struct Detected {
+    pub(crate) kind: AnomalyKind,
+    pub(crate) note: &'static str,
+}
+
+impl Detected {
+    pub(crate) fn read(id: &'static str, own: &Reader<'_>) -> Result<Self, String> {
+        own.allow(&["note", "detect"])?;
+        own.require(own.field("detect").is_given(), "a function “detect”")?;
+        let ids = Vec::from_iter(AnomalyKind::ALL.iter().map(|kind| kind.id()));
+        let index = ids.iter().position(|known| *known == id);
+        let index = index.ok_or_else(|| own.needs(&format!("one of the names {}", ids.join(", "))))?;
+        Ok(Self { kind: AnomalyKind::ALL[index], note: own.field("note").prose_or("")? })
+    }
+}
+
+/// Describes the anomaly with an index, if a step shows it. A function that fails is reported in its place, so that it is noticed.
+pub(crate) fn occurrence(step: &Observation<'_, Interpreted>, index: usize) -> Option<String> {
+    let Interpreted { program, roster, .. } = step.protocol;
+    let (definition, clients) = (program.definition, &step.ghost.clients);
+    let calls = definition.workload.map_or_else(|| "[]".into(), |own| clients.to_json(own, roster));
+    let run = format!(r#"{{"calls":{calls},"spans":{}}}"#, clients.spans());
+    let seen = step.ghost.what_properties_see(step.protocol, step.nodes);
+    match query(program, &["anomalies", definition.anomalies[index].kind.id(), "detect"], &seen, &run)
+        .as_deref()
+    {
+        Ok(Json::Null | Json::Bool(false)) => None,
+        Ok(Json::String(witness)) => Some(one_line(witness)),
+        Ok(other) => Some(one_line(&format!("“detect” returns {other}"))),
+        Err(error) => Some(format!("“detect” fails: {error}")),
+    }
+}

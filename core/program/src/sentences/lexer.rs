@@ -1,0 +1,79 @@
+//! Splits JavaScript into tokens, far enough to find its strings and calls. The interpreter has already checked the syntax.
+
+/// Brackets that are nested deeper are read as signs.
+const DEPTH_MAX: usize = 40;
+
+#[derive(PartialEq, Eq)]
+pub(super) enum Token<'s> {
+    /// An identifier, a keyword or a number.
+    Word(&'s str),
+    /// The content of a string.
+    Text(String),
+    /// An opening bracket, and what it encloses. A template literal is the sum of its parts, in parentheses.
+    Group(char, Vec<Self>),
+    Sign(char),
+}
+
+/// Consumes the tokens up to a closing bracket, or at depth 0 all.
+pub(super) fn read<'s>(rest: &mut &'s str, depth: usize) -> Vec<Token<'s>> {
+    let is_in_word = |letter: char| letter.is_alphanumeric() || "_$".contains(letter);
+    let mut tokens = vec![];
+    loop {
+        *rest = rest.trim_start();
+        let start = *rest;
+        let Some(first) = take(rest) else { return tokens };
+        match first {
+            ')' | ']' | '}' if depth > 0 => return tokens,
+            '(' | '[' | '{' if depth < DEPTH_MAX => tokens.push(Token::Group(first, read(rest, depth + 1))),
+            '`' if depth < DEPTH_MAX => tokens.push(read_template(rest, depth + 1)),
+            '"' | '\'' => tokens.push(Token::Text(read_text(rest, first).0)),
+            '/' if rest.starts_with(['/', '*']) => {
+                let end = if rest.starts_with('/') { "\n" } else { "*/" };
+                *rest = rest[1..].split_once(end).map_or("", |(_, after)| after);
+            }
+            // Where no value precedes it, a slash begins a regular expression.
+            '/' if matches!(tokens.last(), None | Some(Token::Sign(_) | Token::Word("return"))) => {
+                read_text(rest, first);
+            }
+            _ if is_in_word(first) => {
+                *rest = rest.trim_start_matches(is_in_word);
+                tokens.push(Token::Word(&start[..start.len() - rest.len()]));
+            }
+            _ => tokens.push(Token::Sign(first)),
+        }
+    }
+}
+
+fn read_template<'s>(rest: &mut &'s str, depth: usize) -> Token<'s> {
+    let mut parts = vec![];
+    loop {
+        let (text, is_closed) = read_text(rest, '`');
+        parts.push(Token::Text(text));
+        if is_closed {
+            return Token::Group('(', parts);
+        }
+        parts.extend([Token::Sign('+'), Token::Group('(', read(rest, depth)), Token::Sign('+')]);
+    }
+}
+
+/// Consumes a text up to its closing quote, or in a template literal up to `${`. Also returns whether it is closed.
+fn read_text(rest: &mut &str, quote: char) -> (String, bool) {
+    let mut text = String::new();
+    while let Some(letter) = take(rest).filter(|own| *own != quote && (*own != '\n' || quote == '`')) {
+        match letter {
+            '$' if quote == '`' && rest.starts_with('{') => {
+                take(rest);
+                return (text, false);
+            }
+            '\\' => text.extend(take(rest).map(|own| if own.is_alphabetic() { ' ' } else { own })),
+            _ => text.push(letter),
+        }
+    }
+    (text, true)
+}
+
+fn take(rest: &mut &str) -> Option<char> {
+    let first = rest.chars().next()?;
+    *rest = &rest[first.len_utf8()..];
+    Some(first)
+}

@@ -1,0 +1,143 @@
+//! Finds in a program's source what conditions can say about it, so that a mistyped one is refused before any run.
+//!
+//! The templates that are found here decide which words are accepted. A run's own sentences decide whether they are true.
+
+mod lexer;
+
+use crate::error::one_line;
+use lexer::Token::{self, Group, Sign, Text, Word};
+use playground_engine::internal::ProgramWords;
+
+/// Stands for a part of a text that is computed.
+const COMPUTED: &str = "…";
+/// The most texts that are kept for one expression.
+const ALTERNATIVES_MAX: usize = 16;
+/// The most sentences of a program, and the most variables that hold parts of them.
+const SENTENCES_MAX: usize = 256;
+
+#[derive(Default)]
+struct Scan<'s> {
+    sentences: Vec<String>,
+    /// The texts of several words that are passed to other functions, returned or assigned.
+    other_texts: Vec<String>,
+    /// The variables so far that hold such a text.
+    variables: Vec<(&'s str, Vec<String>)>,
+    words: Vec<String>,
+    identifiers: Vec<String>,
+}
+
+/// Returns the words of a source, which are leaked.
+pub(crate) fn words_of(mut source: &str) -> ProgramWords {
+    let mut scan = Scan::default();
+    scan.visit(&lexer::read(&mut source, 0), false);
+    // A sentence that is built elsewhere, as by the caller of a helper, can be any text that begins with a verb.
+    if scan.sentences.iter().any(|own| own.starts_with(COMPUTED)) {
+        let has_verb = |text: &String| text.split(' ').next().is_some_and(|first| first.ends_with('s'));
+        scan.sentences.extend(scan.other_texts.into_iter().filter(has_verb));
+    }
+    scan.sentences.truncate(SENTENCES_MAX);
+    let [sentences, words, identifiers] = [scan.sentences, scan.words, scan.identifiers].map(|mut all| {
+        all.sort();
+        all.dedup();
+        &*all.leak()
+    });
+    ProgramWords { sentences, words, identifiers }
+}
+
+impl<'s> Scan<'s> {
+    fn visit(&mut self, tokens: &[Token<'s>], is_in_parentheses: bool) {
+        for (at, token) in tokens.iter().enumerate() {
+            match (&tokens[..at], token) {
+                ([.., Word("why")], Group('(', arguments)) => {
+                    self.sentences.extend(self.texts(expression(arguments)))
+                }
+                ([.., Word(_)], Group('(', arguments)) => {
+                    for argument in arguments.split(|own| *own == Sign(',')) {
+                        self.note(None, argument);
+                    }
+                }
+                ([.., Word("const"), Word(name)], Sign('=')) => self.note(Some(name), &tokens[at + 1..]),
+                ([.., Sign('=')], Sign('>')) | (_, Word("return")) => self.note(None, &tokens[at + 1..]),
+                (_, Sign('=')) if !is_in_parentheses => self.note(None, &tokens[at + 1..]),
+                _ => {}
+            }
+            match token {
+                Group(bracket, inner) => self.visit(inner, *bracket == '('),
+                Word(name) => self.identifiers.push((*name).into()),
+                Text(text) if is_word(text) => self.words.push(text.clone()),
+                _ => {}
+            }
+        }
+    }
+
+    /// Keeps the texts of the next expression, if they may be part of a sentence.
+    fn note(&mut self, variable: Option<&'s str>, tokens: &[Token<'s>]) {
+        let texts = self.texts(expression(tokens));
+        let is_phrase = |text: &String| {
+            text.starts_with(char::is_lowercase) && (text.contains(' ') || text.ends_with('s'))
+        };
+        self.variables.retain(|(name, _)| Some(*name) != variable);
+        if self.other_texts.len() < SENTENCES_MAX && texts.iter().any(is_phrase) {
+            self.other_texts.extend(texts.iter().cloned());
+            self.variables.extend(variable.map(|name| (name, texts)));
+        }
+    }
+
+    /// Returns the texts that an expression can give: those of each branch of `?:`, and of each side of `??` and `||`.
+    fn texts(&self, tokens: &[Token<'_>]) -> Vec<String> {
+        let (mut all, mut start, mut at) = (vec![], 0, 0);
+        // The number of texts before the current branch, which may turn out to be a test.
+        let mut certain = 0;
+        while at <= tokens.len() {
+            match &tokens[at..] {
+                [Sign('?'), Sign('.'), ..] => at += 1,
+                [Sign('?'), Sign('?'), ..] | [Sign('|'), Sign('|'), ..] => {
+                    all.extend(self.sum(&tokens[start..at]));
+                    (start, at) = (at + 2, at + 1);
+                }
+                [Sign('?'), ..] => {
+                    all.truncate(certain);
+                    start = at + 1;
+                }
+                [] | [Sign(':'), ..] => {
+                    all.extend(self.sum(&tokens[start..at]));
+                    (start, certain) = (at + 1, all.len());
+                }
+                _ => {}
+            }
+            at += 1;
+        }
+        all.truncate(ALTERNATIVES_MAX);
+        all
+    }
+
+    fn sum(&self, tokens: &[Token<'_>]) -> Vec<String> {
+        tokens.split(|own| *own == Sign('+')).fold(vec![String::new()], |starts, operand| {
+            let ends = match operand {
+                [Text(text)] => Some(vec![text.clone()]),
+                [Group('(', inner)] => Some(self.texts(inner)),
+                [Word(name)] => {
+                    self.variables.iter().find(|(own, _)| own == name).map(|(_, all)| all.clone())
+                }
+                _ => None,
+            };
+            let ends = ends.unwrap_or_else(|| vec![COMPUTED.into()]);
+            let joined = starts.iter().flat_map(|start| ends.iter().map(move |end| format!("{start}{end}")));
+            joined.take(ALTERNATIVES_MAX).map(|text| one_line(&text.replace("……", COMPUTED))).collect()
+        })
+    }
+}
+
+/// Returns the tokens of the first expression. Without a semicolon, it ends where a word follows a value.
+fn expression<'t, 's>(tokens: &'t [Token<'s>]) -> &'t [Token<'s>] {
+    const TOKENS_MAX: usize = 100;
+    let is_end =
+        |pair: &[Token<'_>]| matches!(pair, [_, Sign(',' | ';')] | [Word(_) | Text(_) | Group(..), Word(_)]);
+    let tokens = &tokens[..tokens.len().min(TOKENS_MAX)];
+    tokens.windows(2).position(is_end).map_or(tokens, |last| &tokens[..=last])
+}
+
+fn is_word(text: &str) -> bool {
+    text.starts_with(char::is_alphabetic)
+        && text.chars().all(|own| own.is_alphanumeric() || "-_".contains(own))
+}
