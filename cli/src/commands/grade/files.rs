@@ -27,8 +27,9 @@ pub(super) fn read_source(path: &Path, input: &mut dyn Read) -> Result<Source> {
                 .replace(MAIN_SEPARATOR, "/");
             let bytes = read(entry.path(), input, FILE_BYTES_MAX)?;
             total += bytes.len();
+            check_folder_size(files.len() + 1, total)
+                .map_err(|why| error!("“{folder}” {why}: the limit is reached at “{name}”"))?;
             files.push(File { name, bytes });
-            check_folder_size(files.len(), total).map_err(|why| error!("“{folder}” {why}"))?;
         }
     }
     Ok(Source::Folder(folder, files))

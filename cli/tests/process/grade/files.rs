@@ -121,3 +121,17 @@ fn a_file_counts_only_for_its_owner() {
         assert_eq!(totals(&graded(&folder, "a.zip")), wanted);
     }
 }
+
+#[test]
+fn a_workbooks_errors_and_uncomputed_formulas_give_no_mark() {
+    let folder = folder_with("grade-workbook-errors", PLAIN);
+    let sheet = r#"<sheetData>
+        <row><c t="str"><v>Name</v></c><c t="str"><v>Link</v></c></row>
+        <row><c t="str"><v>A</v></c><c t="str"><v>$1</v></c></row>
+        <row><c t="str"><v>B</v></c><c t="e"><f>Z3</f><v>#REF!</v></c></row>
+        <row><c t="str"><v>C</v></c><c><f>Z4</f><v></v></c></row>
+        <row><c t="str"><v>D</v></c><c t="str"><f>Z5</f><v></v></c></row>
+        </sheetData>"#;
+    folder.write("a.xlsx", workbook(sheet, "<sst></sst>"));
+    assert_eq!(totals(&graded(&folder, "a.xlsx")), "A: 1, B: null, C: null, D: 0");
+}

@@ -8,7 +8,7 @@ const GRADEBOOK: &str = "Student,ID,SIS User ID,SIS Login ID,Section,Essay (4)\n
 #[test]
 fn a_worksheet_is_read_and_answered_in_its_own_language() {
     let folder = folder_with("grade-worksheet", PLAIN);
-    let worksheet = "标识符;全名;状态;成绩;最高分;可更改;修改（作业）;在线文本;修改（成绩）;评语\n\
+    let worksheet = "标识符; 全名;状态; 成绩 ;最高分;可更改;修改（作业）;在线文本;修改（成绩）;评语\n\
         参与者7;甲;已提交;;10,00;是;2026年05月1日 星期五 09:00;$2;-;\n\
         参与者8;乙;未提交;4,00;10,00;是;-;;2026年05月2日 星期六 09:00;$1\n";
     folder.write("a.csv", with_links(worksheet));
@@ -100,4 +100,22 @@ fn a_worksheet_without_online_text_is_refused() {
         WORKSHEET_HEADER.replace("Online text,", "") + "Participant 7,A,,New,,3.00,Yes,-,-,\n",
     );
     assert!(folder.refusal("grade a.md w.csv").contains("Download all submissions"));
+}
+
+#[test]
+fn a_gradebook_is_read_after_a_spreadsheet_has_changed_its_numbers_and_columns() {
+    let folder = folder_with("grade-edited-gradebook", PLAIN);
+    folder.write("a.zip", zipped(&[("b_7002_text.html", with_links("$1"))]));
+    for (shift, id) in ["7002.0", "7002,00", "7,002", "'7002", "7 002"].into_iter().enumerate() {
+        let mut rows = [
+            ["Student", "ID", "SIS User ID", "Section", "Essay (4)"],
+            ["  Points Possible", "", "", "", "9"],
+            ["B", id, "1002", "S", "7"],
+        ];
+        rows.iter_mut().for_each(|row| row.rotate_left(shift));
+        folder.write("g.csv", rows.map(|row| row.join(";")).join("\n"));
+        let (_, csv, notes) = folder.run("grade a.md a.zip --roster g.csv --marks canvas");
+        assert_eq!(csv, "Student,ID,Section,Week 1\r\nPoints Possible,,,3\r\nB,7002,,1\r\n", "{id}");
+        assert!(notes.contains("1 of the 1 students"), "{notes}");
+    }
 }

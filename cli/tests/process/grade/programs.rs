@@ -250,3 +250,16 @@ fn tasks_and_a_lab_are_graded_separately() {
         ]
     "#]].assert_debug_eq(&lines.map(|line| folder.refusal(&format!("grade {line}"))));
 }
+
+#[test]
+fn no_output_has_the_control_characters_of_a_file_name_or_an_error() {
+    let folder = folder_with("programs-controls", &lesson());
+    let controls = ['\u{1b}', '\u{7}', '\u{9b}', '\u{202e}'];
+    let text = String::from_iter(controls);
+    folder
+        .write("a.zip", zipped(&[(format!("a{text}.js"), format!("throw Error('{text}');{}", solution()))]));
+    for format in ["--csv", "--marks totals", "--summary", "--json"] {
+        let (status, out, notes) = folder.run(&format!("grade a.md a.zip {format}"));
+        assert!(status == 0 && !out.contains(controls) && !notes.contains(controls), "{out:?} {notes:?}");
+    }
+}

@@ -4,8 +4,12 @@
 
 use super::input::{Choice, Column, Purpose, Refusal, column_name, find_column, listed};
 use super::list::{AnswerList, Submission, by_student};
+use super::missing::is_missing_id;
 use crate::lesson::StudentId;
 use std::collections::{BTreeMap, HashMap};
+
+/// An id with this many digits is taken for a student number.
+const NUMBER_DIGITS_MIN: usize = 3;
 
 /// Returns the id of each submission, or why it has none, and notes the column in the list.
 pub(super) fn assign(
@@ -42,18 +46,47 @@ pub(super) fn assign(
     list.choices.push(choice);
     list.notes.push(format!("The ids for the variants are in {name}."));
     note_shared_ids(list, column);
-    Ok(list
-        .submissions
-        .iter()
-        .map(|own| id_in(own, column).ok_or_else(|| format!("there is no id in {name}")))
-        .collect())
+    let has_numbers = has_numbers(list, column);
+    let id = |own| certain_id(own, column, has_numbers).ok_or_else(|| format!("there is no id in {name}"));
+    Ok(list.submissions.iter().map(id).collect())
+}
+
+/// Returns whether at least half of the ids, in a column and in the links, are student numbers.
+fn has_numbers(list: &AnswerList, column: usize) -> bool {
+    let (mut numbers, mut all) = (0, 0);
+    for id in list.submissions.iter().flat_map(|own| [id_in(own, column), claim(own).cloned()]).flatten() {
+        numbers += usize::from(id.as_str().matches(char::is_numeric).count() >= NUMBER_DIGITS_MIN);
+        all += 1;
+    }
+    2 * numbers >= all
+}
+
+/// Returns a submission's id, unless its cell may hold something else. The wrong variant would cost the student all points.
+fn certain_id(submission: &Submission, column: usize, has_numbers: bool) -> Option<StudentId> {
+    let (cell, claimed) = (submission.fields.get(column)?, claim(submission));
+    let is_claimed = |text: &str| claimed.is_some() && StudentId::parse(text).ok().as_ref() == claimed;
+    let Some(id) = in_cell(cell) else {
+        // Among user names, `nan` can be one.
+        return claimed
+            .filter(|_| !has_numbers && cell.chars().all(char::is_alphanumeric) && is_claimed(cell))
+            .cloned();
+    };
+    // Among numbers, a word in any language is a remark, and `1.001` may be a formatted 1001.
+    let is_doubtful =
+        has_numbers && (!cell.contains(char::is_numeric) || is_claimed(&cell.replace(['.', '\'', '’'], "")));
+    (claimed == Some(&id) || !is_doubtful).then_some(id)
+}
+
+/// Returns the id that a submission's links name.
+fn claim(submission: &Submission) -> Option<&StudentId> {
+    submission.links.iter().find_map(|link| link.student.as_ref())
 }
 
 /// Returns the number of different ids in the links, and how many of them each column confirms.
 fn count_agreement(list: &AnswerList) -> (usize, Vec<usize>) {
     let mut claims = HashMap::<&StudentId, Vec<&Submission>>::new();
     for own in &list.submissions {
-        if let Some(id) = own.links.iter().find_map(|link| link.student.as_ref()) {
+        if let Some(id) = claim(own) {
             claims.entry(id).or_default().push(own);
         }
     }
@@ -72,12 +105,14 @@ fn id_in(submission: &Submission, column: usize) -> Option<StudentId> {
 
 /// Reads an id as spreadsheets write it: also as `'1001`, `="1001"`, `1,001` or `1001.0`.
 pub(super) fn in_cell(cell: &str) -> Option<StudentId> {
-    let cell = cell.trim_start_matches(['\'', '=']).trim_matches('"');
+    let cell =
+        Some(cell).filter(|cell| !is_missing_id(cell))?.trim_start_matches(['\'', '=']).trim_matches('"');
     // A long number that was shortened to `2.02412E+11` is nobody's id.
     let is_rounded = cell.to_lowercase().contains("e+") && cell.replace(',', ".").parse::<f64>().is_ok();
-    let number = cell.trim_end_matches(".0").trim_end_matches(",0").replace(',', "");
+    let whole = [".0", ",0", ".00", ",00"].iter().find_map(|zeros| cell.strip_suffix(zeros));
+    let number = whole.unwrap_or(cell).replace(',', "");
     let id = if number.bytes().all(|byte| byte.is_ascii_digit()) { &number } else { cell };
-    StudentId::parse(id).ok().filter(|_| !is_rounded && cell != "anonymous")
+    StudentId::parse(id).ok().filter(|_| !is_rounded && !is_missing_id(&number))
 }
 
 /// Notes the students who have the same id as another, which a form allows if they type it in.

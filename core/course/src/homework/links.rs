@@ -14,6 +14,8 @@ use playground_core::registry::Entry;
 pub(super) const VERSION: &str = "v1.";
 /// The greatest number of lines over which a link is joined.
 pub(super) const PIECES_MAX: usize = 64;
+/// The number of places in a cell at which a link is tried. Each can take hundreds of repairs.
+const STARTS_MAX: usize = 10 * ROW_LINKS_MAX;
 /// Without a `#` before it, anything shorter after [`VERSION`] is taken for a version number.
 const BARE_CHARS_MIN: usize = 8;
 /// The longest word that is removed from the end of a link. Moodle's worksheet joins the next line to it, and RTF has `\par`.
@@ -67,7 +69,7 @@ pub(super) fn find(entries: &[Entry], cell: &str) -> Vec<Link> {
     let count = declared_count(&text);
     let text = if count.is_some() { with_whole_versions(&text) } else { text };
     let (mut previous, mut student) = (0, None);
-    let runs = text.match_indices(VERSION).filter_map(|(at, _)| {
+    let runs = text.match_indices(VERSION).take(STARTS_MAX).filter_map(|(at, _)| {
         let before = &text[std::mem::replace(&mut previous, at)..at];
         let listed_task = count.and_then(|_| before.strip_suffix('/')?.rsplit('/').next());
         // The later runs of a link for all tasks share the address of the first.

@@ -2,6 +2,7 @@
 
 use super::input::{Choice, File};
 use super::links::Link;
+use super::missing::is_missing;
 use serde::{Deserialize, Serialize};
 use std::collections::HashMap;
 
@@ -56,6 +57,8 @@ pub(super) struct Submission {
     pub(super) record: Vec<String>,
     /// The different links.
     pub(super) links: Vec<Link>,
+    /// The size of the files that have been searched for links, in bytes.
+    pub(super) searched_bytes: usize,
     /// The files, if programs are graded.
     pub(super) files: Vec<File>,
     /// The problem to report if there is no link.
@@ -103,6 +106,9 @@ pub(super) fn by_student(submissions: &[Submission]) -> Vec<Vec<usize>> {
         let key = match account {
             Some((platform, id)) => format!("{} {id}", platform.name()),
             None if student.label().is_empty() => index.to_string(),
+            None if aliases.iter().all(String::is_empty) && student.name.split(' ').all(is_missing) => {
+                index.to_string()
+            }
             // Names are not unique, so any other difference makes two students.
             None if aliases.iter().all(String::is_empty) => {
                 format!("{}\n{}", student.name, fields.join("\n"))

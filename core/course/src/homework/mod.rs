@@ -36,6 +36,7 @@ mod input;
 mod links;
 mod list;
 mod marks;
+mod missing;
 mod output;
 mod plan;
 mod read;

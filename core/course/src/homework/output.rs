@@ -1,5 +1,6 @@
 //! Writes results as CSV for a spreadsheet.
 
+use super::read::is_directional;
 use super::results::{Answer, Results};
 use csv::{Terminator, WriterBuilder};
 
@@ -65,7 +66,7 @@ impl Results {
     }
 }
 
-/// Returns rows of one width as CSV in which no cell is a formula.
+/// Returns rows of one width as CSV in which no cell is a formula or has a control character.
 pub(super) fn write_csv(rows: Vec<Vec<String>>, delimiter: u8) -> String {
     let mut writer =
         WriterBuilder::new().delimiter(delimiter).terminator(Terminator::CRLF).from_writer(vec![]);
@@ -82,10 +83,11 @@ pub(super) fn or_empty(value: Option<impl ToString>) -> String {
 }
 
 /// Puts an apostrophe before whatever could begin a formula: at the start of the cell, and after a comma or a semicolon, where
-/// a spreadsheet that expects the other delimiter starts a new cell.
+/// a spreadsheet that expects the other delimiter starts a new cell. A control character becomes a space.
 fn as_text(cell: &str) -> String {
     let (mut text, mut is_at_start) = (String::with_capacity(cell.len()), true);
-    for letter in cell.chars() {
+    for letter in cell.chars().filter(|letter| !is_directional(*letter)) {
+        let letter = if letter.is_control() { ' ' } else { letter };
         if is_at_start && FORMULA_STARTS.contains(letter) {
             text.push('\'');
         }

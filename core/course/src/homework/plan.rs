@@ -5,13 +5,19 @@ use super::links::Link;
 use super::list::AnswerList;
 use super::results::Results;
 use super::{ids, read, verdicts};
-use crate::lesson::{Diagnostic, Grade, Grader, Lesson, StudentId, Task, check_for};
+use crate::lesson::{Diagnostic, Grade, Grader, Lesson, StudentId, TASK_STEPS_MAX, Task, check_for};
 use playground_core::recipe::Recipe;
 use playground_core::registry::{Entry, find_among};
 use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
 use std::collections::HashMap;
 use std::sync::OnceLock;
+use std::sync::atomic::{AtomicBool, Ordering::Relaxed};
+
+/// The steps that are replayed of one submission's links, for each task of the lesson.
+const SUBMISSION_STEPS_MAX: u64 = 5 * TASK_STEPS_MAX;
+/// A submission with more steps is replayed after the others, so that it does not use up their time.
+const USUAL_STEPS_MAX: u64 = TASK_STEPS_MAX / 4;
 
 /// What the answers are graded against.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -22,8 +28,8 @@ pub struct Assignment {
     pub tasks: Vec<Task>,
     /// Its text, from which each student's variant is built.
     pub markdown: String,
-    /// See [`Lesson::unplayed`].
-    pub unplayed: Option<Diagnostic>,
+    /// The warnings that bear on marks: [`Lesson::unplayed`] and [`Lesson::vacuous_goals`].
+    pub warnings: Vec<Diagnostic>,
     /// The id of the only task to grade.
     pub selected: Option<String>,
 }
@@ -35,7 +41,7 @@ impl Assignment {
             title: lesson.title.clone(),
             tasks: lesson.tasks().cloned().collect(),
             markdown: markdown.into(),
-            unplayed: lesson.unplayed.clone(),
+            warnings: lesson.unplayed.iter().chain(&lesson.vacuous_goals).cloned().collect(),
             selected: None,
         }
     }
@@ -53,13 +59,15 @@ pub struct Plan {
     pub(super) work: Vec<Result<Work, String>>,
     pub(super) variants: Vec<Variant>,
     pub(super) replays: Vec<Replay>,
+    /// The indices of the replays, in the order of their jobs.
+    order: Vec<usize>,
 }
 
 /// The jobs of one submission, as indices.
 pub(super) struct Work {
     /// `None` if no graded task varies.
     pub(super) variant: Option<usize>,
-    /// The replay of each link. Only a run has one.
+    /// The replay of each link. Only a run within [`SUBMISSION_STEPS_MAX`] has one.
     pub(super) replays: Vec<Option<usize>>,
 }
 
@@ -73,6 +81,7 @@ pub(super) struct Replay {
     variant: Option<usize>,
     run: Recipe,
     named_task: Option<usize>,
+    pub(super) has_begun: AtomicBool,
     pub(super) outcome: OnceLock<Outcome>,
 }
 
@@ -103,9 +112,17 @@ impl Plan {
             find_among(entries, &task.start.protocol).map_err(|error| error.to_string())?;
         }
         let mut list = read::read(entries, input)?;
-        list.notes.extend(assignment.unplayed.iter().map(|why| format!("In the lesson's {why}.")));
-        let mut plan =
-            Self { entries, assignment, only_task, list, work: vec![], variants: vec![], replays: vec![] };
+        list.notes.extend(assignment.warnings.iter().map(|why| format!("In the lesson's {why}.")));
+        let mut plan = Self {
+            entries,
+            assignment,
+            only_task,
+            list,
+            work: vec![],
+            variants: vec![],
+            replays: vec![],
+            order: vec![],
+        };
         let ids = if plan.graded_tasks().any(|(_, task)| task.is_varied) {
             ids::assign(&mut plan.list, input.id_column.as_deref())?
                 .into_iter()
@@ -123,7 +140,9 @@ impl Plan {
 
     fn add_jobs(&mut self, ids: Vec<Result<Option<StudentId>, String>>) {
         let (mut variants, mut replays) = (HashMap::new(), HashMap::new());
+        let (steps_max, mut postponed) = (SUBMISSION_STEPS_MAX * self.assignment.tasks.len() as u64, vec![]);
         for (submission, id) in self.list.submissions.iter().zip(ids) {
+            let (first, mut steps) = (self.replays.len(), 0);
             let work = id.map(|id| {
                 let variant = id.map(|student| {
                     *variants.entry(student.clone()).or_insert_with(|| {
@@ -133,11 +152,13 @@ impl Plan {
                 });
                 let own = submission.links.iter().map(|link| {
                     let (run, named_task) = (link.run()?, named_task(&self.assignment.tasks, link));
+                    steps = Some(steps + run.length.min(TASK_STEPS_MAX)).filter(|sum| *sum <= steps_max)?;
                     Some(*replays.entry((variant, run, named_task)).or_insert_with(|| {
                         self.replays.push(Replay {
                             variant,
                             run: run.clone(),
                             named_task,
+                            has_begun: false.into(),
                             outcome: OnceLock::new(),
                         });
                         self.replays.len() - 1
@@ -146,7 +167,10 @@ impl Plan {
                 Work { variant, replays: own.collect() }
             });
             self.work.push(work);
+            let queue = if steps > USUAL_STEPS_MAX { &mut postponed } else { &mut self.order };
+            queue.extend(first..self.replays.len());
         }
+        self.order.append(&mut postponed);
     }
 
     /// Returns the tasks that are graded, with their indices.
@@ -168,13 +192,14 @@ impl Plan {
     /// # Panics
     /// If `index` is not below [`Plan::job_count`].
     pub fn run_job(&self, index: usize, replayer: &mut Replayer) {
-        let replay = index.checked_sub(self.variants.len()).map(|index| &self.replays[index]);
+        let replay = index.checked_sub(self.variants.len()).map(|index| &self.replays[self.order[index]]);
         let variant = replay.map_or(Some(index), |replay| replay.variant);
         let tasks = variant.map_or(Ok(&self.assignment.tasks), |index| {
             let Variant { student, tasks } = &self.variants[index];
             tasks.get_or_init(|| self.build_variant(student)).as_ref()
         });
         let (Some(replay), Ok(tasks)) = (replay, tasks) else { return };
+        replay.has_begun.store(true, Relaxed);
         if replayer.graders.is_empty() || replayer.variant != variant {
             let graders = tasks
                 .iter()

@@ -10,6 +10,7 @@ use crate::lesson::{GoalStatus, Grade, Problem, StudentId, Task};
 use playground_core::action::Command;
 use playground_core::recipe::Recipe;
 use std::collections::HashMap;
+use std::sync::atomic::Ordering::Relaxed;
 
 /// How good a candidate for a student's answer a link is, from worst to best.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -27,6 +28,8 @@ enum Rank {
 /// A link with the task that it is taken to answer.
 struct Attempt<'a> {
     link: &'a Link,
+    /// The index of its replay.
+    replay: Option<usize>,
     task: Option<usize>,
     other_task: Option<usize>,
     grade: Option<&'a Grade>,
@@ -143,6 +146,7 @@ impl<'a> Row<'a> {
             let options = outcome.into_iter().flat_map(|outcome| {
                 outcome.grades.iter().map(|(task, grade)| Attempt {
                     link,
+                    replay: *replay,
                     task: Some(*task),
                     other_task: outcome.other_task,
                     grade: Some(grade),
@@ -161,6 +165,7 @@ impl<'a> Row<'a> {
                 let task = plan.only_task.or(named);
                 Attempt {
                     link,
+                    replay: *replay,
                     task,
                     other_task: named.filter(|_| named != task),
                     grade: None,
@@ -224,7 +229,14 @@ impl<'a> Row<'a> {
                     .push(format!("#{address} is a scenario's address, not the student's own run"));
             }
             (Target::Damaged { error, .. }, _) => answer.problems.push(error.clone()),
-            (Target::Run(_), None) => answer.verdict = Verdict::NotGraded,
+            (Target::Run(_), None) => {
+                answer.verdict = Verdict::NotGraded;
+                match attempt.replay.map(|index| self.plan.replays[index].has_begun.load(Relaxed)) {
+                    None => answer.problems.push("the row's links are too long to replay them all".into()),
+                    Some(true) => answer.problems.push("the replay was abandoned before its end".into()),
+                    Some(false) => {}
+                }
+            }
             (Target::Run(run), Some((task, grade))) => {
                 record(&mut answer, grade, run, &self.tasks[task].start)
             }

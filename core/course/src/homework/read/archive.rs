@@ -30,8 +30,9 @@ impl<'a> Archive<'a> {
             let name = str::from_utf8(entry.name_raw()).map(Into::into).or_else(|_| entry.name());
             let (name, mut bytes) = (name.map_err(unreadable)?.replace('\\', "/"), vec![]);
             total += entry.take(file_bytes_max as u64 + 1).read_to_end(&mut bytes).map_err(unreadable)?;
+            check_folder_size(files.len() + 1, total)
+                .map_err(|why| format!("{why}: the limit is reached at “{}”", label(&name)))?;
             files.push(File { name, bytes });
-            check_folder_size(files.len(), total)?;
         }
         Ok(files)
     }

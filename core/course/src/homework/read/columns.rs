@@ -5,6 +5,7 @@ use super::platforms::Layout;
 use super::shapes::{Shape, cells};
 use crate::homework::links::{VERSION, text_before_link};
 use crate::homework::list::Student;
+use crate::homework::missing::{is_error, is_missing, is_missing_id};
 use csv::StringRecord;
 use std::collections::HashSet;
 
@@ -116,8 +117,16 @@ impl Columns {
         let first = |wanted: &[Role]| {
             let cells =
                 row.iter().zip(&self.0).filter(|(_, role)| role.is_some_and(|role| wanted.contains(&role)));
+            let is_no_value = match wanted {
+                [role] if NAMES.contains(role) => is_error,
+                // Responses may be numbered from 0.
+                _ if wanted.contains(&Role::OtherId) => is_missing,
+                _ => is_missing_id,
+            };
             // Microsoft Forms writes “anonymous” where it recorded nobody.
-            cells.map(|(cell, _)| label(cell)).find(|text| !text.is_empty() && text != "anonymous")
+            cells
+                .map(|(cell, _)| label(cell))
+                .find(|text| !text.is_empty() && text != "anonymous" && !is_no_value(text))
         };
         let parts: Vec<_> =
             [Role::FirstName, Role::Surname].into_iter().filter_map(|role| first(&[role])).collect();
@@ -140,7 +149,7 @@ fn distinct_count(rows: &[&StringRecord], column: usize) -> usize {
 /// Takes the first two cells before the link for the name, apart from times, addresses and numbers.
 fn unlabelled_student(row: &StringRecord) -> Student {
     let (mut student, mut names) = (Student::default(), vec![]);
-    for cell in row {
+    for cell in row.iter().filter(|cell| !is_error(cell)) {
         let before = text_before_link(cell);
         // Text around a link is a name only if nothing else is.
         if before.len() < cell.len() && !names.is_empty() {
@@ -167,7 +176,11 @@ pub(in crate::homework) fn label(cell: &str) -> String {
         .split(|letter: char| letter.is_whitespace() || letter.is_control())
         .filter(|word| !word.is_empty());
     let letters = words.flat_map(|word| word.chars().chain([' ']));
-    let letters =
-        letters.filter(|letter| !matches!(letter, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}'));
+    let letters = letters.filter(|letter| !is_directional(*letter));
     letters.take(LABEL_CHARS_MAX).collect::<String>().trim().into()
+}
+
+/// Returns whether a character changes the direction of the text after it.
+pub(in crate::homework) fn is_directional(letter: char) -> bool {
+    matches!(letter, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
 }

@@ -11,6 +11,8 @@ use crate::text::decode_export;
 use playground_core::registry::Entry;
 use std::collections::HashMap;
 
+/// Maximum size of one student's files that are searched for links, in bytes.
+const SEARCHED_BYTES_MAX: usize = 2 * FILE_BYTES_MAX;
 /// What operating systems leave in folders and archives, besides names that begin with a dot.
 const SYSTEM_FILES: [&str; 3] = ["__MACOSX", "Thumbs.db", "desktop.ini"];
 
@@ -84,12 +86,15 @@ fn shared_folder<'a>(files: &[&'a File]) -> &'a str {
 fn add_file(entries: &[Entry], file: &File, submission: &mut Submission) {
     let text = if file.bytes.len() > FILE_BYTES_MAX {
         Err(format!("is larger than {} MiB", FILE_BYTES_MAX >> 20))
+    } else if submission.searched_bytes + file.bytes.len() > SEARCHED_BYTES_MAX {
+        Err(format!("is beyond the {} MiB of text that a student may hand in", SEARCHED_BYTES_MAX >> 20))
     } else {
         decode_export(&file.bytes).map_err(|_| "is not plain text or HTML".into())
     };
     let name = label(file.name.rsplit('/').next().unwrap_or_default());
     match text {
         Ok((text, _)) => {
+            submission.searched_bytes += file.bytes.len();
             let found = links::find(entries, &text.replace("\r\n", "\n"));
             // Moodle's and Canvas's archives hold only what students handed in.
             let is_in_own_folder = submission.account.is_none() && !name.contains(&submission.student.name);

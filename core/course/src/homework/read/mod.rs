@@ -17,7 +17,7 @@ mod sheet;
 mod table;
 mod workbook;
 
-pub(super) use columns::label;
+pub(super) use columns::{is_directional, label};
 
 use super::input::{File, Input, Refusal, Source};
 use super::list::AnswerList;

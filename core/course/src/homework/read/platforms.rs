@@ -3,7 +3,9 @@
 use super::headings::{Role, normalized, unnumbered};
 use super::label;
 use super::shapes::{Shape, cells, is_digits};
+use crate::homework::ids;
 use crate::homework::list::{Gradebook, Platform, Submission};
+use crate::homework::missing::is_missing;
 use csv::StringRecord;
 
 /// Where a platform's list has what, as indices of columns.
@@ -22,7 +24,11 @@ impl Layout {
 
     fn canvas(header: &StringRecord) -> Option<Self> {
         let headings: Vec<_> = header.iter().map(normalized).collect();
-        let id = headings.iter().position(|heading| heading == "id").filter(|id| (1..=2).contains(id))?;
+        let id = headings.iter().position(|heading| heading == "id")?;
+        // In a form's list, “ID” numbers the responses. So in another place it needs one more of Canvas's headings.
+        if !(1..=2).contains(&id) && !headings.iter().any(|own| own == "student" || own == "section id") {
+            return None;
+        }
         let is_own = |heading: &String| {
             ["sis user id", "sis login id", "sis id", "sisid", "section id"].contains(&heading.as_str())
         };
@@ -31,15 +37,15 @@ impl Layout {
     }
 
     fn moodle(width: usize, rows: &[&StringRecord]) -> Option<Self> {
-        let prefix = Some(unnumbered(cells(rows, 0).next()?)).filter(|prefix| !prefix.is_empty())?;
-        if !cells(rows, 0).all(|cell| cell.strip_prefix(prefix).is_some_and(|id| is_digits(id.trim()))) {
+        let prefix = Some(unnumbered(values(rows, 0).next()?)).filter(|prefix| !prefix.is_empty())?;
+        if !values(rows, 0).all(|cell| cell.strip_prefix(prefix).is_some_and(|id| is_digits(id.trim()))) {
             return None;
         }
         let (grade, maximum_hundredths) = (1..width).find_map(|grade| {
-            let maximum = hundredths(cells(rows, grade + 1).next()?)?;
-            let fits = cells(rows, grade + 1).all(|cell| hundredths(cell) == Some(maximum))
-                && cells(rows, grade).all(|cell| !cell.contains(char::is_alphabetic))
-                && cells(rows, grade + 2).all(|cell| Shape::of(cell) == Shape::Text)
+            let maximum = hundredths(values(rows, grade + 1).next()?)?;
+            let fits = values(rows, grade + 1).all(|cell| hundredths(cell) == Some(maximum))
+                && values(rows, grade).all(|cell| !cell.contains(char::is_alphabetic))
+                && values(rows, grade + 2).all(|cell| Shape::of(cell) == Shape::Text)
                 // The marking workflow's state may stand before “Grade can be changed”.
                 && (has_times(rows, grade + 3) || has_times(rows, grade + 4));
             fits.then_some((grade, maximum))
@@ -64,7 +70,7 @@ impl Layout {
     pub(super) fn gradebook(&self, header: &StringRecord) -> Gradebook {
         let Self::Moodle { grade, maximum_hundredths, graded, .. } = *self else { return Gradebook::Canvas };
         Gradebook::Moodle {
-            headings: [0, 1, graded, grade].map(|column| header[column].into()).into(),
+            headings: [0, 1, graded, grade].map(|column| header[column].trim().into()).into(),
             maximum_hundredths,
         }
     }
@@ -73,16 +79,21 @@ impl Layout {
     pub(super) fn identify(&self, row: &StringRecord, submission: &mut Submission) {
         let cell = |column| row.get(column).unwrap_or_default().trim();
         match *self {
+            Self::Moodle { .. } if is_missing(cell(0)) => {}
             Self::Moodle { graded, .. } => {
                 submission.account =
                     Some((Platform::Moodle, cell(0)[unnumbered(cell(0)).len()..].trim().into()));
-                submission.record = vec![cell(0).into(), label(cell(1)), cell(graded).into()];
+                // Moodle needs the time to protect a newer grade.
+                if !is_missing(cell(graded)) {
+                    submission.record = vec![cell(0).into(), label(cell(1)), cell(graded).into()];
+                }
             }
-            Self::Canvas { id } if is_digits(cell(id)) => {
-                submission.account = Some((Platform::Canvas, cell(id).into()));
-                submission.record = canvas_record(&submission.student.name, cell(id));
+            Self::Canvas { id } => {
+                if let Some(id) = ids::in_cell(cell(id)).filter(|id| is_digits(id.as_str())) {
+                    submission.account = Some((Platform::Canvas, id.to_string()));
+                    submission.record = canvas_record(&submission.student.name, id.as_str());
+                }
             }
-            Self::Canvas { .. } => {}
         }
     }
 }
@@ -92,9 +103,16 @@ pub(super) fn canvas_record(name: &str, id: &str) -> Vec<String> {
     vec![name.into(), id.into(), String::new()]
 }
 
-/// Returns whether every cell of a column has a time, or the dash that Moodle writes for none.
+/// Returns the cells of a column, without those that stand for a missing value.
+fn values<'a>(rows: &[&'a StringRecord], column: usize) -> impl Iterator<Item = &'a str> {
+    cells(rows, column).filter(|cell| !is_missing(cell))
+}
+
+/// Returns whether every value of a column has a time, or the dash that Moodle writes for none.
 fn has_times(rows: &[&StringRecord], column: usize) -> bool {
-    cells(rows, column).all(|cell| cell.trim_start_matches('\'') == "-" || Shape::of(cell) == Shape::Time)
+    values(rows, column).next().is_some()
+        && values(rows, column)
+            .all(|cell| cell.trim_start_matches('\'') == "-" || Shape::of(cell) == Shape::Time)
 }
 
 /// Reads a positive number with a decimal point or comma, in hundredths.

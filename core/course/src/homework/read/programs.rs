@@ -8,6 +8,8 @@ use crate::homework::{FILE_BYTES_MAX, File};
 use crate::text::decode_export;
 use playground_program::{SOURCE_BYTES_MAX, spec};
 
+/// Maximum number of one student's ZIP archives, each of which may unpack to a thousand times its size.
+const ARCHIVES_MAX: usize = 10;
 const ARCHIVE_ENDINGS: [&str; 8] = [".zip", ".7z", ".rar", ".tar", ".gz", ".tgz", ".bz2", ".xz"];
 
 /// A file that may be a student's program.
@@ -25,6 +27,9 @@ pub(in crate::homework) fn choose(
     preferred: Option<&str>,
     notes: &mut Vec<String>,
 ) -> Result<Candidate, String> {
+    if files.iter().filter(|file| ends_in(&file.name, &[".zip"])).count() > ARCHIVES_MAX {
+        return Err(format!("there are more than {ARCHIVES_MAX} ZIP archives"));
+    }
     let mut found = Found::default();
     files.iter().for_each(|file| found.add_unpacked(file));
     let Found { mut candidates, paths, document } = found;

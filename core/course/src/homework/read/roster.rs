@@ -8,6 +8,7 @@ use std::collections::{BTreeSet, HashMap};
 /// Gives each submission the identity of its row in the roster, and adds the students who handed in nothing.
 pub(super) fn join(mut list: AnswerList, roster: AnswerList) -> Result<AnswerList, String> {
     let index = Index::new(&roster.submissions);
+    let platform = list.submissions.iter().find_map(|own| Some(own.account.as_ref()?.0));
     let (mut found, mut doubt) = (BTreeSet::new(), None);
     for own in &mut list.submissions {
         if let Some(row) = index.find(own) {
@@ -29,10 +30,16 @@ pub(super) fn join(mut list: AnswerList, roster: AnswerList) -> Result<AnswerLis
         }
     }
     if found.is_empty() {
-        return Err(
-            "has none of the students who handed in: wanted a roster with their ids or email addresses"
-                .into(),
-        );
+        let wanted = match platform {
+            Some(Platform::Canvas) => {
+                "this course's gradebook as Canvas exports it, with Canvas's own ids under “ID”"
+            }
+            Some(Platform::Moodle) => {
+                "this assignment's grading worksheet, with its columns in Moodle's order"
+            }
+            None => "a roster with their ids or email addresses",
+        };
+        return Err(format!("has none of the students who handed in: wanted {wanted}"));
     }
     list.notes.push(format!(
         "{} of the {} students in the roster handed something in.",

@@ -4,9 +4,10 @@ use super::columns::{Columns, label};
 use super::headings::Role;
 use super::shapes::Shape;
 use super::sheet::{Sheet, StudentRow};
-use crate::homework::input::{Choice, column_names};
+use crate::homework::input::{Choice, column_name, column_names};
 use crate::homework::links;
 use crate::homework::list::{AnswerList, Submission, by_student};
+use crate::homework::missing::{is_error, is_missing};
 use std::collections::{BTreeSet, HashSet};
 
 /// Returns a submission without links for each row.
@@ -35,6 +36,7 @@ pub(super) fn answers(sheet: &Sheet, choice: Choice) -> AnswerList {
         let (own, other): (Vec<_>, Vec<_>) =
             row.links.iter().partition(|(column, _)| row.is_above_header || chosen.contains(column));
         submission.links = links::distinct(own.iter().flat_map(|(_, links)| links));
+        submission.doubt = lost_answer(sheet, row, &chosen);
         chosen.range(..submission.fields.len()).for_each(|column| submission.fields[*column].clear());
         let other = other.iter().map(|(column, _)| *column);
         if own.is_empty() && other.len() > 0 {
@@ -59,6 +61,22 @@ pub(super) fn answers(sheet: &Sheet, choice: Choice) -> AnswerList {
     list.choices.extend((choice.chosen().count() > 0).then_some(choice));
     join_questions(sheet, &mut list);
     list
+}
+
+/// Returns a clause if a row has a marker such as `#N/A` where an answer may have been.
+fn lost_answer(sheet: &Sheet, row: &StudentRow, chosen: &BTreeSet<usize>) -> Option<String> {
+    let (column, cell) = row.cells.iter().take(sheet.headings.len()).enumerate().find(|(column, cell)| {
+        // A column in which every answer was lost has no link, so it has not been chosen.
+        let may_be_answer = match sheet.columns.role(*column) {
+            _ if chosen.contains(column) => true,
+            Some(Role::Answer) | None if chosen.is_empty() => true,
+            Some(Role::Answer) => sheet.shapes[*column] == Shape::Empty,
+            None => sheet.shapes[*column] == Shape::Empty && is_error(cell),
+            Some(_) => false,
+        };
+        may_be_answer && is_missing(cell) && row.links.iter().all(|(own, _)| own != column)
+    })?;
+    Some(format!("{} has “{}” in the place of a value", column_name(&sheet.headings, column), label(cell)))
 }
 
 fn student(sheet: &Sheet, row: &StudentRow) -> Submission {
@@ -102,7 +120,11 @@ fn join_questions(sheet: &Sheet, list: &mut AnswerList) {
     let joined = groups.iter().map(|group| {
         let rows = || group.iter().map(|index| &list.submissions[*index]);
         let first = rows().find(|row| !row.links.is_empty()).unwrap_or(&list.submissions[group[0]]);
-        Submission { links: links::distinct(rows().flat_map(|row| &row.links)), ..first.clone() }
+        Submission {
+            links: links::distinct(rows().flat_map(|row| &row.links)),
+            doubt: rows().find_map(|row| row.doubt.clone()),
+            ..first.clone()
+        }
     });
     list.submissions = joined.collect();
     list.notes

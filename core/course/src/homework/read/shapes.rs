@@ -1,6 +1,7 @@
 //! Tells what a cell or a column holds from its form, in any language.
 
 use crate::homework::links::text_before_link;
+use crate::homework::missing::is_missing;
 use csv::StringRecord;
 
 /// The number of rows from which the shape of a column is judged.
@@ -12,7 +13,7 @@ const VALUE_BYTES_MAX: usize = 120;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Shape {
-    /// No letter and no digit.
+    /// No letter and no digit, or a marker for a missing value.
     Empty,
     Link,
     Email,
@@ -33,7 +34,7 @@ impl Shape {
         let is_grouped_id = cell.chars().all(|letter| letter.is_alphanumeric() || "-/".contains(letter))
             && numbers().filter(|number| number.chars().count() >= 3).count() >= 2
             && cell.len() > "100/100".len();
-        if !cell.contains(char::is_alphanumeric) {
+        if !cell.contains(char::is_alphanumeric) || is_missing(cell) {
             Self::Empty
         } else if text_before_link(cell).len() < cell.len() {
             Self::Link

@@ -8,6 +8,7 @@ use super::shapes::Shape;
 use super::table::{self, COLUMNS_MAX, Row, Table};
 use crate::homework::ROWS_MAX;
 use crate::homework::links::{self, Link, PIECES_MAX, Target};
+use crate::homework::missing::is_missing;
 use csv::StringRecord;
 use playground_core::registry::Entry;
 
@@ -79,7 +80,11 @@ impl Sheet {
         let mut rows = &table.rows[..];
         while let [Row { line, cells }, rest @ ..] = rows {
             rows = rest;
-            let first = cells.iter().map(label).find(|text| !text.is_empty()).unwrap_or_default();
+            let first = cells
+                .iter()
+                .map(label)
+                .find(|text| !text.is_empty() && !is_missing(text))
+                .unwrap_or_default();
             if self.header.as_ref() == Some(cells) {
                 self.header_note.get_or_insert(self.notes.len());
                 self.notes.push(match known_headings(cells) {
@@ -98,6 +103,7 @@ impl Sheet {
             let links: Vec<_> = links.filter(|(_, links)| !links.is_empty()).take(COLUMNS_MAX).collect();
             let is_above_header = header.is_some_and(|header| *line < header.line);
             let is_summary = !cells.as_slice().contains(char::is_alphanumeric)
+                || cells.iter().any(|cell| cell.trim() == "Points Possible")
                 || SUMMARY_ROWS.contains(&&*normalized(first.split('(').next().unwrap_or_default()));
             if links.is_empty() && (is_above_header || is_summary) {
                 self.notes.push(format!("Line {line} was skipped: “{first}”."));

@@ -62,7 +62,11 @@ fn read_sheet(workbook: &mut Xlsx<Cursor<&[u8]>>, name: &str) -> Result<Vec<Row>
     let (mut rows, mut size) = (Vec::<Row>::new(), 0);
     while let Some(cell) = reader.next_cell_with_formula_metadata().map_err(unreadable)? {
         let (line, column) = (cell.pos.0.saturating_add(1), cell.pos.1 as usize);
-        let mut text = text_of(cell.value.into());
+        let mut text = match Data::from(cell.value) {
+            // A library that writes a workbook does not compute its formulas.
+            Data::Empty if cell.formula.is_some() => "#N/A".into(),
+            value => text_of(value),
+        };
         let target = match cell.formula {
             Some(XlsxFormulaMetadata::Normal { formula }) if formula.starts_with("HYPERLINK") => {
                 Some(formula)
