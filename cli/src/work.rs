@@ -45,6 +45,11 @@ impl Threads {
     pub(crate) fn count(&self) -> usize {
         self.threads.unwrap_or_else(|| std::thread::available_parallelism().map_or(1, usize::from))
     }
+
+    /// Like [`Self::count`], for work whose time is limited: threads that wait for a core would use theirs up.
+    pub(crate) fn count_within_cores(&self) -> usize {
+        self.count().min(2 * Self { threads: None }.count())
+    }
 }
 
 /// The option `--work-limit`.

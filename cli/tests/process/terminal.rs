@@ -162,3 +162,14 @@ fn an_interrupted_sweep_is_the_sweep_of_its_first_seeds() {
     let runs = fields.remove("runs").unwrap();
     assert_eq!(result, json(&format!("{ENDLESS_SWEEP} --seeds 0..{runs}"), ""));
 }
+
+#[test]
+fn ctrl_c_ends_a_check_within_a_call_that_never_returns() {
+    let folder = Folder::new("check-interrupted");
+    folder.write("a.js", crate::lab::busy(crate::grade::slow::ENDLESS_CALL));
+    let (mut screen, terminal) = Screen::open();
+    let mut process = Process(quorum(["check"]).arg(folder.path("a.js")).stderr(terminal).spawn().unwrap());
+    screen.wait_for("0 of 200 runs");
+    kill(Pid::from_raw(process.0.id().try_into().unwrap()), Signal::SIGINT).unwrap();
+    assert_eq!(process.status(), 130);
+}

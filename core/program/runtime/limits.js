@@ -35,6 +35,25 @@ const LINEAR_METHODS = [
   [Set.prototype, "difference intersection isDisjointFrom isSubsetOf isSupersetOf symmetricDifference union", "receiver", INSERT],
 ];
 
+/** The share of a quadratic worst case that is counted. With it, any search in a text as long as a state is within the limit. */
+const WORST_CASE = 1 / 64;
+
+/**
+ * The methods of strings that can take quadratic time, and their further work for a receiver and the first argument.
+ *
+ * @type {Record<string, (text: unknown, argument: unknown) => number>}
+ */
+const QUADRATIC_METHODS = {
+  includes: searchWork,
+  indexOf: searchWork,
+  lastIndexOf: searchWork,
+  replace: searchWork,
+  replaceAll: searchWork,
+  split: searchWork,
+  normalize: normalizeWork,
+  localeCompare: (text, other) => normalizeWork(text) + normalizeWork(other),
+};
+
 /** What the code that `source.js` inserts can use. A setter sees a value without a closing bracket after its expression. */
 const HOOKS = {
   /** The messages of QuickJS's own limits. It throws `null` if it has no memory for an error. */
@@ -94,14 +113,38 @@ function sizeOf(value) {
   return value instanceof Set || value instanceof Map ? value.size >>> 0 : keysOf(value ?? 0).length;
 }
 
+/**
+ * Returns the work of comparing a long pattern at every position of a text.
+ *
+ * @param {unknown} text
+ * @param {unknown} pattern
+ */
+function searchWork(text, pattern) {
+  if (typeof pattern !== "string" || pattern.length * WORST_CASE <= 1) return 0;
+  return WORST_CASE * pattern.length * Math.max(0, sizeOf(text) - pattern.length);
+}
+
+/**
+ * Returns the work of sorting each sequence of combining marks in a text, which QuickJS does by insertion.
+ *
+ * @param {unknown} text
+ */
+function normalizeWork(text) {
+  if (typeof text !== "string" || text.length * WORST_CASE <= 1) return 0;
+  const sequences = /\p{M}+/gu[Symbol.match](text);
+  return sequences ? sequences.reduce((work, marks) => work + marks.length ** 2, 0) : 0;
+}
+
 /** Makes the built-in functions count their work. */
 function limitWork() {
   const { apply, construct } = Reflect;
   for (const [owner, names, measured, work] of LINEAR_METHODS) {
     for (const name of names.split(" ")) {
       const method = Reflect.get(owner, name);
+      const furtherWork = owner === String.prototype ? QUADRATIC_METHODS[name] : undefined;
       Reflect.set(owner, name, /** @type {(this: unknown, ...values: unknown[]) => unknown} */ function (...values) {
         if (measured !== "result") addWork(work * sizeOf(measured === "receiver" ? this : values[measured]));
+        if (furtherWork) addWork(furtherWork(this, values[0]));
         const result = apply(method, this, values);
         if (measured === "result") addWork(work * sizeOf(result));
         return result;

@@ -3,8 +3,10 @@
 //! A cut-off unwinds the stack. So no call returns an error for it, which would be cached and blamed on the program. WebAssembly
 //! cannot unwind: the page ends its worker instead.
 
-use std::cell::{Cell, RefCell};
+use std::cell::{Cell, OnceCell, RefCell};
 use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering::Relaxed};
 
 /// The simulator's work for a call, cached or not, and for each byte of its input.
 const CALL_WORK: u64 = 2_000;
@@ -15,9 +17,53 @@ type StopTest = Box<dyn Fn(u64) -> bool>;
 thread_local! {
     static WORK: Cell<u64> = const { Cell::new(0) };
     static SHOULD_STOP: RefCell<Option<StopTest>> = const { RefCell::new(None) };
+    static GAUGE: OnceCell<Arc<Gauge>> = const { OnceCell::new() };
 }
 
 struct CutOff;
+
+/// Shows one thread's work to another.
+#[derive(Default)]
+pub struct Gauge {
+    work: AtomicU64,
+    is_interpreting: AtomicBool,
+    is_abandoned: AtomicBool,
+}
+
+impl Gauge {
+    /// Makes this the gauge of the current thread, unless that has one.
+    pub fn attach(self: Arc<Self>) {
+        GAUGE.with(|own| _ = own.set(self));
+    }
+
+    /// Cuts the thread off when it next enters the interpreter.
+    pub fn abandon(&self) {
+        self.is_abandoned.store(true, Relaxed);
+    }
+
+    /// Returns the thread's work, without that of a call that has not returned.
+    pub fn work(&self) -> u64 {
+        self.work.load(Relaxed)
+    }
+
+    /// Returns whether the thread is in the interpreter.
+    pub fn is_interpreting(&self) -> bool {
+        self.is_interpreting.load(Relaxed)
+    }
+}
+
+/// Tells this thread's [`Gauge`] that the interpreter is entered or left. An abandoned thread unwinds instead of entering.
+pub fn set_interpreting(is_interpreting: bool) {
+    GAUGE.with(|own| {
+        if let Some(gauge) = own.get() {
+            if is_interpreting && gauge.is_abandoned.load(Relaxed) {
+                resume_unwind(Box::new(CutOff));
+            }
+            gauge.work.store(WORK.get(), Relaxed);
+            gauge.is_interpreting.store(is_interpreting, Relaxed);
+        }
+    });
+}
 
 /// Runs an action, or returns `None` if it is cut off. Its sessions must then be dropped. `should_stop` gets the thread's work so
 /// far, before each call into a program.

@@ -22,6 +22,7 @@ pub mod sweep;
 mod task;
 pub mod text;
 pub mod transactions;
+pub mod watchdog;
 
 pub use playground_course::address;
 pub use task::{Parallel, Status, Task};

@@ -11,7 +11,7 @@ use playground_core::registry::catalogue;
 use playground_course::lesson::{self, Stage};
 use playground_program::SOURCE_BYTES_MAX;
 use playground_service::check::Verdict;
-use playground_service::lab::{self, Undecided};
+use playground_service::lab;
 use serde_json::json;
 use std::path::Path;
 
@@ -22,12 +22,9 @@ impl Check {
         let monitor = Monitor::start(console.environment, &self.time_limit);
         monitor.phase("[{bar:30}] {human_pos} of {human_len} stages");
         let tester = self.work.tester(self.seed, &monitor);
-        let results = Vec::from_iter((0..).zip(&stages).map_while(|(done, stage)| {
+        let results = Vec::from_iter((1..).zip(tester.test_each(&source, &stages)).map(|(done, tested)| {
             monitor.show(done, stages.len() as u64, String::new);
-            match tester.test(&source, stage) {
-                Err(Undecided::Stopped) => None,
-                tested => Some(tested.unwrap_or_else(|why| why.to_result())),
-            }
+            tested.unwrap_or_else(|why| why.to_result())
         }));
         let partial = monitor.stop().filter(|_| results.len() < stages.len());
         drop(monitor);

@@ -4,20 +4,21 @@ mod lab;
 
 use crate::args::values;
 use crate::error::{Result, Status, error};
+use crate::input::file::read_text;
 use crate::input::program;
 use crate::input::setup::{Setup, title};
 use crate::output::report::{BAD, GOOD, LITERAL, PLAIN, Report, STRONG, WARNING};
 use crate::output::text::grouped;
 use crate::output::{Console, FormatOptions};
-use crate::work::{self, Monitor, TimeLimit, WorkLimit};
+use crate::work::{self, Monitor, Partial, TimeLimit, WorkLimit};
 use playground_core::recipe::Recipe;
-use playground_core::registry::catalogue;
+use playground_program::SOURCE_BYTES_MAX;
 use playground_program::catalogue::is_built_in_program;
-use playground_program::meter;
-use playground_service::Task;
 use playground_service::check::{self, DEFAULT_RUNS, Fault, Progress, Request, Verdict};
+use playground_service::watchdog::Watchdog;
 use serde_json::json;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -69,22 +70,7 @@ impl Check {
         if let Some(lesson) = &self.lab {
             return self.run_lab(lesson, console);
         }
-        let mut setup = Setup::new(&self.file, None, console)?;
-        self.set.iter().try_for_each(|text| setup.set(text))?;
-        let start = Recipe { seed: self.seed, ..setup.start(console)? };
-        let title = title(setup.entry, &start.params);
-        let request =
-            Request { start, runs: self.runs, faults: self.faults.as_deref().map(faults).transpose()? };
-        let mut task = check::Check::start(catalogue(), request).map_err(|why| error!("{why}"))?;
-        let monitor = Monitor::start(console.environment, &self.time_limit);
-        monitor.phase("[{bar:30}] {human_pos} of {human_len} runs");
-        let show = |progress: Progress| monitor.show(progress.runs, self.runs, String::new);
-        let should_stop = monitor.stop_test();
-        let partial =
-            meter::watch(move |_| should_stop(), || work::drive(&mut task, &monitor, Task::advance, show))
-                .unwrap_or_else(|| monitor.stop());
-        drop(monitor);
-        let result = task.report();
+        let (title, result, partial) = self.test(is_built_in, console)?;
         if self.format.wants_summary(console) {
             console.report(|report| self.summarize(&title, &result, report))?;
         } else {
@@ -103,6 +89,35 @@ impl Check {
             Status::Success if result.verdict != Verdict::Passed => Status::TestFailed,
             status => status,
         })
+    }
+
+    /// Returns the program's title, the report, and why that is partial.
+    fn test(
+        &self,
+        is_built_in: bool,
+        console: &mut Console<'_>,
+    ) -> Result<(String, check::Report, Option<Partial>)> {
+        let file = (!is_built_in)
+            .then(|| read_text(Path::new(&self.file), console.input, SOURCE_BYTES_MAX, "a program"));
+        let monitor = Monitor::start(console.environment, &self.time_limit);
+        let watchdog = Watchdog::new(Arc::new(monitor.stop_test()));
+        // Loading runs the program's code too. `Setup` then finds it loaded, or reports the error.
+        if let Some(Ok((source, _))) = file
+            && let Err(why) = watchdog.run(move || _ = playground_program::load(&source), || ())
+        {
+            return Ok((self.file.clone(), check::Report::abandoned(why), monitor.stop()));
+        }
+        let mut setup = Setup::new(&self.file, None, console)?;
+        self.set.iter().try_for_each(|text| setup.set(text))?;
+        let start = Recipe { seed: self.seed, ..setup.start(console)? };
+        let title = title(setup.entry, &start.params);
+        let request =
+            Request { start, runs: self.runs, faults: self.faults.as_deref().map(faults).transpose()? };
+        monitor.phase("[{bar:30}] {human_pos} of {human_len} runs");
+        let show = |progress: Progress| monitor.show(progress.runs, self.runs, String::new);
+        let (report, has_ended) =
+            check::Check::run_watched(request, &watchdog, show).map_err(|why| error!("{why}"))?;
+        Ok((title, report, monitor.stop().filter(|_| !has_ended)))
     }
 
     fn summarize(&self, title: &str, result: &check::Report, report: &mut Report) {

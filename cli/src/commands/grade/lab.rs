@@ -115,8 +115,8 @@ impl Grade {
             })?;
         self.csv.check(&grading.results())?;
         monitor.phase("Grading [{bar:30}] {human_pos}/{human_len} stages, {eta} left");
-        let show = |begun, total| monitor.show(begun as u64, total as u64, String::new);
-        grading.test(&tester, |index| part.has(index), self.threads.count(), run_jobs, &show)?;
+        let show = |done, total| monitor.show(done as u64, total as u64, String::new);
+        grading.test(&tester, |index| part.has(index), self.threads.count_within_cores(), run_jobs, &show)?;
         let version = env!("CARGO_PKG_VERSION").into();
         let record =
             ShardRecord { part, grading, seed: tester.seed, work_percent: tester.work_percent, version };

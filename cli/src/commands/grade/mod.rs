@@ -77,7 +77,7 @@ impl Grade {
         }
         let grading = Grading::start(catalogue(), request).map_err(|why| error!("{why}"))?;
         let monitor = Monitor::start(console.environment, &self.time_limit);
-        replay(&grading, self.threads.count(), &monitor)?;
+        replay(&grading, self.threads.count_within_cores(), &monitor)?;
         let report = grading.report().map_err(|choice| unclear(&choice))?;
         let partial = monitor.stop().filter(|_| report.verdict == Verdict::Partial);
         drop(monitor);

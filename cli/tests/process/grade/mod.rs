@@ -3,8 +3,10 @@
 mod class;
 mod columns;
 mod files;
+mod missing;
 mod platforms;
 mod programs;
+pub(crate) mod slow;
 mod variants;
 
 use crate::support::{Folder, json, output, run, run_line};

@@ -51,12 +51,14 @@ pub fn call(input: &str) -> Result<String, Exception> {
     // An error drops the instance, because its garbage would count towards the next call's memory.
     let instance = INSTANCE.take().unwrap_or_else(start);
     instance.polls.set(0);
+    meter::set_interpreting(true);
     let output = instance.context.with(|ctx| {
         let entry_point = instance.entry_point.clone().restore(&ctx).expect("it is of this runtime");
         let output = entry_point.call::<_, String>((input,)).map_err(|error| exception(&ctx, error));
         let bytes = input.len() + output.as_ref().map_or(0, String::len);
         meter::add(POLL_WORK * u64::from(instance.polls.take()) + BYTE_WORK * bytes as u64);
         meter::add(BUILT_IN_WORK * built_in_units(&entry_point));
+        meter::set_interpreting(false);
         output
     })?;
     INSTANCE.set(Some(instance));

@@ -7,6 +7,7 @@ use playground_core::explore::Job;
 use playground_course::homework::{Class, HandedIn, Member, Results, Verdict};
 use playground_course::lesson::{Diagnostic, Lab, Severity, Stage};
 use serde::{Deserialize, Serialize};
+use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
 use std::sync::{Mutex, PoisonError};
 
 /// The grading of one class, as plain data. Copies can test different programs, and then be [added](Self::add).
@@ -21,6 +22,9 @@ pub struct LabGrading {
     has_solution: bool,
     /// The grade of each of the class's sources in each stage; `None` until it has been tested.
     grades: Vec<Vec<Option<StageGrade>>>,
+    /// The indices of the sources that were being tested when the grading was stopped.
+    #[serde(skip)]
+    interrupted: Vec<usize>,
 }
 
 /// One student's result in one stage.
@@ -33,6 +37,8 @@ pub struct StageGrade {
     /// The link of the run that fails.
     pub link: Option<String>,
     is_unplayable: bool,
+    #[serde(default)]
+    is_too_slow: bool,
 }
 
 impl LabGrading {
@@ -49,11 +55,13 @@ impl LabGrading {
         }
         let stages = Vec::from_iter(lab.stages.iter().map(|own| Stage { prose: vec![], ..own.clone() }));
         let grades = vec![vec![None; stages.len()]; class.sources.len()];
-        Ok(Self { title, stages, class, has_solution: lab.solution.is_some(), grades })
+        Ok(Self { title, stages, class, has_solution: lab.solution.is_some(), grades, interrupted: vec![] })
     }
 
     /// Tests the sources whose indices are selected. `run_jobs` must run up to `workers` jobs, in parallel if it can. `on_progress`
-    /// gets the number of tests that have begun, and of all.
+    /// gets the number of tests that have ended, and of all.
+    ///
+    /// One job tests all stages of a program, so that a slow program occupies only one.
     pub fn test<T>(
         &mut self,
         tester: &Tester,
@@ -62,20 +70,25 @@ impl LabGrading {
         run_jobs: impl FnOnce(Vec<Job<'_>>) -> T,
         on_progress: &(dyn Fn(usize, usize) + Sync),
     ) -> T {
-        let mut tests = vec![];
-        for (index, grades) in self.grades.iter_mut().enumerate().filter(|(index, _)| is_selected(*index)) {
-            let source = &self.class.sources[index];
-            tests.extend(self.stages.iter().zip(grades).map(|(stage, grade)| (source, stage, grade)));
-        }
-        let (total, queue) = (tests.len(), Mutex::new(tests.into_iter().enumerate()));
+        let programs =
+            Vec::from_iter(self.grades.iter_mut().enumerate().filter(|(index, _)| is_selected(*index)));
+        let (count, queue) = (programs.len(), Mutex::new(programs.into_iter()));
+        let (ended, interrupted) = (AtomicUsize::new(0), Mutex::new(&mut self.interrupted));
         let next = || queue.lock().unwrap_or_else(PoisonError::into_inner).next();
         let work = || {
-            while let Some((begun, (source, stage, grade))) = next() {
-                on_progress(begun, total);
-                *grade = StageGrade::of(tester.test(source, stage));
+            while let Some((index, grades)) = next().filter(|_| !(tester.should_stop)()) {
+                for (grade, tested) in
+                    grades.iter_mut().zip(tester.test_each(&self.class.sources[index], &self.stages))
+                {
+                    *grade = Some(StageGrade::of(tested));
+                    on_progress(ended.fetch_add(1, Relaxed) + 1, count * self.stages.len());
+                }
+                if grades.contains(&None) {
+                    interrupted.lock().unwrap_or_else(PoisonError::into_inner).push(index);
+                }
             }
         };
-        run_jobs((0..workers.min(total)).map(|_| Box::new(work) as Job<'_>).collect())
+        run_jobs((0..workers.min(count)).map(|_| Box::new(work) as Job<'_>).collect())
     }
 
     /// Returns whether the sources whose indices are selected have been tested.
@@ -99,7 +112,13 @@ impl LabGrading {
 
     /// Returns a student's result in each stage.
     pub fn grades(&self, member: &Member) -> Vec<StageGrade> {
-        let untested = |verdict, sentence| StageGrade { verdict, sentence, link: None, is_unplayable: false };
+        let untested = |verdict, sentence| StageGrade {
+            verdict,
+            sentence,
+            link: None,
+            is_unplayable: false,
+            is_too_slow: false,
+        };
         let grade = |stage: usize| match &member.handed_in {
             HandedIn::Nothing => untested(Verdict::Fail, "Nothing was handed in.".into()),
             HandedIn::Unclear(why) => untested(Verdict::NotGraded, format!("Not tested: {why}.")),
@@ -131,7 +150,20 @@ impl LabGrading {
         results.notes.extend(doubtful.map(|(_, (title, _))| {
             format!("No program has passed “{title}”. Add a “js solution” to the lab, to show that one can.")
         }));
+        results.notes.extend(self.class.members.iter().filter_map(|member| self.note_on_time(member)));
         results
+    }
+
+    /// Returns a sentence that names a student whose program may have held up the grading.
+    fn note_on_time(&self, member: &Member) -> Option<String> {
+        let HandedIn::Program { source, .. } = member.handed_in else { return None };
+        let name = member.student.label();
+        if self.grades[source].iter().flatten().any(|own| own.is_too_slow) {
+            return Some(format!("The program of {name} takes too long, and is not graded."));
+        }
+        self.interrupted
+            .contains(&source)
+            .then(|| format!("The grading was stopped in the program of {name}."))
     }
 
     /// Returns the totals as a sentence.
@@ -159,16 +191,16 @@ impl LabGrading {
 }
 
 impl StageGrade {
-    fn of(tested: Result<StageResult, Undecided>) -> Option<Self> {
+    fn of(tested: Result<StageResult, Undecided>) -> Self {
+        let is_too_slow = tested == Err(Undecided::TooSlow);
         let (verdict, StageResult { mut sentence, failure, is_unplayable, .. }) = match tested {
             Ok(result) if result.verdict == check::Verdict::Passed => (Verdict::Pass, result),
             Ok(result) => (Verdict::Fail, result),
-            Err(Undecided::Stopped) => return None,
             Err(why) => (Verdict::NotGraded, why.to_result()),
         };
         if failure.as_ref().is_some_and(|run| run.link_lacks_source()) {
             sentence += " The program is too long for a link to hold it.";
         }
-        Some(Self { verdict, sentence, link: failure.map(|run| run.to_link()), is_unplayable })
+        Self { verdict, sentence, link: failure.map(|run| run.to_link()), is_unplayable, is_too_slow }
     }
 }

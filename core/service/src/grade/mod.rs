@@ -5,12 +5,18 @@ pub mod lab;
 mod tests;
 
 use crate::text::{counted, grouped};
-use crate::{Status, Task};
+use crate::{Status, Task, watchdog};
 use playground_core::explore::Job;
 use playground_core::registry::Entry;
 use playground_course::homework::{Assignment, Choice, Input, Plan, Refusal, Replayer, Results, Totals};
 use serde::{Deserialize, Serialize};
+use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
+use std::sync::mpsc::{Receiver, Sender, channel};
+use std::time::Duration;
+
+/// The time after which [`Grading::jobs`] abandons a replay. One usually takes milliseconds.
+const REPLAY_TIME_MAX: Duration = Duration::from_secs(30);
 
 /// What to grade.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -59,19 +65,14 @@ pub struct Grading {
 
 impl Grading {
     /// Returns up to `workers` jobs that share the remaining work, to be run in parallel. A job asks `should_stop` before each
-    /// replay.
+    /// replay and during it. A replay that takes too long or panics leaves its answer not graded.
     pub fn jobs<'a>(
         &'a self,
         workers: usize,
         should_stop: &'a (dyn Fn(Progress) -> bool + Sync),
     ) -> Vec<Job<'a>> {
         let queue = &self.queue;
-        let job = |_| -> Job<'a> {
-            Box::new(move || {
-                let mut replayer = Replayer::default();
-                while !should_stop(queue.progress()) && queue.do_next(&mut replayer) {}
-            })
-        };
+        let job = |_| -> Job<'a> { Box::new(move || queue.do_watched(&|| should_stop(queue.progress()))) };
         (0..workers.min(queue.progress().total)).map(job).collect()
     }
 
@@ -90,7 +91,7 @@ impl Task for Grading {
 
     fn start(protocols: &'static [Entry], request: Request) -> Result<Self, String> {
         let plan = match Plan::new(protocols, request.assignment, &request.input) {
-            Ok(plan) => Ok(plan),
+            Ok(plan) => Ok(Arc::new(plan)),
             Err(Refusal::Unclear(choice)) => Err(choice),
             Err(Refusal::Unusable(why)) => return Err(why),
         };
@@ -128,25 +129,59 @@ impl Task for Grading {
 
 /// The jobs of a plan, which several threads may share.
 struct Queue {
-    plan: Result<Plan, Choice>,
+    plan: Result<Arc<Plan>, Choice>,
     /// The index of the first job that no thread has taken.
     taken: AtomicUsize,
     done: AtomicUsize,
 }
 
 impl Queue {
-    /// Does the next job. Returns `false` if none is left.
-    fn do_next(&self, replayer: &mut Replayer) -> bool {
-        let index = self.taken.fetch_add(1, Relaxed);
-        let Some(plan) = self.plan.as_ref().ok().filter(|plan| index < plan.job_count()) else {
-            return false;
-        };
-        plan.run_job(index, replayer);
-        self.done.fetch_add(1, Relaxed);
-        true
+    /// Takes the next job, if one is left.
+    fn take(&self) -> Option<(&Arc<Plan>, usize)> {
+        let (plan, index) = (self.plan.as_ref().ok()?, self.taken.fetch_add(1, Relaxed));
+        (index < plan.job_count()).then_some((plan, index))
+    }
+
+    /// Does the next job on this thread.
+    fn do_next(&self, replayer: &mut Replayer) {
+        if let Some((plan, index)) = self.take() {
+            plan.run_job(index, replayer);
+            self.done.fetch_add(1, Relaxed);
+        }
+    }
+
+    /// Hands the jobs to a worker, which is replaced if it does not finish one.
+    fn do_watched(&self, should_stop: &dyn Fn() -> bool) {
+        let mut worker = None;
+        while !should_stop()
+            && let Some((plan, index)) = self.take()
+        {
+            let (jobs, ends) = worker.get_or_insert_with(|| start_worker(plan.clone()));
+            _ = jobs.send(index);
+            match watchdog::wait(ends, should_stop, |waited| waited > REPLAY_TIME_MAX) {
+                Ok(()) => _ = self.done.fetch_add(1, Relaxed),
+                Err(_) => worker = None,
+            }
+        }
     }
 
     fn progress(&self) -> Progress {
-        Progress { done: self.done.load(Relaxed), total: self.plan.as_ref().map_or(0, Plan::job_count) }
+        Progress {
+            done: self.done.load(Relaxed),
+            total: self.plan.as_ref().map_or(0, |plan| plan.job_count()),
+        }
     }
+}
+
+/// Starts a thread that receives the indices of jobs, and reports the end of each.
+fn start_worker(plan: Arc<Plan>) -> (Sender<usize>, Receiver<()>) {
+    let ((jobs, indices), (ended, ends)) = (channel(), channel());
+    watchdog::spawn(move || {
+        let mut replayer = Replayer::default();
+        for index in indices {
+            plan.run_job(index, &mut replayer);
+            _ = ended.send(());
+        }
+    });
+    (jobs, ends)
 }

@@ -59,3 +59,16 @@ fn an_error_names_the_list() {
         .unwrap();
     assert!(error.starts_with("“a.csv” "), "{error}");
 }
+
+#[test]
+fn a_long_run_is_replayed_after_the_others() {
+    let request = request();
+    let task = &request.assignment.tasks[0];
+    let long = Recipe { length: 1_000_000, ..task.start.clone() };
+    let links = [&long, &task.solution.as_ref().unwrap().run].map(Recipe::to_link);
+    let input = Input::of_file("a.csv", links.join("\n"));
+    let mut grading = Grading::start(catalogue(), Request { input, ..request }).unwrap();
+    grading.advance();
+    let answers = grading.report().unwrap().results.answers;
+    assert_eq!([answers[0].verdict.name(), answers[1].verdict.name()], ["not graded", "pass"]);
+}

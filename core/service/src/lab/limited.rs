@@ -3,16 +3,20 @@
 use super::StageResult;
 use super::stage::StageTest;
 use crate::check::Verdict;
+use crate::watchdog::{Abandoned, Watchdog};
 use playground_core::recipe::Recipe;
 use playground_course::lesson::Stage;
 use playground_program::meter;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
+use std::time::Duration;
 
 /// The work that a stage may take in any case, for each run, and for each state of its model check, in the units of the [`meter`].
 const STAGE_WORK: u64 = 20_000_000_000;
 const RUN_WORK: u64 = 400_000_000;
 const STATE_WORK: u64 = 500_000;
+/// The time that a stage may take for each unit of its limit on work, in nanoseconds.
+const UNIT_NS_MAX: u64 = 5;
 
 /// How stages are tested.
 #[derive(Clone)]
@@ -32,6 +36,8 @@ pub enum Undecided {
     Stopped,
     /// It has reached the limit on its work.
     TooMuchWork,
+    /// The [`Watchdog`] has abandoned it at a limit on its time.
+    TooSlow,
     /// A property throws. The spec may be wrong, or the program's fields may have another form than the task prescribes.
     SpecThrows {
         /// The error, without a full stop.
@@ -48,9 +54,10 @@ impl Undecided {
     pub fn to_result(&self) -> StageResult {
         let why = match self {
             Self::SpecThrows { result, .. } => return (**result).clone(),
-            Self::Stopped => "the test was stopped before its end",
+            Self::Stopped => Abandoned::Stopped.clause(),
+            Self::TooSlow => Abandoned::TooSlow.clause(),
             Self::TooMuchWork => "the test was cut off at the limit on a stage's work",
-            Self::Broken => "the test has ended with an internal error",
+            Self::Broken => Abandoned::Broken.clause(),
         };
         StageResult {
             verdict: Verdict::Inconclusive,
@@ -79,17 +86,37 @@ impl Tester {
         if (self.should_stop)() {
             return Err(Undecided::Stopped);
         }
-        std::thread::scope(|scope| {
-            let thread = std::thread::Builder::new().spawn_scoped(scope, || self.test_here(source, stage));
-            thread.ok().and_then(|own| own.join().ok()).unwrap_or(Err(Undecided::Broken))
+        // A lower limit on work leaves the times alone, so that its results do not depend on the machine.
+        let percent = self.work_percent.max(100);
+        let mut watchdog = Watchdog::new(self.should_stop.clone());
+        watchdog.unexplained_max = watchdog.unexplained_max * percent / 100;
+        watchdog.total_max = Duration::from_nanos(work_max(stage, percent).saturating_mul(UNIT_NS_MAX));
+        let (tester, source, stage) = (self.clone(), source.to_owned(), stage.clone());
+        watchdog.run(move || tester.test_here(&source, &stage), || ()).map_err(|why| match why {
+            Abandoned::Stopped => Undecided::Stopped,
+            Abandoned::TooSlow => Undecided::TooSlow,
+            Abandoned::Broken => Undecided::Broken,
+        })?
+    }
+
+    /// Tests a program against each stage in turn, until the test is stopped. After a stage that was abandoned the others are too,
+    /// since each could leave a busy thread behind.
+    pub fn test_each(
+        &self,
+        source: &str,
+        stages: &[Stage],
+    ) -> impl Iterator<Item = Result<StageResult, Undecided>> {
+        let mut is_too_slow = false;
+        stages.iter().map_while(move |stage| {
+            let tested = if is_too_slow { Err(Undecided::TooSlow) } else { self.test(source, stage) };
+            is_too_slow = tested == Err(Undecided::TooSlow);
+            (tested != Err(Undecided::Stopped)).then_some(tested)
         })
     }
 
     fn test_here(&self, source: &str, stage: &Stage) -> Result<StageResult, Undecided> {
-        let states = stage.bounds.as_ref().map_or(0, |own| own.states_max);
-        let usual = STAGE_WORK + RUN_WORK * u64::from(stage.runs) + STATE_WORK * states;
         let mut test = StageTest::NotStarted;
-        let finished = self.within((usual / 100).saturating_mul(self.work_percent.into()), || {
+        let finished = self.within(work_max(stage, self.work_percent), || {
             loop {
                 if let Some(result) = test.advance(stage, source, self.seed) {
                     break result;
@@ -114,6 +141,13 @@ impl Tester {
         meter::watch(move |work| work > work_max || should_stop(), action)
             .ok_or_else(|| if (self.should_stop)() { Undecided::Stopped } else { Undecided::TooMuchWork })
     }
+}
+
+/// Returns a percentage of the usual limit on a stage's work.
+fn work_max(stage: &Stage, percent: u32) -> u64 {
+    let states = stage.bounds.as_ref().map_or(0, |own| own.states_max);
+    let usual = STAGE_WORK + RUN_WORK * u64::from(stage.runs) + STATE_WORK * states;
+    (usual / 100).saturating_mul(percent.into())
 }
 
 /// Returns what a property throws at the end of a run.

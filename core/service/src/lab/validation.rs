@@ -101,6 +101,7 @@ fn undecided(lab: &Lab, stage: &Stage, name: &str, why: Undecided) -> Option<Dia
         Undecided::TooMuchWork => {
             Some(warning(stage.line, format!("the {name} reaches the limit on this stage's work")))
         }
+        Undecided::TooSlow => Some(warning(stage.line, format!("the {name} takes too long in this stage"))),
         Undecided::Broken => {
             Some(error(stage.line, format!("the test of the {name} ends with an internal error")))
         }

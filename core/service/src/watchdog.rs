@@ -1,0 +1,159 @@
+//! Does work on a thread that can be abandoned. This is not for WebAssembly: the page ends its worker instead.
+//!
+//! The [meter](playground_program::meter) acts only between calls into a program, and cannot count all that happens within one, such as comparing two long
+//! strings. A thread cannot be killed, so an abandoned one runs until its call returns or the process ends.
+//!
+//! Time is counted in ticks, not read from a clock, so a process that was suspended abandons nothing for that.
+
+use playground_program::meter::Gauge;
+use std::sync::Arc;
+use std::sync::mpsc::{Receiver, RecvTimeoutError, channel};
+use std::time::Duration;
+
+const TICK: Duration = Duration::from_millis(50);
+/// How long work may take to end by itself after it has been told to stop.
+const GRACE: Duration = Duration::from_millis(500);
+/// The time that one unit of counted work explains, in nanoseconds: a hundred times the usual, for slow and busy machines.
+const UNIT_NS: u64 = 100;
+
+/// Returns whether work must stop. Once it has returned `true`, it must keep doing so.
+pub type StopTest = Arc<dyn Fn() -> bool + Send + Sync>;
+
+/// The limits on the time of one piece of work.
+#[derive(Clone)]
+pub struct Watchdog {
+    pub(crate) should_stop: StopTest,
+    /// Maximum time in the interpreter that the counted work does not explain.
+    pub(crate) unexplained_max: Duration,
+    /// Maximum time in all.
+    pub(crate) total_max: Duration,
+}
+
+/// Why work has no result.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Abandoned {
+    /// It was told to stop, and did not.
+    Stopped,
+    /// It has reached a limit on its time.
+    TooSlow,
+    /// It has panicked, or has got no thread.
+    Broken,
+}
+
+impl Abandoned {
+    /// Returns what has happened to a test, as a clause.
+    pub(crate) const fn clause(self) -> &'static str {
+        match self {
+            Self::Stopped => "the test was stopped before its end",
+            Self::TooSlow => "the test was abandoned, because the program takes too long",
+            Self::Broken => "the test has ended with an internal error",
+        }
+    }
+}
+
+impl Watchdog {
+    /// Creates a watchdog without a limit on the total time.
+    pub fn new(should_stop: StopTest) -> Self {
+        Self { should_stop, unexplained_max: Duration::from_secs(5), total_max: Duration::MAX }
+    }
+
+    /// Runs an action on a new thread, which has a new interpreter and an empty cache, and calls `on_tick` while it waits.
+    ///
+    /// # Errors
+    /// The action has not returned.
+    pub fn run<T: Send + 'static>(
+        &self,
+        action: impl FnOnce() -> T + Send + 'static,
+        mut on_tick: impl FnMut(),
+    ) -> Result<T, Abandoned> {
+        let (gauge, (sender, result)) = (Arc::new(Gauge::default()), channel());
+        let shared = gauge.clone();
+        spawn(move || {
+            shared.attach();
+            _ = sender.send(action());
+        });
+        let mut account = Account::default();
+        let result = wait(&result, &*self.should_stop, |waited| {
+            on_tick();
+            account.tick(gauge.work(), gauge.is_interpreting()) > self.unexplained_max
+                || waited > self.total_max
+        });
+        gauge.abandon();
+        result
+    }
+}
+
+/// Starts a thread that nobody joins. If that fails, the action's channels are closed, which [`wait`] reports.
+pub(crate) fn spawn(action: impl FnOnce() + Send + 'static) {
+    _ = std::thread::Builder::new().spawn(action);
+}
+
+/// Waits for another thread's result. `is_late` gets the time so far, at each tick.
+pub(crate) fn wait<T>(
+    result: &Receiver<T>,
+    should_stop: &dyn Fn() -> bool,
+    mut is_late: impl FnMut(Duration) -> bool,
+) -> Result<T, Abandoned> {
+    let mut waited = Duration::ZERO;
+    loop {
+        match result.recv_timeout(TICK) {
+            Ok(result) => return Ok(result),
+            Err(RecvTimeoutError::Disconnected) => return Err(Abandoned::Broken),
+            Err(RecvTimeoutError::Timeout) => waited += TICK,
+        }
+        if should_stop() {
+            return result.recv_timeout(GRACE).map_err(|_| Abandoned::Stopped);
+        }
+        if is_late(waited) {
+            return Err(Abandoned::TooSlow);
+        }
+    }
+}
+
+/// Sets a thread's time in the interpreter against its counted work. Earlier work gives no credit for later time.
+#[derive(Default)]
+struct Account {
+    work: u64,
+    unexplained: Duration,
+}
+
+impl Account {
+    /// Adds one tick, and returns the unexplained time.
+    fn tick(&mut self, work: u64, is_interpreting: bool) -> Duration {
+        let explained = Duration::from_nanos((work - self.work).saturating_mul(UNIT_NS));
+        let spent = if is_interpreting { TICK } else { Duration::ZERO };
+        *self = Self { work, unexplained: (self.unexplained + spent).saturating_sub(explained) };
+        self.unexplained
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_time_in_the_interpreter_without_counted_work_adds_up() {
+        let unexplained_ms = |work_per_tick: u64, is_interpreting| {
+            let (mut account, earlier) = (Account::default(), 1 << 40);
+            for tick in 0..=10 {
+                account.tick(earlier + tick * work_per_tick, is_interpreting);
+            }
+            account.unexplained.as_millis()
+        };
+        assert_eq!([0, 100_000, 500_000].map(|work| unexplained_ms(work, true)), [500, 400, 0]);
+        assert_eq!(unexplained_ms(0, false), 0);
+    }
+
+    #[test]
+    fn work_that_never_returns_is_abandoned_with_the_cause() {
+        let usual = Watchdog::new(Arc::new(|| false));
+        for (watchdog, wanted) in [
+            (Watchdog::new(Arc::new(|| true)), Abandoned::Stopped),
+            (Watchdog { total_max: TICK, ..usual.clone() }, Abandoned::TooSlow),
+        ] {
+            let (_sender, never) = channel::<()>();
+            assert_eq!(watchdog.run(move || never.recv(), || ()), Err(wanted));
+        }
+        assert_eq!(usual.run::<()>(|| panic!("a bug"), || ()), Err(Abandoned::Broken));
+    }
+}
