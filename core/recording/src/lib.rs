@@ -2,6 +2,7 @@
 //!
 //! A recording holds observations, and no verdict. Times are microseconds since the test began. Records refer to each other by index.
 
+mod delays;
 mod fault;
 pub mod file;
 pub mod follow;
@@ -11,6 +12,7 @@ mod recording;
 pub mod text;
 pub mod timeline;
 
+pub use delays::Delays;
 pub use fault::{Fault, FaultKind, Nemesis};
 pub use message::{Delivery, LossCause, Message};
 pub use operation::{Operation, Outcome};

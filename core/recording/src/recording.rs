@@ -1,6 +1,6 @@
 //! A whole recording.
 
-use crate::{Fault, Json, Message, Nemesis, Operation, Workload};
+use crate::{Delays, Fault, Json, Message, Nemesis, Operation, Workload};
 use serde::{Deserialize, Serialize};
 
 /// One run of a test. Each list of events is in the order in which they began.
@@ -16,6 +16,8 @@ pub struct Recording {
     pub messages: Vec<Message>,
     /// The injected faults.
     pub faults: Vec<Fault>,
+    /// When the machine held the test up. Only tests of `broadcast`, which can have thresholds, record that.
+    pub delays: Delays,
     /// The nodes' standard error.
     pub logs: Vec<LogLine>,
     /// The time of the end. No event is later.
@@ -134,6 +136,7 @@ impl Recording {
             operations: vec![],
             messages: vec![],
             faults: vec![],
+            delays: Delays::default(),
             logs: vec![],
             duration_us: 0,
             ending: Ending::Completed,

@@ -13,6 +13,8 @@ use std::time::{Duration, Instant};
 
 /// The time between two looks at the processes' health, and two updates of the progress bar.
 const INSPECTION_INTERVAL_US: u64 = 50_000;
+/// The time between two measurements of the waits for a core, which read files for each thread.
+const LOAD_INTERVAL_US: u64 = 250_000;
 /// While this many lines wait for the harness, nodes that print must wait too.
 const EVENTS_MAX: usize = 128;
 /// The most input that may wait for all nodes together.
@@ -78,7 +80,7 @@ impl Cluster<'_> {
         // Starting many processes takes a while, which must not count against their time to answer `init`.
         self.carry_out_outputs();
         self.started = Instant::now();
-        let (mut inspection_us, mut pressure) = (0, None);
+        let (mut inspection_us, mut load_us, mut pressure) = (0, 0, None);
         while monitor.stop().is_none() {
             self.carry_out_outputs();
             let Some(timeout_us) = self.harness.poll_timeout() else { break };
@@ -99,6 +101,10 @@ impl Cluster<'_> {
                 self.warnings
                     .push(format!("The test was stopped, because the nodes had {size} MiB of unread input."));
                 break;
+            }
+            if now_us >= load_us {
+                self.measure_load();
+                load_us = self.now_us() + LOAD_INTERVAL_US;
             }
             let progress = self.harness.progress();
             if progress.phase == Phase::Running {
@@ -141,6 +147,17 @@ impl Cluster<'_> {
             recording.ending = Ending::NodeError { node: EndpointId(node as u32), sentence };
         }
         recording
+    }
+
+    fn measure_load(&mut self) {
+        for node in 0..self.nodes.len() {
+            if self.harness.is_sensitive_to_load(node)
+                && let Some(waited_us) = self.nodes[node].process.as_mut().map(Process::poll_core_wait_us)
+            {
+                self.handle(Input::Starved { node, waited_us });
+                self.carry_out_outputs();
+            }
+        }
     }
 
     fn carry_out_outputs(&mut self) {

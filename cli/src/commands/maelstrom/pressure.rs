@@ -1,4 +1,4 @@
-//! Notices a saturated machine, on Linux. The harness measures its own delays, but cannot see that nodes wait for a core.
+//! Notices a saturated machine, on Linux. This covers all its processes, so it gives a warning and changes no verdict.
 
 use std::time::{Duration, Instant};
 

@@ -5,6 +5,7 @@ mod echo;
 mod faults;
 mod kafka;
 mod key_value;
+mod load;
 mod operations;
 mod replies;
 mod report;
@@ -18,6 +19,7 @@ mod unique_ids;
 
 pub use report::{Finding, Quantiles, Report, Statistics, Verdict};
 
+use crate::store::functions;
 use playground_recording::{Ending, Recording, Workload, text};
 
 /// A check that runs in slices. It borrows nothing, so each call must be given the same recording.
@@ -29,16 +31,11 @@ pub struct Checker {
 impl Checker {
     /// Prepares the check.
     pub fn new(recording: &Recording) -> Self {
-        let stage = match recording.setup.workload {
-            Workload::Echo => Ok(Stage::OnePass(echo::check)),
-            Workload::UniqueIds => Ok(Stage::OnePass(unique_ids::check)),
-            Workload::Broadcast | Workload::GSet => set::Check::new(recording).map(Stage::sliced),
-            Workload::GCounter | Workload::PnCounter => Ok(Stage::OnePass(counter::check)),
-            Workload::LinKv => key_value::Check::new(recording).map(Stage::sliced),
-            Workload::Kafka => Ok(Stage::OnePass(kafka::check)),
-            Workload::TxnListAppend | Workload::TxnRwRegister => {
-                transactions::Check::new(recording).map(Stage::sliced)
-            }
+        let known = functions(recording.setup.workload);
+        let foreign = recording.operations.iter().find(|own| !known.contains(&&*own.function));
+        let stage = match foreign {
+            Some(operation) => Err(operations::misfit(recording, operation)),
+            None => Stage::first(recording),
         };
         let report = Report {
             verdict: Verdict::Unknown,
@@ -56,7 +53,6 @@ impl Checker {
             Stage::OnePass(check) => check(recording),
             Stage::Sliced(check) => {
                 let Some(judgement) = check.advance(recording) else { return false };
-                self.report.statistics.stable_latency = check.stable_latency();
                 judgement
             }
             Stage::Unreadable(sentence) => Judgement::undecided(sentence.clone()),
@@ -75,12 +71,13 @@ impl Checker {
     /// Adds the checks that all workloads have, and decides the verdict.
     fn conclude(&mut self, recording: &Recording, mut judgement: Judgement) {
         let report = &mut self.report;
+        report.statistics.stable_latency = Quantiles::of(judgement.latencies.iter().map(|own| own.length_us));
         replies::check(recording, &mut judgement);
         if recording.ending == Ending::Completed {
             thresholds::check(recording, &report.statistics, &mut judgement);
             judgement.warnings.extend(faults::warnings(recording));
         }
-        let Judgement { findings, held, undecided, warnings } = judgement;
+        let Judgement { findings, held, undecided, warnings, .. } = judgement;
         let stopped = format!("The run was stopped at {}", text::time(recording.duration_us));
         (report.verdict, report.sentence) = match (&recording.ending, findings.is_empty(), undecided) {
             (Ending::NodeError { sentence, .. }, ..) => (Verdict::Error, sentence.clone()),
@@ -119,6 +116,20 @@ enum Stage {
 }
 
 impl Stage {
+    fn first(recording: &Recording) -> Result<Self, String> {
+        match recording.setup.workload {
+            Workload::Echo => Ok(Self::OnePass(echo::check)),
+            Workload::UniqueIds => Ok(Self::OnePass(unique_ids::check)),
+            Workload::Broadcast | Workload::GSet => set::Check::new(recording).map(Self::sliced),
+            Workload::GCounter | Workload::PnCounter => Ok(Self::OnePass(counter::check)),
+            Workload::LinKv => key_value::Check::new(recording).map(Self::sliced),
+            Workload::Kafka => Ok(Self::OnePass(kafka::check)),
+            Workload::TxnListAppend | Workload::TxnRwRegister => {
+                transactions::Check::new(recording).map(Self::sliced)
+            }
+        }
+    }
+
     fn sliced(check: impl SlicedCheck + 'static) -> Self {
         Self::Sliced(Box::new(check))
     }
@@ -128,11 +139,6 @@ impl Stage {
 trait SlicedCheck {
     /// Does one slice, and returns the result after the last.
     fn advance(&mut self, recording: &Recording) -> Option<Judgement>;
-
-    /// Returns the stable latencies that a finished check of a set has measured.
-    fn stable_latency(&self) -> Option<Quantiles> {
-        None
-    }
 }
 
 /// The result of a workload's check.
@@ -145,6 +151,15 @@ struct Judgement {
     /// Why the run is not valid even without a finding, as a sentence.
     undecided: Option<String>,
     warnings: Vec<String>,
+    /// The stable latencies of a set's values.
+    latencies: Vec<Latency>,
+}
+
+/// The time in which a value was known, and reads still lacked it.
+#[derive(Debug)]
+struct Latency {
+    start_us: u64,
+    length_us: u64,
 }
 
 impl Judgement {

@@ -1,8 +1,9 @@
 //! Compares a run's figures with the thresholds of its challenge.
 
+use super::load::Load;
 use super::{Finding, Judgement, Quantiles, Statistics};
 use crate::challenge::{Challenge, Thresholds};
-use playground_engine::time::S;
+use playground_engine::time::{MS, S};
 use playground_recording::follow::{delivered_us, is_between_servers};
 use playground_recording::{Recording, text};
 
@@ -19,7 +20,10 @@ pub(super) fn check(recording: &Recording, statistics: &Statistics, judgement: &
         return;
     }
     match challenge.thresholds {
-        Some(thresholds) if recording.faults.is_empty() => compare(id, thresholds, statistics, judgement),
+        Some(thresholds) if recording.faults.is_empty() => {
+            let latency_ms: u64 = challenge.option("--latency").and_then(|own| own.parse().ok()).unwrap_or(0);
+            compare(id, thresholds, statistics, &Load::of(recording, latency_ms * MS), judgement);
+        }
         Some(_) => judgement.warnings.push(format!(
             "The thresholds of challenge {id} were not judged: they are for a run without faults."
         )),
@@ -59,26 +63,53 @@ fn unmet_option(recording: &Recording, challenge: Challenge) -> Option<String> {
         .or_else(|| unmet("--availability", &|_| setup.availability == Some(1.0)))
 }
 
-fn compare(id: &str, thresholds: Thresholds, statistics: &Statistics, judgement: &mut Judgement) {
-    let mut add_miss = |kind: &str, figure: String, limit: String| {
+fn compare(
+    id: &str,
+    thresholds: Thresholds,
+    statistics: &Statistics,
+    load: &Load,
+    judgement: &mut Judgement,
+) {
+    let undelayed = Quantiles::of(
+        judgement
+            .latencies
+            .iter()
+            .map(|own| own.length_us - load.delays.covered_us(own.start_us, own.length_us)),
+    );
+    let mut doubts = vec![];
+    // `passing` is the figure without the machine's delays, if that meets the threshold.
+    let mut add_miss = |kind: &str, figure: String, limit: String, passing: Option<String>| {
         let sentence = format!("{figure}; challenge {id} requires less than {limit}.");
-        judgement.findings.push(Finding::new(kind, 1, sentence, None));
+        match passing {
+            Some(best) => {
+                doubts.push(format!("{sentence} Without the machine's delays, it could be as low as {best}."))
+            }
+            None => judgement.findings.push(Finding::new(kind, 1, sentence, None)),
+        }
     };
     let limit = thresholds.messages_per_operation;
     if let Some(ratio) = statistics.messages_per_operation.filter(|ratio| *ratio >= f64::from(limit)) {
         let figure = format!("The servers sent {ratio:.2} messages per operation");
-        add_miss("messages-per-operation", figure, limit.to_string());
+        // Nodes that send on a timer go on while the clients are held up.
+        let best = ratio * (1.0 - load.skipped_share);
+        let passing = (best < f64::from(limit)).then(|| format!("{best:.2}"));
+        add_miss("messages-per-operation", figure, limit.to_string(), passing);
     }
-    if let Some(latency) = statistics.stable_latency {
-        for (name, actual_us, limit_us) in [
-            ("median", latency.median_us, thresholds.median_latency_us),
-            ("maximum", latency.max_us, thresholds.max_latency_us),
+    if let Some((latency, best)) = statistics.stable_latency.zip(undelayed) {
+        for (name, actual_us, best_us, limit_us) in [
+            ("median", latency.median_us, best.median_us, thresholds.median_latency_us),
+            ("maximum", latency.max_us, best.max_us, thresholds.max_latency_us),
         ] {
             if actual_us >= limit_us {
                 let figure = format!("The {name} stable latency is {}", text::duration(actual_us));
-                add_miss(&format!("{name}-latency"), figure, text::duration(limit_us));
+                let passing = (best_us < limit_us).then(|| text::duration(best_us));
+                add_miss(&format!("{name}-latency"), figure, text::duration(limit_us), passing);
             }
         }
+    }
+    if !doubts.is_empty() {
+        judgement.undecided.get_or_insert(doubts.join(" ") + " Test again when the machine is less busy.");
+        return;
     }
     let missing = match (statistics.messages_per_operation, statistics.stable_latency) {
         (None, _) => "recorded messages",

@@ -17,9 +17,17 @@ impl Check {
         });
         // Maelstrom makes the same assumption.
         let options = Options { models: models.collect::<Result<_, _>>()?, writes_follow_reads: true };
-        Checker::new(&history(recording), options)
-            .map(Self)
-            .map_err(|error| misfit(recording, &recording.operations[error.source as usize]))
+        let refusal = |index: usize| misfit(recording, &recording.operations[index]);
+        let checker =
+            Checker::new(&history(recording), options).map_err(|error| refusal(error.source as usize))?;
+        let workload = match recording.setup.workload {
+            Workload::TxnListAppend => playground_transactions::Workload::ListAppend,
+            _ => playground_transactions::Workload::RwRegister,
+        };
+        match checker.first_misfit(workload) {
+            Some(index) => Err(refusal(index)),
+            None => Ok(Self(checker)),
+        }
     }
 }
 
@@ -35,6 +43,7 @@ impl SlicedCheck for Check {
             undecided: is_undecided.then(|| report.sentence.clone()),
             held: report.sentence,
             warnings: Vec::from_iter(warning),
+            ..Judgement::default()
         })
     }
 }

@@ -21,6 +21,13 @@ pub enum Input<'a> {
         /// The line, with or without its end.
         line: &'a str,
     },
+    /// A node's process was ready to run, but had to wait for a core.
+    Starved {
+        /// Which node.
+        node: usize,
+        /// For how long, since the last such input.
+        waited_us: u64,
+    },
     /// A node's process did not start, has exited unasked, or does not read its input. This ends the test.
     Failed {
         /// Which node.

@@ -30,6 +30,8 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// For how long final operations may begin.
 const FINAL_READS_US: u64 = 10 * S;
+/// The most periods of delay that are recorded.
+const DELAYS_MAX: usize = 100_000;
 
 /// One test in progress. Times are microseconds since it was created.
 pub struct Harness {
@@ -80,6 +82,7 @@ enum Warning {
     ExtraField,
     TrailingText,
     UnknownRequest,
+    SlowStart,
     Rate,
     TruncatedBodies,
 }
@@ -128,7 +131,12 @@ impl Harness {
             _ if self.phase == Phase::Finished => {}
             Input::Timeout => {}
             Input::Stdout { node, line, read_us } => {
+                self.record_delay(read_us);
                 self.on_stdout(EndpointId(node as u32), line, now_us.saturating_sub(read_us));
+            }
+            Input::Starved { node, waited_us } => {
+                self.record_delay(now_us.saturating_sub(waited_us));
+                self.on_starved(node, waited_us);
             }
             Input::Failed { node, sentence } => {
                 self.end(Ending::NodeError { node: EndpointId(node as u32), sentence: sentence.into() });
@@ -136,6 +144,7 @@ impl Harness {
         }
         while self.poll_timeout().is_some_and(|due_us| due_us <= self.now_us) {
             let (due_us, timer) = self.timers.pop_first().expect("a timer is due");
+            self.record_delay(due_us);
             self.on_timer(due_us, timer);
             self.end_phase_if_idle();
         }
@@ -234,6 +243,17 @@ impl Harness {
     /// Ends the test with a node's error. The predicate continues a sentence that begins with the node's name.
     fn fail(&mut self, node: EndpointId, predicate: &str) {
         self.end(Ending::NodeError { node, sentence: format!("{} {predicate}", self.recording.name(node)) });
+    }
+
+    /// Records that the machine has held something up until now, if the test measures latencies.
+    fn record_delay(&mut self, since_us: u64) {
+        let Recording { setup, delays, .. } = &mut self.recording;
+        if let Some(started_us) = self.started_us
+            && setup.workload == Workload::Broadcast
+            && delays.periods().len() < DELAYS_MAX
+        {
+            delays.add(since_us.max(started_us), self.now_us);
+        }
     }
 
     fn warn(&mut self, kind: Warning, sentence: String) {

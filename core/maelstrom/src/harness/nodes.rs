@@ -1,7 +1,8 @@
 //! The life of a node's process: its start, `init` and `topology`, crashes and pauses.
 
 use super::requests::Caller;
-use super::{Harness, Output, Phase, S};
+use super::{Harness, Output, Phase, S, Warning};
+use crate::challenge::Challenge;
 use playground_recording::text::excerpt;
 use playground_recording::{EndpointId, EndpointKind, LossCause};
 use playground_workload::Object;
@@ -9,11 +10,17 @@ use serde_json::{Value, json};
 
 /// The time for a reply to `init` or `topology`.
 const SETUP_TIMEOUT_US: u64 = 10 * S;
+/// The most time that is added to that while the node waits for a core.
+const SETUP_EXTENSION_MAX_US: u64 = 50 * S;
+/// From this wait on, the load is named.
+const NOTABLE_WAIT_US: u64 = 5 * S;
 
 #[derive(Default)]
 pub(super) struct Node {
     state: State,
     is_paused: bool,
+    /// For how long it has waited for a core during its last `init` or `topology`.
+    starved_us: u64,
     /// Whether it has just started, and may not yet be able to handle messages of nodes and services.
     is_disconnected: bool,
     /// The messages that have arrived and wait for it, oldest first.
@@ -43,6 +50,14 @@ impl Node {
         !self.is_down() && !self.is_paused
     }
 
+    /// Returns the end of a sentence about a start that the machine's load has delayed.
+    fn load(&self) -> Option<String> {
+        (self.starved_us >= NOTABLE_WAIT_US).then(|| {
+            let seconds = self.starved_us / S;
+            format!("waited {seconds} s for a core, because the machine is too busy. Stop other programs, or lower --node-count.")
+        })
+    }
+
     pub(super) fn must_hold(&self, sender: EndpointKind) -> bool {
         self.is_paused || (self.is_disconnected && sender != EndpointKind::Client)
     }
@@ -69,10 +84,34 @@ impl Harness {
     fn send_setup(&mut self, node: EndpointId, mut body: Value) {
         let client = self.add_client();
         self.nodes[node.index()].state = State::Starting(client);
+        self.nodes[node.index()].starved_us = 0;
         body["msg_id"] = 1.into();
         // Another fault may delay a restart, so its time counts from the end of all faults.
         let healed_us = self.started_us.map_or(0, |started_us| started_us + self.options.time_limit_us);
         self.send_request(Caller::Setup, client, node, body, self.now_us.max(healed_us) + SETUP_TIMEOUT_US);
+    }
+
+    /// Returns whether a node's [waits for a core](super::Input::Starved) matter now: it is starting, or thresholds apply.
+    pub fn is_sensitive_to_load(&self, node: usize) -> bool {
+        let challenge = self.options.setup.challenge.as_deref().and_then(Challenge::named);
+        !self.nodes[node].is_ready() || challenge.is_some_and(|own| own.thresholds.is_some())
+    }
+
+    /// Keeps a wait for a core from counting against a node's time to start.
+    pub(super) fn on_starved(&mut self, index: usize, waited_us: u64) {
+        let Node { state: State::Starting(client), starved_us, .. } = self.nodes[index] else { return };
+        if self.extend_request(client, waited_us.min(SETUP_EXTENSION_MAX_US.saturating_sub(starved_us))) {
+            self.nodes[index].starved_us += waited_us;
+        }
+    }
+
+    fn warn_of_load(&mut self, node: EndpointId) {
+        if let Some(load) = self.nodes[node.index()].load() {
+            self.warn(
+                Warning::SlowStart,
+                format!("The start was delayed: {} {load}", self.recording.name(node)),
+            );
+        }
     }
 
     pub(super) fn on_setup_reply(&mut self, node: EndpointId, kind: &str, reply: &Object) {
@@ -80,6 +119,7 @@ impl Harness {
             let body = excerpt(reply.text());
             return self.fail(node, &format!("answered “{kind}” without the type “{kind}_ok”: {body}"));
         }
+        self.warn_of_load(node);
         if kind == "topology" {
             self.warn_of_extra_field(node, kind, reply, None);
         }
@@ -96,6 +136,11 @@ impl Harness {
     }
 
     pub(super) fn on_setup_timeout(&mut self, node: EndpointId, kind: &str) {
+        let own = &self.nodes[node.index()];
+        if let Some(load) = own.load().filter(|_| own.starved_us > SETUP_EXTENSION_MAX_US) {
+            return self.fail(node, &format!("did not answer “{kind}” in time. It {load}"));
+        }
+        self.warn_of_load(node);
         let seconds = SETUP_TIMEOUT_US / S;
         let predicate = match self.phase {
             Phase::Starting => format!(

@@ -44,6 +44,15 @@ impl Harness {
         self.requests.insert(client, Request { caller, node, body, deadline_us });
     }
 
+    /// Gives a client's request more time. Returns whether it has an open one.
+    pub(super) fn extend_request(&mut self, client: EndpointId, extra_us: u64) -> bool {
+        let Some(request) = self.requests.get_mut(&client) else { return false };
+        self.timers.remove(&(request.deadline_us, Timer::Deadline(client)));
+        request.deadline_us += extra_us;
+        self.timers.insert((request.deadline_us, Timer::Deadline(client)));
+        true
+    }
+
     pub(super) fn close_request(&mut self, client: EndpointId) -> Request {
         let request = self.requests.remove(&client).expect("the client has an open request");
         self.timers.remove(&(request.deadline_us, Timer::Deadline(client)));

@@ -173,7 +173,8 @@ fn inferred_workload(operations: &[Operation]) -> Option<Workload> {
     }
 }
 
-fn functions(workload: Workload) -> &'static [&'static str] {
+/// Returns the functions of a workload's operations.
+pub(crate) fn functions(workload: Workload) -> &'static [&'static str] {
     match workload {
         Workload::Echo => &["echo"],
         Workload::UniqueIds => &["generate"],

@@ -74,6 +74,11 @@ impl Builder {
             Record::Log { node, time_us, text } => {
                 self.add_log(LogLine { node: self.node(&node)?, time_us, text })?
             }
+            Record::Delay { start_us, end_us } => {
+                let previous_us = self.recording.delays.periods().last().map(|last| last.0);
+                self.check_times("delay", previous_us, start_us, Some(end_us))?;
+                self.recording.delays.add(start_us, end_us);
+            }
             Record::Warning(sentence) => self.recording.warnings.push(sentence),
             Record::End(end) => self.recording.ending = self.ending(end)?,
         }

@@ -70,9 +70,9 @@ impl<'a> Lines<'a> {
         self.advance()?;
         match serde_json::from_str::<Header>(self.text()?) {
             Ok(header) if header.format == FORMAT && header.version > 0 => Ok(header.version),
-            _ => Err(format!(
-                r#"expected a recording, which begins with {{"format":"{FORMAT}","version":{VERSION}}}"#
-            )),
+            _ => {
+                Err(format!(r#"expected a recording, which begins with {{"format":"{FORMAT}","version":1}}"#))
+            }
         }
     }
 

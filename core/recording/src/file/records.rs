@@ -1,4 +1,4 @@
-//! The lines of version 1. A change here changes the format.
+//! The lines of a file. Version 2 added `delay`. A change here changes the format.
 
 use crate::{EndpointKind, LossCause, Nemesis, Workload};
 use serde::{Deserialize, Serialize};
@@ -23,6 +23,7 @@ pub(super) enum Record<'a> {
     Operation(OperationRecord<'a>),
     Message(MessageRecord<'a>),
     Log { node: String, time_us: Option<u64>, text: Box<str> },
+    Delay { start_us: u64, end_us: u64 },
     Warning(String),
     End(EndRecord),
 }

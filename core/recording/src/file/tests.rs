@@ -47,6 +47,21 @@ fn writing_gives_the_text_that_was_read() {
 }
 
 #[test]
+fn delays_are_merged_and_need_version_2() {
+    let mut recording = Recording { duration_us: 90_000, ..read(VERSION_1).unwrap() };
+    for (start_ms, end_ms) in [(70, 90), (10, 20), (30, 40), (15, 35), (50, 51)] {
+        recording.delays.add(start_ms * 1_000, end_ms * 1_000);
+    }
+    let text = unzipped(&written(&recording));
+    assert!(text.starts_with(r#"{"format":"quorum-recording","version":2}"#));
+    assert_eq!(read(text.as_bytes()).unwrap().delays.periods(), [(10_000, 40_000), (70_000, 90_000)]);
+    assert_eq!(
+        error(text.replace(r#"{"delay":{"start_us":70000"#, r#"{"delay":{"start_us":0"#)),
+        "line 24: the delay begins before the previous one"
+    );
+}
+
+#[test]
 fn a_body_with_line_breaks_stays_on_its_line() {
     let mut recording = read(VERSION_1).unwrap();
     recording.messages[0].body = "{\n}".into();
@@ -86,8 +101,8 @@ fn other_files_and_versions_are_refused() {
     );
     refuses_edit(
         ":1}",
-        ":2}",
-        "line 1: the recording has version 2, and this release reads up to version 1: use a newer release",
+        ":3}",
+        "line 1: the recording has version 3, and this release reads up to version 2: use a newer release",
     );
     assert_eq!(error(VERSION_1.repeat(2)), "line 25: expected nothing after the `end` record");
 }

@@ -17,7 +17,8 @@ use std::io::{self, BufWriter, Write};
 /// Fails if the output does, or if a body or value of the recording is not JSON.
 pub fn write(recording: &Recording, output: impl Write) -> io::Result<()> {
     let mut output = BufWriter::new(GzEncoder::new(output, Compression::fast()));
-    write_line(&mut output, &Header { format: FORMAT.into(), version: VERSION })?;
+    let version = if recording.delays.periods().is_empty() { 1 } else { VERSION };
+    write_line(&mut output, &Header { format: FORMAT.into(), version })?;
     let mut put = |record: Record<'_>| write_line(&mut output, &record);
     put(Record::Test(test_record(recording)))?;
     for endpoint in &recording.endpoints[recording.nodes().count()..] {
@@ -38,6 +39,9 @@ pub fn write(recording: &Recording, output: impl Write) -> io::Result<()> {
             time_us: log.time_us,
             text: log.text.clone(),
         })?;
+    }
+    for &(start_us, end_us) in recording.delays.periods() {
+        put(Record::Delay { start_us, end_us })?;
     }
     for warning in &recording.warnings {
         put(Record::Warning(warning.clone()))?;

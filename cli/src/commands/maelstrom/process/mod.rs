@@ -12,6 +12,7 @@ pub(super) use pipes::Printed;
 pub(super) use program::Program;
 
 use pipes::InputQueue;
+use std::collections::BTreeMap;
 use std::process::{Child, Command, ExitStatus, Stdio};
 use std::time::{Duration, Instant};
 use system::Group;
@@ -47,6 +48,8 @@ pub(super) struct Process {
     sends_since_read: u64,
     log_lines: u64,
     read_bytes: u64,
+    /// Each thread's total wait for a core, at the last [`Self::poll_core_wait_us`].
+    core_waits_us: BTreeMap<u32, u64>,
     /// The size of its waiting input, at the last [`Self::poll_failure`].
     pub unread_bytes: u64,
     /// Whether its standard output ended within a line.
@@ -89,6 +92,7 @@ impl Process {
             sends_since_read: 0,
             log_lines: 0,
             read_bytes: 0,
+            core_waits_us: BTreeMap::new(),
             unread_bytes: 0,
             has_unfinished_line: false,
         })
@@ -110,6 +114,17 @@ impl Process {
             return Some("It printed text without a line end: end each message with one.");
         }
         (self.read_bytes == 0 && self.is_stuck()).then_some("It never read its standard input.")
+    }
+
+    /// Returns the longest time that one of its threads has waited for a core since the last call.
+    pub(super) fn poll_core_wait_us(&mut self) -> u64 {
+        let totals_us = self.group.as_ref().map(Group::core_waits_us).unwrap_or_default();
+        let before_us = std::mem::replace(&mut self.core_waits_us, totals_us);
+        let waits_us = self
+            .core_waits_us
+            .iter()
+            .map(|(thread, total_us)| total_us.saturating_sub(*before_us.get(thread).unwrap_or(&0)));
+        waits_us.max().unwrap_or(0)
     }
 
     /// Queues a line for its standard input.

@@ -2,6 +2,8 @@
 
 use nix::sys::signal::{Signal, kill, killpg};
 use nix::unistd::Pid;
+use std::collections::BTreeMap;
+use std::fs::DirEntry;
 use std::io::{self, PipeReader, Write};
 use std::os::unix::process::{CommandExt, ExitStatusExt};
 use std::process::{Child, Command, ExitStatus, Stdio};
@@ -34,13 +36,19 @@ impl Group {
         self.signal(if is_paused { Signal::SIGSTOP } else { Signal::SIGCONT });
     }
 
+    /// Returns for how long each thread has waited for a core since it began, by its id. Only Linux tells.
+    pub(super) fn core_waits_us(&self) -> BTreeMap<u32, u64> {
+        let wait = |thread: DirEntry| {
+            let text = std::fs::read_to_string(thread.path().join("schedstat")).ok()?;
+            let waited_ns: u64 = text.split(' ').nth(1)?.parse().ok()?;
+            Some((thread.file_name().to_str()?.parse().ok()?, waited_ns / 1_000))
+        };
+        descendants(self.leader).into_iter().chain([self.leader]).flat_map(threads).filter_map(wait).collect()
+    }
+
     /// Signals the group, and the descendants that have left it, as `timeout` does. Some may have ended already.
     fn signal(&self, signal: Signal) {
-        let (mut descendants, mut unvisited) = (vec![], children(self.leader));
-        while let Some(process) = unvisited.pop() {
-            descendants.push(process);
-            unvisited.extend(children(process));
-        }
+        let descendants = descendants(self.leader);
         _ = killpg(self.leader, signal);
         for process in descendants {
             _ = kill(process, signal);
@@ -68,8 +76,21 @@ pub(super) fn signal_name(status: ExitStatus) -> Option<&'static str> {
 
 /// Returns a process's children. Only Linux lists them.
 fn children(parent: Pid) -> Vec<Pid> {
-    let threads = std::fs::read_dir(format!("/proc/{parent}/task")).into_iter().flatten().flatten();
-    let list: String =
-        threads.filter_map(|thread| std::fs::read_to_string(thread.path().join("children")).ok()).collect();
+    let list: String = threads(parent)
+        .filter_map(|thread| std::fs::read_to_string(thread.path().join("children")).ok())
+        .collect();
     list.split_whitespace().filter_map(|id| id.parse().ok()).map(Pid::from_raw).collect()
+}
+
+fn descendants(root: Pid) -> Vec<Pid> {
+    let (mut descendants, mut unvisited) = (vec![], children(root));
+    while let Some(process) = unvisited.pop() {
+        descendants.push(process);
+        unvisited.extend(children(process));
+    }
+    descendants
+}
+
+fn threads(process: Pid) -> impl Iterator<Item = DirEntry> {
+    std::fs::read_dir(format!("/proc/{process}/task")).into_iter().flatten().flatten()
 }

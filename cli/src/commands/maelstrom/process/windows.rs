@@ -1,5 +1,6 @@
 //! Process groups and pipes on Windows.
 
+use std::collections::BTreeMap;
 use std::io::{self, PipeReader};
 use std::os::windows::io::AsRawHandle;
 use std::os::windows::process::CommandExt;
@@ -20,6 +21,11 @@ impl Group {
         let mut child = command.creation_flags(CREATE_NEW_PROCESS_GROUP).spawn()?;
         job.assign_process(child.as_raw_handle() as isize).inspect_err(|_| _ = child.kill())?;
         Ok((child, Self { _job: job }))
+    }
+
+    /// Returns nothing: Windows does not tell how long threads wait for a core.
+    pub(super) fn core_waits_us(&self) -> BTreeMap<u32, u64> {
+        BTreeMap::new()
     }
 
     pub(super) fn set_paused(&self, _: bool) {

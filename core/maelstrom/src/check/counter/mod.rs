@@ -64,7 +64,7 @@ impl<'a> Counter<'a> {
             held: format!("Every node's final read is right: {}.", self.expectation()),
             undecided: missing_final_reads(self.recording)
                 .or_else(|| (!has_adds).then(|| "No acknowledged add changed the counter.".into())),
-            warnings: vec![],
+            ..Judgement::default()
         }
     }
 

@@ -50,6 +50,7 @@ pub(super) fn check(recording: &Recording) -> Judgement {
         ),
         undecided,
         warnings: tolerated.into_iter().collect(),
+        ..Judgement::default()
     }
 }
 

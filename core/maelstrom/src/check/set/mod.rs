@@ -9,7 +9,7 @@ use super::operations::{
     answer, clause, end_us, evidence, indexed, is_ok, is_read, is_refused, misfit, missing_final_reads,
     result,
 };
-use super::{Finding, Judgement, Quantiles, SlicedCheck};
+use super::{Finding, Judgement, Latency, SlicedCheck};
 use playground_recording::{EndpointId, Evidence, Json, Operation, Recording, text};
 use playground_workload::rules::set::{Elements, Read, Surplus};
 use serde_json::value::RawValue;
@@ -133,6 +133,7 @@ impl Check {
             undecided: missing_final_reads(recording)
                 .or_else(|| (known == 0).then(|| "No value was added.".into())),
             warnings: vec![],
+            latencies: self.traces.iter().filter_map(Trace::stable_latency).collect(),
         }
     }
 
@@ -161,17 +162,12 @@ impl SlicedCheck for Check {
             let json = result(read).unwrap_or_default();
             // Go writes an empty list as `null`.
             let Ok(values) = serde_json::from_str::<Option<Vec<&RawValue>>>(json) else {
-                self.traces.clear();
                 return Some(Judgement::undecided(misfit(recording, read)));
             };
             self.on_read(index, read, &values.unwrap_or_default());
             bytes += json.len();
         }
         None
-    }
-
-    fn stable_latency(&self) -> Option<Quantiles> {
-        Quantiles::of(self.traces.iter().filter_map(Trace::stable_latency_us))
     }
 }
 
@@ -188,9 +184,11 @@ impl Trace {
     }
 
     /// Returns its latency as Jepsen's `set-full` defines it, in whole milliseconds, if the last read holds it.
-    fn stable_latency_us(&self) -> Option<u64> {
-        let latency_us = self.last_absent_us.unwrap_or(0).saturating_sub(self.known?.0);
-        (self.last_absent_us < self.last_present_us).then_some(latency_us / 1_000 * 1_000)
+    fn stable_latency(&self) -> Option<Latency> {
+        let start_us = self.known?.0;
+        let latency_us = self.last_absent_us.unwrap_or(0).saturating_sub(start_us);
+        (self.last_absent_us < self.last_present_us)
+            .then_some(Latency { start_us, length_us: latency_us / 1_000 * 1_000 })
     }
 }
 

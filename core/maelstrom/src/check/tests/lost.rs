@@ -46,7 +46,7 @@ fn the_message_was_still_in_flight() {
         run.send(29_000, 0, 2, GOSSIP).delivery = delivery;
         assert_eq!(
             run.sentence(),
-            "n0 acknowledged 17 at 3.2 s; n2's final read at 30.002 s lacks it; the only message to n2 was still in flight."
+            "n0 acknowledged 17 at 3.2 s; n2's final read at 30.002 s lacks it; the only message to n2 was still in flight. It may still have been spreading: try a longer --recovery-time."
         );
     }
 }
@@ -58,7 +58,7 @@ fn nobody_sent_it() {
         .assert_eq(&run.sentence());
     run.0.setup.topology = vec![vec![], vec![], vec![EndpointId(1)]];
     run.fault(3_300, 4_000, FaultKind::Crash(EndpointId(1)));
-    expect!["n0 acknowledged 17 at 3.2 s; n2 never got it; nobody sent it to n2, although its neighbour n1 had it; n1 crashed at 3.3 s."].assert_eq(&run.sentence());
+    expect!["n0 acknowledged 17 at 3.2 s; n2 never got it; nobody sent it to n2, although its neighbour n1 had it from 3.202 s; n1 crashed at 3.3 s."].assert_eq(&run.sentence());
 }
 
 #[test]
@@ -150,7 +150,7 @@ fn it_arrived_during_the_final_read() {
     let mut run = run();
     run.0.operations[3].completed_us = Some(30_020_000);
     run.send(30_010, 0, 2, GOSSIP);
-    expect!["n0 acknowledged 17 at 3.2 s; n2 received it from n0 at 30.011 s, but its final read had begun at 30.002 s, and lacks it."].assert_eq(&run.sentence());
+    expect!["n0 acknowledged 17 at 3.2 s; n2 received it from n0 at 30.011 s, but its final read had begun at 30.002 s, and lacks it. It may still have been spreading: try a longer --recovery-time."].assert_eq(&run.sentence());
 }
 
 #[test]
@@ -162,4 +162,32 @@ fn a_service_did_not_return_it() {
         .assert_eq(&run.sentence());
     run.send(9_000, service, 2, r#"{"type":"read_ok","value":[]}"#);
     expect!["n0 acknowledged 17 at 3.2 s; n2 never got it; n0 sent it to seq-kv at 3.202 s, but no reply of seq-kv to n2 had it."].assert_eq(&run.sentence());
+}
+
+#[test]
+fn a_send_after_the_final_read_is_named() {
+    let mut run = run();
+    run.send(30_100, 1, 2, GOSSIP);
+    expect!["n0 acknowledged 17 at 3.2 s; n2's final read at 30.002 s lacks it; n1 got it at 3.202 s, and sent it to n2 only at 30.1 s. It may still have been spreading: try a longer --recovery-time."].assert_eq(&run.sentence());
+    run.lose(3_201, 0, 2, GOSSIP, LossCause::Random);
+    expect!["n0 acknowledged 17 at 3.2 s; n2's final read at 30.002 s lacks it; until then, the only message to n2 was lost at random; n1 sent it at 30.1 s. It may still have been spreading: try a longer --recovery-time."].assert_eq(&run.sentence());
+    assert_eq!(run.report().findings[0].evidence.as_ref().unwrap().messages, [1, 2]);
+}
+
+#[test]
+fn a_later_message_that_cannot_be_read_is_not_denied() {
+    let mut run = run();
+    run.send(30_100, 1, 2, "{}").is_truncated = true;
+    expect!["n0 acknowledged 17 at 3.2 s; n2's final read at 30.002 s lacks it; until then, nobody sent it to n2, although n0 and n1 had it."].assert_eq(&run.sentence());
+    run.0.messages[0].body = r#"{"bits":"AAAC"}"#.into();
+    expect!["n0 acknowledged 17 at 3.2 s; n2's final read at 30.002 s lacks it; there was no server message to n2 between those times."].assert_eq(&run.sentence());
+}
+
+#[test]
+fn a_value_that_moves_slowly_may_need_more_time() {
+    let mut run = Run::new(Workload::Broadcast, 3);
+    run.0.setup.topology = vec![vec![], vec![], vec![EndpointId(1)]];
+    run.update(25_000, 0, "broadcast 17");
+    run.send(28_000, 0, 1, GOSSIP);
+    expect!["n0 acknowledged 17 at 25 s; n2 never got it; nobody sent it to n2, although its neighbour n1 had it from 28.001 s. It may still have been spreading: try a longer --recovery-time."].assert_eq(&run.finish(&["[17]", "[17]", "[]"]).sentence());
 }

@@ -3,6 +3,7 @@
 mod common;
 mod counter;
 mod faults;
+mod load;
 mod lost;
 mod set;
 mod workloads;

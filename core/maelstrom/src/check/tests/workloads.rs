@@ -123,3 +123,25 @@ fn registers_whose_writes_reach_nobody_get_a_warning() {
     expect!["No read returned a value that was written on another node, so the run does not show that writes are replicated."].assert_eq(&warnings(2, 0, "1"));
     assert_eq!([warnings(1, 0, "1"), warnings(2, 1, "1")], ["", ""]);
 }
+
+#[test]
+fn a_history_of_another_workload_gets_no_verdict() {
+    let reports = [
+        (Workload::TxnRwRegister, r#"txn [["append",9,1],["r",9,[1]]]"#),
+        (Workload::TxnRwRegister, r#"txn [["r",9,[]]]"#),
+        (Workload::TxnListAppend, r#"txn [["w",9,1],["r",9,1]]"#),
+        (Workload::UniqueIds, "add 1"),
+        (Workload::Echo, "add 1"),
+    ]
+    .map(|(workload, request)| {
+        let mut run = Run::new(workload, 1);
+        run.update(1_000, 0, request);
+        run.text()
+    });
+    expect![[r#"
+        Unknown: The operation “txn [["append",9,1],["r",9,[1]]] → ok” at 1 s does not fit the workload txn-rw-register.
+        Unknown: The operation “txn [["r",9,[]]] → ok” at 1 s does not fit the workload txn-rw-register.
+        Unknown: The operation “txn [["w",9,1],["r",9,1]] → ok” at 1 s does not fit the workload txn-list-append.
+        Unknown: The operation “add 1 → ok” at 1 s does not fit the workload unique-ids.
+        Unknown: The operation “add 1 → ok” at 1 s does not fit the workload echo."#]].assert_eq(&reports.join("\n"));
+}

@@ -1,6 +1,6 @@
 //! Heavy runs, floods and slow machines.
 
-use super::cluster::{Node, initialised, node_error, options, print, run, run_within, verdict};
+use super::cluster::{Node, acknowledge, initialised, node_error, options, print, run, run_within, verdict};
 use super::nodes::{proxy, set, silent};
 use crate::harness::limits::Limits;
 use crate::harness::{Harness, Input, MS, Options, S};
@@ -110,4 +110,33 @@ fn waits_before_and_after_the_network_count_as_distortion() {
     };
     assert_eq!(warnings(5 * MS), "");
     expect!["The machine distorted the latencies: it delayed 1 of 1 messages by more than 10 ms, and one by 12 ms."].assert_eq(&warnings(6 * MS));
+}
+
+#[test]
+fn a_wait_for_a_core_extends_the_start_and_is_named() {
+    let starved = |seconds, waited_us| {
+        let mut harness = Harness::new(options(Workload::Echo, 1, &[]));
+        (1..=seconds).for_each(|second| harness.handle(second * S, Input::Starved { node: 0, waited_us }));
+        acknowledge(&mut harness, seconds * S, 0, 0, "init");
+        harness.finish(seconds * S)
+    };
+    let late = starved(20, 900 * MS);
+    assert_eq!(late.ending, Ending::Interrupted);
+    expect!["The start was delayed: n0 waited 18 s for a core, because the machine is too busy. Stop other programs, or lower --node-count."].assert_eq(&late.warnings.join("\n"));
+    expect!["n0 did not answer “init” in time. It waited 54 s for a core, because the machine is too busy. Stop other programs, or lower --node-count."].assert_eq(node_error(&starved(60, 900 * MS)));
+    expect!["n0 did not answer “init” within 10 s. It must print “init_ok” with “in_reply_to”, end the line, and flush its output."].assert_eq(node_error(&starved(11, MS)));
+}
+
+#[test]
+fn late_lines_late_timers_and_waits_for_a_core_are_recorded() {
+    let mut harness = initialised(Options { rate: 0.0, ..options(Workload::Broadcast, 2, &[]) });
+    (0..2).for_each(|node| acknowledge(&mut harness, 0, node, 2 + node, "topology"));
+    let line = r#"{"src":"n0","dest":"n1","body":{}}"#;
+    harness.handle(S, Input::Stdout { node: 0, line, read_us: 900 * MS });
+    harness.handle(2 * S, Input::Timeout);
+    harness.handle(3 * S, Input::Starved { node: 1, waited_us: 200 * MS });
+    assert_eq!(
+        harness.finish(3 * S).delays.periods(),
+        [(900 * MS, S), (1_010 * MS, 2 * S), (2_800 * MS, 3 * S)]
+    );
 }

@@ -1,7 +1,9 @@
 //! Explains why a node's final read lacks a value.
 //!
 //! Each clause is an observation. That something was *not* sent or received is said only if all messages can be read, and none of
-//! them may hold the value in another field.
+//! them may hold the value in another field. If a later message could contradict it, it is said only of the time until the read.
+
+mod late;
 
 use crate::check::faults::{crashes, cut_of};
 use crate::check::operations::{clause, end_us, evidence, is_ok, is_read, result};
@@ -41,6 +43,9 @@ pub(super) fn explain(recording: &Recording, value: &str, witness: u32, reads: &
     others.remove(&operation(read).node);
     if !others.is_empty() {
         sentence += &format!(" It is also missing on {}.", text::names(recording, others));
+    }
+    if case(read).may_be_spreading() {
+        sentence += " It may still have been spreading: try a longer --recovery-time.";
     }
     let evidence = Evidence {
         time_us: explanation.time_us,
@@ -170,12 +175,20 @@ impl<'a> Case<'a> {
         let (direction, node, messages) = sides
             .into_iter()
             .find(|(.., messages)| !messages.iter().any(|(_, own)| self.has_arrived(own)))?;
-        let route = format!("{direction} {} after that", self.recording.name(node));
+        let is_resumed = self.later_traffic().any(|(_, own)| own.from == node || own.to == node);
+        let period = if is_resumed { "between those times" } else { "after that" };
+        let route = format!("{direction} {} {period}", self.recording.name(node));
         let cause = match messages[..] {
             [] => format!("there was no server message {route}"),
             _ => self.fates(&messages, &route),
         };
-        self.is_new_to_node().then(|| self.never_got(&cause, &messages))
+        self.is_new_to_node().then(|| {
+            if is_resumed {
+                self.shown_by(format!("{}'s {}; {cause}", self.name(), self.lacks()), &messages)
+            } else {
+                self.never_got(&cause, &messages)
+            }
+        })
     }
 
     /// The value can be followed, and no carrier has reached the node.
@@ -191,15 +204,15 @@ impl<'a> Case<'a> {
                 let text = format!(
                     "{name}'s {}; {}a message that {} sent to {name} at {} has {} in a field that may mean something else",
                     self.lacks(),
-                    cause.map(|cause| cause + "; ").unwrap_or_default(),
+                    cause.map(|cause| format!("{}{cause}; ", self.until_then())).unwrap_or_default(),
                     self.recording.name(doubt.1.from),
                     text::time(doubt.1.sent_us),
                     self.value
                 );
                 self.shown_by(text, &[direct, vec![doubt]].concat())
             }
-            (None, Some(cause)) => self.never_got(&cause, &direct),
-            (None, None) => self.unsent(),
+            (None, Some(cause)) => self.sent_late(&direct).unwrap_or_else(|| self.never_got(&cause, &direct)),
+            (None, None) => self.sent_late(&[]).unwrap_or_else(|| self.unsent()),
         }
     }
 
@@ -237,9 +250,13 @@ impl<'a> Case<'a> {
                 crashes(recording, *holder).find(|crash_us| trail.has_value(*holder, *crash_us))?;
             Some(format!("; {} crashed at {}", recording.name(*holder), text::time(crash_us)))
         });
+        let first_us = holders.iter().filter_map(|holder| trail.first_us[holder.index()]).min();
+        let since = first_us.filter(|_| !holders.contains(&self.add.node)).map_or(String::new(), |time_us| {
+            format!("{} from {}", if holders.len() > 1 { ", the first" } else { "" }, text::time(time_us))
+        });
         let holders = text::names(recording, holders);
         self.never_got(
-            &format!("{nobody}, although {label}{holders} had it{}", crash.unwrap_or_default()),
+            &format!("{nobody}, although {label}{holders} had it{since}{}", crash.unwrap_or_default()),
             &[],
         )
     }
@@ -248,12 +265,16 @@ impl<'a> Case<'a> {
         let is_late = messages
             .iter()
             .any(|(_, own)| own.to == self.read.node && !matches!(own.delivery, Delivery::Lost { .. }));
-        let text = if self.is_new_to_node() && !is_late {
+        let text = if self.is_new_to_node() && !is_late && !self.may_be_sent_later() {
             format!("{} never got it; {cause}", self.name())
         } else {
-            format!("{}'s {}; {cause}", self.name(), self.lacks())
+            format!("{}'s {}; {}{cause}", self.name(), self.lacks(), self.until_then())
         };
         self.shown_by(text, messages)
+    }
+
+    fn until_then(&self) -> &'static str {
+        if self.may_be_sent_later() { "until then, " } else { "" }
     }
 
     fn unexplained(&self, reason: &str) -> Explanation {

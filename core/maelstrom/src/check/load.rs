@@ -1,0 +1,74 @@
+//! Finds when a busy machine held a run up.
+//!
+//! A store, or a recording of version 1, has no record of that. But late messages and gaps between operations show most of it.
+
+use super::operations::{Event, end_us, events};
+use playground_engine::time::MS;
+use playground_recording::follow::{delivered_us, is_between_servers};
+use playground_recording::{Delays, Recording};
+use std::collections::BTreeSet;
+
+/// A planned gap between operations is at most twice the mean. This factor allows for an inexact mean.
+const GAP_FACTOR: u64 = 3;
+/// After a shorter gap, the clients catch up.
+const STALL_MIN_US: u64 = 100 * MS;
+
+/// What the machine has cost a run without faults.
+pub(super) struct Load {
+    pub delays: Delays,
+    /// The fraction of the planned operations that were left out.
+    pub skipped_share: f64,
+}
+
+impl Load {
+    /// Measures a run whose network should have at least this latency.
+    pub(super) fn of(recording: &Recording, latency_us: u64) -> Self {
+        let mut load = Self { delays: recording.delays.clone(), skipped_share: 0.0 };
+        load.add_late_messages(recording, latency_us);
+        load.add_stalls(recording);
+        load
+    }
+
+    fn add_late_messages(&mut self, recording: &Recording, latency_us: u64) {
+        let messages = recording.messages.iter().filter(|own| is_between_servers(recording, own));
+        let flights = messages.filter_map(|own| Some((own.sent_us, delivered_us(own)?)));
+        let fastest_us =
+            flights.clone().map(|(sent_us, arrival_us)| arrival_us.saturating_sub(sent_us)).min();
+        // A much faster message shows that latencies were drawn at random, so a slow one need not be late.
+        if let Some(planned_us) = fastest_us.filter(|fastest_us| *fastest_us >= latency_us / 10 * 9) {
+            flights.for_each(|(sent_us, arrival_us)| {
+                self.delays.add(sent_us + planned_us.max(latency_us), arrival_us)
+            });
+        }
+    }
+
+    /// Adds the long gaps in which a client was free, and still no operation began.
+    fn add_stalls(&mut self, recording: &Recording) {
+        let count = recording.operations.iter().take_while(|own| !own.is_final).count();
+        let operations @ [first, .., last] = &recording.operations[..count] else { return };
+        let length_us = last.invoked_us - first.invoked_us;
+        let gap_max_us = GAP_FACTOR * length_us / (count as u64 - 1);
+        // Each client asks one node, so there are at least this many.
+        let clients = BTreeSet::from_iter(operations.iter().map(|own| own.node)).len();
+        let (mut open, mut free_us) = (0, first.invoked_us);
+        for event in events(recording) {
+            match event {
+                Event::Completion(index) => {
+                    if open >= clients {
+                        free_us = end_us(&recording.operations[index]);
+                    }
+                    open -= 1;
+                }
+                Event::Invocation(index) => {
+                    let Some(next) = operations.get(index) else { return };
+                    let late_us = next.invoked_us.saturating_sub(free_us + gap_max_us);
+                    if late_us > STALL_MIN_US {
+                        self.delays.add(free_us + gap_max_us, next.invoked_us);
+                        self.skipped_share += late_us as f64 / length_us as f64;
+                    }
+                    (open, free_us) = (open + 1, next.invoked_us);
+                }
+            }
+        }
+    }
+}

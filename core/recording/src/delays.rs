@@ -1,0 +1,40 @@
+//! The periods in which the machine held a test up.
+
+use serde::{Deserialize, Serialize};
+
+/// Periods in which an event was overdue, or a node waited for a core.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Delays(Vec<(u64, u64)>);
+
+impl Delays {
+    /// Shorter delays also happen on an idle machine, and are left out.
+    const LENGTH_MIN_US: u64 = 5_000;
+
+    /// Adds a period, and merges it with those that it touches.
+    pub fn add(&mut self, mut start_us: u64, mut end_us: u64) {
+        if end_us.saturating_sub(start_us) < Self::LENGTH_MIN_US {
+            return;
+        }
+        let touched = self.touching(start_us, end_us);
+        for (from_us, to_us) in self.0.drain(touched.clone()) {
+            (start_us, end_us) = (start_us.min(from_us), end_us.max(to_us));
+        }
+        self.0.insert(touched.start, (start_us, end_us));
+    }
+
+    /// Returns the start and end of each period. They are in order, and do not overlap.
+    pub fn periods(&self) -> &[(u64, u64)] {
+        &self.0
+    }
+
+    /// Returns how much of the time after `start_us` they cover, within `length_us`.
+    pub fn covered_us(&self, start_us: u64, length_us: u64) -> u64 {
+        let end_us = start_us + length_us;
+        let periods = self.0[self.touching(start_us, end_us)].iter();
+        periods.map(|&(from_us, to_us)| to_us.min(end_us) - from_us.max(start_us)).sum()
+    }
+
+    fn touching(&self, start_us: u64, end_us: u64) -> std::ops::Range<usize> {
+        self.0.partition_point(|own| own.1 < start_us)..self.0.partition_point(|own| own.0 <= end_us)
+    }
+}
