@@ -102,7 +102,7 @@ function endPeriod(node) {
 
 /** @type {(node: Node<State>, update: Update) => void} */
 function learn(node, update) {
-  const { id, status, inc } = update;
+  const { id, status } = update;
   const known = node.state.members.find((entry) => entry.id === id);
   if (!known || !overrides(update, known, node.params)) return;
   if (id === node.id && status === "suspect") {
