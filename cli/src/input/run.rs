@@ -76,6 +76,18 @@ impl Run {
             .unwrap_or_default()
     }
 
+    /// Warns if this is a text that goes on after the step at which it opens, for a command that uses it only up to there.
+    pub(crate) fn note_unused_lines(&self, Opened { session, opens_at }: &Opened, console: &mut Console<'_>) {
+        let end = session.length();
+        if let Self::Text { name, .. } = self
+            && *opens_at < end
+        {
+            console.note(format!(
+                "{name} opens at step {opens_at}, so its lines from there to step {end} are left out. To use them, end the text with “open here”"
+            ));
+        }
+    }
+
     /// Plays the whole run, and leaves the session at the step where the run opens.
     pub(crate) fn open(&self, console: &mut Console<'_>) -> Result<Opened> {
         match self {

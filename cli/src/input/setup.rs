@@ -8,6 +8,7 @@ use playground_core::recipe::Recipe;
 use playground_core::registry::{Entry, Opened, catalogue, find};
 use playground_core::script::{Script, did_you_mean, set_params};
 use playground_service::address::{Address, Target};
+pub(crate) use playground_service::text::system_title as title;
 
 /// A protocol or a run, and overridden parameters.
 pub(crate) struct Setup {
@@ -32,6 +33,11 @@ impl Setup {
         };
         let run = match scenario {
             Some(id) => {
+                if let Run::Text { name, .. } = &run {
+                    console.note(format!(
+                        "--scenario takes only the protocol from {name}: its other lines are left out"
+                    ));
+                }
                 let target = Target::Named { protocol: entry.meta.slug.into(), scenario: Some(id.into()) };
                 Some(Run::Address(Address { target, step: None, has_tour: false }))
             }
@@ -81,7 +87,9 @@ impl Setup {
                 ..Recipe::new(self.entry.meta.slug)
             });
         };
-        let Opened { session, opens_at } = run.open(console)?;
+        let opened = run.open(console)?;
+        run.note_unused_lines(&opened, console);
+        let Opened { session, opens_at } = opened;
         let mut recipe = session.recipe();
         recipe.params = self.params_over(recipe.params, console);
         recipe.length = opens_at;
@@ -109,17 +117,5 @@ impl Setup {
         base.retain(|(id, _)| !self.given.contains(&id.as_str()));
         base.extend(self.params.changed().map(|(spec, value)| (spec.id.into(), value)));
         base
-    }
-}
-
-/// Returns a title such as `Raft with n=3, pre-vote=on`.
-pub(crate) fn title(entry: &Entry, params: &[(String, u64)]) -> String {
-    let settings = entry.meta.params.iter().filter_map(|spec| {
-        let (_, value) = params.iter().find(|(id, value)| id == spec.id && *value != spec.default_value())?;
-        Some(format!("{}={}", spec.id, spec.show(*value)))
-    });
-    match settings.collect::<Vec<_>>().join(", ") {
-        settings if settings.is_empty() => entry.meta.title.into(),
-        settings => format!("{} with {settings}", entry.meta.title),
     }
 }

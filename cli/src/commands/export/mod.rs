@@ -89,6 +89,9 @@ impl Export {
         let run = Run::named(&self.run, console)?;
         let opened = run.open(console)?;
         if !options.has_range() {
+            if self.at.is_none() {
+                run.note_unused_lines(&opened, console);
+            }
             options.last = self.at.or(Some(opened.opens_at));
         }
         let is_numbered = options.has_numbered_files();

@@ -44,10 +44,12 @@ impl Shorten {
             monitor.show(progress.actions as u64, progress.actions_before as u64, attempts);
         });
         drop(monitor);
-        let shorten::Report { sentence, recipe, text, outcome, steps_before, progress, .. } = task.report();
+        let shorten::Report {
+            sentence, recipe, text, outcome, reading, caveat, steps_before, progress, ..
+        } = task.report();
         if self.format.wants_summary(console) {
             console.report(|report| {
-                report.paragraph(STRONG, &format!("{title}: {}", describe_outcome(&outcome)));
+                report.paragraph(STRONG, &format!("{title}: {}", describe_outcome(&reading)));
                 let change = |before: u64, after: u64| format!("{} → {}", grouped(before), grouped(after));
                 report.facts([
                     ("actions", change(progress.actions_before as u64, progress.actions as u64)),
@@ -56,13 +58,13 @@ impl Shorten {
                 report.blank();
                 match partial {
                     Some(partial) => report.paragraph(WARNING, &format!("{} {sentence}", partial.notice())),
-                    None => report.paragraph(GOOD, &sentence),
+                    None => report.paragraph(if caveat.is_some() { WARNING } else { GOOD }, &sentence),
                 }
                 print_run(report, &text, &recipe);
             })?;
         } else {
             console.print_json(json!({
-                "condition": outcome.condition, "at_end": outcome.at_end,
+                "condition": outcome.condition, "at_end": outcome.at_end, "reading": reading.condition, "caveat": caveat,
                 "link": recipe.to_link(), "text": text,
                 "actions_before": progress.actions_before, "actions": progress.actions,
                 "steps_before": steps_before, "steps": recipe.length,

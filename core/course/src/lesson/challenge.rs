@@ -120,7 +120,15 @@ impl ProtectionCheck {
             return None;
         }
         let sampled = |reason: &str| Some(ProtectionVerdict::Sampled(reason.into()));
-        match (self.finder.verdict(), &self.stage) {
+        let verdict = match self.finder.verdict() {
+            // The rule may be what keeps a part of the goal false. The win with the rule off is then its witness.
+            FindVerdict::NotFound(NoProof::UnseenPart) => FindVerdict::Impossible,
+            verdict => verdict,
+        };
+        match (verdict, &self.stage) {
+            (FindVerdict::NotFound(why @ NoProof::UnseenNegation), _) => {
+                sampled(&format!("{} (“{}”)", why.reason(), self.finder.unseen_parts().join("”, “")))
+            }
             (FindVerdict::Found(_), Stage::Control(bounds)) => {
                 Some(ProtectionVerdict::Proved(bounds.clone()))
             }

@@ -77,6 +77,7 @@ pub(super) fn compile(
         line: 1,
         run: None,
         diagnostics: warnings,
+        vacuous_goals: vec![],
     };
     let title = take_title(&mut blocks, title).map_err(|error| compiler.diagnostics.push(error));
     let lab = lab::read(&mut blocks, &last_prose, &mut compiler.diagnostics);
@@ -87,11 +88,12 @@ pub(super) fn compile(
     }
     compiler.prose.extend(lab.as_ref().map_or(last_prose, |lab| lab.prose.clone()));
     compiler.end_page(Next::End);
-    let Compiler { pages, mut diagnostics, .. } = compiler;
+    let Compiler { pages, mut diagnostics, vacuous_goals, .. } = compiler;
+    diagnostics.extend_from_slice(&vacuous_goals);
     diagnostics.sort_by_key(|diagnostic| (diagnostic.line, diagnostic.column));
     let is_sound = diagnostics.iter().all(|diagnostic| diagnostic.severity == Severity::Warning);
     let lesson = title.ok().filter(|_| is_sound).map(|title| {
-        let lesson = Lesson { title, language, student: None, unplayed: None, pages, lab };
+        let lesson = Lesson { title, language, student: None, unplayed: None, vacuous_goals, pages, lab };
         Lesson { student: student.filter(|_| lesson.is_varied()).cloned(), ..lesson }
     });
     Checked { lesson, diagnostics }
@@ -129,6 +131,7 @@ struct Compiler {
     /// `None` before the first run, and after a mistake in the current one.
     run: Option<LessonRun>,
     diagnostics: Vec<Diagnostic>,
+    vacuous_goals: Vec<Diagnostic>,
 }
 
 impl Compiler {
@@ -171,6 +174,10 @@ impl Compiler {
                 let failed_solution = if is_varied { self.failed_solution } else { Severity::Error };
                 let task =
                     run.task(block, fields, &Vec::from_iter(ids), failed_solution, &mut self.diagnostics)?;
+                // The example variant stands for those of all students.
+                if self.student.is_none() {
+                    self.vacuous_goals.extend(run.vacuous_goal(&task, fields.required("goal")?));
+                }
                 Next::Task(Box::new(Task { is_varied, ..task }))
             }
             _ => run.play_on(block, fields).map(|()| Next::Play)?,

@@ -100,6 +100,8 @@ pub struct Lesson {
     pub student: Option<StudentId>,
     /// Why the blocks with their kind in braces, such as `{.task}`, are only shown as code.
     pub unplayed: Option<Diagnostic>,
+    /// The warnings about goals that negate something that was never seen true. A student's variant has none.
+    pub vacuous_goals: Vec<Diagnostic>,
     /// The pages, at least one unless the lesson is only a lab. The last one's `next` is [`Next::End`].
     pub pages: Vec<Page>,
     /// The programming task that follows them.

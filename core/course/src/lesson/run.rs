@@ -14,6 +14,7 @@ use playground_core::param::Params;
 use playground_core::recipe::{LINK_CHARS_MAX, Recipe};
 use playground_core::registry::{Entry, Opened, find_among};
 use playground_core::script::{Aliases, Predicate, Script, set_params};
+use playground_core::search::unseen_negations;
 use playground_core::session::Session;
 
 /// A run is continued for this many steps to see whether it reaches a task's goal by itself, or after the sample solution.
@@ -193,6 +194,20 @@ impl LessonRun {
             warnings.push(block.position.warning(text));
         }
         Ok(task)
+    }
+
+    /// Returns a warning if a task's goal negates a part that is true neither in the sample solution nor in some random runs.
+    pub(super) fn vacuous_goal(&self, task: &Task, goal: &Field) -> Option<Diagnostic> {
+        let entry = find_among(self.entries, &task.start.protocol).ok()?;
+        let run = task.solution.as_ref().map_or(&task.start, |solution| &solution.run);
+        let predicate = self.predicate(&task.goal, goal.position).ok()?;
+        let unseen = unseen_negations(entry, run, task.start.length, &predicate).ok()?;
+        (!unseen.is_empty()).then(|| {
+            goal.position.warning(format!(
+                "the goal negates “{}”, which was true in no run that was tried, so every answer may meet that part",
+                unseen.join("” and “")
+            ))
+        })
     }
 
     /// Reads a `protection:` line, and replays the run so far under its parameters.

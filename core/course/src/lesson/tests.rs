@@ -322,3 +322,11 @@ fn adjusting_a_clock_again_is_the_same_fault() {
     assert_eq!(faults("clock of n1 runs at 95 %\nclock of n2 runs at 70 %"), 2);
     assert_eq!(faults("crash n1\nrestart n1\ncrash n1\nc1 puts x 1"), 2);
 }
+
+#[test]
+fn any_space_may_follow_the_mark_of_a_heading() {
+    for mark in ["#\u{a0}", "#\u{a0} ", " ##\u{202f}", "#\u{3000}"] {
+        let markdown = format!("{mark}Votes\n```run\nprotocol raft\n```");
+        assert_eq!(check(catalogue(), &markdown, &mut |_| ()).lesson.unwrap().title, "Votes");
+    }
+}

@@ -36,7 +36,7 @@ impl RunText {
     /// Plays the text and calls `watch` with the session as it goes. A long run takes seconds, and may be abandoned before its
     /// end.
     pub fn play_watched(&self, watch: &mut Watch<'_>) -> Result<Opened, ScriptError> {
-        self.play_with(watch, None).map(|(opened, ..)| opened)
+        self.play_with(watch, None, |_, _, _| ()).map(|(opened, ..)| opened)
     }
 
     /// Like [`Self::play_watched`], but also returns a note for each line that had less effect than its text suggests, and the
@@ -47,13 +47,15 @@ impl RunText {
     ) -> Result<(Opened, Vec<Note>, Aliases), ScriptError> {
         let taken = bounded(self.entry.meta.params, &self.begins.params);
         let notes = taken.into_iter().map(|text| Note { line: self.params_line, text });
-        self.play_with(watch, Some(notes.collect()))
+        self.play_with(watch, Some(notes.collect()), |player, line, since| player.note_vacuity(line, since))
     }
 
+    /// Plays the text. `after_line` gets each line that was played, and the step at which it began.
     fn play_with(
         &self,
         watch: &mut Watch<'_>,
         notes: Option<Vec<Note>>,
+        after_line: fn(&mut Player<'_>, &Line, u64),
     ) -> Result<(Opened, Vec<Note>, Aliases), ScriptError> {
         let mut session = self.open()?;
         let mut player = Player::new(&mut *session);
@@ -61,7 +63,9 @@ impl RunText {
         player.watch = Some(watch);
         for line in &self.lines {
             player.look_up();
+            let since = player.session.present();
             player.play(line)?;
+            after_line(&mut player, line, since);
         }
         let opens_at = player.opens_at.unwrap_or(0);
         let mut notes = player.notes.take().unwrap_or_default();
@@ -94,7 +98,7 @@ impl RunText {
 
     fn open(&self) -> Result<Box<dyn Session>, ScriptError> {
         let failed = |error: OpenError| Place { line: 1, column: 1 }.error(error.to_string());
-        self.entry.open(&self.begins).map_err(failed)
+        Ok(self.entry.open(&self.begins).map_err(failed)?)
     }
 }
 
@@ -115,7 +119,9 @@ pub fn annotate(entries: &'static [Entry], text: &str) -> Result<String, ScriptE
         let Some(line) = lines.next_if(|line| line.place.line == number) else { continue };
         player.output = Some(String::new());
         player.notes = Some(vec![]);
+        let since = player.session.present();
         player.play(line)?;
+        player.note_vacuity(line, since);
         if line.is_quiet {
             player.output = Some(String::new());
             player.show(&Shown::Logs, &[]);

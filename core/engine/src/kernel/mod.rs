@@ -174,6 +174,20 @@ impl Kernel {
         self.network.is_fifo.0 = true;
     }
 
+    /// Returns whether a link delivers in the order of sending.
+    pub(crate) fn keeps_order(&self, from: NodeId, to: NodeId) -> bool {
+        self.network.is_ordered(from, to)
+    }
+
+    /// Returns the link on which this step has delivered a message before an earlier one.
+    pub(crate) fn overtaken_link(&self) -> Option<(NodeId, NodeId)> {
+        let record = self.log().record.as_ref()?;
+        let trace::Trigger::Delivered { message, from, .. } = record.trigger else { return None };
+        let link = (from, record.node?);
+        let mut earlier = self.flights().filter(|(_, own)| own.id < message && own.copy_of == 0);
+        earlier.any(|(_, own)| (own.from, own.to) == link && own.pending_loss.is_none()).then_some(link)
+    }
+
     pub(crate) fn now(&self) -> Time {
         self.now
     }

@@ -1,11 +1,11 @@
 //! Selects messages in flight: `n1 -> n2 AppendEntries`, `2nd n1 -> n2 AE`, `all leader -> others AE or HB`, `message 17`.
 
-use super::ScriptError;
 use super::resolve::Resolver;
 use super::selector::{Cast, Selector};
 use super::words::{ARROWS, Place, Words};
+use super::{ConditionErrorKind, ParseError};
 use crate::base::id::MessageId;
-use crate::base::suggest::did_you_mean;
+use crate::base::suggest::nearest;
 use crate::kernel::Flight;
 use crate::spec::message::MessageKind;
 
@@ -15,12 +15,12 @@ pub(crate) struct Messages {
     /// Whether all matching messages are selected, rather than one.
     pub(super) is_all: bool,
     /// Index among the matching messages, oldest first.
-    nth: usize,
-    which: Which,
+    pub(super) nth: usize,
+    pub(super) which: Which,
 }
 
 #[derive(Debug, Clone)]
-enum Which {
+pub(super) enum Which {
     Number(u64),
     On {
         from: Selector,
@@ -42,7 +42,7 @@ impl Messages {
         cast: &Cast,
         kinds: &[MessageKind],
         words: &mut Words<'_>,
-    ) -> Result<Self, ScriptError> {
+    ) -> Result<Self, ParseError> {
         let place = words.place();
         if !words.is_at(1, &["from", "to"])
             && !words.has_before(&ARROWS, &["and"], 3)
@@ -97,7 +97,7 @@ impl Messages {
     }
 
     /// Returns the ids of the selected messages in flight, oldest first: at most one unless `is_all` is set.
-    pub(super) fn find(&self, resolver: &Resolver<'_>) -> Result<Vec<MessageId>, ScriptError> {
+    pub(super) fn find(&self, resolver: &Resolver<'_>) -> Result<Vec<MessageId>, ParseError> {
         let flights = resolver.world.kernel().flights();
         let mut found: Vec<MessageId> = match &self.which {
             Which::Number(number) => {
@@ -141,19 +141,20 @@ pub(super) fn ordinal_text(nth: usize) -> String {
     format!("{number}{ending}")
 }
 
-fn no_link(place: Place) -> ScriptError {
+fn no_link(place: Place) -> ParseError {
     place.error("wanted a link, such as n1 -> n2, or message and a number")
 }
 
 /// Parses a message kind by its code or its name.
-fn kind(kinds: &[MessageKind], words: &mut Words<'_>) -> Result<u8, ScriptError> {
+fn kind(kinds: &[MessageKind], words: &mut Words<'_>) -> Result<u8, ParseError> {
     let known = || kinds.iter().map(|kind| kind.code).collect::<Vec<_>>().join(", ");
     let names = kinds.iter().flat_map(|kind| [kind.code, kind.name]);
     let found = words.take_longest(names.clone()).map(|at| (at / 2) as u8);
     found.ok_or_else(|| {
         words
             .wanted(&format!("a kind of message ({})", known()))
-            .with_hint(&did_you_mean(words.peek(), names))
+            .of_kind(ConditionErrorKind::UnknownName)
+            .suggesting(words.peek(), nearest(words.peek(), names))
     })
 }
 

@@ -6,7 +6,7 @@ use super::resolve::{Resolver, bare_frame};
 use super::selector::Selector;
 use super::statement::{Arg, Line, MessageVerb, Moment, NodeVerb, Shown, Statement, TimerName};
 use super::words::{Place, quoted};
-use super::{Aliases, STEPS_MAX, ScriptError, WAIT_STEPS_MAX, describe};
+use super::{Aliases, ParseError, STEPS_MAX, WAIT_STEPS_MAX, describe};
 use crate::base::action::{Command, CutFate, Ways};
 use crate::base::id::{MessageId, NodeId};
 use crate::base::renamed_labels::is_released_name;
@@ -23,7 +23,7 @@ pub type Watch<'a> = dyn FnMut(&dyn Session) + 'a;
 
 /// A session and the state of the script that is playing on it.
 pub(crate) struct Player<'a> {
-    pub(super) session: &'a mut dyn Session,
+    pub(crate) session: &'a mut dyn Session,
     pub(crate) aliases: Aliases,
     pub(crate) opens_at: Option<u64>,
     /// Number of steps after which a wait fails.
@@ -40,7 +40,7 @@ pub(crate) struct Player<'a> {
     pub(crate) watch: Option<&'a mut Watch<'a>>,
 }
 
-pub(super) type Done = Result<(), ScriptError>;
+pub(super) type Done = Result<(), ParseError>;
 
 impl<'a> Player<'a> {
     pub(crate) fn new(session: &'a mut dyn Session) -> Self {
@@ -145,12 +145,12 @@ impl<'a> Player<'a> {
         Resolver::of(self.session, &self.aliases)
     }
 
-    fn resolve(&self, selector: &Selector) -> Result<Vec<NodeId>, ScriptError> {
+    fn resolve(&self, selector: &Selector) -> Result<Vec<NodeId>, ParseError> {
         self.resolver().one(selector)
     }
 
     /// Resolves the nodes that a line acts on, and adds a note if there are none.
-    fn targets(&mut self, place: Place, selector: &Selector) -> Result<Vec<NodeId>, ScriptError> {
+    fn targets(&mut self, place: Place, selector: &Selector) -> Result<Vec<NodeId>, ParseError> {
         let nodes = self
             .resolve(selector)
             .or_else(|error| self.resolve(&selector.clone().by_kind()).map_err(|_| error))?;
@@ -335,7 +335,7 @@ impl<'a> Player<'a> {
         Ok(())
     }
 
-    fn timer(&self, place: Place, node: NodeId, timer: &TimerName) -> Result<u8, ScriptError> {
+    fn timer(&self, place: Place, node: NodeId, timer: &TimerName) -> Result<u8, ParseError> {
         let label = match timer {
             TimerName::Number(number) => return Ok(*number),
             TimerName::Label(label) => label,
@@ -380,7 +380,7 @@ impl<'a> Player<'a> {
     }
 }
 
-pub(super) fn too_long(place: Place, steps_max: u64) -> ScriptError {
+pub(super) fn too_long(place: Place, steps_max: u64) -> ParseError {
     place.error(format!("the run takes more than {steps_max} steps"))
 }
 

@@ -71,6 +71,20 @@ impl Player<'_> {
         Ok(())
     }
 
+    /// Adds a note if a line has waited from step `since` for a condition that rests on an action which the run never shows.
+    pub(crate) fn note_vacuity(&mut self, line: &super::Line, since: u64) {
+        /// The run goes on by itself for this many steps, in which the action may follow.
+        const LATER_STEPS: u64 = 500;
+        let super::Statement::Until(until) = &line.statement else { return };
+        let predicate = super::Predicate::new(until.clone(), &self.aliases.cast(self.session), &self.aliases);
+        self.note(until.place, |session| {
+            let (mut unseen, last) = (predicate.negated_parts(), session.present() + LATER_STEPS);
+            unseen.retain(|part| part.has_action() && !part.holds_between(session, 0, last));
+            let part = unseen.first().filter(|_| !predicate.assuming(&unseen).holds(session, since))?.reading();
+            Some(format!("this negates “{part}”, which is not true in the next {LATER_STEPS} steps either: check that it can be"))
+        });
+    }
+
     pub(super) fn wait(&mut self, until: &Until) -> Done {
         until.check(self.session)?;
         let since = self.session.present();

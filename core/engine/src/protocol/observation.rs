@@ -65,11 +65,7 @@ impl<P: Protocol> Observation<'_, P> {
 
     /// Returns the sender and receiver of the message that this step has delivered, if an earlier one is still on its link.
     pub fn overtaking_message(&self) -> Option<(NodeId, NodeId)> {
-        let log = self.kernel.log().record.as_ref()?;
-        let Trigger::Delivered { message, from, .. } = log.trigger else { return None };
-        let link = (from, log.node?);
-        let mut earlier = self.kernel.flights().filter(|(_, own)| own.id < message && own.copy_of == 0);
-        earlier.any(|(_, own)| (own.from, own.to) == link && own.pending_loss.is_none()).then_some(link)
+        self.kernel.overtaken_link()
     }
 
     /// Returns the time on a node's clock.

@@ -1,6 +1,7 @@
 //! Tests a program: plays its workload under many seeds and faults, and shortens the first run that fails.
 
 mod report;
+mod watched;
 
 pub use playground_core::chaos::test_run::Fault;
 pub(crate) use report::failure_sentence;
@@ -22,6 +23,8 @@ use serde::{Deserialize, Serialize};
 pub const DEFAULT_RUNS: u64 = 200;
 /// Shortening ends when its attempts may have taken this many steps.
 const SHORTEN_STEPS_MAX: u64 = 2_000_000;
+/// A test ends after this many runs that do not end, since each takes the most steps that a run may. A stage ends after one.
+const ENDLESS_RUNS_MAX: u64 = 5;
 /// What stands for the property of a failure if a stage's line cannot be played, and the stage does not say what that means.
 pub(crate) const UNPLAYABLE: &str = "unplayable line";
 
@@ -61,9 +64,26 @@ pub struct Check {
     unreached: Vec<&'static str>,
     /// The ids of the operations that have not succeeded yet.
     unanswered: Vec<&'static str>,
-    /// Why a run could not be judged, as a clause. That ends the test.
-    undecided: Option<String>,
+    /// The runs that reached the limit of steps.
+    endless: Unjudged,
+    /// The runs that violated an assumption.
+    outside_assumptions: Unjudged,
     failed: Option<FailedRun>,
+}
+
+/// The runs without a failure that do not count as passed, for one reason.
+#[derive(Default)]
+struct Unjudged {
+    count: u64,
+    /// What happened in the first.
+    first: Option<String>,
+}
+
+impl Unjudged {
+    fn add(&mut self, text: String) {
+        self.count += 1;
+        self.first.get_or_insert(text);
+    }
 }
 
 struct FailedRun {
@@ -97,7 +117,8 @@ impl Task for Check {
             progress: Progress::default(),
             unreached: program.sometimes().collect(),
             unanswered: program.entry.meta.operations.iter().map(|own| own.id).collect(),
-            undecided: None,
+            endless: Unjudged::default(),
+            outside_assumptions: Unjudged::default(),
             failed: None,
         })
     }
@@ -106,7 +127,8 @@ impl Task for Check {
         if let Some(failed) = &mut self.failed {
             return failed.shorten();
         }
-        if self.progress.runs == self.request.runs || self.undecided.is_some() {
+        let endless_max = if self.stage.is_some() { 1 } else { ENDLESS_RUNS_MAX };
+        if self.progress.runs == self.request.runs || self.endless.count == endless_max {
             return Status::Finished;
         }
         self.play();
@@ -162,12 +184,17 @@ impl Check {
         } else if let Some(witness) = self.excess_of_messages(&*session) {
             self.failed = Some(FailedRun::whole("messages", witness, &*session));
         } else if played.end == Some(Ran::OutOfSteps) {
-            self.undecided = Some(format!(
+            self.endless.add(format!(
                 "the run with seed {seed} has not ended after {} steps",
                 crate::text::grouped(session.present())
             ));
-        } else if let Some((_, violation)) = properties.iter().find_map(|own| own.violated_assumption()) {
-            self.undecided = Some(format!("in the run with seed {seed}, {}", violation.text));
+        } else if let Some((assumption, violation)) =
+            properties.iter().find_map(|own| own.violated_assumption())
+        {
+            self.outside_assumptions.add(format!(
+                "The program assumes that {}. In the run with seed {seed}, that is not so: {}",
+                assumption.text, violation.text
+            ));
         } else {
             self.note_coverage(&mut *session);
         }

@@ -1,7 +1,7 @@
 //! The verdict of a program's test.
 
 use super::{Check, FailedRun, Fault, Progress};
-use crate::text::{counted, property_name};
+use crate::text::{counted, grouped, property_name};
 use playground_core::recipe::Recipe;
 use playground_core::registry::Entry;
 use playground_core::script;
@@ -106,10 +106,18 @@ pub(crate) fn failure_sentence(property: &str, step: u64, witness: &str) -> Stri
 
 /// Returns why runs without a failure do not make a pass.
 fn doubt(check: &Check) -> Option<String> {
-    if let Some(why) = &check.undecided {
-        Some(why.clone())
-    } else if check.progress.runs < check.request.runs {
-        Some(format!("the test was stopped after {}", counted(check.progress.runs, "run")))
+    let runs = counted(check.progress.runs, "run");
+    let stop =
+        (check.progress.runs < check.request.runs).then(|| format!("the test was stopped after {runs}"));
+    if let Some(first) = &check.endless.first {
+        Some(stop.map_or_else(|| first.clone(), |stop| format!("{first}, and {stop}")))
+    } else if stop.is_some() {
+        stop
+    } else if let Some(first) = &check.outside_assumptions.first {
+        Some(format!(
+            "an assumption is violated in {} of {runs}. {first}",
+            grouped(check.outside_assumptions.count)
+        ))
     } else if let Some(id) = check.unanswered.first() {
         Some(format!("no “{id}” has ever succeeded"))
     } else if let Some(name) = check.unreached.first() {

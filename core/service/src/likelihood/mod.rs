@@ -4,6 +4,7 @@ mod report;
 
 pub use report::{Continuation, Report, Verdict, describe_exact, describe_jump, percent};
 
+use crate::shorten::Understanding;
 use crate::{Parallel, Status, Task};
 use playground_core::recipe::Recipe;
 use playground_core::registry::{Entry, find_among};
@@ -15,7 +16,7 @@ use playground_core::session::Session;
 use playground_core::time::Time;
 use playground_core::view::StepView;
 use serde::{Deserialize, Serialize};
-use std::cell::RefCell;
+use std::cell::{OnceCell, RefCell};
 
 /// The default number of continuations.
 pub const SAMPLES_DEFAULT: u32 = 2_000;
@@ -50,6 +51,8 @@ pub struct Likelihood {
     /// A report replays two continuations. That moves the sampler's session, but changes none of its results.
     sampler: RefCell<Sampler>,
     estimator: Estimator,
+    /// Computed for the first report, which a helper never gives.
+    understanding: OnceCell<Understanding>,
 }
 
 impl Likelihood {
@@ -91,7 +94,15 @@ impl Task for Likelihood {
         let entry = find_among(protocols, &run.protocol)?;
         let sampler = Sampler::with_aliases(entry, &run, outcome, later, horizon, &aliases)?;
         let estimator = Estimator::new(&sampler, samples)?;
-        Ok(Self { entry, run, aliases, samples, sampler: sampler.into(), estimator })
+        Ok(Self {
+            entry,
+            run,
+            aliases,
+            samples,
+            sampler: sampler.into(),
+            estimator,
+            understanding: OnceCell::new(),
+        })
     }
 
     fn advance(&mut self) -> Status {
@@ -118,8 +129,12 @@ impl Task for Likelihood {
             Some(_) => Verdict::Jump,
             None => Verdict::NoJump,
         };
-        let (sentence, caveat) = (describe_jump(&curve, self.is_done()), report::caveat(&curve));
-        Report { verdict, sentence, caveat, experiment: self.experiment(), curve, times, bad, good }
+        let (sentence, experiment) = (describe_jump(&curve, self.is_done()), self.experiment());
+        let understand = || Understanding::of(self.entry, &self.run, &experiment.outcome, &self.aliases);
+        let Understanding { reading, caveat } = self.understanding.get_or_init(understand).clone();
+        let caveat =
+            caveat.into_iter().chain(report::caveat(&curve)).reduce(|one, other| format!("{one} {other}"));
+        Report { verdict, sentence, caveat, reading, experiment, curve, times, bad, good }
     }
 }
 

@@ -1,7 +1,7 @@
 //! The result of a measurement, and the sentences about its curve.
 
 use crate::text::counted;
-use playground_core::search::{Curve, Experiment, Jump};
+use playground_core::search::{Curve, Experiment, Jump, Outcome};
 use playground_core::time::Time;
 use serde::{Deserialize, Serialize};
 
@@ -12,8 +12,10 @@ pub struct Report {
     pub verdict: Verdict,
     /// Where it rises most, as a sentence.
     pub sentence: String,
-    /// A sentence about the continuations that reached the step limit, if any did.
+    /// Sentences about a negated part that was never seen true, and about continuations that reached the step limit.
     pub caveat: Option<String>,
+    /// The outcome as it was understood.
+    pub reading: Outcome,
     /// What was measured.
     pub experiment: Experiment,
     /// The points and the jump.

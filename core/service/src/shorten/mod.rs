@@ -1,5 +1,9 @@
 //! Removes the actions that a run does not need for its outcome.
 
+mod understanding;
+
+pub(crate) use understanding::Understanding;
+
 use crate::text::{counted, property_name};
 use crate::{Status, Task};
 use playground_core::recipe::Recipe;
@@ -23,6 +27,7 @@ pub struct Request {
 pub struct Shorten {
     entry: &'static Entry,
     shortener: Shortener,
+    understanding: Understanding,
     steps_before: u64,
 }
 
@@ -37,9 +42,11 @@ impl Task for Shorten {
         Request { run, outcome, aliases }: Request,
     ) -> Result<Self, SearchError> {
         let entry = find_among(protocols, &run.protocol)?;
+        let shortener = Shortener::with_aliases(entry, &run, outcome, &aliases)?;
         Ok(Self {
             entry,
-            shortener: Shortener::with_aliases(entry, &run, outcome, &aliases)?,
+            understanding: Understanding::of(entry, &run, &shortener.best().outcome, &aliases),
+            shortener,
             steps_before: run.length,
         })
     }
@@ -63,17 +70,19 @@ impl Task for Shorten {
         } else {
             "No action has been removed".into()
         };
-        let kept = describe_outcome(&outcome);
-        let sentence = match (verdict, progress.actions) {
+        let Understanding { reading, caveat } = self.understanding.clone();
+        let kept = describe_outcome(&reading);
+        let mut sentence = match (verdict, progress.actions) {
             (Verdict::Unfinished, _) => format!("The run reaches {kept}, but may need fewer actions."),
             (Verdict::Minimal, 0) => format!("The run needs no action to reach {kept}."),
             (Verdict::Minimal, _) => {
                 format!("Without any single one of these actions, the run no longer reaches {kept}.")
             }
         };
+        sentence.extend(caveat.iter().flat_map(|caveat| [" ", caveat]));
         let text = script::write(self.entry, &recipe, 0).expect("the shortener has played this run");
         let steps_before = self.steps_before;
-        Report { verdict, headline, sentence, recipe, text, outcome, steps_before, progress }
+        Report { verdict, headline, sentence, recipe, text, outcome, reading, caveat, steps_before, progress }
     }
 }
 
@@ -92,6 +101,10 @@ pub struct Report {
     pub text: String,
     /// The outcome that it keeps.
     pub outcome: Outcome,
+    /// That outcome as it was understood.
+    pub reading: Outcome,
+    /// The end of the sentence, if the outcome negates a part that was never seen true.
+    pub caveat: Option<String>,
     /// The length of the original run, in steps.
     pub steps_before: u64,
     /// The numbers of actions and attempts.

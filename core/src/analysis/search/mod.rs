@@ -24,7 +24,7 @@ mod suggest;
 pub use error::SearchError;
 pub use find::{
     FaultKind, FindOptions, FindPhase, FindProgress, FindQuery, FindVerdict, Finder, Found, NoProof,
-    PlannedRun, PlayedRun, STATES_MAX, Widening,
+    PlannedRun, PlayedRun, STATES_MAX, Widening, unseen_negations,
 };
 pub use likelihood::{
     Batch, Curve, Estimator, Experiment, Jump, LaterActions, Point, SAMPLES_MAX, Sampler, Tally,

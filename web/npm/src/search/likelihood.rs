@@ -100,6 +100,12 @@ struct LikelihoodJump {
 pub struct Likelihood {
     /// What counted as bad.
     condition: String,
+    /// The condition as it was understood.
+    reading: String,
+    /// Why the result may mislead, if there is a reason.
+    #[tsify(optional)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    caveat: Option<String>,
     /// What continuations did with the run's later actions.
     later: Later,
     /// The simulated time at which they ended, in microseconds.
@@ -136,7 +142,7 @@ impl Run {
                 break;
             }
         }
-        let Report { verdict, experiment, curve, bad, good, .. } = task.report();
+        let Report { verdict, reading, caveat, experiment, curve, bad, good, .. } = task.report();
         let [bad, good] = [bad, good].map(|own| own.as_ref().map(Continuation::address));
         let jump = curve.jump.map(|jump| LikelihoodJump {
             before: point(&jump.before),
@@ -146,6 +152,8 @@ impl Run {
         });
         to_js(&Likelihood {
             condition: experiment.outcome.condition,
+            reading: reading.condition,
+            caveat,
             later: experiment.later.into(),
             horizon_us: micros(experiment.until),
             points: progress(&curve).points,

@@ -46,6 +46,12 @@ struct ShortenProgress {
 pub struct ShortenResult {
     /// The condition that was kept.
     condition: String,
+    /// The condition as it was understood.
+    reading: String,
+    /// Why the result may mislead, if there is a reason.
+    #[tsify(optional)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    caveat: Option<String>,
     /// The shortened run, for `open`.
     link: String,
     /// The same in the run language.
@@ -83,6 +89,8 @@ impl Run {
         let report = task.report();
         to_js(&ShortenResult {
             condition: report.outcome.condition,
+            reading: report.reading.condition,
+            caveat: report.caveat,
             link: report.recipe.to_link(),
             text: report.text,
             minimal: report.verdict == Verdict::Minimal,

@@ -23,8 +23,8 @@ pub(super) fn summarize(
     jump_steps: &[StepView],
     partial: Option<Partial>,
 ) {
-    let Experiment { outcome, step, later, until, .. } = &result.experiment;
-    report.paragraph(STRONG, &format!("{title}: {}, at step {step}", describe_outcome(outcome)));
+    let Experiment { step, later, until, .. } = &result.experiment;
+    report.paragraph(STRONG, &format!("{title}: {}, at step {step}", describe_outcome(&result.reading)));
     let samples = counted(result.curve.samples().into(), "continuation");
     report.paragraph(FAINT, &format!("{samples}, each until {until}. {}", later.describe()));
     report.blank();
@@ -85,6 +85,7 @@ pub(super) fn to_json(run: &Recipe, result: &likelihood::Report, partial: Option
     });
     json!({
         "link": run.to_link(), "condition": outcome.condition, "at_end": outcome.at_end, "step": step,
+        "reading": result.reading.condition, "caveat": result.caveat,
         "later": LATER_ACTIONS.iter().find(|(_, own, _)| own == later).map(|(word, ..)| word),
         "horizon_us": until.us(),
         "samples": result.curve.samples(),

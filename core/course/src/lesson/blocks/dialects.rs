@@ -24,6 +24,18 @@ pub(super) fn edits(text: &str) -> Vec<Edit> {
     edits
 }
 
+/// Replaces a no-break or other special space after a heading's `#` by a plain one. Some keyboards type it there unnoticed.
+pub(super) fn heading_spaces(text: &str) -> Vec<Edit> {
+    let is_literal = literal_bytes(text);
+    let edit = |(offset, line): (usize, &str)| {
+        let rest = line.trim_start_matches(' ').strip_prefix('#')?.trim_start_matches('#');
+        let space = rest.chars().next().filter(|own| own.is_whitespace() && !own.is_ascii())?;
+        let start = offset + line.len() - rest.len();
+        (!is_literal[start]).then_some((start..start + space.len_utf8(), " "))
+    };
+    lines(text).filter_map(edit).collect()
+}
+
 /// Removes pandoc's attributes from headings, links, images and code: `# Title {#id}`.
 fn attributes(text: &str) -> Vec<Edit> {
     let removal = |(event, range): (Event<'_>, std::ops::Range<usize>)| {

@@ -34,6 +34,7 @@ impl Source {
         let (edits, unclear) = comments::find(&source.text);
         source.unclear_comment = unclear.map(|(offset, why)| (source.position(offset), why));
         source.apply(edits);
+        source.apply(dialects::heading_spaces(&source.text));
         source.apply(dialects::edits(&source.text));
         source.apply(marks::edits(&source.text));
         source

@@ -67,6 +67,14 @@ impl Grammar<'_> {
         sequence(first, self.as_event(second))
     }
 
+    /// Returns `first and second` of one node. In `becomes candidate and votes`, one step may do both.
+    pub(super) fn and_then(self, first: Condition, second: Condition) -> Condition {
+        let may_coincide = !first.has_action() && second.has_action();
+        let mut sequence = Sequence::new(first, self.as_event(second));
+        sequence.may_coincide = may_coincide;
+        Condition::Then(Box::new(sequence))
+    }
+
     /// Returns `first before second`. The second need not ever happen.
     pub(super) fn before(self, first: Condition, second: Condition) -> Condition {
         guarded(self.as_event(first), self.as_event(second), Timing::Before)
@@ -90,7 +98,7 @@ impl Grammar<'_> {
 
     /// Makes a state that is worded as a change true only once it has become true.
     fn as_event(self, condition: Condition) -> Condition {
-        let begins = |state: Condition| sequence(Condition::Not(Box::new(state.clone())), state);
+        let begins = |state: Condition| Condition::Then(Box::new(Sequence::onset(state)));
         match condition {
             // `no value is chosen` holds from the start, and so never becomes true.
             _ if self.situation_name(&condition).is_some_and(|name| !name.starts_with("no ")) => {

@@ -102,8 +102,7 @@ impl Predicate {
 
     /// Returns whether the condition names something that a node does.
     pub(in crate::language) fn has_action(&self) -> bool {
-        self.condition()
-            .contains(&|part| matches!(part, Condition::Change(Change { kind: ChangeKind::Does(_), .. })))
+        self.condition().has_action()
     }
 
     /// Returns whether the condition holds at the current step. Events such as `election` count if they came after step `since`.

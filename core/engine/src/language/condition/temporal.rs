@@ -10,7 +10,11 @@ use crate::language::resolve::Resolver;
 #[derive(Debug, Clone)]
 pub(super) struct Sequence {
     pub(super) parts: [Condition; 2],
-    /// The first step at which A held.
+    /// Whether A is `not B`, which the parser has added so that only B's becoming true counts.
+    pub(super) is_onset: bool,
+    /// Whether the events of A's own step count for B too.
+    pub(super) may_coincide: bool,
+    /// Once A has held, the step after which events count for B.
     first_step: Option<u64>,
 }
 
@@ -18,7 +22,7 @@ pub(super) struct Sequence {
 #[derive(Debug, Clone)]
 pub(super) struct Lasting {
     pub(super) inner: Condition,
-    duration_us: u64,
+    pub(super) duration_us: u64,
     /// The time from which A has held.
     start: Option<Time>,
     /// The step of the last event that broke `no election`, after which the count begins anew.
@@ -29,7 +33,7 @@ pub(super) struct Lasting {
 #[derive(Debug, Clone)]
 pub(super) struct TimeLimit {
     pub(super) inner: Condition,
-    duration_us: u64,
+    pub(super) duration_us: u64,
     /// The time at which the window began.
     start: Option<Time>,
 }
@@ -72,6 +76,11 @@ impl Condition {
         self.contains(&|part| {
             !matches!(part, Self::Atom(_) | Self::Not(_) | Self::All(_) | Self::Any(_) | Self::Explained(_))
         })
+    }
+
+    /// Returns whether the condition names something that a node does.
+    pub(super) fn has_action(&self) -> bool {
+        self.contains(&|part| matches!(part, Self::Change(own) if matches!(own.kind, ChangeKind::Does(_))))
     }
 
     /// Returns the earliest time after `now` at which a `for` is over, if nothing happens until then.
@@ -166,7 +175,12 @@ impl Window {
 
 impl Sequence {
     pub(super) const fn new(first: Condition, second: Condition) -> Self {
-        Self { parts: [first, second], first_step: None }
+        Self { parts: [first, second], is_onset: false, may_coincide: false, first_step: None }
+    }
+
+    /// Returns the sequence in which a state becomes true.
+    pub(super) fn onset(state: Condition) -> Self {
+        Self { is_onset: true, ..Self::new(Condition::Not(Box::new(state.clone())), state) }
     }
 
     fn observe(&mut self, resolver: &Resolver<'_>, window: Window) -> bool {
@@ -174,9 +188,16 @@ impl Sequence {
         if let Some(step) = self.first_step {
             return second.observe(resolver, Window::after(step));
         }
-        if first.observe(resolver, window) && resolver.world.step() >= window.since {
-            self.first_step = Some(second.restart(resolver).since);
+        let step = resolver.world.step();
+        let begins = first.observe(resolver, window) && step >= window.since;
+        if begins && self.may_coincide && step > window.since {
+            self.first_step = Some(step - 1);
+            return second.observe(resolver, Window::after(step - 1));
         }
+        if begins || self.may_coincide {
+            second.restart(resolver);
+        }
+        self.first_step = begins.then_some(step);
         false
     }
 }

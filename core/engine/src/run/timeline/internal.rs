@@ -32,6 +32,16 @@ impl Timeline {
         Self::new(&self.recipe_here(), self.params.clone(), self.before(0).snapshot())
     }
 
+    /// Returns whether a link delivers in the order of sending.
+    pub fn keeps_order(&self, from: NodeId, to: NodeId) -> bool {
+        self.any_world().kernel().keeps_order(from, to)
+    }
+
+    /// Returns the FIFO link on which the current step has delivered a message before an earlier one.
+    pub fn reordered_link(&self) -> Option<(NodeId, NodeId)> {
+        self.any_world().kernel().overtaken_link().filter(|(from, to)| self.keeps_order(*from, *to))
+    }
+
     /// Returns the node whose state the current step may have changed.
     pub fn actor(&self) -> Option<NodeId> {
         self.any_world().actor()

@@ -4,7 +4,7 @@
 
 use super::{FaultKind, FindOptions, FindQuery, NoProof};
 use crate::action::Command;
-use crate::explore::{Bounds, Ending, Move};
+use crate::explore::{Bounds, Ending, Move, NetworkKind};
 use crate::recipe::Recipe;
 use crate::registry::{Entry, OpenError};
 use crate::script::{Evaluator, Predicate};
@@ -36,6 +36,8 @@ pub(super) struct Exhaustive {
     /// Whether every transition that is listed is expected to reach the condition.
     is_selective: bool,
     has_skipped_paths: bool,
+    /// Whether each link delivers all its messages in order.
+    pub(super) keeps_order: bool,
     /// Why even a complete search is no proof of this question, if that is known beforehand.
     gap: Option<NoProof>,
 }
@@ -65,7 +67,15 @@ impl Exhaustive {
             _ => Wanted::All,
         };
         let is_selective = !matches!(wanted, Wanted::All);
+        // Only a fault reorders a FIFO link, or loses a message on it. So far, all links are alike.
+        let keeps_order = query.faults == 0
+            && start
+                .commands
+                .iter()
+                .all(|(_, own)| matches!(own, Command::Operate { .. } | Command::Wait { .. }))
+            && session.timeline().keeps_order(frame.nodes[0].id, frame.nodes[0].id);
         let bounds = Bounds {
+            network: if keeps_order { NetworkKind::Fifo } else { NetworkKind::Multiset },
             states_max: query.states,
             // Only a condition on the network itself can tell a lost message from a late one.
             drops: Some(if dependence == Dependence::Faults { query.budget_of(FaultKind::Drop) } else { 0 }),
@@ -104,6 +114,7 @@ impl Exhaustive {
             evaluator,
             is_selective,
             has_skipped_paths: false,
+            keeps_order,
             gap,
         })
     }

@@ -6,17 +6,21 @@ mod coverage;
 mod exhaustive;
 mod options;
 mod parallel;
+mod proof;
 mod query;
 mod random_run;
 mod sampling;
 mod signature;
 mod swarm;
+mod vacuity;
 mod verdict;
+mod witnesses;
 
 pub use options::{FindOptions, Widening};
 pub use parallel::{PlannedRun, PlayedRun};
 pub use query::{FaultKind, FindQuery};
 pub use verdict::{FindVerdict, Found, NoProof};
+pub use witnesses::unseen_negations;
 
 use super::error::{SearchError, at_most};
 use super::outcome::Outcome;
@@ -30,6 +34,8 @@ use exhaustive::{Exhaustive, Step};
 use sampling::Sampling;
 use serde::{Deserialize, Serialize};
 use signature::signature;
+use vacuity::Claim;
+use witnesses::Witnesses;
 
 /// The parameter that holds the size of a cluster, and its value in a smaller one.
 const SMALL_CLUSTER: (&str, u64) = ("n", 3);
@@ -59,7 +65,7 @@ pub struct FindProgress {
 pub enum FindPhase {
     /// It plays random runs.
     Sampling,
-    /// It runs the model checker.
+    /// It runs the model checker, or checks that a verdict is not vacuous.
     Checking,
     /// It shortens a run that it has found.
     Shortening,
@@ -74,8 +80,8 @@ pub struct Finder {
     options: FindOptions,
     /// Whether the search leaves out operations that change a setting.
     skips_settings: bool,
-    /// The step at which the search begins.
-    since: u64,
+    /// The run up to the step at which the search begins.
+    start: Recipe,
     /// The cluster of the question, and perhaps a smaller one.
     clusters: Vec<Cluster>,
     runs: u32,
@@ -84,6 +90,15 @@ pub struct Finder {
     exhaustive: Option<Exhaustive>,
     /// Once the model checker has ended: whether it has a proof, or why not.
     proof: Option<Result<(), NoProof>>,
+    /// The most timeouts for which it has a proof so far.
+    proved_timers: Option<u8>,
+    /// The states of its searches with fewer timeouts than the current one.
+    earlier_states: u64,
+    claim: Option<Claim>,
+    /// The number of runs that were discarded, because they rest on a part without a witness.
+    vacuous_runs: u32,
+    /// The parts without a witness for which the last claim was discarded.
+    unseen: Vec<Predicate>,
     shortener: Option<Shortener>,
     /// The signatures of the answers so far.
     answers: Vec<u64>,
@@ -94,6 +109,8 @@ pub struct Finder {
 struct Cluster {
     predicate: Predicate,
     sampling: Sampling,
+    /// The witnesses of the parts that the condition negates.
+    negated: Witnesses,
 }
 
 impl Finder {
@@ -138,7 +155,8 @@ impl Finder {
                 return Err(SearchError::AlreadyTrue(session.present()));
             }
             let sampling = Sampling::new(session, &predicate, &query, &options);
-            Ok(Cluster { predicate, sampling })
+            let negated = Witnesses::new(entry, session.recipe_here(), predicate.negated_parts(), &query);
+            Ok(Cluster { predicate, sampling, negated })
         };
         let session = entry.open(start)?;
         let (start, own) = (session.recipe_here(), cluster(&*session)?);
@@ -159,12 +177,17 @@ impl Finder {
                 && !options.settings
                 && !session.vocabulary().settings.is_empty(),
             query,
-            since: start.length,
+            start,
             clusters: [own].into_iter().chain(small).collect(),
             runs: 0,
             rounds: 0,
             proof: exhaustive.is_none().then_some(Err(NoProof::OnlySampled)),
             exhaustive,
+            proved_timers: None,
+            earlier_states: 0,
+            claim: None,
+            vacuous_runs: 0,
+            unseen: vec![],
             shortener: None,
             answers: vec![],
             verdict: None,
@@ -187,25 +210,31 @@ impl Finder {
     }
 
     fn advance_with(&mut self, play: &mut dyn FnMut(&mut Sampling) -> (u32, Option<Recipe>)) -> bool {
+        if let Some(claim) = self.claim.take() {
+            self.examine(claim);
+            return self.verdict.is_none();
+        }
         match self.progress().phase {
             FindPhase::Done => {}
             FindPhase::Shortening => {
                 if let Some(shortener) = self.shortener.take_if(|shortener| !shortener.advance()) {
-                    self.answer(shortener.best().recipe);
+                    self.answer(&shortener.best().recipe);
                 }
             }
             FindPhase::Checking => match self.exhaustive.as_mut().map(Exhaustive::advance) {
-                Some(Step::Reached(recipe)) => self.shorten(&recipe, 0),
-                Some(Step::Ended(proof)) => self.proof = Some(proof),
+                Some(Step::Reached(recipe)) => self.claim_run(recipe, 0),
+                Some(Step::Ended(proof)) => self.end_check(proof),
                 Some(Step::Continues) | None => {}
             },
             FindPhase::Sampling if self.runs < self.runs_max() => {
                 let cluster = self.busy_cluster();
                 let (runs, reached) = play(&mut self.clusters[cluster].sampling);
                 self.runs += runs;
-                reached.iter().for_each(|recipe| self.shorten(recipe, cluster));
+                if let Some(recipe) = reached {
+                    self.claim_run(recipe, cluster);
+                }
             }
-            FindPhase::Sampling => self.verdict = Some(self.verdict_without_a_run()),
+            FindPhase::Sampling => self.conclude(),
         }
         self.verdict.is_none()
     }
@@ -233,32 +262,22 @@ impl Finder {
         })
     }
 
-    fn verdict_without_a_run(&self) -> FindVerdict {
-        match self.proof {
-            _ if !self.answers.is_empty() => FindVerdict::NotFound(NoProof::NoOther),
-            Some(Ok(())) => FindVerdict::Impossible,
-            Some(Err(why)) => FindVerdict::NotFound(why),
-            None => FindVerdict::NotFound(NoProof::Unfinished),
-        }
-    }
-
     fn open(&self, recipe: &Recipe) -> Box<dyn Session> {
         self.entry.open(recipe).expect("the search has played this run")
     }
 
-    /// Starts to shorten a run of a cluster.
-    fn shorten(&mut self, recipe: &Recipe, cluster: usize) {
-        let (outcome, predicate) =
-            (Outcome::ever(&self.query.condition), self.clusters[cluster].predicate.clone());
-        self.shortener = Some(Shortener::resume(self.open(recipe), self.since, outcome, predicate));
+    /// Starts to shorten a run, which must keep reaching `predicate`.
+    fn shorten(&mut self, recipe: &Recipe, predicate: Predicate) {
+        let outcome = Outcome::ever(&self.query.condition);
+        self.shortener = Some(Shortener::resume(self.open(recipe), self.start.length, outcome, predicate));
     }
 
     /// Makes a run the verdict, unless it is like an earlier one.
-    fn answer(&mut self, recipe: Recipe) {
-        let signature = signature(&mut *self.open(&recipe), self.since);
+    fn answer(&mut self, recipe: &Recipe) {
+        let signature = signature(&mut *self.open(recipe), self.start.length);
         if !self.answers.contains(&signature) {
             self.answers.push(signature);
-            self.verdict = Some(FindVerdict::Found(Found::of(recipe, self.since)));
+            self.verdict = Some(FindVerdict::Found(Found::of(&*self.open(recipe), self.start.length)));
         }
     }
 
@@ -272,6 +291,7 @@ impl Finder {
         let phase = match () {
             () if self.verdict.is_some() => FindPhase::Done,
             () if self.shortener.is_some() => FindPhase::Shortening,
+            () if self.claim.is_some() => FindPhase::Checking,
             () if self.runs >= self.share_of(self.query.runs) && self.proof.is_none() => FindPhase::Checking,
             () => FindPhase::Sampling,
         };
@@ -280,7 +300,7 @@ impl Finder {
             runs: self.runs,
             runs_max: self.runs_max(),
             states_max: self.query.states,
-            states: self.exhaustive.as_ref().map_or(0, Exhaustive::states),
+            states: self.earlier_states + self.exhaustive.as_ref().map_or(0, Exhaustive::states),
         }
     }
 
@@ -294,6 +314,11 @@ impl Finder {
         self.exhaustive.as_ref().is_some_and(|own| own.known_gap().is_none())
     }
 
+    /// Returns the [reading](Predicate::reading) of the condition.
+    pub fn reading(&self) -> String {
+        self.clusters[0].predicate.reading()
+    }
+
     /// Returns the [meanings](Predicate::meanings) of the condition.
     pub fn meanings(&self) -> Vec<String> {
         self.clusters[0].predicate.meanings()
@@ -303,27 +328,6 @@ impl Finder {
     pub fn finish(&mut self) -> FindVerdict {
         while self.advance() {}
         self.verdict()
-    }
-
-    /// Describes what [`FindVerdict::Impossible`] covers, in whole sentences.
-    pub fn proof_bounds(&self) -> String {
-        let FindQuery { faults, operations, timers, .. } = self.query;
-        let counted =
-            |count: u8, one: &str, many: &str| format!("{count} {}", if count == 1 { one } else { many });
-        let up_to = |one, many| format!("at most {},", counted(faults, one, many));
-        let faults = match [FaultKind::Crash, FaultKind::Copy].map(|kind| self.query.budget_of(kind) > 0) {
-            [true, true] => up_to("crash or duplicate", "crashes or duplicates"),
-            [true, false] => format!("no duplicates, {}", up_to("crash", "crashes")),
-            [false, true] => format!("no crashes, {}", up_to("duplicate", "duplicates")),
-            [false, false] => "no crashes or duplicates, at most".into(),
-        };
-        format!(
-            "The model checker tried every order, delay and loss of messages, with {faults} {} and {}.{} Runs with more \
-             timeouts were not checked.",
-            counted(operations, "operation", "operations"),
-            counted(timers, "timeout", "timeouts"),
-            if self.skips_settings { " No operation changed a setting." } else { "" },
-        )
     }
 }
 

@@ -13,6 +13,8 @@ pub struct FindOptions {
     pub settings: bool,
     /// What is tried if the query's random runs and the model checker find nothing.
     pub widening: Option<Widening>,
+    /// Whether the model checker tries further timeouts, one by one, while its proofs need only a few states.
+    pub more_timers: bool,
     /// Which of the `shards` parts of the random runs to play, from 0. Only part 0 runs the model checker.
     pub shard: u32,
     /// The number of parts, at least 1.
@@ -21,7 +23,7 @@ pub struct FindOptions {
 
 impl Default for FindOptions {
     fn default() -> Self {
-        Self { settings: false, widening: None, shard: 0, shards: 1 }
+        Self { settings: false, widening: None, more_timers: false, shard: 0, shards: 1 }
     }
 }
 

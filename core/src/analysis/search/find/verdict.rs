@@ -3,6 +3,7 @@
 use crate::action::Command;
 use crate::explore::Omissions;
 use crate::recipe::Recipe;
+use crate::session::Session;
 use serde::{Deserialize, Serialize};
 
 /// The answer of a [`Finder`](super::Finder).
@@ -56,6 +57,11 @@ pub enum NoProof {
     Errors,
     /// Like `History`, for a program, whose fields count as that.
     ProgramFields,
+    /// Runs reach the condition, but only because it negates a part that was true in no run. See
+    /// [`Finder::unseen_parts`](super::Finder::unseen_parts).
+    UnseenNegation,
+    /// No state within the bounds has the condition, but one of the parts that it joins was true in no run even alone.
+    UnseenPart,
 }
 
 impl NoProof {
@@ -103,6 +109,10 @@ impl NoProof {
             }
             Self::Errors => "the program has an error in some runs, which a check of its properties shows",
             Self::ProgramFields => "the condition reads a field as it is displayed, time, or earlier events",
+            Self::UnseenNegation => {
+                "runs meet the condition only because it negates a part that was true in no run"
+            }
+            Self::UnseenPart => "a part of the condition was true in no run, even alone",
             Self::Duplicates => "a link duplicates any number of messages here, but not in the model checker",
         }
     }
@@ -120,16 +130,40 @@ pub struct Found {
     pub early_timers: u32,
     /// The number of operations that it added.
     pub operations: u32,
+    /// A sentence that names the violated assumption, if the search has let a message overtake another on a FIFO link.
+    pub reordering: Option<String>,
 }
 
 impl Found {
-    pub(super) fn of(recipe: Recipe, from: u64) -> Self {
+    pub(super) fn of(session: &dyn Session, from: u64) -> Self {
+        let recipe = session.recipe_here();
         let count = |counts: fn(&Command) -> bool| {
             recipe.commands.iter().filter(|(step, command)| *step >= from && counts(command)).count() as u32
         };
         let early_timers = count(|command| matches!(command, Command::Fire { .. }));
         let (faults, operations) =
             (count(Command::injects_fault), count(|command| matches!(command, Command::Operate { .. })));
-        Self { recipe, faults: faults - early_timers, early_timers, operations }
+        Self {
+            recipe,
+            faults: faults - early_timers,
+            early_timers,
+            operations,
+            reordering: reordering(session, from),
+        }
     }
+}
+
+/// Describes the first step after `since` that violates the order of a FIFO link.
+fn reordering(session: &dyn Session, since: u64) -> Option<String> {
+    let mut replay = session.timeline().replay();
+    replay.seek(since);
+    while replay.present() < session.present() && replay.step() {
+        if let Some((from, to)) = replay.reordered_link() {
+            let (step, from, to) = (replay.present(), session.name(from), session.name(to));
+            return Some(format!(
+                "The run violates the assumption that links keep order: at step {step}, a message from {from} to {to} overtakes an earlier one."
+            ));
+        }
+    }
+    None
 }

@@ -41,7 +41,8 @@ pub(super) fn CurveResult(CurveResultProps { measurement }: &CurveResultProps) -
             }
             <h3>
                 if let Some(experiment) = experiment {
-                    { "Share of continuations with " }<b>{ describe_outcome(&experiment.outcome) }</b>
+                    { "Share of continuations with " }
+                    <b>{ describe_outcome(explanation.map_or(&experiment.outcome, |own| &own.report.reading)) }</b>
                 } else {
                     { "Replaying the run…" }
                 }

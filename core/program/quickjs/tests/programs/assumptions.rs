@@ -1,0 +1,68 @@
+//! Tests and searches of programs whose verdict depends on an assumption or on a bound.
+
+use crate::start;
+use expect_test::expect;
+use playground_core::registry::find;
+use playground_core::script::Aliases;
+use playground_core::search::{FindOptions, FindQuery, FindVerdict, Finder};
+use playground_service::Task;
+use playground_service::check::{Check, Request, Verdict};
+
+fn checker(source: &str, faults: u8, more_timers: bool) -> Finder {
+    let (start, mut options) = (start(source), FindOptions::default());
+    options.more_timers = more_timers;
+    let query = FindQuery { faults, runs: 0, ..FindQuery::new("wanted") };
+    Finder::with_options(find(&start.protocol).unwrap(), &start, query, &Aliases::default(), options).unwrap()
+}
+
+#[test]
+fn a_test_goes_on_after_a_run_that_violates_an_assumption() {
+    let report = |bad: u8| {
+        let start = start(&format!(
+            "export default {{ nodes: 1, state: {{ x: 0 }}, start: (node) => node.setTimer('draw', 5),
+            timers: {{ draw(node) {{ node.state.x = 1 + node.random(2) }} }},
+            assumes: {{ 'nobody draws': {{ holds: ([{{ state }}]) => state.x === 0 || 'n1 has drawn' }} }},
+            always: {{ lucky: ([{{ state }}]) => state.x !== {bad} }} }}"
+        ));
+        let mut check = Check::start(&[], Request { start, runs: 20, faults: Some(vec![]) }).unwrap();
+        check.advance_until(|_| false);
+        check.report()
+    };
+    // The first run draws only one of the two.
+    assert_eq!([1, 2].map(|bad| report(bad).verdict), [Verdict::Failed; 2]);
+    expect!["Inconclusive: no run fails, but an assumption is violated in 20 of 20 runs. The program assumes that nobody draws. In the run with seed 1, that is not so: n1 has drawn."].assert_eq(&report(3).sentence);
+}
+
+#[test]
+fn a_fifo_link_keeps_its_order_without_faults_and_a_run_that_reorders_it_says_so() {
+    let source = "export default { nodes: 2, fifo: true, state: { word: '' },
+        start(node) { if (node.id === 'n2') for (const letter of 'on') node.send('n1', { type: 'add', letter }) },
+        on: { add({ state }, { letter }) { state.word += letter } },
+        sometimes: { wanted: ([{ state }]) => state.word === 'no' } }";
+    let mut ordered = checker(source, 0, false);
+    assert_eq!(ordered.finish(), FindVerdict::Impossible);
+    assert!(ordered.proof_bounds().contains("that FIFO links allow, without losses"));
+    let reordering = |source, faults| match checker(source, faults, false).finish() {
+        FindVerdict::Found(found) => found.reordering,
+        other => panic!("{other:?}"),
+    };
+    let unordered = source.replace("fifo: true,", "");
+    assert_eq!(reordering(&unordered, 0), None);
+    expect!["The run violates the assumption that links keep order: at step 1, a message from n2 to n1 overtakes an earlier one."].assert_eq(&reordering(source, 1).unwrap());
+}
+
+#[test]
+fn a_small_proof_is_extended_to_more_timeouts_unless_their_number_is_fixed() {
+    let counter = |ticks: u8| {
+        format!(
+            "export default {{ nodes: 1, state: {{ x: 0 }}, start: (node) => node.setTimer('tick', 5),
+            timers: {{ tick(node) {{ node.state.x += 1; node.setTimer('tick', 5) }} }},
+            sometimes: {{ wanted: ([{{ state }}]) => state.x === {ticks} }} }}"
+        )
+    };
+    assert_eq!(checker(&counter(3), 0, false).finish(), FindVerdict::Impossible);
+    assert!(matches!(checker(&counter(6), 0, true).finish(), FindVerdict::Found(_)));
+    let mut finder = checker(&counter(7), 0, true);
+    assert_eq!(finder.finish(), FindVerdict::Impossible);
+    assert!(finder.proof_bounds().contains("and 6 timeouts."));
+}

@@ -1,0 +1,69 @@
+//! The bounds of a proof, and how a small one is extended to more timeouts.
+
+use super::exhaustive::Exhaustive;
+use super::{FaultKind, FindQuery, Finder, NoProof};
+
+/// A proof with at most this many states is tried again with one more timeout.
+const SMALL_PROOF_STATES: u64 = 2_000;
+/// The most states of such an attempt.
+const DEEPER_STATES_MAX: u64 = 20_000;
+/// The most timeouts that are added to those of the query.
+const MORE_TIMERS_MAX: u8 = 4;
+
+impl Finder {
+    /// Takes the model checker's result, and perhaps starts it again with one more timeout. If that gives no proof, the last
+    /// one stands.
+    pub(super) fn end_check(&mut self, proof: Result<(), NoProof>) {
+        if proof.is_err() {
+            self.proof = Some(self.proved_timers.map_or(proof, |_| Ok(())));
+            return;
+        }
+        let timers = self.proved_timers.map_or(self.query.timers, |timers| timers + 1);
+        self.proved_timers = Some(timers);
+        let all = self.progress().states;
+        let states = self.query.states.saturating_sub(all).min(DEEPER_STATES_MAX);
+        let goes_on = self.options.more_timers
+            && all - self.earlier_states <= SMALL_PROOF_STATES
+            && timers < self.query.timers.saturating_add(MORE_TIMERS_MAX)
+            && states > 0;
+        if goes_on {
+            let query = FindQuery { timers: timers + 1, states, ..self.query.clone() };
+            let deeper = Exhaustive::new(
+                &self.entry,
+                &self.start,
+                (&query, &self.options),
+                &self.clusters[0].predicate,
+            );
+            (self.exhaustive, self.earlier_states) =
+                (Some(deeper.expect("this start has been checked")), all);
+        } else {
+            self.proof = Some(proof);
+        }
+    }
+
+    /// Describes what [`FindVerdict::Impossible`](super::FindVerdict::Impossible) covers, in whole sentences.
+    pub fn proof_bounds(&self) -> String {
+        let FindQuery { faults, operations, timers, .. } = self.query;
+        let counted =
+            |count: u8, one: &str, many: &str| format!("{count} {}", if count == 1 { one } else { many });
+        let up_to = |one, many| format!("at most {},", counted(faults, one, many));
+        let faults = match [FaultKind::Crash, FaultKind::Copy].map(|kind| self.query.budget_of(kind) > 0) {
+            [true, true] => up_to("crash or duplicate", "crashes or duplicates"),
+            [true, false] => format!("no duplicates, {}", up_to("crash", "crashes")),
+            [false, true] => format!("no crashes, {}", up_to("duplicate", "duplicates")),
+            [false, false] => "no crashes or duplicates, at most".into(),
+        };
+        let network = if self.exhaustive.as_ref().is_some_and(|own| own.keeps_order) {
+            "every order and delay of messages that FIFO links allow, without losses"
+        } else {
+            "every order, delay and loss of messages"
+        };
+        format!(
+            "The model checker tried {network}, with {faults} {} and {}.{} Runs with more \
+             timeouts were not checked.",
+            counted(operations, "operation", "operations"),
+            counted(self.proved_timers.unwrap_or(timers), "timeout", "timeouts"),
+            if self.skips_settings { " No operation changed a setting." } else { "" },
+        )
+    }
+}

@@ -1,0 +1,282 @@
+//! Searches for conditions that are generated from each system's roles, labels and actions, as random runs show them.
+//!
+//! The oracle reads frames and the sentences of steps, as a user does. It shares no code with the evaluator of conditions.
+
+use crate::support::{Chance, all_systems, seeds};
+use playground_core::action::Command;
+use playground_core::recipe::Recipe;
+use playground_core::registry::Entry;
+use playground_core::script::{Aliases, Predicate};
+use playground_core::search::{FaultKind, FindOptions, FindQuery, FindVerdict, Finder};
+use playground_core::session::Session;
+use playground_core::view::{Fact, Lens, Panel, Status, StepKind};
+use std::collections::{BTreeMap, BTreeSet};
+
+const RUN_STEPS: u64 = 40;
+/// A search begins this many steps before its claim became true, so that the model checker can often finish.
+const LEAD_STEPS: u64 = 4;
+/// The most claims of each kind that are taken from one run.
+const CLAIMS: usize = 6;
+/// The number of those for which a run is found.
+const SEARCHES: usize = 2;
+
+/// Something that a step can show.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+enum Claim {
+    Role(String),
+    /// `LABEL of NODE`, and the value.
+    Value(String, String),
+    AtLeast(String, u64),
+    /// The beginning of a sentence.
+    Action(String),
+    Both(Box<[Self; 2]>),
+    Before(Box<[Self; 2]>),
+}
+
+/// What one step shows.
+type Shown = BTreeSet<Claim>;
+
+impl Claim {
+    fn condition(&self) -> String {
+        match self {
+            Self::Role(text) | Self::Action(text) => text.clone(),
+            Self::Value(label, value) if value.contains(['#', '?']) => format!("{label} is \"{value}\""),
+            Self::Value(label, value) => format!("{label} is {value}"),
+            Self::AtLeast(label, least) => format!("{label} is at least {least}"),
+            Self::Both(parts) => format!("({}) and ({})", parts[0].condition(), parts[1].condition()),
+            Self::Before(parts) => format!("({}) before ({})", parts[0].condition(), parts[1].condition()),
+        }
+    }
+
+    const fn kind(&self) -> &'static str {
+        match self {
+            Self::Role(_) => "role",
+            Self::Value(..) => "value",
+            Self::AtLeast(..) => "size",
+            Self::Action(_) => "action",
+            Self::Both(_) => "both",
+            Self::Before(_) => "before",
+        }
+    }
+
+    /// Returns whether the last of some steps shows this.
+    fn is_shown(&self, steps: &[Shown]) -> bool {
+        match self {
+            Self::Both(parts) => parts.iter().all(|part| part.is_shown(steps)),
+            Self::Before(parts) => parts[0].is_shown(steps) && parts[1].first_step(steps).is_none(),
+            _ => steps[steps.len() - 1].iter().any(|shown| match (self, shown) {
+                (Self::AtLeast(label, least), Self::AtLeast(own, value)) => label == own && value >= least,
+                // A sentence may say more, between the words too.
+                (Self::Action(wanted), Self::Action(said)) => {
+                    let mut said = said.split([' ', ',']);
+                    wanted
+                        .split([' ', ','])
+                        .filter(|word| !["a", "an", "the"].contains(word))
+                        .all(|word| said.any(|own| own == word))
+                }
+                _ => self == shown,
+            }),
+        }
+    }
+
+    fn first_step(&self, steps: &[Shown]) -> Option<usize> {
+        (0..steps.len()).find(|step| self.is_shown(&steps[..=*step]))
+    }
+}
+
+fn shown_at(session: &mut dyn Session, step: u64) -> Shown {
+    session.seek(step);
+    let (mut shown, declared) = (Shown::new(), session.vocabulary().values);
+    for node in &session.frame(&Lens { panels: true, ..Lens::BARE }).nodes {
+        let name = session.name(node.id);
+        if session.meta().roles.contains(&node.view.role) {
+            shown.insert(Claim::Role(format!("{name} is {}", node.view.role)));
+        }
+        let of_fact = |fact: &Fact| (fact.label, String::new(), node.say(&fact.value));
+        let mut values: Vec<_> = node.view.headline.iter().map(of_fact).collect();
+        for panel in &node.view.panels {
+            match panel {
+                Panel::Facts { facts, .. } => values.extend(facts.iter().map(of_fact)),
+                Panel::Table { columns, rows, .. } => {
+                    for row in rows {
+                        let cells = columns.iter().zip(row).skip(1);
+                        values.extend(
+                            cells.map(|(label, cell)| (*label, node.say(&row[0]) + " at ", node.say(cell))),
+                        );
+                    }
+                }
+                _ => {}
+            }
+        }
+        values.retain(|(label, ..)| declared.iter().any(|spec| spec.label == *label));
+        for (label, row, value) in values {
+            let label = format!("{label} of {row}{name}");
+            shown.extend(value.parse().ok().map(|number| Claim::AtLeast(label.clone(), number)));
+            shown.insert(Claim::Value(label, value));
+        }
+    }
+    for view in session.steps(step.max(1)..step + 1) {
+        let Some(actor) = view.node.map(|node| format!("{} ", session.name(node))) else { continue };
+        let sentences = view.whys.iter().flat_map(|why| [&why.thought, &why.sentence]);
+        let arrival = Some(&view.title).filter(|_| view.kind == StepKind::Delivered);
+        for sentence in sentences.chain(arrival) {
+            let text = sentence.plain();
+            let clause = text.split(": ").next().filter(|own| own.starts_with(&actor));
+            shown.extend(clause.map(|own| Claim::Action(own.into())));
+        }
+    }
+    shown
+}
+
+fn shown_from(session: &mut dyn Session, since: u64) -> Vec<Shown> {
+    (since..=session.length()).map(|step| shown_at(session, step)).collect()
+}
+
+/// Plays a run with operations. All but the first also have crashes and losses.
+fn random_run(entry: &Entry, seed: u64) -> Box<dyn Session> {
+    let (mut session, mut chance) = (entry.open(&Recipe::new(entry.meta.slug)).unwrap(), Chance::new(seed));
+    // An idle system takes no step until an operation is drawn for a node that accepts it.
+    for _ in 0..10 * RUN_STEPS {
+        if session.present() == RUN_STEPS {
+            break;
+        }
+        let (frame, specs) = (session.frame(&Lens::BARE), entry.meta.operations);
+        let node = &frame.nodes[chance.below(frame.nodes.len() as u64) as usize];
+        let command = match chance.below(16) {
+            _ if node.status == Status::Crashed => Some(Command::Restart(node.id)),
+            0 if seed > 0 => Some(Command::Crash(node.id)),
+            1 if seed > 0 => frame.flights.first().map(|own| Command::Drop(own.id)),
+            draw if !specs.is_empty() && (draw > 13 || session.next_at().is_none()) => {
+                let operation = chance.below(specs.len() as u64) as u8;
+                let args =
+                    specs[usize::from(operation)].args.iter().map(|arg| chance.below(arg.max.min(9) + 1));
+                Some(Command::Operate { node: node.id, operation, args: args.collect() })
+            }
+            _ => None,
+        };
+        if command.is_none_or(|command| session.command(command).is_err()) {
+            session.step();
+        }
+    }
+    session
+}
+
+/// Returns some accepted claims that become true in a run, each with its first step, earliest first.
+fn claims(session: &dyn Session, steps: &[Shown]) -> Vec<(usize, Claim)> {
+    let dated = |claim: Claim| Some((claim.first_step(steps).filter(|step| *step > 0)?, claim));
+    let (mut known, mut by_kind) = (steps[0].clone(), BTreeMap::<_, Vec<_>>::new());
+    for claim in steps.iter().flatten().filter(|own| known.insert((*own).clone())) {
+        by_kind.entry(claim.kind()).or_default().push(claim.clone());
+    }
+    let mut all = vec![];
+    for of_kind in by_kind.into_values() {
+        // A refusal is no verdict. But a declared role must be accepted.
+        let is_accepted = |(_, own): &(usize, Claim)| {
+            matches!(own, Claim::Role(_)) || Predicate::parse(session, &own.condition()).is_ok()
+        };
+        let stride = of_kind.len().div_ceil(CLAIMS);
+        all.extend(of_kind.into_iter().step_by(stride).filter_map(dated).filter(is_accepted));
+    }
+    all.sort();
+    let pairs = |kinds: &[&str]| {
+        let own: Vec<_> = all.iter().map(|(_, own)| own).filter(|own| kinds.contains(&own.kind())).collect();
+        let pairs = own.iter().zip(&own[own.len() / 2..]).take(1);
+        pairs.map(|(one, other)| Box::new([(*one).clone(), (*other).clone()])).collect::<Vec<_>>()
+    };
+    let both = pairs(&["role", "size"]).into_iter().map(Claim::Both);
+    let before = pairs(&["action"]).into_iter().map(Claim::Before);
+    all.extend(both.chain(before).filter_map(dated));
+    all
+}
+
+/// Returns the smallest bounds that cover a session's run from step `since` to the current one.
+fn covering(session: &mut dyn Session, since: u64, condition: &str) -> FindQuery {
+    let run = session.recipe_here();
+    let count = |counts: fn(&Command) -> bool| {
+        run.commands.iter().filter(|(step, own)| *step >= since && counts(own)).count() as u8
+    };
+    let steps = session.steps(since + 1..run.length + 1);
+    FindQuery {
+        faults: count(Command::injects_fault),
+        kinds: vec![FaultKind::Crash, FaultKind::Drop],
+        operations: count(|own| matches!(own, Command::Operate { .. })),
+        timers: steps.iter().filter(|own| own.kind == StepKind::Fired).count() as u8,
+        steps: 2 * LEAD_STEPS,
+        ..FindQuery::new(condition)
+    }
+}
+
+/// Asks the model checker alone wherever it could give a proof, so that no random run hides a false one.
+fn search(entry: &Entry, start: &Recipe, query: &FindQuery) -> FindVerdict {
+    let mut options = FindOptions::default();
+    options.settings = true;
+    let finder = |runs, states| {
+        let query = FindQuery { runs, states, ..query.clone() };
+        Finder::with_options(entry, start, query, &Aliases::default(), options).unwrap()
+    };
+    let mut checker = finder(0, 300);
+    match checker.may_prove().then(|| checker.finish()) {
+        None | Some(FindVerdict::NotFound(_)) => finder(4, 0).finish(),
+        Some(verdict) => verdict,
+    }
+}
+
+/// Searches for a claim that has just become true. Returns whether a run was found and confirmed, or else what is wrong.
+fn confirm(entry: &Entry, session: &mut dyn Session, claim: &Claim) -> Result<bool, String> {
+    let since = session.present().saturating_sub(LEAD_STEPS);
+    let query = covering(session, since, &claim.condition());
+    session.seek(since);
+    match search(entry, &session.recipe_here(), &query) {
+        FindVerdict::NotFound(_) => Ok(false),
+        FindVerdict::Impossible => {
+            Err(format!("is called impossible from {}", session.recipe_here().to_link()))
+        }
+        FindVerdict::Found(found) => {
+            let steps = shown_from(&mut *entry.open(&found.recipe).unwrap(), since);
+            if claim.is_shown(&steps) {
+                Ok(true)
+            } else {
+                Err(format!("is not shown by {}", found.recipe.to_link()))
+            }
+        }
+    }
+}
+
+/// Checks the claims of one run, and adds what is wrong to `faults`. Returns the kinds for which a found run was confirmed.
+fn check_run(entry: &Entry, seed: u64, faults: &mut BTreeSet<String>) -> Vec<&'static str> {
+    let mut session = random_run(entry, seed);
+    let (steps, mut confirmed) = (shown_from(&mut *session, 0), vec![]);
+    session.seek(0);
+    for (step, claim) in claims(&*session, &steps) {
+        session.seek(0);
+        let predicate = Predicate::parse(&*session, &claim.condition()).unwrap();
+        let result = match predicate.first_step(&mut *session, 0, step as u64) {
+            None => Err(format!("is shown at step {step}, but is false as “{}”", predicate.reading())),
+            Some(0) => Err("is true at step 0, which does not show it".into()),
+            Some(_) if confirmed.iter().filter(|own| **own == claim.kind()).count() == SEARCHES => Ok(false),
+            Some(_) => confirm(entry, &mut *session, &claim),
+        };
+        confirmed.extend((result == Ok(true)).then(|| claim.kind()));
+        faults.extend(
+            result
+                .err()
+                .map(|what| format!("{}, seed {seed}: “{}” {what}", entry.meta.slug, claim.condition())),
+        );
+    }
+    confirmed
+}
+
+#[test]
+fn what_a_run_shows_is_never_impossible_and_a_found_run_shows_what_was_asked() {
+    let (mut faults, mut kinds) = (BTreeSet::new(), BTreeSet::new());
+    for entry in all_systems() {
+        let confirmed: Vec<_> = seeds(2).flat_map(|seed| check_run(entry, seed, &mut faults)).collect();
+        for kind in ["value", "action"].into_iter().filter(|kind| !confirmed.contains(kind)) {
+            faults.insert(format!("{}: no {kind} was confirmed", entry.meta.slug));
+        }
+        println!("{}: {} found runs confirmed", entry.meta.slug, confirmed.len());
+        kinds.extend(confirmed);
+    }
+    assert!(faults.is_empty(), "{faults:#?}");
+    assert_eq!(Vec::from_iter(kinds), ["action", "before", "both", "role", "size", "value"]);
+}
