@@ -147,7 +147,10 @@ fn a_bad_condition_is_refused() {
         error(FindQuery::new("n9 is leader"))
             .starts_with("the condition, column 1: wanted somebody: n1 to n5")
     );
-    assert!(error(FindQuery::new("n1 is")).starts_with("the condition, column 6: wanted what to wait for"));
+    assert!(
+        error(FindQuery::new("n1 is"))
+            .starts_with("the condition, column 6: the condition must go on with what to wait for")
+    );
     assert_eq!(
         error(FindQuery { states: u64::MAX, ..FindQuery::new("election") }),
         "a search takes at most 5000000 states"

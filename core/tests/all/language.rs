@@ -186,7 +186,7 @@ fn a_slip_is_said_with_its_place_and_what_was_wanted() {
         ),
         (run("deliver n1 -> n2 HUG"), "line 2, column 18: wanted a kind of message (RV, VOTE"),
         (run("deliver n1 -> n2 AE"), "line 2, column 9: no such message is in flight: there is none"),
-        (run("until n1 sings"), "line 2, column 10: wanted “is” and a role"),
+        (run("until n1 sings"), "line 2, column 10: “sings” is not something"),
         (
             run("crash servers\nuntil n1 is leader"),
             "line 3, column 7: this never comes true: nothing can happen any more",
@@ -264,7 +264,7 @@ fn a_role_that_the_protocol_has_not_is_refused_before_anything_is_played() {
     {
         let error = Script::parse(&format!("protocol paxos\n{line}")).err().unwrap().to_string();
         let wanted = format!(
-            "line 2, column {column}: there is no role “giraffe”: wanted one of proposer, acceptor, learner"
+            "line 2, column {column}: there is no role “giraffe”: use one of proposer, acceptor, learner"
         );
         assert!(error.starts_with(&wanted), "{error}");
     }

@@ -4,7 +4,7 @@ use super::{Entry, find_among};
 use crate::base::protocol_names::{names, slugs};
 use crate::base::renamed_labels::is_released_name;
 use crate::base::suggest::{did_you_mean, folded, suggestion};
-use crate::language::{Place, ScriptError, Source, Words, cleaned, is_among, lines_of, quoted};
+use crate::language::{ParseError, Place, ScriptError, Source, Words, cleaned, is_among, lines_of, quoted};
 use crate::run::recipe::Recipe;
 use crate::spec::param::{ParamKind, ParamSpec, Params};
 
@@ -38,7 +38,7 @@ impl<'a> Header<'a> {
     pub(super) fn read(
         entries: &'static [Entry],
         lines: &mut impl Iterator<Item = Source<'a>>,
-    ) -> Result<Self, ScriptError> {
+    ) -> Result<Self, ParseError> {
         let nothing = || {
             Place { line: 1, column: 1 }
                 .error("there is no run here: it begins with its protocol, such as “protocol raft”")
@@ -66,7 +66,7 @@ impl<'a> Header<'a> {
     }
 
     /// Reads a line that sets the seed or parameters, and returns whether it is one.
-    fn settings(&mut self, words: &mut Words<'_>) -> Result<bool, ScriptError> {
+    fn settings(&mut self, words: &mut Words<'_>) -> Result<bool, ParseError> {
         let is_assignment = words.peek_at(1) == "=" || words.is_at(0, &["seed", "seed:"]);
         if !is_assignment && !words.takes_any(&["with", "with:", "set"]) {
             return Ok(false);
@@ -93,7 +93,7 @@ impl<'a> Header<'a> {
 }
 
 /// Reads `protocol NAME`, and returns the name as it is written.
-fn protocol_name(words: &mut Words<'_>) -> Result<(Place, String), ScriptError> {
+fn protocol_name(words: &mut Words<'_>) -> Result<(Place, String), ParseError> {
     if !words.takes_any(&["protocol", "protocol:"]) {
         let hint = match protocol_slug(words.peek()) {
             Some(slug) => suggestion(&format!("protocol {slug}")),
@@ -138,7 +138,7 @@ pub fn set_params(params: &mut Params, text: &str) -> Result<Vec<&'static str>, 
 const NODE_WORDS: [&str; 4] = ["nodes", "servers", "replicas", "processes"];
 
 /// Reads and sets one parameter: `n 3`, `n=3`, `3 servers`, `pre-vote`, `heartbeat 20 ms`.
-fn setting(params: &mut Params, words: &mut Words<'_>) -> Result<&'static ParamSpec, ScriptError> {
+fn setting(params: &mut Params, words: &mut Words<'_>) -> Result<&'static ParamSpec, ParseError> {
     let specs: Vec<_> = params.iter().map(|(spec, _)| spec).collect();
     let count = words.peek().parse::<u64>().is_ok().then(|| (words.place(), words.take().to_owned()));
     let (place, name) = (words.place(), words.peek());

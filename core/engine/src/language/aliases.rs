@@ -70,7 +70,8 @@ impl Aliases {
         player.aliases = std::mem::take(self);
         let played = lines.iter().try_for_each(|line| player.play(line));
         *self = player.aliases;
-        played.map(|()| player.opens_at)
+        played?;
+        Ok(player.opens_at)
     }
 
     /// Returns the names that a text about this session can use.

@@ -2,7 +2,7 @@
 //!
 //! Properties that are not mentioned have their values from [`LinkProfile::default`].
 
-use super::ScriptError;
+use super::ParseError;
 use super::words::Words;
 use crate::base::duration::{decimal, decimal_text, duration_us, split_number, time_text};
 use crate::base::link::{LATENCY_MAX_US, Latency, LinkProfile, Shape};
@@ -33,7 +33,7 @@ impl LinkSetting {
 }
 
 /// Reads a profile, which ends the line.
-pub(super) fn read(words: &mut Words<'_>) -> Result<LinkSetting, ScriptError> {
+pub(super) fn read(words: &mut Words<'_>) -> Result<LinkSetting, ParseError> {
     let mut parts = vec![];
     let place = words.place();
     let mut profile = LinkProfile::default();
@@ -50,7 +50,7 @@ pub(super) fn read(words: &mut Words<'_>) -> Result<LinkSetting, ScriptError> {
 }
 
 /// Reads one part of a profile and returns its first word, as [`text`] writes it.
-fn part(words: &mut Words<'_>, profile: &mut LinkProfile) -> Result<&'static str, ScriptError> {
+fn part(words: &mut Words<'_>, profile: &mut LinkProfile) -> Result<&'static str, ParseError> {
     if words.takes_any(&["take", "takes", "delay", "latency", "have latency"]) {
         profile.latency = latency(words)?;
         Ok("take")
@@ -76,7 +76,7 @@ fn part(words: &mut Words<'_>, profile: &mut LinkProfile) -> Result<&'static str
 }
 
 /// Parses `10 ms` or `9 parts 10 ms or 1 part 200 ms`.
-fn latency(words: &mut Words<'_>) -> Result<Latency, ScriptError> {
+fn latency(words: &mut Words<'_>) -> Result<Latency, ParseError> {
     let mut parts = vec![];
     loop {
         let has_weight = words.is_at(1, &["part", "parts"]);
@@ -89,7 +89,7 @@ fn latency(words: &mut Words<'_>) -> Result<Latency, ScriptError> {
     }
 }
 
-fn shape(words: &mut Words<'_>) -> Result<Shape, ScriptError> {
+fn shape(words: &mut Words<'_>) -> Result<Shape, ParseError> {
     if words.takes("about") {
         let mean_us = short_time(words)?;
         if !words.takes("give or take") {
@@ -144,14 +144,14 @@ fn range(text: &str) -> Option<(u32, u32)> {
     Some((short(min_us)?, short(duration_us(max)?)?))
 }
 
-fn short_time(words: &mut Words<'_>) -> Result<u32, ScriptError> {
+fn short_time(words: &mut Words<'_>) -> Result<u32, ParseError> {
     let place = words.place();
     let us = u32::try_from(words.time()?).ok().filter(|us| *us <= LATENCY_MAX_US);
     us.ok_or_else(|| place.error("wanted a time of at most 60 s"))
 }
 
 /// Parses a percentage such as `10 %` or `2.5%`, and returns it in thousandths.
-fn share(words: &mut Words<'_>) -> Result<u16, ScriptError> {
+fn share(words: &mut Words<'_>) -> Result<u16, ParseError> {
     let number = words.peek().trim_end_matches('%');
     let share = decimal(number, 10).filter(|share| *share <= 1_000);
     let share = share

@@ -4,6 +4,7 @@ mod aliases;
 mod condition;
 mod describe;
 mod director;
+mod error;
 mod faults;
 mod links;
 mod messages;
@@ -29,8 +30,12 @@ use parse::Parser;
 use std::fmt;
 
 pub use aliases::Aliases;
-pub use condition::{Dependence, Evaluator, Predicate};
+pub use condition::{
+    Completer, Completion, ConditionError, ConditionErrorKind, Correction, Dependence, Evaluator, Predicate,
+    stem,
+};
 pub use director::Director;
+pub(crate) use error::ParseError;
 pub use notes::Note;
 pub(crate) use player::Player;
 pub use player::Watch;
@@ -63,15 +68,9 @@ pub struct ScriptError {
 }
 
 impl ScriptError {
-    /// Returns the words that the error suggests, if it does.
+    /// Returns the words that the error's text suggests, if it does. For a condition, [`Predicate::read`] returns suggestions as data.
     pub fn suggestion(&self) -> Option<&str> {
-        self.text.rsplit_once(" (did you mean “")?.1.strip_suffix("”?)")
-    }
-
-    /// Appends a hint, which must start with its own punctuation.
-    pub(crate) fn with_hint(mut self, hint: &str) -> Self {
-        self.text += hint;
-        self
+        Some(self.text.rsplit_once(" (did you mean “")?.1.rsplit_once("”?")?.0)
     }
 }
 
@@ -120,7 +119,7 @@ pub fn play_what_fits(session: &mut dyn Session, text: &str) -> Result<u64, Scri
             continue;
         };
         match player.play(&line) {
-            Err(error) if player.session.present() >= STEPS_MAX => return Err(error),
+            Err(error) if player.session.present() >= STEPS_MAX => return Err(error.into()),
             Err(_) if !matches!(line.statement, Statement::Rename { .. } | Statement::Call { .. }) => {
                 left_out += 1;
             }
@@ -151,7 +150,7 @@ pub(crate) fn read<'a>(
     meta: &'static Meta,
     cast: Cast,
     lines: impl Iterator<Item = Source<'a>>,
-) -> Result<Vec<Line>, ScriptError> {
+) -> Result<Vec<Line>, ParseError> {
     let mut parser = Parser::new(meta, cast);
     lines.map(|words| parser.line(&mut words?)).collect()
 }

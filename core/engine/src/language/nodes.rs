@@ -1,12 +1,12 @@
 //! Parses node selectors: `n1, n2`, `the last follower`, `servers but n3`.
 
-use super::ScriptError;
 use super::resolve::singular;
 use super::selector::{Cast, EVERYBODY, KINDS, Pick, Selector, SelectorItem};
 use super::words::{ARROWS, Words, is_among};
+use super::{ConditionErrorKind, ParseError};
 use crate::base::id::NodeId;
 use crate::base::member::{Member, MemberKind};
-use crate::base::suggest::{did_you_mean, suggestion};
+use crate::base::suggest::nearest;
 
 /// Words that choose among several nodes.
 const PICKS: [(&str, Pick); 15] = [
@@ -50,30 +50,30 @@ enum Context {
 
 impl Cast {
     /// Reads one or more nodes: `leader, n2 and c1`, `servers but n3`.
-    pub(super) fn selector(&self, words: &mut Words<'_>) -> Result<Selector, ScriptError> {
+    pub(super) fn selector(&self, words: &mut Words<'_>) -> Result<Selector, ParseError> {
         self.read(words, Context::Plain)
     }
 
     /// Like [`Self::actor`], where a name that follows is not part of the selector: `call the client c2`.
-    pub(super) fn actor_before_name(&self, words: &mut Words<'_>) -> Result<Selector, ScriptError> {
+    pub(super) fn actor_before_name(&self, words: &mut Words<'_>) -> Result<Selector, ParseError> {
         refuse_somebody(words)?;
         self.read(words, Context::BeforeName)
     }
 
     /// Parses the subject or target of a command. Rejects `somebody`, which is valid only in conditions.
-    pub(super) fn actor(&self, words: &mut Words<'_>) -> Result<Selector, ScriptError> {
+    pub(super) fn actor(&self, words: &mut Words<'_>) -> Result<Selector, ParseError> {
         refuse_somebody(words)?;
         self.selector(words)
     }
 
     /// Like [`Self::actor`], where no other selector follows, so that spaces may separate names: `crash n1 n2`.
-    pub(super) fn actors(&self, words: &mut Words<'_>) -> Result<Selector, ScriptError> {
+    pub(super) fn actors(&self, words: &mut Words<'_>) -> Result<Selector, ParseError> {
         refuse_somebody(words)?;
         self.read(words, Context::Spaced)
     }
 
     /// Reads nodes at the end of a condition, where “and” may begin the next condition.
-    pub(super) fn last_selector(&self, words: &mut Words<'_>) -> Result<Selector, ScriptError> {
+    pub(super) fn last_selector(&self, words: &mut Words<'_>) -> Result<Selector, ParseError> {
         self.read(words, Context::EndOfCondition)
     }
 
@@ -114,7 +114,7 @@ impl Cast {
         }
     }
 
-    fn read(&self, words: &mut Words<'_>, context: Context) -> Result<Selector, ScriptError> {
+    fn read(&self, words: &mut Words<'_>, context: Context) -> Result<Selector, ParseError> {
         let place = words.place();
         let list = |words: &mut Words<'_>| {
             let mut items = vec![];
@@ -151,7 +151,7 @@ impl Cast {
         (first <= last && self.called(word).is_none()).then_some(first..=last)
     }
 
-    fn item(&self, words: &mut Words<'_>) -> Result<SelectorItem, ScriptError> {
+    fn item(&self, words: &mut Words<'_>) -> Result<SelectorItem, ParseError> {
         words.takes("the");
         let kind =
             |words: &mut Words<'_>| KINDS.iter().find(|(name, _)| words.takes(name)).map(|(_, kind)| *kind);
@@ -185,7 +185,7 @@ impl Cast {
     }
 
     /// Parses nodes given by role or kind: `last follower`, `all servers`, `two nodes`.
-    fn described(&self, words: &mut Words<'_>) -> Result<SelectorItem, ScriptError> {
+    fn described(&self, words: &mut Words<'_>) -> Result<SelectorItem, ParseError> {
         if words.takes("rest") {
             return Ok(SelectorItem::Others(None));
         }
@@ -233,14 +233,16 @@ impl Cast {
         Some(*kind)
     }
 
-    fn role_name(&self, words: &mut Words<'_>) -> Result<String, ScriptError> {
+    fn role_name(&self, words: &mut Words<'_>) -> Result<String, ParseError> {
         let (place, word) = (words.place(), words.peek());
         let is_word =
             word.starts_with(char::is_alphabetic) && !word.ends_with(|letter: char| letter.is_ascii_digit());
         if !is_word {
             let role = self.meta.roles.first().unwrap_or(&"leader");
             let error = words.wanted(&format!("somebody: {}, or a role such as {role}", self.names()));
-            return Err(error.with_hint(&self.similar_name(word)));
+            return Err(error
+                .of_kind(ConditionErrorKind::UnknownName)
+                .suggesting(word, self.similar_name(word)));
         }
         // A role may have several words: `lock service`.
         let known = words.take_longest(self.meta.roles.iter().copied());
@@ -250,11 +252,11 @@ impl Cast {
     }
 
     /// For an unknown name, suggests the node with the same number: `r1` for `n1`, `c2` for `client2`.
-    pub(super) fn similar_name(&self, word: &str) -> String {
+    pub(super) fn similar_name(&self, word: &str) -> Option<&str> {
         let number =
             |name: &str| name.trim_start_matches(|letter: char| !letter.is_ascii_digit()).parse::<u64>().ok();
         let Some(wanted) = number(word) else {
-            return did_you_mean(word, self.called.iter().map(String::as_str));
+            return nearest(word, self.called.iter().map(String::as_str));
         };
         let initial = word.chars().next().unwrap_or_default().to_ascii_lowercase();
         let names = || self.members.iter().map(|own| &own.name);
@@ -262,11 +264,11 @@ impl Cast {
         let has_initial = names().any(|name| name.starts_with(initial));
         let found =
             names().find(|name| number(name) == Some(wanted) && (!has_initial || name.starts_with(initial)));
-        found.map(|name| suggestion(name)).unwrap_or_default()
+        found.map(String::as_str)
     }
 }
 
-fn refuse_somebody(words: &Words<'_>) -> Result<(), ScriptError> {
+fn refuse_somebody(words: &Words<'_>) -> Result<(), ParseError> {
     if words.is_at(0, &["somebody", "anybody"]) {
         return Err(words.wanted("a name, a role or everybody: “somebody” stands only after “until”"));
     }

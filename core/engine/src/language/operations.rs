@@ -1,6 +1,6 @@
 //! Reads an operation of the protocol and its arguments: `puts x 3 via n2`.
 
-use super::ScriptError;
+use super::ParseError;
 use super::selector::Cast;
 use super::statement::Arg;
 use super::words::Words;
@@ -80,11 +80,7 @@ fn takes_verb(words: &mut Words<'_>, phrase: &str) -> bool {
 }
 
 /// Parses the arguments in order. Naming an argument leaves the skipped ones at their defaults.
-pub(super) fn args(
-    cast: &Cast,
-    spec: &OperationSpec,
-    words: &mut Words<'_>,
-) -> Result<Vec<Arg>, ScriptError> {
+pub(super) fn args(cast: &Cast, spec: &OperationSpec, words: &mut Words<'_>) -> Result<Vec<Arg>, ParseError> {
     let mut args = vec![];
     while !words.is_at_end() && !words.has_moment() {
         let left = &spec.args[args.len()..];
@@ -120,7 +116,7 @@ pub(super) fn args(
     Ok(args)
 }
 
-fn arg(cast: &Cast, arg: &ArgSpec, words: &mut Words<'_>) -> Result<Arg, ScriptError> {
+fn arg(cast: &Cast, arg: &ArgSpec, words: &mut Words<'_>) -> Result<Arg, ParseError> {
     if let Some(value) = arg.read(PRESUMED_LEADER).filter(|_| words.takes(PRESUMED_LEADER)) {
         return Ok(Arg::Value(value));
     }

@@ -1,7 +1,7 @@
 //! Parses text into [`Line`]s and checks everything that can be checked without playing: commands, names, operations and their
 //! arguments, message kinds, behaviours and ranges.
 
-use super::ScriptError;
+use super::ParseError;
 use super::condition::Until;
 use super::messages::Messages;
 use super::operations::{args, operation, verb};
@@ -69,7 +69,7 @@ pub(super) struct Parser {
     pub(super) named: Vec<NodeId>,
 }
 
-pub(super) type Read<T> = Result<T, ScriptError>;
+pub(super) type Read<T> = Result<T, ParseError>;
 
 impl Parser {
     pub(super) fn new(meta: &'static Meta, cast: Cast) -> Self {
@@ -226,7 +226,8 @@ impl Parser {
         if let Some(stop) = stop(words) {
             return Ok(Statement::RunTo(words.time()?, stop));
         }
-        if words.takes("step") {
+        // A program may have a field or a property with this name.
+        if !self.cast.begins_own_name(words) && words.takes("step") {
             return Ok(Statement::StepTo(words.number("a step", 0, super::STEPS_MAX)?));
         }
         Ok(Statement::Until(Until::read(&self.cast, words, true)?))
@@ -253,14 +254,14 @@ impl Parser {
             () => {
                 let (word, place) = (words.peek(), words.place());
                 Shown::Nodes(self.cast.actors(words).map_err(|error| {
-                    if error.column != place.column {
+                    if error.place != place {
                         return error;
                     }
                     let roles = self.meta.roles.iter().copied();
                     let known = ["logs", "messages"].into_iter().chain(PROPERTIES).chain(roles);
                     let hint = match self.cast.similar_role(word).or_else(|| nearest(word, known)) {
                         Some(meant) => suggestion(meant),
-                        None => self.cast.similar_name(word),
+                        None => self.cast.similar_name(word).map(suggestion).unwrap_or_default(),
                     };
                     let found = if word.is_empty() { "the end of the line".into() } else { quoted(word) };
                     let (names, roles) = (self.cast.names(), self.meta.roles.join(", "));
@@ -278,7 +279,7 @@ impl Parser {
     }
 
     /// Returns the error for a line that starts with neither a command nor a node.
-    fn no_command(&self, words: &Words<'_>) -> ScriptError {
+    fn no_command(&self, words: &Words<'_>) -> ParseError {
         let word = words.peek();
         let ambiguous = AMBIGUOUS.iter().find(|(known, _)| is_among(word, known)).map(|(_, meant)| *meant);
         let known = verbs().chain(SYNONYMS.map(|(word, _)| word)).chain(["with", "seed"]);
@@ -289,7 +290,7 @@ impl Parser {
                 suggestion(&format!("with {word} …"))
             }
             Some(meant) if !word.ends_with(|letter: char| letter.is_ascii_digit()) => suggestion(meant),
-            _ => self.cast.similar_name(word),
+            _ => self.cast.similar_name(word).map(suggestion).unwrap_or_default(),
         };
         let (found, names) = (quoted(word), self.cast.names());
         words.place().error(format!(

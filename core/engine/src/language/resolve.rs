@@ -3,7 +3,7 @@
 use super::selector::{Pick, Selector, SelectorItem};
 use super::views::Views;
 use super::words::{Place, quoted};
-use super::{Aliases, ScriptError};
+use super::{Aliases, ParseError};
 use crate::base::id::NodeId;
 use crate::base::member::{Member, MemberKind};
 use crate::run::any_world::AnyWorld;
@@ -63,6 +63,9 @@ impl<'a> Resolver<'a> {
     /// Returns whether a node has a role now. `leader` matches any leading node, whatever the protocol calls the role.
     pub(super) fn plays(&self, node: NodeId, role: &str) -> bool {
         let (status, (own, rank)) = (self.status(node), self.views.role(self.world, node));
+        if self.world.meta().own_role(role).is_some() {
+            return status != Status::Crashed && own.eq_ignore_ascii_case(role);
+        }
         let is_stopped = match status {
             Status::Crashed => role.eq_ignore_ascii_case("crashed"),
             Status::Paused => role.eq_ignore_ascii_case("paused"),
@@ -90,13 +93,13 @@ impl<'a> Resolver<'a> {
     }
 
     /// Resolves the selectors of a line together, since “others” are the nodes that none of them names.
-    pub(super) fn all<const N: usize>(&self, parts: [&Selector; N]) -> Result<[Vec<NodeId>; N], ScriptError> {
+    pub(super) fn all<const N: usize>(&self, parts: [&Selector; N]) -> Result<[Vec<NodeId>; N], ParseError> {
         let mut found = self.each(&parts)?.into_iter();
         Ok(parts.map(|_| found.next().unwrap_or_default()))
     }
 
     /// Like [`Self::all`], for a slice.
-    pub(super) fn each(&self, parts: &[&Selector]) -> Result<Vec<Vec<NodeId>>, ScriptError> {
+    pub(super) fn each(&self, parts: &[&Selector]) -> Result<Vec<Vec<NodeId>>, ParseError> {
         let mut named = vec![];
         for selector in parts {
             for item in selector.items.iter().chain(&selector.but) {
@@ -128,7 +131,7 @@ impl<'a> Resolver<'a> {
         Ok(found)
     }
 
-    pub(super) fn one(&self, selector: &Selector) -> Result<Vec<NodeId>, ScriptError> {
+    pub(super) fn one(&self, selector: &Selector) -> Result<Vec<NodeId>, ParseError> {
         self.all([selector]).map(|[found]| found)
     }
 
@@ -140,7 +143,7 @@ impl<'a> Resolver<'a> {
         }
     }
 
-    fn item(&self, place: Place, item: &SelectorItem, named: &[NodeId]) -> Result<Vec<NodeId>, ScriptError> {
+    fn item(&self, place: Place, item: &SelectorItem, named: &[NodeId]) -> Result<Vec<NodeId>, ParseError> {
         self.select(item, named).map_err(|shortage| place.error(self.describe(&shortage)))
     }
 
@@ -174,7 +177,8 @@ impl<'a> Resolver<'a> {
         let find =
             |role: &str| -> Vec<NodeId> { self.nodes().filter(|node| self.plays(*node, role)).collect() };
         let found = find(role);
-        match (found.is_empty().then(|| singular(role)).flatten(), pick) {
+        let may_be_plural = found.is_empty() && self.world.meta().own_role(role).is_none();
+        match (may_be_plural.then(|| singular(role)).flatten(), pick) {
             (Some(one), Pick::Any(_)) => (find(&one), pick),
             (Some(one), _) => (find(&one), Pick::Every),
             (None, _) => (found, pick),

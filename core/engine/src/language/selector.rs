@@ -1,11 +1,11 @@
 //! Node selectors, which choose nodes by name, role, kind or a name from `call`, and the names that a script can use.
 
-use super::ScriptError;
 use super::resolve::singular;
 use super::words::{Place, Words, is_among, quoted};
+use super::{ConditionErrorKind, ParseError};
 use crate::base::id::NodeId;
 use crate::base::member::{Member, MemberKind};
-use crate::base::suggest::{folded, nearest, suggestion};
+use crate::base::suggest::{folded, nearest};
 use crate::run::meta::Meta;
 use crate::run::session::Session;
 use crate::run::vocabulary::Vocabulary;
@@ -143,7 +143,7 @@ impl Cast {
     }
 
     /// Checks that a word names a role, or several nodes in one, or is one of `others`.
-    pub(super) fn role(&self, place: Place, word: &str, others: &[&str]) -> Result<(), ScriptError> {
+    pub(super) fn role(&self, place: Place, word: &str, others: &[&str]) -> Result<(), ParseError> {
         if self.is_role(word) || is_among(word, others) {
             return Ok(());
         }
@@ -153,12 +153,8 @@ impl Cast {
             self.called.iter().map(String::as_str).chain(["servers", "clients", "everybody", "others"]);
         let hint = similar.or_else(|| nearest(word, known.iter().copied().chain(general)));
         let names = if others.is_empty() { format!("; or a node: {}", self.names()) } else { String::new() };
-        let hint = hint.map(suggestion).unwrap_or_default();
-        Err(place.error(format!(
-            "there is no role {}: wanted one of {}{names}{hint}",
-            quoted(word),
-            known.join(", ")
-        )))
+        let text = format!("there is no role {}: use one of {}{names}", quoted(word), known.join(", "));
+        Err(place.error(text).of_kind(ConditionErrorKind::UnknownName).suggesting(word, hint))
     }
 
     /// Returns this protocol's name for a role that other protocols call `word`.
@@ -170,7 +166,9 @@ impl Cast {
 
     /// Returns the role that equals `text` apart from spaces and hyphens: `half-open` for `half open`.
     pub(super) fn respelled_role(&self, text: &str) -> Option<&'static str> {
-        self.meta.roles.iter().copied().find(|role| folded(role) == folded(text))
+        self.meta
+            .own_role(text)
+            .or_else(|| self.meta.roles.iter().copied().find(|role| folded(role) == folded(text)))
     }
 
     /// Returns whether a word names a role, in the singular or the plural.
@@ -219,7 +217,7 @@ impl Cast {
     }
 
     /// Parses and registers the new name in a `call` line.
-    pub(super) fn call(&mut self, words: &mut Words<'_>) -> Result<String, ScriptError> {
+    pub(super) fn call(&mut self, words: &mut Words<'_>) -> Result<String, ParseError> {
         let name = words.peek();
         let is_word = name.starts_with(|letter: char| letter.is_ascii_alphabetic())
             && name.chars().all(|letter| letter.is_ascii_alphanumeric() || letter == '-');

@@ -1,13 +1,13 @@
 //! The lines of a text, without what editors, terminals and Markdown put around them.
 
 use super::words::{Place, Words};
-use super::{LINES_MAX, ScriptError, TEXT_BYTES_MAX};
+use super::{LINES_MAX, ParseError, TEXT_BYTES_MAX};
 
 /// The words of a non-empty line, or the error from splitting it.
-pub(crate) type Source<'a> = Result<Words<'a>, ScriptError>;
+pub(crate) type Source<'a> = Result<Words<'a>, ParseError>;
 
 /// Returns a text with `\n` for every line end, and without byte order marks, zero-width characters and terminal colour codes.
-pub(crate) fn cleaned(text: &str) -> Result<String, ScriptError> {
+pub(crate) fn cleaned(text: &str) -> Result<String, ParseError> {
     let start = Place { line: 1, column: 1 };
     if text.len() > TEXT_BYTES_MAX {
         return Err(

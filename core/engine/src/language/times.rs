@@ -1,6 +1,6 @@
 //! Parses durations exactly, without floating point.
 
-use super::ScriptError;
+use super::ParseError;
 use super::words::{Words, quoted};
 use crate::base::duration::{UNITS, decimal, split_number, unit_us};
 use crate::base::suggest::did_you_mean;
@@ -18,7 +18,7 @@ impl Words<'_> {
     }
 
     /// Parses a time with its unit, such as `400 ms` or `1.5s`, and returns it in microseconds.
-    pub(super) fn time(&mut self) -> Result<u64, ScriptError> {
+    pub(super) fn time(&mut self) -> Result<u64, ParseError> {
         let Some((us, length)) = self.time_ahead(0) else { return Err(self.no_time(&[])) };
         for _ in 0..length {
             self.take();
@@ -27,7 +27,7 @@ impl Words<'_> {
     }
 
     /// Returns the error that explains why the next words are not a time. `other_units` are also valid here.
-    pub(super) fn no_time(&mut self, other_units: &[&'static str]) -> ScriptError {
+    pub(super) fn no_time(&mut self, other_units: &[&'static str]) -> ParseError {
         let (number, attached) = split_number(self.peek());
         let unit = if attached.is_empty() { self.peek_at(1) } else { attached };
         if decimal(number, S).is_none() {

@@ -1,6 +1,6 @@
 //! Splits a line into words with their locations, and matches them ignoring ASCII case.
 
-use super::ScriptError;
+use super::ParseError;
 
 /// A location in a script: line and column, both from 1. Columns count characters.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
@@ -11,8 +11,8 @@ pub(crate) struct Place {
 
 impl Place {
     /// Returns an error at this location.
-    pub(crate) fn error(self, text: impl Into<String>) -> ScriptError {
-        ScriptError { line: self.line, column: self.column, text: text.into() }
+    pub(crate) fn error(self, text: impl Into<String>) -> ParseError {
+        ParseError::new(self, text.into())
     }
 }
 
@@ -49,13 +49,20 @@ pub fn without_comment(line: &str) -> &str {
 
 impl<'a> Words<'a> {
     /// Splits a line into words. `#` and `//` start a comment.
-    pub(crate) fn new(source: &'a str, line: u32) -> Result<Self, ScriptError> {
+    pub(crate) fn new(source: &'a str, line: u32) -> Result<Self, ParseError> {
         let mut this = Self::split(source, line)?;
         this.drop_closing_punctuation();
         Ok(this)
     }
 
-    fn split(source: &'a str, line: u32) -> Result<Self, ScriptError> {
+    /// Returns the place of a `#` that starts a comment inside what looks like one word, as in `p1#2`.
+    pub(super) fn comment_in_word(&self) -> Option<Place> {
+        let end = self.words.last().filter(|word| !word.is_quoted)?.to;
+        let comment = self.source[end..].strip_prefix('#')?;
+        comment.starts_with(|letter: char| letter.is_ascii_digit()).then(|| self.place_of(end))
+    }
+
+    fn split(source: &'a str, line: u32) -> Result<Self, ParseError> {
         let mut this = Self { source, line, words: vec![], next: 0, closing: "" };
         let mut from = 0;
         while let Some(letter) = source[from..].chars().next() {
@@ -135,8 +142,8 @@ impl<'a> Words<'a> {
     /// Runs `read`, and backtracks if it fails.
     pub(super) fn try_parse<T>(
         &mut self,
-        read: impl FnOnce(&mut Self) -> Result<T, ScriptError>,
-    ) -> Result<T, ScriptError> {
+        read: impl FnOnce(&mut Self) -> Result<T, ParseError>,
+    ) -> Result<T, ParseError> {
         let next = self.next;
         read(self).inspect_err(|_| self.next = next)
     }
@@ -300,18 +307,27 @@ impl<'a> Words<'a> {
     }
 
     /// Returns an error that says `what` was expected in place of the next word.
-    pub(crate) fn wanted(&self, what: &str) -> ScriptError {
+    pub(crate) fn wanted(&self, what: &str) -> ParseError {
         let found = if self.is_at_end() { "the end of the line".into() } else { quoted(self.peek()) };
         self.place().error(format!("wanted {what}, not {found}"))
     }
 
+    /// Like [`Self::wanted`], as a full sentence for those who type a question.
+    pub(super) fn missing(&self, what: &str) -> ParseError {
+        self.place().error(if self.is_at_end() {
+            format!("the condition must go on with {what}")
+        } else {
+            format!("in place of {}, write {what}", quoted(self.peek()))
+        })
+    }
+
     /// Checks that the line ends here.
-    pub(crate) fn end(&self) -> Result<(), ScriptError> {
+    pub(crate) fn end(&self) -> Result<(), ParseError> {
         if self.is_at_end() { Ok(()) } else { Err(self.wanted("the end of the line")) }
     }
 
     /// Parses an integer in `min..=max`. `what` names it in the error.
-    pub(crate) fn number(&mut self, what: &str, min: u64, max: u64) -> Result<u64, ScriptError> {
+    pub(crate) fn number(&mut self, what: &str, min: u64, max: u64) -> Result<u64, ParseError> {
         let wanted = format!("{what}, a whole number from {min} to {max}");
         let number = self.peek().parse().ok().filter(|number| (min..=max).contains(number));
         let number = number.ok_or_else(|| self.wanted(&wanted))?;
@@ -379,6 +395,6 @@ mod tests {
         assert_eq!(words("deliver n1->n2 pre-vote"), ["deliver", "n1", "->", "n2", "pre-vote"]);
         assert_eq!(words("n1 changes \"add voter\" n4"), ["n1", "changes", "add voter", "n4"]);
         let error = Words::new("  é \"open", 7).err().unwrap();
-        assert_eq!((error.line, error.column), (7, 5));
+        assert_eq!((error.place.line, error.place.column), (7, 5));
     }
 }

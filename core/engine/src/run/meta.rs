@@ -3,6 +3,7 @@
 use super::advice::Advice;
 use super::measure::Measure;
 use super::slider::Slider;
+use crate::base::protocol_names::{PROGRAM_PREFIX, is_built_in_program};
 use crate::history::linearizability::ModelKind;
 use crate::spec::message::MessageKind;
 use crate::spec::operation::OperationSpec;
@@ -109,6 +110,17 @@ impl Meta {
         self.roles.is_empty()
             || role == "crashed"
             || self.roles.iter().any(|own| own.eq_ignore_ascii_case(role))
+    }
+
+    /// Returns whether this is a program, whose names may be words of the run language.
+    pub(crate) fn is_program(&self) -> bool {
+        self.slug.starts_with(PROGRAM_PREFIX) || is_built_in_program(self.slug)
+    }
+
+    /// Returns the role that a program declares under this name. One without roles shows `running`, which is the status.
+    pub(crate) fn own_role(&self, name: &str) -> Option<&'static str> {
+        let role = self.roles.iter().copied().find(|own| own.eq_ignore_ascii_case(name));
+        role.filter(|_| self.is_program() && !matches!(self.roles, ["running"] | ["running", "service"]))
     }
 
     /// Returns this protocol's names for a kind of mark.

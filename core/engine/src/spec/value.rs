@@ -23,6 +23,8 @@ pub struct ValueSpec {
     pub forms: &'static str,
     /// What the value depends on.
     pub reads: Reads,
+    /// See [`Self::ordered`].
+    pub(crate) is_ordered: bool,
 }
 
 /// What a displayed value or a role depends on.
@@ -39,7 +41,7 @@ pub enum Reads {
 impl ValueSpec {
     /// Declares a headline, or a fact of a panel.
     pub const fn fact(label: &'static str, forms: &'static str) -> Self {
-        Self { label, rows: None, forms, reads: Reads::OwnNode }
+        Self { label, rows: None, forms, reads: Reads::OwnNode, is_ordered: false }
     }
 
     /// Declares a column of a table.
@@ -51,6 +53,13 @@ impl ValueSpec {
     #[must_use]
     pub const fn reads(self, reads: Reads) -> Self {
         Self { reads, ..self }
+    }
+
+    /// Lets conditions compare the value by size, as its first typed number, time or ballot. Without this, one of its forms must
+    /// begin with `{number}` or `{time}`.
+    #[must_use]
+    pub const fn ordered(self) -> Self {
+        Self { is_ordered: true, ..self }
     }
 
     /// Returns whether the value can be displayed as `text`, in the row that begins with `row`.
@@ -116,6 +125,7 @@ pub(crate) fn describe_form(form: &str) -> String {
         "{number}" => "a number".into(),
         "{time}" => "a time".into(),
         "{node}" => "a node".into(),
+        TEXT => "a list or a text".into(),
         _ => [(TEXT, "…"), ("{number}", "NUMBER"), ("{time}", "TIME"), ("{node}", "NODE")]
             .iter()
             .fold(format!("“{form}”"), |text, (placeholder, shown)| text.replace(placeholder, shown)),

@@ -181,6 +181,14 @@ pub struct LogView {
 }
 
 impl LogView {
+    /// Returns the index up to which the node knows that entries are decided, if a flag shows it.
+    pub fn commit_index(&self) -> Option<u64> {
+        self.flags
+            .iter()
+            .find(|flag| matches!(flag.label, LogFlag::COMMIT | LogFlag::CHOSEN))
+            .map(|flag| flag.index)
+    }
+
     /// Describes an entry's state in this log's terms.
     pub fn meaning(&self, state: CellState) -> String {
         match state {
@@ -203,6 +211,15 @@ pub struct LogFlag {
     pub index: u64,
     /// Durable or volatile.
     pub kept: Kept,
+}
+
+impl LogFlag {
+    /// The flag at the last committed entry.
+    pub const COMMIT: &'static str = "commit";
+    /// The same in the words of Paxos.
+    pub const CHOSEN: &'static str = "chosen";
+    /// The flag at the last entry of a snapshot. It is the only one that a log may lack at first.
+    pub const SNAPSHOT: &'static str = "snapshot";
 }
 
 /// One entry of a log.

@@ -13,12 +13,6 @@ fn log(node: &NodeFrame) -> Option<&LogView> {
     })
 }
 
-/// Returns a log's commit index, if it has a flag for committed or chosen entries.
-fn committed(log: &LogView) -> Option<u64> {
-    let says = |label: &str| label.starts_with("commit") || label == "chosen";
-    log.flags.iter().find(|flag| says(flag.label)).map(|flag| flag.index)
-}
-
 /// Returns the accessible name of the whole drawing.
 pub fn describe(meta: &Meta, frame: &Frame) -> String {
     let messages = match frame.flights.len() {
@@ -53,7 +47,7 @@ pub fn describe_node(node: &NodeFrame, annotations: &Annotations) -> String {
     }
     if let Some(log) = log(node) {
         parts.push(counted(log.last_index as usize, "log entry"));
-        if let Some(index) = committed(log) {
+        if let Some(index) = log.commit_index() {
             parts.push(format!("{index} committed"));
         }
     }

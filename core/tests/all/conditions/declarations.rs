@@ -8,7 +8,7 @@ use playground_core::registry::Entry;
 use playground_core::script::{Predicate, Script};
 use playground_core::search::{FindQuery, FindVerdict, Finder};
 use playground_core::session::Session;
-use playground_core::view::{Lens, NodeFrame, Panel};
+use playground_core::view::{Lens, MarkKind, NodeFrame, Panel, Rank};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Labelled values as they are displayed: the label, the first cell of its row, and the value.
@@ -45,6 +45,8 @@ struct Check {
     /// What was displayed, by what it is declared to depend on: a node, and the fingerprint of that node or of all.
     displayed: BTreeMap<(Reads, NodeId, u64), Values>,
     faults: BTreeSet<String>,
+    /// The conditions on a leader or an event that the run has made true.
+    seen: BTreeSet<&'static str>,
 }
 
 impl Check {
@@ -57,6 +59,7 @@ impl Check {
             timeline.actor().into_iter().chain(nodes().nth(session.present() as usize % nodes().count()))
         {
             let node = session.node(id, &Lens { panels: true, ..Lens::BARE }).unwrap();
+            self.seen.extend((node.view.rank == Rank::Leads).then_some("somebody is leader"));
             let role = ("the role", None, format!("{} {:?}", node.view.role, node.view.rank));
             let mut by_reads = BTreeMap::from([
                 (Reads::OwnNode, vec![]),
@@ -112,6 +115,11 @@ fn every_value_is_declared_with_its_forms_and_with_what_it_depends_on() {
                     session.step();
                     check.step(&*session, &vocabulary);
                 }
+            }
+            check.seen.extend(session.marks().iter().map(|mark| mark.kind).map(MarkKind::title));
+            for condition in std::mem::take(&mut check.seen) {
+                let error = Predicate::parse(&*session, condition).err();
+                check.faults.extend(error.map(|error| format!("{}: {error}", entry.meta.slug)));
             }
         }
     }

@@ -2,17 +2,22 @@
 
 use playground_core::recipe::Recipe;
 use playground_core::registry::open;
-use playground_core::script::Predicate;
+use playground_core::script::{Aliases, Predicate};
 
-/// The file has a line `SYSTEM: QUESTION` for each. A question that is refused is followed by the first suggestion.
+/// The file has a line `SYSTEM: QUESTION` for each. A question that is refused is followed by the first suggestion, with
+/// the words that it leaves out in brackets.
 fn annotated(file: &str) -> String {
     let mut found = String::new();
     for line in file.lines().filter(|line| !line.starts_with(' ')) {
         let (slug, question) = line.split_once(": ").unwrap();
         let session = open(&Recipe::new(slug)).unwrap();
         found += &format!("{line}\n");
-        if let Err(error) = Predicate::parse(&*session, question) {
-            found += &format!("  refused: {}\n", error.suggestion().unwrap_or("no suggestion"));
+        if let Err(error) = Predicate::read(&*session, question, &Aliases::default()) {
+            let first = error
+                .suggestions
+                .first()
+                .map(|own| format!("{} [{}]", own.condition, own.left_out.join(" ")));
+            found += &format!("  refused: {}\n", first.as_deref().unwrap_or("no suggestion"));
         }
     }
     found

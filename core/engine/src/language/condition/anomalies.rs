@@ -4,10 +4,9 @@ use super::atom::Atom;
 use super::grammar::is_over;
 use super::{Condition, Window};
 use crate::base::duration::time_text;
-use crate::base::suggest::suggestion;
+use crate::language::ParseError;
 use crate::language::selector::Cast;
-use crate::language::words::Words;
-use crate::run::session::Session;
+use crate::language::words::{Place, Words};
 use crate::run::timeline::Timeline;
 use crate::view::AnomalyKind;
 
@@ -17,7 +16,7 @@ pub(super) struct AnomalyCondition {
     /// `None` stands for any kind.
     pub(super) kind: Option<AnomalyKind>,
     /// Whether only an occurrence after the start of the wait counts.
-    is_next: bool,
+    pub(super) is_next: bool,
 }
 
 /// Returns the phrases for a kind besides its id and title, without their article.
@@ -155,10 +154,10 @@ impl AnomalyCondition {
     }
 
     /// Explains why the condition can never hold, if the protocol has no such anomaly.
-    pub(super) fn impossible(self, session: &dyn Session) -> Option<String> {
-        let kinds = session.anomaly_kinds();
+    pub(super) fn impossible(self, cast: &Cast) -> Option<String> {
+        let kinds = &cast.anomalies;
         let Some(wanted) = self.kind else {
-            return kinds.is_empty().then(|| format!("{} has no anomalies", session.meta().slug));
+            return kinds.is_empty().then(|| format!("{} has no anomalies", cast.meta.slug));
         };
         if kinds.contains(&wanted) {
             return None;
@@ -166,7 +165,7 @@ impl AnomalyCondition {
         let others: Vec<String> = kinds.iter().map(|kind| format!("“{}”", kind.condition())).collect();
         let others =
             if others.is_empty() { String::new() } else { format!("; it has {}", others.join(", ")) };
-        Some(format!("{} has no anomaly “{}”{others}", session.meta().slug, wanted.title()))
+        Some(format!("{} has no anomaly “{}”{others}", cast.meta.slug, wanted.title()))
     }
 }
 
@@ -176,7 +175,7 @@ impl Condition {
     }
 
     /// Says that an anomaly cannot be timed, and names the state that can.
-    pub(super) fn lacks_duration(&self, duration_us: u64) -> String {
+    pub(super) fn lacks_duration(&self, place: Place, duration_us: u64) -> ParseError {
         let state = self.walk().into_iter().find_map(|part| match part {
             Self::Atom(Atom::Anomaly(own)) => match own.kind? {
                 AnomalyKind::TwoLeaders => Some("there are at least 2 leaders"),
@@ -185,18 +184,9 @@ impl Condition {
             },
             _ => None,
         });
-        format!(
-            "“for” needs a state, but an anomaly stays true once it has happened{}",
-            state
-                .map(|state| suggestion(&format!("{state} for {}", time_text(duration_us))))
-                .unwrap_or_default()
-        )
-    }
-
-    /// Returns whether a protocol has all the anomalies that the condition names.
-    pub(super) fn has_only_anomalies_of(&self, cast: &Cast) -> bool {
-        let is_foreign =
-            |own: &AnomalyCondition| own.kind.is_some_and(|kind| !cast.anomalies.contains(&kind));
-        !self.contains(&|part| matches!(part, Self::Atom(Atom::Anomaly(own)) if is_foreign(own)))
+        let meant = state.map(|state| format!("{state} for {}", time_text(duration_us)));
+        place
+            .error("“for” needs a state, but an anomaly stays true once it has happened")
+            .suggesting("", meant.as_deref())
     }
 }

@@ -2,7 +2,7 @@
 
 use super::Window;
 use super::action::Action;
-use super::literal::{are_equal, compare};
+use super::literal::are_equal;
 use super::state::States;
 use super::subject::{Count, Subject};
 use super::value::Label;
@@ -132,7 +132,7 @@ impl Memory {
                 continue;
             }
             let has_changed = last.replace(value.clone()).is_some_and(|last| match direction {
-                Some(_) => compare(value, &last, roster) == direction,
+                Some(_) => label.compare(value, label, &last) == direction,
                 None => !are_equal(value, &last, roster),
             });
             add(&mut self.changed, has_changed.then_some(*node));

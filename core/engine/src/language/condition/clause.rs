@@ -89,7 +89,7 @@ fn read_predicates(
     while let Some(longer) = words.attempt(|words| read_next(grammar, &condition, same, words)) {
         condition = longer;
     }
-    let change = || grammar.word_for_word().parse("the leader changes").ok();
+    let change = || grammar.word_for_word().parse("the leader is replaced").ok();
     let earlier = match adjective {
         None | Some(Adjective::Now(_)) => return Some(condition),
         Some(Adjective::Earlier(text)) => about(text)?,
@@ -125,7 +125,7 @@ fn read_next(
             grammar.during(earlier, next(words).filter(|own| !own.stays_true())?, Timing::While)
         }
         () if words.takes_any(&[", and", "and", ", but", "but", ","]) => match next(words)? {
-            later if grammar.is_change(&earlier) => grammar.then(earlier, later),
+            later if grammar.is_change(&earlier) => grammar.and_then(earlier, later),
             later => grammar.during(earlier, later, Timing::While),
         },
         () if words.takes_any(&AT) => {

@@ -1,13 +1,15 @@
 //! Compares a labelled value with a literal, or with another node's value.
 
+use super::ConditionErrorKind;
 use super::grammar::{Grammar, Parsed, is_over};
-use super::literal::{Literal, QUOTES, Quantity, are_equal, compare};
+use super::literal::{Literal, QUOTES, Quantity, are_equal};
 use super::subject::{Count, Subject};
 use super::value::{Label, ValueOf};
-use crate::base::suggest::{nearest, suggestion};
+use crate::base::suggest::nearest;
 use crate::base::value::Phrase;
+use crate::language::ParseError;
 use crate::language::resolve::Resolver;
-use crate::language::words::{Words, quoted};
+use crate::language::words::{Place, Words, quoted};
 use crate::spec::value::{Fit, fit};
 use std::cmp::Ordering;
 
@@ -122,6 +124,7 @@ impl Comparison {
             words.is_at(1, &["above", "below", "past", "beyond", "negative"]) || words.is_next("become");
         let has_verb = words.takes_any(&["is", "are"]) || has_bound && words.takes_any(&MOVES);
         if has_verb && super::atom::takes_whole(words, &["negative"]) {
+            value.label.require_order(words.place())?;
             let operand = Operand::Literals(vec![Literal::new("0".into())]);
             return Ok(Self::new(value, Relation::Less, operand));
         }
@@ -135,11 +138,11 @@ impl Comparison {
             // `a1 has accepted apple`, where the value is `apple in 1.p1`.
             None if !needs_verb && is_part_of(grammar, &value.label, &rest(words)) => Relation::Contains,
             None if !needs_verb => Relation::Equal,
-            None => return Err(words.wanted("“is” and a value, a comparison, or “decreases”")),
+            None => return Err(words.missing("“is” and a value, a comparison, or “decreases”")),
         };
         let place = words.place();
         if relation.is_order() {
-            value.label.require_number(place)?;
+            value.label.require_order(place)?;
         }
         // What follows `and` is the next condition, not a further node.
         let length = words.look_ahead(|words| {
@@ -156,7 +159,7 @@ impl Comparison {
                 Some(other) => {
                     let other = other?;
                     if relation.is_order() {
-                        other.label.require_number(place)?
+                        value.label.require_order_with(&other.label, place)?
                     } else {
                         value.label.require_like(&other.label, place)?
                     }
@@ -193,10 +196,10 @@ impl Comparison {
             return Ok(Self::new(value, relation, Operand::EachOther));
         }
         if !words.takes_any(&["than", "as", "from"]) {
-            return Err(words.wanted("“than” or “as”, and a node"));
+            return Err(words.missing("“than” or “as”, and a node"));
         }
         if relation.is_order() {
-            value.label.require_number(words.place())?;
+            value.label.require_order(words.place())?;
         }
         let other = ValueOf { label: value.label.clone(), subject: Subject::read(grammar, words)? };
         Ok(Self::new(value, relation, Operand::Value(other)))
@@ -214,19 +217,24 @@ impl Comparison {
         let is_time = |text: &str| matches!(Quantity::parse(text), Some(Quantity::Time(_)));
         let alternatives: Vec<&str> = whole.split(" or ").collect();
         let texts = match relation {
-            _ if whole.is_empty() => return Err(words.wanted("a value")),
+            _ if whole.is_empty() => return Err(words.missing("a value")),
             _ if relation.is_order() && Literal::new(whole.clone()).quantity.is_none() => {
-                return Err(words.wanted(&format!("a number, a time or “{} of NODE”", label.text)));
+                return Err(words.missing("a number in digits, a time, or another node’s value"));
             }
-            _ if relation.is_order() && is_time(&whole) && !label.can_be_time() => {
-                return Err(place.error(format!("“{}” is no time: it is {}", label.text, label.forms())));
+            _ if relation.is_order() && is_time(&whole) && !label.specs.is_empty() && !label.is_time() => {
+                return Err(place.error(format!("“{}” is not a time: it is {}", label.text, label.forms())));
             }
             _ if relation.is_order() || is_exact(&whole) => vec![whole.as_str()],
             _ if !grammar.has_only_and() && alternatives.iter().all(|text| is_exact(text)) => alternatives,
             _ => {
                 words.look_ahead(|words| grammar.free_text(words, &[]))?;
-                if relation != Relation::Contains && fit_of(grammar, label, &whole) == Fit::No {
-                    return Err(place.error(never(grammar, label, relation, &whole)));
+                let is_possible = if relation == Relation::Contains {
+                    can_contain(label, &whole)
+                } else {
+                    fit_of(grammar, label, &whole) != Fit::No
+                };
+                if !is_possible {
+                    return Err(never(grammar, place, label, relation, &whole));
                 }
                 vec![whole.as_str()]
             }
@@ -259,13 +267,15 @@ impl Comparison {
                 Relation::Equal => literals.iter().any(|literal| literal.equals(value, roster)),
                 Relation::NotEqual => !literals.iter().any(|literal| literal.equals(value, roster)),
                 Relation::Contains => literals.iter().any(|literal| literal.is_in(value, roster)),
-                order => literals.iter().any(|literal| order.accepts(literal.order_of(value, roster))),
+                order => {
+                    literals.iter().any(|literal| order.accepts(label.compare_with_bound(value, literal)))
+                }
             },
             (Some(value), Operand::Value(other)) => other.subject.holds(resolver, &|node| {
-                other.label.at(resolver, node).is_some_and(|other| match self.relation {
-                    Relation::Equal | Relation::Contains => are_equal(value, other, roster),
-                    Relation::NotEqual => !are_equal(value, other, roster),
-                    order => order.accepts(compare(value, other, roster)),
+                other.label.at(resolver, node).is_some_and(|others| match self.relation {
+                    Relation::Equal | Relation::Contains => are_equal(value, others, roster),
+                    Relation::NotEqual => !are_equal(value, others, roster),
+                    order => order.accepts(label.compare(value, &other.label, others)),
                 })
             }),
         })
@@ -289,7 +299,7 @@ impl Comparison {
 }
 
 impl Relation {
-    const fn is_order(self) -> bool {
+    pub(super) const fn is_order(self) -> bool {
         matches!(self, Self::Less | Self::AtMost | Self::AtLeast | Self::Greater)
     }
 
@@ -326,14 +336,23 @@ fn is_part_of(grammar: Grammar<'_>, label: &Label, text: &str) -> bool {
         && forms.any(|form| form.contains(' ') && form.contains('{'))
 }
 
+/// Returns false for a word that is in none of the forms of a value.
+fn can_contain(label: &Label, text: &str) -> bool {
+    let has = |part: &str| label.specs.iter().any(|spec| spec.forms.to_lowercase().contains(part));
+    label.specs.is_empty()
+        || !text.chars().all(char::is_alphabetic)
+        || ["{text}", "{time}", &text.to_lowercase()].into_iter().any(has)
+}
+
 /// Says that a label never has a value, and what it can be.
-fn never(grammar: Grammar<'_>, label: &Label, relation: Relation, text: &str) -> String {
+fn never(grammar: Grammar<'_>, place: Place, label: &Label, relation: Relation, text: &str) -> ParseError {
     let forms = || label.specs.iter().flat_map(|spec| spec.forms.split('|'));
     let is_part = relation == Relation::Equal && is_part_of(grammar, label, text);
-    let hint = match nearest(text, forms().filter(|form| !form.contains('{'))) {
-        Some(word) => suggestion(word),
-        None if is_part => suggestion(&format!("contains {text}")),
-        None => String::new(),
-    };
-    format!("“{}” is never {}: it is {}{hint}", label.text, quoted(text), label.forms())
+    let error = place
+        .error(format!("“{}” is never {}: it is {}", label.text, quoted(text), label.forms()))
+        .of_kind(ConditionErrorKind::NeverTrue);
+    match nearest(text, forms().filter(|form| !form.contains('{'))) {
+        None if is_part => error.suggesting(&format!("is {text}"), Some(&format!("contains {text}"))),
+        word => error.suggesting(text, word),
+    }
 }

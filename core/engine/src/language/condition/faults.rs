@@ -49,7 +49,7 @@ pub(super) fn read(grammar: Grammar<'_>, words: &mut Words<'_>) -> Option<Condit
             ],
             "a partition then not a partition",
         ),
-        (&["leadership changes", "a change of leader"], "the leader changes"),
+        (&["leadership changes", "a change of leader"], "the leader is replaced"),
     ];
     // Without the article, these are verbs of an earlier subject.
     for (noun, text) in

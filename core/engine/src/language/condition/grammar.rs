@@ -8,10 +8,10 @@ use super::order::Timing;
 use super::stems::stems;
 use super::subject::Subject;
 use super::temporal::{Lasting, Repetition, TimeLimit};
-use super::{Condition, clause, state, subject};
-use crate::language::ScriptError;
+use super::{Condition, ConditionErrorKind, clause, own_names, state, subject};
+use crate::language::ParseError;
 use crate::language::selector::Cast;
-use crate::language::words::Words;
+use crate::language::words::{Words, quoted};
 
 /// A longer condition can use only `and`. This bounds the parser's recursion and backtracking.
 pub(super) const WORDS_MAX: usize = 200;
@@ -37,7 +37,7 @@ pub(super) const WITH: &str = "with";
 const OR: [&str; 2] = [", or", "or"];
 const AND: [&str; 4] = [", and", "and", ", but", "but"];
 
-pub(super) type Parsed<T> = Result<T, ScriptError>;
+pub(super) type Parsed<T> = Result<T, ParseError>;
 
 /// The context in which a condition is parsed.
 #[derive(Clone, Copy)]
@@ -83,7 +83,7 @@ impl<'a> Grammar<'a> {
     pub(super) fn whole(self, words: &mut Words<'_>) -> Parsed<Condition> {
         let condition = if self.only_and { self.conjunction(words)? } else { self.sequence(words)? };
         if !words.is_at_end() {
-            return Err(words.wanted("“and”, “or”, “then” or the end of the line"));
+            return Err(left_over(words));
         }
         Ok(condition)
     }
@@ -108,7 +108,9 @@ impl<'a> Grammar<'a> {
     }
 
     fn disjunction(self, words: &mut Words<'_>) -> Parsed<Condition> {
-        words.takes("either");
+        if !self.cast.begins_own_name(words) {
+            words.takes("either");
+        }
         let mut parts = vec![self.conjunction(words)?];
         while words.takes_any(&OR) {
             parts.push(self.conjunction(words)?);
@@ -178,7 +180,7 @@ impl<'a> Grammar<'a> {
             condition = match words.attempt(Suffix::read) {
                 None => return Ok(condition),
                 Some(Suffix::For(us)) if condition.is_anomaly() => {
-                    return Err(place.error(condition.lacks_duration(us)));
+                    return Err(condition.lacks_duration(place, us));
                 }
                 Some(Suffix::For(_)) if condition.stays_true() => {
                     return Err(
@@ -202,7 +204,7 @@ impl<'a> Grammar<'a> {
     fn negation(self, words: &mut Words<'_>) -> Parsed<Condition> {
         if words.takes("(") {
             let inner = Self { is_released_line: false, ..self }.sequence(words)?;
-            return if words.takes(")") { Ok(inner) } else { Err(words.wanted("a closing parenthesis")) };
+            return if words.takes(")") { Ok(inner) } else { Err(words.missing("a closing parenthesis")) };
         }
         // A leaf may begin with “not” too, as a name does: “not all replicas agree”.
         self.leaf(words).or_else(|error| {
@@ -228,17 +230,21 @@ impl<'a> Grammar<'a> {
         for length in ends(words, stops).into_iter().rev() {
             match words.try_parse(|words| words.within(length, |words| ended(read(words)?, words))) {
                 Ok(leaf) => return Ok(leaf),
+                Err(own) if own.is_ambiguous() => return Err(own),
                 Err(own) => error = Some(own),
             }
         }
-        Err(error.unwrap_or_else(|| words.wanted("a condition")))
+        Err(error.unwrap_or_else(|| words.missing("something to test")))
     }
 
     /// Consumes one of the phrases if the leaf ends after it. With a lexicon, it need only have the same stems.
     pub(super) fn takes_phrase(self, words: &mut Words<'_>, phrases: &[&str]) -> bool {
         let is_phrase = |text: &str, next: &str| {
             let typed = ends_leaf(next).then(|| plain_words(text))?.map(|_| stems(text))?;
-            phrases.iter().any(|phrase| stems(phrase) == typed).then_some(())
+            phrases
+                .iter()
+                .any(|phrase| stems(phrase) == typed && own_names::are_kept(self.cast, text, phrase))
+                .then_some(())
         };
         takes_whole(words, phrases)
             || self.lexicon.is_some() && words.take_span(NAME_WORDS_MAX, is_phrase).is_some()
@@ -267,11 +273,16 @@ impl<'a> Grammar<'a> {
 
 /// Returns a leaf if it can end here.
 pub(super) fn ended(leaf: Condition, words: &Words<'_>) -> Parsed<Condition> {
-    if is_over(words) {
-        Ok(leaf)
-    } else {
-        Err(words.wanted("“and”, “or”, “then” or the end of the line"))
-    }
+    if is_over(words) { Ok(leaf) } else { Err(left_over(words)) }
+}
+
+/// Returns the error for words that follow a complete condition.
+fn left_over(words: &Words<'_>) -> ParseError {
+    let text = format!(
+        "the words from {} on are not understood. Join conditions with “and”, “or” or “then”",
+        quoted(words.peek())
+    );
+    words.place().error(text).of_kind(ConditionErrorKind::NotUnderstood)
 }
 
 /// What can follow a condition.

@@ -1,4 +1,4 @@
-//! Values as they are written in a condition, and how values are compared.
+//! Values as they are written in a condition, and when values are equal.
 //!
 //! Numbers, times, nodes and words are compared by their types. Only a value that is made of several parts is formatted.
 
@@ -6,7 +6,6 @@ use crate::base::duration::{decimal, duration_us};
 use crate::base::member::Member;
 use crate::base::value::{Phrase, Say, Value};
 use crate::spec::value::signed;
-use std::cmp::Ordering;
 
 pub(super) const QUOTES: [char; 2] = ['“', '”'];
 
@@ -72,17 +71,6 @@ impl Literal {
             _ => self.equals(value, roster),
         }
     }
-
-    /// Compares a value with this literal. A number without a unit is compared with the first whole number that a time or a
-    /// longer value displays.
-    pub(super) fn order_of(&self, value: &Phrase, roster: &[Member]) -> Option<Ordering> {
-        match (Quantity::of(value, roster), self.quantity?) {
-            (Some(Quantity::Number(own)), Quantity::Number(bound))
-            | (Some(Quantity::Time(own)), Quantity::Time(bound)) => Some(own.cmp(&bound)),
-            (_, Quantity::Number(bound)) => Some((first_number(&value.say(roster))? * 1_000).cmp(&bound)),
-            (_, Quantity::Time(_)) => None,
-        }
-    }
 }
 
 impl Quantity {
@@ -116,24 +104,4 @@ pub(super) fn are_equal(one: &Phrase, other: &Phrase, roster: &[Member]) -> bool
         }
         _ => one == other || one.say(roster) == other.say(roster),
     }
-}
-
-/// Orders two values: as quantities, or else by the numbers in them, as ballots are.
-pub(super) fn compare(one: &Phrase, other: &Phrase, roster: &[Member]) -> Option<Ordering> {
-    match (Quantity::of(one, roster), Quantity::of(other, roster)) {
-        (Some(Quantity::Number(one)), Some(Quantity::Number(other)))
-        | (Some(Quantity::Time(one)), Some(Quantity::Time(other))) => Some(one.cmp(&other)),
-        (Some(_), Some(_)) => None,
-        _ => {
-            let (one, other) = (one.numbers(), other.numbers());
-            (!one.is_empty() && !other.is_empty()).then(|| one.cmp(&other))
-        }
-    }
-}
-
-/// Returns the first whole number in a text, with its sign: −40 for `−40 ms`.
-fn first_number(text: &str) -> Option<i128> {
-    let (before, rest) = text.split_at(text.find(|letter: char| letter.is_ascii_digit())?);
-    let number = i128::from(rest.split(|letter: char| !letter.is_ascii_digit()).next()?.parse::<u64>().ok()?);
-    Some(if before == "-" || before.ends_with('−') { -number } else { number })
 }

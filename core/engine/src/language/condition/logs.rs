@@ -1,11 +1,12 @@
 //! Evaluates conditions on logs: `entry 3 committed at n1`, `committed everywhere`.
 
+use super::stems::uninflected;
 use crate::base::id::NodeId;
 use crate::base::member::MemberKind;
 use crate::language::resolve::Resolver;
 use crate::run::any_world::AnyWorld;
 use crate::run::timeline::Answers;
-use crate::view::{CellState, Lens, LogView, NodeView, Panel, Status};
+use crate::view::{CellState, Lens, LogFlag, LogView, NodeView, Panel, Status};
 
 /// Returns a view's first log.
 pub(in crate::language) fn log_of(view: &NodeView) -> Option<&LogView> {
@@ -29,11 +30,22 @@ fn is_at_stage(log: &LogView, index: u64, done: &str) -> bool {
     if done.is_empty() {
         return log.last_index >= index && cell.is_none_or(|cell| cell.state != CellState::Gap);
     }
-    if let Some(flag) = log.flags.iter().find(|flag| done.starts_with(flag.label)) {
+    if let Some(flag) = log.flags.iter().find(|flag| is_stage_of(flag.label, done)) {
         return flag.index >= index;
     }
     // Entries that a snapshot has replaced are decided.
     done == log.done && log.last_index >= index && cell.is_none_or(|cell| cell.state == CellState::Committed)
+}
+
+/// Returns whether a word is the name of a flag, apart from its ending: `committed` for `commit`.
+fn is_stage_of(flag: &str, done: &str) -> bool {
+    done == flag || uninflected(done) == flag
+}
+
+/// Returns whether an entry of this log can reach the stage `done`.
+pub(super) fn has_stage(log: &LogView, done: &str) -> bool {
+    let mut flags = log.flags.iter().map(|flag| flag.label).chain([LogFlag::SNAPSHOT]);
+    done.is_empty() || done == log.done || flags.any(|flag| is_stage_of(flag, done))
 }
 
 pub(super) fn running_servers(resolver: &Resolver<'_>) -> Vec<NodeId> {

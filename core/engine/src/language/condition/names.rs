@@ -3,10 +3,11 @@
 use super::grammar::Grammar;
 use super::lexicon::{Named, plain_words};
 use super::stems::stems;
-use crate::base::suggest::did_you_mean;
-use crate::language::ScriptError;
+use super::{ConditionErrorKind, anomalies, own_names};
+use crate::base::suggest::nearest;
+use crate::language::ParseError;
 use crate::language::selector::Cast;
-use crate::language::words::{Words, quoted};
+use crate::language::words::{Place, Words, quoted};
 use crate::run::vocabulary::{SituationKind, SituationSpec};
 use crate::view::MarkKind;
 
@@ -19,7 +20,7 @@ pub(super) fn ends_leaf(next: &str) -> bool {
 }
 
 /// Returns the words of a name in lower case, without articles and what may surround any name.
-fn significant(text: &str) -> Vec<String> {
+pub(super) fn significant(text: &str) -> Vec<String> {
     let all = text.split(|letter: char| !letter.is_alphanumeric()).map(str::to_lowercase);
     let mut words: Vec<String> =
         all.filter(|word| !["", "a", "an", "the"].contains(&word.as_str())).collect();
@@ -36,7 +37,7 @@ fn significant(text: &str) -> Vec<String> {
 }
 
 /// Returns whether a situation can be named here. A definition cannot use another.
-fn is_usable(grammar: Grammar<'_>, situation: &SituationSpec) -> bool {
+pub(super) fn is_usable(grammar: Grammar<'_>, situation: &SituationSpec) -> bool {
     !grammar.is_definition || !matches!(situation.kind, SituationKind::Condition(_))
 }
 
@@ -62,12 +63,18 @@ pub(super) fn take_by_stems(grammar: Grammar<'_>, words: &mut Words<'_>) -> Opti
             .then(|| plain_words(text))?
             .map(|_| stems(text))?;
         let mut named = lexicon.names.iter().filter(|(name, _)| *name == typed).map(|(_, named)| *named);
-        named.find(|own| !matches!(own, Named::Situation(at) if !is_usable(grammar, &situations[*at])))
+        let keeps_names = |name: &str| own_names::are_kept(grammar.cast, text, name);
+        named.find(|own| match *own {
+            Named::Situation(at) => {
+                is_usable(grammar, &situations[at]) && situations[at].names.iter().copied().any(keeps_names)
+            }
+            Named::Anomaly(kind) => anomalies::phrases(kind).any(keeps_names),
+        })
     })
 }
 
 /// Returns the error for words that start no known condition.
-pub(super) fn no_condition(cast: &Cast, words: &mut Words<'_>) -> ScriptError {
+pub(super) fn no_condition(cast: &Cast, words: &mut Words<'_>) -> ParseError {
     let text = words.look_ahead(|words| words.take_until(&["and"]));
     let events = MarkKind::ALL.iter().map(|kind| cast.meta.mark_words(*kind)[0]);
     let known = cast.goals.iter().copied().chain(events).chain([
@@ -75,23 +82,27 @@ pub(super) fn no_condition(cast: &Cast, words: &mut Words<'_>) -> ScriptError {
         "nothing is in flight",
         "anomaly",
     ]);
-    let hint = match words.peek() {
-        _ if words.is_at(1, &["", "and"]) => did_you_mean(&text, known),
+    let meant = match words.peek() {
+        _ if words.is_at(1, &["", "and"]) => nearest(&text, known),
         first if first.starts_with(char::is_alphabetic) => cast.similar_name(first),
-        _ => String::new(),
+        _ => None,
     };
-    words.place().error(wanted_condition(cast, &text) + &hint)
+    not_understood(cast, words.place(), &text).suggesting(words.peek(), meant)
 }
 
 /// Says that a text is no condition, with examples of the protocol's.
-pub(super) fn wanted_condition(cast: &Cast, text: &str) -> String {
+pub(super) fn not_understood(cast: &Cast, place: Place, text: &str) -> ParseError {
     let node = cast.members.first().map_or("NODE", |member| &member.name);
     let mut examples = vec![format!("“{node} is crashed”")];
     let number = cast.vocabulary.values.iter().find(|own| own.rows.is_none() && own.forms == "{number}");
-    examples.push(
-        number.map_or("“LABEL of NODE is VALUE”".into(), |own| format!("“{} is at least 2”", own.label)),
-    );
+    examples.extend(number.map(|own| format!("“{} is at least 2”", own.label)));
     examples.extend(cast.vocabulary.situations.first().map(|own| format!("“{}”", own.names[0])));
-    let found = if text.is_empty() { "the end of the line".into() } else { quoted(text) };
-    format!("wanted a condition such as {}, not {found}", examples.join(" or "))
+    let fault = if text.is_empty() {
+        "a condition is missing".into()
+    } else {
+        format!("{} is not understood", quoted(text))
+    };
+    place
+        .error(format!("{fault}. Try a condition such as {}", examples.join(" or ")))
+        .of_kind(ConditionErrorKind::NotUnderstood)
 }

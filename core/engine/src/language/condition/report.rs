@@ -1,16 +1,15 @@
-//! Tells a reader about a condition: why it can never hold, why it holds by accident, and the state in which a wait has failed.
+//! Tells a reader about a condition: why it holds by accident, and the state in which a wait has failed.
 
 use super::atom::Atom;
 use super::logs::{log_of, running_servers};
 use super::value::ValueOf;
 use super::{Condition, Until};
 use crate::base::id::NodeId;
-use crate::base::suggest::{nearest, suggestion};
 use crate::base::value::Say;
+use crate::language::describe;
 use crate::language::resolve::Resolver;
 use crate::language::selector::Selector;
 use crate::language::words::quoted;
-use crate::language::{ScriptError, describe};
 use crate::run::session::Session;
 use crate::spec::operation::OperationKind;
 use crate::view::{Lens, LogView, OperationView};
@@ -25,22 +24,6 @@ impl Until {
             .walk()
             .into_iter()
             .filter_map(|part| if let Condition::Atom(atom) = part { Some(atom) } else { None })
-    }
-
-    /// Rejects an anomaly that the protocol does not have, and a misspelled stage of an entry.
-    pub(in crate::language) fn check(&self, session: &dyn Session) -> Result<(), ScriptError> {
-        let impossible = self.atoms().find_map(|atom| match atom {
-            Atom::Anomaly(anomaly) => anomaly.impossible(session),
-            Atom::Entry { done, .. } => {
-                let timeline = session.timeline();
-                let mut views = (0..timeline.members().len()).map(|at| timeline.summary(NodeId::at(at)).1);
-                let view = views.find(|view| log_of(view).is_some())?;
-                let log = log_of(&view)?;
-                nearest(done, [log.done]).and_then(|_| unknown_stage(log, done))
-            }
-            _ => None,
-        });
-        impossible.map_or(Ok(()), |why| Err(self.place.error(why)))
     }
 
     /// Returns a note if the condition holds for a reason that was probably not intended.
@@ -119,15 +102,8 @@ impl Atom {
                     .map(|value| list(&value.subject.selector, &|node| shown(resolver, value, node)));
                 all.collect::<Vec<_>>().join(", ")
             }
-            Self::Entry { selector, done, .. } => {
-                let logs = selector
-                    .as_ref()
-                    .map_or_else(|| each(running_servers(resolver), &log), |own| list(own, &log));
-                let any_log = resolver.nodes().find_map(|node| log_of(resolver.view(node)));
-                match any_log.and_then(|log| unknown_stage(log, done)) {
-                    Some(hint) => format!("{logs}; {hint}"),
-                    None => logs,
-                }
+            Self::Entry { selector, .. } => {
+                selector.as_ref().map_or_else(|| each(running_servers(resolver), &log), |own| list(own, &log))
             }
             Self::Settled => each(running_servers(resolver), &log),
             Self::Quiet | Self::Flight { .. } => {
@@ -149,13 +125,6 @@ fn shown(resolver: &Resolver<'_>, ValueOf { label, .. }: &ValueOf, node: NodeId)
     let row = label.row.as_ref().map(|row| format!(" of {}", row.text)).unwrap_or_default();
     let value = label.at(resolver, node).map(|value| value.say(resolver.roster()));
     value.unwrap_or_else(|| format!("has no {}", quoted(&format!("{}{row}", label.text))))
-}
-
-/// Says so if `done` is not a stage that an entry of this log can reach.
-fn unknown_stage(log: &LogView, done: &str) -> Option<String> {
-    let is_known =
-        done.is_empty() || done == log.done || log.flags.iter().any(|flag| done.starts_with(flag.label));
-    (!is_known).then(|| format!("no entry is ever {} here{}", quoted(done), suggestion(log.done)))
 }
 
 /// Describes a log's length and flags: `has 4 entries (commit 3, applied 3)`.

@@ -1,20 +1,20 @@
 //! Conditions on roles and statuses: `n2 is leader`, `there is no leader`, `the leader crashes`, `n1 stops being leader`.
 
-use super::Condition;
 use super::atom::Atom;
 use super::change::{Change, ChangeKind};
 use super::grammar::{Grammar, Parsed};
 use super::logs::log_of;
 use super::subject::{self, Count, Subject};
+use super::{Condition, ConditionErrorKind};
 use crate::base::id::NodeId;
 use crate::base::member::MemberKind;
-use crate::base::suggest::suggestion;
 use crate::language::resolve::{Resolver, singular};
-use crate::language::selector::Selector;
+use crate::language::selector::{Cast, Selector};
 use crate::language::words::{Words, is_among, quoted};
 use crate::view::Status;
 
 pub(super) const ARTICLES: [&str; 5] = ["a", "an", "the next", "another", "the"];
+const DETERMINERS: [&str; 4] = ["a", "an", "the", "its"];
 /// States that any node can be in, besides its role.
 const STATES: [&str; 5] = ["up", "paused", "crashed", "down", "answered"];
 const UP: [&str; 3] = ["up", "alive", "running"];
@@ -79,10 +79,10 @@ const PREDICATES: [(&[&str], &str); 3] = [
 
 /// Alternative states of a node: roles, statuses, or `answered`.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct States(Vec<State>);
+pub(super) struct States(pub(super) Vec<State>);
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-enum State {
+pub(super) enum State {
     Status(Status),
     Answered,
     /// Its last operation has no answer yet.
@@ -111,6 +111,11 @@ impl State {
         }
     }
 
+    /// Returns a program's role, which comes before a built-in state.
+    fn own(cast: &Cast, word: &str) -> Option<Self> {
+        cast.meta.own_role(word).map(|role| Self::Role(role.to_ascii_lowercase(), None))
+    }
+
     /// Returns the fault that some words name, if the protocol can have it.
     fn of_fault(grammar: Grammar<'_>, text: &str) -> Option<Self> {
         match text {
@@ -128,23 +133,30 @@ impl States {
         Self(vec![State::named(word)])
     }
 
+    /// Like [`States::one`], for a word that the user has written as a role.
+    fn of_role(cast: &Cast, word: &str) -> Self {
+        Self(vec![State::own(cast, word).unwrap_or_else(|| State::named(word))])
+    }
+
     /// Parses `a candidate or crashed`.
     fn read(grammar: Grammar<'_>, words: &mut Words<'_>) -> Parsed<Self> {
         let mut states = vec![];
         loop {
-            words.takes_any(&ARTICLES);
+            if !grammar.cast.is_own_role_next(words) {
+                words.takes_any(&ARTICLES);
+            }
             let place = words.place();
             let state = words.look_ahead(|words| words.take_until(&["and", "or"])).to_ascii_lowercase();
             let state = state.strip_suffix(" again").filter(|_| grammar.is_released_line).unwrap_or(&state);
             if state.is_empty() {
-                return Err(words.wanted("what to wait for, such as leader, crashed or answered"));
+                return Err(words.missing("what to wait for, such as leader, crashed or answered"));
             }
             let state = grammar.cast.respelled_role(state).unwrap_or(state);
-            let fault = State::of_fault(grammar, state);
-            if fault.is_none() && !UP.contains(&state) && !CRASHED.contains(&state) {
+            let known = State::own(grammar.cast, state).or_else(|| State::of_fault(grammar, state));
+            if known.is_none() && !UP.contains(&state) && !CRASHED.contains(&state) {
                 grammar.cast.role(place, state, &STATES)?;
             }
-            states.push(fault.unwrap_or_else(|| State::named(state)));
+            states.push(known.unwrap_or_else(|| State::named(state)));
             // A protocol that declares no roles accepts any text as one.
             if grammar.cast.meta.roles.is_empty() {
                 grammar.free_text(words, &["and"])?;
@@ -183,6 +195,23 @@ impl States {
                 resolver.plays(node, role) || one.as_ref().is_some_and(|one| resolver.plays(node, one))
             }
         })
+    }
+
+    /// Returns whether a state is about the length of a log.
+    pub(super) fn needs_log(&self) -> bool {
+        self.0.iter().any(|state| matches!(state, State::HasEntries(_) | State::IsBehind(_)))
+    }
+
+    /// Returns whether a state is about a client's operation.
+    pub(super) fn needs_operation(&self) -> bool {
+        self.has_answered() || self.0.contains(&State::Waiting)
+    }
+
+    /// Returns whether a state is that of a leader.
+    pub(super) fn needs_leader(&self) -> bool {
+        self.0
+            .iter()
+            .any(|state| matches!(state, State::Role(role, _) if is_among(role, &["leader", "leaders"])))
     }
 
     pub(super) fn has_answered(&self) -> bool {
@@ -254,7 +283,15 @@ fn read_log_length(words: &mut Words<'_>) -> Option<State> {
 
 /// Parses what follows the subject in `n2 is leader`, `nobody is candidate` or `the leader steps down`.
 pub(super) fn read(grammar: Grammar<'_>, subject: Subject, words: &mut Words<'_>) -> Parsed<Condition> {
-    if let Some(change) = read_change(grammar, &subject, words)? {
+    if words.is_at(0, &["gets", "get", "getting"])
+        && words.is_at(1, &DETERMINERS)
+        && grammar.cast.has_message(words.peek_at(2))
+    {
+        // The caller goes on to read an action.
+        return Err(words.missing("“receives”").of_kind(ConditionErrorKind::NotUnderstood));
+    }
+    let is_own = words.look_ahead(|words| is_about_own_name(grammar.cast, words));
+    if !is_own && let Some(change) = read_change(grammar, &subject, words)? {
         return Ok(Condition::Change(change));
     }
     let place = subject.selector.place;
@@ -274,41 +311,70 @@ pub(super) fn read(grammar: Grammar<'_>, subject: Subject, words: &mut Words<'_>
     let is_other_win = !has_leader
         && words.look_ahead(|words| grammar.takes_phrase(words, &["wins", "takes over", "is promoted"]));
     let is_state = words.is_at(0, &["leads", "lead", "leading", "has"]);
-    let (is, is_change, states) =
-        match PREDICATES.iter().find(|(phrases, _)| !is_other_win && grammar.takes_phrase(words, phrases)) {
-            Some((_, state)) => (!is_nobody, !is_state || subject.role().is_some(), States::one(state)),
-            None => {
-                let has_crashed = words.is_next("has crashed") || words.is_next("have crashed");
-                let Some(verb) = words.take_longest(COPULAS.into_iter().chain(BECOMES)) else {
-                    let (place, rest) = (words.place(), words.take_until(&["and"]));
-                    let found = if rest.is_empty() { "the end of the line".into() } else { quoted(&rest) };
-                    return Err(place.error(format!(
-                        "wanted “is” and a role, or what the node does, such as “crashes”, not {found}"
-                    )));
+    let (is, is_change, states) = match PREDICATES
+        .iter()
+        .find(|(phrases, _)| !is_own && !is_other_win && grammar.takes_phrase(words, phrases))
+    {
+        Some((_, state)) => (!is_nobody, !is_state || subject.role().is_some(), States::one(state)),
+        None => {
+            let has_crashed = words.is_next("has crashed") || words.is_next("have crashed");
+            let Some(verb) = take_verb(grammar.cast, words) else {
+                let (place, rest) = (words.place(), words.take_until(&["and"]));
+                let fault = if rest.is_empty() {
+                    "the sentence has no verb".into()
+                } else {
+                    format!("{} is not something that a node is or does here", quoted(&rest))
                 };
+                return Err(place
+                    .error(format!("{fault}. Try “crashes”, or “is” and a role"))
+                    .of_kind(ConditionErrorKind::NotUnderstood));
+            };
+            if !is_own {
                 words.takes("still");
-                let is = words.takes_any(&["not", "no longer"]) == is_nobody;
-                if grammar.cast.node(words.peek()).is_some() && words.is_at(1, &["", "and"]) {
-                    let hint = suggestion(&format!("{} is leader", words.peek()));
-                    return Err(words.wanted("a role after “is”").with_hint(&hint));
-                }
-                (is, has_crashed || verb >= COPULAS.len(), States::read(grammar, words)?)
             }
-        };
+            let is = (!is_own && words.takes_any(&["not", "no longer"])) == is_nobody;
+            if grammar.cast.node(words.peek()).is_some() && words.is_at(1, &["", "and"]) {
+                let meant = format!("{} is {}", words.peek(), subject.role().unwrap_or("leader"));
+                return Err(words.missing("a role").suggesting("", Some(&meant)));
+            }
+            (is, has_crashed || verb >= COPULAS.len(), States::read(grammar, words)?)
+        }
+    };
     // The subject is resolved anew at each step, and a follower that has crashed or become leader is no follower any more.
     if let Some(role) = subject.role().filter(|role| is && excludes(grammar, role, &states)) {
         if let (false, Some(State::Role(other, _))) = (is_change || states.has_crashed(), states.0.first()) {
-            let hint = suggestion(&format!("a {role} becomes {other}"));
-            return Err(place.error(format!("a node has one role at a time{hint}")));
+            let meant = format!("a {role} becomes {other}");
+            return Err(place
+                .error("a node has one role at a time")
+                .of_kind(ConditionErrorKind::NeverTrue)
+                .suggesting("", Some(&meant)));
         }
         return Ok(Condition::Change(Change::new(subject.any_in_role(), ChangeKind::Enters(states))));
     }
     // Likewise `the leader is no longer leader` would never be true.
-    if !is && subject.role().is_some_and(|role| states == States::one(role)) {
+    if !is && subject.role().is_some_and(|role| states == States::of_role(grammar.cast, role)) {
         let kind = ChangeKind::Leaves { states, stays_up: false };
         return Ok(Condition::Change(Change::new(subject.any_in_role(), kind)));
     }
     Ok(Condition::Atom(Atom::State { subject, is, states, is_change }))
+}
+
+/// Returns the single words for states that every system has.
+pub(super) fn built_in_words() -> impl Iterator<Item = &'static str> {
+    UP.into_iter().chain(CRASHED).chain(ISOLATED).chain(["paused", "answered", "done", "partitioned"])
+}
+
+/// Consumes one of [`COPULAS`] and [`BECOMES`], and returns its index. In `is stuck`, the last word may be a program's role.
+fn take_verb(cast: &Cast, words: &mut Words<'_>) -> Option<usize> {
+    let length = if cast.meta.own_role(words.peek_at(1)).is_some() { 1 } else { words.remaining() };
+    words.within(length, |words| words.take_longest(COPULAS.into_iter().chain(BECOMES)))
+}
+
+/// Reads a verb, and returns whether a program's role or field follows: `is done`, `has an answer`.
+fn is_about_own_name(cast: &Cast, words: &mut Words<'_>) -> bool {
+    let noun = if words.is_at(1, &DETERMINERS) { words.peek_at(2) } else { words.peek_at(1) };
+    cast.has_field(noun) && words.is_at(0, &["has", "have"])
+        || take_verb(cast, words).is_some() && cast.is_own_role_next(words)
 }
 
 /// Parses `stops being leader`, `steps down`, `restarts` or `is replaced`.

@@ -51,7 +51,7 @@ pub(super) fn significant_words(text: &str) -> impl Iterator<Item = String> {
 }
 
 /// Returns the stem of a word in lower case.
-pub(super) fn stem(word: &str) -> String {
+pub fn stem(word: &str) -> String {
     let own = uninflected(word);
     SYNONYMS.get(&own).cloned().unwrap_or(own)
 }
@@ -81,7 +81,7 @@ pub(super) fn stems(text: &str) -> Vec<String> {
 }
 
 /// Removes a regular ending, and what the ending changes: `votes`, `voted` and `voting` all give `vot`.
-fn uninflected(word: &str) -> String {
+pub(super) fn uninflected(word: &str) -> String {
     if !word.bytes().all(|letter| letter.is_ascii_lowercase()) {
         return word.into();
     }

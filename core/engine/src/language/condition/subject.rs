@@ -21,7 +21,7 @@ pub(super) struct Subject {
     pub(super) selector: Selector,
     pub(super) count: Count,
     /// The one node to which the selection is narrowed.
-    only: Option<NodeId>,
+    pub(super) only: Option<NodeId>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -115,11 +115,11 @@ impl Subject {
                 servers(cast, words)?
             } else {
                 words.takes("of");
-                cast.selector(words)?.every()
+                read_selector(cast, words)?.every()
             };
             return Ok(Self::new(selector, count));
         }
-        let (mut selector, mut count) = cast.selector(words)?.quantified();
+        let (mut selector, mut count) = read_selector(cast, words)?.quantified();
         let is_named = |item: &SelectorItem| matches!(item, SelectorItem::Node(_));
         while words.is_next("or") && selector.items.iter().all(is_named) && selector.but.is_empty() {
             let Some(node) = cast.node(words.peek_at(1)) else { break };
@@ -287,6 +287,20 @@ impl Subject {
     }
 }
 
+/// Parses a selector. A program's role comes before a built-in word such as `servers`.
+fn read_selector(cast: &Cast, words: &mut Words<'_>) -> Parsed<Selector> {
+    let place = words.place();
+    let own = words.attempt(|words| {
+        words.takes("the");
+        let role = words.take().to_ascii_lowercase();
+        let is_built_in = (cast.knows(&role) || role == "rest")
+            && cast.called(&role).is_none()
+            && cast.node(&role).is_none();
+        (is_built_in && cast.is_own_role(&role)).then(|| SelectorItem::Role(role, Pick::One))
+    });
+    own.map_or_else(|| cast.selector(words), |item| Ok(Selector { place, items: vec![item], but: vec![] }))
+}
+
 /// Returns whether two words stand for any one node: `a server`, `one follower`.
 pub(super) fn is_any_one(cast: &Cast, article: &str, noun: &str) -> bool {
     is_among(article, &["a", "an", "one", "any", "some"])
@@ -296,6 +310,9 @@ pub(super) fn is_any_one(cast: &Cast, article: &str, noun: &str) -> bool {
 
 /// Returns the nodes that a noun stands for: one that the protocol declares, or a general one.
 fn nodes_called(cast: &Cast, noun: &str) -> Option<Vec<NodeId>> {
+    if cast.is_own_role(noun) {
+        return None;
+    }
     let (typed, nouns) = (stems(noun), || cast.vocabulary.nouns.iter());
     // A protocol may tell synonyms apart, such as its nodes and its servers.
     let declared = nouns().find(|(own, _)| noun.trim_end_matches('s').eq_ignore_ascii_case(own));
@@ -318,7 +335,7 @@ fn servers(cast: &Cast, words: &Words<'_>) -> Parsed<Selector> {
         .collect();
     prefixes.dedup();
     if prefixes.len() > 1 {
-        return Err(words.wanted(&format!("“of” and a role, or some of {}", cast.names())));
+        return Err(words.missing(&format!("“of” and a role, or some of {}", cast.names())));
     }
     Ok(Selector {
         items: vec![SelectorItem::All(Some(MemberKind::Server))],

@@ -1,14 +1,18 @@
 //! Suggests a valid condition for words that are none. A suggestion is never used without the user's consent, since it may ask less
-//! than the words did.
+//! than the words did. It names each word that it leaves out.
 
 use super::grammar::Grammar;
 use super::lexicon::{Lexicon, Named};
-use super::stems::{BE, HAVE, significant_words, stems};
+use super::stems::{BE, HAVE, significant_words, stem, stems};
 use super::subject::{self, Subject};
+use crate::base::suggest::{edits, folded};
+use crate::language::error::{ParseError, Suggestion};
 use crate::language::words::{Words, is_among};
 
 /// A longer text gets no suggestion.
 const WORDS_MAX: usize = 24;
+/// The most suggestions for one text.
+const SUGGESTIONS_MAX: usize = 3;
 /// The least similarity of a suggestion, in percent.
 const SIMILARITY_MIN: usize = 50;
 /// Stems that say little about which condition is meant.
@@ -20,16 +24,19 @@ const NEGATIONS: [&str; 7] = ["no", "not", "never", "nothing", "nobody", "cannot
 /// Stands for “for ever”, which no run can show.
 const LONG: &str = "for 5 s";
 
-/// Returns the valid condition that is most like a text, if any is like it.
-pub(super) fn nearest(grammar: Grammar<'_>, lexicon: &Lexicon, text: &str) -> Option<String> {
+/// Returns the valid conditions that are like a text. Those that leave out nothing come first, and then those that keep
+/// its qualifiers.
+pub(super) fn nearest(grammar: Grammar<'_>, lexicon: &Lexicon, text: &str) -> Vec<Suggestion> {
     let words: Vec<&str> = text.split_whitespace().collect();
     if words.len() > WORDS_MAX {
-        return None;
+        return vec![];
     }
     let (text, cast) = (words.join(" "), grammar.cast);
-    let is_valid = |own: &String| grammar.parse(own).is_ok_and(|own| own.has_only_anomalies_of(cast));
+    let is_valid = |own: &String| grammar.parse(own).is_ok_and(|own| own.check_declared(cast).is_ok());
     if let Some(reworded) = rewordings(&text).into_iter().find(is_valid) {
-        return Some(reworded);
+        // A negation that has been given a duration is weaker than it was.
+        let left_out = left_out(&text, stems(&reworded.replace("not (", "(")));
+        return vec![Suggestion { meant: reworded, left_out }];
     }
     let mut candidates: Vec<(Vec<String>, String)> = vec![];
     for (name, named) in &lexicon.names {
@@ -50,15 +57,59 @@ pub(super) fn nearest(grammar: Grammar<'_>, lexicon: &Lexicon, text: &str) -> Op
     let goals = cast.goals.iter().map(|id| (*id).to_owned());
     candidates.extend(goals.chain(shortenings(&words)).chain(actions).map(|own| (stems(&own), own)));
 
-    let mut ranked: Vec<(usize, String)> = candidates
+    let mut ranked: Vec<(usize, Suggestion)> = candidates
         .into_iter()
         // Having the same subject is not enough.
         .filter(|(own, _)| content(own).any(|stem| typed.contains(stem) && !of_subject.contains(stem)))
-        .map(|(own, condition)| (similarity(&own, &typed), condition))
+        .map(|(own, meant)| {
+            (similarity(&own, &typed), Suggestion { left_out: left_out(&text, stems(&meant)), meant })
+        })
         .filter(|(score, _)| *score >= SIMILARITY_MIN)
         .collect();
-    ranked.sort_by_key(|(score, _)| std::cmp::Reverse(*score));
-    ranked.into_iter().map(|(_, own)| own).filter(|own| !are_opposite(own, &text)).find(is_valid)
+    ranked.sort_by_key(|(score, own)| {
+        (!own.left_out.is_empty(), loses_qualifier(&words, &own.meant), std::cmp::Reverse(*score))
+    });
+    let mut best: Vec<Suggestion> = vec![];
+    for (_, own) in ranked {
+        let is_wanted = best.len() < SUGGESTIONS_MAX && best.iter().all(|other| other.meant != own.meant);
+        if is_wanted && !are_opposite(&own.meant, &text) && is_valid(&own.meant) {
+            best.push(own);
+        }
+    }
+    best
+}
+
+/// Notes what each suggestion of an error leaves out of the condition `text`. Correcting one letter leaves out nothing.
+pub(super) fn with_left_out(mut error: ParseError, text: &str) -> ParseError {
+    if error.is_ambiguous() {
+        return error;
+    }
+    let typed = if error.typed.is_empty() { text } else { &error.typed };
+    for own in &mut error.suggestions {
+        if edits(&folded(typed), &folded(&own.meant)) > 1 {
+            own.left_out = left_out(typed, stems(&own.meant));
+        }
+    }
+    error
+}
+
+/// Returns the words of a text that are not among the stems `kept`. Each stem stands for one word.
+fn left_out(text: &str, mut kept: Vec<String>) -> Vec<String> {
+    let wanted = stems(text);
+    let mut is_lost = |own: String| {
+        let matters = wanted.contains(&own) && own != BE && own != HAVE;
+        matters && kept.iter().position(|other| *other == own).map(|at| kept.swap_remove(at)).is_none()
+    };
+    let words =
+        text.split_whitespace().filter(|word| significant_words(word).any(|part| is_lost(stem(&part))));
+    words.map(|word| word.trim_matches(['(', ')', ',', '?']).into()).collect()
+}
+
+/// Returns whether a suggestion lacks a noun with its participle, such as “a committed entry”.
+fn loses_qualifier(words: &[&str], meant: &str) -> bool {
+    let mut qualified =
+        words.windows(3).filter(|three| is_among(three[0], &["a", "an", "the"]) && three[1].ends_with("ed"));
+    qualified.any(|three| !meant.contains(&three[1..].join(" ")))
 }
 
 /// Returns texts that say the same in the language's own words, as far as a finite run can.

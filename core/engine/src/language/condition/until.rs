@@ -2,21 +2,40 @@
 
 use super::grammar::{Grammar, Parsed, WORDS_MAX};
 use super::lexicon::Lexicon;
-use super::{Condition, Until, names, question, suggestion};
-use crate::base::suggest;
-use crate::language::ScriptError;
+use super::{Condition, ConditionErrorKind, Until, names, question, remarks, suggestion};
+use crate::language::error::{ParseError, Suggestion};
 use crate::language::selector::Cast;
 use crate::language::words::{Place, Words};
 
 /// A longer condition is read only word for word. With a lexicon, the parser backtracks much more.
 const LEXICON_WORDS_MAX: usize = 40;
 
+/// An unknown name of this many words is taken for a sentence that was not understood.
+const PROSE_WORDS_MIN: usize = 3;
+
 impl Until {
     /// Parses the rest of a line. `is_line` says that the line belongs to a run text.
     pub(in crate::language) fn read(cast: &Cast, words: &mut Words<'_>, is_line: bool) -> Parsed<Self> {
+        if let Some(place) = words.comment_in_word() {
+            return Err(
+                place.error("“#” starts a comment: put the value in quotes, or a space before the comment")
+            );
+        }
         words.split_punctuation();
         let place = words.place();
-        Ok(Self { place, condition: read_condition(Grammar::new(cast, is_line), words, place)? })
+        let typed = words.look_ahead(|words| words.take_until(&[]));
+        let condition = read_condition(Grammar::new(cast, is_line), words, place)?;
+        Ok(Self { place, remarks: remarks::about(cast, &typed, &condition), condition })
+    }
+
+    /// Parses a text that is no question, with a prepared lexicon. An error gets no suggestion, so many texts can be tried quickly.
+    pub(super) fn of_statement(cast: &Cast, lexicon: &Lexicon, text: &str) -> Parsed<Self> {
+        let exact = Grammar::new(cast, false);
+        let by_stems = |error: ParseError| {
+            if error.is_ambiguous() { Err(error) } else { exact.with_lexicon(lexicon).parse(text) }
+        };
+        let condition = exact.parse(text).or_else(by_stems)?;
+        Ok(Self { place: Place { line: 1, column: 1 }, remarks: vec![], condition })
     }
 }
 
@@ -26,6 +45,7 @@ fn read_condition(exact: Grammar<'_>, words: &mut Words<'_>, place: Place) -> Pa
     }
     match words.try_parse(|words| exact.whole(words)) {
         Ok(condition) => return Ok(condition),
+        Err(error) if error.is_ambiguous() => return Err(error),
         Err(error) if words.remaining() > LEXICON_WORDS_MAX => {
             return exact.with_only_and().whole(words).or(Err(error));
         }
@@ -35,6 +55,7 @@ fn read_condition(exact: Grammar<'_>, words: &mut Words<'_>, place: Place) -> Pa
     let grammar = exact.with_lexicon(&lexicon);
     let mut error = match words.try_parse(|words| grammar.whole(words)) {
         Ok(condition) => return Ok(condition),
+        Err(error) if error.is_ambiguous() => return Err(error),
         Err(error) => error,
     };
     if let Ok(condition) = words.try_parse(|words| exact.with_only_and().whole(words)) {
@@ -43,34 +64,32 @@ fn read_condition(exact: Grammar<'_>, words: &mut Words<'_>, place: Place) -> Pa
     let typed = words.take_until(&[]).replace(char::is_whitespace, " ");
     let mut text = typed.clone();
     for (index, statement) in question::statements(&typed).into_iter().enumerate() {
-        match exact.parse(&statement).or_else(|_| grammar.parse(&statement)) {
+        match exact
+            .parse(&statement)
+            .or_else(|own| if own.is_ambiguous() { Err(own) } else { grammar.parse(&statement) })
+        {
             Ok(condition) => return Ok(condition),
             Err(own) if index == 0 => {
-                (error, text) =
-                    (Place { column: place.column + own.column - 1, ..place }.error(own.text), statement);
+                // The statement may have other words than the question.
+                let own = if own.typed == statement.trim() { own.suggesting("", None) } else { own };
+                let place = Place { column: place.column + own.place.column - 1, ..place };
+                (error, text) = (ParseError { place, ..own }, statement);
             }
             Err(_) => {}
         }
     }
-    if mistakes_prose_for_a_name(&error) {
-        error = place.error(names::wanted_condition(exact.cast, &typed));
+    if error.kind == ConditionErrorKind::UnknownName && error.typed.split(' ').count() >= PROSE_WORDS_MIN {
+        error = names::not_understood(exact.cast, place, &typed);
     }
-    Err(match is_vague(&error).then(|| suggestion::nearest(grammar, &lexicon, &text)).flatten() {
-        Some(nearest) => error.with_hint(&suggest::suggestion(&nearest)),
-        None => error,
-    })
-}
-
-/// Returns whether an error is about an unknown role or label of three words or more.
-fn mistakes_prose_for_a_name(error: &ScriptError) -> bool {
-    let rest =
-        ["there is no role “", "no node has a value “"].iter().find_map(|own| error.text.strip_prefix(own));
-    rest.and_then(|rest| rest.split('”').next()).is_some_and(|name| name.split(' ').count() >= 3)
-}
-
-/// Returns whether an error says only that the words are not understood, so that another condition may have been meant.
-fn is_vague(error: &ScriptError) -> bool {
-    let beginnings =
-        ["wanted “is”", "wanted “and”", "wanted a condition such", "there is no role", "no node has a value"];
-    beginnings.iter().any(|beginning| error.text.starts_with(beginning)) && !error.text.ends_with("?)")
+    let is_vague = matches!(error.kind, ConditionErrorKind::NotUnderstood | ConditionErrorKind::UnknownName);
+    let error = suggestion::with_left_out(error, &text);
+    // One name in place of several words, as `leader` for `leader forever`, is the last resort.
+    let is_shortening = |own: &Suggestion| error.typed.contains(' ') && !own.left_out.is_empty();
+    if is_vague && error.suggestions.iter().all(is_shortening) {
+        let suggestions = suggestion::nearest(grammar, &lexicon, &text);
+        if !suggestions.is_empty() {
+            return Err(ParseError { typed: String::new(), suggestions, ..error });
+        }
+    }
+    Err(error)
 }

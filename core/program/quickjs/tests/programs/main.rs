@@ -5,6 +5,7 @@ mod asking;
 mod assumptions;
 mod edits;
 mod figures;
+mod listed_questions;
 mod mistakes;
 mod own_names;
 mod requirements;

@@ -42,7 +42,7 @@ impl MultiPaxos {
     fn server_view(&self, nodes: &Nodes<Self>, id: NodeId, s: &Server, lens: &Lens) -> NodeView {
         let quorum = self.quorum(s);
         let flags = vec![
-            LogFlag { label: "chosen", index: s.chosen, kept: Kept::Volatile },
+            LogFlag { label: LogFlag::CHOSEN, index: s.chosen, kept: Kept::Volatile },
             LogFlag { label: "applied", index: s.last_applied, kept: Kept::Volatile },
         ];
         let mut panels = vec![

@@ -6,7 +6,7 @@ use super::{Agent, Disk, Paxos};
 use playground_engine::id::NodeId;
 use playground_engine::protocol::{Cell, Nodes};
 use playground_engine::toolkit::role_set::{RoleSet, answers};
-use playground_engine::value::or;
+use playground_engine::value::{Phrase, Say, or};
 use playground_engine::view::{Fact, Kept, NodeView, Panel, PhaseTrack, Rank};
 
 /// The phases of a ballot.
@@ -32,7 +32,7 @@ impl Paxos {
         let mut facts = vec![
             Fact::new("wants", or(p.wish.map(|wish| wish.value), "nothing")),
             Fact::new("ballot", ballot),
-            Fact::new("phase", phase_word(&p.phase)),
+            Fact::new("phase", phase_phrase(&p.phase)),
         ];
         if let Phase::Preparing { reported, .. } = &p.phase {
             facts.push(Fact::new("promises report", *reported));
@@ -210,11 +210,11 @@ fn proposer_disk(round: u32, kept: Kept) -> Panel {
     Panel::facts(title, kept, [Fact::new("highest round used", round)])
 }
 
-const fn phase_word(phase: &Phase) -> &'static str {
+fn phase_phrase(phase: &Phase) -> Phrase {
     match phase {
-        Phase::Idle => "none",
-        Phase::Preparing { .. } => "1, awaits promises",
-        Phase::Proposing { .. } => "2, awaits acceptance",
-        Phase::Succeeded { .. } => "over, its value is chosen",
+        Phase::Idle => "none".phrase(),
+        Phase::Preparing { .. } => (1_u8, ", awaits promises").phrase(),
+        Phase::Proposing { .. } => (2_u8, ", awaits acceptance").phrase(),
+        Phase::Succeeded { .. } => "over, its value is chosen".phrase(),
     }
 }

@@ -357,7 +357,7 @@ fn change_track(leader: &Server) -> Option<PhaseTrack> {
 /// The flags of a log, always in the same places. One at 0 is not shown: what is not known any more, or never was.
 fn flags_of(commit: Index, applied: Index, disk: &ServerDisk) -> Vec<LogFlag> {
     let flags = [
-        LogFlag { label: "commit", index: commit, kept: Kept::Volatile },
+        LogFlag { label: LogFlag::COMMIT, index: commit, kept: Kept::Volatile },
         LogFlag { label: "applied", index: applied, kept: Kept::Volatile },
     ];
     flags.into_iter().chain(snapshot_flag(disk)).collect()
@@ -365,7 +365,7 @@ fn flags_of(commit: Index, applied: Index, disk: &ServerDisk) -> Vec<LogFlag> {
 
 fn snapshot_flag(disk: &ServerDisk) -> Option<LogFlag> {
     disk.snapshot.as_ref()?;
-    Some(LogFlag { label: "snapshot", index: disk.log.base(), kept: Kept::Durable })
+    Some(LogFlag { label: LogFlag::SNAPSHOT, index: disk.log.base(), kept: Kept::Durable })
 }
 
 fn snapshot_panel(disk: &ServerDisk) -> Option<Panel> {

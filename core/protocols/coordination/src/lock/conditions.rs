@@ -42,6 +42,7 @@ pub(super) const VALUES: &[ValueSpec] = &[
 
 pub(super) const ACTIONS: &[ActionSpec] = &[
     ActionSpec::Implied { phrase: "gets the lock", rules: &["holds"] },
+    ActionSpec::Implied { phrase: "frees lock {lock}", rules: &["releases-any", "lease-over"] },
     ActionSpec::Route { from: "c", to: "l", kinds: &["lock", "extend", "unlock"] },
     ActionSpec::Route { from: "l", to: "c", kinds: &["granted", "wait", "refused", "unlocked"] },
     ActionSpec::Route { from: "c", to: "s", kinds: &["write"] },

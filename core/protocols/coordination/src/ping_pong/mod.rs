@@ -100,6 +100,8 @@ impl Protocol for PingPong {
 
     const SCENARIOS: &'static [Scenario] = SCENARIOS;
     const VALUES: &'static [ValueSpec] = conditions::VALUES;
+    const HAS_LEADER: bool = false;
+    const UNUSED_MARKS: &'static [MarkKind] = &[MarkKind::Elected, MarkKind::NewTerm, MarkKind::Lost];
     const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
     const ROLE_READS: Reads = Reads::OwnNode;
     const KEYWORDS: &'static [&'static str] =

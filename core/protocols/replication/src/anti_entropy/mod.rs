@@ -51,7 +51,7 @@ use playground_engine::scenario::Scenario;
 use playground_engine::tour::Tour;
 use playground_engine::value::Say;
 use playground_engine::view::figure::Figure;
-use playground_engine::view::{Annotations, Lens, NodeView, Panel, StepSubject};
+use playground_engine::view::{Annotations, Lens, MarkKind, NodeView, Panel, StepSubject};
 use properties::Ghost;
 use state::{Replica, Store, Timer};
 
@@ -64,6 +64,8 @@ impl Protocol for AntiEntropy {
     const ASSUMPTIONS: &'static [Assumption<Self>] = properties::ASSUMPTIONS;
     const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
     const VALUES: &'static [ValueSpec] = conditions::VALUES;
+    const HAS_LEADER: bool = false;
+    const UNUSED_MARKS: &'static [MarkKind] = &[MarkKind::Elected, MarkKind::NewTerm];
     const ROLE_READS: Reads = Reads::OwnNode;
     const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;

@@ -11,7 +11,7 @@ use playground_engine::toolkit::vector_clock::Relation;
 use playground_engine::value::Say;
 
 pub(super) const VALUES: &[ValueSpec] = &[
-    ValueSpec::fact("value", "{text}"),
+    ValueSpec::fact("value", "{text}").ordered(),
     ValueSpec::fact("updates seen", "{text}"),
     ValueSpec::fact("new updates", "refused after {number} updates"),
     ValueSpec::column("operation", "{text}", "{text}"),

@@ -62,7 +62,7 @@ use playground_engine::toolkit::vector_clock::VectorClock;
 use playground_engine::tour::Tour;
 use playground_engine::value::Say;
 use playground_engine::view::figure::Figure;
-use playground_engine::view::{Annotations, Fact, Kept, Lens, NodeView, Panel, StepSubject};
+use playground_engine::view::{Annotations, Fact, Kept, Lens, MarkKind, NodeView, Panel, StepSubject};
 
 /// A replica: all of it is on disk.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
@@ -98,6 +98,8 @@ impl Protocol for Crdt {
     const ASSUMPTIONS: &'static [Assumption<Self>] = properties::ASSUMPTIONS;
     const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
     const VALUES: &'static [ValueSpec] = conditions::VALUES;
+    const HAS_LEADER: bool = false;
+    const UNUSED_MARKS: &'static [MarkKind] = &[MarkKind::Elected];
     const ROLE_READS: Reads = Reads::OwnNode;
     const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;

@@ -54,7 +54,7 @@ use playground_engine::protocol::{
 use playground_engine::scenario::Scenario;
 use playground_engine::tour::Tour;
 use playground_engine::value::{Say, or};
-use playground_engine::view::{Annotations, Kept, Lens, NodeView, Panel, Rank, StepSubject};
+use playground_engine::view::{Annotations, Kept, Lens, MarkKind, NodeView, Panel, Rank, StepSubject};
 use properties::Ghost;
 use state::{Item, Known, Mode, News, Node, Topic};
 
@@ -67,6 +67,7 @@ impl Protocol for Gossip {
     const ASSUMPTIONS: &'static [Assumption<Self>] = properties::ASSUMPTIONS;
     const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
     const VALUES: &'static [ValueSpec] = conditions::VALUES;
+    const UNUSED_MARKS: &'static [MarkKind] = &[MarkKind::Elected];
     const ROLE_READS: Reads = Reads::OwnNode;
     const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;

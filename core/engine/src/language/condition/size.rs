@@ -1,0 +1,144 @@
+//! Comparisons by size. Only typed numbers, times and ballots have one: lists, names and text do not, whatever digits they display.
+
+use super::ConditionErrorKind;
+use super::grammar::Parsed;
+use super::literal::{Literal, Quantity};
+use super::value::Label;
+use crate::base::value::{Phrase, Say, Value};
+use crate::language::ParseError;
+use crate::language::resolve::Resolver;
+use crate::language::words::{Place, quoted};
+use std::cmp::Ordering;
+
+#[derive(Debug, Clone, Copy)]
+struct Size {
+    quantity: Quantity,
+    /// The owner of a ballot, or the counter of a hybrid time.
+    tie_break: Option<i64>,
+}
+
+impl Size {
+    fn of_value(value: Value) -> Option<Self> {
+        let whole = |number: i64| Quantity::Number(i128::from(number) * 1_000);
+        let (quantity, tie_break) = match value {
+            Value::Number(number) => (whole(number), None),
+            Value::Decimal(thousandths) => (Quantity::Number(thousandths.into()), None),
+            Value::Time(us) => (Quantity::Time(us.into()), Some(0)),
+            Value::Ballot(round, owner) => (whole(round.into()), owner.map(|owner| owner.0.into())),
+            _ => return None,
+        };
+        Some(Self { quantity, tie_break })
+    }
+
+    /// Returns the size of the value with which a phrase begins: 3 for `3 of 5`.
+    fn leading(phrase: &Phrase) -> Option<Self> {
+        let parts = if let Phrase::Parts(parts) = phrase { &parts[..] } else { std::slice::from_ref(phrase) };
+        match parts {
+            [Phrase::Text(sign), Phrase::Value(Value::Time(us))] => {
+                Self::of_value(Value::Time(if sign == "−" { -us } else { *us }))
+            }
+            [Phrase::Value(Value::Time(us)), _, Phrase::Value(Value::Number(counter))] => {
+                Some(Self { quantity: Quantity::Time((*us).into()), tie_break: Some(*counter) })
+            }
+            // The separators of a list.
+            [_, Phrase::Text(between), ..] if between == ", " || between == " and " => None,
+            [Phrase::Value(value), ..] => Self::of_value(*value),
+            _ => None,
+        }
+    }
+
+    /// Returns the size of the first value in a phrase that has one: the ballot of `apple in 2.p1`.
+    fn first(phrase: &Phrase) -> Option<Self> {
+        if let Phrase::Parts(parts) = phrase {
+            parts.iter().find_map(Self::first)
+        } else {
+            Self::leading(phrase)
+        }
+    }
+}
+
+impl Label {
+    /// Orders a value of this label and one of the label `other`; `None` unless both have a size in the same unit.
+    pub(super) fn compare(&self, value: &Phrase, other: &Self, other_value: &Phrase) -> Option<Ordering> {
+        let (one, other) = (self.size(value)?, other.size(other_value)?);
+        let tie_break =
+            one.tie_break.zip(other.tie_break).map_or(Ordering::Equal, |(own, others)| own.cmp(&others));
+        match (one.quantity, other.quantity) {
+            (Quantity::Number(own), Quantity::Number(others))
+            | (Quantity::Time(own), Quantity::Time(others)) => Some(own.cmp(&others).then(tie_break)),
+            _ => None,
+        }
+    }
+
+    /// Orders a value of this label and a bound. For a time, a bound without a unit is in milliseconds.
+    pub(super) fn compare_with_bound(&self, value: &Phrase, bound: &Literal) -> Option<Ordering> {
+        match (self.size(value)?.quantity, bound.quantity?) {
+            (Quantity::Number(_), Quantity::Time(_)) => None,
+            // Thousandths of a millisecond are microseconds.
+            (
+                Quantity::Number(own) | Quantity::Time(own),
+                Quantity::Number(bound) | Quantity::Time(bound),
+            ) => Some(own.cmp(&bound)),
+        }
+    }
+
+    /// Refuses a label that is declared without an order.
+    pub(super) fn require_order(&self, place: Place) -> Parsed<()> {
+        if self.specs.is_empty() || self.is_ordered() || self.is_time() || self.can_begin_with("{number}") {
+            return Ok(());
+        }
+        Err(self.no_order(place, &self.forms()))
+    }
+
+    /// Refuses to order this label and one that has no order, or another unit.
+    pub(super) fn require_order_with(&self, other: &Self, place: Place) -> Parsed<()> {
+        other.require_order(place)?;
+        if self.is_time() == other.is_time() {
+            return Ok(());
+        }
+        let text =
+            format!("only one of “{}” and “{}” is a time, so neither is larger", self.text, other.text);
+        Err(place.error(text).of_kind(ConditionErrorKind::NoOrder))
+    }
+
+    /// Refuses a label that can hold anything, as a program's field can, if the nodes hold only values without a size in it.
+    /// `null` may become a number.
+    pub(super) fn require_order_now(&self, resolver: &Resolver<'_>, place: Place) -> Parsed<()> {
+        if !self.specs.iter().any(|spec| spec.forms.split('|').any(|form| form == "{text}")) {
+            return Ok(());
+        }
+        let values = || resolver.nodes().filter_map(|node| self.at(resolver, node));
+        match values().find(|value| **value != "null".phrase()) {
+            Some(example) if values().all(|value| self.size(value).is_none()) => {
+                Err(self
+                    .no_order(place, &format!("a value such as {}", quoted(&example.say(resolver.roster())))))
+            }
+            _ => Ok(()),
+        }
+    }
+
+    /// Returns whether the value is declared as a time.
+    pub(super) fn is_time(&self) -> bool {
+        self.can_begin_with("{time}")
+    }
+
+    fn is_ordered(&self) -> bool {
+        self.specs.iter().any(|spec| spec.is_ordered)
+    }
+
+    fn can_begin_with(&self, placeholder: &str) -> bool {
+        self.specs.iter().flat_map(|spec| spec.forms.split('|')).any(|form| form.starts_with(placeholder))
+    }
+
+    fn size(&self, value: &Phrase) -> Option<Size> {
+        if self.is_ordered() { Size::first(value) } else { Size::leading(value) }
+    }
+
+    fn no_order(&self, place: Place, what: &str) -> ParseError {
+        let text = format!(
+            "“{}” is not a number, so it cannot be larger or smaller: it is {what}. Ask with “is”, “contains” or “changes”",
+            self.text
+        );
+        place.error(text).of_kind(ConditionErrorKind::NoOrder)
+    }
+}
