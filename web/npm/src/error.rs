@@ -27,13 +27,7 @@ impl Error {
     }
 
     pub(crate) fn at(message: &str, line: Option<u32>, column: Option<u32>) -> Self {
-        // Run texts and tasks pass this error on only as text.
-        let advice = if message.ends_with("programs, which is not loaded") {
-            ": await initPrograms() first"
-        } else {
-            ""
-        };
-        Self(EngineError::new(&format!("{message}{advice}"), line, column).into())
+        Self(EngineError::new(message, line, column).into())
     }
 }
 

@@ -58,7 +58,10 @@ impl fmt::Display for OpenError {
                     "this run needs its program: load its file first, or give it to quorum as “FILE.js#RUN”",
                 ),
             Self::UnknownProtocol { slug } if protocol_names::is_built_in_program(slug) => {
-                write!(f, "“{slug}” needs the interpreter of programs, which is not loaded")
+                write!(
+                    f,
+                    "“{slug}” needs the interpreter of programs, which is not loaded. With the npm package: await initPrograms() first"
+                )
             }
             Self::UnknownProtocol { slug } => {
                 let known: Vec<_> = protocol_names::slugs().collect();

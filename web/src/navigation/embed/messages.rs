@@ -1,6 +1,7 @@
 //! The messages between an embedded page and its host.
 
 use super::{ReaderResult, Snapshot};
+use crate::worker::jobs::text::{Place, TextError};
 use playground_core::script::TEXT_BYTES_MAX;
 use playground_core::view::Frame;
 use playground_course::lesson::LESSON_BYTES_MAX;
@@ -128,8 +129,11 @@ pub enum PageMessage {
     Result(ReaderResult),
     /// Something did not work.
     Error {
-        /// What went wrong. The first `line 2, column 6: ` that begins one of its lines is also sent as two fields.
+        /// What went wrong.
         text: String,
+        /// Where, if it is a mistake in a text.
+        #[serde(flatten)]
+        place: Option<Place>,
     },
     /// A command has ended. If it failed, an error message came before.
     Reply {
@@ -146,6 +150,12 @@ pub enum PageMessage {
 }
 
 impl PageMessage {
+    /// Returns the message for an error.
+    pub fn error(error: impl Into<TextError>) -> Self {
+        let TextError { text, place } = error.into();
+        Self::Error { text, place }
+    }
+
     /// Returns the state message for a frame.
     pub fn state(frame: &Frame, playing: bool) -> Self {
         let violated = frame.verdicts.iter().any(|verdict| !verdict.holds);
@@ -160,29 +170,8 @@ impl PageMessage {
             v: u8,
             #[serde(flatten)]
             message: &'a PageMessage,
-            #[serde(flatten)]
-            place: Option<Place>,
         }
-        let place = match self {
-            Self::Error { text } => text.lines().find_map(Place::parse),
-            _ => None,
-        };
-        to_object(&Envelope { source: "quorum-playground", v: 1, message: self, place })
-    }
-}
-
-/// The position of a mistake in a text. Both numbers count from 1.
-#[derive(Serialize)]
-struct Place {
-    line: u32,
-    column: u32,
-}
-
-impl Place {
-    /// Reads the start of a message such as `line 2, column 6: wanted a node`.
-    fn parse(message: &str) -> Option<Self> {
-        let (line, rest) = message.strip_prefix("line ")?.split_once(", column ")?;
-        Some(Self { line: line.parse().ok()?, column: rest.split_once(':')?.0.parse().ok()? })
+        to_object(&Envelope { source: "quorum-playground", v: 1, message: self })
     }
 }
 

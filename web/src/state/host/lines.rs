@@ -4,6 +4,7 @@
 
 use crate::playback::{LINK_FULL, fits_link};
 use crate::state::RunAction;
+use crate::worker::jobs::text::TextError;
 use playground_core::recipe::Recipe;
 use playground_core::registry::Entry;
 use playground_core::script::{Aliases, WAIT_STEPS_MAX};
@@ -27,16 +28,16 @@ pub(super) fn plan(
     step: u64,
     aliases: &Aliases,
     text: &str,
-) -> Result<Plan, String> {
+) -> Result<Plan, TextError> {
     if recipe.length > RUN_STEPS_MAX {
-        return Err("command: the run must have at most 100,000 steps".into());
+        return Err("command: the run must have at most 100,000 steps".to_owned().into());
     }
     let mut copy = entry.open(recipe).map_err(|error| error.to_string())?;
     copy.seek(step);
-    aliases.clone().play(&mut *copy, text, step + WAIT_STEPS_MAX).map_err(|error| error.to_string())?;
+    aliases.clone().play(&mut *copy, text, step + WAIT_STEPS_MAX)?;
     let result = copy.recipe_here();
     if !fits_link(&result) {
-        return Err(format!("Not possible: {LINK_FULL}."));
+        return Err(format!("Not possible: {LINK_FULL}.").into());
     }
     // A seek replays the commands that the run already has.
     let known = result.commands.iter().zip(&recipe.commands).take_while(|(new, old)| new == old).count();
@@ -52,7 +53,7 @@ mod tests {
     use playground_core::id::NodeId;
     use playground_core::registry::find;
 
-    fn plan_in_raft(text: &str) -> Result<Plan, String> {
+    fn plan_in_raft(text: &str) -> Result<Plan, TextError> {
         let recipe =
             Recipe { length: 50, commands: vec![(12, Command::Crash(NodeId(0)))], ..Recipe::new("raft") };
         plan(find("raft").unwrap(), &recipe, 10, &Aliases::default(), text)
@@ -68,6 +69,7 @@ mod tests {
     #[test]
     fn a_mistake_has_its_line_and_column() {
         let error = plan_in_raft("crash n2\ncrash").unwrap_err();
-        assert!(error.starts_with("line 2, column 6: "), "{error}");
+        assert!(error.text.starts_with("line 2, column 6: "), "{error:?}");
+        assert_eq!(error.place.map(|place| (place.line, place.column)), Some((2, 6)));
     }
 }

@@ -36,7 +36,7 @@ pub(super) fn use_host(
         move |text| {
             let queue = queue.clone();
             task.start_then(text, move |played| {
-                queue.borrow_mut().on_played(played.map(|own| (*own).clone()))
+                queue.borrow_mut().on_played(played.map_err(Into::into).and_then(|own| (*own).clone()))
             });
         }
     });
@@ -83,7 +83,7 @@ fn listen(
     let on_message = move |message| match message {
         HostMessage::Command(Ok(command), id) => enqueue.emit((command, queue::Sender::Host(id))),
         HostMessage::Command(Err(expected), id) => {
-            embed::post(&PageMessage::Error { text: expected.into() });
+            embed::post(&PageMessage::error(String::from(expected)));
             queue::Sender::Host(id).answer(false);
         }
         HostMessage::SlideStart => keys.on_slide_start(),

@@ -5,7 +5,7 @@ use crate::navigation::embed::{self, HostCommand, PageMessage, Snapshot};
 use crate::state::{
     Action, GuideAction, LessonLoading, LessonSource, Notice, NoticeAction, RunAction, RunState,
 };
-use crate::worker::jobs::text::Played;
+use crate::worker::jobs::text::{Played, TextError};
 use playground_core::recipe::Recipe;
 use playground_scene::words::capitalised;
 use std::collections::VecDeque;
@@ -109,14 +109,14 @@ impl CommandQueue {
     }
 
     /// Takes the run that the current command's text results in, or why there is none.
-    pub(super) fn on_played(&mut self, played: Result<Played, String>) {
+    pub(super) fn on_played(&mut self, played: Result<Played, TextError>) {
         let Some(job) = &mut self.current else { return };
         let End::Worker(run_id) = job.end else { return };
         let (action, end) = match played {
             Ok(run) => (RunAction::OpenPlayed(run.address, run.aliases).into(), End::Replaced(run_id)),
             Err(reason) => {
-                let notice = Notice::error(format!("{}.", capitalised(&reason)));
-                embed::post(&PageMessage::Error { text: reason });
+                let notice = Notice::error(format!("{}.", capitalised(&reason.text)));
+                embed::post(&PageMessage::error(reason));
                 (NoticeAction::Show(notice).into(), End::Known(false))
             }
         };
@@ -182,7 +182,7 @@ impl End {
                 let is_reached = run.session.borrow().recipe_here() == **recipe;
                 if !is_reached {
                     let text = "command: the page did not allow all of these lines at this point".into();
-                    embed::post(&PageMessage::Error { text });
+                    embed::post(&PageMessage::Error { text, place: None });
                 }
                 Some(is_reached)
             }
@@ -201,7 +201,7 @@ fn play_lines(run: &RunState, text: &str) -> (Vec<Vec<RunAction>>, End) {
             (actions.into_iter().map(|action| vec![action]).collect(), End::Reaches(Box::new(result)))
         }
         Err(reason) => {
-            embed::post(&PageMessage::Error { text: reason });
+            embed::post(&PageMessage::error(reason));
             (vec![], End::Known(false))
         }
     }

@@ -33,6 +33,7 @@ use playground_core::registry::{Entry, find_among};
 use playground_core::session::Session;
 use playground_course::lesson::{self, Checked};
 use playground_service::Task;
+use playground_service::questions::{self, Question};
 
 /// Implements [`Job`] for each task, declares a job for each call, and generates [`start`].
 ///
@@ -121,6 +122,9 @@ jobs! {
         FindGoal(text::Goal) -> Result<Option<u64>, String>, () = |goal, _| Ok(text::reach(&goal));
         /// Tells whether a run's protocol has interchangeable nodes.
         IsSymmetric(String) -> bool, () = |link, _| recipe_of(&link).map(|(entry, recipe)| entry.is_symmetric(&recipe));
+        /// Lists the questions of a run's system.
+        ListQuestions(String) -> Vec<Question>, () =
+            |link, _| questions::list(recipe_of(&link)?.0.meta.slug).map_err(|error| error.to_string());
         /// Measures a run up to its last step.
         Measure(String) -> measure::RunMeasures, () = |link, _| measure::run(&link);
         /// Loads a program, and plays a run with it.
@@ -128,7 +132,8 @@ jobs! {
         /// Plays the scenario with a slug and an id. The report is its fragment.
         PlayScenario((String, String)) -> String, () = |(slug, id), _| program::scenario(&slug, &id);
         /// Plays a run text or an address. The progress is a step, and the address of the run up to there.
-        PlayText(String) -> text::Played, (u64, String) = |text, call| text::play(&text, call.on_progress);
+        PlayText(String) -> Result<text::Played, text::TextError>, (u64, String) =
+            |text, call| Ok(text::play(&text, call.on_progress));
         /// Writes the run with an address in the run language.
         WriteRun(String) -> String, () = |address, _| text::write(&address);
     }

@@ -4,7 +4,7 @@ use super::session_of;
 use crate::navigation::fragment::{self, with_step};
 use crate::protocols;
 use playground_core::recipe::LINK_CHARS_MAX;
-use playground_core::script::{self, Aliases, Script};
+use playground_core::script::{self, Aliases, Script, ScriptError};
 use playground_core::session::Session;
 use playground_service::address::Target;
 use serde::{Deserialize, Serialize};
@@ -41,6 +41,36 @@ impl Played {
     }
 }
 
+/// Why a text cannot be played.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct TextError {
+    /// The whole message, for a reader.
+    pub text: String,
+    /// The position of the mistake, if it has one.
+    pub place: Option<Place>,
+}
+
+/// A position in a text.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Place {
+    /// The line, from 1.
+    pub line: u32,
+    /// The column, from 1.
+    pub column: u32,
+}
+
+impl From<String> for TextError {
+    fn from(text: String) -> Self {
+        Self { text, place: None }
+    }
+}
+
+impl From<ScriptError> for TextError {
+    fn from(error: ScriptError) -> Self {
+        Self { text: error.to_string(), place: Some(Place { line: error.line, column: error.column }) }
+    }
+}
+
 /// Writes a run, given as `LINK@STEP`, as text.
 pub(super) fn write(address: &str) -> Result<String, String> {
     let address = fragment::parse(address)?;
@@ -56,9 +86,10 @@ pub(super) fn reach(Goal { link, condition, since }: &Goal) -> Result<Option<u64
 }
 
 /// Plays a text or an address. For a long run it calls `on_progress` with the step and the run so far.
-pub(super) fn play(text: &str, on_progress: &mut dyn FnMut((u64, String))) -> Result<Played, String> {
+pub(super) fn play(text: &str, on_progress: &mut dyn FnMut((u64, String))) -> Result<Played, TextError> {
     if let [word] = text.split_whitespace().collect::<Vec<_>>()[..] {
-        return fragment::parse(word).map(|_| Played::of_address(word));
+        fragment::parse(word)?;
+        return Ok(Played::of_address(word));
     }
     let mut reported = 0;
     let mut watch = |session: &dyn Session| {
@@ -68,12 +99,11 @@ pub(super) fn play(text: &str, on_progress: &mut dyn FnMut((u64, String))) -> Re
             on_progress((step, with_step(&session.recipe().to_link(), step)));
         }
     };
-    let script = Script::parse_among(protocols::all(), text).map_err(|error| error.to_string())?;
-    let (opened, notes, aliases) =
-        script.play_with_notes_and_aliases(&mut watch).map_err(|error| error.to_string())?;
+    let script = Script::parse_among(protocols::all(), text)?;
+    let (opened, notes, aliases) = script.play_with_notes_and_aliases(&mut watch)?;
     let link = opened.session.recipe().to_link();
     if link.len() > LINK_CHARS_MAX {
-        return Err(format!("the run is too long: its link has {} characters", link.len()));
+        return Err(format!("the run is too long: its link has {} characters", link.len()).into());
     }
     let note = notes.first().map(|first| match notes.len() {
         1 => format!("Note on {first}."),
@@ -90,7 +120,7 @@ mod tests {
     use playground_core::recipe::Recipe;
 
     fn play(text: &str) -> Result<String, String> {
-        super::play(text, &mut |_| ()).map(|played| played.address)
+        super::play(text, &mut |_| ()).map(|played| played.address).map_err(|error| error.text)
     }
 
     #[test]

@@ -133,11 +133,14 @@ fn play_and_stop(
     let on_play = {
         let (play, open, set_error) = (play.clone(), open.clone(), set_error.clone());
         move |_| {
-            let open = open.clone();
             set_error.set(None);
+            let (open, set_error) = (open.clone(), set_error.clone());
             play.start_then(text.to_string(), move |played| {
                 if let Ok(played) = played {
-                    open.emit((*played).clone());
+                    match (*played).clone() {
+                        Ok(played) => open.emit(played),
+                        Err(error) => set_error.set(Some(error.text)),
+                    }
                 }
             });
         }

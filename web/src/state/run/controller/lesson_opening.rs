@@ -9,6 +9,7 @@ use crate::protocols;
 use crate::state::run::loader::{Arrival, LessonLoading, LoadEvent, Loader};
 use crate::state::{LessonSource, Notice};
 use crate::ui::storage::Storage;
+use crate::worker::jobs::text::Place;
 use playground_course::hand_in::Answers;
 use playground_course::lesson::{Lesson, Next};
 use playground_course::progress::Progress;
@@ -206,6 +207,7 @@ impl Controller {
             let lines: String = mistakes.iter().map(|mistake| format!("\n{mistake}")).collect();
             embed::post(&PageMessage::Error {
                 text: format!("This lesson can't be opened. {reason}{lines}"),
+                place: mistakes.first().map(|first| Place { line: first.line, column: first.column }),
             });
         }
     }

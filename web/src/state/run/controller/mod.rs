@@ -339,7 +339,7 @@ impl Controller {
 
     fn notify(&self, notice: Notice) {
         if notice.severity == Severity::Error {
-            embed::post(&PageMessage::Error { text: notice.text.clone() });
+            embed::post(&PageMessage::error(notice.text.clone()));
         }
         self.outputs.notices.emit(NoticeAction::Show(notice));
     }
