@@ -1,0 +1,106 @@
+//! Offers the words that can follow the beginning of a condition.
+//!
+//! Sentence `pattern`s propose the next words, and an ending for them. A proposal is offered only if the parser accepts that whole
+//! text. So the patterns need not repeat the grammar's rules, and no offer is a dead end.
+
+mod pattern;
+mod sentences;
+mod values;
+
+use super::Until;
+use super::lexicon::Lexicon;
+use crate::language::Aliases;
+use crate::language::resolve::Resolver;
+use crate::language::selector::Cast;
+use crate::run::session::Session;
+use pattern::{Pattern, Proposal, Typed};
+
+/// A longer text is not completed.
+const WORDS_MAX: usize = 30;
+/// The most completions of one text.
+const OFFERED_MAX: usize = 150;
+/// The most words in a connective or a suffix, as in `for 100 ms`.
+const CONTINUATION_WORDS_MAX: usize = 3;
+/// The words after which another part of a condition begins.
+const CONNECTIVES: [&str; 10] =
+    ["and", "or", "then", "before", "after", "while", "without", "but", "when", "not"];
+
+/// A way to go on.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Completion {
+    /// The typed text with the next words, and a space.
+    pub text: String,
+    /// The next words.
+    pub words: String,
+    /// Whether `text` is a whole condition.
+    pub is_whole: bool,
+    /// What the words mean; may be empty.
+    pub meaning: &'static str,
+}
+
+/// Completes conditions about one system.
+pub struct Completer {
+    cast: Cast,
+    lexicon: Lexicon,
+    sentences: Vec<Pattern>,
+    /// The names of anomalies, situations, properties and goals. Each has its synonyms.
+    names: Vec<sentences::Name>,
+}
+
+impl Completer {
+    /// Collects what can be said about a session's system. A program's nested fields are those that exist at the current step.
+    pub fn new(session: &dyn Session, aliases: &Aliases) -> Self {
+        let cast = aliases.cast(session);
+        let lexicon = Lexicon::new(&cast);
+        let mut sentences = sentences::about_nodes(&cast, &lexicon);
+        sentences.extend(values::comparisons(&cast, &Resolver::of(session, aliases)));
+        Self { names: sentences::names(&cast, session), cast, lexicon, sentences }
+    }
+
+    /// Returns the ways to go on from a text. `session` is any run with the same system and parameters.
+    pub fn complete(&self, session: &dyn Session, text: &str) -> Vec<Completion> {
+        let words: Vec<&str> = text.split_whitespace().collect();
+        if words.len() > WORDS_MAX {
+            return vec![];
+        }
+        let is_valid = |text: &str| {
+            Until::of_statement(&self.cast, &self.lexicon, text).and_then(|own| own.check(session)).is_ok()
+        };
+        let mut all: Vec<Completion> = vec![];
+        for Proposal { replaced, words: next, ending, meaning } in
+            self.proposals(Typed { words: &words, is_open: !text.ends_with(' ') }, &is_valid)
+        {
+            let text = [&words[..words.len() - replaced], &[next.as_str(), ""]].concat().join(" ");
+            if all.len() < OFFERED_MAX
+                && all.iter().all(|own| own.text != text)
+                && is_valid(&format!("{text}{ending}"))
+            {
+                all.push(Completion { text, words: next, is_whole: ending.is_empty(), meaning });
+            }
+        }
+        all
+    }
+
+    fn proposals(&self, typed: Typed<'_>, is_valid: &dyn Fn(&str) -> bool) -> Vec<Proposal> {
+        let (mut all, length) = (vec![], typed.words.len());
+        let is_start = |at: &usize| *at == 0 || CONNECTIVES.contains(&typed.words[at - 1]);
+        for part in (0..=length).rev().filter(is_start).map(|start| typed.skip(start)) {
+            let mut names: Vec<_> = self.names.iter().filter_map(|name| name.propose(part)).collect();
+            // Before anything is typed, the names say best what the system can do.
+            if part.words.is_empty() {
+                all.append(&mut names);
+            }
+            all.extend(self.sentences.iter().flat_map(|own| own.propose(part)));
+            all.append(&mut names);
+        }
+        // A whole condition is continued only after a space.
+        for end in length.saturating_sub(CONTINUATION_WORDS_MAX)..length + usize::from(!typed.is_open) {
+            let proposals: Vec<_> =
+                sentences::continuations().iter().flat_map(|own| own.propose(typed.skip(end))).collect();
+            if !proposals.is_empty() && is_valid(&typed.words[..end].join(" ")) {
+                all.extend(proposals);
+            }
+        }
+        all
+    }
+}

@@ -1,0 +1,141 @@
+//! The patterns for names, states, actions and messages.
+
+use super::pattern::{Pattern, Proposal, Slot, Typed, has_prefix, slot};
+use crate::language::condition::lexicon::Lexicon;
+use crate::language::selector::Cast;
+use crate::run::session::Session;
+
+/// The most nodes that are offered by name.
+pub(super) const NODES_MAX: usize = 20;
+pub(super) const NUMBERS: [&str; 4] = ["1", "2", "3", "0"];
+pub(super) const TIMES: [&str; 3] = ["100 ms", "1 s", "5 s"];
+/// A state of every system.
+const QUIET: &str = "nothing is in flight";
+
+/// A whole condition with its synonyms.
+pub(super) struct Name {
+    spellings: Vec<String>,
+    meaning: &'static str,
+}
+
+impl Name {
+    /// Proposes the first spelling that has all typed words in their order, unless one is typed in full.
+    pub(super) fn propose(&self, typed: Typed<'_>) -> Option<Proposal> {
+        let text = typed.words.join(" ");
+        let fits = |name: &&String| {
+            let mut words = name.split([' ', '-']);
+            has_prefix(name, &text)
+                || typed.is_open && typed.words.iter().all(|typed| words.any(|own| has_prefix(own, typed)))
+        };
+        let is_typed = self.spellings.iter().any(|own| own.eq_ignore_ascii_case(&text));
+        let words = self.spellings.iter().find(fits).filter(|_| !is_typed)?.clone();
+        Some(Proposal { replaced: typed.words.len(), words, ending: String::new(), meaning: self.meaning })
+    }
+}
+
+/// Returns the anomalies, situations, failed properties and goals of a system, and the states of its network.
+pub(super) fn names(cast: &Cast, session: &dyn Session) -> Vec<Name> {
+    let name = |spellings: &[&str], meaning| Name { spellings: slot(spellings).to_vec(), meaning };
+    let mut all: Vec<_> = cast.anomalies.iter().map(|kind| name(&[kind.condition()], "")).collect();
+    all.extend(cast.vocabulary.situations.iter().map(|own| name(own.names, own.meaning)));
+    all.extend(
+        session.findings().properties.iter().map(|own| name(&[&format!("{} has failed", own.id)], own.text)),
+    );
+    all.extend(session.goals().iter().map(|own| name(&[own.id], own.text)));
+    all.extend(["there is a partition", "the partition heals", QUIET].map(|own| name(&[own], "")));
+    all
+}
+
+/// Returns the sentences that say what nodes are and do.
+pub(super) fn about_nodes(cast: &Cast, lexicon: &Lexicon) -> Vec<Pattern> {
+    let (subjects, roles) = (subjects(cast), cast.meta.roles);
+    let states =
+        [roles, &["crashed", "paused", "isolated", "in the minority", "Byzantine", "answered"]].concat();
+    let kinds: Slot =
+        cast.meta.messages.iter().map(|kind| kind.name).chain(["a message"]).map(String::from).collect();
+    let about = |predicate: &[Slot]| Pattern([std::slice::from_ref(&subjects), predicate].concat());
+
+    let mut all: Vec<_> =
+        states.iter().map(|state| about(&[slot(&["is", "is not", "becomes"]), slot(&[state])])).collect();
+    all.push(about(&[slot(&[
+        "crashes",
+        "restarts",
+        "steps down",
+        "waits for an answer",
+        "has 1 entry",
+        "has 2 entries",
+    ])]));
+    for kind in kinds.iter() {
+        for (verb, preposition) in [("sends", "to"), ("receives", "from")] {
+            all.push(about(&[slot(&[verb]), slot(&[kind])]));
+            all.push(about(&[slot(&[verb]), slot(&[kind]), slot(&[preposition]), subjects.clone()]));
+        }
+    }
+    let values = any_value(cast);
+    all.extend(lexicon.verb_phrases.iter().map(|phrase| about(&action(&phrase.text, &values))));
+    all.push(Pattern(vec![slot(&["there is a", "there is no"]), slot(roles)]));
+    all.push(Pattern(vec![
+        slot(&["two servers are", "all servers are", "a majority of servers is"]),
+        slot(&states),
+    ]));
+    all.push(Pattern(vec![kinds, slot(&["is lost", "arrives"])]));
+    all
+}
+
+/// Returns what can follow a whole condition.
+pub(super) fn continuations() -> [Pattern; 3] {
+    [
+        Pattern(vec![slot(&["and", "or", "then", "before", "while"]), slot(&[QUIET])]),
+        Pattern(vec![slot(&["for", "within"]), slot(&TIMES)]),
+        Pattern(vec![slot(&["twice"])]),
+    ]
+}
+
+pub(super) fn node_names(cast: &Cast) -> Vec<&str> {
+    cast.members.iter().take(NODES_MAX).map(|own| own.name.as_str()).collect()
+}
+
+fn subjects(cast: &Cast) -> Slot {
+    let mut all =
+        slot(&[&["somebody"][..], &node_names(cast), &["the leader", "a server"]].concat()).to_vec();
+    all.extend(cast.called.iter().cloned());
+    // A role such as “in doubt” or “waiting” is no noun.
+    let is_noun = |role: &&str| !role.contains(' ') && !role.ends_with("ed") && !role.ends_with("ing");
+    let nouns = cast
+        .vocabulary
+        .nouns
+        .iter()
+        .map(|(noun, _)| *noun)
+        .chain(cast.meta.roles.iter().copied().filter(is_noun));
+    all.extend(
+        nouns.map(|noun| {
+            format!("{} {noun}", if noun.starts_with(['a', 'e', 'i', 'o']) { "an" } else { "a" })
+        }),
+    );
+    all.into()
+}
+
+/// Returns the words that operations take, and the strings of a program.
+pub(super) fn known_words(cast: &Cast) -> Vec<&str> {
+    let args = cast.meta.operations.iter().flat_map(|spec| spec.args);
+    let mut words: Vec<&str> = args.flat_map(|arg| arg.words).copied().collect();
+    words.extend(cast.vocabulary.program.words.iter().map(String::as_str));
+    words
+}
+
+/// Returns what is offered for a value in a sentence, whose type is not declared.
+fn any_value(cast: &Cast) -> Slot {
+    slot(&[&["something", "somebody"][..], &node_names(cast), &NUMBERS, &known_words(cast)].concat())
+}
+
+/// Returns the slots of a verb phrase's first clause, in which `…` stands for a value.
+fn action(phrase: &str, values: &Slot) -> Vec<Slot> {
+    let clause = phrase.split([',', ';', '(']).next().unwrap_or(phrase);
+    let mut slots = vec![];
+    for (index, piece) in clause.split('…').enumerate() {
+        slots.extend((index > 0).then(|| values.clone()));
+        let words = piece.trim_matches(|letter: char| !letter.is_alphanumeric());
+        slots.extend((!words.is_empty()).then(|| slot(&[words])));
+    }
+    slots
+}
