@@ -124,3 +124,18 @@ fn the_two_continuations_of_a_jump_first_differ_at_its_step() {
     assert_eq!((&difference["kind"], &difference["events"][0]["step"]), (&json!("content"), &json!(39)));
     assert_eq!(json(&format!("compare {bad} {bad}"), "")["difference"], Value::Null);
 }
+
+#[test]
+fn a_listed_question_is_answered_in_a_sentence_with_its_reason() {
+    let listed = &json("ask raft", "")["questions"][0];
+    assert_eq!(listed["question"], "Can two servers lead at once?");
+    let found = answer("ask", &["raft", listed["id"].as_str().unwrap()]);
+    assert_eq!(found["answer"], "Yes: n2 leads term 1 while n4 leads term 2.");
+    assert!(found["explanation"].as_str().unwrap().starts_with("That is safe"));
+}
+
+#[test]
+fn a_question_is_not_answered_about_a_run_that_it_would_ignore() {
+    let (status, _, errors) = run_line("ask raft/figure-8-twin committed-entry-lost", "");
+    assert!(status == 2 && errors.contains("use quorum find"), "{errors}");
+}

@@ -1,5 +1,6 @@
 //! Numbers and names in sentences.
 
+use playground_core::registry::Entry;
 pub use playground_recording::text::grouped;
 
 /// Returns a number with a regular noun: `1 step`, `1,200 steps`.
@@ -10,6 +11,18 @@ pub fn counted(number: u64, noun: &str) -> String {
 /// Returns the name of the property with this id, in quotation marks: `“election safety”`. Conditions accept that spelling too.
 pub fn property_name(id: &str) -> String {
     format!("“{}”", id.replace('-', " "))
+}
+
+/// Returns a title such as `Raft with n=3, pre-vote=on`.
+pub fn system_title(entry: &Entry, params: &[(String, u64)]) -> String {
+    let settings = entry.meta.params.iter().filter_map(|spec| {
+        let (_, value) = params.iter().find(|(id, value)| id == spec.id && *value != spec.default_value())?;
+        Some(format!("{}={}", spec.id, spec.show(*value)))
+    });
+    match settings.collect::<Vec<_>>().join(", ") {
+        settings if settings.is_empty() => entry.meta.title.into(),
+        settings => format!("{} with {settings}", entry.meta.title),
+    }
 }
 
 #[cfg(test)]

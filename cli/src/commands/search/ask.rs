@@ -5,7 +5,6 @@ use crate::error::{Result, Status, error};
 use crate::input::setup::Setup;
 use crate::output::report::{FAINT, LITERAL, PLAIN, cell};
 use crate::output::{Console, FormatOptions};
-use playground_service::find::Bounds;
 use playground_service::questions::{self, Question};
 use serde_json::json;
 
@@ -47,7 +46,7 @@ impl Ask {
             return Ok(Status::Success);
         };
         let question = questions::named(entry.meta.slug, name).map_err(explain)?;
-        let request = question.request(entry, &Bounds::default()).map_err(explain)?;
+        let request = question.request(entry).map_err(explain)?;
         let outcome = search(entry, request, &self.resources, console)?;
         outcome.print(None, console, &self.format)
     }

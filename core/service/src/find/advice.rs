@@ -16,6 +16,11 @@ pub(super) fn advice(why: NoProof, query: &FindQuery, options: &FindOptions) -> 
         bounds.into_iter().filter(|(_, may_help)| *may_help).map(|(bound, _)| bound).collect();
     let proof = match why {
         NoProof::Unfinished | NoProof::NoOther => return None,
+        NoProof::UnseenNegation | NoProof::UnseenPart => {
+            return Some(
+                "Search for that part alone. If it is never true, it may not mean what you intend.".into(),
+            );
+        }
         NoProof::States => {
             " For a proof, use a smaller cluster, no operations, fewer faults or timeouts, or more states."
         }

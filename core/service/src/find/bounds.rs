@@ -62,6 +62,7 @@ impl Bounds {
         (widening.faults, widening.operations) = (self.faults.is_none(), self.operations.is_none());
         (widening.disks, widening.cluster) = (self.kinds.is_none(), !self.has_size);
         (options.settings, options.widening) = (self.settings, Some(widening).filter(|own| own.runs > 0));
+        options.more_timers = self.timers.is_none();
         (options.shard, options.shards) = self.shard.unwrap_or((0, 1));
         options
     }

@@ -73,34 +73,46 @@ impl Find {
     }
 
     fn describe(&self, found: Found) -> FoundRun {
-        let Found { recipe, faults, early_timers, operations, .. } = found;
+        let Found { recipe, faults, early_timers, operations, reordering, .. } = found;
+        let Request { start, query, aliases, question, .. } = &self.request;
         let mut parts = vec![counted(faults.into(), "fault"), counted(operations.into(), "operation")];
         parts.extend((early_timers > 0).then(|| counted(early_timers.into(), "early timeout")));
         let size = |run: &Recipe| run.params.iter().find(|(id, _)| id == "n").map(|(_, size)| *size);
-        let smaller_cluster = size(&recipe).filter(|_| size(&self.request.start).is_none());
+        let smaller_cluster = size(&recipe).filter(|_| size(start).is_none());
         let cluster =
             smaller_cluster.map(|size| format!(" This is a smaller cluster than the default: n is {size}."));
-        let sentence =
-            format!("Found at step {}: {}.{}", recipe.length, parts.join(", "), cluster.unwrap_or_default());
-        let text = script::write(self.entry, &recipe, self.request.start.length);
-        let text = text.expect("the search has played this run");
-        let Request { query, aliases, question, .. } = &self.request;
+        // The counts leave out the actions of the start.
+        let counts = match () {
+            () if start.commands.is_empty() => format!(": {}", parts.join(", ")),
+            () if question.is_some() => String::new(),
+            () => format!(": {} after step {}", parts.join(", "), start.length),
+        };
         let mut session = self.entry.open(&recipe).expect("the search has played this run");
-        let outcome = question.as_ref().and_then(|own| own.outcome.clone()).or_else(|| {
-            let predicate = Predicate::parse_with(&*session, &query.condition, aliases).ok()?;
-            outcome::outcome(&mut *session, &predicate)
-        });
-        let actions = outcome::actions(&mut *session);
+        let first = self.entry.open(&Recipe { params: recipe.params.clone(), ..start.clone() });
+        let predicate =
+            first.ok().and_then(|first| Predicate::parse_with(&*first, &query.condition, aliases).ok());
+        let written = question.as_ref().and_then(|own| own.outcome.clone());
         FoundRun {
+            text: script::write(self.entry, &recipe, start.length).expect("the search has played this run"),
+            sentence: format!("Found at step {}{counts}.{}", recipe.length, cluster.unwrap_or_default()),
+            outcome: written.or_else(|| outcome::outcome(&mut *session, predicate.as_ref()?)),
+            caveat: reordering.or_else(|| outcome::violated_assumption(&*session, predicate.as_ref()?)),
+            actions: outcome::actions(&mut *session),
             recipe,
-            text,
             faults,
             early_timers,
             operations,
             smaller_cluster,
-            sentence,
-            outcome,
-            actions,
+        }
+    }
+
+    /// Says why a search without a run is no proof.
+    fn caveat(&self, why: NoProof) -> String {
+        match &self.finder.unseen_parts()[..] {
+            [] => format!("This is no proof: {}. Such a run may still exist.", why.reason()),
+            parts => {
+                format!("There is no verdict: {}. That part is “{}”.", why.reason(), parts.join("” or “"))
+            }
         }
     }
 
@@ -148,8 +160,12 @@ impl Task for Find {
             (FindVerdict::Impossible, _) => {
                 (Verdict::Impossible, "Impossible within these bounds", self.finder.proof_bounds(), None)
             }
-            (FindVerdict::NotFound(why), None) => (Verdict::NotFound, "Not found", caveat(why), Some(why)),
-            (FindVerdict::NotFound(why), _) => (Verdict::Found, "No other run found", caveat(why), Some(why)),
+            (FindVerdict::NotFound(why), None) => {
+                (Verdict::NotFound, "Not found", self.caveat(why), Some(why))
+            }
+            (FindVerdict::NotFound(why), _) => {
+                (Verdict::Found, "No other run found", self.caveat(why), Some(why))
+            }
             (FindVerdict::Found(_), last) => {
                 let last = last.expect("every run that the finder gives is recorded");
                 (Verdict::Found, "Found a run", last.sentence.clone(), None)
@@ -164,6 +180,8 @@ impl Task for Find {
             verdict,
             headline: headline.into(),
             sentence,
+            unseen: self.finder.unseen_parts(),
+            reading: self.finder.reading(),
             meanings: self.finder.meanings(),
             advice,
             no_proof,
@@ -193,8 +211,4 @@ impl Parallel for Find {
     fn add(&mut self, run: PlayedRun) {
         self.finder.add(run);
     }
-}
-
-fn caveat(why: NoProof) -> String {
-    format!("This is no proof: {}. Such a run may still exist.", why.reason())
 }

@@ -1,21 +1,43 @@
 //! Describes a found run in sentences.
 
+use crate::text::property_name;
 use playground_core::action::Command;
 use playground_core::script::Predicate;
 use playground_core::session::Session;
-use playground_core::view::main_reason;
+use playground_core::view::{PropertyView, StepKind, main_reason};
 
-/// Returns a clause that says how the condition has come true at a session's current step.
+/// Returns a clause that says how the condition has come true at a session's current step: the finding that it names, or else the
+/// step's own sentence. A step in which only time passes has none.
 pub(super) fn outcome(session: &mut dyn Session, predicate: &Predicate) -> Option<String> {
-    let step = session.present();
-    let findings = session.findings();
-    let anomalies = findings.anomalies.into_iter().map(|own| own.latest);
-    let failures = findings.properties.into_iter().filter_map(|own| own.failure);
-    let anomalies = anomalies.filter(|_| !predicate.is_failure());
-    let finding = anomalies.chain(failures).find(|own| own.step == step);
-    finding
-        .map(|own| own.text)
-        .or_else(|| Some(main_reason(session.steps(step..step + 1).first()?)?.sentence.plain()))
+    let (step, (kinds, _)) = (session.present(), predicate.named_findings());
+    let anomalies = session.findings().anomalies.into_iter();
+    let anomalies = anomalies.filter(|own| is_named(&kinds, &own.kind)).map(|own| own.latest);
+    let failures = named_properties(session, predicate).filter_map(|own| own.failure);
+    if let Some(finding) = anomalies.chain(failures).find(|own| own.step == step) {
+        return Some(finding.text);
+    }
+    let last = session.steps(step..step + 1).pop().filter(|last| last.kind != StepKind::Hand)?;
+    Some(main_reason(&last).map_or(&last.title, |why| &why.sentence).plain())
+}
+
+/// Returns a sentence that says so if a property that the condition names has failed only outside its assumptions.
+pub(super) fn violated_assumption(session: &dyn Session, predicate: &Predicate) -> Option<String> {
+    let mut failed = named_properties(session, predicate).filter(|own| own.failure.is_some());
+    failed
+        .find_map(|own| Some(format!("{} is not guaranteed here: {}.", property_name(own.id), own.caveat()?)))
+}
+
+fn named_properties(
+    session: &dyn Session,
+    predicate: &Predicate,
+) -> impl Iterator<Item = PropertyView> + use<> {
+    let (_, ids) = predicate.named_findings();
+    session.findings().properties.into_iter().filter(move |own| is_named(&ids, &own.id))
+}
+
+/// `None` names every finding.
+fn is_named<T: PartialEq>(names: &[Option<T>], own: &T) -> bool {
+    names.iter().any(|name| name.as_ref().is_none_or(|name| name == own))
 }
 
 /// Returns the operations, faults and repairs of a session's run, each as its step and a sentence.

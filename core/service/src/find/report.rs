@@ -11,6 +11,9 @@ use serde::{Deserialize, Serialize};
 pub struct Report {
     /// The listed question that was asked, if any.
     pub question: Option<Question>,
+    /// The condition as it was understood.
+    #[serde(default)]
+    pub reading: String,
     /// Whether a run reaches the condition.
     pub verdict: Verdict,
     /// How the search ended, in a few words and without a full stop.
@@ -23,6 +26,9 @@ pub struct Report {
     pub advice: Option<String>,
     /// If fewer runs were found than asked for: why that is no proof.
     pub no_proof: Option<NoProof>,
+    /// The parts of the condition that were never true, if that is why there is no verdict.
+    #[serde(default)]
+    pub unseen: Vec<String>,
     /// The runs, oldest first.
     pub found: Vec<FoundRun>,
     /// The work done.
@@ -36,7 +42,9 @@ impl Report {
         let mut progress = self.progress;
         progress.runs = progress.runs.saturating_add(later.progress.runs);
         progress.runs_max = progress.runs_max.saturating_add(later.progress.runs_max);
-        if later.found.len() > self.found.len() {
+        // A run that rests on an unseen part is no answer, but it rules out a proof.
+        let rules_out_proof = self.found.is_empty() && later.no_proof == Some(NoProof::UnseenNegation);
+        if later.found.len() > self.found.len() || rules_out_proof {
             *self = later;
         }
         self.progress = progress;
@@ -49,6 +57,8 @@ impl Report {
             None if self.verdict == Verdict::Impossible => {
                 "No: that is impossible within the bounds of this search.".into()
             }
+            None if self.is_vacuous() => "No verdict: a part of the condition was never true.".into(),
+            None if self.progress.runs == 0 => "Not found.".into(),
             None => format!("Not found in {}.", counted(self.progress.runs.into(), "random run")),
         }
     }
@@ -58,9 +68,13 @@ impl Report {
         let question = self.question.as_ref()?;
         match self.verdict {
             Verdict::Found => question.yes.as_deref(),
-            _ if self.no_proof == Some(NoProof::Unfinished) => None,
+            _ if self.no_proof == Some(NoProof::Unfinished) || self.is_vacuous() => None,
             Verdict::Impossible | Verdict::NotFound => question.no.as_deref(),
         }
+    }
+
+    const fn is_vacuous(&self) -> bool {
+        matches!(self.no_proof, Some(NoProof::UnseenNegation | NoProof::UnseenPart))
     }
 
     /// Returns what the proof covers, if there is one.
@@ -100,6 +114,8 @@ pub struct FoundRun {
     pub sentence: String,
     /// A clause that says how the condition has come true, if the run has words for that.
     pub outcome: Option<String>,
+    /// A sentence that names an assumption which the run violates, if the answer may depend on that.
+    pub caveat: Option<String>,
     /// Its operations, faults and repairs, each as its step and a sentence.
     #[serde(default)]
     pub actions: Vec<(u64, String)>,

@@ -34,20 +34,19 @@ impl Default for QuestionBounds {
     }
 }
 
-impl QuestionBounds {
-    /// Returns these bounds, except where the user has given others.
-    pub(super) fn or_given(&self, given: &Bounds) -> Bounds {
-        Bounds {
-            faults: given.faults.or(Some(self.faults)),
-            kinds: given.kinds.clone().or_else(|| Some(self.allow.iter().map(|own| own.0).collect())),
-            operations: given.operations.or(Some(self.operations)),
-            timers: given.timers.or(Some(self.timers)),
-            runs: given.runs.or(Some(self.random_runs)),
-            steps: given.steps.or(Some(self.steps)),
-            states: given.states.or(Some(self.max_states)),
-            settings: given.settings || self.change_settings,
+impl From<QuestionBounds> for Bounds {
+    fn from(own: QuestionBounds) -> Self {
+        Self {
+            faults: Some(own.faults),
+            kinds: Some(own.allow.iter().map(|id| id.0).collect()),
+            operations: Some(own.operations),
+            timers: Some(own.timers),
+            runs: Some(own.random_runs),
+            steps: Some(own.steps),
+            states: Some(own.max_states),
+            settings: own.change_settings,
             has_size: true,
-            ..Bounds::default()
+            ..Self::default()
         }
     }
 }

@@ -60,7 +60,9 @@ impl Outcome {
         let status = work::status(self.partial);
         let Identity { start, condition, .. } = &self.search;
         if format.wants_summary(console) {
-            let heading = format!("{start}: “{condition}”");
+            // A shard of an earlier release has no reading.
+            let reading = if self.report.reading.is_empty() { condition } else { &self.report.reading };
+            let heading = format!("{start}: “{reading}”");
             console.report(|report| summarize(report, &heading, &self.report, self.partial))?;
             return Ok(status);
         }
@@ -94,6 +96,7 @@ fn summarize(report: &mut Report, heading: &str, result: &find::Report, partial:
         report.blank();
         report.paragraph(GOOD, &run.answer());
         result.explanation().iter().for_each(|text| report.paragraph(PLAIN, text));
+        run.caveat.iter().for_each(|text| report.paragraph(WARNING, text));
         report.paragraph(FAINT, &run.sentence);
         report.table(
             run.actions.iter().map(|(step, text)| [number_cell(FAINT, step.to_string()), cell(PLAIN, text)]),
@@ -122,7 +125,7 @@ fn to_json(condition: &str, result: &find::Report, partial: Option<Partial>) -> 
         json!({
             "link": run.recipe.to_link(), "step": run.recipe.length, "text": run.text,
             "faults": run.faults, "operations": run.operations, "early_timers": run.early_timers,
-            "smaller_cluster": run.smaller_cluster, "answer": run.answer(),
+            "smaller_cluster": run.smaller_cluster, "answer": run.answer(), "caveat": run.caveat,
         })
     };
     json!({
@@ -130,12 +133,14 @@ fn to_json(condition: &str, result: &find::Report, partial: Option<Partial>) -> 
         "answer": result.answer(),
         "explanation": result.explanation(),
         "condition": condition,
+        "reading": result.reading,
         "meanings": result.meanings,
         "verdict": result.verdict,
         "link": result.found.first().map(|run| run.recipe.to_link()),
         "found": result.found.iter().map(run).collect::<Value>(),
         "bounds": result.proof_bounds(),
         "reason": result.no_proof.map(NoProof::reason),
+        "unseen": result.unseen,
         "advice": result.advice,
         "runs": result.progress.runs,
         "states": result.progress.states,

@@ -1,0 +1,99 @@
+//! The listed questions of all systems. They are tested here because five systems need the interpreter.
+
+use playground_core::registry::{catalogue, find};
+use playground_service::Task;
+use playground_service::find::{Bounds, Find, Report, Request, Verdict};
+use playground_service::questions::{Matches, list, named};
+use std::fmt::Write;
+
+const PROGRAMS: [&str; 5] = ["snapshot", "byzantine-generals", "hash-ring", "chain", "swim"];
+
+fn slugs() -> impl Iterator<Item = &'static str> {
+    playground_quickjs::install();
+    catalogue().iter().map(|entry| entry.meta.slug).chain(PROGRAMS)
+}
+
+fn answer(request: Request) -> Report {
+    let mut task = Find::start(catalogue(), request).unwrap();
+    task.advance_until(|_| false);
+    task.report()
+}
+
+/// Returns the ids that a filter leaves, and whether it warns that they may be other questions.
+fn filtered(slug: &str, typed: &str) -> (Vec<String>, bool) {
+    let all = list(slug).unwrap();
+    let matches = Matches::of(&all, typed);
+    (matches.indices.iter().map(|index| all[*index].id.clone()).collect(), matches.notice.is_some())
+}
+
+#[test]
+fn every_question_gets_the_answer_that_its_reason_explains() {
+    let (mut answers, mut unexplained) = (String::new(), vec![]);
+    for slug in slugs() {
+        let (entry, questions) = (find(slug).unwrap(), list(slug).unwrap());
+        assert!(questions.len() >= 6, "{slug}");
+        for question in questions {
+            assert_ne!(question.yes.is_some(), question.no.is_some(), "{slug} {}", question.id);
+            let report = question.request(entry).map(answer);
+            let sentence = report.as_ref().map_or_else(ToString::to_string, Report::answer);
+            if !report.is_ok_and(|own| own.explanation().is_some()) {
+                unexplained.push(format!("{slug} {}: {sentence}", question.id));
+            }
+            writeln!(answers, "{slug}: {}\n    {sentence}", question.question).unwrap();
+        }
+    }
+    expect_test::expect_file!["answers.txt"].assert_eq(&answers);
+    assert!(unexplained.is_empty(), "{unexplained:#?}");
+}
+
+#[test]
+fn a_reason_is_given_only_for_the_search_that_it_was_written_for() {
+    let (raft, question) = (find("raft").unwrap(), named("raft", "can two servers lead at once").unwrap());
+    let bounds = Bounds { faults: Some(3), ..question.bounds.clone().into() };
+    let report = answer(question.request_within(raft, &bounds).unwrap());
+    assert_eq!((report.verdict, report.explanation()), (Verdict::Found, None));
+
+    let request = named("raft", "committed-entry-lost").unwrap().request(raft).unwrap();
+    assert_eq!(Find::start(catalogue(), request).unwrap().report().explanation(), None, "it has not ended");
+}
+
+#[test]
+fn a_similar_question_is_not_answered() {
+    let error = named("raft", "Can an entry be lost?").unwrap_err().to_string();
+    assert!(error.starts_with("there is no question “Can an entry be lost?”: wanted one of "), "{error}");
+}
+
+#[test]
+fn the_filter_knows_synonyms_and_unfinished_words() {
+    for (typed, id) in [
+        ("a committed entry gets overwritten", "committed-entry-lost"),
+        ("can committed entries vanish?", "committed-entry-lost"),
+        ("two masters simultaneously", "two-leaders"),
+        ("split bra", "two-leaders"),
+    ] {
+        let (ids, has_notice) = filtered("raft", typed);
+        assert_eq!((&ids[0][..], has_notice), (id, false), "{typed}");
+    }
+}
+
+#[test]
+fn the_filter_says_when_no_question_has_every_word() {
+    let (all, has_notice) = filtered("raft", "");
+    assert!(!has_notice && filtered("raft", "two purple leaders").1);
+    assert_eq!(filtered("raft", "xylophone"), (all, true));
+}
+
+#[test]
+fn the_text_of_an_answer_is_about_the_finding_that_was_asked_for() {
+    let mut question = list("anti-entropy")
+        .unwrap()
+        .into_iter()
+        .find(|own| own.condition == "a deleted key comes back" && own.yes.is_some())
+        .unwrap();
+    question.outcome = None;
+    let entry = find("anti-entropy").unwrap();
+    let found = answer(question.request(entry).unwrap()).found.remove(0);
+    let anomalies = entry.open(&found.recipe).unwrap().findings().anomalies;
+    let asked = anomalies.iter().find(|own| own.kind.condition() == question.condition).unwrap();
+    assert_eq!((anomalies.len(), found.outcome.as_ref()), (2, Some(&asked.latest.text)));
+}

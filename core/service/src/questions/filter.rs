@@ -1,0 +1,106 @@
+//! Ranks questions by the words that a user has typed. This only chooses what to show, so similar words are enough.
+
+use super::Question;
+use playground_engine::internal::stem;
+
+/// Words that say nothing about which question is meant.
+const STOP_WORDS: &str = "a an the can could will would may might must should do does did is has it its this that there they \
+    them their i my we you if of in on to at by for from with and or but as so what why how when who which happen possible ever \
+    still even just really then than some any up s t node";
+/// The most questions that are shown if none has all the words.
+const CLOSEST_MAX: usize = 6;
+
+/// The questions to show for a typed text.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Matches {
+    /// Their positions in the whole list, the best first.
+    pub indices: Vec<usize>,
+    /// A sentence that says so if they do not match the whole text.
+    pub notice: Option<String>,
+}
+
+impl Matches {
+    /// Returns the questions that have all of a text's words or their synonyms; else the closest ones; else all.
+    pub fn of(questions: &[Question], typed: &str) -> Self {
+        let texts: Vec<_> =
+            questions.iter().map(|own| [words(&own.question), words(&own.keywords)]).collect();
+        let terms = terms(typed);
+        let (mut scores, mut has_all) = (vec![0; texts.len()], vec![true; texts.len()]);
+        for term in &terms {
+            let weights: Vec<usize> =
+                texts.iter().map(|[question, keywords]| term.weight(question, keywords)).collect();
+            // A word that few questions have says more.
+            let rarity = 1_000 / (2 + weights.iter().filter(|weight| **weight > 0).count());
+            for (index, weight) in weights.into_iter().enumerate() {
+                scores[index] += weight * rarity;
+                has_all[index] &= weight > 0;
+            }
+        }
+        let mut indices: Vec<usize> = (0..texts.len()).collect();
+        indices.sort_by_key(|index| std::cmp::Reverse(scores[*index]));
+        let notice = match indices.first().map(|best| scores[*best]) {
+            None => Some("This program declares no questions."),
+            Some(best) if has_all.contains(&true) => {
+                indices.retain(|index| has_all[*index] || scores[*index] == best);
+                None
+            }
+            Some(0) => Some("No question has these words. Here are all of them."),
+            Some(best) => {
+                indices.retain(|index| 3 * scores[*index] >= best);
+                indices.truncate(CLOSEST_MAX);
+                Some("No question has all these words. The closest ones may ask something else.")
+            }
+        };
+        Self { indices, notice: notice.map(String::from) }
+    }
+}
+
+/// A word in lower case, with its stem.
+struct Word {
+    text: String,
+    stem: String,
+}
+
+/// A typed word.
+struct Term {
+    word: Word,
+    /// The stems of related words.
+    related: Vec<String>,
+    /// Whether the user may still be typing it.
+    is_prefix: bool,
+}
+
+impl Term {
+    /// Returns how well a question has this word; 0 if it does not.
+    fn weight(&self, question: &[Word], keywords: &[Word]) -> usize {
+        let is_same = |own: &Word| {
+            own.stem == self.word.stem || self.is_prefix && own.text.starts_with(&self.word.text)
+        };
+        let is_related = |own: &Word| self.related.contains(&own.stem);
+        match () {
+            () if question.iter().any(is_same) => 4,
+            () if question.iter().any(is_related) || keywords.iter().any(is_same) => 3,
+            () if keywords.iter().any(is_related) => 2,
+            () => 0,
+        }
+    }
+}
+
+fn words(text: &str) -> Vec<Word> {
+    let all = text.split(|letter: char| !letter.is_alphanumeric()).filter(|own| !own.is_empty());
+    all.map(str::to_lowercase).map(|text| Word { stem: stem(&text), text }).collect()
+}
+
+fn terms(typed: &str) -> Vec<Term> {
+    let stems = |text| words(text).into_iter().map(|own| own.stem).collect::<Vec<_>>();
+    let groups: Vec<_> =
+        include_str!("related_words.txt").lines().filter(|line| !line.starts_with('#')).map(stems).collect();
+    let (stop_words, all) = (stems(STOP_WORDS), words(typed));
+    let unfinished = all.len().checked_sub(1).filter(|_| typed.ends_with(char::is_alphanumeric));
+    let term = |(index, word): (usize, Word)| Term {
+        related: groups.iter().filter(|group| group.contains(&word.stem)).flatten().cloned().collect(),
+        is_prefix: Some(index) == unfinished,
+        word,
+    };
+    all.into_iter().enumerate().filter(|(_, word)| !stop_words.contains(&word.stem)).map(term).collect()
+}
