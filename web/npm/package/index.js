@@ -8,7 +8,9 @@ export { init } from "./loader.js";
 export { initPrograms, loadProgram } from "./programs.js";
 export { Run } from "./quorum-playground/engine.js";
 
+export const ask = whenLoaded(engine.ask);
 export const catalogue = whenLoaded(engine.catalogue);
 export const checkHistory = whenLoaded(engine.checkHistory);
 export const open = whenLoaded(engine.open);
+export const questions = whenLoaded(engine.questions);
 export const start = whenLoaded(engine.start);

@@ -38,6 +38,7 @@ pub use history::check_history;
 pub use open::{open, start};
 pub use program::{connect_interpreter, define_program};
 pub use run::Run;
+pub use search::{ask, questions};
 
 use wasm_bindgen::prelude::*;
 

@@ -82,18 +82,26 @@ struct FindProgress {
     states: u64,
 }
 
-/// The result of `Run.find`.
+/// The result of `Run.find` or `ask`.
 #[derive(Serialize, Tsify)]
 #[tsify(missing_as_null)]
 pub struct FindResult {
     /// `impossible` is proved within the bounds; `not-found` is no proof.
     verdict: FindOutcome,
+    /// The condition as it was understood.
+    reading: String,
+    /// The answer in one sentence.
+    answer: String,
+    /// The reason that a listed question gives for that answer.
+    explanation: Option<String>,
     /// The runs, each shortened.
     found: Vec<FoundRun>,
     /// What an `impossible` covers.
     bounds: Option<String>,
     /// Why it is no proof that no (further) run was found.
     reason: Option<&'static str>,
+    /// The parts of the condition that were never true, if that is the reason.
+    unseen: Vec<String>,
     /// What to try next, if nothing was found or proved.
     advice: Option<String>,
     /// What was tested, where the condition's words leave that open.
@@ -130,6 +138,8 @@ struct FoundRun {
     operations: u32,
     /// The size of its cluster, if the search chose a smaller one.
     smaller_cluster: Option<u64>,
+    /// A sentence that names an assumption which the run violates, if the answer may depend on that.
+    caveat: Option<String>,
 }
 
 #[wasm_bindgen]
@@ -144,21 +154,30 @@ impl Run {
         let (start, aliases) = (self.session.borrow().recipe_here(), self.aliases.borrow().clone());
         let count = options.count.map_or(1, |count| count.0 as usize);
         let request = Request { aliases, count, ..Request::within(start, &condition, &options.bounds()) };
-        let mut task = Find::start(catalogue(), request)?;
-        while (0..SLICE).all(|_| task.advance() == Status::Running)
-            && !is_cancelled(options.on_progress.as_ref(), || progress(&task))?
-        {}
-        let report = task.report();
-        to_js(&FindResult {
-            verdict: report.verdict.into(),
-            bounds: report.proof_bounds().map(String::from),
-            reason: report.no_proof.map(NoProof::reason),
-            advice: report.advice,
-            meanings: report.meanings,
-            found: report.found.into_iter().map(found_run).collect(),
-            progress: progress(&task),
-        })
+        search(request, options.on_progress.as_ref())
     }
+}
+
+/// Runs a search until it ends or is cancelled.
+pub(super) fn search(request: Request, on_progress: Option<&Callback>) -> Result<Ts<FindResult>> {
+    let mut task = Find::start(catalogue(), request)?;
+    while (0..SLICE).all(|_| task.advance() == Status::Running)
+        && !is_cancelled(on_progress, || progress(&task))?
+    {}
+    let report = task.report();
+    to_js(&FindResult {
+        verdict: report.verdict.into(),
+        answer: report.answer(),
+        explanation: report.explanation().map(String::from),
+        reading: report.reading.clone(),
+        bounds: report.proof_bounds().map(String::from),
+        reason: report.no_proof.map(NoProof::reason),
+        advice: report.advice,
+        unseen: report.unseen,
+        meanings: report.meanings,
+        found: report.found.into_iter().map(found_run).collect(),
+        progress: progress(&task),
+    })
 }
 
 impl FindOptions {
@@ -196,7 +215,7 @@ impl Fault {
 }
 
 fn found_run(
-    find::FoundRun { recipe, text, faults, early_timers, operations, smaller_cluster, .. }: find::FoundRun,
+    find::FoundRun { recipe, text, faults, early_timers, operations, smaller_cluster, caveat, .. }: find::FoundRun,
 ) -> FoundRun {
     FoundRun {
         link: recipe.to_link(),
@@ -206,6 +225,7 @@ fn found_run(
         early_timers,
         operations,
         smaller_cluster,
+        caveat,
     }
 }
 

@@ -3,7 +3,10 @@
 mod compare;
 mod find;
 mod likelihood;
+mod questions;
 mod shorten;
+
+pub use questions::{ask, questions};
 
 use crate::arguments::Callback;
 use crate::data::to_js;
