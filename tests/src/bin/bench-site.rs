@@ -214,9 +214,7 @@ fn shortening(server: &Server) -> Result<Value> {
 
 /// Measures a search of Raft that stops at a million states, including the start of the worker that is left.
 fn model_checking(server: &Server) -> Result<Value> {
-    let page = Page::open(&Visit::wide(), &server.url("#raft@0"))?;
-    page.wait_for(PLAY_BUTTON)?;
-    page.key("x")?;
+    let page = open_search(server, "#raft@0", "check")?;
     page.wait_for(".explore .start")?;
     for (field, value) in [("#bound-states", 1_000_000), ("#bound-random-runs", 0)] {
         page.eval_with(SET_FIELD, &[json!(field), json!(value)])?;

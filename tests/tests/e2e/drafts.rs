@@ -1,6 +1,6 @@
 //! Drafts: what the reader types or draws survives an error in the form, closing its panel, and a reload.
 
-use crate::steps::{axe, click_text, from_header, history_tab, ready, texts, until_gone};
+use crate::steps::{axe, click_text, from_header, history_tab, open_check, ready, texts, until_gone};
 use anyhow::{Context, Result};
 use playground_tests::{Page, Visit};
 use serde_json::json;
@@ -244,7 +244,7 @@ fn damaged_drafts_are_ignored() {
         click_text(page, ".switches button", "Draw a run")?;
         page.wait_for(".sketch-cell")?;
         assert_eq!(page.count(".sketch .event-stamp")?, 0);
-        page.key("x")?;
+        open_check(page)?;
         until_value(page, "#bound-states", "500000")
     });
 }
@@ -255,7 +255,7 @@ fn the_forms_of_search_sweep_and_systems_survive_a_reload() {
     let parameter = ".sweep select[aria-label='Parameter to vary']";
     Visit::wide().still().run("form-drafts", "#raft/first-election", |page| {
         ready(page)?;
-        page.key("x")?;
+        open_check(page)?;
         fill(page, "#bound-states", "1234")?;
         page.key("m")?;
         // The first parameter is the number of servers.
@@ -266,7 +266,7 @@ fn the_forms_of_search_sweep_and_systems_survive_a_reload() {
         close_dialog(page)?;
         page.reload()?;
         ready(page)?;
-        page.key("x")?;
+        open_check(page)?;
         until_value(page, "#bound-states", "1234")?;
         page.key("m")?;
         until_value(page, parameter, "1")?;

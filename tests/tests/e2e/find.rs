@@ -6,7 +6,7 @@ use anyhow::Result;
 use playground_tests::{Page, Visit};
 use serde_json::json;
 
-fn says(page: &Page, selector: &str, words: &str) -> Result<()> {
+pub(crate) fn says(page: &Page, selector: &str, words: &str) -> Result<()> {
     let script = "return document.querySelector(arguments[0])?.textContent.includes(arguments[1])";
     page.wait_until_with(script, &[json!(selector), json!(words)])
 }
@@ -40,9 +40,9 @@ fn a_condition_is_completed_and_gets_each_of_the_three_verdicts() {
         axe(page)?;
         page.key("Enter")?;
         page.key("Enter")?;
-        says(page, ".is-found", "Found a run")?;
+        says(page, ".is-found", "Yes: ")?;
         click_text(page, ".is-found .button", "Another")?;
-        says(page, ".is-found", "Found run 2")?;
+        says(page, ".find-answers", "Found before: 1 run")?;
         page.click(".find-open")?;
         says(page, ".notice", "Restore previous run")?;
         says(page, ".finding", "leader")?;
@@ -97,10 +97,10 @@ fn the_names_of_a_run_text_work_in_searches_until_another_run_opens() {
         page.click("#condition")?;
         page.type_text("old is lead")?;
         page.key("ArrowDown")?;
-        says(page, "[role=option][aria-selected=true]", "old is leader")?;
+        says(page, "[role=option][aria-selected=true]", "leader")?;
         page.key("Enter")?;
         page.key("Enter")?;
-        says(page, ".is-found", "Found a run")?;
+        says(page, ".is-found", "Yes: ")?;
         page.click(".find-open")?;
         says(page, ".notice", "Restore previous run")?;
 

@@ -6,7 +6,7 @@ use crate::errors::enter_sandbox;
 use crate::hosts::{copy_folder, copy_of_site, files_of, find_entry};
 use crate::protocols::titled;
 use crate::search_and_history::bound;
-use crate::steps::{at_step, ready, step};
+use crate::steps::{at_step, open_check, ready, step};
 use anyhow::{Context, Result};
 use playground_tests::{Page, Server, Visit, site_folder};
 use serde_json::json;
@@ -52,7 +52,7 @@ fn the_worker_is_loaded_on_first_use_and_runs_in_a_thread_of_its_own() {
     Visit::wide().still().run("worker-thread", "#raft", |page| {
         ready(page)?;
         assert!(!has_requested(page, "/worker-")?);
-        page.key("x")?;
+        open_check(page)?;
         search(page, 1)?;
         assert!(!has_requested(page, "worker_bg.wasm")?, "the page's thread does the worker's job");
         Ok(())
@@ -64,7 +64,7 @@ fn the_worker_is_loaded_on_first_use_and_runs_in_a_thread_of_its_own() {
 fn a_loaded_page_and_a_cached_worker_need_no_network() {
     Visit::wide().still().kept().run("offline", "#raft", |page| {
         ready(page)?;
-        page.key("x")?;
+        open_check(page)?;
         search(page, 1)?;
         page.allow_network(false)?;
         page.eval("location.hash = 'raft/leader-crash'")?;
@@ -102,7 +102,7 @@ fn in_a_frame_without_an_origin_the_worker_runs_in_the_pages_thread() {
         page.click(".playback-buttons .step")?;
         // Keys reach the frame only once the click has given it the focus.
         page.wait_until("return document.hasFocus()")?;
-        page.key("x")?;
+        open_check(page)?;
         search(page, 1)?;
         assert!(has_requested(page, "worker_bg.wasm")?);
         Ok(())
@@ -114,7 +114,7 @@ fn in_a_frame_without_an_origin_the_worker_runs_in_the_pages_thread() {
 fn in_a_sub_folder_each_file_is_found_beside_the_page() {
     Visit::wide().still().run_under("/courses/7/files/", "sub-path-more", "#lock", |page| {
         ready(page)?;
-        page.key("x")?;
+        open_check(page)?;
         search(page, 1)
     });
 }
@@ -216,7 +216,7 @@ fn a_page_that_is_open_during_an_update_does_not_use_the_new_worker() -> Result<
         ready(page)?;
         fs::remove_dir_all(site.join(OLD_WORKER))?;
         copy_folder(&site_folder()?, &site)?;
-        page.key("x")?;
+        open_check(page)?;
         page.wait_until(
             "return document.querySelector('.explore')?.textContent.includes('reload the page')",
         )?;
@@ -226,7 +226,7 @@ fn a_page_that_is_open_during_an_update_does_not_use_the_new_worker() -> Result<
         page.reload()?;
         ready(page)?;
         if page.count(".explore")? == 0 {
-            page.key("x")?;
+            open_check(page)?;
         }
         search(page, 1)?;
         page.expect_errors(&["404"])
@@ -244,7 +244,7 @@ fn a_worker_that_could_not_be_loaded_is_fetched_again_on_request() -> Result<()>
         fs::remove_file(&file)?;
         Visit::wide().still().run_of(&site, "/", "missing-worker", "#raft", |page| {
             ready(page)?;
-            page.key("x")?;
+            open_check(page)?;
             page.wait_until(
                 "return document.querySelector('.explore')?.textContent.includes('could not be loaded')",
             )?;

@@ -30,6 +30,7 @@ mod pointer_input;
 mod programs;
 mod progress;
 mod protocols;
+mod questions;
 mod recordings;
 mod released;
 mod same_verdicts;

@@ -1,6 +1,8 @@
 //! Words of the page that fit the run: buttons that can act, the protocol's own terms, nothing cut off.
 
-use crate::steps::{axe, click_text, from_menu, open_panel, place, ready, texts, until_gone, until_label};
+use crate::steps::{
+    axe, click_text, from_menu, open_check, open_panel, place, ready, texts, until_gone, until_label,
+};
 use anyhow::{Context, Result, ensure};
 use playground_tests::{Page, Visit};
 
@@ -229,7 +231,7 @@ fn the_choice_is_as_wide_as_a_phone() {
 fn interchangeable_nodes_are_taken_for_one_where_there_are_any() {
     Visit::wide().still().run("symmetry", "?step=0#paxos", |page| {
         opened(page, "Paxos")?;
-        page.key("x")?;
+        open_check(page)?;
         page.wait_for(".explore .start")?;
         // This row comes with the worker's first reply, and moves the button.
         page.wait_for("#bound-symmetry")?;

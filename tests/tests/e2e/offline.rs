@@ -5,7 +5,7 @@ use crate::errors::enter_sandbox;
 use crate::hosts::{copy_of_site, find_entry};
 use crate::loading::search;
 use crate::protocols::titled;
-use crate::steps::{at_step, click_text, from_header, ready, step};
+use crate::steps::{at_step, click_text, from_header, open_check, ready, step};
 use anyhow::{Context, Result};
 use playground_tests::{Page, Visit, site_folder};
 use serde_json::{Value, json};
@@ -67,7 +67,7 @@ fn after_one_visit_the_site_works_without_its_server() -> Result<()> {
         titled(page, "ossip")?;
         page.goto(&page.server().url("#raft"))?;
         ready(page)?;
-        page.key("x")?;
+        open_check(page)?;
         search(page, 1)?;
         page.goto(&page.server().url(&format!("?lesson={LESSON}")))?;
         page.wait_for(".lesson-text")
@@ -131,7 +131,7 @@ fn an_update_is_stored_only_whole_and_an_open_page_keeps_its_build() -> Result<(
         assert_eq!(page.eval("return other.document.querySelector('meta[name=build]').content")?, NEW_BUILD);
         page.eval("other.close()")?;
         assert_eq!(fetched(page, LESSON)?, old_lesson);
-        page.key("x")?;
+        open_check(page)?;
         search(page, 1)?;
         assert_eq!(stored_builds(page)?, json!([old_build, NEW_BUILD]));
         let modules =
@@ -198,7 +198,7 @@ fn a_saved_run_opens_from_a_file_with_its_step_its_question_and_the_tools() {
         page.eval(
             "playgroundLoader.serveInPage = () => Promise.reject(new Error('no Web Worker has started'))",
         )?;
-        page.key("x")?;
+        open_check(page)?;
         search(page, 1)?;
         save_run(page)?;
         assert!(page.text(".save-as-html [role=alert]")?.contains("itself a saved file"));

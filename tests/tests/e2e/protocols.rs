@@ -1,6 +1,6 @@
 //! Opening protocols by name, and switching between them.
 
-use crate::steps::{axe, ready, step, texts};
+use crate::steps::{axe, open_check, ready, step, texts};
 use anyhow::Result;
 use playground_tests::{Page, Visit};
 
@@ -62,7 +62,7 @@ fn stepping_and_searching_work_after_a_change_of_protocol() {
         ))?;
         page.eval("location.hash = 'raft'")?;
         titled(page, "Raft")?;
-        page.key("x")?;
+        open_check(page)?;
         page.click(".explore .start")?;
         page.wait_for(".explore :is(.under-way, .outcome)")?;
         assert_eq!(page.count("dialog")?, 0);

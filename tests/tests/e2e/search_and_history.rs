@@ -1,6 +1,6 @@
 //! The search for counterexamples, and the check of the clients' history.
 
-use crate::steps::{axe, click_text, history_tab, ready, until_gone};
+use crate::steps::{axe, click_text, history_tab, open_check, ready, until_gone};
 use anyhow::Result;
 use playground_tests::{Page, Visit};
 
@@ -21,7 +21,7 @@ pub(crate) fn bound(page: &Page, id: &str, value: &str) -> Result<()> {
 }
 
 fn finds_two_leaders(page: &mut Page) -> Result<()> {
-    page.key("x")?;
+    open_check(page)?;
     page.click(".explore .start")?;
     page.wait_for(".outcome.broken")?;
     let said = page.text(".outcome.broken")?;
@@ -93,7 +93,7 @@ fn without_workers_the_page_searches_in_slices() {
 fn a_complete_search_of_the_correct_protocol_is_a_proof() {
     Visit::phone().still().run("no-counterexample", CORRECT, |page| {
         ready(page)?;
-        page.key("x")?;
+        open_check(page)?;
         bound(page, "timeouts", "1")?;
         bound(page, "crashes", "0")?;
         bound(page, "commands", "0")?;
@@ -138,7 +138,7 @@ fn what_an_object_held_at_first_is_typed_and_counts() {
 fn random_runs_go_further_and_else_another_run_shows_the_broken_rule() {
     Visit::wide().still().run("random-run", "#lock/twin-no-fencing@0", |page| {
         ready(page)?;
-        page.key("x")?;
+        open_check(page)?;
         bound(page, "states", "5000")?;
         page.click(".explore .start")?;
         page.wait_for(".outcome.broken")?;
@@ -151,7 +151,7 @@ fn random_runs_go_further_and_else_another_run_shows_the_broken_rule() {
         page.wait_until(
             "return document.querySelector('h1')?.textContent.includes('record versions early')",
         )?;
-        page.key("x")?;
+        open_check(page)?;
         for (id, value) in [("states", "1000"), ("commands", "0"), ("timeouts", "0"), ("random-runs", "0")] {
             bound(page, id, value)?;
         }
@@ -166,7 +166,7 @@ fn random_runs_go_further_and_else_another_run_shows_the_broken_rule() {
 fn a_search_pauses_goes_on_and_ends_at_once() {
     Visit::wide().still().run("cancel", "", |page| {
         ready(page)?;
-        page.key("x")?;
+        open_check(page)?;
         bound(page, "states", "2000000")?;
         page.click(".explore .start")?;
         page.wait_until("return /[1-9]/.test(document.querySelector('.under-way dd')?.textContent)")?;
@@ -191,12 +191,12 @@ fn closing_discards_an_unfinished_search_and_another_run_a_finished_one() {
     let reopen = |page: &mut Page| {
         page.click(".explore .heading button")?;
         until_gone(page, ".explore")?;
-        page.key("x")?;
+        open_check(page)?;
         page.wait_for(".explore .start")
     };
     Visit::wide().still().run("search-kept", CORRECT, |page| {
         ready(page)?;
-        page.key("x")?;
+        open_check(page)?;
         for (id, value) in [("commands", "0"), ("timeouts", "1"), ("crashes", "0"), ("random-runs", "0")] {
             bound(page, id, value)?;
         }

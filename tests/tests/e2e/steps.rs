@@ -142,3 +142,9 @@ pub(crate) fn figure_lines(page: &Page) -> Result<Vec<String>> {
     page.wait_for(".figures .drawing > *")?;
     texts(page, "return [...document.querySelectorAll('.figures .hidden li')].map(e => e.textContent)")
 }
+
+/// Opens the search panel at the model checker's tab.
+pub(crate) fn open_check(page: &Page) -> Result<()> {
+    page.key("x")?;
+    page.click("#search-tab-check")
+}

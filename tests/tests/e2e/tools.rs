@@ -1,7 +1,7 @@
 //! The tool panels: opening, closing, and following the run.
 
 use crate::search_and_history::FORGETFUL;
-use crate::steps::{axe, click_text, from_header, ready, step, until_gone};
+use crate::steps::{axe, click_text, from_header, open_check, ready, step, until_gone};
 use anyhow::Result;
 use playground_tests::{Page, Visit};
 
@@ -16,6 +16,7 @@ fn a_panel_opens_and_closes_and_opens_again_as_it_was_left() {
     Visit::wide().still().run("tools", "", |page| {
         ready(page)?;
         from_header(page, "Search")?;
+        page.click("#search-tab-check")?;
         page.wait_for(".explore .start")?;
         page.eval(
             "const e = document.getElementById('bound-crashes'); e.value = '3'; \
@@ -23,7 +24,7 @@ fn a_panel_opens_and_closes_and_opens_again_as_it_was_left() {
         )?;
         page.click(".explore .heading button")?;
         until_gone(page, ".explore")?;
-        page.key("x")?;
+        open_check(page)?;
         page.wait_for("#bound-crashes")?;
         assert_eq!(page.eval("return document.getElementById('bound-crashes').value")?, "3");
         // An open tool follows the run.
@@ -116,7 +117,7 @@ fn what_is_found_in_the_past_of_a_run_is_a_branch_of_its_own() {
             page.key("ArrowLeft")?;
         }
         page.wait_until("return document.querySelector('.readout b').textContent === '1'")?;
-        page.key("x")?;
+        open_check(page)?;
         page.click(".explore .start")?;
         page.wait_for(".outcome.broken")?;
         page.wait_for(".branch")?;

@@ -87,8 +87,10 @@ pub enum Tool {
 /// A tab of the search panel.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum SearchTab {
-    /// The model checker.
+    /// The system's questions.
     #[default]
+    Questions,
+    /// The model checker.
     Check,
     /// The search for a run in which a condition holds.
     Find,

@@ -85,6 +85,7 @@ fn the_model_checker_takes_a_program_and_another_system_closes_the_editor() {
         open_source(page, ELECTION)?;
         says(page, "h1", "Raft election")?;
         from_header(page, "Search")?;
+        page.click("#search-tab-check")?;
         search(page, 1)?;
         click_text(page, ".overview-line button", "Edit the source")?;
         in_editor(page, ".cm-content", "Raft election")?;

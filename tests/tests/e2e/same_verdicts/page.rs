@@ -52,6 +52,7 @@ fn the_page_gives_the_verdicts() {
 
 fn explore(page: &Page, timers: u8) -> Result<Answer> {
     page.key("x")?;
+    page.click("#search-tab-check")?;
     for (bound, value) in [("timeouts", timers), ("commands", 0), ("crashes", 0), ("random-runs", 0)] {
         fill(page, &format!("#bound-{bound}"), &value.to_string())?;
     }

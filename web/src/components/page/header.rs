@@ -20,7 +20,7 @@ const INDEXES: [Item; 2] = [
     ("Course", "Lessons with predictions and tasks", OPEN_COURSE),
 ];
 const TOOLS: [Item; 5] = [
-    ("Search", "Check properties; find, shorten or compare runs", LayoutAction::ToggleTool(Tool::Search)),
+    ("Search", "Ask what can happen; check, shorten or compare", LayoutAction::ToggleTool(Tool::Search)),
     (
         "History",
         "What the clients saw, and whether it is linearizable",

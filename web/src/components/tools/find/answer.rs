@@ -40,20 +40,22 @@ pub(super) fn verdict_box(kind: VerdictKind, headline: &str, details: Html) -> H
     }
 }
 
-/// Renders a run as text, under the buttons that open it at its last step and copy its link, and `more_buttons`.
-pub(super) fn run_card(recipe: &Recipe, text: &str, dispatcher: &Dispatcher, more_buttons: Html) -> Html {
+/// Renders the buttons that open a run at its last step and copy its link, and `more_buttons`.
+pub(super) fn run_buttons(recipe: &Recipe, dispatcher: &Dispatcher, more_buttons: Html) -> Html {
     let (to_open, to_copy, copier) = (recipe.clone(), recipe.clone(), dispatcher.clone());
     let on_open = dispatcher.reform(move |_: MouseEvent| RunAction::OpenAnswer(fragment_at_end(&to_open)));
     html! {
-        <>
-            <div class="button-row">
-                <button type="button" class="button primary find-open" onclick={on_open}>{ "Open this run" }</button>
-                <button type="button" class="button" onclick={move |_| copy_link(&to_copy, &copier)}>{ "Copy link" }</button>
-                { more_buttons }
-            </div>
-            <pre tabindex="0" role="group" aria-label="The run as text">{ text.trim() }</pre>
-        </>
+        <div class="button-row">
+            <button type="button" class="button primary find-open" onclick={on_open}>{ "Open this run" }</button>
+            <button type="button" class="button" onclick={move |_| copy_link(&to_copy, &copier)}>{ "Copy link" }</button>
+            { more_buttons }
+        </div>
     }
+}
+
+/// Renders a run text.
+pub(super) fn run_text(text: &str) -> Html {
+    html! { <pre tabindex="0" role="group" aria-label="The run as text">{ text.trim() }</pre> }
 }
 
 /// Renders a warning if the open run is neither the one that was asked about, nor one of the answers.
@@ -73,6 +75,15 @@ pub(super) fn other_run_note<'a>(
             <p class="find-other-run">
                 { format!("This is about an earlier run ({}), not the one that is open now.", subject.title) }
             </p>
+        }
+    }
+}
+
+/// Renders a note if the open run has actions that a search from this step leaves out.
+pub(crate) fn later_actions_note(run: &RunState, step: u64) -> Html {
+    html! {
+        if run.recipe.commands.last().is_some_and(|(last, _)| *last >= step) {
+            <p class="fine">{ format!("The search leaves out this run’s actions after step {step}.") }</p>
         }
     }
 }

@@ -31,7 +31,7 @@ pub(super) struct FindBoundsProps {
     pub(super) on_change: Callback<Bounds>,
 }
 
-/// The budgets of faults and operations, and the other bounds in a fold.
+/// The fields of all bounds. A listed question fixes its cluster, and is not widened.
 #[component]
 pub(super) fn FindBounds(props: &FindBoundsProps) -> Html {
     let FindQuery { faults, operations, timers, runs, steps, states, .. } = props.bounds.query("");
@@ -63,22 +63,21 @@ pub(super) fn FindBounds(props: &FindBoundsProps) -> Html {
             { field("find-faults", "Faults, at most", faults.into(), 0..=EVENTS_MAX, |own, value| own.faults = Some(value as u8)) }
             { field("find-operations", "Client operations, at most", operations.into(), 0..=EVENTS_MAX,
                 |own, value| own.operations = Some(value as u8)) }
-            { switch("If nothing is found, raise the bounds that I have not changed, and try a smaller cluster",
-                props.bounds.widens(), Bounds::with_widening) }
-            <details>
-                <summary>{ "Kinds of fault and other bounds" }</summary>
-                <div class="find-kinds" role="group" aria-label="Kinds of fault">
-                    for (kind, label) in KINDS {
-                        { kind_checkbox(props, kind, label) }
-                    }
-                </div>
-                { switch("Operations may change settings", props.bounds.settings, |own, settings| Bounds { settings, ..own }) }
-                { field("find-runs", "Random runs", runs.into(), 0..=RUNS_MAX, |own, value| own.runs = Some(value as u32)) }
-                { field("find-steps", "Steps in a random run", steps, 1..=STEPS_MAX, |own, value| own.steps = Some(value)) }
-                { field("find-states", "States in the model checker", states, 0..=STATES_MAX, |own, value| own.states = Some(value)) }
-                { field("find-timers", "Timeouts in the model checker", timers.into(), 0..=EVENTS_MAX,
-                    |own, value| own.timers = Some(value as u8)) }
-            </details>
+            if !props.bounds.has_size {
+                { switch("If nothing is found, raise the bounds that I have not changed, and try a smaller cluster",
+                    props.bounds.widens(), Bounds::with_widening) }
+            }
+            <div class="find-kinds" role="group" aria-label="Kinds of fault">
+                for (kind, label) in KINDS {
+                    { kind_checkbox(props, kind, label) }
+                }
+            </div>
+            { switch("Operations may change settings", props.bounds.settings, |own, settings| Bounds { settings, ..own }) }
+            { field("find-runs", "Random runs", runs.into(), 0..=RUNS_MAX, |own, value| own.runs = Some(value as u32)) }
+            { field("find-steps", "Steps in a random run", steps, 1..=STEPS_MAX, |own, value| own.steps = Some(value)) }
+            { field("find-states", "States in the model checker", states, 0..=STATES_MAX, |own, value| own.states = Some(value)) }
+            { field("find-timers", "Timeouts in the model checker", timers.into(), 0..=EVENTS_MAX,
+                |own, value| own.timers = Some(value as u8)) }
         </div>
     }
 }

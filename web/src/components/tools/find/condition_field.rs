@@ -1,10 +1,11 @@
 //! The field for a condition: a combobox that completes what is typed.
 
-use super::completion::{Completion, Vocabulary};
+use super::completion::use_completions;
+use crate::state::use_run;
 use crate::ui::dom;
 use playground_core::script::{Aliases, Predicate};
 use playground_core::session::Session;
-use std::rc::Rc;
+use playground_engine::internal::Completion;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
@@ -19,7 +20,6 @@ pub(super) struct ConditionFieldProps {
     pub(super) label: AttrValue,
     pub(super) placeholder: AttrValue,
     pub(super) value: AttrValue,
-    pub(super) vocabulary: Rc<Vocabulary>,
     /// What is wrong with the value, as a sentence.
     pub(super) problem: Option<AttrValue>,
     /// The label of the button that submits the form around the field.
@@ -39,22 +39,17 @@ enum List {
 #[component]
 pub(super) fn ConditionField(props: &ConditionFieldProps) -> Html {
     let list = use_state_eq(|| List::Closed);
-    let options = use_memo((props.vocabulary.clone(), props.value.clone()), |(vocabulary, value)| {
-        vocabulary.complete(value)
-    });
-    let is_open = *list != List::Closed && !options.is_empty();
+    let run = use_run();
+    let options = use_completions(&run, (*list != List::Closed).then(|| props.value.clone()));
+    let is_open = !options.is_empty();
     let active =
         if let List::Open(index) = *list { index.filter(|index| *index < options.len()) } else { None };
-    use_effect_with(active, |active| {
-        if let Some(index) = active {
-            scroll_to_option(*index);
-        }
-    });
+    use_effect_with((active, props.value.clone()), |(active, _)| scroll_to_option(active.unwrap_or(0)));
 
     let on_pick = {
         let (list, on_change) = (list.setter(), props.on_change.clone());
         Callback::from(move |text: String| {
-            list.set(List::Closed);
+            list.set(List::Open(None));
             on_change.emit(text);
         })
     };
@@ -95,7 +90,7 @@ pub(super) fn ConditionField(props: &ConditionFieldProps) -> Html {
                     onblur={set_list.reform(|_| List::Closed)} />
                 <button type="submit" class="button primary">{ &props.submit_label }</button>
                 // A press on the list must not take the focus from the field, which would close the list.
-                <ul id={LIST_ID} role="listbox" tabindex="-1" aria-label="Conditions" hidden={!is_open}
+                <ul id={LIST_ID} role="listbox" tabindex="-1" aria-label="Words that can follow" hidden={!is_open}
                     onmousedown={|event: MouseEvent| event.prevent_default()}>
                     for (index, option) in options.iter().enumerate() {
                         { option_item(index, option, active == Some(index), &on_pick) }
@@ -133,7 +128,7 @@ fn option_item(index: usize, option: &Completion, is_active: bool, on_pick: &Cal
     html! {
         <li id={option_id(index)} role="option" aria-selected={is_active.to_string()}
             onclick={on_pick.reform(move |_| text.clone())}>
-            <span>{ &option.text }{ if option.text.ends_with(' ') { "…" } else { "" } }</span>
+            <span>{ &option.words }{ if option.is_whole { "" } else { " …" } }</span>
             if !option.meaning.is_empty() {
                 <small>{ option.meaning }</small>
             }

@@ -1,18 +1,23 @@
-//! Find a run, shorten one, and check a challenge's protecting rule.
+//! Answer a question, find a run, shorten one, and check a challenge's protecting rule.
 
 mod answer;
 mod bounds;
 mod completion;
 mod condition_field;
+mod find_answer;
 mod find_tab;
 mod progress;
 mod protection;
+mod question_list;
+mod questions_tab;
 mod shorten_tab;
 mod start;
 
+pub(super) use answer::later_actions_note;
 pub(super) use completion::alias_phrases;
 pub use find_tab::FindTab;
 pub use protection::ProtectionSearch;
+pub use questions_tab::QuestionsTab;
 pub use shorten_tab::ShortenTab;
 
 use crate::state::{RunState, TaskHandle, use_task};
@@ -20,6 +25,7 @@ use crate::worker::jobs::{Find, Shorten};
 use crate::worker::messages::Job;
 use find_tab::FindForm;
 use playground_core::recipe::Recipe;
+use questions_tab::QuestionsForm;
 use shorten_tab::ShortenForm;
 use std::rc::Rc;
 use yew::html::ChildrenProps;
@@ -63,20 +69,23 @@ struct Subject {
 /// Holds the forms and the results while the panel is closed. A task goes on meanwhile.
 #[component]
 pub fn FindProvider(props: &ChildrenProps) -> Html {
-    let find =
-        TabContext { form: use_state_eq(FindForm::default), task: use_task(), subject: use_state(|| None) };
-    let shorten = TabContext {
-        form: use_state_eq(ShortenForm::default),
-        task: use_task(),
-        subject: use_state(|| None),
-    };
+    let questions = use_new_tab::<QuestionsForm, Find>();
+    let find = use_new_tab::<FindForm, Find>();
+    let shorten = use_new_tab::<ShortenForm, Shorten>();
     html! {
         <ContextProvider<TabContext<FindForm, Find>> context={find}>
             <ContextProvider<TabContext<ShortenForm, Shorten>> context={shorten}>
-                { props.children.clone() }
+                <ContextProvider<TabContext<QuestionsForm, Find>> context={questions}>
+                    { props.children.clone() }
+                </ContextProvider<TabContext<QuestionsForm, Find>>>
             </ContextProvider<TabContext<ShortenForm, Shorten>>>
         </ContextProvider<TabContext<FindForm, Find>>>
     }
+}
+
+#[hook]
+fn use_new_tab<Form: Default + PartialEq + 'static, J: Job>() -> TabContext<Form, J> {
+    TabContext { form: use_state_eq(Form::default), task: use_task(), subject: use_state(|| None) }
 }
 
 /// Returns a tab's context. A task about another protocol than `slug` is discarded.

@@ -1,10 +1,8 @@
 //! The tab that removes the actions that a run does not need for its outcome.
 
-use super::answer::{VerdictKind, other_run_note, run_card, verdict_box};
-use super::completion::Vocabulary;
+use super::answer::{VerdictKind, other_run_note, run_buttons, run_text, verdict_box};
 use super::condition_field::{ConditionField, FIELD_ID, parse_condition};
 use super::progress::{Activity, refusal, task_status};
-use super::start::use_start_session;
 use super::{Subject, TabContext, use_tab};
 use crate::components::tools::side_by_side::{RunPair, use_side_by_side};
 use crate::state::{Dispatcher, Phase, RunAction, RunState, TaskHandle, use_dispatcher, use_run};
@@ -48,8 +46,6 @@ pub fn ShortenTab() -> Html {
     let form =
         if stored.slug == slug { (*stored).clone() } else { ShortenForm { slug, ..ShortenForm::default() } };
     // Suggestions leave out what is true already, so they are taken at step 0.
-    let start = use_start_session(&run);
-    let vocabulary = use_memo(run.id, |_| Vocabulary::of(&**start, &run.aliases));
     let problem = use_memo((run.id, form.condition.clone()), |(_, condition)| {
         parse_condition(&*run.session.borrow(), condition, &run.aliases).err().map(AttrValue::from)
     });
@@ -76,7 +72,7 @@ pub fn ShortenTab() -> Html {
             <p class="fine">{ INTRODUCTION }</p>
             <form {onsubmit}>
                 <ConditionField label="The shorter run must still reach" placeholder="the worst thing in this run"
-                    submit_label="Shorten" value={form.condition.clone()} {vocabulary} problem={(*problem).clone()}
+                    submit_label="Shorten" value={form.condition.clone()} problem={(*problem).clone()}
                     on_change={on_condition} />
                 if form.outcome().is_some() {
                     <Checkbox label="It must be true when the run ends" checked={at_end} on_change={on_at_end} />
@@ -134,7 +130,8 @@ fn shortened_box(
                 <div><dt>{ "Actions" }</dt><dd>{ change(progress.actions_before as u64, progress.actions as u64) }</dd></div>
                 <div><dt>{ "Steps" }</dt><dd>{ change(subject.run.length, recipe.length) }</dd></div>
             </dl>
-            { run_card(recipe, text, dispatcher, compare) }
+            { run_buttons(recipe, dispatcher, compare) }
+            { run_text(text) }
         </>
     };
     verdict_box(VerdictKind::Found, headline, details)

@@ -1,4 +1,4 @@
-//! The search panel, and its first tab: the search for a counterexample among the continuations of the current step.
+//! The search panel, and its tab for the search for a counterexample among the continuations of the current step.
 //! A counterexample becomes a branch of the run.
 
 mod form;
@@ -9,6 +9,7 @@ mod text;
 
 pub use panel::SearchTool;
 
+use super::find::later_actions_note;
 use crate::state::{
     Phase, RunAction, RunState, TaskHandle, use_dispatcher, use_drafts, use_run, use_task, use_task_for,
 };
@@ -71,6 +72,7 @@ fn CheckTab() -> Html {
         <>
             <Outcome {task} {error} />
             <p class="fine">{ introduction(run.frame.step) }</p>
+            { later_actions_note(&run, run.frame.step) }
             <BoundsForm bounds={(*bounds).clone()} is_symmetric={symmetry.result().is_some_and(|own| *own)} {on_change} />
             <div class="button-row">
                 <button type="button" class="button primary start" onclick={on_start}>{ start_label }</button>

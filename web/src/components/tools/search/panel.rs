@@ -2,7 +2,7 @@
 
 use super::CheckTab;
 use crate::components::panel::ToolPanel;
-use crate::components::tools::find::{FindTab, ShortenTab};
+use crate::components::tools::find::{FindTab, QuestionsTab, ShortenTab};
 use crate::components::tools::likelihood::LikelihoodTab;
 use crate::components::tools::side_by_side::CompareTab;
 use crate::state::{LayoutAction, SearchTab, Tool, use_dispatcher, use_layout};
@@ -10,19 +10,21 @@ use crate::ui::{Icon, IconImage};
 use yew::prelude::*;
 
 /// Each tab with its button's id and label.
-const TABS: [(SearchTab, &str, &str); 5] = [
-    (SearchTab::Check, "search-tab-check", "Check properties"),
+const TABS: [(SearchTab, &str, &str); 6] = [
+    (SearchTab::Questions, "search-tab-questions", "Questions"),
     (SearchTab::Find, "search-tab-find", "Find a run"),
+    (SearchTab::Check, "search-tab-check", "Check properties"),
     (SearchTab::Shorten, "search-tab-shorten", "Shorten"),
     (SearchTab::Likelihood, "search-tab-likelihood", "When did it go wrong?"),
     (SearchTab::Compare, "search-tab-compare", "Compare"),
 ];
 
-/// The search panel with its five tabs.
+/// The search panel with its tabs.
 #[component]
 pub fn SearchTool() -> Html {
     let (open_tab, dispatcher) = (use_layout().search_tab, use_dispatcher());
     let content = match open_tab {
+        SearchTab::Questions => html! { <QuestionsTab /> },
         SearchTab::Check => html! { <CheckTab /> },
         SearchTab::Find => html! { <FindTab /> },
         SearchTab::Shorten => html! { <ShortenTab /> },

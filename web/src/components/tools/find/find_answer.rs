@@ -1,0 +1,139 @@
+//! The progress and the answer of a search for a run.
+
+use super::answer::{VerdictKind, run_buttons, run_text, verdict_box};
+use super::progress::{Activity, effort, task_status};
+use crate::state::{Dispatcher, Phase, RunState, TaskHandle};
+use crate::worker::jobs::Find;
+use playground_scene::words::counted;
+use playground_service::find::{FoundRun, Report, Request, Verdict};
+use playground_service::text::system_title;
+use yew::prelude::*;
+
+/// A run with more actions shows them in a fold.
+const ACTIONS_SHOWN_MAX: usize = 8;
+
+/// Renders a search's progress, what it tests, and its answer.
+pub(super) fn find_answer(task: &TaskHandle<Find>, run: &RunState, dispatcher: &Dispatcher) -> Html {
+    html! {
+        <>
+            <div>{ task_status(task, task.progress().map(|progress| Activity::of_search(&progress))) }</div>
+            <div class="find-answers" aria-live="polite">
+                if let (Some(request), Some(report)) = (task.request(), task.report()) {
+                    { tested(&request, &report, run) }
+                    { verdicts(task, &report, dispatcher) }
+                    { meanings(&report.meanings) }
+                } else if task.phase() == Phase::Cancelled {
+                    <p>{ "Cancelled before the search began." }</p>
+                }
+            </div>
+        </>
+    }
+}
+
+/// Renders the condition as it was understood, and where the search begins.
+fn tested(request: &Request, report: &Report, run: &RunState) -> Html {
+    let system = system_title(run.entry, &request.start.params);
+    let start = match (&request.question, request.start.length) {
+        (_, 0) => String::new(),
+        (Some(_), step) => format!(", from step {step} of a prepared run"),
+        (None, step) => format!(", from step {step}"),
+    };
+    html! { <p class="fine find-tested">{ format!("Tested: “{}”, in {system}{start}.", report.reading) }</p> }
+}
+
+fn meanings(meanings: &[String]) -> Html {
+    html! {
+        if !meanings.is_empty() {
+            <ul class="fine find-meanings" aria-label="What the words mean">
+                for meaning in meanings {
+                    <li>{ meaning }</li>
+                }
+            </ul>
+        }
+    }
+}
+
+/// Renders the verdict, and the runs found so far, of which the earlier ones are folded.
+fn verdicts(task: &TaskHandle<Find>, report: &Report, dispatcher: &Dispatcher) -> Html {
+    // Without a kind, the report's verdict is the last run that it lists.
+    let kind = match report.verdict {
+        _ if !matches!(task.phase(), Phase::Finished | Phase::Cancelled) => None,
+        Verdict::Impossible => Some(VerdictKind::Impossible),
+        Verdict::Found | Verdict::NotFound => report.no_proof.map(|_| VerdictKind::Unknown),
+    };
+    let another = html! {
+        if task.phase() == Phase::Finished && kind.is_none() {
+            <button type="button" class="button" title="Find a run that differs in more than names and timing"
+                onclick={task.callback::<MouseEvent>(TaskHandle::resume)}>
+                { "Another" }
+            </button>
+        }
+    };
+    html! {
+        <>
+            { for kind.map(|kind| no_run_box(kind, report)) }
+            if let Some((latest, earlier)) = report.found.split_last() {
+                { found_box(latest, report.explanation(), dispatcher, another) }
+                if !earlier.is_empty() {
+                    <details>
+                        <summary>{ format!("Found before: {}", counted(earlier.len(), "run")) }</summary>
+                        for own in earlier.iter().rev() {
+                            { found_box(own, None, dispatcher, Html::default()) }
+                        }
+                    </details>
+                }
+            }
+        </>
+    }
+}
+
+/// Renders the end of a search that has found no run, or no further one.
+fn no_run_box(kind: VerdictKind, report: &Report) -> Html {
+    let (headline, reason) = if report.found.is_empty() {
+        (report.answer(), report.explanation())
+    } else {
+        (report.headline.clone(), None)
+    };
+    let details = html! {
+        <>
+            { explanation(reason) }
+            <p>{ &report.sentence }</p>
+            if let Some(advice) = &report.advice {
+                <p>{ advice }</p>
+            }
+            <p class="fine">{ effort(&report.progress) }</p>
+        </>
+    };
+    verdict_box(kind, &headline, details)
+}
+
+fn found_box(found: &FoundRun, reason: Option<&str>, dispatcher: &Dispatcher, another: Html) -> Html {
+    let details = html! {
+        <>
+            { explanation(reason) }
+            if let Some(caveat) = &found.caveat {
+                <p>{ caveat }</p>
+            }
+            { run_buttons(&found.recipe, dispatcher, another) }
+            if found.actions.is_empty() {
+                <p>{ &found.sentence }</p>
+            } else {
+                <details open={found.actions.len() <= ACTIONS_SHOWN_MAX}>
+                    <summary>{ &found.sentence }</summary>
+                    <dl class="find-actions">
+                        for (step, action) in &found.actions {
+                            <dt>{ format!("Step {step}") }</dt>
+                            <dd>{ action }</dd>
+                        }
+                    </dl>
+                </details>
+            }
+            <details><summary>{ "The run as text" }</summary>{ run_text(&found.text) }</details>
+        </>
+    };
+    verdict_box(VerdictKind::Found, &found.answer(), details)
+}
+
+fn explanation(reason: Option<&str>) -> Html {
+    html! { if let Some(reason) = reason { <p class="find-reason">{ reason }</p> } }
+}

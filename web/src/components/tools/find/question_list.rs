@@ -1,0 +1,92 @@
+//! A system's questions, under a field that filters them.
+
+use super::start::use_start_session;
+use crate::state::use_run;
+use crate::ui::focus;
+use playground_core::script::Predicate;
+use playground_service::questions::{Matches, Question};
+use std::rc::Rc;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+pub(super) const FILTER_ID: &str = "question-filter";
+
+#[derive(Properties, PartialEq)]
+pub(super) struct QuestionListProps {
+    pub(super) questions: Rc<Vec<Question>>,
+    pub(super) filter: String,
+    pub(super) on_filter: Callback<String>,
+    pub(super) on_pick: Callback<Question>,
+    /// Called with a condition, or an empty text, to build a search by hand.
+    pub(super) on_condition: Callback<String>,
+}
+
+/// The filter and the questions that match it. Typing never asks one, since the best match may be another question.
+#[component]
+pub(super) fn QuestionList(props: &QuestionListProps) -> Html {
+    let run = use_run();
+    let start = use_start_session(&run);
+    let matches =
+        use_memo((props.questions.clone(), props.filter.clone()), |(all, filter)| Matches::of(all, filter));
+    let is_condition = *use_memo((run.id, props.filter.clone()), |(_, filter)| {
+        Predicate::parse_with(&**start, filter, &run.aliases).is_ok()
+    });
+    let condition = if is_condition { props.filter.clone() } else { String::new() };
+    let oninput =
+        props.on_filter.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
+    let last = matches.indices.len();
+    html! {
+        <>
+            <input id={FILTER_ID} type="search" aria-label="Filter the questions" placeholder="Type a question or a few words"
+                autocomplete="off" maxlength="200" value={props.filter.clone()} {oninput} onkeydown={move_focus(None)} />
+            <p class="fine questions-status" role="status">{ matches.notice.clone() }</p>
+            <ul class="questions">
+                for (row, index) in matches.indices.iter().enumerate() {
+                    { question_row(row, &props.questions[*index], &props.on_pick) }
+                }
+                <li>
+                    <button type="button" id={row_id(last)} class="questions-own" onkeydown={move_focus(Some(last))}
+                        onclick={props.on_condition.reform(move |_| condition.clone())}>
+                        if is_condition {
+                            { format!("Search for “{}”…", props.filter.trim()) }
+                        } else {
+                            { "Something else: build a condition…" }
+                        }
+                    </button>
+                </li>
+            </ul>
+        </>
+    }
+}
+
+fn question_row(row: usize, question: &Question, on_pick: &Callback<Question>) -> Html {
+    let picked = question.clone();
+    html! {
+        <li>
+            <button type="button" id={row_id(row)} data-question={question.id.clone()} onkeydown={move_focus(Some(row))}
+                onclick={on_pick.reform(move |_| picked.clone())}>
+                { &question.question }
+            </button>
+        </li>
+    }
+}
+
+fn row_id(row: usize) -> String {
+    format!("question-{row}")
+}
+
+/// Returns the handler of the keys that leave a row, or the field if `row` is `None`.
+fn move_focus(row: Option<usize>) -> Callback<KeyboardEvent> {
+    Callback::from(move |event: KeyboardEvent| {
+        let target = match (event.key().as_str(), row) {
+            _ if event.is_composing() => return,
+            ("ArrowDown" | "Enter", None) => row_id(0),
+            ("ArrowDown", Some(row)) => row_id(row + 1),
+            ("ArrowUp", Some(row)) => row.checked_sub(1).map_or(FILTER_ID.into(), row_id),
+            _ => return,
+        };
+        event.prevent_default();
+        event.stop_propagation();
+        focus::focus_id(&target);
+    })
+}

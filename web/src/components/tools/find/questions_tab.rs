@@ -1,0 +1,165 @@
+//! The tab that lists a system's questions, and answers the one that is picked.
+
+use super::bounds::FindBounds;
+use super::find_answer::find_answer;
+use super::find_tab::FindForm;
+use super::progress::task_status;
+use super::question_list::{FILTER_ID, QuestionList};
+use super::{TabContext, use_tab};
+use crate::state::{LayoutAction, RunAction, RunState, SearchTab, use_dispatcher, use_run, use_task_for};
+use crate::ui::focus;
+use crate::worker::jobs::{Find, ListQuestions};
+use playground_core::recipe::Recipe;
+use playground_service::find::{Bounds, Request};
+use playground_service::questions::Question;
+use playground_service::text::system_title;
+use yew::prelude::*;
+
+const HEADING_ID: &str = "question-asked";
+
+/// What the user has entered.
+#[derive(Clone, Default, PartialEq)]
+pub(super) struct QuestionsForm {
+    /// The slug of the system that the other fields are about.
+    slug: &'static str,
+    filter: String,
+    /// The question whose answer is shown in place of the list.
+    asked: Option<Question>,
+    bounds: Bounds,
+    /// Why it cannot be asked.
+    refusal: Option<String>,
+}
+
+/// The list of questions, or the answer to one.
+#[component]
+pub fn QuestionsTab() -> Html {
+    let (run, dispatcher) = (use_run(), use_dispatcher());
+    let slug = run.entry.meta.slug;
+    let (tab, find_tab) = (use_tab::<QuestionsForm, Find>(slug), use_tab::<FindForm, Find>(slug));
+    let form = if tab.form.slug == slug {
+        (*tab.form).clone()
+    } else {
+        QuestionsForm { slug, ..QuestionsForm::default() }
+    };
+    // A link carries a program's source to the worker.
+    let list = use_task_for::<ListQuestions, _, _>(run.id, form.asked.is_none().then_some(slug), |slug| {
+        Recipe::new(slug).to_link()
+    });
+    use_focus_after_switch(form.asked.is_some());
+
+    let on_form = Callback::from(tab.form.setter());
+    let on_ask = {
+        let (tab, form, run, list, dispatcher) =
+            (tab.clone(), form.clone(), run.clone(), list.clone(), dispatcher.clone());
+        Callback::from(move |(question, bounds): (Question, Bounds)| {
+            tab.task.clear();
+            tab.task.take_worker_of(&list);
+            let started = question.request_within(run.entry, &bounds).map(|request| tab.start(request, &run));
+            let refusal = started.err().map(|error| error.to_string());
+            tab.form.set(QuestionsForm { asked: Some(question), bounds, refusal, ..form.clone() });
+            dispatcher.send(RunAction::Pause);
+        })
+    };
+    let on_condition = dispatcher.reform(move |condition: String| {
+        find_tab.task.clear();
+        find_tab.form.set(FindForm::new(slug, condition));
+        LayoutAction::OpenSearch(SearchTab::Find)
+    });
+    if let Some(question) = &form.asked {
+        let asked = Asked { question, form: &form, tab: &tab, on_form };
+        return html! {
+            <div class="find" key="answer">
+                { asked.heading() }
+                { for form.refusal.as_deref().map(super::progress::refusal) }
+                { find_answer(&tab.task, &run, &dispatcher) }
+                { for tab.task.request().map(|request| other_parameters(&request, question, &run, &on_condition)) }
+                { asked.options(&on_ask) }
+            </div>
+        };
+    }
+    html! {
+        <div class="find" key="list">
+            if let Some(questions) = list.result() {
+                <QuestionList {questions} filter={form.filter.clone()} {on_condition}
+                    on_filter={on_form.reform(move |filter| QuestionsForm { filter, ..form.clone() })}
+                    on_pick={on_ask.reform(|question: Question| (question.clone(), question.bounds.into()))} />
+            } else if list.phase().error().is_some() {
+                { task_status(&list, None) }
+            } else {
+                <progress aria-label="Loading the questions" />
+            }
+        </div>
+    }
+}
+
+/// Moves the focus when the list and an answer replace each other, since the pressed button is then gone.
+#[hook]
+fn use_focus_after_switch(shows_answer: bool) {
+    let showed_answer = use_mut_ref(|| shows_answer);
+    use_effect_with(shows_answer, move |&shows_answer| {
+        if showed_answer.replace(shows_answer) != shows_answer {
+            focus::focus_id(if shows_answer { HEADING_ID } else { FILTER_ID });
+        }
+    });
+}
+
+/// The controls around the answer to a question.
+struct Asked<'a> {
+    question: &'a Question,
+    form: &'a QuestionsForm,
+    tab: &'a TabContext<QuestionsForm, Find>,
+    on_form: Callback<QuestionsForm>,
+}
+
+impl Asked<'_> {
+    fn heading(&self) -> Html {
+        let (task, slug) = (self.tab.task.clone(), self.form.slug);
+        let onclick = self.on_form.reform(move |_: MouseEvent| {
+            task.clear();
+            QuestionsForm { slug, ..QuestionsForm::default() }
+        });
+        html! {
+            <>
+                <button type="button" class="button questions-back" {onclick}>{ "← All questions" }</button>
+                <h3 id={HEADING_ID} tabindex="-1">{ &self.question.question }</h3>
+            </>
+        }
+    }
+
+    fn options(&self, on_ask: &Callback<(Question, Bounds)>) -> Html {
+        let (form, again) = (self.form.clone(), (self.question.clone(), self.form.bounds.clone()));
+        html! {
+            <details class="find-options">
+                <summary>{ "Options" }</summary>
+                <FindBounds bounds={form.bounds.clone()}
+                    on_change={self.on_form.reform(move |bounds| QuestionsForm { bounds, ..form.clone() })} />
+                <button type="button" class="button" onclick={on_ask.reform(move |_| again.clone())}>{ "Ask again" }</button>
+            </details>
+        }
+    }
+}
+
+/// Renders a warning if the open run has other parameters than the question, for which the answer may differ.
+fn other_parameters(
+    request: &Request,
+    question: &Question,
+    run: &RunState,
+    on_condition: &Callback<String>,
+) -> Html {
+    let [asked, open] =
+        [&request.start.params, &run.recipe.params].map(|params| system_title(run.entry, params));
+    let condition = question.condition.clone();
+    html! {
+        // A question names the parameters that it changes, so the defaults need no warning.
+        if open != asked && open != system_title(run.entry, &[]) {
+            <div class="find-other-run">
+                <p>{ format!("The open run is {open}. The answer may differ for those parameters.") }</p>
+                if question.start.is_empty() {
+                    <button type="button" class="button" onclick={on_condition.reform(move |_| condition.clone())}>
+                        { "Search with those" }
+                    </button>
+                }
+            </div>
+        }
+    }
+}
