@@ -93,7 +93,7 @@ fn wrong_programs_fail_at_the_last_step_of_their_run() {
         Failed: “liveness” is violated at step 7: after the run has settled, n2 lacks 238, which n1 has acknowledged.
         Failed: “liveness” is violated at step 11: after the run has settled, n1 lacks 1, which n1 has acknowledged.
         Failed: “valid replies” is violated at step 2: n1 returns 1000, which no client has added.
-        Failed: “valid replies” is violated at step 12: n3 returns 3 more often than it was added.
+        Failed: “valid replies” is violated at step 10: n2 returns 0 more than once.
         Failed: “valid replies” is violated at step 2: n1 answers “read” without an array as “messages”: {"type":"read_ok","value":[],"in_reply_to":1}.
         Failed: “liveness” is violated at step 9: after the run has settled, n2 returns 0, but the acknowledged updates add up to −2.
         Failed: “valid replies” is violated at step 9: n1 does not find 2 for a swap at key 1, which no order of the requests explains. Before it is asked: n3 writes 2.
@@ -202,4 +202,7 @@ fn a_value_that_is_broadcast_twice_is_read_once() {
     assert_eq!(failure(&*crate::play(FLOOD, lines)), "");
     let repeating = edited(FLOOD, "if (node.state.messages.includes(message)) return;", "");
     assert_eq!(failure(&*crate::play(&repeating, lines)), "valid-replies at 3: n1 returns 7 more than once");
+    let doubling = edited(FLOOD, "push(message)", "push(message, message)");
+    let found = failure(&*crate::play(&doubling, "n1 broadcasts 7; n1 reads"));
+    assert_eq!(found, "valid-replies at 2: n1 returns 7 more often than it was added");
 }
