@@ -67,7 +67,7 @@ fn what_a_node_cannot_do_is_refused_and_two_readings_are_both_offered() {
         l1 never receives a message of the kind “write”, but s1 can
         a1 never receives a message of the kind “promise”, but p1 can
         r1 never sends a message of the kind “prepare”, but t1 can
-        “decides” is not something that a node is or does here. Try “crashes”, or “is” and a role (did you mean “the coordinator decides”? That leaves out “r1”)"#]].assert_eq(&errors.join("\n"));
+        “decides” is not something that a node is or does here. Try “crashes”, or “is” and a role (did you mean “the coordinator decides”? That drops or weakens “r1”)"#]].assert_eq(&errors.join("\n"));
 }
 
 #[test]
