@@ -82,7 +82,7 @@ struct FindBounds {
     /// Also use operations that change a setting, such as R and W
     #[arg(long, help_heading = "Bounds")]
     change_settings: bool,
-    /// Timeouts on one path of the model checker [default: 2]
+    /// Timeouts on one path of the model checker [default: 2, and up to 6 while the proof is small]
     #[arg(long, value_name = "N", value_parser = within(0_u8, 255), help_heading = "Bounds")]
     timers: Option<u8>,
     /// Random runs within the bounds [default: 2000]
