@@ -25,3 +25,4 @@ mod sweep;
 #[cfg(unix)]
 mod terminal;
 mod transactions;
+mod warnings;

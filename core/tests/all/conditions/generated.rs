@@ -98,7 +98,9 @@ fn shown_at(session: &mut dyn Session, step: u64) -> Shown {
             match panel {
                 Panel::Facts { facts, .. } => values.extend(facts.iter().map(of_fact)),
                 Panel::Table { columns, rows, .. } => {
-                    for row in rows {
+                    // A condition names the first row that begins with its key.
+                    let mut keys = BTreeSet::new();
+                    for row in rows.iter().filter(|row| keys.insert(node.say(&row[0]))) {
                         let cells = columns.iter().zip(row).skip(1);
                         values.extend(
                             cells.map(|(label, cell)| (*label, node.say(&row[0]) + " at ", node.say(cell))),
@@ -135,18 +137,21 @@ fn shown_from(session: &mut dyn Session, since: u64) -> Vec<Shown> {
 /// Plays a run with operations. All but the first also have crashes and losses.
 fn random_run(entry: &Entry, seed: u64) -> Box<dyn Session> {
     let (mut session, mut chance) = (entry.open(&Recipe::new(entry.meta.slug)).unwrap(), Chance::new(seed));
-    // An idle system takes no step until an operation is drawn for a node that accepts it.
+    // A run that is idle, or has had no operation in its first quarter, waits until a node accepts one.
     for _ in 0..10 * RUN_STEPS {
         if session.present() == RUN_STEPS {
             break;
         }
         let (frame, specs) = (session.frame(&Lens::BARE), entry.meta.operations);
         let node = &frame.nodes[chance.below(frame.nodes.len() as u64) as usize];
+        let waits = !specs.is_empty()
+            && (session.next_at().is_none()
+                || session.present() >= RUN_STEPS / 4 && session.operations().is_empty());
         let command = match chance.below(16) {
             _ if node.status == Status::Crashed => Some(Command::Restart(node.id)),
             0 if seed > 0 => Some(Command::Crash(node.id)),
             1 if seed > 0 => frame.flights.first().map(|own| Command::Drop(own.id)),
-            draw if !specs.is_empty() && (draw > 13 || session.next_at().is_none()) => {
+            draw if !specs.is_empty() && (draw > 13 || waits) => {
                 let operation = chance.below(specs.len() as u64) as u8;
                 let args =
                     specs[usize::from(operation)].args.iter().map(|arg| chance.below(arg.max.min(9) + 1));
@@ -154,7 +159,7 @@ fn random_run(entry: &Entry, seed: u64) -> Box<dyn Session> {
             }
             _ => None,
         };
-        if command.is_none_or(|command| session.command(command).is_err()) {
+        if command.is_none_or(|command| session.command(command).is_err()) && !waits {
             session.step();
         }
     }
@@ -177,6 +182,8 @@ fn claims(session: &dyn Session, steps: &[Shown]) -> Vec<(usize, Claim)> {
         let stride = of_kind.len().div_ceil(CLAIMS);
         all.extend(of_kind.into_iter().step_by(stride).filter_map(dated).filter(is_accepted));
     }
+    // What a node is or has is no action.
+    all.retain(|(_, own)| !matches!(own, Claim::Action(text) if matches!(text.split(' ').nth(1), Some("is" | "has"))));
     all.sort();
     let pairs = |kinds: &[&str]| {
         let own: Vec<_> = all.iter().map(|(_, own)| own).filter(|own| kinds.contains(&own.kind())).collect();
