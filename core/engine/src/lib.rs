@@ -87,8 +87,8 @@ pub mod script {
     pub use crate::entry::run_header::{protocol_of, protocol_slug, set_params};
     pub use crate::entry::run_text::{write, write_for_any_seed};
     pub use crate::language::{
-        Aliases, ConditionError, ConditionErrorKind, Correction, Evaluator, LINES_MAX, Note, Predicate,
-        STEPS_MAX, ScriptError, TEXT_BYTES_MAX, WAIT_STEPS_MAX, Watch, first_at_which, play_on,
+        Aliases, ConditionError, ConditionErrorKind, Correction, Doubts, Evaluator, LINES_MAX, Note,
+        Predicate, STEPS_MAX, ScriptError, TEXT_BYTES_MAX, WAIT_STEPS_MAX, Watch, first_at_which, play_on,
         play_what_fits, without_comment,
     };
 }

@@ -3,13 +3,13 @@
 use super::{Entry, Opened, catalogue};
 use crate::recipe::Recipe;
 use playground_engine::internal::{RunText, annotate};
-use playground_engine::script::{Aliases, Note, ScriptError, Watch};
+use playground_engine::script::{Aliases, Doubts, Note, ScriptError, Watch};
 
 /// A run text that has been parsed but not played.
 pub struct Script(RunText);
 
 impl Script {
-    /// Parses a run text, and checks everything that can be checked without playing it.
+    /// Parses a run text, and checks its syntax and its names.
     ///
     /// # Errors
     /// Returns the first error, with its line and column.
@@ -75,7 +75,14 @@ impl Script {
     /// # Errors
     /// See [`Script::play`].
     pub fn play_with_aliases(&self, steps_max: u64) -> Result<(Opened, Aliases), ScriptError> {
-        self.0.play_with_aliases(steps_max)
+        let (opened, aliases, doubts) = self.play_stored(steps_max)?;
+        doubts.refusal.map_or(Ok((opened, aliases)), Err)
+    }
+
+    /// Like [`Script::play_with_aliases`], but stops without an error before a condition that cannot be used.
+    #[doc(hidden)]
+    pub fn play_stored(&self, steps_max: u64) -> Result<(Opened, Aliases, Doubts), ScriptError> {
+        self.0.play_stored(steps_max)
     }
 
     /// Returns the initial recipe: the protocol, parameters and seed.

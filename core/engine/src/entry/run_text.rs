@@ -3,8 +3,8 @@
 use super::Entry;
 use super::run_header::Header;
 use crate::language::{
-    Aliases, Cast, Line, Note, Place, Player, ScriptError, Shown, Statement, Watch, cleaned, is_output,
-    lines_of, read, write_recipe, write_timed_commands,
+    Aliases, Cast, Doubts, Line, Note, Place, Player, ScriptError, Shown, Statement, Watch, cleaned,
+    is_output, lines_of, read, write_recipe, write_timed_commands,
 };
 use crate::run::open::{OpenError, Opened};
 use crate::run::recipe::Recipe;
@@ -82,13 +82,14 @@ impl RunText {
     }
 
     /// Plays the text, for a run of at most `steps_max` steps. Also returns the names that the text has given with `call`,
-    /// for playing further lines. Without `open here`, the run opens at its last step.
-    pub fn play_with_aliases(&self, steps_max: u64) -> Result<(Opened, Aliases), ScriptError> {
+    /// for playing further lines. Without `open here`, the run opens at its last step. Stops before a condition that
+    /// cannot be used.
+    pub fn play_stored(&self, steps_max: u64) -> Result<(Opened, Aliases, Doubts), ScriptError> {
         let mut session = self.open()?;
         let mut aliases = Aliases::default();
-        let opens_at = aliases.play_lines(&mut *session, &self.lines, steps_max)?;
+        let (opens_at, doubts) = aliases.play_lines(&mut *session, &self.lines, steps_max)?;
         let opens_at = session.seek(opens_at.unwrap_or(session.present()));
-        Ok((Opened { session, opens_at }, aliases))
+        Ok((Opened { session, opens_at }, aliases, doubts))
     }
 
     /// Returns the initial recipe: the protocol, parameters and seed.

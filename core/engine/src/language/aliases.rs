@@ -1,6 +1,6 @@
 //! The names given with `call`, kept from one text to the next.
 
-use super::{Cast, Line, Player, STEPS_MAX, ScriptError, cleaned, lines_of, read};
+use super::{Cast, Doubts, Line, Player, STEPS_MAX, ScriptError, cleaned, lines_of, read};
 use crate::base::id::NodeId;
 use crate::run::session::Session;
 use serde::{Deserialize, Serialize};
@@ -39,6 +39,18 @@ impl Aliases {
         text: &str,
         steps_max: u64,
     ) -> Result<Option<u64>, ScriptError> {
+        let (opens_at, doubts) = self.play_stored(session, text, steps_max)?;
+        doubts.refusal.map_or(Ok(opens_at), Err)
+    }
+
+    /// Like [`Aliases::play`], but stops without an error before a condition that cannot be used.
+    #[doc(hidden)]
+    pub fn play_stored(
+        &mut self,
+        session: &mut dyn Session,
+        text: &str,
+        steps_max: u64,
+    ) -> Result<(Option<u64>, Doubts), ScriptError> {
         let lines = read(session.meta(), self.cast(session), lines_of(&cleaned(text)?))?;
         self.play_lines(session, &lines, steps_max)
     }
@@ -64,14 +76,16 @@ impl Aliases {
         session: &mut dyn Session,
         lines: &[Line],
         steps_max: u64,
-    ) -> Result<Option<u64>, ScriptError> {
+    ) -> Result<(Option<u64>, Doubts), ScriptError> {
         let mut player = Player::new(session);
         player.steps_max = steps_max.min(STEPS_MAX);
         player.aliases = std::mem::take(self);
         let played = lines.iter().try_for_each(|line| player.play(line));
         *self = player.aliases;
-        played?;
-        Ok(player.opens_at)
+        if player.doubts.refusal.is_none() {
+            played?;
+        }
+        Ok((player.opens_at, player.doubts))
     }
 
     /// Returns the names that a text about this session can use.

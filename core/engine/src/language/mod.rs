@@ -31,8 +31,8 @@ use std::fmt;
 
 pub use aliases::Aliases;
 pub use condition::{
-    Completer, Completion, ConditionError, ConditionErrorKind, Correction, Dependence, Evaluator, Predicate,
-    stem,
+    Completer, Completion, ConditionError, ConditionErrorKind, Correction, Dependence, Doubts, Evaluator,
+    Predicate, stem,
 };
 pub use director::Director;
 pub(crate) use error::ParseError;

@@ -219,9 +219,9 @@ impl Parser {
         }
         // `at most` also counts nodes.
         if words.is_next("at most")
-            && let Ok(until) = words.try_parse(|words| Until::read(&self.cast, words, true))
+            && let Ok(statement) = words.try_parse(|words| self.condition(words))
         {
-            return Ok(Statement::Until(until));
+            return Ok(statement);
         }
         if let Some(stop) = stop(words) {
             return Ok(Statement::RunTo(words.time()?, stop));
@@ -230,7 +230,17 @@ impl Parser {
         if !self.cast.begins_own_name(words) && words.takes("step") {
             return Ok(Statement::StepTo(words.number("a step", 0, super::STEPS_MAX)?));
         }
-        Ok(Statement::Until(Until::read(&self.cast, words, true)?))
+        self.condition(words)
+    }
+
+    fn condition(&self, words: &mut Words<'_>) -> Read<Statement> {
+        match Until::read(&self.cast, words, true) {
+            Err(error) if error.is_inexact() => {
+                words.skip(words.remaining());
+                Ok(Statement::Inexact(error))
+            }
+            until => until.map(Statement::Until),
+        }
     }
 
     fn show(&self, words: &mut Words<'_>) -> Read<Statement> {

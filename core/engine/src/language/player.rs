@@ -6,7 +6,7 @@ use super::resolve::{Resolver, bare_frame};
 use super::selector::Selector;
 use super::statement::{Arg, Line, MessageVerb, Moment, NodeVerb, Shown, Statement, TimerName};
 use super::words::{Place, quoted};
-use super::{Aliases, ParseError, STEPS_MAX, WAIT_STEPS_MAX, describe};
+use super::{Aliases, Doubts, ParseError, STEPS_MAX, WAIT_STEPS_MAX, describe};
 use crate::base::action::{Command, CutFate, Ways};
 use crate::base::id::{MessageId, NodeId};
 use crate::base::renamed_labels::is_released_name;
@@ -34,6 +34,7 @@ pub(crate) struct Player<'a> {
     pub(crate) output: Option<String>,
     /// The notes so far; `None` if they are not collected.
     pub(crate) notes: Option<Vec<Note>>,
+    pub(super) doubts: Doubts,
     /// Whether the last line that took a step ran the simulation, rather than giving a command.
     pub(super) has_run: bool,
     /// A callback that observes the session periodically.
@@ -52,6 +53,7 @@ impl<'a> Player<'a> {
             steps_max: STEPS_MAX,
             output: None,
             notes: None,
+            doubts: Doubts::default(),
             has_run: false,
             watch: None,
         }
@@ -127,6 +129,7 @@ impl<'a> Player<'a> {
             Statement::Steps(steps) => self.step_to(place, self.session.present() + steps)?,
             Statement::StepTo(step) => self.step_to(place, *step)?,
             Statement::Until(until) => self.wait(until)?,
+            Statement::Inexact(error) => self.refuse(error.clone())?,
             Statement::Settle => self.settle(place)?,
             Statement::OpenHere => self.opens_at = Some(self.session.present()),
             Statement::Show(shown) => {

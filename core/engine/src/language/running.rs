@@ -4,7 +4,7 @@ use super::condition::{Evaluator, Until};
 use super::player::{Done, Player, too_long};
 use super::statement::Stop;
 use super::words::Place;
-use super::{describe, notes};
+use super::{ParseError, ScriptError, describe, notes};
 use crate::base::action::Command;
 use crate::base::duration::time_text;
 use crate::base::time::Time;
@@ -85,8 +85,34 @@ impl Player<'_> {
         });
     }
 
+    /// Waits for a condition. What a search would refuse in it gets a note, if it has an exact reading that comes true.
     pub(super) fn wait(&mut self, until: &Until) -> Done {
-        until.check(self.session)?;
+        until.check_anomalies(self.session)?;
+        let (since, was_sound) = (self.session.present(), until.check(self.session).is_ok());
+        let waited = self.step_until(until);
+        if was_sound && waited.is_ok() {
+            return waited;
+        }
+        // A value may have become a number meanwhile, or a list.
+        let Err(doubt) = until.check(self.session) else { return waited };
+        let no_order = until.check_stored_order(self.session).err();
+        if waited.is_err() || no_order.is_some() {
+            self.session.seek(since);
+            return self.refuse(no_order.unwrap_or(doubt));
+        }
+        let warning = ScriptError::from(doubt);
+        self.note(until.place, |_| Some(warning.text.clone()));
+        self.doubts.warnings.push(warning);
+        Ok(())
+    }
+
+    /// Fails because a condition cannot be used.
+    pub(super) fn refuse(&mut self, error: ParseError) -> Done {
+        self.doubts.refusal = Some(error.clone().into());
+        Err(error)
+    }
+
+    fn step_until(&mut self, until: &Until) -> Done {
         let since = self.session.present();
         let mut evaluator = Evaluator::new(until, self.aliases.clone(), self.session, since);
         let why = loop {

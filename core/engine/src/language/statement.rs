@@ -1,5 +1,6 @@
 //! The syntax tree of a script's lines.
 
+use super::ParseError;
 use super::condition::Until;
 use super::links::LinkSetting;
 use super::messages::Messages;
@@ -92,6 +93,8 @@ pub(crate) enum Statement {
     Steps(u64),
     StepTo(u64),
     Until(Until),
+    /// An `until` without an exact reading. It fails only when it is played, so that a lesson can show the run up to it.
+    Inexact(ParseError),
     /// Delivers messages, oldest first, until none is in flight.
     Settle,
     /// Sets the step at which the run opens.

@@ -1,7 +1,7 @@
 //! What is refused rather than misread, and what a suggestion says about itself.
 
 use super::grammar::{played, steps_of};
-use playground_core::script::{Aliases, ConditionError, ConditionErrorKind, Predicate};
+use playground_core::script::{Aliases, ConditionError, ConditionErrorKind, Predicate, Script};
 
 fn read(system: &str, condition: &str) -> Result<Predicate, ConditionError> {
     Predicate::read(&*played(&format!("protocol {system}")).unwrap(), condition, &Aliases::default())
@@ -19,6 +19,7 @@ fn lists_names_and_text_have_no_order() {
         ("failure-detector", "suspects of n1"),
         ("clocks", "vector time of p1"),
         ("raft", "voters of n1"),
+        ("distributed-lock", "not answered yet of c1"),
         ("raft", "catching up of n1"),
         ("partition", "hears of a server"),
     ] {
@@ -28,6 +29,7 @@ fn lists_names_and_text_have_no_order() {
             assert_refused(ConditionErrorKind::NoOrder, system, &format!("{value} {comparison}"));
         }
     }
+    assert_refused(ConditionErrorKind::NoOrder, "raft", "n1 restarts and has voters at least 1");
     assert_refused(ConditionErrorKind::NoOrder, "pbft", "view of n1 is less than view-change timeout of n1");
 }
 
@@ -109,4 +111,33 @@ fn a_suggestion_is_a_whole_condition_and_names_what_it_leaves_out() {
 fn a_skipped_word_that_could_narrow_the_question_is_named() {
     let meanings = read("raft", "n1 is still leader").unwrap().meanings();
     assert_eq!(meanings, ["“still” is not tested: this need not have been true before."]);
+}
+
+#[test]
+fn a_wait_plays_on_with_a_note_on_a_part_that_is_never_true() {
+    for (system, wanted, never) in [
+        ("paxos", "a value is chosen", "a1 has 2 entries"),
+        ("paxos", "a value is chosen", "a1 receives a promise"),
+        ("raft", "there is a leader", "term of n1 contains apple"),
+    ] {
+        let text = format!("protocol {system}\nuntil {wanted}");
+        for connective in ["or", "without"] {
+            let script = Script::parse(&format!("{text} {connective} {never}")).unwrap();
+            let (opened, notes, ..) = script.play_with_notes(&mut |_| ()).unwrap();
+            assert_eq!(opened.session.recipe(), played(&text).unwrap().recipe());
+            assert_eq!(notes[0].text, read(system, never).unwrap_err().text);
+        }
+    }
+}
+
+#[test]
+fn a_wait_fails_with_the_reason_if_it_has_no_exact_reading_or_needs_what_is_never_true() {
+    for (system, condition) in [
+        ("paxos", "a1 has 2 entries"),
+        ("raft", "not voters of n1 is at least 2"),
+        ("raft", "catching up of n1 increases"),
+    ] {
+        let error = played(&format!("protocol {system} ; until {condition}")).err();
+        assert_eq!(error, Some(read(system, condition).unwrap_err().text));
+    }
 }

@@ -228,12 +228,7 @@ impl Comparison {
             _ if !grammar.has_only_and() && alternatives.iter().all(|text| is_exact(text)) => alternatives,
             _ => {
                 words.look_ahead(|words| grammar.free_text(words, &[]))?;
-                let is_possible = if relation == Relation::Contains {
-                    can_contain(label, &whole)
-                } else {
-                    fit_of(grammar, label, &whole) != Fit::No
-                };
-                if !is_possible {
+                if relation != Relation::Contains && fit_of(grammar, label, &whole) == Fit::No {
                     return Err(never(grammar, place, label, relation, &whole));
                 }
                 vec![whole.as_str()]
@@ -254,6 +249,16 @@ impl Comparison {
     /// Returns whether the comparison names only what the protocol declares, so that it has no typing error.
     pub(super) fn is_declared(&self) -> bool {
         self.is_declared && self.labels().all(|own| own.label.is_known)
+    }
+
+    /// Says so if the value is to contain a word that is in none of its forms.
+    pub(super) fn never_contains(&self) -> Option<String> {
+        let (Relation::Contains, Operand::Literals(literals)) = (self.relation, &self.operand) else {
+            return None;
+        };
+        let label = &self.value.label;
+        let word = literals.iter().find(|own| !self.is_declared && !can_contain(label, &own.text))?;
+        Some(format!("“{}” never contains {}: it is {}", label.text, quoted(&word.text), label.forms()))
     }
 
     pub(super) fn holds(&self, resolver: &Resolver<'_>) -> bool {

@@ -12,6 +12,7 @@ use super::{Condition, ConditionErrorKind, clause, own_names, state, subject};
 use crate::language::ParseError;
 use crate::language::selector::Cast;
 use crate::language::words::{Words, quoted};
+use std::cell::OnceCell;
 
 /// A longer condition can use only `and`. This bounds the parser's recursion and backtracking.
 pub(super) const WORDS_MAX: usize = 200;
@@ -52,16 +53,29 @@ pub(super) struct Grammar<'a> {
     pub(super) is_released_line: bool,
     /// Whether this is the definition of a situation.
     pub(super) is_definition: bool,
+    /// Receives the first leaf without an exact reading, whose error backtracking would lose.
+    inexact: Option<&'a OnceCell<ParseError>>,
 }
 
 impl<'a> Grammar<'a> {
     /// Returns the grammar that reads word for word. `is_line` says that the condition belongs to a run text.
     pub(super) const fn new(cast: &'a Cast, is_line: bool) -> Self {
-        Self { cast, lexicon: None, only_and: false, is_released_line: is_line, is_definition: false }
+        Self {
+            cast,
+            lexicon: None,
+            only_and: false,
+            is_released_line: is_line,
+            is_definition: false,
+            inexact: None,
+        }
     }
 
     pub(super) const fn with_lexicon(self, lexicon: &'a Lexicon) -> Self {
         Self { lexicon: Some(lexicon), is_released_line: false, ..self }
+    }
+
+    pub(super) const fn keeping_inexact(self, error: &'a OnceCell<ParseError>) -> Self {
+        Self { inexact: Some(error), ..self }
     }
 
     pub(super) const fn word_for_word(self) -> Self {
@@ -228,7 +242,13 @@ impl<'a> Grammar<'a> {
     ) -> Parsed<Condition> {
         let mut error = None;
         for length in ends(words, stops).into_iter().rev() {
-            match words.try_parse(|words| words.within(length, |words| ended(read(words)?, words))) {
+            let leaf = words.try_parse(|words| words.within(length, |words| ended(read(words)?, words)));
+            if let (Err(own), Some(first)) = (&leaf, self.inexact)
+                && own.is_inexact()
+            {
+                first.get_or_init(|| own.clone());
+            }
+            match leaf {
                 Ok(leaf) => return Ok(leaf),
                 Err(own) if own.is_ambiguous() => return Err(own),
                 Err(own) => error = Some(own),

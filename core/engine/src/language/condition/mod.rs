@@ -38,6 +38,7 @@ mod sentence;
 mod size;
 mod state;
 mod stems;
+mod stored;
 mod subject;
 mod suggestion;
 mod temporal;
@@ -53,6 +54,7 @@ pub use evaluator::Evaluator;
 pub(super) use logs::log_of;
 pub use predicate::Predicate;
 pub use stems::stem;
+pub use stored::Doubts;
 
 use super::words::Place;
 use atom::Atom;

@@ -4,6 +4,7 @@ use super::atom::Atom;
 use super::change::{Change, ChangeKind};
 use super::grammar::Parsed;
 use super::logs::{has_stage, log_of};
+use super::size::Placeholders;
 use super::state::States;
 use super::subject::Subject;
 use super::suggestion::with_left_out;
@@ -22,14 +23,29 @@ const LEADING_ROLES: [&str; 3] = ["leader", "primary", "coordinator"];
 impl Until {
     /// Checks each leaf against the system's declarations, and against the logs and the types of the values that its nodes have.
     pub(in crate::language) fn check(&self, session: &dyn Session) -> Parsed<()> {
+        self.check_possible(&self.condition, session)?;
+        self.check_order(session, Placeholders::Signs)
+    }
+
+    /// Checks that the system has each anomaly. Not even a stored text may name another.
+    pub(in crate::language) fn check_anomalies(&self, session: &dyn Session) -> Parsed<()> {
+        let why = self.atoms().find_map(|atom| match atom {
+            Atom::Anomaly(anomaly) => anomaly.impossible(&Cast::new(session)),
+            _ => None,
+        });
+        why.map_or(Ok(()), |why| Err(self.never(why)))
+    }
+
+    /// Checks that each leaf of a part of the condition can be true.
+    pub(super) fn check_possible(&self, condition: &Condition, session: &dyn Session) -> Parsed<()> {
         let (cast, aliases) = (Cast::new(session), Aliases::default());
-        self.condition.check_declared(&cast).map_err(|why| self.never(why))?;
+        condition.check_declared(&cast).map_err(|why| self.never(why))?;
         // Without declarations, a view may show anything later.
         if cast.vocabulary.values.is_empty() && !cast.meta.is_program() {
             return Ok(());
         }
         let resolver = Resolver::of(session, &aliases);
-        self.condition.walk().into_iter().try_for_each(|part| match part {
+        condition.walk().into_iter().try_for_each(|part| match part {
             Condition::Atom(Atom::Entry { done, selector, .. }) => {
                 self.require_log(&resolver, selector.as_ref(), done)
             }
@@ -37,11 +53,21 @@ impl Until {
             Condition::Atom(Atom::State { subject, states, .. }) if states.needs_log() => {
                 self.require_log(&resolver, Some(&subject.selector), "")
             }
-            Condition::Atom(Atom::Value(own)) if own.relation.is_order() => {
-                own.labels().try_for_each(|value| value.label.require_order_now(&resolver, self.place))
-            }
+            _ => Ok(()),
+        })
+    }
+
+    /// Checks the values that are compared by size against what the nodes hold now.
+    pub(super) fn check_order(&self, session: &dyn Session, in_programs: Placeholders) -> Parsed<()> {
+        let aliases = Aliases::default();
+        let resolver = Resolver::of(session, &aliases);
+        let placeholders = session.meta().is_program().then_some(in_programs);
+        self.condition.walk().into_iter().try_for_each(|part| match part {
+            Condition::Atom(Atom::Value(own)) if own.relation.is_order() => own
+                .labels()
+                .try_for_each(|value| value.label.require_order_now(&resolver, placeholders, self.place)),
             Condition::Change(Change { kind: ChangeKind::Value { label, direction: Some(_) }, .. }) => {
-                label.require_order_now(&resolver, self.place)
+                label.require_order_now(&resolver, placeholders, self.place)
             }
             _ => Ok(()),
         })
@@ -94,7 +120,10 @@ impl Condition {
                 lacks(cast, subject, None).or_else(|| wrong_route(cast, subject, action))
             }
             Self::Change(change) => lacks(cast, &change.subject, None),
-            Self::Atom(Atom::Value(own)) => own.labels().find_map(|value| lacks(cast, &value.subject, None)),
+            Self::Atom(Atom::Value(own)) => own
+                .labels()
+                .find_map(|value| lacks(cast, &value.subject, None))
+                .or_else(|| own.never_contains()),
             _ => None,
         });
         why.map_or(Ok(()), Err)

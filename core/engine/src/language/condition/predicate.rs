@@ -18,7 +18,7 @@ use crate::view::{AnomalyKind, MarkKind};
 /// It applies to every run with the protocol and parameters of the one that it was parsed for.
 #[derive(Debug, Clone)]
 pub struct Predicate {
-    until: Until,
+    pub(super) until: Until,
     aliases: Aliases,
     dependence: Dependence,
     pub(super) terms: Terms,
@@ -44,12 +44,18 @@ impl Predicate {
     }
 
     pub(super) fn parse_text(session: &dyn Session, text: &str, aliases: &Aliases) -> Parsed<Self> {
+        let predicate = Self::parse_unchecked(session, text, aliases)?;
+        predicate.until.check(session)?;
+        Ok(predicate)
+    }
+
+    /// Parses a condition, whether or not it can be true in the session's system.
+    pub(super) fn parse_unchecked(session: &dyn Session, text: &str, aliases: &Aliases) -> Parsed<Self> {
         let text = cleaned(text)?;
         let mut words = Words::new(text.trim_end().trim_end_matches('?'), 1)?;
         words.takes_any(&["until", "wait until", "run until"]);
         let cast = aliases.cast(session);
         let until = Until::read(&cast, &mut words, false)?;
-        until.check(session)?;
         Ok(Self::new(until, &cast, aliases))
     }
 

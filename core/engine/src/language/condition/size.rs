@@ -57,6 +57,29 @@ impl Size {
     }
 }
 
+/// The texts, besides `null`, that a program's field may hold until it has a number.
+#[derive(Clone, Copy)]
+pub(super) enum Placeholders {
+    /// Those without a letter or a digit, such as `?` and the empty text.
+    Signs,
+    /// Those without a digit, such as `none`.
+    Words,
+}
+
+impl Placeholders {
+    fn include(self, value: &Phrase) -> bool {
+        let text: &str = match value {
+            Phrase::Text(text) => text,
+            Phrase::Value(Value::Word(word)) => word,
+            _ => return false,
+        };
+        match self {
+            Self::Signs => text == "null" || !text.contains(char::is_alphanumeric),
+            Self::Words => !text.contains(|letter: char| letter.is_ascii_digit()),
+        }
+    }
+}
+
 impl Label {
     /// Orders a value of this label and one of the label `other`; `None` unless both have a size in the same unit.
     pub(super) fn compare(&self, value: &Phrase, other: &Self, other_value: &Phrase) -> Option<Ordering> {
@@ -102,13 +125,18 @@ impl Label {
     }
 
     /// Refuses a label that can hold anything, as a program's field can, if the nodes hold only values without a size in it.
-    /// `null` may become a number.
-    pub(super) fn require_order_now(&self, resolver: &Resolver<'_>, place: Place) -> Parsed<()> {
+    /// A placeholder may become a number.
+    pub(super) fn require_order_now(
+        &self,
+        resolver: &Resolver<'_>,
+        placeholders: Option<Placeholders>,
+        place: Place,
+    ) -> Parsed<()> {
         if !self.specs.iter().any(|spec| spec.forms.split('|').any(|form| form == "{text}")) {
             return Ok(());
         }
         let values = || resolver.nodes().filter_map(|node| self.at(resolver, node));
-        match values().find(|value| **value != "null".phrase()) {
+        match values().find(|value| !placeholders.is_some_and(|own| own.include(value))) {
             Some(example) if values().all(|value| self.size(value).is_none()) => {
                 Err(self
                     .no_order(place, &format!("a value such as {}", quoted(&example.say(resolver.roster())))))

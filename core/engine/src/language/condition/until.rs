@@ -6,6 +6,7 @@ use super::{Condition, ConditionErrorKind, Until, names, question, remarks, sugg
 use crate::language::error::{ParseError, Suggestion};
 use crate::language::selector::Cast;
 use crate::language::words::{Place, Words};
+use std::cell::OnceCell;
 
 /// A longer condition is read only word for word. With a lexicon, the parser backtracks much more.
 const LEXICON_WORDS_MAX: usize = 40;
@@ -53,10 +54,11 @@ fn read_condition(exact: Grammar<'_>, words: &mut Words<'_>, place: Place) -> Pa
     }
     let lexicon = Lexicon::new(exact.cast);
     let grammar = exact.with_lexicon(&lexicon);
-    let mut error = match words.try_parse(|words| grammar.whole(words)) {
+    let inexact = OnceCell::new();
+    let mut error = match words.try_parse(|words| grammar.keeping_inexact(&inexact).whole(words)) {
         Ok(condition) => return Ok(condition),
         Err(error) if error.is_ambiguous() => return Err(error),
-        Err(error) => error,
+        Err(error) => inexact.into_inner().unwrap_or(error),
     };
     if let Ok(condition) = words.try_parse(|words| exact.with_only_and().whole(words)) {
         return Ok(condition);
@@ -69,7 +71,7 @@ fn read_condition(exact: Grammar<'_>, words: &mut Words<'_>, place: Place) -> Pa
             .or_else(|own| if own.is_ambiguous() { Err(own) } else { grammar.parse(&statement) })
         {
             Ok(condition) => return Ok(condition),
-            Err(own) if index == 0 => {
+            Err(own) if index == 0 && !error.is_inexact() => {
                 // The statement may have other words than the question.
                 let own = if own.typed == statement.trim() { own.suggesting("", None) } else { own };
                 let place = Place { column: place.column + own.place.column - 1, ..place };
@@ -81,7 +83,11 @@ fn read_condition(exact: Grammar<'_>, words: &mut Words<'_>, place: Place) -> Pa
     if error.kind == ConditionErrorKind::UnknownName && error.typed.split(' ').count() >= PROSE_WORDS_MIN {
         error = names::not_understood(exact.cast, place, &typed);
     }
-    let is_vague = matches!(error.kind, ConditionErrorKind::NotUnderstood | ConditionErrorKind::UnknownName);
+    // A sentence about a node that does not exist, such as n9, needs another node and no other sentence.
+    let is_node = error.typed.starts_with(char::is_alphabetic)
+        && error.typed.trim_start_matches(char::is_alphabetic).parse::<u64>().is_ok();
+    let is_vague = error.kind == ConditionErrorKind::NotUnderstood
+        || error.kind == ConditionErrorKind::UnknownName && !is_node;
     let error = suggestion::with_left_out(error, &text);
     // One name in place of several words, as `leader` for `leader forever`, is the last resort.
     let is_shortening = |own: &Suggestion| error.typed.contains(' ') && !own.left_out.is_empty();

@@ -138,3 +138,30 @@ fn what_a_program_lacks_is_refused() {
         assert_eq!(kind, Err(ConditionErrorKind::NeverTrue), "{condition}");
     }
 }
+
+#[test]
+fn a_field_may_hold_a_placeholder_before_its_first_number() {
+    let condition = "size of n1 is at least 2";
+    let source = |first| CLASHES.replace("size: null", &format!("size: {first}"));
+    for first in ["'?'", "''"] {
+        assert_eq!(first_step(&source(first), condition), Ok(Some(1)), "{first}");
+    }
+    for first in ["'?'", "''", "'none'", "false", "[]"] {
+        assert_eq!(play(&source(first), &format!("until {condition}")).present(), 1, "{first}");
+    }
+}
+
+#[test]
+fn a_stored_goal_without_an_exact_reading_is_no_error() {
+    let session = play(&CLASHES.replace("size: null", "size: 'none'"), "");
+    for (goal, is_used) in [
+        ("size of n1 > 2", true),
+        ("name of n1 > 1", false),
+        ("peers of n1 > 1", false),
+        ("the leader changes", false),
+    ] {
+        let (predicate, doubts) =
+            Predicate::parse_stored(&*session, goal, &Aliases::default(), true).unwrap();
+        assert_eq!((predicate.is_some(), doubts.refusal.is_none()), (is_used, is_used), "{goal}");
+    }
+}

@@ -1,0 +1,79 @@
+//! Conditions in run texts and lessons, which must keep opening although a search would refuse them.
+//!
+//! A part that is never true has an exact reading, so it is used with a warning. An ambiguous word and the size of a list have none.
+
+use super::size::Placeholders;
+use super::{Condition, ConditionErrorKind, Predicate, Until};
+use crate::language::{Aliases, ParseError, ScriptError};
+use crate::run::session::Session;
+
+/// What a search would refuse in the conditions of a stored text.
+#[doc(hidden)]
+#[derive(Debug, Default)]
+pub struct Doubts {
+    /// The reasons against conditions that were used all the same.
+    pub warnings: Vec<ScriptError>,
+    /// Why a condition could not be used. No line after it was played.
+    pub refusal: Option<ScriptError>,
+}
+
+impl ParseError {
+    /// Returns whether the words are a condition, but have no exact reading.
+    pub(in crate::language) const fn is_inexact(&self) -> bool {
+        matches!(self.kind, ConditionErrorKind::NoOrder | ConditionErrorKind::Ambiguous)
+    }
+}
+
+impl Predicate {
+    /// Like [`Predicate::parse_with`], for a stored text. Returns `None`, with a refusal, if there is no exact reading.
+    ///
+    /// A goal decides marks, so a part of it that is never true must be a mere alternative, as `B` is in `A or B`.
+    #[doc(hidden)]
+    pub fn parse_stored(
+        session: &dyn Session,
+        text: &str,
+        aliases: &Aliases,
+        is_goal: bool,
+    ) -> Result<(Option<Self>, Doubts), ScriptError> {
+        let refused =
+            |error: ParseError| Ok((None, Doubts { warnings: vec![], refusal: Some(error.into()) }));
+        let predicate = match Self::parse_unchecked(session, text, aliases) {
+            Err(error) if error.is_inexact() => return refused(error),
+            parsed => parsed?,
+        };
+        let until = &predicate.until;
+        until.check_anomalies(session)?;
+        if let Err(error) = until.check_stored_order(session) {
+            return refused(error);
+        }
+        match until.check(session).err() {
+            Some(error) if is_goal && until.rests_on_lack(&until.condition, session) => refused(error),
+            doubt => Ok((
+                Some(predicate),
+                Doubts { warnings: Vec::from_iter(doubt.map(Into::into)), refusal: None },
+            )),
+        }
+    }
+}
+
+impl Until {
+    /// Refuses a comparison by size, unless the value is a number or may become one.
+    pub(in crate::language) fn check_stored_order(&self, session: &dyn Session) -> Result<(), ParseError> {
+        self.check_order(session, Placeholders::Words)
+    }
+
+    /// Returns whether a part needs something that the system lacks, other than as a simple alternative.
+    fn rests_on_lack(&self, part: &Condition, session: &dyn Session) -> bool {
+        let rests = |own: &Condition| self.rests_on_lack(own, session);
+        let is_compound =
+            |own: &Condition| !own.parts().is_empty() && !matches!(own, Condition::Explained(_));
+        match part {
+            Condition::Atom(_) | Condition::Change(_) => self.check_possible(part, session).is_err(),
+            Condition::Any(parts) => {
+                let lacking = Vec::from_iter(parts.iter().filter(|own| rests(own)));
+                lacking.len() == parts.len() || lacking.iter().any(|own| own.contains(&is_compound))
+            }
+            _ => part.parts().iter().any(rests),
+        }
+    }
+}
