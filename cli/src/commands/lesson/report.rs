@@ -109,6 +109,9 @@ const fn severity_name(severity: Severity) -> &'static str {
 }
 
 fn solution_text(task: &Task) -> String {
+    if task.ungraded.is_some() {
+        return "not graded".into();
+    }
     let Some(solution) = &task.solution else { return "no sample solution".into() };
     let faults = if solution.faults == 1 { "fault" } else { "faults" };
     format!(

@@ -28,7 +28,7 @@ pub struct Assignment {
     pub tasks: Vec<Task>,
     /// Its text, from which each student's variant is built.
     pub markdown: String,
-    /// The warnings that bear on marks: [`Lesson::unplayed`] and [`Lesson::vacuous_goals`].
+    /// The warnings that bear on marks: [`Lesson::unplayed`], [`Lesson::vacuous_goals`] and [`Task::ungraded`].
     pub warnings: Vec<Diagnostic>,
     /// The id of the only task to grade.
     pub selected: Option<String>,
@@ -41,7 +41,13 @@ impl Assignment {
             title: lesson.title.clone(),
             tasks: lesson.tasks().cloned().collect(),
             markdown: markdown.into(),
-            warnings: lesson.unplayed.iter().chain(&lesson.vacuous_goals).cloned().collect(),
+            warnings: lesson
+                .unplayed
+                .iter()
+                .chain(&lesson.vacuous_goals)
+                .chain(lesson.tasks().filter_map(|task| task.ungraded.as_ref()))
+                .cloned()
+                .collect(),
             selected: None,
         }
     }

@@ -35,6 +35,8 @@ struct Attempt<'a> {
     grade: Option<&'a Grade>,
     /// Why it is not an answer to this student's variant, as a clause.
     mismatch: Option<String>,
+    /// Whether its task gives no pass and no fail.
+    is_ungraded: bool,
 }
 
 impl Attempt<'_> {
@@ -46,6 +48,8 @@ impl Attempt<'_> {
             (Target::Run(_), None) => Rank::NotGraded,
             _ if self.other_task.is_some() => Rank::OtherTask,
             (_, None) => Rank::Damaged,
+            // It must not draw a link away from a task that is graded.
+            _ if self.is_ungraded => Rank::Failed,
             (_, Some(grade)) if grade.actions.is_empty() && grade.problems.is_empty() => Rank::Question,
             (_, Some(grade)) if grade.problems.iter().any(is_built_in) => Rank::BuiltIn,
             _ => Rank::Failed,
@@ -151,6 +155,7 @@ impl<'a> Row<'a> {
                     other_task: outcome.other_task,
                     grade: Some(grade),
                     mismatch: self.mismatch(link, *task, grade),
+                    is_ungraded: self.tasks[*task].ungraded.is_some(),
                 })
             });
             let fit = |option: &Attempt<'_>| {
@@ -170,6 +175,7 @@ impl<'a> Row<'a> {
                     other_task: named.filter(|_| named != task),
                     grade: None,
                     mismatch: None,
+                    is_ungraded: false,
                 }
             });
             attempts.push(best);
@@ -182,7 +188,8 @@ impl<'a> Row<'a> {
     }
 
     fn mismatch(&self, link: &Link, task: usize, grade: &Grade) -> Option<String> {
-        let own = self.student.filter(|_| self.tasks[task].is_varied)?;
+        let own =
+            self.student.filter(|_| self.tasks[task].is_varied && self.tasks[task].ungraded.is_none())?;
         if let Some(other) = link.student.as_ref().filter(|other| *other != own) {
             return Some(format!("the link was made for the id {other}, and this student's id is {own}"));
         }
@@ -237,6 +244,9 @@ impl<'a> Row<'a> {
                     Some(false) => {}
                 }
             }
+            (Target::Run(run), _) if attempt.is_ungraded => {
+                answer.link = Some(format!("{}@{}", run.to_link(), run.length))
+            }
             (Target::Run(run), Some((task, grade))) => {
                 record(&mut answer, grade, run, &self.tasks[task].start)
             }
@@ -258,8 +268,11 @@ impl<'a> Row<'a> {
         answer
     }
 
-    /// Returns a clause if this student's variant of a task may have no solution.
+    /// Returns a clause if a task is not graded, or if this student's variant of it may have no solution.
     fn unproven(&self, task: usize) -> Option<String> {
+        if let Some(warning) = &self.tasks[task].ungraded {
+            return Some(warning.text.clone());
+        }
         let is_lost =
             self.plan.assignment.tasks[task].solution.is_some() && self.tasks[task].solution.is_none();
         is_lost.then(|| "the sample solution fails in this student's variant, which may be impossible".into())

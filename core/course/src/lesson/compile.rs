@@ -144,6 +144,12 @@ impl Compiler {
                 self.run = None;
             }
         }
+        // The reader must know that the prose from here on is not about the picture.
+        let stopped = self.run.as_ref().and_then(|run| run.stopped.as_ref());
+        if let Some(warning) = stopped.filter(|own| own.line >= block.position.line) {
+            let text = format!("The lesson has a mistake in {warning}.");
+            self.prose.push(Prose::Element(Tag::Quote, vec![Prose::Text(text)]));
+        }
     }
 
     /// Fills in a block's placeholders, and reads its fields.
@@ -158,13 +164,15 @@ impl Compiler {
 
     fn play(&mut self, block: &Block, fields: &Fields) -> Result<(), Diagnostic> {
         if block.kind == BlockKind::Run {
-            self.run = Some(LessonRun::start(self.entries, block, fields)?);
+            self.run = Some(LessonRun::start(self.entries, block, fields, &mut self.diagnostics)?);
             return Ok(());
         }
         let Some(run) = &mut self.run else { return Ok(()) };
         let before = run.recipe();
         let next = match block.kind {
-            BlockKind::Predict => Next::Predict(run.predict(block, fields)?),
+            BlockKind::Predict => {
+                run.predict(block, fields, &mut self.diagnostics)?.map_or(Next::Play, Next::Predict)
+            }
             BlockKind::Task => {
                 let ids = self.pages.iter().filter_map(|page| match &page.next {
                     Next::Task(task) => Some(task.id.as_str()),
@@ -175,13 +183,17 @@ impl Compiler {
                 let task =
                     run.task(block, fields, &Vec::from_iter(ids), failed_solution, &mut self.diagnostics)?;
                 // The example variant stands for those of all students.
-                if self.student.is_none() {
+                if self.student.is_none() && task.ungraded.is_none() {
                     self.vacuous_goals.extend(run.vacuous_goal(&task, fields.required("goal")?));
                 }
                 Next::Task(Box::new(Task { is_varied, ..task }))
             }
-            _ => run.play_on(block, fields).map(|()| Next::Play)?,
+            _ => run.play_on(block, fields, &mut self.diagnostics).map(|()| Next::Play)?,
         };
+        // A stopped run has no step to play, so the page goes on.
+        if matches!(next, Next::Play) && run.recipe().length == before.length {
+            return Ok(());
+        }
         self.push_page(before, next);
         self.line = block.line_after();
         Ok(())

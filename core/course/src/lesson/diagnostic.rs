@@ -1,6 +1,6 @@
 //! A mistake in a lesson, with its position.
 
-use playground_core::script::ScriptError;
+use playground_core::script::{Doubts, ScriptError};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
@@ -56,6 +56,24 @@ impl Position {
     pub(super) fn script_error(self, error: ScriptError) -> Diagnostic {
         let column = if error.line == 1 { self.column + error.column - 1 } else { error.column };
         Self { line: self.line + error.line - 1, column }.error(error.text)
+    }
+
+    /// Adds the warnings about a text that begins at this position. Returns the one for its refusal, which begins with `consequence`.
+    pub(super) fn warn_of(
+        self,
+        doubts: Doubts,
+        consequence: &str,
+        warnings: &mut Vec<Diagnostic>,
+    ) -> Option<Diagnostic> {
+        let warning = |error| Diagnostic { severity: Severity::Warning, ..self.script_error(error) };
+        let refusal = doubts
+            .refusal
+            .map(|own| warning(ScriptError { text: format!("{consequence}: {}", own.text), ..own }));
+        for error in doubts.warnings {
+            warnings.push(warning(error));
+        }
+        warnings.extend_from_slice(refusal.as_slice());
+        refusal
     }
 }
 

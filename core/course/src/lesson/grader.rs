@@ -9,6 +9,7 @@ use super::task::Task;
 use playground_core::action::Command;
 use playground_core::recipe::Recipe;
 use playground_core::registry::{Entry, find_among};
+use playground_core::script::{Doubts, Predicate};
 use playground_core::view::Lens;
 use serde::{Deserialize, Serialize};
 use std::fmt;
@@ -48,7 +49,7 @@ pub enum GoalStatus {
     Reached(u64),
     /// It holds at no step up to the run's end.
     NotReached,
-    /// The run could not be replayed to its end. One of the problems says why.
+    /// The run could not be replayed to its end. One of the problems says why, or [`Task::ungraded`].
     Unknown,
 }
 
@@ -148,7 +149,7 @@ impl Grader {
         if !has_settings {
             problems.push(Problem::ChangedSettings(changes));
         }
-        if run.protocol != self.task.start.protocol {
+        if run.protocol != self.task.start.protocol || self.task.ungraded.is_some() {
             return Grade {
                 goal: GoalStatus::Unknown,
                 actions: vec![],
@@ -199,6 +200,14 @@ impl Grader {
         scenarios.into_iter().find(|(_, run)| solves(self.grade(run))).map(|(address, _)| address)
     }
 
+    /// Returns the refusal of the goal at the end of the last replay. A field that began as `null` may hold a list by then.
+    pub(super) fn late_refusal(&self) -> Option<Doubts> {
+        let session = &*self.last.as_ref()?.session;
+        let (goal, doubts) =
+            Predicate::parse_stored(session, &self.task.goal, &self.task.aliases, true).ok()?;
+        goal.is_none().then_some(doubts)
+    }
+
     fn broken_rules(&self, actions: &[(u64, Command)], faults: u32) -> impl Iterator<Item = Problem> + use<> {
         let exceeded = self.task.faults_max.filter(|allowed| faults > *allowed);
         let forbidden =
@@ -244,7 +253,7 @@ impl Grader {
         }
         session.approach(since, u64::MAX).map_err(|error| unplayable(&error))?;
         Replay::new(session, since, &self.task)
-            .map_err(|_| unplayable(&"the goal does not apply to its settings"))
+            .ok_or_else(|| unplayable(&"the goal does not apply to its settings"))
     }
 }
 

@@ -6,7 +6,7 @@ use super::task::Task;
 use playground_core::action::Command;
 use playground_core::id::MessageId;
 use playground_core::recipe::Recipe;
-use playground_core::script::{Evaluator, Predicate, ScriptError};
+use playground_core::script::{Evaluator, Predicate};
 use playground_core::session::Session;
 use playground_core::view::{FlightFate, Lens};
 use std::collections::BTreeSet;
@@ -44,13 +44,16 @@ struct Lasting {
 }
 
 impl Replay {
-    /// Starts at a session's current step, which is `since`.
-    pub(super) fn new(session: Box<dyn Session>, since: u64, task: &Task) -> Result<Self, ScriptError> {
+    /// Starts at a session's current step, which is `since`. Returns `None` if the goal does not apply to the session.
+    pub(super) fn new(session: Box<dyn Session>, since: u64, task: &Task) -> Option<Self> {
         let evaluator = |text: &str| {
-            Predicate::parse_with(&*session, text, &task.aliases).map(|own| own.evaluator(&*session, since))
+            Predicate::parse_stored(&*session, text, &task.aliases, true)
+                .ok()?
+                .0
+                .map(|own| own.evaluator(&*session, since))
         };
-        let lasting = task.lasts.as_ref().map(|_| evaluator(&task.whole_goal())).transpose()?;
-        Ok(Self {
+        let lasting = if task.lasts.is_some() { Some(evaluator(&task.whole_goal())?) } else { None };
+        Some(Self {
             goal: evaluator(&task.goal)?,
             lasting: lasting.map(|condition| Lasting {
                 condition,

@@ -21,12 +21,17 @@ use playground_core::session::Session;
 const RUN_ON_STEPS: u64 = 2_000;
 /// The condition of the option that is correct if no other is.
 const OTHERWISE: &str = "otherwise";
+/// What follows from an `until` that cannot be used, and from such a goal.
+const STOPPED: &str = "the run stops here, and its later tasks are not graded";
+const UNGRADED: &str = "this task is not graded";
 
 /// A run, at the step that the lesson has reached. If it came from a scenario or a link, its later commands are still ahead.
 pub(super) struct LessonRun {
     entries: &'static [Entry],
     session: Box<dyn Session>,
     aliases: Aliases,
+    /// The warning about an `until` that cannot be used. The run stays before that line.
+    pub(super) stopped: Option<Diagnostic>,
 }
 
 impl LessonRun {
@@ -35,6 +40,7 @@ impl LessonRun {
         entries: &'static [Entry],
         block: &Block,
         fields: &Fields,
+        warnings: &mut Vec<Diagnostic>,
     ) -> Result<Self, Diagnostic> {
         let run = match (fields.optional("scenario")?, fields.optional("link")?) {
             (Some(_), Some(link)) => {
@@ -43,18 +49,20 @@ impl LessonRun {
             (Some(address), None) | (None, Some(address)) => {
                 let session =
                     open_address(entries, &address.value).map_err(|why| address.position.error(why))?;
-                let mut run = Self { entries, session, aliases: Aliases::default() };
-                run.play_lines(block, fields)?;
+                let mut run = Self { entries, session, aliases: Aliases::default(), stopped: None };
+                run.play_lines(block, fields, STOPPED, warnings)?;
                 run
             }
             (None, None) => {
                 let played = Script::parse_among(entries, &fields.script)
-                    .and_then(|script| script.play_with_aliases(RUN_STEPS_MAX));
-                let (opened, aliases) = played.map_err(|error| block.text_start().script_error(error))?;
-                Self { entries, session: opened.session, aliases }
+                    .and_then(|script| script.play_stored(RUN_STEPS_MAX));
+                let (opened, aliases, doubts) =
+                    played.map_err(|error| block.text_start().script_error(error))?;
+                let stopped = block.text_start().warn_of(doubts, STOPPED, warnings);
+                Self { entries, session: opened.session, aliases, stopped }
             }
         };
-        run.check_result(block, fields, 0)?;
+        run.check_result(block, fields, 0, warnings)?;
         Ok(run)
     }
 
@@ -64,10 +72,15 @@ impl LessonRun {
     }
 
     /// Plays the lines of a `stop` or `predict` block, which must take at least one step.
-    pub(super) fn play_on(&mut self, block: &Block, fields: &Fields) -> Result<(), Diagnostic> {
+    pub(super) fn play_on(
+        &mut self,
+        block: &Block,
+        fields: &Fields,
+        warnings: &mut Vec<Diagnostic>,
+    ) -> Result<(), Diagnostic> {
         let since = self.session.present();
-        self.play_lines(block, fields)?;
-        if self.session.present() == since {
+        self.play_lines(block, fields, STOPPED, warnings)?;
+        if self.stopped.is_none() && self.session.present() == since {
             let why = if fields.script_lines().next().is_none() {
                 "this block needs a line that moves the run on, such as “until there is a leader” or “run 1 s”"
             } else {
@@ -75,11 +88,16 @@ impl LessonRun {
             };
             return Err(block.position.error(why));
         }
-        self.check_result(block, fields, since)
+        self.check_result(block, fields, since, warnings)
     }
 
-    /// Plays a `predict` block, and finds the option that came true.
-    pub(super) fn predict(&mut self, block: &Block, fields: &Fields) -> Result<Prediction, Diagnostic> {
+    /// Plays a `predict` block, and finds the option that came true. Returns `None` if that needs a condition that cannot be used.
+    pub(super) fn predict(
+        &mut self,
+        block: &Block,
+        fields: &Fields,
+        warnings: &mut Vec<Diagnostic>,
+    ) -> Result<Option<Prediction>, Diagnostic> {
         let question = fields.required("question")?.value.clone();
         let options = fields.all("option").map(PredictionOption::read).collect::<Result<Vec<_>, _>>()?;
         if !(2..=OPTIONS_MAX).contains(&options.len()) {
@@ -88,13 +106,20 @@ impl LessonRun {
                 .error(format!("a prediction needs 2 to {OPTIONS_MAX} lines “option: TEXT => CONDITION”")));
         }
         let since = self.session.present();
-        self.play_on(block, fields)?;
-        let (mut true_options, mut fallbacks) = (vec![], vec![]);
+        self.play_on(block, fields, warnings)?;
+        if self.stopped.is_some() {
+            return Ok(None);
+        }
+        let (mut true_options, mut fallbacks, mut has_untested) = (vec![], vec![], false);
         for (index, option) in options.iter().enumerate() {
             if option.condition.eq_ignore_ascii_case(OTHERWISE) {
                 fallbacks.push(index);
-            } else if self.predicate(option.condition, option.position)?.holds(&*self.session, since) {
-                true_options.push(index);
+                continue;
+            }
+            match self.holds(option.condition, option.position, since, warnings)? {
+                Some(true) => true_options.push(index),
+                Some(false) => {}
+                None => has_untested = true,
             }
         }
         let step = self.session.present();
@@ -102,6 +127,7 @@ impl LessonRun {
             (_, [_, second, ..]) => {
                 return Err(options[*second].position.error("only one option can be “otherwise”"));
             }
+            ([], _) if has_untested => return Ok(None),
             ([only], _) | ([], [only]) => *only,
             ([], []) => {
                 return Err(block
@@ -116,7 +142,7 @@ impl LessonRun {
             }
         };
         let options = options.iter().map(|option| option.text.into()).collect();
-        Ok(Prediction { line: block.position.line, question, options, correct })
+        Ok(Some(Prediction { line: block.position.line, question, options, correct }))
     }
 
     /// Reads a `task` block, and plays its sample solution on a copy of the run. `ids` are those of the earlier tasks.
@@ -150,6 +176,7 @@ impl LessonRun {
             hints: fields.all("hint").map(|hint| hint.value.clone()).collect(),
             protection: fields.optional("protection")?.map(|field| self.protection(field)).transpose()?,
             solution: None,
+            ungraded: None,
         };
         if task.faults_max.is_some() {
             let is_implied = |kind: &ActionKind| {
@@ -161,17 +188,9 @@ impl LessonRun {
         if ids.contains(&task.id.as_str()) {
             return Err(block.position.error(format!("an earlier task has the id {} too", quoted(&task.id))));
         }
-        if self.predicate(&goal.value, goal.position)?.holds(&*self.session, task.start.length) {
-            return Err(goal.position.error("the goal is true already when the task begins"));
-        }
-        if let Some(lasts) = fields.optional("lasts")? {
-            self.predicate(&task.whole_goal(), lasts.position).map_err(|error| {
-                lasts.position.error(format!(
-                    "this is read as {}: {}",
-                    quoted(&task.whole_goal()),
-                    error.text
-                ))
-            })?;
+        task.ungraded = self.check_goal(&task, fields, warnings)?;
+        if task.ungraded.is_some() {
+            return Ok(Task { protection: None, ..task });
         }
         let mut grader = Grader::new(self.entries, &task).map_err(|why| block.position.error(why))?;
         let without_actions = Recipe { length: task.start.length + RUN_ON_STEPS, ..task.start.clone() };
@@ -180,7 +199,15 @@ impl LessonRun {
                 .position
                 .error(format!("the run reaches the goal at step {step} without any action")));
         }
-        task.solution = match self.solution(block, fields, &mut grader, warnings) {
+        let solution = self.solution(block, fields, &mut grader, warnings);
+        if let Some(doubts) = grader.late_refusal() {
+            return Ok(Task {
+                ungraded: goal.position.warn_of(doubts, UNGRADED, warnings),
+                protection: None,
+                ..task
+            });
+        }
+        task.solution = match solution {
             Err(error) if failed_solution == Severity::Warning => {
                 warnings.push(Diagnostic { severity: failed_solution, ..error });
                 None
@@ -196,11 +223,38 @@ impl LessonRun {
         Ok(task)
     }
 
+    /// Checks a task's `goal:` and `lasts:`. Returns the warning that keeps it from being graded, if there is one.
+    fn check_goal(
+        &self,
+        task: &Task,
+        fields: &Fields,
+        warnings: &mut Vec<Diagnostic>,
+    ) -> Result<Option<Diagnostic>, Diagnostic> {
+        let position = fields.required("goal")?.position;
+        if let Some(Diagnostic { line, .. }) = self.stopped {
+            let warning = position.warning(format!("{UNGRADED}: its start depends on the condition in line {line} of the lesson, which cannot be used"));
+            warnings.push(warning.clone());
+            return Ok(Some(warning));
+        }
+        let parse = |text: &str| Predicate::parse_stored(&*self.session, text, &self.aliases, true);
+        let (goal, doubts) = parse(&task.goal).map_err(|error| position.script_error(error))?;
+        if goal.is_some_and(|goal| goal.holds(&*self.session, task.start.length)) {
+            return Err(position.error("the goal is true already when the task begins"));
+        }
+        if let Some(lasts) = fields.optional("lasts")? {
+            let whole = task.whole_goal();
+            parse(&whole).map_err(|error| {
+                lasts.position.error(format!("this is read as {}: {}", quoted(&whole), error.text))
+            })?;
+        }
+        Ok(position.warn_of(doubts, UNGRADED, warnings))
+    }
+
     /// Returns a warning if a task's goal negates a part that is true neither in the sample solution nor in some random runs.
     pub(super) fn vacuous_goal(&self, task: &Task, goal: &Field) -> Option<Diagnostic> {
         let entry = find_among(self.entries, &task.start.protocol).ok()?;
         let run = task.solution.as_ref().map_or(&task.start, |solution| &solution.run);
-        let predicate = self.predicate(&task.goal, goal.position).ok()?;
+        let predicate = Predicate::parse_with(&*self.session, &task.goal, &self.aliases).ok()?;
         let unseen = unseen_negations(entry, run, task.start.length, &predicate).ok()?;
         (!unseen.is_empty()).then(|| {
             goal.position.warning(format!(
@@ -250,8 +304,11 @@ impl LessonRun {
         }
         let Some(field) = field else { return Ok(None) };
         let session = open_recipe(self.entries, &self.recipe()).map_err(|why| block.position.error(why))?;
-        let mut copy = Self { entries: self.entries, session, aliases: self.aliases.clone() };
-        copy.play_lines(block, fields)?;
+        let mut copy = Self { entries: self.entries, session, aliases: self.aliases.clone(), stopped: None };
+        copy.play_lines(block, fields, "the sample solution is left out", warnings)?;
+        if copy.stopped.is_some() {
+            return Ok(None);
+        }
         let mut run = copy.recipe();
         run.length += RUN_ON_STEPS;
         let grade = grader.grade(&run);
@@ -274,9 +331,21 @@ impl LessonRun {
         }
     }
 
-    fn play_lines(&mut self, block: &Block, fields: &Fields) -> Result<(), Diagnostic> {
-        let played = self.aliases.play(&mut *self.session, &fields.script, RUN_STEPS_MAX);
-        match played.map_err(|error| block.text_start().script_error(error))? {
+    /// Plays a block's lines, unless the run has stopped. `consequence` says what follows if it stops now.
+    fn play_lines(
+        &mut self,
+        block: &Block,
+        fields: &Fields,
+        consequence: &str,
+        warnings: &mut Vec<Diagnostic>,
+    ) -> Result<(), Diagnostic> {
+        if self.stopped.is_some() {
+            return Ok(());
+        }
+        let played = self.aliases.play_stored(&mut *self.session, &fields.script, RUN_STEPS_MAX);
+        let (opens_at, doubts) = played.map_err(|error| block.text_start().script_error(error))?;
+        self.stopped = block.text_start().warn_of(doubts, consequence, warnings);
+        match opens_at {
             Some(_) => Err(block
                 .position
                 .error("“open here” works only in a “run” block that begins with “protocol”")),
@@ -285,12 +354,20 @@ impl LessonRun {
     }
 
     /// Checks the `expect:` lines of a block that began at step `since`, and that the run still fits in a link.
-    fn check_result(&self, block: &Block, fields: &Fields, since: u64) -> Result<(), Diagnostic> {
+    fn check_result(
+        &self,
+        block: &Block,
+        fields: &Fields,
+        since: u64,
+        warnings: &mut Vec<Diagnostic>,
+    ) -> Result<(), Diagnostic> {
         if self.recipe().to_link().len() > LINK_CHARS_MAX {
             return Err(block.position.error("the run has too many commands to fit in a link"));
         }
         for field in fields.all("expect") {
-            if !self.predicate(&field.value, field.position)?.holds(&*self.session, since) {
+            if self.stopped.is_none()
+                && self.holds(&field.value, field.position, since, warnings)? == Some(false)
+            {
                 let step = self.session.present();
                 return Err(field.position.error(format!(
                     "{} is not true at step {step}, where this block ends",
@@ -301,9 +378,18 @@ impl LessonRun {
         Ok(())
     }
 
-    fn predicate(&self, condition: &str, position: Position) -> Result<Predicate, Diagnostic> {
-        Predicate::parse_with(&*self.session, condition, &self.aliases)
-            .map_err(|error| position.script_error(error))
+    /// Tests a condition at the current step; `None` if it has no exact reading.
+    fn holds(
+        &self,
+        condition: &str,
+        position: Position,
+        since: u64,
+        warnings: &mut Vec<Diagnostic>,
+    ) -> Result<Option<bool>, Diagnostic> {
+        let (predicate, doubts) = Predicate::parse_stored(&*self.session, condition, &self.aliases, false)
+            .map_err(|error| position.script_error(error))?;
+        position.warn_of(doubts, "this is not tested", warnings);
+        Ok(predicate.map(|own| own.holds(&*self.session, since)))
     }
 }
 

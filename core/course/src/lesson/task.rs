@@ -49,6 +49,8 @@ pub struct Task {
     pub protection: Option<Protection>,
     /// The sample solution, if the file has one.
     pub solution: Option<Solution>,
+    /// Why no answer passes or fails: the goal cannot be used, or a condition on the way to the start.
+    pub ungraded: Option<Diagnostic>,
 }
 
 /// A task's sample solution.

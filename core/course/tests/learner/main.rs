@@ -3,6 +3,7 @@
 mod arguments;
 mod budget;
 mod handout;
+mod inexact;
 mod lab;
 mod lesson_text;
 mod missing;

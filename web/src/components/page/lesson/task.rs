@@ -27,6 +27,8 @@ pub(in crate::components::page) fn TaskHead() -> Html {
             <p class="task-status" role="status">
                 if state.mode == Mode::Solution {
                     { "This is a sample solution." }
+                } else if let Some(warning) = &task.ungraded {
+                    { capitalised(&warning.text) + "." }
                 } else if let Some(grade) = &state.grade {
                     { status(grade, best_known(task)) }
                 }
@@ -50,7 +52,8 @@ pub(super) fn TaskBox() -> Html {
                 <div class="task-outdated">
                     <p>
                         { if task.is_varied { "This task or the student id" } else { "This task" } }
-                        { " has changed since you solved it. Your run is kept, but does not pass now." }
+                        { " has changed since you solved it. Your run is kept, but " }
+                        { if task.ungraded.is_some() { "is not graded." } else { "does not pass now." } }
                     </p>
                     { button(&dispatcher, "Show that run", LessonAction::ShowPassed) }
                 </div>
