@@ -108,7 +108,7 @@ pub mod internal {
     pub use crate::protocol::declarations::Declarations;
     pub use crate::protocol::recovery::Recovery;
     pub use crate::run::program_source::{ProgramSource, SOURCE_BYTES_MAX};
-    pub use crate::spec::action::{ActionSpec, ProgramWords, SENTENCE_RULE};
+    pub use crate::spec::action::{ProgramWords, SENTENCE_RULE};
     pub use crate::spec::message::is_same;
     pub use crate::world::timeline::run_steps;
 }

@@ -30,6 +30,7 @@ pub use crate::run::meta::{Activity, Behaviour, Meta, Objects, Source, Term};
 pub use crate::run::slider::Slider;
 pub use crate::run::so_far::SoFar;
 pub use crate::run::vocabulary::{SituationSpec, Vocabulary};
+pub use crate::spec::action::ActionSpec;
 pub use crate::spec::cast::{Cast, ROLES_MAX, Role};
 pub use crate::spec::message::{Message, MessageKind, Payload, kind_named, placed, spaced};
 pub use crate::spec::operation::{AT, ArgSpec, OperationKind, OperationSpec, TO, operation_named};
@@ -57,7 +58,7 @@ use crate::run::recipe::Recipe;
 use crate::run::scenario::Scenario;
 use crate::run::timeline::params_of;
 use crate::run::tour::Tour;
-use crate::spec::action::{ActionSpec, ProgramWords};
+use crate::spec::action::ProgramWords;
 use crate::spec::param::Params;
 use crate::view::figure::Figure;
 use crate::view::{Annotations, Fact, Lens, MarkKind, MeasureView, NodeView, Panel, PhaseTrack, StepSubject};
@@ -114,7 +115,6 @@ pub trait Protocol: Clone + Send + Sync + 'static {
     /// Nouns for the nodes whose names have a prefix, whatever their role: `("participant", "r")`. Conditions can use them.
     const NOUNS: &'static [(&'static str, &'static str)] = &[];
     /// What conditions on actions need to know besides the sentences of the rules.
-    #[doc(hidden)]
     const ACTIONS: &'static [ActionSpec] = &[];
     /// A sentence for the answer to a condition that combines several roles, values or actions, if that is easily misread.
     const CONDITION_CAVEAT: Option<&'static str> = None;

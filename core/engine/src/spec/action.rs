@@ -5,6 +5,7 @@ pub const SENTENCE_RULE: &str = "why";
 
 /// A fact about what a protocol's nodes do.
 #[derive(Debug, Clone, Copy)]
+#[non_exhaustive]
 pub enum ActionSpec {
     /// A verb phrase that is true of some rules, although their sentences use other words.
     Implied {

@@ -5,7 +5,7 @@ use crate::support::{entries, is_small};
 use playground_core::recipe::Recipe;
 use playground_core::script::Predicate;
 use playground_core::view::Lens;
-use playground_engine::internal::ActionSpec;
+use playground_engine::protocol::ActionSpec;
 use std::collections::BTreeSet;
 
 /// Checks that a condition first holds at the last step of a run.
@@ -87,6 +87,7 @@ fn declarations_name_existing_rules_and_kinds_and_every_message_takes_its_route(
                     routes.extend(kinds.iter().map(|own| (index(own), from, to)))
                 }
                 ActionSpec::Subkind { kind, of } => assert_ne!(index(kind), index(of)),
+                _ => panic!("{spec:?} has no check"),
             }
         }
         for scenario in entry.scenarios.iter().filter(|own| !routes.is_empty() && is_small(own)) {

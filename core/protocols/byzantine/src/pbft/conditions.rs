@@ -3,8 +3,7 @@
 use super::ghost::Ghost;
 use super::state::{Node, ReplicaDisk};
 use super::{Pbft, rules};
-use playground_engine::internal::ActionSpec;
-use playground_engine::protocol::{Nodes, Reads, Situation, ValueSpec};
+use playground_engine::protocol::{ActionSpec, Nodes, Reads, Situation, ValueSpec};
 use playground_engine::view::AnomalyKind;
 
 /// The other anomalies compare acknowledged writes, which the ghost does not keep in the model checker.

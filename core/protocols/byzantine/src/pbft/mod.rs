@@ -88,12 +88,11 @@ pub use ghost::Ghost;
 use message::Msg;
 pub use meta::Pbft;
 use playground_engine::id::NodeId;
-use playground_engine::internal::ActionSpec;
 use playground_engine::measure::Disturbances;
 use playground_engine::param::Params;
 use playground_engine::protocol::{
-    Anomaly, Assumption, Cast, Cell, Ctx, Goal, Lie, Member, Meta, Nodes, Operation, Past, Property,
-    Protocol, Reads, Situation, Told, ValueSpec,
+    ActionSpec, Anomaly, Assumption, Cast, Cell, Ctx, Goal, Lie, Member, Meta, Nodes, Operation, Past,
+    Property, Protocol, Reads, Situation, Told, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::tour::Tour;

@@ -3,8 +3,7 @@
 use super::ghost::Ghost;
 use super::state::Server;
 use super::{MultiPaxos, rules, server_of};
-use playground_engine::internal::ActionSpec;
-use playground_engine::protocol::{Nodes, Situation, ValueSpec};
+use playground_engine::protocol::{ActionSpec, Nodes, Situation, ValueSpec};
 
 /// The forms of a slot in a table. A command that waits for a slot has none.
 const SLOT: &str = "{number}|–";

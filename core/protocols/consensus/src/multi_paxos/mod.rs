@@ -88,12 +88,11 @@ pub use playground_engine::toolkit::registers as machine;
 use message::{Msg, Vote};
 pub use meta::MultiPaxos;
 use playground_engine::id::NodeId;
-use playground_engine::internal::ActionSpec;
 use playground_engine::measure::Disturbances;
 use playground_engine::param::Params;
 use playground_engine::protocol::{
-    Anomaly, Assumption, Cast, Cell, Ctx, Goal, Member, Meta, Nodes, Operation, Past, Property, Protocol,
-    Reads, Situation, ValueSpec,
+    ActionSpec, Anomaly, Assumption, Cast, Cell, Ctx, Goal, Member, Meta, Nodes, Operation, Past, Property,
+    Protocol, Reads, Situation, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::toolkit::client::{ClientRequest, ClientTimer, Clients, Serves};

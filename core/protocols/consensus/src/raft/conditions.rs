@@ -4,8 +4,7 @@ use super::ghost::Ghost;
 use super::state::{Role, Server, ServerDisk, ServerSet};
 use super::{Raft, rules, server_of};
 use playground_engine::id::NodeId;
-use playground_engine::internal::ActionSpec;
-use playground_engine::protocol::{Nodes, Reads, Situation, ValueSpec};
+use playground_engine::protocol::{ActionSpec, Nodes, Reads, Situation, ValueSpec};
 
 pub(super) const VALUES: &[ValueSpec] = &[
     // Servers.

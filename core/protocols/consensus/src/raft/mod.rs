@@ -123,12 +123,11 @@ use figure::Cluster;
 use message::{Msg, PreVote};
 pub use meta::{Raft, Reads};
 use playground_engine::id::NodeId;
-use playground_engine::internal::ActionSpec;
 use playground_engine::measure::Disturbances;
 use playground_engine::param::Params;
 use playground_engine::protocol::{
-    self, Anomaly, Assumption, Cast, Ctx, Goal, Member, Meta, Nodes, Operation, Past, Property, Protocol,
-    Situation, ValueSpec,
+    self, ActionSpec, Anomaly, Assumption, Cast, Ctx, Goal, Member, Meta, Nodes, Operation, Past, Property,
+    Protocol, Situation, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::toolkit::client::{ClientRequest, ClientTimer, Clients, Serves};

@@ -3,8 +3,7 @@
 use super::properties::{Ghost, Seen, record_of};
 use super::{COORDINATOR, Disk, Part, Phase, Standing, TwoPhaseCommit, rules};
 use playground_engine::id::NodeId;
-use playground_engine::internal::ActionSpec;
-use playground_engine::protocol::{Cell, Nodes, Situation, ValueSpec};
+use playground_engine::protocol::{ActionSpec, Cell, Nodes, Situation, ValueSpec};
 
 pub(super) const VALUES: &[ValueSpec] = &[
     ValueSpec::fact("txn", "{number}"),

@@ -59,9 +59,8 @@ mod view;
 
 use message::Msg;
 pub use meta::TwoPhaseCommit;
-use playground_engine::internal::ActionSpec;
 use playground_engine::prelude::*;
-use playground_engine::protocol::{Member, Past};
+use playground_engine::protocol::{ActionSpec, Member, Past};
 use playground_engine::toolkit::role_set::RoleSet;
 use playground_engine::view::figure::Figure;
 use playground_engine::view::{Annotations, StepSubject};

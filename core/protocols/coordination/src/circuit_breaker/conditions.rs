@@ -4,8 +4,8 @@ use super::anomalies::Ghost;
 use super::breaker::Phase;
 use super::properties::client;
 use super::{CircuitBreaker, SERVER, rules};
-use playground_engine::internal::ActionSpec;
 use playground_engine::prelude::*;
+use playground_engine::protocol::ActionSpec;
 use playground_engine::toolkit::busy_server::{self, Busy, BusyServer, Trouble};
 use playground_engine::toolkit::shown::Shown;
 

@@ -49,11 +49,10 @@ use breaker::Limits;
 pub use client::{Call, Client, Retries, StepEffects};
 pub use meta::CircuitBreaker;
 use playground_engine::id::NodeId;
-use playground_engine::internal::ActionSpec;
 use playground_engine::param::Params;
 use playground_engine::protocol::{
-    Anomaly, Cast, Ctx, Gauge, Goal, Member, Meta, Nodes, Operation, Past, Property, Protocol, Reads, Role,
-    Situation, SoFar, ValueSpec,
+    ActionSpec, Anomaly, Cast, Ctx, Gauge, Goal, Member, Meta, Nodes, Operation, Past, Property, Protocol,
+    Reads, Role, Situation, SoFar, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::timers;

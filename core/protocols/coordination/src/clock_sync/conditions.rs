@@ -4,8 +4,8 @@ use super::ghost::Ghost;
 use super::state::{Reading, Round};
 use super::view::RIGHT_US;
 use super::{Algorithm, ClockSync, rules};
-use playground_engine::internal::ActionSpec;
 use playground_engine::prelude::*;
+use playground_engine::protocol::ActionSpec;
 
 /// All three depend on delays and on clocks that move, and the model checker has neither.
 pub(super) const UNPROVABLE_PROPERTIES: &[&str] = &["half-delay", "outvoted", "no-step-back"];

@@ -3,8 +3,8 @@
 use super::causality::Recorded;
 use super::properties::Ghost;
 use super::{Clocks, rules};
-use playground_engine::internal::ActionSpec;
 use playground_engine::prelude::*;
+use playground_engine::protocol::ActionSpec;
 
 const POST: &str = "lunch?|yes|no|when?|noon|bye";
 const HYBRID: &str = "{time}|{time} + {number}";

@@ -47,11 +47,10 @@ mod view;
 use message::Msg;
 pub use meta::Clocks;
 use playground_engine::id::NodeId;
-use playground_engine::internal::ActionSpec;
 use playground_engine::param::Params;
 use playground_engine::protocol::{
-    Assumption, Cast, Ctx, Member, Meta, Nodes, Operation, Past, Property, Protocol, Reads, Role, Situation,
-    SoFar, ValueSpec,
+    ActionSpec, Assumption, Cast, Ctx, Member, Meta, Nodes, Operation, Past, Property, Protocol, Reads, Role,
+    Situation, SoFar, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::tour::Tour;

@@ -3,8 +3,8 @@
 use super::anomalies::Ghost;
 use super::state::{Detector, Node};
 use super::{FailureDetector, rules};
-use playground_engine::internal::ActionSpec;
 use playground_engine::prelude::*;
+use playground_engine::protocol::ActionSpec;
 use playground_engine::toolkit::shown::Shown;
 
 const KEY: &str = "ada|grace|jim";

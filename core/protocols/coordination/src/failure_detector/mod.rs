@@ -61,12 +61,11 @@ use anomalies::Ghost;
 use message::Msg;
 pub use meta::FailureDetector;
 use playground_engine::id::NodeId;
-use playground_engine::internal::ActionSpec;
 use playground_engine::measure::Disturbances;
 use playground_engine::param::{Choice, Params};
 use playground_engine::protocol::{
-    Anomaly, Assumption, Cast, Ctx, Gauge, Goal, Member, Meta, Nodes, Operation, Outcome, Past, Property,
-    Protocol, Reads, Role, Situation, SoFar, ValueSpec,
+    ActionSpec, Anomaly, Assumption, Cast, Ctx, Gauge, Goal, Member, Meta, Nodes, Operation, Outcome, Past,
+    Property, Protocol, Reads, Role, Situation, SoFar, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::time::LocalTime;

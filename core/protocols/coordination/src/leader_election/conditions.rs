@@ -3,8 +3,8 @@
 use super::properties::{Ghost, acting, given, leading};
 use super::state::Node;
 use super::{Algorithm, LeaderElection, rules};
-use playground_engine::internal::ActionSpec;
 use playground_engine::prelude::*;
+use playground_engine::protocol::ActionSpec;
 
 /// A node with a lease counts as leader until its own clock ends the lease.
 pub(super) const UNPROVABLE_PROPERTIES: &[&str] = &["one-leader"];

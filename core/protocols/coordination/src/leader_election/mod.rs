@@ -70,13 +70,12 @@ mod view;
 use message::Msg;
 pub use meta::{Algorithm, LeaderElection, Numbers};
 use playground_engine::id::NodeId;
-use playground_engine::internal::ActionSpec;
 use playground_engine::measure::{Disturbances, Milli, Unit};
 use playground_engine::param::Params;
 use playground_engine::parts;
 use playground_engine::protocol::{
-    Anomaly, Assumption, Cast, Ctx, Gauge, Goal, Member, Meta, Nodes, Operation, Past, Plays, Property,
-    Protocol, Reads, Role, Situation, SoFar, ValueSpec,
+    ActionSpec, Anomaly, Assumption, Cast, Ctx, Gauge, Goal, Member, Meta, Nodes, Operation, Past, Plays,
+    Property, Protocol, Reads, Role, Situation, SoFar, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::tour::Tour;

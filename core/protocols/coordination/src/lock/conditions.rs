@@ -3,8 +3,8 @@
 use super::ghost::{Ghost, holder, leases_of};
 use super::state::{Client, Hold, Item, Service};
 use super::{Lock, rules};
-use playground_engine::internal::ActionSpec;
 use playground_engine::prelude::*;
+use playground_engine::protocol::ActionSpec;
 
 const LOCK: &str = "x|y";
 

@@ -4,8 +4,8 @@ use super::ghost::Ghost;
 use super::state::Client;
 use super::view::is_awaited;
 use super::{Retry, SERVER, rules};
-use playground_engine::internal::ActionSpec;
 use playground_engine::prelude::*;
+use playground_engine::protocol::ActionSpec;
 use playground_engine::toolkit::busy_server::{self, Busy, BusyServer, Cause};
 use playground_engine::toolkit::shown::Shown;
 use playground_engine::trace::Why;
@@ -18,9 +18,10 @@ pub(super) const VALUES: &[ValueSpec] = &[
     ValueSpec::fact("queue capacity", "{number}"),
     ValueSpec::fact("sheds load", "yes|no"),
     ValueSpec::column("client", "{node}", "{node}"),
-    ValueSpec::column("request", "{node}", "{number}"),
-    ValueSpec::column("attempt", "{node}", "{number}"),
-    ValueSpec::column("client waiting", "{node}", "yes|no").reads(Reads::AllNodes),
+    // A client can have several rows, and a condition reads only the first. `History` keeps a search from claiming a proof.
+    ValueSpec::column("request", "{node}", "{number}").reads(Reads::History),
+    ValueSpec::column("attempt", "{node}", "{number}").reads(Reads::History),
+    ValueSpec::column("client waiting", "{node}", "yes|no").reads(Reads::History),
     ValueSpec::fact("tickets sold", "{number}"),
     // A client.
     ValueSpec::fact("tickets", "{number}"),

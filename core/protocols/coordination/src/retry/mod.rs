@@ -56,12 +56,11 @@ mod view;
 use ghost::Ghost;
 pub use meta::Retry;
 use playground_engine::id::NodeId;
-use playground_engine::internal::ActionSpec;
 use playground_engine::param::Params;
 use playground_engine::parts;
 use playground_engine::protocol::{
-    Anomaly, Cast, Ctx, Gauge, Goal, Member, Meta, Nodes, Operation, Past, Plays, Property, Protocol, Reads,
-    Role, Situation, SoFar, ValueSpec,
+    ActionSpec, Anomaly, Cast, Ctx, Gauge, Goal, Member, Meta, Nodes, Operation, Past, Plays, Property,
+    Protocol, Reads, Role, Situation, SoFar, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::toolkit::busy_server::{

@@ -5,8 +5,7 @@ use super::state::Server;
 use super::writes::{Dot, Writes};
 use super::{Part, Partition, Policy, rules};
 use playground_engine::id::NodeId;
-use playground_engine::internal::ActionSpec;
-use playground_engine::protocol::{Nodes, Reads, Situation, ValueSpec};
+use playground_engine::protocol::{ActionSpec, Nodes, Reads, Situation, ValueSpec};
 
 const DISH: &str = "pizza|sushi|soup|salad|tacos|curry";
 

@@ -67,12 +67,11 @@ mod writing;
 use message::Msg;
 pub use meta::{Merge, Partition, Policy};
 use playground_engine::id::NodeId;
-use playground_engine::internal::ActionSpec;
 use playground_engine::param::Params;
 use playground_engine::parts;
 use playground_engine::protocol::{
-    Anomaly, Assumption, Cast, Ctx, Goal, Member, Meta, Nodes, Past, Property, Protocol, Reads, Role,
-    Situation, SoFar, ValueSpec,
+    ActionSpec, Anomaly, Assumption, Cast, Ctx, Goal, Member, Meta, Nodes, Past, Property, Protocol, Reads,
+    Role, Situation, SoFar, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::toolkit::servers::ServerSet;

@@ -3,8 +3,7 @@
 use super::properties::Ghost;
 use super::state::Monitor;
 use super::{Node, PrimaryBackup, rules};
-use playground_engine::internal::ActionSpec;
-use playground_engine::protocol::{Nodes, Situation, ValueSpec};
+use playground_engine::protocol::{ActionSpec, Nodes, Situation, ValueSpec};
 
 const NUMBER: &str = "{number}";
 const NODE: &str = "{node}";

@@ -64,13 +64,12 @@ mod view;
 use message::{Asked, Msg};
 pub use meta::{Mode, PrimaryBackup};
 use playground_engine::id::NodeId;
-use playground_engine::internal::ActionSpec;
 use playground_engine::measure::{Disturbances, Milli, Unit};
 use playground_engine::param::Params;
 use playground_engine::parts;
 use playground_engine::protocol::{
-    Anomaly, Assumption, Cast, Cell, Gauge, Goal, Member, Meta, Nodes, Past, Property, Protocol, Role,
-    Situation, SoFar, ValueSpec,
+    ActionSpec, Anomaly, Assumption, Cast, Cell, Gauge, Goal, Member, Meta, Nodes, Past, Property, Protocol,
+    Role, Situation, SoFar, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::toolkit::client::{

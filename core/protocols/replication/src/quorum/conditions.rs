@@ -4,8 +4,7 @@ use super::ghost::Ghost;
 use super::state::{Client, Round};
 use super::{Part, Quorum, rules};
 use playground_engine::id::NodeId;
-use playground_engine::internal::ActionSpec;
-use playground_engine::protocol::{Nodes, Reads, Situation, ValueSpec};
+use playground_engine::protocol::{ActionSpec, Nodes, Reads, Situation, ValueSpec};
 use playground_engine::toolkit::registers::Call;
 
 /// One version of x.

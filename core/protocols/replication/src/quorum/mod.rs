@@ -64,13 +64,12 @@ use ghost::Ghost;
 use message::Msg;
 pub use meta::{Quorum, Versions};
 use playground_engine::id::NodeId;
-use playground_engine::internal::ActionSpec;
 use playground_engine::measure::{Disturbances, Milli, Unit};
 use playground_engine::param::Params;
 use playground_engine::parts;
 use playground_engine::protocol::{
-    Anomaly, Assumption, Cast, Cell, Gauge, Goal, Member, Meta, Nodes, Past, Property, Protocol, Reads, Role,
-    Situation, SoFar, ValueSpec,
+    ActionSpec, Anomaly, Assumption, Cast, Cell, Gauge, Goal, Member, Meta, Nodes, Past, Property, Protocol,
+    Reads, Role, Situation, SoFar, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::tour::Tour;
