@@ -133,7 +133,8 @@ pub(crate) fn bench_page() -> Result<()> {
         toolbox.equip(command.args(["run", "--quiet", "--package", "playground-tests", "--bin", name, "--"]));
         command
     };
-    run(harness("bench-site").arg(site))?;
+    run(harness("bench-site").arg(&site))?;
+    run(harness("bench-questions").arg(site))?;
     let steps = ["--patience", "300", "--wait-for", "#bench-results[data-done]", "--text", "#bench-results"];
     run(harness("shot").arg("--dir").arg(simulation).args(steps))
 }

@@ -57,7 +57,7 @@ struct ShardJson {
 
 enum Record {
     Sweep(sweep::ShardRecord),
-    Search(find::ShardRecord),
+    Search(Box<find::ShardRecord>),
     Grading(grade::ShardRecord),
 }
 
@@ -154,7 +154,7 @@ fn read_shards(file: &Path, console: &mut Console<'_>) -> Result<Vec<Found>> {
         let record = value
             .shard
             .map(Record::Sweep)
-            .or(value.find_shard.map(Record::Search))
+            .or(value.find_shard.map(Box::new).map(Record::Search))
             .or(value.grade_shard.map(Record::Grading));
         let record = record.ok_or_else(|| wanted("an object without the field “shard”"))?;
         if !record.is_consistent() {

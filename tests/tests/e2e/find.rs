@@ -124,6 +124,7 @@ fn a_suggestion_is_taken_with_a_click_and_the_answer_says_what_was_tested() {
         page.click("#condition")?;
         page.type_text("Can n2 crash right after voting?")?;
         says(page, ".find-examples", "n2 crash after voting")?;
+        page.wait_for("#condition-options[aria-busy=false]")?;
         page.click(".find-examples .button")?;
         until_gone(page, ".find-examples")?;
         page.key("Enter")?;

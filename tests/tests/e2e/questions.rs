@@ -61,7 +61,7 @@ fn a_condition_is_built_by_clicks_and_its_answer_goes_when_it_changes() {
         page.click(".questions-own")?;
         page.wait_for("#condition:focus")?;
         for words in ["n3 …", "becomes …", "leader"] {
-            click_text(page, "[role=option] span", words)?;
+            click_text(page, "#condition-options[aria-busy=false] span", words)?;
             page.wait_until(&format!(
                 "return condition.value.endsWith('{} ')",
                 words.trim_end_matches([' ', '…'])

@@ -216,8 +216,9 @@ mod tests {
 
     fn profile(text: &str) -> Result<LinkProfile, String> {
         let mut words = Words::new(text, 1).unwrap();
-        let profile = read(&mut words).map_err(|error| error.to_string())?.profile;
-        words.end().map_err(|error| error.to_string()).map(|()| profile)
+        let profile =
+            read(&mut words).map_err(|error| crate::language::ScriptError::from(error).to_string())?.profile;
+        words.end().map_err(|error| crate::language::ScriptError::from(error).to_string()).map(|()| profile)
     }
 
     #[test]

@@ -113,7 +113,8 @@ impl Meta {
     }
 
     /// Returns whether this is a program, whose names may be words of the run language.
-    pub(crate) fn is_program(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_program(&self) -> bool {
         self.slug.starts_with(PROGRAM_PREFIX) || is_built_in_program(self.slug)
     }
 

@@ -36,6 +36,14 @@ impl Matches {
                 has_all[index] &= weight > 0;
             }
         }
+        for (score, text) in scores.iter_mut().zip(&texts) {
+            let has_phrase = |pair: &&[Term]| {
+                let mut own = text.iter().flat_map(|words| words.windows(2));
+                own.any(|own| own[0].stem == pair[0].word.stem && own[1].stem == pair[1].word.stem)
+            };
+            // Words that stand together in both texts count for a quarter more.
+            *score += *score * terms.windows(2).filter(has_phrase).count() / 4;
+        }
         let mut indices: Vec<usize> = (0..texts.len()).collect();
         indices.sort_by_key(|index| std::cmp::Reverse(scores[*index]));
         let notice = match indices.first().map(|best| scores[*best]) {

@@ -30,8 +30,10 @@ use super::viewport::{DiagramDrawing, Viewport};
 use crate::protocols;
 use playground_core::recipe::Recipe;
 use playground_core::registry::{Entry, find_among};
+use playground_core::script::Aliases;
 use playground_core::session::Session;
 use playground_course::lesson::{self, Checked};
+use playground_engine::internal::{Completer, Completion};
 use playground_service::Task;
 use playground_service::questions::{self, Question};
 
@@ -113,6 +115,11 @@ jobs! {
         CheckVariant((String, Option<lesson::StudentId>)) -> Checked, (usize, usize) = |(markdown, student), call| {
             Ok(lesson::check_for(protocols::all(), &markdown, student.as_ref(), &mut |own| (call.on_progress)((own.done, own.total))))
         };
+        /// Returns the words that can follow the beginning of a condition, for a run with some names.
+        CompleteCondition((String, Aliases, String)) -> Vec<Completion>, () = |(link, aliases, text), _| {
+            let session = session_of(&link)?;
+            Ok(Completer::new(&*session, &aliases).complete(&*session, &text))
+        };
         /// Draws a time span of a run as a space-time diagram.
         DrawDiagram((String, Viewport)) -> DiagramDrawing, () =
             |(link, look), call| diagram::draw(&mut call.cache.diagram, &link, look);
@@ -120,6 +127,8 @@ jobs! {
         ExportHistory((String, bool)) -> history::Exported, () = |(link, as_json), _| history::export(&link, as_json);
         /// Finds the first step at which a goal holds. The report is that step, or why the goal cannot be checked.
         FindGoal(text::Goal) -> Result<Option<u64>, String>, () = |goal, _| Ok(text::reach(&goal));
+        /// Tells whether a file that begins with these bytes is a recording. The page has no code to decompress one.
+        IsRecording(Vec<u8>) -> bool, () = |start, _| Ok(playground_recording::file::is_recording(&start));
         /// Tells whether a run's protocol has interchangeable nodes.
         IsSymmetric(String) -> bool, () = |link, _| recipe_of(&link).map(|(entry, recipe)| entry.is_symmetric(&recipe));
         /// Lists the questions of a run's system.

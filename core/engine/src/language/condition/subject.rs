@@ -296,7 +296,7 @@ fn read_selector(cast: &Cast, words: &mut Words<'_>) -> Parsed<Selector> {
         let is_built_in = (cast.knows(&role) || role == "rest")
             && cast.called(&role).is_none()
             && cast.node(&role).is_none();
-        (is_built_in && cast.is_own_role(&role)).then(|| SelectorItem::Role(role, Pick::One))
+        (is_built_in && cast.is_own_role(&role)).then_some(SelectorItem::Role(role, Pick::One))
     });
     own.map_or_else(|| cast.selector(words), |item| Ok(Selector { place, items: vec![item], but: vec![] }))
 }

@@ -69,6 +69,7 @@ fn the_filter_knows_synonyms_and_unfinished_words() {
         ("a committed entry gets overwritten", "committed-entry-lost"),
         ("can committed entries vanish?", "committed-entry-lost"),
         ("two masters simultaneously", "two-leaders"),
+        ("a node with an outdated log becomes leader", "outdated-leader"),
         ("split bra", "two-leaders"),
     ] {
         let (ids, has_notice) = filtered("raft", typed);

@@ -1,24 +1,37 @@
 //! The completion of conditions about the open run.
 
-use super::start::use_start_session;
-use crate::state::RunState;
+use crate::state::{Phase, RunState, use_task_for};
+use crate::worker::jobs::CompleteCondition;
+use playground_core::recipe::Recipe;
 use playground_core::script::Aliases;
-use playground_engine::internal::{Completer, Completion};
+use playground_engine::internal::Completion;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Returns the ways to go on from a text; none for `None`.
+/// A program's nested fields are read from the open run at its current step, but no later than this one.
+const FIELDS_STEP_MAX: u64 = 300;
+
+/// The words that the worker has offered last.
+#[derive(Default)]
+pub(super) struct Offers {
+    pub(super) options: Rc<Vec<Completion>>,
+    /// Whether they are for an earlier text, and others are on their way.
+    pub(super) is_pending: bool,
+}
+
+/// Returns the ways to go on from a text; none for `None`. Each is tried with the parser, which takes too long for the page's thread.
 #[hook]
-pub(super) fn use_completions(run: &RunState, text: Option<AttrValue>) -> Rc<Vec<Completion>> {
-    let start = use_start_session(run);
-    // A program's nested fields are read from the run whenever the list opens.
-    let completer = use_memo((run.id, text.is_some()), |(_, is_open)| {
-        is_open.then(|| Completer::new(&*run.session.borrow(), &run.aliases))
+pub(super) fn use_completions(run: Rc<RunState>, text: Option<String>) -> Offers {
+    let task = use_task_for::<CompleteCondition, _, _>(run.id, text.clone(), move |text| {
+        let length = if run.entry.meta.is_program() { run.frame.step.min(FIELDS_STEP_MAX) } else { 0 };
+        let mut recipe = Recipe { length, ..(*run.recipe).clone() };
+        recipe.commands.retain(|(step, _)| *step < length);
+        (recipe.to_link(), (*run.aliases).clone(), text.clone())
     });
-    use_memo((run.id, text), |(_, text)| match (&*completer, text) {
-        (Some(completer), Some(text)) => completer.complete(&**start, text),
-        _ => vec![],
-    })
+    let Some(text) = text.filter(|_| task.phase().error().is_none()) else { return Offers::default() };
+    let is_current =
+        task.phase() == Phase::Finished && task.request().is_some_and(|request| request.2 == text);
+    Offers { options: task.result().unwrap_or_default(), is_pending: !is_current }
 }
 
 /// Returns the conditions that give each name from `call` a role, or say that it has crashed.

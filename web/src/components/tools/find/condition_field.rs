@@ -1,6 +1,6 @@
 //! The field for a condition: a combobox that completes what is typed.
 
-use super::completion::use_completions;
+use super::completion::{Offers, use_completions};
 use crate::state::use_run;
 use crate::ui::dom;
 use playground_core::script::{Aliases, Predicate};
@@ -40,10 +40,14 @@ enum List {
 pub(super) fn ConditionField(props: &ConditionFieldProps) -> Html {
     let list = use_state_eq(|| List::Closed);
     let run = use_run();
-    let options = use_completions(&run, (*list != List::Closed).then(|| props.value.clone()));
+    let Offers { options, is_pending } =
+        use_completions(run, (*list != List::Closed).then(|| props.value.to_string()));
     let is_open = !options.is_empty();
-    let active =
-        if let List::Open(index) = *list { index.filter(|index| *index < options.len()) } else { None };
+    let active = if let List::Open(index) = *list {
+        index.filter(|index| *index < options.len() && !is_pending)
+    } else {
+        None
+    };
     use_effect_with((active, props.value.clone()), |(active, _)| scroll_to_option(active.unwrap_or(0)));
 
     let on_pick = {
@@ -76,6 +80,8 @@ pub(super) fn ConditionField(props: &ConditionFieldProps) -> Html {
             event.prevent_default();
         }
     };
+    // A text that can still be completed is unfinished, not wrong.
+    let problem = props.problem.as_deref().filter(|_| !is_open && !is_pending);
     let set_list = Callback::from(list.setter());
     html! {
         <div class="condition">
@@ -85,20 +91,19 @@ pub(super) fn ConditionField(props: &ConditionFieldProps) -> Html {
                     autocomplete="off" autocapitalize="off" spellcheck="false"
                     aria-autocomplete="list" aria-controls={LIST_ID} aria-expanded={is_open.to_string()}
                     aria-activedescendant={active.map(option_id)} aria-describedby={PROBLEM_ID}
-                    aria-invalid={(props.problem.is_some() && !is_open).to_string()} {oninput} {onkeydown}
+                    aria-invalid={problem.is_some().to_string()} {oninput} {onkeydown}
                     onclick={set_list.reform(|_| List::Open(None))} onfocus={set_list.reform(|_| List::Open(None))}
                     onblur={set_list.reform(|_| List::Closed)} />
                 <button type="submit" class="button primary">{ &props.submit_label }</button>
                 // A press on the list must not take the focus from the field, which would close the list.
                 <ul id={LIST_ID} role="listbox" tabindex="-1" aria-label="Words that can follow" hidden={!is_open}
-                    onmousedown={|event: MouseEvent| event.prevent_default()}>
+                    aria-busy={is_pending.to_string()} onmousedown={|event: MouseEvent| event.prevent_default()}>
                     for (index, option) in options.iter().enumerate() {
                         { option_item(index, option, active == Some(index), &on_pick) }
                     }
                 </ul>
             </div>
-            // A text that can still be completed is unfinished, not wrong.
-            <p id={PROBLEM_ID} aria-live="polite">{ props.problem.as_deref().filter(|_| !is_open).unwrap_or_default() }</p>
+            <p id={PROBLEM_ID} aria-live="polite">{ problem.unwrap_or_default() }</p>
         </div>
     }
 }
@@ -130,7 +135,7 @@ fn option_item(index: usize, option: &Completion, is_active: bool, on_pick: &Cal
             onclick={on_pick.reform(move |_| text.clone())}>
             <span>{ &option.words }{ if option.is_whole { "" } else { " …" } }</span>
             if !option.meaning.is_empty() {
-                <small>{ option.meaning }</small>
+                <small>{ &option.meaning }</small>
             }
         </li>
     }

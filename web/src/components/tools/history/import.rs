@@ -2,10 +2,11 @@
 
 use super::options::OptionsForm;
 use super::state::{HistoryAction, HistoryFile, HistoryState};
+use crate::state::use_task;
 use crate::state::{RecordingOpener, use_drafts};
 use crate::ui::focus;
+use crate::worker::jobs::IsRecording;
 use js_sys::Uint8Array;
-use playground_recording::file::is_recording;
 use playground_scene::words::grouped;
 use playground_service::transactions::BYTES_MAX;
 use std::io::BufRead;
@@ -14,6 +15,9 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{ClipboardEvent, File, HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
+
+/// The part of a file that says whether it is a recording.
+const HEADER_BYTES_MAX: usize = 64 << 10;
 
 /// The name of the draft that holds the text.
 const TEXT_DRAFT: &str = "history-text";
@@ -107,13 +111,23 @@ struct FileButtonProps {
 #[component]
 fn FileButton(FileButtonProps { send }: &FileButtonProps) -> Html {
     let (send, opener) = (send.clone(), use_context::<RecordingOpener>());
+    let task = use_task::<IsRecording>();
     let onchange = move |event: Event| {
         let input: HtmlInputElement = event.target_unchecked_into();
         if let Some(file) = input.files().and_then(|files| files.get(0)) {
-            let (send, opener) = (send.clone(), opener.clone());
+            let (send, opener, task) = (send.clone(), opener.clone(), task.clone());
             spawn_local(async move {
                 match (read_file(&file).await, opener) {
-                    (Ok(read), Some(RecordingOpener(open))) if is_recording(&read.bytes) => open.emit(file),
+                    (Ok(read), Some(RecordingOpener(open))) => {
+                        let start = read.bytes.iter().take(HEADER_BYTES_MAX).copied().collect();
+                        task.start_then(start, move |is_recording| {
+                            if is_recording.is_ok_and(|own| *own) {
+                                open.emit(file.clone());
+                            } else {
+                                send.emit(HistoryAction::SetFile(read.clone()));
+                            }
+                        });
+                    }
                     (Ok(read), _) => send.emit(HistoryAction::SetFile(read)),
                     (Err(message), _) => send.emit(HistoryAction::ShowError(message)),
                 }

@@ -14,6 +14,7 @@ use crate::language::resolve::Resolver;
 use crate::language::selector::Cast;
 use crate::run::session::Session;
 use pattern::{Pattern, Proposal, Typed};
+use serde::{Deserialize, Serialize};
 
 /// A longer text is not completed.
 const WORDS_MAX: usize = 30;
@@ -26,7 +27,7 @@ const CONNECTIVES: [&str; 10] =
     ["and", "or", "then", "before", "after", "while", "without", "but", "when", "not"];
 
 /// A way to go on.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Completion {
     /// The typed text with the next words, and a space.
     pub text: String,
@@ -35,7 +36,7 @@ pub struct Completion {
     /// Whether `text` is a whole condition.
     pub is_whole: bool,
     /// What the words mean; may be empty.
-    pub meaning: &'static str,
+    pub meaning: String,
 }
 
 /// Completes conditions about one system.
@@ -75,7 +76,12 @@ impl Completer {
                 && all.iter().all(|own| own.text != text)
                 && is_valid(&format!("{text}{ending}"))
             {
-                all.push(Completion { text, words: next, is_whole: ending.is_empty(), meaning });
+                all.push(Completion {
+                    text,
+                    words: next,
+                    is_whole: ending.is_empty(),
+                    meaning: meaning.into(),
+                });
             }
         }
         all
