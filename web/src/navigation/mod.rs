@@ -13,7 +13,9 @@ pub mod query;
 mod rate_limit;
 mod saved_branches;
 mod saved_position;
+mod text_error;
 
 pub use history::{AddressChange, BrowserHistory, EarlierRun};
 pub use index::Index;
 pub use opening::{AddressError, Opening, open_fragment, protocol_of};
+pub use text_error::{Place, TextError};

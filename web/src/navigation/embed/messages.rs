@@ -1,7 +1,7 @@
 //! The messages between an embedded page and its host.
 
 use super::{ReaderResult, Snapshot};
-use crate::worker::jobs::text::{Place, TextError};
+use crate::navigation::{Place, TextError};
 use playground_core::script::TEXT_BYTES_MAX;
 use playground_core::view::Frame;
 use playground_course::lesson::LESSON_BYTES_MAX;

@@ -2,9 +2,9 @@
 //!
 //! The lines are first played on a copy of the run, so that a mistake in one leaves the run as it is.
 
+use crate::navigation::TextError;
 use crate::playback::{LINK_FULL, fits_link};
 use crate::state::RunAction;
-use crate::worker::jobs::text::TextError;
 use playground_core::recipe::Recipe;
 use playground_core::registry::Entry;
 use playground_core::script::{Aliases, WAIT_STEPS_MAX};

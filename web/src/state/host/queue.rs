@@ -1,11 +1,12 @@
 //! Carries out the host's commands one after another, and answers each when it has ended.
 
 use super::lines::{self, Plan};
+use crate::navigation::TextError;
 use crate::navigation::embed::{self, HostCommand, PageMessage, Snapshot};
 use crate::state::{
     Action, GuideAction, LessonLoading, LessonSource, Notice, NoticeAction, RunAction, RunState,
 };
-use crate::worker::jobs::text::{Played, TextError};
+use crate::worker::jobs::text::Played;
 use playground_core::recipe::Recipe;
 use playground_scene::words::capitalised;
 use std::collections::VecDeque;

@@ -27,6 +27,7 @@ use super::any_task::{self, AnyTask};
 use super::messages::Job;
 use super::server::Server;
 use super::viewport::{DiagramDrawing, Viewport};
+use crate::navigation::TextError;
 use crate::protocols;
 use playground_core::recipe::Recipe;
 use playground_core::registry::{Entry, find_among};
@@ -141,7 +142,7 @@ jobs! {
         /// Plays the scenario with a slug and an id. The report is its fragment.
         PlayScenario((String, String)) -> String, () = |(slug, id), _| program::scenario(&slug, &id);
         /// Plays a run text or an address. The progress is a step, and the address of the run up to there.
-        PlayText(String) -> Result<text::Played, text::TextError>, (u64, String) =
+        PlayText(String) -> Result<text::Played, TextError>, (u64, String) =
             |text, call| Ok(text::play(&text, call.on_progress));
         /// Writes the run with an address in the run language.
         WriteRun(String) -> String, () = |address, _| text::write(&address);

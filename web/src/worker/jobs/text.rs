@@ -1,10 +1,11 @@
 //! Converts between links and texts in the run language, and evaluates goals.
 
 use super::session_of;
+use crate::navigation::TextError;
 use crate::navigation::fragment::{self, with_step};
 use crate::protocols;
 use playground_core::recipe::LINK_CHARS_MAX;
-use playground_core::script::{self, Aliases, Script, ScriptError};
+use playground_core::script::{self, Aliases, Script};
 use playground_core::session::Session;
 use playground_service::address::Target;
 use serde::{Deserialize, Serialize};
@@ -38,36 +39,6 @@ impl Played {
     /// Returns the result for a bare address, which has no note and no names.
     pub fn of_address(address: &str) -> Self {
         Self { address: address.into(), note: None, aliases: Aliases::default() }
-    }
-}
-
-/// Why a text cannot be played.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct TextError {
-    /// The whole message, for a reader.
-    pub text: String,
-    /// The position of the mistake, if it has one.
-    pub place: Option<Place>,
-}
-
-/// A position in a text.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Place {
-    /// The line, from 1.
-    pub line: u32,
-    /// The column, from 1.
-    pub column: u32,
-}
-
-impl From<String> for TextError {
-    fn from(text: String) -> Self {
-        Self { text, place: None }
-    }
-}
-
-impl From<ScriptError> for TextError {
-    fn from(error: ScriptError) -> Self {
-        Self { text: error.to_string(), place: Some(Place { line: error.line, column: error.column }) }
     }
 }
 

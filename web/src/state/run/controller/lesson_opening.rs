@@ -1,6 +1,7 @@
 //! Opens and closes lessons.
 
 use super::Controller;
+use crate::navigation::Place;
 use crate::navigation::embed::{self, PageMessage};
 use crate::navigation::lesson;
 use crate::navigation::query::Query;
@@ -9,7 +10,6 @@ use crate::protocols;
 use crate::state::run::loader::{Arrival, LessonLoading, LoadEvent, Loader};
 use crate::state::{LessonSource, Notice};
 use crate::ui::storage::Storage;
-use crate::worker::jobs::text::Place;
 use playground_course::hand_in::Answers;
 use playground_course::lesson::{Lesson, Next};
 use playground_course::progress::Progress;
