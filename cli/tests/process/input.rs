@@ -46,7 +46,7 @@ fn the_step_of_an_address_is_never_ignored() {
 
 #[test]
 fn notes_go_to_standard_error_once() {
-    let text = format!("{RUN}heal\n");
+    let text = format!("{RUN}heal\nopen here\n");
     for (command, words, place) in [
         ("replay", &["-"][..], "-"),
         ("explore", &["-", "--max-states", "5"], "-"),

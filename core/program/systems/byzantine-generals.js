@@ -438,7 +438,7 @@ function questions() {
     {
       id: "three-generals",
       question: "Can one traitor among three generals win?",
-      keywords: "3m + 1, impossibility, too few, disobey, lower bound, n = 3",
+      keywords: "3m + 1, impossibility, too few, loyal generals disagree, disobey, lower bound, n = 3",
       with: "n 3",
       condition: "a-loyal-commander-is-obeyed has failed",
       bounds: { faults: 0, operations: 0, randomRuns: 30, steps: 100, maxStates: 0 },

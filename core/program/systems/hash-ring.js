@@ -446,13 +446,13 @@ function questions() {
     {
       id: "join",
       question: "Can a server that joins take keys from another?",
-      keywords: "add node, scale out, handover, successor, move, rebalance",
+      keywords: "add node, scale out, handover, successor, how many keys move, rebalance",
       with: "keys 60",
       start: ["run at most 100 ms", "s4 joins"],
       condition: "s4 takes over keys",
       bounds: { faults: 0, operations: 0, randomRuns: 30, steps: 100, maxStates: 0 },
       yes: `It takes the arc that ends at its position. Those keys belonged to the next server
-        clockwise.`,
+        clockwise. On average, the nth server takes 1/n of all keys.`,
     },
     {
       id: "leave",

@@ -386,8 +386,8 @@ function questions() {
   return [
     {
       id: "wrong-total",
-      question: "Can the snapshot show the wrong total?",
-      keywords: "money lost, counted twice, sum, conserved, missing, incorrect",
+      question: "With reliable FIFO channels, can the snapshot show the wrong total?",
+      keywords: "money goes missing, lost, counted twice, sum, conserved, incorrect",
       with: "trades 4",
       start: ["run 20 ms", "p1 snapshots"],
       condition: "money-is-conserved has failed",
@@ -407,7 +407,7 @@ function questions() {
     },
     {
       id: "inconsistent-cut",
-      question: "Can the snapshot have a transfer as received, but not as sent?",
+      question: "With reliable FIFO channels, can a transfer be recorded as received, but not as sent?",
       keywords: `consistent cut, orphan message, causality, inconsistent, future, effect before
         cause`,
       with: "trades 4",

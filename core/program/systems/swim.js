@@ -535,7 +535,7 @@ function questions() {
     {
       id: "refuted",
       question: "Can a suspected member clear its name?",
-      keywords: "refute, incarnation, alive, recover, suspicion, withdrawn, pause",
+      keywords: "refute, incarnation, prove it is alive, recover, suspicion, withdrawn, pause",
       start: ["pause n4", "run 2500 ms", "resume n4"],
       condition: "a suspicion is refuted",
       bounds: { faults: 0, operations: 0, randomRuns: 30, steps: 100, maxStates: 0 },

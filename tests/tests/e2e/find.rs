@@ -110,7 +110,7 @@ fn the_names_of_a_run_text_work_in_searches_until_another_run_opens() {
         page.click(".condition-line .button")?;
         says(page, ".is-found", "old is leader")?;
         open_empty_raft_run(page)?;
-        says(page, "#condition-problem", "not “old is leader”")
+        says(page, "#condition-problem", "“old is leader” is not understood")
     });
 }
 
@@ -124,7 +124,7 @@ fn a_suggestion_is_taken_with_a_click_and_the_answer_says_what_was_tested() {
         page.click("#condition")?;
         page.type_text("Can n2 crash right after voting?")?;
         says(page, ".find-examples", "n2 crash after voting")?;
-        page.wait_for("#condition-options[aria-busy=false]")?;
+        says(page, "#condition-problem", "“crash right”")?;
         page.click(".find-examples .button")?;
         until_gone(page, ".find-examples")?;
         page.key("Enter")?;

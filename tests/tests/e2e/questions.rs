@@ -68,7 +68,7 @@ fn a_condition_is_built_by_clicks_and_its_answer_goes_when_it_changes() {
             ))?;
         }
         page.click(".condition-line .button")?;
-        says(page, ".is-found h3", "Yes: n3 ")?;
+        says(page, ".is-found h3", "Yes: “n3 is leader” ")?;
         page.click("#condition")?;
         page.type_text("x")?;
         until_gone(page, ".find-verdict")

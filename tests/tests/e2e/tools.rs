@@ -148,7 +148,7 @@ fn a_cancelled_sweep_says_that_it_is_partial() {
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn every_tool_says_that_the_worker_could_not_be_loaded_and_tries_again() {
     for (key, tool, result) in [
-        ("x", ".explore", ".explore .outcome:is(.complete, .cut-short)"),
+        ("x", ".explore", ".explore .questions"),
         ("h", ".history", ".history .because"),
         ("m", ".measures", ".measured"),
     ] {

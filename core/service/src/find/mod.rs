@@ -92,10 +92,15 @@ impl Find {
         let predicate =
             first.ok().and_then(|first| Predicate::parse_with(&*first, &query.condition, aliases).ok());
         let written = question.as_ref().and_then(|own| own.outcome.clone());
+        let outcome = written
+            .or_else(|| outcome::named_finding(&*session, predicate.as_ref()?))
+            // The last step may show only a part of the condition. A question's author has seen it, and can write another outcome.
+            .or_else(|| question.as_ref()?.yes.as_ref().and_then(|_| outcome::last_step(&mut *session)))
+            .unwrap_or_else(|| format!("“{}” becomes true at step {}", self.finder.reading(), recipe.length));
         FoundRun {
             text: script::write(self.entry, &recipe, start.length).expect("the search has played this run"),
             sentence: format!("Found at step {}{counts}.{}", recipe.length, cluster.unwrap_or_default()),
-            outcome: written.or_else(|| outcome::outcome(&mut *session, predicate.as_ref()?)),
+            outcome,
             caveat: reordering.or_else(|| outcome::violated_assumption(&*session, predicate.as_ref()?)),
             actions: outcome::actions(&mut *session),
             recipe,
@@ -109,11 +114,30 @@ impl Find {
     /// Says why a search without a run is no proof.
     fn caveat(&self, why: NoProof) -> String {
         match &self.finder.unseen_parts()[..] {
+            [] if self.request.question.is_some() => format!("This is no proof: {}.", why.reason()),
             [] => format!("This is no proof: {}. Such a run may still exist.", why.reason()),
             parts => {
                 format!("There is no verdict: {}. That part is “{}”.", why.reason(), parts.join("” or “"))
             }
         }
+    }
+
+    /// Says which runs a listed question tries, since the user has not chosen its start and its bounds.
+    fn scope(&self) -> Option<String> {
+        let Request { question, query, options, .. } = &self.request;
+        let start = match &question.as_ref().filter(|_| options.widening.is_none())?.start[..] {
+            [] => "have".into(),
+            lines => format!("begin with “{}”, and add", lines.join("; ")),
+        };
+        let at_most = |number: u8, noun| match number {
+            0 => format!("no {noun}s"),
+            _ => format!("at most {}", counted(number.into(), noun)),
+        };
+        let kinds: Vec<_> = query.kinds.iter().map(|kind| kind.id()).collect();
+        let kinds = if query.faults == 0 { String::new() } else { format!(" ({})", kinds.join(", ")) };
+        let (faults, operations) =
+            (at_most(query.faults, "fault"), at_most(query.operations, "extra operation"));
+        Some(format!("The runs {start} {faults}{kinds} and {operations}."))
     }
 
     /// Like [`Task::advance`], but plays random runs on several threads. `run_jobs` must run the jobs and wait for all.
@@ -184,6 +208,7 @@ impl Task for Find {
             reading: self.finder.reading(),
             meanings: self.finder.meanings(),
             advice,
+            scope: no_proof.and_then(|_| self.scope()),
             no_proof,
             found,
             progress,

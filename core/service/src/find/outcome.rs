@@ -6,16 +6,18 @@ use playground_core::script::Predicate;
 use playground_core::session::Session;
 use playground_core::view::{PropertyView, StepKind, main_reason};
 
-/// Returns a clause that says how the condition has come true at a session's current step: the finding that it names, or else the
-/// step's own sentence. A step in which only time passes has none.
-pub(super) fn outcome(session: &mut dyn Session, predicate: &Predicate) -> Option<String> {
+/// Returns the text of a finding that the condition names, if there is one at a session's current step.
+pub(super) fn named_finding(session: &dyn Session, predicate: &Predicate) -> Option<String> {
     let (step, (kinds, _)) = (session.present(), predicate.named_findings());
     let anomalies = session.findings().anomalies.into_iter();
     let anomalies = anomalies.filter(|own| is_named(&kinds, &own.kind)).map(|own| own.latest);
     let failures = named_properties(session, predicate).filter_map(|own| own.failure);
-    if let Some(finding) = anomalies.chain(failures).find(|own| own.step == step) {
-        return Some(finding.text);
-    }
+    anomalies.chain(failures).find(|own| own.step == step).map(|own| own.text)
+}
+
+/// Returns the sentence of a session's current step, unless that is an action or only lets time pass.
+pub(super) fn last_step(session: &mut dyn Session) -> Option<String> {
+    let step = session.present();
     let last = session.steps(step..step + 1).pop().filter(|last| last.kind != StepKind::Hand)?;
     Some(main_reason(&last).map_or(&last.title, |why| &why.sentence).plain())
 }

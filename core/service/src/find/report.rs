@@ -24,6 +24,8 @@ pub struct Report {
     pub meanings: Vec<String>,
     /// If nothing was found and nothing proved: what to try next, in whole sentences.
     pub advice: Option<String>,
+    /// If a listed question has found nothing and proved nothing: which runs it has tried, as a sentence.
+    pub scope: Option<String>,
     /// If fewer runs were found than asked for: why that is no proof.
     pub no_proof: Option<NoProof>,
     /// The parts of the condition that were never true, if that is why there is no verdict.
@@ -59,7 +61,10 @@ impl Report {
             }
             None if self.is_vacuous() => "No verdict: a part of the condition was never true.".into(),
             None if self.progress.runs == 0 => "Not found.".into(),
-            None => format!("Not found in {}.", counted(self.progress.runs.into(), "random run")),
+            None => {
+                let expected = if self.explanation().is_some() { " The expected answer is no." } else { "" };
+                format!("Not found in {}.{expected}", counted(self.progress.runs.into(), "random run"))
+            }
         }
     }
 
@@ -112,8 +117,9 @@ pub struct FoundRun {
     pub smaller_cluster: Option<u64>,
     /// The step and those numbers, as a sentence.
     pub sentence: String,
-    /// A clause that says how the condition has come true, if the run has words for that.
-    pub outcome: Option<String>,
+    /// A clause that says how the condition has come true. It is empty in a shard of an earlier release.
+    #[serde(default)]
+    pub outcome: String,
     /// A sentence that names an assumption which the run violates, if the answer may depend on that.
     pub caveat: Option<String>,
     /// Its operations, faults and repairs, each as its step and a sentence.
@@ -124,9 +130,6 @@ pub struct FoundRun {
 impl FoundRun {
     /// Returns the answer that this run gives, in one sentence.
     pub fn answer(&self) -> String {
-        match &self.outcome {
-            Some(outcome) => format!("Yes: {outcome}."),
-            None => format!("Yes, at step {}.", self.recipe.length),
-        }
+        if self.outcome.is_empty() { "Yes.".into() } else { format!("Yes: {}.", self.outcome) }
     }
 }

@@ -20,7 +20,7 @@ pub struct Matches {
 }
 
 impl Matches {
-    /// Returns the questions that have all of a text's words or their synonyms; else the closest ones; else all.
+    /// Returns the questions that have all or nearly all of a text's words or their synonyms; else the closest ones; else all.
     pub fn of(questions: &[Question], typed: &str) -> Self {
         let texts: Vec<_> =
             questions.iter().map(|own| [words(&own.question), words(&own.keywords)]).collect();
@@ -49,14 +49,14 @@ impl Matches {
         let notice = match indices.first().map(|best| scores[*best]) {
             None => Some("This program declares no questions."),
             Some(best) if has_all.contains(&true) => {
-                indices.retain(|index| has_all[*index] || scores[*index] == best);
+                indices.retain(|index| has_all[*index] || 3 * scores[*index] >= 2 * best);
                 None
             }
             Some(0) => Some("No question has these words. Here are all of them."),
             Some(best) => {
                 indices.retain(|index| 3 * scores[*index] >= best);
                 indices.truncate(CLOSEST_MAX);
-                Some("No question has all these words. The closest ones may ask something else.")
+                Some("These questions come closest. They may ask something else.")
             }
         };
         Self { indices, notice: notice.map(String::from) }

@@ -104,6 +104,8 @@ pub struct FindResult {
     unseen: Vec<String>,
     /// What to try next, if nothing was found or proved.
     advice: Option<String>,
+    /// Which runs a listed question has tried, if nothing was found or proved.
+    scope: Option<String>,
     /// What was tested, where the condition's words leave that open.
     meanings: Vec<String>,
     /// How far it came.
@@ -173,6 +175,7 @@ pub(super) fn search(request: Request, on_progress: Option<&Callback>) -> Result
         bounds: report.proof_bounds().map(String::from),
         reason: report.no_proof.map(NoProof::reason),
         advice: report.advice,
+        scope: report.scope,
         unseen: report.unseen,
         meanings: report.meanings,
         found: report.found.into_iter().map(found_run).collect(),

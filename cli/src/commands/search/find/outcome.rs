@@ -109,8 +109,10 @@ fn summarize(report: &mut Report, heading: &str, result: &find::Report, partial:
         report.paragraph(FAINT, sentence);
     } else if no_proof.is_some() {
         report.blank();
-        report.paragraph(WARNING, &format!("{headline}. {sentence}"));
-        advice.iter().for_each(|advice| report.paragraph(FAINT, advice));
+        let is_listed = result.question.is_some() && found.is_empty();
+        let answer = if is_listed { result.answer() } else { format!("{headline}.") };
+        report.paragraph(WARNING, &format!("{answer} {sentence}"));
+        result.scope.iter().chain(advice).for_each(|text| report.paragraph(FAINT, text));
     }
     if let Some(text) = result.explanation().filter(|_| found.is_empty()) {
         report.paragraph(PLAIN, text);
@@ -142,6 +144,7 @@ fn to_json(condition: &str, result: &find::Report, partial: Option<Partial>) -> 
         "reason": result.no_proof.map(NoProof::reason),
         "unseen": result.unseen,
         "advice": result.advice,
+        "scope": result.scope,
         "runs": result.progress.runs,
         "states": result.progress.states,
         "partial": partial,

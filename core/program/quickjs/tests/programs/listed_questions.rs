@@ -70,6 +70,7 @@ fn the_filter_knows_synonyms_and_unfinished_words() {
         ("can committed entries vanish?", "committed-entry-lost"),
         ("two masters simultaneously", "two-leaders"),
         ("a node with an outdated log becomes leader", "outdated-leader"),
+        ("what if the vote is tied and nobody wins", "split-vote"),
         ("split bra", "two-leaders"),
     ] {
         let (ids, has_notice) = filtered("raft", typed);
@@ -96,5 +97,20 @@ fn the_text_of_an_answer_is_about_the_finding_that_was_asked_for() {
     let found = answer(question.request(entry).unwrap()).found.remove(0);
     let anomalies = entry.open(&found.recipe).unwrap().findings().anomalies;
     let asked = anomalies.iter().find(|own| own.kind.condition() == question.condition).unwrap();
-    assert_eq!((anomalies.len(), found.outcome.as_ref()), (2, Some(&asked.latest.text)));
+    assert_eq!((anomalies.len(), &found.outcome), (2, &asked.latest.text));
+}
+
+#[test]
+fn the_answer_to_a_built_condition_names_the_condition() {
+    let request = named("raft", "split-vote").unwrap().request(find("raft").unwrap()).unwrap();
+    let answer = answer(Request { question: None, ..request }).answer();
+    assert!(answer.starts_with("Yes: “there is a split vote” becomes true at step "), "{answer}");
+}
+
+#[test]
+fn a_question_without_a_run_says_which_runs_it_tried() {
+    let report = answer(named("quorum", "two-down").unwrap().request(find("quorum").unwrap()).unwrap());
+    let scope =
+        "The runs begin with “crash n2, n3; c1 puts x 20”, and add no faults and no extra operations.";
+    assert_eq!(report.scope.unwrap(), scope);
 }

@@ -98,10 +98,12 @@ fn no_run_box(kind: VerdictKind, report: &Report) -> Html {
         <>
             { explanation(reason) }
             <p>{ &report.sentence }</p>
-            if let Some(advice) = &report.advice {
-                <p>{ advice }</p>
+            for text in report.scope.iter().chain(&report.advice) {
+                <p>{ text }</p>
             }
-            <p class="fine">{ effort(&report.progress) }</p>
+            if report.progress.states > 0 {
+                <p class="fine">{ effort(&report.progress) }</p>
+            }
         </>
     };
     verdict_box(kind, &headline, details)

@@ -45,7 +45,7 @@ pub fn QuestionsTab() -> Html {
     let list = use_task_for::<ListQuestions, _, _>(run.id, form.asked.is_none().then_some(slug), |slug| {
         Recipe::new(slug).to_link()
     });
-    use_focus_after_switch(form.asked.is_some());
+    use_focus_after_switch(form.asked.is_some(), list.result().is_some());
 
     let on_form = Callback::from(tab.form.setter());
     let on_ask = {
@@ -94,10 +94,10 @@ pub fn QuestionsTab() -> Html {
 
 /// Moves the focus when the list and an answer replace each other, since the pressed button is then gone.
 #[hook]
-fn use_focus_after_switch(shows_answer: bool) {
+fn use_focus_after_switch(shows_answer: bool, has_list: bool) {
     let showed_answer = use_mut_ref(|| shows_answer);
-    use_effect_with(shows_answer, move |&shows_answer| {
-        if showed_answer.replace(shows_answer) != shows_answer {
+    use_effect_with((shows_answer, has_list), move |_| {
+        if (shows_answer || has_list) && showed_answer.replace(shows_answer) != shows_answer {
             focus::focus_id(if shows_answer { HEADING_ID } else { FILTER_ID });
         }
     });
@@ -152,7 +152,7 @@ fn other_parameters(
     html! {
         // A question names the parameters that it changes, so the defaults need no warning.
         if open != asked && open != system_title(run.entry, &[]) {
-            <div class="find-other-run">
+            <div class="find-other-run is-parameters">
                 <p>{ format!("The open run is {open}. The answer may differ for those parameters.") }</p>
                 if question.start.is_empty() {
                     <button type="button" class="button" onclick={on_condition.reform(move |_| condition.clone())}>
