@@ -16,8 +16,8 @@ use playground_core::recipe::Recipe;
 use playground_core::registry::{Entry, find_among};
 use playground_core::script::{self, Aliases, Predicate};
 use playground_core::search::{
-    FindOptions, FindProgress, FindQuery, FindVerdict, Finder, Found, NoProof, PlannedRun, PlayedRun,
-    SearchError,
+    FaultKind, FindOptions, FindProgress, FindQuery, FindVerdict, Finder, Found, NoProof, PlannedRun,
+    PlayedRun, SearchError,
 };
 use serde::{Deserialize, Serialize};
 
@@ -133,7 +133,9 @@ impl Find {
             0 => format!("no {noun}s"),
             _ => format!("at most {}", counted(number.into(), noun)),
         };
-        let kinds: Vec<_> = query.kinds.iter().map(|kind| kind.id()).collect();
+        let is_possible =
+            |kind: &&FaultKind| **kind != FaultKind::Byzantine || !self.entry.meta.behaviours.is_empty();
+        let kinds: Vec<_> = query.kinds.iter().filter(is_possible).map(|kind| kind.id()).collect();
         let kinds = if query.faults == 0 { String::new() } else { format!(" ({})", kinds.join(", ")) };
         let (faults, operations) =
             (at_most(query.faults, "fault"), at_most(query.operations, "extra operation"));

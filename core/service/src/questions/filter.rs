@@ -20,7 +20,7 @@ pub struct Matches {
 }
 
 impl Matches {
-    /// Returns the questions that have all or nearly all of a text's words or their synonyms; else the closest ones; else all.
+    /// Returns the questions that have all or most of a text's words or their synonyms; else the closest ones; else all.
     pub fn of(questions: &[Question], typed: &str) -> Self {
         let texts: Vec<_> =
             questions.iter().map(|own| [words(&own.question), words(&own.keywords)]).collect();
@@ -36,20 +36,22 @@ impl Matches {
                 has_all[index] &= weight > 0;
             }
         }
-        for (score, text) in scores.iter_mut().zip(&texts) {
+        for ((score, text), question) in scores.iter_mut().zip(&texts).zip(questions) {
             let has_phrase = |pair: &&[Term]| {
                 let mut own = text.iter().flat_map(|words| words.windows(2));
                 own.any(|own| own[0].stem == pair[0].word.stem && own[1].stem == pair[1].word.stem)
             };
             // Words that stand together in both texts count for a quarter more.
             *score += *score * terms.windows(2).filter(has_phrase).count() / 4;
+            // The real system comes before a faulty variant, whose answer is usually the opposite.
+            *score -= if question.with.contains("twin-") { *score / 5 } else { 0 };
         }
         let mut indices: Vec<usize> = (0..texts.len()).collect();
         indices.sort_by_key(|index| std::cmp::Reverse(scores[*index]));
         let notice = match indices.first().map(|best| scores[*best]) {
             None => Some("This program declares no questions."),
             Some(best) if has_all.contains(&true) => {
-                indices.retain(|index| has_all[*index] || 3 * scores[*index] >= 2 * best);
+                indices.retain(|index| has_all[*index] || 2 * scores[*index] >= best);
                 None
             }
             Some(0) => Some("No question has these words. Here are all of them."),
