@@ -147,10 +147,11 @@ fn a_cancelled_sweep_says_that_it_is_partial() {
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn every_tool_says_that_the_worker_could_not_be_loaded_and_tries_again() {
-    for (key, tool, result) in [
-        ("x", ".explore", ".explore .questions"),
-        ("h", ".history", ".history .because"),
-        ("m", ".measures", ".measured"),
+    for (key, tab, tool, result) in [
+        ("x", None, ".explore", ".explore .questions"),
+        ("x", Some("#search-tab-check"), ".explore", ".explore .outcome:is(.complete, .cut-short)"),
+        ("h", None, ".history", ".history .because"),
+        ("m", None, ".measures", ".measured"),
     ] {
         Visit::wide().still().run("worker-missing", "", |page| {
             ready(page)?;
@@ -158,6 +159,10 @@ fn every_tool_says_that_the_worker_could_not_be_loaded_and_tries_again() {
             page.eval("window.Worker = undefined")?;
             page.eval(NO_NETWORK)?;
             page.key(key)?;
+            if let Some(tab) = tab {
+                page.click(tab)?;
+                until_gone(page, ".find")?;
+            }
             let has_failed =
                 format!("document.querySelector('{tool}')?.textContent.includes('could not be loaded')");
             page.wait_until(&format!("return {has_failed}"))?;

@@ -94,7 +94,7 @@ impl Find {
         let written = question.as_ref().and_then(|own| own.outcome.clone());
         let outcome = written
             .or_else(|| outcome::named_finding(&*session, predicate.as_ref()?))
-            // The last step may show only a part of the condition. A question's author has seen it, and can write another outcome.
+            // The last step may show only a part of the condition, so only a question that expects a run uses its sentence.
             .or_else(|| question.as_ref()?.yes.as_ref().and_then(|_| outcome::last_step(&mut *session)))
             .unwrap_or_else(|| format!("“{}” becomes true at step {}", self.finder.reading(), recipe.length));
         FoundRun {
@@ -210,7 +210,7 @@ impl Task for Find {
             reading: self.finder.reading(),
             meanings: self.finder.meanings(),
             advice,
-            scope: no_proof.and_then(|_| self.scope()),
+            scope: no_proof.filter(|_| found.is_empty()).and_then(|_| self.scope()),
             no_proof,
             found,
             progress,

@@ -71,6 +71,7 @@ fn the_filter_knows_synonyms_and_unfinished_words() {
         ("two masters simultaneously", "two-leaders"),
         ("a node with an outdated log becomes leader", "outdated-leader"),
         ("what if the vote is tied and nobody wins", "split-vote"),
+        ("Can a node with an old log become leader?", "outdated-leader"),
         ("split bra", "two-leaders"),
     ] {
         let (ids, has_notice) = filtered("raft", typed);
@@ -113,4 +114,8 @@ fn a_question_without_a_run_says_which_runs_it_tried() {
     let scope =
         "The runs begin with “crash n2, n3; c1 puts x 20”, and add no faults and no extra operations.";
     assert_eq!(report.scope.unwrap(), scope);
+
+    let request = named("raft", "outdated-leader").unwrap().request(find("raft").unwrap()).unwrap();
+    let scope = Find::start(catalogue(), request).unwrap().report().scope.unwrap();
+    assert!(scope.contains("crash") && !scope.contains("byzantine"), "{scope}");
 }
