@@ -9,6 +9,7 @@
 //! | `input` | files, runs and parameters as a user names them |
 //! | `commands` | one module per subcommand: its options, its work, its JSON and its summary |
 //! | `output` | the standard streams, and the layout of summaries |
+//! | `site` | the built site, and its local server |
 //! | `work` | the progress bar, the time limit and Ctrl-C |
 
 mod args;
@@ -16,11 +17,13 @@ mod commands;
 mod error;
 mod input;
 mod output;
+mod site;
 mod work;
 
-use args::Parsed;
+use args::{Parsed, SharedOptions};
+use commands::Command;
 use error::{Result, Status};
-use output::{Console, Environment};
+use output::{Console, Environment, OutputFile};
 use std::ffi::OsString;
 use std::io::{BufWriter, Read, Write};
 use std::process::ExitCode;
@@ -61,11 +64,27 @@ fn run_on(words: Vec<OsString>, mut console: Console<'_>) -> Status {
 
 fn dispatch(words: Vec<OsString>, console: &mut Console<'_>) -> Result<Status> {
     match args::parse(words)? {
-        Parsed::Command(command) => command.run(console),
+        Parsed::Command(command, shared) => run_command(&command, shared, console),
         Parsed::Help(text) => {
             let text = if console.environment.has_color { text.ansi().to_string() } else { text.to_string() };
             console.print(&text)?;
             Ok(Status::Success)
         }
     }
+}
+
+fn run_command(command: &Command, shared: SharedOptions, console: &mut Console<'_>) -> Result<Status> {
+    let site = shared.open.map_or(Ok(None), |options| options.find_site())?;
+    console.wants_page = site.is_some();
+    if let Some(path) = &shared.output {
+        console.write_to(OutputFile::new(path, &shared.inputs)?);
+    }
+    let status = command.run(console)?;
+    console.close_file()?;
+    match (site.filter(|_| status != Status::Interrupted), console.page.take()) {
+        (Some(site), Some(page)) => site.show(page, console)?,
+        (Some(_), None) => console.note("this result has no run for --open to show".into()),
+        (None, _) => {}
+    }
+    Ok(status)
 }

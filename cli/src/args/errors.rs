@@ -101,6 +101,7 @@ fn operand(subcommand: &str) -> &'static str {
         "replay" => "one link, file or address",
         "explore" | "sweep" => "one protocol or run",
         "completions" => "one shell",
+        "serve" | "site" => "one folder",
         _ => "one file",
     }
 }
@@ -110,6 +111,7 @@ fn missing_operand(subcommand: &str) -> &'static str {
         "replay" => "takes one link, file or address, such as raft/figure-8",
         "explore" | "sweep" => "wants the slug of a protocol, or a run",
         "maelstrom check" | "maelstrom open" => "wants a recording, or a folder such as store",
+        "site" => "wants the folder to write the site into",
         "test" => "wants run texts, or folders of them",
         "merge" => "wants the files that “sweep --shard”, “find --shard” or “grade --shard” wrote",
         "completions" => "wants a shell: bash, elvish, fish, powershell or zsh",

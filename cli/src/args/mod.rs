@@ -1,7 +1,10 @@
 //! The command line. Each subcommand declares its own options; this module parses them.
 
 mod errors;
+mod shared;
 pub(crate) mod values;
+
+pub(crate) use shared::SharedOptions;
 
 use crate::commands::Command;
 use crate::error::Result;
@@ -20,6 +23,7 @@ const STYLES: Styles = Styles::styled()
 
 const AFTER_HELP: &str = "\
 Examples:
+  quorum serve --open
   quorum catalogue raft
   quorum replay raft/figure-8
   quorum explore raft --set n=3 --twin twin-forget-vote --timers 2 --crashes 1
@@ -46,7 +50,7 @@ struct Cli {
 
 /// What a command line asks for.
 pub(crate) enum Parsed {
-    Command(Box<Command>),
+    Command(Box<Command>, SharedOptions),
     /// The text of `--help` or `--version`.
     Help(StyledStr),
 }
@@ -64,7 +68,8 @@ pub(crate) fn definition() -> clap::Command {
         arg.allow_negative_numbers(takes_values)
     };
     Cli::command().mut_subcommands(|subcommand| {
-        subcommand.mut_args(allow_hyphens).mut_subcommands(|nested| nested.mut_args(allow_negative))
+        let own = subcommand.mut_args(allow_hyphens).mut_subcommands(|nested| nested.mut_args(allow_negative));
+        SharedOptions::add_to(own, "")
     })
 }
 
@@ -76,7 +81,7 @@ pub(crate) fn parse(words: Vec<OsString>) -> Result<Parsed> {
         _ => Err(error),
     });
     match parsed {
-        Ok(command) => Ok(Parsed::Command(Box::new(command))),
+        Ok((command, shared)) => Ok(Parsed::Command(Box::new(command), shared)),
         Err(error) if !error.use_stderr() => Ok(Parsed::Help(error.render())),
         Err(error) => {
             let names: Vec<_> = subcommand_words(&words).iter().map(|word| word.to_string_lossy()).collect();
@@ -85,30 +90,30 @@ pub(crate) fn parse(words: Vec<OsString>) -> Result<Parsed> {
     }
 }
 
-fn try_parse(words: &[OsString]) -> clap::error::Result<Command> {
-    let mut command = match_words(words)?;
+fn try_parse(words: &[OsString]) -> clap::error::Result<(Command, SharedOptions)> {
+    let (mut command, shared) = match_words(words)?;
     if let Command::Maelstrom(maelstrom) = &command
         && let Some(challenge) = maelstrom.challenge()
     {
         // The challenge's options come first, so that the user's override them.
         let (subcommand, rest) = words.split_at(subcommand_words(words).len());
         let options: Vec<OsString> = challenge.words().map(OsString::from).collect();
-        command = match_words(&[subcommand, &options, rest].concat())?;
+        (command, _) = match_words(&[subcommand, &options, rest].concat())?;
     }
     if let Command::Maelstrom(maelstrom) = &mut command {
         maelstrom.set_words(words);
     }
-    Ok(command)
+    Ok((command, shared))
 }
 
-fn match_words(words: &[OsString]) -> clap::error::Result<Command> {
+fn match_words(words: &[OsString]) -> clap::error::Result<(Command, SharedOptions)> {
     let words = [OsStr::new("quorum")].into_iter().chain(words.iter().map(OsString::as_os_str));
     let matches = definition().try_get_matches_from(words)?;
     let mut command = Cli::from_arg_matches(&matches)?.command;
     if let (Command::Explore(explore), Some((_, matches))) = (&mut command, matches.subcommand()) {
         explore.order_overrides(matches);
     }
-    Ok(command)
+    Ok((command, SharedOptions::read(&matches)?))
 }
 
 /// Returns a command line that prints help, if `words` is empty or asks for help anywhere, even after a mistake.

@@ -13,7 +13,7 @@ use std::path::{Path, PathBuf};
 
 const EXAMPLES: &str = "\
 Examples:
-  parallel 'quorum sweep raft/leader-crash --seeds 0..100000 --measure recovery --shard {}/8 > shard-{}.json' ::: $(seq 8)
+  parallel 'quorum sweep raft/leader-crash --seeds 0..100000 --measure recovery --shard {}/8 --output shard-{}.json' ::: $(seq 8)
   quorum merge shard-*.json";
 
 /// The maximum size of one file, in bytes: some twenty million values.

@@ -13,6 +13,7 @@ mod maelstrom;
 mod merge;
 mod replay;
 mod search;
+mod serve;
 mod steps;
 mod sweep;
 mod test;
@@ -24,6 +25,8 @@ use crate::output::Console;
 // A subcommand with its arguments. The doc comment of each argument type is its help.
 #[derive(clap::Subcommand)]
 pub(crate) enum Command {
+    Serve(serve::Serve),
+    Site(serve::WriteSite),
     Catalogue(catalogue::Catalogue),
     Replay(replay::Replay),
     Explore(explore::Explore),
@@ -49,6 +52,8 @@ pub(crate) enum Command {
 impl Command {
     pub(crate) fn run(&self, console: &mut Console<'_>) -> Result<Status> {
         match self {
+            Self::Serve(command) => command.run(console),
+            Self::Site(command) => command.run(console),
             Self::Catalogue(command) => command.run(console),
             Self::Replay(command) => command.run(console),
             Self::Explore(command) => command.run(console),

@@ -1,7 +1,12 @@
 //! The standard streams. Answers go to standard output; notes and errors go to standard error.
 
+mod file;
+mod page;
 pub(crate) mod report;
 pub(crate) mod text;
+
+pub(crate) use file::OutputFile;
+pub(crate) use page::Page;
 
 use crate::error::{Error, Result, Status, error};
 use anstream::stream::{AsLockedWrite, RawStream};
@@ -85,6 +90,12 @@ pub(crate) struct Console<'a> {
     out: &'a mut dyn Write,
     errors: &'a mut dyn Write,
     notes: Vec<String>,
+    /// The file that takes the place of `out`.
+    file: Option<OutputFile>,
+    /// Whether `--open` was given.
+    pub wants_page: bool,
+    /// What it is to show.
+    pub page: Option<Page>,
 }
 
 impl<'a> Console<'a> {
@@ -94,12 +105,32 @@ impl<'a> Console<'a> {
         errors: &'a mut dyn Write,
         environment: Environment,
     ) -> Self {
-        Self { input, environment, out, errors, notes: vec![] }
+        Self { input, environment, out, errors, notes: vec![], file: None, wants_page: false, page: None }
+    }
+
+    /// Sends the answer to a file, as a pipe would get it, until [`Self::close_file`].
+    pub(crate) fn write_to(&mut self, file: OutputFile) {
+        self.environment = Environment { is_terminal: false, has_color: false, width: WIDTH_MAX, ..self.environment };
+        self.file = Some(file);
+    }
+
+    pub(crate) fn close_file(&mut self) -> Result<()> {
+        self.file.take().map_or(Ok(()), OutputFile::finish)
+    }
+
+    /// Offers a page for `--open`. The first one counts.
+    pub(crate) fn offer(&mut self, page: impl FnOnce() -> Option<Page>) {
+        if self.wants_page && self.page.is_none() {
+            self.page = page();
+        }
     }
 
     /// Writes text that is known to be safe for a terminal.
     pub(crate) fn print(&mut self, text: &str) -> Result<()> {
-        self.out.write_all(text.as_bytes()).map_err(write_error)
+        match &mut self.file {
+            Some(file) => file.writer.write_all(text.as_bytes()).map_err(|error| error!("--output: {error}")),
+            None => self.out.write_all(text.as_bytes()).map_err(write_error),
+        }
     }
 
     /// Writes JSON and a line end.
@@ -130,6 +161,10 @@ impl<'a> Console<'a> {
     /// Records that some input was used, but did less than it seems to say. It is written when the command has ended.
     pub(crate) fn note(&mut self, text: String) {
         self.notes.push(text);
+    }
+
+    pub(crate) fn print_notes(&mut self) {
+        std::mem::take(&mut self.notes).iter().for_each(|note| self.warn(note));
     }
 
     /// Writes a note at once.
@@ -163,7 +198,7 @@ impl<'a> Console<'a> {
             (Err(Error::ClosedPipe), _) => Status::Success,
             (Ok(status), Err(Error::ClosedPipe)) => status,
             (Ok(status), Ok(())) => {
-                std::mem::take(&mut self.notes).iter().for_each(|note| self.warn(note));
+                self.print_notes();
                 status
             }
         }

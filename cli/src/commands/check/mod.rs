@@ -9,7 +9,7 @@ use crate::input::program;
 use crate::input::setup::{Setup, title};
 use crate::output::report::{BAD, GOOD, LITERAL, PLAIN, Report, STRONG, WARNING};
 use crate::output::text::grouped;
-use crate::output::{Console, FormatOptions};
+use crate::output::{Console, FormatOptions, Page};
 use crate::work::{self, Monitor, Partial, TimeLimit, WorkLimit};
 use playground_core::recipe::Recipe;
 use playground_program::SOURCE_BYTES_MAX;
@@ -71,7 +71,8 @@ impl Check {
             return self.run_lab(lesson, console);
         }
         let (title, result, partial) = self.test(is_built_in, console)?;
-        if self.format.wants_summary(console) {
+        console.offer(|| result.failure.as_ref().map(|failure| Page::run(&failure.recipe)));
+if self.format.wants_summary(console) {
             console.report(|report| self.summarize(&title, &result, report))?;
         } else {
             let failure = result.failure.as_ref().map(|own| {

@@ -7,7 +7,7 @@ mod summary;
 use crate::error::{Result, Status};
 use crate::input::run::RUN_FORMS;
 use crate::input::setup::Setup;
-use crate::output::{Console, FormatOptions};
+use crate::output::{Console, FormatOptions, Page};
 use crate::work::{self, Monitor, Partial, Threads, TimeLimit};
 use bounds::BoundOptions;
 use clap::ArgMatches;
@@ -98,7 +98,8 @@ impl Explore {
         let start = setup.start(console)?;
         let monitor = Monitor::start(console.environment, &self.time_limit);
         let search = Search::run(setup.entry, start, &bounds, self.threads.count(), monitor)?;
-        if self.format.wants_summary(console) {
+        console.offer(|| search.report.verdict.counterexample().map(|found| Page::run(&found.recipe)));
+if self.format.wants_summary(console) {
             summary::print(console, &search)?;
         } else {
             console.print_json(json::result(&search))?;

@@ -24,10 +24,10 @@ use std::path::{Path, PathBuf};
 const EXAMPLES: &str = "\
 Examples:
   quorum grade week1.md answers.csv
-  quorum grade week1.md answers.csv --task lose-write --csv > results.csv
-  quorum grade week1.md worksheet.csv --marks moodle > marks.csv
-  quorum grade week1.md submissions.zip --roster gradebook.csv --marks canvas > marks.csv
-  quorum grade lab-raft.md submissions.zip --seed 48151 --csv > results.csv";
+  quorum grade week1.md answers.csv --task lose-write --csv --output results.csv
+  quorum grade week1.md worksheet.csv --marks moodle --output marks.csv
+  quorum grade week1.md submissions.zip --roster gradebook.csv --marks canvas --output marks.csv
+  quorum grade lab-raft.md submissions.zip --seed 48151 --csv --output results.csv";
 
 /// Grade students' links against a lesson's tasks, or their programs against its lab
 ///

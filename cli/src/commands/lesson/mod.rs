@@ -5,7 +5,7 @@ mod variants;
 
 use crate::error::{Result, Status, error};
 use crate::input::file::read_whole;
-use crate::output::{Console, FormatOptions};
+use crate::output::{Console, FormatOptions, Page};
 use playground_core::registry::catalogue;
 use playground_course::lesson::{
     self, LESSON_BYTES_MAX, ProtectionVerdict, Severity, StudentId, Task, VariantCheck,
@@ -21,7 +21,7 @@ const EXAMPLES: &str = "\
 Examples:
   quorum lesson check week1.md
   quorum lesson check --strict lessons/*.md
-  quorum lesson handout week1.md > week1-students.md";
+  quorum lesson handout week1.md --output week1-students.md";
 
 /// Check lessons, or write the students' copy of one
 #[derive(clap::Args)]
@@ -88,7 +88,8 @@ impl Check {
             Some(file) => variants::read_students(file, console)?,
             None => VariantCheck::sample_students(),
         };
-        let mut results = vec![];
+        console.offer(|| texts.first().map(|text| Page::lesson(text)));
+let mut results = vec![];
         for (file, text) in self.files.iter().zip(texts) {
             let result = self.check_file(file, &text, &students, console)?;
             if self.format.wants_summary(console) {

@@ -5,7 +5,6 @@
 mod cluster;
 mod destination;
 mod input;
-mod open;
 mod outcome;
 mod plan;
 mod pressure;
@@ -19,7 +18,6 @@ use crate::output::Console;
 use playground_maelstrom::challenge::Challenge;
 use std::ffi::OsString;
 use std::panic::{AssertUnwindSafe, catch_unwind};
-use std::path::PathBuf;
 
 const AFTER_HELP: &str = "\
 Examples:
@@ -87,36 +85,5 @@ impl Maelstrom {
         };
         // Maelstrom has one status for its own failures and those of nodes.
         catch_unwind(AssertUnwindSafe(run)).unwrap_or(Ok(Status::Crashed))
-    }
-}
-
-/// The option `--site`.
-#[derive(clap::Args)]
-struct SiteOption {
-    /// The built site that shows the recording [default: QUORUM_SITE, or the installed site]
-    #[arg(long, value_name = "PATH", help_heading = "Output")]
-    site: Option<PathBuf>,
-}
-
-impl SiteOption {
-    fn find(&self) -> Result<open::Site> {
-        open::Site::find(self.site.as_deref())
-    }
-}
-
-/// The options `--open` and `--site`.
-#[derive(clap::Args)]
-struct OpenOptions {
-    /// Show the recording in the browser afterwards
-    #[arg(long, help_heading = "Output")]
-    open: bool,
-    #[command(flatten)]
-    site: SiteOption,
-}
-
-impl OpenOptions {
-    /// Returns the site, if the recording is to be shown.
-    fn find_site(&self) -> Result<Option<open::Site>> {
-        self.open.then(|| self.site.find()).transpose()
     }
 }

@@ -1,10 +1,9 @@
 //! A judged recording: its summary, its JSON and its exit status.
 
-use super::open::Site;
 use crate::error::{Error, Result, Status};
 use crate::output::report::{BAD, FAINT, GOOD, LITERAL, PLAIN, Report, STRONG, WARNING, cell};
 use crate::output::text::shell_word;
-use crate::output::{Console, FormatOptions};
+use crate::output::{Console, FormatOptions, Page};
 use crate::work::{Monitor, Partial};
 use playground_maelstrom::check::{self, Checker, Finding, Verdict};
 use playground_recording::text::counted;
@@ -97,10 +96,10 @@ impl Outcome {
         }
     }
 
-    /// Shows the recording on a site, if there is one, and returns the exit status.
-    pub(super) fn finish(self, site: Option<Site>, console: &mut Console<'_>) -> Result<Status> {
-        if let Some(site) = site.filter(|_| self.partial.is_none()) {
-            site.show(&self.recording, self.maelstrom_verdict, console)?;
+    /// Offers the recording for `--open`, and returns the exit status.
+    pub(super) fn finish(self, console: &mut Console<'_>) -> Result<Status> {
+        if console.wants_page && self.partial.is_none() {
+            console.page = Some(Page::recording(&self.recording, self.maelstrom_verdict)?);
         }
         Ok(self.status())
     }

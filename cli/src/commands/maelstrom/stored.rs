@@ -2,10 +2,11 @@
 
 use super::outcome::Outcome;
 use super::values::{self, named};
-use super::{OpenOptions, SiteOption, input};
+use super::input;
+use crate::site::SiteOption;
 use crate::args::values::within;
 use crate::error::{Result, Status, error};
-use crate::output::{Console, FormatOptions};
+use crate::output::{Console, FormatOptions, Page};
 use crate::work::{Monitor, TimeLimit};
 use playground_maelstrom::challenge::Challenge;
 use playground_maelstrom::store::{self, Opened, Overrides};
@@ -19,14 +20,11 @@ pub(super) struct Check {
     #[command(flatten)]
     run: StoredRun,
     #[command(flatten)]
-    open: OpenOptions,
-    #[command(flatten)]
     format: FormatOptions,
 }
 
 impl Check {
     pub(super) fn run(&self, console: &mut Console<'_>) -> Result<Status> {
-        let site = self.open.find_site()?;
         let opened = self.run.read(console)?;
         let monitor = Monitor::start(console.environment, &TimeLimit::NONE);
         let mut outcome = Outcome::judge(opened.recording, Some(self.run.path.clone()), &monitor);
@@ -34,7 +32,7 @@ impl Check {
         outcome.maelstrom_verdict = opened.maelstrom_verdict;
         outcome.overrides = as_options(self.run.overrides());
         outcome.print(&self.format, false, console)?;
-        outcome.finish(site, console)
+        outcome.finish(console)
     }
 }
 
@@ -49,7 +47,7 @@ pub(super) struct Open {
 impl Open {
     pub(super) fn run(&self, console: &mut Console<'_>) -> Result<Status> {
         let opened = self.run.read(console)?;
-        self.site.find()?.show(&opened.recording, opened.maelstrom_verdict, console)?;
+        self.site.find()?.show(Page::recording(&opened.recording, opened.maelstrom_verdict)?, console)?;
         Ok(Status::Success)
     }
 }

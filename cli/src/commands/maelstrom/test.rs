@@ -4,7 +4,7 @@ use super::destination::Destination;
 use super::outcome::Outcome;
 use super::plan::{self, Plan};
 use super::process::Program;
-use super::{OpenOptions, cluster, values};
+use super::{cluster, values};
 use crate::args::values::within;
 use crate::error::{Result, Status, error};
 use crate::output::text::shell_word;
@@ -46,8 +46,6 @@ pub(super) struct Test {
     #[arg(long, help_heading = "Output")]
     log_net_recv: bool,
     #[command(flatten)]
-    open: OpenOptions,
-    #[command(flatten)]
     format: FormatOptions,
     /// Jepsen's flags that have no effect here.
     #[arg(long, hide = true, aliases = ["strict-host-key-checking", "leave-db-running", "logging-json"])]
@@ -63,7 +61,6 @@ pub(super) struct Test {
 impl Test {
     pub(super) fn run(&self, console: &mut Console<'_>) -> Result<Status> {
         let (mut options, warnings) = self.options(console)?;
-        let site = self.open.find_site()?;
         let destination = Destination::check(self.output.as_deref(), options.setup.workload, &self.bin)?;
         let first_seed = match self.seed {
             Some(seed) => seed,
@@ -79,7 +76,7 @@ impl Test {
             outcome.print(&self.format, finished > 0, console)?;
             finished += 1;
             if finished == self.test_count || outcome.status() != Status::Success {
-                return outcome.finish(site, console);
+                return outcome.finish(console);
             }
         }
     }

@@ -5,7 +5,7 @@ mod summary;
 
 use crate::error::{Result, Status, error};
 use crate::input::run::{RUN_FORMS, Run};
-use crate::output::Console;
+use crate::output::{Console, Page};
 use playground_core::registry::find;
 use playground_core::script::{self, tell};
 use playground_core::session::Session;
@@ -16,7 +16,7 @@ const EXAMPLES: &str = "\
 Examples:
   quorum replay raft/figure-8
   quorum replay raft/figure-8 --past 40
-  quorum replay raft/figure-8 --text > my-run.txt
+  quorum replay raft/figure-8 --text --output my-run.txt
   quorum replay my-run.txt --tell
   quorum replay my-run.txt | tail -n 1 | jq .verdicts";
 
@@ -53,7 +53,7 @@ pub(crate) struct Replay {
     #[arg(long, conflicts_with_all = ["tell", "past", "json", "summary", "all_steps"], help_heading = "Output")]
     text: bool,
     /// Print the run's text with what each line did under it, after “>”, as `quorum test` expects it
-    #[arg(long, conflicts_with_all = ["past", "json", "summary", "all_steps"], help_heading = "Output")]
+    #[arg(long, conflicts_with_all = ["past", "json", "summary", "all_steps", "open"], help_heading = "Output")]
     tell: bool,
 }
 
@@ -70,7 +70,9 @@ impl Replay {
             };
             console.print_user_text(&tell(&text).map_err(|error| error!("{name}, {error}"))?)?;
         } else {
-            let mut played = Played::new(run.open(console)?.session, self.past)?;
+            let opened = run.open(console)?;
+console.offer(|| Some(Page::run_at(&opened.session.recipe(), opened.opens_at)));
+let mut played = Played::new(opened.session, self.past)?;
             if self.summary || self.all_steps || console.environment.is_terminal && !self.json {
                 summary::print(console, &mut played, self.all_steps)?;
             } else {
@@ -89,6 +91,7 @@ fn step(text: &str) -> std::result::Result<u64, String> {
 fn text_of(run: &Run, console: &mut Console<'_>) -> Result<String> {
     let opened = run.open(console)?;
     let recipe = opened.session.recipe();
+    console.offer(|| Some(Page::run_at(&recipe, opened.opens_at)));
     Ok(script::write(find(&recipe.protocol)?, &recipe, opened.opens_at)?)
 }
 

@@ -4,7 +4,7 @@ use super::{BadRun, explain, print_run};
 use crate::error::{Result, Status};
 use crate::output::report::{GOOD, STRONG, WARNING};
 use crate::output::text::{counted, grouped};
-use crate::output::{Console, FormatOptions};
+use crate::output::{Console, FormatOptions, Page};
 use crate::work::{self, Monitor, TimeLimit};
 use playground_core::registry::{catalogue, find};
 use playground_service::Task;
@@ -47,7 +47,8 @@ impl Shorten {
         let shorten::Report {
             sentence, recipe, text, outcome, reading, caveat, steps_before, progress, ..
         } = task.report();
-        if self.format.wants_summary(console) {
+        console.offer(|| Some(Page::run(&recipe)));
+if self.format.wants_summary(console) {
             console.report(|report| {
                 report.paragraph(STRONG, &format!("{title}: {}", describe_outcome(&reading)));
                 let change = |before: u64, after: u64| format!("{} → {}", grouped(before), grouped(after));

@@ -21,7 +21,7 @@ const EXAMPLES: &str = "\
 Examples:
   quorum sweep raft/leader-crash --seeds 0..1000 --measure recovery
   quorum sweep raft --set client-load-ms=50 --seeds 0..200 --measure command-latency
-  quorum sweep my-run.txt --seeds 0..1000000 --measure takeover --shard 2/8 > shard-2.json";
+  quorum sweep my-run.txt --seeds 0..1000000 --measure takeover --shard 2/8 --output shard-2.json";
 
 /// Play a run under many seeds and print the distribution of a measure
 ///

@@ -17,6 +17,7 @@ pub(super) struct Group {
 impl Group {
     /// Starts a process in a new group, which the console's Ctrl-C does not reach.
     pub(super) fn spawn(command: &mut Command) -> io::Result<(Child, Self)> {
+        use_millisecond_timer();
         let job = Job::create_with_limit_info(ExtendedLimitInfo::new().limit_kill_on_job_close())?;
         let mut child = command.creation_flags(CREATE_NEW_PROCESS_GROUP).spawn()?;
         job.assign_process(child.as_raw_handle() as isize).inspect_err(|_| _ = child.kill())?;
@@ -31,6 +32,13 @@ impl Group {
     pub(super) fn set_paused(&self, _: bool) {
         unreachable!("--nemesis pause is refused on Windows");
     }
+}
+
+/// Makes waits end within a millisecond, until `quorum` ends. By default each delivery could be 15.6 ms late.
+#[allow(unsafe_code, reason = "the standard library cannot set the timer's resolution")]
+fn use_millisecond_timer() {
+    // SAFETY: The call takes a number, and touches no memory of this process.
+    unsafe { windows_sys::Win32::Media::timeBeginPeriod(1) };
 }
 
 /// Returns 0, as no safe call counts a pipe's bytes. Unread input then shows only when the pipe is full.

@@ -5,7 +5,7 @@ use crate::commands::sweep::Shard;
 use crate::error::{Result, Status};
 use crate::output::report::{FAINT, GOOD, PLAIN, Report, STRONG, WARNING, cell, number_cell};
 use crate::output::text::grouped;
-use crate::output::{Console, FormatOptions};
+use crate::output::{Console, FormatOptions, Page};
 use crate::work::{self, Partial};
 use playground_core::search::NoProof;
 use playground_service::find::{self, FoundRun, Verdict};
@@ -59,7 +59,8 @@ impl Outcome {
     ) -> Result<Status> {
         let status = work::status(self.partial);
         let Identity { start, condition, .. } = &self.search;
-        if format.wants_summary(console) {
+        console.offer(|| self.report.found.first().map(|found| Page::run(&found.recipe)));
+if format.wants_summary(console) {
             // A shard of an earlier release has no reading.
             let reading = if self.report.reading.is_empty() { condition } else { &self.report.reading };
             let heading = format!("{start}: “{reading}”");

@@ -5,7 +5,7 @@ mod report;
 use super::{BadRun, explain};
 use crate::args::values::{self, choice, within};
 use crate::error::{Result, Status};
-use crate::output::{Console, FormatOptions};
+use crate::output::{Console, FormatOptions, Page};
 use crate::work::{self, Monitor, Partial, Threads, TimeLimit};
 use playground_core::registry::{catalogue, find};
 use playground_core::search::{Batch, LaterActions, SAMPLES_MAX};
@@ -63,7 +63,8 @@ impl Likelihood {
         let mut task = likelihood::Likelihood::start(catalogue(), request).map_err(explain)?;
         let partial = self.sample(&mut task, Monitor::start(console.environment, &self.time_limit));
         let result = task.report();
-        if self.format.wants_summary(console) {
+        console.offer(|| Some(Page::run(&run)));
+if self.format.wants_summary(console) {
             let title = find(&run.protocol)?.meta.title;
             console.report(|out| report::summarize(out, title, &result, &task.jump_steps(), partial))?;
         } else {

@@ -1,9 +1,9 @@
-//! Reads a built site from a folder or a zip archive, and adapts it to a server that lives for one recording.
+//! Reads and writes the files of a built site, and adapts them to a local server.
 
 use playground_recording::file::VERSION;
 use std::collections::BTreeMap;
 use std::fs::{self, File};
-use std::io::{self, Error, Read};
+use std::io::{self, Error, Read, Seek};
 use std::path::Path;
 use walkdir::WalkDir;
 
@@ -11,17 +11,40 @@ use walkdir::WalkDir;
 pub(super) type Files = BTreeMap<String, Vec<u8>>;
 
 pub(super) const PAGE: &str = "index.html";
+const SERVICE_WORKER: &str = "service-worker.js";
 /// The size of all files together. A development build stays far below it.
 const BYTES_MAX: u64 = 1 << 30;
 
 /// Loads a site. The error does not name its path.
 pub(super) fn load(path: &Path) -> io::Result<Files> {
-    let mut files = if path.is_dir() { read_folder(path)? } else { read_archive(path)? };
-    let page = String::from_utf8_lossy(files.get(PAGE).map_or(&[], Vec::as_slice));
-    check(&page)?;
-    files.insert(PAGE.into(), adapted(&page).into());
-    files.remove("service-worker.js");
+    let files = if path.is_dir() { read_folder(path)? } else { read_archive(File::open(path)?)? };
+    check(&page_of(&files))?;
     Ok(files)
+}
+
+/// Writes a site into a folder that is new, empty or has an earlier one.
+pub(super) fn write(files: &Files, folder: &Path) -> io::Result<()> {
+    if reloader(&page_of(files)).is_some() {
+        return Err(Error::other("it is a build of `cargo xtask serve`: run `cargo xtask build` first"));
+    }
+    fs::create_dir_all(folder)?;
+    let has_site = fs::read_to_string(folder.join(PAGE)).is_ok_and(|page| meta_tag(&page, "page-wasm").is_some());
+    let mut entries = fs::read_dir(folder)?.flatten();
+    if !has_site && entries.any(|entry| !entry.file_name().to_string_lossy().starts_with('.')) {
+        return Err(Error::other("it has other files: choose a new or empty folder"));
+    }
+    // A visitor must not get a page before the files that it names.
+    let (last, first): (Vec<_>, Vec<_>) = files.iter().partition(|(name, _)| [PAGE, SERVICE_WORKER].contains(&name.as_str()));
+    for (name, bytes) in first.into_iter().chain(last) {
+        let path = folder.join(name);
+        fs::create_dir_all(path.with_file_name(""))?;
+        fs::write(path, bytes)?;
+    }
+    Ok(())
+}
+
+fn page_of(files: &Files) -> String {
+    String::from_utf8_lossy(files.get(PAGE).map_or(&[], Vec::as_slice)).into()
 }
 
 /// Reads a folder's files, except hidden ones and symbolic links.
@@ -33,24 +56,29 @@ fn read_folder(folder: &Path) -> io::Result<Files> {
     for entry in entries.filter_entry(|entry| !entry.file_name().to_string_lossy().starts_with('.')) {
         let entry = entry?;
         if entry.file_type().is_file() {
-            let name = entry.path().strip_prefix(folder).map_err(Error::other)?.to_string_lossy();
-            files.insert(name.replace('\\', "/"), read(File::open(entry.path())?, &mut bytes_left)?);
+            let name = entry.path().strip_prefix(folder).map_err(Error::other)?;
+            files.insert(name_in_site(name), read(File::open(entry.path())?, &mut bytes_left)?);
         }
     }
     Ok(files)
 }
 
-fn read_archive(path: &Path) -> io::Result<Files> {
-    let mut archive = zip::ZipArchive::new(File::open(path)?)
+/// Reads an archive's files, except those whose names lead out of it.
+pub(super) fn read_archive(archive: impl Read + Seek) -> io::Result<Files> {
+    let mut archive = zip::ZipArchive::new(archive)
         .map_err(|_| Error::other("wanted a folder or a zip archive"))?;
     let (mut files, mut bytes_left) = (Files::new(), BYTES_MAX);
     for index in 0..archive.len() {
         let entry = archive.by_index(index)?;
-        if entry.is_file() {
-            files.insert(String::from_utf8_lossy(entry.name_raw()).into(), read(entry, &mut bytes_left)?);
+        if let Some(name) = entry.enclosed_name().filter(|_| entry.is_file()) {
+            files.insert(name_in_site(&name), read(entry, &mut bytes_left)?);
         }
     }
     Ok(files)
+}
+
+fn name_in_site(path: &Path) -> String {
+    path.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/")
 }
 
 fn read(file: impl Read, bytes_left: &mut u64) -> io::Result<Vec<u8>> {
@@ -68,19 +96,25 @@ fn check(page: &str) -> io::Result<()> {
     }
     let version = meta_tag(page, "recording-version").and_then(|tag| attribute(tag, "content")?.parse().ok());
     if version < Some(VERSION) {
-        return Err(Error::other("this site is too old to show the recording"));
+        return Err(Error::other("this site is too old for this version of quorum"));
     }
     Ok(())
 }
 
-/// Removes two things from a page.
+/// Removes two things from a site.
 ///
-/// - The build's hash. The page then registers no service worker, which would store a copy of the site for each port.
+/// - The service worker, and the build's hash that makes the page register it. It would store a copy of the site for each port.
 /// - The script with which `trunk serve` reloads the page.
-fn adapted(page: &str) -> String {
-    let reloader =
-        sections(page, "<script", "</script>").find(|script| script.contains("{{__TRUNK_ADDRESS__}}"));
-    meta_tag(page, "build").into_iter().chain(reloader).fold(page.into(), |page, part| page.replace(part, ""))
+pub(super) fn for_local_server(mut files: Files) -> Files {
+    let page = page_of(&files);
+    let parts = meta_tag(&page, "build").into_iter().chain(reloader(&page));
+    files.insert(PAGE.into(), parts.fold(page.clone(), |page, part| page.replace(part, "")).into());
+    files.remove(SERVICE_WORKER);
+    files
+}
+
+fn reloader(page: &str) -> Option<&str> {
+    sections(page, "<script", "</script>").find(|script| script.contains("{{__TRUNK_ADDRESS__}}"))
 }
 
 fn meta_tag<'a>(page: &'a str, name: &str) -> Option<&'a str> {

@@ -1,0 +1,64 @@
+//! The options `--output` and `--open`, which work alike for all subcommands.
+
+use crate::site::OpenOptions;
+use clap::{Arg, ArgMatches, Args, Command, FromArgMatches, value_parser};
+use std::path::PathBuf;
+
+const OUTPUT_ID: &str = "answer-file";
+/// The subcommands that print no answer, or whose own `--output` is another file.
+const WITHOUT_OUTPUT: [&str; 6] = ["serve", "site", "export", "maelstrom test", "maelstrom open", "maelstrom serve"];
+/// The subcommands that offer a page with `Console::offer`.
+const WITH_OPEN: [&str; 12] = [
+    "catalogue", "replay", "explore", "ask", "find", "shorten", "likelihood", "merge", "check", "lesson check", "maelstrom test",
+    "maelstrom check",
+];
+
+/// The values of these options.
+pub(crate) struct SharedOptions {
+    pub output: Option<PathBuf>,
+    /// All other values of the command line, of which any may name an input.
+    pub inputs: Vec<PathBuf>,
+    pub open: Option<OpenOptions>,
+}
+
+impl SharedOptions {
+    /// Adds the options to a subcommand, or to those within it. `outer` is empty, or a subcommand's name and a space.
+    pub(super) fn add_to(mut command: Command, outer: &str) -> Command {
+        let name = format!("{outer}{}", command.get_name());
+        if command.has_subcommands() {
+            return command.mut_subcommands(|nested| Self::add_to(nested, &format!("{name} ")));
+        }
+        if !WITHOUT_OUTPUT.contains(&name.as_str()) {
+            let output = Arg::new(OUTPUT_ID).short('o').long("output").value_name("FILE");
+            let help = "Write what a pipe would get to this file, in UTF-8";
+            command = command.arg(output.value_parser(value_parser!(PathBuf)).help(help).help_heading("Output"));
+        }
+        if WITH_OPEN.contains(&name.as_str()) {
+            let options = OpenOptions::augment_args(Command::new("options").next_display_order(None));
+            command = command.args(options.get_arguments());
+        }
+        command
+    }
+
+    pub(super) fn read(mut matches: &ArgMatches) -> clap::error::Result<Self> {
+        let mut names = vec![];
+        while let Some((name, inner)) = matches.subcommand() {
+            names.push(name);
+            matches = inner;
+        }
+        let has_open = WITH_OPEN.contains(&names.join(" ").as_str());
+        let ids = matches.ids().filter(|id| *id != OUTPUT_ID);
+        let values = ids.filter_map(|id| matches.get_raw(id.as_str())).flatten();
+        // `mine.js#run.txt` names two files.
+        let inputs = values.flat_map(|value| {
+            let parts = value.to_str().into_iter().flat_map(|text| text.split('#'));
+            parts.map(PathBuf::from).chain([value.into()])
+        });
+        let output = matches.try_get_one::<PathBuf>(OUTPUT_ID).ok().flatten();
+        Ok(Self {
+            output: output.filter(|path| path.as_os_str() != "-").cloned(),
+            inputs: inputs.collect(),
+            open: has_open.then(|| OpenOptions::from_arg_matches(matches)).transpose()?,
+        })
+    }
+}

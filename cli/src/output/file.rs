@@ -1,0 +1,44 @@
+//! The file of `--output`.
+
+use crate::error::{Error, Result, error};
+use std::fs::File;
+use std::io::{self, BufWriter, Seek};
+use std::path::{Path, PathBuf};
+
+/// Collects an answer in a temporary file, so that a command that fails leaves an earlier answer as it is.
+pub(crate) struct OutputFile {
+    path: PathBuf,
+    pub(super) writer: BufWriter<File>,
+}
+
+impl OutputFile {
+    /// Checks that the path can be written and is none of the inputs, so that no work is done in vain.
+    pub(crate) fn new(path: &Path, inputs: &[PathBuf]) -> Result<Self> {
+        let name = path.display();
+        let is_same = |input: &PathBuf| input.is_file() && same_file::is_same_file(input, path).unwrap_or(false);
+        if path.is_dir() {
+            return Err(error!("“{name}” is a folder: --output wants a file"));
+        }
+        if path.is_file() && inputs.iter().any(is_same) {
+            return Err(error!("“{name}” is an input, and would be overwritten: choose another name"));
+        }
+        let temporary = match path.parent().filter(|folder| *folder != Path::new("")).unwrap_or(".".as_ref()) {
+            _ if path.is_file() => File::options().append(true).open(path).and_then(|_| tempfile::tempfile()),
+            _ if path.exists() => tempfile::tempfile(),
+            folder if folder.is_dir() => tempfile::tempfile_in(folder),
+            folder => Err(io::Error::other(format!("there is no folder “{}”", folder.display()))),
+        };
+        let writer = BufWriter::new(temporary.map_err(|error| write_error(path, &error))?);
+        Ok(Self { path: path.into(), writer })
+    }
+
+    /// Writes the answer to the path.
+    pub(super) fn finish(mut self) -> Result<()> {
+        let copied = self.writer.rewind().and_then(|()| io::copy(self.writer.get_mut(), &mut File::create(&self.path)?));
+        copied.map(drop).map_err(|error| write_error(&self.path, &error))
+    }
+}
+
+fn write_error(path: &Path, error: &io::Error) -> Error {
+    error!("“{}” can't be written: {error}", path.display())
+}

@@ -1,0 +1,137 @@
+//! The built site: where it comes from, and how it is served on 127.0.0.1.
+
+mod browser;
+mod files;
+mod lessons;
+mod server;
+
+pub(crate) use lessons::Lessons;
+
+use crate::error::{Error, Result, error};
+use crate::output::{Console, Page};
+use crate::work::{Monitor, TimeLimit};
+use files::Files;
+use std::cmp::Reverse;
+use std::io::{Cursor, Write};
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+
+/// The time between two looks for Ctrl-C.
+const INTERRUPT_INTERVAL: Duration = Duration::from_millis(100);
+
+/// The site's zip archive, which `cargo xtask package` and `cargo xtask install` put into the program.
+#[cfg(feature = "site")]
+const EMBEDDED: Option<&[u8]> = Some(include_bytes!(env!("QUORUM_SITE_ARCHIVE")));
+#[cfg(not(feature = "site"))]
+const EMBEDDED: Option<&[u8]> = None;
+
+/// The option `--site`.
+#[derive(clap::Args)]
+pub(crate) struct SiteOption {
+    /// A built site, as a folder or a zip archive [default: QUORUM_SITE, or the site inside this program]
+    #[arg(long, value_name = "PATH", help_heading = "Output")]
+    site: Option<PathBuf>,
+}
+
+impl SiteOption {
+    /// Loads the site that `--site` or `QUORUM_SITE` names, or else the embedded one, or else one in a default place.
+    pub(crate) fn find(&self) -> Result<Site> {
+        let variable = std::env::var_os("QUORUM_SITE").filter(|value| !value.is_empty());
+        let files = match (self.site.clone().or(variable.map(PathBuf::from)), EMBEDDED) {
+            (Some(path), _) => files::load(&path).map_err(|problem| {
+                error!("{}: {problem}. Correct --site or QUORUM_SITE, or leave them out", path.display())
+            })?,
+            (None, Some(archive)) => files::read_archive(Cursor::new(archive))?,
+            (None, None) => default_places().iter().find_map(|place| files::load(place).ok()).ok_or_else(|| {
+                error!(
+                    "this quorum was built without the site, which serve, site and --open need. Use the quorum of a release, \
+                     name a release's site archive with --site, or run `cargo xtask install` in a checkout"
+                )
+            })?,
+        };
+        Ok(Site(files))
+    }
+}
+
+/// The options `--open` and `--site`.
+#[derive(clap::Args)]
+pub(crate) struct OpenOptions {
+    /// Show the result in the browser afterwards, until Ctrl-C
+    #[arg(long, help_heading = "Output")]
+    open: bool,
+    #[command(flatten)]
+    site: SiteOption,
+}
+
+impl OpenOptions {
+    /// Returns the site, if the result is to be shown.
+    pub(crate) fn find_site(&self) -> Result<Option<Site>> {
+        self.open.then(|| self.site.find()).transpose()
+    }
+}
+
+/// A built site. It is in memory, so a rebuild does not disturb it.
+pub(crate) struct Site(Files);
+
+impl Site {
+    /// Serves one result at an address that cannot be guessed, and opens it. Returns after Ctrl-C.
+    pub(crate) fn show(self, page: Page, console: &mut Console<'_>) -> Result<()> {
+        let mut files = files::for_local_server(self.0);
+        files.extend(page.file.map(|(name, bytes)| (name.into(), bytes)));
+        let root = server::start_private(files).map_err(serve_error)?;
+        announce_and_wait(page.subject, &(root + &page.address), true, console)
+    }
+
+    /// Serves the site at the root of a port. Returns after Ctrl-C.
+    pub(crate) fn serve(
+        self,
+        port: Option<u16>,
+        lessons: Option<Lessons>,
+        opens: bool,
+        console: &mut Console<'_>,
+    ) -> Result<()> {
+        let (subject, path) = if lessons.is_some() { ("list of lessons", lessons::FOLDER) } else { ("site", "") };
+        let root = server::start_at_root(files::for_local_server(self.0), lessons, port).map_err(serve_error)?;
+        announce_and_wait(subject, &(root + path), opens, console)
+    }
+
+    /// Writes the files as they were built into a folder, and returns their number.
+    pub(crate) fn write(&self, folder: &Path) -> Result<usize> {
+        files::write(&self.0, folder)
+            .map_err(|error| error!("the site can't be written into “{}”: {error}", folder.display()))?;
+        Ok(self.0.len())
+    }
+}
+
+fn serve_error(error: std::io::Error) -> Error {
+    error!("the site can't be served on 127.0.0.1: {error}")
+}
+
+fn announce_and_wait(subject: &str, address: &str, opens: bool, console: &mut Console<'_>) -> Result<()> {
+    match console.flush() {
+        Ok(()) | Err(Error::ClosedPipe) => console.print_notes(),
+        Err(error) => return Err(error),
+    }
+    let monitor = Monitor::start(console.environment, &TimeLimit::NONE);
+    let advice = if opens && browser::open(address) { "" } else { "Open that address in a browser. " };
+    // The browser shows the page even if nobody reads this.
+    let _ = writeln!(std::io::stderr(), "The {subject} is at {address}\n{advice}Press Ctrl-C to stop serving it.");
+    while monitor.stop().is_none() {
+        std::thread::sleep(INTERRUPT_INTERVAL);
+    }
+    Ok(())
+}
+
+/// Returns where a program without a site looks for one: beside itself, then among its checkout's builds, newest first.
+fn default_places() -> Vec<PathBuf> {
+    let program = std::env::current_exe().and_then(std::fs::canonicalize).ok();
+    let installed =
+        program.and_then(|program| Some(program.parent()?.parent()?.join("share/quorum-playground")));
+    let checkout = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
+    let target = option_env!("CARGO_TARGET_DIR").unwrap_or("target");
+    let mut built = [checkout.join("dist"), checkout.join(target).join("served")];
+    built.sort_by_cached_key(|site| {
+        Reverse(site.join(files::PAGE).metadata().and_then(|page| page.modified()).ok())
+    });
+    installed.into_iter().chain(built).collect()
+}
