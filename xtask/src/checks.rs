@@ -26,20 +26,37 @@ pub(crate) struct Options {
     pub(crate) is_fast: bool,
     /// Whether to run one step at a time, for example to time the steps.
     pub(crate) is_sequential: bool,
+    /// The only part to run.
+    pub(crate) part: Option<Part>,
+}
+
+/// A part of the checks that can be a job of its own in CI.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Part {
+    Lint,
+    Native,
+    Browser,
 }
 
 /// Runs the checks, prints a summary, and returns whether all passed.
 pub(crate) fn run(options: Options) -> bool {
+    let native = || run_steps(&LINT_STEPS).followed_by(run_steps(&NATIVE_STEPS));
     let report = if options.is_fast {
         run_steps(&FAST_STEPS)
+    } else if let Some(part) = options.part {
+        run_steps(match part {
+            Part::Lint => &LINT_STEPS,
+            Part::Native => &NATIVE_STEPS,
+            Part::Browser => &BROWSER_STEPS,
+        })
     } else if options.is_sequential {
-        run_steps(&NATIVE_STEPS).followed_by(run_steps(&BROWSER_STEPS))
+        native().followed_by(run_steps(&BROWSER_STEPS))
     } else {
         // Each sequence needs something from rustup, and two rustups must not install at once. The steps report a failure.
         Toolbox::gather(&[Tool::Linters, Tool::WasmTarget], Sudo::Forbidden);
         thread::scope(|scope| {
             let browser = scope.spawn(|| run_steps(&BROWSER_STEPS));
-            run_steps(&NATIVE_STEPS).followed_by(browser.join().expect("steps do not panic"))
+            native().followed_by(browser.join().expect("steps do not panic"))
         })
     };
     println!("\n{}", report.table().trim_end());
@@ -92,10 +109,13 @@ const FAST_STEPS: [Step; 2] = [
     Step::new("quick tests of the core", &[], quick_tests),
 ];
 
-const NATIVE_STEPS: [Step; 4] = [
+const LINT_STEPS: [Step; 3] = [
     Step::new("formatting", &[Tool::Linters], formatting),
     Step::new("clippy", &[Tool::Linters], clippy),
     Step::new("rustdoc", &[], rustdoc),
+];
+
+const NATIVE_STEPS: [Step; 1] = [
     Step::new("native tests", &[Tool::Node], native_tests),
 ];
 
@@ -163,14 +183,14 @@ fn formatting(_: &Toolbox, log: &Log) -> Result<Outcome> {
 
 /// Lints the page natively too. Its code is the same for every target and every choice of protocols, as the tests below require.
 fn clippy(_: &Toolbox, log: &Log) -> Result<Outcome> {
-    log.run(cargo().args(["clippy", "--workspace", "--all-targets", "--", "--deny", "warnings"]))?;
+    log.run(cargo().args(["clippy", "--locked", "--workspace", "--all-targets", "--", "--deny", "warnings"]))?;
     Ok(Outcome::pass())
 }
 
 fn rustdoc(_: &Toolbox, log: &Log) -> Result<Outcome> {
     log.run(
         cargo()
-            .args(["doc", "--no-deps", "--workspace", "--keep-going"])
+            .args(["doc", "--locked", "--no-deps", "--workspace", "--keep-going"])
             .env("RUSTDOCFLAGS", "--deny warnings"),
     )?;
     Ok(Outcome::pass())
@@ -190,7 +210,7 @@ fn cargo() -> Command {
 
 /// Makes a cargo command one that runs native tests.
 fn native_test(mut command: Command) -> Command {
-    command.args(["test", "--no-fail-fast"]).args(NATIVE_PACKAGES);
+    command.args(["test", "--locked", "--no-fail-fast"]).args(NATIVE_PACKAGES);
     command
 }
 
@@ -224,6 +244,7 @@ fn page_tests(toolbox: &Toolbox, log: &Log) -> Result<Outcome> {
     let mut command = cargo();
     command.args([
         "test",
+        "--locked",
         "--profile=wasm",
         "--package",
         PAGE_TESTS,

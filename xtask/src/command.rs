@@ -102,7 +102,7 @@ pub(crate) fn output_of(command: &mut Command) -> Option<String> {
 }
 
 /// Returns the command as one would type it, in backticks.
-fn quoted(command: &Command) -> String {
+pub(crate) fn quoted(command: &Command) -> String {
     let name = Path::new(command.get_program()).file_name().unwrap_or_default();
     let words = std::iter::once(name).chain(command.get_args());
     format!("`{}`", words.map(OsStr::to_string_lossy).collect::<Vec<_>>().join(" "))

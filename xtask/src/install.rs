@@ -11,6 +11,7 @@ use anyhow::{Context, Result, bail, ensure};
 
 use crate::browser::has_firefox;
 use crate::command::{WASM_TARGET, cargo, is_on_path, npm, output_of, program, run, target_folder};
+use crate::download;
 use crate::tools::{self, Tool};
 
 /// Whether the user allows `sudo`. Root installs system packages without it.
@@ -81,6 +82,21 @@ pub(crate) fn announce(what: &str, why: &str, duration: &str) {
     eprintln!("xtask: installing {what} {why} (once, about {duration})");
 }
 
+/// Installs the standard library for a target of `quorum`, and the C compiler that it needs on Linux.
+pub(crate) fn ensure_target(target: &str) -> Result<()> {
+    let why = "to build quorum";
+    if !tools::has_target(target) {
+        rustup(&["target", "add", target], why)?;
+    }
+    let compilers = [("-linux-musl", "musl-gcc", "musl-tools"), ("-windows-gnu", "x86_64-w64-mingw32-gcc", "gcc-mingw-w64-x86-64-win32")];
+    for (suffix, compiler, package) in compilers {
+        if cfg!(all(target_os = "linux", target_env = "gnu")) && target.ends_with(suffix) && !is_on_path(compiler) {
+            apt(&[package], why, Sudo::Forbidden).with_context(|| format!("put {compiler} on PATH"))?;
+        }
+    }
+    Ok(())
+}
+
 fn rustup(arguments: &[&str], why: &str) -> Result<()> {
     let by_hand = format!("run `rustup {}`, or add it to your Rust by other means", arguments.join(" "));
     ensure!(is_on_path("rustup"), "rustup is not on PATH: {by_hand}");
@@ -93,7 +109,7 @@ fn rustup(arguments: &[&str], why: &str) -> Result<()> {
 fn rust_program(name: &str, version: &str, options: &[&str], why: &str, duration: &str) -> Result<()> {
     announce(&format!("{name} {version}"), why, &format!("{duration} if it has to be compiled"));
     into_cache(name, version, |folder| {
-        if binstall(name, version, folder).or_else(|_| conda(name, version, folder)).is_ok() {
+        if [download::install, binstall, conda].iter().any(|source| source(name, version, folder).is_ok()) {
             return Ok(());
         }
         let package = format!("{name}@{version}");
@@ -121,9 +137,13 @@ fn firefox(sudo: Sudo) -> Result<()> {
     Ok(())
 }
 
-/// Installs a native `wasm-opt` from conda-forge if possible, else the slower one from npm.
+/// Installs a native `wasm-opt` from its makers or conda-forge if possible, else the slower one from npm.
 fn wasm_opt() -> Result<()> {
     announce("wasm-opt", "to optimise the release", "twenty seconds");
+    let version = tools::BINARYEN_VERSION;
+    if into_cache("binaryen", version, |folder| download::install("binaryen", version, folder)).is_ok() {
+        return Ok(());
+    }
     let native_version = tools::BINARYEN_VERSION_MIN.to_string();
     into_cache("binaryen", &native_version, |folder| conda("binaryen", &native_version, folder)).or_else(
         |_| {
@@ -183,9 +203,12 @@ pub(crate) fn into_cache(name: &str, version: &str, fill: impl FnOnce(&Path) -> 
     result
 }
 
-fn apt(packages: &[&str], why: &str, sudo: Sudo) -> Result<()> {
+/// Installs packages of Debian or Ubuntu.
+pub(crate) fn apt(packages: &[&str], why: &str, sudo: Sudo) -> Result<()> {
     ensure!(is_on_path("apt-get"), "this system has no apt");
     let is_root = output_of(program("id").arg("-u")).as_deref() == Some("0");
+    // GitHub's machines are thrown away, and their sudo has no password.
+    let sudo = if env::var("RUNNER_ENVIRONMENT").is_ok_and(|own| own == "github-hosted") { Sudo::Allowed } else { sudo };
     let mut update = apt_get(is_root, sudo, packages)?;
     announce(&packages.join(" and "), &format!("with apt, {why}"), "a minute");
     // If the update fails, the old package list may still do.

@@ -1,7 +1,6 @@
 //! The npm packages that become part of the site, and their bundler. They are installed into the tool cache without Node.js.
 
 use std::path::{Path, PathBuf};
-use std::process::Stdio;
 use std::{env, fs};
 
 use anyhow::{Context, Result, ensure};
@@ -10,9 +9,9 @@ use flate2::read::GzDecoder;
 use serde_json::Value;
 use sha2::{Digest, Sha512};
 
-use crate::command::{program, root};
+use crate::command::root;
 use crate::install::{announce, into_cache};
-use crate::post_build::sha256;
+use crate::hash::sha256;
 use crate::tools::cache_folder;
 
 /// The package with the interpreter.
@@ -126,11 +125,7 @@ fn integrity(tarball: &[u8]) -> String {
 }
 
 fn download(url: &str) -> Result<Vec<u8>> {
-    let mut curl = program("curl");
-    curl.args(["--fail", "--silent", "--show-error", "--location", "--speed-time", "60", "--url", url]);
-    let output = curl.stderr(Stdio::inherit()).output().context("cannot start curl: put it on PATH")?;
-    ensure!(output.status.success(), "cannot download {url}: to use a mirror, set npm_config_registry");
-    Ok(output.stdout)
+    crate::download::get(url, 60).context("to use a mirror, set npm_config_registry")
 }
 
 #[cfg(test)]

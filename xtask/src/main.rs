@@ -6,12 +6,15 @@
 //! | module | job |
 //! |---|---|
 //! | [`tools`], [`browser`] | find the tools |
-//! | [`install`] | install them with rustup, cargo, micromamba, npm or apt |
+//! | [`install`], [`download`] | install them as their makers' binaries, or with rustup, cargo, micromamba, npm or apt |
 //! | [`libraries`], [`bundle`] | download the interpreter and the editor, and bundle them |
 //! | [`site`] | run Trunk |
 //! | [`size`] | measure the compressed site |
-//! | [`package`] | write the site as a zip archive |
-//! | [`installation`] | install `quorum` and the site |
+//! | [`packages`] | the steps of `package` |
+//! | [`package`], [`archive`] | write the site as a zip archive |
+//! | [`quorum_package`] | package or install `quorum`, with the site inside |
+//! | [`publish`] | make a release |
+//! | [`release_checks`], [`smoke_test`] | check other platforms, and a packaged `quorum` |
 //! | [`npm_package`] | write the engine as an npm tarball |
 //! | [`notices`] | collect the licences of third-party code |
 //! | [`post_build`] | Trunk's hook: joins the style sheets, and adds hashes |
@@ -27,7 +30,15 @@ mod command;
 mod function_order;
 mod imports;
 mod install;
-mod installation;
+mod archive;
+mod download;
+mod hash;
+mod packages;
+mod publish;
+mod quorum_package;
+mod release_checks;
+mod smoke_test;
+mod wasm_opt;
 mod libraries;
 mod notices;
 mod npm_package;
@@ -58,16 +69,24 @@ Installs the tools, and serves, builds, packages and tests Quorum Playground. Se
       --protocols A,B      with only these protocols
   cargo xtask build        build the static site in dist/
       --protocols A,B      with only these protocols, for example raft,multi-paxos
-  cargo xtask package      write the site to target/quorum-playground-VERSION.zip, and the npm package to ….tgz
+  cargo xtask package      write three archives into target/: the site, the npm package, and quorum with the site inside
+      --site, --npm, --quorum   only these
       --protocols A,B      with only these protocols in the site
-      --npm                only the npm package
       --debug              with --npm: a development build
-  cargo xtask install      install quorum, and the site with which it shows recordings
-      --root DIR           into DIR/bin and DIR/share (default: ~/.cargo)
+      --target TARGET      quorum for this Rust target
+      --with-site ZIP      quorum with this archive of the site, instead of building one
+  cargo xtask install      install quorum with the site inside
+      --root DIR           into DIR/bin (default: ~/.cargo)
   cargo xtask size         print the compressed sizes of dist/ and check them against tests/budget.toml
-  cargo xtask test         run all checks
+  cargo xtask test [PART]  run all checks, or only lint, native or browser
       --fast               only formatting and the core's quick tests
       --sequential         one step at a time, instead of two
+  cargo xtask release-checks [NAME…]
+                           run the slow checks: workflows, dependencies, other-crates, oldest-rust, macos, download, wine
+      --with-site ZIP      with this archive of the site, instead of building one
+  cargo xtask publish TAG [FOLDER]
+                           check the tag, and publish the archives in the folder: see docs/releasing.md
+      --dry-run            only write the checksums, and print the commands
   cargo xtask bench-page   measure the page and the simulation in headless Chromium
   cargo xtask setup        only install the tools
       --sudo               use sudo to install Node.js and the browsers with apt
@@ -83,9 +102,11 @@ enum Task {
     Setup(Sudo),
     Serve(site::ServeOptions),
     Build(site::Protocols),
-    Package(package::Options),
+    Package(packages::Options),
     /// With the value of `--root`.
     Install(Option<PathBuf>),
+    Publish(publish::Options),
+    ReleaseChecks(release_checks::Options),
     Size,
     Test(checks::Options),
     BenchPage,
@@ -127,27 +148,31 @@ fn perform(task: Task) -> Result<ExitCode> {
         }
         Task::Serve(options) => site::serve(&options)?,
         Task::Build(protocols) => site::build(&protocols)?,
-        Task::Package(options) => package::run(&options)?,
-        Task::Install(root) => installation::run(root)?,
+        Task::Package(options) => packages::run(&options)?,
+        Task::Install(root) => quorum_package::install(root, &package::write_site(&site::Protocols::All)?)?,
+        Task::Publish(options) => publish::run(&options)?,
+        Task::ReleaseChecks(options) => return Ok(exit_code(release_checks::run_all(options))),
         Task::Size => {
             let sizes = size::Sizes::of(&Toolbox::gather_all(&size::TOOLS)?, &site::dist())?;
             print!("{}", sizes.table()?);
             println!("{}", sizes.check()?);
         }
-        Task::Test(options) => {
-            return Ok(if checks::run(options) { ExitCode::SUCCESS } else { ExitCode::FAILURE });
-        }
+        Task::Test(options) => return Ok(exit_code(checks::run(options))),
         Task::BenchPage => site::bench_page()?,
         Task::PostBuild => post_build::run()?,
     }
     Ok(ExitCode::SUCCESS)
 }
 
+fn exit_code(has_passed: bool) -> ExitCode {
+    if has_passed { ExitCode::SUCCESS } else { ExitCode::FAILURE }
+}
+
 fn parse(mut arguments: lexopt::Parser) -> Result<Task, lexopt::Error> {
     let mut task = match arguments.next()? {
         None => {
             return Err(
-                "which command? serve, build, package, install, size, test, bench-page or setup".into()
+                "which command? serve, build, package, install, size, test, release-checks, publish, bench-page or setup".into()
             );
         }
         Some(Long("help") | Short('h')) => return Ok(Task::Help),
@@ -156,8 +181,10 @@ fn parse(mut arguments: lexopt::Parser) -> Result<Task, lexopt::Error> {
             Some("setup") => Task::Setup(Sudo::Forbidden),
             Some("serve") => Task::Serve(site::ServeOptions::default()),
             Some("build") => Task::Build(site::Protocols::All),
-            Some("package") => Task::Package(package::Options::default()),
+            Some("package") => Task::Package(packages::Options::default()),
             Some("install") => Task::Install(None),
+            Some("publish") => Task::Publish(publish::Options::default()),
+            Some("release-checks") => Task::ReleaseChecks(release_checks::Options::default()),
             Some("size") => Task::Size,
             Some("test") => Task::Test(checks::Options::default()),
             Some("bench-page") => Task::BenchPage,
@@ -180,12 +207,33 @@ fn parse(mut arguments: lexopt::Parser) -> Result<Task, lexopt::Error> {
             (
                 Long("protocols"),
                 Task::Build(protocols)
-                | Task::Package(package::Options { protocols, .. })
+                | Task::Package(packages::Options { protocols, .. })
                 | Task::Serve(site::ServeOptions { protocols, .. }),
             ) => {
                 *protocols = arguments.value()?.string()?.parse::<site::Protocols>()?;
             }
-            (Long("npm"), Task::Package(options)) => options.is_npm_only = true,
+            (Long("npm"), Task::Package(options)) => options.has_npm = true,
+            (Long("site"), Task::Package(options)) => options.has_site = true,
+            (Long("quorum"), Task::Package(options)) => options.has_quorum = true,
+            (Long("target"), Task::Package(options)) => options.target = Some(arguments.value()?.string()?),
+            (
+                Long("with-site"),
+                Task::Package(packages::Options { site, .. }) | Task::ReleaseChecks(release_checks::Options { site, .. }),
+            ) => *site = Some(arguments.value()?.into()),
+            (Value(name), Task::ReleaseChecks(options)) if release_checks::ALL.iter().any(|(own, _)| name == *own) => {
+                options.names.push(name.string()?);
+            }
+            (Value(tag), Task::Publish(options)) if options.tag.is_empty() => options.tag = tag.string()?,
+            (Value(path), Task::Publish(publish::Options { folder: folder @ None, .. })) => *folder = Some(path.into()),
+            (Long("dry-run"), Task::Publish(options)) => options.is_dry_run = true,
+            (Value(name), Task::Test(checks::Options { part: part @ None, .. })) => {
+                *part = Some(match name.to_str() {
+                    Some("lint") => checks::Part::Lint,
+                    Some("native") => checks::Part::Native,
+                    Some("browser") => checks::Part::Browser,
+                    _ => return Err(format!("test wants lint, native or browser, not {name:?}").into()),
+                });
+            }
             (Long("debug"), Task::Package(options)) => options.is_debug = true,
             (Long("root"), Task::Install(root)) => *root = Some(arguments.value()?.into()),
             (Long("fast"), Task::Test(options)) => options.is_fast = true,
@@ -194,10 +242,10 @@ fn parse(mut arguments: lexopt::Parser) -> Result<Task, lexopt::Error> {
         }
     }
     match &task {
-        Task::Package(options) if options.is_debug && !options.is_npm_only => {
+        Task::Package(options) if options.is_debug && !options.has_npm => {
             Err("--debug needs --npm".into())
         }
-        Task::Package(options) if options.is_npm_only && options.protocols != site::Protocols::All => {
+        Task::Package(options) if options.has_npm && !options.has_site && options.protocols != site::Protocols::All => {
             Err("--protocols applies only to the site: the npm package has all protocols".into())
         }
         _ => Ok(task),
@@ -217,7 +265,7 @@ mod tests {
     fn valid_command_lines_are_parsed() {
         assert_eq!(
             parsed("test --fast"),
-            Ok(Task::Test(checks::Options { is_fast: true, is_sequential: false }))
+            Ok(Task::Test(checks::Options { is_fast: true, ..Default::default() }))
         );
         let options =
             site::ServeOptions { port: 9000.try_into().ok(), is_release: true, ..Default::default() };
@@ -226,10 +274,10 @@ mod tests {
         assert_eq!(parsed("serve --help"), Ok(Task::Help));
         let protocols = site::Protocols::Only(vec!["raft".into(), "multi-paxos".into()]);
         assert_eq!(parsed("build --protocols raft,multi-paxos"), Ok(Task::Build(protocols.clone())));
-        let options = package::Options { protocols, ..Default::default() };
+        let options = packages::Options { protocols, ..Default::default() };
         assert_eq!(parsed("package --protocols raft,multi-paxos"), Ok(Task::Package(options)));
-        assert_eq!(parsed("package"), Ok(Task::Package(package::Options::default())));
-        let options = package::Options { is_npm_only: true, is_debug: true, ..Default::default() };
+        assert_eq!(parsed("package"), Ok(Task::Package(packages::Options::default())));
+        let options = packages::Options { has_npm: true, is_debug: true, ..Default::default() };
         assert_eq!(parsed("package --npm --debug"), Ok(Task::Package(options)));
     }
 

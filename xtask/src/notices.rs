@@ -1,4 +1,4 @@
-//! The licence notices of the crates that are compiled into a wasm module, and of the npm packages that come with it.
+//! The licence notices of the crates that are compiled into a program or a wasm module, and of the npm packages that come with it.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
@@ -20,22 +20,37 @@ const LICENCE_PREFIXES: [&str; 6] = ["LICENSE", "LICENCE", "UNLICENSE", "COPYING
 
 const INTRODUCTION: &str = "\
 The code may contain parts of the Rust standard library (MIT OR Apache-2.0, https://www.rust-lang.org), of wasi-libc (MIT,
-Apache-2.0 and others, https://github.com/WebAssembly/wasi-libc), and of the crates and npm packages below. Their licence files
-follow the list.
+Apache-2.0 and others, https://github.com/WebAssembly/wasi-libc), of musl (MIT, https://musl.libc.org), and of the crates and npm
+packages below. Their licence files follow the list.
 
 ";
 
 /// Returns the notices for a package of the workspace, and for the npm packages whose names pass a test.
 pub(crate) fn of(package: &str, is_shipped: fn(&str) -> bool) -> Result<String> {
-    let mut command = cargo();
-    command.args(["metadata", "--format-version=1", "--filter-platform", WASM_TARGET]);
-    let output = command.stderr(Stdio::inherit()).output().context("cannot start cargo")?;
-    ensure!(output.status.success(), "`cargo metadata` failed");
-    let metadata = serde_json::from_slice(&output.stdout)?;
+    let metadata = metadata(WASM_TARGET)?;
     let (libraries, quickjs) = (libraries(is_shipped)?, quickjs(&metadata)?);
     let mut packages = linked_crates(&metadata, package)?;
     packages.extend(libraries.iter().chain([&quickjs]));
     write(&packages)
+}
+
+/// Returns the notices for `quorum`, with the site inside it.
+pub(crate) fn of_quorum(target: &str) -> Result<String> {
+    let (native, wasm) = (metadata(target)?, metadata(WASM_TARGET)?);
+    let (libraries, quickjs) = (libraries(|_| true)?, quickjs(&wasm)?);
+    let mut packages = [linked_crates(&native, "quorum-cli")?, linked_crates(&wasm, crate::site::PACKAGE)?].concat();
+    packages.sort_by_key(|package| (text(package, "name"), text(package, "version")));
+    packages.dedup_by_key(|package| text(package, "id"));
+    packages.extend(libraries.iter().chain([&quickjs]));
+    write(&packages)
+}
+
+fn metadata(target: &str) -> Result<Value> {
+    let mut command = cargo();
+    command.args(["metadata", "--format-version=1", "--filter-platform", target]);
+    let output = command.stderr(Stdio::inherit()).output().context("cannot start cargo")?;
+    ensure!(output.status.success(), "`cargo metadata` failed");
+    Ok(serde_json::from_slice(&output.stdout)?)
 }
 
 /// Describes npm packages as `cargo metadata` does a crate.

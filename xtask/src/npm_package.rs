@@ -2,16 +2,14 @@
 //!
 //! It needs no Node.js. The tarball is reproducible: entries are sorted by name, and have fixed permissions, owner and time.
 
-use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::{Context, Result};
-use flate2::Compression;
-use flate2::write::GzEncoder;
 use walkdir::WalkDir;
 
+use crate::archive::{self, Files};
 use crate::command::{WASM_TARGET, cargo, program, root, target_folder};
 use crate::libraries::{Libraries, QUICKJS};
 use crate::notices;
@@ -32,11 +30,6 @@ const BINDINGS_FOLDER: &str = "quorum-playground";
 const LOADER_DECLARATIONS: &str = "export type InitInput";
 /// The functions that only the package's own scripts call.
 const INTERNAL_FUNCTIONS: [&str; 2] = ["connectInterpreter", "defineProgram"];
-/// The time of every entry, in Unix seconds. `npm pack` uses the same.
-const MODIFIED: u64 = 499_162_500;
-
-/// The contents of files by their paths in the package.
-type Files = BTreeMap<String, Vec<u8>>;
 
 /// Builds the tarball in cargo's build folder, and returns its path. `run` runs each command.
 pub(crate) fn build(
@@ -51,7 +44,7 @@ pub(crate) fn build(
     }
     // Selecting the page too gives the core's dependencies the features that they have in the site, so its core is reused.
     let packages = ["--package", "playground-npm", "--package", "playground-web", "--lib"];
-    run(cargo().args(["build", "--profile", profile, "--target", WASM_TARGET]).args(packages))?;
+    run(cargo().args(["build", "--locked", "--profile", profile, "--target", WASM_TARGET]).args(packages))?;
 
     let bindings = target_folder().join("engine-bindings");
     let mut bindgen = program("wasm-bindgen");
@@ -124,17 +117,7 @@ fn public_declarations(generated: &str) -> Result<String> {
 
 /// Returns a gzipped tar archive with the files in the folder `package`, where npm expects them.
 pub(crate) fn tarball(files: &Files) -> Result<Vec<u8>> {
-    let mut archive = tar::Builder::new(GzEncoder::new(Vec::new(), Compression::default()));
-    for (name, bytes) in files {
-        let mut header = tar::Header::new_ustar();
-        header.set_size(bytes.len() as u64);
-        header.set_mode(0o644);
-        header.set_mtime(MODIFIED);
-        header.set_uid(0);
-        header.set_gid(0);
-        archive.append_data(&mut header, format!("package/{name}"), &bytes[..])?;
-    }
-    Ok(archive.into_inner()?.finish()?)
+    archive::tar_gz(&files.iter().map(|(name, bytes)| (format!("package/{name}"), bytes.clone())).collect(), None)
 }
 
 #[cfg(test)]

@@ -1,75 +1,55 @@
-//! `cargo xtask package`: the release site and the licences as one zip archive, and the [npm tarball](crate::npm_package).
+//! The release site and the licences as one zip archive, and what all packages have in common.
 //!
 //! The zip archive is reproducible: entries have a fixed order, fixed permissions and the time of the last commit. A constant
 //! time would not do. Web servers derive `Last-Modified` and `ETag` from it, so browsers would keep an outdated `index.html`.
 
-use std::collections::BTreeMap;
 use std::fs;
-use std::io::{Cursor, Write};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, ensure};
 use walkdir::WalkDir;
-use zip::write::SimpleFileOptions;
-use zip::{CompressionMethod, DateTime, System, ZipWriter};
+use zip::DateTime;
 
-use crate::command::{self, output_of, program, root, target_folder};
-use crate::tools::Toolbox;
-use crate::{notices, npm_package, site};
+use crate::archive::Files;
+use crate::command::{output_of, program, root, target_folder};
+use crate::{notices, site};
+
+/// The product's version.
+pub(crate) const VERSION: &str = env!("CARGO_PKG_VERSION");
 
 /// The files of the workspace's root that are added to each archive.
 pub(crate) const LICENCES: [&str; 2] = ["LICENSE-APACHE", "LICENSE-MIT"];
 
-/// The options of `package`.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Options {
-    /// The protocols of the site. The npm package always has all.
-    pub(crate) protocols: site::Protocols,
-    /// Whether to write only the npm tarball.
-    pub(crate) is_npm_only: bool,
-    /// Whether the npm tarball is a development build.
-    pub(crate) is_debug: bool,
-}
-
-/// Writes the archives into cargo's build folder.
-pub(crate) fn run(options: &Options) -> Result<()> {
-    if !options.is_npm_only {
-        package_site(&options.protocols)?;
-    }
-    let profile = if options.is_debug { npm_package::DEBUG_PROFILE } else { npm_package::RELEASE_PROFILE };
-    let path = npm_package::build(&Toolbox::gather_all(&npm_package::TOOLS)?, profile, command::run)?;
-    println!(
-        "{} is ready ({} KB); pass it to `npm install`",
-        path.display(),
-        fs::metadata(&path)?.len() / 1000
-    );
-    Ok(())
-}
-
-/// Builds the site in `dist/`, and writes its archive.
-fn package_site(protocols: &site::Protocols) -> Result<()> {
-    let path = target_folder().join(concat!("quorum-playground-", env!("CARGO_PKG_VERSION"), ".zip"));
-    let bytes = site_archive(protocols)?;
-    fs::write(&path, &bytes).with_context(|| format!("cannot write {}", path.display()))?;
-    println!(
-        "{} is ready ({} KB); unpack it into any folder of a web server",
-        path.display(),
-        bytes.len() / 1000
-    );
-    Ok(())
-}
-
-/// Builds the site in `dist/`, and returns its archive.
-pub(crate) fn site_archive(protocols: &site::Protocols) -> Result<Vec<u8>> {
+/// Builds the site in `dist/`, writes its archive, and returns that file's path.
+pub(crate) fn write_site(protocols: &site::Protocols) -> Result<PathBuf> {
     site::build(protocols)?;
-    archive(&site::dist(), &notices::of("playground-web", |_| true)?, commit_time().unwrap_or_default())
+    let bytes = archive(&site::dist(), &notices::of(site::PACKAGE, |_| true)?, commit_time())?;
+    save(&format!("quorum-playground-{VERSION}.zip"), &bytes)
 }
 
-/// Returns the time of the last commit in UTC, or `None` if git cannot tell.
-fn commit_time() -> Option<DateTime> {
+/// Writes a file into cargo's build folder, and returns its path. An equal file keeps its time, so that cargo rebuilds nothing.
+pub(crate) fn save(name: &str, bytes: &[u8]) -> Result<PathBuf> {
+    let path = target_folder().join(name);
+    if !fs::read(&path).is_ok_and(|old| old == bytes) {
+        fs::write(&path, bytes).with_context(|| format!("cannot write {}", path.display()))?;
+    }
+    Ok(path)
+}
+
+/// Returns the project's licences and these third-party notices.
+pub(crate) fn licences(third_party: &str) -> Result<Files> {
+    let mut files = Files::from([(notices::FILE_NAME.into(), third_party.into())]);
+    for name in LICENCES {
+        files.insert(name.into(), fs::read(root().join(name))?);
+    }
+    Ok(files)
+}
+
+/// Returns the time of the last commit in UTC, or 1980 if git cannot tell.
+pub(crate) fn commit_time() -> DateTime {
     let mut git = program("git");
     git.args(["log", "-1", "--no-show-signature", "--format=%cd", "--date=format-local:%Y %m %d %H %M %S"]);
-    parse_time(&output_of(git.env("TZ", "UTC"))?)
+    output_of(git.env("TZ", "UTC")).and_then(|text| parse_time(&text)).unwrap_or_default()
 }
 
 /// Parses `YEAR MONTH DAY HOUR MINUTE SECOND`.
@@ -81,35 +61,21 @@ fn parse_time(text: &str) -> Option<DateTime> {
 }
 
 /// Returns a zip archive of a built site, the licences and the third-party notices, with `index.html` at its top level.
-pub(crate) fn archive(site: &Path, third_party: &str, modified: DateTime) -> Result<Vec<u8>> {
+fn archive(site: &Path, third_party: &str, modified: DateTime) -> Result<Vec<u8>> {
     ensure!(
         site.join("index.html").is_file(),
         "{} is not a built site: it has no index.html",
         site.display()
     );
-    let mut sources: BTreeMap<_, _> = LICENCES.map(|name| (name.to_owned(), root().join(name))).into();
-    for entry in WalkDir::new(site).min_depth(1) {
+    let mut files = licences(third_party)?;
+    for entry in WalkDir::new(site) {
         let path = entry?.into_path();
-        sources.insert(entry_name(path.strip_prefix(site)?)?, path);
-    }
-
-    let options = SimpleFileOptions::default()
-        .compression_method(CompressionMethod::Deflated)
-        .last_modified_time(modified)
-        .system(System::Unix);
-    let mut zip = ZipWriter::new(Cursor::new(Vec::new()));
-    // A web server usually runs as another user, so everything is readable by all.
-    for (name, path) in sources {
-        if path.is_dir() {
-            zip.add_directory(name, options.unix_permissions(0o755))?;
-        } else {
-            zip.start_file(name, options.unix_permissions(0o644))?;
-            zip.write_all(&fs::read(&path).with_context(|| format!("cannot read {}", path.display()))?)?;
+        if path.is_file() {
+            let bytes = fs::read(&path).with_context(|| format!("cannot read {}", path.display()))?;
+            files.insert(entry_name(path.strip_prefix(site)?)?, bytes);
         }
     }
-    zip.start_file(notices::FILE_NAME, options.unix_permissions(0o644))?;
-    zip.write_all(third_party.as_bytes())?;
-    Ok(zip.finish()?.into_inner())
+    crate::archive::zip(&files, modified)
 }
 
 /// Returns a relative path as archives want it, with `/` as separator on every platform.
@@ -120,7 +86,7 @@ pub(crate) fn entry_name(path: &Path) -> Result<String> {
 
 #[cfg(test)]
 mod tests {
-    use std::io::read_to_string;
+    use std::io::{Cursor, read_to_string};
     use std::time::SystemTime;
 
     use tempfile::TempDir;
@@ -156,11 +122,11 @@ mod tests {
         let expected = [
             "644 LICENSE-APACHE",
             "644 LICENSE-MIT",
+            "644 THIRD-PARTY-NOTICES.txt",
             "644 a.css",
             "644 index.html",
             "755 worker/",
             "644 worker/worker.js",
-            "644 THIRD-PARTY-NOTICES.txt",
         ];
         assert_eq!(listing, expected);
         for (name, text) in FILES.into_iter().chain([(notices::FILE_NAME, "notices")]) {

@@ -1,5 +1,5 @@
 //! Trunk's hook. It adds the [bundled scripts](crate::bundle), joins the style sheets, so that a visitor makes one request for
-//! them, [sorts the functions](crate::function_order) of a release, and adds hashes to the built site.
+//! them, [optimises](crate::wasm_opt) and [sorts the functions](crate::function_order) of a release, and adds hashes to the built site.
 //!
 //! **Those of three folders.** Trunk puts a hash into the name of every file but a worker's and those that it copies. The hook
 //! puts one into the names of the folders `programs`, `worker` and `standalone`, and writes those names into the page. A page
@@ -20,6 +20,8 @@ use base64::Engine;
 use serde_json::json;
 use sha2::{Digest, Sha256};
 use walkdir::WalkDir;
+
+use crate::hash::sha256;
 
 /// Stands for the scripts' hashes in the content policy of `static/index.html`.
 const SCRIPT_HASHES: &str = "'sha256-INLINE-SCRIPTS'";
@@ -44,6 +46,7 @@ const RELOAD_SCRIPT_MARK: &str = "{{__TRUNK_ADDRESS__}}";
 pub(crate) fn run() -> Result<()> {
     let site = PathBuf::from(env::var_os("TRUNK_STAGING_DIR").context("`post-build` is for Trunk to call")?);
     if env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release") {
+        crate::wasm_opt::optimise_modules(&site)?;
         crate::function_order::sort_modules(&site)?;
     }
     crate::bundle::write(&site.join("programs"))?;
@@ -141,10 +144,6 @@ fn short_hash(files: &BTreeMap<String, String>) -> String {
     sha256(json!(files).to_string().as_bytes())[..16].to_owned()
 }
 
-/// Returns a SHA-256 in hexadecimal digits.
-pub(crate) fn sha256(bytes: &[u8]) -> String {
-    Sha256::digest(bytes).iter().map(|byte| format!("{byte:02x}")).collect()
-}
 
 fn replace(page: &str, placeholder: &str, value: &str) -> Result<String> {
     ensure!(page.contains(placeholder), "index.html lacks the placeholder {placeholder}");

@@ -12,10 +12,13 @@ use anyhow::{Context, Result, bail};
 use crate::command::{WASM_TARGET, cargo, program, root, run, target_folder};
 use crate::tools::{Tool, Toolbox};
 
-/// The tools of a release build.
+/// The crate with the programs of the page and the worker.
+pub(crate) const PACKAGE: &str = "playground-site";
+
+/// The tools of a release build that is measured. Any other does without wasm-opt if that cannot be had.
 pub(crate) const RELEASE_TOOLS: [Tool; 4] = [Tool::WasmTarget, Tool::Trunk, Tool::WasmBindgen, Tool::WasmOpt];
-/// The tools of a development build.
-const DEVELOPMENT_TOOLS: [Tool; 3] = [Tool::WasmTarget, Tool::Trunk, Tool::WasmBindgen];
+/// The tools that every build needs.
+const BUILD_TOOLS: [Tool; 3] = [Tool::WasmTarget, Tool::Trunk, Tool::WasmBindgen];
 
 /// The ports that `serve` tries by default, in order.
 const DEFAULT_PORTS: std::ops::Range<u16> = 8080..8100;
@@ -33,7 +36,7 @@ pub(crate) struct ServeOptions {
     pub(crate) protocols: Protocols,
 }
 
-/// The protocols of a site. Each is a cargo feature of the web crate, named by its slug.
+/// The protocols of a site. Each is a cargo feature of [`PACKAGE`], named by its slug.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Protocols {
     #[default]
@@ -74,11 +77,7 @@ pub(crate) fn serve(options: &ServeOptions) -> Result<()> {
             )
         })?,
     };
-    let toolbox = if options.is_release {
-        gather_while_compiling(&RELEASE_TOOLS, "wasm", &options.protocols)?
-    } else {
-        gather_while_compiling(&DEVELOPMENT_TOOLS, "serve", &options.protocols)?
-    };
+    let toolbox = gather_while_compiling(if options.is_release { "wasm" } else { "serve" }, &options.protocols)?;
     // A folder of its own, so that a running server and `cargo xtask build` do not overwrite each other's files.
     let mut command = trunk(&toolbox, "serve", &target_folder().join("served"), &options.protocols);
     command.args(["--port", &port.to_string()]);
@@ -89,29 +88,29 @@ pub(crate) fn serve(options: &ServeOptions) -> Result<()> {
 
 /// Builds the site in `dist/`.
 pub(crate) fn build(protocols: &Protocols) -> Result<()> {
-    run(&mut release_command(&gather_while_compiling(&RELEASE_TOOLS, "wasm", protocols)?, protocols))?;
+    run(&mut release_command(&gather_while_compiling("wasm", protocols)?, protocols))?;
     println!("dist/ is ready; `cargo xtask size` prints what a visitor loads");
     Ok(())
 }
 
 /// Gathers the tools, and meanwhile compiles the page and the worker, which Trunk then finds done. Installing a tool may mean
 /// compiling it, and neither of the two jobs keeps all cores busy.
-fn gather_while_compiling(tools: &[Tool], profile: &str, protocols: &Protocols) -> Result<Toolbox> {
+fn gather_while_compiling(profile: &str, protocols: &Protocols) -> Result<Toolbox> {
     Toolbox::gather_all(&[Tool::WasmTarget])?;
     let mut compile = cargo();
-    compile.args(["build", "--package", "playground-web", "--target", WASM_TARGET, "--profile", profile]);
+    compile.args(["build", "--package", PACKAGE, "--target", WASM_TARGET, "--profile", profile]);
     compile.args(["--bin", "playground-web", "--bin", "worker"]).args(protocols.arguments());
     thread::scope(|scope| {
         // Trunk reports a failure again, and `serve` must go on after one.
         scope.spawn(|| compile.status());
-        Toolbox::gather_all(tools)
+        Toolbox::gather_all(&BUILD_TOOLS)
     })
 }
 
 /// Returns the command that builds the site in `dist/`.
 pub(crate) fn release_command(toolbox: &Toolbox, protocols: &Protocols) -> Command {
     let mut command = trunk(toolbox, "build", &dist(), protocols);
-    command.arg("--release");
+    command.args(["--release", "--locked"]);
     command
 }
 

@@ -22,8 +22,8 @@ pub(crate) const TRUNK_VERSION: &str = "0.21.14";
 pub(crate) const BINARYEN_VERSION_MIN: u32 = 121;
 /// The version of npm's `binaryen`, whose `wasm-opt` runs in Node.js and is several times slower than a native one.
 pub(crate) const BINARYEN_NPM_VERSION: &str = "132.0.0";
-/// The `wasm-opt` that Trunk downloads where there is no other source.
-const BINARYEN_TRUNK_VERSION: &str = "version_123";
+/// The `wasm-opt` that is downloaded from its makers.
+pub(crate) const BINARYEN_VERSION: &str = "123";
 /// The geckodriver that is installed if there is none.
 pub(crate) const GECKODRIVER_VERSION: &str = "0.37.1";
 /// The oldest major version of Node.js that ESLint runs on.
@@ -100,11 +100,7 @@ impl Tool {
                 let has = |name: &str| output_of(cargo().args([name, "--version"])).is_some();
                 (has("fmt") && has("clippy")).then(Location::default)
             }
-            Self::WasmTarget => {
-                let folder =
-                    output_of(program("rustc").args(["--print", "target-libdir", "--target", WASM_TARGET]))?;
-                Path::new(&folder).is_dir().then(Location::default)
-            }
+            Self::WasmTarget => has_target(WASM_TARGET).then(Location::default),
             Self::Trunk => find_program("trunk", &[cache_folder("trunk", TRUNK_VERSION)], |v| {
                 is_version(v, TRUNK_VERSION)
             }),
@@ -185,17 +181,28 @@ impl Toolbox {
 
     /// Sets a command's environment so that it finds the tools.
     pub(crate) fn equip<'c>(&self, command: &'c mut Command) -> &'c mut Command {
-        let locations = || self.0.iter().filter_map(|(_, found)| found.as_ref().ok());
-        let inherited = env::var_os("PATH").unwrap_or_default();
-        let folders =
-            locations().filter_map(|location| location.folder.clone()).chain(env::split_paths(&inherited));
-        command.env("PATH", env::join_paths(folders).unwrap_or_else(|_| inherited.clone()));
-        command.envs(locations().flat_map(|location| location.variables.clone()));
+        command.env("PATH", self.search_path());
+        command.envs(self.locations().flat_map(|location| location.variables.clone()));
         // Trunk parses NO_COLOR as a boolean, and rejects the customary `1`.
         if env::var_os("NO_COLOR").is_some() {
             command.env("NO_COLOR", "true");
         }
         command
+    }
+
+    /// Returns the full path of a tool's program.
+    pub(crate) fn path_of(&self, name: &str) -> Result<PathBuf> {
+        Ok(which::which_in(name, Some(self.search_path()), root())?)
+    }
+
+    fn search_path(&self) -> OsString {
+        let inherited = env::var_os("PATH").unwrap_or_default();
+        let folders = self.locations().filter_map(|location| location.folder.clone());
+        env::join_paths(folders.chain(env::split_paths(&inherited))).unwrap_or_else(|_| inherited.clone())
+    }
+
+    fn locations(&self) -> impl Iterator<Item = &Location> {
+        self.0.iter().filter_map(|(_, found)| found.as_ref().ok())
     }
 }
 
@@ -232,11 +239,17 @@ fn find_program(name: &str, cached: &[PathBuf], accepts: impl Fn(&str) -> bool) 
     if which::which(name).is_ok_and(is_usable) {
         return Some(Location::default());
     }
-    // Where cargo and conda, conda on Windows, and npm put programs.
+    // Where the makers' archives, cargo and conda, conda on Windows, and npm put programs.
     let mut folders =
-        cached.iter().flat_map(|tool| ["bin", "Library/bin", "node_modules/.bin"].map(|bin| tool.join(bin)));
+        cached.iter().flat_map(|tool| ["", "bin", "Library/bin", "node_modules/.bin"].map(|bin| tool.join(bin)));
     let folder = folders.find(|folder| which::which(folder.join(name)).is_ok_and(is_usable))?;
     Some(Location { folder: Some(folder), variables: Vec::new() })
+}
+
+/// Returns whether Rust's standard library for a target is installed.
+pub(crate) fn has_target(target: &str) -> bool {
+    let folder = output_of(program("rustc").args(["--print", "target-libdir", "--target", target]));
+    folder.is_some_and(|folder| Path::new(&folder).is_dir())
 }
 
 /// Returns whether geckodriver is on `PATH` or in the cache.
@@ -251,12 +264,8 @@ fn find_geckodriver() -> Option<Location> {
 
 fn find_wasm_opt() -> Option<Location> {
     let cached =
-        [&BINARYEN_VERSION_MIN.to_string(), BINARYEN_NPM_VERSION].map(|v| cache_folder("binaryen", v));
-    find_program("wasm-opt", &cached, |v| major_version(v) >= Some(BINARYEN_VERSION_MIN)).or_else(|| {
-        // Without a version to ask for, Trunk would use an outdated `wasm-opt` on `PATH`.
-        let variables = vec![("TRUNK_TOOLS_WASM_OPT", BINARYEN_TRUNK_VERSION.into())];
-        (!is_on_path("micromamba") && !is_on_path("npm")).then_some(Location { folder: None, variables })
-    })
+        [BINARYEN_VERSION, &BINARYEN_VERSION_MIN.to_string(), BINARYEN_NPM_VERSION].map(|v| cache_folder("binaryen", v));
+    find_program("wasm-opt", &cached, |v| major_version(v) >= Some(BINARYEN_VERSION_MIN))
 }
 
 /// Returns whether `node_modules` has the versions that `package.json` pins, or `None` if a package is absent.

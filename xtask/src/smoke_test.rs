@@ -1,0 +1,111 @@
+//! Runs a packaged `quorum` as a user would, in a folder that has only the manual's examples.
+
+use std::fs;
+use std::io::{BufRead, BufReader};
+use std::path::PathBuf;
+use std::process::{Command, Stdio};
+
+use anyhow::{Context, Result, ensure};
+use serde_json::Value;
+
+use crate::command::{cargo, root, run, target_folder};
+use crate::download;
+
+/// Commands whose answer is the same on every platform, each with a part of it.
+const COMMANDS: [(&[&str], &str); 7] = [
+    (&["replay", "failover.txt"], "fingerprint"),
+    (&["find", "raft", "--until", "there are two leaders"], r#""verdict":"found""#),
+    (&["check", "echo.js", "--runs", "20"], r#""verdict":"passed""#),
+    (&["grade", "lost-write.md", "answers.csv", "--csv"], "pass"),
+    (&["export", "raft/figure-8", "--format", "svg"], "<svg"),
+    (&["export", "raft/figure-8", "--format", "pdf"], "%PDF"),
+    (&["transactions", "write-skew.edn", "--summary"], "G2"),
+];
+
+pub(crate) struct SmokeTest<'a> {
+    quorum: PathBuf,
+    target: &'a str,
+    /// The program that starts it, if it is for another platform.
+    runner: Option<&'a str>,
+    folder: PathBuf,
+}
+
+impl<'a> SmokeTest<'a> {
+    pub(crate) fn new(quorum: PathBuf, target: &'a str, runner: Option<&'a str>) -> Result<Self> {
+        // Users' folders have spaces and accents.
+        let folder = target_folder().join(target).join("smoke tëst");
+        if folder.exists() {
+            fs::remove_dir_all(&folder)?;
+        }
+        fs::create_dir_all(&folder)?;
+        for entry in fs::read_dir(root().join("docs/examples"))? {
+            let entry = entry?;
+            fs::copy(entry.path(), folder.join(entry.file_name()))?;
+        }
+        Ok(Self { quorum, target, runner, folder })
+    }
+
+    /// Runs all commands. Returns those that are deterministic with their answers, among them a fingerprint of every system.
+    pub(crate) fn run(&self) -> Result<Vec<(String, Vec<u8>)>> {
+        let (_, catalogue) = self.answer(&["catalogue"], "slug")?;
+        let mut answers = vec![];
+        for system in serde_json::from_slice::<Vec<Value>>(&catalogue)? {
+            answers.push(self.answer(&["replay", system["slug"].as_str().context("no slug")?], "fingerprint")?);
+        }
+        for (words, part) in COMMANDS {
+            answers.push(self.answer(words, part)?);
+        }
+        self.site()?;
+        self.maelstrom()?;
+        Ok(answers)
+    }
+
+    fn command(&self, words: &[&str]) -> Command {
+        eprintln!("xtask: quorum {}", words.join(" "));
+        let mut command = Command::new(self.runner.map_or(self.quorum.clone(), PathBuf::from));
+        command.args(self.runner.map(|_| &self.quorum)).args(words).current_dir(&self.folder).stdin(Stdio::null());
+        command.env("WINEPREFIX", target_folder().join("wine")).env("WINEDEBUG", "-all").env("LC_ALL", "C.UTF-8");
+        command.env_remove("QUORUM_SITE");
+        command
+    }
+
+    fn answer(&self, words: &[&str], part: &str) -> Result<(String, Vec<u8>)> {
+        let (line, file) = (words.join(" "), self.folder.join("answer"));
+        run(self.command(words).args(["--output", "answer"]))?;
+        let answer = fs::read(&file)?;
+        ensure!(String::from_utf8_lossy(&answer).contains(part), "the answer of `quorum {line}` lacks {part}");
+        fs::remove_file(file)?;
+        Ok((line, answer))
+    }
+
+    /// Writes the site, and fetches one of its files and one of the folder's from the server.
+    fn site(&self) -> Result<()> {
+        run(&mut self.command(&["site", "public"]))?;
+        let mut server = self.command(&["serve", ".", "--port", "0"]).stderr(Stdio::piped()).spawn()?;
+        let lines = BufReader::new(server.stderr.take().expect("it is piped")).lines().map_while(Result::ok);
+        let address = lines.into_iter().find_map(|line| Some(line[line.find("http://")?..].to_owned()));
+        let result = address.context("`quorum serve` printed no address").and_then(|lessons| {
+            for (address, file) in [("../course/raft.md", "public/course/raft.md"), ("lost-write.md", "lost-write.md")] {
+                let served = download::get(&format!("{lessons}{address}"), 60)?;
+                ensure!(served == fs::read(self.folder.join(file))?, "`quorum serve` has another {file}");
+            }
+            Ok(())
+        });
+        server.kill()?;
+        server.wait()?;
+        result
+    }
+
+    /// Tests a node that passes without faults, and fails in a partition.
+    fn maelstrom(&self) -> Result<()> {
+        run(cargo().args(["build", "--locked", "--package", "xtask", "--example", "node", "--target", self.target]))?;
+        let name = if self.target.contains("windows") { "node.exe" } else { "node" };
+        fs::copy(target_folder().join(self.target).join("debug/examples").join(name), self.folder.join(name))?;
+        for (challenge, expected) in [("3b", 0), ("3c", 1)] {
+            let words = ["maelstrom", "test", "--challenge", challenge, "--seed", "1", "--summary", "--bin", name];
+            let status = self.command(&words).status()?;
+            ensure!(status.code() == Some(expected), "challenge {challenge} ended with {status}, not {expected}");
+        }
+        Ok(())
+    }
+}
