@@ -2,25 +2,9 @@
 
 #![allow(deprecated, reason = "these items refer to each other")]
 
-/// The released name of [`Counterexample`](crate::chaos::Counterexample).
-#[deprecated(note = "use `chaos::Counterexample`")]
-pub type BadFuture = crate::chaos::Counterexample;
-
-/// The released name of [`Search`](crate::chaos::Search).
-#[deprecated(note = "use `chaos::Search`")]
-pub type Hunt = crate::chaos::Search;
-
-/// The released name of [`SearchProgress`](crate::chaos::SearchProgress).
-#[deprecated(note = "use `chaos::SearchProgress`")]
-pub type Far = crate::chaos::SearchProgress;
-
 /// The released name of [`Thumbnail`](crate::registry::Thumbnail).
 #[deprecated(note = "use `registry::Thumbnail`")]
 pub type Glimpse = crate::registry::Thumbnail;
-
-/// The released name of [`CHECK_STEPS_MAX`](crate::chaos::CHECK_STEPS_MAX).
-#[deprecated(note = "use `chaos::CHECK_STEPS_MAX`")]
-pub const JUDGE_STEPS_MAX: u64 = crate::chaos::CHECK_STEPS_MAX;
 
 /// The precomputed run of a scenario.
 #[deprecated(note = "use `Entry::scenario`, which plays the scenario's text")]

@@ -84,14 +84,15 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 
-// This crate adds the catalogue and the tools that run it. The rest is in `playground-engine` and the crates of protocols.
-mod analysis;
+// This crate adds the catalogue. The rest is in `playground-engine`, `playground-analysis` and the crates of protocols.
 mod deprecated;
+pub mod drawing;
 pub mod guide;
 pub mod protocols;
 pub mod registry;
+pub mod workload;
 
-pub use analysis::{chaos, compare, drawing, replay, search, sweep, workload};
+pub use playground_analysis::{chaos, compare, replay, search, sweep};
 pub use playground_engine::{
     action, ctx, fingerprint, history, id, kernel, lie, linearizability, measure, nodes, param, prelude,
     protocol, recipe, rule, scenario, session, time, timeline, toolkit, tour, trace, value, view, world,

@@ -10,7 +10,7 @@ use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, DateTime, System, ZipWriter};
 
 /// The time of every entry of a tar archive, in Unix seconds. `npm pack` uses the same.
-const MODIFIED: u64 = 499_162_500;
+pub(crate) const MODIFIED: u64 = 499_162_500;
 
 /// The contents of files by their paths in an archive.
 pub(crate) type Files = BTreeMap<String, Vec<u8>>;
@@ -38,7 +38,8 @@ pub(crate) fn zip(files: &Files, modified: DateTime) -> Result<Vec<u8>> {
         .system(System::Unix);
     let (mut zip, mut folders) = (ZipWriter::new(Cursor::new(Vec::new())), BTreeSet::new());
     for (name, bytes) in files {
-        for folder in name.match_indices('/').map(|(end, _)| &name[..end]).filter(|own| folders.insert(*own)) {
+        for folder in name.match_indices('/').map(|(end, _)| &name[..end]).filter(|own| folders.insert(*own))
+        {
             zip.add_directory(folder, options.unix_permissions(0o755))?;
         }
         zip.start_file(name, options.unix_permissions(0o644))?;

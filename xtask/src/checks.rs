@@ -115,9 +115,7 @@ const LINT_STEPS: [Step; 3] = [
     Step::new("rustdoc", &[], rustdoc),
 ];
 
-const NATIVE_STEPS: [Step; 1] = [
-    Step::new("native tests", &[Tool::Node], native_tests),
-];
+const NATIVE_STEPS: [Step; 1] = [Step::new("native tests", &[Tool::Node], native_tests)];
 
 const BROWSER_STEPS: [Step; 9] = [
     Step::new("ESLint and tsc", &[Tool::Node, Tool::NodePackages], javascript),
@@ -183,7 +181,16 @@ fn formatting(_: &Toolbox, log: &Log) -> Result<Outcome> {
 
 /// Lints the page natively too. Its code is the same for every target and every choice of protocols, as the tests below require.
 fn clippy(_: &Toolbox, log: &Log) -> Result<Outcome> {
-    log.run(cargo().args(["clippy", "--locked", "--workspace", "--all-targets", "--", "--deny", "warnings"]))?;
+    log.run(cargo().args([
+        "clippy",
+        "--locked",
+        "--workspace",
+        "--all-targets",
+        "--features=playground-site/bench",
+        "--",
+        "--deny",
+        "warnings",
+    ]))?;
     Ok(Outcome::pass())
 }
 
@@ -353,17 +360,21 @@ mod tests {
         }
     }
 
-    /// A site without a protocol would lack a dependency that only its feature enables.
+    /// Otherwise an edit to a handler would recompile the page, and `--protocols` would compile all protocols.
     #[test]
-    fn the_feature_of_a_protocol_enables_nothing_else() {
-        let manifest: toml::Table =
-            fs::read_to_string(root().join("web/Cargo.toml")).unwrap().parse().unwrap();
-        for (name, enabled) in manifest["features"].as_table().unwrap() {
-            assert!(
-                name == "default" || enabled.as_array().unwrap().is_empty(),
-                "the feature {name} enables more"
-            );
-        }
+    fn only_the_sites_programs_depend_on_protocols() {
+        let protocol_crates = |arguments: &[&str]| {
+            let mut tree = cargo();
+            tree.args(["tree", "--locked", "--edges=normal", "--prefix=none", "--package"]).args(arguments);
+            let tree = command::output_of(&mut tree).unwrap();
+            let names = ["byzantine", "consensus", "coordination", "replication"].into_iter();
+            Vec::from_iter(names.filter(|name| tree.contains(&format!("playground-{name} "))))
+        };
+        assert_eq!(protocol_crates(&["playground-web"]), [""; 0]);
+        assert_eq!(
+            protocol_crates(&[site::PACKAGE, "--no-default-features", "--features=raft"]),
+            ["consensus"]
+        );
     }
 
     #[test]

@@ -23,7 +23,11 @@ pub(crate) fn get(url: &str, patience_s: u32) -> Result<Vec<u8>> {
         curl.args(["--noproxy", "127.0.0.1"]);
     }
     let output = curl.output().context("cannot start curl: put it on PATH")?;
-    ensure!(output.status.success(), "cannot download {url}: {}", String::from_utf8_lossy(&output.stderr).trim());
+    ensure!(
+        output.status.success(),
+        "cannot download {url}: {}",
+        String::from_utf8_lossy(&output.stderr).trim()
+    );
     Ok(output.stdout)
 }
 
@@ -108,10 +112,14 @@ mod tests {
             ("v1/binaryen.tar.gz", "binaryen-1/bin/wasm-opt", "bin/wasm-opt"),
         ] {
             let files = Files::from([(entry.into(), "program".into())]);
-            let bytes =
-                if path.ends_with(".zip") { archive::zip(&files, Default::default())? } else { archive::tar_gz(&files, Some(entry))? };
+            let bytes = if path.ends_with(".zip") {
+                archive::zip(&files, Default::default())?
+            } else {
+                archive::tar_gz(&files, Some(entry))?
+            };
             let folder = tempfile::tempdir()?;
-            Pinned { path: path.into(), sha256: sha256(&bytes) }.install(&host_with(path, bytes), folder.path())?;
+            Pinned { path: path.into(), sha256: sha256(&bytes) }
+                .install(&host_with(path, bytes), folder.path())?;
             assert_eq!(fs::read_to_string(folder.path().join(installed))?, "program");
             if cfg!(unix) && path.ends_with(".gz") {
                 which::which(folder.path().join(installed))?;
@@ -123,7 +131,8 @@ mod tests {
     #[test]
     fn a_changed_or_missing_archive_leaves_nothing() -> Result<()> {
         let bytes = archive::tar_gz(&[("trunk".into(), "changed".into())].into(), None)?;
-        let (pinned, folder) = (Pinned { path: "a.tar.gz".into(), sha256: sha256(b"") }, tempfile::tempdir()?);
+        let (pinned, folder) =
+            (Pinned { path: "a.tar.gz".into(), sha256: sha256(b"") }, tempfile::tempdir()?);
         for (served, reason) in [("a.tar.gz", "does not match its hash"), ("b.tar.gz", "error: 404")] {
             let error = pinned.install(&host_with(served, bytes.clone()), folder.path()).unwrap_err();
             assert!(error.to_string().contains(reason), "{error}");
@@ -143,10 +152,14 @@ mod tests {
     #[test]
     fn the_versions_in_use_are_pinned_for_every_platform() -> Result<()> {
         let bindgen = tools::wasm_bindgen_version()?;
-        for (name, version) in
-            [("trunk", tools::TRUNK_VERSION), ("wasm-bindgen-cli", &bindgen), ("binaryen", tools::BINARYEN_VERSION)]
-        {
-            for platform in ["linux-x86_64", "linux-aarch64", "macos-x86_64", "macos-aarch64", "windows-x86_64"] {
+        for (name, version) in [
+            ("trunk", tools::TRUNK_VERSION),
+            ("wasm-bindgen-cli", &bindgen),
+            ("binaryen", tools::BINARYEN_VERSION),
+        ] {
+            for platform in
+                ["linux-x86_64", "linux-aarch64", "macos-x86_64", "macos-aarch64", "windows-x86_64"]
+            {
                 let pinned = Pinned::find(name, version, platform).context(name)?;
                 assert!(pinned.path.contains(version) && pinned.sha256.len() == 64, "{name} {platform}");
             }

@@ -14,9 +14,10 @@ use wasmparser::{Parser, Payload};
 use crate::command::{Log, WASM_TARGET, cargo, program, target_folder};
 
 /// The crates of the core, and those that check recordings and transactions.
-const CRATES: [&str; 10] = [
+const CRATES: [&str; 11] = [
     "playground_core",
     "playground_engine",
+    "playground_analysis",
     "playground_byzantine",
     "playground_consensus",
     "playground_coordination",
@@ -36,7 +37,7 @@ pub(crate) fn check(log: &Log) -> Result<()> {
     Ok(())
 }
 
-/// Returns the libraries of [`CRATES`]. They are built as dependencies of the page, so that the release build's are reused.
+/// Returns the libraries of [`CRATES`]. They are built together with the page, so that the release build's are reused.
 fn compile(log: &Log) -> Result<Vec<PathBuf>> {
     let mut command = cargo();
     command.args([
@@ -45,7 +46,9 @@ fn compile(log: &Log) -> Result<Vec<PathBuf>> {
         "--target",
         WASM_TARGET,
         "--package",
-        "playground-web",
+        crate::site::PACKAGE,
+        "--package",
+        "playground-core",
         "--lib",
     ]);
     let output = log

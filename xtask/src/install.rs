@@ -88,9 +88,15 @@ pub(crate) fn ensure_target(target: &str) -> Result<()> {
     if !tools::has_target(target) {
         rustup(&["target", "add", target], why)?;
     }
-    let compilers = [("-linux-musl", "musl-gcc", "musl-tools"), ("-windows-gnu", "x86_64-w64-mingw32-gcc", "gcc-mingw-w64-x86-64-win32")];
+    let compilers = [
+        ("-linux-musl", "musl-gcc", "musl-tools"),
+        ("-windows-gnu", "x86_64-w64-mingw32-gcc", "gcc-mingw-w64-x86-64-win32"),
+    ];
     for (suffix, compiler, package) in compilers {
-        if cfg!(all(target_os = "linux", target_env = "gnu")) && target.ends_with(suffix) && !is_on_path(compiler) {
+        if cfg!(all(target_os = "linux", target_env = "gnu"))
+            && target.ends_with(suffix)
+            && !is_on_path(compiler)
+        {
             apt(&[package], why, Sudo::Forbidden).with_context(|| format!("put {compiler} on PATH"))?;
         }
     }
@@ -208,7 +214,11 @@ pub(crate) fn apt(packages: &[&str], why: &str, sudo: Sudo) -> Result<()> {
     ensure!(is_on_path("apt-get"), "this system has no apt");
     let is_root = output_of(program("id").arg("-u")).as_deref() == Some("0");
     // GitHub's machines are thrown away, and their sudo has no password.
-    let sudo = if env::var("RUNNER_ENVIRONMENT").is_ok_and(|own| own == "github-hosted") { Sudo::Allowed } else { sudo };
+    let sudo = if env::var("RUNNER_ENVIRONMENT").is_ok_and(|own| own == "github-hosted") {
+        Sudo::Allowed
+    } else {
+        sudo
+    };
     let mut update = apt_get(is_root, sudo, packages)?;
     announce(&packages.join(" and "), &format!("with apt, {why}"), "a minute");
     // If the update fails, the old package list may still do.

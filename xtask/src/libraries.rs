@@ -10,8 +10,8 @@ use serde_json::Value;
 use sha2::{Digest, Sha512};
 
 use crate::command::root;
-use crate::install::{announce, into_cache};
 use crate::hash::sha256;
+use crate::install::{announce, into_cache};
 use crate::tools::cache_folder;
 
 /// The package with the interpreter.

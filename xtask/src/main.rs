@@ -23,32 +23,32 @@
 //! | [`test_output`], [`report`] | count test results, and print the summary |
 //! | [`command`] | run programs |
 
+mod archive;
 mod browser;
 mod bundle;
 mod checks;
 mod command;
+mod download;
 mod function_order;
+mod hash;
 mod imports;
 mod install;
-mod archive;
-mod download;
-mod hash;
-mod packages;
-mod publish;
-mod quorum_package;
-mod release_checks;
-mod smoke_test;
-mod wasm_opt;
 mod libraries;
 mod notices;
 mod npm_package;
 mod package;
+mod packages;
 mod post_build;
+mod publish;
+mod quorum_package;
+mod release_checks;
 mod report;
 mod site;
 mod size;
+mod smoke_test;
 mod test_output;
 mod tools;
+mod wasm_opt;
 
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -218,13 +218,18 @@ fn parse(mut arguments: lexopt::Parser) -> Result<Task, lexopt::Error> {
             (Long("target"), Task::Package(options)) => options.target = Some(arguments.value()?.string()?),
             (
                 Long("with-site"),
-                Task::Package(packages::Options { site, .. }) | Task::ReleaseChecks(release_checks::Options { site, .. }),
+                Task::Package(packages::Options { site, .. })
+                | Task::ReleaseChecks(release_checks::Options { site, .. }),
             ) => *site = Some(arguments.value()?.into()),
-            (Value(name), Task::ReleaseChecks(options)) if release_checks::ALL.iter().any(|(own, _)| name == *own) => {
+            (Value(name), Task::ReleaseChecks(options))
+                if release_checks::ALL.iter().any(|(own, _)| name == *own) =>
+            {
                 options.names.push(name.string()?);
             }
             (Value(tag), Task::Publish(options)) if options.tag.is_empty() => options.tag = tag.string()?,
-            (Value(path), Task::Publish(publish::Options { folder: folder @ None, .. })) => *folder = Some(path.into()),
+            (Value(path), Task::Publish(publish::Options { folder: folder @ None, .. })) => {
+                *folder = Some(path.into())
+            }
             (Long("dry-run"), Task::Publish(options)) => options.is_dry_run = true,
             (Value(name), Task::Test(checks::Options { part: part @ None, .. })) => {
                 *part = Some(match name.to_str() {
@@ -242,10 +247,10 @@ fn parse(mut arguments: lexopt::Parser) -> Result<Task, lexopt::Error> {
         }
     }
     match &task {
-        Task::Package(options) if options.is_debug && !options.has_npm => {
-            Err("--debug needs --npm".into())
-        }
-        Task::Package(options) if options.has_npm && !options.has_site && options.protocols != site::Protocols::All => {
+        Task::Package(options) if options.is_debug && !options.has_npm => Err("--debug needs --npm".into()),
+        Task::Package(options)
+            if options.has_npm && !options.has_site && options.protocols != site::Protocols::All =>
+        {
             Err("--protocols applies only to the site: the npm package has all protocols".into())
         }
         _ => Ok(task),

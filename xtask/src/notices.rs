@@ -38,7 +38,8 @@ pub(crate) fn of(package: &str, is_shipped: fn(&str) -> bool) -> Result<String> 
 pub(crate) fn of_quorum(target: &str) -> Result<String> {
     let (native, wasm) = (metadata(target)?, metadata(WASM_TARGET)?);
     let (libraries, quickjs) = (libraries(|_| true)?, quickjs(&wasm)?);
-    let mut packages = [linked_crates(&native, "quorum-cli")?, linked_crates(&wasm, crate::site::PACKAGE)?].concat();
+    let mut packages =
+        [linked_crates(&native, "quorum-cli")?, linked_crates(&wasm, crate::site::PACKAGE)?].concat();
     packages.sort_by_key(|package| (text(package, "name"), text(package, "version")));
     packages.dedup_by_key(|package| text(package, "id"));
     packages.extend(libraries.iter().chain([&quickjs]));

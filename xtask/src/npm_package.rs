@@ -43,7 +43,7 @@ pub(crate) fn build(
         fs::remove_file(&path)?;
     }
     // Selecting the page too gives the core's dependencies the features that they have in the site, so its core is reused.
-    let packages = ["--package", "playground-npm", "--package", "playground-web", "--lib"];
+    let packages = ["--package", "playground-npm", "--package", crate::site::PACKAGE, "--lib"];
     run(cargo().args(["build", "--locked", "--profile", profile, "--target", WASM_TARGET]).args(packages))?;
 
     let bindings = target_folder().join("engine-bindings");
@@ -117,7 +117,10 @@ fn public_declarations(generated: &str) -> Result<String> {
 
 /// Returns a gzipped tar archive with the files in the folder `package`, where npm expects them.
 pub(crate) fn tarball(files: &Files) -> Result<Vec<u8>> {
-    archive::tar_gz(&files.iter().map(|(name, bytes)| (format!("package/{name}"), bytes.clone())).collect(), None)
+    archive::tar_gz(
+        &files.iter().map(|(name, bytes)| (format!("package/{name}"), bytes.clone())).collect(),
+        None,
+    )
 }
 
 #[cfg(test)]
@@ -146,7 +149,7 @@ mod tests {
         for entry in tar::Archive::new(GzDecoder::new(&bytes[..])).entries()? {
             let entry = entry?;
             let header = entry.header().clone();
-            assert_eq!((header.mode()?, header.uid()?, header.mtime()?), (0o644, 0, MODIFIED));
+            assert_eq!((header.mode()?, header.uid()?, header.mtime()?), (0o644, 0, archive::MODIFIED));
             listing.push(format!("{}: {}", header.path()?.display(), read_to_string(entry)?));
         }
         assert_eq!(listing, ["package/a.md: # A", "package/b/c.js: c()"]);

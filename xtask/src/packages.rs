@@ -32,12 +32,17 @@ pub(crate) fn run(options: &Options) -> Result<()> {
         announce(path, "unpack it into any folder of a web server")?;
     }
     if has_all || options.has_npm {
-        let profile = if options.is_debug { npm_package::DEBUG_PROFILE } else { npm_package::RELEASE_PROFILE };
+        let profile =
+            if options.is_debug { npm_package::DEBUG_PROFILE } else { npm_package::RELEASE_PROFILE };
         let path = npm_package::build(&Toolbox::gather_all(&npm_package::TOOLS)?, profile, command::run)?;
         announce(&path, "pass it to `npm install`")?;
     }
     if let Some(site) = site.filter(|_| has_quorum) {
-        ensure!(site.is_file(), "there is no file {}: --with-site wants the site's zip archive", site.display());
+        ensure!(
+            site.is_file(),
+            "there is no file {}: --with-site wants the site's zip archive",
+            site.display()
+        );
         let target = options.target.clone().map_or_else(quorum_package::default_target, Ok)?;
         announce(&quorum_package::write(&target, &site)?, "unpack it, and run `quorum serve --open`")?;
     }

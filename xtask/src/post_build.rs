@@ -144,7 +144,6 @@ fn short_hash(files: &BTreeMap<String, String>) -> String {
     sha256(json!(files).to_string().as_bytes())[..16].to_owned()
 }
 
-
 fn replace(page: &str, placeholder: &str, value: &str) -> Result<String> {
     ensure!(page.contains(placeholder), "index.html lacks the placeholder {placeholder}");
     Ok(page.replace(placeholder, value))

@@ -54,7 +54,10 @@ pub(crate) fn run(Options { tag, folder, is_dry_run }: &Options) -> Result<()> {
 
 /// Returns the changelog's section for a tag, up to its first subheading.
 fn release_notes<'a>(tag: &str, changelog: &'a str) -> Result<&'a str> {
-    ensure!(tag.strip_prefix('v') == Some(VERSION), "the tag is {tag:?}, but Cargo.toml has version {VERSION}: wanted v{VERSION}");
+    ensure!(
+        tag.strip_prefix('v') == Some(VERSION),
+        "the tag is {tag:?}, but Cargo.toml has version {VERSION}: wanted v{VERSION}"
+    );
     let (_, rest) = changelog
         .split_once(&format!("\n## {VERSION}\n"))
         .with_context(|| format!("CHANGELOG.md has no heading `## {VERSION}`"))?;
@@ -64,7 +67,8 @@ fn release_notes<'a>(tag: &str, changelog: &'a str) -> Result<&'a str> {
 /// Writes the checksums of this version's archives in a folder. Returns the names of the archives and of that file.
 fn add_checksums(folder: &Path) -> Result<Vec<String>> {
     let entries = fs::read_dir(folder).with_context(|| format!("cannot read {}", folder.display()))?;
-    let mut names: Vec<String> = entries.flatten().filter_map(|entry| entry.file_name().into_string().ok()).collect();
+    let mut names: Vec<String> =
+        entries.flatten().filter_map(|entry| entry.file_name().into_string().ok()).collect();
     let prefixes = [format!("quorum-{VERSION}-"), format!("quorum-playground-{VERSION}.")];
     names.retain(|name| prefixes.iter().any(|prefix| name.starts_with(prefix)));
     names.sort();
@@ -84,7 +88,8 @@ mod tests {
 
     #[test]
     fn a_tag_needs_this_version_and_its_section_of_the_changelog() -> Result<()> {
-        let (tag, changelog) = (format!("v{VERSION}"), format!("# Changelog\n## {VERSION}\n\nnew\n\n## 0.0.1\nold"));
+        let (tag, changelog) =
+            (format!("v{VERSION}"), format!("# Changelog\n## {VERSION}\n\nnew\n\n## 0.0.1\nold"));
         assert_eq!(release_notes(&tag, &changelog)?, "new");
         assert!(release_notes("v0.0.1", &changelog).is_err() && release_notes(&tag, "").is_err());
         assert_ne!(release_notes(&tag, &fs::read_to_string(root().join("CHANGELOG.md"))?)?, "");

@@ -34,7 +34,9 @@ pub(crate) fn build(target: &str, site: &Path) -> Result<PathBuf> {
 pub(crate) fn write(target: &str, site: &Path) -> Result<PathBuf> {
     let mut files = package::licences(&notices::of_quorum(target)?)?;
     files.insert(program_name(target).into(), fs::read(build(target, site)?)?);
-    for (name, source) in [("README.txt", "cli/README.txt"), ("LICENSE-Inter.txt", "static/fonts/LICENSE-Inter.txt")] {
+    for (name, source) in
+        [("README.txt", "cli/README.txt"), ("LICENSE-Inter.txt", "static/fonts/LICENSE-Inter.txt")]
+    {
         files.insert(name.into(), fs::read(root().join(source))?);
     }
     let name = format!("quorum-{VERSION}-{target}");
@@ -57,7 +59,9 @@ pub(crate) fn install(root: Option<PathBuf>, site: &Path) -> Result<()> {
 
 fn cargo_with_site(action: &str, site: &Path) -> Result<Command> {
     let mut command = cargo();
-    command.args([action, "--locked", "--features", "site"]).env("QUORUM_SITE_ARCHIVE", path::absolute(site)?);
+    command
+        .args([action, "--locked", "--features", "site"])
+        .env("QUORUM_SITE_ARCHIVE", path::absolute(site)?);
     Ok(command)
 }
 

@@ -50,7 +50,8 @@ pub(crate) fn run_all(mut options: Options) -> bool {
         if options.names.is_empty() || options.names.iter().any(|own| own == name) {
             eprintln!("xtask: started {name}");
             let start = Instant::now();
-            let outcome = check(&mut options).map_or_else(|error| Outcome::fail(format!("{error:#}")), |()| Outcome::pass());
+            let outcome = check(&mut options)
+                .map_or_else(|error| Outcome::fail(format!("{error:#}")), |()| Outcome::pass());
             report.push(name, outcome, start.elapsed());
         }
     }
@@ -74,18 +75,37 @@ fn oldest_rust() -> Result<()> {
     let version = env!("CARGO_PKG_RUST_VERSION");
     let mut check = cargo();
     if !output_of(cargo().arg("--version")).is_some_and(|own| own.starts_with(&format!("cargo {version}."))) {
-        run(program("rustup").args(["toolchain", "install", version, "--profile", "minimal", "--no-self-update"]))?;
+        run(program("rustup").args([
+            "toolchain",
+            "install",
+            version,
+            "--profile",
+            "minimal",
+            "--no-self-update",
+        ]))?;
         check = program("rustup");
         check.args(["run", version, "cargo"]);
     }
-    run(check.args(["check", "--locked", "--workspace", "--target-dir"]).arg(target_folder().join("oldest-rust")))
+    run(check
+        .args(["check", "--locked", "--workspace", "--target-dir"])
+        .arg(target_folder().join("oldest-rust")))
 }
 
 /// Type-checks `quorum` and this program for macOS. That needs no object code, so QuickJS's C compiler does nothing.
 fn macos() -> Result<()> {
     ensure_target(MACOS_TARGET)?;
     let mut check = cargo();
-    check.args(["clippy", "--locked", "--package", "quorum-cli", "--package", "xtask", "--no-deps", "--target", MACOS_TARGET]);
+    check.args([
+        "clippy",
+        "--locked",
+        "--package",
+        "quorum-cli",
+        "--package",
+        "xtask",
+        "--no-deps",
+        "--target",
+        MACOS_TARGET,
+    ]);
     if !cfg!(target_os = "macos") {
         check.envs(["CC", "AR"].map(|tool| (format!("{tool}_{MACOS_TARGET}"), "true")));
     }

@@ -77,7 +77,8 @@ pub(crate) fn serve(options: &ServeOptions) -> Result<()> {
             )
         })?,
     };
-    let toolbox = gather_while_compiling(if options.is_release { "wasm" } else { "serve" }, &options.protocols)?;
+    let toolbox =
+        gather_while_compiling(if options.is_release { "wasm" } else { "serve" }, &options.protocols)?;
     // A folder of its own, so that a running server and `cargo xtask build` do not overwrite each other's files.
     let mut command = trunk(&toolbox, "serve", &target_folder().join("served"), &options.protocols);
     command.args(["--port", &port.to_string()]);

@@ -50,7 +50,8 @@ impl<'a> SmokeTest<'a> {
         let (_, catalogue) = self.answer(&["catalogue"], "slug")?;
         let mut answers = vec![];
         for system in serde_json::from_slice::<Vec<Value>>(&catalogue)? {
-            answers.push(self.answer(&["replay", system["slug"].as_str().context("no slug")?], "fingerprint")?);
+            answers
+                .push(self.answer(&["replay", system["slug"].as_str().context("no slug")?], "fingerprint")?);
         }
         for (words, part) in COMMANDS {
             answers.push(self.answer(words, part)?);
@@ -63,8 +64,15 @@ impl<'a> SmokeTest<'a> {
     fn command(&self, words: &[&str]) -> Command {
         eprintln!("xtask: quorum {}", words.join(" "));
         let mut command = Command::new(self.runner.map_or(self.quorum.clone(), PathBuf::from));
-        command.args(self.runner.map(|_| &self.quorum)).args(words).current_dir(&self.folder).stdin(Stdio::null());
-        command.env("WINEPREFIX", target_folder().join("wine")).env("WINEDEBUG", "-all").env("LC_ALL", "C.UTF-8");
+        command
+            .args(self.runner.map(|_| &self.quorum))
+            .args(words)
+            .current_dir(&self.folder)
+            .stdin(Stdio::null());
+        command
+            .env("WINEPREFIX", target_folder().join("wine"))
+            .env("WINEDEBUG", "-all")
+            .env("LC_ALL", "C.UTF-8");
         command.env_remove("QUORUM_SITE");
         command
     }
@@ -73,7 +81,10 @@ impl<'a> SmokeTest<'a> {
         let (line, file) = (words.join(" "), self.folder.join("answer"));
         run(self.command(words).args(["--output", "answer"]))?;
         let answer = fs::read(&file)?;
-        ensure!(String::from_utf8_lossy(&answer).contains(part), "the answer of `quorum {line}` lacks {part}");
+        ensure!(
+            String::from_utf8_lossy(&answer).contains(part),
+            "the answer of `quorum {line}` lacks {part}"
+        );
         fs::remove_file(file)?;
         Ok((line, answer))
     }
@@ -85,7 +96,9 @@ impl<'a> SmokeTest<'a> {
         let lines = BufReader::new(server.stderr.take().expect("it is piped")).lines().map_while(Result::ok);
         let address = lines.into_iter().find_map(|line| Some(line[line.find("http://")?..].to_owned()));
         let result = address.context("`quorum serve` printed no address").and_then(|lessons| {
-            for (address, file) in [("../course/raft.md", "public/course/raft.md"), ("lost-write.md", "lost-write.md")] {
+            for (address, file) in
+                [("../course/raft.md", "public/course/raft.md"), ("lost-write.md", "lost-write.md")]
+            {
                 let served = download::get(&format!("{lessons}{address}"), 60)?;
                 ensure!(served == fs::read(self.folder.join(file))?, "`quorum serve` has another {file}");
             }
@@ -98,13 +111,29 @@ impl<'a> SmokeTest<'a> {
 
     /// Tests a node that passes without faults, and fails in a partition.
     fn maelstrom(&self) -> Result<()> {
-        run(cargo().args(["build", "--locked", "--package", "xtask", "--example", "node", "--target", self.target]))?;
+        run(cargo().args([
+            "build",
+            "--locked",
+            "--package",
+            "xtask",
+            "--example",
+            "node",
+            "--target",
+            self.target,
+        ]))?;
         let name = if self.target.contains("windows") { "node.exe" } else { "node" };
-        fs::copy(target_folder().join(self.target).join("debug/examples").join(name), self.folder.join(name))?;
+        fs::copy(
+            target_folder().join(self.target).join("debug/examples").join(name),
+            self.folder.join(name),
+        )?;
         for (challenge, expected) in [("3b", 0), ("3c", 1)] {
-            let words = ["maelstrom", "test", "--challenge", challenge, "--seed", "1", "--summary", "--bin", name];
+            let words =
+                ["maelstrom", "test", "--challenge", challenge, "--seed", "1", "--summary", "--bin", name];
             let status = self.command(&words).status()?;
-            ensure!(status.code() == Some(expected), "challenge {challenge} ended with {status}, not {expected}");
+            ensure!(
+                status.code() == Some(expected),
+                "challenge {challenge} ended with {status}, not {expected}"
+            );
         }
         Ok(())
     }

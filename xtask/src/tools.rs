@@ -240,8 +240,9 @@ fn find_program(name: &str, cached: &[PathBuf], accepts: impl Fn(&str) -> bool) 
         return Some(Location::default());
     }
     // Where the makers' archives, cargo and conda, conda on Windows, and npm put programs.
-    let mut folders =
-        cached.iter().flat_map(|tool| ["", "bin", "Library/bin", "node_modules/.bin"].map(|bin| tool.join(bin)));
+    let mut folders = cached
+        .iter()
+        .flat_map(|tool| ["", "bin", "Library/bin", "node_modules/.bin"].map(|bin| tool.join(bin)));
     let folder = folders.find(|folder| which::which(folder.join(name)).is_ok_and(is_usable))?;
     Some(Location { folder: Some(folder), variables: Vec::new() })
 }
@@ -263,8 +264,8 @@ fn find_geckodriver() -> Option<Location> {
 }
 
 fn find_wasm_opt() -> Option<Location> {
-    let cached =
-        [BINARYEN_VERSION, &BINARYEN_VERSION_MIN.to_string(), BINARYEN_NPM_VERSION].map(|v| cache_folder("binaryen", v));
+    let cached = [BINARYEN_VERSION, &BINARYEN_VERSION_MIN.to_string(), BINARYEN_NPM_VERSION]
+        .map(|v| cache_folder("binaryen", v));
     find_program("wasm-opt", &cached, |v| major_version(v) >= Some(BINARYEN_VERSION_MIN))
 }
 

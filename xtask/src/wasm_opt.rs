@@ -29,7 +29,8 @@ pub(crate) fn optimise_modules(site: &Path) -> Result<()> {
             command.arg(&module).args(OPTIONS).arg("--output").arg(module);
             scope.spawn(move || run(&mut command))
         };
-        let jobs: Vec<_> = paths.filter(|path| path.extension() == Some("wasm".as_ref())).map(start).collect();
+        let jobs: Vec<_> =
+            paths.filter(|path| path.extension() == Some("wasm".as_ref())).map(start).collect();
         jobs.into_iter().try_for_each(|job| job.join().expect("running a command does not panic"))
     })
 }

@@ -68,7 +68,8 @@ pub(crate) fn definition() -> clap::Command {
         arg.allow_negative_numbers(takes_values)
     };
     Cli::command().mut_subcommands(|subcommand| {
-        let own = subcommand.mut_args(allow_hyphens).mut_subcommands(|nested| nested.mut_args(allow_negative));
+        let own =
+            subcommand.mut_args(allow_hyphens).mut_subcommands(|nested| nested.mut_args(allow_negative));
         SharedOptions::add_to(own, "")
     })
 }

@@ -6,10 +6,21 @@ use std::path::PathBuf;
 
 const OUTPUT_ID: &str = "answer-file";
 /// The subcommands that print no answer, or whose own `--output` is another file.
-const WITHOUT_OUTPUT: [&str; 6] = ["serve", "site", "export", "maelstrom test", "maelstrom open", "maelstrom serve"];
+const WITHOUT_OUTPUT: [&str; 6] =
+    ["serve", "site", "export", "maelstrom test", "maelstrom open", "maelstrom serve"];
 /// The subcommands that offer a page with `Console::offer`.
 const WITH_OPEN: [&str; 12] = [
-    "catalogue", "replay", "explore", "ask", "find", "shorten", "likelihood", "merge", "check", "lesson check", "maelstrom test",
+    "catalogue",
+    "replay",
+    "explore",
+    "ask",
+    "find",
+    "shorten",
+    "likelihood",
+    "merge",
+    "check",
+    "lesson check",
+    "maelstrom test",
     "maelstrom check",
 ];
 
@@ -31,7 +42,8 @@ impl SharedOptions {
         if !WITHOUT_OUTPUT.contains(&name.as_str()) {
             let output = Arg::new(OUTPUT_ID).short('o').long("output").value_name("FILE");
             let help = "Write what a pipe would get to this file, in UTF-8";
-            command = command.arg(output.value_parser(value_parser!(PathBuf)).help(help).help_heading("Output"));
+            command =
+                command.arg(output.value_parser(value_parser!(PathBuf)).help(help).help_heading("Output"));
         }
         if WITH_OPEN.contains(&name.as_str()) {
             let options = OpenOptions::augment_args(Command::new("options").next_display_order(None));

@@ -51,7 +51,10 @@ pub(crate) struct WriteSite {
 impl WriteSite {
     pub(super) fn run(&self, console: &mut Console<'_>) -> Result<Status> {
         let count = self.site.find()?.write(&self.folder)?;
-        console.log(&format!("Wrote {count} files into “{}”. Copy it to any static web server.", self.folder.display()));
+        console.log(&format!(
+            "Wrote {count} files into “{}”. Copy it to any static web server.",
+            self.folder.display()
+        ));
         Ok(Status::Success)
     }
 }

@@ -15,14 +15,16 @@ impl OutputFile {
     /// Checks that the path can be written and is none of the inputs, so that no work is done in vain.
     pub(crate) fn new(path: &Path, inputs: &[PathBuf]) -> Result<Self> {
         let name = path.display();
-        let is_same = |input: &PathBuf| input.is_file() && same_file::is_same_file(input, path).unwrap_or(false);
+        let is_same =
+            |input: &PathBuf| input.is_file() && same_file::is_same_file(input, path).unwrap_or(false);
         if path.is_dir() {
             return Err(error!("“{name}” is a folder: --output wants a file"));
         }
         if path.is_file() && inputs.iter().any(is_same) {
             return Err(error!("“{name}” is an input, and would be overwritten: choose another name"));
         }
-        let temporary = match path.parent().filter(|folder| *folder != Path::new("")).unwrap_or(".".as_ref()) {
+        let temporary = match path.parent().filter(|folder| *folder != Path::new("")).unwrap_or(".".as_ref())
+        {
             _ if path.is_file() => File::options().append(true).open(path).and_then(|_| tempfile::tempfile()),
             _ if path.exists() => tempfile::tempfile(),
             folder if folder.is_dir() => tempfile::tempfile_in(folder),
@@ -34,7 +36,10 @@ impl OutputFile {
 
     /// Writes the answer to the path.
     pub(super) fn finish(mut self) -> Result<()> {
-        let copied = self.writer.rewind().and_then(|()| io::copy(self.writer.get_mut(), &mut File::create(&self.path)?));
+        let copied = self
+            .writer
+            .rewind()
+            .and_then(|()| io::copy(self.writer.get_mut(), &mut File::create(&self.path)?));
         copied.map(drop).map_err(|error| write_error(&self.path, &error))
     }
 }

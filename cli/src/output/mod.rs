@@ -110,7 +110,8 @@ impl<'a> Console<'a> {
 
     /// Sends the answer to a file, as a pipe would get it, until [`Self::close_file`].
     pub(crate) fn write_to(&mut self, file: OutputFile) {
-        self.environment = Environment { is_terminal: false, has_color: false, width: WIDTH_MAX, ..self.environment };
+        self.environment =
+            Environment { is_terminal: false, has_color: false, width: WIDTH_MAX, ..self.environment };
         self.file = Some(file);
     }
 

@@ -33,7 +33,10 @@ impl Page {
         Self { subject: "lesson", address: format!("?lesson={name}"), file: Some((name, markdown.into())) }
     }
 
-    pub(crate) fn recording(recording: &Recording, maelstrom_verdict: Option<Verdict>) -> crate::error::Result<Self> {
+    pub(crate) fn recording(
+        recording: &Recording,
+        maelstrom_verdict: Option<Verdict>,
+    ) -> crate::error::Result<Self> {
         let (name, mut bytes) = ("run.recording.gz", vec![]);
         file::write(recording, &mut bytes)?;
         let verdict = maelstrom_verdict.map(|own| format!("&maelstrom-verdict={}", own.title()));

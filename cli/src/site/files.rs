@@ -28,13 +28,15 @@ pub(super) fn write(files: &Files, folder: &Path) -> io::Result<()> {
         return Err(Error::other("it is a build of `cargo xtask serve`: run `cargo xtask build` first"));
     }
     fs::create_dir_all(folder)?;
-    let has_site = fs::read_to_string(folder.join(PAGE)).is_ok_and(|page| meta_tag(&page, "page-wasm").is_some());
+    let has_site =
+        fs::read_to_string(folder.join(PAGE)).is_ok_and(|page| meta_tag(&page, "page-wasm").is_some());
     let mut entries = fs::read_dir(folder)?.flatten();
     if !has_site && entries.any(|entry| !entry.file_name().to_string_lossy().starts_with('.')) {
         return Err(Error::other("it has other files: choose a new or empty folder"));
     }
     // A visitor must not get a page before the files that it names.
-    let (last, first): (Vec<_>, Vec<_>) = files.iter().partition(|(name, _)| [PAGE, SERVICE_WORKER].contains(&name.as_str()));
+    let (last, first): (Vec<_>, Vec<_>) =
+        files.iter().partition(|(name, _)| [PAGE, SERVICE_WORKER].contains(&name.as_str()));
     for (name, bytes) in first.into_iter().chain(last) {
         let path = folder.join(name);
         fs::create_dir_all(path.with_file_name(""))?;
@@ -65,8 +67,8 @@ fn read_folder(folder: &Path) -> io::Result<Files> {
 
 /// Reads an archive's files, except those whose names lead out of it.
 pub(super) fn read_archive(archive: impl Read + Seek) -> io::Result<Files> {
-    let mut archive = zip::ZipArchive::new(archive)
-        .map_err(|_| Error::other("wanted a folder or a zip archive"))?;
+    let mut archive =
+        zip::ZipArchive::new(archive).map_err(|_| Error::other("wanted a folder or a zip archive"))?;
     let (mut files, mut bytes_left) = (Files::new(), BYTES_MAX);
     for index in 0..archive.len() {
         let entry = archive.by_index(index)?;

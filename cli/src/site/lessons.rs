@@ -36,7 +36,9 @@ impl Lessons {
     pub(super) fn read(&self, address: &str) -> Option<Vec<u8>> {
         let wanted = percent_decode_str(address).decode_utf8().ok()?;
         let (_, path) = self.files().find(|(name, _)| *name == wanted)?;
-        read_bytes(&path, &mut std::io::empty(), FILE_BYTES_MAX).ok().filter(|bytes| bytes.len() <= FILE_BYTES_MAX)
+        read_bytes(&path, &mut std::io::empty(), FILE_BYTES_MAX)
+            .ok()
+            .filter(|bytes| bytes.len() <= FILE_BYTES_MAX)
     }
 
     /// Returns a page that links to each lesson.
@@ -47,7 +49,8 @@ impl Lessons {
             let (address, text) = (encode(&encode(&name)), name.replace('&', "&amp;").replace('<', "&lt;"));
             format!("<li><a href=\"../?lesson={FOLDER}{address}\">{text}</a></li>\n")
         };
-        include_str!("lessons.html").replace("<!-- items -->", &self.lesson_names().map(item).collect::<String>())
+        include_str!("lessons.html")
+            .replace("<!-- items -->", &self.lesson_names().map(item).collect::<String>())
     }
 
     fn lesson_names(&self) -> impl Iterator<Item = String> {

@@ -90,8 +90,10 @@ impl Site {
         opens: bool,
         console: &mut Console<'_>,
     ) -> Result<()> {
-        let (subject, path) = if lessons.is_some() { ("list of lessons", lessons::FOLDER) } else { ("site", "") };
-        let root = server::start_at_root(files::for_local_server(self.0), lessons, port).map_err(serve_error)?;
+        let (subject, path) =
+            if lessons.is_some() { ("list of lessons", lessons::FOLDER) } else { ("site", "") };
+        let root =
+            server::start_at_root(files::for_local_server(self.0), lessons, port).map_err(serve_error)?;
         announce_and_wait(subject, &(root + path), opens, console)
     }
 
@@ -115,7 +117,10 @@ fn announce_and_wait(subject: &str, address: &str, opens: bool, console: &mut Co
     let monitor = Monitor::start(console.environment, &TimeLimit::NONE);
     let advice = if opens && browser::open(address) { "" } else { "Open that address in a browser. " };
     // The browser shows the page even if nobody reads this.
-    let _ = writeln!(std::io::stderr(), "The {subject} is at {address}\n{advice}Press Ctrl-C to stop serving it.");
+    let _ = writeln!(
+        std::io::stderr(),
+        "The {subject} is at {address}\n{advice}Press Ctrl-C to stop serving it."
+    );
     while monitor.stop().is_none() {
         std::thread::sleep(INTERRUPT_INTERVAL);
     }

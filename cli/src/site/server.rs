@@ -18,7 +18,8 @@ const PLAIN_TEXT: &str = "text/plain; charset=utf-8";
 pub(super) fn start_private(files: Files) -> io::Result<String> {
     let mut secret = [0; 16];
     getrandom::fill(&mut secret).map_err(|error| io::Error::other(error.to_string()))?;
-    Served { folder: format!("/{:032x}/", u128::from_le_bytes(secret)), files, lessons: None }.start(&ANY_PORT)
+    Served { folder: format!("/{:032x}/", u128::from_le_bytes(secret)), files, lessons: None }
+        .start(&ANY_PORT)
 }
 
 /// Like [`start_private`], at an address that stays the same, because browsers keep their storage by address.

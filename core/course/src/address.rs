@@ -3,9 +3,9 @@
 //! It may stand alone, or after the `#` of a URL. The page, `quorum`, the npm package and lessons all read it here.
 
 use percent_encoding::percent_decode_str;
-use playground_core::recipe::{LINK_CHARS_MAX, LinkError, Recipe};
-use playground_core::registry::{Entry, OpenError, Opened, find_among};
-use playground_core::script::{did_you_mean, protocol_slug};
+use playground_engine::entry::{Entry, OpenError, Opened, find_among};
+use playground_engine::recipe::{LINK_CHARS_MAX, LinkError, Recipe};
+use playground_engine::script::{did_you_mean, protocol_slug};
 use playground_program::catalogue::PROGRAM_NAMES;
 use std::fmt;
 use std::num::IntErrorKind;

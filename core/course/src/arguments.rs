@@ -4,11 +4,11 @@
 //! recognised by their ids, which never change.
 
 use crate::values::{self, Labelled};
-use playground_core::action::Command;
-use playground_core::id::NodeId;
-use playground_core::protocol::{AT, ArgSpec, Member, OperationSpec, TO};
-use playground_core::session::{Forecast, Session};
-use playground_core::view::{Lens, MemberKind, NodeFrame, Rank, Status};
+use playground_engine::action::Command;
+use playground_engine::id::NodeId;
+use playground_engine::protocol::{AT, ArgSpec, Member, OperationSpec, TO};
+use playground_engine::session::{Forecast, Session};
+use playground_engine::view::{Lens, MemberKind, NodeFrame, Rank, Status};
 use std::collections::BTreeMap;
 
 /// The most servers whose state is read.

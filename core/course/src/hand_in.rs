@@ -2,7 +2,7 @@
 //!
 //! Each run has its own checksum. The count shows a link that was cut off between two of them.
 
-use playground_core::recipe::Recipe;
+use playground_engine::recipe::Recipe;
 
 /// What the fragment begins with.
 pub(crate) const PREFIX: &str = "answers/";

@@ -12,11 +12,11 @@ mod effects;
 mod tests;
 
 use effects::{Observed, Observer, Presets};
-use playground_core::action::Command;
-use playground_core::registry::OpenError;
-use playground_core::session::Session;
-use playground_core::time::Time;
-use playground_core::view::{Frame, StepView};
+use playground_engine::action::Command;
+use playground_engine::entry::OpenError;
+use playground_engine::session::Session;
+use playground_engine::time::Time;
+use playground_engine::view::{Frame, StepView};
 use std::fmt;
 
 /// The most steps of either run.

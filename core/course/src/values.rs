@@ -1,6 +1,6 @@
 //! Reads labelled values from a node's view, as the inspector shows them.
 
-use playground_core::view::{NodeFrame, Panel};
+use playground_engine::view::{NodeFrame, Panel};
 
 /// One fact, or one cell of a table.
 pub(crate) struct Labelled {

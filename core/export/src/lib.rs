@@ -25,7 +25,7 @@ pub use paint::FontFile;
 pub use report::{Error, Exported, Progress, Size};
 pub use request::*;
 
-use playground_core::registry::{Entry, find_among};
+use playground_engine::entry::{Entry, find_among};
 use playground_service::{Status, Task};
 use series::Series;
 use trace::Trace;

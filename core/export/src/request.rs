@@ -1,7 +1,7 @@
 //! What can be exported, and within which limits.
 
 use crate::Error;
-use playground_core::recipe::Recipe;
+use playground_engine::recipe::Recipe;
 use serde::{Deserialize, Serialize};
 use std::ops::RangeInclusive;
 

@@ -2,9 +2,9 @@
 
 use crate::trace::{Event, Trace};
 use crate::{Error, Options, Size, Steps, Subject, words};
-use playground_core::session::Session;
-use playground_core::view::{Frame, Lens, Panel};
 use playground_course::stops;
+use playground_engine::session::Session;
+use playground_engine::view::{Frame, Lens, Panel};
 use playground_scene::figures::{self, Canvas};
 use playground_scene::geometry::Point;
 use playground_scene::space_time::{self, Annotations, Note};

@@ -1,14 +1,14 @@
 //! A range of steps of a run, with everything that the exports say about them.
 
 use crate::{Error, MESSAGES_MAX, NODES_MAX, words};
-use playground_core::action::Command;
-use playground_core::id::{MessageId, NodeId};
-use playground_core::protocol::MessageKind;
-use playground_core::session::Session;
-use playground_core::time::Time;
-use playground_core::view::figure::FigureBody;
-use playground_core::view::figure::stamped::Stamped;
-use playground_core::view::{
+use playground_engine::action::Command;
+use playground_engine::id::{MessageId, NodeId};
+use playground_engine::protocol::MessageKind;
+use playground_engine::session::Session;
+use playground_engine::time::Time;
+use playground_engine::view::figure::FigureBody;
+use playground_engine::view::figure::stamped::Stamped;
+use playground_engine::view::{
     ExcerptMessage, FlightFate, Frame, Lens, Loss, MarkKind, RunExcerpt, StepKind, StepView, StrokeEnd,
     Weight,
 };

@@ -1,7 +1,7 @@
 //! Sentences that several formats share.
 
-use playground_core::id::NodeId;
-use playground_core::view::{AnomalyView, CutLink, Findings, Frame, Loss, PropertyView};
+use playground_engine::id::NodeId;
+use playground_engine::view::{AnomalyView, CutLink, Findings, Frame, Loss, PropertyView};
 use playground_service::text::property_name;
 use std::collections::BTreeMap;
 

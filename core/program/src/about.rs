@@ -1,9 +1,9 @@
 //! What a program tells its readers: its texts under `about`, and its scenarios.
 
 use crate::reader::Reader;
-use playground_core::param::ParamSpec;
-use playground_core::protocol::Source;
-use playground_core::scenario::Scenario;
+use playground_engine::param::ParamSpec;
+use playground_engine::protocol::Source;
+use playground_engine::scenario::Scenario;
 
 /// The most sources, simplifications and keywords, each.
 const TEXTS_MAX: usize = 32;

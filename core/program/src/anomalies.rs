@@ -4,8 +4,8 @@ use crate::call::query;
 use crate::error::one_line;
 use crate::protocol::Interpreted;
 use crate::reader::Reader;
-use playground_core::protocol::Observation;
-use playground_core::view::AnomalyKind;
+use playground_engine::protocol::Observation;
+use playground_engine::view::AnomalyKind;
 use serde_json::Value as Json;
 
 /// An entry of `anomalies`.

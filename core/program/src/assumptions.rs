@@ -5,8 +5,8 @@ use crate::error::one_line;
 use crate::properties::id_of;
 use crate::protocol::Interpreted;
 use crate::reader::Reader;
-use playground_core::action::Command;
-use playground_core::protocol::{Detector, Observation};
+use playground_engine::action::Command;
+use playground_engine::protocol::{Detector, Observation};
 use serde_json::Value as Json;
 
 const FAULTS: [&str; 3] = ["crash", "loss", "duplication"];

@@ -2,12 +2,12 @@
 //!
 //! Their sources come with the interpreter, so that no wasm module holds them.
 
-use playground_core::registry::{self, Entry};
+use playground_engine::entry::Entry;
 pub use playground_engine::internal::{PROGRAM_NAMES, is_built_in_program};
 
-/// Returns the core's protocols, and then the [`programs`].
-pub fn all() -> impl Iterator<Item = &'static Entry> {
-    registry::catalogue().iter().chain(programs())
+/// Returns these protocols, and then the [`programs`].
+pub fn all(protocols: &'static [Entry]) -> impl Iterator<Item = &'static Entry> {
+    protocols.iter().chain(programs())
 }
 
 /// Returns the built-in programs. There are none until a front end has supplied their sources and an interpreter.

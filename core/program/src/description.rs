@@ -6,10 +6,10 @@ use crate::about::About;
 use crate::definition::{Definition, names};
 use crate::services;
 use crate::view::{PLAIN_ROLE, SERVICE_ROLE};
-use playground_core::protocol::{MessageKind, Meta, Tone};
-use playground_core::rule::{Weight, Wording};
-use playground_core::scenario::Scenario;
 use playground_engine::internal::SENTENCE_RULE;
+use playground_engine::protocol::{MessageKind, Meta, Tone};
+use playground_engine::rule::{Weight, Wording};
+use playground_engine::scenario::Scenario;
 use std::sync::{Mutex, PoisonError};
 
 /// The id of the rule for each detail of a step: its message, a logged line, a long value, or a reply to a client.

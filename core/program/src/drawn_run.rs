@@ -3,8 +3,8 @@
 use crate::call;
 use crate::error::ProgramError;
 use crate::protocol::{Interpreted, State};
-use playground_core::protocol::{Cell, Past};
-use playground_core::view::Status;
+use playground_engine::protocol::{Cell, Past};
+use playground_engine::view::Status;
 use serde_json::Value as Json;
 use std::sync::Arc;
 

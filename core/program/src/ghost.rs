@@ -6,8 +6,8 @@ use crate::error::{ProgramError, one_line};
 use crate::program::Program;
 use crate::protocol::Interpreted;
 use crate::workload::{Clients, ObservedStep, Workload};
-use playground_core::prelude::*;
-use playground_core::time::MS;
+use playground_engine::prelude::*;
+use playground_engine::time::MS;
 use serde_json::Value as Json;
 use std::sync::Arc;
 

@@ -1,6 +1,6 @@
 //! Programs: protocols that are written in JavaScript. `docs/programs.md` describes them.
 //!
-//! [`load`] turns a source into an ordinary [`Entry`](playground_core::registry::Entry). The crate has no interpreter of its own: a
+//! [`load`] turns a source into an ordinary [`Entry`](playground_engine::entry::Entry). The crate has no interpreter of its own: a
 //! front end supplies an [`Interpreter`](interpreter::Interpreter). Its Rust API is internal to the front ends, and may change.
 
 mod about;

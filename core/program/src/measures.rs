@@ -4,9 +4,9 @@ use crate::call::query;
 use crate::protocol::Interpreted;
 use crate::reader::Reader;
 use crate::view::label;
-use playground_core::action::Command;
-use playground_core::measure::{Disturbances, Evidence, Measure, Milli, Theory, Unit};
-use playground_core::view::MeasureView;
+use playground_engine::action::Command;
+use playground_engine::measure::{Disturbances, Evidence, Measure, Milli, Theory, Unit};
+use playground_engine::view::MeasureView;
 use serde_json::{Value as Json, json};
 
 /// The measure that every program has.

@@ -4,8 +4,8 @@ use crate::definition::{NODES_MAX, PARAM_MAX};
 use crate::description::leaked;
 use crate::properties::id_of;
 use crate::reader::Reader;
-use playground_core::param::{ParamGroup, ParamKind, ParamSpec};
-use playground_core::protocol::Twin;
+use playground_engine::param::{ParamGroup, ParamKind, ParamSpec};
+use playground_engine::protocol::Twin;
 use serde_json::Value as Json;
 
 const WORDS_MAX: usize = 1_000;

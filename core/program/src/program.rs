@@ -6,14 +6,14 @@ use crate::error::ProgramError;
 use crate::interpreter::Interpreter;
 use crate::properties::Checks;
 use crate::protocol::Interpreted;
-use playground_core::chaos::test_run::Settings;
-use playground_core::kernel::KINDS_MAX;
-use playground_core::protocol::ValueSpec;
-use playground_core::registry::Entry;
-use playground_core::session::Session;
-use playground_core::time::MS;
+use playground_analysis::chaos::test_run::Settings;
+use playground_engine::entry::Entry;
 use playground_engine::entry::LOAD_PROGRAM;
 use playground_engine::internal::{ProgramSource, ProgramWords, SOURCE_BYTES_MAX};
+use playground_engine::kernel::KINDS_MAX;
+use playground_engine::protocol::ValueSpec;
+use playground_engine::session::Session;
+use playground_engine::time::MS;
 use std::sync::{Mutex, OnceLock, PoisonError};
 
 /// The interpreter, and the entry that each program's is a copy of.

@@ -7,8 +7,8 @@ use crate::description::leaked;
 use crate::error::{ProgramError, one_line};
 use crate::ghost::Ghost;
 use crate::protocol::Interpreted;
-use playground_core::prelude::*;
-use playground_core::protocol::{Anomaly, Check, Detector, StateTest};
+use playground_engine::prelude::*;
+use playground_engine::protocol::{Anomaly, Check, Detector, StateTest};
 
 /// The id of the property that no handler or property throws or exceeds a limit.
 pub const NO_ERRORS: &str = "no-errors";

@@ -1,8 +1,8 @@
 //! Reads a program's plain data, with errors that name the place: `“figure.rows[2].label” needs a string`.
 
 use crate::error::one_line;
-use playground_core::protocol::Tone;
-use playground_core::script::did_you_mean;
+use playground_engine::protocol::Tone;
+use playground_engine::script::did_you_mean;
 use serde_json::Value as Json;
 
 /// A value with its path. A missing one is `null`.

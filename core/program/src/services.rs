@@ -2,7 +2,7 @@
 
 pub(crate) use playground_workload::services::{CONVERGE_US, Service, Store};
 
-use playground_core::id::NodeId;
+use playground_engine::id::NodeId;
 use playground_workload::Object;
 use playground_workload::services::Answer;
 use serde_json::Value;

@@ -1,6 +1,6 @@
 //! Colours by their job. The page takes their values from its theme, and an export from a [`Palette`].
 
-use playground_core::protocol::Tone;
+use playground_engine::protocol::Tone;
 
 /// A colour of `static/styles/tokens.css`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -1,6 +1,6 @@
 //! Names what a shape shows, so that the page can highlight and select it.
 
-use playground_core::id::{MessageId, NodeId};
+use playground_engine::id::{MessageId, NodeId};
 
 /// What an element shows, as named by its `data-lit` attribute.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

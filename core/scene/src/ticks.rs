@@ -3,7 +3,7 @@
 //! Values are in thousandths of the axis's unit, as in all charts: a count of 3 is 3,000, a share of 40 % is 400, and 1 µs is
 //! 1,000. [`time_ticks`] takes whole microseconds instead.
 
-use playground_core::measure::Unit;
+use playground_engine::measure::Unit;
 
 /// The least distance between ticks of a horizontal axis, in CSS pixels. It has room for a label such as `1,250 ms`.
 pub const HORIZONTAL_SPACING: f64 = 64.0;

@@ -1,7 +1,7 @@
 //! Maps simulated time to horizontal positions.
 
 use crate::geometry::clamp_or_low;
-use playground_core::time::{MS, Time};
+use playground_engine::time::{MS, Time};
 
 /// A linear scale from times to x coordinates.
 #[derive(Debug, Clone, Copy, PartialEq)]

@@ -2,12 +2,12 @@
 
 use crate::check::{failure_sentence, first_violation};
 use crate::text::{counted, grouped};
-use playground_core::action::Command;
-use playground_core::param::Params;
-use playground_core::recipe::Recipe;
-use playground_core::registry::{Entry, find_among};
-use playground_core::replay::{ByTime, Ties, by_time_on};
-use playground_core::session::{Ran, Session};
+use playground_analysis::replay::{ByTime, Ties, by_time_on};
+use playground_engine::action::Command;
+use playground_engine::entry::{Entry, find_among};
+use playground_engine::param::Params;
+use playground_engine::recipe::Recipe;
+use playground_engine::session::{Ran, Session};
 use serde::{Deserialize, Serialize};
 
 /// The most steps that a replay may have beyond those of the original.

@@ -1,7 +1,7 @@
 //! Opens a recording or a Maelstrom store, and judges it.
 
 use crate::{Status, Task};
-use playground_core::registry::Entry;
+use playground_engine::entry::Entry;
 use playground_maelstrom::check::{self, Checker, Verdict};
 use playground_maelstrom::store::{self, File, Opened, Overrides};
 use playground_recording::Recording;

@@ -1,6 +1,6 @@
 //! The interface of all long work.
 
-use playground_core::registry::Entry;
+use playground_engine::entry::Entry;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 

@@ -1,6 +1,6 @@
 //! Numbers and names in sentences.
 
-use playground_core::registry::Entry;
+use playground_engine::entry::Entry;
 pub use playground_recording::text::grouped;
 
 /// Returns a number with a regular noun: `1 step`, `1,200 steps`.

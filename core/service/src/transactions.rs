@@ -2,8 +2,8 @@
 
 use crate::history::{Error, Note, input};
 use crate::{Status, Task};
-use playground_core::history::{End, EventOrder, Format, History, Unreadable};
-use playground_core::registry::Entry;
+use playground_engine::entry::Entry;
+use playground_engine::history::{End, EventOrder, Format, History, Unreadable};
 use playground_engine::internal::{ImportLimits, import_within};
 use playground_maelstrom::store::is_archive;
 use playground_recording::file::is_recording;

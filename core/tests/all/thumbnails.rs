@@ -99,7 +99,7 @@ fn listing(entry: &Entry) -> String {
             .unwrap();
     }
     format!(
-        "    (cfg!(feature = {slug:?}), Listing {{
+        "    Listing {{
         meta: &Meta {{
             group: {group:?},
             question: {question:?},
@@ -110,7 +110,7 @@ fn listing(entry: &Entry) -> String {
         scenarios: &[\n{scenarios}        ],
         keywords: &{keywords:?},
         has_tour: {has_tour},
-    }}),\n"
+    }},\n"
     )
 }
 

@@ -36,6 +36,7 @@ type Probed = Rc<RefCell<Option<(Dispatcher, Rc<RunState>)>>>;
 ///
 /// No style sheet is loaded, and every worker fails to load.
 pub(crate) async fn mount(address: &str, content: Html) -> Mounted {
+    playground_site::install_for_page();
     // A failed test leaves its content behind, and the one before this may still be unmounting.
     sleep(Duration::ZERO).await;
     if let Some(left_over) = dom::by_id("mounted") {

@@ -7,6 +7,7 @@ use crate::error::Result;
 use playground_core::param::{ParamKind, ParamSpec};
 use playground_core::protocol::{self, ArgSpec, OperationSpec};
 use playground_core::recipe::Recipe;
+use playground_core::registry;
 use playground_core::registry::Entry;
 use playground_core::scenario::Scenario;
 use playground_core::view::{AnomalyKind, PropertyView};
@@ -19,7 +20,11 @@ use wasm_bindgen::prelude::*;
 /// The systems that are programs, such as `swim`, are listed once `initPrograms` has loaded them.
 #[wasm_bindgen]
 pub fn catalogue() -> Result<Vec<Ts<ProtocolInfo>>> {
-    all_to_js(playground_program::catalogue::all().map(ProtocolInfo::new).collect::<Result<Vec<_>>>()?)
+    all_to_js(
+        playground_program::catalogue::all(registry::catalogue())
+            .map(ProtocolInfo::new)
+            .collect::<Result<Vec<_>>>()?,
+    )
 }
 
 /// A protocol of the catalogue.

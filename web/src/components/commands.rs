@@ -1,12 +1,12 @@
 //! The commands that are offered for a selected node, message or link. The toolbar and the keyboard share them.
 
 use crate::state::{Scene, Selection};
-use playground_core::action::{Command, CutFate, Ways};
-use playground_core::id::{MessageId, NodeId};
-use playground_core::protocol::{AT, OperationSpec};
-use playground_core::session::Forecast;
-use playground_core::view::{MemberKind, NodeFrame, Status};
 use playground_course::arguments::default_arguments;
+use playground_engine::action::{Command, CutFate, Ways};
+use playground_engine::id::{MessageId, NodeId};
+use playground_engine::protocol::{AT, OperationSpec};
+use playground_engine::session::Forecast;
+use playground_engine::view::{MemberKind, NodeFrame, Status};
 
 /// A command with the texts of its button.
 #[derive(Debug, Clone, PartialEq)]

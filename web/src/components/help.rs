@@ -4,7 +4,7 @@ use crate::components::panel::ToolPanel;
 use crate::state::{SettingsAction, use_dispatcher, use_run, use_settings};
 use crate::ui::Checkbox;
 use crate::ui::paint;
-use playground_core::protocol::Term;
+use playground_engine::protocol::Term;
 use playground_scene::geometry::{Point, Rect};
 use playground_scene::topology::fence;
 use playground_scene::topology::symbols::{

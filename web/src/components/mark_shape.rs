@@ -1,7 +1,7 @@
 //! A mark as an element, for the scrubber and for charts.
 
 use crate::ui::paint;
-use playground_core::trace::MarkKind;
+use playground_engine::trace::MarkKind;
 use playground_scene::geometry::Point;
 use playground_scene::space_time;
 use yew::prelude::*;

@@ -4,7 +4,7 @@ use crate::components::mark_shape::mark_shape;
 use crate::playback::marks::thinned;
 use crate::ui::hooks::use_element_size;
 use crate::ui::paint;
-use playground_core::trace::{Mark, MarkKind};
+use playground_engine::trace::{Mark, MarkKind};
 use playground_scene::geometry::Point;
 use playground_scene::path::{PathData, px};
 use playground_scene::{Anchor, Color, Font, Shape};

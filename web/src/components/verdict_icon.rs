@@ -1,6 +1,6 @@
 //! The icons of verdicts and anomalies. Each has its own shape, so none depends on colour.
 
-use playground_core::view::{AnomalyKind, Findings, PropertyView, Standing};
+use playground_engine::view::{AnomalyKind, Findings, PropertyView, Standing};
 use playground_scene::words::{capitalised, counted};
 use yew::prelude::*;
 

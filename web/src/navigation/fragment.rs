@@ -1,8 +1,8 @@
 //! The fragment of the page's address. It never reaches a server.
 
 use crate::protocols;
-use playground_core::script::protocol_slug;
-use playground_core::session::Session;
+use playground_engine::script::protocol_slug;
+use playground_engine::session::Session;
 use playground_program::catalogue::is_built_in_program;
 use playground_service::address::{Address, Target};
 

@@ -6,8 +6,8 @@ use super::{index, lesson, location, saved_branches, saved_position};
 use crate::playback::{Run, tour};
 use crate::protocols;
 use crate::ui::dom;
-use playground_core::recipe::Recipe;
-use playground_core::registry::{Entry, OpenError};
+use playground_engine::entry::{Entry, OpenError};
+use playground_engine::recipe::Recipe;
 use playground_scene::words::counted;
 use playground_service::address::{self, Address, TOUR_NAME, TOUR_SUFFIX, Target, find_protocol, parse_step};
 

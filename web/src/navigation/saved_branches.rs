@@ -4,9 +4,9 @@
 //! its parent, the step at which it forked, its link and its title, separated by spaces.
 
 use crate::ui::storage::Storage;
-use playground_core::recipe::Recipe;
-use playground_core::session::Session;
-use playground_core::timeline::Graft;
+use playground_engine::recipe::Recipe;
+use playground_engine::session::Session;
+use playground_engine::timeline::Graft;
 
 const KEY: &str = "branches";
 /// The most runs whose branches are saved.

@@ -1,6 +1,6 @@
 //! An error in a run text or an address.
 
-use playground_core::script::ScriptError;
+use playground_engine::script::ScriptError;
 use serde::{Deserialize, Serialize};
 
 /// Why a text cannot be played.

@@ -1,6 +1,6 @@
 //! Chooses which marks to show where several would overlap. A mark is a step of interest, such as an election.
 
-use playground_core::trace::{Mark, MarkKind};
+use playground_engine::trace::{Mark, MarkKind};
 
 /// Returns the most important marks that are at least `pitch` apart, with their positions. Marks must be in ascending order.
 pub fn thinned(marks: &[Mark], position: impl Fn(&Mark) -> f64, pitch: f64) -> Vec<(f64, Mark)> {
@@ -31,7 +31,7 @@ fn importance(kind: MarkKind) -> u8 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use playground_core::time::Time;
+    use playground_engine::time::Time;
 
     #[test]
     fn of_overlapping_marks_the_most_important_is_kept() {

@@ -1,6 +1,6 @@
 //! Reads and changes a recipe's parameter overrides: the `(id, value)` pairs that differ from the defaults.
 
-use playground_core::param::{ParamKind, ParamSpec};
+use playground_engine::param::{ParamKind, ParamSpec};
 
 /// Returns the value of a parameter: its override, or else its default.
 pub fn value_of(spec: &ParamSpec, overrides: &[(String, u64)]) -> u64 {

@@ -2,7 +2,7 @@
 
 use super::pacing::LookAhead;
 use super::{Run, Seek};
-use playground_core::recipe::Recipe;
+use playground_engine::recipe::Recipe;
 use std::rc::Rc;
 
 /// A longer run is not opened a second time for looking ahead.

@@ -1,8 +1,8 @@
 //! An incremental seek: goes to a distant step in slices of time, so that the page stays responsive.
 
 use crate::ui::dom;
-use playground_core::registry::OpenError;
-use playground_core::session::Session;
+use playground_engine::entry::OpenError;
+use playground_engine::session::Session;
 
 /// The wall time between two reads of the clock that the batch size aims at. One step with signatures can take longer.
 const BATCH_MS: f64 = 2.0;

@@ -1,8 +1,8 @@
 //! The session of the open run, shared between the player and the components.
 
-use playground_core::action::Command;
-use playground_core::session::{Forecast, Session};
-use playground_core::timeline::Refusal;
+use playground_engine::action::Command;
+use playground_engine::session::{Forecast, Session};
+use playground_engine::timeline::Refusal;
 use std::cell::{Ref, RefCell, RefMut};
 use std::rc::Rc;
 

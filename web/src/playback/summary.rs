@@ -1,7 +1,7 @@
 //! Chooses the sentence that summarises a step, and explains why a run is idle.
 
-use playground_core::view::{Frame, Idle, MemberKind};
 pub use playground_course::stops::{append_other_nodes, breaks_rule, is_routine, main_reason, sentence};
+use playground_engine::view::{Frame, Idle, MemberKind};
 
 /// Returns what the user must do at step 0 of a run in which nothing happens by itself; `None` in any other state.
 pub fn start_hint(frame: &Frame) -> Option<&'static str> {

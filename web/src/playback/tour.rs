@@ -1,19 +1,19 @@
 //! A guided tour: one sentence at a time about an ordinary run, for somebody who is new to the subject.
 //!
-//! The sentences come from the protocol ([`playground_core::tour`]). The tour only watches the run, so it follows whatever the
+//! The sentences come from the protocol ([`playground_engine::tour`]). The tour only watches the run, so it follows whatever the
 //! user does.
 
 use super::Run;
 use super::speed::Speed;
 use crate::ui::storage::Storage;
-use playground_core::action::Command;
-use playground_core::id::NodeId;
-use playground_core::protocol::Slider;
-use playground_core::recipe::Recipe;
-use playground_core::registry::{Entry, OpenError};
-use playground_core::time::MS;
-use playground_core::tour::{TourProgress, TourStep};
-use playground_core::view::{CutLink, Frame, Lens};
+use playground_engine::action::Command;
+use playground_engine::entry::{Entry, OpenError};
+use playground_engine::id::NodeId;
+use playground_engine::protocol::Slider;
+use playground_engine::recipe::Recipe;
+use playground_engine::time::MS;
+use playground_engine::tour::{TourProgress, TourStep};
+use playground_engine::view::{CutLink, Frame, Lens};
 use std::rc::Rc;
 
 /// The storage key that is set once a user has finished or left a tour.

@@ -1,13 +1,14 @@
 //! What the indexes show and search of each system. A built-in program need not be loaded for that.
 
 use super::programs;
-use playground_core::protocol::Meta;
-use playground_core::registry::Entry;
-use playground_core::scenario::Scenario;
+use playground_engine::entry::Entry;
+use playground_engine::protocol::Meta;
+use playground_engine::scenario::Scenario;
 use std::sync::LazyLock;
 
 static ALL: LazyLock<Vec<Listing>> = LazyLock::new(|| {
-    let programs = programs::ALL.iter().filter_map(|(is_included, listing)| is_included.then_some(*listing));
+    let programs =
+        programs::ALL.iter().copied().filter(|own| super::included().programs.contains(&own.meta.slug));
     super::all().iter().map(Listing::of).chain(programs).collect()
 });
 

@@ -1,4 +1,4 @@
-//! The protocols that this build includes: one for each cargo feature that is on. And the interpreter of programs.
+//! The protocols that this build includes, and the interpreter of programs.
 
 mod listing;
 mod programs;
@@ -6,78 +6,47 @@ mod programs;
 pub use listing::Listing;
 
 use js_sys::Reflect;
-use playground_core::registry::{Entry, OpenError, entries, entries_without_checker, find_among, titles};
+use playground_engine::entry::{Entry, OpenError, find_among};
+use playground_engine::internal::PROTOCOL_NAMES;
 use playground_program::PROGRAM_PREFIX;
 use playground_program::catalogue::is_built_in_program;
 use playground_program::interpreter::Interpreter;
-use std::sync::LazyLock;
+use std::sync::OnceLock;
 use wasm_bindgen::{JsCast, JsValue};
 
-/// Declares the lists of entries. Each protocol is given as its cargo feature and the function that returns its entry.
-///
-/// Every choice of features compiles the same code. The compiler removes a branch that is never taken, and the linker its protocol.
-macro_rules! included {
-    ($($feature:literal => $entry:ident,)*) => {
-        const _: () = assert!(
-            cfg!(any($(feature = $feature),*)) || !includes_any(programs::ALL),
-            "the page starts with a protocol that is not a program: include one, such as raft"
-        );
-        static WITHOUT_CHECKERS: LazyLock<Vec<Entry>> = LazyLock::new(|| {
-            let all = [$(if cfg!(feature = $feature) { Some(entries_without_checker::$entry()) } else { None }),*];
-            all.into_iter().flatten().copied().collect()
-        });
-        static WITH_CHECKERS: LazyLock<Vec<Entry>> = LazyLock::new(|| {
-            let all = [$(if cfg!(feature = $feature) { Some(entries::$entry()) } else { None }),*];
-            all.into_iter().flatten().copied().collect()
-        });
-    };
+static INCLUDED: OnceLock<Included> = OnceLock::new();
+
+struct Included {
+    entries: Vec<Entry>,
+    /// The slugs of the built-in programs.
+    programs: &'static [&'static str],
 }
 
-const fn includes_any(programs: &[(bool, Listing)]) -> bool {
-    match programs {
-        [] => false,
-        [(is_included, _), rest @ ..] => *is_included || includes_any(rest),
-    }
+/// Sets the protocols, and the slugs of the built-in programs to list. An entry point calls it first; later calls do nothing.
+pub fn install(entries: Vec<Entry>, programs: &'static [&'static str]) {
+    INCLUDED.get_or_init(|| Included { entries, programs });
 }
 
-included! {
-    "raft" => raft,
-    "paxos" => paxos,
-    "multi-paxos" => multi_paxos,
-    "two-phase-commit" => two_phase_commit,
-    "pbft" => pbft,
-    "primary-backup" => primary_backup,
-    "quorum" => quorum,
-    "partition" => partition,
-    "anti-entropy" => anti_entropy,
-    "gossip" => gossip,
-    "crdt" => crdt,
-    "clocks" => clocks,
-    "clock-sync" => clock_sync,
-    "failure-detector" => failure_detector,
-    "leader-election" => leader_election,
-    "lock" => lock,
-    "retry" => retry,
-    "circuit-breaker" => circuit_breaker,
-    "ping-pong" => ping_pong,
+fn included() -> &'static Included {
+    #[cfg(test)]
+    INCLUDED.get_or_init(|| Included {
+        entries: playground_core::registry::catalogue().into(),
+        programs: Vec::from_iter(programs::ALL.iter().map(|listing| listing.meta.slug)).leak(),
+    });
+    INCLUDED.get().expect("the entry point has installed the protocols")
 }
 
-/// Returns the included protocols that are not programs, in the order of the catalogue. They play runs, and refuse searches.
+/// Returns the included protocols that are not programs, in the order of the catalogue. Only in the worker can they search.
 pub fn all() -> &'static [Entry] {
-    &WITHOUT_CHECKERS
-}
-
-/// Returns the included protocols with their model checkers. Only the worker calls this, so the page's module links no checker.
-pub fn with_checkers() -> &'static [Entry] {
-    &WITH_CHECKERS
+    &included().entries
 }
 
 /// Returns the protocol that opens when the address names none.
 ///
 /// # Panics
-/// If the crate was built without any protocol's feature.
+/// If none is installed.
 pub fn first() -> &'static Entry {
-    all().first().expect("at least one protocol's cargo feature is on")
+    all().first().expect("a site has at least one protocol")
 }
 
 /// Returns the included protocol with this slug.
@@ -119,25 +88,9 @@ pub fn describe(error: &OpenError) -> String {
         "it does not hold its program. Open the program's file in the editor, and then this link again".into()
     } else if is_built_in_program(slug) {
         format!("“{slug}” has not been downloaded. Open it once on the site, with a connection")
-    } else if titles().iter().any(|title| title.slug == slug) {
+    } else if PROTOCOL_NAMES.iter().any(|(own, _)| own == slug) {
         format!("this site was built without the protocol “{slug}”: it has {included}")
     } else {
         format!("there is no protocol “{slug}”: wanted one of {included}")
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_default_features_include_the_whole_catalogue_in_its_order() {
-        let slugs = |entries: &[Entry]| entries.iter().map(|entry| entry.meta.slug).collect::<Vec<_>>();
-        assert_eq!(slugs(all()), slugs(playground_core::registry::catalogue()));
-        let names = programs::ALL
-            .iter()
-            .filter(|(is_included, _)| *is_included)
-            .map(|(_, listing)| (listing.meta.slug, listing.meta.title));
-        assert_eq!(Vec::from_iter(names), playground_program::catalogue::PROGRAM_NAMES);
     }
 }

@@ -5,8 +5,8 @@ use crate::navigation::{Index, fragment, location};
 use crate::protocols;
 use crate::ui::dom;
 use crate::ui::storage::Storage;
-use playground_core::drawing;
-use playground_core::id::{MessageId, NodeId};
+use playground_analysis::drawing;
+use playground_engine::id::{MessageId, NodeId};
 use std::rc::Rc;
 use yew::Reducible;
 

@@ -3,9 +3,9 @@
 use super::{Dispatcher, Selection, use_dispatcher, use_layout, use_run};
 use crate::playback::lesson::Permissions;
 use crate::playback::{Painter, SharedSession};
-use playground_core::id::NodeId;
-use playground_core::protocol::Meta;
-use playground_core::view::{Annotations, Frame};
+use playground_engine::id::NodeId;
+use playground_engine::protocol::Meta;
+use playground_engine::view::{Annotations, Frame};
 use std::rc::Rc;
 use yew::prelude::*;
 

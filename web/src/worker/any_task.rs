@@ -51,7 +51,7 @@ struct Typed<T> {
 
 impl<T: Task> Typed<T> {
     fn start(request: &[u8], extend: Option<fn(&mut T)>) -> Result<Self, String> {
-        let task = T::start(protocols::with_checkers(), unpack(request).ok_or(UNREADABLE)?);
+        let task = T::start(protocols::all(), unpack(request).ok_or(UNREADABLE)?);
         Ok(Self { task: task.map_err(|error| error.to_string())?, status: Status::Running, extend })
     }
 }
@@ -112,8 +112,8 @@ impl<T: Parallel> AnyTask for Spread<T> {
 mod tests {
     use super::*;
     use crate::worker::jobs::Find;
-    use playground_core::recipe::Recipe;
-    use playground_core::search::FindQuery;
+    use playground_analysis::search::FindQuery;
+    use playground_engine::recipe::Recipe;
     use playground_service::find;
 
     fn finish(task: &mut dyn AnyTask) {

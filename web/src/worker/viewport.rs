@@ -1,6 +1,6 @@
 //! The viewport of the diagram of all events, and the drawing that the worker makes of it.
 
-use playground_core::view::Relation;
+use playground_engine::view::Relation;
 use serde::{Deserialize, Serialize};
 
 /// The left margin, for node names, in pixels.

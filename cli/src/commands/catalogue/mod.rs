@@ -7,6 +7,7 @@ use crate::error::{Result, Status};
 use crate::input::run::protocol;
 use crate::output::{Console, FormatOptions, Page};
 use playground_core::recipe::Recipe;
+use playground_core::registry;
 use playground_program::catalogue;
 use serde_json::Value;
 
@@ -32,9 +33,12 @@ pub(crate) struct Catalogue {
 impl Catalogue {
     pub(super) fn run(&self, console: &mut Console<'_>) -> Result<Status> {
         let chosen = self.protocol.as_deref().map(|name| protocol(name, console)).transpose()?;
-        console.offer(|| Some(chosen.map_or_else(Page::catalogue, |entry| Page::run(&Recipe::new(entry.meta.slug)))));
-if !self.format.wants_summary(console) {
-            let entries = chosen.map_or_else(|| catalogue::all().collect(), |entry| vec![entry]);
+        console.offer(|| {
+            Some(chosen.map_or_else(Page::catalogue, |entry| Page::run(&Recipe::new(entry.meta.slug))))
+        });
+        if !self.format.wants_summary(console) {
+            let entries =
+                chosen.map_or_else(|| catalogue::all(registry::catalogue()).collect(), |entry| vec![entry]);
             let entries = entries.into_iter().map(json::entry).collect::<Result<Value>>()?;
             console.print_json(format_args!("{entries:#}"))?;
         } else if let Some(entry) = chosen {

@@ -3,8 +3,8 @@
 use super::{Check, style_of};
 use crate::error::{Result, Status, error};
 use crate::input::file::read_text;
-use crate::output::{Console, Page};
 use crate::output::report::{LITERAL, PLAIN, Report, STRONG};
+use crate::output::{Console, Page};
 use crate::work::{self, Monitor};
 use playground_core::recipe::Recipe;
 use playground_core::registry::catalogue;
@@ -30,7 +30,7 @@ impl Check {
         drop(monitor);
         let result = lab::Report::new(&stages, results);
         console.offer(|| result.stages.iter().find_map(|stage| stage.failure.as_ref()).map(Page::run));
-if self.format.wants_summary(console) {
+        if self.format.wants_summary(console) {
             console.report(|report| summarize(&stages, &result, report))?;
         } else {
             let stages = Vec::from_iter(stages.iter().zip(&result.stages).map(|(stage, own)| {

@@ -72,7 +72,7 @@ impl Check {
         }
         let (title, result, partial) = self.test(is_built_in, console)?;
         console.offer(|| result.failure.as_ref().map(|failure| Page::run(&failure.recipe)));
-if self.format.wants_summary(console) {
+        if self.format.wants_summary(console) {
             console.report(|report| self.summarize(&title, &result, report))?;
         } else {
             let failure = result.failure.as_ref().map(|own| {

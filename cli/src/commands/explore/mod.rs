@@ -99,7 +99,7 @@ impl Explore {
         let monitor = Monitor::start(console.environment, &self.time_limit);
         let search = Search::run(setup.entry, start, &bounds, self.threads.count(), monitor)?;
         console.offer(|| search.report.verdict.counterexample().map(|found| Page::run(&found.recipe)));
-if self.format.wants_summary(console) {
+        if self.format.wants_summary(console) {
             summary::print(console, &search)?;
         } else {
             console.print_json(json::result(&search))?;

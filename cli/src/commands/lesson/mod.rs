@@ -89,7 +89,7 @@ impl Check {
             None => VariantCheck::sample_students(),
         };
         console.offer(|| texts.first().map(|text| Page::lesson(text)));
-let mut results = vec![];
+        let mut results = vec![];
         for (file, text) in self.files.iter().zip(texts) {
             let result = self.check_file(file, &text, &students, console)?;
             if self.format.wants_summary(console) {

@@ -1,12 +1,12 @@
 //! `quorum maelstrom check` and `quorum maelstrom open`. Neither starts a node.
 
+use super::input;
 use super::outcome::Outcome;
 use super::values::{self, named};
-use super::input;
-use crate::site::SiteOption;
 use crate::args::values::within;
 use crate::error::{Result, Status, error};
 use crate::output::{Console, FormatOptions, Page};
+use crate::site::SiteOption;
 use crate::work::{Monitor, TimeLimit};
 use playground_maelstrom::challenge::Challenge;
 use playground_maelstrom::store::{self, Opened, Overrides};

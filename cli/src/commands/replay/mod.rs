@@ -71,8 +71,8 @@ impl Replay {
             console.print_user_text(&tell(&text).map_err(|error| error!("{name}, {error}"))?)?;
         } else {
             let opened = run.open(console)?;
-console.offer(|| Some(Page::run_at(&opened.session.recipe(), opened.opens_at)));
-let mut played = Played::new(opened.session, self.past)?;
+            console.offer(|| Some(Page::run_at(&opened.session.recipe(), opened.opens_at)));
+            let mut played = Played::new(opened.session, self.past)?;
             if self.summary || self.all_steps || console.environment.is_terminal && !self.json {
                 summary::print(console, &mut played, self.all_steps)?;
             } else {

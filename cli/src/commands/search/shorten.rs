@@ -48,7 +48,7 @@ impl Shorten {
             sentence, recipe, text, outcome, reading, caveat, steps_before, progress, ..
         } = task.report();
         console.offer(|| Some(Page::run(&recipe)));
-if self.format.wants_summary(console) {
+        if self.format.wants_summary(console) {
             console.report(|report| {
                 report.paragraph(STRONG, &format!("{title}: {}", describe_outcome(&reading)));
                 let change = |before: u64, after: u64| format!("{} → {}", grouped(before), grouped(after));

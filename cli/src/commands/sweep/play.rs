@@ -24,7 +24,7 @@ pub(super) fn source(setup: &Setup, console: &mut Console<'_>) -> Result<(Params
             let script = Script::parse(text).map_err(|error| error!("{name}, {error}"))?;
             // Copies of a text on different machines may differ in line ends and byte order marks.
             let lines: Vec<&str> = text.trim_start_matches('\u{feff}').lines().collect();
-            let source = Source::text(text.clone(), name.clone());
+            let source = Source::text(playground_core::registry::catalogue(), text.clone(), name.clone());
             (script.begins().params.clone(), source, Fingerprint::of(&lines))
         }
         Some(run) => {

@@ -7,8 +7,8 @@ use super::ROW_LINKS_MAX;
 use crate::hand_in;
 use crate::lesson::StudentId;
 use percent_encoding::percent_decode_str;
-use playground_core::recipe::{LinkError, Recipe};
-use playground_core::registry::Entry;
+use playground_engine::entry::Entry;
+use playground_engine::recipe::{LinkError, Recipe};
 
 /// What a link begins with.
 pub(super) const VERSION: &str = "v1.";

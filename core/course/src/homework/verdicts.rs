@@ -7,8 +7,8 @@ use super::marks::Mark;
 use super::plan::{Plan, Work, named_task};
 use super::results::{Answer, Results, Verdict};
 use crate::lesson::{GoalStatus, Grade, Problem, StudentId, Task};
-use playground_core::action::Command;
-use playground_core::recipe::Recipe;
+use playground_engine::action::Command;
+use playground_engine::recipe::Recipe;
 use std::collections::HashMap;
 use std::sync::atomic::Ordering::Relaxed;
 

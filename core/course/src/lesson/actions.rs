@@ -1,10 +1,10 @@
 //! The kinds of action that a task can allow.
 
-use playground_core::action::Command;
-use playground_core::protocol::Meta;
-use playground_core::session::Session;
-use playground_core::toolkit::busy_server;
-use playground_core::view::Lens;
+use playground_engine::action::Command;
+use playground_engine::protocol::Meta;
+use playground_engine::session::Session;
+use playground_engine::toolkit::busy_server;
+use playground_engine::view::Lens;
 use serde::{Deserialize, Serialize};
 
 /// A kind of action, as a task's `allow:` line names it.

@@ -2,12 +2,12 @@
 
 use super::actions::ActionKind;
 use super::task::Task;
-use playground_core::action::Command;
-use playground_core::recipe::Recipe;
-use playground_core::registry::{Entry, find_among};
-use playground_core::search::{
+use playground_analysis::search::{
     FaultKind, FindOptions, FindProgress, FindQuery, FindVerdict, Finder, Found, NoProof,
 };
+use playground_engine::action::Command;
+use playground_engine::entry::{Entry, find_among};
+use playground_engine::recipe::Recipe;
 use serde::{Deserialize, Serialize};
 
 /// A check gives up after this many runs that reach the goal against the task's rules.

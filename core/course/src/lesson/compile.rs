@@ -7,8 +7,8 @@ use super::prose::{Prose, Tag};
 use super::run::LessonRun;
 use super::variant::Variant;
 use super::{Checked, Lesson, Next, Page, StudentId, Task, lab};
-use playground_core::recipe::Recipe;
-use playground_core::registry::Entry;
+use playground_engine::entry::Entry;
+use playground_engine::recipe::Recipe;
 
 /// How far [`check`] has come.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -1,6 +1,6 @@
 //! A mistake in a lesson, with its position.
 
-use playground_core::script::{Doubts, ScriptError};
+use playground_engine::script::{Doubts, ScriptError};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 

@@ -1,8 +1,8 @@
 //! Counts the faults among a student's commands.
 
-use playground_core::action::Command;
-use playground_core::id::NodeId;
-use playground_core::kernel::LinkProfile;
+use playground_engine::action::Command;
+use playground_engine::id::NodeId;
+use playground_engine::kernel::LinkProfile;
 use std::collections::BTreeSet;
 use std::mem::{Discriminant, discriminant};
 

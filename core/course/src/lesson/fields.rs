@@ -2,7 +2,7 @@
 
 use super::blocks::{Block, BlockKind};
 use super::diagnostic::{Diagnostic, Position, quoted};
-use playground_core::script::did_you_mean;
+use playground_engine::script::did_you_mean;
 
 /// Maximum length of a value, in characters.
 const VALUE_CHARS_MAX: usize = 1_000;

@@ -6,11 +6,11 @@ use super::faults::count_faults;
 use super::missing;
 use super::replay::Replay;
 use super::task::Task;
-use playground_core::action::Command;
-use playground_core::recipe::Recipe;
-use playground_core::registry::{Entry, find_among};
-use playground_core::script::{Doubts, Predicate};
-use playground_core::view::Lens;
+use playground_engine::action::Command;
+use playground_engine::entry::{Entry, find_among};
+use playground_engine::recipe::Recipe;
+use playground_engine::script::{Doubts, Predicate};
+use playground_engine::view::Lens;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 

@@ -5,10 +5,10 @@
 
 use super::task::Task;
 use crate::values::{self, listed};
-use playground_core::protocol::OperationKind;
-use playground_core::script::Predicate;
-use playground_core::session::Session;
-use playground_core::view::{AnomalyKind, Frame, Lens, MemberKind, NodeFrame, OperationView, Rank, Status};
+use playground_engine::protocol::OperationKind;
+use playground_engine::script::Predicate;
+use playground_engine::session::Session;
+use playground_engine::view::{AnomalyKind, Frame, Lens, MemberKind, NodeFrame, OperationView, Rank, Status};
 
 /// After this simulated time without an answer, waiting may not be enough.
 const PATIENCE_US: u64 = 1_000_000;

@@ -59,7 +59,7 @@ pub use student::StudentId;
 pub use task::{Solution, Task};
 pub use variant_check::{TaskVariants, VariantCheck};
 
-use playground_core::recipe::Recipe;
+use playground_engine::recipe::Recipe;
 use serde::{Deserialize, Serialize};
 
 /// Maximum size of a lesson, in bytes.

@@ -3,12 +3,12 @@
 use super::TASK_STEPS_MAX;
 use super::grader::{GoalStatus, Problem};
 use super::task::Task;
-use playground_core::action::Command;
-use playground_core::id::MessageId;
-use playground_core::recipe::Recipe;
-use playground_core::script::{Evaluator, Predicate};
-use playground_core::session::Session;
-use playground_core::view::{FlightFate, Lens};
+use playground_engine::action::Command;
+use playground_engine::id::MessageId;
+use playground_engine::recipe::Recipe;
+use playground_engine::script::{Evaluator, Predicate};
+use playground_engine::session::Session;
+use playground_engine::view::{FlightFate, Lens};
 use std::collections::BTreeSet;
 
 /// The most steps that are played ahead for one answer, to see whether its goal lasts.

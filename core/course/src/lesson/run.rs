@@ -10,12 +10,13 @@ use super::grader::{GoalStatus, Grade, Grader, Problem, truncated};
 use super::task::{self, Solution, Task};
 use super::{OPTIONS_MAX, Prediction, RUN_STEPS_MAX};
 use crate::address::{Address, Target};
-use playground_core::param::Params;
-use playground_core::recipe::{LINK_CHARS_MAX, Recipe};
-use playground_core::registry::{Entry, Opened, find_among};
-use playground_core::script::{Aliases, Predicate, Script, set_params};
-use playground_core::search::unseen_negations;
-use playground_core::session::Session;
+use playground_analysis::search::unseen_negations;
+use playground_engine::entry::{Entry, Opened, find_among};
+use playground_engine::internal::RunText;
+use playground_engine::param::Params;
+use playground_engine::recipe::{LINK_CHARS_MAX, Recipe};
+use playground_engine::script::{Aliases, Predicate, set_params};
+use playground_engine::session::Session;
 
 /// A run is continued for this many steps to see whether it reaches a task's goal by itself, or after the sample solution.
 const RUN_ON_STEPS: u64 = 2_000;
@@ -54,7 +55,7 @@ impl LessonRun {
                 run
             }
             (None, None) => {
-                let played = Script::parse_among(entries, &fields.script)
+                let played = RunText::parse(entries, &fields.script, None)
                     .and_then(|script| script.play_stored(RUN_STEPS_MAX));
                 let (opened, aliases, doubts) =
                     played.map_err(|error| block.text_start().script_error(error))?;

@@ -4,10 +4,10 @@ use super::actions::ActionKind;
 use super::challenge::Protection;
 use super::diagnostic::{Diagnostic, quoted};
 use super::fields::Field;
-use playground_core::action::Command;
-use playground_core::protocol::Meta;
-use playground_core::recipe::Recipe;
-use playground_core::script::{Aliases, did_you_mean};
+use playground_engine::action::Command;
+use playground_engine::protocol::Meta;
+use playground_engine::recipe::Recipe;
+use playground_engine::script::{Aliases, did_you_mean};
 use serde::{Deserialize, Serialize};
 
 /// Maximum length of a task's id, in characters.

@@ -4,7 +4,7 @@ use super::blocks::Block;
 use super::diagnostic::{Diagnostic, Position, quoted};
 use super::fields::{Field, Fields};
 use super::student::StudentId;
-use playground_core::fingerprint::Fingerprint;
+use playground_engine::fingerprint::Fingerprint;
 use std::hash::Hasher;
 
 /// Maximum number of `vary:` lines in a block.

@@ -6,7 +6,7 @@ use super::diagnostic::{Diagnostic, Position, Severity, quoted};
 use super::grader::Grader;
 use super::student::StudentId;
 use super::task::Task;
-use playground_core::registry::Entry;
+use playground_engine::entry::Entry;
 use std::collections::BTreeMap;
 
 /// The number of ids that are tried if there is no list of students.

@@ -10,8 +10,8 @@ pub use record::Record;
 
 use crate::hand_in::Answers;
 use crate::lesson::{GoalStatus, Grader, Lesson, Next};
-use playground_core::recipe::Recipe;
-use playground_core::registry::Entry;
+use playground_engine::entry::Entry;
+use playground_engine::recipe::Recipe;
 use serde::{Deserialize, Serialize};
 
 /// A student's progress in one version of a lesson.

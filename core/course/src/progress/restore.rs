@@ -2,7 +2,7 @@
 
 use super::{PageProgress, Progress, Record, SavedRun};
 use crate::lesson::{Grader, Lesson, Next};
-use playground_core::registry::Entry;
+use playground_engine::entry::Entry;
 
 impl Record {
     /// Returns the progress in a lesson. No stored verdict is trusted: a task is passed only if a stored run passes it now.

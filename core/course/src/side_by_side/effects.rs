@@ -1,8 +1,8 @@
 //! Reads what an event did, in a form that can be compared between runs: by names and values, without ids or explanations.
 
 use super::DifferenceKind;
-use playground_core::session::Session;
-use playground_core::view::{
+use playground_engine::session::Session;
+use playground_engine::view::{
     CellState, FlightFrame, Frame, Lens, LogView, NodeFrame, Panel, Status, StepView,
 };
 use std::collections::{BTreeMap, BTreeSet};

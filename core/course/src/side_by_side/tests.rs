@@ -1,12 +1,12 @@
 //! Tests of the alignment, on whole runs.
 
 use super::{Aligner, Alignment, DifferenceKind, Error, STEPS_MAX};
-use playground_core::action::Command;
-use playground_core::id::NodeId;
-use playground_core::recipe::Recipe;
 use playground_core::registry::find;
-use playground_core::session::Session;
-use playground_core::view::Lens;
+use playground_engine::action::Command;
+use playground_engine::id::NodeId;
+use playground_engine::recipe::Recipe;
+use playground_engine::session::Session;
+use playground_engine::view::Lens;
 
 fn raft(length: u64, commands: &[(u64, Command)]) -> Recipe {
     Recipe { length, commands: commands.into(), ..Recipe::new("raft") }

@@ -5,14 +5,14 @@
 mod phases;
 mod summary;
 
-pub use playground_core::view::{breaks_rule, main_reason};
+pub use playground_engine::view::{breaks_rule, main_reason};
 pub use summary::{
     GROUP_STEPS_MAX, StepSummary, append_other_nodes, is_repeated_by, is_routine, may_overtake, sentence,
 };
 
 use phases::Phase;
-use playground_core::session::Session;
-use playground_core::trace::MarkSet;
+use playground_engine::session::Session;
+use playground_engine::trace::MarkSet;
 use std::collections::BTreeSet;
 use std::ops::Range;
 

@@ -4,8 +4,8 @@
 //! belong to that phase. Only the answers to a marked step, such as votes or promises, are a phase of their own.
 
 use super::{StepSummary, is_repeated_by, main_reason};
-use playground_core::rule::Weight;
-use playground_core::view::{StepKind, StepView};
+use playground_engine::rule::Weight;
+use playground_engine::view::{StepKind, StepView};
 
 /// The systems that work in rounds of messages. In the others, each change of phase is a marked step.
 pub(super) const SYSTEMS: [&str; 7] =

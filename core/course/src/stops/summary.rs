@@ -1,9 +1,9 @@
 //! Summarises a step, and tells whether another step repeats it.
 
 use crate::values::listed;
-use playground_core::rule::Weight;
-use playground_core::tour::reading_ms;
-use playground_core::view::{Sentence, Span, StepKind, StepView, breaks_rule, main_reason};
+use playground_engine::rule::Weight;
+use playground_engine::tour::reading_ms;
+use playground_engine::view::{Sentence, Span, StepKind, StepView, breaks_rule, main_reason};
 
 /// The facts about a step that stops and pacing depend on.
 #[derive(Debug, Clone, PartialEq)]

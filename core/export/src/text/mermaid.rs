@@ -6,8 +6,8 @@
 
 use crate::trace::{Event, Message, Step, Trace};
 use crate::{Exported, words};
-use playground_core::id::NodeId;
-use playground_core::view::Status;
+use playground_engine::id::NodeId;
+use playground_engine::view::Status;
 
 /// Mermaid's default `maxTextSize`, in UTF-16 code units. Its other limit, `maxEdges`, applies only to flowcharts.
 const TEXT_SIZE_MAX: usize = 50_000;

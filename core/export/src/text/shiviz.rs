@@ -5,7 +5,7 @@
 
 use crate::trace::{Message, Trace};
 use crate::{Error, Exported, words};
-use playground_core::id::NodeId;
+use playground_engine::id::NodeId;
 use std::collections::BTreeMap;
 
 /// ShiViz's default pattern. It reads a file's first line as the pattern, and its second as the delimiter between executions.

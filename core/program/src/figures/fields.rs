@@ -2,10 +2,10 @@
 
 use super::{field, status, text};
 use crate::protocol::Interpreted;
-use playground_core::prelude::*;
-use playground_core::protocol::Past;
-use playground_core::view::figure::cards::{Card, Cards, Item, Look, Mood, Row};
-use playground_core::view::figure::{Figure, FigureBody};
+use playground_engine::prelude::*;
+use playground_engine::protocol::Past;
+use playground_engine::view::figure::cards::{Card, Cards, Item, Look, Mood, Row};
+use playground_engine::view::figure::{Figure, FigureBody};
 use serde_json::Value as Json;
 
 /// An array or object of up to this many characters is drawn as one value.

@@ -2,10 +2,10 @@
 
 use super::{field, status, text};
 use crate::protocol::Interpreted;
-use playground_core::prelude::*;
-use playground_core::protocol::Past;
-use playground_core::view::figure::grid::{Grid, GridCell, Heading, Layout, Look, Row};
-use playground_core::view::figure::{Figure, FigureBody};
+use playground_engine::prelude::*;
+use playground_engine::protocol::Past;
+use playground_engine::view::figure::grid::{Grid, GridCell, Heading, Layout, Look, Row};
+use playground_engine::view::figure::{Figure, FigureBody};
 use serde_json::Value as Json;
 
 /// The most columns.

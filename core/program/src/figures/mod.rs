@@ -9,11 +9,11 @@ use crate::error::one_line;
 use crate::protocol::{Interpreted, State};
 use crate::topology;
 use crate::view::phrase;
-use playground_core::prelude::*;
-use playground_core::protocol::Past;
-use playground_core::view::Status;
-use playground_core::view::figure::forest::Forest;
-use playground_core::view::figure::{Figure, FigureBody};
+use playground_engine::prelude::*;
+use playground_engine::protocol::Past;
+use playground_engine::view::Status;
+use playground_engine::view::figure::forest::Forest;
+use playground_engine::view::figure::{Figure, FigureBody};
 use serde::Deserialize;
 use serde_json::Value as Json;
 

@@ -5,12 +5,12 @@ use crate::error::one_line;
 use crate::protocol::Interpreted;
 use crate::reader::Reader;
 use crate::topology::read_subject;
-use playground_core::protocol::{Meta, Past};
-use playground_core::view::figure::forest::{Forest, Tree};
-use playground_core::view::figure::grid::{Grid, GridCell, Heading, Layout, Look, Row};
-use playground_core::view::figure::ring::{POSITIONS, Ring};
-use playground_core::view::figure::stamped::{Arrival, Stamped, StampedEvent, StampedMessage};
-use playground_core::view::figure::{Figure, FigureBody};
+use playground_engine::protocol::{Meta, Past};
+use playground_engine::view::figure::forest::{Forest, Tree};
+use playground_engine::view::figure::grid::{Grid, GridCell, Heading, Layout, Look, Row};
+use playground_engine::view::figure::ring::{POSITIONS, Ring};
+use playground_engine::view::figure::stamped::{Arrival, Stamped, StampedEvent, StampedMessage};
+use playground_engine::view::figure::{Figure, FigureBody};
 
 /// The most rows, columns, and entries of a legend.
 const ROWS_MAX: usize = 32;

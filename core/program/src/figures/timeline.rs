@@ -2,10 +2,10 @@
 
 use super::{NodeState, field, text};
 use crate::protocol::Interpreted;
-use playground_core::prelude::*;
-use playground_core::protocol::Past;
-use playground_core::view::figure::intervals::{Bar, BarKind, Intervals, Row};
-use playground_core::view::figure::{Figure, FigureBody};
+use playground_engine::prelude::*;
+use playground_engine::protocol::Past;
+use playground_engine::view::figure::intervals::{Bar, BarKind, Intervals, Row};
+use playground_engine::view::figure::{Figure, FigureBody};
 
 /// The axis ends at a multiple of this, so that it does not move at every step.
 const AXIS_STEP_US: u64 = 200_000;

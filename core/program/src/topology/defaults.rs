@@ -3,9 +3,9 @@
 use super::{fits, shortened};
 use crate::figures::{field, text};
 use crate::protocol::Interpreted;
-use playground_core::prelude::*;
-use playground_core::protocol::Past;
-use playground_core::view::NodeCard;
+use playground_engine::prelude::*;
+use playground_engine::protocol::Past;
+use playground_engine::view::NodeCard;
 use serde_json::Value as Json;
 
 /// The fields of a message that only route it.

@@ -7,9 +7,9 @@ mod phases;
 pub(crate) use own::read_subject;
 
 use crate::protocol::{Interpreted, Msg};
-use playground_core::prelude::*;
-use playground_core::protocol::Past;
-use playground_core::view::{Annotations, Arrangement, StepSubject};
+use playground_engine::prelude::*;
+use playground_engine::protocol::Past;
+use playground_engine::view::{Annotations, Arrangement, StepSubject};
 use serde::Deserialize;
 
 /// The most characters in a line of a card, and in a message's label.

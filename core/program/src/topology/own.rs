@@ -5,9 +5,9 @@ use crate::call::call_for_json;
 use crate::protocol::{Interpreted, Msg};
 use crate::reader::Reader;
 use crate::{drawn_run, view};
-use playground_core::prelude::*;
-use playground_core::protocol::Past;
-use playground_core::view::{Annotations, Counter, Epoch, NodeCard, StepSubject};
+use playground_engine::prelude::*;
+use playground_engine::protocol::Past;
+use playground_engine::view::{Annotations, Counter, Epoch, NodeCard, StepSubject};
 
 const LINKS_MAX: usize = 400;
 /// The greatest number of a counter.

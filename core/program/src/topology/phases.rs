@@ -2,7 +2,7 @@
 
 use super::shortened;
 use crate::reader::Reader;
-use playground_core::view::PhaseTrack;
+use playground_engine::view::PhaseTrack;
 use std::sync::Mutex;
 
 /// The most phases in a strip.

@@ -2,9 +2,9 @@
 
 use super::clients::Call;
 use super::{Reply, Workload};
-use playground_core::history::{self, History};
-use playground_core::linearizability::{Checker, ModelKind, Spec, Verdict};
-use playground_core::value::{Phrase, Say};
+use playground_engine::history::{self, History};
+use playground_engine::linearizability::{Checker, ModelKind, Spec, Verdict};
+use playground_engine::value::{Phrase, Say};
 use playground_workload::rules::counter::Sums;
 use playground_workload::rules::key_value;
 use playground_workload::rules::set::{Elements, Read, Surplus};

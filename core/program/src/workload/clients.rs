@@ -7,9 +7,9 @@
 use super::checks::{self, Problem};
 use super::{Reply, Workload};
 use crate::error::one_line;
-use playground_core::history::History;
-use playground_core::prelude::*;
+use playground_engine::history::History;
 use playground_engine::internal::Recovery;
+use playground_engine::prelude::*;
 use playground_engine::toolkit::shown::Shown;
 use playground_workload::rules::key_value::is_observation;
 use std::sync::Arc;

@@ -8,9 +8,9 @@ mod clients;
 pub(crate) use clients::{ClientEvent, Clients, ObservedStep};
 
 use crate::description::leaked;
-use playground_core::id::OperationId;
-use playground_core::protocol::{ArgSpec, Operation, OperationKind, OperationSpec, Outcome};
-use playground_core::view::MemberKind;
+use playground_engine::id::OperationId;
+use playground_engine::protocol::{ArgSpec, Operation, OperationKind, OperationSpec, Outcome};
+use playground_engine::view::MemberKind;
 use playground_workload::error;
 use serde::Deserialize;
 use serde_json::{Value, json};

@@ -5,7 +5,7 @@ use crate::Anchor::{Middle, Start};
 use crate::flow::{self, column, paragraph, text};
 use crate::geometry::{Point, Rect};
 use crate::{BoxStyle, Color, Font, Picture, Shape};
-use playground_core::view::figure::cards::{Card, Cards, Divider, Item, Look, Mood, Row};
+use playground_engine::view::figure::cards::{Card, Cards, Divider, Item, Look, Mood, Row};
 
 /// The least width of a card. Cards that do not fit side by side wrap.
 const CARD_WIDTH_MIN: f64 = 165.0;

@@ -5,7 +5,7 @@ use super::{Canvas, WIDE};
 use crate::geometry::{Point, Rect};
 use crate::path::PathData;
 use crate::{Anchor, Color, Font, Picture, Shape, flow};
-use playground_core::view::figure::forest::{Forest, Tree};
+use playground_engine::view::figure::forest::{Forest, Tree};
 
 /// The gap between two trees, and between a root and its branches.
 const GAP: f64 = 22.0;

@@ -5,8 +5,8 @@ use super::{Canvas, LEGEND_GAP, WIDE};
 use crate::geometry::{Point, Rect};
 use crate::path::PathData;
 use crate::{Anchor, BoxStyle, Color, Font, Picture, Shape, flow};
-use playground_core::view::figure::grid::{GridCell, Look};
-use playground_core::view::figure::logs::{LogRow, Logs};
+use playground_engine::view::figure::grid::{GridCell, Look};
+use playground_engine::view::figure::logs::{LogRow, Logs};
 use std::ops::Range;
 
 const RULER_HEIGHT: f64 = 20.0;

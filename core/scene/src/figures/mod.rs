@@ -15,9 +15,9 @@ mod strip;
 mod trees;
 
 use crate::{Anchor, Color, Font, Picture, flow, space_time};
-use playground_core::protocol::Meta;
-use playground_core::view::Frame;
-use playground_core::view::figure::{Figure, FigureBody};
+use playground_engine::protocol::Meta;
+use playground_engine::view::Frame;
+use playground_engine::view::figure::{Figure, FigureBody};
 
 /// From this width on, a figure has larger text.
 const WIDE: f64 = 480.0;

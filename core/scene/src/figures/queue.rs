@@ -5,7 +5,7 @@ use super::{Canvas, LEGEND_GAP, WIDE, font_for};
 use crate::geometry::{Point, Rect, clamp_or_low};
 use crate::path::PathData;
 use crate::{Anchor, BoxStyle, Color, Font, Picture, Shape, flow};
-use playground_core::view::figure::queue::{Queue, QueuedRequest};
+use playground_engine::view::figure::queue::{Queue, QueuedRequest};
 
 const HEIGHT_MAX: f64 = 150.0;
 /// The width of the arrow on either side of the queue.

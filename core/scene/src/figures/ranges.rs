@@ -6,7 +6,7 @@ use super::{Canvas, font_for};
 use crate::geometry::{Point, Rect};
 use crate::scale::Scale;
 use crate::{Anchor, Color, Picture, Shape, ticks};
-use playground_core::view::figure::ranges::Ranges;
+use playground_engine::view::figure::ranges::Ranges;
 
 /// The greatest distance between two rows.
 const PITCH_MAX: f64 = 34.0;

@@ -5,8 +5,8 @@ use super::{Canvas, LEGEND_GAP, font_for};
 use crate::geometry::{Point, Rect};
 use crate::path::PathData;
 use crate::{Anchor, Color, Font, Picture, Shape, flow};
-use playground_core::view::figure::grid::{GridCell, Look};
-use playground_core::view::figure::ring::{POSITIONS, Ring};
+use playground_engine::view::figure::grid::{GridCell, Look};
+use playground_engine::view::figure::ring::{POSITIONS, Ring};
 use std::f64::consts::TAU;
 
 /// The room around the circle, for the names of the arcs.

@@ -4,7 +4,7 @@ use super::{Canvas, font_for};
 use crate::geometry::{Point, Rect};
 use crate::path::px;
 use crate::{Anchor, BoxStyle, Color, Font, Picture, Shape};
-use playground_core::view::figure::states::{State, States, Transition};
+use playground_engine::view::figure::states::{State, States, Transition};
 
 /// The distance between the states and the nearest transitions.
 const STEM: f64 = 14.0;

@@ -5,8 +5,8 @@ use super::{Canvas, WIDE};
 use crate::geometry::{Point, Rect};
 use crate::path::{PathData, px};
 use crate::{Anchor, Color, Font, Picture, Shape, flow};
-use playground_core::view::figure::grid::{GridCell, Look};
-use playground_core::view::figure::strip::{LogStrip, StripRow};
+use playground_engine::view::figure::grid::{GridCell, Look};
+use playground_engine::view::figure::strip::{LogStrip, StripRow};
 
 const FONT: Font = Font::SMALL.bold();
 const RULER_HEIGHT: f64 = 18.0;

@@ -6,7 +6,7 @@ use super::{Canvas, LEGEND_GAP};
 use crate::geometry::{Point, Rect};
 use crate::path::PathData;
 use crate::{Anchor, BoxStyle, Color, Font, Picture, Shape, flow};
-use playground_core::view::figure::trees::{LeafEntry, Transfer, TreeNode, Trees, Visit};
+use playground_engine::view::figure::trees::{LeafEntry, Transfer, TreeNode, Trees, Visit};
 use std::f64::consts::FRAC_PI_4;
 
 /// The least width and height for trees that stand upright, in CSS pixels.

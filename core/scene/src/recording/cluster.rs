@@ -5,8 +5,8 @@ use super::offered::Offered;
 use crate::arrows::Arrow;
 use crate::geometry::Point;
 use crate::topology::{CardSize, Geometry, Sides, Spot};
-use playground_core::id::NodeId;
-use playground_core::view::MemberKind;
+use playground_engine::id::NodeId;
+use playground_engine::view::MemberKind;
 use std::f64::consts::{FRAC_PI_2, PI, TAU};
 
 /// The size of the box of a service or of the clients.

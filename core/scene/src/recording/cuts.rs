@@ -5,7 +5,7 @@ use super::cluster::Cluster;
 use crate::path::PathData;
 use crate::topology::{Fences, ORIGIN, Sides, cut_link, draw_grounds};
 use crate::{Anchor, Color, Font, Shape, Subject};
-use playground_core::id::NodeId;
+use playground_engine::id::NodeId;
 use playground_recording::FaultKind;
 
 /// Of more single cuts than this, only those of one node are drawn.

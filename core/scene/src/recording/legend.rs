@@ -10,7 +10,7 @@ use crate::space_time::{End, Message, mark};
 use crate::topology::symbols::{arrowhead, sample, warning};
 use crate::topology::{Fill, ORIGIN, cut_link, fence};
 use crate::{Color, Picture, Shape};
-use playground_core::view::MarkKind;
+use playground_engine::view::MarkKind;
 
 const LINE: Arrow = Arrow::straight(Point::new(-11.0, 0.0), Point::new(7.0, 0.0));
 

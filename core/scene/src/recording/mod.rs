@@ -20,7 +20,7 @@ use crate::arrows::Arrow;
 use crate::space_time::{End, Message};
 use crate::{Color, Subject};
 use offered::Offered;
-use playground_core::id::{MessageId, NodeId};
+use playground_engine::id::{MessageId, NodeId};
 use playground_recording::timeline::{Event, Item, Timeline};
 use playground_recording::{Delivery, EndpointId, EndpointKind, Evidence, Outcome, Recording};
 

@@ -6,7 +6,7 @@ use crate::arrows::Arrow;
 use crate::geometry::{Point, Rect};
 use crate::space_time::{self, Diagram, End, Label, Lane, Message, Sign, Span, SpanKind, ring, short_share};
 use crate::{Color, Font, Picture, Shape};
-use playground_core::view::{MarkKind, Status};
+use playground_engine::view::{MarkKind, Status};
 use playground_recording::timeline::{Event, Item};
 use playground_recording::{Delivery, FaultKind, text};
 use std::ops::Range;

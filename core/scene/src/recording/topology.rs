@@ -7,7 +7,7 @@ use super::traffic::draw_traffic;
 use crate::geometry::Point;
 use crate::topology::{Card, Fences, Fill, Spot, decoration, subject_group};
 use crate::{Anchor, Font, Picture, Shape, Subject};
-use playground_core::view::{NodeCard, Status};
+use playground_engine::view::{NodeCard, Status};
 use playground_recording::{Fault, FaultKind};
 
 /// The most nodes that are drawn.

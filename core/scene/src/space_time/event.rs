@@ -4,7 +4,7 @@ use super::Label;
 use crate::geometry::Point;
 use crate::path::PathData;
 use crate::{Anchor, Color, Font, Shape};
-use playground_core::view::{MarkKind, Relation};
+use playground_engine::view::{MarkKind, Relation};
 
 /// An event at its position.
 #[derive(Debug, Clone)]

@@ -4,9 +4,9 @@ use super::Label;
 use crate::arrows::{Labels, places_around};
 use crate::geometry::{Point, Rect};
 use crate::{Anchor, Color, Font, Shape, Subject};
-use playground_core::id::NodeId;
-use playground_core::view::Status;
-use playground_core::view::figure::sequence::{Fault, Row};
+use playground_engine::id::NodeId;
+use playground_engine::view::Status;
+use playground_engine::view::figure::sequence::{Fault, Row};
 
 /// The least distance between lanes at which a role stands under its name, and not beside it.
 pub(super) const TWO_LINES: f64 = 34.0;

@@ -5,7 +5,7 @@ use super::{End, Event, Message, Sign, Span, SpanKind};
 use crate::arrows::Arrow;
 use crate::geometry::{Point, Rect};
 use crate::{Anchor, Color, Picture, Shape, flow};
-use playground_core::view::Relation;
+use playground_engine::view::Relation;
 
 /// The areas of a sample of a sign and of an arrow.
 const SIGN: Rect = Rect::around(Point::new(0.0, 0.0), 16.0, 16.0);

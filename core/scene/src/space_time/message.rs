@@ -4,8 +4,8 @@ use super::Label;
 use crate::arrows::Arrow;
 use crate::geometry::{Point, Rect};
 use crate::{Color, Shape, Subject};
-use playground_core::id::MessageId;
-use playground_core::protocol::Meta;
+use playground_engine::id::MessageId;
+use playground_engine::protocol::Meta;
 
 /// How far before its receiver's lane a message ends that has not arrived, in lanes. Further back, it would seem to be for
 /// another lane.

@@ -8,8 +8,8 @@ use crate::figures::Canvas;
 use crate::geometry::{Point, Rect};
 use crate::path::PathData;
 use crate::{Anchor, Color, Font, Picture, Shape, flow};
-use playground_core::view::Relation;
-use playground_core::view::figure::stamped::{Arrival, Stamped, StampedEvent, StampedMessage};
+use playground_engine::view::Relation;
+use playground_engine::view::figure::stamped::{Arrival, Stamped, StampedEvent, StampedMessage};
 
 /// A narrower or lower figure has the small font.
 const LARGE_SIZE: (f64, f64) = (520.0, 170.0);

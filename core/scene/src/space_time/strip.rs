@@ -5,10 +5,10 @@ use super::{Diagram, End, Event, Lane, Message, Sign, Span, SpanKind};
 use crate::arrows::Arrow;
 use crate::geometry::{Point, Rect};
 use crate::time_scale::TimeScale;
-use playground_core::id::NodeId;
-use playground_core::protocol::Meta;
-use playground_core::time::Time;
-use playground_core::view::{Cone, Frame, SpaceTime, SpaceTimeEvent, Status, Stroke, StrokeEnd};
+use playground_engine::id::NodeId;
+use playground_engine::protocol::Meta;
+use playground_engine::time::Time;
+use playground_engine::view::{Cone, Frame, SpaceTime, SpaceTimeEvent, Status, Stroke, StrokeEnd};
 
 /// The room for the names of the lanes.
 const GUTTER: f64 = 44.0;

@@ -5,8 +5,8 @@ use super::layout::geometry::Geometry;
 use super::routes::Route;
 use crate::arrows::Arrow;
 use crate::geometry::Point;
-use playground_core::id::NodeId;
-use playground_core::view::FlightFrame;
+use playground_engine::id::NodeId;
+use playground_engine::view::FlightFrame;
 
 /// The most messages that are drawn without bundling.
 pub(super) const UNBUNDLED_MAX: usize = 120;

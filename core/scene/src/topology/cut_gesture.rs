@@ -10,9 +10,9 @@ use crate::geometry::{Point, clamp_or_low};
 use crate::path::PathData;
 use crate::words::counted;
 use crate::{Anchor, Color, Shape};
-use playground_core::action::{Command, CutFate, Ways};
-use playground_core::id::NodeId;
-use playground_core::view::{Frame, MemberKind};
+use playground_engine::action::{Command, CutFate, Ways};
+use playground_engine::id::NodeId;
+use playground_engine::view::{Frame, MemberKind};
 
 /// A line being drawn.
 #[derive(Debug, Clone, PartialEq)]
@@ -229,9 +229,9 @@ mod tests {
     use super::*;
     use crate::topology::Placement;
     use crate::topology::layout::geometry::Roster;
-    use playground_core::recipe::Recipe;
     use playground_core::registry::find;
-    use playground_core::view::Lens;
+    use playground_engine::recipe::Recipe;
+    use playground_engine::view::Lens;
 
     fn n(id: u16) -> NodeId {
         NodeId(id)

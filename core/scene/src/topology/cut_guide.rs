@@ -4,7 +4,7 @@ use super::layout::fences::Fences;
 use super::layout::geometry::Geometry;
 use crate::geometry::Point;
 use crate::{Color, Shape};
-use playground_core::view::Frame;
+use playground_engine::view::Frame;
 
 /// The path of a hand that points at the origin.
 const FINGER: &str = "M-3 18V3a3 3 0 0 1 6 0v9l11 3q3 1 2 5l-2 11H-1L-10 19q2-5 7 1Z";

@@ -9,9 +9,9 @@ use super::view::{decoration, subject_group};
 use crate::arrows::Arrow;
 use crate::geometry::{Point, Rect};
 use crate::{Anchor, Color, Shape, Subject};
-use playground_core::action::{Command, Ways};
-use playground_core::id::NodeId;
-use playground_core::view::Frame;
+use playground_engine::action::{Command, Ways};
+use playground_engine::id::NodeId;
+use playground_engine::view::Frame;
 
 /// Returns the command that heals a partition or a cut link; `None` for any other subject.
 pub fn heal_command(frame: &Frame, subject: Subject) -> Option<Command> {

@@ -9,8 +9,8 @@ use super::symbols::{BUNDLE, MessageLabel, kind_color};
 use super::{Fences, Geometry, Route, Spot, TimerBar};
 use crate::geometry::{Point, Rect};
 use crate::{Color, Shape, Subject};
-use playground_core::protocol::Meta;
-use playground_core::view::{Annotations, FlightFrame, Frame};
+use playground_engine::protocol::Meta;
+use playground_engine::view::{Annotations, FlightFrame, Frame};
 use std::rc::Rc;
 
 /// The most messages among which each broadcast has its own label.

@@ -4,8 +4,8 @@
 //! Shared marks do not count, because they announce an outcome of the whole cluster.
 
 use crate::{Color, Shape};
-use playground_core::protocol::{Activity, Meta};
-use playground_core::view::{FlightFrame, Frame, MarkKind, NodeCard, NodeFrame, Status};
+use playground_engine::protocol::{Activity, Meta};
+use playground_engine::view::{FlightFrame, Frame, MarkKind, NodeCard, NodeFrame, Status};
 
 /// How a node is filled.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

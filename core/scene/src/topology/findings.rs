@@ -1,7 +1,7 @@
 //! Finds the nodes that a violation or a harmful anomaly concerns.
 
-use playground_core::id::NodeId;
-use playground_core::view::{AnomalyKind, AnomalyView, Findings, Frame};
+use playground_engine::id::NodeId;
+use playground_engine::view::{AnomalyKind, AnomalyView, Findings, Frame};
 
 /// Returns the nodes that the latest violation names, or else the latest harmful anomaly.
 ///

@@ -2,8 +2,10 @@
 
 use super::View;
 use crate::words::counted;
-use playground_core::protocol::Meta;
-use playground_core::view::{Annotations, FlightFate, FlightFrame, Frame, LogView, NodeFrame, Panel, Status};
+use playground_engine::protocol::Meta;
+use playground_engine::view::{
+    Annotations, FlightFate, FlightFrame, Frame, LogView, NodeFrame, Panel, Status,
+};
 
 /// Returns a node's first log.
 fn log(node: &NodeFrame) -> Option<&LogView> {
@@ -82,10 +84,10 @@ pub(super) fn describe_flight(view: &View<'_>, flight: &FlightFrame) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use playground_core::action::Command;
-    use playground_core::id::NodeId;
     use playground_core::registry::catalogue;
-    use playground_core::view::Lens;
+    use playground_engine::action::Command;
+    use playground_engine::id::NodeId;
+    use playground_engine::view::Lens;
 
     #[test]
     fn a_node_is_described_with_the_counter_of_its_card() {

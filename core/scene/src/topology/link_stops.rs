@@ -3,7 +3,7 @@
 use super::View;
 use super::view::{button, subject_group};
 use crate::{Shape, Subject};
-use playground_core::id::NodeId;
+use playground_engine::id::NodeId;
 
 /// The most links of a node that can be focused.
 const LINKS_MAX: usize = 40;

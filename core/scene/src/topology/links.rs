@@ -3,7 +3,7 @@
 use super::View;
 use super::view::subject_group;
 use crate::{Color, Shape, Subject};
-use playground_core::id::NodeId;
+use playground_engine::id::NodeId;
 
 /// The most nodes whose links can be selected with the pointer.
 const LINKED_NODES_MAX: usize = 9;

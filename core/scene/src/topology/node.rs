@@ -6,11 +6,11 @@ use super::view::{decoration, subject_group};
 use super::{FONT, Geometry, Spot, View, labels};
 use crate::geometry::{Point, Rect, clamp_or_low};
 use crate::{Anchor, Color, Shape, Subject, Text};
-use playground_core::id::NodeId;
-use playground_core::protocol::Meta;
-use playground_core::time::Time;
-use playground_core::value::Say;
-use playground_core::view::{Annotations, Frame, MemberKind, NodeFrame, Rank, Status, StepKind};
+use playground_engine::id::NodeId;
+use playground_engine::protocol::Meta;
+use playground_engine::time::Time;
+use playground_engine::value::Say;
+use playground_engine::view::{Annotations, Frame, MemberKind, NodeFrame, Rank, Status, StepKind};
 
 /// The bar that shows the time left on a timer.
 #[derive(Debug, Clone)]

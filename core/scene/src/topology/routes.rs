@@ -7,8 +7,8 @@ use super::motion::HEAD;
 use crate::Subject;
 use crate::arrows::Arrow;
 use crate::geometry::Point;
-use playground_core::id::{MessageId, NodeId};
-use playground_core::view::{FlightFate, FlightFrame, Frame};
+use playground_engine::id::{MessageId, NodeId};
+use playground_engine::view::{FlightFate, FlightFrame, Frame};
 
 /// The path and the timing of one message.
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -188,7 +188,7 @@ pub fn unfolded(frame: &Frame, playing: bool, attended: &[Attention]) -> Vec<boo
 #[cfg(test)]
 mod tests {
     use super::*;
-    use playground_core::time::Time;
+    use playground_engine::time::Time;
 
     fn flight(id: u64, fate: FlightFate) -> FlightFrame {
         FlightFrame {

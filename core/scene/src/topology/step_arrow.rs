@@ -7,8 +7,8 @@ use super::{Fences, Geometry};
 use crate::arrows::Arrow;
 use crate::geometry::{Point, Rect, clamp_or_low};
 use crate::{Color, Shape};
-use playground_core::protocol::Meta;
-use playground_core::view::{Frame, Status, StepMessage};
+use playground_engine::protocol::Meta;
+use playground_engine::view::{Frame, Status, StepMessage};
 use std::f64::consts::TAU;
 
 /// The length of the arrowhead, in pixels.

@@ -4,9 +4,9 @@ use super::large_cluster::{self, Cluster, Positions};
 use super::{Drawing, Fences, Geometry, Interaction, Placement, View, legend, unfolded};
 use crate::geometry::Point;
 use crate::{Form, Picture, Shape};
-use playground_core::id::NodeId;
-use playground_core::protocol::Meta;
-use playground_core::view::{Annotations, Frame};
+use playground_engine::id::NodeId;
+use playground_engine::protocol::Meta;
+use playground_engine::view::{Annotations, Frame};
 use std::rc::Rc;
 
 /// The options of [`still`].

@@ -4,7 +4,7 @@ use super::ORIGIN;
 use crate::geometry::{Point, Rect};
 use crate::path::PathData;
 use crate::{Anchor, Color, Font, Picture, Shape};
-use playground_core::protocol::Meta;
+use playground_engine::protocol::Meta;
 
 /// The path of a bundle's mark. It is no arrowhead, because the messages go in several directions.
 pub(super) const BUNDLE: &str = "M-6 0L0-6L6 0L0 6Z";

@@ -8,9 +8,9 @@ use super::messages::{draw_flights, draw_lanes, draw_shafts};
 use super::node::{draw_actor, draw_nodes, draw_timer};
 use super::step_arrow::StepArrow;
 use crate::{Shape, Subject};
-use playground_core::id::NodeId;
-use playground_core::protocol::Meta;
-use playground_core::view::{Annotations, Frame};
+use playground_engine::id::NodeId;
+use playground_engine::protocol::Meta;
+use playground_engine::view::{Annotations, Frame};
 
 /// Everything that the shapes of one frame depend on.
 #[derive(Clone, Copy)]

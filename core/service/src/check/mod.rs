@@ -3,19 +3,19 @@
 mod report;
 mod watched;
 
-pub use playground_core::chaos::test_run::Fault;
+pub use playground_analysis::chaos::test_run::Fault;
 pub(crate) use report::failure_sentence;
 pub use report::{Failure, Report, Verdict};
 
 use crate::text::counted;
 use crate::{Status, Task};
-use playground_core::chaos::test_run::{self, Settings};
-use playground_core::recipe::Recipe;
-use playground_core::registry::Entry;
-use playground_core::script::play_on;
-use playground_core::search::Shortener;
-use playground_core::session::{Ran, Session};
+use playground_analysis::chaos::test_run::{self, Settings};
+use playground_analysis::search::Shortener;
 use playground_course::lesson::Stage;
+use playground_engine::entry::Entry;
+use playground_engine::recipe::Recipe;
+use playground_engine::script::play_on;
+use playground_engine::session::{Ran, Session};
 use playground_program::Program;
 use serde::{Deserialize, Serialize};
 

@@ -2,10 +2,10 @@
 
 use super::{Check, FailedRun, Fault, Progress};
 use crate::text::{counted, grouped, property_name};
-use playground_core::recipe::Recipe;
-use playground_core::registry::Entry;
-use playground_core::script;
-use playground_core::view::PropertyView;
+use playground_engine::entry::Entry;
+use playground_engine::recipe::Recipe;
+use playground_engine::script;
+use playground_engine::view::PropertyView;
 use playground_program::NO_ERRORS;
 use serde::{Deserialize, Serialize};
 

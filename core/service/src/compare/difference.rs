@@ -1,11 +1,11 @@
 //! Finds the first event in which two runs differ.
 
 use crate::{Status, Task};
-use playground_core::recipe::Recipe;
-use playground_core::registry::{Entry, find_among};
-use playground_core::session::Session;
-use playground_core::time::Time;
 use playground_course::side_by_side::{self, Aligner, Alignment, DifferenceKind};
+use playground_engine::entry::{Entry, find_among};
+use playground_engine::recipe::Recipe;
+use playground_engine::session::Session;
+use playground_engine::time::Time;
 use serde::{Deserialize, Serialize};
 
 /// The number of events of each run in one slice.

@@ -1,8 +1,8 @@
 //! Measures several protocols under the same commands and faults.
 
 use crate::{Status, Task};
-use playground_core::compare::{self, CONTESTANTS, Contestant, SCRIPTS, Script};
-use playground_core::registry::{Entry, find_among};
+use playground_analysis::compare::{self, CONTESTANTS, Contestant, SCRIPTS, Script};
+use playground_engine::entry::{Entry, find_among};
 use serde::{Deserialize, Serialize};
 
 /// What a reader must know about every comparison.

@@ -9,11 +9,11 @@ pub use report::{Progress, Report, TwinScenario};
 pub use verdict::{Counterexample, NoProof, Verdict, Wording};
 
 use crate::{Status, Task};
-use playground_core::chaos::Search;
-use playground_core::explore::{Bounds, Job};
-use playground_core::recipe::Recipe;
-use playground_core::registry::{Entry, OpenError, find_among};
-use playground_core::view::Findings;
+use playground_analysis::chaos::Search;
+use playground_engine::entry::{Entry, OpenError, find_among};
+use playground_engine::explore::{Bounds, Job};
+use playground_engine::recipe::Recipe;
+use playground_engine::view::Findings;
 use serde::{Deserialize, Serialize};
 use verdict::Coverage;
 

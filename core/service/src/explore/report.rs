@@ -2,7 +2,7 @@
 
 use super::Verdict;
 use crate::text::property_name;
-use playground_core::explore::Bounds;
+use playground_engine::explore::Bounds;
 use serde::{Deserialize, Serialize};
 
 /// The result of a search.

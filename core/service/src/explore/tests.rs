@@ -2,9 +2,9 @@
 
 use super::*;
 use crate::address::Address;
+use playground_analysis::search;
 use playground_core::registry::catalogue;
 use playground_core::script::Script;
-use playground_core::search;
 
 const RAFT: &str = "protocol raft\nwith n 3, clients 0";
 const FORGETFUL_RAFT: &str = "protocol raft\nwith n 3, clients 0, twin-forget-vote on";

@@ -1,9 +1,9 @@
 //! What a search has shown, and the sentence that says so.
 
 use crate::text::{counted, property_name};
-use playground_core::explore::{Ending, Omissions};
-use playground_core::recipe::Recipe;
-use playground_core::search;
+use playground_analysis::search;
+use playground_engine::explore::{Ending, Omissions};
+use playground_engine::recipe::Recipe;
 use serde::{Deserialize, Serialize};
 
 /// What a search has shown.

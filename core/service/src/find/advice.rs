@@ -1,6 +1,6 @@
 //! What to try after a search that has found nothing and proved nothing.
 
-use playground_core::search::{FaultKind, FindOptions, FindQuery, NoProof, Widening};
+use playground_analysis::search::{FaultKind, FindOptions, FindQuery, NoProof, Widening};
 
 /// Returns a sentence on how to find a run, and one on how to get a proof if there is a way.
 pub(super) fn advice(why: NoProof, query: &FindQuery, options: &FindOptions) -> Option<String> {

@@ -1,6 +1,6 @@
 //! The bounds that a user has given, and what a search makes of the others.
 
-use playground_core::search::{FaultKind, FindOptions, FindQuery, Widening};
+use playground_analysis::search::{FaultKind, FindOptions, FindQuery, Widening};
 
 /// The bounds of a search. `None` stands for the default, which the search may exceed while it finds nothing.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]

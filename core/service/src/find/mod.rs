@@ -11,14 +11,14 @@ pub use report::{FoundRun, Report, Verdict};
 use crate::questions::Question;
 use crate::text::counted;
 use crate::{Parallel, Status, Task};
-use playground_core::explore::Job;
-use playground_core::recipe::Recipe;
-use playground_core::registry::{Entry, find_among};
-use playground_core::script::{self, Aliases, Predicate};
-use playground_core::search::{
+use playground_analysis::search::{
     FaultKind, FindOptions, FindProgress, FindQuery, FindVerdict, Finder, Found, NoProof, PlannedRun,
     PlayedRun, SearchError,
 };
+use playground_engine::entry::{Entry, find_among};
+use playground_engine::explore::Job;
+use playground_engine::recipe::Recipe;
+use playground_engine::script::{self, Aliases, Predicate};
 use serde::{Deserialize, Serialize};
 
 /// What to find.

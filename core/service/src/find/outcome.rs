@@ -1,10 +1,10 @@
 //! Describes a found run in sentences.
 
 use crate::text::property_name;
-use playground_core::action::Command;
-use playground_core::script::Predicate;
-use playground_core::session::Session;
-use playground_core::view::{PropertyView, StepKind, main_reason};
+use playground_engine::action::Command;
+use playground_engine::script::Predicate;
+use playground_engine::session::Session;
+use playground_engine::view::{PropertyView, StepKind, main_reason};
 
 /// Returns the text of a finding that the condition names, if there is one at a session's current step.
 pub(super) fn named_finding(session: &dyn Session, predicate: &Predicate) -> Option<String> {

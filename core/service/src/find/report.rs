@@ -2,8 +2,8 @@
 
 use crate::questions::Question;
 use crate::text::counted;
-use playground_core::recipe::Recipe;
-use playground_core::search::{FindProgress, NoProof};
+use playground_analysis::search::{FindProgress, NoProof};
+use playground_engine::recipe::Recipe;
 use serde::{Deserialize, Serialize};
 
 /// The result of a search.

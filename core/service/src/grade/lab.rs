@@ -3,9 +3,9 @@
 use crate::check;
 use crate::lab::{StageResult, Tester, Undecided, validate};
 use crate::text::counted;
-use playground_core::explore::Job;
 use playground_course::homework::{Class, HandedIn, Member, Results, Verdict};
 use playground_course::lesson::{Diagnostic, Lab, Severity, Stage};
+use playground_engine::explore::Job;
 use serde::{Deserialize, Serialize};
 use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
 use std::sync::{Mutex, PoisonError};

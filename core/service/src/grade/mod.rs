@@ -6,9 +6,9 @@ mod tests;
 
 use crate::text::{counted, grouped};
 use crate::{Status, Task, watchdog};
-use playground_core::explore::Job;
-use playground_core::registry::Entry;
 use playground_course::homework::{Assignment, Choice, Input, Plan, Refusal, Replayer, Results, Totals};
+use playground_engine::entry::Entry;
+use playground_engine::explore::Job;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};

@@ -1,9 +1,9 @@
 //! Tests of grading in slices and on threads.
 
 use super::*;
-use playground_core::recipe::Recipe;
 use playground_core::registry::catalogue;
 use playground_course::lesson;
+use playground_engine::recipe::Recipe;
 
 const LESSON: &str = "# Elections
 ```run

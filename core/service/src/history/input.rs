@@ -1,10 +1,10 @@
 //! Reads a history from a text or from a run, and chooses its model.
 
-use playground_core::history::{self, EventOrder, Format, History, NilReads, Note, Unreadable, Value};
-use playground_core::linearizability::{Misfit, ModelKind, Spec};
-use playground_core::recipe::Recipe;
-use playground_core::registry::{Entry, OpenError, find_among};
-use playground_core::session::Session;
+use playground_engine::entry::{Entry, OpenError, find_among};
+use playground_engine::history::{self, EventOrder, Format, History, NilReads, Note, Unreadable, Value};
+use playground_engine::linearizability::{Misfit, ModelKind, Spec};
+use playground_engine::recipe::Recipe;
+use playground_engine::session::Session;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 

@@ -11,9 +11,9 @@ pub use report::{Hint, HintKind, NoVerdict, Note, Placed, Progress, Report, Verd
 pub use weaker::WeakerModel;
 
 use crate::{Status, Task};
-use playground_core::history::{History, NoteKind, Value};
-use playground_core::linearizability::{self, Checker, Misfit, Spec, Stuck};
-use playground_core::registry::Entry;
+use playground_engine::entry::Entry;
+use playground_engine::history::{History, NoteKind, Value};
+use playground_engine::linearizability::{self, Checker, Misfit, Spec, Stuck};
 use serde::{Deserialize, Serialize};
 
 /// The search steps in one slice.

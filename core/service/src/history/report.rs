@@ -1,7 +1,7 @@
 //! The progress and the result of a check.
 
-use playground_core::history::{self, NoteKind};
-use playground_core::linearizability;
+use playground_engine::history::{self, NoteKind};
+use playground_engine::linearizability;
 use serde::{Deserialize, Serialize};
 
 /// The result of checking a history.

@@ -1,10 +1,10 @@
 //! Tests of what a check claims.
 
 use super::*;
-use playground_core::history::{EventOrder, Format, NilReads};
-use playground_core::linearizability::ModelKind;
 use playground_core::registry::catalogue;
 use playground_core::script::Script;
+use playground_engine::history::{EventOrder, Format, NilReads};
+use playground_engine::linearizability::ModelKind;
 
 const WRITE: &str = "0 :invoke :write 1\n0 :ok :write 1\n";
 
@@ -41,7 +41,7 @@ fn a_read_is_explained_or_not() {
 #[test]
 fn a_history_without_an_answer_is_not_called_linearizable() {
     let ignoring = Options { nil_reads: NilReads::Unknown, ..Options::new(ModelKind::Register) };
-    let empty_run = Source::Run(playground_core::recipe::Recipe::new("raft"));
+    let empty_run = Source::Run(playground_engine::recipe::Recipe::new("raft"));
     for source in [register(WRITE), text(&then_read("nil"), ignoring), empty_run] {
         assert_eq!(finish(source, u64::MAX).verdict, Verdict::NothingToCheck);
     }

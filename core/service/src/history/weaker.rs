@@ -1,7 +1,7 @@
 //! The weaker consistency models of a history that is not linearizable.
 
 use super::Check;
-use playground_core::linearizability::{Sequential, Verdict, guarantees};
+use playground_engine::linearizability::{Sequential, Verdict, guarantees};
 use serde::{Deserialize, Serialize};
 
 /// Whether a history has a weaker kind of consistency.

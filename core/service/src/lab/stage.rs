@@ -5,11 +5,11 @@ use crate::check::{Check, UNPLAYABLE, Verdict, failure_sentence};
 use crate::explore::{self, Explore};
 use crate::text::counted;
 use crate::{Status, Task};
-use playground_core::explore::Bounds;
-use playground_core::recipe::Recipe;
-use playground_core::registry::find_among;
-use playground_core::script::play_on;
 use playground_course::lesson::Stage;
+use playground_engine::entry::find_among;
+use playground_engine::explore::Bounds;
+use playground_engine::recipe::Recipe;
+use playground_engine::script::play_on;
 use playground_program::spec;
 use std::error::Error;
 

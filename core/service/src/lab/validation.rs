@@ -2,9 +2,9 @@
 
 use super::{Tester, Undecided};
 use crate::check::Verdict;
-use playground_core::recipe::Recipe;
-use playground_core::script::play_on;
 use playground_course::lesson::{Diagnostic, Lab, Severity, Stage};
+use playground_engine::recipe::Recipe;
+use playground_engine::script::play_on;
 use playground_program::{Program, ProgramError, load, spec};
 
 /// Tests the starter and the solution against each stage. Returns the errors and warnings in the order of the file.

@@ -6,15 +6,15 @@ pub use report::{Continuation, Report, Verdict, describe_exact, describe_jump, p
 
 use crate::shorten::Understanding;
 use crate::{Parallel, Status, Task};
-use playground_core::recipe::Recipe;
-use playground_core::registry::{Entry, find_among};
-use playground_core::script::Aliases;
-use playground_core::search::{
+use playground_analysis::search::{
     Batch, Curve, Estimator, Experiment, Jump, LaterActions, Outcome, Sampler, SearchError, Tally,
 };
-use playground_core::session::Session;
-use playground_core::time::Time;
-use playground_core::view::StepView;
+use playground_engine::entry::{Entry, find_among};
+use playground_engine::recipe::Recipe;
+use playground_engine::script::Aliases;
+use playground_engine::session::Session;
+use playground_engine::time::Time;
+use playground_engine::view::StepView;
 use serde::{Deserialize, Serialize};
 use std::cell::{OnceCell, RefCell};
 

@@ -1,8 +1,8 @@
 //! The result of a measurement, and the sentences about its curve.
 
 use crate::text::counted;
-use playground_core::search::{Curve, Experiment, Jump, Outcome};
-use playground_core::time::Time;
+use playground_analysis::search::{Curve, Experiment, Jump, Outcome};
+use playground_engine::time::Time;
 use serde::{Deserialize, Serialize};
 
 /// A curve, and what it shows.

@@ -1,12 +1,12 @@
 //! Searches for a play that wins a challenge with its protecting rule on.
 
 use crate::{Status, Task};
-use playground_core::param::{ParamGroup, ParamSpec};
-use playground_core::protocol::Meta;
-use playground_core::recipe::Recipe;
-use playground_core::registry::{Entry, find_among};
-use playground_core::search::FindProgress;
+use playground_analysis::search::FindProgress;
 use playground_course::lesson::{self, ProtectionCheck, ProtectionVerdict};
+use playground_engine::entry::{Entry, find_among};
+use playground_engine::param::{ParamGroup, ParamSpec};
+use playground_engine::protocol::Meta;
+use playground_engine::recipe::Recipe;
 use serde::{Deserialize, Serialize};
 
 /// The search. It has no report until it is finished.

@@ -1,7 +1,7 @@
 //! The bounds that a question declares.
 
 use crate::find::Bounds;
-use playground_core::search::FaultKind;
+use playground_analysis::search::FaultKind;
 use serde::{Deserialize, Serialize};
 
 /// The bounds of a question's search, named as in the npm package's `find`. The defaults are smaller, and no bound grows, so that

@@ -1,8 +1,8 @@
 //! Why a question cannot be listed or asked.
 
 use super::Question;
-use playground_core::registry::OpenError;
-use playground_core::script::ScriptError;
+use playground_engine::entry::OpenError;
+use playground_engine::script::ScriptError;
 use std::fmt;
 
 /// Why a question cannot be listed or asked.

@@ -12,10 +12,10 @@ pub use error::QuestionError;
 pub use filter::Matches;
 
 use crate::find::{Bounds, Request};
-use playground_core::param::Params;
-use playground_core::recipe::Recipe;
-use playground_core::registry::Entry;
-use playground_core::script::{Aliases, Predicate, set_params};
+use playground_engine::entry::Entry;
+use playground_engine::param::Params;
+use playground_engine::recipe::Recipe;
+use playground_engine::script::{Aliases, Predicate, set_params};
 use serde::{Deserialize, Serialize};
 
 /// Maximum length of the run that [`Question::start`] plays, in steps.

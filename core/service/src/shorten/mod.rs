@@ -6,10 +6,10 @@ pub(crate) use understanding::Understanding;
 
 use crate::text::{counted, property_name};
 use crate::{Status, Task};
-use playground_core::recipe::Recipe;
-use playground_core::registry::{Entry, find_among};
-use playground_core::script::{self, Aliases};
-use playground_core::search::{Outcome, SearchError, ShortenProgress, Shortened, Shortener};
+use playground_analysis::search::{Outcome, SearchError, ShortenProgress, Shortened, Shortener};
+use playground_engine::entry::{Entry, find_among};
+use playground_engine::recipe::Recipe;
+use playground_engine::script::{self, Aliases};
 use serde::{Deserialize, Serialize};
 
 /// What to shorten.

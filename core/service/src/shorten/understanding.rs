@@ -1,9 +1,9 @@
 //! How the outcome of a run was understood.
 
-use playground_core::recipe::Recipe;
-use playground_core::registry::Entry;
-use playground_core::script::{Aliases, Predicate};
-use playground_core::search::{Outcome, unseen_negations};
+use playground_analysis::search::{Outcome, unseen_negations};
+use playground_engine::entry::Entry;
+use playground_engine::recipe::Recipe;
+use playground_engine::script::{Aliases, Predicate};
 
 /// What a report says about the words of its outcome.
 #[derive(Clone)]

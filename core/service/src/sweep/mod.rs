@@ -12,8 +12,8 @@ pub use report::{Measure, Report, Verdict};
 pub use tally::Tally;
 
 use crate::{Status, Task};
-use playground_core::recipe::Recipe;
-use playground_core::registry::{Entry, find_among};
+use playground_engine::entry::{Entry, find_among};
+use playground_engine::recipe::Recipe;
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
 

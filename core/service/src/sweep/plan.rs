@@ -1,11 +1,12 @@
 //! What a sweep plays under each seed, and what it measures.
 
 use super::report::{Measure, Report};
-use playground_core::recipe::Recipe;
-use playground_core::registry::Entry;
-use playground_core::script::{Note, Script, did_you_mean};
-use playground_core::sweep::{Interventions, Played};
-use playground_core::view::MeasureView;
+use playground_analysis::sweep::{Interventions, Played};
+use playground_engine::entry::Entry;
+use playground_engine::internal::RunText;
+use playground_engine::recipe::Recipe;
+use playground_engine::script::{Note, did_you_mean};
+use playground_engine::view::MeasureView;
 
 /// The run of a sweep and its measures. Threads can share it.
 pub struct Plan {
@@ -89,12 +90,13 @@ impl Source {
     }
 
     /// A run text is played as it is written. `name` is what errors and notes call it.
-    pub fn text(text: String, name: String) -> Self {
+    pub fn text(protocols: &'static [Entry], text: String, name: String) -> Self {
         let own_name = name.clone();
         let play = move |_: &Entry, start: Recipe| {
             let seed = start.seed;
-            let played = Script::parse_as(&text, start).and_then(|own| own.play_with_notes(&mut |_| ()));
-            let (opened, notes) = played.map_err(|error| format!("{own_name}, seed {seed}, {error}"))?;
+            let played = RunText::parse(protocols, &text, Some(start))
+                .and_then(|own| own.play_with_notes(&mut |_| ()));
+            let (opened, notes, _) = played.map_err(|error| format!("{own_name}, seed {seed}, {error}"))?;
             let mut session = opened.session;
             session.seek(session.recipe().length);
             Ok((Played { session, left_out: 0 }, notes))

@@ -2,8 +2,8 @@
 
 use super::tally::Tally;
 use crate::text::{counted, grouped};
-use playground_core::measure::Unit;
-use playground_core::view::MeasureView;
+use playground_engine::measure::Unit;
+use playground_engine::view::MeasureView;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 

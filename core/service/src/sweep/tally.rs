@@ -1,7 +1,7 @@
 //! The measurements of some runs. Adding tallies in any order gives the same sum, so threads and shards change no result.
 
 use crate::text::counted;
-use playground_core::view::MeasureView;
+use playground_engine::view::MeasureView;
 use serde::{Deserialize, Serialize};
 
 /// The values of one measure in some runs. `quorum sweep --shard` prints it as JSON, so its fields keep their names.

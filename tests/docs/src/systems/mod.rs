@@ -6,6 +6,7 @@ use expect_test::expect_file;
 use playground_core::param::{Bound, ParamGroup, ParamKind, ParamSpec};
 use playground_core::protocol::{ArgSpec, Meta, OperationSpec, Twin};
 use playground_core::recipe::Recipe;
+use playground_core::registry;
 use playground_core::registry::{Entry, find};
 use playground_core::scenario::GROUPS;
 use playground_core::time::{MS, S};
@@ -25,7 +26,7 @@ fn the_page_of_systems_matches_the_catalogue() {
 
 fn page() -> String {
     playground_quickjs::install();
-    let systems = || catalogue::all().filter(|entry| entry.meta.slug != EXAMPLE);
+    let systems = || catalogue::all(registry::catalogue()).filter(|entry| entry.meta.slug != EXAMPLE);
     let mut out = Markdown::default();
     out.raw(include_str!("introduction.md"));
     out.table("## Index", ["system", "address", "group", "question"], systems().map(index_row));

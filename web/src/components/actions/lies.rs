@@ -2,8 +2,8 @@
 
 use crate::state::{RunAction, Scene, Selection};
 use crate::ui::{Menu, menu_item};
-use playground_core::action::Command;
-use playground_core::view::MemberKind;
+use playground_engine::action::Command;
+use playground_engine::view::MemberKind;
 use yew::prelude::*;
 
 /// The behaviour that is listed first, by its name in run texts. A protocol cannot reorder them, because links store their numbers.

@@ -14,8 +14,8 @@ use crate::playback::lesson::Permissions;
 use crate::state::{RunAction, Scene, Selection, TourAction, use_run, use_scene};
 use crate::ui::Menu;
 use more::MoreActions;
-use playground_core::action::Command;
-use playground_core::view::MemberKind;
+use playground_engine::action::Command;
+use playground_engine::view::MemberKind;
 use yew::prelude::*;
 
 /// The most actions on a node or a link that take one click.

@@ -7,11 +7,11 @@ use crate::components::controls::{CutForm, NetworkForm};
 use crate::playback::lesson::Permissions;
 use crate::state::{NoticeAction, RunAction, Scene, Selection, use_scene};
 use crate::ui::{Button, ByAddress, Fold};
-use playground_core::action::{Command, DiskDeed};
-use playground_core::time::MS;
-use playground_core::toolkit::sliders::CLOCK_SPEED;
-use playground_core::view::NodeFrame;
 use playground_course::lesson::ActionKind;
+use playground_engine::action::{Command, DiskDeed};
+use playground_engine::time::MS;
+use playground_engine::toolkit::sliders::CLOCK_SPEED;
+use playground_engine::view::NodeFrame;
 use yew::prelude::*;
 
 /// Properties of [`MoreActions`].

@@ -3,12 +3,12 @@
 use crate::components::commands::requester;
 use crate::state::{NoticeAction, RunAction, Scene};
 use crate::ui::{Button, ByAddress, Select, SelectOption};
-use playground_core::action::Command;
-use playground_core::id::NodeId;
-use playground_core::protocol::{ArgSpec, OperationSpec};
-use playground_core::session::Forecast;
-use playground_core::view::{MemberKind, NodeFrame, Status};
 use playground_course::arguments::{choices, default_arguments};
+use playground_engine::action::Command;
+use playground_engine::id::NodeId;
+use playground_engine::protocol::{ArgSpec, OperationSpec};
+use playground_engine::session::Forecast;
+use playground_engine::view::{MemberKind, NodeFrame, Status};
 use std::collections::BTreeMap;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

@@ -4,10 +4,10 @@ use crate::playback::SharedSession;
 use crate::state::{RunAction, Scene};
 use crate::ui::{ByAddress, focus};
 use gloo_timers::callback::Timeout;
-use playground_core::action::Command;
-use playground_core::id::NodeId;
-use playground_core::protocol;
-use playground_core::view::Lens;
+use playground_engine::action::Command;
+use playground_engine::id::NodeId;
+use playground_engine::protocol;
+use playground_engine::view::Lens;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

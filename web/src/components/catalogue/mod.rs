@@ -11,7 +11,7 @@ use crate::protocols::Listing;
 use crate::state::{DialogKind, LayoutAction, RunAction, use_dispatcher, use_drafts};
 use crate::ui::storage::Storage;
 use crate::ui::{Icon, IconImage};
-use playground_core::scenario::Scenario;
+use playground_engine::scenario::Scenario;
 use playground_service::address::TOUR_NAME;
 use search::Query;
 use web_sys::HtmlInputElement;

@@ -4,7 +4,7 @@
 
 use crate::components::course::BuiltInLesson;
 use crate::protocols::Listing;
-use playground_core::scenario::Scenario;
+use playground_engine::scenario::Scenario;
 use std::cmp::Reverse;
 use std::sync::LazyLock;
 

@@ -1,7 +1,7 @@
 //! A graph: a tree with its root at the top, a ring with arrows, or a request and its reply.
 
 use super::{Drawing, WIDTH, horizontal_line, label, legend, polyline, rounded_rect, tint_class};
-use playground_core::view::{GraphForm, GraphView, Thing};
+use playground_engine::view::{GraphForm, GraphView, Thing};
 use playground_scene::geometry::{Point, Rect};
 use playground_scene::words::estimated_width;
 use std::f64::consts::{FRAC_PI_2, TAU};
@@ -156,7 +156,7 @@ fn ring_layout(count: usize) -> GraphLayout {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use playground_core::view::{Kept, Tint};
+    use playground_engine::view::{Kept, Tint};
 
     fn tree(count: usize, joins: &[(u16, u16)]) -> GraphView {
         let thing = Thing { text: "a".into(), detail: String::new(), tint: Tint::Plain };

@@ -1,7 +1,7 @@
 //! The legends under charts. Screen readers skip them, and read the chart's text version.
 
 use super::tint_class;
-use playground_core::view::Tint;
+use playground_engine::view::Tint;
 use yew::prelude::*;
 
 /// Renders what each tint means; nothing if there are no entries.

@@ -8,7 +8,7 @@ mod series;
 mod spans;
 
 use crate::ui::Section;
-use playground_core::view::{Panel, Tint};
+use playground_engine::view::{Panel, Tint};
 use playground_scene::geometry::{Point, Rect};
 use playground_scene::path::{PathData, px};
 pub use series::SeriesFigure;

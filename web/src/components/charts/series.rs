@@ -3,7 +3,7 @@
 use super::description;
 use crate::ui::hooks::use_element_size;
 use crate::ui::paint;
-use playground_core::view::SeriesView;
+use playground_engine::view::SeriesView;
 use playground_scene::figures::plot;
 use yew::prelude::*;
 

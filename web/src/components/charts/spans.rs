@@ -2,7 +2,7 @@
 
 use super::{Drawing, WIDTH, horizontal_line, label, legend, polyline, rounded_rect, tint_class};
 use crate::ui::paint;
-use playground_core::view::{SpansView, Stretch, Tint};
+use playground_engine::view::{SpansView, Stretch, Tint};
 use playground_scene::Font;
 use playground_scene::figures::plot::horizontal_ticks;
 use playground_scene::geometry::{Point, Rect};

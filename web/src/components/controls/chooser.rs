@@ -9,8 +9,8 @@ use crate::components::verdict_icon::readable_id;
 use crate::playback::params::value_of;
 use crate::state::{Dispatcher, RunAction, RunState, use_dispatcher, use_run};
 use crate::ui::{CorrectionOutput, NumberField};
-use playground_core::protocol::Twin;
-use playground_core::view::Frame;
+use playground_engine::protocol::Twin;
+use playground_engine::view::Frame;
 use yew::prelude::*;
 
 /// The form that sets up a run.

@@ -2,8 +2,8 @@
 
 use crate::state::{NoticeAction, RunAction, use_dispatcher, use_run};
 use crate::ui::{Checkbox, Select, SelectOption};
-use playground_core::action::{Command, CutFate, Ways};
-use playground_core::id::NodeId;
+use playground_engine::action::{Command, CutFate, Ways};
+use playground_engine::id::NodeId;
 use std::collections::BTreeSet;
 use yew::prelude::*;
 

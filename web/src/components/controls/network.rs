@@ -5,11 +5,11 @@
 
 use crate::state::{RunAction, use_dispatcher, use_run, use_scene};
 use crate::ui::{Checkbox, CorrectionOutput, NumberField, Select, SelectOption};
-use playground_core::action::Command;
-use playground_core::kernel::{Latency, LinkProfile, Shape};
-use playground_core::recipe::Recipe;
-use playground_core::time::MS;
 use playground_course::lesson::ActionKind;
+use playground_engine::action::Command;
+use playground_engine::kernel::{Latency, LinkProfile, Shape};
+use playground_engine::recipe::Recipe;
+use playground_engine::time::MS;
 use yew::prelude::*;
 
 /// The latency distributions on offer, with their labels.

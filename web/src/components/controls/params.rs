@@ -3,7 +3,7 @@
 use crate::playback::params::{value_of, with_value};
 use crate::state::{Dispatcher, RunAction, RunState, use_dispatcher, use_run};
 use crate::ui::{Checkbox, CorrectionOutput, NumberField, Select, SelectOption};
-use playground_core::param::{ParamGroup, ParamKind, ParamSpec};
+use playground_engine::param::{ParamGroup, ParamKind, ParamSpec};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

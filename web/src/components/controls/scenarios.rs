@@ -2,7 +2,7 @@
 
 use crate::state::{RunAction, RunState, TourAction, use_dispatcher, use_query, use_run};
 use crate::ui::menu_item;
-use playground_core::scenario::{GROUPS, Scenario};
+use playground_engine::scenario::{GROUPS, Scenario};
 use yew::prelude::*;
 
 /// The protocol's tour, and its scenarios by group.

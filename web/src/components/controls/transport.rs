@@ -9,8 +9,8 @@ use crate::state::{
     LayoutAction, NoticeAction, RunAction, RunState, use_dispatcher, use_layout, use_query, use_run,
 };
 use crate::ui::{Button, Icon, IconImage};
-use playground_core::time::{MS, Time};
-use playground_core::view::Idle;
+use playground_engine::time::{MS, Time};
+use playground_engine::view::Idle;
 use yew::prelude::*;
 
 /// Properties of [`Transport`].

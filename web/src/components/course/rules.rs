@@ -1,7 +1,7 @@
 //! Puts a task's rules into words.
 
-use playground_core::protocol::Meta;
 use playground_course::lesson::{ActionKind, Task};
+use playground_engine::protocol::Meta;
 
 /// Returns the allowed actions, so that they complete “You may”.
 pub fn allowed_actions(task: &Task, meta: &Meta) -> String {

@@ -3,7 +3,7 @@
 use crate::state::{Scene, use_layout, use_run, use_scene};
 use crate::ui::hooks::use_element_size;
 use crate::ui::paint;
-use playground_core::view::figure::{Figure, FigureBody};
+use playground_engine::view::figure::{Figure, FigureBody};
 use playground_scene::figures;
 use std::rc::Rc;
 use yew::prelude::*;

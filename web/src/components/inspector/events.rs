@@ -3,7 +3,7 @@
 use crate::playback::summary::{sentence, start_hint};
 use crate::state::{RunAction, Scene, use_layout, use_scene};
 use crate::ui::rows::{ROWS_MAX, row_class, spacer, use_rendered_rows};
-use playground_core::view::{StepKind, StepView};
+use playground_engine::view::{StepKind, StepView};
 use std::ops::Range;
 use yew::prelude::*;
 

@@ -1,8 +1,8 @@
 //! Liveness goals: what a run must reach once all faults have ended.
 
 use crate::components::verdict_icon::readable_id;
-use playground_core::time::Time;
-use playground_core::view::GoalView;
+use playground_engine::time::Time;
+use playground_engine::view::GoalView;
 use yew::prelude::*;
 
 /// Renders a goal as an item of the property list. A goal that is not reached yet is no failure, so nothing is red.

@@ -6,8 +6,8 @@ use super::selection::DetailsCard;
 use super::sentence::reason;
 use crate::state::Scene;
 use crate::ui::{Fact, Section};
-use playground_core::id::MessageId;
-use playground_core::view::{FlightFate, Loss, MessageView, StrokeEnd};
+use playground_engine::id::MessageId;
+use playground_engine::view::{FlightFate, Loss, MessageView, StrokeEnd};
 use yew::prelude::*;
 
 /// Properties of [`MessageDetails`].

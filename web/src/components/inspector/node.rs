@@ -4,9 +4,9 @@ use super::panels::{self, EMPTY, LogPanel, value};
 use super::selection::DetailsCard;
 use crate::state::{Scene, use_run};
 use crate::ui::{Fact, Section};
-use playground_core::id::NodeId;
-use playground_core::time::Time;
-use playground_core::view::{DiskState, Kept, NodeFrame, Panel, Status};
+use playground_engine::id::NodeId;
+use playground_engine::time::Time;
+use playground_engine::view::{DiskState, Kept, NodeFrame, Panel, Status};
 use std::rc::Rc;
 use yew::prelude::*;
 

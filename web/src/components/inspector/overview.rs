@@ -3,7 +3,7 @@
 use super::panels::{self, value};
 use crate::state::use_scene;
 use crate::ui::Fact;
-use playground_core::view::Panel;
+use playground_engine::view::Panel;
 use yew::prelude::*;
 
 /// The facts of all overview panels as one description list; nothing if there are none.

@@ -4,7 +4,7 @@ use super::buttons::seek_button;
 use super::goals::goal_row;
 use crate::components::verdict_icon::{Verdict, VerdictIcon, readable_id, summarise};
 use crate::state::{Scene, use_run, use_scene};
-use playground_core::view::{AnomalyView, PropertyView, Standing};
+use playground_engine::view::{AnomalyView, PropertyView, Standing};
 use playground_scene::words::capitalised;
 use std::cmp::Reverse;
 use yew::prelude::*;

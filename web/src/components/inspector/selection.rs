@@ -5,8 +5,8 @@ use super::node::NodeDetails;
 use super::step::StepDetails;
 use crate::state::{LayoutAction, Scene, Selection, use_dispatcher, use_scene};
 use crate::ui::{Icon, IconButton};
-use playground_core::id::NodeId;
-use playground_core::view::{Lens, NodeFrame, Panel};
+use playground_engine::id::NodeId;
+use playground_engine::view::{Lens, NodeFrame, Panel};
 use std::rc::Rc;
 use yew::prelude::*;
 

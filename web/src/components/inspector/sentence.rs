@@ -1,7 +1,7 @@
 //! Sentences in which nodes and messages are links, and the reasons that are made of them.
 
 use crate::state::{Dispatcher, LayoutAction, Scene, Selection};
-use playground_core::view::{GuardView, Sentence, Span, WhyView};
+use playground_engine::view::{GuardView, Sentence, Span, WhyView};
 use yew::prelude::*;
 
 /// Renders a sentence as inline content. A click on a node or a message in it selects that.

@@ -2,8 +2,8 @@
 
 use crate::state::{LayoutAction, RunAction, Scene, Selection};
 use crate::ui::{CorrectionOutput, NumberField, paint};
-use playground_core::action::{Command, CutFate, Ways};
-use playground_core::id::NodeId;
+use playground_engine::action::{Command, CutFate, Ways};
+use playground_engine::id::NodeId;
 use playground_scene::topology::large_cluster::redundancy_note;
 use playground_scene::topology::legend::Entry;
 use playground_scene::words::counted;

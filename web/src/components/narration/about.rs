@@ -1,7 +1,7 @@
 //! A protocol's simplifications and sources.
 
 use crate::state::{use_query, use_run};
-use playground_core::protocol::Source;
+use playground_engine::protocol::Source;
 use yew::prelude::*;
 
 /// The current protocol's simplifications and sources, each under a heading.

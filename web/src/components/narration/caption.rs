@@ -4,8 +4,8 @@ use super::suggestions::suggestion_buttons;
 use super::terms::with_terms;
 use crate::playback::summary::{describe_idle, main_reason};
 use crate::state::{RunAction, RunState, use_query, use_run, use_scene};
-use playground_core::protocol::Meta;
-use playground_core::trace::{Mark, MarkKind};
+use playground_engine::protocol::Meta;
+use playground_engine::trace::{Mark, MarkKind};
 use yew::prelude::*;
 
 /// The caption, or the outcome if the run is paused at its end. A frame suggests no other runs: its author has chosen this one.
@@ -122,7 +122,7 @@ fn count_marks(meta: &Meta, marks: &[Mark]) -> String {
 mod tests {
     use super::*;
     use playground_core::registry::find;
-    use playground_core::time::Time;
+    use playground_engine::time::Time;
 
     fn counted(slug: &str, marks: &[Mark]) -> String {
         count_marks(find(slug).expect("the protocol exists").meta, marks)

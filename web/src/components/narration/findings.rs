@@ -2,7 +2,7 @@
 
 use crate::components::verdict_icon::{Verdict, VerdictIcon, readable_id};
 use crate::state::{LayoutAction, SidePanel, use_dispatcher, use_run};
-use playground_core::view::{Findings, Frame, Standing};
+use playground_engine::view::{Findings, Frame, Standing};
 use playground_scene::words::capitalised;
 use yew::prelude::*;
 

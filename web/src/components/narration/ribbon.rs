@@ -2,7 +2,7 @@
 
 use super::terms::with_terms;
 use crate::state::{Scene, use_scene};
-use playground_core::view::PhaseTrack;
+use playground_engine::view::PhaseTrack;
 use yew::prelude::*;
 
 /// The phases of the request, round or operation that the step is about.

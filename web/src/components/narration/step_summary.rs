@@ -4,8 +4,8 @@ use super::caption::{Caption, has_ended};
 use super::terms::with_terms;
 use crate::playback::summary::{is_routine, main_reason, sentence, start_hint};
 use crate::state::{LayoutAction, RunState, Scene, Selection, use_query, use_run, use_scene};
-use playground_core::action::Command;
-use playground_core::view::{Frame, Sentence, Span, StepView};
+use playground_engine::action::Command;
+use playground_engine::view::{Frame, Sentence, Span, StepView};
 use std::collections::BTreeSet;
 use yew::prelude::*;
 
@@ -144,9 +144,9 @@ fn sentence_part(scene: &Scene, span: &Span) -> Html {
 mod tests {
     use super::*;
     use crate::playback::summary::append_other_nodes;
-    use playground_core::rule::Weight;
-    use playground_core::time::Time;
-    use playground_core::view::{GuardView, StepKind, WhyView};
+    use playground_engine::rule::Weight;
+    use playground_engine::time::Time;
+    use playground_engine::view::{GuardView, StepKind, WhyView};
 
     fn text(content: &str) -> Sentence {
         Sentence(vec![Span::Text(content.into())])

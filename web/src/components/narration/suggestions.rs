@@ -2,9 +2,9 @@
 
 use crate::playback::params::{describe_value, value_of, with_value};
 use crate::state::{Dispatcher, RunAction, RunState};
-use playground_core::param::{ParamKind, ParamSpec};
-use playground_core::registry::Entry;
-use playground_core::scenario::Scenario;
+use playground_engine::entry::Entry;
+use playground_engine::param::{ParamKind, ParamSpec};
+use playground_engine::scenario::Scenario;
 use yew::prelude::*;
 
 /// The most suggestions at once.

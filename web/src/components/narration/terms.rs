@@ -1,7 +1,7 @@
 //! Marks a protocol's technical terms in a text, so that a click shows their definitions.
 
 use crate::state::{NoticeAction, Scene};
-use playground_core::protocol::Term;
+use playground_engine::protocol::Term;
 use yew::prelude::*;
 
 /// Renders a text in which the first mention of each term is clickable. Keyboard users find the terms in the help.

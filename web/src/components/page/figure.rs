@@ -19,8 +19,8 @@ use crate::state::{
 use crate::ui::dom;
 use crate::ui::focus::STAGE_ID;
 use crate::ui::hooks::use_change;
-use playground_core::drawing;
-use playground_core::view::Panel;
+use playground_analysis::drawing;
+use playground_engine::view::Panel;
 use yew::prelude::*;
 
 /// The main column. A tour has only its picture.

@@ -7,7 +7,7 @@ use crate::components::highlight::{Subject, subject_of};
 use crate::ui::focus::{self, STAGE_ID};
 use crate::ui::hooks::use_element_size;
 use crate::ui::paint;
-use playground_core::id::{MessageId, NodeId};
+use playground_engine::id::{MessageId, NodeId};
 use playground_recording::follow::has_keyed_values;
 use playground_recording::timeline::Item;
 use playground_recording::{EndpointId, text};

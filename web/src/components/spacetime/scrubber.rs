@@ -3,8 +3,8 @@
 use crate::components::step_slider::StepSlider;
 use crate::components::tools::likelihood::ScrubberCurve;
 use crate::state::{RunAction, use_run, use_scene};
-use playground_core::action::{Command, DiskDeed};
-use playground_core::trace::{Mark, MarkKind};
+use playground_engine::action::{Command, DiskDeed};
+use playground_engine::trace::{Mark, MarkKind};
 use playground_scene::geometry::Point;
 use std::rc::Rc;
 use yew::prelude::*;

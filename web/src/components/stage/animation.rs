@@ -5,7 +5,7 @@
 use super::input::selected_subject;
 use super::toolbar_position::ToolbarPosition;
 use crate::state::Scene;
-use playground_core::protocol::Meta;
+use playground_engine::protocol::Meta;
 use playground_scene::geometry::Point;
 use playground_scene::path::{px, translate};
 use playground_scene::topology::{Dot, Drawing, Pose};

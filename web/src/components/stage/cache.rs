@@ -3,8 +3,8 @@
 use super::input::{Input, selected_subject};
 use crate::state::{Placement, Scene};
 use crate::ui::dom;
-use playground_core::id::{MessageId, NodeId};
-use playground_core::view::{CutLink, Frame};
+use playground_engine::id::{MessageId, NodeId};
+use playground_engine::view::{CutLink, Frame};
 use playground_scene::topology::{Attention, Drawing, FONT, Fences, Geometry, Roster, unfolded};
 use std::rc::Rc;
 use std::sync::Arc;

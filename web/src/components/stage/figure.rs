@@ -3,7 +3,7 @@
 use super::input::{Input, selected_subject};
 use crate::state::Scene;
 use crate::ui::paint;
-use playground_core::id::NodeId;
+use playground_engine::id::NodeId;
 use playground_scene::Shape;
 use playground_scene::path::px;
 use playground_scene::topology::{Attention, Drawing, Interaction, Stroke, View, describe, draw_cut_preview};

@@ -3,7 +3,7 @@
 use crate::components::highlight::Subject;
 use crate::ui::dom;
 use crate::ui::focus::focus;
-use playground_core::id::NodeId;
+use playground_engine::id::NodeId;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 

@@ -27,7 +27,7 @@ use cache::{DrawingCache, GeometryCache};
 use figure::{draw_figure, view};
 use input::{Input, Shown};
 use legend::Legend;
-use playground_core::id::NodeId;
+use playground_engine::id::NodeId;
 use playground_scene::topology::{Drawing, View, concerned_nodes, draw_guide};
 use std::cell::RefCell;
 use std::rc::Rc;

@@ -6,7 +6,7 @@ use super::input::Input;
 use super::use_animation;
 use crate::state::{Scene, use_settings};
 use crate::ui::hooks::use_element_size;
-use playground_core::id::NodeId;
+use playground_engine::id::NodeId;
 use playground_scene::topology::{describe, describe_node, draw_halos};
 use web_sys::Element;
 use yew::prelude::*;

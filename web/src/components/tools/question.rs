@@ -10,7 +10,7 @@ use crate::navigation::query::Query;
 use crate::state::{RunAction, RunState, use_dispatcher, use_query, use_run, use_task};
 use crate::worker::jobs::FindGoal;
 use crate::worker::jobs::text::Goal;
-use playground_core::recipe::Recipe;
+use playground_engine::recipe::Recipe;
 use yew::html::ChildrenProps;
 use yew::prelude::*;
 

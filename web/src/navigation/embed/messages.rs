@@ -2,9 +2,9 @@
 
 use super::{ReaderResult, Snapshot};
 use crate::navigation::{Place, TextError};
-use playground_core::script::TEXT_BYTES_MAX;
-use playground_core::view::Frame;
 use playground_course::lesson::LESSON_BYTES_MAX;
+use playground_engine::script::TEXT_BYTES_MAX;
+use playground_engine::view::Frame;
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::JsValue;
 

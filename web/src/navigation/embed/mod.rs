@@ -17,7 +17,7 @@ use super::location;
 use super::query::Query;
 use crate::ui::dom;
 use gloo_events::EventListener;
-use playground_core::view::Frame;
+use playground_engine::view::Frame;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{MessageEvent, Window};
 use yew::Callback;

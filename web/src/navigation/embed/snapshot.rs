@@ -1,9 +1,9 @@
 //! The state of a run as plain data, for a host's own scripts.
 
-use playground_core::id::NodeId;
-use playground_core::session::Session;
-use playground_core::time::{MS, Time};
-use playground_core::view::{
+use playground_engine::id::NodeId;
+use playground_engine::session::Session;
+use playground_engine::time::{MS, Time};
+use playground_engine::view::{
     AnomalyView, CellState, FlightFate, FlightFrame, Lens, LogCell, MemberKind, NodeFrame, Panel,
     PropertyView, Status,
 };

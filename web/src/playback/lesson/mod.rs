@@ -14,9 +14,9 @@ pub use lab::LabState;
 pub use rules::Permissions;
 
 use super::StepRange;
-use playground_core::recipe::Recipe;
 use playground_course::lesson::{GoalStatus, Grade, Lesson, Next, Page, Prediction, Task};
 use playground_course::progress::{PageProgress, Progress};
+use playground_engine::recipe::Recipe;
 use std::rc::Rc;
 use store::ProgressStore;
 

@@ -1,8 +1,8 @@
 //! Which commands a student may give during a lesson.
 
-use playground_core::action::Command;
-use playground_core::protocol::Meta;
 use playground_course::lesson::{ActionKind, Task, count_faults};
+use playground_engine::action::Command;
+use playground_engine::protocol::Meta;
 use playground_scene::words::counted;
 use std::rc::Rc;
 
@@ -85,9 +85,9 @@ fn exceeded_budget(task: &Task, earlier: &[Command], new: &[Command]) -> Option<
 #[cfg(test)]
 mod tests {
     use super::*;
-    use playground_core::id::NodeId;
     use playground_core::registry::catalogue;
     use playground_course::lesson::check;
+    use playground_engine::id::NodeId;
 
     #[test]
     fn a_spent_budget_leaves_only_the_kinds_of_fault_that_were_used() {

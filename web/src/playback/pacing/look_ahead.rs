@@ -1,8 +1,8 @@
 //! The look-ahead, which summarises coming steps.
 
-use playground_core::session::Session;
-use playground_core::view::{StepKind, StepView};
 use playground_course::stops::{StepSummary, is_routine};
+use playground_engine::session::Session;
+use playground_engine::view::{StepKind, StepView};
 
 /// The number of turning points at the end of a story that are its finale.
 const FINAL_TURNING_POINTS: usize = 2;

@@ -2,11 +2,11 @@
 
 use super::{LookAhead, Pacer, StepSummary};
 use crate::playback::LARGE_CLUSTER_NODES;
-use playground_core::recipe::Recipe;
 use playground_core::registry::{Entry, catalogue, find};
-use playground_core::session::Session;
-use playground_core::time::Time;
-use playground_core::view::Lens;
+use playground_engine::recipe::Recipe;
+use playground_engine::session::Session;
+use playground_engine::time::Time;
+use playground_engine::view::Lens;
 
 /// An animation frame.
 const FRAME_MS: f64 = 16.0;

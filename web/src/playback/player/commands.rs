@@ -3,9 +3,9 @@
 use super::{LATER_COMMANDS_KEPT, Player, PlayerEvent};
 use crate::playback::fits_link;
 use crate::ui::storage::Storage;
-use playground_core::action::Command;
-use playground_core::recipe::Recipe;
-use playground_core::session::Session;
+use playground_engine::action::Command;
+use playground_engine::recipe::Recipe;
+use playground_engine::session::Session;
 
 impl Player {
     /// Applies commands in order, and stops at the first that is not possible.

@@ -2,11 +2,11 @@
 
 use super::params::{describe_value, value_of};
 use super::{Run, fits_link};
-use playground_core::param::ParamSpec;
-use playground_core::recipe::Recipe;
-use playground_core::registry::{Entry, OpenError};
-use playground_core::replay::{self, ByStep, ByTime, Ties};
-use playground_core::time::Time;
+use playground_analysis::replay::{self, ByStep, ByTime, Ties};
+use playground_engine::entry::{Entry, OpenError};
+use playground_engine::param::ParamSpec;
+use playground_engine::recipe::Recipe;
+use playground_engine::time::Time;
 
 /// The most steps that are replayed by time: about what one or two animation frames allow.
 const STEPS_MAX: u64 = 20_000;

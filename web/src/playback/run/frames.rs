@@ -4,8 +4,8 @@ use super::{Run, Zoom};
 use crate::playback::marks::thinned;
 use crate::playback::throttle::RenderThrottle;
 use crate::ui::dom;
-use playground_core::session::Session;
-use playground_core::view::{Annotations, Frame, Lens};
+use playground_engine::session::Session;
+use playground_engine::view::{Annotations, Frame, Lens};
 use std::rc::Rc;
 
 /// The most messages that the space-time diagram shows.

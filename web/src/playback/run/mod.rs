@@ -9,16 +9,16 @@ pub use window::{TimeWindow, Zoom};
 use super::throttle::RenderThrottle;
 use super::{Seek, SharedSession};
 use crate::protocols;
-use playground_core::action::Command;
-use playground_core::recipe::{LENGTH_MAX, LINK_CHARS_MAX, Recipe};
-use playground_core::registry::{Entry, OpenError};
-use playground_core::scenario::Scenario;
-use playground_core::script::Aliases;
-use playground_core::session::Session;
-use playground_core::timeline::{Graft, Refusal};
-use playground_core::trace::Mark;
-use playground_core::view::figure::Figure;
-use playground_core::view::{Annotations, Findings, Frame, Lens, SpaceTime};
+use playground_engine::action::Command;
+use playground_engine::entry::{Entry, OpenError};
+use playground_engine::recipe::{LENGTH_MAX, LINK_CHARS_MAX, Recipe};
+use playground_engine::scenario::Scenario;
+use playground_engine::script::Aliases;
+use playground_engine::session::Session;
+use playground_engine::timeline::{Graft, Refusal};
+use playground_engine::trace::Mark;
+use playground_engine::view::figure::Figure;
+use playground_engine::view::{Annotations, Findings, Frame, Lens, SpaceTime};
 use std::rc::Rc;
 
 /// With more nodes than this, nobody can read them one by one: they are drawn as dots, and time runs by the clock.

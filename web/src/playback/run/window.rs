@@ -1,7 +1,7 @@
 //! The time window that the space-time diagram shows.
 
-use playground_core::session::Session;
-use playground_core::time::{MS, Time};
+use playground_engine::session::Session;
+use playground_engine::time::{MS, Time};
 
 /// The length of the window at each zoom level.
 const SPANS_MS: [u64; 14] =

@@ -5,9 +5,9 @@
 use crate::navigation::TextError;
 use crate::playback::{LINK_FULL, fits_link};
 use crate::state::RunAction;
-use playground_core::recipe::Recipe;
-use playground_core::registry::Entry;
-use playground_core::script::{Aliases, WAIT_STEPS_MAX};
+use playground_engine::entry::Entry;
+use playground_engine::recipe::Recipe;
+use playground_engine::script::{Aliases, WAIT_STEPS_MAX};
 
 /// The longest run on which lines are played. The copy is replayed in the page's thread, which must not block for long.
 const RUN_STEPS_MAX: u64 = 100_000;
@@ -49,9 +49,9 @@ pub(super) fn plan(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use playground_core::action::Command;
-    use playground_core::id::NodeId;
     use playground_core::registry::find;
+    use playground_engine::action::Command;
+    use playground_engine::id::NodeId;
 
     fn plan_in_raft(text: &str) -> Result<Plan, TextError> {
         let recipe =

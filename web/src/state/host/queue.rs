@@ -7,7 +7,7 @@ use crate::state::{
     Action, GuideAction, LessonLoading, LessonSource, Notice, NoticeAction, RunAction, RunState,
 };
 use crate::worker::jobs::text::Played;
-use playground_core::recipe::Recipe;
+use playground_engine::recipe::Recipe;
 use playground_scene::words::capitalised;
 use std::collections::VecDeque;
 use yew::Callback;

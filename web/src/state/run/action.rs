@@ -4,8 +4,8 @@ use super::LoadEvent;
 use crate::navigation::{EarlierRun, Index, fragment, location};
 use crate::playback::speed::Speed;
 use crate::playback::{Timer, Zoom};
-use playground_core::action::Command;
-use playground_core::script::Aliases;
+use playground_engine::action::Command;
+use playground_engine::script::Aliases;
 use std::rc::Rc;
 
 /// A lesson that has not been checked.

@@ -6,12 +6,12 @@ use super::session_of;
 use crate::worker::viewport::{
     DiagramDrawing, HighlightedEvent, LEFT, Position, RIGHT, SPAN_MIN_US, Viewport,
 };
-use playground_core::id::NodeId;
-use playground_core::session::Session;
-use playground_core::time::Time;
-use playground_core::timeline::Event;
-use playground_core::toolkit::vector_clock::Relation;
-use playground_core::view::{Cone, Lens};
+use playground_engine::id::NodeId;
+use playground_engine::session::Session;
+use playground_engine::time::Time;
+use playground_engine::timeline::Event;
+use playground_engine::toolkit::vector_clock::Relation;
+use playground_engine::view::{Cone, Lens};
 use playground_scene::time_scale::TimeScale;
 
 /// A click selects an event within this many pixels.
@@ -212,7 +212,7 @@ impl Diagram {
 mod tests {
     use super::*;
     use crate::worker::viewport::RELATIONS;
-    use playground_core::recipe::Recipe;
+    use playground_engine::recipe::Recipe;
 
     fn diagram(length: u64) -> Diagram {
         Diagram::of(&Recipe { length, ..Recipe::new("raft") }.to_link()).unwrap()

@@ -1,9 +1,9 @@
 //! The measurement of a likelihood curve, with the words that the page adds to it.
 
 use crate::playback::summary::main_reason;
-use playground_core::registry::Entry;
-use playground_core::search::{Batch, Curve, Experiment, SearchError, Tally};
-use playground_core::view::StepView;
+use playground_analysis::search::{Batch, Curve, Experiment, SearchError, Tally};
+use playground_engine::entry::Entry;
+use playground_engine::view::StepView;
 use playground_service::likelihood::{Likelihood, Report, Request};
 use playground_service::{Parallel, Status, Task};
 use serde::{Deserialize, Serialize};

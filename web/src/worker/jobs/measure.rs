@@ -1,9 +1,9 @@
 //! Computes and formats a run's measures.
 
 use super::recipe_of;
-use playground_core::measure::{Milli, Unit};
-use playground_core::timeline::GaugeView;
-use playground_core::view::Curve;
+use playground_engine::measure::{Milli, Unit};
+use playground_engine::timeline::GaugeView;
+use playground_engine::view::Curve;
 use playground_scene::words::grouped;
 use serde::{Deserialize, Serialize};
 
@@ -127,7 +127,7 @@ mod tests {
     fn a_run_is_measured_up_to_its_last_step() {
         let entry = crate::protocols::find("raft").expect("tests carry everything");
         let mut session =
-            entry.open(&playground_core::recipe::Recipe::new("raft")).expect("its plain run opens");
+            entry.open(&playground_engine::recipe::Recipe::new("raft")).expect("its plain run opens");
         session.seek(200);
         let measured = run(&session.recipe_here().to_link()).unwrap();
         assert_eq!((measured.step, measured.sent.len()), (200, session.meta().messages.len()));

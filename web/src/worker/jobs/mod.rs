@@ -29,12 +29,12 @@ use super::server::Server;
 use super::viewport::{DiagramDrawing, Viewport};
 use crate::navigation::TextError;
 use crate::protocols;
-use playground_core::recipe::Recipe;
-use playground_core::registry::{Entry, find_among};
-use playground_core::script::Aliases;
-use playground_core::session::Session;
 use playground_course::lesson::{self, Checked};
+use playground_engine::entry::{Entry, find_among};
 use playground_engine::internal::{Completer, Completion};
+use playground_engine::recipe::Recipe;
+use playground_engine::script::Aliases;
+use playground_engine::session::Session;
 use playground_service::Task;
 use playground_service::questions::{self, Question};
 
@@ -159,8 +159,7 @@ pub(super) struct Cache {
 /// Returns a link's protocol and recipe.
 fn recipe_of(link: &str) -> Result<(&'static Entry, Recipe), String> {
     let recipe = Recipe::from_link(link).map_err(|error| error.to_string())?;
-    let entry =
-        find_among(protocols::with_checkers(), &recipe.protocol).map_err(|error| error.to_string())?;
+    let entry = find_among(protocols::all(), &recipe.protocol).map_err(|error| error.to_string())?;
     Ok((entry, recipe))
 }
 
@@ -173,7 +172,7 @@ fn session_of(link: &str) -> Result<Box<dyn Session>, String> {
 /// Returns the final report of a task.
 #[cfg(test)]
 fn finish<T: Task>(request: T::Request) -> Result<T::Report, String> {
-    let mut task = T::start(protocols::with_checkers(), request).map_err(|error| error.to_string())?;
+    let mut task = T::start(protocols::all(), request).map_err(|error| error.to_string())?;
     task.advance_until(|_| false);
     Ok(task.report())
 }

@@ -4,7 +4,7 @@ pub use playground_service::edit::Replayed;
 
 use crate::navigation::fragment;
 use crate::protocols;
-use playground_core::recipe::Recipe;
+use playground_engine::recipe::Recipe;
 use playground_program::ProgramError;
 use playground_service::edit;
 use serde::{Deserialize, Serialize};

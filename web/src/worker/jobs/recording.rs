@@ -1,6 +1,6 @@
 //! Opens and judges a recording.
 
-use playground_core::registry::Entry;
+use playground_engine::entry::Entry;
 use playground_maelstrom::store::{File, Overrides};
 use playground_service::recording::{Open, Report, Request};
 use playground_service::{Status, Task};

@@ -1,6 +1,6 @@
 //! Sweeps several variants of a run, one after the other.
 
-use playground_core::registry::Entry;
+use playground_engine::entry::Entry;
 use playground_service::sweep::{Report, Request, Sweep};
 use playground_service::{Status, Task};
 
@@ -42,7 +42,7 @@ impl Task for SweepVariants {
 mod tests {
     use super::*;
     use crate::worker::jobs::finish;
-    use playground_core::recipe::Recipe;
+    use playground_engine::recipe::Recipe;
 
     #[test]
     fn each_variant_has_the_report_of_its_own_sweep() {

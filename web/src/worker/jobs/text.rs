@@ -4,9 +4,10 @@ use super::session_of;
 use crate::navigation::TextError;
 use crate::navigation::fragment::{self, with_step};
 use crate::protocols;
-use playground_core::recipe::LINK_CHARS_MAX;
-use playground_core::script::{self, Aliases, Script};
-use playground_core::session::Session;
+use playground_engine::internal::RunText;
+use playground_engine::recipe::LINK_CHARS_MAX;
+use playground_engine::script::{self, Aliases};
+use playground_engine::session::Session;
 use playground_service::address::Target;
 use serde::{Deserialize, Serialize};
 
@@ -70,8 +71,8 @@ pub(super) fn play(text: &str, on_progress: &mut dyn FnMut((u64, String))) -> Re
             on_progress((step, with_step(&session.recipe().to_link(), step)));
         }
     };
-    let script = Script::parse_among(protocols::all(), text)?;
-    let (opened, notes, aliases) = script.play_with_notes_and_aliases(&mut watch)?;
+    let script = RunText::parse(protocols::all(), text, None)?;
+    let (opened, notes, aliases) = script.play_with_notes(&mut watch)?;
     let link = opened.session.recipe().to_link();
     if link.len() > LINK_CHARS_MAX {
         return Err(format!("the run is too long: its link has {} characters", link.len()).into());
@@ -88,7 +89,7 @@ pub(super) fn play(text: &str, on_progress: &mut dyn FnMut((u64, String))) -> Re
 #[cfg(test)]
 mod tests {
     use super::*;
-    use playground_core::recipe::Recipe;
+    use playground_engine::recipe::Recipe;
 
     fn play(text: &str) -> Result<String, String> {
         super::play(text, &mut |_| ()).map(|played| played.address).map_err(|error| error.text)

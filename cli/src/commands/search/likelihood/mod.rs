@@ -64,7 +64,7 @@ impl Likelihood {
         let partial = self.sample(&mut task, Monitor::start(console.environment, &self.time_limit));
         let result = task.report();
         console.offer(|| Some(Page::run(&run)));
-if self.format.wants_summary(console) {
+        if self.format.wants_summary(console) {
             let title = find(&run.protocol)?.meta.title;
             console.report(|out| report::summarize(out, title, &result, &task.jump_steps(), partial))?;
         } else {

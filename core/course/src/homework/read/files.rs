@@ -8,7 +8,7 @@ use super::shapes::{Shape, is_digits};
 use crate::homework::list::{AnswerList, Gradebook, Platform, Student, Submission};
 use crate::homework::{FILE_BYTES_MAX, File, links};
 use crate::text::decode_export;
-use playground_core::registry::Entry;
+use playground_engine::entry::Entry;
 use std::collections::HashMap;
 
 /// Maximum size of one student's files that are searched for links, in bytes.

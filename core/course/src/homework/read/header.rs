@@ -5,7 +5,7 @@ use super::shapes::Shape;
 use super::table::{COLUMNS_MAX, HEADER_ROWS_MAX, Row};
 use crate::homework::links::{self, text_before_link};
 use csv::StringRecord;
-use playground_core::registry::Entry;
+use playground_engine::entry::Entry;
 
 /// Returns the header, if it is among the first [`HEADER_ROWS_MAX`] rows.
 pub(super) fn find<'a>(entries: &[Entry], rows: &'a [Row]) -> Option<&'a Row> {

@@ -23,7 +23,7 @@ use super::input::{File, Input, Refusal, Source};
 use super::list::AnswerList;
 use super::{ARCHIVE_BYTES_MAX, FILE_BYTES_MAX, ROW_LINKS_MAX, ROWS_MAX};
 use archive::Archive;
-use playground_core::registry::Entry;
+use playground_engine::entry::Entry;
 use sheet::Sheet;
 use std::borrow::Cow;
 use table::Table;

@@ -10,7 +10,7 @@ use crate::homework::ROWS_MAX;
 use crate::homework::links::{self, Link, PIECES_MAX, Target};
 use crate::homework::missing::is_missing;
 use csv::StringRecord;
-use playground_core::registry::Entry;
+use playground_engine::entry::Entry;
 
 /// The first cells of rows that platforms add to the students'.
 const SUMMARY_ROWS: [&str; 5] = ["total", "points possible", "manual posting", "muted", "overall average"];

@@ -5,7 +5,7 @@ use super::source::{Source, lines};
 use super::{Block, BlockKind, KINDS, WARNINGS_MAX, comments, has_lab, lab_doubts, language_of, solutions};
 use crate::lesson::diagnostic::{Diagnostic, Position, quoted};
 use crate::lesson::fields::Fields;
-use playground_core::script::did_you_mean;
+use playground_engine::script::did_you_mean;
 use pulldown_cmark::{CodeBlockKind, Event, Tag, TagEnd};
 use std::collections::BTreeSet;
 

@@ -3,7 +3,7 @@
 use super::doubts::words;
 use super::{Block, BlockKind, Source, WARNINGS_MAX, has_lab};
 use crate::lesson::diagnostic::{Diagnostic, quoted};
-use playground_core::script::did_you_mean;
+use playground_engine::script::did_you_mean;
 use pulldown_cmark::{CodeBlockKind, Event, Tag};
 
 const FENCES: [&str; 4] = ["js starter", "js spec", "js solution", "stage"];

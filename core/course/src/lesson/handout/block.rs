@@ -3,7 +3,7 @@
 use crate::lesson::blocks::{Block, BlockKind};
 use crate::lesson::diagnostic::Diagnostic;
 use crate::lesson::fields::{Fields, LineKind};
-use playground_core::script::without_comment;
+use playground_engine::script::without_comment;
 
 /// Keys whose value is no run language, so that `#` begins no comment in it.
 const VERBATIM_KEYS: [&str; 7] = ["title", "otherwise", "question", "hint", "link", "scenario", "vary"];

@@ -3,7 +3,7 @@
 use crate::geometry::{Point, Rect};
 use crate::path::px;
 use crate::{Anchor, BoxStyle, Color, Font, Shape};
-use playground_core::view::figure::grid::{GridCell, Look};
+use playground_engine::view::figure::grid::{GridCell, Look};
 
 /// Returns a text and its font, at most `font`, so that it fits a width. It loses its last parts first, and then characters.
 fn fitted(mut text: &str, width: f64, font: Font) -> (String, Font) {

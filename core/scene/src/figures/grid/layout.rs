@@ -2,7 +2,7 @@
 
 use crate::Font;
 use crate::figures::WIDE;
-use playground_core::view::figure::grid::{Grid, Layout};
+use playground_engine::view::figure::grid::{Grid, Layout};
 use std::ops::Range;
 
 /// The height of the line that says what is left out, and of the marker's label.

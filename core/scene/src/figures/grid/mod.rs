@@ -9,7 +9,7 @@ use crate::path::PathData;
 use crate::{Anchor, Color, Font, Picture, Shape, flow};
 use cell::lines;
 use layout::{LINE_HEIGHT, Sizes};
-use playground_core::view::figure::grid::{Grid, GridCell, Layout, Marker, Row};
+use playground_engine::view::figure::grid::{Grid, GridCell, Layout, Marker, Row};
 use std::ops::Range;
 
 pub(super) fn draw(grid: &Grid, canvas: &Canvas<'_>) -> Picture {

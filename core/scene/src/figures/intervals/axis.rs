@@ -1,8 +1,8 @@
 //! The time axis: linear, except that a few long stretches without any change may be drawn shorter.
 
 use crate::time_scale::TimeScale;
-use playground_core::time::Time;
-use playground_core::view::figure::intervals::Intervals;
+use playground_engine::time::Time;
+use playground_engine::view::figure::intervals::Intervals;
 
 /// The most breaks in one axis.
 const BREAKS_MAX: usize = 3;

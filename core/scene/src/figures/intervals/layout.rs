@@ -4,8 +4,8 @@ use super::axis::Axis;
 use crate::Font;
 use crate::figures::font_for;
 use crate::geometry::Point;
-use playground_core::time::Time;
-use playground_core::view::figure::intervals::{Fate, Intervals, Request};
+use playground_engine::time::Time;
+use playground_engine::view::figure::intervals::{Fate, Intervals, Request};
 
 /// The height of the labels over the rows.
 pub(super) const TOP: f64 = 20.0;

@@ -8,8 +8,8 @@ use crate::geometry::{Point, Rect};
 use crate::path::{PathData, px};
 use crate::{Anchor, BoxStyle, Color, Font, Picture, Shape, flow};
 use layout::{Layout, TIP, TOP, Taken};
-use playground_core::time::Time;
-use playground_core::view::figure::intervals::{Bar, BarKind, Fate, Intervals, Request, Row};
+use playground_engine::time::Time;
+use playground_engine::view::figure::intervals::{Bar, BarKind, Fate, Intervals, Request, Row};
 
 /// The least height of a figure with a legend, in pixels. In a lower one the bars need the room.
 const LEGEND_ROOM_MIN: f64 = 240.0;

@@ -4,7 +4,7 @@ use crate::geometry::{Point, Rect, clamp_or_low};
 use crate::scale::Scale;
 use crate::ticks::{self, HORIZONTAL_SPACING, Tick, VERTICAL_SPACING};
 use crate::{Anchor, Color, Font, Shape};
-use playground_core::view::figure::plot::Plot;
+use playground_engine::view::figure::plot::Plot;
 
 /// The length of a tick mark, in pixels.
 const TICK_LENGTH: f64 = 4.0;

@@ -10,8 +10,8 @@ use crate::{Anchor, Color, Picture, Shape, flow};
 use axes::Axes;
 pub use axes::horizontal_ticks;
 use names::Name;
-use playground_core::view::SeriesView;
-use playground_core::view::figure::plot::{Band, Line, LineKind, Plot};
+use playground_engine::view::SeriesView;
+use playground_engine::view::figure::plot::{Band, Line, LineKind, Plot};
 
 /// A measured line with at most this many points has a marker at each.
 const MARKERS_MAX: usize = 12;

@@ -9,7 +9,7 @@ use crate::flow::{self, column, text};
 use crate::geometry::{Point, Rect};
 use crate::{BoxStyle, Color, Font, Picture, Shape};
 use outline::outline;
-use playground_core::view::figure::sets::{Element, Set, SetTransfer, Sets};
+use playground_engine::view::figure::sets::{Element, Set, SetTransfer, Sets};
 
 /// The least canvas, in CSS pixels, that gets the large layout.
 const LARGE: (f64, f64) = (480.0, 350.0);

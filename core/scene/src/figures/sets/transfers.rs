@@ -5,7 +5,7 @@ use crate::arrows::Arrow;
 use crate::flow::text;
 use crate::geometry::Point;
 use crate::{BoxStyle, Color, Shape};
-use playground_core::view::figure::sets::{Delivery, SetTransfer};
+use playground_engine::view::figure::sets::{Delivery, SetTransfer};
 
 /// The height of a lane.
 pub(super) const LANE: f64 = 28.0;

@@ -18,9 +18,9 @@ use crate::arrows::Arrow;
 use crate::geometry::{Point, Rect};
 use crate::{Color, Font};
 use order::end_step;
-use playground_core::id::NodeId;
-use playground_core::protocol::Meta;
-use playground_core::view::{ExcerptMessage, PhaseInterval, Status, StrokeEnd};
+use playground_engine::id::NodeId;
+use playground_engine::protocol::Meta;
+use playground_engine::view::{ExcerptMessage, PhaseInterval, Status, StrokeEnd};
 use std::collections::BTreeSet;
 
 /// The height of a line of phases.

@@ -1,9 +1,9 @@
 //! The events of an excerpt in columns, and their logical clocks.
 
 use crate::Font;
-use playground_core::time::{MS, Time};
-use playground_core::trace::MarkKind;
-use playground_core::view::{ExcerptMessage, RunExcerpt, StepKind, StrokeEnd};
+use playground_engine::time::{MS, Time};
+use playground_engine::trace::MarkKind;
+use playground_engine::view::{ExcerptMessage, RunExcerpt, StepKind, StrokeEnd};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The steps of one column are at most this far apart, in microseconds, so that its time label is about right for all.

@@ -7,10 +7,10 @@ use crate::space_time::diagram::AXIS_LINE;
 use crate::time_scale::TimeScale;
 use crate::words::grouped;
 use crate::{Picture, Shape};
-use playground_core::id::MessageId;
-use playground_core::protocol::Meta;
-use playground_core::time::{MS, Time};
-use playground_core::view::{ExcerptMessage, Frame, Status, StrokeEnd};
+use playground_engine::id::MessageId;
+use playground_engine::protocol::Meta;
+use playground_engine::time::{MS, Time};
+use playground_engine::view::{ExcerptMessage, Frame, Status, StrokeEnd};
 use std::ops::Range;
 
 /// The least distance between two columns, and between two times on the axis.

@@ -8,9 +8,9 @@ use crate::space_time::lane::HEADING_PADDING;
 use crate::space_time::legend::sample;
 use crate::space_time::{Diagram, End, Label, Message, Sign, Span, SpanKind};
 use crate::{Anchor, Color, Font, Picture, Shape, flow};
-use playground_core::id::{MessageId, NodeId};
-use playground_core::protocol::Meta;
-use playground_core::view::{MarkKind, RunExcerpt};
+use playground_engine::id::{MessageId, NodeId};
+use playground_engine::protocol::Meta;
+use playground_engine::view::{MarkKind, RunExcerpt};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The radius of the circle around a Lamport time.

@@ -1,7 +1,7 @@
 //! Shares the width of a sequence figure among its phases.
 
 use crate::Font;
-use playground_core::view::figure::sequence::{Band, Sequence, Stage, Tally, Threshold};
+use playground_engine::view::figure::sequence::{Band, Sequence, Stage, Tally, Threshold};
 
 /// A set of sizes.
 #[derive(Clone, Copy)]

@@ -12,7 +12,7 @@ use crate::figures::Canvas;
 use crate::geometry::{Point, Rect};
 use crate::{Anchor, Color, Font, Picture, Shape, flow};
 use columns::{Column, SCALES, Scale, threshold_text};
-use playground_core::view::figure::sequence::{self as view, Band, Fate, Sequence, Tally};
+use playground_engine::view::figure::sequence::{self as view, Band, Fate, Sequence, Tally};
 
 /// The least and the greatest distance between two lanes.
 const PITCH: (f64, f64) = (22.0, 84.0);

@@ -3,7 +3,7 @@
 use super::columns::Scale;
 use crate::geometry::{Point, Rect};
 use crate::{Anchor, Color, Font, Shape};
-use playground_core::view::figure::sequence::{Band, Sequence, Tally};
+use playground_engine::view::figure::sequence::{Band, Sequence, Tally};
 
 const CENTER: Point = Point::new(0.0, 0.0);
 

@@ -13,7 +13,7 @@ use super::view::button;
 use crate::geometry::{Point, Rect};
 use crate::path::PathData;
 use crate::{Anchor, Color, Font, Shape};
-use playground_core::view::{Epoch, NodeCard, Rank, Status};
+use playground_engine::view::{Epoch, NodeCard, Rank, Status};
 
 /// Everything that one card shows. It is drawn around the origin.
 pub(crate) struct Card<'a> {

@@ -3,7 +3,7 @@
 use super::Card;
 use crate::geometry::{Point, Rect};
 use crate::{Anchor, Color, Font, Shape};
-use playground_core::view::{Rank, Status};
+use playground_engine::view::{Rank, Status};
 
 /// The space between a row's text and the edge of its card, in pixels.
 const PADDING: f64 = 3.0;

@@ -4,7 +4,7 @@ use super::Cluster;
 use super::markers::{DOT, push_move};
 use crate::geometry::Point;
 use crate::topology::fill::is_redundant;
-use playground_core::view::FlightFate;
+use playground_engine::view::FlightFate;
 
 /// The movement of a frame's messages.
 pub struct Flights {

@@ -3,8 +3,8 @@
 use crate::geometry::Point;
 use crate::topology::fill::Fill;
 use crate::{Color, Shape};
-use playground_core::protocol::{Activity, Meta};
-use playground_core::view::{NodeFrame, Rank, Status};
+use playground_engine::protocol::{Activity, Meta};
+use playground_engine::view::{NodeFrame, Rank, Status};
 use std::fmt::Write;
 
 /// The greatest stroke width of a ring or a cross, in pixels.

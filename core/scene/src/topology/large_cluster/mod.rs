@@ -18,9 +18,9 @@ use super::{Card, CardSize, FONT, ORIGIN};
 use crate::geometry::Point;
 use crate::{Anchor, Color, Shape};
 use markers::Marker;
-use playground_core::id::NodeId;
-use playground_core::protocol::Meta;
-use playground_core::view::{Annotations, Frame, MemberKind, NodeCard, NodeFrame, Status, StepKind};
+use playground_engine::id::NodeId;
+use playground_engine::protocol::Meta;
+use playground_engine::view::{Annotations, Frame, MemberKind, NodeCard, NodeFrame, Status, StepKind};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The most nodes that are drawn one by one.

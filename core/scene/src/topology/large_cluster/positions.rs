@@ -1,8 +1,8 @@
 //! Places the nodes of a large cluster: each side of a partition is a disc, filled like the seeds of a sunflower.
 
 use crate::geometry::Point;
-use playground_core::id::NodeId;
-use playground_core::view::{CutLink, Frame, MemberKind, NodeFrame};
+use playground_engine::id::NodeId;
+use playground_engine::view::{CutLink, Frame, MemberKind, NodeFrame};
 use std::f64::consts::TAU;
 
 /// The gap at the edge of the drawing and between two sides, in pixels.
@@ -120,10 +120,10 @@ fn partition_sides(node_count: usize, cuts: &[CutLink]) -> Vec<usize> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use playground_core::action::{Command, CutFate, Ways};
-    use playground_core::recipe::Recipe;
     use playground_core::registry;
-    use playground_core::view::Lens;
+    use playground_engine::action::{Command, CutFate, Ways};
+    use playground_engine::recipe::Recipe;
+    use playground_engine::view::Lens;
 
     const WIDTH: f64 = 1_000.0;
     const HEIGHT: f64 = 600.0;

@@ -5,7 +5,7 @@ use super::card_size::CardSize;
 use super::geometry::{Roster, Spot};
 use crate::geometry::{Point, Rect};
 use crate::topology::Placement;
-use playground_core::view::{Arrangement, MemberKind};
+use playground_engine::view::{Arrangement, MemberKind};
 use std::f64::consts::{FRAC_PI_2, TAU};
 
 /// The greatest gap between neighbours in a row, and between rows, as a multiple of a card's width.
@@ -242,7 +242,7 @@ fn ring(count: usize, area: Rect, size: CardSize) -> Vec<Point> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use playground_core::id::NodeId;
+    use playground_engine::id::NodeId;
 
     const STAGES: [(f64, f64); 4] = [(1_140.0, 620.0), (480.0, 600.0), (680.0, 300.0), (366.0, 340.0)];
 

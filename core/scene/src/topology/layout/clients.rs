@@ -5,7 +5,7 @@ use super::geometry::{Geometry, Spot};
 use super::regions::Regions;
 use super::sides::Sides;
 use crate::geometry::Point;
-use playground_core::view::{Frame, MemberKind};
+use playground_engine::view::{Frame, MemberKind};
 
 /// The most nodes among which clients are moved.
 const NODES_MAX: usize = 15;

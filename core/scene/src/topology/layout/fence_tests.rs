@@ -6,12 +6,12 @@ use crate::Subject;
 use crate::geometry::Point;
 use crate::topology::Placement;
 use crate::topology::routes::routes;
-use playground_core::action::{Command, CutFate, Ways};
-use playground_core::id::NodeId;
-use playground_core::recipe::Recipe;
 use playground_core::registry::find;
-use playground_core::session::Session;
-use playground_core::view::{Arrangement, CutLink, Frame, Lens, MemberKind};
+use playground_engine::action::{Command, CutFate, Ways};
+use playground_engine::id::NodeId;
+use playground_engine::recipe::Recipe;
+use playground_engine::session::Session;
+use playground_engine::view::{Arrangement, CutLink, Frame, Lens, MemberKind};
 
 /// A simple seeded random number generator.
 struct Rng(u64);

@@ -7,8 +7,8 @@ use crate::Subject;
 use crate::arrows::Arrow;
 use crate::geometry::{Point, Rect};
 use crate::path::PathData;
-use playground_core::id::NodeId;
-use playground_core::view::Frame;
+use playground_engine::id::NodeId;
+use playground_engine::view::Frame;
 
 /// The most cut links that are marked.
 const TICKS_MAX: usize = 80;

@@ -9,8 +9,8 @@ use super::clients::move_clients;
 use crate::arrows::Arrow;
 use crate::geometry::{Point, Rect};
 use crate::topology::Placement;
-use playground_core::id::NodeId;
-use playground_core::view::{Arrangement, Frame, MemberKind};
+use playground_engine::id::NodeId;
+use playground_engine::view::{Arrangement, Frame, MemberKind};
 use std::cell::OnceCell;
 
 /// The most nodes for which lanes are routed around obstacles.

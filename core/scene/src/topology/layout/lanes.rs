@@ -4,7 +4,7 @@ use super::MARGIN;
 use super::geometry::{Geometry, Spot};
 use crate::arrows::Arrow;
 use crate::geometry::{Point, Rect};
-use playground_core::id::NodeId;
+use playground_engine::id::NodeId;
 
 /// The bends that a lane tries, in pixels. No two are opposite, so the two directions of a link stay apart.
 const BENDS: [f64; 13] =

@@ -4,8 +4,8 @@
 //! belongs to the one side that it reaches. If it reaches several it has no side, and if it reaches none it is a side of its own.
 
 use super::geometry::Spot;
-use playground_core::id::NodeId;
-use playground_core::view::{Frame, MemberKind};
+use playground_engine::id::NodeId;
+use playground_engine::view::{Frame, MemberKind};
 
 /// Which directed links are cut, and the side of each node.
 #[derive(Debug, Clone, PartialEq, Default)]

@@ -3,9 +3,9 @@
 use crate::protocols;
 use crate::ui::dom;
 use gloo_timers::callback::Interval;
-use playground_core::recipe::Recipe;
-use playground_core::session::Session;
-use playground_core::view::{Frame, Lens, MemberKind, NodeFrame, Rank, Status};
+use playground_engine::recipe::Recipe;
+use playground_engine::session::Session;
+use playground_engine::view::{Frame, Lens, MemberKind, NodeFrame, Rank, Status};
 use playground_scene::geometry::Point;
 use playground_scene::path::px;
 use playground_scene::words::{capitalised, counted, grouped};

@@ -3,7 +3,7 @@
 use super::{EMPTY, value};
 use crate::state::Scene;
 use crate::ui::{Fact, Section};
-use playground_core::view;
+use playground_engine::view;
 use yew::prelude::*;
 
 /// Renders facts, and highlights those that differ from `previous`.

@@ -3,8 +3,8 @@
 use super::as_log;
 use crate::state::Scene;
 use crate::ui::{Section, focus};
-use playground_core::id::NodeId;
-use playground_core::view::{CellState, Lens, LogCell, LogView};
+use playground_engine::id::NodeId;
+use playground_engine::view::{CellState, Lens, LogCell, LogView};
 use playground_scene::words::counted;
 use yew::prelude::*;
 

@@ -12,8 +12,8 @@ pub(super) use log::LogPanel;
 use super::sentence::linked_sentence;
 use crate::components::charts::Chart;
 use crate::state::Scene;
-use playground_core::value::Phrase;
-use playground_core::view::{LogView, Panel};
+use playground_engine::value::Phrase;
+use playground_engine::view::{LogView, Panel};
 use std::borrow::Cow;
 use yew::prelude::*;
 

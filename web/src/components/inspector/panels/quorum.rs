@@ -2,7 +2,7 @@
 
 use crate::state::Scene;
 use crate::ui::Section;
-use playground_core::view::{Answer, QuorumView};
+use playground_engine::view::{Answer, QuorumView};
 use yew::prelude::*;
 
 /// Renders the tally of a quorum and each node's answer.

@@ -3,9 +3,9 @@
 use super::{EMPTY, value};
 use crate::state::{LayoutAction, RunAction, Scene, Selection};
 use crate::ui::Section;
-use playground_core::id::{MessageId, NodeId};
-use playground_core::value::{Phrase, Say};
-use playground_core::view::{Lead, OperationView};
+use playground_engine::id::{MessageId, NodeId};
+use playground_engine::value::{Phrase, Say};
+use playground_engine::view::{Lead, OperationView};
 use yew::prelude::*;
 
 /// The content of a table panel.

@@ -5,7 +5,7 @@ use crate::navigation::fragment::with_step;
 use crate::navigation::location;
 use crate::state::{Dispatcher, NoticeAction, RunAction, RunState};
 use crate::ui::dom;
-use playground_core::recipe::Recipe;
+use playground_engine::recipe::Recipe;
 use yew::prelude::*;
 
 /// What a verdict says, which decides its sign and frame.

@@ -1,7 +1,7 @@
 //! The fields for the bounds of a search for a run.
 
 use crate::ui::{Checkbox, CorrectionOutput, NumberField};
-use playground_core::search::{FaultKind, FindQuery};
+use playground_analysis::search::{FaultKind, FindQuery};
 use playground_service::find::Bounds;
 use std::ops::RangeInclusive;
 use yew::prelude::*;

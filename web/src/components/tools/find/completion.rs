@@ -2,9 +2,9 @@
 
 use crate::state::{Phase, RunState, use_task_for};
 use crate::worker::jobs::CompleteCondition;
-use playground_core::recipe::Recipe;
-use playground_core::script::Aliases;
 use playground_engine::internal::Completion;
+use playground_engine::recipe::Recipe;
+use playground_engine::script::Aliases;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -3,9 +3,9 @@
 use super::completion::{Offers, use_completions};
 use crate::state::use_run;
 use crate::ui::dom;
-use playground_core::script::{Aliases, Predicate};
-use playground_core::session::Session;
 use playground_engine::internal::Completion;
+use playground_engine::script::{Aliases, Predicate};
+use playground_engine::session::Session;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;

@@ -24,7 +24,7 @@ use crate::state::{RunState, TaskHandle, use_task};
 use crate::worker::jobs::{Find, Shorten};
 use crate::worker::messages::Job;
 use find_tab::FindForm;
-use playground_core::recipe::Recipe;
+use playground_engine::recipe::Recipe;
 use questions_tab::QuestionsForm;
 use shorten_tab::ShortenForm;
 use std::rc::Rc;

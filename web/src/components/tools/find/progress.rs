@@ -3,7 +3,7 @@
 use crate::components::panel::WorkerFailure;
 use crate::state::{Phase, TaskHandle};
 use crate::worker::messages::Job;
-use playground_core::search::{FindPhase, FindProgress};
+use playground_analysis::search::{FindPhase, FindProgress};
 use playground_scene::words::{capitalised, grouped};
 use yew::prelude::*;
 

@@ -5,7 +5,7 @@ use super::progress::{Activity, effort, task_status};
 use crate::protocols;
 use crate::state::{Dispatcher, Phase, RunAction, use_dispatcher, use_task};
 use crate::worker::jobs::CheckProtection;
-use playground_core::search::FindProgress;
+use playground_analysis::search::FindProgress;
 use playground_course::lesson::{ProtectionVerdict, Task};
 use playground_service::protection::{Report, question};
 use std::mem::discriminant;

@@ -3,7 +3,7 @@
 use super::start::use_start_session;
 use crate::state::use_run;
 use crate::ui::focus;
-use playground_core::script::Predicate;
+use playground_engine::script::Predicate;
 use playground_service::questions::{Matches, Question};
 use std::rc::Rc;
 use web_sys::HtmlInputElement;

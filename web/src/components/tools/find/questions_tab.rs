@@ -9,7 +9,7 @@ use super::{TabContext, use_tab};
 use crate::state::{LayoutAction, RunAction, RunState, SearchTab, use_dispatcher, use_run, use_task_for};
 use crate::ui::focus;
 use crate::worker::jobs::{Find, ListQuestions};
-use playground_core::recipe::Recipe;
+use playground_engine::recipe::Recipe;
 use playground_service::find::{Bounds, Request};
 use playground_service::questions::Question;
 use playground_service::text::system_title;

@@ -8,7 +8,7 @@ use crate::components::tools::side_by_side::{RunPair, use_side_by_side};
 use crate::state::{Dispatcher, Phase, RunAction, RunState, TaskHandle, use_dispatcher, use_run};
 use crate::ui::{Checkbox, focus};
 use crate::worker::jobs::Shorten;
-use playground_core::search::{Outcome, SearchError};
+use playground_analysis::search::{Outcome, SearchError};
 use playground_scene::words::grouped;
 use playground_service::shorten::{Report, Request};
 use yew::prelude::*;

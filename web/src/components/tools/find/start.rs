@@ -1,8 +1,8 @@
 //! Step 0 of the open run, as a session of its own.
 
 use crate::state::RunState;
-use playground_core::recipe::Recipe;
-use playground_core::session::Session;
+use playground_engine::recipe::Recipe;
+use playground_engine::session::Session;
 use std::rc::Rc;
 use yew::prelude::*;
 

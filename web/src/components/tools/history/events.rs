@@ -7,7 +7,7 @@ use crate::ui::{NumberField, paint};
 use crate::worker::viewport::{
     DiagramDrawing, HighlightedEvent, LEFT, Position, RELATIONS, SPAN_MIN_US, Viewport,
 };
-use playground_core::time::Time;
+use playground_engine::time::Time;
 use playground_scene::arrows::Arrow;
 use playground_scene::geometry::{Point, Rect};
 use playground_scene::path::px;

@@ -4,7 +4,7 @@ use super::state::HistoryAction;
 use crate::state::use_drafts;
 use crate::ui::{Checkbox, focus};
 use crate::worker::jobs::history::{ImportOptions, NIL_READS};
-use playground_core::linearizability::ModelKind;
+use playground_engine::linearizability::ModelKind;
 use playground_transactions::Model;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;

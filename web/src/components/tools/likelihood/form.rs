@@ -2,7 +2,7 @@
 
 use super::state::Options;
 use crate::ui::{Select, SelectOption};
-use playground_core::search::LaterActions;
+use playground_analysis::search::LaterActions;
 use playground_scene::words::grouped;
 use playground_service::shorten::describe_outcome;
 use web_sys::HtmlInputElement;

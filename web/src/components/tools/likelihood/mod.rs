@@ -14,7 +14,7 @@ use crate::components::tools::find::alias_phrases;
 use crate::state::{Phase, RunAction, RunState, use_dispatcher, use_run, use_task};
 use examples::Examples;
 use form::OptionsForm;
-use playground_core::search::SearchError;
+use playground_analysis::search::SearchError;
 use playground_scene::geometry::Point;
 use playground_scene::words::grouped;
 use result::CurveResult;

@@ -1,6 +1,6 @@
 //! The geometry of a curve: its shapes, and the point that a pointer means.
 
-use playground_core::search::{Curve, Jump, Point};
+use playground_analysis::search::{Curve, Jump, Point};
 use playground_scene::geometry::Point as Position;
 use playground_scene::path::PathData;
 

@@ -4,9 +4,9 @@ use crate::navigation::fragment;
 use crate::state::{Phase, RunAction, RunState, TaskHandle};
 use crate::worker::jobs::MeasureCurve;
 use crate::worker::jobs::likelihood::Explanation;
-use playground_core::recipe::Recipe;
-use playground_core::search::{Curve, Experiment, LaterActions, Outcome};
-use playground_core::trace::Mark;
+use playground_analysis::search::{Curve, Experiment, LaterActions, Outcome};
+use playground_engine::recipe::Recipe;
+use playground_engine::trace::Mark;
 use playground_service::likelihood::{Request, SAMPLES_DEFAULT};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -175,7 +175,7 @@ impl LikelihoodContext {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use playground_core::action::Command;
+    use playground_engine::action::Command;
 
     #[test]
     fn a_run_stays_the_measured_one_until_an_earlier_step_changes() {

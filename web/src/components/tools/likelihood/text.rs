@@ -1,6 +1,6 @@
 //! The sentences about a curve.
 
-use playground_core::search::{Experiment, Jump, Point};
+use playground_analysis::search::{Experiment, Jump, Point};
 use playground_scene::words::{capitalised, grouped};
 use playground_service::likelihood;
 

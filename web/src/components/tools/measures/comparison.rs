@@ -6,8 +6,8 @@ use crate::state::{Dispatcher, Phase, RunAction, TaskHandle, use_dispatcher, use
 use crate::ui::{Fact, Select, SelectOption, focus};
 use crate::worker::jobs::CompareProtocols;
 use crate::worker::jobs::measure::format_value;
-use playground_core::compare::{FAULTY_MAX, SCRIPTS};
-use playground_core::measure::{Milli, Unit};
+use playground_analysis::compare::{FAULTY_MAX, SCRIPTS};
+use playground_engine::measure::{Milli, Unit};
 use playground_scene::words::grouped;
 use playground_service::compare::protocols::{CAVEAT, Request, Row, Verdict, systems};
 use yew::html::ChildrenProps;

@@ -19,7 +19,7 @@ use crate::ui::storage::Storage;
 use crate::worker::jobs::program::{Edit, Mistake};
 use crate::worker::jobs::{PlayProgram, TestProgram};
 use gloo_timers::callback::Timeout;
-use playground_core::recipe::Recipe;
+use playground_engine::recipe::Recipe;
 use playground_program::{ProgramSource, spec};
 use playground_service::check::{DEFAULT_RUNS, Request};
 use std::cell::RefCell;

@@ -1,7 +1,7 @@
 //! The form for the bounds of a search.
 
 use crate::ui::{CorrectionOutput, focus, read_bounded};
-use playground_core::explore::{Bounds, NetworkKind, Order};
+use playground_engine::explore::{Bounds, NetworkKind, Order};
 use std::ops::RangeInclusive;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;

@@ -17,7 +17,7 @@ use crate::ui::focus;
 use crate::worker::jobs::{Explore, IsSymmetric};
 use form::{BoundsForm, DEFAULT_BOUNDS};
 use outcome::Outcome;
-use playground_core::explore::Bounds;
+use playground_engine::explore::Bounds;
 use playground_service::explore::Request;
 use progress::SearchProgress;
 use std::cell::RefCell;

@@ -3,7 +3,7 @@
 use super::text;
 use crate::state::{Phase, TaskHandle};
 use crate::worker::jobs::Explore;
-use playground_core::explore::Bounds;
+use playground_engine::explore::Bounds;
 use playground_scene::words::grouped;
 use yew::prelude::*;
 

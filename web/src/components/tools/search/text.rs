@@ -1,6 +1,6 @@
 //! Describes the bounds of a search, and its work. Its verdict comes from the service.
 
-use playground_core::explore::Bounds;
+use playground_engine::explore::Bounds;
 use playground_scene::words::grouped;
 use playground_service::explore::{Progress, Verdict};
 use playground_service::text::counted;

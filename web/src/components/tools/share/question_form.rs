@@ -7,7 +7,7 @@ use crate::ui::select_all_text;
 use crate::worker::jobs::FindGoal;
 use crate::worker::jobs::text::Goal;
 use js_sys::encode_uri_component;
-use playground_core::protocol::AnomalyKind;
+use playground_engine::protocol::AnomalyKind;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

@@ -10,8 +10,8 @@ use crate::state::{
 use crate::ui::focus;
 use crate::worker::jobs::text::Played;
 use crate::worker::jobs::{PlayText, WriteRun};
-use playground_core::recipe::LINK_CHARS_MAX;
-use playground_core::script::{Aliases, LINES_MAX, TEXT_BYTES_MAX};
+use playground_engine::recipe::LINK_CHARS_MAX;
+use playground_engine::script::{Aliases, LINES_MAX, TEXT_BYTES_MAX};
 use playground_scene::words::{capitalised, grouped};
 use playground_service::address::{Address, Target};
 use playground_service::edit::with_protocol;

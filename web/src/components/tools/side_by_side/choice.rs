@@ -5,7 +5,7 @@ use super::{RunPair, use_side_by_side};
 use crate::playback::params::value_of;
 use crate::playback::rerun::with_same_times;
 use crate::state::{RunState, use_run};
-use playground_core::protocol::Twin;
+use playground_engine::protocol::Twin;
 use playground_scene::words::counted;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

@@ -2,7 +2,7 @@
 
 use crate::ui::{Button, Icon, dom, focus};
 use gloo_events::{EventListener, EventListenerOptions};
-use playground_core::time::Time;
+use playground_engine::time::Time;
 use playground_scene::path::px;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement};

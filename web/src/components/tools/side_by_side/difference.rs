@@ -2,8 +2,8 @@
 
 use super::comparison::{Comparison, LETTERS};
 use crate::playback::summary::main_reason;
-use playground_core::view::StepView;
 use playground_course::side_by_side::{Difference, DifferenceKind};
+use playground_engine::view::StepView;
 use std::rc::Rc;
 use yew::prelude::*;
 

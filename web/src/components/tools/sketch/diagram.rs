@@ -4,7 +4,7 @@ use super::draft;
 use super::model::{Sketch, SketchAction};
 use crate::state::{Drafts, use_drafts};
 use crate::ui::{focus, paint};
-use playground_core::drawing::{COLUMNS, Drawn, ROWS, Spot};
+use playground_analysis::drawing::{COLUMNS, Drawn, ROWS, Spot};
 use playground_scene::arrows::Arrow;
 use playground_scene::geometry::{Point, Rect};
 use playground_scene::space_time::{self, End, Label, Lane, Message, Sign, ring};

@@ -2,7 +2,7 @@
 
 use super::model::Sketch;
 use crate::state::Drafts;
-use playground_core::drawing::{COLUMNS, Drawing, ROWS, Spot};
+use playground_analysis::drawing::{COLUMNS, Drawing, ROWS, Spot};
 use serde::{Deserialize, Serialize};
 
 const NAME: &str = "sketch";

@@ -8,10 +8,12 @@ mod model;
 
 use crate::components::panel::ToolPanel;
 use crate::navigation::fragment;
+use crate::protocols;
 use crate::state::{LayoutAction, RunAction, Tool, use_dispatcher, use_drafts};
 use crate::ui::Checkbox;
 use diagram::Diagram;
 use model::SketchAction;
+use playground_analysis::drawing::SLUG;
 use yew::prelude::*;
 
 /// The panel with the sketch and its buttons.
@@ -36,7 +38,10 @@ pub fn SketchTool() -> Html {
     let on_play = {
         let (drawing, dispatcher, on_action) =
             (sketch.drawing.clone(), dispatcher.clone(), on_action.clone());
-        move |_| match drawing.play() {
+        move |_| match protocols::find(SLUG)
+            .map_err(|error| protocols::describe(&error))
+            .and_then(|clocks| drawing.play(clocks))
+        {
             Ok(recipe) => {
                 dispatcher.send(LayoutAction::ToggleTool(Tool::Sketch));
                 dispatcher

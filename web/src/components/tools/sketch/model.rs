@@ -1,7 +1,7 @@
 //! The state of the sketch, and the marking of an exercise.
 
-use playground_core::drawing::{Drawing, Drawn, ROWS, Spot};
-use playground_core::id::NodeId;
+use playground_analysis::drawing::{Drawing, Drawn, ROWS, Spot};
+use playground_engine::id::NodeId;
 use playground_scene::words::counted;
 use std::rc::Rc;
 use yew::Reducible;

@@ -6,11 +6,11 @@ use crate::navigation::lesson;
 use crate::playback::Run;
 use crate::playback::lesson::{Grading, LessonState, Mode, PAGE_ENDS, Permissions};
 use crate::state::{GuideAction, LessonAction, Notice, NoticeAction, RunAction};
-use playground_core::action::Command;
-use playground_core::recipe::Recipe;
-use playground_core::registry::OpenError;
 use playground_course::lesson::Next;
 use playground_course::progress::{Progress, SavedRun};
+use playground_engine::action::Command;
+use playground_engine::entry::OpenError;
+use playground_engine::recipe::Recipe;
 use std::rc::Rc;
 
 const CHOOSE_FIRST: &str = "Choose an answer first. Then the run plays on.";

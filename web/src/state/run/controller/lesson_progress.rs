@@ -6,9 +6,9 @@ use crate::navigation::{fragment, lesson};
 use crate::playback::lesson::{LessonState, Mode, store, transfer};
 use crate::state::{LessonAction, Notice, RunAction};
 use crate::ui::file::save_text;
-use playground_core::recipe::Recipe;
 use playground_course::lesson::{GoalStatus, Grade};
 use playground_course::progress::{Progress, SavedRun};
+use playground_engine::recipe::Recipe;
 use std::rc::Rc;
 
 const NOT_SAVED: &str = "Your solution is not saved: this browser’s storage is full or blocked.";

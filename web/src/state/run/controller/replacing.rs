@@ -12,9 +12,9 @@ use crate::state::{GuideAction, LayoutAction, Notice, NoticeAction, RunAction, S
 use crate::worker::jobs::PlayScenario;
 use crate::worker::messages::Request;
 use crate::worker::pool::{WorkerEvent, WorkerPool};
-use playground_core::recipe::Recipe;
-use playground_core::registry::OpenError;
-use playground_core::script::Aliases;
+use playground_engine::entry::OpenError;
+use playground_engine::recipe::Recipe;
+use playground_engine::script::Aliases;
 use std::rc::Rc;
 use yew::Callback;
 

@@ -1,8 +1,8 @@
 //! The options of an import, and what the page shows of a history.
 
 use super::ImportRequest;
-use playground_core::history::{EventOrder, NilReads};
-use playground_core::linearizability::ModelKind;
+use playground_engine::history::{EventOrder, NilReads};
+use playground_engine::linearizability::ModelKind;
 use playground_service::history::{Options, WeakerModel};
 use playground_transactions::Model;
 use serde::{Deserialize, Serialize};

@@ -1,8 +1,8 @@
 //! Checks an imported history: for linearizability, or as transactions.
 
 use super::{CheckHistory, CheckedHistory};
-use playground_core::history;
-use playground_core::registry::Entry;
+use playground_engine::entry::Entry;
+use playground_engine::history;
 use playground_service::history::{Error, Options, Source};
 use playground_service::{Status, Task, transactions};
 use playground_transactions::is_transactional;

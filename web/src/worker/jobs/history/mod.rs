@@ -13,11 +13,11 @@ pub use import::{CheckImport, CheckedImport, ImportRequest};
 
 use super::session_of;
 use layout::arrange;
-use playground_core::history::{self, End, Format, History, Operation, RECORDED, Value};
-use playground_core::linearizability::Misfit;
-use playground_core::protocol::Meta;
-use playground_core::registry::{Entry, find_among};
-use playground_core::session::Session;
+use playground_engine::entry::{Entry, find_among};
+use playground_engine::history::{self, End, Format, History, Operation, RECORDED, Value};
+use playground_engine::linearizability::Misfit;
+use playground_engine::protocol::Meta;
+use playground_engine::session::Session;
 use playground_scene::words::{capitalised, counted};
 use playground_service::history::{
     Check, Error, HintKind, Input, Report, Request, Source, Verdict, Violation,

@@ -3,8 +3,8 @@
 use super::*;
 use crate::protocols;
 use crate::worker::jobs::finish;
-use playground_core::linearizability::ModelKind;
-use playground_core::recipe::Recipe;
+use playground_engine::linearizability::ModelKind;
+use playground_engine::recipe::Recipe;
 
 fn import(bytes: &[u8], options: &ImportOptions) -> Result<CheckedHistory, String> {
     finish::<CheckHistory>(Source::Text { bytes: bytes.into(), options: options.for_check() })

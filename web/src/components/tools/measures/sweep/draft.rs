@@ -2,8 +2,8 @@
 
 use super::form::{SEED_COUNTS, SweepForm, Variation};
 use crate::state::Drafts;
-use playground_core::param::ParamKind;
-use playground_core::protocol::Meta;
+use playground_engine::param::ParamKind;
+use playground_engine::protocol::Meta;
 use serde::{Deserialize, Serialize};
 
 /// The stored format.

@@ -1,6 +1,6 @@
 //! Exports one measure of a sweep as CSV or JSON. Both take the label and the values of each variant.
 
-use playground_core::sweep::Spread;
+use playground_analysis::sweep::Spread;
 use playground_service::sweep::Measure;
 use serde::Serialize;
 use serde_json::Number;
@@ -75,7 +75,7 @@ fn decimal(thousandths: u64) -> Number {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use playground_core::measure::Unit;
+    use playground_engine::measure::Unit;
 
     #[test]
     fn csv_and_json_hold_the_values_of_every_variant() {

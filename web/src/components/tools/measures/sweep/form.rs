@@ -1,7 +1,7 @@
 //! The settings of a sweep. A *variant* is the run as it is (variant 0), or the run with another value of the varied parameter.
 
 use crate::playback::params::value_of;
-use playground_core::param::{ParamKind, ParamSpec};
+use playground_engine::param::{ParamKind, ParamSpec};
 
 /// The numbers of seeds that the user can choose from.
 pub(super) const SEED_COUNTS: [u64; 4] = [100, 1_000, 10_000, 100_000];

@@ -3,8 +3,8 @@
 use crate::components::charts::label;
 use crate::ui::paint;
 use crate::worker::jobs::measure::format_value;
-use playground_core::measure::{Milli, Unit};
-use playground_core::sweep::Spread;
+use playground_analysis::sweep::Spread;
+use playground_engine::measure::{Milli, Unit};
 use playground_scene::Font;
 use playground_scene::figures::plot::horizontal_ticks;
 use playground_scene::geometry::Point;

@@ -11,7 +11,7 @@ use crate::state::{Phase, use_drafts, use_run, use_task};
 use crate::ui::{CorrectionOutput, NumberField, Select, SelectOption, focus};
 use crate::worker::jobs::SweepVariants;
 use form::{SEED_COUNTS, SweepForm, Variation};
-use playground_core::param::{ParamKind, ParamSpec};
+use playground_engine::param::{ParamKind, ParamSpec};
 use playground_scene::words::grouped;
 use playground_service::sweep::Request;
 use results::SweepResults;

@@ -1,0 +1,234 @@
+//! Search for a counterexample: bounded model checking first, then random runs that go deeper.
+//!
+//! The model checker is exhaustive within its bounds, but it ignores time, and a violation may need more events than the bounds
+//! allow. The random runs are ordinary timed runs with slow and lossy links, partitions and pauses. A failing one is shrunk.
+
+use super::{ExtraFaults, Plan, broken_after, inject_faults, shrink};
+use crate::search::Shortener;
+use playground_engine::entry::Entry;
+use playground_engine::entry::OpenError;
+use playground_engine::explore::{Bounds, Ending, Exploration, Job, Progress};
+use playground_engine::internal::Stream;
+use playground_engine::recipe::Recipe;
+use playground_engine::session::Session;
+use playground_engine::view::Lens;
+use serde::{Deserialize, Serialize};
+
+/// Maximum number of rejected model checker paths before the search moves on to random runs.
+const REJECTED_PATHS_MAX: u32 = 200;
+/// Maximum number of steps between two faults or operations of a random run.
+const GAP_STEPS_MAX: u64 = 200;
+
+/// Number of random runs that each worker plays in one unit of work.
+const RUNS_PER_WORKER: u32 = 8;
+
+/// An incremental search for a counterexample that continues a given run.
+pub struct Search {
+    exploration: Box<dyn Exploration>,
+    /// The run that is searched. It is rewound to step `from` before each attempt.
+    session: Box<dyn Session>,
+    /// Its protocol and recipe, from which each worker opens a run of its own.
+    start: (Entry, Recipe),
+    from: u64,
+    random_runs_max: u32,
+    counts: SearchProgress,
+    shrinking: Option<(Shortener, &'static str)>,
+    found: Option<Counterexample>,
+}
+
+/// The progress of a [`Search`] beyond that of its model checker.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub struct SearchProgress {
+    /// Number of random runs played.
+    pub futures: u32,
+    /// Number of model checker paths rejected because a timed run cannot follow them, or because they violate an assumption of the
+    /// property.
+    pub passed_over: u32,
+    /// Whether a counterexample has been found and is being shrunk.
+    pub is_shrinking: bool,
+}
+
+/// A run that breaks a property.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Counterexample {
+    /// Id of the property.
+    pub property: &'static str,
+    /// The property in prose.
+    pub text: &'static str,
+    /// A sentence that describes the violation.
+    pub witness: String,
+    /// The run, ending with the step that violates the property.
+    pub recipe: Recipe,
+}
+
+impl Search {
+    /// Starts a search at a recipe's last step.
+    ///
+    /// # Errors
+    /// Fails when [`Entry::explore`] does.
+    pub fn open(entry: &Entry, recipe: &Recipe, bounds: Bounds) -> Result<Self, OpenError> {
+        let random_runs_max = bounds.futures;
+        Ok(Self {
+            exploration: entry.explore(recipe, bounds)?,
+            session: entry.open(recipe)?,
+            start: (*entry, recipe.clone()),
+            from: recipe.length,
+            random_runs_max,
+            counts: SearchProgress::default(),
+            shrinking: None,
+            found: None,
+        })
+    }
+
+    /// Does one unit of work: explores up to `states` more states, plays one random run, or makes one shrinking attempt. Returns
+    /// `false` once the search has ended.
+    pub fn run(&mut self, states: u64) -> bool {
+        self.run_on(states, 1, &|_| {})
+    }
+
+    /// Like [`Search::run`], with model checking and random runs on several workers, and the same result: see [`playground_engine::explore::Explorer::run_on`].
+    pub fn run_on(&mut self, states: u64, workers: usize, each: &dyn Fn(Vec<Job<'_>>)) -> bool {
+        if self.found.is_some() {
+            return false;
+        }
+        if self.exploration.progress().ended.is_none() {
+            self.exploration.run_on(states, workers, each);
+            return true;
+        }
+        if self.exploration.progress().ended == Some(Ending::Violation)
+            && self.counts.passed_over < REJECTED_PATHS_MAX
+        {
+            self.follow();
+            return self.is_running();
+        }
+        match self.shrinking.take() {
+            Some((mut shortener, property)) => {
+                if shrink::advance(&mut shortener) {
+                    self.shrinking = Some((shortener, property));
+                } else {
+                    self.session = self.reopen(&shortener.best().recipe);
+                    self.found = self.counterexample_here(property);
+                }
+            }
+            None if self.counts.futures < self.random_runs_max => {
+                let may_fail = workers <= 1 || self.skip_to_failing_run(workers, each);
+                if may_fail {
+                    self.play_random_run();
+                }
+            }
+            None => {}
+        }
+        self.counts.is_shrinking = self.shrinking.is_some();
+        self.is_running()
+    }
+
+    fn is_running(&self) -> bool {
+        let is_exploring = self.exploration.progress().ended.is_none();
+        self.found.is_none()
+            && (is_exploring || self.shrinking.is_some() || self.counts.futures < self.random_runs_max)
+    }
+
+    /// Replays the model checker's counterexample as a timed run. If that fails, the model checker skips it and continues.
+    fn follow(&mut self) {
+        let Some(found) = self.exploration.counterexample() else { return };
+        self.session.timeline_mut().rewind(self.from);
+        if self.session.follow(found).is_ok() && !self.is_excused(found.property) {
+            self.found = self.counterexample_here(found.property);
+            return;
+        }
+        self.counts.passed_over += 1;
+        if self.counts.passed_over < REJECTED_PATHS_MAX {
+            self.exploration.pass_over();
+        }
+    }
+
+    /// Returns whether the replayed path made a property fail only by violating one of its assumptions, as an early timer may.
+    fn is_excused(&self, property: &str) -> bool {
+        self.session.present() > self.from
+            && broken_after(&*self.session, self.from).all(|(broken, _)| broken != property)
+            && self.caveat_of(property).is_some()
+    }
+
+    fn caveat_of(&self, property: &str) -> Option<String> {
+        self.session.findings().property(property)?.caveat()
+    }
+
+    /// Returns why the failed property is not guaranteed, if the run had violated one of its assumptions before the search.
+    pub fn caveat(&self) -> Option<String> {
+        self.caveat_of(self.found.as_ref()?.property)
+    }
+
+    /// Plays a batch of random runs on several workers, and counts those before the first that fails. Returns whether one failed.
+    fn skip_to_failing_run(&mut self, workers: usize, each: &dyn Fn(Vec<Job<'_>>)) -> bool {
+        let first = self.counts.futures;
+        let end =
+            first.saturating_add(RUNS_PER_WORKER.saturating_mul(workers as u32)).min(self.random_runs_max);
+        let (entry, recipe) = &self.start;
+        let mut failing = vec![None; workers];
+        let jobs = (first..end).zip(&mut failing).map(|(own_first, failing)| -> Job<'_> {
+            Box::new(move || {
+                let mut session = entry.open(recipe).expect("the search has opened the same recipe");
+                let fails = |number: &u32| random_run(&mut *session, recipe.length, *number).is_some();
+                *failing = (own_first..end).step_by(workers).find(fails);
+            })
+        });
+        each(jobs.collect());
+        let first_failing = failing.into_iter().flatten().min();
+        self.counts.futures = first_failing.unwrap_or(end);
+        first_failing.is_some()
+    }
+
+    /// Plays the next random run, and starts to shrink it if it fails.
+    fn play_random_run(&mut self) {
+        let (session, number) = (&mut *self.session, self.counts.futures);
+        self.counts.futures += 1;
+        let Some((property, step)) = random_run(session, self.from, number) else { return };
+        session.seek(step);
+        match Shortener::for_failure(self.reopen(&self.session.recipe_here()), self.from, property) {
+            Some(shortener) => self.shrinking = Some((shortener, property)),
+            None => self.found = self.counterexample_here(property),
+        }
+    }
+
+    fn reopen(&self, recipe: &Recipe) -> Box<dyn Session> {
+        self.start.0.open(recipe).expect("the search has played this run")
+    }
+
+    /// Returns the run up to the current step as a counterexample, if `property` has failed.
+    fn counterexample_here(&self, property: &str) -> Option<Counterexample> {
+        let verdicts = self.session.frame(&Lens::BARE).verdicts;
+        let broken = verdicts.into_iter().find(|verdict| verdict.id == property && !verdict.holds)?;
+        let recipe = self.session.recipe_here();
+        let witness = broken.witness.unwrap_or_default();
+        Some(Counterexample { property: broken.id, text: broken.text, witness, recipe })
+    }
+
+    /// Returns the model checker's progress. A violation there is a counterexample only if [`Search::found`] returns one.
+    pub fn progress(&self) -> Progress {
+        self.exploration.progress()
+    }
+
+    /// Returns the progress of the random runs and of shrinking.
+    pub fn far(&self) -> SearchProgress {
+        self.counts
+    }
+
+    /// Returns the counterexample, if one was found.
+    pub fn found(&self) -> Option<&Counterexample> {
+        self.found.as_ref()
+    }
+
+    /// Returns the model checker.
+    pub fn exploration(&self) -> &dyn Exploration {
+        &*self.exploration
+    }
+}
+
+/// Plays a random run from step `from`, and returns the property that it breaks and the step. Every second run keeps the links as they
+/// are, to find failures that need no unreliable links.
+fn random_run(session: &mut dyn Session, from: u64, number: u32) -> Option<(&'static str, u64)> {
+    session.timeline_mut().rewind(from);
+    let byzantine_max = usize::from(!session.meta().behaviours.is_empty());
+    let plan = Plan { links: number % 2 == 1, byzantine_max, steps_max: GAP_STEPS_MAX, ..Plan::default() };
+    inject_faults(session, &plan, ExtraFaults::None, &mut Stream::new(number.into(), 0xf07e_5000))
+}

@@ -1,0 +1,215 @@
+//! Draws random faults, repairs and operations. Each tool states its mix of them as a [`Draw`], a tree of weighted choices.
+
+mod operations;
+
+use playground_engine::action::{Command, CutFate, DiskDeed, Ways};
+use playground_engine::id::{MessageId, NodeId};
+use playground_engine::internal::Stream;
+use playground_engine::protocol::Meta;
+use playground_engine::time::MS;
+use playground_engine::view::{Frame, MemberKind, NodeFrame, Rank, Status};
+
+/// What to draw. A variant without a description is the command of that name, aimed at the generator's node or message.
+#[derive(Clone, Copy)]
+pub(super) enum Draw<'a> {
+    /// One of these, with a probability in proportion to its weight.
+    OneOf(&'a [(u32, Draw<'a>)]),
+    /// Aims a draw at one of these nodes.
+    AtNode(&'a [NodeId], &'a Draw<'a>),
+    /// Aims a draw at any message in flight.
+    AtMessage(&'a Draw<'a>),
+    Crash,
+    /// Crashes the node and restarts it at once.
+    Reboot,
+    Pause,
+    /// Restarts or resumes the node.
+    Recover,
+    Disk(DiskDeed),
+    /// Crashes the node, changes its disk, and restarts it.
+    DiskWhileDown(DiskDeed),
+    Byzantine,
+    Fire,
+    /// A drift of up to 2 %.
+    ClockDrift,
+    /// A drift of up to 25 %.
+    LargeClockDrift,
+    /// One of these speeds, in percent.
+    ClockSpeed(&'a [u8]),
+    /// One of this many offsets around zero, a microsecond apart.
+    ClockJump(u64),
+    /// A jump by a power of two from 64 ms to 16 s, in either direction.
+    LongClockJump,
+    /// A partition with the node on one side, alone or with some others. Half the time, clients still reach both sides.
+    Isolate,
+    /// A partition into any two sides. It may cut one direction only, or hold messages.
+    Split,
+    /// A cut between the node and one other. It may hold messages.
+    CutLink,
+    HealAll,
+    Drop,
+    Duplicate,
+    Deliver,
+    /// A delay of up to 200 ms.
+    Delay,
+    /// A delay by a power of two from 16 ms to 4 s.
+    LongDelay,
+    /// Any operation at any node, with arguments from their whole range.
+    AnyOperation,
+}
+
+/// Draws commands for one step of a run.
+pub(super) struct Generator<'a> {
+    meta: &'static Meta,
+    frame: &'a Frame,
+    random: &'a mut Stream,
+    /// The targets of the next draw.
+    node: Option<NodeId>,
+    message: Option<MessageId>,
+}
+
+impl<'a> Generator<'a> {
+    pub(super) fn new(meta: &'static Meta, frame: &'a Frame, random: &'a mut Stream) -> Self {
+        Self { meta, frame, random, node: None, message: None }
+    }
+
+    /// Returns the commands of a draw, or `None` if it has no target.
+    pub(super) fn draw(&mut self, draw: Draw<'_>) -> Option<Vec<Command>> {
+        let (node, message) = (self.node, self.message);
+        let command = match draw {
+            Draw::OneOf(weights) => {
+                let all = weights.iter().flat_map(|(weight, draw)| (0..*weight).map(|_| *draw));
+                return self.pick(&all.collect::<Vec<_>>()).and_then(|draw| self.draw(draw));
+            }
+            Draw::AtNode(nodes, draw) => {
+                self.node = Some(self.pick(nodes)?);
+                return self.draw(*draw);
+            }
+            Draw::AtMessage(draw) => return self.aim_at_message().and_then(|_| self.draw(*draw)),
+            Draw::DiskWhileDown(deed) => {
+                let node = node?;
+                return Some(vec![
+                    Command::Crash(node),
+                    Command::Disk { node, deed },
+                    Command::Restart(node),
+                ]);
+            }
+            Draw::Reboot => return Some(vec![Command::Crash(node?), Command::Restart(node?)]),
+            Draw::Crash => Command::Crash(node?),
+            Draw::Pause => Command::Pause(node?),
+            Draw::Recover => recovery(&self.frame.nodes[node?.index()])?,
+            Draw::Disk(deed) => Command::Disk { node: node?, deed },
+            Draw::Byzantine => {
+                Command::Byzantine { node: node?, behaviour: 1 + self.index(self.meta.behaviours) as u8 }
+            }
+            Draw::Fire => Command::Fire {
+                node: node?,
+                timer: self.index(&self.frame.nodes[node?.index()].timers) as u8,
+            },
+            Draw::ClockDrift => Command::ClockDrift { node: node?, ppm: self.around_zero(40_000) as i32 },
+            Draw::LargeClockDrift => {
+                Command::ClockDrift { node: node?, ppm: self.around_zero(500_000) as i32 }
+            }
+            Draw::ClockSpeed(percents) => Command::ClockSpeed { node: node?, percent: self.pick(percents)? },
+            Draw::ClockJump(offsets) => Command::ClockJump { node: node?, by_us: self.around_zero(offsets) },
+            Draw::LongClockJump => {
+                let by_us = self.pick(&[-1, 1])? * (MS << self.random.between(6, 14)).cast_signed();
+                Command::ClockJump { node: node?, by_us }
+            }
+            Draw::Isolate => {
+                let (has_clients, is_alone) = (self.one_in(2), self.one_in(2));
+                let is_cut =
+                    |own: &NodeFrame| has_clients || own.kind == MemberKind::Server || Some(own.id) == node;
+                let ids = nodes_where(self.frame, &is_cut).into_iter();
+                let (from, to) = ids.partition(|id| Some(*id) == node || !is_alone && self.one_in(3));
+                Command::Cut { from, to, ways: Ways::Both, fate: CutFate::Lose }
+            }
+            Draw::Split => {
+                let (from, to) = self.frame.nodes.iter().map(|node| node.id).partition(|_| self.one_in(2));
+                let ways = if self.one_in(3) { Ways::Forth } else { Ways::Both };
+                let fate = if self.one_in(3) { CutFate::Hold } else { CutFate::Lose };
+                Command::Cut { from, to, ways, fate }
+            }
+            Draw::CutLink => {
+                let other = self.pick(&nodes_where(self.frame, &|own| Some(own.id) != node))?;
+                let fate = if self.one_in(2) { CutFate::Hold } else { CutFate::Lose };
+                Command::Cut { from: vec![node?], to: vec![other], ways: Ways::Both, fate }
+            }
+            Draw::HealAll => Command::HealAll,
+            Draw::Drop => Command::Drop(message?),
+            Draw::Duplicate => Command::Duplicate(message?),
+            Draw::Deliver => Command::Deliver(message?),
+            Draw::Delay => Command::Delay { message: message?, by_us: self.random.between(MS, 200 * MS) },
+            Draw::LongDelay => Command::Delay { message: message?, by_us: MS << self.random.between(4, 12) },
+            Draw::AnyOperation => self.any_operation()?,
+        };
+        Some(vec![command])
+    }
+
+    /// Aims later draws at one of some nodes. Half the time it is a preferred one, if there is one.
+    pub(super) fn aim_at_node(
+        &mut self,
+        nodes: &[NodeId],
+        is_preferred: fn(&NodeFrame) -> bool,
+    ) -> Option<&'a NodeFrame> {
+        let preferred = nodes_where(self.frame, &|node| is_preferred(node) && nodes.contains(&node.id));
+        let first_choice = if self.one_in(2) { self.pick(&preferred) } else { None };
+        self.node = first_choice.or_else(|| self.pick(nodes));
+        self.frame.nodes.get(self.node?.index())
+    }
+
+    /// Aims later draws at any message in flight.
+    pub(super) fn aim_at_message(&mut self) -> Option<MessageId> {
+        self.message = self.frame.flights.get(self.index(&self.frame.flights)).map(|flight| flight.id);
+        self.message
+    }
+
+    /// Aims later draws at a message that was sent after a step, or else at any.
+    pub(super) fn aim_at_message_sent_after(&mut self, step: u64) {
+        let recent: Vec<MessageId> =
+            self.frame.flights.iter().filter(|own| own.sent_step > step).map(|own| own.id).collect();
+        self.message = self.pick(&recent).or_else(|| self.aim_at_message());
+    }
+
+    /// Returns any repair that is possible: of a node that is down, or of all partitions.
+    pub(super) fn repair(&mut self) -> Option<Command> {
+        let mut repairs: Vec<_> = self.frame.nodes.iter().filter_map(recovery).collect();
+        repairs.extend((!self.frame.cuts.is_empty()).then_some(Command::HealAll));
+        self.pick(&repairs)
+    }
+
+    pub(super) fn one_in(&mut self, count: u32) -> bool {
+        self.random.below(count) == 0
+    }
+
+    /// Returns an index of a slice, or 0 if it is empty.
+    fn index<T>(&mut self, items: &[T]) -> usize {
+        self.random.below(items.len() as u32) as usize
+    }
+
+    fn pick<T: Clone>(&mut self, items: &[T]) -> Option<T> {
+        items.get(self.index(items)).cloned()
+    }
+
+    fn around_zero(&mut self, count: u64) -> i64 {
+        let count = u32::try_from(count).unwrap_or(u32::MAX);
+        i64::from(self.random.below(count)) - i64::from(count / 2)
+    }
+}
+
+pub(super) fn nodes_where(frame: &Frame, is_wanted: &dyn Fn(&NodeFrame) -> bool) -> Vec<NodeId> {
+    frame.nodes.iter().filter(|node| is_wanted(node)).map(|node| node.id).collect()
+}
+
+/// Returns the command that restarts or resumes a node, unless it is up.
+pub(super) fn recovery(node: &NodeFrame) -> Option<Command> {
+    match node.status {
+        Status::Up => None,
+        Status::Paused => Some(Command::Resume(node.id)),
+        Status::Crashed => Some(Command::Restart(node.id)),
+    }
+}
+
+/// Returns whether a node is up and has a leading role.
+pub(super) fn is_leading(node: &NodeFrame) -> bool {
+    node.status == Status::Up && node.view.rank == Rank::Leads
+}

@@ -1,0 +1,12 @@
+//! Tools that run any protocol many times: random fault injection, searches, shrinking, sweeps and comparison.
+//!
+//! Programs use `playground-core`, which re-exports these modules.
+
+pub mod chaos;
+pub mod compare;
+mod deprecated;
+pub mod drawing;
+mod faults;
+pub mod replay;
+pub mod search;
+pub mod sweep;

@@ -1,0 +1,131 @@
+//! Commands in a form that another run can use.
+//!
+//! Step numbers, message ids and timer positions mean nothing in a run that has diverged. So an action is a command with its
+//! simulated time, and it names a message or a timer as the run language does.
+
+use playground_engine::action::Command;
+use playground_engine::id::{MessageId, NodeId};
+use playground_engine::session::Session;
+use playground_engine::time::Time;
+use playground_engine::view::Lens;
+
+/// A command that can be repeated in another run.
+#[derive(Debug, Clone)]
+pub(crate) struct TimedAction {
+    /// The step that it follows in the run that it was taken from.
+    pub(crate) step: u64,
+    pub(crate) at: Time,
+    /// The number of events at that same time that came before it.
+    pub(super) events_before: u64,
+    pub(crate) command: Command,
+    pub(super) target: Target,
+}
+
+/// The message or timer of a command.
+#[derive(Debug, Clone, Copy)]
+pub(super) enum Target {
+    None,
+    /// One of the messages in flight with this sender, receiver and kind. `nth` is its index among them, oldest first.
+    Message {
+        sort: MessageSort,
+        nth: usize,
+    },
+    /// One of the node's running timers with this label. `nth` is its index among them.
+    Timer {
+        label: &'static str,
+        nth: usize,
+    },
+}
+
+/// The sender, the receiver and the kind of a message.
+type MessageSort = (NodeId, NodeId, u8);
+
+/// Returns the actions of a session's run from step `from` to its current step. Waiting is no action.
+pub(crate) fn actions_of(session: &mut dyn Session, from: u64) -> Vec<TimedAction> {
+    let (end, commands) = (session.present(), session.recipe_here().commands);
+    session.seek(from);
+    let (mut actions, mut events_before) = (vec![], 0);
+    for (step, command) in commands.into_iter().filter(|(step, _)| *step >= from) {
+        while session.present() < step {
+            let before = session.now();
+            if !session.step() {
+                break;
+            }
+            events_before = if session.now() == before { events_before + 1 } else { 1 };
+        }
+        let (at, target) = (session.now(), target_of(session, &command));
+        session.step();
+        if !matches!(command, Command::Wait { .. }) {
+            actions.push(TimedAction { step, at, events_before, command, target });
+        } else if session.now() > at {
+            events_before = 0;
+        }
+    }
+    session.seek(end);
+    actions
+}
+
+pub(crate) fn message_of(command: &Command) -> Option<MessageId> {
+    match command {
+        Command::Deliver(id)
+        | Command::Drop(id)
+        | Command::Duplicate(id)
+        | Command::Delay { message: id, .. } => Some(*id),
+        _ => None,
+    }
+}
+
+fn timer_labels(session: &dyn Session, node: NodeId) -> Vec<&'static str> {
+    session.node(node, &Lens::BARE).iter().flat_map(|node| &node.timers).map(|timer| timer.label).collect()
+}
+
+fn target_of(session: &dyn Session, command: &Command) -> Target {
+    let target = if let Command::Fire { node, timer } = command {
+        let labels = timer_labels(session, *node);
+        labels.get(usize::from(*timer)).map(|label| Target::Timer {
+            label,
+            nth: labels[..usize::from(*timer)].iter().filter(|own| *own == label).count(),
+        })
+    } else {
+        message_of(command).and_then(|id| {
+            let flights = session.timeline().messages_in_flight();
+            let index = flights.iter().position(|(own, _)| *own == id)?;
+            let sort = flights[index].1;
+            Some(Target::Message {
+                sort,
+                nth: flights[..index].iter().filter(|(_, own)| *own == sort).count(),
+            })
+        })
+    };
+    target.unwrap_or(Target::None)
+}
+
+impl TimedAction {
+    /// Returns the command for a session's current step; `None` if its message or timer does not exist there.
+    pub(super) fn command_in(&self, session: &dyn Session) -> Option<Command> {
+        let mut command = self.command.clone();
+        match (self.target, &mut command) {
+            (
+                Target::Message { sort, nth },
+                Command::Deliver(id)
+                | Command::Drop(id)
+                | Command::Duplicate(id)
+                | Command::Delay { message: id, .. },
+            ) => {
+                *id = session
+                    .timeline()
+                    .messages_in_flight()
+                    .into_iter()
+                    .filter(|(_, own)| *own == sort)
+                    .nth(nth)?
+                    .0
+            }
+            (Target::Timer { label, nth }, Command::Fire { node, timer }) => {
+                let positions = (0..=u8::MAX).zip(timer_labels(session, *node));
+                *timer = positions.filter(|(_, own)| *own == label).nth(nth)?.0;
+            }
+            _ => {}
+        }
+        Some(command)
+    }
+}

@@ -1,0 +1,69 @@
+//! The moments at which random runs have reached something new. Later runs continue from them.
+
+use super::coverage::Feature;
+use playground_engine::action::Command;
+use playground_engine::internal::Stream;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+/// The most checkpoints that are kept for one combination of rules. Beyond it, the older half is dropped.
+const GROUP_MAX: usize = 256;
+
+/// What a run has used of its budgets.
+#[derive(Debug, Clone, Copy, Default, Serialize, Deserialize)]
+pub(super) struct Spent {
+    pub(super) faults: u8,
+    pub(super) operations: u8,
+}
+
+/// A step of an earlier run.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub(super) struct Checkpoint {
+    /// The commands of that run after the start of the search, also those after `step`.
+    pub(super) commands: Arc<[(u64, Command)]>,
+    pub(super) step: u64,
+    pub(super) spent: Spent,
+}
+
+/// A step with a feature that the corpus lacked, or had only with more faults.
+#[derive(Serialize, Deserialize)]
+pub(super) struct Novelty {
+    pub(super) feature: Feature,
+    pub(super) step: u64,
+    pub(super) spent: Spent,
+}
+
+/// The features seen so far, and checkpoints that have them.
+#[derive(Default)]
+pub(super) struct Corpus {
+    /// The fewest faults with which each feature was reached.
+    features: BTreeMap<Feature, u8>,
+    /// The checkpoints, by the rules that fired in them. Each group is picked equally often, which favours rare rules.
+    groups: BTreeMap<u64, Vec<Checkpoint>>,
+}
+
+impl Corpus {
+    pub(super) fn is_new(&self, feature: Feature, spent: Spent) -> bool {
+        self.features.get(&feature).is_none_or(|faults| spent.faults < *faults)
+    }
+
+    /// Adds what a run has reached.
+    pub(super) fn add(&mut self, commands: &Arc<[(u64, Command)]>, novelties: &[Novelty]) {
+        for &Novelty { feature, step, spent } in novelties {
+            if self.is_new(feature, spent) {
+                self.features.insert(feature, spent.faults);
+                let group = self.groups.entry(feature.rules).or_default();
+                group.drain(..if group.len() < GROUP_MAX { 0 } else { GROUP_MAX / 2 });
+                group.push(Checkpoint { commands: Arc::clone(commands), step, spent });
+            }
+        }
+    }
+
+    /// Picks a checkpoint. Of two in a group, it takes the one with more faults left.
+    pub(super) fn pick(&self, random: &mut Stream) -> Option<Checkpoint> {
+        let group = self.groups.values().nth(random.below(self.groups.len() as u32) as usize)?;
+        let two = [(); 2].map(|()| &group[random.below(group.len() as u32) as usize]);
+        two.into_iter().min_by_key(|own| own.spent.faults).cloned()
+    }
+}

@@ -1,0 +1,84 @@
+//! Reduces a step to a *feature*: a pair of hashes that says roughly what happened in which kind of state, for any protocol.
+//!
+//! They cover the rules that fired, the results of their guards, the kinds of message in flight, and each server's status, role, and rank among the servers
+//! by its headline, the length of its log and the log's first flag. Names and absolute numbers are left out, so that a feature is
+//! new only if the run has done something different.
+
+use playground_engine::fingerprint::Fingerprint;
+use playground_engine::id::NodeId;
+use playground_engine::timeline::Timeline;
+use playground_engine::view::{MemberKind, Panel, Status, Weight};
+use serde::{Deserialize, Serialize};
+
+/// With more servers, only the one that acted is described.
+const SERVERS_MAX: usize = 9;
+
+/// What happened in a step, and in which kind of state.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub(super) struct Feature {
+    /// Hash of the rules that fired, and of the results of their guards.
+    pub(super) rules: u64,
+    state: u64,
+}
+
+#[derive(Clone, Copy)]
+struct Summary {
+    status: Status,
+    role: &'static str,
+    numbers: [i64; 3],
+}
+
+/// Follows one run.
+pub(super) struct Coverage {
+    /// The servers that are described, each as it was after its last notable step.
+    servers: Vec<(NodeId, Summary)>,
+}
+
+impl Coverage {
+    pub(super) fn new(timeline: &Timeline) -> Self {
+        let ids = (0..).map(NodeId).zip(timeline.members());
+        let servers: Vec<NodeId> =
+            ids.filter(|(_, own)| own.kind == MemberKind::Server).map(|(id, _)| id).collect();
+        let described = servers.iter().filter(|_| servers.len() <= SERVERS_MAX);
+        Self { servers: described.map(|id| (*id, summary(timeline, *id))).collect() }
+    }
+
+    /// Returns the feature of the current step, unless it is routine, as a heartbeat is.
+    pub(super) fn feature(&mut self, timeline: &Timeline, is_command: bool) -> Option<Feature> {
+        let rules = timeline.fired_rules();
+        if !is_command && rules.iter().all(|why| why.rule.weight == Weight::Background) {
+            return None;
+        }
+        let actor = timeline.actor()?;
+        let own = summary(timeline, actor);
+        self.servers.iter_mut().filter(|(id, _)| *id == actor).for_each(|(_, known)| *known = own);
+        let describe = |summary: &Summary| {
+            let rank = |at: usize| {
+                self.servers.iter().filter(|(_, other)| other.numbers[at] < summary.numbers[at]).count()
+                    as u64
+            };
+            Fingerprint::of(&(summary.status, summary.role, rank(0), rank(1), rank(2)))
+        };
+        // Sums do not depend on the order of the nodes.
+        let state = self.servers.iter().fold(0, |sum: u64, (_, summary)| sum.wrapping_add(describe(summary)));
+        let rules = rules
+            .iter()
+            .fold(0, |sum: u64, why| sum.wrapping_add(Fingerprint::of(&(why.rule.id, why.holds))));
+        let flights = if self.servers.is_empty() { vec![] } else { timeline.messages_in_flight() };
+        let kinds = flights.iter().fold(0_u64, |kinds, (_, (_, _, kind))| kinds | 1 << (kind % 64));
+        Some(Feature { rules, state: Fingerprint::of(&(describe(&own), state, kinds)) })
+    }
+}
+
+fn summary(timeline: &Timeline, node: NodeId) -> Summary {
+    let (status, view) = timeline.summary(node);
+    let headline = view.headline.and_then(|fact| fact.value.numbers().first().copied());
+    let log = view.panels.iter().find_map(|panel| if let Panel::Log(log) = panel { Some(log) } else { None });
+    let (length, flag) =
+        log.map_or((0, 0), |log| (log.last_index, log.flags.first().map_or(0, |flag| flag.index)));
+    Summary {
+        status,
+        role: view.role,
+        numbers: [headline.unwrap_or(0), length.cast_signed(), flag.cast_signed()],
+    }
+}

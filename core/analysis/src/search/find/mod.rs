@@ -1,0 +1,342 @@
+//! Finds a run that reaches a condition: random runs first, because they are natural to read, then the model checker, and then
+//! perhaps random runs beyond the query's bounds.
+
+mod corpus;
+mod coverage;
+mod exhaustive;
+mod options;
+mod parallel;
+mod proof;
+mod query;
+mod random_run;
+mod sampling;
+mod signature;
+mod swarm;
+mod vacuity;
+mod verdict;
+mod witnesses;
+
+pub use options::{FindOptions, Widening};
+pub use parallel::{PlannedRun, PlayedRun};
+pub use query::{FaultKind, FindQuery};
+pub use verdict::{FindVerdict, Found, NoProof};
+pub use witnesses::unseen_negations;
+
+use super::error::{SearchError, at_most};
+use super::outcome::Outcome;
+use super::shorten::Shortener;
+use exhaustive::{Exhaustive, Step};
+use playground_engine::entry::Entry;
+use playground_engine::explore::Job;
+use playground_engine::recipe::Recipe;
+use playground_engine::script::{Aliases, Predicate};
+use playground_engine::session::Session;
+use sampling::Sampling;
+use serde::{Deserialize, Serialize};
+use signature::signature;
+use vacuity::Claim;
+use witnesses::Witnesses;
+
+/// The parameter that holds the size of a cluster, and its value in a smaller one.
+const SMALL_CLUSTER: (&str, u64) = ("n", 3);
+/// Maximum of [`FindQuery::states`], which caps the memory of a search.
+pub const STATES_MAX: u64 = 5_000_000;
+/// Maximum of [`FindQuery::steps`].
+const STEPS_MAX: u64 = 100_000;
+
+/// How far a [`Finder`] has come.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct FindProgress {
+    /// What it does now.
+    pub phase: FindPhase,
+    /// The number of random runs played.
+    pub runs: u32,
+    /// The number of states that the model checker has found.
+    pub states: u64,
+    /// The most random runs that the search will play: those of the query, and those beyond its bounds once they have begun.
+    pub runs_max: u32,
+    /// The most states that the model checker will find.
+    pub states_max: u64,
+}
+
+/// What a [`Finder`] is doing.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum FindPhase {
+    /// It plays random runs.
+    Sampling,
+    /// It runs the model checker, or checks that a verdict is not vacuous.
+    Checking,
+    /// It shortens a run that it has found.
+    Shortening,
+    /// It has its verdict.
+    Done,
+}
+
+/// Searches the continuations of a run. Equal queries give equal answers, on any number of threads.
+pub struct Finder {
+    entry: Entry,
+    query: FindQuery,
+    options: FindOptions,
+    /// Whether the search leaves out operations that change a setting.
+    skips_settings: bool,
+    /// The run up to the step at which the search begins.
+    start: Recipe,
+    /// The cluster of the question, and perhaps a smaller one.
+    clusters: Vec<Cluster>,
+    runs: u32,
+    /// The number of rounds of random runs that were begun.
+    rounds: usize,
+    exhaustive: Option<Exhaustive>,
+    /// Once the model checker has ended: whether it has a proof, or why not.
+    proof: Option<Result<(), NoProof>>,
+    /// The most timeouts for which it has a proof so far.
+    proved_timers: Option<u8>,
+    /// The states of its searches with fewer timeouts than the current one.
+    earlier_states: u64,
+    claim: Option<Claim>,
+    /// The number of runs that were discarded, because they rest on a part without a witness.
+    vacuous_runs: u32,
+    /// The parts without a witness for which the last claim was discarded.
+    unseen: Vec<Predicate>,
+    shortener: Option<Shortener>,
+    /// The signatures of the answers so far.
+    answers: Vec<u64>,
+    verdict: Option<FindVerdict>,
+}
+
+/// The question for one size of cluster.
+struct Cluster {
+    predicate: Predicate,
+    sampling: Sampling,
+    /// The witnesses of the parts that the condition negates.
+    negated: Witnesses,
+}
+
+impl Finder {
+    /// Starts a search at a recipe's last step.
+    ///
+    /// # Errors
+    /// The run cannot be opened, a bound is too large, or the condition is invalid or true already.
+    pub fn new(entry: &Entry, start: &Recipe, query: FindQuery) -> Result<Self, SearchError> {
+        Self::with_aliases(entry, start, query, &Aliases::default())
+    }
+
+    /// Like [`Finder::new`], for a condition that may use the names in `aliases`.
+    ///
+    /// # Errors
+    /// See [`Finder::new`].
+    pub fn with_aliases(
+        entry: &Entry,
+        start: &Recipe,
+        query: FindQuery,
+        aliases: &Aliases,
+    ) -> Result<Self, SearchError> {
+        Self::with_options(entry, start, query, aliases, FindOptions::default())
+    }
+
+    /// Like [`Finder::with_aliases`], with options.
+    ///
+    /// # Errors
+    /// See [`Finder::new`].
+    pub fn with_options(
+        entry: &Entry,
+        start: &Recipe,
+        query: FindQuery,
+        aliases: &Aliases,
+        options: FindOptions,
+    ) -> Result<Self, SearchError> {
+        at_most(query.states, STATES_MAX, "states")?;
+        at_most(query.steps, STEPS_MAX, "steps in a random run")?;
+        let options = FindOptions { shards: options.shards.max(1), ..options };
+        let cluster = |session: &dyn Session| {
+            let predicate = Predicate::parse_with(session, &query.condition, aliases)?;
+            if predicate.holds(session, session.present()) {
+                return Err(SearchError::AlreadyTrue(session.present()));
+            }
+            let sampling = Sampling::new(session, &predicate, &query, &options);
+            let negated = Witnesses::new(entry, session.recipe_here(), predicate.negated_parts(), &query);
+            Ok(Cluster { predicate, sampling, negated })
+        };
+        let session = entry.open(start)?;
+        let (start, own) = (session.recipe_here(), cluster(&*session)?);
+        let may_shrink = options.widening.is_some_and(|own| own.cluster) && *aliases == Aliases::default();
+        // The condition may name a node that a smaller cluster lacks.
+        let small = smaller(entry, &start)
+            .filter(|_| may_shrink)
+            .and_then(|start| cluster(&*entry.open(&start).ok()?).ok());
+        let is_checked = query.states > 0 && options.shard == 0;
+        let exhaustive = is_checked
+            .then(|| Exhaustive::new(entry, &start, (&query, &options), &own.predicate))
+            .transpose()?;
+        let may_grow = small.is_some() || options.widening.is_some_and(|own| own.faults || own.operations);
+        Ok(Self {
+            entry: *entry,
+            options: FindOptions { widening: options.widening.filter(|_| may_grow), ..options },
+            skips_settings: query.operations > 0
+                && !options.settings
+                && !session.vocabulary().settings.is_empty(),
+            query,
+            start,
+            clusters: [own].into_iter().chain(small).collect(),
+            runs: 0,
+            rounds: 0,
+            proof: exhaustive.is_none().then_some(Err(NoProof::OnlySampled)),
+            exhaustive,
+            proved_timers: None,
+            earlier_states: 0,
+            claim: None,
+            vacuous_runs: 0,
+            unseen: vec![],
+            shortener: None,
+            answers: vec![],
+            verdict: None,
+        })
+    }
+
+    /// Plays one random run, expands a few states, or makes one attempt to shorten. Returns `false` once there is a verdict.
+    pub fn advance(&mut self) -> bool {
+        self.advance_with(&mut Sampling::play_one)
+    }
+
+    /// Like [`Finder::advance`], but plays a round of random runs on several threads. `run_jobs` must run the jobs, in parallel if
+    /// it can, and return when all are done.
+    pub fn advance_on(&mut self, threads: usize, run_jobs: &dyn Fn(Vec<Job<'_>>)) -> bool {
+        if threads < 2 {
+            self.advance()
+        } else {
+            self.advance_with(&mut |own| own.play_round(threads, run_jobs))
+        }
+    }
+
+    fn advance_with(&mut self, play: &mut dyn FnMut(&mut Sampling) -> (u32, Option<Recipe>)) -> bool {
+        if let Some(claim) = self.claim.take() {
+            self.examine(claim);
+            return self.verdict.is_none();
+        }
+        match self.progress().phase {
+            FindPhase::Done => {}
+            FindPhase::Shortening => {
+                if let Some(shortener) = self.shortener.take_if(|shortener| !shortener.advance()) {
+                    self.answer(&shortener.best().recipe);
+                }
+            }
+            FindPhase::Checking => match self.exhaustive.as_mut().map(Exhaustive::advance) {
+                Some(Step::Reached(recipe)) => self.claim_run(recipe, 0),
+                Some(Step::Ended(proof)) => self.end_check(proof),
+                Some(Step::Continues) | None => {}
+            },
+            FindPhase::Sampling if self.runs < self.runs_max() => {
+                let cluster = self.busy_cluster();
+                let (runs, reached) = play(&mut self.clusters[cluster].sampling);
+                self.runs += runs;
+                if let Some(recipe) = reached {
+                    self.claim_run(recipe, cluster);
+                }
+            }
+            FindPhase::Sampling => self.conclude(),
+        }
+        self.verdict.is_none()
+    }
+
+    /// Returns this shard's part of a number of runs.
+    fn share_of(&self, runs: u32) -> u32 {
+        runs.saturating_sub(self.options.shard).div_ceil(self.options.shards)
+    }
+
+    fn runs_max(&self) -> u32 {
+        let own = self.share_of(self.query.runs);
+        let wider = self.options.widening.filter(|_| self.runs >= own && self.proof.is_some());
+        own.saturating_add(wider.map_or(0, |wider| self.share_of(wider.runs)))
+    }
+
+    /// Returns the cluster that has a round under way, and begins one if none has. The wider search takes the clusters in turn.
+    fn busy_cluster(&mut self) -> usize {
+        self.clusters.iter().position(|own| own.sampling.is_busy()).unwrap_or_else(|| {
+            let is_wider = self.runs >= self.share_of(self.query.runs);
+            let (index, left) =
+                (if is_wider { self.rounds % self.clusters.len() } else { 0 }, self.runs_max() - self.runs);
+            self.clusters[index].sampling.plan((self.runs, left), is_wider, &self.query, &self.options);
+            self.rounds += 1;
+            index
+        })
+    }
+
+    fn open(&self, recipe: &Recipe) -> Box<dyn Session> {
+        self.entry.open(recipe).expect("the search has played this run")
+    }
+
+    /// Starts to shorten a run, which must keep reaching `predicate`.
+    fn shorten(&mut self, recipe: &Recipe, predicate: Predicate) {
+        let outcome = Outcome::ever(&self.query.condition);
+        self.shortener = Some(Shortener::resume(self.open(recipe), self.start.length, outcome, predicate));
+    }
+
+    /// Makes a run the verdict, unless it is like an earlier one.
+    fn answer(&mut self, recipe: &Recipe) {
+        let signature = signature(&mut *self.open(recipe), self.start.length);
+        if !self.answers.contains(&signature) {
+            self.answers.push(signature);
+            self.verdict = Some(FindVerdict::Found(Found::of(&*self.open(recipe), self.start.length)));
+        }
+    }
+
+    /// After a run was found, resumes the search for one that differs from all earlier answers in more than names and timing.
+    pub fn find_another(&mut self) {
+        self.verdict.take_if(|verdict| matches!(verdict, FindVerdict::Found(_)));
+    }
+
+    /// Returns the progress.
+    pub fn progress(&self) -> FindProgress {
+        let phase = match () {
+            () if self.verdict.is_some() => FindPhase::Done,
+            () if self.shortener.is_some() => FindPhase::Shortening,
+            () if self.claim.is_some() => FindPhase::Checking,
+            () if self.runs >= self.share_of(self.query.runs) && self.proof.is_none() => FindPhase::Checking,
+            () => FindPhase::Sampling,
+        };
+        FindProgress {
+            phase,
+            runs: self.runs,
+            runs_max: self.runs_max(),
+            states_max: self.query.states,
+            states: self.earlier_states + self.exhaustive.as_ref().map_or(0, Exhaustive::states),
+        }
+    }
+
+    /// Returns the verdict. Before the search has ended, that is [`NoProof::Unfinished`].
+    pub fn verdict(&self) -> FindVerdict {
+        self.verdict.clone().unwrap_or(FindVerdict::NotFound(NoProof::Unfinished))
+    }
+
+    /// Returns whether the search can still end in a proof, given enough states.
+    pub fn may_prove(&self) -> bool {
+        self.exhaustive.as_ref().is_some_and(|own| own.known_gap().is_none())
+    }
+
+    /// Returns the [reading](Predicate::reading) of the condition.
+    pub fn reading(&self) -> String {
+        self.clusters[0].predicate.reading()
+    }
+
+    /// Returns the [meanings](Predicate::meanings) of the condition.
+    pub fn meanings(&self) -> Vec<String> {
+        self.clusters[0].predicate.meanings()
+    }
+
+    /// Searches until there is a verdict, and returns it.
+    pub fn finish(&mut self) -> FindVerdict {
+        while self.advance() {}
+        self.verdict()
+    }
+}
+
+/// Returns a start with a smaller cluster, if it is at step 0 and has the default size.
+fn smaller(entry: &Entry, start: &Recipe) -> Option<Recipe> {
+    let (id, size) = SMALL_CLUSTER;
+    let spec = entry.meta.params.iter().find(|spec| spec.id == id)?;
+    let is_free = start.length == 0 && start.params.iter().all(|(own, _)| own != id);
+    let params = [(id.to_owned(), size)].into_iter().chain(start.params.iter().cloned()).collect();
+    (is_free && (spec.bounds().0..spec.default_value()).contains(&size))
+        .then(|| Recipe { params, ..start.clone() })
+}

@@ -1,0 +1,200 @@
+//! Plans the random runs of a search in rounds, plays them on any number of threads, and collects what they have reached.
+//!
+//! Architecture invariant: a round's runs depend only on earlier rounds, and their results are taken in order. So the answer does
+//! not depend on the number of threads.
+
+use super::corpus::{Corpus, Spent};
+use super::random_run::{self, Plan, Played, Start};
+use super::{FaultKind, FindOptions, FindQuery, Widening};
+use playground_engine::explore::Job;
+use playground_engine::internal::Stream;
+use playground_engine::recipe::Recipe;
+use playground_engine::script::{Evaluator, Predicate};
+use playground_engine::session::Session;
+use playground_engine::timeline::Timeline;
+use std::collections::{BTreeMap, VecDeque};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering};
+
+/// The number of runs in a round.
+const ROUND_RUNS: u32 = 64;
+/// Budgets that may grow do so by one with each round, up to this many times.
+const GROWTH_MAX: u32 = 8;
+
+/// The random runs from one start.
+pub(super) struct Sampling {
+    start: Start,
+    /// The condition at the start.
+    evaluator: Evaluator,
+    corpus: Corpus,
+    /// One timeline for each thread.
+    timelines: Vec<Timeline>,
+    /// The kinds of fault that the system has, of those in the query.
+    kinds: Arc<[FaultKind]>,
+    /// The same for runs beyond the query's bounds, which may add disk faults.
+    wider_kinds: Arc<[FaultKind]>,
+    /// The runs of the current round that have not been played.
+    planned: VecDeque<Plan>,
+    /// The results that other workers have sent for the first of those, by the run's number.
+    received: BTreeMap<u64, Played>,
+    /// The runs of the round that have been played, and have not reached the condition.
+    missed: Vec<Played>,
+}
+
+impl Sampling {
+    /// Prepares runs that continue a session's current step.
+    pub(super) fn new(
+        session: &dyn Session,
+        predicate: &Predicate,
+        query: &FindQuery,
+        options: &FindOptions,
+    ) -> Self {
+        let (since, meta) = (session.present(), session.meta());
+        let is_possible = |kind: &FaultKind| *kind != FaultKind::Byzantine || !meta.behaviours.is_empty();
+        let kinds: Vec<FaultKind> = query.kinds.iter().copied().filter(is_possible).collect();
+        let adds_disks = options.widening.is_some_and(|own| own.disks) && predicate.is_broken_property();
+        let wider_kinds = kinds.iter().copied().chain(adds_disks.then_some(FaultKind::Disk)).collect();
+        Self {
+            start: Start {
+                since,
+                last: since + query.steps,
+                operations: session.timeline().search_operations(options.settings),
+                values: predicate.named_values(),
+            },
+            evaluator: predicate.evaluator(session, since),
+            corpus: Corpus::default(),
+            timelines: vec![opened(session.timeline())],
+            kinds: kinds.into(),
+            wider_kinds,
+            planned: VecDeque::new(),
+            received: BTreeMap::new(),
+            missed: vec![],
+        }
+    }
+
+    /// Returns whether a round is under way.
+    pub(super) fn is_busy(&self) -> bool {
+        !self.planned.is_empty()
+    }
+
+    /// Plans the next round: at most `count` runs, from the one with index `first` among this shard's. `is_wider` allows early
+    /// timeouts, bad links, and the disk faults that widening adds.
+    pub(super) fn plan(
+        &mut self,
+        (first, count): (u32, u32),
+        is_wider: bool,
+        query: &FindQuery,
+        options: &FindOptions,
+    ) {
+        for played in self.missed.drain(..) {
+            if let Played::Missed(commands, novelties) = played {
+                self.corpus.add(&commands, &novelties);
+            }
+        }
+        let growth = (first / ROUND_RUNS).min(GROWTH_MAX) as u8;
+        let grown = |budget: u8, may_grow: fn(Widening) -> bool, by: u8| {
+            if options.widening.is_some_and(may_grow) { budget.saturating_add(by) } else { budget }
+        };
+        let most = Spent {
+            faults: grown(query.faults, |own| own.faults, growth),
+            operations: grown(query.operations, |own| own.operations, growth.div_ceil(2)),
+        };
+        for index in first..first + count.min(ROUND_RUNS) {
+            let number = u64::from(index) * u64::from(options.shards) + u64::from(options.shard);
+            let mut random = Stream::new(number, 0xc0_4b05);
+            let parent = self.corpus.pick(&mut random).filter(|_| random.below(2) == 0);
+            // A run from the start tries the smaller budgets too.
+            let mut between = |least: u8, most: u8| least + random.below(u32::from(most - least) + 1) as u8;
+            let budget = match parent {
+                Some(_) => most,
+                None => Spent {
+                    faults: between(query.faults, most.faults),
+                    operations: between(query.operations, most.operations),
+                },
+            };
+            let is_plain = parent.is_none() && !is_wider && random.below(2) == 0;
+            let kinds = Arc::clone(if is_wider { &self.wider_kinds } else { &self.kinds });
+            self.planned.push_back(Plan { number, budget, kinds, is_wider, is_plain, parent });
+        }
+    }
+
+    /// Plays the next run of the round. Returns the number of runs played, and the run if it has reached the condition.
+    pub(super) fn play_one(&mut self) -> (u32, Option<Recipe>) {
+        let Some(plan) = self.planned.front().cloned() else { return (0, None) };
+        let played = self.received.remove(&plan.number).unwrap_or_else(|| self.play(&plan));
+        self.take([played])
+    }
+
+    /// Plays a run, which another worker may have planned.
+    pub(super) fn play(&mut self, plan: &Plan) -> Played {
+        random_run::play(&mut self.timelines[0], &self.start, self.evaluator.clone(), &self.corpus, plan)
+    }
+
+    /// Returns the round's next runs for other workers to play; none while their earlier results have not been taken.
+    pub(super) fn unplayed(&self) -> impl Iterator<Item = &Plan> {
+        self.planned.iter().take_while(|plan| !self.received.contains_key(&plan.number))
+    }
+
+    /// Keeps a run's result for [`Sampling::play_one`].
+    pub(super) fn receive(&mut self, number: u64, played: Played) {
+        self.received.insert(number, played);
+    }
+
+    /// Like [`Sampling::play_one`], for the runs up to the first that reaches the condition, on several threads.
+    pub(super) fn play_round(
+        &mut self,
+        threads: usize,
+        run_jobs: &dyn Fn(Vec<Job<'_>>),
+    ) -> (u32, Option<Recipe>) {
+        let threads = threads.min(self.planned.len());
+        while self.timelines.len() < threads {
+            self.timelines[0].rewind(self.start.since);
+            self.timelines.push(opened(&self.timelines[0]));
+        }
+        let (next, end) = (&AtomicUsize::new(0), &AtomicUsize::new(self.planned.len()));
+        let (start, corpus, planned) = (&self.start, &self.corpus, &self.planned);
+        let mut results: Vec<Vec<(usize, Played)>> = (0..threads).map(|_| vec![]).collect();
+        let jobs = self.timelines.iter_mut().zip(&mut results).map(|(timeline, results)| -> Job<'_> {
+            let evaluator = self.evaluator.clone();
+            Box::new(move || {
+                let claim = || {
+                    Some(next.fetch_add(1, Ordering::Relaxed))
+                        .filter(|index| *index < end.load(Ordering::Relaxed))
+                };
+                while let Some(index) = claim() {
+                    let played =
+                        random_run::play(timeline, start, evaluator.clone(), corpus, &planned[index]);
+                    if matches!(played, Played::Reached(_)) {
+                        end.fetch_min(index, Ordering::Relaxed);
+                    }
+                    results.push((index, played));
+                }
+            })
+        });
+        run_jobs(jobs.collect());
+        let mut results: Vec<_> = results.into_iter().flatten().collect();
+        results.sort_by_key(|(index, _)| *index);
+        self.take(results.into_iter().map(|(_, played)| played))
+    }
+
+    /// Takes the results of the round's next runs, up to the first that has reached the condition.
+    fn take(&mut self, results: impl IntoIterator<Item = Played>) -> (u32, Option<Recipe>) {
+        let mut count = 0;
+        for played in results {
+            self.planned.pop_front();
+            count += 1;
+            match played {
+                Played::Reached(recipe) => return (count, Some(recipe)),
+                missed @ Played::Missed(..) => self.missed.push(missed),
+            }
+        }
+        (count, None)
+    }
+}
+
+/// Returns a separate timeline with the same run, at the same step.
+fn opened(timeline: &Timeline) -> Timeline {
+    let mut copy = timeline.replay();
+    copy.seek(timeline.present());
+    copy
+}

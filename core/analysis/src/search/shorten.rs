@@ -1,0 +1,238 @@
+//! Removes the actions that a run does not need for its outcome, by delta debugging (Zeller and Hildebrandt 2002).
+
+use super::error::SearchError;
+use super::outcome::{BadRun, Outcome};
+use crate::replay::{TimedAction, Trial, TrialEnd, actions_of};
+use playground_engine::entry::Entry;
+use playground_engine::recipe::Recipe;
+use playground_engine::script::{Aliases, Predicate};
+use playground_engine::session::Session;
+use playground_engine::time::{MS, Time};
+use serde::{Deserialize, Serialize};
+
+/// A shorter run may reach its outcome this much later than the original, or by a quarter of its time if that is more.
+const EXTRA_TIME_MIN_US: u64 = 500 * MS;
+/// A shorter run may take twice the original's steps, and this many more.
+const EXTRA_STEPS: u64 = 2_000;
+
+/// A run from which no single action can be removed without losing its outcome.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Shortened {
+    /// The run. Its last step has the outcome.
+    pub recipe: Recipe,
+    /// The outcome that it keeps.
+    pub outcome: Outcome,
+    /// The numbers of actions and attempts.
+    pub progress: ShortenProgress,
+}
+
+/// How far a [`Shortener`] has come. Waiting is no action.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct ShortenProgress {
+    /// The number of actions in the original run.
+    pub actions_before: usize,
+    /// The number of actions in the shortest run so far.
+    pub actions: usize,
+    /// The number of runs tried.
+    pub attempts: u32,
+    /// Whether no single action can be removed any more.
+    pub is_minimal: bool,
+}
+
+/// Shortens a run, one attempt at a time.
+///
+/// It removes halves, quarters and so on of the actions, and then single ones until none can go. The others keep their
+/// simulated times.
+pub struct Shortener {
+    session: Box<dyn Session>,
+    outcome: Outcome,
+    trial: Trial,
+    best: Recipe,
+    /// The actions of `best` after the trial's `since`.
+    actions: Vec<TimedAction>,
+    /// The number of those with which the session's run still begins.
+    shared: usize,
+    /// Whether actions may also move to earlier times.
+    may_move: bool,
+    pass: Pass,
+    /// The index of the first action that the next attempt changes.
+    at: usize,
+    /// Whether an attempt of this pass has succeeded.
+    has_improved: bool,
+    progress: ShortenProgress,
+}
+
+/// What each attempt of one pass over the actions tries.
+#[derive(Clone, Copy)]
+enum Pass {
+    /// To remove this many consecutive actions.
+    Remove(usize),
+    /// To save steps by halving the time before an action.
+    MoveEarlier,
+}
+
+impl Shortener {
+    /// Starts to shorten a run. Without an outcome, it keeps [the worst thing](Outcome::worst_of) in the run.
+    ///
+    /// # Errors
+    /// The run cannot be opened or is too long, the condition is invalid, or the run does not have the outcome.
+    pub fn new(entry: &Entry, recipe: &Recipe, outcome: Option<Outcome>) -> Result<Self, SearchError> {
+        Self::with_aliases(entry, recipe, outcome, &Aliases::default())
+    }
+
+    /// Like [`Shortener::new`], for a condition that may use the names in `aliases`.
+    ///
+    /// # Errors
+    /// See [`Shortener::new`].
+    pub fn with_aliases(
+        entry: &Entry,
+        recipe: &Recipe,
+        outcome: Option<Outcome>,
+        aliases: &Aliases,
+    ) -> Result<Self, SearchError> {
+        let BadRun { mut session, outcome, predicate } = BadRun::open(entry, recipe, outcome, aliases)?;
+        let present = session.present();
+        session.seek(recipe.length);
+        let actions_before = actions_of(&mut *session, 0).len();
+        session.seek(present);
+        let mut shortener = Self::resume(session, 0, outcome, predicate);
+        shortener.progress.actions_before = actions_before;
+        Ok(shortener)
+    }
+
+    /// Starts to shorten a session's run, so that a property fails at the same step or sooner. Actions may also move
+    /// earlier. Commands before step `from` stay. Returns `None` if the property has not failed.
+    #[doc(hidden)]
+    pub fn for_failure(mut session: Box<dyn Session>, from: u64, property: &str) -> Option<Self> {
+        let findings = session.findings();
+        let verdict = findings.property(property)?;
+        let step = session.seek(verdict.failure.as_ref()?.step);
+        // A shorter run may violate an assumption only if this one does.
+        let ending = if verdict.violated_assumption().is_some() { "has failed" } else { "is broken" };
+        let outcome = Outcome::ever(&format!("{property} {ending}"));
+        let predicate = Predicate::parse(&*session, &outcome.condition).ok()?;
+        let mut shortener = Self::resume(session, from, outcome, predicate);
+        (shortener.trial.step_max, shortener.may_move) = (step, true);
+        Some(shortener)
+    }
+
+    /// Starts from a session at the step that has the outcome. Commands before step `from` stay.
+    pub(super) fn resume(
+        mut session: Box<dyn Session>,
+        from: u64,
+        outcome: Outcome,
+        predicate: Predicate,
+    ) -> Self {
+        let (now, present) = (session.now(), session.present());
+        let extra_us =
+            if outcome.at_end { 0 } else { EXTRA_TIME_MIN_US.max(now.since(session.time_of(from)) / 4) };
+        let step_max = present + (present - from) + EXTRA_STEPS;
+        let trial = Trial {
+            predicate: Some(predicate),
+            since: from,
+            at_end: outcome.at_end,
+            ..Trial::new(now.after(extra_us), step_max)
+        };
+        let actions = actions_of(&mut *session, from);
+        let count = actions.len();
+        let progress =
+            ShortenProgress { actions_before: count, actions: count, attempts: 0, is_minimal: count == 0 };
+        let (best, pass) = (session.recipe_here(), Pass::Remove(count.div_ceil(2)));
+        Self {
+            session,
+            outcome,
+            trial,
+            best,
+            actions,
+            shared: count,
+            may_move: false,
+            pass,
+            at: 0,
+            has_improved: false,
+            progress,
+        }
+    }
+
+    /// Makes one attempt. Returns `false` once the run is minimal.
+    pub fn advance(&mut self) -> bool {
+        if self.progress.is_minimal {
+            return false;
+        }
+        let (candidate, width, steps_max) = match self.pass {
+            Pass::Remove(width) => (self.without(width), width, u64::MAX),
+            Pass::MoveEarlier => (self.moved_earlier(), 1, self.best.length - 1),
+        };
+        if self.attempt(&candidate) && self.session.present() <= steps_max {
+            self.best = self.session.recipe_here();
+            self.actions = actions_of(&mut *self.session, self.trial.since);
+            (self.shared, self.has_improved) = (self.actions.len(), true);
+            self.progress.actions = self.actions.len();
+        } else {
+            self.at += width;
+        }
+        if self.at >= self.actions.len() {
+            match self.next_pass() {
+                Some(pass) => (self.pass, self.at, self.has_improved) = (pass, 0, false),
+                None => self.progress.is_minimal = true,
+            }
+        }
+        !self.progress.is_minimal
+    }
+
+    fn next_pass(&self) -> Option<Pass> {
+        match self.pass {
+            _ if self.actions.is_empty() => None,
+            Pass::Remove(width @ 2..) => Some(Pass::Remove(width / 2)),
+            // One change can make an earlier action unnecessary, so single removals are repeated.
+            _ if self.has_improved => Some(Pass::Remove(1)),
+            Pass::Remove(_) => self.may_move.then_some(Pass::MoveEarlier),
+            Pass::MoveEarlier => None,
+        }
+    }
+
+    fn without(&self, width: usize) -> Vec<TimedAction> {
+        [&self.actions[..self.at], &self.actions[self.actions.len().min(self.at + width)..]].concat()
+    }
+
+    fn moved_earlier(&mut self) -> Vec<TimedAction> {
+        let before = match self.actions[..self.at].last() {
+            Some(previous) => previous.at,
+            None => self.session.time_of(self.trial.since),
+        };
+        let (mut actions, by_us) = (self.actions.clone(), self.actions[self.at].at.since(before) / 2);
+        actions[self.at..].iter_mut().for_each(|action| action.at = Time(action.at.us() - by_us));
+        actions
+    }
+
+    /// Plays other actions, from the last one that the session's run shares with them. Returns whether they reach the outcome.
+    fn attempt(&mut self, candidate: &[TimedAction]) -> bool {
+        self.progress.attempts += 1;
+        let (kept, rest) = candidate.split_at(self.shared.min(self.at));
+        self.session.timeline_mut().rewind(kept.last().map_or(self.trial.since, |last| last.step + 1));
+        let is_reached = self.trial.play(&mut *self.session, kept.last(), rest) == TrialEnd::Reached;
+        // The replay leaves out waits that the original did not need, which moves later steps.
+        let replayed = self.session.recipe_here().commands;
+        let equal = replayed.iter().zip(&self.best.commands).take_while(|(one, other)| one == other);
+        let last_equal = equal.last().map(|((step, _), _)| *step);
+        self.shared = self.actions.iter().take_while(|action| Some(action.step) <= last_equal).count();
+        is_reached
+    }
+
+    /// Returns the progress.
+    pub fn progress(&self) -> ShortenProgress {
+        self.progress
+    }
+
+    /// Returns the shortest run so far.
+    pub fn best(&self) -> Shortened {
+        Shortened { recipe: self.best.clone(), outcome: self.outcome.clone(), progress: self.progress }
+    }
+
+    /// Makes all remaining attempts, and returns the minimal run.
+    pub fn finish(&mut self) -> Shortened {
+        while self.advance() {}
+        self.best()
+    }
+}

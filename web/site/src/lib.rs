@@ -1,0 +1,83 @@
+//! The systems that a build of the site includes: one for each cargo feature that is on.
+//!
+//! No other crate of the page depends on a protocol, so an edit to a handler recompiles only its own crate and this one.
+
+use playground_engine::entry::Entry;
+use playground_web::protocols;
+
+/// Declares the lists of entries. Each protocol is given as its cargo feature, its crate and its module.
+macro_rules! included {
+    ($($feature:literal => $package:ident :: $module:ident,)*) => {
+        #[cfg(not(any($(feature = $feature),*)))]
+        compile_error!("the page starts with a protocol that is not a program: include one, such as raft");
+
+        fn without_checkers() -> Vec<Entry> {
+            vec![$(#[cfg(feature = $feature)] *$package::entries_without_checker::$module()),*]
+        }
+
+        fn with_checkers() -> Vec<Entry> {
+            vec![$(#[cfg(feature = $feature)] *$package::entries::$module()),*]
+        }
+    };
+}
+
+included! {
+    "raft" => playground_consensus::raft,
+    "paxos" => playground_consensus::paxos,
+    "multi-paxos" => playground_consensus::multi_paxos,
+    "two-phase-commit" => playground_consensus::two_phase_commit,
+    "pbft" => playground_byzantine::pbft,
+    "primary-backup" => playground_replication::primary_backup,
+    "quorum" => playground_replication::quorum,
+    "partition" => playground_replication::partition,
+    "anti-entropy" => playground_replication::anti_entropy,
+    "gossip" => playground_replication::gossip,
+    "crdt" => playground_replication::crdt,
+    "clocks" => playground_coordination::clocks,
+    "clock-sync" => playground_coordination::clock_sync,
+    "failure-detector" => playground_coordination::failure_detector,
+    "leader-election" => playground_coordination::leader_election,
+    "lock" => playground_coordination::lock,
+    "retry" => playground_coordination::retry,
+    "circuit-breaker" => playground_coordination::circuit_breaker,
+    "ping-pong" => playground_coordination::ping_pong,
+}
+
+const PROGRAMS: &[&str] = &[
+    #[cfg(feature = "snapshot")]
+    "snapshot",
+    #[cfg(feature = "byzantine-generals")]
+    "byzantine-generals",
+    #[cfg(feature = "hash-ring")]
+    "hash-ring",
+    #[cfg(feature = "chain")]
+    "chain",
+    #[cfg(feature = "swim")]
+    "swim",
+];
+
+/// Installs entries that play runs and refuse searches, so that the page's module links no model checker.
+pub fn install_for_page() {
+    protocols::install(without_checkers(), PROGRAMS);
+}
+
+/// Installs the entries with their model checkers.
+pub fn install_for_worker() {
+    protocols::install(with_checkers(), PROGRAMS);
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use playground_engine::internal::{PROGRAM_NAMES, PROTOCOL_NAMES};
+
+    #[test]
+    fn the_default_features_include_the_whole_catalogue_in_its_order() {
+        install_for_page();
+        let names = protocols::Listing::all().iter().map(|listing| (listing.meta.slug, listing.meta.title));
+        assert_eq!(
+            Vec::from_iter(names),
+            Vec::from_iter(PROTOCOL_NAMES.iter().chain(PROGRAM_NAMES.iter()).copied())
+        );
+    }
+}
