@@ -213,12 +213,6 @@ pub(crate) fn into_cache(name: &str, version: &str, fill: impl FnOnce(&Path) -> 
 pub(crate) fn apt(packages: &[&str], why: &str, sudo: Sudo) -> Result<()> {
     ensure!(is_on_path("apt-get"), "this system has no apt");
     let is_root = output_of(program("id").arg("-u")).as_deref() == Some("0");
-    // GitHub's machines are thrown away, and their sudo has no password.
-    let sudo = if env::var("RUNNER_ENVIRONMENT").is_ok_and(|own| own == "github-hosted") {
-        Sudo::Allowed
-    } else {
-        sudo
-    };
     let mut update = apt_get(is_root, sudo, packages)?;
     announce(&packages.join(" and "), &format!("with apt, {why}"), "a minute");
     // If the update fails, the old package list may still do.

@@ -40,7 +40,7 @@ fn a_condition_is_completed_and_gets_each_of_the_three_verdicts() {
         axe(page)?;
         page.key("Enter")?;
         page.key("Enter")?;
-        says(page, ".is-found", "Yes: ")?;
+        says(page, ".is-found", "This can happen: ")?;
         click_text(page, ".is-found .button", "Another")?;
         says(page, ".find-answers", "Found before: 1 run")?;
         page.click(".find-open")?;
@@ -100,7 +100,7 @@ fn the_names_of_a_run_text_work_in_searches_until_another_run_opens() {
         says(page, "[role=option][aria-selected=true]", "leader")?;
         page.key("Enter")?;
         page.key("Enter")?;
-        says(page, ".is-found", "Yes: ")?;
+        says(page, ".is-found", "This can happen: ")?;
         page.click(".find-open")?;
         says(page, ".notice", "Restore previous run")?;
 

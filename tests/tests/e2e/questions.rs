@@ -12,7 +12,6 @@ fn search_opens_on_the_questions_and_answers_one_by_keyboard() {
         page.key("x")?;
         says(page, ".questions", "Can a committed entry be lost?")?;
         axe(page)?;
-        page.click("#question-filter")?;
         page.type_text("split brain")?;
         until_gone(page, "[data-question=committed-entry-lost]")?;
         page.key("Enter")?;
@@ -68,7 +67,7 @@ fn a_condition_is_built_by_clicks_and_its_answer_goes_when_it_changes() {
             ))?;
         }
         page.click(".condition-line .button")?;
-        says(page, ".is-found h3", "Yes: “n3 is leader” ")?;
+        says(page, ".is-found h3", "This can happen: “n3 is leader” ")?;
         page.click("#condition")?;
         page.type_text("x")?;
         until_gone(page, ".find-verdict")

@@ -33,7 +33,7 @@ fn the_nodes_fill_a_large_stage_but_for_a_margin_and_move_only_for_a_tool() {
             page.key("Escape")?;
             let side_width = |page: &Page| anyhow::Ok(place(page, ".side")?[2].round());
             assert_eq!(side_width(page)?, 286.0);
-            for (key, opens) in [("x", ".explore .questions"), ("m", ".measures")] {
+            for (key, opens) in [("m", ".measures"), ("x", ".explore .questions")] {
                 page.key(key)?;
                 page.wait_for(opens)?;
                 assert_eq!(side_width(page)?, (f64::from(width) * 0.34).round(), "{opens}");

@@ -216,7 +216,8 @@ fn listen(event_type: &'static str, handle: impl Fn(&KeyboardEvent, &Element) + 
 /// Handles the keys that act on the focused element. For any other key, returns the shortcut to perform.
 fn handle_key_down(event: &KeyboardEvent, target: &Element) -> Option<Shortcut> {
     let key = event.key();
-    if key == "Escape" && FocusKind::of(target) == FocusKind::TextField {
+    let is_unused = || target.matches("[data-first-focus]:placeholder-shown").unwrap_or(false);
+    if key == "Escape" && FocusKind::of(target) == FocusKind::TextField && !is_unused() {
         // Only a second Escape closes the panel, so that typed text is not lost by accident.
         focus::leave_text_field(target);
         return None;

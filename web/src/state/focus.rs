@@ -90,7 +90,9 @@ impl FocusTracker {
         for &opened in self.open.iter().filter(|layer| !were_open.contains(layer)) {
             self.opened_by_user.push((opened, origin.clone()));
             if before.is_by_keyboard && matches!(opened, Layer::Tool(_)) {
-                target = dom::by_id(opened.element_id()).or_else(stage);
+                let first_in =
+                    |tool: Element| tool.query_selector("[data-first-focus]").ok().flatten().unwrap_or(tool);
+                target = dom::by_id(opened.element_id()).map(first_in).or_else(stage);
             }
         }
         let is_focus_lost =

@@ -19,6 +19,7 @@ use playground_engine::entry::{Entry, find_among};
 use playground_engine::explore::Job;
 use playground_engine::recipe::Recipe;
 use playground_engine::script::{self, Aliases, Predicate};
+use playground_engine::session::Session;
 use serde::{Deserialize, Serialize};
 
 /// What to find.
@@ -91,16 +92,10 @@ impl Find {
         let first = self.entry.open(&Recipe { params: recipe.params.clone(), ..start.clone() });
         let predicate =
             first.ok().and_then(|first| Predicate::parse_with(&*first, &query.condition, aliases).ok());
-        let written = question.as_ref().and_then(|own| own.outcome.clone());
-        let outcome = written
-            .or_else(|| outcome::named_finding(&*session, predicate.as_ref()?))
-            // The last step may show only a part of the condition, so only a question that expects a run uses its sentence.
-            .or_else(|| question.as_ref()?.yes.as_ref().and_then(|_| outcome::last_step(&mut *session)))
-            .unwrap_or_else(|| format!("“{}” becomes true at step {}", self.finder.reading(), recipe.length));
         FoundRun {
             text: script::write(self.entry, &recipe, start.length).expect("the search has played this run"),
             sentence: format!("Found at step {}{counts}.{}", recipe.length, cluster.unwrap_or_default()),
-            outcome,
+            answer: self.answer(&mut *session, predicate.as_ref()),
             caveat: reordering.or_else(|| outcome::violated_assumption(&*session, predicate.as_ref()?)),
             actions: outcome::actions(&mut *session),
             recipe,
@@ -108,6 +103,25 @@ impl Find {
             early_timers,
             operations,
             smaller_cluster,
+        }
+    }
+
+    /// Returns the answer that a found run gives. The session is at its last step.
+    fn answer(&self, session: &mut dyn Session, predicate: Option<&Predicate>) -> String {
+        let finding = predicate.and_then(|own| outcome::named_finding(session, own));
+        let reached = format!("“{}” becomes true at step {}", self.finder.reading(), session.present());
+        match (&self.request.question, predicate.and_then(Predicate::caveat)) {
+            (
+                Some(Question { outcome, yes: Some(_), .. } | Question { outcome: outcome @ Some(_), .. }),
+                _,
+            ) => {
+                // The last step may show only a part of the condition, but the question's author has seen it.
+                let clause = outcome.clone().or(finding).or_else(|| outcome::last_step(session));
+                format!("Yes: {}.", clause.unwrap_or(reached))
+            }
+            (_, Some(caveat)) => format!("{reached}, but that may not answer your question. {caveat}"),
+            // A typed question may ask what will or must happen, which one run cannot confirm.
+            (_, None) => format!("This can happen: {}.", finding.unwrap_or(reached)),
         }
     }
 

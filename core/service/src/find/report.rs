@@ -117,9 +117,9 @@ pub struct FoundRun {
     pub smaller_cluster: Option<u64>,
     /// The step and those numbers, as a sentence.
     pub sentence: String,
-    /// A clause that says how the condition has come true. It is empty in a shard of an earlier release.
+    /// See [`FoundRun::answer`]. It is empty in a shard of an earlier release.
     #[serde(default)]
-    pub outcome: String,
+    pub(super) answer: String,
     /// A sentence that names an assumption which the run violates, if the answer may depend on that.
     pub caveat: Option<String>,
     /// Its operations, faults and repairs, each as its step and a sentence.
@@ -130,6 +130,6 @@ pub struct FoundRun {
 impl FoundRun {
     /// Returns the answer that this run gives, in one sentence.
     pub fn answer(&self) -> String {
-        if self.outcome.is_empty() { "Yes.".into() } else { format!("Yes: {}.", self.outcome) }
+        if self.answer.is_empty() { "This can happen.".into() } else { self.answer.clone() }
     }
 }

@@ -5,19 +5,25 @@ use super::atom::Atom;
 use super::order::Timing;
 
 impl Condition {
-    /// Returns a sentence for each part that needs one, and the protocol's `caveat` if parts are combined.
-    pub(super) fn meanings(&self, caveat: Option<&str>) -> Vec<String> {
-        let (mut meanings, mut parts, mut leaves) = (vec![], vec![self], 0);
+    /// Returns a sentence for each part that needs one.
+    pub(super) fn meanings(&self) -> Vec<String> {
+        let (mut meanings, mut parts) = (vec![], vec![self]);
         while let Some(part) = parts.pop() {
             meanings.extend(part.meaning().map(String::from).filter(|own| !meanings.contains(own)));
-            if matches!(part, Self::Explained(_) | Self::Atom(_) | Self::Change(_)) {
-                leaves += 1;
-            } else {
+            if !part.is_leaf() {
                 parts.extend(part.parts().iter().rev());
             }
         }
-        meanings.extend(caveat.filter(|_| leaves > 1).map(String::from));
         meanings
+    }
+
+    /// Returns the number of parts that the user has combined.
+    pub(super) fn leaves(&self) -> usize {
+        if self.is_leaf() { 1 } else { self.parts().iter().map(Self::leaves).sum() }
+    }
+
+    const fn is_leaf(&self) -> bool {
+        matches!(self, Self::Explained(_) | Self::Atom(_) | Self::Change(_))
     }
 
     fn meaning(&self) -> Option<&str> {

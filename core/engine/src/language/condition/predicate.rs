@@ -137,7 +137,18 @@ impl Predicate {
 
     /// Says what is tested where the condition's words leave that open: the meaning of each named situation, action and order.
     pub fn meanings(&self) -> Vec<String> {
-        [self.until.condition.meanings(self.caveat), self.until.remarks.clone()].concat()
+        [
+            self.until.condition.meanings(),
+            Vec::from_iter(self.caveat().map(String::from)),
+            self.until.remarks.clone(),
+        ]
+        .concat()
+    }
+
+    /// Returns the protocol's warning about combined conditions, if this is one.
+    #[doc(hidden)]
+    pub fn caveat(&self) -> Option<&str> {
+        self.caveat.filter(|_| self.until.condition.leaves() > 1)
     }
 
     /// Returns a label of the condition that the protocol does not declare, and that no node has at the current step.

@@ -210,13 +210,30 @@ impl Subject {
     /// Splits `a follower` into one subject for each node: that node, while it is a follower.
     pub(super) fn alternatives(&self, cast: &Cast) -> Option<Vec<Self>> {
         let nodes = (0..cast.members.len()).map(NodeId::at);
+        // What only another kind of node does must not pass for a witness: see `vacuity.rs`.
+        let can_select = |node: &NodeId| {
+            self.selector.items.iter().any(|item| match item {
+                SelectorItem::Node(own) => own == node,
+                SelectorItem::All(Some(kind)) => cast.members[node.index()].kind == *kind,
+                _ => true,
+            })
+        };
         (self.count == Count::AtLeast(1) && self.only.is_none() && nodes.len() <= ALTERNATIVES_MAX)
-            .then(|| nodes.map(|node| Self { only: Some(node), ..self.clone() }).collect())
+            .then(|| nodes.filter(can_select).map(|node| Self { only: Some(node), ..self.clone() }).collect())
     }
 
     /// Returns the node of one of the [`Subject::alternatives`], whatever its role.
     pub(super) fn in_any_role(&self) -> Self {
+        if self.is_list_of_nodes() {
+            return self.clone();
+        }
         Self { selector: Selector::everybody(self.selector.place), ..self.clone() }
+    }
+
+    /// Returns whether the nodes are given by their names, as those of a noun are.
+    pub(super) fn is_list_of_nodes(&self) -> bool {
+        self.selector.but.is_empty()
+            && self.selector.items.iter().all(|item| matches!(item, SelectorItem::Node(_)))
     }
 
     /// Returns the subject `somebody`.

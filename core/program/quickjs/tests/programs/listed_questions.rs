@@ -1,5 +1,6 @@
 //! The listed questions of all systems. They are tested here because five systems need the interpreter.
 
+use playground_core::recipe::Recipe;
 use playground_core::registry::{catalogue, find};
 use playground_service::Task;
 use playground_service::find::{Bounds, Find, Report, Request, Verdict};
@@ -72,6 +73,7 @@ fn the_filter_knows_synonyms_and_unfinished_words() {
         ("a node with an outdated log becomes leader", "outdated-leader"),
         ("what if the vote is tied and nobody wins", "split-vote"),
         ("Can a node with an old log become leader?", "outdated-leader"),
+        ("What happens if the vote is split?", "split-vote"),
         ("split bra", "two-leaders"),
     ] {
         let (ids, has_notice) = filtered("raft", typed);
@@ -98,14 +100,14 @@ fn the_text_of_an_answer_is_about_the_finding_that_was_asked_for() {
     let found = answer(question.request(entry).unwrap()).found.remove(0);
     let anomalies = entry.open(&found.recipe).unwrap().findings().anomalies;
     let asked = anomalies.iter().find(|own| own.kind.condition() == question.condition).unwrap();
-    assert_eq!((anomalies.len(), &found.outcome), (2, &asked.latest.text));
+    assert_eq!((anomalies.len(), found.answer()), (2, format!("Yes: {}.", asked.latest.text)));
 }
 
 #[test]
 fn the_answer_to_a_built_condition_names_the_condition() {
     let request = named("raft", "split-vote").unwrap().request(find("raft").unwrap()).unwrap();
     let answer = answer(Request { question: None, ..request }).answer();
-    assert!(answer.starts_with("Yes: “there is a split vote” becomes true at step "), "{answer}");
+    assert!(answer.starts_with("This can happen: “there is a split vote” becomes true at step "), "{answer}");
 }
 
 #[test]
@@ -118,4 +120,12 @@ fn a_question_without_a_run_says_which_runs_it_tried() {
     let request = named("raft", "outdated-leader").unwrap().request(find("raft").unwrap()).unwrap();
     let scope = Find::start(catalogue(), request).unwrap().report().scope.unwrap();
     assert!(scope.contains("crash") && !scope.contains("byzantine"), "{scope}");
+}
+
+#[test]
+fn parts_that_may_be_about_different_transactions_get_no_yes() {
+    let condition = "Can the coordinator commit after a participant votes no?";
+    let answer =
+        answer(Request::within(Recipe::new("two-phase-commit"), condition, &Bounds::default())).answer();
+    assert!(answer.starts_with('“') && answer.contains("different transactions"), "{answer}");
 }

@@ -13,7 +13,8 @@ pub(super) const FILTER_ID: &str = "question-filter";
 
 #[derive(Properties, PartialEq)]
 pub(super) struct QuestionListProps {
-    pub(super) questions: Rc<Vec<Question>>,
+    /// `None` while they load. The field takes keys meanwhile.
+    pub(super) questions: Option<Rc<Vec<Question>>>,
     pub(super) filter: String,
     pub(super) on_filter: Callback<String>,
     pub(super) on_pick: Callback<Question>,
@@ -26,8 +27,9 @@ pub(super) struct QuestionListProps {
 pub(super) fn QuestionList(props: &QuestionListProps) -> Html {
     let run = use_run();
     let start = use_start_session(&run);
+    let questions = props.questions.clone().unwrap_or_default();
     let matches =
-        use_memo((props.questions.clone(), props.filter.clone()), |(all, filter)| Matches::of(all, filter));
+        use_memo((questions.clone(), props.filter.clone()), |(all, filter)| Matches::of(all, filter));
     let is_condition = *use_memo((run.id, props.filter.clone()), |(_, filter)| {
         Predicate::parse_with(&**start, filter, &run.aliases).is_ok()
     });
@@ -38,23 +40,27 @@ pub(super) fn QuestionList(props: &QuestionListProps) -> Html {
     html! {
         <>
             <input id={FILTER_ID} type="search" aria-label="Filter the questions" placeholder="Type a question or a few words"
-                autocomplete="off" maxlength="200" value={props.filter.clone()} {oninput} onkeydown={move_focus(None)} />
-            <p class="fine questions-status" role="status">{ matches.notice.clone() }</p>
-            <ul class="questions">
-                for (row, index) in matches.indices.iter().enumerate() {
-                    { question_row(row, &props.questions[*index], &props.on_pick) }
-                }
-                <li>
-                    <button type="button" id={row_id(last)} class="questions-own" onkeydown={move_focus(Some(last))}
-                        onclick={props.on_condition.reform(move |_| condition.clone())}>
-                        if is_condition {
-                            { format!("Search for “{}”…", props.filter.trim()) }
-                        } else {
-                            { "Something else: build a condition…" }
-                        }
-                    </button>
-                </li>
-            </ul>
+                data-first-focus="" autocomplete="off" maxlength="200" value={props.filter.clone()} {oninput} onkeydown={move_focus(None)} />
+            if props.questions.is_none() {
+                <progress aria-label="Loading the questions" />
+            } else {
+                <p class="fine questions-status" role="status">{ matches.notice.clone() }</p>
+                <ul class="questions">
+                    for (row, index) in matches.indices.iter().enumerate() {
+                        { question_row(row, &questions[*index], &props.on_pick) }
+                    }
+                    <li>
+                        <button type="button" id={row_id(last)} class="questions-own" onkeydown={move_focus(Some(last))}
+                            onclick={props.on_condition.reform(move |_| condition.clone())}>
+                            if is_condition {
+                                { format!("Search for “{}”…", props.filter.trim()) }
+                            } else {
+                                { "Something else: build a condition…" }
+                            }
+                        </button>
+                    </li>
+                </ul>
+            }
         </>
     }
 }

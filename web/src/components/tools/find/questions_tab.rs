@@ -45,7 +45,7 @@ pub fn QuestionsTab() -> Html {
     let list = use_task_for::<ListQuestions, _, _>(run.id, form.asked.is_none().then_some(slug), |slug| {
         Recipe::new(slug).to_link()
     });
-    use_focus_after_switch(form.asked.is_some(), list.result().is_some());
+    use_focus_after_switch(form.asked.is_some());
 
     let on_form = Callback::from(tab.form.setter());
     let on_ask = {
@@ -79,14 +79,12 @@ pub fn QuestionsTab() -> Html {
     }
     html! {
         <div class="find" key="list">
-            if let Some(questions) = list.result() {
-                <QuestionList {questions} filter={form.filter.clone()} {on_condition}
-                    on_filter={on_form.reform(move |filter| QuestionsForm { filter, ..form.clone() })}
-                    on_pick={on_ask.reform(|question: Question| (question.clone(), question.bounds.into()))} />
-            } else if list.phase().error().is_some() {
+            if list.phase().error().is_some() {
                 { task_status(&list, None) }
             } else {
-                <progress aria-label="Loading the questions" />
+                <QuestionList questions={list.result()} filter={form.filter.clone()} {on_condition}
+                    on_filter={on_form.reform(move |filter| QuestionsForm { filter, ..form.clone() })}
+                    on_pick={on_ask.reform(|question: Question| (question.clone(), question.bounds.into()))} />
             }
         </div>
     }
@@ -94,10 +92,10 @@ pub fn QuestionsTab() -> Html {
 
 /// Moves the focus when the list and an answer replace each other, since the pressed button is then gone.
 #[hook]
-fn use_focus_after_switch(shows_answer: bool, has_list: bool) {
+fn use_focus_after_switch(shows_answer: bool) {
     let showed_answer = use_mut_ref(|| shows_answer);
-    use_effect_with((shows_answer, has_list), move |_| {
-        if (shows_answer || has_list) && showed_answer.replace(shows_answer) != shows_answer {
+    use_effect_with(shows_answer, move |&shows_answer| {
+        if showed_answer.replace(shows_answer) != shows_answer {
             focus::focus_id(if shows_answer { HEADING_ID } else { FILTER_ID });
         }
     });
@@ -149,14 +147,16 @@ fn other_parameters(
     let [asked, open] =
         [&request.start.params, &run.recipe.params].map(|params| system_title(run.entry, params));
     let condition = question.condition.clone();
+    let is_on = |param| run.recipe.params.iter().any(|(id, value)| id == param && *value != 0);
+    let has_twin = run.entry.meta.twins.iter().any(|twin| is_on(twin.id));
     html! {
         // A question names the parameters that it changes, so the defaults need no warning.
         if open != asked && open != system_title(run.entry, &[]) {
-            <div class="find-other-run is-parameters">
-                <p>{ format!("The open run is {open}. The answer may differ for those parameters.") }</p>
+            <div class={classes!("find-other-run", (!has_twin).then_some("is-quiet"))}>
+                <p>{ format!("This is not about the open run, which is {open}.") }</p>
                 if question.start.is_empty() {
                     <button type="button" class="button" onclick={on_condition.reform(move |_| condition.clone())}>
-                        { "Search with those" }
+                        { "Search with those…" }
                     </button>
                 }
             </div>

@@ -16,7 +16,8 @@ impl Writer<'_> {
         if subject.only.is_none() || std::mem::replace(&mut self.followed, subject.only) != subject.only {
             return (text, is_plural);
         }
-        let is_anybody = matches!(subject.selector.items[..], [SelectorItem::All(None)]);
+        let is_anybody =
+            subject.is_list_of_nodes() || matches!(subject.selector.items[..], [SelectorItem::All(None)]);
         (if is_anybody { "the same node".into() } else { format!("the same node, {text},") }, false)
     }
 
@@ -44,6 +45,9 @@ impl Writer<'_> {
             (Count::All, Some((noun, "s"))) => return (format!("every {noun}"), false),
             (Count::All, Some(_)) => return (nodes, true),
             (Count::AtLeast(1), Some(_)) => ("some".into(), false),
+            (Count::AtLeast(1), None) if matches!(selector.items[..], [SelectorItem::Node(_)]) => {
+                return (nodes, false);
+            }
             (Count::AtLeast(1), None) => ("one".into(), false),
             (Count::AtMost(0), Some(_)) => ("no".into(), false),
             (Count::AtMost(0), None) => ("none".into(), false),
