@@ -82,7 +82,7 @@ Installs the tools, and serves, builds, packages and tests Quorum Playground. Se
       --fast               only formatting and the core's quick tests
       --sequential         one step at a time, instead of two
   cargo xtask release-checks [NAME…]
-                           run the slow checks: workflows, dependencies, other-crates, oldest-rust, macos, download, wine
+                           run the slow checks: workflows, dependencies, advisories, other-crates, oldest-rust, macos, download, wine
       --with-site ZIP      with this archive of the site, instead of building one
   cargo xtask publish TAG [FOLDER]
                            check the tag, and publish the archives in the folder: see docs/releasing.md

@@ -23,7 +23,12 @@ pub(crate) const LICENCES: [&str; 2] = ["LICENSE-APACHE", "LICENSE-MIT"];
 /// Builds the site in `dist/`, writes its archive, and returns that file's path.
 pub(crate) fn write_site(protocols: &site::Protocols) -> Result<PathBuf> {
     site::build(protocols)?;
-    let bytes = archive(&site::dist(), &notices::of(site::PACKAGE, |_| true)?, commit_time())?;
+    let notices = notices::of(site::PACKAGE, |_| true)?;
+    // The workflow for Pages publishes that folder.
+    for (name, bytes) in licences(&notices)? {
+        fs::write(site::dist().join(name), bytes)?;
+    }
+    let bytes = archive(&site::dist(), &notices, commit_time())?;
     save(&format!("quorum-playground-{VERSION}.zip"), &bytes)
 }
 

@@ -17,9 +17,10 @@ const MACOS_TARGET: &str = "aarch64-apple-darwin";
 type Check = fn(&mut Options) -> Result<()>;
 
 /// The checks by their names.
-pub(crate) const ALL: [(&str, Check); 7] = [
+pub(crate) const ALL: [(&str, Check); 8] = [
     ("workflows", |_| run(&mut program(required("actionlint")?))),
-    ("dependencies", |_| run(program(required("cargo-deny")?).args(["--locked", "check"]))),
+    ("dependencies", |_| cargo_deny(&["licenses", "bans", "sources"])),
+    ("advisories", |_| cargo_deny(&["advisories"])),
     ("other-crates", |_| other_crates()),
     ("oldest-rust", |_| oldest_rust()),
     ("macos", |_| macos()),
@@ -61,6 +62,10 @@ pub(crate) fn run_all(mut options: Options) -> bool {
 
 fn required(name: &str) -> Result<PathBuf> {
     which::which(name).ok().with_context(|| format!("put {name} on PATH"))
+}
+
+fn cargo_deny(checks: &[&str]) -> Result<()> {
+    run(program(required("cargo-deny")?).args(["--locked", "check"]).args(checks))
 }
 
 /// Checks the crates outside the workspace.

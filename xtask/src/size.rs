@@ -8,6 +8,8 @@ use std::{fs, thread};
 use anyhow::{Context, Result, ensure};
 
 use crate::command::{output_of, program, root};
+use crate::notices;
+use crate::package::LICENCES;
 use crate::tools::{Tool, Toolbox};
 
 /// Node.js compresses, because it has an optimised brotli. Compiling one would take longer than measuring.
@@ -50,7 +52,9 @@ impl Sizes {
         let (worker_folder, programs_folder) = (folder_with("worker_bg.wasm")?, folder_with("quickjs.wasm")?);
         let service_worker = site.join("service-worker.js");
         let mut page_files = files(site)?;
-        page_files.retain(|path| *path != service_worker);
+        let is_licence =
+            |path: &Path| LICENCES.iter().chain([&notices::FILE_NAME]).any(|name| path.ends_with(name));
+        page_files.retain(|path| *path != service_worker && !is_licence(path));
         let mut other_files = vec![service_worker];
         // The service worker does not store `hosts/`.
         let is_stored = |path: &&PathBuf| {

@@ -1,0 +1,91 @@
+# See docs/releasing.md.
+name: Release
+
+on:
+  push:
+    tags: ["v*"]
+
+permissions:
+  contents: read
+
+defaults:
+  run:
+    shell: bash
+
+jobs:
+  checks:
+    uses: ./.github/workflows/checks.yml
+
+  site:
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v6
+      - uses: ./.github/actions/setup
+      - name: Check the tag
+        run: cargo xtask publish "$GITHUB_REF_NAME"
+      - run: cargo xtask package --site --npm
+      - uses: actions/upload-artifact@v7
+        with:
+          name: archives-site
+          path: target/quorum-playground-*
+          if-no-files-found: error
+
+  quorum:
+    needs: site
+    strategy:
+      matrix:
+        include:
+          # In a container, xtask may install musl's compiler.
+          - { os: ubuntu-latest, container: "buildpack-deps:bookworm" }
+          - { os: macos-latest }
+          - { os: macos-15-intel }
+          - { os: windows-latest }
+    runs-on: ${{ matrix.os }}
+    container: ${{ matrix.container }}
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v6
+      - uses: ./.github/actions/setup
+      - uses: actions/download-artifact@v8
+        with:
+          name: archives-site
+          path: archives
+      - run: cargo xtask release-checks download --with-site archives/*.zip
+      - run: cargo xtask package --quorum --with-site archives/*.zip
+      - uses: actions/upload-artifact@v7
+        with:
+          name: archives-${{ matrix.os }}
+          path: target/quorum-*
+          if-no-files-found: error
+
+  publish:
+    needs: [checks, quorum]
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/checkout@v6
+      - uses: ./.github/actions/setup
+      - uses: actions/setup-node@v6
+        with:
+          node-version: lts/*
+          registry-url: https://registry.npmjs.org
+      - uses: actions/download-artifact@v8
+        with:
+          pattern: archives-*
+          path: archives
+          merge-multiple: true
+      - run: cargo xtask publish "$GITHUB_REF_NAME" archives
+        env:
+          GH_TOKEN: ${{ github.token }}
+          NODE_AUTH_TOKEN: ${{ secrets.NPM_TOKEN }}
+
+  pages:
+    needs: publish
+    permissions:
+      contents: read
+      pages: write
+      id-token: write
+    uses: ./.github/workflows/pages.yml
