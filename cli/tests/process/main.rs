@@ -15,6 +15,7 @@ mod manual;
 mod merge;
 #[cfg(unix)]
 mod open;
+mod output_file;
 mod programs;
 mod recorded_runs;
 mod released;

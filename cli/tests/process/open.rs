@@ -1,4 +1,4 @@
-//! `quorum maelstrom open` and `--open`: finding a site, serving it, and starting a browser.
+//! `quorum serve`, `quorum site`, `quorum maelstrom open` and `--open`: finding a site, serving it, and starting a browser.
 
 use crate::support::{Folder, PATIENCE, Process, quorum};
 use nix::sys::signal::{Signal, kill};
@@ -30,7 +30,11 @@ fn folder(name: &str) -> Folder {
 }
 
 fn command(folder: &Folder, line: &str) -> Command {
-    let mut command = quorum(["maelstrom"].into_iter().chain(line.split(' ')));
+    any_command(folder, &format!("maelstrom {line}"))
+}
+
+fn any_command(folder: &Folder, line: &str) -> Command {
+    let mut command = quorum(line.split(' '));
     command.current_dir(folder.path("")).env("BROWSER", "./no-browser").env_remove("QUORUM_SITE");
     command
 }
@@ -55,10 +59,15 @@ impl Server {
         let mut process = Process(command.spawn().unwrap());
         let errors = BufReader::new(process.0.stderr.take().unwrap());
         let line = patiently(|| errors.lines().next()).unwrap().unwrap();
-        let address = line.strip_prefix("The recording is at ").expect(&line);
-        let (page, _) = address.split_once("/?recording=run.recording.gz").unwrap();
+        let (_, address) = line.split_once(" is at ").expect(&line);
+        let page = address.split(['?', '#']).next().unwrap();
         let (port, secret) = page.strip_prefix("http://127.0.0.1:").unwrap().split_once('/').unwrap();
-        Self { process, address: address.into(), port: port.parse().unwrap(), secret: secret.into() }
+        Self {
+            process,
+            address: address.into(),
+            port: port.parse().unwrap(),
+            secret: secret.trim_end_matches('/').into(),
+        }
     }
 
     /// Returns the response's head and body.
@@ -184,17 +193,13 @@ fn the_first_browser_that_starts_gets_the_address() {
 fn an_unusable_site_is_refused_with_what_to_do() {
     let folder = folder("open-refused");
     folder.write("old/index.html", "<meta content=./page.wasm name=page-wasm>");
-    let checkout = env!("CARGO_MANIFEST_DIR").strip_suffix("/cli").unwrap();
     for (site, problem) in [
-        ("old", "this site is too old to show the recording"),
+        ("old", "this site is too old for this version of quorum"),
         (".", "this is not a built site of Quorum Playground"),
         ("run", "wanted a folder or a zip archive"),
         ("missing", "No such file or directory (os error 2)"),
     ] {
-        let message = format!(
-            "{site}: {problem}. Run `cargo xtask install` in {checkout} and leave out --site and QUORUM_SITE, or drop the \
-             recording's file on any hosted copy of Quorum Playground, at #recording\n"
-        );
+        let message = format!("{site}: {problem}. Correct --site or QUORUM_SITE, or leave them out\n");
         assert_eq!(folder.run(&format!("maelstrom open run --site {site}")), (254, String::new(), message));
     }
 }
@@ -208,4 +213,65 @@ fn the_address_of_a_store_has_maelstroms_verdict() {
         let server = Server::start(&mut command(&folder, &format!("open {path} --site site")));
         assert_eq!(server.address.split_once(".gz").unwrap().1, end);
     }
+}
+
+#[test]
+fn a_command_opens_the_link_that_it_prints() {
+    let folder = folder("open-links");
+    for line in [
+        "ask raft two-leaders",
+        "find raft --until election",
+        "shorten primary-backup/ok-and-lost",
+        "explore raft --set n=3 --set clients=0 --twin twin-forget-vote --timers 2 --crashes 1",
+    ] {
+        let server = Server::start(&mut any_command(&folder, &format!("{line} --open --site site -o out")));
+        let link = server.address.split(['#', '@']).nth(1).unwrap();
+        assert!(
+            String::from_utf8(folder.read("out")).unwrap().contains(&format!(r#""link":"{link}""#)),
+            "{line}"
+        );
+        assert_eq!((server.page(), server.interrupt()), (PAGE.into(), 0));
+    }
+    let (status, _, note) = folder.run("explore raft --max-states 1 --open --site site");
+    assert_eq!((status, note.as_str()), (0, "note: this result has no run for --open to show\n"));
+}
+
+#[test]
+fn serve_offers_the_lessons_of_a_folder_as_they_are_now_and_nothing_else() {
+    let folder = folder("serve-lessons");
+    for name in ["mine/week 1/<é>.md", "mine/marks.csv", "mine/.draft.md", "outside.md"] {
+        folder.write(name, "old");
+    }
+    std::os::unix::fs::symlink(folder.path("outside.md"), folder.path("mine/link.md")).unwrap();
+    let server = Server::start(&mut any_command(&folder, "serve mine --port 0 --site site"));
+    assert_eq!(server.request("GET", "localhost", "/").1, PAGE.as_bytes());
+    let index = String::from_utf8(server.get("").1).unwrap();
+    let item =
+        r#"<li><a href="../?lesson=lessons/week%25201/%253C%25C3%25A9%253E.md">week 1/&lt;é>.md</a></li>"#;
+    assert_eq!(Vec::from_iter(index.lines().filter(|line| line.starts_with("<li>"))), [item]);
+    folder.write("mine/week 1/<é>.md", "new");
+    assert_eq!(server.get("week%201/%3C%C3%A9%3E.md").1, b"new");
+    for name in ["marks.csv", ".draft.md", "link.md", "../outside.md", "..%2Foutside.md"] {
+        assert_eq!(&server.get(name).0[9..12], "404", "{name}");
+    }
+    assert!(
+        folder.refusal(&format!("serve --site site --port {}", server.port)).ends_with("the port is in use")
+    );
+    assert!(folder.refusal("serve site --site site").contains("has no lesson"));
+    assert_eq!(server.interrupt(), 0);
+}
+
+#[test]
+fn the_site_is_written_unchanged_and_replaces_only_an_earlier_one() {
+    let folder = folder("site-written");
+    assert_eq!(folder.run("site a/public --site site").0, 0);
+    folder.write("a/public/week1.md", "mine");
+    folder.write("site/worker/page.wasm", "newer");
+    assert_eq!(folder.run("site a/public --site site").0, 0);
+    for name in ["index.html", "service-worker.js", "worker/page.wasm"] {
+        assert_eq!(folder.read(&format!("a/public/{name}")), folder.read(&format!("site/{name}")));
+    }
+    folder.write("home/index.html", "mine");
+    assert!(folder.refusal("site home --site site").contains("it has other files"));
+    assert_eq!([folder.read("a/public/week1.md"), folder.read("home/index.html")], [b"mine"; 2]);
 }

@@ -1,4 +1,4 @@
-//! Tests of the manual: `README.md`, `ARCHITECTURE.md`, `CONTRIBUTING.md` and `docs/*.md`.
+//! Tests of the manual: the Markdown files at the top level and in `docs/`.
 //!
 //! | module | job |
 //! |---|---|

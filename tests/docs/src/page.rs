@@ -144,7 +144,8 @@ pub(crate) fn docs_paths() -> Vec<String> {
 
 /// Runs a check on every page of the manual, and fails with all the problems that it returns.
 pub(crate) fn check_manual(check: impl Fn(&Page) -> Vec<String>) {
-    let top_level = ["README.md", "ARCHITECTURE.md", "CONTRIBUTING.md"].map(String::from);
+    let top_level =
+        ["README.md", "ARCHITECTURE.md", "CONTRIBUTING.md", "CHANGELOG.md", "SECURITY.md"].map(String::from);
     let paths = top_level.into_iter().chain(docs_paths());
     let problems: Vec<String> = paths.flat_map(|path| check(&Page::read(&path))).collect();
     assert!(problems.is_empty(), "{}", problems.join("\n"));

@@ -233,12 +233,13 @@ fn a_letter_acts_on_what_has_the_ring() {
 fn a_panel_opened_by_key_takes_the_focus_and_escape_gives_it_back() {
     Visit::wide().still().run("panel-focus", "", |page| {
         ready(page)?;
-        for (key, panel) in [("x", "Search"), ("m", "Metrics"), ("h", "Client history")] {
+        for (key, panel) in [("x", "Filter the questions"), ("m", "Metrics"), ("h", "Client history")] {
             page.key("2")?;
             until_focused(page, "n2, ")?;
             page.key(key)?;
             until_focused(page, panel)?;
             page.wait_until("return document.querySelector('[data-tool-panel] button')")?;
+            until_gone(page, "[aria-label='Loading the questions']")?;
             page.key("Tab")?;
             page.wait_until("return document.activeElement.closest('[data-tool-panel] *')")?;
             page.key("Escape")?;

@@ -1,0 +1,37 @@
+//! The option `--output`.
+
+use crate::support::{Folder, output};
+
+#[test]
+fn the_file_gets_what_a_pipe_would() {
+    let file = Folder::new("output-same").path("out");
+    for line in [
+        "replay raft/figure-8 --text",
+        "ask raft --summary",
+        "completions powershell",
+        "lesson handout ../docs/examples/lost-write.md",
+        "grade ../docs/examples/lost-write.md ../docs/examples/answers.csv --csv",
+    ] {
+        let mut command = crate::support::quorum(line.split(' '));
+        let (status, out, _) = crate::support::finish(command.arg("--output").arg(&file), b"");
+        assert_eq!((status, out.as_str()), (0, ""), "{line}");
+        assert_eq!(std::fs::read_to_string(&file).unwrap(), output(line, ""), "{line}");
+    }
+}
+
+#[test]
+fn a_mistake_loses_no_file() {
+    let folder = Folder::new("output-refused");
+    folder.write("run.txt", "protocol raft");
+    for (line, reason) in [
+        ("replay run.txt --output ./run.txt", "is an input"),
+        ("replay raft/no-such-scenario --output run.txt", "no-such-scenario"),
+        ("replay run.txt --output missing/out", "there is no folder “missing”"),
+        ("replay run.txt --output .", "is a folder"),
+        ("replay run.txt --output --json", "--output wants a value"),
+    ] {
+        assert!(folder.refusal(line).contains(reason), "{line}");
+    }
+    assert_eq!(folder.read("run.txt"), b"protocol raft");
+    assert_eq!(std::fs::read_dir(folder.path("")).unwrap().count(), 1);
+}
