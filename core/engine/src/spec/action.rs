@@ -48,6 +48,8 @@ pub struct ProgramWords {
     pub sentences: &'static [String],
     /// Its strings of one word, which a computed part may contain.
     pub words: &'static [String],
+    /// Those of them that it compares a value with. Many of the others only describe the program.
+    pub compared: &'static [String],
     /// Its identifiers, among which are the keys of its objects.
     pub identifiers: &'static [String],
 }

@@ -23,6 +23,7 @@ struct Scan<'s> {
     /// The variables so far that hold such a text.
     variables: Vec<(&'s str, Vec<String>)>,
     words: Vec<String>,
+    compared: Vec<String>,
     identifiers: Vec<String>,
 }
 
@@ -36,12 +37,13 @@ pub(crate) fn words_of(mut source: &str) -> ProgramWords {
         scan.sentences.extend(scan.other_texts.into_iter().filter(has_verb));
     }
     scan.sentences.truncate(SENTENCES_MAX);
-    let [sentences, words, identifiers] = [scan.sentences, scan.words, scan.identifiers].map(|mut all| {
-        all.sort();
-        all.dedup();
-        &*all.leak()
-    });
-    ProgramWords { sentences, words, identifiers }
+    let [sentences, words, compared, identifiers] =
+        [scan.sentences, scan.words, scan.compared, scan.identifiers].map(|mut all| {
+            all.sort();
+            all.dedup();
+            &*all.leak()
+        });
+    ProgramWords { sentences, words, compared, identifiers }
 }
 
 impl<'s> Scan<'s> {
@@ -55,6 +57,9 @@ impl<'s> Scan<'s> {
                     for argument in arguments.split(|own| *own == Sign(',')) {
                         self.note(None, argument);
                     }
+                }
+                ([.., Sign('=' | '!'), Sign('=')] | [.., Word("case")], Text(text)) if is_word(text) => {
+                    self.compared.push(text.clone())
                 }
                 ([.., Word("const"), Word(name)], Sign('=')) => self.note(Some(name), &tokens[at + 1..]),
                 ([.., Sign('=')], Sign('>')) | (_, Word("return")) => self.note(None, &tokens[at + 1..]),

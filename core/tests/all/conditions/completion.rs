@@ -60,6 +60,14 @@ fn conditions_can_be_built_by_picking_alone() {
 }
 
 #[test]
+fn words_that_only_describe_a_program_are_not_offered_in_its_sentences() {
+    let (session, completer) = system("swim");
+    let offered =
+        Vec::from_iter(completer.complete(&*session, "n1 confirms ").into_iter().map(|own| own.words));
+    assert!(offered.contains(&"n2".into()) && !offered.contains(&"Consul".into()), "{offered:?}");
+}
+
+#[test]
 fn in_every_system_picking_ends_in_a_valid_condition() {
     for (slug, _) in PROTOCOL_NAMES.iter().chain(PROGRAM_NAMES) {
         let (session, completer) = system(slug);

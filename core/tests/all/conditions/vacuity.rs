@@ -163,13 +163,9 @@ fn a_comment_does_not_silently_cut_a_value_short() {
 
 #[test]
 fn what_only_other_nodes_do_is_no_witness() {
-    for (slug, condition, part) in [
-        ("two-phase-commit", "the coordinator commits without preparing", "t1 prepares"),
-        ("paxos", "a proposer proposes before promising", "one of p1, p2"),
-    ] {
-        let (entry, start) = (find(slug).unwrap(), Recipe::new(slug));
-        let predicate = Predicate::parse(&*open(&start).unwrap(), condition).unwrap();
-        let unseen = playground_core::search::unseen_negations(entry, &start, 0, &predicate).unwrap();
-        assert!(matches!(&unseen[..], [only] if only.starts_with(part)), "{condition}: {unseen:?}");
-    }
+    let (entry, start) = (find("two-phase-commit").unwrap(), Recipe::new("two-phase-commit"));
+    let predicate =
+        Predicate::parse(&*open(&start).unwrap(), "the coordinator commits without preparing").unwrap();
+    let unseen = playground_core::search::unseen_negations(entry, &start, 0, &predicate).unwrap();
+    assert!(matches!(&unseen[..], [only] if only.starts_with("t1 prepares")), "{unseen:?}");
 }

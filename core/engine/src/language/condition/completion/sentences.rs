@@ -115,20 +115,18 @@ fn subjects(cast: &Cast) -> Slot {
     all.into()
 }
 
-/// Returns the words that operations take, and the strings of a program.
-pub(super) fn known_words(cast: &Cast) -> Vec<&str> {
-    let mut words = operation_words(cast);
-    words.extend(cast.vocabulary.program.words.iter().map(String::as_str));
+/// Returns the words that operations take, and these strings of a program.
+pub(super) fn known_words<'a>(cast: &'a Cast, strings: &'a [String]) -> Vec<&'a str> {
+    let args = cast.meta.operations.iter().flat_map(|spec| spec.args);
+    let mut words: Vec<&str> = args.flat_map(|arg| arg.words).copied().collect();
+    words.extend(strings.iter().map(String::as_str));
     words
 }
 
-fn operation_words(cast: &Cast) -> Vec<&str> {
-    cast.meta.operations.iter().flat_map(|spec| spec.args).flat_map(|arg| arg.words).copied().collect()
-}
-
-/// Returns what is offered for a value in a sentence, whose type is not declared. Most strings of a program are no such values.
+/// Returns what is offered for a value in a sentence, whose type is not declared.
 fn any_value(cast: &Cast) -> Slot {
-    slot(&[&["something", "somebody"][..], &node_names(cast), &NUMBERS, &operation_words(cast)].concat())
+    let words = known_words(cast, cast.vocabulary.program.compared);
+    slot(&[&["something", "somebody"][..], &node_names(cast), &NUMBERS, &words].concat())
 }
 
 /// Returns the slots of a verb phrase's first clause, in which `…` stands for a value.

@@ -95,7 +95,7 @@ fn examples(cast: &Cast, forms: &str) -> Slot {
         "{number}" => NUMBERS.to_vec(),
         "{time}" => TIMES.to_vec(),
         "{node}" => node_names(cast),
-        "{word}" => known_words(cast),
+        "{word}" => known_words(cast, cast.vocabulary.program.words),
         _ if form.contains('{') => vec![],
         _ => vec![form],
     };
