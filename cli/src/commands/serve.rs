@@ -41,6 +41,7 @@ impl Serve {
 ///
 /// The folder must be new or empty, or hold an earlier copy. Nothing in it is deleted, so your own lessons stay.
 #[derive(clap::Args)]
+#[command(after_help = "Examples:\n  quorum site public")]
 pub(crate) struct WriteSite {
     /// The folder to write
     folder: PathBuf,

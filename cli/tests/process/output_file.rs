@@ -1,6 +1,6 @@
 //! The option `--output`.
 
-use crate::support::{Folder, output};
+use crate::support::{Folder, run_line};
 
 #[test]
 fn the_file_gets_what_a_pipe_would() {
@@ -15,7 +15,7 @@ fn the_file_gets_what_a_pipe_would() {
         let mut command = crate::support::quorum(line.split(' '));
         let (status, out, _) = crate::support::finish(command.arg("--output").arg(&file), b"");
         assert_eq!((status, out.as_str()), (0, ""), "{line}");
-        assert_eq!(std::fs::read_to_string(&file).unwrap(), output(line, ""), "{line}");
+        assert_eq!(std::fs::read_to_string(&file).unwrap(), run_line(line, "").1, "{line}");
     }
 }
 
