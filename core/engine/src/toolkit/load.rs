@@ -12,6 +12,9 @@ use std::hash::{Hash, Hasher};
 
 pub use crate::spec::load::Load;
 
+/// The label of the curve of answers that came in time.
+pub const GOODPUT: &str = "goodput";
+
 /// Interval at which a server samples its load, in microseconds.
 pub const TICK_US: u64 = 250 * MS;
 /// Ticks in a second.
@@ -145,7 +148,7 @@ impl Tally {
         };
         let curves = vec![
             curve("load", false, &|end| Milli::whole(self.second_until(end)[0].into())),
-            curve("goodput", false, &|end| Milli::whole(self.second_until(end)[1].into())),
+            curve(GOODPUT, false, &|end| Milli::whole(self.second_until(end)[1].into())),
             curve("capacity", true, &|end| can(self.troubles[end - 1].unwrap_or(Trouble::Well))),
         ];
         Panel::Series(SeriesView {

@@ -218,6 +218,8 @@ impl LogFlag {
     pub const COMMIT: &'static str = "commit";
     /// The same in the words of Paxos.
     pub const CHOSEN: &'static str = "chosen";
+    /// The flag at the last request that PBFT has executed.
+    pub const EXECUTED: &'static str = "executed";
     /// The flag at the last entry of a snapshot. It is the only one that a log may lack at first.
     pub const SNAPSHOT: &'static str = "snapshot";
 }

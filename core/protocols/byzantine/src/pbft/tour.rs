@@ -4,7 +4,7 @@ use playground_engine::action::Command;
 use playground_engine::id::NodeId;
 use playground_engine::tour::{Tour, TourContext, ask};
 use playground_engine::tour_steps;
-use playground_engine::view::{CellState, LogView, NodeFrame, Panel, QuorumView, Rank};
+use playground_engine::view::{CellState, LogFlag, LogView, NodeFrame, Panel, QuorumView, Rank};
 
 /// The tour follows an honest request through its phases. Then the primary sends different orders to different replicas, and the correct replicas still agree.
 pub(super) static TOUR: Tour = Tour {
@@ -104,8 +104,9 @@ fn has_result(seen: &TourContext<'_>, client: NodeId) -> bool {
 }
 
 fn has_executed(node: &NodeFrame, count: usize) -> bool {
-    let is_done =
-        |log: &LogView| log.flags.iter().any(|flag| flag.label == "executed" && flag.index >= count as u64);
+    let is_done = |log: &LogView| {
+        log.flags.iter().any(|flag| flag.label == LogFlag::EXECUTED && flag.index >= count as u64)
+    };
     log(node).is_some_and(is_done)
 }
 

@@ -77,7 +77,7 @@ impl Pbft {
         let flag = |label, index| LogFlag { label, index, kept: Kept::Durable };
         let (low, high) =
             (flag("low watermark h", disk.stable.seq), flag("high watermark H", self.high(disk)));
-        let flags = vec![low, flag("executed", disk.executed), high];
+        let flags = vec![low, flag(LogFlag::EXECUTED, disk.executed), high];
         LogView {
             title: "log",
             kept: Kept::Durable,

@@ -5,7 +5,7 @@ use playground_engine::id::NodeId;
 use playground_engine::time::{MS, S};
 use playground_engine::tour::{Tour, TourContext};
 use playground_engine::tour_steps;
-use playground_engine::view::{Panel, Rank};
+use playground_engine::view::{Panel, Rank, Tint};
 
 /// In the tour, a clock is set from four servers, and then one of those servers has the wrong time.
 pub(super) static TOUR: Tour = Tour {
@@ -75,7 +75,7 @@ fn is_left_out(seen: &TourContext<'_>, id: NodeId) -> bool {
         Panel::Spans(spans) => spans
             .rows
             .iter()
-            .any(|row| row.label == server.name && row.spans.iter().any(|span| span.text == "left out")),
+            .any(|row| row.label == server.name && row.spans.iter().any(|span| span.tint == Tint::Wrong)),
         _ => false,
     })
 }

@@ -1,5 +1,6 @@
 //! The guided tour of leader election, for beginners.
 
+use super::state::Timer;
 use playground_engine::action::Command;
 use playground_engine::id::NodeId;
 use playground_engine::time::MS;
@@ -66,7 +67,7 @@ fn cut_off_leader(seen: &TourContext<'_>) -> Option<NodeId> {
 /// Returns the leader if its lease is fresh.
 fn fresh_leader(seen: &TourContext<'_>) -> Option<NodeId> {
     let leader = seen.node(seen.leader()?)?;
-    let stops = leader.timers.iter().find(|timer| timer.label == "stop leading")?;
+    let stops = leader.timers.iter().find(|timer| timer.label == Timer::Stop.label())?;
     (stops.due.since(seen.frame.now) > FRESH_US).then_some(leader.id)
 }
 

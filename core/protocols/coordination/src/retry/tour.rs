@@ -4,6 +4,7 @@ use super::SERVER;
 use playground_engine::action::Command;
 use playground_engine::kernel::{Latency, LinkProfile, Shape};
 use playground_engine::time::MS;
+use playground_engine::toolkit::load::GOODPUT;
 use playground_engine::tour::{Tour, TourContext};
 use playground_engine::tour_steps;
 use playground_engine::trace::MarkKind;
@@ -95,5 +96,5 @@ fn is_calm(seen: &TourContext<'_>) -> bool {
 /// Returns the last point of the chart's goodput, which lags behind the queue.
 fn goodput(seen: &TourContext<'_>) -> Option<i64> {
     let Panel::Series(load) = TOUR.charts_in(seen.frame).next()? else { return None };
-    Some(load.curves.iter().find(|curve| curve.label == "goodput")?.points.last()?.1)
+    Some(load.curves.iter().find(|curve| curve.label == GOODPUT)?.points.last()?.1)
 }
