@@ -6,7 +6,7 @@ use playground_engine::internal::stem;
 /// Words that say nothing about which question is meant.
 const STOP_WORDS: &str = "a an the can could will would may might must should do does did is has it its this that there they \
     them their i my we you if of in on to at by for from with and or but as so what why how when who which happen possible ever \
-    still even just really then than some any up s t node";
+    still even just really then than some any up make s t node";
 /// The most questions that are shown if none has all the words.
 const CLOSEST_MAX: usize = 6;
 
@@ -98,7 +98,14 @@ impl Term {
 
 fn words(text: &str) -> Vec<Word> {
     let all = text.split(|letter: char| !letter.is_alphanumeric()).filter(|own| !own.is_empty());
-    all.map(str::to_lowercase).map(|text| Word { stem: stem(&text), text }).collect()
+    all.map(str::to_lowercase).map(|text| Word { stem: stem(spelled_out(&text)), text }).collect()
+}
+
+/// Returns the word for a digit, or else the text itself.
+fn spelled_out(text: &str) -> &str {
+    const NUMBERS: [&str; 10] =
+        ["zero", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
+    text.parse().ok().and_then(|digit: usize| NUMBERS.get(digit).copied()).unwrap_or(text)
 }
 
 fn terms(typed: &str) -> Vec<Term> {

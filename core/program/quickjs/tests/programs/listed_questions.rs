@@ -82,6 +82,12 @@ fn the_filter_knows_synonyms_and_unfinished_words() {
 }
 
 #[test]
+fn a_digit_and_its_word_are_the_same_to_the_filter() {
+    assert_eq!(filtered("pbft", "Can two traitors make honest replicas disagree?").0[0], "two-traitors");
+    assert_eq!(filtered("raft", "2 leaders"), filtered("raft", "two leaders"));
+}
+
+#[test]
 fn the_filter_says_when_no_question_has_every_word() {
     let (all, has_notice) = filtered("raft", "");
     assert!(!has_notice && filtered("raft", "two purple leaders").1);
