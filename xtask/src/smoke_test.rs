@@ -2,7 +2,7 @@
 
 use std::fs;
 use std::io::{BufRead, BufReader};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
 use anyhow::{Context, Result, ensure};
@@ -41,6 +41,9 @@ impl<'a> SmokeTest<'a> {
         for entry in fs::read_dir(root().join("docs/examples"))? {
             let entry = entry?;
             fs::copy(entry.path(), folder.join(entry.file_name()))?;
+        }
+        if runner.is_some() {
+            add_library_for_wine(&folder)?;
         }
         Ok(Self { quorum, target, runner, folder })
     }
@@ -137,4 +140,12 @@ impl<'a> SmokeTest<'a> {
         }
         Ok(())
     }
+}
+
+/// Rust's standard library takes random numbers from a DLL that Windows 10 has and Wine 8.0 lacks. This one forwards to the older function.
+fn add_library_for_wine(folder: &Path) -> Result<()> {
+    fs::write(folder.join("exports.def"), "EXPORTS\nProcessPrng = advapi32.SystemFunction036\n")?;
+    run(Command::new("x86_64-w64-mingw32-gcc")
+        .args(["-shared", "exports.def", "-o", "bcryptprimitives.dll"])
+        .current_dir(folder))
 }
