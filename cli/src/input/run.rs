@@ -37,7 +37,10 @@ impl Run {
             return Ok(Self::Address(Address::parse(word)?));
         }
         let path = Path::new(word);
-        if word == "-" || path.exists() && !path.is_dir() {
+        // In the download's folder, the protocol `quorum` is also the name of a file.
+        let is_this_program =
+            || std::env::current_exe().and_then(|own| same_file::is_same_file(own, path)).unwrap_or(false);
+        if word == "-" || path.exists() && !path.is_dir() && !(path.is_file() && is_this_program()) {
             let (text, _) = read_text(path, console.input, TEXT_BYTES_MAX, "a run")?;
             return Ok(Self::Text { text, name: word.into() });
         }

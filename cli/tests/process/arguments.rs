@@ -172,3 +172,11 @@ fn a_full_disk_is_an_error() {
     let (status, _, error) = crate::support::finish(crate::support::quorum(["--version"]).stdout(full), b"");
     assert!(status == 2 && error.starts_with("standard output can't be written: "), "{error}");
 }
+
+#[test]
+fn beside_the_program_its_name_still_means_the_protocol() {
+    let folder = std::path::Path::new(env!("CARGO_BIN_EXE_quorum")).parent().unwrap();
+    let (status, out, _) =
+        crate::support::finish(crate::support::quorum(["replay", "quorum"]).current_dir(folder), b"");
+    assert_eq!((status, out), (0, output("replay quorum", "")));
+}
