@@ -83,8 +83,8 @@ fn link(libraries: &[PathBuf], log: &Log) -> Result<PathBuf> {
         command.arg(format!("--extern={name}={}", library.display()));
     }
     // The core's dependencies, and their procedural macros, which are compiled for the host.
-    for dependencies in [libraries[0].with_file_name(""), target_folder().join("wasm").join("deps")] {
-        command.arg(format!("-Ldependency={}", dependencies.display()));
+    for platform in [target_folder().join(WASM_TARGET), target_folder()] {
+        command.arg(format!("-Ldependency={}", platform.join("wasm").join("deps").display()));
     }
     // rustc has already named the libraries, and the linker may have taken some of their objects from there.
     command.args(
