@@ -534,8 +534,8 @@ function questions() {
     },
     {
       id: "refuted",
-      question: "Can a suspected member clear its name?",
-      keywords: "refute, incarnation, prove it is alive, recover, suspicion, withdrawn, pause",
+      question: "Can a suspected member refute the suspicion?",
+      keywords: "incarnation, prove it is alive, clear its name, recover, withdrawn, pause",
       start: ["pause n4", "run 2500 ms", "resume n4"],
       condition: "a suspicion is refuted",
       bounds: { faults: 0, operations: 0, randomRuns: 30, steps: 100, maxStates: 0 },
