@@ -1,7 +1,7 @@
 //! The options `--output` and `--open`, which work alike for all subcommands.
 
 use crate::site::OpenOptions;
-use clap::{Arg, ArgMatches, Args, Command, FromArgMatches, value_parser};
+use clap::{Arg, ArgMatches, Args, Command, FromArgMatches, Id, value_parser};
 use std::path::PathBuf;
 
 const OUTPUT_ID: &str = "answer-file";
@@ -9,7 +9,7 @@ const OUTPUT_ID: &str = "answer-file";
 const WITHOUT_OUTPUT: [&str; 6] =
     ["serve", "site", "export", "maelstrom test", "maelstrom open", "maelstrom serve"];
 /// The subcommands that offer a page with `Console::offer`.
-const WITH_OPEN: [&str; 12] = [
+const WITH_OPEN: [&str; 13] = [
     "catalogue",
     "replay",
     "explore",
@@ -19,6 +19,7 @@ const WITH_OPEN: [&str; 12] = [
     "likelihood",
     "merge",
     "check",
+    "grade",
     "lesson check",
     "maelstrom test",
     "maelstrom check",
@@ -27,7 +28,7 @@ const WITH_OPEN: [&str; 12] = [
 /// The values of these options.
 pub(crate) struct SharedOptions {
     pub output: Option<PathBuf>,
-    /// All other values of the command line, of which any may name an input.
+    /// The existing files and folders that the other arguments name.
     pub inputs: Vec<PathBuf>,
     pub open: Option<OpenOptions>,
 }
@@ -59,18 +60,23 @@ impl SharedOptions {
             matches = inner;
         }
         let has_open = WITH_OPEN.contains(&names.join(" ").as_str());
-        let ids = matches.ids().filter(|id| *id != OUTPUT_ID);
-        let values = ids.filter_map(|id| matches.get_raw(id.as_str())).flatten();
-        // `mine.js#run.txt` names two files.
-        let inputs = values.flat_map(|value| {
-            let parts = value.to_str().into_iter().flat_map(|text| text.split('#'));
-            parts.map(PathBuf::from).chain([value.into()])
-        });
         let output = matches.try_get_one::<PathBuf>(OUTPUT_ID).ok().flatten();
         Ok(Self {
             output: output.filter(|path| path.as_os_str() != "-").cloned(),
-            inputs: inputs.collect(),
+            inputs: inputs(matches),
             open: has_open.then(|| OpenOptions::from_arg_matches(matches)).transpose()?,
         })
     }
+}
+
+fn inputs(matches: &ArgMatches) -> Vec<PathBuf> {
+    let ids = matches.ids().map(Id::as_str).filter(|id| *id != OUTPUT_ID);
+    // Any value may name a file, and `mine.js#run.txt` names two.
+    let values = ids.clone().filter_map(|id| matches.get_raw(id)).flatten().flat_map(|value| {
+        let parts = value.to_str().into_iter().flat_map(|text| text.split('#'));
+        parts.map(PathBuf::from).chain([value.into()])
+    });
+    // Only a path names a folder: `raft` is the protocol, even beside a folder of that name.
+    let paths = ids.filter_map(|id| matches.try_get_many::<PathBuf>(id).ok()?).flatten();
+    values.filter(|path| path.is_file()).chain(paths.filter(|path| path.is_dir()).cloned()).collect()
 }

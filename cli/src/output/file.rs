@@ -15,13 +15,12 @@ impl OutputFile {
     /// Checks that the path can be written and is none of the inputs, so that no work is done in vain.
     pub(crate) fn new(path: &Path, inputs: &[PathBuf]) -> Result<Self> {
         let name = path.display();
-        let is_same =
-            |input: &PathBuf| input.is_file() && same_file::is_same_file(input, path).unwrap_or(false);
         if path.is_dir() {
             return Err(error!("“{name}” is a folder: --output wants a file"));
         }
-        if path.is_file() && inputs.iter().any(is_same) {
-            return Err(error!("“{name}” is an input, and would be overwritten: choose another name"));
+        if let Some(input) = inputs.iter().find(|input| path.is_file() && is_within(path, input)) {
+            let relation = if input.is_dir() { "in an input folder" } else { "an input" };
+            return Err(error!("“{name}” is {relation}, and would be overwritten: choose another name"));
         }
         let temporary = match path.parent().filter(|folder| *folder != Path::new("")).unwrap_or(".".as_ref())
         {
@@ -42,6 +41,12 @@ impl OutputFile {
             .and_then(|()| io::copy(self.writer.get_mut(), &mut File::create(&self.path)?));
         copied.map(drop).map_err(|error| write_error(&self.path, &error))
     }
+}
+
+/// Returns whether an existing file is `input`, or lies in that folder at any depth.
+fn is_within(file: &Path, input: &Path) -> bool {
+    let file = file.canonicalize().unwrap_or_else(|_| file.into());
+    file.ancestors().any(|path| same_file::is_same_file(path, input).unwrap_or(false))
 }
 
 fn write_error(path: &Path, error: &io::Error) -> Error {

@@ -94,7 +94,7 @@ pub(crate) struct Console<'a> {
     file: Option<OutputFile>,
     /// Whether `--open` was given.
     pub wants_page: bool,
-    /// What it is to show.
+    /// The page that `--open` shows.
     pub page: Option<Page>,
 }
 
@@ -119,7 +119,7 @@ impl<'a> Console<'a> {
         self.file.take().map_or(Ok(()), OutputFile::finish)
     }
 
-    /// Offers a page for `--open`. The first one counts.
+    /// Sets the page that `--open` shows, unless one is set already. Without `--open`, `page` is not called.
     pub(crate) fn offer(&mut self, page: impl FnOnce() -> Option<Page>) {
         if self.wants_page && self.page.is_none() {
             self.page = page();

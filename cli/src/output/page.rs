@@ -6,7 +6,7 @@ use playground_recording::{Recording, file};
 
 /// A result as a page of the site.
 pub(crate) struct Page {
-    /// A noun for it.
+    /// What the page shows, as in “The lesson is at …”.
     pub subject: &'static str,
     /// The query and the fragment.
     pub address: String,
@@ -21,7 +21,11 @@ impl Page {
     }
 
     pub(crate) fn run_at(recipe: &Recipe, step: u64) -> Self {
-        Self { subject: "run", address: format!("#{}@{step}", recipe.to_link()), file: None }
+        Self::link(format!("{}@{step}", recipe.to_link()))
+    }
+
+    pub(crate) fn link(link: String) -> Self {
+        Self { subject: "run", address: format!("#{link}"), file: None }
     }
 
     pub(crate) fn catalogue() -> Self {

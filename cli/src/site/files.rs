@@ -79,7 +79,8 @@ pub(super) fn read_archive(archive: impl Read + Seek) -> io::Result<Files> {
     Ok(files)
 }
 
-fn name_in_site(path: &Path) -> String {
+/// Returns a relative path with `/` as its separator on every platform.
+pub(super) fn name_in_site(path: &Path) -> String {
     path.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/")
 }
 

@@ -1,5 +1,6 @@
 //! A lecturer's folder of lessons. Each request reads it again, so a reload shows an edit.
 
+use super::files::name_in_site;
 use crate::error::{Result, error};
 use crate::input::file::read_bytes;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
@@ -63,7 +64,7 @@ impl Lessons {
         let visible = entries.filter_entry(|entry| !entry.file_name().to_string_lossy().starts_with('.'));
         visible.take(ENTRIES_MAX).flatten().filter(|entry| entry.file_type().is_file()).filter_map(|entry| {
             let extension = entry.path().extension()?.to_str()?.to_lowercase();
-            let name = entry.path().strip_prefix(&self.0).ok()?.to_str()?.replace('\\', "/");
+            let name = name_in_site(entry.path().strip_prefix(&self.0).ok()?);
             EXTENSIONS.contains(&extension.as_str()).then(|| (name, entry.into_path()))
         })
     }

@@ -218,7 +218,10 @@ fn the_address_of_a_store_has_maelstroms_verdict() {
 #[test]
 fn a_command_opens_the_link_that_it_prints() {
     let folder = folder("open-links");
+    folder.write("lesson.md", include_str!("../../../docs/examples/lost-write.md"));
+    folder.write("answers.csv", include_str!("../../../docs/examples/answers.csv"));
     for line in [
+        "grade lesson.md answers.csv",
         "ask raft two-leaders",
         "find raft --until election",
         "shorten primary-backup/ok-and-lost",
@@ -226,10 +229,9 @@ fn a_command_opens_the_link_that_it_prints() {
     ] {
         let server = Server::start(&mut any_command(&folder, &format!("{line} --open --site site -o out")));
         let link = server.address.split(['#', '@']).nth(1).unwrap();
-        assert!(
-            String::from_utf8(folder.read("out")).unwrap().contains(&format!(r#""link":"{link}""#)),
-            "{line}"
-        );
+        let answer = String::from_utf8(folder.read("out")).unwrap().replace(' ', "");
+        let is_printed = |end| answer.contains(&format!(r#""link":"{link}{end}"#));
+        assert!(is_printed('"') || is_printed('@'), "{line}");
         assert_eq!((server.page(), server.interrupt()), (PAGE.into(), 0));
     }
     let (status, _, note) = folder.run("explore raft --max-states 1 --open --site site");

@@ -35,3 +35,14 @@ fn a_mistake_loses_no_file() {
     assert_eq!(folder.read("run.txt"), b"protocol raft");
     assert_eq!(std::fs::read_dir(folder.path("")).unwrap().count(), 1);
 }
+
+#[test]
+fn a_file_in_an_input_folder_is_not_overwritten() {
+    let folder = Folder::new("output-in-folder");
+    folder.write("lesson.md", include_str!("../../../docs/examples/lost-write.md"));
+    folder.write("raft/ada/answer.txt", "an answer");
+    let refusal = folder.refusal("grade lesson.md raft --output raft/ada/answer.txt");
+    assert!(refusal.contains("is in an input folder"), "{refusal}");
+    assert_eq!(folder.read("raft/ada/answer.txt"), b"an answer");
+    assert_eq!(folder.run("replay raft --output raft/ada/answer.txt").0, 0, "here “raft” is the protocol");
+}

@@ -4,7 +4,7 @@ use super::report::style_of;
 use super::{CsvOptions, ShardRecord};
 use crate::error::Result;
 use crate::output::report::{FAINT, PLAIN, Report, STRONG, WARNING, cell};
-use crate::output::{Console, FormatOptions};
+use crate::output::{Console, FormatOptions, Page};
 use crate::work::Partial;
 use playground_course::homework::{HandedIn, Member, Results, Student, Verdict};
 use serde_json::{Value, json};
@@ -21,6 +21,8 @@ impl ShardRecord {
         format: &FormatOptions,
         console: &mut Console<'_>,
     ) -> Result<()> {
+        let mut grades = self.grading.class.members.iter().flat_map(|member| self.grading.grades(member));
+        console.offer(|| grades.find_map(|grade| grade.link).map(Page::link));
         let mut results = self.grading.results();
         results.notes.push(format!("The first seed is {}.", self.seed));
         results.notes.extend(is_shard.then(|| format!("Only shard {} was tested.", self.part)));

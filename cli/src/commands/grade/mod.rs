@@ -10,7 +10,7 @@ pub(super) use csv::CsvOptions;
 pub(super) use lab::ShardRecord;
 
 use crate::error::{Error, Result, Status, error};
-use crate::output::{Console, FormatOptions};
+use crate::output::{Console, FormatOptions, Page};
 use crate::work::{self, Monitor, Threads, TimeLimit};
 use playground_core::explore::Job;
 use playground_core::registry::catalogue;
@@ -82,6 +82,7 @@ impl Grade {
         let partial = monitor.stop().filter(|_| report.verdict == Verdict::Partial);
         drop(monitor);
         let outcome = Outcome { results: report.results, sentence: report.sentence, partial };
+        console.offer(|| outcome.results.answers.iter().find_map(|own| own.link.clone()).map(Page::link));
         if self.csv.is_wanted() {
             self.csv.print(&outcome.results, || outcome.results.to_csv(""), partial, console)?;
         } else if self.format.wants_summary(console) {
