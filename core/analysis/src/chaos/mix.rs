@@ -48,7 +48,8 @@ fn draw_planned(generator: &mut Generator<'_>, frame: &Frame, plan: &Plan) -> Op
     // At the limit, choose among the nodes that are already Byzantine: the limit applies to the whole run, not to each moment.
     let may_lie = if byzantine.len() < plan.byzantine_max { &servers } else { &byzantine };
     let (stop, recover) = (AtNode(&servers, &OneOf(&[(1, Pause), (2, Crash)])), AtNode(&down, &Recover));
-    let clock = OneOf(&[(1, ClockDrift), (1, ClockJump(2 * plan.jump_max_us))]);
+    let clock_faults = [(1, ClockDrift), (1, ClockJump(2 * plan.jump_max_us))];
+    let clock = OneOf(&clock_faults);
     let message = AtMessage(&OneOf(&[(1, Drop), (1, Duplicate), (1, Delay), (1, Deliver)]));
     generator.draw(OneOf(&[
         (6, AnyOperation),
