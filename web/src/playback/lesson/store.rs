@@ -2,6 +2,9 @@
 //!
 //! A lesson's [`Record`] is JSON under `lesson-progress.PATH`, or `lesson-progress.HOST#TITLE` for one that is no file of the site. The
 //! released key, `lesson.ADDRESS` or `lesson.TITLE`, is only read: it lacks the site's folder, so copies of the site share it.
+//!
+//! A tab merges only its own changes into the record, and reads other tabs' work when it gets the focus or turns a page.
+//! What storage refuses stays in memory, where an export finds it.
 
 use super::Origin;
 use crate::protocols;

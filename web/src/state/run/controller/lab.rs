@@ -1,4 +1,6 @@
 //! Enters and leaves a lab. It takes the place of its lesson, and restricts nothing.
+//!
+//! A run belongs to the lab if it has the specs of one of its stages. Opening any other run leaves the lab.
 
 use super::Controller;
 use crate::navigation::query::Query;
