@@ -29,7 +29,7 @@ fn the_tutorial_breaks_a_broadcast_and_an_edit_repairs_the_same_run() {
         says(page, ".program-step", "n2 logs “<b>has 0”")?;
         status(page, "is violated at step 7")?;
 
-        let manual = include_str!("../../../../docs/programs.md");
+        let manual = include_str!("../../../../docs/first-program.md");
         let repair = manual.split("```js\n").nth(2).and_then(|rest| rest.split("```").next()).unwrap();
         open_source(page, &FLOOD.replace("  on: {", &format!("{repair}  on: {{")))?;
         status(page, "Nothing fails in this run")?;
