@@ -80,6 +80,22 @@ fn a_draft_survives_a_reload_a_template_and_a_link() {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
+fn opened_files_do_not_push_out_a_typed_draft() {
+    VISIT.run("program-many-files", "#program", |page| {
+        status(page, "Nothing fails")?;
+        type_at(page, 3, "my mistake")?;
+        status(page, "Error at line 3")?;
+        for number in 10..22 {
+            open_source(page, &format!("// student {number}\n{FLOOD}"))?;
+            in_editor(page, ".cm-content", &format!("student {number}"))?;
+        }
+        from_menu(page, "program-templates", "Flooding broadcast 23 lines")?;
+        in_editor(page, ".cm-content", "my mistake")
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
 fn the_model_checker_takes_a_program_and_another_system_closes_the_editor() {
     VISIT.run("program-search", "#program", |page| {
         open_source(page, ELECTION)?;

@@ -177,7 +177,7 @@ pub fn ProgramProvider(ProgramProviderProps { lab, next_lab, children }: &Progra
             }
             action => action,
         };
-        base.borrow_mut().is_replaced |= matches!(action, DraftAction::Replace { .. });
+        base.borrow_mut().is_replaced |= matches!(action, DraftAction::Replace { .. } | DraftAction::Open(_));
         if base.borrow().lab.is_none() {
             drafts.set(BASE_DRAFT, &base.borrow().slug);
         }
