@@ -13,6 +13,7 @@ mod header;
 mod lab;
 mod lesson;
 mod notices;
+mod related;
 mod side_panel;
 mod tour;
 

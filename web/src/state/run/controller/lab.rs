@@ -6,7 +6,7 @@ use super::Controller;
 use crate::navigation::query::Query;
 use crate::navigation::{lesson, location};
 use crate::playback::lesson::lab::specs_of;
-use crate::playback::lesson::{LabState, LessonState};
+use crate::playback::lesson::{LabState, LessonState, store};
 use crate::state::run::loader::Arrival;
 use crate::state::{LayoutAction, Selection};
 
@@ -23,6 +23,7 @@ impl Controller {
         if self.player.has_tour() {
             self.player.end_tour();
         }
+        store::set_latest_title(&state.lesson.title);
         lesson::write_address(state.origin.address.as_deref());
         (self.lesson, self.lab) = (None, Some(LabState { is_away: false, ..state }));
         self.remember_lesson();
