@@ -3,12 +3,10 @@
 //! | module | job |
 //! |---|---|
 //! | `page` | parses a page |
-//! | `links` | checks links, images, anchors and both tables of contents |
+//! | `links` | checks links, images, anchors and the README's table of pages |
 //! | `paths` | checks repository paths in code spans |
 //! | `examples` | plays `run` and `lesson` blocks, and checks that every `rust` block is a doctest |
-//! | `systems` | generates `docs/systems.md` and `docs/systems/` from the catalogue |
-//! | `program_api` | generates `docs/program-api.md` from `program.d.ts` |
-//! | `markdown` | writes Markdown for both |
+//! | `systems` | generates `docs/systems.md` from the catalogue |
 //!
 //! `console` blocks are run by the tests of `quorum-cli`, because only that package's tests can locate its binary.
 
@@ -17,13 +15,9 @@ mod examples;
 #[cfg(test)]
 mod links;
 #[cfg(test)]
-mod markdown;
-#[cfg(test)]
 mod page;
 #[cfg(test)]
 mod paths;
-#[cfg(test)]
-mod program_api;
 #[cfg(test)]
 mod systems;
 

@@ -1,7 +1,4 @@
-//! Judges a recording. `docs/maelstrom-reference.md` lists the checks.
-//!
-//! A run that stopped early gets only the findings that a longer run could not have removed. So no value counts as lost without a final
-//! read, and thresholds are not judged.
+//! Judges a recording. `docs/maelstrom-checks.md` lists the checks.
 
 mod counter;
 mod echo;

@@ -1,10 +1,9 @@
 //! The header: the product's name, the title of the run or the guide, and the ways to everything else.
 
-use super::related::systems_of_lesson;
+use super::guide::{OPEN_CATALOGUE, OPEN_COURSE};
 use crate::components::catalogue::system_count;
 use crate::components::controls::ScenarioList;
 use crate::components::course::lesson_line;
-use crate::components::destination::Destination;
 use crate::state::{
     Action, DialogKind, GuideAction, LayoutAction, LessonAction, SidePanel, Tool, use_dispatcher, use_layout,
     use_query, use_run,
@@ -16,6 +15,10 @@ use yew::prelude::*;
 /// The label of a button, a line on what it does, and its action.
 type Item = (&'static str, &'static str, LayoutAction);
 
+const INDEXES: [Item; 2] = [
+    ("Systems", "All systems: browse or search", OPEN_CATALOGUE),
+    ("Course", "Lessons with predictions and tasks", OPEN_COURSE),
+];
 const TOOLS: [Item; 5] = [
     ("Search", "Ask what can happen; check, shorten or compare", LayoutAction::ToggleTool(Tool::Search)),
     (
@@ -36,16 +39,12 @@ const DIALOGS: [Item; 2] = [
     ("Help", "", LayoutAction::OpenDialog(DialogKind::Help)),
 ];
 
-/// The header. In a frame or a narrow window, one menu has all of its buttons.
+/// The header. In a lesson, a frame or a narrow window, one menu has all of its buttons.
 #[component]
 pub(super) fn Header() -> Html {
     let (run, layout, query, dispatcher) = (use_run(), use_layout(), use_query(), use_dispatcher());
     let (is_tour, is_lesson) = (run.tour.is_some(), run.shown_lesson().is_some());
-    let is_guided = is_tour || is_lesson || run.shown_lab().is_some();
-    let is_compact = layout.is_narrow || query.embed;
-    let destinations =
-        |list: &[Destination], class| Html::from_iter(list.iter().map(|own| own.control(class, &dispatcher)));
-    let own_code = [Destination::Program, Destination::Maelstrom];
+    let is_compact = is_lesson || run.shown_lab().is_some() || layout.is_narrow || query.embed;
     let button = |(label, detail, action): Item| {
         let title = if detail.is_empty() { label } else { detail };
         html! { <button type="button" class="quiet" {title} onclick={dispatcher.callback(action)}>{ label }</button> }
@@ -63,17 +62,13 @@ pub(super) fn Header() -> Html {
                         }
                     </p>
                     if !is_compact {
-                        { destinations(&Destination::LISTS, "quiet") }
+                        { for INDEXES.map(button) }
                     }
                 </div>
             }
             <Title />
             <div class="top-right">
-                if !is_compact {
-                    { destinations(&own_code, "quiet if-wide") }
-                    { destinations(&[Destination::Manual], "quiet") }
-                }
-                if is_compact || is_guided {
+                if is_compact || is_tour {
                     <Menu id="main-menu" label={html! { "Menu" }} title="Menu">
                         if is_lesson {
                             { guide_item("Explore freely", GuideAction::Leave.into()) }
@@ -91,12 +86,8 @@ pub(super) fn Header() -> Html {
                             { for TOOLS.map(item) }
                         }
                         if !query.embed {
-                            { systems_of_lesson(&run, &dispatcher) }
                             <hr />
-                            <div class="menu-columns">
-                                { destinations(if is_compact { &Destination::ALL } else { &own_code }, "item") }
-                                { for DIALOGS.map(item) }
-                            </div>
+                            { for INDEXES.into_iter().filter(|_| is_compact).chain(DIALOGS).map(item) }
                         }
                     </Menu>
                 } else {
