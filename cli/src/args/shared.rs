@@ -76,7 +76,7 @@ fn inputs(matches: &ArgMatches) -> Vec<PathBuf> {
         let parts = value.to_str().into_iter().flat_map(|text| text.split('#'));
         parts.map(PathBuf::from).chain([value.into()])
     });
-    // Only a path names a folder: `raft` is the protocol, even beside a folder of that name.
+    // A folder counts only in an argument of type `PathBuf`, so `replay raft` ignores a folder named `raft`.
     let paths = ids.filter_map(|id| matches.try_get_many::<PathBuf>(id).ok()?).flatten();
     values.filter(|path| path.is_file()).chain(paths.filter(|path| path.is_dir()).cloned()).collect()
 }

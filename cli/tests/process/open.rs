@@ -228,10 +228,11 @@ fn a_command_opens_the_link_that_it_prints() {
         "explore raft --set n=3 --set clients=0 --twin twin-forget-vote --timers 2 --crashes 1",
     ] {
         let server = Server::start(&mut any_command(&folder, &format!("{line} --open --site site -o out")));
-        let link = server.address.split(['#', '@']).nth(1).unwrap();
+        // Only `grade` prints its links with their step.
+        let separators: &[char] = if line.starts_with("grade") { &['#'] } else { &['#', '@'] };
+        let link = server.address.split(separators).nth(1).unwrap();
         let answer = String::from_utf8(folder.read("out")).unwrap().replace(' ', "");
-        let is_printed = |end| answer.contains(&format!(r#""link":"{link}{end}"#));
-        assert!(is_printed('"') || is_printed('@'), "{line}");
+        assert!(answer.contains(&format!(r#""link":"{link}""#)), "{line}");
         assert_eq!((server.page(), server.interrupt()), (PAGE.into(), 0));
     }
     let (status, _, note) = folder.run("explore raft --max-states 1 --open --site site");
