@@ -24,6 +24,8 @@ const CACHE = CACHE_PREFIX + BUILD.hash;
 const LESSON_CACHE = `quorum-playground lessons ${FOLDER}`;
 /** An empty cache that exists once a program has been opened. From then on, each build includes the folder `programs-HASH`. */
 const PROGRAMS_MARK = `quorum-playground programs ${FOLDER}`;
+/** Likewise for the folder `manual`, once a page of it has been opened. */
+const MANUAL_MARK = `quorum-playground manual ${FOLDER}`;
 /** Matches a file or folder, of any build, whose name has a hash. Trunk drops a hash's leading zeros. */
 const HASHED_PATH = /^[\w-]+-[0-9a-f]{10,16}[._/]/;
 /** How long a page may take to name its build, in milliseconds. */
@@ -90,8 +92,10 @@ async function obtain(path, cacheNames) {
 
 /** Stores the files of this build that the visitor needs and lacks. A new build is stored whole or not at all. */
 async function storeBuild() {
-  const usesPrograms = await caches.has(PROGRAMS_MARK);
-  const paths = Object.keys(BUILD.files).filter((path) => path !== PAGE && (usesPrograms || !path.startsWith("programs-")));
+  const [usesPrograms, usesManual] = await Promise.all([caches.has(PROGRAMS_MARK), caches.has(MANUAL_MARK)]);
+  const paths = Object.keys(BUILD.files).filter(
+    (path) => path !== PAGE && (usesPrograms || !path.startsWith("programs-")) && (usesManual || !path.startsWith("manual/")),
+  );
   const stored = (await findStored(PAGE, [CACHE])) ? await (await caches.open(CACHE)).keys() : [];
   // The page comes last, so a cache that has it is complete.
   const missing = [...paths, PAGE].filter((path) => !stored.some(({ url }) => url === new URL(path, FOLDER).href));
@@ -231,6 +235,11 @@ function answer(event) {
   /** @param {Promise<Response | undefined>} stored */
   const orFetch = async (stored) => (await stored.catch(() => undefined)) ?? fetch(request);
 
+  if (request.mode === "navigate" && path.startsWith("manual/")) {
+    // Without a network, storing fails, and the next page tries again.
+    event.waitUntil(caches.open(MANUAL_MARK).then(storeBuild).catch(() => undefined));
+    return orFetch(findStored(path.endsWith("/") ? path + PAGE : path, [CACHE]));
+  }
   if (request.mode === "navigate") return path === "" || path === PAGE ? orFetch(storedPage(path, search)) : undefined;
   if (HASHED_PATH.test(path) && !isLesson(request)) return orFetch(buildCaches().then((names) => findStored(path, names)));
   return Object.hasOwn(BUILD.files, path) || isLesson(request) ? fromOwnBuild(event, path) : undefined;

@@ -1,333 +1,488 @@
-/** A message's content. It must be plain data. */
+/** The content of a message. It must be plain data, as in JSON. */
 export interface Body {
+  /** The message's type, which selects the receiver's handler under `on`. */
   type: string;
-  /** Any id. A reply repeats it as `in_reply_to`. */
+  /** An id of your choice. A reply repeats it as `in_reply_to`. */
   msg_id?: any;
+  /** Any other fields of the message. */
   [field: string]: any;
 }
 
-/** A message that has arrived. It is plain data, so a node can store it and reply later. */
+/** A message that has arrived. It is plain data, so a node can store it and reply later, or pass it to another node that replies. */
 export interface Message extends Body {
-  /** The sender: a node, a service, or `"client"`. */
+  /** The sender: a node, a service, or `"client"`. It overwrites any field named `src` in the body. */
   src: string;
 }
 
-/** What a handler can do. */
+/** The methods of the `node` that a handler receives. */
 export interface Actions {
   /** Sends a message to a node or a service. */
   send(to: string, body: Body): void;
   /** Sends a message to every other node. */
   broadcast(body: Body): void;
-  /** Answers a message. The type is the request's with `_ok`, unless `body` has one. */
+  /**
+   * Sends a reply to the sender of `request`. Its type is the request's type with `_ok` appended, unless `body` has a `type`. A node
+   * needs a handler for each type of reply that other nodes send it.
+   */
   reply(request: Message, body?: Partial<Body>): void;
-  /** Starts or restarts a timer. It fires once: after `ms`, or at a random time up to `maxMs`. */
+  /**
+   * Starts or restarts the timer whose handler is `timers[name]`. It fires once: after `ms` milliseconds, or after a random delay between
+   * `ms` and `maxMs`. A delay must be from 1 ms to one hour.
+   */
   setTimer(name: string, ms: number, maxMs?: number): void;
-  /** Stops a timer, if it runs. */
+  /** Stops a timer, if it is running. */
   clearTimer(name: string): void;
   /** Returns the time on this node's clock, in milliseconds. */
   now(): number;
-  /** Returns a whole number from 0 to below `count`, or else a fraction below 1. */
+  /**
+   * Returns a random integer from 0 to `count - 1`, or a fraction below 1 if `count` is omitted. Like `Math.random()`, it is determined
+   * by the run's seed.
+   */
   random(count?: number): number;
-  /** Explains this step. The text follows the node's name. Playback lingers at a `key` step, and passes over a `routine` one. */
+  /**
+   * Explains this step: at n2, `why("votes for n1", "Raft §5.2")` shows “n2 votes for n1” and cites the source. Playback lingers at a
+   * `key` step, and passes over a `routine` one. A step keeps its first 20 explanations.
+   */
   why(text: string, source?: string, weight?: "ordinary" | "key" | "routine"): void;
-  /** Adds a line to this step's explanation. */
+  /**
+   * Adds a line to this step's explanation, as `console.log` does. A step keeps 20 lines of 300 characters. Lines from the initial call
+   * of `start` are not shown, because that call is not a step.
+   */
   log(...values: unknown[]): void;
 }
 
-/** The node at which a handler runs. */
+/** The node at which a handler runs. It also has the methods of `Actions`. */
 export interface Node<State = any> extends Actions {
-  /** Its name, such as `n1`. */
+  /** This node's name, such as `n1`. */
   readonly id: string;
-  /** The names of all nodes. */
+  /** The names of all nodes, including this one. */
   readonly nodes: string[];
   /** The names of the other nodes. */
   readonly peers: string[];
-  /** The run's parameters. */
+  /** The values of the run's parameters, by name. */
   readonly params: Readonly<Record<string, any>>;
-  /** All that it remembers. */
+  /** This node's state, which a handler changes in place. No other variable lasts from one step to the next. */
   state: State;
 }
 
-/** A node as a property sees it. While it is crashed, the fields that are not durable have their initial values. */
+/** A node as properties, measures and figures see it. */
 export interface Snapshot<State = any> {
+  /** The node's name. */
   id: string;
+  /** False while the node is crashed. */
   up: boolean;
+  /** The node's state. While it is crashed, the fields that are not durable have their initial values. */
   state: State;
 }
 
-/** One of a program's own `requests`, with its first reply. */
+/** A client's request, with its first reply. */
 export interface Call {
   /** The node that was asked. */
   node: string;
+  /** The body of the request. */
   request: Body;
+  /** The body of the first reply, or `null` if there is none yet. */
   reply: any;
-  /** Whether that node has crashed before it replied. */
+  /** Whether the node crashed before it replied. */
   lost: boolean;
-  /** Whether its reply is the first that the workload's check has rejected. */
+  /** True for the first call whose reply failed the workload's check. */
   invalid?: boolean;
 }
 
-/** What a property sees besides the nodes. */
+/** The second argument of a property. */
 export interface Run {
+  /** The values of the run's parameters, by name. */
   params: Node["params"];
-  /** The program's own `requests` so far, in their order. */
+  /** The clients' requests so far, oldest first. A property can read them only if the program declares `requests`. */
   calls: Call[];
-  /** Plain data that this property keeps from call to call. It starts empty, and an `eventually` property has none. */
+  /**
+   * An object in which this property can keep plain data between calls, such as the leader of each past term. It starts empty. An
+   * `eventually` property has no memory.
+   */
   memory: Record<string, any>;
 }
 
-/** A parameter with a description. That of `n`, the number of nodes, has no default. */
+/** The long form of an entry of `params`. */
 export interface Parameter {
+  /**
+   * The default: an integer, a boolean, or a list of choices of which the first is the default. Omit it for `n`, whose default comes from
+   * `nodes`, and for a faulty variant.
+   */
   default?: number | boolean | string[];
+  /** The smallest allowed value of a number. The default is 0, or 1 for `n`. */
   min?: number;
+  /** The largest allowed value of a number. The default and upper limit is 1,000,000, or 32 for `n`. */
   max?: number;
+  /** The parameter's label on the page. */
   title?: string;
+  /** A sentence that explains the parameter. */
   help?: string;
-  /** Makes it a faulty variant: a flag that is off by default, and breaks the property with this name. */
+  /**
+   * Makes the parameter a faulty variant: a flag that is off by default. The value names the property that the variant breaks: an
+   * `always` property, `valid-replies`, `liveness` or `latency`.
+   */
   breaks?: string;
 }
 
-/** Once a run violates an assumption, its properties are “not guaranteed”. */
+/** An entry of `assumes`. Once a run violates it, the properties that depend on it are reported as “not guaranteed”. */
 export interface Assumption<State = any> {
-  /** The faults that violate it. A message to a crashed node is no `loss`. */
+  /** The faults that violate the assumption. A message that a partition drops counts as `loss`, but one to a crashed node does not. */
   never?: ("crash" | "loss" | "duplication")[];
-  /** Must return `true` after every step. A string says what has happened. */
+  /**
+   * Must return `true` after every step. Returning `false` or a string that describes the violation, or throwing, violates the
+   * assumption.
+   */
   holds?(nodes: Snapshot<State>[], run: Omit<Run, "memory">): boolean | string;
-  /** The names of the properties that depend on it; by default all. */
+  /** The names of the properties that depend on the assumption. The default is all but `no-errors`. */
   properties?: string[];
 }
 
-/** What the detector of an anomaly sees besides the nodes. Its `calls` include those of a workload. */
+/** The second argument of an anomaly's `detect`. Its `calls` include the requests of a workload. */
 export interface AnomalyRun extends Omit<Run, "memory"> {
-  /** For each call, the positions of its request and its reply among all requests and replies, from 1. */
+  /**
+   * For each call, the positions of its request and its reply in the sequence of all requests and replies, counted from 1. `end` is
+   * `null` until the reply.
+   */
   spans: { start: number; end: number | null }[];
 }
 
-/** A bad outcome that is reported wherever it occurs, and fails no test. */
+/** An entry of `anomalies`: an undesirable outcome that is reported when it occurs, but does not fail a test. */
 export interface Anomaly<State = any> {
-  /** How it can occur, or why it should not. */
+  /** A sentence on how the anomaly can occur, or why it should not. */
   note?: string;
-  /** Describes it, if the step shows it. The same text in consecutive steps is one occurrence. */
+  /**
+   * Called after every step. Returns a description if the anomaly is present. The same description in consecutive steps counts as one
+   * occurrence. If the function throws, its error is reported as the description.
+   */
   detect(nodes: Snapshot<State>[], run: AnomalyRun): string | false | null | undefined;
 }
 
 /** A question that *Search* and `quorum ask` offer. The answer is “yes” if a run reaches its condition. */
 export interface Question {
-  /** Its name on the command line. */
+  /** The question's name on the command line. */
   id: string;
+  /** The question as the reader sees it. */
   question: string;
-  /** Other words by which the list's filter finds it. */
+  /** Further words by which the reader can find the question in the list. */
   keywords?: string;
-  /** The parameters, as after `with` in a run text. */
+  /** The run's parameters, written as after `with` in the run language: `"n 5"`. */
   with?: string;
   /** Lines of the run language that lead to the step at which the search begins. */
   start?: string[];
+  /** The condition that a run must reach, such as `"at least 2 nodes are leader"`. */
   condition: string;
-  /** The bounds of the search, as in `find`. */
+  /** The bounds of the search, as in `quorum find`. */
   bounds?: {
+    /** Maximum number of faults in a run. */
     faults?: number;
+    /** The kinds of fault that the search may inject. */
     allow?: ("crash" | "cut" | "pause" | "drop" | "delay" | "copy" | "clock" | "disk")[];
+    /** Maximum number of client operations in a run. */
     operations?: number;
+    /** Maximum number of timeouts on one path of the model checker. */
     timers?: number;
+    /** The number of random runs. */
     randomRuns?: number;
+    /** Maximum number of steps in one random run. */
     steps?: number;
+    /** Maximum number of states that the model checker visits. */
     maxStates?: number;
   };
-  /** A clause that says what a found run shows, in place of the run's own description. */
+  /** A clause that says what a found run shows. It replaces the description of the run's last step. */
   outcome?: string;
-  /** The reason to give if a run is found. */
+  /** The explanation to give if a run is found. It must be true of every run that the search can find. */
   yes?: string;
-  /** The reason to give if none is. */
+  /** The explanation to give if no run is found. */
   no?: string;
 }
 
-/** What a measure sees besides the nodes. */
+/** The second argument of a measure's functions. */
 export interface MeasureRun extends Omit<Run, "memory"> {
-  /** The number of messages of each type. */
+  /** The number of messages sent so far, by type. */
   sent: Record<string, number>;
+  /** The crashes so far, each with its node and its time in milliseconds. */
   crashes: { node: string; atMs: number }[];
 }
 
-/** A number that describes a run. Its functions return `null` where they do not apply. */
+/** An entry of `measures`: a number that describes a run. */
 export interface Measure<State = any> {
+  /** The measure's label on the page. */
   title?: string;
+  /** A sentence that defines the measure. If one of its functions fails, the error is shown instead. */
   help?: string;
+  /** `count`, the default, or `share` for a fraction. */
   unit?: "count" | "share";
+  /** Returns the measured value, from 0 to 10¹², or `null` if the measure does not apply. */
   value(nodes: Snapshot<State>[], run: MeasureRun): number | null | undefined;
+  /** The formula that predicts the value, as text. Give both `formula` and `theory`, or neither. */
   formula?: string;
-  /** The formula's value. It is not called with a faulty variant, or after any fault but crashes. */
+  /**
+   * Returns the formula's value, or `null` if the formula does not apply. It is not called with a faulty variant, or after a restart, a
+   * change to links, a manual delivery or any fault other than a crash. Use `run.crashes` to decide whether the formula still applies
+   * after crashes.
+   */
   theory?(nodes: Snapshot<State>[], run: MeasureRun): number | null | undefined;
 }
 
-/** What a picture sees besides the nodes. Its `calls` include those of a workload. */
+/** The second argument of `show.topology` and `figure`. Its `calls` include the requests of a workload. */
 export interface DrawnRun<State = any> extends Omit<Run, "memory"> {
-  /** The node whose handler has just run, its state before that, and the message or request that it got. */
+  /**
+   * The handler that ran in this step: its node, that node's previous state, and the sender and body of any message or request that it
+   * handled. It is `null` if no handler ran.
+   */
   current: { node: string; before: State; from: string | null; body: Body | null } | null;
-  /** The paused nodes. */
+  /** The names of the paused nodes. */
   paused: string[];
-  /** What is wrong: a text for each `always` property that fails now, and for the first invalid reply. */
+  /** A description of each `always` property that fails now, and of the first invalid reply. */
   violations: string[];
 }
 
-/** The request or round that a step is about, as up to three whole numbers or nodes: `{ term: 3 }`. */
+/** The request or round that a step belongs to, such as `{ term: 3 }`. It has up to three fields, each an integer or a node's name. */
 export type Subject = Record<string, number | string | null | undefined>;
 
-/** What the topology says about a node. A text has room for about 16 letters. */
+/**
+ * A node's card in the topology. A field that is omitted or `null` keeps its default. A line has room for about 16 characters, and is cut
+ * after 20.
+ */
 export interface Card {
-  /** By default the field `role`. */
+  /** The node's role. The default is the state's field `role`, if the program declares `roles`. */
   role?: string | null;
-  /** Its main value, with a word that names it. By default the headline. */
+  /** The node's main value with a label, such as `voted for n1`. The default shows the field that `show.headline` names. */
   value?: string | null;
-  /** Whether it has a crown. By default the roles `leader`, `primary` and `coordinator` do. */
+  /** Whether the node has a crown. By default the roles `leader`, `primary` and `coordinator` do. */
   leader?: boolean;
-  /** Whether it is marked as a liar. */
+  /** Whether the node is marked as Byzantine. */
   byzantine?: boolean;
-  /** Its term or view, such as `term 4`. It is `old` once a later one has replaced it. */
+  /** The node's term or view, such as `term 4`. Set `old` once a later one has replaced it. `tone` is a colour from 0 to 4. */
   epoch?: { text: string; old?: boolean; tone?: number } | null;
-  /** What it is collecting: `votes 2 of 3`. The count may be a list of the nodes that are counted. */
+  /**
+   * Progress towards a quorum, drawn as `votes 2 of 3`. `count` is a number or a list of nodes, and `tone` is a colour from 0 to 4. A
+   * full counter is shown only in steps at its own node.
+   */
   counter?: { text: string; count: number | string[]; needed: number; tone?: number } | null;
 }
 
-/** What the topology says about a step. */
+/** The result of `show.topology`: what the topology shows at the current step. */
 export interface Topology {
   /** The cards, in the order of the nodes. */
   cards?: (Card | null)[];
-  /** The links of the architecture, each as `[from, to]`. */
+  /** The links to draw between nodes, such as those of a chain, each as `[from, to]`. */
   links?: string[][];
-  /** The phase strip: up to six fixed names in order, of which `current` is one. The title says whose phases they are. */
+  /**
+   * A strip that shows the phases of a request or round, which `title` names. `names` lists up to six phases in order, and should be the
+   * same at every step. `current` is one of them; omit it if none has begun.
+   */
   phases?: { title?: string; names: string[]; current?: string | null } | null;
+  /** The request or round that the step belongs to. */
   subject?: Subject;
 }
 
-/** What a figure sees besides the nodes: the last `show.steps` steps. */
+/** The recent history in the second argument of `figure`. It covers the last `show.steps` steps. */
 export interface FigureRun<State = any> extends Omit<Run, "memory"> {
-  /** The steps at running nodes, each with the state after it. */
+  /** The steps at running nodes, each with its number, its node, and that node's state afterwards. */
   steps: { step: number; node: string; state: State }[];
-  /** The messages that were sent, with the numbers of their steps. */
+  /** The messages of those steps. `sent` and `received` are step numbers; `received` is `null` if the message is lost or in flight. */
   messages: { from: string; to: string; body: Body; sent: number; received: number | null; lost: boolean }[];
 }
 
 /** A labelled part of a figure. */
 export interface Cell {
+  /** The cell's label. */
   text?: string | number;
+  /** A short secondary text. */
   note?: string;
+  /**
+   * The style: `outline` (the default) for something tentative, `solid` for final, `pending` for awaited, `struck` for superseded, `harm`
+   * for lost or broken, and `text` for a label alone.
+   */
   look?: "outline" | "solid" | "pending" | "struck" | "harm" | "text";
   /** A colour, from 0 to 4. */
   tone?: number;
 }
 
-/** A picture of one step. It has exactly one of `grid`, `ring`, `trees` and `lanes`. */
+/** The result of `figure`: a picture of one step. It must have exactly one of `grid`, `ring`, `trees` and `lanes`. */
 export interface Figure {
+  /** The figure's heading. */
   title?: string;
+  /** A sentence that says what the figure shows at this step. */
   conclusion?: string;
-  /** Whether the conclusion reports harm. */
+  /** Whether the conclusion is shown as a warning. */
   harmful?: boolean;
-  /** The request or round that it shows. */
+  /** The request or round that the figure shows. */
   subject?: Subject;
+  /** Sample cells whose texts explain their looks and tones. It is ignored with `lanes`. */
   legend?: Cell[];
-  /** Columns that do not fit continue below if it `wraps`. Otherwise the first ones are left out. */
+  /** A table of up to 32 rows and 32 columns. */
   grid?: {
+    /** What a column stands for, in the singular, such as `slot`. */
     heading?: string;
+    /** The columns' labels. */
     columns: (string | number)[];
+    /** The rows. `text` and `note` label a row, and `cells` has a cell or `null` for each column. */
     rows: { text?: string; note?: string; highlighted?: boolean; cells: (Cell | null)[] }[];
+    /** Whether columns that do not fit continue below. Otherwise the first columns are left out. */
     wraps?: boolean;
   };
-  /** Positions run clockwise from 0 to below 1. An arc ends at its position. */
+  /**
+   * A circle with up to 400 arcs and 400 items. The position `at` runs clockwise from 0 to below 1. An arc ends at its position, and
+   * begins where the previous arc ends.
+   */
   ring?: { arcs?: (Cell & { at: number })[]; items?: (Cell & { at: number })[] };
+  /** Up to 12 trees of up to three levels. A cell has at most 12 children. */
   trees?: (Cell & { children?: (Cell & { children?: Cell[] })[] })[];
+  /** A space-time diagram with up to 32 rows, 400 events and 400 messages. */
   lanes?: {
+    /** The rows' names, from the top. */
     rows: string[];
-    /** An event `onCut` is filled. The cut passes through it, if it is the first that `cut` does not count. */
+    /**
+     * The events, oldest first. `text` is up to three characters inside the event's circle, and `note` stands beside it. An event with
+     * `onCut` is filled, and the cut passes through it if it is the first in its row that `cut` does not count.
+     */
     events: { row: string; text?: string | number; note?: string; harmful?: boolean; onCut?: boolean }[];
-    /** `sent` and `received` are indices of events. */
+    /** The arrows. `type` is one of the program's message types, `to` is a row, and `sent` and `received` are indices in `events`. */
     messages?: { type: string; sent: number; to: string; received?: number | null; lost?: boolean; text?: string; thin?: boolean }[];
-    /** The number of each row's events before a cut, which `key` explains. */
+    /** A cut through the diagram: for each row, the number of its events before the cut. */
     cut?: number[];
     /** The rows that the cut has not reached. */
     uncut?: string[];
+    /** A text that explains the cut. It requires `cut`. */
     key?: string;
+    /** Calculations below the diagram, each as an expression and its result. */
     sums?: { text: string; result: string | number }[];
   };
 }
 
-/** A program's default export. */
+/**
+ * A program's default export. Every key is optional. Names must begin with a letter. Texts for readers are cut after 300 characters, and
+ * a line break with its indentation counts as one space.
+ */
 export interface Program<State = any> {
+  /** The program's name on the page. */
   title?: string;
-  /** The number of nodes, 3 by default; or that for each prefix of their names, as in `{ t: 1, p: 3 }`. */
+  /**
+   * The number of nodes, 3 by default. An object declares up to four groups: `{ t: 1, p: 3 }` gives `t1`, `p1`, `p2` and `p3`. The
+   * parameter `n` changes the size of the last group.
+   */
   nodes?: number | Record<string, number>;
-  /** Parameters with their defaults: whole numbers, flags, or lists of words of which the first is the default. */
+  /**
+   * The parameters with their defaults: `{ waitMs: 100, fast: false, mode: ["push", "pull"] }`. In a list of choices, the first is the
+   * default. Handlers read the values from `node.params`.
+   */
   params?: Record<string, number | boolean | string[] | Parameter>;
   /** Every field of a node's state, with its initial value. */
   state?: State;
-  /** The fields that survive a crash. */
+  /** The fields of the state that survive a crash. They are written to disk before the handler's messages are sent. */
   durable?: (keyof State)[];
-  /** Runs when a node starts or restarts. */
+  /** Runs when a node starts or restarts. A crash clears all timers, so set them here. */
   start?(node: Node<State>): void;
   /** A handler for each type of message. */
   on?: Record<string, (node: Node<State>, msg: Message) => void>;
   /** A handler for each timer. */
   timers?: Record<string, (node: Node<State>) => void>;
-  /** What must hold at the start and after every step. A string says what is wrong. */
+  /**
+   * Invariants, by name. Each must return `true` at the start and after every step. To fail, it returns `false` or a string that says
+   * what is wrong. It is called only when something that it can see has changed, and does not hold if it throws.
+   */
   always?: Record<string, (nodes: Snapshot<State>[], run: Run) => boolean | string>;
-  /** What must happen in at least one run of a test. */
+  /** Properties that must return `true` at some step of at least one run of a test, by name. */
   sometimes?: Record<string, (nodes: Snapshot<State>[], run: Run) => boolean>;
-  /** What must hold whenever a run has settled. A string says what is wrong. */
+  /**
+   * Liveness properties, by name. Each must return `true` while there is no fault, once nothing is pending or there has been neither a
+   * fault nor an update for `settleMs`. To fail, it returns `false` or a string that says what is wrong.
+   */
   eventually?: Record<string, (nodes: Snapshot<State>[], run: Run) => boolean | string>;
-  /** In the place of a workload: each type of request, with the greatest value or the words of each field. */
+  /**
+   * Your own types of client request, instead of a `workload`. Give each field its maximum value or its choices:
+   * `{ propose: { value: 9 }, order: { plan: ["attack", "retreat"] } }`. Every such request counts as an update.
+   */
   requests?: Record<string, Record<string, number | string[]>>;
-  /** The clients' requests, and the checker of their replies. */
+  /** A built-in workload, which supplies the clients' requests and checks the replies. */
   workload?: "echo" | "unique-ids" | "broadcast" | "g-set" | "g-counter" | "pn-counter" | "lin-kv" | "register";
-  /** The key-value stores that nodes can use. */
+  /**
+   * The key-value stores to which nodes can send `read`, `write` and `cas`. Their replies go to the handlers `read_ok`, `write_ok`,
+   * `cas_ok` and `error`, and are ignored if that handler is missing.
+   */
   services?: ("lin-kv" | "seq-kv" | "lww-kv")[];
-  /** The faults of a test. By default partitions and delays, and crashes if a field is durable. */
+  /** The faults that a test injects. The default is `partition` and `delay`, and also `crash` if a field is durable. */
   faults?: ("partition" | "delay" | "loss" | "duplication" | "crash" | "pause")[];
-  /** How long the nodes may take to catch up or to reply once there is no fault; 3,000 by default. */
+  /** How long the nodes may take to catch up or to reply once there is no fault, in milliseconds. The default is 3,000. */
   settleMs?: number;
-  /** The time within which every request must succeed, also during faults. */
+  /** Adds the property `latency`: every request must succeed within this many milliseconds, even during faults, unless its node crashes. */
   replyMs?: number;
-  /** How many nodes may stay crashed while the others must still make progress; 0 by default. */
+  /**
+   * How many nodes may stay crashed while the others must still make progress. The default is 0. With more, every second run of a test
+   * ends with nodes still crashed.
+   */
   tolerates?: number;
-  /** The values of the field `role`, which is then drawn. */
+  /** The possible values of the state's field `role`. The topology shows the role, and run texts can use it: `crash leader`. */
   roles?: string[];
-  /** The fields that are drawn: inside the node, as its log, and as the number of committed entries. And the figure, `fields` by default. */
+  /** How the nodes and messages are drawn. */
   show?: {
+    /** The field that is shown on each node's card. */
     headline?: keyof State;
-    /** The prefix of the nodes that show the headline. By default all do. */
+    /** The group of nodes that show the headline, by the prefix of their names. By default all nodes do. */
     headlineOf?: string;
+    /** The field that holds the node's log. */
     log?: keyof State;
+    /** The field that holds the number of committed log entries. */
     commit?: keyof State;
+    /**
+     * The built-in figure, which shows up to nine nodes: their `fields` (the default), their `logs`, or a `timeline` of their roles and
+     * headlines over the last 400 steps.
+     */
     figure?: "fields" | "logs" | "timeline";
+    /** How many recent steps your own `figure` function receives, up to 200. The default is 0. */
     steps?: number;
-    /** How the nodes are placed. In a `hub`, the first stands above a row of the others. */
+    /**
+     * How the nodes are placed. In a `hub`, the first stands above a row of the others. The default is a hub for groups such as
+     * `{ c: 1, p: 3 }`, and otherwise a ring.
+     */
     arrangement?: "ring" | "line" | "hub";
-    /** Returns the words on a message's arrow, or nothing for the default. */
+    /**
+     * Returns the label of a message's arrow, or nothing for the default. The default is the message's type and, if it fits, one value:
+     * its only field, or else its field `value`, or else its only boolean.
+     */
     label?(body: Body): string | null | undefined;
     /** Returns the cards, links, phases and subject of the current step. */
     topology?(nodes: Snapshot<State>[], run: DrawnRun<State>): Topology;
   };
-  /** Named runs in the run language, without a header. The first is the default. */
+  /**
+   * Named runs in the run language, without a header: `{ split: "cut n1 | others\nrun 1 s" }`. The first is the default. To add a title,
+   * a caption, parameters or a seed, give an object with the text as `run`.
+   */
   scenarios?: Record<string, string | { run: string; title?: string; caption?: string; params?: Node["params"]; seed?: number }>;
-  /** Whether each link delivers in the order of sending. */
+  /**
+   * Whether each link delivers messages in the order in which they were sent. It also counts as an assumption, because delaying or
+   * delivering a single message can still reorder a link.
+   */
   fifo?: boolean | ((params: Node["params"]) => boolean);
-  /** What the properties depend on. Each name completes “It assumes that …”. */
+  /** Up to 12 assumptions on which the properties depend. Each name completes “It assumes that …”. */
   assumes?: Record<string, Assumption<State>>;
+  /** The program's own measures, by id. */
   measures?: Record<string, Measure<State>>;
-  /** The anomalies that it detects, by their ids, such as `stale-read`, `lost-write` or `false-suspicion`. */
+  /** The anomalies that the program detects. Each key must be a built-in anomaly's id, such as `stale-read` or `lost-write`. */
   anomalies?: Record<string, Anomaly<State>>;
-  /** Up to 32 questions, the most common first. */
+  /** Up to 32 questions that *Search* and `quorum ask` offer. Put the most common first. */
   questions?: Question[];
-  /** Its own figure, in the place of `show.figure`. */
+  /** Returns your own figure for the current step. It replaces the built-in one of `show.figure`. */
   figure?(nodes: Snapshot<State>[], run: FigureRun<State> & DrawnRun<State>): Figure;
-  /** Its texts for readers. `without` says what goes wrong without the algorithm. */
+  /** The texts that describe the system to its readers. */
   about?: {
+    /** The system's section in the catalogue. */
     group?: string;
+    /** The question that the system answers. */
     question?: string;
+    /** What goes wrong without the algorithm. */
     without?: string;
+    /** What the system is for. */
     summary?: string;
+    /** The papers that the program follows. A `url` must begin with `https://`. */
     sources?: { title: string; url?: string }[];
+    /** How the program differs from its sources. */
     simplifications?: string[];
+    /** Search terms for the catalogue. */
     keywords?: string[];
-    /** A sentence for each name under `always` and `sometimes`. */
+    /** A sentence for each property under `always` and `sometimes`, which is shown instead of its name. */
     properties?: Record<string, string>;
   };
 }

@@ -133,3 +133,43 @@
 //! and for larger protocols [`parts!`](crate::parts), [`timers!`](crate::timers) and [`properties!`](crate::properties).
 //!
 //! For the next steps, including how to add a protocol to the catalogue, see `docs/writing-a-protocol.md` in the repository.
+//!
+//! # Pictures
+//!
+//! The topology draws each node as a card, with the role and headline of its `view`, and labels each message with its name. Three optional
+//! methods say more. They run only when a step is drawn, and no condition reads them. `core/protocols/coordination/src/ping_pong/mod.rs` has
+//! a short example of each.
+//!
+//! | method | gives | example |
+//! |---|---|---|
+//! | `subject` | the request, round or operation that the step's sentence is about. `past.reason` has that sentence's values | `StepSubject::new("ball", 3_u64)` |
+//! | `annotate` | each card's role, rank, epoch, value and counters; the phase strip; the arrangement and its links | `term 4`, `x = 25`, `commits 2 of 3` |
+//! | `message_label` | words and a short value, in about 16 letters | `vote yes`, `write 25` |
+//!
+//! - Figures and counters choose what to show from `past.subject`, and declare it with `about`. Label the subject with the word that the
+//!   sentences use: `core/tests/all/figures/subject.rs` compares them at every step of every scenario.
+//! - Pass values on with their types, as in `Fact::new("leader", leader)`. Node names then become links.
+//! - `Rank::Leads` draws a crown, so keep it for a leader, coordinator or lock holder.
+//! - A counter counts towards the number needed. Show it only while its round is open, or in the step that fills it.
+//! - State what has happened, not what should happen next. `Figure::warning` is red: use it only for a violated property or lost data.
+//!
+//! # Further features
+//!
+//! The examples are folders of the crates in `core/protocols/`.
+//!
+//! | need | use | example |
+//! |---|---|---|
+//! | operations that a user can request | `Meta::operations`, `on_operation`, `ctx.returned` | `core/protocols/replication/src/quorum/` |
+//! | several kinds of node, each with its own state and handlers | `parts!`, `Plays` | `core/protocols/coordination/src/lock/` |
+//! | clients that find the leader and retry | `toolkit::client` | `core/protocols/consensus/src/multi_paxos/` |
+//! | a parameter or value that is one of several words | `words!` | `core/protocols/replication/src/primary_backup/` |
+//! | properties about the past, and liveness goals | `Ghost`, `observe`, `properties!` | `core/protocols/consensus/src/paxos/` |
+//! | assumptions and anomalies | `ASSUMPTIONS`, `ALGORITHM_ASSUMPTIONS`, `ANOMALIES` | `core/protocols/coordination/src/leader_election/` |
+//! | conditions: named situations, checked labels, and what a search may prove | `SITUATIONS`, `VALUES`, `NOUNS`, `CONDITION_CAVEAT`, `ROLE_READS`, `STATE_ANOMALIES`, `UNPROVABLE_PROPERTIES`, `SETTINGS` | `core/protocols/coordination/src/lock/conditions.rs` |
+//! | panels, phases and quorums | `view`, `phases`, `Panel`; for hundreds of nodes, return early unless `lens.panels` | `core/protocols/consensus/src/raft/` |
+//! | a figure of its own, from general forms | `figures`, `figure_steps`, `view::figure` | `core/protocols/replication/src/quorum/` |
+//! | what a node believes beside the truth | `NodeView::believes` | `core/protocols/coordination/src/lock/` |
+//! | charts of the whole run; measures with theory | `overview`, `level`, `GAUGES`, `measures!` | `core/protocols/replication/src/gossip/` |
+//! | consensus time and amounts of data | `ctx.proposed`, `ctx.decided`, `ctx.carried` | `core/protocols/consensus/src/raft/` |
+//! | Byzantine behaviour | `Meta::behaviours`, `tamper`, `seeded` | `core/protocols/byzantine/src/pbft/` |
+//! | symmetry reduction | `symmetric`, `rename` | `core/protocols/consensus/src/paxos/` |

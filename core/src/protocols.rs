@@ -1,4 +1,17 @@
 //! The protocols. Each is a folder in one of the crates under `core/protocols/`.
+//!
+//! A system outside the group `Examples` is teaching material, and the tests ask for more:
+//!
+//! | it needs | where |
+//! |---|---|
+//! | its differences from the sources | `SIMPLIFICATIONS` |
+//! | a figure, and search terms for the catalogue | `figures`, tested in `core/tests/all/figures/`; `KEYWORDS` |
+//! | scenarios for the normal case, the classic failure and each twin | `scenarios!`; `GROUPS` names those to start with |
+//! | a tour of about a minute | `TOUR` and `tour_steps!`: see `core/protocols/coordination/src/lock/tour.rs` |
+//! | a list of things to try, each with a run | `about.md`, played by `core/tests/all/experiments.rs` |
+//! | runs with their recorded explanations | `testdata/*.txt`, played by `core/tests/all/scripts.rs` |
+//! | a test that each clause of a property can fail, where no twin shows it | `Mutant` in `core/engine/src/mutation.rs` |
+//! | a case for each measure that has a formula | `core/tests/all/theory/` |
 
 #[allow(deprecated, reason = "the released paths")]
 pub use crate::deprecated::{engines, pages};

@@ -34,7 +34,7 @@ function completionOf(member) {
   const comment = member.prevSibling?.name === "BlockComment" ? textOf(member.prevSibling) : "";
   return {
     label: textOf(name),
-    detail: text.slice(name?.to, member.to).replace(/^\?|<State>|;$/g, "").replace(/\s+/g, " "),
+    detail: text.slice(name?.to, member.to).replace(/^\?|<State>|;$|\/\*\*.*?\*\//gs, "").replace(/\s+/g, " "),
     info: comment.replace(/^\/\*\*|\*\/$|^ *\*(?!\/)|`/gm, "").replace(/\s+/g, " ").trim(),
   };
 }

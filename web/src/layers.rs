@@ -7,6 +7,8 @@ const LAYERS: [&str; 8] =
     ["protocols", "ui", "playback", "navigation", "worker", "state", "components", "app"];
 
 const COMPONENTS: &[&str] = &[
+    "manual",
+    "destination",
     "commands",
     "draft",
     "highlight",

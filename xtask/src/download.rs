@@ -155,6 +155,7 @@ mod tests {
         for (name, version) in [
             ("trunk", tools::TRUNK_VERSION),
             ("wasm-bindgen-cli", &bindgen),
+            ("mdbook", tools::MDBOOK_VERSION),
             ("binaryen", tools::BINARYEN_VERSION),
         ] {
             for platform in

@@ -47,6 +47,13 @@ pub(crate) fn install(tool: Tool, sudo: Sudo) -> Result<()> {
                 "two minutes",
             )
         }
+        Tool::MdBook => rust_program(
+            "mdbook",
+            tools::MDBOOK_VERSION,
+            &["--locked", "--features=search"],
+            "to build the manual",
+            "two minutes",
+        ),
         Tool::Node => apt(&["nodejs", "npm"], "to check the JavaScript", sudo).with_context(|| {
             format!("install Node.js {} or newer with npm (https://nodejs.org)", tools::NODE_VERSION_MIN)
         }),
@@ -114,10 +121,10 @@ fn rustup(arguments: &[&str], why: &str) -> Result<()> {
 /// would take longer than it saves.
 fn rust_program(name: &str, version: &str, options: &[&str], why: &str, duration: &str) -> Result<()> {
     announce(&format!("{name} {version}"), why, &format!("{duration} if it has to be compiled"));
+    if try_prebuilt(name, version) {
+        return Ok(());
+    }
     into_cache(name, version, |folder| {
-        if [download::install, binstall, conda].iter().any(|source| source(name, version, folder).is_ok()) {
-            return Ok(());
-        }
         let package = format!("{name}@{version}");
         let mut command = cargo();
         command.args(["install", &package, "--quiet", "--debug", "--no-default-features"]).args(options);
@@ -129,6 +136,12 @@ fn rust_program(name: &str, version: &str, options: &[&str], why: &str, duration
         command.arg("--target-dir").arg(target_folder().join("tools"));
         run(&mut command).with_context(|| format!("try `cargo install {package}`"))
     })
+}
+
+/// Installs a program of crates.io from the first source that has its binary, and returns whether there was one.
+pub(crate) fn try_prebuilt(name: &str, version: &str) -> bool {
+    let sources = [download::install, binstall, conda];
+    sources.iter().any(|source| into_cache(name, version, |folder| source(name, version, folder)).is_ok())
 }
 
 /// Installs whichever of Firefox and its driver is missing. Debian has no package of the driver.

@@ -9,6 +9,7 @@
 //! | [`install`], [`download`] | install them as their makers' binaries, or with rustup, cargo, micromamba, npm or apt |
 //! | [`libraries`], [`bundle`] | download the interpreter and the editor, and bundle them |
 //! | [`site`] | run Trunk |
+//! | [`manual`] | run mdBook |
 //! | [`size`] | measure the compressed site |
 //! | [`packages`] | the steps of `package` |
 //! | [`package`], [`archive`] | write the site as a zip archive |
@@ -34,6 +35,7 @@ mod hash;
 mod imports;
 mod install;
 mod libraries;
+mod manual;
 mod notices;
 mod npm_package;
 mod package;

@@ -23,6 +23,9 @@ The code may contain parts of the Rust standard library (MIT OR Apache-2.0, http
 Apache-2.0 and others, https://github.com/WebAssembly/wasi-libc), of musl (MIT, https://musl.libc.org), and of the crates and npm
 packages below. Their licence files follow the list.
 
+The site's manual has scripts and style sheets of mdBook (MPL-2.0, https://github.com/rust-lang/mdBook). They include highlight.js
+(BSD-3-Clause), elasticlunr, mark.js and clipboard.js (MIT), and icons of Font Awesome (CC BY 4.0), each with its notice.
+
 ";
 
 /// Returns the notices for a package of the workspace, and for the npm packages whose names pass a test.

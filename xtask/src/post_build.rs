@@ -1,4 +1,4 @@
-//! Trunk's hook. It adds the [bundled scripts](crate::bundle), joins the style sheets, so that a visitor makes one request for
+//! Trunk's hook. It adds the [bundled scripts](crate::bundle) and the [manual](crate::manual), joins the style sheets, so that a visitor makes one request for
 //! them, [optimises](crate::wasm_opt) and [sorts the functions](crate::function_order) of a release, and adds hashes to the built site.
 //!
 //! **Those of three folders.** Trunk puts a hash into the name of every file but a worker's and those that it copies. The hook
@@ -45,11 +45,13 @@ const RELOAD_SCRIPT_MARK: &str = "{{__TRUNK_ADDRESS__}}";
 /// Completes the site in Trunk's staging folder.
 pub(crate) fn run() -> Result<()> {
     let site = PathBuf::from(env::var_os("TRUNK_STAGING_DIR").context("`post-build` is for Trunk to call")?);
-    if env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release") {
+    let is_release = env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release");
+    if is_release {
         crate::wasm_opt::optimise_modules(&site)?;
         crate::function_order::sort_modules(&site)?;
     }
     crate::bundle::write(&site.join("programs"))?;
+    crate::manual::write(&site, is_release)?;
     complete(&site)
 }
 

@@ -10,7 +10,8 @@ use std::thread;
 use anyhow::{Context, Result, bail};
 
 use crate::command::{WASM_TARGET, cargo, program, root, run, target_folder};
-use crate::tools::{Tool, Toolbox};
+use crate::install::try_prebuilt;
+use crate::tools::{MDBOOK_VERSION, Tool, Toolbox};
 
 /// The crate with the programs of the page and the worker.
 pub(crate) const PACKAGE: &str = "playground-site";
@@ -104,6 +105,8 @@ fn gather_while_compiling(profile: &str, protocols: &Protocols) -> Result<Toolbo
     thread::scope(|scope| {
         // Trunk reports a failure again, and `serve` must go on after one.
         scope.spawn(|| compile.status());
+        // Only a release waits for mdBook to be compiled, in Trunk's hook.
+        scope.spawn(|| Tool::MdBook.is_installed() || try_prebuilt("mdbook", MDBOOK_VERSION));
         Toolbox::gather_all(&BUILD_TOOLS)
     })
 }

@@ -8,9 +8,9 @@ use std::{fs, thread};
 use anyhow::{Context, Result, ensure};
 
 use crate::command::{output_of, program, root};
-use crate::notices;
 use crate::package::LICENCES;
 use crate::tools::{Tool, Toolbox};
+use crate::{manual, notices};
 
 /// Node.js compresses, because it has an optimised brotli. Compiling one would take longer than measuring.
 pub(crate) const TOOLS: [Tool; 1] = [Tool::Node];
@@ -37,6 +37,7 @@ pub(crate) struct Sizes {
     worker: Size,
     /// The interpreter and the editor.
     programs: Size,
+    manual: Size,
     /// What else the service worker stores.
     rest: Size,
     budget: toml::Table,
@@ -50,6 +51,7 @@ impl Sizes {
             folder.with_context(|| format!("the site has no {name}"))
         };
         let (worker_folder, programs_folder) = (folder_with("worker_bg.wasm")?, folder_with("quickjs.wasm")?);
+        let manual_folder = site.join(manual::FOLDER);
         let service_worker = site.join("service-worker.js");
         let mut page_files = files(site)?;
         let is_licence =
@@ -58,7 +60,9 @@ impl Sizes {
         let mut other_files = vec![service_worker];
         // The service worker does not store `hosts/`.
         let is_stored = |path: &&PathBuf| {
-            path.is_dir() && ![&worker_folder, &programs_folder].contains(path) && !path.ends_with("hosts")
+            path.is_dir()
+                && ![&worker_folder, &programs_folder, &manual_folder].contains(path)
+                && !path.ends_with("hosts")
         };
         for folder in entries(site)?.iter().filter(is_stored) {
             other_files.extend(files(folder)?);
@@ -70,7 +74,8 @@ impl Sizes {
         });
         let budget = fs::read_to_string(root().join("tests/budget.toml"))?.parse()?;
         let programs = measure(&files(&programs_folder)?)?;
-        Ok(Self { page: page?, worker: worker?, programs, rest: measure(&other_files)?, budget })
+        let manual = measure(&manual::files_under(&manual_folder)?)?;
+        Ok(Self { page: page?, worker: worker?, programs, manual, rest: measure(&other_files)?, budget })
     }
 
     /// Returns each part with its size and its ceiling in bytes.
@@ -80,10 +85,16 @@ impl Sizes {
             let bytes_max = self.budget.get(&key).and_then(toml::Value::as_integer);
             Ok((name, size, bytes_max.with_context(|| format!("tests/budget.toml lacks {key}"))?.try_into()?))
         };
-        [("page", self.page), ("worker", self.worker), ("programs", self.programs), ("rest", self.rest)]
-            .into_iter()
-            .map(with_ceiling)
-            .collect()
+        [
+            ("page", self.page),
+            ("worker", self.worker),
+            ("programs", self.programs),
+            ("manual", self.manual),
+            ("rest", self.rest),
+        ]
+        .into_iter()
+        .map(with_ceiling)
+        .collect()
     }
 
     /// Returns a table of the sizes and the ceilings, in thousands of bytes.
@@ -142,11 +153,12 @@ mod tests {
         let check = |page, worker, programs| {
             let size = |brotli_bytes| Size { raw_bytes: 0, gzip_bytes: 0, brotli_bytes };
             let budget = "page_brotli_bytes_max = 2000\nworker_brotli_bytes_max = 1500\n\
-                          programs_brotli_bytes_max = 300\nrest_brotli_bytes_max = 1";
+                          programs_brotli_bytes_max = 300\nmanual_brotli_bytes_max = 1\nrest_brotli_bytes_max = 1";
             let sizes = Sizes {
                 page: size(page),
                 worker: size(worker),
                 programs: size(programs),
+                manual: size(1),
                 rest: size(1),
                 budget: budget.parse().unwrap(),
             };

@@ -24,6 +24,8 @@ pub(crate) const BINARYEN_VERSION_MIN: u32 = 121;
 pub(crate) const BINARYEN_NPM_VERSION: &str = "132.0.0";
 /// The `wasm-opt` that is downloaded from its makers.
 pub(crate) const BINARYEN_VERSION: &str = "123";
+/// The version of mdBook, whose markup `static/manual/` styles.
+pub(crate) const MDBOOK_VERSION: &str = "0.5.2";
 /// The geckodriver that is installed if there is none.
 pub(crate) const GECKODRIVER_VERSION: &str = "0.37.1";
 /// The oldest major version of Node.js that ESLint runs on.
@@ -40,6 +42,8 @@ pub(crate) enum Tool {
     Trunk,
     /// Generates a module's JavaScript bindings, and runs tests in a browser.
     WasmBindgen,
+    /// Builds the manual.
+    MdBook,
     /// Node.js with npm.
     Node,
     /// Optimises the modules of a release.
@@ -56,11 +60,12 @@ pub(crate) enum Tool {
 
 impl Tool {
     /// Every tool.
-    pub(crate) const ALL: [Self; 10] = [
+    pub(crate) const ALL: [Self; 11] = [
         Self::Linters,
         Self::WasmTarget,
         Self::Trunk,
         Self::WasmBindgen,
+        Self::MdBook,
         Self::Node,
         Self::WasmOpt,
         Self::NodePackages,
@@ -73,7 +78,7 @@ impl Tool {
     /// allows no second apt, and npm comes from apt.
     const GROUPS: [&[Self]; 3] = [
         &[Self::Linters, Self::WasmTarget],
-        &[Self::Trunk, Self::WasmBindgen],
+        &[Self::Trunk, Self::WasmBindgen, Self::MdBook],
         &[Self::Node, Self::WasmOpt, Self::NodePackages, Self::Chromium, Self::WebKit, Self::Firefox],
     ];
 
@@ -84,6 +89,7 @@ impl Tool {
             Self::WasmTarget => "the Rust target wasm32-unknown-unknown",
             Self::Trunk => "trunk",
             Self::WasmBindgen => "wasm-bindgen-cli",
+            Self::MdBook => "mdbook",
             Self::Node => "node and npm",
             Self::WasmOpt => "wasm-opt",
             Self::NodePackages => "the packages of package.json",
@@ -110,6 +116,9 @@ impl Tool {
                 let cached = [cache_folder("wasm-bindgen-cli", &wanted)];
                 find_program("wasm-bindgen-test-runner", &cached, |v| is_version(v, &wanted))
             }
+            Self::MdBook => find_program("mdbook", &[cache_folder("mdbook", MDBOOK_VERSION)], |v| {
+                is_version(v, &format!("v{MDBOOK_VERSION}"))
+            }),
             Self::Node => find_program("node", &[], |v| major_version(v) >= Some(NODE_VERSION_MIN))
                 .filter(|_| is_on_path("npm")),
             Self::WasmOpt => find_wasm_opt(),
@@ -123,6 +132,11 @@ impl Tool {
             Self::WebKit => (is_on_path("WebKitWebDriver") && is_on_path("Xvfb")).then(Location::default),
             Self::Firefox => find_geckodriver().filter(|_| has_firefox()),
         }
+    }
+
+    /// Returns whether it is on `PATH` or in the cache.
+    pub(crate) fn is_installed(self) -> bool {
+        self.find().is_some()
     }
 
     fn find_or_install(self, sudo: Sudo) -> Result<Location> {

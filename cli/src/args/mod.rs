@@ -1,6 +1,8 @@
 //! The command line. Each subcommand declares its own options; this module parses them.
 
 mod errors;
+#[cfg(test)]
+mod reference;
 mod shared;
 pub(crate) mod values;
 
@@ -31,10 +33,11 @@ Examples:
   quorum linearizable history.edn --model cas-register
 
 A terminal gets a summary, and a pipe gets JSON. `quorum COMMAND --help` has the details.
+The manual is part of the site: run `quorum serve --open`, and choose Manual.
 
 Exit status:
   0    the command gave its answer, whatever the verdict
-  1    `quorum test` found a difference, or `quorum lesson check` a mistake
+  1    `quorum test` found a difference, `quorum check` a failure, or `quorum lesson check` a mistake
   2    unusable input; one line on standard error says why
   130  interrupted; the result so far is printed and marked as partial
 `quorum maelstrom` has Maelstrom's statuses instead.";

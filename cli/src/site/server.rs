@@ -81,10 +81,13 @@ impl Served {
             return Err(StatusCode::METHOD_NOT_ALLOWED);
         }
         let name = request.uri().path().strip_prefix(&self.folder).ok_or(StatusCode::NOT_FOUND)?;
-        let name = if name.is_empty() { PAGE } else { name };
         let bytes = match self.lessons.as_ref().zip(name.strip_prefix(lessons::FOLDER)) {
             Some((lessons, "")) => return Ok((PAGE, lessons.index().into())),
             Some((lessons, address)) => lessons.read(address),
+            None if name.is_empty() || name.ends_with('/') => {
+                let page = self.files.get(&format!("{name}{PAGE}")).ok_or(StatusCode::NOT_FOUND)?;
+                return Ok((PAGE, page.clone()));
+            }
             None => self.files.get(name).cloned(),
         };
         Ok((name, bytes.ok_or(StatusCode::NOT_FOUND)?))

@@ -131,13 +131,14 @@ fn options(help: &str) -> BTreeSet<&str> {
 #[test]
 fn every_subcommand_has_examples_and_every_option_is_in_the_manual() {
     let manual = include_str!("../../../docs/command-line.md");
+    let reference = include_str!("../../../docs/options.md");
     for subcommand in SUBCOMMANDS {
         let help = output(&format!("{subcommand} --help"), "");
         assert!(help.contains("\nExamples:\n") && help.contains(&format!("  quorum {subcommand}")), "{help}");
         assert!(manual.contains(&format!("\n## {subcommand}\n")), "{subcommand}");
         assert_eq!(options(&help).is_empty(), ["maelstrom", "lesson", "completions"].contains(&subcommand));
         for option in options(&help) {
-            assert!(manual.contains(&format!("`{option}")), "{subcommand} {option}");
+            assert!(reference.contains(&format!("`{option}")), "{subcommand} {option}");
         }
     }
 }

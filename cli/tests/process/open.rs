@@ -23,7 +23,7 @@ fn folder(name: &str) -> Folder {
     let folder = Folder::new(name);
     folder.write("run", RECORDING);
     folder.write("site/index.html", format!("{PAGE}<meta content=8b40 name=build>"));
-    for name in ["worker/page.wasm", "service-worker.js", ".hidden"] {
+    for name in ["worker/page.wasm", "manual/index.html", "service-worker.js", ".hidden"] {
         folder.write(&format!("site/{name}"), name);
     }
     folder
@@ -106,6 +106,7 @@ fn the_site_and_the_recording_are_served_until_ctrl_c() {
     let (head, body) = server.get("worker/page.wasm");
     assert!(head.contains("content-type: application/wasm\r\n"), "{head}");
     assert_eq!(body, b"worker/page.wasm");
+    assert_eq!(server.get("manual/").1, b"manual/index.html");
     assert_eq!(
         file::read(&server.get("run.recording.gz").1).unwrap(),
         file::read(RECORDING.as_bytes()).unwrap()

@@ -15,7 +15,7 @@ fn json(folder: &Folder, line: &str, wanted_status: u8) -> Value {
 #[test]
 fn the_tutorial_breaks_a_broadcast_and_repairs_it() {
     let folder = Folder::new("program-tutorial");
-    let page = include_str!("../../../docs/programs.md");
+    let page = include_str!("../../../docs/first-program.md");
     let blocks = Vec::from_iter(page.split("```js\n").skip(1).filter_map(|rest| rest.split("```").next()));
     assert_eq!(blocks[0], FLOOD);
     for (added, options, status) in [

@@ -2,6 +2,10 @@
 //!
 //! [`load`] turns a source into an ordinary [`Entry`](playground_engine::entry::Entry). The crate has no interpreter of its own: a
 //! front end supplies an [`Interpreter`](interpreter::Interpreter). Its Rust API is internal to the front ends, and may change.
+//!
+//! The runtime refuses whatever could hide state outside a node: private fields, `eval`, and, outside a handler, iterators and the
+//! `Function` constructor. Its `structuredClone` takes only plain data. A program cannot catch an exceeded limit, and each error that
+//! it does catch costs 1,000 units of built-in work.
 
 mod about;
 mod anomalies;

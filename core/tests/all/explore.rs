@@ -1,4 +1,7 @@
 //! The explorer, held against published counts.
+//!
+//! The counts for the models `TwoPhase` and `PaxosRegister` are those of Stateright's two-phase commit and `paxos` examples. The counts
+//! for the catalogue's protocols have no outside source, and only detect unintended changes.
 
 use crate::support::LoopBound;
 use crate::support::two_phase::TwoPhase;

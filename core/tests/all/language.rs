@@ -35,7 +35,7 @@ fn the_documentation_plays_as_it_is_written() {
         page += &format!("{OPENS}{told}```{rest}");
         examples += 1;
     }
-    assert_eq!(examples, 13, "one to begin with, and twelve");
+    assert_eq!(examples, 6, "one to begin with, and five");
     expect_file![MANUAL_PATH].assert_eq(&page);
 }
 

@@ -3,10 +3,12 @@
 //! | module | job |
 //! |---|---|
 //! | `page` | parses a page |
-//! | `links` | checks links, images, anchors and the README's table of pages |
+//! | `links` | checks links, images, anchors and both tables of contents |
 //! | `paths` | checks repository paths in code spans |
 //! | `examples` | plays `run` and `lesson` blocks, and checks that every `rust` block is a doctest |
-//! | `systems` | generates `docs/systems.md` from the catalogue |
+//! | `systems` | generates `docs/systems.md` and `docs/systems/` from the catalogue |
+//! | `program_api` | generates `docs/program-api.md` from `program.d.ts` |
+//! | `markdown` | writes Markdown for both |
 //!
 //! `console` blocks are run by the tests of `quorum-cli`, because only that package's tests can locate its binary.
 
@@ -15,9 +17,13 @@ mod examples;
 #[cfg(test)]
 mod links;
 #[cfg(test)]
+mod markdown;
+#[cfg(test)]
 mod page;
 #[cfg(test)]
 mod paths;
+#[cfg(test)]
+mod program_api;
 #[cfg(test)]
 mod systems;
 

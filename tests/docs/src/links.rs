@@ -2,14 +2,20 @@
 
 use percent_encoding::percent_decode_str;
 
-use crate::page::{Page, check_manual, docs_paths, root};
+use crate::page::{Page, check_manual, docs_paths, pages_in, root};
+use crate::systems::SITE;
 
 /// Returns a message for each link of the page that leads nowhere.
 fn broken_links(page: &Page) -> Vec<String> {
-    let broken = page.links.iter().filter(|link| !is_external(&link.target)).filter_map(|link| {
-        let why = check_target(page, &link.target).err()?;
-        Some(page.problem(link.line, &format!("link to {}: {why}", link.target)))
-    });
+    // The end-to-end tests follow the links from a system's page to the site.
+    let is_in_site = |target: &str| page.path.starts_with("docs/systems/") && target.starts_with(SITE);
+    let broken =
+        page.links.iter().filter(|link| !is_external(&link.target) && !is_in_site(&link.target)).filter_map(
+            |link| {
+                let why = check_target(page, &link.target).err()?;
+                Some(page.problem(link.line, &format!("link to {}: {why}", link.target)))
+            },
+        );
     let undefined = page.undefined_references.iter();
     broken
         .chain(undefined.map(|(line, label)| page.problem(*line, &format!("[{label}] is not defined"))))
@@ -81,6 +87,14 @@ fn every_link_of_the_manual_resolves() {
 fn every_page_of_the_docs_is_in_the_table_of_the_readme() {
     let missing = missing_from_tables(&Page::read("README.md"), docs_paths());
     assert!(missing.is_empty(), "no table of README.md links to {}", missing.join(", "));
+}
+
+#[test]
+fn every_page_of_the_docs_is_a_chapter_of_the_book() {
+    let summary = Page::read("docs/SUMMARY.md");
+    let mut missing = [docs_paths(), pages_in("docs/systems")].concat();
+    missing.retain(|path| !summary.links.iter().any(|link| format!("docs/{}", link.target) == *path));
+    assert_eq!(missing, [summary.path]);
 }
 
 #[test]

@@ -134,10 +134,15 @@ pub(crate) fn root() -> &'static Path {
 
 /// Returns the paths of `docs/*.md`, sorted.
 pub(crate) fn docs_paths() -> Vec<String> {
-    let entries = fs::read_dir(root().join("docs")).unwrap();
-    let paths = entries.map(|entry| format!("docs/{}", entry.unwrap().file_name().display()));
+    pages_in("docs")
+}
+
+/// Returns the sorted paths of the Markdown files directly in a folder.
+pub(crate) fn pages_in(folder: &str) -> Vec<String> {
+    let entries = fs::read_dir(root().join(folder)).unwrap();
+    let paths = entries.map(|entry| format!("{folder}/{}", entry.unwrap().file_name().display()));
     let mut paths: Vec<String> = paths.filter(|path| path.ends_with(".md")).collect();
-    assert!(!paths.is_empty(), "docs/ has no pages");
+    assert!(!paths.is_empty(), "{folder} has no pages");
     paths.sort();
     paths
 }
@@ -146,7 +151,7 @@ pub(crate) fn docs_paths() -> Vec<String> {
 pub(crate) fn check_manual(check: impl Fn(&Page) -> Vec<String>) {
     let top_level =
         ["README.md", "ARCHITECTURE.md", "CONTRIBUTING.md", "CHANGELOG.md", "SECURITY.md"].map(String::from);
-    let paths = top_level.into_iter().chain(docs_paths());
+    let paths = top_level.into_iter().chain(docs_paths()).chain(pages_in("docs/systems"));
     let problems: Vec<String> = paths.flat_map(|path| check(&Page::read(&path))).collect();
     assert!(problems.is_empty(), "{}", problems.join("\n"));
 }

@@ -54,6 +54,7 @@ pub(crate) fn utf16_with_crlf(text: &str) -> Vec<u8> {
 
 pub(crate) fn open_editor(page: &Page) -> Result<()> {
     from_header(page, "Course")?;
+    click_text(page, ".course button", "For lecturers")?;
     click_text(page, ".course button", "Write a lesson")?;
     page.wait_for(".editor-status[aria-busy=false]")
 }
@@ -101,6 +102,7 @@ fn on_a_phone_the_catalogue_finds_a_lesson_and_the_editor_has_two_tabs() {
         says(page, ".catalogue .course-lesson", "Raft")?;
         page.click("dialog [aria-label=Close]")?;
         from_header(page, "Course")?;
+        click_text(page, ".course button", "For lecturers")?;
         click_text(page, ".course button", "Write a lesson")?;
         click_text(page, ".editor-tabs button", "Preview")?;
         click_text(page, ".preview-head button", "Line 1")?;

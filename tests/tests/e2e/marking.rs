@@ -10,6 +10,7 @@ pub(crate) const ANSWERS: &str = include_str!("../../../docs/examples/answers.cs
 
 pub(crate) fn open_marking(page: &Page) -> Result<()> {
     from_header(page, "Course")?;
+    click_text(page, ".course button", "For lecturers")?;
     click_text(page, "dialog button", "Mark homework")?;
     page.wait_for(".marking")
 }

@@ -230,6 +230,7 @@ fn a_saved_lesson_opens_from_a_file_and_its_text_stays_text() {
     Visit::wide().still().run("saved-lesson", "#raft", |page| {
         ready(page)?;
         from_header(page, "Course")?;
+        click_text(page, ".course button", "For lecturers")?;
         click_text(page, ".course button", "Write a lesson")?;
         fill(page, "#lesson-text", LESSON_WITH_MARKUP)?;
         page.wait_until("return document.querySelector('.editor-status[aria-busy=false]') && document.querySelector('.lesson-editor .save-as-html')")?;

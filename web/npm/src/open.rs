@@ -20,6 +20,7 @@ pub(crate) const SAFE_INTEGER_MAX: u64 = (1 << 53) - 1;
 /// - `raft/figure-8` is a scenario, and `raft` the protocol's first. It opens at the same step as on the page.
 /// - `v1.…` is a link. It opens at its last step.
 /// - Either may end in `@STEP` and in a tour's `!`, and may follow the `#` of a whole URL.
+/// - A URL may be percent-encoded, and its `?step=` overrides `@STEP`. A step beyond the end of the run opens the end.
 /// - Anything with a space or a line break inside is a run text. It opens at `open here`, or else at its last step.
 #[wasm_bindgen]
 pub fn open(#[wasm_bindgen(unchecked_param_type = "string")] source: &JsValue) -> Result<Run> {

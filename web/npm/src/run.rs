@@ -101,7 +101,7 @@ impl Run {
     }
 
     /// Plays lines of the run language from the current step, and returns the step reached. Names given with `call` remain for
-    /// later calls. If any line fails, it throws and leaves the run as it was.
+    /// later calls, but are not stored in links. If any line fails, it throws and leaves the run as it was.
     ///
     /// A command before the end of the run replaces the recorded steps after it. Lines that only wait replay them.
     pub fn play(&self, #[wasm_bindgen(unchecked_param_type = "string")] lines: &JsValue) -> Result<f64> {

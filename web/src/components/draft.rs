@@ -6,10 +6,11 @@
 use crate::state::{Drafts, use_drafts};
 use crate::ui::Button;
 use crate::ui::storage::Storage;
+use playground_program::ProgramSource;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The most replaced texts that are kept with one title.
+/// The most replaced texts that are kept with one title. Opened files count separately, so that they push out no typed text.
 const EARLIER_MAX: usize = 10;
 
 /// What one editor's drafts have in common.
@@ -25,6 +26,19 @@ pub(super) struct DraftKind {
     pub(super) is_template: fn(&str) -> bool,
     /// Returns the title of a text, which need not be valid.
     pub(super) title_of: fn(&str) -> &str,
+}
+
+impl DraftKind {
+    /// Returns the name under which the hashes of opened files are stored, separated by spaces.
+    fn opened_key(&self) -> String {
+        format!("opened-files.{}", self.text_key)
+    }
+
+    /// Returns a test of whether a text is that of an opened file, unedited.
+    fn opened_files(&self) -> impl Fn(&str) -> bool + use<> {
+        let hashes = Storage::Local.get(&self.opened_key());
+        move |text| hashes.as_ref().is_some_and(|hashes| hashes.contains(&hash(text)))
+    }
 }
 
 impl PartialEq for DraftKind {
@@ -54,6 +68,8 @@ pub(super) enum DraftAction {
     Edit(String),
     /// Replaces the text, and keeps the old one.
     Replace { text: String, is_built_in: bool },
+    /// Replaces the text by that of a file, and keeps the old one.
+    Open(String),
     /// Shows the text of a link. Nothing is stored until it is edited, so opening many links pushes out no draft.
     Show(String),
 }
@@ -69,13 +85,16 @@ impl Reducible for Draft {
             DraftAction::Show(text) => {
                 // A text that is stored too must be kept when it is replaced.
                 let is_built_in = !texts.contains(&text);
-                let earlier = worth_keeping(kind, texts, &text).into();
+                let earlier = worth_keeping(kind, texts, &text, &kind.opened_files()).into();
                 return Rc::new(Self { text: text.into(), earlier, is_built_in, ..(*self).clone() });
             }
             DraftAction::Edit(text) => (text, false, true),
-            // A text area would convert the line ends too.
-            DraftAction::Replace { text, is_built_in } => {
-                (text.replace("\r\r\n", "\n").replace("\r\n", "\n").replace('\r', "\n"), is_built_in, false)
+            DraftAction::Replace { text, is_built_in } => (with_unix_line_ends(&text), is_built_in, false),
+            DraftAction::Open(text) => {
+                let (text, is_file) = (with_unix_line_ends(&text), kind.opened_files());
+                let hashes = texts.iter().filter(|own| is_file(own)).chain([&text]).map(|own| hash(own));
+                Storage::Local.set(&kind.opened_key(), &Vec::from_iter(hashes).join(" "));
+                (text, false, false)
             }
         };
         let is_superseded = self.is_built_in || (is_edit && store.get(&kind.text_key) == *self.text);
@@ -83,7 +102,7 @@ impl Reducible for Draft {
         texts.retain(|own| !is_superseded || *own != *self.text);
         store.set(&kind.text_key, &text);
         // The stored list keeps a restored text until it is edited, since the second write may fail.
-        let mut earlier = worth_keeping(kind, texts, "");
+        let mut earlier = worth_keeping(kind, texts, "", &kind.opened_files());
         let is_stored = save_earlier(kind, &store, &earlier) && Storage::Local.set(&kind.text_key, &text);
         earlier.retain(|own| *own != text);
         Rc::new(Self {
@@ -97,6 +116,15 @@ impl Reducible for Draft {
     }
 }
 
+/// Converts line ends as a text area would.
+fn with_unix_line_ends(text: &str) -> String {
+    text.replace("\r\r\n", "\n").replace("\r\n", "\n").replace('\r', "\n")
+}
+
+fn hash(text: &str) -> String {
+    ProgramSource::slug_of(text)
+}
+
 /// Returns the stored draft, or else the starter. Only the first render's `kind` counts.
 #[hook]
 pub(super) fn use_draft(kind: &DraftKind) -> UseReducerHandle<Draft> {
@@ -108,7 +136,13 @@ pub(super) fn use_draft(kind: &DraftKind) -> UseReducerHandle<Draft> {
         Draft {
             is_built_in: text == *kind.starter,
             is_stored: text == *kind.starter || text == latest || shared_texts(kind).contains(&text),
-            earlier: worth_keeping(kind, [vec![latest], earlier_texts(kind, &store)].concat(), &text).into(),
+            earlier: worth_keeping(
+                kind,
+                [vec![latest], earlier_texts(kind, &store)].concat(),
+                &text,
+                &kind.opened_files(),
+            )
+            .into(),
             text: text.into(),
             store,
             kind: kind.clone(),
@@ -137,14 +171,21 @@ fn save_earlier(kind: &DraftKind, store: &Drafts, earlier: &[String]) -> bool {
 }
 
 /// Returns the texts that are not blank, repeated, templates or `current`. A text gives way only to later ones with its title.
-fn worth_keeping(kind: &DraftKind, texts: Vec<String>, current: &str) -> Vec<String> {
-    let mut kept: Vec<String> = vec![];
+fn worth_keeping(
+    kind: &DraftKind,
+    texts: Vec<String>,
+    current: &str,
+    is_file: &dyn Fn(&str) -> bool,
+) -> Vec<String> {
+    let (mut kept, mut groups) = (vec![], vec![]);
     for text in texts {
-        let versions = kept.iter().filter(|own| (kind.title_of)(own) == (kind.title_of)(&text)).count();
+        let group = ((kind.title_of)(&text).to_owned(), is_file(&text));
+        let versions = groups.iter().filter(|own| **own == group).count();
         let is_known =
             text == current || text == *kind.starter || (kind.is_template)(&text) || kept.contains(&text);
         if !is_known && !text.trim().is_empty() && versions < EARLIER_MAX {
             kept.push(text);
+            groups.push(group);
         }
     }
     kept
@@ -174,7 +215,8 @@ mod tests {
 
     #[test]
     fn a_replaced_text_comes_first_and_a_restored_one_leaves_the_list() {
-        let after_replacing = |old, new| worth_keeping(&KIND, [old, "b", "a"].map(String::from).into(), new);
+        let after_replacing =
+            |old, new| worth_keeping(&KIND, [old, "b", "a"].map(String::from).into(), new, &|_| false);
         assert_eq!(after_replacing("c", "d"), ["c", "b", "a"]);
         assert_eq!(after_replacing("c", "b"), ["c", "a"]);
         assert_eq!(after_replacing("template", "d"), ["b", "a"]);
@@ -182,8 +224,18 @@ mod tests {
     }
 
     #[test]
+    fn opened_files_do_not_push_out_a_typed_text_with_their_title() {
+        let texts = (0..20).map(|number| format!("# A\nfile {number}")).chain(["# A\ntyped".into()]);
+        let kept = worth_keeping(&KIND, texts.collect(), "", &|text| text.contains("file"));
+        assert_eq!(kept[EARLIER_MAX - 1..], ["# A\nfile 9", "# A\ntyped"]);
+    }
+
+    #[test]
     fn versions_of_one_text_do_not_push_out_another() {
         let texts = (0..20).map(|version| format!("# A\n{version}")).chain(["# B".into()]);
-        assert_eq!(worth_keeping(&KIND, texts.collect(), "")[EARLIER_MAX - 1..], ["# A\n9", "# B"]);
+        assert_eq!(
+            worth_keeping(&KIND, texts.collect(), "", &|_| false)[EARLIER_MAX - 1..],
+            ["# A\n9", "# B"]
+        );
     }
 }

@@ -1,7 +1,8 @@
 //! The help: how to begin, the symbols of the stage, a glossary, and the keyboard shortcuts.
 
+use crate::components::manual;
 use crate::components::panel::ToolPanel;
-use crate::state::{SettingsAction, use_dispatcher, use_run, use_settings};
+use crate::state::{SettingsAction, Tool, use_dispatcher, use_layout, use_run, use_settings};
 use crate::ui::Checkbox;
 use crate::ui::paint;
 use playground_engine::protocol::Term;
@@ -123,8 +124,19 @@ const STAGE_NOTE: &str = "In the topology, Tab reaches the nodes, links and mess
 #[component]
 pub fn Help() -> Html {
     let (run, settings, dispatcher) = (use_run(), use_settings(), use_dispatcher());
+    let is_editing = use_layout().shows(Tool::Program);
+    let pages: &[_] = if run.shown_lab().is_some() {
+        &[manual::LABS, manual::FIRST_PROGRAM, manual::PROGRAM_API]
+    } else if run.shown_lesson().is_some() {
+        &[manual::COURSE, manual::USING_THE_PAGE]
+    } else if is_editing {
+        &[manual::FIRST_PROGRAM, manual::PROGRAM_API]
+    } else {
+        &[manual::TUTORIAL, manual::USING_THE_PAGE]
+    };
     html! {
         <ToolPanel id="tool-help" class="help" label="Help">
+            { manual::link_row(pages) }
             <section>
                 <h3>{ "Getting started" }</h3>
                 <p>{ INTRODUCTION }</p>

@@ -16,13 +16,17 @@ pub enum Index {
     Systems,
     /// The lessons of the course.
     Course,
+    /// The labs of the course.
+    Labs,
+    /// The lecturers' tools.
+    Teaching,
     /// The viewer of recordings.
     Recording,
 }
 
 impl Index {
     /// Every index.
-    pub const ALL: [Self; 3] = [Self::Systems, Self::Course, Self::Recording];
+    pub const ALL: [Self; 5] = [Self::Systems, Self::Course, Self::Labs, Self::Teaching, Self::Recording];
 
     /// Returns the index that the address bar names, if any.
     pub fn current() -> Option<Self> {
@@ -38,6 +42,8 @@ impl Index {
         match self {
             Self::Systems => "systems",
             Self::Course => "course",
+            Self::Labs => "labs",
+            Self::Teaching => "teaching",
             Self::Recording => "recording",
         }
     }

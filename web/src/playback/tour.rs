@@ -2,6 +2,8 @@
 //!
 //! The sentences come from the protocol ([`playground_engine::tour`]). The tour only watches the run, so it follows whatever the
 //! user does.
+//!
+//! Its progress follows from the run, so an address needs only a trailing `!` to restore it.
 
 use super::Run;
 use super::speed::Speed;

@@ -129,6 +129,10 @@ pub enum DialogKind {
     Catalogue,
     /// The lessons of the built-in course, and the ways to open another.
     Course,
+    /// The course dialog at its labs.
+    Labs,
+    /// The course dialog at the lecturers' tools.
+    Teaching,
     /// The editor of lessons.
     LessonEditor,
     /// The marking view, which grades a list of answers.
@@ -298,6 +302,8 @@ impl From<Index> for DialogKind {
         match index {
             Index::Systems => Self::Catalogue,
             Index::Course => Self::Course,
+            Index::Labs => Self::Labs,
+            Index::Teaching => Self::Teaching,
             Index::Recording => Self::Recording,
         }
     }

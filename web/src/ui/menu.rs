@@ -20,7 +20,7 @@ pub struct MenuProps {
     pub children: Html,
 }
 
-/// A button with the browser's own popover, which closes on Escape or a click outside. A button inside closes it too.
+/// A button with the browser's own popover, which closes on Escape or a click outside. A button or link inside closes it too.
 #[component]
 pub fn Menu(MenuProps { id, label, title, left_of, children }: &MenuProps) -> Html {
     let (button, list, is_open) = (use_node_ref(), use_node_ref(), use_state_eq(|| false));
@@ -44,7 +44,7 @@ pub fn Menu(MenuProps { id, label, title, left_of, children }: &MenuProps) -> Ht
         let list = list.clone();
         move |event: MouseEvent| {
             let pressed =
-                event.target_unchecked_into::<Element>().closest("button:not([aria-disabled=true])");
+                event.target_unchecked_into::<Element>().closest("a, button:not([aria-disabled=true])");
             if let (Ok(Some(_)), Some(list)) = (pressed, list.cast::<HtmlElement>()) {
                 let _ = list.hide_popover();
             }

@@ -66,7 +66,7 @@ fn a_mistake_is_one_line_and_status_254_before_any_node_starts() {
 
 #[test]
 fn each_subcommand_has_its_help_and_its_options_are_in_the_manual() {
-    let manual = include_str!("../../../../docs/maelstrom.md");
+    let manual = include_str!("../../../../docs/options.md");
     for subcommand in ["test", "check", "open"] {
         let help = output(&format!("maelstrom {subcommand} --no-such-option --help"), "");
         assert!(help.contains(&format!("Usage: quorum maelstrom {subcommand} ")), "{help}");

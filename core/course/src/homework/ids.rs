@@ -1,6 +1,9 @@
 //! Finds each student's id for a lesson with variants.
 //!
 //! An id is always read from the list. The ids in the links only show which column the class was told to enter.
+//!
+//! That column must confirm at least half of the ids in the links. If no link has an id, a column such as “ID number” is used.
+//! Otherwise the teacher is asked.
 
 use super::input::{Choice, Column, Purpose, Refusal, column_name, find_column, listed};
 use super::list::{AnswerList, Submission, by_student};

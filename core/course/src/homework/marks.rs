@@ -1,4 +1,6 @@
 //! Adds up each student's points, and writes them for a spreadsheet or for a platform's import.
+//!
+//! The formats follow Moodle's `importgradeslib.php` and Canvas's `gradebook_importer.rb`.
 
 use super::input::listed;
 use super::list::{Gradebook, Platform, Student, Submission};

@@ -1,4 +1,7 @@
 //! Decides which link is replayed against which task, in whose variant.
+//!
+//! A link answers the task whose start it continues. If it continues several, `task=` in its address decides, and otherwise the
+//! task that it passes.
 
 use super::input::{Input, Refusal};
 use super::links::Link;

@@ -1,4 +1,11 @@
 //! One run of a lesson, and what each kind of block does to it.
+//!
+//! A condition that cannot be used gives a warning. In `goal:`, the task is not graded. In an `until`, the run stops, its later
+//! predictions are left out, and its later tasks are not graded. In a sample solution, the solution is left out. In `expect:`
+//! or `option:` it is not tested, and the prediction is asked only if another option's condition is true.
+//!
+//! A part that is never true simply counts as false in `expect:`, in `option:`, in an `until` that still comes true, and as one
+//! side of the goal `A or B`.
 
 use super::actions::ActionKind;
 use super::blocks::Block;

@@ -1,4 +1,7 @@
 //! The states that are found but not yet expanded, in search order.
+//!
+//! A state that is first found on a long path is not expanded again when a shorter path reaches it. So only breadth-first order
+//! is sure to cover every path up to a depth limit.
 
 use super::bounds::Order;
 use super::state::State;

@@ -1,4 +1,8 @@
 //! The model checker. `about.md` says how it works.
+//!
+//! There is no partial-order reduction. Steps of different nodes do not commute for the checker: properties are checked after every
+//! step, a ghost may record the order of events, and all nodes share the budgets. Skipping orders would need a separate argument for
+//! each protocol and property, and a mistake would silently hide failures. Symmetry, in contrast, is one claim that can be tested.
 
 mod bounds;
 mod enumerate;

@@ -2,6 +2,9 @@
 //!
 //! ShiViz requires that a host's own counter starts at 1 and grows by 1 with each of its events, and that a clock names only
 //! logged events. So the clocks are an observer's: they count from the first exported step, and a crash does not reset them.
+//!
+//! An event is a receipt, a timer, an operation or a fault at a node. A loss is mentioned in the event that sent the message.
+//! Partitions are not events.
 
 use crate::trace::{Message, Trace};
 use crate::{Error, Exported, words};

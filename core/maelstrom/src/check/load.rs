@@ -1,6 +1,10 @@
 //! Finds when a busy machine held a run up.
 //!
 //! A store, or a recording of version 1, has no record of that. But late messages and gaps between operations show most of it.
+//!
+//! A delay is a period in which an event of the test was overdue, a node waited for a core, a message took longer than the network's
+//! constant latency, or a client was free and its next operation was late. Delays can turn a missed threshold into an unknown verdict,
+//! but never make a run valid.
 
 use super::operations::{Event, end_us, events};
 use playground_engine::time::MS;

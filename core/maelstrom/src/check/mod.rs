@@ -1,4 +1,7 @@
-//! Judges a recording. `docs/maelstrom-checks.md` lists the checks.
+//! Judges a recording. `docs/maelstrom-reference.md` lists the checks.
+//!
+//! A run that stopped early gets only the findings that a longer run could not have removed. So no value counts as lost without a final
+//! read, and thresholds are not judged.
 
 mod counter;
 mod echo;

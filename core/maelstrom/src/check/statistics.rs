@@ -1,4 +1,7 @@
 //! Counts and latencies.
+//!
+//! A read that gets an error or times out counts as failed. For `g-set` and the counters, Maelstrom counts it as unknown. As in Maelstrom,
+//! the crash of a `kafka` client counts as unknown. Server messages include the lost ones, but not the network's duplicates.
 
 use super::operations::{end_us, is_ok, is_refused};
 use super::{Quantiles, Statistics};

@@ -1,4 +1,6 @@
 //! Checks the `unique-ids` workload: no id is given out twice.
+//!
+//! Ids are compared as JSON values: every digit counts, the order of an object's fields does not, and `1` differs from `"1"`.
 
 use super::faults::crashes;
 use super::operations::{Event, clause, end_us, events, evidence, result, value};

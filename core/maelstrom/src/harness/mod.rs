@@ -1,4 +1,4 @@
-//! Runs a test: the network, the services, the clients and the faults. `docs/maelstrom-protocol.md` describes them.
+//! Runs a test: the network, the services, the clients and the faults. `docs/maelstrom-reference.md` describes them.
 //!
 //! A driver owns the processes and the clock. It passes each [`Input`] to [`Harness::handle`], carries out each [`Output`], and waits
 //! until [`Harness::poll_timeout`] at most. Events are recorded at the time when they are handled, not when they were due.

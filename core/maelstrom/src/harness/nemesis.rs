@@ -1,4 +1,7 @@
 //! Injects and repairs faults. Each nemesis alternates between the two, at times that depend only on the options.
+//!
+//! Each fault, and each gap between two, lasts from half an interval to one and a half. The first fault begins within half an interval.
+//! The interval is at most half the time limit.
 
 use super::options::Purpose;
 use super::{Harness, MS, Timer};

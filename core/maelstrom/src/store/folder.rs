@@ -1,4 +1,6 @@
 //! The files of one of Maelstrom's runs.
+//!
+//! A Git LFS pointer counts as a missing file, and so does an empty `history.edn`.
 
 use super::runs::split;
 use super::{BYTES_MAX, Error, File, Run};

@@ -1,4 +1,4 @@
-//! Opens a run from a store: a folder of Maelstrom's runs or of recording files. `docs/maelstrom-stores.md` describes it.
+//! Opens a run from a store: a folder of Maelstrom's runs or of recording files. `docs/maelstrom-reference.md` describes it.
 
 mod convert;
 mod edn;

@@ -1,4 +1,7 @@
 //! Adds a run's partitions and messages to its recording.
+//!
+//! A message without a receipt is blamed on a partition if its link was cut while it could have been in flight, and is given the run's
+//! median latency. Maelstrom may check a link before it waits for the latency, so a message can arrive just after a partition begins.
 
 use super::edn::{field, word, words};
 use super::history::Partition;

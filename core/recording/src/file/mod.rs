@@ -1,6 +1,8 @@
-//! The recording file: gzip of JSON lines. `docs/recording-format.md` describes it.
+//! The recording file: gzip of JSON lines. `docs/maelstrom-reference.md` describes it.
 //!
 //! The file has its own record types, so the types in memory can change while old files keep opening.
+//!
+//! The reader also takes uncompressed UTF-8, and allows a byte order mark, CRLF and blank lines.
 
 mod builder;
 mod read;

@@ -1,4 +1,6 @@
 //! Places the arrows in flight at a simulated time, and their labels where they cover nothing.
+//!
+//! A label moves along its arrow to a free place, and is left out if there is none. Only the step's own message always has one.
 
 use super::Drawing;
 use super::drawing::Flight;

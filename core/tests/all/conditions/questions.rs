@@ -1,4 +1,7 @@
 //! Questions in plain English, of the kinds that exercises and forums ask. This checks which of them parse, not what they mean.
+//!
+//! Each file has 100 questions, and records which are refused. One model wrote both files and the samples that guided the design, and
+//! some of its questions recur. Expect more refusals for a person's questions.
 
 use playground_core::recipe::Recipe;
 use playground_core::registry::open;

@@ -1,4 +1,7 @@
 //! The data of one key-value service.
+//!
+//! In Maelstrom's `seq-kv`, a `write` or `cas` that changes nothing may use an old state. Here it uses the newest, and repeated reads also
+//! bring a node up to date gradually. Maelstrom's `lww-kv` is two replicas; this one hides recent writes instead.
 
 use super::{Answer, Service};
 use crate::Object;

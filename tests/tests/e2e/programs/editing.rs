@@ -29,7 +29,7 @@ fn the_tutorial_breaks_a_broadcast_and_an_edit_repairs_the_same_run() {
         says(page, ".program-step", "n2 logs “<b>has 0”")?;
         status(page, "is violated at step 7")?;
 
-        let manual = include_str!("../../../../docs/programs.md");
+        let manual = include_str!("../../../../docs/first-program.md");
         let repair = manual.split("```js\n").nth(2).and_then(|rest| rest.split("```").next()).unwrap();
         open_source(page, &FLOOD.replace("  on: {", &format!("{repair}  on: {{")))?;
         status(page, "Nothing fails in this run")?;
@@ -75,6 +75,22 @@ fn a_draft_survives_a_reload_a_template_and_a_link() {
         assert!(file.ends_with("raft-election.js"));
         assert_eq!(std::fs::read_to_string(file)?, ELECTION);
         Ok(())
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn opened_files_do_not_push_out_a_typed_draft() {
+    VISIT.run("program-many-files", "#program", |page| {
+        status(page, "Nothing fails")?;
+        type_at(page, 3, "my mistake")?;
+        status(page, "Error at line 3")?;
+        for number in 10..22 {
+            open_source(page, &format!("// student {number}\n{FLOOD}"))?;
+            in_editor(page, ".cm-content", &format!("student {number}"))?;
+        }
+        from_menu(page, "program-templates", "Flooding broadcast 23 lines")?;
+        in_editor(page, ".cm-content", "my mistake")
     });
 }
 

@@ -105,8 +105,8 @@ fn each_lab_keeps_its_own_code_and_the_progress_file_carries_it() {
         page.eval("localStorage.clear(); sessionStorage.clear()")?;
         go(page, "#course")?;
         choose_file(page, "#progress-file", &file)?;
-        says(page, ".course-labs .course-status", "0 of")?;
-        page.click(".course-labs .course-lesson")?;
+        says(page, "[data-kind=Lab] .course-status", "0 of")?;
+        page.click("[data-kind=Lab]")?;
         in_editor(page, ".cm-content", "let mine;")
     });
 }
@@ -152,6 +152,7 @@ fn a_previewed_lab_is_saved_as_one_file_without_its_solution() {
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn marking_a_lab_is_left_to_the_command() {
     VISIT.run("lab-marking", "#course", |page| {
+        click_text(page, ".course button", "For lecturers")?;
         click_text(page, ".course button", "Mark homework")?;
         choose_file(page, "#marking-lesson", LAB.as_bytes())?;
         says(page, "dialog [role=alert]", "quorum grade")

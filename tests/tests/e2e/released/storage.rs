@@ -93,6 +93,7 @@ fn has_the_drafts_of_its_dialogs(page: &Page) -> Result<()> {
 fn has_the_lesson_being_written(page: &Page) -> Result<()> {
     press(page, "Course")?;
     says(page, "Started")?;
+    press(page, "For lecturers")?;
     press(page, "Write a lesson")?;
     until_values(page, &[("The lesson in Markdown", "# Second draft\n")])?;
     until_option(page, "Start from another lesson", "First draft")

@@ -3,7 +3,7 @@
 mod search;
 mod thumbnails;
 
-use super::course::lesson_list;
+use super::course::{BuiltInLesson, lesson_list};
 use crate::components::panel::ToolPanel;
 use crate::navigation::{fragment, location};
 use crate::playback::tour;
@@ -24,13 +24,15 @@ const SEARCH_ID: &str = "catalogue-search";
 /// The name of the draft that holds the search. Released pages have stored it under this name.
 const SEARCH_DRAFT: &str = "shelf-search";
 
-/// The headings in the order of a course, each with the protocols' groups under it. The last takes every other group.
+/// The best-known systems, which stand first under a heading of their own.
+const FEATURED: [&str; 4] = ["raft", "paxos", "pbft", "quorum"];
+/// The other headings in the order of a course, each with the protocols' groups under it. The last takes every other group.
 const SECTIONS: [(&str, &[&str]); 6] = [
     ("Time and order", &["Time"]),
     ("Failures and overload", &["Failures", "Overload"]),
     ("Replication and consistency", &["Replication"]),
     ("Coordination and transactions", &["Coordination"]),
-    ("Consensus", &["Consensus"]),
+    ("More on consensus", &["Consensus"]),
     ("Examples for protocol authors", &[]),
 ];
 
@@ -49,7 +51,8 @@ pub fn system_count() -> usize {
     Listing::all().iter().filter(|listing| is_system(listing)).count()
 }
 
-fn is_system(listing: &Listing) -> bool {
+/// Returns whether a protocol is a system, and not an example for protocol authors.
+pub fn is_system(listing: &Listing) -> bool {
     SECTIONS.iter().any(|(_, groups)| groups.contains(&listing.meta.group))
 }
 
@@ -119,7 +122,7 @@ pub fn Catalogue() -> Html {
             if !lessons.is_empty() {
                 <section>
                     <h3>{ "Lessons" }</h3>
-                    { lesson_list(lessons, &dispatcher) }
+                    { lesson_list(&Vec::from_iter(lessons.iter().map(|index| &BuiltInLesson::all()[*index])), &dispatcher) }
                 </section>
             }
             if !scenarios.is_empty() {
@@ -132,10 +135,11 @@ pub fn Catalogue() -> Html {
 /// Returns the included protocols under their headings.
 fn course_sections() -> Vec<(&'static str, Vec<&'static Listing>)> {
     let mut sections: Vec<_> = SECTIONS.iter().map(|(heading, _)| (*heading, Vec::new())).collect();
-    for listing in Listing::all() {
+    for listing in Listing::all().iter().filter(|listing| !FEATURED.contains(&listing.meta.slug)) {
         let index = SECTIONS.iter().position(|(_, groups)| groups.contains(&listing.meta.group));
         sections[index.unwrap_or(SECTIONS.len() - 1)].1.push(listing);
     }
+    sections.insert(0, ("Start here", FEATURED.into_iter().filter_map(Listing::find).collect()));
     sections
 }
 
@@ -222,7 +226,8 @@ mod tests {
         assert!(sections.iter().all(|(_, listings)| !listings.is_empty()));
         let slugs =
             |index: usize| sections[index].1.iter().map(|listing| listing.meta.slug).collect::<Vec<_>>();
-        assert_eq!(slugs(0), ["clocks", "clock-sync", "snapshot"]);
-        assert_eq!(slugs(SECTIONS.len() - 1), ["ping-pong"]);
+        assert_eq!(slugs(0), ["raft", "paxos", "pbft", "quorum"]);
+        assert_eq!(slugs(1), ["clocks", "clock-sync", "snapshot"]);
+        assert_eq!(slugs(sections.len() - 1), ["ping-pong"]);
     }
 }

@@ -17,7 +17,9 @@ pub(super) fn Dialogs() -> Html {
         Some(DialogKind::Help) => ("Help", html! { <Help /> }),
         Some(DialogKind::Share) => ("Share", html! { <SharePanel /> }),
         Some(DialogKind::Catalogue) => ("All systems", html! { <Catalogue /> }),
-        Some(DialogKind::Course) => ("Course", html! { <CourseIndex /> }),
+        Some(DialogKind::Course | DialogKind::Labs | DialogKind::Teaching) => {
+            ("Course", html! { <CourseIndex /> })
+        }
         Some(DialogKind::LessonEditor) => ("Write a lesson", html! { <LessonEditor /> }),
         Some(DialogKind::Marking) => ("Mark homework", html! { <Marking /> }),
     };

@@ -1,9 +1,10 @@
 //! The header: the product's name, the title of the run or the guide, and the ways to everything else.
 
-use super::guide::{OPEN_CATALOGUE, OPEN_COURSE};
+use super::related::systems_of_lesson;
 use crate::components::catalogue::system_count;
 use crate::components::controls::ScenarioList;
 use crate::components::course::lesson_line;
+use crate::components::destination::Destination;
 use crate::state::{
     Action, DialogKind, GuideAction, LayoutAction, LessonAction, SidePanel, Tool, use_dispatcher, use_layout,
     use_query, use_run,
@@ -15,10 +16,6 @@ use yew::prelude::*;
 /// The label of a button, a line on what it does, and its action.
 type Item = (&'static str, &'static str, LayoutAction);
 
-const INDEXES: [Item; 2] = [
-    ("Systems", "All systems: browse or search", OPEN_CATALOGUE),
-    ("Course", "Lessons with predictions and tasks", OPEN_COURSE),
-];
 const TOOLS: [Item; 5] = [
     ("Search", "Ask what can happen; check, shorten or compare", LayoutAction::ToggleTool(Tool::Search)),
     (
@@ -39,12 +36,16 @@ const DIALOGS: [Item; 2] = [
     ("Help", "", LayoutAction::OpenDialog(DialogKind::Help)),
 ];
 
-/// The header. In a lesson, a frame or a narrow window, one menu has all of its buttons.
+/// The header. In a frame or a narrow window, one menu has all of its buttons.
 #[component]
 pub(super) fn Header() -> Html {
     let (run, layout, query, dispatcher) = (use_run(), use_layout(), use_query(), use_dispatcher());
     let (is_tour, is_lesson) = (run.tour.is_some(), run.shown_lesson().is_some());
-    let is_compact = is_lesson || run.shown_lab().is_some() || layout.is_narrow || query.embed;
+    let is_guided = is_tour || is_lesson || run.shown_lab().is_some();
+    let is_compact = layout.is_narrow || query.embed;
+    let destinations =
+        |list: &[Destination], class| Html::from_iter(list.iter().map(|own| own.control(class, &dispatcher)));
+    let own_code = [Destination::Program, Destination::Maelstrom];
     let button = |(label, detail, action): Item| {
         let title = if detail.is_empty() { label } else { detail };
         html! { <button type="button" class="quiet" {title} onclick={dispatcher.callback(action)}>{ label }</button> }
@@ -62,13 +63,17 @@ pub(super) fn Header() -> Html {
                         }
                     </p>
                     if !is_compact {
-                        { for INDEXES.map(button) }
+                        { destinations(&Destination::LISTS, "quiet") }
                     }
                 </div>
             }
             <Title />
             <div class="top-right">
-                if is_compact || is_tour {
+                if !is_compact {
+                    { destinations(&own_code, "quiet if-wide") }
+                    { destinations(&[Destination::Manual], "quiet") }
+                }
+                if is_compact || is_guided {
                     <Menu id="main-menu" label={html! { "Menu" }} title="Menu">
                         if is_lesson {
                             { guide_item("Explore freely", GuideAction::Leave.into()) }
@@ -86,8 +91,12 @@ pub(super) fn Header() -> Html {
                             { for TOOLS.map(item) }
                         }
                         if !query.embed {
+                            { systems_of_lesson(&run, &dispatcher) }
                             <hr />
-                            { for INDEXES.into_iter().filter(|_| is_compact).chain(DIALOGS).map(item) }
+                            <div class="menu-columns">
+                                { destinations(if is_compact { &Destination::ALL } else { &own_code }, "item") }
+                                { for DIALOGS.map(item) }
+                            </div>
                         }
                     </Menu>
                 } else {

@@ -1,4 +1,9 @@
 //! The page's layout. The style sheets arrange the same elements for a desktop, a phone and a frame.
+//!
+//! From a width of 1000 px the side panel stands beside the picture. Below that there is one column, and the document scrolls.
+//! A lesson in a frame has two columns from 680 px.
+//!
+//! The picture must stay still. Only a tool, an unfolded control or a sentence of more than three lines takes room from it.
 
 mod dialogs;
 mod figure;
@@ -8,6 +13,7 @@ mod header;
 mod lab;
 mod lesson;
 mod notices;
+mod related;
 mod side_panel;
 mod tour;
 

@@ -1,6 +1,7 @@
 //! The side panel. It shows one thing, in one scroll area.
 
 use super::figure::{has_overview, has_room_for_overview};
+use super::related::lessons_of_system;
 use crate::components::controls::Chooser;
 use crate::components::inspector::{
     EventList, OverviewFacts, OverviewPanels, PropertyList, SelectionDetails,
@@ -145,7 +146,7 @@ fn tool_panel(tool: Tool) -> Html {
 /// What the run is about or how it ended, its phases and facts, and what is seldom needed.
 #[component]
 fn RunNotes() -> Html {
-    let (run, layout) = (use_run(), use_layout());
+    let (run, layout, dispatcher) = (use_run(), use_layout(), use_dispatcher());
     html! {
         <section class="notes" aria-label="About this run">
             <Caption />
@@ -163,6 +164,7 @@ fn RunNotes() -> Html {
                 if !run.entry.meta.sources.is_empty() {
                     <details class="fold"><summary>{ "Simplifications and sources" }</summary><About /></details>
                 }
+                { lessons_of_system(run.entry.meta.slug, &dispatcher) }
             </div>
         </section>
     }

@@ -3,6 +3,7 @@
 use super::guide::{MainButton, OPEN_CATALOGUE, previous_button};
 use crate::components::actions::Slider;
 use crate::components::course::BuiltInLesson;
+use crate::components::destination::Destination;
 use crate::components::narration::suggestion_buttons;
 use crate::navigation::location;
 use crate::playback::tour::TourView;
@@ -41,6 +42,12 @@ pub(super) fn TourCard() -> Html {
                 { previous_button("Back", &run, dispatcher) }
                 <button type="button" class="quiet" onclick={dispatcher.callback(GuideAction::Leave)}>{ "Explore freely" }</button>
             </div>
+            if tour.is_finished && !query.embed {
+                <nav class="tour-more" aria-label="Also on this site">
+                    { "Also on this site:" }
+                    { for Destination::ALL.map(|own| own.control("quiet", dispatcher)) }
+                </nav>
+            }
         </section>
     }
 }

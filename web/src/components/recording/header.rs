@@ -2,6 +2,7 @@
 
 use super::loader::{Loader, Status};
 use super::state::ViewerHandle;
+use crate::components::destination::Destination;
 use crate::state::{Dispatcher, LayoutAction};
 use crate::ui::{Menu, menu_item};
 use yew::prelude::*;
@@ -30,9 +31,14 @@ pub(super) fn header(
     let note = |text: &'static str| html! { <p class="note">{ text }</p> };
     let menu = |id, label: &'static str, content: Html| html! { <Menu {id} label={Html::from(label)} title={label}>{ content }</Menu> };
     let button = |label: &'static str, onclick: Callback<MouseEvent>| html! { <button type="button" class="quiet" {onclick}>{ label }</button> };
+    let elsewhere = Destination::ALL.into_iter().filter(|own| *own != Destination::Maelstrom);
+    let elsewhere = |class| Html::from_iter(elsewhere.clone().map(|own| own.control(class, dispatcher)));
     let right = match (handle, is_compact) {
         (None, false) => Html::default(),
-        (None, true) => button("Simulator", leave.clone()),
+        (None, true) => {
+            let items = [menu_item("Simulator", "Back to the run", leave.clone()), elsewhere("item")];
+            menu("main-menu", "Menu", Html::from_iter(items))
+        }
         (Some(_), false) => [button("Open", open)]
             .into_iter()
             .chain(notes.map(|(id, label, text)| menu(id, label, note(text))))
@@ -41,6 +47,7 @@ pub(super) fn header(
             let items = [
                 menu_item("Open", "Another recording", open),
                 menu_item("Simulator", "Back to the run", leave.clone()),
+                elsewhere("item"),
             ];
             menu("main-menu", "Menu", items.into_iter().chain(notes.map(|(.., text)| note(text))).collect())
         }
@@ -51,6 +58,7 @@ pub(super) fn header(
                 <p class="brand"><b>{ "Quorum Playground" }</b></p>
                 if !is_compact {
                     { button("Simulator", leave) }
+                    { elsewhere("quiet") }
                 }
             </div>
             <div class="top-title"><h1>{ title }</h1></div>

@@ -1,4 +1,9 @@
 //! The viewer of recordings. It takes the place of the run's page while the address is `#recording`.
+//!
+//! It has its own reducer. The run's page is unmounted and paused meanwhile, and for the browser's Back the viewer counts as a dialog.
+//!
+//! The worker reads and judges a recording, and only then is the open one replaced. Following a value makes a second, shorter timeline,
+//! so stepping, lists and pictures need no filter of their own. Playback renders the picture again, and needs no `Painter`.
 
 mod details;
 mod files;

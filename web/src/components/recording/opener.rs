@@ -2,6 +2,7 @@
 
 use super::files::Source;
 use super::loader::{Loader, Status};
+use crate::components::manual;
 use crate::ui::focus::STAGE_ID;
 use crate::ui::menu_item;
 use playground_maelstrom::store::Overrides;
@@ -20,6 +21,7 @@ pub(super) fn welcome(loader: &Loader) -> Html {
             { opener(loader) }
             <p>{ "This command tests a Maelstrom node in any language, and writes a recording:" }</p>
             <pre class="recording-text">{ COMMAND }</pre>
+            { manual::link_row(&[manual::MAELSTROM]) }
         </main>
     }
 }

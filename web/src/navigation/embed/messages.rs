@@ -1,4 +1,7 @@
 //! The messages between an embedded page and its host.
+//!
+//! A name that `call` gives in a `command` lasts for that command; one from `loadText` lasts as long as its run. An error in
+//! the frame's own address is sent before `ready`. Fast playback does not send `state` for every step.
 
 use super::{ReaderResult, Snapshot};
 use crate::navigation::{Place, TextError};

@@ -2,6 +2,9 @@
 //!
 //! A lesson's [`Record`] is JSON under `lesson-progress.PATH`, or `lesson-progress.HOST#TITLE` for one that is no file of the site. The
 //! released key, `lesson.ADDRESS` or `lesson.TITLE`, is only read: it lacks the site's folder, so copies of the site share it.
+//!
+//! A tab merges only its own changes into the record, and reads other tabs' work when it gets the focus or turns a page.
+//! What storage refuses stays in memory, where an export finds it.
 
 use super::Origin;
 use crate::protocols;
@@ -15,6 +18,7 @@ use web_sys::Url;
 pub(super) const RECORD_PREFIX: &str = "lesson-progress.";
 const RELEASED_PREFIX: &str = "lesson.";
 pub(super) const STATUS_PREFIX: &str = "lesson-status.";
+const LATEST_KEY: &str = "latest-lesson";
 const STUDENT_KEY: &str = "student";
 
 thread_local! {
@@ -61,6 +65,7 @@ impl ProgressStore {
             self.expected.update(&self.saved, progress);
             self.saved = progress.clone();
         }
+        set_latest_title(&lesson.title);
         write_status(&lesson.title, progress.page + 1 == progress.pages.len());
     }
 
@@ -104,6 +109,16 @@ pub fn student() -> Option<StudentId> {
 /// Remembers the student's id.
 pub fn set_student(id: &StudentId) {
     write(STUDENT_KEY, id.to_string());
+}
+
+/// Returns the title of the lesson or lab that was open last.
+pub fn latest_title() -> Option<String> {
+    Storage::Local.get(LATEST_KEY)
+}
+
+/// Remembers which lesson or lab is open.
+pub fn set_latest_title(title: &str) {
+    Storage::Local.set(LATEST_KEY, title);
 }
 
 /// Returns whether the lesson with a title was finished; `None` if it was not started.

@@ -1,4 +1,7 @@
 //! Reruns a run under other parameters, with the same seed and, as far as possible, the same commands.
+//!
+//! After a change of a protocol's switch, commands keep their times: another policy sends other messages, so the same step number
+//! would be another moment.
 
 use super::params::{describe_value, value_of};
 use super::{Run, fits_link};

@@ -1,4 +1,8 @@
 //! Finds the program among one student's files. Where that is not certain, the teacher has to look.
+//!
+//! Copies of the program, the starter, `*.config.js` and scripts without an export do not count as further programs. The
+//! unchanged starter alone is tested, with a note. Beside a file such as a PDF, which may hold the real answer, it is not
+//! graded.
 
 use super::archive::Archive;
 use super::files::visible;

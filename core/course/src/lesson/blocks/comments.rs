@@ -1,4 +1,7 @@
 //! Finds the author's comments, in the syntax of any common Markdown tool.
+//!
+//! These are HTML, Obsidian, MDX, Hugo, Liquid, Jinja, Handlebars, kramdown and CriticMarkup. Between backticks or fences, a
+//! comment is ordinary text.
 
 use super::source::{Edit, literal_bytes, parse};
 use super::{BlockKind, is_fence, language_of};

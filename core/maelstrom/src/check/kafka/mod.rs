@@ -2,6 +2,19 @@
 //!
 //! The acknowledgements and polls together show each key's log. `contents` checks that they agree and miss nothing, and `order` that each
 //! client moves through the log from one message to the next. Offsets may have gaps, and a poll may be stale.
+//!
+//! A poll counts only if the commit that follows it also succeeds.
+//!
+//! | finding | Maelstrom's name |
+//! |---|---|
+//! | `aborted-message` | `G1a` |
+//! | `conflicting-offset` | `inconsistent-offsets` |
+//! | `duplicate-message` | `duplicate` |
+//! | `lost-message` | `lost-write` |
+//! | `unseen-message` | `unseen` |
+//! | `poll-reversal` | `nonmonotonic-poll`, `int-nonmonotonic-poll` |
+//! | `poll-skip` | `poll-skip`, `int-poll-skip` |
+//! | `send-reversal` | `nonmonotonic-send` |
 
 mod contents;
 mod history;

@@ -1,4 +1,7 @@
 //! The workloads that programs also have: echo, ids, sets, counters and `lin-kv`. Each operation is one request.
+//!
+//! Maelstrom needs two clients of `lin-kv` for each node and key; any number works here. Maelstrom makes one final read for each client;
+//! here every node gets one, which is repeated if it fails.
 
 use super::{Final, Generator, Invocation, Step};
 use crate::harness::Options;

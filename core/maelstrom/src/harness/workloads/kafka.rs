@@ -1,4 +1,7 @@
 //! The clients of `kafka`: each sends to any key, and polls the keys that are assigned to it.
+//!
+//! Apart from crashes and assignments, half of the operations are sends and half are polls. After the recovery, every client crashes and
+//! polls all keys from offset 0.
 
 use super::keys::Keys;
 use super::{Final, Generator, Invocation, Step};

@@ -2,6 +2,8 @@
 //!
 //! Each fact has one place: the term is a tab on the upper left, signs are on the upper right, the rank is beside the name, and the
 //! rest is in the rows under it.
+//!
+//! All of a node's text is inside its card, so no message crosses a label.
 
 mod rows;
 

@@ -1,4 +1,6 @@
 //! Computes the shapes of network cuts: the fences between the sides of a partition, their grounds, and single cut links.
+//!
+//! A fence is a straight line where one separates the sides. Otherwise it follows a Voronoi diagram of the nodes.
 
 use super::geometry::Geometry;
 use super::regions::Regions;

@@ -2,7 +2,8 @@
 
 use super::check::Passed;
 use super::draft::{STARTER, title_of};
-use crate::components::course::index::{BuiltInLesson, LESSON_FILES};
+use crate::components::course::BuiltInLesson;
+use crate::components::course::index::LESSON_FILES;
 use crate::components::draft::{Draft, DraftAction, not_stored_warning};
 use crate::components::tools::SaveAsHtml;
 use crate::navigation::location;
@@ -30,10 +31,10 @@ pub(super) fn FileBar(FileBarProps { draft, passed, is_current }: &FileBarProps)
     let has_replaced = use_state_eq(|| false);
     let on_replace = {
         let (draft, set_error, set_replaced) = (draft.dispatcher(), error.setter(), has_replaced.setter());
-        Callback::from(move |(text, is_built_in): (Result<String, String>, bool)| {
-            set_error.set(text.as_ref().err().cloned());
-            if let Ok(text) = text {
-                draft.dispatch(DraftAction::Replace { text, is_built_in });
+        Callback::from(move |action: Result<DraftAction, String>| {
+            set_error.set(action.as_ref().err().cloned());
+            if let Ok(action) = action {
+                draft.dispatch(action);
                 set_replaced.set(true);
             }
         })
@@ -61,9 +62,9 @@ pub(super) fn FileBar(FileBarProps { draft, passed, is_current }: &FileBarProps)
                 <Select label="Start from another lesson" options={start_options(&draft.earlier)} value=""
                     on_change={start_from(&draft.earlier, &on_replace)} />
                 <TextFileButton id="editor-file" label="Open a file" accept={LESSON_FILES} bytes_max={LESSON_BYTES_MAX}
-                    on_read={on_replace.reform(|text| (text, false))} />
+                    on_read={on_replace.reform(|text: Result<_, _>| text.map(DraftAction::Open))} />
                 if let Some(previous) = draft.earlier.first().filter(|_| *has_replaced).cloned() {
-                    <Button label="Restore previous draft" onclick={on_replace.reform(move |_| (Ok(previous.clone()), false))} />
+                    <Button label="Restore previous draft" onclick={on_replace.reform(move |_| Ok(restore(&previous)))} />
                 }
                 <span class="editor-gap" />
                 <Button label="Save as .md" onclick={on_save(draft.text.clone(), ".md")} />
@@ -108,15 +109,20 @@ fn start_options(earlier: &[String]) -> Vec<SelectOption> {
     fixed.into_iter().chain(earlier).chain(course).collect()
 }
 
-/// Returns a callback that takes a value of [`start_options`], and passes on its text and whether that is built in.
+fn restore(text: &str) -> DraftAction {
+    DraftAction::Replace { text: text.into(), is_built_in: false }
+}
+
+/// Returns a callback that takes a value of [`start_options`], and replaces the draft by that text.
 fn start_from(
     earlier: &Rc<[String]>,
-    on_replace: &Callback<(Result<String, String>, bool)>,
+    on_replace: &Callback<Result<DraftAction, String>>,
 ) -> Callback<String> {
     let (earlier, on_replace) = (earlier.clone(), on_replace.clone());
+    let built_in = |text| DraftAction::Replace { text, is_built_in: true };
     Callback::from(move |value: String| {
         match value.split_once(' ').and_then(|(kind, index)| Some((kind, index.parse::<usize>().ok()?))) {
-            Some(("earlier", index)) => on_replace.emit((Ok(earlier[index].clone()), false)),
+            Some(("earlier", index)) => on_replace.emit(Ok(restore(&earlier[index]))),
             Some(("course", index)) => {
                 let (lesson, on_replace) = (&BuiltInLesson::all()[index], on_replace.clone());
                 spawn_local(async move {
@@ -126,10 +132,10 @@ fn start_from(
                             lesson.title
                         )
                     };
-                    on_replace.emit((fetch_text(&lesson.address()).await.ok_or_else(failure), true));
+                    on_replace.emit(fetch_text(&lesson.address()).await.map(built_in).ok_or_else(failure));
                 });
             }
-            Some(_) => on_replace.emit((Ok(STARTER.into()), true)),
+            Some(_) => on_replace.emit(Ok(built_in(STARTER.into()))),
             None => {}
         }
     })

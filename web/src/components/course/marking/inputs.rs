@@ -2,7 +2,8 @@
 
 use super::files::{self, Kind};
 use super::state::{MarkingAction, MarkingState};
-use crate::components::course::index::{BuiltInLesson, LESSON_FILES};
+use crate::components::course::BuiltInLesson;
+use crate::components::course::index::LESSON_FILES;
 use crate::state::TaskHandle;
 use crate::ui::file::{TextFileButton, fetch_text};
 use crate::ui::{Button, Select, SelectOption};

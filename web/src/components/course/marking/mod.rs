@@ -6,6 +6,7 @@ mod inputs;
 mod state;
 mod table;
 
+use crate::components::manual;
 use crate::state::{TaskHandle, use_task};
 use crate::ui::{Button, dom};
 use crate::worker::jobs::{CheckLesson, Grading};
@@ -60,6 +61,7 @@ pub fn Marking() -> Html {
             { controls(&state, &send, &grading) }
             if let Some(error) = &state.error {
                 <p class="marking-error" role="alert">{ error }</p>
+                { manual::link_row(&[manual::HOMEWORK]) }
             }
             if let Some(results) = &state.results {
                 <ResultTable results={results.clone()} />

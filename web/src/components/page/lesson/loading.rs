@@ -2,6 +2,7 @@
 
 use super::student::StudentForm;
 use crate::components::course::LessonFileButton;
+use crate::components::manual;
 use crate::components::page::dialogs::Dialogs;
 use crate::components::page::guide::OPEN_COURSE;
 use crate::state::{LessonAction, LessonLoading, LoadEvent, RunAction, use_dispatcher, use_query, use_run};
@@ -49,6 +50,7 @@ pub(in crate::components::page) fn LoadingPage() -> Html {
                         <li>{ format!("and {} more", mistakes.len() - MISTAKES_MAX) }</li>
                     }
                 </ul>
+                { manual::link_row(&[if mistakes.is_empty() { manual::COURSE } else { manual::LESSONS }]) }
             </div>
         },
     };

@@ -1,5 +1,6 @@
 //! The progress of a task, and the ways in which it can end without an answer.
 
+use crate::components::manual;
 use crate::components::panel::WorkerFailure;
 use crate::state::{Phase, TaskHandle};
 use crate::worker::messages::Job;
@@ -38,7 +39,12 @@ pub(super) fn task_status<J: Job>(task: &TaskHandle<J>, activity: Option<Activit
 
 /// Renders why a task was refused.
 pub(super) fn refusal(reason: &str) -> Html {
-    html! { <p class="find-refused" role="alert">{ format!("{}.", capitalised(reason)) }</p> }
+    html! {
+        <>
+            <p class="find-refused" role="alert">{ format!("{}.", capitalised(reason)) }</p>
+            { manual::link_row(&[manual::SEARCHING, manual::CONDITIONS]) }
+        </>
+    }
 }
 
 /// Describes the work of a search: `Random runs: 2,000. States: 41,210.`

@@ -11,6 +11,7 @@ mod state;
 mod tasks;
 mod transactions;
 
+use crate::components::manual;
 use crate::components::panel::ToolPanel;
 use crate::state::{LayoutAction, Phase, Tool, use_dispatcher, use_drafts};
 use crate::ui::{Icon, IconImage, focus};
@@ -119,6 +120,7 @@ fn error_message(file_error: Option<String>, phase: &Phase, on_retry: Callback<M
     Some(html! {
         <>
             <p class="history-error" role="alert" id="history-error">{ error }</p>
+            { manual::link_row(&[manual::HISTORY_FORMATS]) }
             if phase.has_failed() {
                 <div class="button-row"><button type="button" class="button" onclick={on_retry}>{ "Try again" }</button></div>
             }

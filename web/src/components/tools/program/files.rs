@@ -84,7 +84,7 @@ pub(super) fn FileButtons() -> Html {
                     .map(|own| spec::split(&own.text))
                     .filter(|(_, specs)| !specs.is_empty());
                 let text = with_specs.map_or(text, |(program, _)| program.into());
-                on_change.emit(DraftAction::Replace { text, is_built_in: false });
+                on_change.emit(DraftAction::Open(text));
             }
             Err(sentence) => dispatcher.send_background(NoticeAction::Show(Notice::error(sentence))),
         }

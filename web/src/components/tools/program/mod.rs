@@ -3,6 +3,7 @@
 mod editor;
 mod files;
 mod output;
+mod reference;
 mod stage_tests;
 mod stages;
 mod state;
@@ -22,6 +23,7 @@ use editor::CodeEditor;
 use files::FileButtons;
 use output::{handler_of_step, status, step_log};
 use playground_program::spec;
+use reference::Reference;
 use stages::{stage_list, stage_result};
 use state::{ProgramState, use_program};
 use web_sys::Element;
@@ -57,6 +59,7 @@ pub fn ProgramTool() -> Html {
         <ToolPanel id={Tool::Program.element_id()} class="program" label="Program">
             <header class="heading">
                 <h2>{ "Program" }</h2>
+                <Reference />
                 <div class="button-row">
                     <FileButtons />
                     <Button label="Test" class="primary" description="Test under many seeds and faults (Ctrl+Enter)"

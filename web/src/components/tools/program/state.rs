@@ -2,6 +2,8 @@
 //!
 //! An edit replays the run. A run of another program, from a link or the browser's history, puts its source into the editor.
 //! In a lab it does not: the run is replayed with the student's draft. A run's specs stay out of the editor, and apply to each edit.
+//!
+//! A link's source replaces no stored draft until it is edited.
 
 use super::editor::EditorSlot;
 use super::files::{WITH_SPECS_KEY, draft_kind, title_of};
@@ -175,7 +177,7 @@ pub fn ProgramProvider(ProgramProviderProps { lab, next_lab, children }: &Progra
             }
             action => action,
         };
-        base.borrow_mut().is_replaced |= matches!(action, DraftAction::Replace { .. });
+        base.borrow_mut().is_replaced |= matches!(action, DraftAction::Replace { .. } | DraftAction::Open(_));
         if base.borrow().lab.is_none() {
             drafts.set(BASE_DRAFT, &base.borrow().slug);
         }

@@ -1,6 +1,7 @@
 //! The run in the run language, to copy, edit or replace. A worker writes the text, and plays what the user has entered.
 
 use super::copy_with_notice;
+use crate::components::manual;
 use crate::playback::fits_link;
 use crate::protocols;
 use crate::state::{
@@ -100,6 +101,7 @@ pub(super) fn RunText() -> Html {
             </div>
             if let Some(error) = &shown_error {
                 <p class="lost" role="alert" id={ERROR_ID}>{ format!("{}.", capitalised(error)) }</p>
+                { manual::link_row(&[manual::RUN_LANGUAGE]) }
             }
             <p class="fine">{ HELP }</p>
         </>

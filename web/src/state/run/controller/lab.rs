@@ -1,10 +1,12 @@
 //! Enters and leaves a lab. It takes the place of its lesson, and restricts nothing.
+//!
+//! A run belongs to the lab if it has the specs of one of its stages. Opening any other run leaves the lab.
 
 use super::Controller;
 use crate::navigation::query::Query;
 use crate::navigation::{lesson, location};
 use crate::playback::lesson::lab::specs_of;
-use crate::playback::lesson::{LabState, LessonState};
+use crate::playback::lesson::{LabState, LessonState, store};
 use crate::state::run::loader::Arrival;
 use crate::state::{LayoutAction, Selection};
 
@@ -21,6 +23,7 @@ impl Controller {
         if self.player.has_tour() {
             self.player.end_tour();
         }
+        store::set_latest_title(&state.lesson.title);
         lesson::write_address(state.origin.address.as_deref());
         (self.lesson, self.lab) = (None, Some(LabState { is_away: false, ..state }));
         self.remember_lesson();

@@ -1,4 +1,6 @@
 //! Plays an open lesson: turns its pages, keeps the run within their rules, and grades its tasks.
+//!
+//! All pages share one entry in the browser's history. An action that opens another run leaves the lesson, which keeps its place.
 
 use super::Controller;
 use crate::navigation::embed::{self, PageMessage, ReaderResult};

@@ -1,0 +1,33 @@
+//! The parts of a system's page that Markdown cannot express.
+
+use playground_core::protocol::Meta;
+
+use super::SITE;
+
+const THUMBNAILS: &str = include_str!("../../../../static/catalogue/thumbnails.svg");
+
+/// Returns the catalogue's figure of a system. Unlike an image, it follows the page's theme.
+pub(super) fn figure(meta: &Meta) -> String {
+    let (id, title) = (format!("thumbnail-{}", meta.slug), escape(meta.title));
+    let (_, rest) = THUMBNAILS.split_once(&format!(r#"id="{id}" "#)).expect("every system has a thumbnail");
+    let view_box = rest.split('>').next().unwrap();
+    format!(
+        r#"<div><svg class="system-figure" {view_box} role="img" aria-label="{title}: one moment of a run">
+<use href="{SITE}catalogue/thumbnails.svg#{id}"></use></svg></div>"#
+    )
+}
+
+/// Returns a scenario's title, which opens to its caption and its run.
+pub(super) fn scenario(address: &str, title: &str, caption: &str) -> String {
+    let [title, caption] = [title, caption].map(escape);
+    format!(
+        r#"<details class="scenario"><summary>{title}</summary>
+<p>{caption} <a href="{SITE}index.html#{address}"><code>#{address}</code></a></p>
+<quorum-playground scenario="{address}" autoplay></quorum-playground>
+</details>"#
+    )
+}
+
+fn escape(text: &str) -> String {
+    text.replace('&', "&amp;").replace('<', "&lt;").replace('"', "&quot;")
+}

@@ -1,0 +1,147 @@
+//! The lessons, challenges and labs of the built-in course.
+
+use crate::protocols::Listing;
+use serde::Deserialize;
+use std::sync::LazyLock;
+
+const INDEX: &str = include_str!("../../../../static/course/index.json");
+
+static INCLUDED: LazyLock<Vec<BuiltInLesson>> = LazyLock::new(|| {
+    let mut lessons: Vec<BuiltInLesson> = serde_json::from_str(INDEX).expect("a test reads the index");
+    lessons.retain(|lesson| lesson.systems.iter().all(|slug| Listing::find(slug).is_some()));
+    lessons
+});
+
+/// An entry of `static/course/index.json`.
+#[derive(Deserialize)]
+pub struct BuiltInLesson {
+    file: String,
+    /// The lesson's first heading.
+    pub title: String,
+    /// What it teaches, in a sentence.
+    pub summary: String,
+    /// The slugs of the protocols that it runs.
+    systems: Vec<String>,
+    /// For a lab, the slug of the system that is closest to what the student builds.
+    related: Option<String>,
+    /// The name of the part of the course that it belongs to.
+    pub(super) part: String,
+    /// An estimate of the time that it takes.
+    pub(super) minutes: usize,
+    #[serde(default, rename = "challenge")]
+    is_challenge: bool,
+}
+
+/// What a student does in a lesson.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum LessonKind {
+    /// Pages with predictions and tasks.
+    Lesson,
+    /// A programming task. Its file's name begins with `lab-`.
+    Lab,
+    /// A task on a faulty variant.
+    Challenge,
+}
+
+impl LessonKind {
+    /// The kinds in the order in which a part of the course lists them.
+    pub(super) const ALL: [Self; 3] = [Self::Lesson, Self::Challenge, Self::Lab];
+
+    /// Returns its name, with a capital.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Lesson => "Lesson",
+            Self::Lab => "Lab",
+            Self::Challenge => "Challenge",
+        }
+    }
+}
+
+impl BuiltInLesson {
+    /// Returns its title without the kind and the number, with which a lab's begins.
+    pub fn short_title(&self) -> &str {
+        self.title.strip_prefix(&format!("{} {}: ", self.kind().name(), self.number())).unwrap_or(&self.title)
+    }
+
+    /// Returns its kind.
+    pub fn kind(&self) -> LessonKind {
+        if self.is_challenge {
+            LessonKind::Challenge
+        } else if self.file.starts_with("lab-") {
+            LessonKind::Lab
+        } else {
+            LessonKind::Lesson
+        }
+    }
+
+    /// Returns the lessons whose protocols this build includes, in the order of the course.
+    pub fn all() -> &'static [Self] {
+        &INCLUDED
+    }
+
+    /// Returns those of one kind.
+    pub(super) fn of_kind(kind: LessonKind) -> Vec<&'static Self> {
+        Self::all().iter().filter(|own| own.kind() == kind).collect()
+    }
+
+    /// Returns the first lesson that runs a system.
+    pub fn about(slug: &str) -> Option<&'static Self> {
+        Self::all()
+            .iter()
+            .find(|own| own.kind() == LessonKind::Lesson && own.systems.iter().any(|own| own == slug))
+    }
+
+    /// Returns the next lesson of the same kind as the one at `address`.
+    pub fn after(address: &str) -> Option<&'static Self> {
+        let mut rest = Self::all().iter().skip_while(|own| own.address() != address);
+        let current = rest.next()?;
+        rest.find(|own| own.kind() == current.kind())
+    }
+
+    /// Returns its number among those of its kind, from 1.
+    pub(super) fn number(&self) -> usize {
+        let earlier = Self::all().iter().take_while(|own| own.file != self.file);
+        1 + earlier.filter(|own| own.kind() == self.kind()).count()
+    }
+
+    /// Returns the systems that it is about.
+    pub fn systems(&self) -> impl Iterator<Item = &'static Listing> {
+        self.systems.iter().chain(&self.related).filter_map(|slug| Listing::find(slug))
+    }
+
+    /// Returns the address of its file, relative to the page.
+    pub fn address(&self) -> String {
+        format!("course/{}", self.file)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_system_leads_to_its_first_lesson() {
+        let files =
+            ["pbft", "raft", "ping-pong"].map(|slug| BuiltInLesson::about(slug).map(|own| own.file.as_str()));
+        assert_eq!(files, [Some("byzantine.md"), Some("raft.md"), None]);
+    }
+
+    #[test]
+    fn the_default_features_include_every_lesson() {
+        let listed: Vec<BuiltInLesson> = serde_json::from_str(INDEX).unwrap();
+        assert_eq!(BuiltInLesson::all().len(), listed.len(), "a lesson names an unknown system");
+    }
+
+    #[test]
+    fn the_next_lesson_is_the_next_of_the_same_kind() {
+        for kind in LessonKind::ALL {
+            let addresses: Vec<_> =
+                BuiltInLesson::of_kind(kind).into_iter().map(BuiltInLesson::address).collect();
+            for (index, address) in addresses.iter().enumerate() {
+                let next = BuiltInLesson::after(address).map(BuiltInLesson::address);
+                assert_eq!(next.as_ref(), addresses.get(index + 1));
+            }
+        }
+        assert!(BuiltInLesson::after("week1.md").is_none());
+    }
+}

@@ -1,0 +1,45 @@
+//! The main parts of the site, to which every header leads.
+
+use super::manual;
+use crate::navigation::{fragment, location};
+use crate::state::{DialogKind, Dispatcher, LayoutAction};
+use yew::prelude::*;
+
+/// A main part of the site.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Destination {
+    Systems,
+    Course,
+    Labs,
+    Program,
+    Maelstrom,
+    Manual,
+}
+
+impl Destination {
+    pub(super) const ALL: [Self; 6] =
+        [Self::Systems, Self::Course, Self::Labs, Self::Program, Self::Maelstrom, Self::Manual];
+    /// Those that stand beside the product's name in a wide window.
+    pub(super) const LISTS: [Self; 3] = [Self::Systems, Self::Course, Self::Labs];
+
+    /// Renders the button or link that leads there.
+    pub(super) fn control(self, class: &'static str, dispatcher: &Dispatcher) -> Html {
+        let (label, title, dialog) = match self {
+            Self::Systems => ("Systems", "All systems: browse or search", DialogKind::Catalogue),
+            Self::Course => ("Course", "Lessons with predictions and tasks", DialogKind::Course),
+            Self::Labs if location::site_of_saved_file().is_some() => return Html::default(),
+            Self::Labs => ("Labs", "Build protocols yourself, from echo to Raft", DialogKind::Labs),
+            Self::Maelstrom => (
+                "Maelstrom",
+                "Test a Maelstrom program, and step through its recording",
+                DialogKind::Recording,
+            ),
+            Self::Program => {
+                let href = format!("#{}", fragment::EDITOR);
+                return html! { <a {class} {href} title="Write and test your own protocol">{ "Your program" }</a> };
+            }
+            Self::Manual => return manual::INTRODUCTION.link(class),
+        };
+        html! { <button type="button" {class} {title} onclick={dispatcher.callback(LayoutAction::OpenDialog(dialog))}>{ label }</button> }
+    }
+}

@@ -1,0 +1,44 @@
+//! The links between a system and its lessons, challenges and labs.
+
+use crate::components::catalogue::is_system;
+use crate::components::course::BuiltInLesson;
+use crate::components::manual;
+use crate::navigation::location;
+use crate::protocols::Listing;
+use crate::state::{Dispatcher, RunAction, RunState};
+use crate::ui::{Fold, menu_item};
+use yew::prelude::*;
+
+/// Renders what the course and the manual have about a system.
+pub(super) fn lessons_of_system(slug: &str, dispatcher: &Dispatcher) -> Html {
+    let lessons =
+        BuiltInLesson::all().iter().filter(|own| own.systems().any(|listing| listing.meta.slug == slug));
+    let item = |lesson: &BuiltInLesson| {
+        let label = format!("{}: {}", lesson.kind().name(), lesson.short_title());
+        menu_item(&label, "", dispatcher.callback(RunAction::FetchLesson(lesson.address())))
+    };
+    html! {
+        if Listing::find(slug).is_some_and(is_system) && location::site_of_saved_file().is_none() {
+            <Fold title="In the course and the manual">
+                <div class="related">
+                    { for lessons.map(item) }
+                    { manual::system_link(slug, "Manual: guarantees, scenarios and parameters", "item") }
+                </div>
+            </Fold>
+        }
+    }
+}
+
+/// Renders menu items that open the systems of the built-in lesson or lab on the screen.
+pub(super) fn systems_of_lesson(run: &RunState, dispatcher: &Dispatcher) -> Html {
+    let address = run
+        .shown_lab()
+        .map(|state| &state.origin.address)
+        .or(run.shown_lesson().map(|state| &state.origin.address));
+    let lesson = BuiltInLesson::all().iter().find(|own| address == Some(&Some(own.address())));
+    let item = |listing: &Listing| {
+        let open = RunAction::OpenFragment(format!("#{}", listing.meta.slug));
+        menu_item(&format!("System: {}", listing.meta.title), "", dispatcher.callback(open))
+    };
+    lesson.into_iter().flat_map(BuiltInLesson::systems).map(item).collect()
+}

@@ -1,0 +1,108 @@
+//! Builds the manual into the site with mdBook, from `docs/` and `static/manual/`.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use anyhow::{Context, Result};
+use walkdir::{DirEntry, WalkDir};
+
+use crate::command::{program, root, run};
+use crate::tools::{Tool, Toolbox};
+
+/// The manual's folder in the site.
+pub(crate) const FOLDER: &str = "manual";
+
+/// The pages at the top of the repository. In the book they lie beside those of `docs/`.
+const TOP_LEVEL_PAGES: [&str; 4] = ["ARCHITECTURE.md", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md"];
+/// Stands for a page's description in `static/manual/book.toml`.
+const DESCRIPTION: &str = "PAGE-DESCRIPTION";
+
+/// Writes the manual into a site. A development build does without it if mdBook is not installed.
+pub(crate) fn write(site: &Path, is_release: bool) -> Result<()> {
+    if !is_release && !Tool::MdBook.is_installed() {
+        eprintln!("xtask: this site has no manual until `cargo xtask build` has compiled mdBook");
+        return Ok(());
+    }
+    let mdbook = Toolbox::gather_all(&[Tool::MdBook])?.path_of("mdbook")?;
+    let (source, book) = (site.join("manual-source"), site.join(FOLDER));
+    collect_sources(&source)?;
+    run(program(mdbook).arg("build").arg(&source).arg("--dest-dir").arg(&book).env("MDBOOK_LOG", "warn"))?;
+    fs::remove_dir_all(source)?;
+    // mdBook takes the example lessons for chapters, and does not copy them.
+    copy_folder(&root().join("docs/examples"), &book.join("examples"))?;
+    edit_files(&book, "html", |page| with_description(&with_links_to_lessons(page)))
+}
+
+fn collect_sources(folder: &Path) -> Result<()> {
+    let pages = folder.join("src");
+    copy_folder(&root().join("static/manual"), folder)?;
+    copy_folder(&root().join("docs"), &pages)?;
+    // Only the README shows this large file.
+    fs::remove_file(pages.join("pictures/pbft.gif"))?;
+    fs::copy(root().join("static/styles/tokens.css"), folder.join("tokens.css"))?;
+    fs::copy(root().join("static/favicon.svg"), folder.join("theme/favicon.svg"))?;
+    for name in TOP_LEVEL_PAGES {
+        fs::copy(root().join(name), pages.join(name))?;
+    }
+    edit_files(&pages, "md", with_links_in_one_folder)
+}
+
+/// Adapts the links between the top-level pages and those of `docs/`.
+fn with_links_in_one_folder(markdown: &str) -> String {
+    TOP_LEVEL_PAGES.iter().fold(markdown.replace("](docs/", "]("), |text, name| {
+        text.replace(&format!("](../{name}"), &format!("]({name}"))
+    })
+}
+
+/// Restores the ending `.md` of the links to example lessons, which mdBook has changed.
+fn with_links_to_lessons(page: &str) -> String {
+    let restore = |part: &str| match part.strip_suffix(".html") {
+        Some(name) if name.starts_with("examples/") => format!("{name}.md"),
+        _ => part.to_owned(),
+    };
+    page.split('"').map(restore).collect::<Vec<_>>().join("\"")
+}
+
+/// Describes a page by its first paragraph, for search engines and link previews. mdBook has one description for all pages.
+fn with_description(page: &str) -> String {
+    let paragraph = || page.split_once("<main>")?.1.split_once("<p>")?.1.split("</p>").next();
+    // Text and tags alternate, since the text has its angle brackets escaped.
+    let text: String = paragraph().unwrap_or_default().split(['<', '>']).step_by(2).collect();
+    page.replace(DESCRIPTION, &text.replace('"', "&quot;").replace('\n', " "))
+}
+
+/// Returns the files in a folder and its subfolders.
+pub(crate) fn files_under(folder: &Path) -> Result<Vec<PathBuf>> {
+    let entries = WalkDir::new(folder).into_iter().collect::<Result<Vec<_>, _>>()?;
+    Ok(entries.into_iter().map(DirEntry::into_path).filter(|path| path.is_file()).collect())
+}
+
+fn copy_folder(from: &Path, to: &Path) -> Result<()> {
+    for file in files_under(from)? {
+        let copy = to.join(file.strip_prefix(from)?);
+        fs::create_dir_all(copy.with_file_name(""))?;
+        fs::copy(&file, copy).with_context(|| format!("cannot copy {}", file.display()))?;
+    }
+    Ok(())
+}
+
+fn edit_files(folder: &Path, extension: &str, edit: impl Fn(&str) -> String) -> Result<()> {
+    for file in files_under(folder)?.iter().filter(|file| file.extension() == Some(extension.as_ref())) {
+        fs::write(file, edit(&fs::read_to_string(file)?))?;
+    }
+    Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_description_is_the_first_paragraph_as_the_value_of_an_attribute() {
+        let body = "<p>Menu</p><main><h1>Quorums</h1><p>\"R + W &gt; N\"\nin <a href=\"a\">short</a>.</p><p>More</p>";
+        assert_eq!(
+            with_description(&format!("{DESCRIPTION}{body}")),
+            format!("&quot;R + W &gt; N&quot; in short.{body}")
+        );
+    }
+}
