@@ -1,4 +1,6 @@
 //! Identifiers within a run. Each is a newtype with a short display form: `n3`, `#17`, `op4`.
+//!
+//! Messages and operations are numbered in order. An id is never a hash or a storage slot, so the commands in a link can name it.
 
 use serde::{Deserialize, Serialize};
 use std::fmt;

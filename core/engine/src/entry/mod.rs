@@ -221,7 +221,7 @@ macro_rules! entries {
             )*
         }
 
-        /// The entry of each protocol, without its model checker.
+        /// The entry of each protocol, without its model checker. The page's module uses these, because only its worker searches.
         pub mod entries_without_checker {
             $(
                 /// Returns the entry of this protocol.

@@ -3,6 +3,8 @@
 //! Architecture invariant: a front end knows panels, not protocols. The enums that it draws are closed, and each variant has
 //! exactly one renderer. Everything in a [`Frame`] derives from one world at one step, so its parts cannot contradict each
 //! other.
+//!
+//! This data names no colour value or pixel position: those belong to the layouts and the front ends.
 
 mod annotations;
 mod anomaly;
