@@ -18,9 +18,16 @@ impl OutputFile {
         if path.is_dir() {
             return Err(error!("“{name}” is a folder: --output wants a file"));
         }
-        if let Some(input) = inputs.iter().find(|input| path.is_file() && is_within(path, input)) {
-            let relation = if input.is_dir() { "in an input folder" } else { "an input" };
-            return Err(error!("“{name}” is {relation}, and would be overwritten: choose another name"));
+        if let Some(input) =
+            inputs.iter().find(|input| (path.is_file() || input.is_dir()) && is_within(path, input))
+        {
+            return Err(if input.is_dir() {
+                error!(
+                    "“{name}” is in an input folder, and would be read as an input next time: choose another folder"
+                )
+            } else {
+                error!("“{name}” is an input, and would be overwritten: choose another name")
+            });
         }
         let temporary = match path.parent().filter(|folder| *folder != Path::new("")).unwrap_or(".".as_ref())
         {
@@ -43,9 +50,10 @@ impl OutputFile {
     }
 }
 
-/// Returns whether an existing file is `input`, or lies in that folder at any depth.
+/// Returns whether a file, which need not exist, is `input`, or lies in that folder at any depth.
 fn is_within(file: &Path, input: &Path) -> bool {
-    let file = file.canonicalize().unwrap_or_else(|_| file.into());
+    let its_folder = |_| std::path::absolute(file)?.with_file_name("").canonicalize();
+    let Ok(file) = file.canonicalize().or_else(its_folder) else { return false };
     file.ancestors().any(|path| same_file::is_same_file(path, input).unwrap_or(false))
 }
 

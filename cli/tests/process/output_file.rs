@@ -37,12 +37,16 @@ fn a_mistake_loses_no_file() {
 }
 
 #[test]
-fn a_file_in_an_input_folder_is_not_overwritten() {
+fn nothing_is_written_into_an_input_folder() {
     let folder = Folder::new("output-in-folder");
     folder.write("lesson.md", include_str!("../../../docs/examples/lost-write.md"));
     folder.write("raft/ada/answer.txt", "an answer");
-    let refusal = folder.refusal("grade lesson.md raft --output raft/ada/answer.txt");
-    assert!(refusal.contains("is in an input folder"), "{refusal}");
+    for output in ["raft/ada/answer.txt", "raft/results.csv"] {
+        let refusal = folder.refusal(&format!("grade lesson.md raft --output {output}"));
+        assert!(refusal.contains("is in an input folder"), "{refusal}");
+    }
+    folder.run("grade lesson.md raft --output raft/../results.json");
+    assert!(folder.path("results.json").is_file());
     assert_eq!(folder.read("raft/ada/answer.txt"), b"an answer");
     assert_eq!(folder.run("replay raft --output raft/ada/answer.txt").0, 0, "here “raft” is the protocol");
 }

@@ -1,4 +1,4 @@
-//! What the summaries say. `docs/command-line.md` holds a whole one for each subcommand, which `manual.rs` checks.
+//! What the summaries say. `manual.rs` checks those that the manual shows.
 
 use crate::support::{json, output};
 use playground_core::explore::Bounds;
