@@ -55,12 +55,22 @@ pub(crate) fn run(options: Options) -> bool {
         // Each sequence needs something from rustup, and two rustups must not install at once. The steps report a failure.
         Toolbox::gather(&[Tool::Linters, Tool::WasmTarget], Sudo::Forbidden);
         thread::scope(|scope| {
-            let browser = scope.spawn(|| run_steps(&BROWSER_STEPS));
+            let browser = scope.spawn(|| {
+                warn_of_missing_system_tools();
+                run_steps(&BROWSER_STEPS)
+            });
             native().followed_by(browser.join().expect("steps do not panic"))
         })
     };
     println!("\n{}", report.table().trim_end());
     report.is_success()
+}
+
+/// Says at once what the user must install. The steps that need it come only after many minutes of compiling.
+fn warn_of_missing_system_tools() {
+    if let Err(error) = Toolbox::gather_all(&[Tool::Node, Tool::Chromium]) {
+        eprintln!("xtask: {error}\nxtask: the steps that need this will fail; the others go on");
+    }
 }
 
 /// One check.
