@@ -142,12 +142,13 @@ impl Pacer {
         look_ahead: &mut LookAhead,
     ) -> Option<Position> {
         self.passed_ms += wall_ms;
-        let mut here = here;
+        let (mut here, mut reached) = (here, None);
         loop {
             let segment = match self.segment {
                 Some(segment) => segment,
                 None => {
-                    let segment = self.plan(here, end, jumps, look_ahead)?;
+                    // The last steps of a run are taken even if they get no sentence.
+                    let Some(segment) = self.plan(here, end, jumps, look_ahead) else { return reached };
                     self.segment = Some(segment);
                     self.passed_ms = self.passed_ms.min(wall_ms);
                     segment
@@ -169,7 +170,7 @@ impl Pacer {
             }
             self.passed_ms -= total_travel_ms + segment.pause_ms;
             self.segment = None;
-            here = (segment.step, segment.to_us);
+            (here, reached) = ((segment.step, segment.to_us), Some(place));
             // No sentence is skipped, however long the animation frame took.
             if segment.is_narrated {
                 return Some(place);

@@ -188,3 +188,13 @@ fn a_run_that_nobody_has_seen_yet_is_narrated_too() {
         }
     }
 }
+
+#[test]
+fn a_run_that_comes_to_rest_is_played_to_its_last_step() {
+    let entry = find("paxos").expect("it is in the catalogue");
+    for playback in [Playback::Moving, Playback::ReducedMotion] {
+        let mut session = entry.open(&Recipe::new("paxos")).expect("the default opens");
+        play(entry, &mut *session, STORY_MS_MAX, playback);
+        assert_eq!(session.next_at(), None, "at step {}", session.present());
+    }
+}
