@@ -13,12 +13,14 @@ use std::f64::consts::TAU;
 const MARGIN: f64 = 36.0;
 /// More items than this are dots without text.
 const LABELLED_ITEMS_MAX: usize = 32;
+/// The items of a circle with a smaller radius are dots too.
+const LABELLED_RADIUS_MIN: f64 = 120.0;
 /// More arcs than this have no spokes or arrowheads.
 const SECTORS_MAX: usize = 10;
 
 pub(super) fn draw(ring: &Ring, canvas: &Canvas<'_>) -> Picture {
     let legend = legend(&ring.legend, canvas.width);
-    let size = (canvas.height - legend.height - LEGEND_GAP).clamp(320.0, 520.0).min(canvas.width);
+    let size = (canvas.height - legend.height - LEGEND_GAP).clamp(200.0, 520.0).min(canvas.width);
     let circle = Circle { center: Point::new(canvas.width / 2.0, size / 2.0), radius: size / 2.0 - MARGIN };
     let mut shapes = vec![Shape::circle(circle.center, circle.radius).stroke(Color::Edge, 1.0)];
     shapes.extend(circle.spokes(&ring.arcs));
@@ -87,7 +89,7 @@ impl Circle {
 
     /// Draws each item on a line from its position, as near to the circle as the others allow.
     fn items(&self, items: &[(u32, GridCell)]) -> [Shape; 2] {
-        let has_text = items.len() <= LABELLED_ITEMS_MAX;
+        let has_text = items.len() <= LABELLED_ITEMS_MAX && self.radius >= LABELLED_RADIUS_MIN;
         let radius = if has_text { 10.0 } else { 4.0 };
         let (mut lines, mut discs, mut taken) = (vec![], vec![], Vec::<Point>::new());
         for (position, item) in items {

@@ -33,7 +33,7 @@ impl Sizes {
     pub(super) fn fit(grid: &Grid, width: f64, height: f64, legend_height: f64) -> Self {
         let heading_width = if width < WIDE { 84.0 } else { 112.0 };
         let (room, count) = (width - heading_width - 5.0, grid.columns.len().max(1));
-        let width_min = column_width_min(grid);
+        let width_min = column_width_min(grid, width < WIDE);
         let has_results = grid.layout == Layout::Board && room >= (count + 1) as f64 * (width_min + 12.0);
         let result_width = if has_results { (room / (count + 1) as f64).min(120.0) } else { 0.0 };
         let fitting = (((room - result_width) / width_min) as usize).clamp(1, count);
@@ -61,13 +61,18 @@ impl Sizes {
 }
 
 /// Returns the least width at which a column holds the text of its cells and the first part of their notes.
-fn column_width_min(grid: &Grid) -> f64 {
+fn column_width_min(grid: &Grid, is_narrow: bool) -> f64 {
     let cells = grid.rows.iter().flat_map(|row| &row.cells).filter(|(_, cell)| cell.span == 1);
     let texts = cells.flat_map(|(_, cell)| [cell.text.as_str(), cell.note.split(", ").next().unwrap_or("")]);
     let longest = texts.map(|text| Font::SMALL.bold().width(text)).fold(0.0, f64::max);
     let least: f64 = match grid.layout {
         Layout::Strips => 52.0,
         Layout::Tiles => 66.0,
+        // A phone then has four columns in one block, if their headings fit.
+        _ if is_narrow => {
+            let headings = grid.columns.iter().flat_map(|column| [&column.label, &column.note]);
+            headings.map(|text| Font::SMALL.bold().width(text) + 6.0).fold(66.0, f64::max).min(82.0)
+        }
         _ => 82.0,
     };
     least.max(longest + 14.0)
