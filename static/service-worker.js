@@ -6,7 +6,7 @@
 /// <reference lib="webworker" />
 
 /**
- * The build's hash, and the SHA-256 of each of its files by path. `xtask/src/post_build.rs` fills them in.
+ * The build's hash, and the first 8 bytes of the SHA-256 of each of its files by path. `xtask/src/post_build.rs` fills them in.
  *
  * @type {{ hash: string, files: Record<string, string> }}
  */
@@ -65,7 +65,7 @@ async function findStored(path, cacheNames) {
 async function verified(path, response) {
   if (!response?.ok) return undefined;
   const bytes = await response.arrayBuffer();
-  const digest = new Uint8Array(await crypto.subtle.digest("SHA-256", bytes));
+  const digest = new Uint8Array(await crypto.subtle.digest("SHA-256", bytes), 0, 8);
   if (Array.from(digest, (byte) => byte.toString(16).padStart(2, "0")).join("") !== BUILD.files[path]) return undefined;
   // The copy is decompressed. It also forgets any redirection, with which it could not answer a navigation.
   const headers = new Headers(response.headers);

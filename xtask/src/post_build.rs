@@ -1,8 +1,8 @@
 //! Trunk's hook. It adds the [bundled scripts](crate::bundle) and the [manual](crate::manual), joins the style sheets, so that a visitor makes one request for
 //! them, [optimises](crate::wasm_opt) and [sorts the functions](crate::function_order) of a release, and adds hashes to the built site.
 //!
-//! **Those of three folders.** Trunk puts a hash into the name of every file but a worker's and those that it copies. The hook
-//! puts one into the names of the folders `programs`, `worker` and `standalone`, and writes those names into the page. A page
+//! **Those of four folders.** Trunk puts a hash into the name of every file but a worker's and those that it copies. The hook
+//! puts one into the names of the folders `programs`, `worker`, `standalone` and `prechecked`, and writes them into the page. A page
 //! therefore gets its own scripts or none, even if the site is updated while it is open or the browser has cached older ones.
 //!
 //! **The inline script's.** The content policy allows that script by its SHA-256, because `'unsafe-inline'` would also allow
@@ -31,6 +31,8 @@ const PROGRAMS_FOLDER: &str = "PROGRAMS-FOLDER";
 const BUILD_HASH: &str = "BUILD-HASH";
 /// Stands for the build's hash and files in `static/service-worker.js`.
 const EMPTY_BUILD: &str = r#"{ hash: "", files: {} }"#;
+/// How many digits of a file's hash the service worker lists. They detect a stale or damaged file; it trusts the server anyway.
+const LISTED_DIGITS: usize = 16;
 /// The folder that only other pages use, and that the service worker therefore does not store.
 const UNSTORED_FOLDER: &str = "hosts/";
 const PAGE: &str = "index.html";
@@ -64,6 +66,7 @@ fn complete(site: &Path) -> Result<()> {
     let page = replace(&page, PROGRAMS_FOLDER, &programs)?;
     let page = replace(&page, "WORKER-FOLDER", &add_hash(site, "worker")?)?;
     let page = replace(&page, "STANDALONE-FOLDER", &add_hash(site, "standalone")?)?;
+    let page = replace(&page, "PRECHECKED-FOLDER", &add_hash(site, "prechecked")?)?;
     let page = allow_inline_scripts(&page)?;
     if page.contains(RELOAD_SCRIPT_MARK) {
         fs::write(site.join(PAGE), replace(&page, BUILD_HASH, "")?)?;
@@ -116,6 +119,7 @@ fn describe_build(site: &Path, page: &str) -> Result<()> {
     files.remove(SERVICE_WORKER);
     fs::write(site.join(PAGE), page)?;
 
+    files.values_mut().for_each(|hash| hash.truncate(LISTED_DIGITS));
     let script = fs::read_to_string(site.join(SERVICE_WORKER))?;
     ensure!(script.contains(EMPTY_BUILD), "{SERVICE_WORKER} lacks the placeholder {EMPTY_BUILD}");
     let build = json!({ "hash": hash, "files": files });
@@ -192,9 +196,15 @@ mod tests {
     fn completed(lesson: &str, script: &str) -> Result<(String, String)> {
         let site = tempfile::tempdir()?;
         let page = format!(
-            "{PROGRAMS_FOLDER} WORKER-FOLDER {SCRIPT_HASHES} STANDALONE-FOLDER [{BUILD_HASH}]<script>{script}</script>"
+            "{PROGRAMS_FOLDER} WORKER-FOLDER {SCRIPT_HASHES} STANDALONE-FOLDER PRECHECKED-FOLDER [{BUILD_HASH}]<script>{script}</script>"
         );
-        let others = ["programs/editor.js", "standalone/save.js", "hosts/plain.html", "course/.DS_Store"];
+        let others = [
+            "programs/editor.js",
+            "standalone/save.js",
+            "prechecked/a.bin",
+            "hosts/plain.html",
+            "course/.DS_Store",
+        ];
         let files = [
             (PAGE, page.as_str()),
             (SERVICE_WORKER, EMPTY_BUILD),
@@ -217,12 +227,9 @@ mod tests {
         let build: Value = serde_json::from_str(&script)?;
         let hash = build["hash"].as_str().context("a hash")?;
         assert!(page.contains(&format!("[{hash}]")), "{page}");
-        assert_eq!(build["files"][PAGE], sha256(page.as_bytes()));
-        assert_eq!(
-            build["files"]["course/a.md"],
-            "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad"
-        );
-        assert_eq!(build["files"].as_object().context("files")?.len(), 5, "{build}");
+        assert_eq!(build["files"][PAGE], sha256(page.as_bytes())[..LISTED_DIGITS]);
+        assert_eq!(build["files"]["course/a.md"], "ba7816bf8f01cfea");
+        assert_eq!(build["files"].as_object().context("files")?.len(), 6, "{build}");
         assert!(!completed("abd", "")?.0.contains(hash), "a changed lesson makes another build");
         Ok(())
     }
@@ -232,8 +239,8 @@ mod tests {
         let (page, script) = completed("", "")?;
         let files = &serde_json::from_str::<Value>(&script)?["files"];
         let [programs, worker, ..] = Vec::from_iter(page.split(' '))[..] else { panic!("{page}") };
-        assert_eq!(files[format!("{programs}/editor.js")], sha256(b""));
-        assert_eq!(files[format!("{worker}/start-worker.js")], sha256(programs.as_bytes()));
+        assert_eq!(files[format!("{programs}/editor.js")], sha256(b"")[..LISTED_DIGITS]);
+        assert_eq!(files[format!("{worker}/start-worker.js")], sha256(programs.as_bytes())[..LISTED_DIGITS]);
         Ok(())
     }
 

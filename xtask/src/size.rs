@@ -38,6 +38,8 @@ pub(crate) struct Sizes {
     /// The interpreter and the editor.
     programs: Size,
     manual: Size,
+    /// The results of checking the built-in lessons.
+    lessons: Size,
     /// What else the service worker stores.
     rest: Size,
     budget: toml::Table,
@@ -51,6 +53,7 @@ impl Sizes {
             folder.with_context(|| format!("the site has no {name}"))
         };
         let (worker_folder, programs_folder) = (folder_with("worker_bg.wasm")?, folder_with("quickjs.wasm")?);
+        let lessons_folder = folder_with("raft.bin")?;
         let manual_folder = site.join(manual::FOLDER);
         let service_worker = site.join("service-worker.js");
         let mut page_files = files(site)?;
@@ -61,7 +64,7 @@ impl Sizes {
         // The service worker does not store `hosts/`.
         let is_stored = |path: &&PathBuf| {
             path.is_dir()
-                && ![&worker_folder, &programs_folder, &manual_folder].contains(path)
+                && ![&worker_folder, &programs_folder, &manual_folder, &lessons_folder].contains(path)
                 && !path.ends_with("hosts")
         };
         for folder in entries(site)?.iter().filter(is_stored) {
@@ -75,7 +78,8 @@ impl Sizes {
         let budget = fs::read_to_string(root().join("tests/budget.toml"))?.parse()?;
         let programs = measure(&files(&programs_folder)?)?;
         let manual = measure(&manual::files_under(&manual_folder)?)?;
-        Ok(Self { page: page?, worker: worker?, programs, manual, rest: measure(&other_files)?, budget })
+        let (lessons, rest) = (measure(&files(&lessons_folder)?)?, measure(&other_files)?);
+        Ok(Self { page: page?, worker: worker?, programs, manual, lessons, rest, budget })
     }
 
     /// Returns each part with its size and its ceiling in bytes.
@@ -90,6 +94,7 @@ impl Sizes {
             ("worker", self.worker),
             ("programs", self.programs),
             ("manual", self.manual),
+            ("lessons", self.lessons),
             ("rest", self.rest),
         ]
         .into_iter()
@@ -153,12 +158,14 @@ mod tests {
         let check = |page, worker, programs| {
             let size = |brotli_bytes| Size { raw_bytes: 0, gzip_bytes: 0, brotli_bytes };
             let budget = "page_brotli_bytes_max = 2000\nworker_brotli_bytes_max = 1500\n\
-                          programs_brotli_bytes_max = 300\nmanual_brotli_bytes_max = 1\nrest_brotli_bytes_max = 1";
+                          programs_brotli_bytes_max = 300\nmanual_brotli_bytes_max = 1\n\
+                          lessons_brotli_bytes_max = 1\nrest_brotli_bytes_max = 1";
             let sizes = Sizes {
                 page: size(page),
                 worker: size(worker),
                 programs: size(programs),
                 manual: size(1),
+                lessons: size(1),
                 rest: size(1),
                 budget: budget.parse().unwrap(),
             };

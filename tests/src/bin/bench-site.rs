@@ -14,6 +14,8 @@ const BITS_PER_SECOND: u32 = 10_000_000;
 const LATENCY_MS: u32 = 40;
 /// Number of measured loads, after one that warms up the server and the browser.
 const LOADS: usize = 5;
+/// A system and its lesson, for a protocol in Rust and for a program.
+const LOADED: [&str; 4] = ["#pbft", "?lesson=course/byzantine.md", "#chain", "?lesson=course/chain.md"];
 
 /// Raft with 15 servers whose links take ten seconds, at a step with about 500 messages in flight.
 const BUSY_SERVERS: &str = "?speed=0.01#v1.BHJhZnQBAW4PAQH3AgwAAAEBAICt4gQAAAAAnANvtA@412";
@@ -91,7 +93,9 @@ const FRAME_GAPS: &str = "const count = arguments[0]; return (async () => {
 fn main() -> Result<()> {
     let folder = PathBuf::from(env::args_os().nth(1).context("usage: bench-site FOLDER")?);
     let server = Server::start_as(&folder, "/", Host { uses_gzip: true, ..Host::default() })?;
-    println!("{}", load_time(&server)?);
+    for address in LOADED {
+        println!("{}", load_time(&server, address)?);
+    }
     println!("{}", switching(&server)?);
     println!("{}", frame_rate(&server, "15 busy servers", BUSY_SERVERS)?);
     println!("{}", frame_rate(&server, "1,000 gossip nodes", GOSSIP_NODES)?);
@@ -126,20 +130,22 @@ fn editing(server: &Server) -> Result<Value> {
     }))
 }
 
-/// Measures the time from navigation until `#pbft` is usable, with an empty cache.
-fn load_time(server: &Server) -> Result<Value> {
+/// Measures the time from navigation until an address is usable, with an empty cache.
+fn load_time(server: &Server, address: &str) -> Result<Value> {
     let mut times_ms = Vec::new();
     for _ in 0..=LOADS {
         let mut page = Page::open(&Visit::wide(), "about:blank")?;
         page.throttle_network(BITS_PER_SECOND, LATENCY_MS)?;
         page.before_each_load(RECORD_USABLE)?;
-        page.goto(&server.url("#pbft"))?;
+        page.goto(&server.url(address))?;
         page.wait_until("return self.usableMs")?;
         times_ms.push(page.eval("return usableMs")?.as_f64().context("no time")?.round());
         page.close();
     }
     let times_ms = &times_ms[1..];
-    Ok(json!({ "bench": "#pbft usable", "median_ms": percentile(times_ms, 50), "loads_ms": times_ms }))
+    Ok(
+        json!({ "bench": format!("{address} usable"), "median_ms": percentile(times_ms, 50), "loads_ms": times_ms }),
+    )
 }
 
 /// Counts the requests for going from Raft to three other systems.

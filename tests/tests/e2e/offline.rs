@@ -81,7 +81,7 @@ fn publish_new_build(page: &Page, site: &Path, lesson: &str) -> Result<()> {
     let (old_build, old_worker) = (old_build.as_str().context("a hash")?, find_entry(site, "worker-", "")?);
     let sha256 = |text: &str| -> Result<String> {
         let script = "return crypto.subtle.digest('SHA-256', new TextEncoder().encode(arguments[0])) \
-                      .then(hash => [...new Uint8Array(hash)].map(byte => byte.toString(16).padStart(2, '0')).join(''))";
+                      .then(hash => [...new Uint8Array(hash, 0, 8)].map(byte => byte.toString(16).padStart(2, '0')).join(''))";
         Ok(serde_json::from_value(page.eval_with(script, &[json!(text)])?)?)
     };
     let renamed = |text: &str| text.replace(old_build, NEW_BUILD).replace(&old_worker, NEW_WORKER);

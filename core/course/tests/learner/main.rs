@@ -7,6 +7,7 @@ mod inexact;
 mod lab;
 mod lesson_text;
 mod missing;
+mod prechecked;
 mod progress;
 mod stops;
 mod variants;

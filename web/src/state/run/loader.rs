@@ -1,6 +1,6 @@
-//! Fetches a lesson, and has a worker check it.
+//! Fetches a lesson, and has a worker check it unless the site includes the result.
 
-use super::{LessonSource, RunAction};
+use super::{LessonSource, RunAction, prechecked};
 use crate::navigation::lesson::{IS_WEB_PAGE, fetch_text, resolve};
 use crate::playback::lesson::store;
 use crate::worker::jobs::CheckVariant;
@@ -48,6 +48,8 @@ pub enum LoadEvent {
         address: String,
         /// The lesson, or a sentence that says why there is none.
         result: Result<LessonSource, String>,
+        /// The result of its check, if the site includes that.
+        checked: Option<Box<Lesson>>,
     },
     /// The worker has reported.
     Worker(Box<WorkerEvent>),
@@ -119,8 +121,13 @@ impl Loader {
         self.address = Some(address.clone());
         let on_event = self.on_event.clone();
         wasm_bindgen_futures::spawn_local(async move {
+            let download = prechecked::download(&address);
             let result = fetch_source(&address).await.map_err(|reason| format!("“{address}” {reason}."));
-            on_event.emit(LoadEvent::Fetched { address, result });
+            let checked = match (&result, download.await) {
+                (Ok(source), Some(file)) => prechecked::open(file, &source.markdown).await.map(Box::new),
+                _ => None,
+            };
+            on_event.emit(LoadEvent::Fetched { address, result, checked });
         });
     }
 
@@ -149,10 +156,13 @@ impl Loader {
     pub(super) fn handle(&mut self, event: LoadEvent) -> Option<(Lesson, LessonSource)> {
         match event {
             // A fetch outlives the loader that started it.
-            LoadEvent::Fetched { address, result } => {
+            LoadEvent::Fetched { address, result, checked } => {
                 self.address.take_if(|own| *own == address)?;
                 match result {
-                    Ok(source) => self.check(source),
+                    Ok(source) => match checked {
+                        Some(lesson) => return Some((*lesson, source)),
+                        None => self.check(source),
+                    },
                     // A lesson that is written inside an element has the address of its host page.
                     Err(reason) if self.arrival.is_handed_in() && reason.contains(IS_WEB_PAGE) => {
                         self.status = LessonLoading::NeedsFile

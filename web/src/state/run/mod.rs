@@ -7,6 +7,7 @@ mod action;
 mod controller;
 mod guide;
 mod loader;
+mod prechecked;
 
 pub use action::{GuideAction, LessonAction, LessonSource, RunAction, TourAction};
 pub(super) use controller::{Controller, Outputs};

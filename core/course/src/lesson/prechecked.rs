@@ -1,0 +1,25 @@
+//! A lesson that was checked in advance, so that a player can open it without the checker.
+
+use super::Lesson;
+use playground_engine::fingerprint::Fingerprint;
+use serde::{Deserialize, Serialize};
+
+/// The result of checking a Markdown text. It is valid only for the version of the protocols that checked it.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Prechecked {
+    markdown_fingerprint: u64,
+    lesson: Lesson,
+}
+
+impl Prechecked {
+    /// Pairs a Markdown text with the lesson that [`check`](super::check) has returned for it.
+    pub fn new(markdown: &str, lesson: Lesson) -> Self {
+        Self { markdown_fingerprint: Fingerprint::of(markdown), lesson }
+    }
+
+    /// Returns the lesson, unless `markdown` has been edited since or the lesson depends on the student.
+    pub fn into_lesson(self, markdown: &str) -> Option<Lesson> {
+        let is_valid = self.markdown_fingerprint == Fingerprint::of(markdown) && !self.lesson.is_varied();
+        is_valid.then_some(self.lesson)
+    }
+}

@@ -1,0 +1,38 @@
+//! Loads the result of a built-in lesson's check, which the site includes. It saves the download of the worker.
+
+use crate::navigation::lesson::short_address;
+use crate::protocols;
+use crate::ui::dom;
+use crate::worker::messages::unpack;
+use js_sys::Uint8Array;
+use playground_course::lesson::{Lesson, Prechecked};
+use wasm_bindgen::JsCast;
+use wasm_bindgen_futures::JsFuture;
+use web_sys::Response;
+
+/// Starts the download for the lesson at an address. The result is `None` if that is no built-in lesson, or the download fails.
+pub(super) fn download(address: &str) -> impl Future<Output = Option<Prechecked>> + use<> {
+    let request = address_of_file(address).map(|file| JsFuture::from(dom::window().fetch_with_str(&file)));
+    async move {
+        let response: Response = request?.await.ok()?.unchecked_into();
+        let buffer = JsFuture::from(response.array_buffer().ok().filter(|_| response.ok())?).await.ok()?;
+        unpack(&Uint8Array::new(&buffer).to_vec())
+    }
+}
+
+/// Returns the lesson if it is that of `markdown`, and this build can open its runs. Loads the programs that it needs.
+pub(super) async fn open(prechecked: Prechecked, markdown: &str) -> Option<Lesson> {
+    let lesson = prechecked.into_lesson(markdown)?;
+    let can_open = || lesson.pages.iter().all(|page| protocols::find(&page.run.protocol).is_ok());
+    if !can_open() {
+        protocols::enable_programs().await;
+    }
+    can_open().then_some(lesson)
+}
+
+fn address_of_file(address: &str) -> Option<String> {
+    let address = short_address(address)?;
+    let name = address.strip_prefix("course/")?.strip_suffix(".md")?;
+    let meta = dom::document().query_selector("meta[name=prechecked-folder]").ok()??;
+    Some(format!("{}{name}.bin", meta.get_attribute("content")?))
+}
