@@ -266,3 +266,15 @@ fn a_page_that_ends_with_a_wait_tells_the_last_event() {
         shows(page, ".why-sentence", "Earlier, at step 6: c1 completes its write of 20")
     });
 }
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn on_a_phone_a_task_keeps_its_figure_and_is_solved_with_one_play() {
+    Visit::phone().plain().sized(390, 664).run("task-figure", "?lesson=course/hash-ring.md&task=1", |page| {
+        click_text(page, ".node-row button", "s3")?;
+        shows(page, ".figures figcaption", "next server clockwise")?;
+        click_text(page, ".toolbar button", "Leave")?;
+        page.tap(".playback-buttons .primary")?;
+        shows(page, ".task-status", "Solved at step")
+    });
+}

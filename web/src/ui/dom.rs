@@ -37,6 +37,11 @@ pub fn matches_media(query: &str) -> bool {
     window().match_media(query).ok().flatten().is_some_and(|list| list.matches())
 }
 
+/// Returns the height of the window in CSS pixels. It stays the same when a phone's browser hides its bars.
+pub fn window_height() -> f64 {
+    document().document_element().map_or(0.0, |root| root.client_height().into())
+}
+
 /// Scrolls the document to a distance from its top, in CSS pixels.
 pub fn scroll_page_to(y: f64) {
     window().scroll_to_with_x_and_y(0.0, y);

@@ -2,13 +2,15 @@
 
 /* global document, getComputedStyle, NodeFilter, requestAnimationFrame, window */
 
+/** A figure in a lesson on a phone, which scrolls if it is taller than its share of the screen. */
+const SCROLLING_FIGURE = "[data-column][data-lesson=text] .figures";
 /** The areas that may scroll, by axis. Everything else must fit. */
-const SCROLL_AREAS = { x: ".scroll", y: ".side-body, .lesson-text, .overview, .menu, [data-column]" };
+const SCROLL_AREAS = { x: ".scroll", y: `.side-body, .lesson-text, .overview, .menu, [data-column], ${SCROLLING_FIGURE}` };
 const CONTROLS = "button, a[href], select, input, summary, [role=slider], .node > [role=button]";
 const EDGES = { x: ["left", "right"], y: ["top", "bottom"] };
 
 const isShown = (element) =>
-  element.checkVisibility({ opacityProperty: true, visibilityProperty: true }) && !element.closest(".hidden, .unseen, defs");
+  element.checkVisibility({ opacityProperty: true, visibilityProperty: true }) && !element.closest(".hidden, .unseen, defs, [data-folded]");
 
 function sticksOut(inner, outer, axis) {
   const [start, end] = EDGES[axis];
@@ -47,6 +49,7 @@ function* coveredControls(root) {
     return control.contains(document.elementFromPoint(x + width / 2, y + height / 2));
   };
   for (const control of [...root.querySelectorAll(CONTROLS)].filter(isShown)) {
+    if (!isOnTop(control)) window.scrollTo(0, 0);
     if (!isOnTop(control)) control.scrollIntoView({ block: "center" });
     if (!isOnTop(control)) yield `covered: ${control.ariaLabel ?? control.textContent}`;
   }
@@ -56,7 +59,7 @@ function* coveredControls(root) {
 function* strayShapes(root) {
   const isPainted = (paint) => !["none", "rgba(0, 0, 0, 0)"].includes(paint);
   for (const picture of root.querySelectorAll(".stage-svg, .drawing > svg")) {
-    const rooms = [picture, picture.closest(".stage-box")].map((room) => room.getBoundingClientRect());
+    const rooms = [picture, picture.closest(picture.closest(SCROLLING_FIGURE) ? "figure" : ".stage-box")].map((room) => room.getBoundingClientRect());
     for (const shape of picture.querySelectorAll("path, rect, circle, ellipse, line, polygon, polyline")) {
       const [box, { fill, stroke }] = [shape.getBoundingClientRect(), getComputedStyle(shape)];
       if (!isShown(shape) || box.width + box.height === 0 || ![fill, stroke].some(isPainted)) continue;

@@ -25,12 +25,22 @@ pub(crate) fn flaws(page: &Page) -> Result<Vec<String>> {
     texts(page, concat!(include_str!("flaws.js"), "return findFlaws()"))
 }
 
-fn check_everything(page: &Page) -> Result<()> {
+/// Lists the parts of a lesson's page that are not on the screen together. See `first-screen.js`.
+pub(crate) fn parts_off_screen(page: &Page) -> Result<Vec<String>> {
+    texts(
+        page,
+        concat!(include_str!("flaws.js"), include_str!("first-screen.js"), "return findPartsOffScreen()"),
+    )
+}
+
+/// Checks every page for flaws, and those of lessons also with `lesson_flaws`.
+fn check_everything(page: &Page, lesson_flaws: fn(&Page) -> Result<Vec<String>>) -> Result<()> {
     ready(page)?;
     let size = page.eval("return innerWidth")?;
     let mut count = 0;
     let mut check = |place: String| {
-        for flaw in flaws(page)? {
+        let of_lesson = if page.count("[data-lesson]")? > 0 { lesson_flaws(page)? } else { vec![] };
+        for flaw in of_lesson.into_iter().chain(flaws(page)?) {
             eprintln!("{size}, {place}: {flaw}");
             count += 1;
         }
@@ -74,7 +84,7 @@ fn open_course(page: &Page) -> Result<Vec<String>> {
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn everything_is_whole_on_a_desktop() {
-    DESKTOP.run("whole-desktop", "#raft", |page| check_everything(page));
+    DESKTOP.run("whole-desktop", "#raft", |page| check_everything(page, |_| Ok(vec![])));
 }
 
 #[test]
@@ -83,14 +93,18 @@ fn everything_is_whole_in_a_frame() {
     DESKTOP.sized(800, 1200).run("whole-frame", "hosts/plain.html", |page| {
         page.eval(EMBED)?;
         page.enter_frame("iframe")?;
-        check_everything(page)
+        check_everything(page, |_| Ok(vec![]))
     });
 }
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn everything_is_whole_on_a_phone() {
-    Visit::phone().plain().still().sized(390, 664).run("whole-phone", "#raft", |page| check_everything(page));
+fn everything_is_whole_on_a_phone_and_each_page_of_a_lesson_fits_one_screen() {
+    Visit::phone()
+        .plain()
+        .still()
+        .sized(390, 664)
+        .run("whole-phone", "#raft", |page| check_everything(page, parts_off_screen));
 }
 
 #[test]
@@ -122,6 +136,18 @@ fn a_message_that_touches_a_small_node_does_not_take_its_clicks() {
         page.wait_until_with(TURN_PAGE, &[11.into()])?;
         at_step(page, 635)?;
         assert_eq!(flaws(page)?, [""; 0]);
+        Ok(())
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_part_of_a_lesson_that_leaves_the_screen_is_found() {
+    Visit::phone().plain().still().sized(390, 664).run("whole-off-screen", "?lesson=course/hash-ring.md", |page| {
+        page.wait_for(".prediction")?;
+        assert_eq!(parts_off_screen(page)?, [""; 0]);
+        page.eval("document.querySelector('.prediction .asked').style.cssText = 'position: static; margin-top: 400px'")?;
+        assert_eq!(parts_off_screen(page)?.first().map(String::as_str), Some("off the screen: the question"));
         Ok(())
     });
 }

@@ -2,7 +2,7 @@
 
 use crate::state::{Scene, use_layout, use_run, use_scene};
 use crate::ui::hooks::use_element_size;
-use crate::ui::paint;
+use crate::ui::{dom, paint};
 use playground_engine::view::figure::{Figure, FigureBody};
 use playground_scene::figures;
 use std::rc::Rc;
@@ -12,6 +12,8 @@ use yew::prelude::*;
 const NARROW_HEIGHT: f64 = 380.0;
 /// The same for figures under the topology.
 const STACKED_HEIGHT: f64 = 240.0;
+/// The largest share of the window's height that they aim at in a lesson, whose question must fit on the same screen.
+const LESSON_SHARE: f64 = 0.42;
 
 /// Returns whether the figures are only logs. These show no messages or partitions, so even a narrow page keeps the topology.
 pub fn needs_topology(figures: &[Figure]) -> bool {
@@ -41,10 +43,17 @@ pub struct FigureListProps {
 pub fn FigureList(FigureListProps { figures, scene, label }: &FigureListProps) -> Html {
     let node = use_node_ref();
     let is_narrow = use_layout().is_column();
+    let is_in_lesson = use_run().shown_lesson().is_some();
     let size = use_element_size(&node);
     let drawn = size.map(|(width, height)| {
         let narrow_height = if needs_topology(figures) { STACKED_HEIGHT } else { NARROW_HEIGHT };
-        let height = if is_narrow { narrow_height } else { height };
+        let height = match (is_narrow, is_in_lesson) {
+            // Under the topology they get the least height that a figure can have.
+            (true, true) if needs_topology(figures) => 0.0,
+            (true, true) => narrow_height.min(LESSON_SHARE * dom::window_height()),
+            (true, false) => narrow_height,
+            (false, _) => height,
+        };
         let canvas =
             figures::Canvas { width, height, meta: scene.meta, frame: &scene.frame }.shared_by(figures.len());
         figures.iter().map(|figure| render(figure, &canvas)).collect::<Html>()

@@ -1,6 +1,7 @@
 //! The main column: the stage, with what stands over, beside and under it.
 
 use super::guide::LessonReturn;
+use super::lesson::NodeRow;
 use crate::components::actions::Toolbar;
 use crate::components::charts::Chart;
 use crate::components::controls::Switches;
@@ -28,7 +29,8 @@ use yew::prelude::*;
 pub(super) fn Figure() -> Html {
     let (run, query) = (use_run(), use_query());
     // In one column the user may have opened the run from far below. The fields of Setup and the editor stay where they are.
-    let panel = use_layout().panel;
+    let layout = use_layout();
+    let panel = layout.panel;
     let is_editing = run.shown_lab().is_some()
         || panel == SidePanel::Tool(Tool::Program)
         || panel == SidePanel::Setup && run.scenario.is_none();
@@ -40,6 +42,7 @@ pub(super) fn Figure() -> Html {
     });
     let is_tour = run.tour.is_some();
     let is_free = !is_tour && run.shown_lesson().is_none();
+    let has_task = run.shown_lesson().is_some_and(|state| state.active_task().is_some());
     html! {
         <main class="figure">
             if query.embed && is_free && run.shown_lab().is_none() {
@@ -55,6 +58,9 @@ pub(super) fn Figure() -> Html {
             <div class="picture">
                 <StageBox />
                 <div class="picture-foot">
+                    if has_task && !shows_topology(&run, &layout) {
+                        <NodeRow />
+                    }
                     <Toolbar />
                     if !is_tour {
                         <Finding />
@@ -92,19 +98,24 @@ fn overview(run: &RunState) -> Option<Html> {
     Some(tour.charts_in(&run.frame).map(|panel| html! { <Chart panel={panel.clone()} /> }).collect())
 }
 
+/// Returns whether the main area has the topology, alone or with the figure.
+fn shows_topology(run: &RunState, layout: &Layout) -> bool {
+    let picture = shown_picture(layout.picture, !run.figures.is_empty());
+    let has_room_for_both =
+        !layout.is_narrow && !matches!(layout.panel, SidePanel::Tool(tool) if tool != Tool::Program);
+    picture == MainPicture::Topology
+        || picture == MainPicture::Figure && (has_room_for_both || needs_topology(&run.figures))
+}
+
 /// The main area: the chosen picture. The topology is the stage, or the large-cluster view if there are too many nodes for that.
 #[component]
 fn StageBox() -> Html {
     let (scene, settings) = (use_scene(), use_settings());
     let (layout, run) = (use_layout(), use_run());
     let picture = shown_picture(layout.picture, !run.figures.is_empty());
-    let has_room_for_both =
-        !layout.is_narrow && !matches!(layout.panel, SidePanel::Tool(tool) if tool != Tool::Program);
-    let shows_topology = picture == MainPicture::Topology
-        || picture == MainPicture::Figure && (has_room_for_both || needs_topology(&run.figures));
     html! {
         <div class="stage-box" id={STAGE_ID} tabindex="-1">
-            if !shows_topology {
+            if !shows_topology(&run, &layout) {
                 // The stage has its own.
                 <Announcer {scene} />
             } else if large_cluster::is_needed(&scene.frame) {

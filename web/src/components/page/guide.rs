@@ -32,8 +32,13 @@ impl MainButton {
 
     /// Renders the button.
     pub(super) fn render(self, dispatcher: &Dispatcher) -> Html {
-        html! { <button type="button" class={self.class} onclick={dispatcher.callback(self.action)}>{ self.label }</button> }
+        button(self.class, self.label, dispatcher.callback(self.action))
     }
+}
+
+/// Renders a button in the place of the [`MainButton`].
+pub(super) fn button(class: &'static str, label: String, onclick: Callback<MouseEvent>) -> Html {
+    html! { <button type="button" {class} {onclick}>{ label }</button> }
 }
 
 /// Renders the button that leads to the previous page.

@@ -1,6 +1,7 @@
 //! A lesson's text column.
 
 mod loading;
+mod node_row;
 mod prediction;
 mod reveal;
 mod student;
@@ -8,9 +9,10 @@ mod summary;
 mod task;
 
 pub(super) use loading::LoadingPage;
+pub(super) use node_row::NodeRow;
 pub(super) use task::TaskHead;
 
-use super::guide::{MainButton, OPEN_COURSE, previous_button};
+use super::guide::{MainButton, OPEN_COURSE, button, previous_button};
 use super::side_panel::ClosableVerdicts;
 use crate::components::course::{BuiltInLesson, prose_html};
 use crate::components::inspector::SelectionDetails;
@@ -52,6 +54,15 @@ pub(super) fn LessonCard() -> Html {
         (Selection::Nothing, _) => None,
         _ => Some(html! { <SelectionDetails /> }),
     };
+    let is_choosing =
+        has_arrived && matches!(state.prediction(index), Some((_, None))) && state.choice.is_none();
+    // In one column the question stays on the screen, and its options follow the prose.
+    let main_button = if is_choosing && layout.is_column() && state.mode != Mode::HandedIn {
+        let text = text.clone();
+        button("button primary", "Choose an answer".into(), (move |_| reveal::show_options(&text)).into())
+    } else {
+        main_button(state, next_lesson, query.embed).render(&dispatcher)
+    };
     html! {
         <section class="lesson-card" aria-label="Lesson">
             <div class="lesson-text" ref={text} tabindex="0" role="group" aria-label={format!("Page {}", index + 1)}>
@@ -90,7 +101,7 @@ pub(super) fn LessonCard() -> Html {
                     }
                     <div class="button-row guide-buttons">
                         if is_solved || !is_attempt {
-                            { main_button(state, next_lesson, query.embed).render(&dispatcher) }
+                            { main_button }
                         }
                         if is_attempt {
                             { task_buttons(state, &run, &dispatcher) }

@@ -37,7 +37,7 @@ pub(super) fn outcome(prediction: &Prediction, answer: usize, language: Option<&
     let is_correct = answer == prediction.correct;
     html! {
         <div class={classes!("lesson-box", "revealed", is_correct.then_some("is-passed"))}>
-            <h2>{ if is_correct { "✓ You predicted it" } else { "✗ It went differently" } }</h2>
+            <h2>{ verdict(is_correct) }</h2>
             <p class="fine">{ lesson_line(&prediction.question, language) }</p>
             <dl>
                 <div><dt>{ "Your answer" }</dt><dd>{ lesson_line(&prediction.options[answer], language) }</dd></div>
@@ -45,4 +45,18 @@ pub(super) fn outcome(prediction: &Prediction, answer: usize, language: Option<&
             </dl>
         </div>
     }
+}
+
+/// Renders the outcome in one line, for where [`outcome`] is below the screen.
+pub(super) fn outcome_line(prediction: &Prediction, answer: usize, language: Option<&str>) -> Html {
+    html! {
+        <p class="task-outcome">
+            <b>{ verdict(answer == prediction.correct) }{ ": " }</b>
+            { lesson_line(&prediction.options[prediction.correct], language) }
+        </p>
+    }
+}
+
+fn verdict(is_correct: bool) -> &'static str {
+    if is_correct { "✓ You predicted it" } else { "✗ It went differently" }
 }

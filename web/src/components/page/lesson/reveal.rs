@@ -1,10 +1,7 @@
 //! Keeps in view what the student needs next, since a page is often taller than its card.
 
-use crate::components::figures::needs_topology;
 use crate::playback::lesson::LessonState;
-use crate::state::{
-    LayoutAction, MainPicture, Selection, SidePanel, use_dispatcher, use_layout, use_query, use_run,
-};
+use crate::state::{Selection, SidePanel, use_layout, use_query, use_run};
 use crate::ui::hooks::use_change;
 use crate::ui::{dom, focus};
 use web_sys::{Element, HtmlElement};
@@ -13,7 +10,7 @@ use yew::prelude::*;
 /// Scrolls and focuses the card's `text` as the lesson goes on.
 #[hook]
 pub(super) fn use_reveal(text: NodeRef) {
-    let (run, layout, query, dispatcher) = (use_run(), use_layout(), use_query(), use_dispatcher());
+    let (run, layout, query) = (use_run(), use_layout(), use_query());
     let state = run.shown_lesson();
     let has_task = state.is_some_and(|state| state.active_task().is_some());
     use_effect_with((text.clone(), state.map(LessonState::shown_index)), |(text, _)| {
@@ -51,17 +48,6 @@ pub(super) fn use_reveal(text: NodeRef) {
             scroll_to(text, ".prose", true);
         }
     });
-    // A narrow screen has room for one picture, and faults are made on the topology.
-    let hides_topology = !needs_topology(&run.figures) && layout.is_narrow;
-    use_effect_with(has_task && hides_topology, move |&must_switch| {
-        let show = move |picture| {
-            if must_switch {
-                dispatcher.send_background(LayoutAction::ShowPicture(picture));
-            }
-        };
-        show(MainPicture::Topology);
-        move || show(MainPicture::Figure)
-    });
     // The button that opened the lesson is gone. A frame must not take the focus from its host.
     let is_embedded = query.embed;
     use_effect_with((text.clone(), state.map(|state| state.lesson.title.clone())), move |(text, _)| {
@@ -71,6 +57,15 @@ pub(super) fn use_reveal(text: NodeRef) {
             dom::scroll_page_to(0.0);
         }
     });
+}
+
+/// Scrolls a question's options into the window, and gives the first one the focus.
+pub(super) fn show_options(text: &NodeRef) {
+    let option = |selector| text.cast::<Element>()?.query_selector(selector).ok()?;
+    if let Some((first, last)) = option(".option").zip(option(".option:last-child")) {
+        focus::focus(&first);
+        last.scroll_into_view_with_bool(false);
+    }
 }
 
 /// Brings an element of `text` to the top: of the window in one column, and else of `text`, so that a frame's host stays still.

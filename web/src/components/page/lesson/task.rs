@@ -1,5 +1,6 @@
 //! A task: its goal and rules, how the run stands against them, and its buttons.
 
+use super::prediction::outcome_line;
 use super::summary::hand_in_button;
 use crate::components::course::{allowed_actions, lesson_line};
 use crate::playback::lesson::{LessonState, Mode};
@@ -19,25 +20,31 @@ pub(in crate::components::page) fn TaskHead() -> Html {
     let Some((state, task)) = shown_task(&run) else { return Html::default() };
     let kind = if task.protection.is_some() { "Challenge" } else { "Task" };
     let points = state.points().map(|_| format!(" · {}", counted(task.points as usize, "point")));
+    let answered = state.shown_index().checked_sub(1).and_then(|page| state.prediction(page));
     html! {
-        <section class={classes!("task", state.passing_step().map(|_| "is-passed"))} aria-label={kind}>
-            <h2>{ if state.mode == Mode::HandedIn { format!("{kind}: a handed-in answer") } else { kind.to_owned() } }{ points }</h2>
-            <p class="task-faults">{ format!("Faults: {}", faults_used(state, task, run.frame.step)) }</p>
-            <p class="asked">{ lesson_line(&task.question, state.lesson.language.as_deref()) }</p>
-            <p class="task-status" role="status">
-                if state.mode == Mode::Solution {
-                    { "This is a sample solution." }
-                } else if let Some(warning) = &task.ungraded {
-                    { capitalised(&warning.text) + "." }
-                } else if let Some(grade) = &state.grade {
-                    { status(grade, best_known(task)) }
-                }
-            </p>
-            // In one column, the lesson's own button is far below.
-            if layout.is_column() && state.mode == Mode::OnPage && state.passing_step().is_some() {
-                <button type="button" class="button primary" onclick={dispatcher.callback(GuideAction::Next)}>{ "Next" }</button>
+        <>
+            if let Some((asked, Some(answer))) = answered.filter(|_| layout.is_column()) {
+                { outcome_line(asked, answer, state.lesson.language.as_deref()) }
             }
-        </section>
+            <section class={classes!("task", state.passing_step().map(|_| "is-passed"))} aria-label={kind}>
+                <h2>{ if state.mode == Mode::HandedIn { format!("{kind}: a handed-in answer") } else { kind.to_owned() } }{ points }</h2>
+                <p class="task-faults">{ format!("Faults: {}", faults_used(state, task, run.frame.step)) }</p>
+                <p class="asked">{ lesson_line(&task.question, state.lesson.language.as_deref()) }</p>
+                <p class="task-status" role="status">
+                    if state.mode == Mode::Solution {
+                        { "This is a sample solution." }
+                    } else if let Some(warning) = &task.ungraded {
+                        { capitalised(&warning.text) + "." }
+                    } else if let Some(grade) = &state.grade {
+                        { status(grade, best_known(task)) }
+                    }
+                </p>
+                // In one column, the lesson's own button is far below.
+                if layout.is_column() && state.mode == Mode::OnPage && state.passing_step().is_some() {
+                    <button type="button" class="button primary" onclick={dispatcher.callback(GuideAction::Next)}>{ "Next" }</button>
+                }
+            </section>
+        </>
     }
 }
 
@@ -72,9 +79,10 @@ pub(super) fn TaskBox() -> Html {
                 <p>{ "This run comes from the link. Your own progress in the lesson is unchanged." }</p>
             } else {
                 <p>
-                    { "Select a node or a message to act on it; the keys 1 to 9 select nodes. " }
+                    { "Select a node or a message to act on it. " }
+                    <span class="with-keyboard">{ "The keys 1 to 9 select nodes. " }</span>
                     if state.permissions(&run.recipe, run.frame.step).allows_kind(ActionKind::Cut) {
-                        { "To partition the network, drag a line across the picture, or use a node’s More. " }
+                        { "To partition the network, drag a line across the topology, or use a node’s More. " }
                     }
                     { "Play lets time pass." }
                 </p>

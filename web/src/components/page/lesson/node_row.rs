@@ -1,0 +1,40 @@
+//! Buttons that select a node, for a task whose figure stands in the place of the topology.
+
+use crate::state::{LayoutAction, MainPicture, Selection, use_scene};
+use playground_course::lesson::ActionKind;
+use playground_engine::view::{NodeFrame, Status};
+use yew::prelude::*;
+
+const ON_MESSAGES: [ActionKind; 4] =
+    [ActionKind::Drop, ActionKind::Copy, ActionKind::Delay, ActionKind::Deliver];
+
+/// A button for each node, and one that shows the topology if the task allows actions on messages.
+#[component]
+pub(in crate::components::page) fn NodeRow() -> Html {
+    let scene = use_scene();
+    let button = |node: &NodeFrame| {
+        let is_selected = scene.selection == Selection::Node(node.id);
+        let selection = if is_selected { Selection::Nothing } else { Selection::Node(node.id) };
+        html! {
+            <button type="button" class="button" aria-pressed={is_selected.to_string()}
+                onclick={scene.dispatcher.callback(LayoutAction::Select(selection))}>
+                { &node.name }
+                if node.status == Status::Crashed {
+                    <span role="img" aria-label="crashed">{ "✕" }</span>
+                }
+            </button>
+        }
+    };
+    html! {
+        <div class="node-row scroll" role="group" aria-label="Act on">
+            <span aria-hidden="true">{ "Act on" }</span>
+            if ON_MESSAGES.into_iter().any(|kind| scene.permissions.allows_kind(kind)) {
+                <button type="button" class="button" title="Show the topology, where messages can be selected"
+                    onclick={scene.dispatcher.callback(LayoutAction::ShowPicture(MainPicture::Topology))}>
+                    { "Messages" }
+                </button>
+            }
+            { for scene.frame.nodes.iter().map(button) }
+        </div>
+    }
+}
