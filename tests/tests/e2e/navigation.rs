@@ -1,8 +1,11 @@
 //! The ways between the parts of the site.
 
-use crate::lesson_editor::says;
+use crate::hosts::copy_of_site;
+use crate::lesson_editor::{choose_file, says};
 use crate::steps::{axe, click_text, from_header, ready, texts, until_gone};
-use playground_tests::Visit;
+use anyhow::Result;
+use playground_tests::{Page, Visit};
+use std::fs;
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
@@ -61,5 +64,115 @@ fn the_labs_and_the_lecturers_tools_have_addresses() {
         axe(page)?;
         page.back()?;
         page.wait_for("[data-kind=Lab]")
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn back_and_forward_return_to_the_lesson_or_the_run_that_was_on_the_screen() {
+    Visit::wide().still().run("back-to-lesson", "?lesson=course/raft.md", |page| {
+        page.wait_for("[data-lesson]")?;
+        let (first, page_one) = (page.text("h1")?, page.text(".prose")?);
+        from_header(page, "Explore freely")?;
+        page.wait_for(".lesson-return")?;
+        from_header(page, "Course")?;
+        click_text(page, ".course-lesson b", "Chain replication")?;
+        says(page, "[data-lesson] h1", "Chain replication")?;
+        page.click(".top a[href='#program']")?;
+        page.wait_for("[data-protocol^=js-] .program")?;
+
+        page.back()?;
+        says(page, "[data-lesson] h1", "Chain replication")?;
+        page.back()?;
+        page.wait_for("dialog .course")?;
+        page.back()?;
+        page.wait_for("[data-protocol=raft]:not([data-lesson])")?;
+        page.back()?;
+        says(page, "[data-lesson] h1", &first)?;
+        assert_eq!(page.text(".prose")?, page_one);
+        page.forward()?;
+        page.wait_for("[data-protocol=raft]:not([data-lesson])")?;
+        // Another document in between makes the page load again.
+        page.goto(&page.server().url("manual/introduction.html"))?;
+        page.back()?;
+        page.wait_for(".lesson-return")
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn back_returns_to_a_lab_that_was_left_before_its_first_run_had_opened() {
+    Visit::wide().still().run("back-to-lab", "#raft", |page| {
+        // This worker never answers, so the labs keep the run with which the page has started.
+        page.before_each_load(
+            "window.Worker = class extends EventTarget { postMessage() {} terminate() {} }",
+        )?;
+        page.goto(&page.server().url("?lesson=course/lab-echo.md"))?;
+        says(page, "[data-lab] h1", "Lab 1")?;
+        from_header(page, "Labs")?;
+        click_text(page, ".course-lesson b", "Unique")?;
+        says(page, "[data-lab] h1", "Lab 2")?;
+        page.eval("history.go(-2)")?;
+        says(page, "[data-lab] h1", "Lab 1")?;
+        assert_eq!(page.eval("return location.search")?, "?lesson=course/lab-echo.md");
+        Ok(())
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn back_returns_to_a_lesson_from_a_file_after_another_has_replaced_it() {
+    Visit::wide().still().run("back-to-file", "#course", |page| {
+        page.wait_for("#lesson-file")?;
+        choose_file(page, "#lesson-file", b"# From a file\n```run\nprotocol ping-pong\n```\nIts only page.")?;
+        says(page, "[data-lesson] h1", "From a file")?;
+        from_header(page, "Course")?;
+        click_text(page, ".course-lesson b", "Chain replication")?;
+        says(page, "[data-lesson] h1", "Chain replication")?;
+        page.eval("history.go(-2)")?;
+        says(page, ".prose", "Its only page.")
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_built_in_lesson_opens_without_the_worker_unless_it_has_been_edited() -> Result<()> {
+    let site = copy_of_site("site-with-edited-lesson")?;
+    let file = site.join("course/raft.md");
+    fs::write(&file, fs::read_to_string(&file)?.replacen("\n\n", "\n\nEdited here.\n\n", 1))?;
+    Visit::wide().still().run_of(&site, "/", "prechecked", "#raft", |page| {
+        let has_loaded_worker =
+            |page: &Page| page.server().requests().iter().any(|path| path.contains("worker_bg"));
+        for lesson in ["byzantine", "chain", "challenge-raft"] {
+            page.goto(&page.server().url(&format!("?lesson=course/{lesson}.md")))?;
+            page.wait_for("[data-lesson] .node")?;
+            assert!(!has_loaded_worker(page), "{lesson}");
+        }
+        page.goto(&page.server().url("?lesson=course/raft.md"))?;
+        says(page, ".prose", "Edited here.")?;
+        assert!(has_loaded_worker(page));
+        Ok(())
+    });
+    Ok(())
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn back_returns_to_the_editor_and_to_what_lay_behind_a_dialog() {
+    Visit::wide().still().run("back-behind", "#chain", |page| {
+        ready(page)?;
+        page.click(".top a[href='#program']")?;
+        page.wait_for("[data-protocol^=js-] #program-editor")?;
+        from_header(page, "Course")?;
+        click_text(page, ".course-lesson b", "Quorums")?;
+        says(page, "[data-lesson] h1", "Quorums")?;
+        page.back()?;
+        page.wait_for("[data-protocol^=js-]:has(#program-editor) dialog .course")?;
+        page.back()?;
+        until_gone(page, "dialog")?;
+        from_header(page, "Help")?;
+        page.wait_for("dialog")?;
+        page.back()?;
+        page.wait_for("[data-protocol=chain]:not(:has(dialog))")
     });
 }

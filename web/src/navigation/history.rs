@@ -6,7 +6,7 @@
 use super::fragment;
 use super::opening::{AddressError, default_run, open_fragment};
 use super::rate_limit::{self, RateLimit};
-use super::{Index, index, lesson, location, saved_branches, saved_position};
+use super::{Index, entry, index, lesson, location, saved_branches, saved_position};
 use crate::playback::{Player, Run};
 use crate::ui::{dom, panic};
 use gloo_timers::callback::Timeout;
@@ -80,8 +80,8 @@ impl BrowserHistory {
     ///
     /// `on_write_due` must lead to a call of [`BrowserHistory::write_now`].
     pub fn new(player: &Player, is_embedded: bool, on_write_due: Callback<()>) -> Self {
-        let id = location::entry_id().unwrap_or_else(new_id);
-        location::set_entry_id(id);
+        let id = entry::id().unwrap_or_else(new_id);
+        entry::set_id(id);
         set_recovery_link(player);
         Self {
             id,
@@ -154,14 +154,21 @@ impl BrowserHistory {
                 saved_branches::save(&*player.run().session.borrow());
                 // After a reload the default run takes the entry's id, and must not be taken for this one.
                 location::write_entry(new_id(), index.fragment(), true);
+                entry::set_run_behind(self.id, &address_fragment(player));
             }
         }
+    }
+
+    /// Returns the run over which the current entry's index was opened, with its id, unless that is the current run.
+    pub fn run_behind_index(&mut self) -> Option<(u32, Run)> {
+        let (id, fragment) = entry::run_behind().filter(|(id, _)| *id != self.id)?;
+        Some((id, self.take_kept(id).or_else(|| open_fragment(&fragment, None).ok()?)?))
     }
 
     /// Takes over the entry to which the browser has just gone, so that Back leads to another run.
     pub fn adopt_entry(&mut self) {
         self.id = new_id();
-        location::set_entry_id(self.id);
+        entry::set_id(self.id);
     }
 
     /// Gives the run a new history entry if the address holds a lesson's answers.
@@ -174,7 +181,7 @@ impl BrowserHistory {
     /// Leaves the invalid link in the address bar until the run on the screen changes.
     pub fn keep_invalid_link(&mut self, player: &Player) {
         // The entry gets an id that no run has, so that going back to it is not taken for going to the current run.
-        location::set_entry_id(new_id());
+        entry::set_id(new_id());
         self.written = location::fragment();
         self.invalid_link =
             Some(InvalidLink { fragment: location::fragment(), substitute: address_fragment(player) });
@@ -186,7 +193,7 @@ impl BrowserHistory {
             self.write_now(player);
         }
         // The entry can also be that of an address that has just been typed, or of an invalid link.
-        if location::entry_id() == Some(self.id) && !index::names_no_run() {
+        if entry::id() == Some(self.id) && !index::names_no_run() {
             self.write(player, false);
             saved_position::save(self.id, &address_fragment(player), &self.earlier);
             saved_branches::save(&*player.run().session.borrow());
@@ -232,7 +239,7 @@ impl BrowserHistory {
 
     /// Reads the address bar after Back, Forward or a typed fragment. An invalid address is undone or kept as it should be.
     pub fn read_address(&mut self, player: &Player) -> AddressChange {
-        let (entry_id, fragment, run) = (location::entry_id(), location::fragment(), player.run());
+        let (entry_id, fragment, run) = (entry::id(), location::fragment(), player.run());
         let (is_same_link, step) = match fragment::parse(&fragment) {
             Ok(Address { target: Target::Link { link, .. }, step, .. }) => (link == run.link(), step),
             _ => (false, None),

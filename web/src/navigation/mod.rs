@@ -3,6 +3,7 @@
 //! The query of an address says how the page looks ([`query`]), and the fragment which run it shows ([`fragment`]).
 
 pub mod embed;
+pub mod entry;
 pub mod fragment;
 mod history;
 mod index;
@@ -17,5 +18,5 @@ mod text_error;
 
 pub use history::{AddressChange, BrowserHistory, EarlierRun};
 pub use index::Index;
-pub use opening::{AddressError, Opening, open_fragment, protocol_of};
+pub use opening::{AddressError, Opening, default_run, open_fragment, protocol_of};
 pub use text_error::{Place, TextError};

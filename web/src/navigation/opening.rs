@@ -107,7 +107,7 @@ pub fn protocol_of(address: &Address) -> Result<&'static Entry, String> {
 }
 
 /// Opens the run of an empty address.
-pub(super) fn default_run(step: Option<u64>) -> Run {
+pub fn default_run(step: Option<u64>) -> Run {
     open_named(protocols::first(), None, step).expect("every protocol's first scenario opens")
 }
 

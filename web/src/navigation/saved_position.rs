@@ -5,7 +5,7 @@
 //!
 //! The stored value is the history entry's id, the fragment, and the fragments before it, separated by spaces.
 
-use super::location;
+use super::{entry, location};
 use crate::ui::storage::Storage;
 
 const KEY: &str = "place";
@@ -27,7 +27,7 @@ pub(super) fn take() -> Option<String> {
     let mut parts = saved.splitn(3, ' ');
     let (id, fragment, earlier) = (parts.next()?, parts.next()?, parts.next()?);
     let current = location::fragment();
-    let is_for_this_entry = match location::entry_id() {
+    let is_for_this_entry = match entry::id() {
         Some(entry_id) => id.parse() == Ok(entry_id),
         // A reload can lose the entry's id. Any other fragment than these has been typed since.
         None => {

@@ -282,7 +282,10 @@ impl Reducible for Layout {
             LayoutAction::CloseDialog => layout.dialog = None,
             LayoutAction::SetNarrow(is_narrow) => layout.is_narrow = is_narrow,
             LayoutAction::FollowAddress(index) => {
-                let other = layout.dialog.filter(|dialog| dialog.index().is_none());
+                // These hold the user's work. The others are about the run, which has changed.
+                let other = layout
+                    .dialog
+                    .filter(|dialog| matches!(dialog, DialogKind::LessonEditor | DialogKind::Marking));
                 layout.dialog = index.map(DialogKind::from).or(other);
             }
         }
@@ -355,11 +358,12 @@ mod tests {
     }
 
     #[test]
-    fn the_address_closes_only_a_dialog_that_has_one() {
+    fn another_address_closes_a_dialog_unless_it_holds_work() {
         assert_eq!(after(&[OpenDialog(DialogKind::Course), FollowAddress(None)]).dialog, None);
+        assert_eq!(after(&[OpenDialog(DialogKind::Help), FollowAddress(None)]).dialog, None);
         assert_eq!(
-            after(&[OpenDialog(DialogKind::Help), FollowAddress(None)]).dialog,
-            Some(DialogKind::Help)
+            after(&[OpenDialog(DialogKind::Marking), FollowAddress(None)]).dialog,
+            Some(DialogKind::Marking)
         );
     }
 }

@@ -9,7 +9,8 @@ use super::editor::EditorSlot;
 use super::files::{WITH_SPECS_KEY, draft_kind, title_of};
 use super::stage_tests::{StageTests, use_stage_tests};
 use crate::components::draft::{Draft, DraftAction, use_draft};
-use crate::navigation::fragment::with_step;
+use crate::navigation::fragment::{EDITOR, with_step};
+use crate::navigation::location;
 use crate::playback::lesson::lab::{LabState, specs_of};
 use crate::protocols::is_program;
 use crate::state::{
@@ -164,7 +165,10 @@ pub fn ProgramProvider(ProgramProviderProps { lab, next_lab, children }: &Progra
     let is_current = *slug == run.entry.meta.slug;
     let mistake = play.result().filter(|_| !is_current).and_then(|result| (*result).clone().err());
     use_change(run.entry.meta.slug, move |slug| match open {
-        None if is_tool_open => dispatcher.send_background(LayoutAction::ToggleTool(Tool::Program)),
+        // Under the editor's own address, the draft's run is still to come.
+        None if is_tool_open && location::fragment() != EDITOR => {
+            dispatcher.send_background(LayoutAction::ToggleTool(Tool::Program))
+        }
         Some(open) if !specs_of(slug).is_empty() => _ = Storage::Session.set(WITH_SPECS_KEY, &open.text),
         _ => {}
     });

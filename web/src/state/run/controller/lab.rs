@@ -3,11 +3,8 @@
 //! A run belongs to the lab if it has the specs of one of its stages. Opening any other run leaves the lab.
 
 use super::Controller;
-use crate::navigation::query::Query;
-use crate::navigation::{lesson, location};
-use crate::playback::lesson::lab::specs_of;
+use crate::navigation::lesson;
 use crate::playback::lesson::{LabState, LessonState, store};
-use crate::state::run::loader::Arrival;
 use crate::state::{LayoutAction, Selection};
 
 impl Controller {
@@ -54,19 +51,5 @@ impl Controller {
         self.lab
             .as_ref()
             .is_some_and(|state| !state.is_away && !state.covers(self.player.run().entry.meta.slug))
-    }
-
-    /// Shows the lab to whose run Back or Forward has led.
-    pub(super) fn follow_history_into_lab(&mut self) {
-        let (slug, address) = (self.player.run().entry.meta.slug, Query::parse(&location::query()).0.lesson);
-        match (self.lab.as_ref().filter(|state| state.origin.address == address), address) {
-            (Some(state), _) if state.is_away && state.covers(slug) => self.enter_lab(false),
-            (None, Some(address)) if !specs_of(slug).is_empty() => {
-                let loader = self.new_loader();
-                loader.arrival = Arrival::AtStart;
-                loader.fetch(address);
-            }
-            _ => {}
-        }
     }
 }

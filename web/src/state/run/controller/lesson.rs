@@ -172,7 +172,10 @@ impl Controller {
         match action {
             GuideAction::Next => self.next_page(),
             GuideAction::Back => self.previous_page(),
-            GuideAction::Leave => self.leave_lesson(),
+            GuideAction::Leave => {
+                self.history.leave_entry(&self.player);
+                self.leave_lesson();
+            }
             // The viewer of a handed-in answer keeps their own progress.
             GuideAction::Restart if self.is_showing_answer() => self.next_page(),
             GuideAction::Restart => self.reset("The lesson starts over.", Progress::start_over),

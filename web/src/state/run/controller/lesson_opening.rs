@@ -3,6 +3,7 @@
 use super::Controller;
 use crate::navigation::Place;
 use crate::navigation::embed::{self, PageMessage};
+use crate::navigation::entry::{self, Screen};
 use crate::navigation::lesson;
 use crate::navigation::query::Query;
 use crate::playback::lesson::{LabState, LessonState, Mode, Origin, store};
@@ -33,17 +34,19 @@ impl Controller {
             return self.load_answers(answers, query);
         }
         // The frames of a tab share its session storage, so only a full page uses that.
+        let was_away = lesson::was_away_before_reload() || Screen::of_entry() == Some(Screen::Run);
         let arrival = match query.task.clone() {
             Some(id) if fragment == FirstFragment::Empty => Arrival::Task(id),
             Some(id) => Arrival::HandedIn(id),
-            None if !query.embed && lesson::was_away_before_reload() => Arrival::Away,
+            None if !query.embed && was_away => Arrival::Away,
             None => Arrival::AtStart,
         };
         let mut loader = Loader::new(arrival, &self.outputs.run);
         if loader.arrival.is_handed_in() {
             loader.student.clone_from(&query.student);
         }
-        let before_reload = lesson::markdown_before_reload().filter(|_| !query.embed);
+        let before_reload =
+            lesson::markdown_before_reload().or_else(entry::stored_markdown).filter(|_| !query.embed);
         if let Some(address) = &query.lesson {
             loader.fetch(address.clone());
         } else if let Some(markdown) = before_reload.or_else(lesson::in_document) {
@@ -144,7 +147,9 @@ impl Controller {
         let origin = Origin { markdown: source.markdown, base: source.address, address };
         let is_lab_wanted = |state: &LabState| match arrival {
             _ if lesson.pages.is_empty() => true,
-            Arrival::AtStart => state.covers(self.player.run().entry.meta.slug),
+            Arrival::AtStart => {
+                Screen::of_entry() == Some(Screen::Lab) || state.covers(self.player.run().entry.meta.slug)
+            }
             _ => source.page == Some(lesson.pages.len()),
         };
         if let Some(state) = LabState::new(&lesson, &origin).filter(is_lab_wanted) {

@@ -5,6 +5,7 @@ mod lesson;
 mod lesson_opening;
 mod lesson_progress;
 mod replacing;
+mod screen;
 
 use super::loader::{LessonLoading, Loader};
 use super::{GuideAction, RunAction, TourAction};
@@ -112,6 +113,7 @@ impl Controller {
             controller.player.play();
         }
         controller.forward_player_events();
+        controller.record_screen();
         controller
     }
 
@@ -155,9 +157,13 @@ impl Controller {
             self.notify(Notice::hint(STILL_LOADING));
             return false;
         }
+        let is_tick = matches!(action, RunAction::Timer(_) | RunAction::WriteAddress | RunAction::PageHidden);
         let is_applied = self.apply_in_lesson(action).is_none_or(|action| self.apply(action));
         let has_changed = is_applied | self.player.advance_tour() | self.follow_lesson();
         self.forward_player_events();
+        if !is_tick {
+            self.record_screen();
+        }
         has_changed
     }
 
@@ -304,6 +310,7 @@ impl Controller {
             self.open(Run::first(self.player.run().entry));
             self.player.seek(0);
         } else {
+            self.history.leave_entry(&self.player);
             self.player.end_tour();
         }
         self.check_storage();

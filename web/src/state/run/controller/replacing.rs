@@ -1,20 +1,23 @@
 //! Replaces the open run by another, and offers the old one back.
 
 use super::Controller;
+use crate::navigation::entry::Screen;
 use crate::navigation::query::Query;
 use crate::navigation::{
-    AddressChange, AddressError, EarlierRun, Index, fragment, lesson, location, open_fragment,
+    AddressChange, AddressError, EarlierRun, Index, default_run, fragment, lesson, location, open_fragment,
 };
+use crate::playback::lesson::lab::specs_of;
 use crate::playback::rerun::{RerunError, rerun};
-use crate::playback::{LINK_FULL, Run};
+use crate::playback::{LINK_FULL, Run, tour};
 use crate::protocols;
-use crate::state::{GuideAction, LayoutAction, Notice, NoticeAction, RunAction, SidePanel, Tool};
+use crate::state::{LayoutAction, Notice, NoticeAction, RunAction, SidePanel, Tool};
 use crate::worker::jobs::PlayScenario;
 use crate::worker::messages::Request;
 use crate::worker::pool::{WorkerEvent, WorkerPool};
 use playground_engine::entry::OpenError;
 use playground_engine::recipe::Recipe;
 use playground_engine::script::Aliases;
+use playground_program::ProgramSource;
 use std::rc::Rc;
 use yew::Callback;
 
@@ -140,17 +143,19 @@ impl Controller {
         let index = Index::current();
         self.outputs.layout.emit(LayoutAction::FollowAddress(index));
         if index.is_some() {
-            return;
+            return self.restore_behind_index();
         }
         if location::fragment() == fragment::EDITOR {
-            self.handle(RunAction::Guide(GuideAction::Leave));
-            self.leave_lab();
-            self.history.push_entry(&self.player);
-            return self.outputs.layout.emit(LayoutAction::ShowPanel(SidePanel::Tool(Tool::Program)));
+            return self.open_editor();
         }
         if let Some(answers) = lesson::answers_in_address() {
             self.history.adopt_entry();
             return self.load_answers(answers, &Query::parse(&location::query()).0);
+        }
+        let screen = Screen::of_entry();
+        if screen.is_some() {
+            // Cancelling would remove the lesson from the address of the entry that has just been reached.
+            self.loader = None;
         }
         match self.history.read_address(&self.player) {
             AddressChange::SameRun(step) => {
@@ -164,14 +169,57 @@ impl Controller {
                 self.replace_and_offer_back(*run, Some(id), false, REPLACED);
             }
             AddressChange::OtherRun { id, run, is_typed: false } => {
-                self.replace_run(*run, Some(id), false);
-                self.follow_history_into_lab();
+                self.return_to_run(*run, id);
             }
             AddressChange::Invalid(AddressError { text, link }) => {
                 let text = format!("This link can't be opened: {text}. Your run is unchanged.");
-                self.notify(Notice { link, ..Notice::error(text) });
+                return self.notify(Notice { link, ..Notice::error(text) });
             }
         }
+        if let Some(screen) = screen {
+            self.restore_screen(screen);
+        }
+    }
+
+    /// Shows what lay behind the index to which Back or Forward has led.
+    fn restore_behind_index(&mut self) {
+        let Some((screen, (id, run))) = Screen::of_entry().zip(self.history.run_behind_index()) else {
+            return;
+        };
+        self.loader = None;
+        self.return_to_run(run, id);
+        self.restore_screen(screen);
+    }
+
+    /// Shows the run to which Back or Forward has led. A user's program comes with its editor, as it does from a link.
+    fn return_to_run(&mut self, run: Run, id: u32) {
+        let has_editor = is_own_program(run.entry.meta.slug) && Screen::of_entry() == Some(Screen::Run);
+        self.replace_run(run, Some(id), false);
+        if has_editor {
+            self.outputs.layout.emit(LayoutAction::ShowPanel(SidePanel::Tool(Tool::Program)));
+        }
+    }
+
+    /// Opens the editor in the history entry that its address has just made.
+    fn open_editor(&mut self) {
+        self.cancel_loading();
+        self.leave_lesson();
+        self.leave_lab();
+        if self.player.has_tour() {
+            tour::record_visit();
+            self.player.end_tour();
+        }
+        let slug = self.player.run().entry.meta.slug;
+        if is_own_program(slug) {
+            self.history.push_entry(&self.player);
+        } else if ProgramSource::find(slug).is_some() {
+            // The editor would show the source of this built-in program or lab in the place of the user's draft.
+            self.replace_run(default_run(None), None, false);
+        } else {
+            // The run that the editor opens next takes this entry.
+            self.history.adopt_entry();
+        }
+        self.outputs.layout.emit(LayoutAction::ShowPanel(SidePanel::Tool(Tool::Program)));
     }
 
     /// Replaces the run, and offers the old one back if the user had changed it outside a tour or lesson.
@@ -207,4 +255,9 @@ impl Controller {
         }
         earlier
     }
+}
+
+/// Returns whether a protocol is a user's program outside a lab.
+fn is_own_program(slug: &str) -> bool {
+    protocols::is_program(slug) && specs_of(slug).is_empty()
 }

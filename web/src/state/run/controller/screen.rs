@@ -1,0 +1,66 @@
+//! Records in each history entry whether it shows a lesson or a lab, and shows that again after Back or Forward.
+
+use super::Controller;
+use crate::navigation::entry::{self, Screen};
+use crate::navigation::query::Query;
+use crate::navigation::{Index, lesson, location};
+use crate::playback::lesson::Origin;
+use crate::state::LessonSource;
+use crate::state::run::loader::Arrival;
+
+impl Controller {
+    /// Records what is shown in the current entry.
+    pub(super) fn record_screen(&self) {
+        let is_changing = self.loader.is_some() || self.deferred.is_some();
+        if self.is_embedded || is_changing || Index::current().is_some() {
+            return;
+        }
+        let Some((screen, origin)) = self.shown_guide() else { return Screen::Run.store(None) };
+        screen.store(origin.address.is_none().then_some(&*origin.markdown));
+        // The entry of an index, to which Back has led, may name another lesson.
+        if lesson_in_address() != origin.address {
+            lesson::write_address(origin.address.as_deref());
+        }
+    }
+
+    /// Shows what was recorded for the entry to which Back or Forward has led.
+    pub(super) fn restore_screen(&mut self, screen: Screen) {
+        let (address, markdown) = (lesson_in_address(), entry::stored_markdown());
+        let is_wanted = |origin: &Origin| {
+            origin.address == address && markdown.as_deref().is_none_or(|own| *own == *origin.markdown)
+        };
+        match (screen, &self.lesson, &self.lab) {
+            (Screen::Run, ..) if self.is_showing_answer() => {}
+            (Screen::Run, ..) => {
+                self.leave_lesson();
+                self.leave_lab();
+            }
+            _ if self.shown_guide().is_some_and(|(shown, origin)| shown == screen && is_wanted(origin)) => {}
+            (Screen::Lesson, Some(state), _) if is_wanted(&state.origin) => self.enter_own_lesson(false),
+            (Screen::Lab, _, Some(state)) if is_wanted(&state.origin) => self.enter_lab(false),
+            _ => {
+                let loader = self.new_loader();
+                loader.arrival = Arrival::AtStart;
+                match (address, markdown) {
+                    (Some(address), _) => loader.fetch(address),
+                    (None, Some(markdown)) => {
+                        loader.check(LessonSource { markdown: markdown.into(), address: None, page: None });
+                    }
+                    (None, None) => self.loader = None,
+                }
+            }
+        }
+    }
+
+    /// Returns the student's own lesson or lab, if one is on the screen.
+    fn shown_guide(&self) -> Option<(Screen, &Origin)> {
+        let lab = self.lab.as_ref().filter(|state| !state.is_away);
+        let lesson = self.shown_lesson().filter(|_| !self.is_showing_answer());
+        lab.map(|state| (Screen::Lab, &*state.origin))
+            .or(lesson.map(|state| (Screen::Lesson, &*state.origin)))
+    }
+}
+
+fn lesson_in_address() -> Option<String> {
+    lesson::short_address(&Query::parse(&location::query()).0.lesson?)
+}
