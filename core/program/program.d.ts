@@ -51,7 +51,7 @@ export interface Actions {
   log(...values: unknown[]): void;
 }
 
-/** The node at which a handler runs. It also has the methods of `Actions`. */
+/** The node at which a handler runs. */
 export interface Node<State = any> extends Actions {
   /** This node's name, such as `n1`. */
   readonly id: string;
@@ -336,7 +336,7 @@ export interface Figure {
     rows: string[];
     /**
      * The events, oldest first. `text` is up to three characters inside the event's circle, and `note` stands beside it. An event with
-     * `onCut` is filled, and the cut passes through it if it is the first in its row that `cut` does not count.
+     * `onCut` is filled. The cut passes through it if it is its row's first event after those that `cut` counts.
      */
     events: { row: string; text?: string | number; note?: string; harmful?: boolean; onCut?: boolean }[];
     /** The arrows. `type` is one of the program's message types, `to` is a row, and `sent` and `received` are indices in `events`. */
@@ -387,8 +387,8 @@ export interface Program<State = any> {
   /** Properties that must return `true` at some step of at least one run of a test, by name. */
   sometimes?: Record<string, (nodes: Snapshot<State>[], run: Run) => boolean>;
   /**
-   * Liveness properties, by name. Each must return `true` while there is no fault, once nothing is pending or there has been neither a
-   * fault nor an update for `settleMs`. To fail, it returns `false` or a string that says what is wrong.
+   * Liveness properties, by name. They are checked while there is no fault: when nothing is pending, and after `settleMs` without
+   * a fault or an update. Each must then return `true`. To fail, it returns `false` or a string that says what is wrong.
    */
   eventually?: Record<string, (nodes: Snapshot<State>[], run: Run) => boolean | string>;
   /**

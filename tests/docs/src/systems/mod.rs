@@ -70,7 +70,7 @@ fn write_system(out: &mut Markdown, entry: &Entry) {
         situations.map(|own| [code(own.names[0]), escape(own.meaning)]),
     );
     let twins = meta.twins.iter().map(|twin| twin_row(meta, twin));
-    out.table("## Faulty variants", ["setting", "breaks", "what changes"], twins);
+    out.table("## Rules that can be switched off", ["setting", "breaks", "what changes"], twins);
     write_parameters(out, meta);
     let operations = meta.operations.iter().map(operation_row);
     out.table("## Operations", ["id", "label", "on a", "arguments"], operations);
