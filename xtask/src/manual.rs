@@ -28,6 +28,8 @@ pub(crate) fn write(site: &Path, is_release: bool) -> Result<()> {
     collect_sources(&source)?;
     run(program(mdbook).arg("build").arg(&source).arg("--dest-dir").arg(&book).env("MDBOOK_LOG", "warn"))?;
     fs::remove_dir_all(source)?;
+    // It has no effect outside the root of a site, and many servers refuse hidden files.
+    fs::remove_file(book.join(".nojekyll"))?;
     // mdBook takes the example lessons for chapters, and does not copy them.
     copy_folder(&root().join("docs/examples"), &book.join("examples"))?;
     edit_files(&book, "html", |page| with_description(&with_links_to_lessons(page)))

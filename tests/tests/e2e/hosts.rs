@@ -53,8 +53,10 @@ pub(crate) fn find_entry(site: &Path, prefix: &str, suffix: &str) -> Result<Stri
 fn every_published_file_has_a_type_on_stock_nginx() {
     Visit::wide().still().run("file-types", "#raft", |page| {
         let mut files = files_of(&site_folder()?, "")?;
-        // A lesson is read as bytes, whatever its type.
-        files.retain(|file| Path::new(file).extension().is_none_or(|extension| extension != "md"));
+        // A lesson and the result of its check are read as bytes, whatever their type. The manual's examples are downloads.
+        files.retain(|file| {
+            !file.ends_with(".md") && !file.ends_with(".bin") && !file.starts_with("manual/examples/")
+        });
         assert!(files.iter().any(|file| file.ends_with("/start-worker.js")), "{files:?}");
         let types = page.eval_with(
             "return Promise.all(arguments[0].map(file => fetch(file, {method: 'HEAD'}) \

@@ -229,7 +229,7 @@ fn a_task_has_few_buttons_and_keeps_its_question_on_the_screen() {
 fn on_a_phone_a_task_is_solved_and_left_without_scrolling() {
     Visit::phone().plain().still().sized(390, 664).run("task-phone", "", |page| {
         open(page, LESSON)?;
-        page.wait_for(".prediction")?;
+        click_text(page, MAIN, "Choose an answer")?;
         reach_task(page)?;
         select(page, "leader")?;
         page.eval("scrollTo(0, 0)")?;

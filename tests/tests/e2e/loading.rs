@@ -189,9 +189,10 @@ fn every_script_style_and_module_of_the_page_has_a_hash_in_its_path() -> Result<
     // Trunk drops a hash's leading zeros.
     let is_hash = |word: &str| word.len() >= 10 && word.chars().all(|c| c.is_ascii_hexdigit());
     let mut unhashed = files_of(&site_folder()?, "")?;
-    // Lecturers and host pages refer to these by name.
-    let is_public =
-        |file: &str| ["course/", "element/", "hosts/"].iter().any(|folder| file.starts_with(folder));
+    // Lecturers, host pages and readers refer to these by name.
+    let is_public = |file: &str| {
+        ["course/", "element/", "hosts/", "manual/"].iter().any(|folder| file.starts_with(folder))
+    };
     unhashed.retain(|file| !is_public(file) && !file.split(['-', '_', '.', '/']).any(is_hash));
     unhashed.sort();
     assert_eq!(

@@ -59,7 +59,7 @@ fn a_systems_page_loads_the_engine_only_for_a_scenario() {
         page.click(".scenario summary")?;
         page.wait_until(
             "const frame = document.querySelector('quorum-playground').shadowRoot.querySelector('iframe');
-             return !!frame?.contentDocument?.querySelector('[data-protocol=pbft] .node')",
+             return !!frame?.contentDocument?.querySelector('[data-protocol=pbft] .figures svg')",
         )
     });
 }

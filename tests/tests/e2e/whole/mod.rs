@@ -144,7 +144,7 @@ fn a_message_that_touches_a_small_node_does_not_take_its_clicks() {
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn a_part_of_a_lesson_that_leaves_the_screen_is_found() {
     Visit::phone().plain().still().sized(390, 664).run("whole-off-screen", "?lesson=course/hash-ring.md", |page| {
-        page.wait_for(".prediction")?;
+        page.wait_for(".prediction .option")?;
         assert_eq!(parts_off_screen(page)?, [""; 0]);
         page.eval("document.querySelector('.prediction .asked').style.cssText = 'position: static; margin-top: 400px'")?;
         assert_eq!(parts_off_screen(page)?.first().map(String::as_str), Some("off the screen: the question"));
