@@ -2,7 +2,7 @@
 
 use super::dom;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement};
+use web_sys::{Element, FocusOptions, HtmlElement};
 
 /// The id of the element around the stage, which gets the focus when nothing else should have it.
 pub const STAGE_ID: &str = "stage";
@@ -29,6 +29,13 @@ pub fn active_element() -> Option<Element> {
 pub fn focus(element: &Element) -> bool {
     // HTML and SVG elements both have `focus`, but web-sys has no common type for them.
     element.unchecked_ref::<HtmlElement>().focus().is_ok()
+}
+
+/// Focuses an element without scrolling to it. Scrolling back afterwards would not do, because WebKit scrolls a moment later.
+pub fn focus_in_place(element: &Element) {
+    let options = FocusOptions::new();
+    options.set_prevent_scroll(true);
+    let _ = element.unchecked_ref::<HtmlElement>().focus_with_options(&options);
 }
 
 /// Focuses the element with this id, if there is one.

@@ -6,6 +6,7 @@ use crate::element::{IDLE_PAGE, event, host_folder, open_host};
 use crate::figures::{KEY_STEPS, open};
 use crate::lesson_editor::{choose_file, says};
 use crate::steps::{TOGGLE, at_step, click_text, press_until, step};
+use crate::whole::parts_off_screen;
 use anyhow::{Context, Result, ensure};
 use paint::{FIGURE_TEXTS, FIGURES, MESSAGES, NODES, Part, painted, painted_in_frame};
 use playground_tests::{Browser, Page, Visit};
@@ -34,6 +35,7 @@ in_both_browsers!(
     all_systems_are_painted,
     messages_are_painted_during_playback,
     lessons_are_painted_and_take_an_answer,
+    a_task_opens_on_one_screen_of_a_narrow_window,
     labs_fail_a_wrong_program_and_pass_a_right_one,
     embedded_runs_are_painted_and_play,
     invisible_messages_and_errors_are_noticed,
@@ -101,6 +103,14 @@ fn lessons_are_painted_and_take_an_answer(visit: Visit, name: &str) {
         says(page, ".revealed dl > :last-child dd", "25")?;
         assert_eq!(page.eval(visibility)?, "visible");
         painted(page, &[&[NODES, FIGURE_TEXTS, Part::of(".revealed dd")]])
+    });
+}
+
+fn a_task_opens_on_one_screen_of_a_narrow_window(visit: Visit, name: &str) {
+    visit.still().sized(500, 664).run(name, "?lesson=course/challenge-retry.md", |page| {
+        page.wait_for(".node-row")?;
+        assert_eq!(parts_off_screen(page)?, [""; 0]);
+        Ok(())
     });
 }
 

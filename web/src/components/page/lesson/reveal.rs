@@ -4,7 +4,7 @@ use crate::playback::lesson::LessonState;
 use crate::state::{Selection, SidePanel, use_layout, use_query, use_run};
 use crate::ui::hooks::use_change;
 use crate::ui::{dom, focus};
-use web_sys::{Element, HtmlElement};
+use web_sys::Element;
 use yew::prelude::*;
 
 /// Scrolls and focuses the card's `text` as the lesson goes on.
@@ -24,7 +24,7 @@ pub(super) fn use_reveal(text: NodeRef) {
     });
     use_change((text.clone(), asking_page), |(text, page)| {
         if let Some(text) = text.cast::<Element>().filter(|_| page.is_some() && focus::is_on_button()) {
-            focus::focus(&text);
+            focus::focus_in_place(&text);
         }
     });
     // What the student has asked for is under the prose. A selected node is not: its actions are in the picture.
@@ -52,8 +52,8 @@ pub(super) fn use_reveal(text: NodeRef) {
     let is_embedded = query.embed;
     use_effect_with((text.clone(), state.map(|state| state.lesson.title.clone())), move |(text, _)| {
         let is_lost = dom::document().active_element().is_none_or(|element| element.tag_name() == "BODY");
-        if let Some(text) = text.cast::<HtmlElement>().filter(|_| is_lost && !is_embedded) {
-            let _ = text.focus();
+        if let Some(text) = text.cast::<Element>().filter(|_| is_lost && !is_embedded) {
+            focus::focus_in_place(&text);
             dom::scroll_page_to(0.0);
         }
     });
@@ -63,7 +63,7 @@ pub(super) fn use_reveal(text: NodeRef) {
 pub(super) fn show_options(text: &NodeRef) {
     let option = |selector| text.cast::<Element>()?.query_selector(selector).ok()?;
     if let Some((first, last)) = option(".option").zip(option(".option:last-child")) {
-        focus::focus(&first);
+        focus::focus_in_place(&first);
         last.scroll_into_view_with_bool(false);
     }
 }
