@@ -2,6 +2,7 @@
 
 use super::dom;
 use gloo_events::EventListener;
+use gloo_timers::callback::Timeout;
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -57,13 +58,16 @@ pub fn use_element_size(node: &NodeRef) -> Option<(f64, f64)> {
     use_effect_with(node.clone(), move |node| {
         let observed = node.cast::<Element>().and_then(|element| {
             let measured = element.clone();
-            let on_resize = Closure::<dyn Fn()>::new(move || {
+            let measure = move || {
                 let (width, height) =
                     (f64::from(measured.client_width()), f64::from(measured.client_height()));
                 if width > 0.0 && height > 0.0 {
                     set_size.set(Some((width, height)));
                 }
-            });
+            };
+            measure();
+            // A render during the observer's callback could resize an observed element, which browsers report as an error.
+            let on_resize = Closure::<dyn Fn()>::new(move || _ = Timeout::new(0, measure.clone()).forget());
             let observer = ResizeObserver::new(on_resize.as_ref().unchecked_ref()).ok()?;
             observer.observe(&element);
             Some((observer, on_resize))
