@@ -29,7 +29,6 @@ pub struct Program {
     pub(crate) interpreter: Interpreter,
     pub(crate) start: Option<Handler>,
     pub(crate) on: &'static [Handler],
-    /// Those of `timers`, and then those of `timeouts`.
     pub(crate) timers: &'static [Handler],
     pub(crate) values: &'static [ValueSpec],
     pub(crate) words: ProgramWords,
@@ -148,7 +147,7 @@ fn load_source(source: &'static ProgramSource) -> Result<&'static Program, Progr
         )));
     }
     let handlers = |group, all: &'static [(String, u32)]| {
-        all.iter().map(move |(name, line)| Handler::new(group, name, *line))
+        leaked(all.iter().map(|(name, line)| Handler::new(group, name, *line)))
     };
     let program: &Program = Box::leak(Box::new(Program {
         entry,
@@ -156,10 +155,8 @@ fn load_source(source: &'static ProgramSource) -> Result<&'static Program, Progr
         source,
         interpreter,
         start: definition.start.map(|line| Handler::new("", "start", line)),
-        on: leaked(handlers("on", &definition.on)),
-        timers: leaked(
-            handlers("timers", &definition.timers).chain(handlers("timeouts", &definition.timeouts)),
-        ),
+        on: handlers("on", &definition.on),
+        timers: handlers("timers", &definition.timers),
         values: crate::view::values(definition),
         words: crate::sentences::words_of(&source.text),
         checks,

@@ -51,8 +51,6 @@ pub enum MainPicture {
     Topology,
     /// The space-time diagram.
     SpaceTime,
-    /// The debugger of a program. While the editor is closed, the figure.
-    Debugger,
 }
 
 /// The selected thing. There is one selection for the whole page.

@@ -59,7 +59,7 @@ pub(super) enum Draw<'a> {
 
 /// Draws commands for one step of a run.
 pub(super) struct Generator<'a> {
-    pub(super) meta: &'static Meta,
+    meta: &'static Meta,
     frame: &'a Frame,
     random: &'a mut Stream,
     /// The targets of the next draw.

@@ -6,8 +6,7 @@ mod own;
 mod timeline;
 
 use crate::error::one_line;
-use crate::protocol::Interpreted;
-use crate::state::State;
+use crate::protocol::{Interpreted, State};
 use crate::topology;
 use crate::view::phrase;
 use playground_engine::prelude::*;
@@ -86,7 +85,7 @@ pub(crate) fn field(protocol: &Interpreted, node: &NodeState, name: &str) -> Opt
         Cell::Down(_) => return None,
     };
     let json = state.fields.lines().nth(definition.field(name)?)?;
-    Some(crate::data::parse(json).unwrap_or_else(|| json.into()))
+    Some(serde_json::from_str(json).unwrap_or_else(|_| json.into()))
 }
 
 /// Returns a node's role, or why it takes no steps. It may be empty.
